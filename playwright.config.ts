@@ -27,6 +27,7 @@ export default defineConfig({
   use: {
     ...devices['Desktop Chrome'],
     ...(baseURL === undefined ? {} : { baseURL }),
+    locale: 'en-US', // The page follows the browser's language.
     trace: 'off',
     // The pages of one browser share a process, like tabs that open each other. See e2e/browsers.ts.
     launchOptions: {

@@ -10,6 +10,8 @@ import { manual } from './src/docs/site/plugin.ts';
 import { buildId } from './src/setup/build-id.mjs';
 import { reportLoadSizes } from './src/setup/load-sizes.mjs';
 import { isScreenChunk, screenChunks } from './src/setup/screens.mjs';
+import { chunkFileName, separateTranslations, translationChunks } from './src/tools/translations/chunks.ts';
+import { translatedImports } from './src/tools/translations/plugin.ts';
 
 const policy = [
   "default-src 'none'",
@@ -98,7 +100,7 @@ const inNode: UserConfig = {
 
 const site: UserConfig = {
   base: './',
-  plugins: [react(), manual(), contentSecurityPolicy(), reportLoadSizes()],
+  plugins: [react(), manual(), translatedImports(), separateTranslations(), contentSecurityPolicy(), reportLoadSizes()],
   // Bundling QuickJS for the development server would separate its script from its WebAssembly file.
   optimizeDeps: { exclude: [QUICKJS] },
   css: { modules: { generateScopedName: shortClassNames() } },
@@ -137,8 +139,10 @@ const site: UserConfig = {
             { name: 'react', test: /node_modules[\\/](react|react-dom|scheduler)[\\/]/ },
             { name: 'first', tags: ['$initial'] },
             ...screenChunks(),
+            translationChunks(),
           ],
         },
+        chunkFileNames: chunkFileName,
       },
     },
   },

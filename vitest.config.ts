@@ -99,6 +99,7 @@ export default defineConfig({
             headless: true,
             screenshotFailures: false,
             provider: playwright({
+              contextOptions: { locale: 'en-US' },
               launchOptions: { args: browserArguments, ...(executablePath === null ? {} : { executablePath }) },
             }),
             instances: [{ browser: 'chromium' }],

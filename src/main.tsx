@@ -4,15 +4,17 @@
  */
 import { createRoot } from 'react-dom/client';
 import { Lab } from '#app/lab.ts';
+import { followLinkLanguage, loadFirstLanguage } from '#app/address/link-language.ts';
 import { isFirstVisit } from '#app/address/opening.ts';
 import { ownSourceOfPage } from '#app/editor/page-source.ts';
 import { beginScenario, defaultScenario } from '#app/scenarios/open-scenario.ts';
-import { loadLanguageOrEnglish, provideTranslations } from '#app/screen/languages.ts';
-import { keepPreferences, languageFor, storedPreferences } from '#app/screen/preferences.ts';
+import { provideTranslations } from '#app/screen/languages.ts';
+import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
 import { openHost } from '#hosts/nodes/open-host.ts';
 import { attachedSource, draftPlugins, plugins as released } from '#protocols/index.ts';
 import { translations } from '#translations/index.ts';
+import { leaveKeysToInputMethod } from '#ui/shared/keyboard/input-method.ts';
 import { providePlugins } from '#ui/shared/loading/plugins.ts';
 import { LabContext } from '#ui/shared/use-lab.ts';
 import '#ui/shared/theme/tokens.css';
@@ -26,25 +28,28 @@ async function begin(): Promise<void> {
   const query = new URLSearchParams(location.search);
   const element = document.getElementById('root')!;
   provideTranslations(translations);
+  leaveKeysToInputMethod();
   if (query.has('live')) return (await import('#ui/root/live-page.tsx')).showLive(attachedSource, element);
   const ownSource = ownSourceOfPage(() => lab);
   const plugins = [...released, ...(import.meta.env.DEV ? draftPlugins() : []), attachedSource, ownSource];
   const embedded = query.get('embed') === '1';
   const presenting = query.has('present');
+  const preferences = embedded ? DEFAULT_PREFERENCES : storedPreferences();
+  const language = loadFirstLanguage(preferences, embedded);
   const first = !presenting && !query.has('file') && isFirstVisit(location, embedded);
   void (first ? introduction() : app()); // Load it in parallel with the first protocol.
   const plugin = await plugins[0]!.load();
   const { scenario, id } = plugin.scenarios[0]!;
   providePlugins(plugins);
-  const preferences = embedded ? DEFAULT_PREFERENCES : storedPreferences();
   // The first frame does not wait for the workers. The run starts moving once they are ready.
   const lab: Lab = new Lab(openHost, plugin, scenario, {
     scenarioId: id,
     embedded,
     presenting,
     preferences,
-    language: await loadLanguageOrEnglish(languageFor(preferences, navigator.languages)),
+    language: await language,
   });
+  followLinkLanguage(lab.screen);
   // For the console, for pages that embed the lab, and for the bench.
   Object.assign(globalThis, { lab });
   const root = createRoot(element);

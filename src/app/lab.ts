@@ -27,6 +27,7 @@ import {
   type ScreenState,
   type Selection,
 } from '#app/state.ts';
+import type { ProblemInLanguage } from '#app/screen/problem.ts';
 import { createTimeline, resetTimeline } from '#app/screen/timeline.ts';
 import { appStrings } from '#app/strings/en.ts';
 
@@ -69,8 +70,10 @@ export class Lab {
         screen.store.setState({ fetching: null, problem: null, dialog: null, page: null, hasRun: true });
       },
       hostLost: (why) => {
-        const { problems } = this.strings;
-        this.showProblem({ kind: 'host', title: problems.host, detail: problems.hostDetail(problems.hostWhy[why]) });
+        this.showProblem((language) => {
+          const { problems } = appStrings[language];
+          return { kind: 'host', title: problems.host, detail: problems.hostDetail(problems.hostWhy[why]) };
+        });
       },
     });
     screen.show(this.run);
@@ -165,12 +168,11 @@ export class Lab {
       if (at !== undefined && this.screen.note(await this.run.reach(at)) === 'limit') return false;
       const why = await this.controls.choose(choice, at);
       if (why === null) return true;
-      const { language } = this.store.getState();
-      this.showProblem({
+      this.showProblem((language) => ({
         kind: 'choice',
-        title: this.strings.problems.choice(print(choice)),
+        title: appStrings[language].problems.choice(print(choice)),
         detail: explainRefusal(why, language),
-      });
+      }));
       return false;
     };
     return this.screen.act(this.run, task, false, false);
@@ -273,8 +275,8 @@ export class Lab {
   closePage(): void {
     if (this.screen.store.getState().page !== null) this.screen.store.setState({ dialog: null, page: null });
   }
-  showProblem(problem: Problem | null): void {
-    this.screen.store.setState({ problem });
+  showProblem(problem: Problem | ProblemInLanguage | null): void {
+    this.screen.showProblem(problem);
   }
   setPreferences(change: Partial<Preferences>): void {
     this.screen.setPreferences(change);

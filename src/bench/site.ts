@@ -31,7 +31,7 @@ export async function withSite<R>(measureAll: (inPage: InPage) => Promise<R>): P
   try {
     // Only one page is open at a time, because a run in another page would compete for the processor.
     const inPage = async <T>(measure: (page: Page) => Promise<T>): Promise<T> => {
-      const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
+      const context = await browser.newContext({ locale: 'en-US', viewport: { width: 1440, height: 900 } });
       const page = await context.newPage();
       // tsx wraps functions in `__name`, including the functions that are sent to the page.
       await page.addInitScript('globalThis.__name = (named) => named');

@@ -101,6 +101,8 @@ export interface Task {
 export interface Guide {
   /** Labels a message in a word or two, where space is short. null draws it as a dot, as for a heartbeat. */
   readonly plainly?: (message: unknown) => GuideText | null;
+  /** Shown until the first stop. */
+  readonly opening?: GuideText;
   readonly question?: Question;
   readonly stops: readonly Stop[];
   /** When the tasks begin, the rest of the scenario's plan is dropped. */

@@ -17,10 +17,15 @@ export type Localized<T> = { readonly [language in Language]: T };
 
 export type StringTable<Name extends string, T> = Localized<T> & { readonly name: Name };
 
-/** Returns the translated version of the English table with the given name. */
-export type Translation = (name: string, english: unknown) => unknown;
+export interface Translation {
+  /** Downloads the texts of these tables, unless it already has them. Rejects if a download fails. */
+  load(names: readonly string[]): Promise<void>;
+  /** Returns the translated version of an English table, or the table itself if it has not been downloaded. */
+  translate(name: string, english: unknown): unknown;
+}
 
 const translations = new Map<Language, Translation>();
+const tables = new Map<string, unknown>();
 
 /** English is an ordinary field. `addLanguage` defines a getter on the prototype for each other language. */
 class LocalizedValue {
@@ -43,15 +48,16 @@ export function inEachLanguage<T>(make: (language: Language) => T): Localized<T>
  * @__NO_SIDE_EFFECTS__
  */
 export function defineStrings<Name extends string, T>(name: Name, english: T): StringTable<Name, T> {
-  const table = inEachLanguage((language) => (translations.get(language)?.(name, english) ?? english) as T);
+  tables.set(name, english);
+  const table = inEachLanguage((language) => (translations.get(language)?.translate(name, english) ?? english) as T);
   return Object.assign(table, { name });
 }
 
 /** Makes a language readable in every `Localized` value, including those that already exist. */
 export function addLanguage(language: Language, translation: Translation): void {
-  if (translations.has(language)) return;
   translations.set(language, translation);
   Object.defineProperty(LocalizedValue.prototype, language, {
+    configurable: true,
     get(this: LocalizedValue) {
       const value = this.make(language);
       Object.defineProperty(this, language, { value });
@@ -60,7 +66,7 @@ export function addLanguage(language: Language, translation: Translation): void 
   });
 }
 
-/** The languages that can be read now. */
-export function loadedLanguages(): readonly Language[] {
-  return [FIXED_LANGUAGE, ...translations.keys()];
+/** The English tables of the code that has loaded so far, by name. */
+export function declaredTables(): ReadonlyMap<string, unknown> {
+  return tables;
 }

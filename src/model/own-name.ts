@@ -2,6 +2,7 @@
  * The name of a protocol that a user has written is a prefix followed by its source. Links, files, exercises and worker
  * messages all carry the name, so they carry the code too.
  */
+import type { Sentence } from './sentence.ts';
 import type { PluginSource } from './plugin.ts';
 
 export const OWN_PREFIX = 'own:';
@@ -51,11 +52,15 @@ export function sourceNamed(sources: readonly PluginSource[], name: string): Plu
 export class CodeError extends Error {
   override readonly name = 'CodeError';
   readonly reason: string;
+  /** The reason as a sentence, for the page. */
+  readonly said: Sentence;
   readonly line: number | null;
 
-  constructor(reason: string, line: number | null = null) {
-    super(withLine(reason, line));
-    this.reason = reason;
+  constructor(reason: string | Sentence, line: number | null = null) {
+    const said = typeof reason === 'string' ? { en: reason } : reason;
+    super(withLine(said.en, line));
+    this.reason = said.en;
+    this.said = said;
     this.line = line;
   }
 }

@@ -29,6 +29,9 @@ export interface RandomRunsTest {
   readonly hint?: string | undefined;
 }
 
+/** The number of random runs in the test that every protocol gets. */
+export const RANDOM_RUNS = 100;
+
 export type Test = ScenarioTest | RandomRunsTest;
 export type Tests = { readonly [title: string]: Test };
 

@@ -19,7 +19,7 @@ export function sentence(render: Render): Sentence {
   return created;
 }
 
-/** The text in the given language. A copy of a sentence, such as one from a worker, stays English. */
+/** The text in the given language. A copy of a sentence, such as one from a worker, stays English; see `TextRef`. */
 export function sentenceIn(text: Sentence, language: Language): string {
   return renderers.get(text)?.(language) ?? text.en;
 }

@@ -2,6 +2,7 @@
  * Prints and parses choices, such as `1500ms partition n1,n2 | n3,n4,n5`. Plans, links, files, golden tests and exports
  * all use this grammar. Errors are TextErrors with texts from `strings/`.
  */
+import { toHalfWidth } from '#base/half-width.ts';
 import { splitLines } from '#base/lines.ts';
 import type { Choice } from './choice.ts';
 import type { Millis } from './protocol.ts';
@@ -66,7 +67,25 @@ export function print(choice: Choice): string {
   }
 }
 
+/** A line that cannot be read as typed is read again with its full-width characters, such as `，`, replaced. */
 export function parse(line: string): Choice {
+  try {
+    return parseAsTyped(line);
+  } catch (error) {
+    const plain = withHalfWidthSyntax(line);
+    if (plain === line) throw error;
+    return parseAsTyped(plain);
+  }
+}
+
+/** The command of a request is the user's own text, and stays as it is. */
+function withHalfWidthSyntax(line: string): string {
+  const plain = toHalfWidth(line);
+  const syntax = /^\s*(?:request|say)\s+(?:,\s+|\S)+/.exec(plain)?.[0] ?? plain;
+  return syntax + line.slice(syntax.length);
+}
+
+function parseAsTyped(line: string): Choice {
   const [verb = '', ...words] = wordsIn(line);
   if (!isVerb(verb))
     throw wrong((text) =>
@@ -90,7 +109,7 @@ export function isVerb(word: string): word is Verb {
 
 /** Parses `1200ms`, `2s`, `1.5s` or `40` (milliseconds). */
 export function parseMillis(word: string | undefined): Millis {
-  const millis = millisIn(word ?? '');
+  const millis = millisIn(toHalfWidth(word ?? ''));
   if (millis === null) throw wrong((text) => text.notATime(word ?? ''));
   return millis;
 }
@@ -120,7 +139,10 @@ export function parsePlanned(raw: string): Planned | null {
   const space = line.search(/\s/);
   if (space < 0) throw wrong((text) => text.lonelyTime);
   const choice = line.slice(space);
-  return [parseMillis(line.slice(0, space)), parse(FREE_TEXT.test(choice) ? choice : withoutComment(choice))];
+  return [
+    parseMillis(line.slice(0, space)),
+    parse(FREE_TEXT.test(toHalfWidth(choice)) ? choice : withoutComment(choice)),
+  ];
 }
 
 /** Returns null for a comment or a line that cannot be read. */
@@ -149,7 +171,7 @@ export function readingWithoutExtraWords(line: string): string | null {
     const planned = parsePlanned(line);
     if (planned === null || ['partition', 'request', 'say'].includes(planned[1].type)) return null;
     const reading = printPlan([planned]);
-    const [typed, read] = [wordsIn(withoutComment(line)), reading.split(' ')];
+    const [typed, read] = [wordsIn(withoutComment(line).replaceAll(/[，、]/g, ',')), reading.split(' ')];
     const isMisread = planned[1].type === 'reorder' && typed[2] !== read[2];
     return typed.length > read.length || isMisread ? reading : null;
   } catch (error) {

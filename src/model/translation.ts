@@ -1,5 +1,5 @@
 /** Helpers for writing a translation. Only translations import this file, so English readers never load it. */
-import type { StringTable, Translation } from './language.ts';
+import type { StringTable } from './language.ts';
 
 /** The shape of an English table with every key optional. Functions and arrays are translated as a whole. */
 export type Translated<T> = T extends string
@@ -18,20 +18,4 @@ export function translate<Table extends StringTable<string, unknown> = never>(
   texts: Translated<Table['en']>,
 ): TranslatedTable {
   return [name, texts];
-}
-
-/** Combines translated tables into a language. Missing tables and keys fall back to English. */
-export function defineTranslation(tables: readonly TranslatedTable[]): Translation {
-  const byName = new Map(tables);
-  return (name, english) => withFallback(byName.get(name), english);
-}
-
-function withFallback(translated: unknown, english: unknown): unknown {
-  if (!isRecord(translated) || !isRecord(english)) return translated ?? english;
-  const merged = Object.entries(translated).map(([key, value]) => [key, withFallback(value, english[key])]);
-  return { ...english, ...Object.fromEntries(merged) };
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -9,8 +9,12 @@ export const LIMITS_KB = { introduction: 230, runScreen: 450 };
 
 const REPORT = 'load-sizes.json';
 
-/** @typedef {Record<keyof typeof SCREENS, { kilobytes: number, files: string[] }>} Report */
-/** @typedef {Record<string, { readonly isEntry?: boolean, readonly moduleIds?: readonly string[] }>} Bundle */
+/** @typedef {{ kilobytes: number, files: string[] }} Load */
+/**
+ * `translations` has what the readers of each other language fetch in addition.
+ * @typedef {Record<keyof typeof SCREENS, Load & { translations: Record<string, Load> }>} Report
+ */
+/** @typedef {Record<string, { readonly name?: string, readonly isEntry?: boolean, readonly moduleIds?: readonly string[] }>} Bundle */
 
 /** A Vite plugin that writes each screen's scripts and their size into the built site. */
 export function reportLoadSizes() {
@@ -31,10 +35,35 @@ function measure(site, bundle) {
     const ids = new Set(paths.map(moduleId));
     const own = files.filter((file) => bundle[file]?.isEntry || bundle[file]?.moduleIds?.some((id) => ids.has(id)));
     const fetched = withImports(site, [...own, ...worker]);
-    const bytes = fetched.reduce((sum, file) => sum + gzipSync(readFileSync(join(site, file))).length, 0);
-    return [screen, { kilobytes: bytes / 1000, files: fetched }];
+    const translations = translatedScripts(bundle, screen).map(([tag, scripts]) => {
+      const added = withImports(site, scripts).filter((file) => !fetched.includes(file));
+      return [tag, loadOf(site, added)];
+    });
+    return [screen, { ...loadOf(site, fetched), translations: Object.fromEntries(translations) }];
   });
   return Object.fromEntries(sizes);
+}
+
+/** @param {string} site @param {string[]} files @returns {Load} */
+function loadOf(site, files) {
+  const bytes = files.reduce((sum, file) => sum + gzipSync(readFileSync(join(site, file))).length, 0);
+  return { kilobytes: bytes / 1000, files };
+}
+
+/**
+ * Each language's index, and the scripts with its tables for a screen, which `translationChunks` names after the screen.
+ * @param {Bundle} bundle
+ * @param {string} screen
+ * @returns {(readonly [tag: string, scripts: readonly string[]])[]}
+ */
+function translatedScripts(bundle, screen) {
+  const chunks = Object.entries(bundle);
+  return chunks.flatMap(([index, { moduleIds = [] }]) => {
+    const tag = posix.basename(posix.dirname(index));
+    if (!moduleIds.includes(moduleId(`translations/${tag}/index.ts`))) return [];
+    const tables = chunks.filter(([, { name = '' }]) => name.startsWith(`${tag}-`) && name.split('-').includes(screen));
+    return [/** @type {const} */ ([tag, [index, ...tables.map(([file]) => file)]])];
+  });
 }
 
 /**
@@ -71,16 +100,22 @@ export function readLoadReport(site) {
 }
 
 /**
- * The sizes in KB and whether they are within the limits. Drawers load when they are opened, like dialogs, so they are only reported.
+ * The sizes in KB and whether they are within the limits. Drawers load when they are opened, like dialogs, so they
+ * are only reported, as are translations.
  * @param {Report} report
  */
 export function checkLoadSizes({ intro, run, drawers }) {
   const introduction = intro.kilobytes;
   const runScreen = run.kilobytes;
   const ok = introduction <= LIMITS_KB.introduction && runScreen <= LIMITS_KB.runScreen;
+  const added = Object.keys(run.translations).map((tag) => {
+    const [first, second, third] = [intro, run, drawers].map((load) => load.translations[tag]?.kilobytes.toFixed(1));
+    return `; ${tag} adds ${first} and ${second} KB (${third})`;
+  });
   const sizes =
     `JavaScript after gzip: introduction ${introduction.toFixed(1)} of ${LIMITS_KB.introduction} KB, ` +
-    `run screen ${runScreen.toFixed(1)} of ${LIMITS_KB.runScreen} KB (${drawers.kilobytes.toFixed(1)} with drawers)`;
+    `run screen ${runScreen.toFixed(1)} of ${LIMITS_KB.runScreen} KB (${drawers.kilobytes.toFixed(1)} with drawers)` +
+    added.join('');
   const advice = 'That is over the limit. Load code that is not needed at once with import().';
   return { introduction, runScreen, ok, text: ok ? sizes : `${sizes}. ${advice}` };
 }

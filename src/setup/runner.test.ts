@@ -39,7 +39,7 @@ if (process.env.HANG === name) {
 } else if (name === 'vite') {
   for (const folder of ['dist/assets', 'lib']) fs.mkdirSync(folder, { recursive: true });
   fs.writeFileSync('dist/index.html', '');
-  const size = (screen) => ({ kilobytes: screen === process.env.LARGE ? Number(process.env.KB) : 100 });
+  const size = (screen) => ({ kilobytes: screen === process.env.LARGE ? Number(process.env.KB) : 100, translations: {} });
   const report = Object.fromEntries(['intro', 'run', 'drawers'].map((screen) => [screen, size(screen)]));
   fs.writeFileSync('dist/load-sizes.json', JSON.stringify(report));
 } else if (name === 'vitest') {
@@ -64,7 +64,8 @@ function createProject(): string {
     cpSync(join(root, path), join(folder, path), { recursive: true });
   for (const path of ['package-lock.json', 'node_modules/.package-lock.json']) write(path, '{"packages":{}}');
   write('src/protocols/index.ts', '');
-  // With a `go` on the path, .ci/run installs nothing.
+  // With Go and a Chinese font, .ci/run installs nothing.
+  write('bin/fc-list', '#!/bin/sh\necho Noto Sans CJK SC');
   for (const path of ['vite.config.ts', 'index.html', 'public/icon', 'docs/README.md', 'bin/go']) write(path, '');
   for (const [name, packageName] of Object.entries(TOOLS)) {
     write(`node_modules/${packageName}/package.json`, JSON.stringify({ bin: `${name}.cjs` }));

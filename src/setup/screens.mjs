@@ -58,7 +58,7 @@ export const moduleId = (path) => join(root, 'src', path).replaceAll('\\', '/');
  * @param {readonly string[]} paths
  * @param {ModuleGraph} graph
  */
-function sourcesOf(paths, graph) {
+export function sourcesOf(paths, graph) {
   const ids = new Set(paths.map(moduleId));
   for (const id of ids)
     for (const imported of graph.getModuleInfo(id)?.importedIds ?? [])

@@ -11,8 +11,8 @@ import { root } from './dependencies.mjs';
 const TEST_BUDGET_MS = 1000;
 const FILE_BUDGET_MS = 3000;
 const MAX_NOTICES = 5;
-/** The frozen data must stay in the quick tier, however long it takes. */
-const FROZEN_TESTS = /saved-runs|compatibility\.test/;
+/** The tests of frozen data and of outdated translations stay in the quick tier, however long they take. */
+const ALWAYS_QUICK = /saved-runs|compatibility\.test|translations.project\.test/;
 
 /** Helpers that declare slow tests are listed here. @param {Tier} tier @param {string} source of a test file */
 function mayHaveTestsOf(tier, source) {
@@ -65,7 +65,7 @@ export function findUnreachableTests({ testResults }) {
  */
 export function budgetNotice({ testResults }) {
   const overBudget = testResults
-    .filter(({ name }) => !FROZEN_TESTS.test(relative(root, name)))
+    .filter(({ name }) => !ALWAYS_QUICK.test(relative(root, name)))
     .flatMap(({ name, assertionResults }) => {
       const file = relative(root, name);
       const tests = assertionResults.map((test) => ({ label: `${file} > ${test.fullName}`, ms: test.duration ?? 0 }));

@@ -10,7 +10,7 @@ export const MARKED = 'en-XA' as Language;
 /** The strings that were passed to the functions of string tables. */
 export const textsGiven = new Set<string>();
 
-export const markedTranslation: Translation = (_name, english) => marked(english);
+export const markedTranslation: Translation = { load: async () => {}, translate: (_name, english) => marked(english) };
 
 /** Returns a copy in which every text is marked, including the texts that functions return. */
 function marked(value: unknown): unknown {

@@ -117,7 +117,9 @@ export function isUntranslated(text: string, how: string): boolean {
         // Names of nodes, groups, packets and operations consist of a letter and numbers.
         /^(?:\p{L}?[\p{N}-]+)*(?:\p{L}|ms)?$/u.test(word) ||
         (['dt', 'small'].includes(how) && fields.has(word)) ||
-        (how === 'line' && verbs.has(word)),
+        (how === 'line' && verbs.has(word)) ||
+        // A plan line in a picture may be cut in the middle of a word.
+        (how === 'line' && bare.endsWith(`${word}…`) && [...verbs].some((verb) => verb.startsWith(word))),
     )
   );
 }

@@ -1,5 +1,6 @@
 /** Converts the run on screen to and from links and files, and reports any problems with them. */
 import { beginScenario, fetchPlugin } from '#app/scenarios/open-scenario.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { isExercisePlayer } from '#app/exercises/exercise-status.ts';
 import { comparisonOf } from '#app/compare/comparison-status.ts';
@@ -14,6 +15,7 @@ import type { Opened, Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
+import { splitLanguage } from './link-language.ts';
 import { screenPlaceOf, showScreenOfLink } from './screen-place.ts';
 import { scenarioIdOf } from './scenario-id.ts';
 import { parseCodeAddress, parseScenarioAddress, type ScenarioAddress } from './site-address.ts';
@@ -34,10 +36,11 @@ async function openScenarioAddress(
   if (plugin === 'superseded' || plugin === 'failed') return plugin === 'superseded';
   const preset = presetNamed(plugin, scenario);
   if (preset === undefined) {
-    const { language } = lab.store.getState();
-    const { problems } = appStrings[language];
-    const detail = problems.unknownScenario(plugin.strings[language].name, scenario.slice(0, MAX_NAME_LENGTH));
-    lab.showProblem({ kind: 'link', title: problems.link, detail });
+    lab.showProblem((language) => {
+      const { problems } = appStrings[language];
+      const detail = problems.unknownScenario(plugin.strings[language].name, scenario.slice(0, MAX_NAME_LENGTH));
+      return { kind: 'link', title: problems.link, detail };
+    });
     return false;
   }
   if (guided) await beginScenario(lab, plugin, preset);
@@ -128,7 +131,11 @@ async function openRun(lab: Lab, plugins: readonly PluginSource[], text: string)
 }
 
 /** Opens a link's fragment. Returns false if no run was opened; any error has then been shown. */
-export async function openFragment(lab: Lab, plugins: readonly PluginSource[], fragment: string): Promise<boolean> {
+export async function openFragment(lab: Lab, plugins: readonly PluginSource[], link: string): Promise<boolean> {
+  const { language, rest: fragment } = splitLanguage(link);
+  if (language !== null) lab.screen.showLanguage(language);
+  const { comingLanguage } = lab.screen;
+  if (comingLanguage !== null && (await lab.fetched('', comingLanguage)) === null) return true;
   const scenario = parseScenarioAddress(fragment, plugins);
   if (scenario !== null) return openScenarioAddress(lab, plugins, scenario);
   const code = parseCodeAddress(fragment);
@@ -167,18 +174,16 @@ async function openWhatCanBe(
   kind: 'link' | 'file',
   led: string | null = null,
 ): Promise<boolean> {
-  const { language } = lab.store.getState();
   const { explain, shareStrings } = await loadShareStrings();
-  const { kept } = shareStrings[language];
-  const { problems, sentence } = appStrings[language];
-  const report = (loadError: NonNullable<Opened['loadError']>, rest: string): void =>
-    lab.showProblem({
-      kind,
-      title: problems[kind],
-      detail: `${sentence(explain(loadError, language))} ${rest}`,
+  type Kept = (typeof shareStrings.en)['kept'];
+  const report = (loadError: NonNullable<Opened['loadError']>, rest: (kept: Kept) => string): void =>
+    lab.showProblem((language) => {
+      const { problems, sentence } = appStrings[language];
+      const detail = joinSentences([sentence(explain(loadError, language)), rest(shareStrings[language].kept)]);
+      return { kind, title: problems[kind], detail };
     });
   if (opened.plugin === null) {
-    report(opened.loadError, kept.nothing);
+    report(opened.loadError, (kept) => kept.nothing);
     return false;
   }
   const { plugin, shared } = opened;
@@ -194,7 +199,9 @@ async function openWhatCanBe(
   const loadError = (await lab.openShared(plugin, shared, scenarioId)) ?? opened.loadError;
   const { length } = lab.store.getState();
   if (loadError !== null)
-    report(loadError, loadError.kind === 'differs' ? kept.whole : length > 1 ? kept.upTo(length - 1) : kept.scenario);
+    report(loadError, (kept) =>
+      loadError.kind === 'differs' ? kept.whole : length > 1 ? kept.upTo(length - 1) : kept.scenario,
+    );
   if (isGuided) await leadOn(lab, loadError === null ? place : null);
   return true;
 }

@@ -12,9 +12,11 @@ const MAX_NAME_LENGTH = 60;
 
 /** Returns false if no run was opened. Any error is then on screen. */
 export async function openCodeAddress(lab: Lab, address: CodeAddress): Promise<boolean> {
-  const { problems } = appStrings[lab.store.getState().language];
-  const refuse = (detail: string): false => {
-    lab.showProblem({ kind: 'link', title: problems.link, detail });
+  const refuse = (detail: (problems: typeof appStrings.en.problems) => string): false => {
+    lab.showProblem((language) => {
+      const { problems } = appStrings[language];
+      return { kind: 'link', title: problems.link, detail: detail(problems) };
+    });
     return false;
   };
   switch (address.kind) {
@@ -23,12 +25,12 @@ export async function openCodeAddress(lab: Lab, address: CodeAddress): Promise<b
     case 'example': {
       const { name, scenario } = address;
       if (isExampleName(name)) return openExample(lab, name, scenario ?? undefined);
-      return refuse(problems.unknownExample(name.slice(0, MAX_NAME_LENGTH), EXAMPLE_NAMES));
+      return refuse((problems) => problems.unknownExample(name.slice(0, MAX_NAME_LENGTH), EXAMPLE_NAMES));
     }
     case 'step': {
       const step = TRACK_STEPS.find((each) => String(numberOf(each)) === address.number);
       if (step !== undefined) return (await import('#app/track/open.ts')).openStep(lab, step);
-      return refuse(problems.unknownStep(address.number.slice(0, MAX_NAME_LENGTH), TRACK_STEPS.length));
+      return refuse((problems) => problems.unknownStep(address.number.slice(0, MAX_NAME_LENGTH), TRACK_STEPS.length));
     }
   }
 }

@@ -1,14 +1,25 @@
 /** Decides whether to show the introduction: only on a device's first visit, without a link and outside a frame. */
 const KEY = 'consensus-lab.opening';
+const UNFINISHED = 'unfinished';
 
 export function isFirstVisit({ hash, search }: Pick<Location, 'hash' | 'search'>, embedded: boolean): boolean {
   if (embedded || hash !== '') return false;
   if (new URLSearchParams(search).has('opening')) return true; // Forces the introduction, for example in a lecture.
   try {
-    // Visitors with stored preferences have used the lab before.
-    return localStorage.getItem(KEY) === null && localStorage.getItem('consensus-lab.preferences') === null;
+    const visit = localStorage.getItem(KEY);
+    // Other visitors with stored preferences have used the lab before.
+    return visit === UNFINISHED || (visit === null && localStorage.getItem('consensus-lab.preferences') === null);
   } catch {
     return false;
+  }
+}
+
+/** Keeps a preference that was chosen during the introduction from counting as an earlier visit. */
+export function rememberUnfinishedVisit(): void {
+  try {
+    if (localStorage.getItem(KEY) === null) localStorage.setItem(KEY, UNFINISHED);
+  } catch {
+    /* Storage is unavailable, so the preference was not stored either. */
   }
 }
 

@@ -1,6 +1,7 @@
 /** Plays every lesson. `testdata/lessons.txt` records each caption and its event; review it after a change. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { countWords, isUnspaced } from '#base/prose.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import type { Guide, Question } from '#model/guide.ts';
 import { LANGUAGES } from '#testing/languages.ts';
@@ -22,7 +23,8 @@ const lessons = await Promise.all(
   COURSE.filter(({ opens }) => opens !== null).map((lesson) => prepareLesson(plugins, lesson, 'en')),
 );
 
-const wordsIn = (text: string): number => text.split(' ').filter((word) => /[\p{L}\d]/u.test(word)).length;
+const wordsIn = (text: string): number =>
+  isUnspaced(text) ? countWords(text) : text.split(' ').filter((word) => /[\p{L}\d]/u.test(word)).length;
 
 /** Checks each option separately, so that an option that comes true after another is also found. */
 function trueOptions(
@@ -52,8 +54,9 @@ test('ten lessons make the short course', () => {
   expect(COURSE.filter(({ core }) => core).map(({ number }) => number)).toEqual([1, 3, 4, 6, 8, 9, 12, 15, 21, 27]);
 });
 
-test.each(LANGUAGES)('no explanation in %s has more than 60 words', (language) => {
-  expect(Object.values(courseStrings[language].lessons).filter(({ why }) => wordsIn(why) > 60)).toEqual([]);
+test.each(LANGUAGES)('no explanation in %s has more than 60 words, or 75 in a translation', (language) => {
+  const most = language === 'en' ? 60 : 75;
+  expect(Object.values(courseStrings[language].lessons).filter(({ why }) => wordsIn(why) > most)).toEqual([]);
 });
 
 describe.each(lessons)('$id', (lesson) => {

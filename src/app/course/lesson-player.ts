@@ -24,7 +24,7 @@ export interface OpenLesson extends PreparedLesson {
 
 export class LessonPlayer extends GuidePlayer {
   override readonly hasOpeningText: boolean;
-  readonly lesson: OpenLesson;
+  lesson: OpenLesson;
   /** True if this player shows the run in which a wrong option is right. */
   readonly isAlternative: boolean;
 

@@ -1,6 +1,6 @@
 /** Opens a lesson, or a link to one, as a run with its guide. */
 import type { PluginSource } from '#model/plugin.ts';
-import { availableLanguages, loadLanguageOrEnglish } from '#app/screen/languages.ts';
+import { followLanguage } from '#app/guide/guide-language.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { parsePlace, type GuidePlace } from '#app/guide/place.ts';
 import { resumed } from '#app/guide/resume.ts';
@@ -10,7 +10,7 @@ import { lessonNamed, type Lesson } from './course.ts';
 import { LessonPlayer, type OpenLesson } from './lesson-player.ts';
 import { beginsAnew, isRunOf } from './lesson-run.ts';
 import { placementLesson, stepAt, type PlacementLessonState } from './placement-status.ts';
-import { answerKey, prepareLesson } from './prepare.ts';
+import { answerKey, prepareLesson, prepareWithPlugin } from './prepare.ts';
 import { courseStrings } from './strings/en.ts';
 
 interface OpenOptions {
@@ -51,13 +51,12 @@ export async function openLessonLink(
   const place = parsePlace(parameters.get('lesson') ?? '');
   const wanted = lessonNamed(place.scenarioId);
   const hideWhy = parameters.get('hide') === 'why';
-  const language = availableLanguages().find((known) => known.toLowerCase() === parameters.get('lang')?.toLowerCase());
-  // Applies to this visit only, because a link must not change the user's preferences.
-  if (language !== undefined) lab.screen.store.setState({ language: await loadLanguageOrEnglish(language) });
   const opened = await openRun(`#${new URLSearchParams([...parameters].filter(([key]) => key !== 'lesson'))}`);
   if (wanted === undefined) {
-    const { cannotOpen, unknownLesson } = courseStrings[lab.store.getState().language];
-    lab.showProblem({ kind: 'link', title: cannotOpen, detail: unknownLesson(place.scenarioId.slice(0, 60)) });
+    lab.showProblem((language) => {
+      const { cannotOpen, unknownLesson } = courseStrings[language];
+      return { kind: 'link', title: cannotOpen, detail: unknownLesson(place.scenarioId.slice(0, 60)) };
+    });
     return opened;
   }
   if (wanted.opens === null) {
@@ -90,7 +89,7 @@ export async function openAlternative(
   await lab.open(lesson.plugin, scenario, null);
   const player = new LessonPlayer(lab, lesson, guide);
   player.store.setState({ answer: store.getState().answer });
-  shown(lab, player).begin();
+  shown(lab, player, option).begin();
 }
 
 /** Returns null if loading failed, in which case an error is shown, or if something else was opened in the meantime. */
@@ -123,9 +122,20 @@ async function resumeLesson(lab: Lab, lesson: OpenLesson, place: GuidePlace): Pr
   shown(lab, new LessonPlayer(lab, lesson)).resume({ ...before, marks });
 }
 
-function shown(lab: Lab, player: LessonPlayer): LessonPlayer {
+/** `option` is given if the player shows the run in which that option is right. */
+function shown(lab: Lab, player: LessonPlayer, option?: number): LessonPlayer {
   endGuide(lab);
   guideOf(lab).setState(player, true);
+  const { lesson } = player;
+  followLanguage(
+    lab,
+    lesson.language,
+    (language) => prepareWithPlugin(lesson.plugin, lessonNamed(lesson.id)!, language),
+    (translated) => {
+      player.lesson = { ...lesson, ...translated, key: { ...answerKey(translated), right: lesson.key.right } };
+      player.translate((option === undefined ? translated : alternativeOf(translated, option)!).guide);
+    },
+  );
   return player;
 }
 

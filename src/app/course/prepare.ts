@@ -16,6 +16,7 @@ import type { LessonTexts } from './strings/en-lessons.ts';
 import { courseStrings } from './strings/en.ts';
 
 export interface PreparedLesson extends Lesson, LessonTexts {
+  readonly language: Language;
   readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
   readonly until: Millis;
@@ -28,10 +29,18 @@ export async function prepareLesson(
   lesson: Lesson,
   language: Language,
 ): Promise<PreparedLesson> {
+  assert(lesson.opens !== null, `the lesson ${lesson.id} has no run`);
+  const [protocol] = lesson.opens.split('/');
+  return prepareWithPlugin(await plugins.find((source) => source.name === protocol)!.load(), lesson, language);
+}
+
+export async function prepareWithPlugin(
+  plugin: ProtocolPlugin,
+  lesson: Lesson,
+  language: Language,
+): Promise<PreparedLesson> {
   const { id, opens, changes } = lesson;
-  assert(opens !== null, `the lesson ${id} has no run`);
-  const [protocol, name = ''] = opens.split('/');
-  const plugin = await plugins.find((source) => source.name === protocol)!.load();
+  const [, name = ''] = opens!.split('/');
   const { scenario, until } = presetNamed(plugin, name)!;
   const written = (await plugin.guides?.())?.[language][name];
   const { question, stops, tasks } = lessonGuide(id, language, written);
@@ -39,6 +48,7 @@ export async function prepareLesson(
   return {
     ...lesson,
     ...courseStrings[language].lessons[id],
+    language,
     plugin,
     scenario: changes === undefined ? scenario : varied(scenario, changes),
     until,

@@ -7,6 +7,7 @@ import type { Lab } from '#app/lab.ts';
 import { CodeError, lineIn, ownCode } from '#model/own-name.ts';
 import type { TestResult, Tests } from '#model/own-tests.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
+import { errorSentence, sentenceIn } from '#model/sentence.ts';
 import {
   deleteFile,
   isOnlyInMemory,
@@ -175,10 +176,8 @@ export class Editor {
   }
 
   fail(source: string, error: unknown): void {
-    const { reason, line } =
-      error instanceof CodeError
-        ? error
-        : { reason: error instanceof Error ? error.message : String(error), line: null };
+    const { said, line } = error instanceof CodeError ? error : { said: errorSentence(error), line: null };
+    const reason = sentenceIn(said, this.lab.store.getState().language);
     this.store.setState({ failure: { source, reason, line } });
   }
 

@@ -1,9 +1,14 @@
 /** The editor's Tests tab: runs the tests in a worker, and opens the run of one that failed. */
 import { guideOf } from '#app/guide/guide-status.ts';
 import { failureText } from '#app/plugins/test-failure.ts';
+import { getOwn } from '#base/own.ts';
+import { verifyStrings } from '#checks/verify/strings/en.ts';
+import { problemText, testProblem } from '#checks/verify/test-problem.ts';
 import { verifyInWorker } from '#hosts/own/verifier.ts';
-import type { TestResult } from '#model/own-tests.ts';
+import type { Language } from '#model/language.ts';
+import { RANDOM_RUNS, type OwnPlugin, type Test, type TestFailure, type TestResult } from '#model/own-tests.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
+import { translateCodeError } from './code-error-text.ts';
 import type { Editor, Suite, TestRun } from './editor.ts';
 import { loadTrusted } from './trust.ts';
 
@@ -26,9 +31,11 @@ export async function runTests(editor: Editor): Promise<void> {
   });
   // A failure is explained by the plugin, which has to be loaded first. The results still appear in order.
   let shown = Promise.resolve();
-  const show = async (result: TestResult): Promise<void> => {
-    const { failure } = result;
-    const message = failure && failureText(await loadTrusted(lab, source), lab.store.getState().language, failure);
+  const language = (): Language => lab.store.getState().language;
+  const show = async ({ title, hint, failure }: TestResult): Promise<void> => {
+    const test = getOwn(suite?.tests ?? {}, title);
+    const message = failure && explainFailure(await loadTrusted(lab, source), failure, test, language());
+    const result = { title: translated(title, language()), hint: hint && translated(hint, language()), failure };
     update(({ results, messages }) => ({ results: [...results, result], messages: [...messages, message], runs: 0 }));
   };
   try {
@@ -36,7 +43,7 @@ export async function runTests(editor: Editor): Promise<void> {
       { source, ...(suite !== null && { tests: suite.tests, graded: true }) },
       {
         signal,
-        onStart: (titles) => update(() => ({ titles })),
+        onStart: (titles) => update(() => ({ titles: titles.map((title) => translated(title, language())) })),
         onProgress: (runs) => update(() => ({ runs })),
         onResult: (result) => (shown = shown.then(() => show(result))),
       },
@@ -49,6 +56,28 @@ export async function runTests(editor: Editor): Promise<void> {
     store.setState({ tests: null });
     editor.fail(source, error);
   }
+}
+
+/** The worker writes the titles and hints of the tests that it adds in English. Any other text is returned as it is. */
+function translated(text: string, language: Language): string {
+  const textsOf = ({ randomRuns, hiddenState }: typeof verifyStrings.en) => [
+    randomRuns(RANDOM_RUNS),
+    hiddenState.title,
+    hiddenState.hint,
+  ];
+  return textsOf(verifyStrings[language])[textsOf(verifyStrings.en).indexOf(text)] ?? text;
+}
+
+/** The worker reports exceptions, and why a suite's `test` cannot be run, in English. */
+function explainFailure(plugin: OwnPlugin, failure: TestFailure, test: Test | undefined, language: Language): string {
+  const problem = failure.kind === 'unsuitable' && test !== undefined ? testProblem(test, plugin, true) : null;
+  const { error } = failure.params;
+  const params = {
+    ...failure.params,
+    ...(problem !== null && { why: problemText(problem, language) }),
+    ...(typeof error === 'string' && { error: translateCodeError(error, language) }),
+  };
+  return failureText(plugin, language, { ...failure, params });
 }
 
 export function stopTests(editor: Editor): void {

@@ -9,6 +9,7 @@ import type { Lab } from '#app/lab.ts';
 import { watchAttempt, type Standing } from './attempt.ts';
 import { lastSeq, OTHERWISE, traceOf, type Exercise } from './exercise.ts';
 import { changeableNames } from './start-change.ts';
+import { exerciseStrings } from './strings/en.ts';
 
 export interface ExerciseState extends Standing {
   /** `watching` means that the run is playing up to the answer. */
@@ -20,7 +21,7 @@ export interface ExerciseState extends Standing {
 const FUTILE_ACTIONS = 5;
 
 export class ExercisePlayer implements GuideControls {
-  readonly exercise: Exercise;
+  exercise: Exercise;
   readonly guide = { stops: [], tasks: [], end: { saw: [], next: [] } };
   /** The question and its answer, in the form that all guides use. */
   readonly store: StoreApi<GuideState>;
@@ -50,7 +51,17 @@ export class ExercisePlayer implements GuideControls {
   begin(): void {
     const { lab } = this;
     guideOf(lab).setState(this, true);
-    this.subscriptions = [lab.store.subscribe(() => this.follow()), guideOf(lab).subscribe(() => this.end())];
+    this.subscriptions = [
+      lab.store.subscribe(({ language }, before) => (language === before.language ? this.follow() : this.translate())),
+      guideOf(lab).subscribe(() => this.end()),
+    ];
+  }
+
+  /** Only challenges have translations. An exercise stays in the words of its author. */
+  private translate(): void {
+    const { challenge } = this.exercise;
+    const { challenges } = exerciseStrings[this.lab.store.getState().language];
+    if (challenge !== null) this.exercise = { ...this.exercise, ...challenges[challenge.id] };
   }
 
   get address(): string {

@@ -30,11 +30,11 @@ export async function openExercise(
   const isDeclined = !isReadable && sentenceIn(exercise, language) === explain({ kind: 'declined' }, language);
   const hasRun = !isDeclined && ((await openRun?.()) ?? false);
   if (!isReadable) {
-    lab.showProblem({
+    lab.showProblem((shown) => ({
       kind: 'link',
-      title: exerciseStrings[language].notOpened,
-      detail: appStrings[language].sentence(sentenceIn(exercise, language)),
-    });
+      title: exerciseStrings[shown].notOpened,
+      detail: appStrings[shown].sentence(sentenceIn(exercise, shown)),
+    }));
     return hasRun;
   }
   const { problem } = lab.store.getState();

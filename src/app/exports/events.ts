@@ -5,6 +5,7 @@
 import { checkMoment, initialCheckState, type CheckState, type Excused, type Verdict } from '#checks/properties.ts';
 import { notGuaranteedText } from '#app/verdicts/outcome.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
+import { joinSentences } from '#base/prose.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
@@ -146,7 +147,8 @@ export function violationText({ plugin, language }: Spoken, { property, params }
 
 /** What went wrong, and why the protocol allows it. */
 export function excusedText(spoken: Spoken, { property, failure, exemption }: Excused): string {
-  return `${violationText(spoken, failure)} ${notGuaranteedText(spoken.plugin, spoken.language, property, exemption)}`;
+  const reason = notGuaranteedText(spoken.plugin, spoken.language, property, exemption);
+  return joinSentences([violationText(spoken, failure), reason]);
 }
 
 /** Returns a note's title, explanation and source. */

@@ -1,4 +1,5 @@
 /** Parses typed text as a plan line. `cut n1>n2` runs immediately, and `500ms crash leader` runs at that time. */
+import { toHalfWidth } from '#base/half-width.ts';
 import { resolveLine } from '#kernel/plan.ts';
 import { parseAlias, zoneIn, type Choice } from '#model/choice.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -19,7 +20,7 @@ export interface TypedLine {
 /** Returns an error message if the line cannot be executed, or null if the text is not a plan line. */
 export function typedLine(state: LabState, typed: string): TypedLine | string | null {
   const line = typed.trim();
-  const [first = '', second = '', ...rest] = line.split(/\s+/);
+  const [first = '', second = '', ...rest] = toHalfWidth(line).split(/\s+/);
   const timed = millisIn(first) !== null && isVerb(second);
   if (!timed && !isVerb(first)) return null;
   const read = readLine(state, line, timed);

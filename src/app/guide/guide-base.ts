@@ -6,6 +6,7 @@ import type { Moment } from '#model/world.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import { stopsOf } from './guide-display.ts';
+import { translateDisplay, translatorBetween } from './translate-captions.ts';
 import { GuideSnapshots } from './guide-snapshots.ts';
 import { INITIAL_PROGRESS, INITIAL_STATE } from './guide-state.ts';
 import type { GuideDisplay, GuideOptions, GuideState } from './guide-state.ts';
@@ -17,7 +18,7 @@ import { STOP_TIMEOUT_MS } from './pace.ts';
 
 export abstract class GuideBase {
   readonly store: StoreApi<GuideState> = createStore(() => INITIAL_STATE);
-  readonly guide: Guide;
+  guide: Guide;
   readonly marks = new GuideSnapshots();
   protected readonly lab: Lab;
   protected readonly options: GuideOptions;
@@ -52,6 +53,17 @@ export abstract class GuideBase {
     this.rest();
     this.store.setState({ stands });
     if (stands !== null) this.timer = setTimeout(() => this.goOn(), stands);
+  }
+
+  /** Continues with the same guide in another language. The run, the position and the timers are not affected. */
+  translate(guide: Guide): void {
+    const translate = translatorBetween(this.guide, guide);
+    this.guide = guide;
+    this.marks.translate(translate);
+    this.store.setState((state) => ({
+      ...translateDisplay(state, translate),
+      offers: state.offers.map((offer) => ({ ...offer, text: translate(offer.text) })),
+    }));
   }
 
   protected rest(): void {

@@ -8,7 +8,11 @@ import { questionAt, withNames } from './names.ts';
 type At = Pick<RunState, 'branch' | 'cursor'>;
 
 export function shownAtBeginning(guide: Guide, at: At): GuideDisplay {
-  return { ...EMPTY_DISPLAY, question: guide.question?.before === 0 ? questionAt(guide, at) : null };
+  return {
+    ...EMPTY_DISPLAY,
+    say: guide.opening ?? '',
+    question: guide.question?.before === 0 ? questionAt(guide, at) : null,
+  };
 }
 
 /** `asked` is the open question, if any, and `answer` is the user's answer to it. */

@@ -3,6 +3,7 @@ import type { Trace } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
+import { translateDisplay } from './translate-captions.ts';
 import type { Progress, GuideDisplay } from './guide-state.ts';
 import { rankOf, type Rank } from './steps.ts';
 
@@ -57,6 +58,10 @@ export class GuideSnapshots {
       .filter(({ shown, progress }) => shown.phase !== 'going' || (fromStart && rankOf(progress) === 0))
       .toSorted((a, b) => rankOf(a.progress) - rankOf(b.progress))
       .findLast(({ progress }) => rankOf(progress) <= rank);
+  }
+
+  translate(translate: (text: string) => string): void {
+    this.marks = this.marks.map((mark) => ({ ...mark, shown: translateDisplay(mark.shown, translate) }));
   }
 
   /** After `returnTo`: forgets what came after `mark`, and moves the snapshots to the replayed run if there is one. */

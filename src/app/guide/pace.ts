@@ -2,6 +2,7 @@
  * The speed of a guided run: fast while idle, and slow while messages are in flight. The upcoming events set the speed,
  * rather than the guide's author, so that any scenario, seed or user action is easy to follow.
  */
+import { countWords } from '#base/prose.ts';
 import type { Stop } from '#model/guide.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Arrival } from './look-ahead.ts';
@@ -71,7 +72,7 @@ export function durationOf({ at, way }: Arrival, pace: Pace): number {
  * continues.
  */
 export function readingTime(text: string, last = false): number {
-  return 1_000 + (last ? 400 : 240) * text.split(' ').length; // "x = 1" counts as one word, because its spaces are non-breaking.
+  return 1_000 + (last ? 400 : 240) * countWords(text); // "x = 1" counts as one word, because its spaces are non-breaking.
 }
 
 /**
@@ -80,6 +81,6 @@ export function readingTime(text: string, last = false): number {
  */
 export function pauseTime(say: string, more: string, next: Stop | null): Millis {
   const aWord = next === null || next.here === true ? 240 : 100;
-  const whole = readingTime(say, next === null) + (more === '' ? 0 : aWord * more.split(' ').length);
+  const whole = readingTime(say, next === null) + (more === '' ? 0 : aWord * countWords(more));
   return Math.min(whole, LONGEST_STAND_MS);
 }

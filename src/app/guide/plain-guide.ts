@@ -2,6 +2,7 @@
  * Generates a guide for a run that has no written one. It shows the description, the key events and the violated
  * property. If a rule is off, it also shows where that matters and offers the same run with the rule on.
  */
+import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { listedScenarios, type ScenarioPreset } from '#model/scenario-preset.ts';
@@ -93,10 +94,10 @@ function* guiding(guided: GuidedRun, language: Language, { title, text, next }: 
   if (missed?.difference != null) {
     const { seq } = missed.difference;
     stops.keyEvents(seq, MOST.before);
-    const why = text === missed.demands ? '' : `${plainStrings[language].ruleOff(missed.title)} `;
+    const why = text === missed.demands ? [] : [plainStrings[language].ruleOff(missed.title)];
     stops.add(seq, {
       say: sentenceOf(branch, missed.difference, language),
-      ...more(`${why}${missed.difference.text}`),
+      ...more(joinSentences([...why, missed.difference.text])),
     });
     stops.keyEvents(point, MOST.after);
   } else stops.keyEvents(point, MOST.whole);

@@ -1,4 +1,5 @@
 /** Describes moments in one sentence each, and picks the stops for generated guides. */
+import { countWords, firstSentence } from '#base/prose.ts';
 import { goalTest } from '#checks/goals/goals.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -40,7 +41,7 @@ const LONG = 32;
 
 /** Returns the whole text if it fits in the second line, or else its first sentence. */
 export function shortened(text: string): string {
-  return text.split(' ').length <= LONG ? text : (text.split(/(?<=[.?!]) (?=\p{Lu})/u)[0] ?? text);
+  return countWords(text) <= LONG ? text : firstSentence(text);
 }
 
 /** A moment's caption and an optional second line. `noted` is the note that it describes, or null. */

@@ -4,6 +4,7 @@ import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Guide } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Lab } from '#app/lab.ts';
+import { followLanguage } from './guide-language.ts';
 import { GuidePlayer } from './guide-player.ts';
 import type { GuideOptions } from './guide-state.ts';
 import { guideOf } from './guide-status.ts';
@@ -21,10 +22,10 @@ export async function startGuide(
   { goesOn = false }: Partial<GuideOptions> = {},
   said: GuidePlace | null = null,
 ): Promise<GuidePlayer | null> {
-  const { plugin, scenarioId: id, language } = lab.store.getState();
+  const { plugin, scenarioId: id } = lab.store.getState();
   const preset = plugin.scenarios.find((other) => other.id === id);
   if (preset === undefined) return null;
-  return lead(lab, guideFor(plugin, preset, language), { goesOn, until: preset.until }, said);
+  return lead(lab, (language) => guideFor(plugin, preset, language), { goesOn, until: preset.until }, said);
 }
 
 /**
@@ -32,25 +33,27 @@ export async function startGuide(
  * meantime.
  */
 export async function startViolation(lab: Lab, property: string): Promise<GuidePlayer | null> {
-  const { plugin, language, branch } = lab.store.getState();
+  const { plugin, branch } = lab.store.getState();
   const until = branch.moments.at(-1)!.world.now;
   const run = { plugin, trace: lab.trace(), until, violates: property };
-  return lead(
-    lab,
-    made().then(({ guideWithoutRule }) => guideWithoutRule(run, language)),
-    { goesOn: false, until },
-  );
+  return lead(lab, (language) => made().then(({ guideWithoutRule }) => guideWithoutRule(run, language)), {
+    goesOn: false,
+    until,
+  });
 }
 
-/** Starts this guide for the run on screen. Returns null if another run was opened in the meantime. */
+/**
+ * Starts a guide for the run on screen. `make` is called again whenever the language changes. Returns null if another run
+ * was opened in the meantime.
+ */
 export async function lead(
   lab: Lab,
-  coming: Promise<Guide>,
+  make: (language: Language) => Promise<Guide>,
   options: Omit<GuideOptions, 'ended'>,
   said: GuidePlace | null = null,
 ): Promise<GuidePlayer | null> {
-  const { branch } = lab.store.getState();
-  const guide = await coming;
+  const { branch, language } = lab.store.getState();
+  const guide = await make(language);
   const before =
     said === null ? null : await (await import('./resume.ts')).resumed(guide, lab.store.getState(), said, options);
   if (lab.store.getState().branch !== branch) return null;
@@ -64,6 +67,7 @@ export async function lead(
   guided.setState(player, true);
   if (before === null) player.begin();
   else player.resume(before);
+  followLanguage(lab, language, make, (translated) => player.translate(translated));
   return player;
 }
 

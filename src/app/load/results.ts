@@ -1,5 +1,6 @@
 /** What the load test page says about a measurement, and the files that it exports. */
 import { propertyTitle } from '#app/plugins/property-strings.ts';
+import { joinSentences } from '#base/prose.ts';
 import { bucketsCsv, reportJson, sweepCsv } from '#checks/measure/export.ts';
 import { measureStrings } from '#checks/measure/strings/strings.ts';
 import { theoryCurve } from '#checks/measure/theory.ts';
@@ -60,7 +61,7 @@ export function curveOf({ measurable }: ProtocolPlugin, scenario: Scenario, lang
   if (model === null) return { ...sweep, isAutomatic: false, theory: null };
   const curve = theoryCurve(model);
   const fit = strings.theory[model.caveats.length === 0 ? 'exact' : 'inexact'](curve.name);
-  const theory = { ...curve, fit, caveats: model.caveats.map((caveat) => strings.caveats[caveat]).join(' ') };
+  const theory = { ...curve, fit, caveats: joinSentences(model.caveats.map((caveat) => strings.caveats[caveat])) };
   return { ...sweep, isAutomatic: curve.capacity <= MAX_AUTOMATIC_CAPACITY, theory };
 }
 

@@ -1,4 +1,5 @@
 /** Explains why a test of a user's protocol failed. */
+import { withLabel } from '#base/prose.ts';
 import { NODE_THREW } from '#checks/properties.ts';
 import { verifyStrings } from '#checks/verify/strings/en.ts';
 import type { Language } from '#model/language.ts';
@@ -16,7 +17,7 @@ export function failureText(
     case 'violation':
       return property === NODE_THREW
         ? failures.threw(String(params['node']), String(params['error']))
-        : `${property}: ${violationText(plugin, language, property!, params)}`;
+        : withLabel(property!, violationText(plugin, language, property!, params));
     case 'goal':
       return failures.goal(String(params['goal']));
     case 'not-violated':

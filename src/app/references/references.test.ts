@@ -25,6 +25,11 @@ function unknownIn(text: string): readonly string[] {
 /** Matches citations like 'Herlihy and Wing 1990'. */
 const AUTHORS = /\p{Lu}\p{Ll}+(?:,? (?:and|&|et|al\.|others|\p{Lu}\p{L}+))* (?:19|20)\d\d(?!\d)/gu;
 
+test('a citation in a Chinese text needs no spaces, and ends at full-width punctuation', () => {
+  const cited = partsOf('依据Raft §5.2；另见（Raft §5.4）。').filter(({ reference }) => reference !== null);
+  expect(cited.map(({ text }) => text)).toEqual(['Raft §5.2', 'Raft §5.4']);
+});
+
 test('each part of a citation names an entry', () => {
   expect(sources.length).toBeGreaterThan(400);
   const parts = [...new Set(sources)].flatMap((source) => source.split('; '));

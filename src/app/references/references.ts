@@ -51,10 +51,10 @@ const byName = new Map(
 
 /** Matches whole words only, longest names first, because 'Skeen ’82' and 'Skeen' are different works. */
 const NAMES = new RegExp(
-  `(?<![\\p{L}\\d/])(?:${[...byName.keys()]
+  `(?<![\\p{sc=Latin}\\d/])(?:${[...byName.keys()]
     .toSorted((a, b) => b.length - a.length)
     .map((name) => `(?:${name.replaceAll(/[.*+?^$(){}|[\]\\]/g, '\\$&').replace('…', '\\w+')})`)
-    .join('|')})(?![\\p{L}\\d])`,
+    .join('|')})(?![\\p{sc=Latin}\\d])`,
   'gu',
 );
 
@@ -67,8 +67,8 @@ export function partsOf(text: string): readonly Part[] {
   let end = 0;
   const found = [...text.matchAll(NAMES)];
   for (const [index, match] of found.entries()) {
-    const [whole = ''] = text.slice(match.index, found[index + 1]?.index).split(';');
-    const citation = whole.replace(/[\s,.)]+$/, '');
+    const [whole = ''] = text.slice(match.index, found[index + 1]?.index).split(/[;；。）]/);
+    const citation = whole.replace(/[\s,.)，、]+$/, '');
     // Only the source code entry has a wildcard name.
     const reference = byName.get(match[0]) ?? byName.get('….java')!;
     parts.push({ text: text.slice(end, match.index), reference: null }, { text: citation, reference });

@@ -1,6 +1,7 @@
 /** Generates a question from a new variant of a scenario, as a guide for the guide player. */
 import { firstBranch, type Branch } from '#app/run/branch.ts';
 import { playOn } from '#app/exercises/play-on.ts';
+import { joinSentences } from '#base/prose.ts';
 import { Rng } from '#base/rng.ts';
 import type { Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -128,7 +129,7 @@ function conditionsOf({ plugin, scenario }: Branch, kind: QuestionKind, language
     const value = String(scenario.config[key] as string | number);
     return strings.setting(settings[key]?.title ?? key, values[value] ?? value);
   });
-  return [...set, ...(off.length === 0 ? [] : [strings.rulesOff(off)])].join(' ');
+  return joinSentences([...set, ...(off.length === 0 ? [] : [strings.rulesOff(off)])]);
 }
 
 function guideOf(branch: Branch, question: FitQuestion, language: Language): Guide {

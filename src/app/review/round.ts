@@ -5,6 +5,8 @@ import { guideOf } from '#app/guide/guide-status.ts';
 import { resultInSlices } from '#app/guide/in-slices.ts';
 import { lead } from '#app/guide/start.ts';
 import type { Lab } from '#app/lab.ts';
+import type { Guide } from '#model/guide.ts';
+import type { Language } from '#model/language.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { drawQuestion, endOf, type DrawnQuestion } from './draw.ts';
 import { lessonQuestion } from './lesson-question.ts';
@@ -12,7 +14,7 @@ import { dueLessons, ROUND } from './schedule.ts';
 import { reviewStrings } from './strings/en.ts';
 
 interface Item {
-  readonly draw: () => Promise<DrawnQuestion | null>;
+  readonly draw: (language: Language) => Promise<DrawnQuestion | null>;
   /** The lesson that it reviews. */
   readonly lesson?: Lesson;
 }
@@ -29,25 +31,25 @@ export function askAboutLessons(
   lessons: readonly Lesson[],
   seed: number,
 ): Promise<void> {
-  const { language } = lab.store.getState();
   rounds.set(
     lab,
-    lessons
-      .slice(0, ROUND)
-      .map((lesson, i) => ({ lesson, draw: () => lessonQuestion(plugins, lesson, seed + i * SEED_STEP, language) })),
+    lessons.slice(0, ROUND).map((lesson, i) => ({
+      lesson,
+      draw: (language) => lessonQuestion(plugins, lesson, seed + i * SEED_STEP, language),
+    })),
   );
   return askNext(lab);
 }
 
 /** Asks about the scenario on screen, even if it came from a link or a file. */
 export function askAboutScenario(lab: Lab, seed: number): Promise<void> {
-  const { plugin, language, branches } = lab.store.getState();
+  const { plugin, branches } = lab.store.getState();
   const { scenario } = branches[0]!;
   const source = { plugin, scenario, until: endOf(scenario), preferred: [] };
   rounds.set(
     lab,
     Array.from({ length: ROUND }, (_, i) => ({
-      draw: () => resultInSlices(drawQuestion(source, seed + i * SEED_STEP, language)),
+      draw: (language) => resultInSlices(drawQuestion(source, seed + i * SEED_STEP, language)),
     })),
   );
   return askNext(lab);
@@ -57,10 +59,11 @@ export function askAboutScenario(lab: Lab, seed: number): Promise<void> {
 export async function askNext(lab: Lab): Promise<void> {
   const [item, ...rest] = rounds.get(lab) ?? [];
   if (item === undefined) return;
-  const strings = reviewStrings[lab.store.getState().language];
+  const drawnIn = lab.store.getState().language;
+  const strings = reviewStrings[drawnIn];
   const drawn = await lab.fetched(
     '',
-    item.draw().then(
+    item.draw(drawnIn).then(
       (question) => question ?? strings.noQuestion,
       (error: unknown) => strings.notLoaded(error instanceof Error ? error.message : String(error)),
     ),
@@ -70,22 +73,26 @@ export async function askNext(lab: Lab): Promise<void> {
     return lab.showProblem({ kind: 'exhibit', ...drawn });
   }
   rounds.set(lab, rest);
-  const { plugin, scenario, guide, until } = drawn;
-  const next = [
-    ...(rest.length > 0 ? [{ text: strings.next(rest.length), opens: 'review' }] : []),
-    { text: strings.back, opens: '#learn' },
-  ];
+  const { plugin, scenario, until } = drawn;
   guideOf(lab).setState('coming', true);
   await lab.open(plugin, scenario, null);
-  const player = await lead(lab, Promise.resolve({ ...guide, end: { ...guide.end, next } }), {
-    goesOn: false,
-    showsSetUp: true,
-    until,
-  });
-  if (player?.store.getState().say === '') player.store.setState({ say: strings.watch });
+  // The same seed draws the same question in every language.
+  const make = async (language: Language): Promise<Guide> =>
+    framed((language === drawnIn ? drawn : (await item.draw(language))!).guide, rest.length, language);
+  const player = await lead(lab, make, { goesOn: false, showsSetUp: true, until });
   player?.store.subscribe(({ answer }, before) => {
     if (answer !== before.answer && item.lesson !== undefined) record(lab, item.lesson);
   });
+}
+
+/** Adds the text before a question, and the buttons after it. `left` is the number of questions that follow. */
+function framed(guide: Guide, left: number, language: Language): Guide {
+  const strings = reviewStrings[language];
+  const next = [
+    ...(left > 0 ? [{ text: strings.next(left), opens: 'review' }] : []),
+    { text: strings.back, opens: '#learn' },
+  ];
+  return { ...guide, opening: strings.watch, end: { ...guide.end, next } };
 }
 
 /** Any answer counts as a review, but practising before the due date does not. */

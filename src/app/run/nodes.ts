@@ -5,7 +5,9 @@
 import { HostError, type Host, type HostErrorKind } from '#hosts/nodes/host.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import type { BegunStep } from '#kernel/begin.ts';
-import type { NodeId, Protocol } from '#model/protocol.ts';
+import type { NodeAnswer } from '#kernel/commit.ts';
+import { compute } from '#kernel/kernel.ts';
+import type { Effect, NodeId, Protocol } from '#model/protocol.ts';
 import type { Branch } from './branch.ts';
 
 export class Nodes {
@@ -35,7 +37,7 @@ export class Nodes {
     try {
       if (this.embodied?.branch !== branch || this.embodied.length !== moments.length) await this.host.resume(before);
       return this.host.executeNow === undefined
-        ? await this.host.execute(call!, world)
+        ? withOwnSentences(await this.host.execute(call!, world), plugin.protocol, { call, world })
         : this.host.executeNow(call!, world);
     } catch (error) {
       if (this.host.kind === 'in-place' || !(error instanceof HostError)) throw error;
@@ -61,4 +63,25 @@ export class Nodes {
   dispose(): void {
     this.host.dispose();
   }
+}
+
+/** A node gives the reason for rejecting a command as a `Sentence`, in the parameter `why` of a note. */
+function hasSentence(effect: Effect<unknown, unknown>): boolean {
+  return effect.type === 'note' && Object.hasOwn(Object(effect.with['why']) as object, 'en');
+}
+
+/**
+ * A sentence from a worker cannot be translated. A step is a pure function, so repeating it here gives equal notes, with
+ * sentences that can.
+ */
+function withOwnSentences(
+  answer: NodeAnswer | null,
+  protocol: Protocol,
+  { call, world }: Pick<BegunStep, 'call' | 'world'>,
+): NodeAnswer | null {
+  if (answer === null || 'error' in answer || !answer.step[1].some(hasSentence)) return answer;
+  const again = compute(protocol, world, call!);
+  if (again === null || 'error' in again) return answer;
+  const [state, effects] = answer.step;
+  return { step: [state, effects.map((effect, index) => (hasSentence(effect) ? again.step[1][index]! : effect))] };
 }

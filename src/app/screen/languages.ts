@@ -1,9 +1,15 @@
-/** The languages that the page offers. A translation is downloaded only when a reader needs it. */
-import { addLanguage, FIXED_LANGUAGE, type Language, type Translation } from '#model/language.ts';
+/**
+ * The languages that the page offers. A reader downloads only the language on screen, and only its tables for the code
+ * that the page has loaded.
+ */
+import { addLanguage, declaredTables, FIXED_LANGUAGE, type Language, type Translation } from '#model/language.ts';
 
 export type TranslationLoaders = { readonly [tag: string]: () => Promise<Translation> };
 
 let loaders: TranslationLoaders = {};
+let requested: Language = FIXED_LANGUAGE;
+/** The translation on screen and the one that is about to replace it. */
+const inUse = new Map<Language, Translation>();
 
 export function provideTranslations(provided: TranslationLoaders): void {
   loaders = provided;
@@ -13,9 +19,27 @@ export function availableLanguages(): readonly Language[] {
   return [FIXED_LANGUAGE, ...(Object.keys(loaders) as Language[])];
 }
 
-/** Loads an available language. Rejects if the download fails. */
+/** Call this before every change of language, even to English. Rejects if the download fails. */
 export async function loadLanguage(language: Language): Promise<void> {
-  if (language !== FIXED_LANGUAGE) addLanguage(language, await loaders[language]!());
+  requested = language;
+  if (language !== FIXED_LANGUAGE && !inUse.has(language)) {
+    const translation = await loaders[language]!();
+    addLanguage(language, translation);
+    inUse.set(language, translation);
+  }
+  await inUse.get(language)?.load([...declaredTables().keys()]);
+  if (requested !== language) return;
+  for (const other of inUse.keys()) if (other !== language) inUse.delete(other);
+}
+
+/**
+ * Delays a module that was loaded with `import()` until its string tables are translated, because tables are read
+ * synchronously. `src/tools/translations/plugin.ts` adds this to every such import. A table that fails to load stays English.
+ */
+export function withTranslatedTables<T>(module: T): T | Promise<T> {
+  if (inUse.size === 0) return module;
+  const names = [...declaredTables().keys()];
+  return Promise.allSettled([...inUse.values()].map((translation) => translation.load(names))).then(() => module);
 }
 
 /** Loads a language and returns it, or returns English if the download fails. */

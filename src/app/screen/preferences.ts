@@ -30,16 +30,30 @@ export function storedPreferences(): Preferences {
   }
 }
 
-/** The reader's chosen language, or else the first of the browser's languages (`zh-TW`, `en`) that is available. */
+/** The reader's chosen language, or else the first of the browser's languages that is available. */
 export function languageFor({ language }: Preferences, browser: readonly string[]): Language {
-  if (language !== null) return language;
-  const main = (tag: string): string => tag.split('-')[0]!;
+  return language ?? browser.map((tag) => matchLanguage(tag)).find((found) => found !== null) ?? FIXED_LANGUAGE;
+}
+
+/** Returns the available language with this tag's language and script, so `zh-CN` matches `zh-Hans` and `zh-TW` does not. */
+export function matchLanguage(tag: string): Language | null {
   const languages = availableLanguages();
-  for (const tag of browser) {
-    const found = languages.find((one) => one === tag) ?? languages.find((one) => main(one) === main(tag));
-    if (found !== undefined) return found;
+  const wanted = languageAndScript(tag);
+  return (
+    languages.find((one) => one.toLowerCase() === tag.toLowerCase()) ??
+    languages.find((one) => languageAndScript(one) === wanted) ??
+    null
+  );
+}
+
+/** Returns null if the text is not a language tag. */
+function languageAndScript(tag: string): string | null {
+  try {
+    const { language, script } = new Intl.Locale(tag.replaceAll('_', '-')).maximize();
+    return `${language}-${script}`;
+  } catch {
+    return null;
   }
-  return FIXED_LANGUAGE;
 }
 
 /** Saves preferences whenever they change. If storage is blocked, they are kept in memory. */

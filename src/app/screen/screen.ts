@@ -5,14 +5,22 @@
  */
 import { createActor, fromPromise } from 'xstate';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { FIXED_LANGUAGE, loadedLanguages, type Language } from '#model/language.ts';
+import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
 import { LIMITS, type World } from '#model/world.ts';
 import { violatesAt, type Branch } from '#app/run/branch.ts';
 import { CLOSED, type Drawers } from './drawers.ts';
 import { loadLanguage } from './languages.ts';
 import { playback } from './playback.ts';
-import { DEFAULT_PREFERENCES, momentOf, type Preferences, type ScreenState, type Mode } from '#app/state.ts';
+import { problemIn, type ProblemInLanguage } from './problem.ts';
+import {
+  DEFAULT_PREFERENCES,
+  momentOf,
+  type Preferences,
+  type Problem,
+  type ScreenState,
+  type Mode,
+} from '#app/state.ts';
 import type { Outcome } from '#app/run/advance.ts';
 import type { Run } from '#app/run/run.ts';
 import { MAX_STORED_MB, storesTooMuch } from '#app/run/stored-size.ts';
@@ -46,6 +54,8 @@ interface PaceOfFrame {
 export class Screen {
   readonly store: StoreApi<ScreenState>;
   readonly drawers: StoreApi<Drawers>;
+  /** Resolves when the requested language is on screen or has failed to load. Null if none is loading. */
+  comingLanguage: Promise<void> | null = null;
   private runs: readonly Run[] = [];
   private readonly actor;
   private tail: Promise<unknown> = Promise.resolve();
@@ -133,18 +143,31 @@ export class Screen {
 
   setPreferences(change: Partial<Preferences>): void {
     this.store.setState(({ preferences }) => ({ preferences: { ...preferences, ...change } }));
-    if (change.language != null) void this.switchLanguage(change.language);
+    if (change.language != null) this.showLanguage(change.language);
   }
 
-  /** The current language stays on screen until the new one has loaded. */
-  private async switchLanguage(language: Language): Promise<void> {
-    try {
-      if (!loadedLanguages().includes(language)) await loadLanguage(language);
-      if (this.store.getState().preferences.language === language) this.store.setState({ language });
-    } catch (error) {
-      const title = appStrings[this.store.getState().language].problems.language;
-      this.store.setState({ problem: { kind: 'code', title, detail: String(error) } });
-    }
+  /** Changes the language, but not the preferences. The current language stays on screen until the new one has loaded. */
+  showLanguage(language: Language): void {
+    const coming = loadLanguage(language).then(
+      () => finish(() => this.store.setState(({ problem }) => ({ language, problem: problemIn(problem, language) }))),
+      (error: unknown) => finish(() => this.reportMissingLanguage(error)),
+    );
+    const finish = (show: () => void): void => {
+      if (this.comingLanguage !== coming) return; // Another language was requested in the meantime.
+      this.comingLanguage = null;
+      show();
+    };
+    this.comingLanguage = coming;
+  }
+
+  reportMissingLanguage(error: unknown): void {
+    const title = appStrings[this.store.getState().language].problems.language;
+    this.store.setState({ problem: { kind: 'code', title, detail: String(error) } });
+  }
+
+  /** A function is called again whenever the language changes. */
+  showProblem(problem: Problem | ProblemInLanguage | null): void {
+    this.store.setState(({ language }) => ({ problem: problemIn(problem, language) }));
   }
 
   /** Hands control of the pace to `pace`. With null, the speed setting and preferences control it. */
@@ -167,20 +190,20 @@ export class Screen {
   /** Shows a message if the run has reached a limit. */
   note(outcome: Outcome): Outcome {
     if (outcome !== 'limit') return outcome;
-    const { problems } = appStrings[this.store.getState().language];
-    const [title, detail] = this.runs.some((run) => storesTooMuch(run.store.getState().branches))
-      ? [problems.stored, problems.storedDetail(MAX_STORED_MB)]
-      : [problems.limit, problems.limitDetail(LIMITS.moments)];
-    this.store.setState({ problem: { kind: 'limit', title, detail } });
+    const isFull = this.runs.some((run) => storesTooMuch(run.store.getState().branches));
+    this.showProblem((language) => {
+      const { problems } = appStrings[language];
+      return isFull
+        ? { kind: 'limit', title: problems.stored, detail: problems.storedDetail(MAX_STORED_MB) }
+        : { kind: 'limit', title: problems.limit, detail: problems.limitDetail(LIMITS.moments) };
+    });
     return outcome;
   }
 
   /** Reports an internal error. */
   fail(error: unknown): void {
-    const { problems } = appStrings[this.store.getState().language];
-    this.store.setState({
-      problem: { kind: 'code', title: problems.code, detail: error instanceof Error ? error.message : String(error) },
-    });
+    const detail = error instanceof Error ? error.message : String(error);
+    this.showProblem((language) => ({ kind: 'code', title: appStrings[language].problems.code, detail }));
     this.actor.send({ type: 'break' });
   }
 

@@ -1,22 +1,16 @@
 /** Turns text into search terms: the stems of its words, and one more term for each synonym that it contains. */
 import SearchableMap from 'minisearch/SearchableMap';
 import { stemmer } from 'stemmer';
+import { isHan, pairAt, Segmenter, type Concept } from './segmenter.ts';
 
 export interface Vocabulary {
   /** Words that the search ignores, separated by spaces. */
   readonly stopWords: string;
-  /** Each line lists words and phrases that mean the same, separated by commas. */
+  /** Each line lists words and phrases that mean the same, separated by commas. Lines that start alike are merged. */
   readonly synonyms: readonly string[];
 }
 
-/** A word, or a phrase from the table of synonyms. */
-export interface Concept {
-  readonly stems: readonly string[];
-  /** The terms that it shares with its synonyms. */
-  readonly synonyms: readonly string[];
-}
-
-/** Lower case and without accents. In Chinese, which has no spaces, each character is a word. */
+/** Lower case and without accents. Chinese is split into characters, which `Segmenter` joins into words. */
 function splitWords(text: string): readonly string[] {
   const plain = text
     .normalize('NFKD')
@@ -27,6 +21,7 @@ function splitWords(text: string): readonly string[] {
 
 export class Analyser {
   private readonly stopWords: ReadonlySet<string>;
+  private readonly segmenter: Segmenter;
   /** The phrases of the table by their first stem, longest first. */
   private readonly phrases = new Map<string, { stems: readonly string[]; synonyms: string[] }[]>();
   private readonly stems = new Map<string, string>();
@@ -36,10 +31,11 @@ export class Analyser {
   private readonly knownStems = new Set<string>();
 
   constructor({ stopWords, synonyms }: Vocabulary) {
-    this.stopWords = new Set(splitWords(stopWords));
-    synonyms.forEach((line, index) => {
-      for (const phrase of line.split(',')) this.addPhrase(this.learn(this.words(phrase)), `~${index}~`);
-    });
+    const ignored = stopWords.split(/\s+/);
+    this.stopWords = new Set(ignored.filter((word) => !isHan(word)).flatMap(splitWords));
+    this.segmenter = new Segmenter(ignored.filter(isHan));
+    for (const phrases of synonyms.map((line) => line.split(',')))
+      for (const phrase of phrases) this.addPhrase(this.learn(this.words(phrase)), `~${phrases[0]!}~`);
   }
 
   /** The terms under which a text is indexed. */
@@ -103,16 +99,20 @@ export class Analyser {
   }
 
   private termsOfStems(stems: readonly string[]): string[] {
-    return stems.flatMap((stem, i) => [stem, ...this.phrasesAt(stems, i).flatMap(({ synonyms }) => synonyms)]);
+    return stems.flatMap((stem, i) => {
+      const terms = [stem, ...this.phrasesAt(stems, i).flatMap(({ synonyms }) => synonyms)];
+      const pair = pairAt(stems, i);
+      if (pair === null) return terms;
+      this.segmenter.learn(pair);
+      return [...terms, pair];
+    });
   }
 
   private group(stems: readonly string[]): readonly Concept[] {
-    const concepts: Concept[] = [];
-    for (let i = 0; i < stems.length; i += concepts.at(-1)!.stems.length)
-      concepts.push(this.phrasesAt(stems, i)[0] ?? { stems: [stems[i]!], synonyms: [] });
-    return concepts;
+    return this.segmenter.split(stems, (start) => this.phrasesAt(stems, start));
   }
 
+  /** Never changes a Chinese character, because it is a word of length 1. */
   private correct(word: string): string {
     const stem = this.stem(word);
     // A very short stem can be known by accident: “raed” has the stem “ra”.

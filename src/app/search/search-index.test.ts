@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { SearchIndex, type Searchable } from './search-index.ts';
 
 function indexOf(...entries: readonly (Partial<Searchable> & { readonly title: string })[]) {
-  const index = new SearchIndex({ stopWords: 'a the what', synonyms: ['abort, roll back, rollback'] });
+  const index = new SearchIndex({
+    stopWords: 'a the what 的 会 是 什么',
+    synonyms: ['abort, roll back, rollback', 'abort, 中止, 回滚', '2pc, 两阶段提交, 二阶段提交'],
+  });
   for (const entry of entries)
     index.add({
       id: entry.title,
@@ -49,8 +52,20 @@ test('a question that names a subject prefers the entries of that subject', () =
   expect(find('zab snapshot')[0]).toBe('Fuzzy snapshot');
 });
 
-test('Chinese text is found by its characters', () => {
-  expect(indexOf({ title: '领导者选举' }, { title: '日志复制' }).find('选举')).toEqual(['领导者选举']);
+test.each([
+  ['选举', ['Raft 领导者选举']],
+  ['raft选举是什么？', ['Raft 领导者选举']],
+  ['举', ['Raft 领导者选举']],
+  ['２ＰＣ', ['两阶段提交']],
+  ['二阶段提交', ['两阶段提交']],
+  ['提交', ['两阶段提交']],
+  ['rollback', ['事务中止']],
+  ['会话', ['客户端的会话']],
+  ['举例', []],
+  ['选择', []],
+])('in Chinese, %s finds %j', (query, found) => {
+  const titles = ['Raft 领导者选举', '两阶段提交', '事务中止', '客户端的会话'];
+  expect(indexOf(...titles.map((title) => ({ title }))).find(query)).toEqual(found);
 });
 
 test('removed and excluded entries are not found', () => {

@@ -1,5 +1,5 @@
 /**
- * * The index behind the site's search. MiniSearch scores each concept of a question with BM25. This class adds the scores
+ * The index behind the site's search. MiniSearch scores each concept of a question with BM25. This class adds the scores
  * up so that matching the whole question matters more than matching one word often.
  *
  * `ui/root/search` fills the index from the registry, the course, the placement schemes, the routes, the commands and
@@ -8,7 +8,9 @@
  * `strings/en-keywords.ts`.
  */
 import MiniSearch, { type Query } from 'minisearch';
-import { Analyser, type Concept, type Vocabulary } from './analyser.ts';
+import { Analyser, type Vocabulary } from './analyser.ts';
+import type { Concept } from './segmenter.ts';
+import { asTyped, hasSeveralWords } from './typed-text.ts';
 
 export interface Searchable {
   readonly id: string;
@@ -36,6 +38,8 @@ const PREFIX_VALUE = 0.3;
 const OTHER_SUBJECT = 0.55;
 /** Multiplies the score once for each better result with the same title, so that no title fills the list. */
 const REPEATED_TITLE = 0.8;
+const TYPED_TITLE = 1.5;
+const FINAL_MARK = /[.…]$/;
 /** Results below this share of the best score are left out. */
 const CUTOFF = 0.12;
 const MAX_CANDIDATES = 200;
@@ -65,7 +69,8 @@ export class SearchIndex<T extends Searchable> {
     this.index = new MiniSearch<T>({
       fields: Object.keys(FIELD_BOOSTS),
       tokenize: (text) => this.analyser.terms(text),
-      processTerm: (term) => term,
+      // MiniSearch's tree scans a node's children one by one, which is slow with thousands of Chinese characters.
+      processTerm: (term) => encodeURI(term),
       searchOptions: { tokenize: (term) => [term], boost: FIELD_BOOSTS, bm25: { k: 1.2, b: 0.4, d: 0.5 } },
     });
   }
@@ -75,6 +80,8 @@ export class SearchIndex<T extends Searchable> {
     if (this.entries.has(entry.id)) return;
     this.entries.set(entry.id, entry);
     this.index.add(entry);
+    // How a Chinese phrase is divided depends on the indexed text.
+    this.phrases.clear();
   }
 
   remove(id: string): void {
@@ -95,9 +102,13 @@ export class SearchIndex<T extends Searchable> {
       const isOther = named.size > 0 && entry.subject !== null && !named.has(entry.subject);
       return { entry, score: relevance(id, matches) * entry.weight * boost(entry) * (isOther ? OTHER_SUBJECT : 1) };
     });
+    // A title of several words that is typed exactly wins. A single word is more often a topic than a title.
+    const typed = asTyped(query).replace(FINAL_MARK, '');
+    const mayBeTitle = hasSeveralWords(typed);
+    const isTyped = ({ title }: T): boolean => mayBeTitle && asTyped(title).replace(FINAL_MARK, '') === typed;
     const ranked = best(candidates, MAX_CANDIDATES).map(({ entry, score }) => ({
       entry,
-      score: score * this.nameBonus(entry, matches, query),
+      score: score * this.nameBonus(entry, matches) * (isTyped(entry) ? TYPED_TITLE : 1),
     }));
     const repeats = new Map<string, number>();
     const varied = best(ranked, MAX_CANDIDATES).map(({ entry, score }) => {
@@ -134,15 +145,17 @@ export class SearchIndex<T extends Searchable> {
   }
 
   private subjectsNamedIn(concepts: readonly Concept[]): ReadonlySet<string | null> {
-    const isNamed = (name: string): boolean =>
-      this.conceptsOf(name).every((part) => concepts.some((concept) => sameness(part, concept) > 0));
+    const isNamed = (name: string): boolean => {
+      const parts = this.conceptsOf(name);
+      return parts.length > 0 && parts.every((part) => concepts.some((concept) => sameness(part, concept) > 0));
+    };
     return new Set(
       [...this.entries.values()].filter(({ names }) => names?.some(isNamed)).map(({ subject }) => subject),
     );
   }
 
   /** Rewards an entry whose title, keyword or listed question says the same as the question, and little else. */
-  private nameBonus({ title, keywords, answers, context }: T, matches: readonly Match[], query: string): number {
+  private nameBonus({ title, keywords, answers, context }: T, matches: readonly Match[]): number {
     const total = sum(matches.map(({ weight }) => weight));
     const bestOf = (concept: Concept, others: readonly Concept[]): number =>
       Math.max(0, ...others.map((other) => sameness(concept, other)));
@@ -162,10 +175,7 @@ export class SearchIndex<T extends Searchable> {
       ...keywords.map((name) => 0.9 * similarity(name)),
       ...answers.map((name) => similarity(name) + similarity(name) ** 4),
     ];
-    // A title of several words that is typed exactly wins. A single word is more often a topic than a title.
-    const typed = query.trim().toLowerCase();
-    const isTyped = typed.includes(' ') && title.toLowerCase().replace(/[.…]$/, '') === typed.replace(/[.…]$/, '');
-    return (1 + Math.max(...bonuses)) * (isTyped ? 1.5 : 1);
+    return 1 + Math.max(...bonuses);
   }
 }
 

@@ -1,4 +1,6 @@
 /** Puts the beats of one round into words. */
+import { displayWidth } from '#base/display-width.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { Params } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import type { Group, Round } from '#model/story.ts';
@@ -28,12 +30,12 @@ export function wordBeats(voice: Voice, beats: readonly Beat[]): Wording {
   // The end of a client's operation names the round only if no node takes a step in it.
   const main = ranked.find(({ first }) => isStep(first)) ?? ranked[0]!;
   const told = new Set([main]);
-  let length = main.text.length;
+  let length = displayWidth(main.text);
   for (const spoken of ranked) {
     const { weight, isAside = false } = spoken.first.line;
-    if (spoken === main || isAside || length + spoken.text.length > ROOM[weight]) continue;
+    if (spoken === main || isAside || length + displayWidth(spoken.text) > ROOM[weight]) continue;
     told.add(spoken);
-    length += spoken.text.length + 1;
+    length += displayWidth(spoken.text) + 1;
   }
   const sentences = new Set(all.filter((spoken) => told.has(spoken)).map(({ text }) => text));
   const details = [...new Set(all.flatMap(({ text, why }) => [sentences.has(text) ? [] : text, why ?? []].flat()))];
@@ -41,7 +43,7 @@ export function wordBeats(voice: Voice, beats: readonly Beat[]): Wording {
   return {
     kind: 'protocol',
     name,
-    text: [...sentences].join(' '),
+    text: joinSentences([...sentences]),
     ...(quorum === undefined ? {} : { quorum }),
     ...(details.length === 0 ? {} : { details }),
   };
@@ -87,5 +89,5 @@ function withUnreached({ strings, scenario: { servers } }: Voice, text: string, 
   if (!servers.includes(node) || line.weight === 'detail' || moment.choice!.type === 'fire') return text;
   const to = moment.effects.flatMap((one) => (one.type === 'send' && servers.includes(one.to) ? [one.to] : []));
   const isLost = to.length > 0 && !to.some((other) => reaches(world, node, other));
-  return isLost ? `${text} ${strings.unreached(node, to)}` : text;
+  return isLost ? joinSentences([text, strings.unreached(node, to)]) : text;
 }

@@ -1,4 +1,5 @@
 /** The lines that all protocols share: a client's requests and replies, and notes that are narrated by their titles. */
+import { joinSentences } from '#base/prose.ts';
 import { timerText } from '#model/protocol-strings.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
@@ -57,5 +58,5 @@ export function titleSentence(voice: Voice, note: string, all: readonly (readonl
   const [rest] = rests;
   if (titles.size > 1 && rest != null && rests.every((other) => other === rest))
     return strings.sharedTitle([...titles.keys()], rest);
-  return [...new Set(titles.values())].map(strings.noteTitle).join(' ');
+  return joinSentences([...new Set(titles.values())].map(strings.noteTitle));
 }

@@ -1,5 +1,6 @@
 /** Puts the faults of one round into words, with the outlook that follows from them. */
 import { viewOf } from '#app/plugins/plugin-view.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Moment, World } from '#model/world.ts';
@@ -66,5 +67,8 @@ export function outlookIn({ story, scenario, strings }: Voice, world: World, isP
   const cutOff = runningAmong(world, scenario.clients).filter(
     (client) => servers.length > 0 && contactsOf(world, client, servers).length === 0,
   );
-  return [...forecasts.map(({ text }) => text), ...(cutOff.length === 0 ? [] : [strings.cutOff(cutOff)])].join(' ');
+  return joinSentences([
+    ...forecasts.map(({ text }) => text),
+    ...(cutOff.length === 0 ? [] : [strings.cutOff(cutOff)]),
+  ]);
 }

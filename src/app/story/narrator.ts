@@ -10,6 +10,7 @@
  * It also ends at a violation. Events without a beat belong to the round that follows them. No rule waits for messages in
  * flight, so a message behind a cut cannot keep a round open.
  */
+import { joinSentences } from '#base/prose.ts';
 import { CATEGORY } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Chapter, Round } from '#model/story.ts';
@@ -182,7 +183,7 @@ export class Narrator {
       return this.finish(world, { ...wording, details: [text] });
     const { text: before, outlook: _, ...rest } = wording ?? { text: '' };
     const name = this.voice.strings.names[kind];
-    this.finish(world, { ...rest, kind, name, text: `${before} ${text}`.trim(), verdict: text });
+    this.finish(world, { ...rest, kind, name, text: joinSentences([before, text]).trim(), verdict: text });
   }
 
   private finish(world: World, wording: Wording): void {

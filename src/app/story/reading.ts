@@ -3,6 +3,7 @@
  * looks ahead on a copy. The branch grows only to the end of a round, and a fault made there does not fork it.
  */
 import { extend, isAttached, type Branch } from '#app/run/branch.ts';
+import { joinSentences } from '#base/prose.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -145,7 +146,7 @@ export class Reading {
       ...(servers.length === 0 || hasStopped ? [] : [ending.retrying(servers)]),
       ...(clients.length === 0 ? [] : [ending.waiting(clients)]),
     ];
-    if (stalled.length > 0) return { name: ending.noProgress, text: stalled.join(' ') };
+    if (stalled.length > 0) return { name: ending.noProgress, text: joinSentences(stalled) };
     return { name: ending.atRest, text: hasStopped ? ending.nothingLeft : ending.routine };
   }
 

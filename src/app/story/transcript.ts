@@ -1,4 +1,5 @@
 /** A told run as plain text, with one line per round. */
+import { alignRight, displayWidth } from '#base/display-width.ts';
 import type { Language } from '#model/language.ts';
 import { storyStrings } from './strings/en.ts';
 import type { ToldRun } from './tell-run.ts';
@@ -6,11 +7,11 @@ import type { ToldRun } from './tell-run.ts';
 export function transcriptOf({ rounds, ending }: ToldRun, language: Language): string {
   const strings = storyStrings[language];
   const numberWidth = String(rounds.length).length;
-  const timeWidth = strings.time(rounds.at(-1)?.at ?? 0).length;
+  const timeWidth = displayWidth(strings.time(rounds.at(-1)?.at ?? 0));
   const indent = ' '.repeat(numberWidth + timeWidth + 4);
   const lines = rounds.flatMap(({ at, name, text, quorum, outlook, chapter }, index) => {
     const count = quorum === undefined ? '' : ` [${strings.quorum(quorum.have, quorum.need, quorum.of)}]`;
-    const place = `${String(index + 1).padStart(numberWidth)}  ${strings.time(at).padStart(timeWidth)}`;
+    const place = `${String(index + 1).padStart(numberWidth)}  ${alignRight(strings.time(at), timeWidth)}`;
     return [
       ...(chapter === undefined ? [] : [`${indent}== ${chapter}`]),
       `${place}  ${name}${count} | ${text}`,

@@ -1,5 +1,6 @@
 /** Describes the outcome of a run, for the page, the command line and the library. */
 import { propertyTitle, violationText } from '#app/plugins/property-strings.ts';
+import { joinSentences } from '#base/prose.ts';
 import { DURABILITY, worstResult, worstState, type PropertyResult } from '#checks/property-states.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -37,11 +38,11 @@ function headline(plugin: ProtocolPlugin, language: Language, result: PropertyRe
   if (state === 'violated') {
     const violation = strings.violated(title, failureText(plugin, language, result)!);
     const reason = reasonText(plugin, language, result);
-    return reason === null ? violation : `${violation} ${reason}`;
+    return reason === null ? violation : joinSentences([violation, reason]);
   }
   const what = failureStrings(plugin, language, name)?.what ?? strings.failed(title);
   const said = typeof what === 'string' ? what : what(result.failure?.params ?? {});
-  return `${said} ${notGuaranteedText(plugin, language, name, result.exemption!, true)}`;
+  return joinSentences([said, notGuaranteedText(plugin, language, name, result.exemption!, true)]);
 }
 
 function failureStrings(plugin: ProtocolPlugin, language: Language, name: string) {
@@ -85,11 +86,11 @@ export function notGuaranteedText(
   if (exemption.kind === 'sequential' || exemption.kind === 'convergent') return strings.only[exemption.kind](system);
   const { guarantee = null, short = guarantee } = failureStrings(plugin, language, property) ?? {};
   const rules = ruleTitles(plugin, language, exemption);
-  return [
+  return joinSentences([
     strings.notGuaranteed(system, isAfterHeadline ? short : guarantee, conditionText(plugin, language, exemption)),
     ...(exemption.presumed === true ? [strings.presumed] : []),
     ...(rules.length > 0 ? [strings.alsoOff(rules)] : []),
-  ].join(' ');
+  ]);
 }
 
 function ruleTitles(plugin: ProtocolPlugin, language: Language, { rules = [] }: Exemption): readonly string[] {

@@ -3,22 +3,42 @@ import { parseGoal } from '#checks/goals/syntax/parse.ts';
 import { NODE_THREW, PROMISES } from '#checks/properties.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import { parseAlias, type Choice } from '#model/choice.ts';
+import type { Language } from '#model/language.ts';
 import type { OwnPlugin, RandomRunsTest, ScenarioTest, Test } from '#model/own-tests.ts';
-import { TextError } from '#model/sentence.ts';
+import { sentenceIn, TextError, type Sentence } from '#model/sentence.ts';
+import { resolveText, type TextRef } from '#model/text-ref.ts';
 import { parsePlanned } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { verifyStrings } from './strings/en.ts';
 
-const { problems } = verifyStrings.en;
+/** A `Sentence` is the error of a parser. */
+type Cause = TextRef<typeof verifyStrings.en.problems> | Sentence;
 
+/** Plain data, so that a worker can send it to the page. */
 export interface TestProblem {
-  readonly why: string;
+  readonly why: Cause;
   /** The part of the test that is wrong, as it was written. */
   readonly quote: string;
+  /** The plan line or the goal that is not valid. */
+  readonly part?: readonly [kind: 'plan' | 'goal', text: string];
 }
 
-/** Without a plugin, only the syntax is checked. */
-export function testProblem(test: Test, plugin: OwnPlugin | null): TestProblem | null {
+export function problemText({ why, part }: TestProblem, language: Language): string {
+  const { problems } = verifyStrings[language];
+  const text = 'en' in why ? sentenceIn(parsedAgain(why, part), language) : resolveText(problems, why);
+  if (part === undefined) return text;
+  return part[0] === 'plan' ? problems.plan(part[1], text) : problems.goal(text);
+}
+
+/** A sentence from a worker cannot be translated, but parsing the same text here gives one that can. */
+function parsedAgain(why: Sentence, part: TestProblem['part']): Sentence {
+  const again = part && problemIn(() => ((part[0] === 'plan' ? parsePlanned : parseGoal)(part[1]), null));
+  return again != null && 'en' in again && again.en === why.en ? again : why;
+}
+
+/** Without a plugin, only the syntax is checked. For `graded`, see `VerifyOptions`. */
+export function testProblem(test: Test, plugin: OwnPlugin | null, graded = false): TestProblem | null {
+  if (graded && plugin?.description.isKeyValue === false) return { why: ['notKeyValue'], quote: 'application' };
   if ('random' in test) return test.elections === true ? electionsProblem(test, plugin) : null;
   const scenario = plugin?.setUp({ ...test, plan: '' }, false).scenario;
   for (const line of test.plan.split('\n')) {
@@ -26,59 +46,59 @@ export function testProblem(test: Test, plugin: OwnPlugin | null): TestProblem |
       const choice = parsePlanned(line)?.[1];
       return choice === undefined || plugin === null ? null : choiceProblem(plugin, scenario!, choice);
     });
-    if (why !== null) return { why: problems.plan(line.trim(), why), quote: line.trim() };
+    if (why !== null) return { why, quote: line.trim(), part: ['plan', line.trim()] };
   }
   const { expect } = test;
   const why = expect === undefined ? null : problemIn(() => (parseGoal(expect), null));
-  if (why !== null) return { why: problems.goal(why), quote: 'expect' };
+  if (why !== null) return { why, quote: 'expect', part: ['goal', expect!] };
   return plugin === null ? null : fieldProblem(plugin, test);
 }
 
 function electionsProblem({ faults }: RandomRunsTest, plugin: OwnPlugin | null): TestProblem | null {
-  if (faults !== undefined) return { why: problems.electionsWithFaults, quote: 'faults' };
+  if (faults !== undefined) return { why: ['electionsWithFaults'], quote: 'faults' };
   if (plugin === null) return null;
   const { isKeyValue, servers } = plugin.description;
   const isSuitable = isKeyValue && servers === undefined && plugin.timers.includes('election');
-  return isSuitable ? null : { why: problems.noElections, quote: 'elections' };
+  return isSuitable ? null : { why: ['noElections'], quote: 'elections' };
 }
 
-function problemIn(check: () => string | null): string | null {
+function problemIn(check: () => Cause | null): Cause | null {
   try {
     return check();
   } catch (error) {
-    if (error instanceof TextError) return error.message;
+    if (error instanceof TextError) return error.said;
     throw error;
   }
 }
 
-function choiceProblem(plugin: OwnPlugin, { servers, clients }: Scenario, choice: Choice): string | null {
-  if (choice.type === 'request' && clients.length === 0) return problems.noClients;
+function choiceProblem(plugin: OwnPlugin, { servers, clients }: Scenario, choice: Choice): Cause | null {
+  if (choice.type === 'request' && clients.length === 0) return ['noClients'];
   const known = [...servers, ...clients];
   const stranger = nodesOf(choice).find((id) => !known.includes(id) && parseAlias(id)?.shard !== null);
-  if (stranger !== undefined) return problems.noNode(stranger, known);
+  if (stranger !== undefined) return ['noNode', stranger, known];
   if (choice.type !== 'request') return null;
   plugin.commands.parse(choice.command);
-  return clients.includes(choice.node) ? null : problems.notAClient(choice.node);
+  return clients.includes(choice.node) ? null : ['notAClient', choice.node];
 }
 
 function fieldProblem(plugin: OwnPlugin, test: ScenarioTest): TestProblem | null {
   const { servers, off = [], byzantine = [], violates } = test;
   const fixed = plugin.description.servers;
   if (servers !== undefined && fixed !== undefined && servers !== fixed)
-    return { why: problems.otherSize(servers, fixed), quote: 'servers' };
+    return { why: ['otherSize', servers, fixed], quote: 'servers' };
   if (byzantine.length > 0 && !plugin.protocol.settings.some(({ key }) => key === 'byzantine'))
-    return { why: problems.noLiars, quote: 'byzantine' };
+    return { why: ['noLiars'], quote: 'byzantine' };
   const known = plugin.setUp({ ...test, plan: '' }, false).scenario.servers;
   const stranger = byzantine.find((id) => !known.includes(id));
-  if (stranger !== undefined) return { why: problems.noNode(stranger, known), quote: 'byzantine' };
+  if (stranger !== undefined) return { why: ['noNode', stranger, known], quote: 'byzantine' };
   const rules = plugin.rules.map(({ id }) => id);
   const rule = off.find((id) => !rules.includes(id));
-  if (rule !== undefined) return { why: problems.noRule(rule, rules), quote: 'off' };
+  if (rule !== undefined) return { why: ['noRule', rule, rules], quote: 'off' };
   const properties = [
     ...plugin.properties.map(({ name }) => name),
     ...(plugin.spec === null ? [] : [PROMISES.linearizable]),
     NODE_THREW,
   ];
   if (violates === undefined || properties.includes(violates)) return null;
-  return { why: problems.noProperty(violates, properties), quote: 'violates' };
+  return { why: ['noProperty', violates, properties], quote: 'violates' };
 }

@@ -7,19 +7,27 @@ import { reachedAt } from '#checks/goals/evaluate.ts';
 import { NODE_THREW, type Verdict } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, clockSchedulerUntil, type Scheduler } from '#kernel/schedule.ts';
-import type { OwnPlugin, ScenarioTest, Test, TestFailure, TestResult, Tests } from '#model/own-tests.ts';
+import { FIXED_LANGUAGE } from '#model/language.ts';
+import {
+  RANDOM_RUNS,
+  type OwnPlugin,
+  type ScenarioTest,
+  type Test,
+  type TestFailure,
+  type TestResult,
+  type Tests,
+} from '#model/own-tests.ts';
 import type { Params } from '#model/protocol.ts';
 import type { RandomTest } from '#model/random-test.ts';
 import { traceUntil, type Scripted, type Trace } from '#model/trace.ts';
 import { findHiddenState } from './hidden-state.ts';
 import { verifyStrings } from './strings/en.ts';
-import { testProblem } from './test-problem.ts';
+import { problemText, testProblem } from './test-problem.ts';
 
 const strings = verifyStrings.en;
 
 /** Each scenario is played with this many seeds, so that a pass does not depend on one order of messages. */
 const SEEDS = 3;
-const RANDOM_RUNS = 100;
 export const MAX_EVENTS = 20_000;
 const SLICE_EVENTS = 200;
 const SHRINK_EVENTS = 30_000;
@@ -79,8 +87,8 @@ function runTest(
   { graded = false, onProgress }: VerifyOptions,
   runs: { claim(): number; cancel(): void },
 ): TestFailure | null {
-  const why = graded && !plugin.description.isKeyValue ? strings.problems.notKeyValue : testProblem(test, plugin)?.why;
-  if (why !== undefined) return failed('unsuitable', { why }, null);
+  const problem = testProblem(test, plugin, graded);
+  if (problem !== null) return failed('unsuitable', { why: problemText(problem, FIXED_LANGUAGE) }, null);
   const count = 'random' in test ? test.random : SEEDS;
   for (let run = runs.claim(); run <= count; run = runs.claim()) {
     const report = (): void => onProgress?.(run - 1);

@@ -1,13 +1,12 @@
 /** Turns TypeScript into the scripts that the sandbox evaluates. */
 import { transform } from 'sucrase';
-import { CodeError } from '#model/own-name.ts';
 import api from '#protocols/own/api.ts?raw';
 import ambient from './guest/ambient.ts?raw';
 import describe from './guest/describe.ts?raw';
 import json from './guest/json.ts?raw';
 import prelude from './guest/prelude.ts?raw';
 import step from './guest/step.ts?raw';
-import { sandboxStrings } from './strings/en.ts';
+import { SandboxError } from './sandbox-error.ts';
 import mistakes from './strings/mistakes.ts?raw';
 
 /** The guest's modules by file name. Each comes after those that it imports. */
@@ -40,6 +39,6 @@ export function fileScript(source: string): string {
     return asFunction(source.replace(/^\uFEFF?(?:#!.*)?/, ''));
   } catch (error) {
     const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
-    throw new CodeError(sandboxStrings.en.syntax(message.replace(/ \(\d+:\d+\)$/, '')), loc?.line ?? null);
+    throw new SandboxError(['syntax', message.replace(/ \(\d+:\d+\)$/, '')], loc?.line ?? null);
   }
 }

@@ -4,8 +4,8 @@ import { CodeError, ownName } from '#model/own-name.ts';
 import type { OwnPlugin, Tests } from '#model/own-tests.ts';
 import { DescriptionError, readDescription, readTests } from '#protocols/own/description.ts';
 import { ownPlugin } from '#protocols/own/plugin.ts';
+import { SandboxError } from './sandbox-error.ts';
 import { openSandbox, type Sandbox, type SandboxOptions } from './sandbox.ts';
-import { sandboxStrings } from './strings/en.ts';
 
 /** Each plugin holds a sandbox with at least 16 MB of memory. A comparison needs two. */
 const KEPT_PLUGINS = 3;
@@ -59,8 +59,7 @@ export function checkOwnTests(entries: string, source = ''): Tests {
 function requireValid(source: string, tests: Tests, plugin: OwnPlugin | null): void {
   for (const [title, test] of Object.entries(tests)) {
     const problem: TestProblem | null = testProblem(test, plugin);
-    if (problem !== null)
-      throw new CodeError(sandboxStrings.en.badTest(title, problem.why), findLine(source, [title, problem.quote]));
+    if (problem !== null) throw new SandboxError({ title, problem }, findLine(source, [title, problem.quote]));
   }
 }
 

@@ -14,7 +14,7 @@ import { CodeError } from '#model/own-name.ts';
 import type { Guest } from '#model/own-tests.ts';
 import { fileScript, guestScript } from './guest-script.ts';
 import { MEGABYTE, OPERATIONS_PER_POLL, SANDBOX_LIMITS as LIMITS } from './limits.ts';
-import { sandboxStrings } from './strings/en.ts';
+import { SandboxError } from './sandbox-error.ts';
 import { mistakes } from './strings/mistakes.ts';
 
 const PAGE_BYTES = 65_536;
@@ -34,8 +34,8 @@ export interface Sandbox {
 
 /** Rejects with a CodeError if the file is empty, too large or not valid TypeScript. */
 export async function openSandbox(source: string, { keepsVariables, onCall }: SandboxOptions = {}): Promise<Sandbox> {
-  if (source.trim() === '') throw new CodeError(sandboxStrings.en.empty);
-  if (source.length > LIMITS.sourceChars) throw new CodeError(sandboxStrings.en.tooLarge(LIMITS.sourceChars / 1_000));
+  if (source.trim() === '') throw new SandboxError(['empty']);
+  if (source.length > LIMITS.sourceChars) throw new SandboxError(['tooLarge', LIMITS.sourceChars / 1_000]);
   const interpreter = new Interpreter(await createContext());
   const { vm } = interpreter;
   const start = vm.unwrapResult(vm.evalCode(guestScript(), 'prelude.js', { strict: true }));
@@ -133,6 +133,7 @@ function codeErrorOf(thrown: unknown): CodeError {
   const { name, message = thrown, stack } = Object(thrown) as { readonly [key: string]: unknown };
   const text = (typeof message === 'string' ? message : String(JSON.stringify(message))).slice(0, 500);
   const line = typeof stack === 'string' ? /protocol\.ts:(\d+)/.exec(stack)?.[1] : undefined;
-  const reason = EXPLANATIONS.get(text) ?? (name === 'SyntaxError' ? sandboxStrings.en.syntax(text) : text);
-  return new CodeError(reason.replaceAll(/\s+/g, ' '), line === undefined ? null : Number(line));
+  const number = line === undefined ? null : Number(line);
+  if (name === 'SyntaxError' && !EXPLANATIONS.has(text)) return new SandboxError(['syntax', text], number);
+  return new CodeError((EXPLANATIONS.get(text) ?? text).replaceAll(/\s+/g, ' '), number);
 }

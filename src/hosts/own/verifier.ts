@@ -7,6 +7,7 @@ import { spawnJob } from '#hosts/spawn.ts';
 import { CodeError } from '#model/own-name.ts';
 import type { TestFailure, TestResult, Tests } from '#model/own-tests.ts';
 import { SANDBOX_LIMITS } from './limits.ts';
+import { SandboxError } from './sandbox-error.ts';
 import { sandboxStrings } from './strings/en.ts';
 import type { Crash, FromVerifier, ToVerifier, TryRequest, VerifyRequest } from './wire.ts';
 
@@ -102,8 +103,12 @@ export async function readTestsInWorker(source: string, options: WorkerOptions =
   return end.tests!;
 }
 
+function errorOf({ reason, line }: Extract<FromVerifier, { readonly type: 'mistake' }>): CodeError {
+  return typeof reason === 'string' ? new CodeError(reason, line) : new SandboxError(reason, line);
+}
+
 function stuck(): CodeError {
-  return new CodeError(sandboxStrings.en.stuck(DEADLINE_SECONDS));
+  return new SandboxError(['stuck', DEADLINE_SECONDS]);
 }
 
 /** Resolves to the worker's last message, or to null if it was stuck and had to be terminated. */
@@ -121,7 +126,7 @@ function send(
     const watchdog = setInterval(() => {
       if (++silentTicks * TICK_MS >= DEADLINE_SECONDS * 1_000) finish(false, () => resolve(null));
       else if (silentTicks > 0 && ++ticks * TICK_MS >= maxSeconds * 1_000)
-        finish(false, () => reject(new CodeError(sandboxStrings.en.tooSlow(maxSeconds))));
+        finish(false, () => reject(new SandboxError(['tooSlow', maxSeconds])));
     }, TICK_MS);
     const abort = (): void => finish(false, () => reject(signal!.reason));
     const fail = (detail: string): void =>
@@ -139,7 +144,7 @@ function send(
     worker.onmessage = ({ data }: MessageEvent<FromVerifier>) => {
       silentTicks = 0;
       if (data.type === 'finished') finish(true, () => resolve(data));
-      else if (data.type === 'mistake') finish(true, () => reject(new CodeError(data.reason, data.line)));
+      else if (data.type === 'mistake') finish(true, () => reject(errorOf(data)));
       else if (data.type === 'failed') fail(data.message);
       else listen?.(data);
     };

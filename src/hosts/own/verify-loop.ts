@@ -7,6 +7,7 @@ import { clockScheduler, clockSchedulerUntil, scriptScheduler } from '#kernel/sc
 import { CodeError } from '#model/own-name.ts';
 import type { OwnPlugin } from '#model/own-tests.ts';
 import { loadOwnTests, openOwnPlugin } from './load.ts';
+import { SandboxError } from './sandbox-error.ts';
 import type { FromVerifier, ToVerifier, TryRequest, VerifyRequest } from './wire.ts';
 
 const PULSE_MS = 100;
@@ -32,7 +33,8 @@ export async function handleRequest(request: ToVerifier, post: Post): Promise<vo
     else await runTests(plugin, request, pulse, post);
     post({ type: 'finished' });
   } catch (error) {
-    if (error instanceof CodeError) post({ type: 'mistake', reason: error.reason, line: error.line });
+    if (error instanceof SandboxError) post({ type: 'mistake', reason: error.problem, line: error.line });
+    else if (error instanceof CodeError) post({ type: 'mistake', reason: error.reason, line: error.line });
     else post({ type: 'failed', message: error instanceof Error ? error.message : String(error) });
   }
 }

@@ -2,6 +2,7 @@
 import type { TestResult, Tests } from '#model/own-tests.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
+import type { SandboxProblem } from './sandbox-error.ts';
 
 export interface VerifyRequest {
   readonly source: string;
@@ -40,5 +41,5 @@ export type FromVerifier =
   | { readonly type: 'result'; readonly result: TestResult }
   | { readonly type: 'crashed'; readonly crash: Crash }
   | { readonly type: 'finished'; readonly tests?: Tests }
-  | { readonly type: 'mistake'; readonly reason: string; readonly line: number | null }
+  | { readonly type: 'mistake'; readonly reason: string | SandboxProblem; readonly line: number | null }
   | { readonly type: 'failed'; readonly message: string };

@@ -2,7 +2,7 @@
 import { joinList } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
 
-const inOrder = (nodes: readonly NodeId[]): readonly NodeId[] =>
+export const inOrder = (nodes: readonly NodeId[]): readonly NodeId[] =>
   [...new Set(nodes)].toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1));
 
 /** 'n1, n2 and n3', in order and without repeats. */
@@ -21,7 +21,7 @@ export function withSelf(nodes: readonly NodeId[], self: NodeId): string {
 }
 
 /** The assignments of a command that only puts values, or null for any other command. */
-function assignmentsIn(command: string): readonly string[] | null {
+export function assignmentsIn(command: string): readonly string[] | null {
   const puts = command.split(';').map((part) => /^put (\S+) (\S+)$/.exec(part.trim()));
   return puts.every((put) => put !== null) ? puts.map(([, key, value]) => `${key} = ${value}`) : null;
 }

@@ -26,8 +26,8 @@ describe.each(LANGUAGES)('in %s', (language) => {
   test('exactly the existing schemes have a name, a description, a guarantee and a limitation', () => {
     expect(Object.keys(strings.schemes).toSorted()).toEqual(SCHEMES.map(({ id }) => id).toSorted());
     for (const { name, text, promises, lacks } of Object.values(strings.schemes)) {
-      expect(name).not.toMatch(/\.$/);
-      for (const sentence of [text, promises, lacks]) expect(sentence).toMatch(/^[^\n]{5,150}\.$/);
+      expect(name).not.toMatch(/[.。]$/);
+      for (const sentence of [text, promises, lacks]) expect(sentence).toMatch(/^[^\n]{5,150}[.。]$/);
     }
   });
 
@@ -79,7 +79,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
             seen.add(
               strings.steps[`${scheme.id} ${step.step}`] === undefined ? step.step : `${scheme.id} ${step.step}`,
             );
-            expect(stepText(scheme, step, language)).toMatch(/^[^\n]+[.:]$|^\w+: [\d.e+-]+$/);
+            expect(stepText(scheme, step, language)).toMatch(/^[^\n]+[.:。：]$|^\w+[:：] ?[\d.e+-]+$/);
             expect(stepText(scheme, step, language)).not.toMatch(/undefined|NaN|\[object/);
           }
       }

@@ -5,7 +5,7 @@ import { FAULTS, type Tests } from '#model/own-tests.ts';
 import type { Plain } from '#model/protocol.ts';
 import { withoutComment } from '#model/text.ts';
 import { LIMITS } from '#model/world.ts';
-import { descriptionErrors as errors } from './strings/errors.ts';
+import { atField, descriptionErrors, fieldProblems as errors } from './strings/errors.ts';
 
 /** `path` lists the keys that lead to the mistake in the file. */
 export class DescriptionError extends Error {
@@ -32,7 +32,7 @@ const TABLES = ['application', 'messages', 'timers', 'properties', 'rules', 'sce
 const Text = v.pipe(v.string(errors.text), v.maxLength(MAX_TEXT_CHARS, errors.shortText(MAX_TEXT_CHARS)));
 const Title = v.pipe(Text, v.regex(/\S/, errors.nonEmpty));
 const Texts = v.array(Text, errors.list);
-const Faults = v.array(v.picklist(FAULTS, errors.oneOf(FAULTS)), errors.list);
+const Faults = v.array(v.picklist(FAULTS, errors.oneOf(FAULTS.join(', '))), errors.list);
 
 function wholeNumber(min: number, max: number) {
   const message = errors.wholeNumber(min, max);
@@ -102,7 +102,7 @@ export function readDescription(answer: string) {
   const { servers = DEFAULT_SERVERS, byzantine, persistent } = settings;
   if (byzantine >= servers) fail(['byzantine'], errors.tooManyLiars(servers));
   for (const field of persistent)
-    if (!described.fields.includes(field)) fail(['persistent', field], errors.notInState(described.fields));
+    if (!described.fields.includes(field)) fail(['persistent', field], errors.notInState(described.fields.join(', ')));
   for (const [field, names] of Object.entries({ messages, timers, rules: rules.map(([name]) => name) }))
     for (const name of names) checkName([field, name]);
   for (const type of messages) if (CLIENT_MESSAGES.includes(type)) fail(['messages', type], errors.clientMessage);
@@ -132,14 +132,14 @@ export function readDescription(answer: string) {
 /** Throws a DescriptionError. */
 export function readTests(answer: string): Tests {
   const entries = readAnswer(Entries, answer);
-  if (entries.length === 0) throw new DescriptionError(errors.noTests, []);
+  if (entries.length === 0) throw new DescriptionError(descriptionErrors.noTests, []);
   return readTable(entries, [], (test, path) =>
     'random' in Object(test) ? readFields(RANDOM_RUNS, test, path) : readFields(SCENARIO, test, path, ['random']),
   );
 }
 
 function fail(path: readonly string[], problem: string): never {
-  throw new DescriptionError(errors.at(path, problem), path);
+  throw new DescriptionError(atField(path, problem), path);
 }
 
 /** These names appear in plans, and as keys of the lab's tables. */
@@ -152,7 +152,7 @@ function readAnswer<T>(schema: v.GenericSchema<unknown, T>, answer: string): T {
   try {
     return v.parse(schema, JSON.parse(answer));
   } catch {
-    throw new DescriptionError(errors.malformed, []);
+    throw new DescriptionError(descriptionErrors.malformed, []);
   }
 }
 
@@ -174,7 +174,10 @@ function readFields<Fields extends v.ObjectEntries>(
   const known = [...Object.keys(fields), ...others];
   if (typeof value !== 'object' || value === null || Array.isArray(value)) fail(path, errors.object);
   const unknown = Object.keys(value).find((key) => !Object.hasOwn(fields, key));
-  if (unknown !== undefined) fail([...path, unknown], errors.unknownField(nearestName(unknown, known), known));
+  if (unknown !== undefined) {
+    const meant = nearestName(unknown, known);
+    fail([...path, unknown], meant === null ? errors.unknownField(known.join(', ')) : errors.misspeltField(meant));
+  }
   return read(v.object(fields), value, path);
 }
 

@@ -3,7 +3,7 @@ import type { Root } from 'react-dom/client';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { startGuide } from '#app/guide/start.ts';
 import type { Lab } from '#app/lab.ts';
-import { rememberVisit } from '#app/address/opening.ts';
+import { rememberUnfinishedVisit, rememberVisit } from '#app/address/opening.ts';
 import { keepPreferences } from '#app/screen/preferences.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { openNext } from '#ui/run/guide/open-next.ts';
@@ -17,8 +17,13 @@ export async function firstVisit(lab: Lab, plugins: readonly PluginSource[], roo
   const { plugin, branch, scenarioId } = lab.store.getState();
   await lab.open(plugin, branch.scenario, scenarioId);
   const player = await startGuide(lab, { goesOn: true });
+  keepPreferences(lab.store);
+  const stopWatching = lab.store.subscribe(({ preferences }, before) => {
+    if (preferences !== before.preferences) rememberUnfinishedVisit();
+  });
   const leave = async (to: string | null): Promise<void> => {
     window.removeEventListener('hashchange', onAddress);
+    stopWatching();
     rememberVisit();
     player?.end();
     if (to === null) guideOf(lab).setState(null, true); // Users who skip the introduction still see the scenario's description.
@@ -35,7 +40,6 @@ export async function firstVisit(lab: Lab, plugins: readonly PluginSource[], roo
         <App />
       </LabContext>,
     );
-    keepPreferences(lab.store);
     syncAddress(lab, plugins, routes, { address: location.hash === '' ? 'outdated' : 'typed' });
     if (to !== null && tour === null) openNext(lab, to);
   };

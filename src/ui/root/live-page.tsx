@@ -1,11 +1,11 @@
 /** The `?live` page, which shows the run of the `consensus-lab attach` process that serves it. */
 import { createRoot } from 'react-dom/client';
+import { followLinkLanguage, loadFirstLanguage } from '#app/address/link-language.ts';
 import { Connection } from '#app/attach/live/connection.ts';
 import type { Follower } from '#app/attach/live/follower.ts';
 import { openLive } from '#app/attach/live/open-live.ts';
 import { placeOf, returnTo, type Place } from '#app/attach/live/place.ts';
-import { loadLanguageOrEnglish } from '#app/screen/languages.ts';
-import { keepPreferences, languageFor, storedPreferences } from '#app/screen/preferences.ts';
+import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { mountPartsImmediately } from '#ui/shared/loading/lazy.tsx';
 import { providePlugins } from '#ui/shared/loading/plugins.ts';
@@ -21,7 +21,7 @@ const CACHE_BATCH = 50;
 
 export async function showLive(source: PluginSource, element: HTMLElement): Promise<void> {
   const preferences = storedPreferences();
-  const language = await loadLanguageOrEnglish(languageFor(preferences, navigator.languages));
+  const language = await loadFirstLanguage(preferences, false);
   const strings = attachedStrings[language];
   const root = createRoot(element);
   const say = (text: string) =>
@@ -45,6 +45,7 @@ export async function showLive(source: PluginSource, element: HTMLElement): Prom
   if (follower === null) return say(strings.noRun);
   const { lab } = follower;
   Object.assign(globalThis, { lab });
+  followLinkLanguage(lab.screen);
   keepPreferences(lab.store);
   keepPlace(follower);
   root.render(
@@ -67,7 +68,10 @@ async function cacheParts({ store }: Follower['lab']): Promise<void> {
       import('./screen/SideDrawer.tsx'),
       import('#ui/run/dialogs/share/ShareDialog.tsx'),
     ]);
-    const parts = (await (await fetch('parts')).json()) as string[];
+    const { language } = store.getState();
+    // The scripts of a translation are in a folder that is named after its language.
+    const isNeeded = (part: string): boolean => (/^assets\/([^/]+)\//.exec(part)?.[1] ?? language) === language;
+    const parts = ((await (await fetch('parts')).json()) as string[]).filter(isNeeded);
     while (parts.length > 0) {
       const isPlaying = store.getState().status === 'playing';
       const batch = parts.splice(0, isPlaying ? 1 : CACHE_BATCH);

@@ -1,6 +1,6 @@
 /** English descriptions for each kind of choice. */
 import { joinList } from '#base/english.ts';
-import type { Choice, ChoiceOf } from '#model/choice.ts';
+import { LEADER, type Choice, type ChoiceOf } from '#model/choice.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { millisIn } from '#model/time-text.ts';
@@ -43,6 +43,9 @@ const askedTo = (node: string, command: string) => {
     ? `${node} was given the command “${command}”`
     : `${node} will send a command every ${every} ms`;
 };
+
+const range = ([least, most]: readonly [number, number]): string =>
+  least === most ? `${most} ms` : `${least} to ${most} ms`;
 
 const choices: {
   readonly [T in Choice['type']]: (choice: ChoiceOf<T>, about: ChoiceContext) => ChoiceDescription;
@@ -107,7 +110,7 @@ const choices: {
   releaseLink: (choice) => ({ title: `Released: ${links(choice.links)}`, text: null }),
   slow: ({ links: ids, latency }) => ({
     title: `${latency === null ? 'Normal latency' : 'Slow'}: ${links(ids)}`,
-    text: latency === null ? null : `Messages take ${latency[0]} to ${latency[1]} ms.`,
+    text: latency === null ? null : `Messages take ${range(latency)}.`,
   }),
   lossy: ({ links: ids, loss }) => ({
     title: `${loss === null ? 'Normal loss rate' : 'Lossy'}: ${links(ids)}`,
@@ -118,7 +121,7 @@ const choices: {
     text: 'Nodes can reach only the nodes in their own group.',
   }),
   heal: () => ({ title: 'All links were restored', text: null }),
-  latency: ({ latency }) => ({ title: `Messages now take ${latency[0]} to ${latency[1]} ms`, text: null }),
+  latency: ({ latency }) => ({ title: `Messages now take ${range(latency)}`, text: null }),
   loss: ({ probability }) => ({
     title: `Messages are now lost with a probability of ${percent(probability)}`,
     text: null,
@@ -137,7 +140,7 @@ const choices: {
   }),
   request: ({ node, to, command }) => ({
     title: askedTo(node, command),
-    text: to === undefined ? null : `It will try ${to} first.`,
+    text: to === undefined ? null : `It will try ${to === LEADER ? 'the leader' : to} first.`,
   }),
   say: ({ node }) => ({ title: `${node} printed a line`, text: null }),
   plan: () => ({ title: 'The scenario’s plan', text: null }),

@@ -32,7 +32,6 @@ const en = {
     arc: (node: string) => `The range of ${node}`,
     key: (key: string, node: string) => `${key}, stored by ${node}`,
   },
-  /** The name of the branch in which a lesson continues after the user has tried something else. */
   cannotOpen: 'This lesson cannot be opened.',
   unknownLesson: (name: string) =>
     `There is no lesson named “${name}”. Check the link, or choose a lesson under “Learn”.`,

@@ -1,3 +1,4 @@
+import { shorten, zoneText } from '#app/traces/note-format.ts';
 import { formatNumber, groupedQuantity } from '#base/english.ts';
 import type { TraceProblem } from '#checks/traces/trace-error.ts';
 import type { TraceNote } from '#checks/traces/trace-note.ts';
@@ -27,9 +28,9 @@ function problemText(wrong: TraceProblem): string {
     case 'same-execution':
       return wrong.name === '' ? 'Two executions have no name' : `Two executions are named '${wrong.name}'`;
     case 'bad-clock':
-      return `Line ${wrong.line}: ${short(wrong.clock)} is not a vector clock; it must be an object of whole numbers, such as {"a": 1, "b": 2}`;
+      return `Line ${wrong.line}: ${shorten(wrong.clock)} is not a vector clock; it must be an object of whole numbers, such as {"a": 1, "b": 2}`;
     case 'no-own-time':
-      return `Line ${wrong.line}: the clock of '${short(wrong.host)}' has no entry for that host itself`;
+      return `Line ${wrong.line}: the clock of '${shorten(wrong.host)}' has no entry for that host itself`;
     case 'own-times':
       return wrong.found < wrong.due
         ? `Line ${wrong.line}: '${wrong.host}' has two events at local time ${wrong.found}`
@@ -41,7 +42,7 @@ function problemText(wrong: TraceProblem): string {
     case 'circle':
       return 'The vector clocks are inconsistent: some events cause each other in a cycle';
     case 'bad-line':
-      return `Line ${wrong.line} cannot be read: ${short(wrong.why)}`;
+      return `Line ${wrong.line} cannot be read: ${shorten(wrong.why)}`;
     case 'no-states':
       return 'This file contains no states';
     case 'bad-state':
@@ -63,7 +64,7 @@ function problemText(wrong: TraceProblem): string {
         ? `Reading took longer than ${wrong.seconds} seconds and was stopped; try a smaller part of the file`
         : `Matching the expression took longer than ${wrong.seconds} seconds and was stopped; start it with ^, use [^ ]* instead of .* where you can, and avoid nested repetitions such as (a+)+`;
     case 'failed':
-      return `Reading failed: ${short(wrong.why)}`;
+      return `Reading failed: ${shorten(wrong.why)}`;
     case 'unguarded':
       return 'The file includes its own regular expression, which this page cannot interrupt if it takes too long; continue only if you trust the file';
   }
@@ -116,22 +117,11 @@ function noteText(note: TraceNote): string {
   }
 }
 
-function zoneText(offsetMinutes: number): string {
-  if (offsetMinutes === 0) return 'UTC';
-  const minutes = Math.abs(offsetMinutes);
-  const parts = [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, '0'));
-  return `UTC${offsetMinutes < 0 ? '-' : '+'}${parts.join(':')}`;
-}
-
 const LISTED = 9;
 
 function list(items: readonly string[]): string {
   const more = items.length > LISTED ? ` and ${formatNumber(items.length - LISTED)} more` : '';
   return items.slice(0, LISTED).join(', ') + more;
-}
-
-function short(text: string): string {
-  return text.length > 80 ? `${text.slice(0, 79)}…` : text;
 }
 
 export const traceStrings = defineStrings('trace', en);

@@ -8,12 +8,15 @@ export interface NamedOperation {
   readonly command: string;
 }
 
-/** An id, with the words around it that its name makes redundant: 'The read c2.1 of x' or '“put x 2” (c1.2)'. */
+/**
+ * An id, with the words around it that its name makes redundant: 'The read c2.1 of x' or '“put x 2” (c1.2)'. A workload
+ * writes ids as values, so an id in quotes or after '=' is not a mention.
+ */
 const MENTION = new RegExp(
   [
-    String.raw`“[^”]+” \((?<aside>[a-z]+\d+\.\d+)\)|`,
-    String.raw`\b(?<lead>the client sent |version |(?:[Tt]he )?(?:[Rr]equest|[Oo]peration|read|write) )?`,
-    String.raw`(?<id>[a-z]+\d+\.\d+)(?![\w/]|\.\d)(?: of (?<key>[\w-]+))?(?: \((?:“[^”]*”|put [^)]*)\))?`,
+    String.raw`“[^”]+”(?: \((?<aside>[a-z]+\d+\.\d+)\))?|`,
+    String.raw`\b(?<lead>the client sent |version |(?:[Tt]he )?(?:[Rr]equest|[Oo]peration|[Rr]ead|[Ww]rite) )?`,
+    String.raw`(?<!= )(?<id>[a-z]+\d+\.\d+)(?![\w/]|\.\d)(?: of (?<key>[\w-]+))?(?: \((?:“[^”]*”|(?:put|add|remove|increment|decrement) [^)]*)\))?`,
   ].join(''),
   'g',
 );
@@ -25,7 +28,8 @@ const nounOf = (command: string): string =>
 function named(text: string, find: (op: OpId) => NamedOperation | null): string {
   const replaced = text.replaceAll(MENTION, (whole: string, ...rest: readonly unknown[]) => {
     const { aside, lead, id, key } = rest.at(-1) as { readonly [group: string]: string | undefined };
-    const operation = find(aside ?? id!);
+    const op = aside ?? id;
+    const operation = op === undefined ? null : find(op);
     if (operation === null) return whole;
     const { client, command } = operation;
     const ofKey = key === undefined || command.split(' ').includes(key) ? '' : ` of ${key}`;

@@ -15,7 +15,7 @@ export function historyError(line: number | null, say: (strings: HistoryErrorStr
   );
 }
 
-const historyNoteStrings = defineStrings('historyNote', historyNotesEnglish);
+export const historyNoteStrings = defineStrings('historyNote', historyNotesEnglish);
 
 /** Creates a note that accompanies a verdict. */
 export function historyNote(say: (strings: HistoryNoteStrings) => string): Sentence {

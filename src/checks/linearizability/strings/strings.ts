@@ -10,7 +10,7 @@ export function pairingError(say: (strings: PairingErrorStrings) => string): Tex
   return new TextError(sentence((language) => say(pairingErrorStrings[language])));
 }
 
-const violationStrings = defineStrings('historyViolation', violationsEnglish);
+export const violationStrings = defineStrings('historyViolation', violationsEnglish);
 
 /** Says why an operation does not fit. */
 export function because(say: (strings: ViolationStrings) => string): Sentence {

@@ -1,6 +1,6 @@
 /**
  * The messages of errors in a user's code. This file is loaded into the sandbox, so it imports nothing. The messages are
- * never translated, because a server's error is part of the run, and a run must be the same in every language.
+ * created in English, because a server's error is part of the run, and a run must be the same in every language.
  */
 export const mistakes = {
   noProtocol: 'The file must export a protocol: export default protocol({ name, initialState, … })',

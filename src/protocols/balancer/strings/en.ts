@@ -53,7 +53,7 @@ const balancerEnglish = {
   system: 'Load balancing',
   epoch: 'attempt',
   promise:
-    'A balancer spreads requests over several servers, avoids those that fail, and gives each user at most one response.',
+    'A balancer spreads requests over several servers, avoids those that fail, and gives each request at most one response.',
   survives: [
     'a server that is drained before it stops: no request fails',
     'a slow server, if the algorithm looks at open requests or latency',

@@ -1,4 +1,5 @@
 /** The subject in the guided view. A request keeps its colour from the user to the server and back. */
+import { joinPhrases } from '#base/prose.ts';
 import { isBalancer, type Durable, type Message, type State } from '#protocols/balancer/node/state.ts';
 import type { Observed } from '#protocols/balancer/verify/observer.ts';
 import { defineGuidedView, labelFor } from '#protocols/shared/kit/view/guided.ts';
@@ -15,7 +16,7 @@ export const balancerGuidedView = defineGuidedView<State, Message, Durable, Obse
         const [trouble] = troublesOf(state, words);
         return { values: workValues(state, words.load), ...(trouble !== undefined && { role: '', detail: trouble }) };
       }
-      const note = exceptionsOf(state, words).join(', ');
+      const note = joinPhrases(exceptionsOf(state, words));
       return { values: [{ text: algorithmName(state, words), state: 'plain' }], note };
     },
     client: ({ state }) => generatorSummary(state?.kind === 'client' ? state : null, words.load),

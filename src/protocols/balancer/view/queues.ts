@@ -1,4 +1,5 @@
 /** The main picture: the servers' queues, a sentence about them, and the request rates if there is a steady load. */
+import { joinSentences } from '#base/prose.ts';
 import type { TimeCharts } from '#model/charts.ts';
 import type { Statement } from '#model/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
@@ -108,7 +109,7 @@ function summarise(
     ...(failed > 0 ? [summary.failed(failed, failed + ok)] : []),
     ...(wasting.length > 0 ? [summary.wasted(wasting.map(({ node }) => node))] : []),
   ];
-  if (problems.length > 0) return statement('warn', problems.join(' '));
+  if (problems.length > 0) return statement('warn', joinSentences(problems));
   for (const [client, { state, clock }] of Object.entries(nodes)) {
     const delay = state?.kind === 'client' ? delayOf(state, clockAt(clock, now)) : 0;
     if (delay >= NOTICEABLE_DELAY_MS) return statement('warn', summary.behind(client, delay));

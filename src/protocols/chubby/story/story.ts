@@ -91,6 +91,6 @@ export const chubbyStory = lockStory<NoteParams>((shared, language) => {
       const hit = scene.also('cache-hit');
       return hit && { name: strings.names.cache, text: strings.readsCache(scene.node, hit.file, hit.contents) };
     },
-    leader: { title: shared.master, protocol: chubby },
+    leader: { title: strings.master, protocol: chubby },
   };
 });

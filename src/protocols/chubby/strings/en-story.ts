@@ -14,6 +14,7 @@ const OBSTACLES = {
 };
 
 const en = {
+  master: 'the master',
   names: {
     masterLease: 'Master lease',
     jeopardy: 'Jeopardy',

@@ -2,6 +2,7 @@
  * Tables of sessions, files and handles, and the chart rows for masters, lock-delays, blocked writes, caches, handles
  * and jeopardy.
  */
+import { joinPhrases } from '#base/prose.ts';
 import type { Panel, TableCell } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { masterIn, type Observed, type Span, type World } from '#protocols/chubby/verify/observer.ts';
@@ -21,7 +22,7 @@ export const standingOf = ({ session, jeopardy }: LibraryState) =>
 
 export function cacheText({ cache, dropped, jeopardy }: LibraryState, strings: Strings): string {
   const files = Object.entries(cache).map(([file, { contents }]) => strings.contents(file, contents));
-  return jeopardy ? strings.cacheOff : [...files, ...dropped.map(strings.dropped)].join(', ') || strings.none;
+  return jeopardy ? strings.cacheOff : joinPhrases([...files, ...dropped.map(strings.dropped)]) || strings.none;
 }
 
 export function sessionsPanel(world: World, observed: Observed, strings: Strings): Panel {

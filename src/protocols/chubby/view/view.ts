@@ -1,4 +1,5 @@
 /** Chubby's additions to the lock view: the master, and each client's session and cache. */
+import { joinPhrases } from '#base/prose.ts';
 import { masterIn, type CellObserved } from '#protocols/chubby/verify/observer.ts';
 import { cell } from '#protocols/chubby/node/database.ts';
 import type { ChubbyTypes } from '#protocols/chubby/node/state.ts';
@@ -37,10 +38,10 @@ export function chubbyView({ view: strings }: ChubbyStrings): ServiceView<Chubby
         }),
         acts: open.length > 0 ? open.map((file) => `close ${file}`) : ['open x events'],
         fields: titled(strings.fields, 'memory', {
-          session: session === null ? standing : `${session}, ${standing}`,
+          session: session === null ? standing : joinPhrases([String(session), standing]),
           master: master ?? strings.none,
           cache: cached,
-          handles: open.join(', ') || strings.none,
+          handles: joinPhrases(open) || strings.none,
         }),
       };
     },

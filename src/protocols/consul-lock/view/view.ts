@@ -1,4 +1,5 @@
 /** Consul's additions to the lock view: keys, sessions, lock-delays, and the clients woken by each release. */
+import { joinPhrases, withLabel } from '#base/prose.ts';
 import type { Panel } from '#model/panels.ts';
 import type { ConsulObserved } from '#protocols/consul-lock/verify/checker.ts';
 import { booleanSetting } from '#protocols/consul-lock/node/settings.ts';
@@ -23,16 +24,14 @@ const RELEASES_SHOWN = 5;
 export function consulView({ view: strings }: ConsulStrings): ServiceView<ConsulTypes, ConsulObserved> {
   const { labels, none } = strings;
   const listed = <T>(record: { readonly [name: string]: T }, text: (name: string, value: T) => string) =>
-    Object.entries(record)
-      .map(([name, value]) => text(name, value))
-      .join(', ') || none;
+    joinPhrases(Object.entries(record).map(([name, value]) => text(name, value))) || none;
   return {
     server(record) {
       const state = serverOf(record);
       if (state === null) return {};
       const { keys, sessions } = consulLog.machine(state.log);
       const fields = titled(strings.fields, 'memory', {
-        keys: listed(keys, (lock, { session }) => `${lock}: ${labels.holder(session)}`),
+        keys: listed(keys, (lock, { session }) => withLabel(lock, labels.holder(session))),
         sessions: listed(sessions, (session, { client }) => `${session} (${client})`),
         delays: listed(state.local.delays, (lock) => lock),
         blocked: listed(state.local.blocked, (_, { client, lock }) => `${client} → ${lock}`),

@@ -1,4 +1,5 @@
 /** The file store's own messages. Those that carry the bytes of chunks are drawn large, like snapshots. */
+import { joinPhrases, withRemark } from '#base/prose.ts';
 import type { MessageView } from '#model/view.ts';
 import { byteCount, shortHash } from '#protocols/file-store/node/content.ts';
 import type { FileEntry, LocatedChunk, Message, RepairOrder } from '#protocols/file-store/node/state.ts';
@@ -63,7 +64,7 @@ type Item = number | RepairOrder | Omit<LocatedChunk, 'copies'> | LocatedChunk |
 function itemText(item: Item, strings: FileStoreViewStrings): string {
   if (typeof item === 'number') return `#${item}`;
   if ('source' in item) return `#${item.id} ← ${itemText(item.source, strings)}`;
-  if ('data' in item) return `#${item.id} (${strings.bytes(byteCount([item]))})`;
+  if ('data' in item) return withRemark(`#${item.id}`, strings.bytes(byteCount([item])));
   const servers = 'copies' in item ? ` (${item.copies.map(({ server }) => server).join(' ')})` : '';
   return `${shortHash(item.hash)}${servers}`;
 }
@@ -73,7 +74,7 @@ export function messageView(message: OwnMessage, strings: FileStoreViewStrings):
   const [letter, kind] = LOOKS[type];
   const fields = fieldsOfMessage(message, (name, value: string | number | boolean | null | FileEntry | Item[]) => {
     if (name === 'content' && message.type === 'BeginUpload') return printContent(message.content);
-    if (Array.isArray(value)) return value.map((item) => itemText(item, strings)).join(', ') || strings.none;
+    if (Array.isArray(value)) return joinPhrases(value.map((item) => itemText(item, strings))) || strings.none;
     return value === null ? strings.none : typeof value === 'object' ? value.name : String(value);
   });
   const answer =

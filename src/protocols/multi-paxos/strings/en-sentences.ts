@@ -82,7 +82,7 @@ export const englishNotes = noteTexts<NoteParams, MultiPaxosRule>({
     ])}. It has to relearn which later slots are decided.`,
   prepares: ({ ballot: own, fromSlot, toSlot, asked }, node) => `
     ${node} prepares ${inBallot(own)} for ${scope(fromSlot, toSlot)}
-    It promises this ballot itself and asks ${list(asked)} for a promise.
+    It promises this ballot itself and ${asked.length === 0 ? 'has no other server to ask' : `asks ${list(asked)} for a promise`}.
     Once a quorum has promised, it may propose in ${toSlot === null ? 'all these slots' : 'this slot'}.`,
   'campaign-waits': ({ left }, node) => `${node} does not prepare a ballot yet
     It may be bound by a leader’s lease for another ${left} ms. Until then it cannot promise any other ballot, even its own.`,

@@ -1,5 +1,6 @@
 /** The main picture: every server's copy of each key with its timestamp or version vector, and the lost updates. */
 import { getOwn } from '#base/own.ts';
+import { joinClauses, withRemark } from '#base/prose.ts';
 import type { CopyValue, ShownCopy } from '#model/copies-panel.ts';
 import { colourOfValue } from '#model/guided-view.ts';
 import type { Panel, Statement } from '#model/panels.ts';
@@ -92,5 +93,5 @@ function siblingsOf({ entries }: Item): readonly CopyValue[] {
 /** Formats a copy on one line, for example `tea (timestamp 110; seen n1:1)`. */
 export function copyText(copy: Copy, strings: Strings): string {
   const details = new Set([...describeCopy(copy, strings).details, strings.vector(vectorText(copy.vector))]);
-  return `${valueText(copy) ?? strings.deleted} (${[...details].join('; ')})`;
+  return withRemark(valueText(copy) ?? strings.deleted, joinClauses([...details]));
 }

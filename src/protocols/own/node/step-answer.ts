@@ -83,7 +83,7 @@ function readEffect(
         ? { type: 'send', to: first, message: second as Message }
         : null;
     case 'reply': {
-      if (!isOneOf(clients, first)) throw new Error(errors.noClient(String(first)));
+      if (!isOneOf(clients, first)) throw new Error(errors.noClient(String(first).slice(0, 40)));
       const { success, output } = v.safeParse(Response, second);
       if (!success || (output.status === 'redirect' && output.leader !== null && !servers.includes(output.leader)))
         return null;

@@ -2,6 +2,7 @@
  * The tests of "Build Raft yourself". They rely only on what the starter code fixes: a timer named `election` with a
  * timeout of 150 to 300 ms, a heartbeat every 50 ms, `leads`, `decide` and the replies to clients.
  */
+import { joinSentences } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
 import type { Test, Tests } from '#model/own-tests.ts';
 import { TRACK_STEPS, type TrackStep } from '#model/track.ts';
@@ -192,7 +193,7 @@ function testsAddedBy(step: TrackStep, language: Language): Tests {
     Object.entries(TESTS[step]).map(([id, { goal, ...test }]) => {
       const { title, story, advice } = trackTestStrings[language][id as TestId];
       const expected = goal && { expect: GOALS[goal], expectInWords: trackGoalStrings[language][goal] };
-      return [title, { ...test, ...expected, hint: `${story} ${advice}` }];
+      return [title, { ...test, ...expected, hint: joinSentences([story, advice]) }];
     }),
   );
 }

@@ -1,4 +1,5 @@
 /** Puts the lies of a Byzantine server into words. */
+import { joinSentences } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
 import { lieIn, type Lie } from '#protocols/own/node/lies.ts';
@@ -22,14 +23,14 @@ function changesOf({ changes }: Lie) {
 /** `params` are those of the note that lists the lies of a step. */
 export function liesText(node: NodeId, params: Params, language: Language): string {
   const strings = lieStrings[language];
-  return (params['lies'] as readonly Lie[])
-    .map((lie) => {
+  return joinSentences(
+    (params['lies'] as readonly Lie[]).map((lie) => {
       const type = lie.type === 'ClientReply' ? strings.reply : lie.type;
       return lie.kind === 'altered'
         ? strings.altered(node, lie.to, type, changesOf(lie), lie.spared)
         : strings[lie.kind](node, lie.to, type);
-    })
-    .join(' ');
+    }),
+  );
 }
 
 /** The words on a message that is a lie, or null for any other message. */

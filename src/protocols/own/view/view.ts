@@ -1,4 +1,5 @@
 /** Shows a user's protocol from its fields and its `display`. */
+import { withRemark } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import type { NodeView, View } from '#model/view.ts';
@@ -61,7 +62,7 @@ export function ownView(
       // Heartbeats have no label and can be hidden, so a lie is never one.
       return {
         ...view,
-        label: `${view.type} (${lie})`,
+        label: withRemark(view.type, lie),
         kind: view.kind.startsWith('heartbeat') ? 'request' : view.kind,
       };
     },

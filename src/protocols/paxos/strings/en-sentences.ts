@@ -1,6 +1,6 @@
 /** English explanations of notes, and the descriptions and violation messages of properties. */
 import type { PaxosRule } from '#protocols/paxos/node/rules.ts';
-import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
+import { ballotLabel, roundOf } from '#protocols/shared/ballots/node/ballot.ts';
 import { inBallot, list } from '#protocols/shared/kit/strings/en-phrases.ts';
 import { propertyTexts, noteTexts } from '#protocols/shared/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/paxos/verify/properties.ts';
@@ -272,7 +272,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
           : `The promises from ${list(promises)} report ${vote(shown, shownBallot)}.`
       } This does not show that “${value}” is safe.`,
     VotesSafe: ({ node, ballot, value, below, rivals }) =>
-      `${node} votes for “${value}” in ${inBallot(ballot)}, but a quorum (${list(rivals)}) voted for another value in ${inBallot(below)}, or still can.`,
+      `${node} votes for “${value}” in ${inBallot(ballot)}, but a quorum (${list(rivals)}) voted for another value in ${roundOf(below) === 0 ? 'a lower ballot' : inBallot(below)}, or still can.`,
     ReadSafety: ({ op, node, value, why, chosen }) =>
       why === 'not-chosen'
         ? `${node} returns “${value ?? ''}” for operation ${op}, but ${chosen === null ? 'nothing is chosen yet' : `“${chosen}” was chosen before`}.`

@@ -40,8 +40,8 @@ const isBehind = ({ lastLogIndex, lastLogTerm, ownLastIndex, ownLastTerm }: Comp
 function measure(off: Off): string {
   if (!allOn(off, 'up-to-date-term'))
     return 'Only the lengths are compared, because the rule that compares last terms is off.';
-  if (!allOn(off, 'Only the last terms are compared, because the rule that compares lengths is off.'))
-    return 'Only their last terms count, because the rule that compares lengths is off.';
+  if (!allOn(off, 'up-to-date-length'))
+    return 'Only the last terms are compared, because the rule that compares lengths is off.';
   return 'The log with the higher last term is more up to date. If the terms are equal, the longer log is.';
 }
 
@@ -77,7 +77,7 @@ export const englishNotes = noteTexts<NoteParams, RaftRule>({
     It starts an election only if enough of them say yes.`,
   'asks-for-votes': ({ term, voters, lastLogIndex, lastLogTerm, force }, node, off) => `
     ${node} starts an election in term ${term}
-    It raises its term to ${term}, votes for itself${onDisk(off) ? ', syncs both to disk' : ''} and asks ${list(voters)} for votes. Its log ${end(lastLogIndex, lastLogTerm)}.${force ? ' The leader told it to take over, so the others will vote even though that leader is alive.' : ''}`,
+    It raises its term to ${term}, votes for itself${onDisk(off) ? ', syncs both to disk' : ''} and ${voters.length === 0 ? 'has no other voter to ask' : `asks ${list(voters)} for votes`}. Its log ${end(lastLogIndex, lastLogTerm)}.${force ? ' The leader told it to take over, so the others will vote even though that leader is alive.' : ''}`,
   'timeout-ignored-not-a-voter': ({ term }, node) => `${node} does not start an election
     According to its configuration in term ${term}, it is not a voter.`,
   'newer-term': ({ from, term, currentTerm, role: was }, node) => `${node} moves to term ${term}

@@ -17,6 +17,15 @@ describe('a note claims only what holds in its run', () => {
     expect(noteText(raft, 'vote-granted', params)).toContain('at least as up to date');
     expect(noteText(raft, 'vote-granted', { ...params, lastLogIndex: 0 }, ['up-to-date'])).toContain('log is behind');
   });
+  test.each(['vote-refused-log-behind', 'pre-vote-refused-log-behind'])(
+    '%s says how the logs were compared',
+    (note) => {
+      const text = (...off: readonly RaftRule[]): string => noteText(raft, note, { ...params, ownLastTerm: 2 }, off);
+      expect(text()).toContain('If the terms are equal, the longer log is.');
+      expect(text('up-to-date-term')).toContain('Only the lengths are compared');
+      expect(text('up-to-date-length')).toContain('Only the last terms are compared');
+    },
+  );
   testClaims<RaftRule>(raft, [
     ['vote-granted', 'persist-vote', 'on disk', params],
     ['asks-for-votes', 'persist-term', 'disk', { ...params, voters: [], force: false }],

@@ -119,7 +119,7 @@ const chart = {
   down: (node: NodeId) => `${node} is not serving.`,
 };
 
-interface Opened {
+export interface Opened {
   readonly node: NodeId;
   readonly timeline: number;
   readonly rows: number;

@@ -1,4 +1,5 @@
 /** The main picture: backups, each timeline's writes and archived log, the replica, and what recoveries cost. */
+import { joinSentences } from '#base/prose.ts';
 import { at, items } from '#base/sequence.ts';
 import type { Panel, Statement } from '#model/panels.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -206,7 +207,7 @@ function summaryOf({ observed, strings, exposed }: Scene): Statement {
       'bad',
       strings.chart.deleted(pathTo(entries, tip).findLast(isMistake)!.record.xid, exposed.hasBackup),
     );
-  if (downSince !== null) return statement('warn', `${strings.chart.down(primary)} ${exposure}`);
+  if (downSince !== null) return statement('warn', joinSentences([strings.chart.down(primary), exposure]));
   return statement(exposed.writes.length > 0 ? 'warn' : exposed.hasBackup ? 'good' : 'plain', exposure);
 }
 

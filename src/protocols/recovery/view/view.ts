@@ -1,4 +1,5 @@
 /** The appearance of the servers and their messages, the operator's menu, and the panels. */
+import { joinPhrases } from '#base/prose.ts';
 import type { Panel, Tone } from '#model/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';
@@ -120,7 +121,8 @@ const messageView = messageViews<Message, ViewStrings>({
   fields: {
     history: timelines,
     parent: timelines,
-    records: (records: readonly WalRecord[], { chart }) => records.map(({ change }) => chart.change(change)).join(', '),
+    records: (records: readonly WalRecord[], { chart }) =>
+      joinPhrases(records.map(({ change }) => chart.change(change))),
     segment: (one: Segment | number, { file }) => (typeof one === 'number' ? String(one) : file(one)),
     backup: (backup: Backup) => contentsText(backup.rows),
     chain: (chain: readonly Backup[]) => chain.map(({ name }) => name).join(' + '),
@@ -139,7 +141,7 @@ function tables(observed: Observed, world: Cluster, strings: ViewStrings): reado
     ...backups.slice(-MAX_ROWS).map((one) => [one.name, strings.backup(one, megabytesOf([one]))]),
     ...segments
       .slice(-MAX_ROWS)
-      .map((one) => [strings.file(one), one.records.map(({ change }) => strings.chart.change(change)).join(', ')]),
+      .map((one) => [strings.file(one), joinPhrases(one.records.map(({ change }) => strings.chart.change(change)))]),
   ];
   const attempts = observed.attempts.slice(-MAX_ROWS).map((attempt) => ({
     node: attempt.node,

@@ -1,4 +1,5 @@
 /** The lines of the ring's story about reads, read repair and a coordinator's timeouts. */
+import { joinSentences } from '#base/prose.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Line } from '#model/story.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
@@ -29,7 +30,7 @@ export function readLines(strings: RingStoryStrings): RingLines {
         ? strings.returnsEarly(node, key, values)
         : strings.returns(node, key, values, nodes, quorumOf(state.env, 'get'));
       const repair = notesOf(scene, 'repairs').find((one) => one.op === op);
-      return repair === undefined ? text : `${text} ${strings.repairs(node, key, repair.to)}`;
+      return repair === undefined ? text : joinSentences([text, strings.repairs(node, key, repair.to)]);
     },
     why: ({ op }, scene) => (returnedValues(scene, op).length > 1 ? strings.whySiblings : undefined),
     quorum: ({ nodes }, scene) => tallyOf(nodes, 'get', scene),

@@ -1,4 +1,5 @@
 /** The lines of the ring's story about coordinating a write. */
+import { joinSentences } from '#base/prose.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Line } from '#model/story.ts';
 import { isWrite } from '#protocols/ring/node/commands.ts';
@@ -27,12 +28,12 @@ function beginning(strings: RingStoryStrings, { op, key, to }: NoteParams['asks-
   const write = writeOf(scene, op, key);
   const others = to.filter((other) => other !== node);
   const standIns = new Map(notesOf(scene, 'stands-in').map((one) => [one.node, one.home]));
-  return [
+  return joinSentences([
     scene.also('stamp-too-small') === undefined
       ? strings.coordinates(node, write, others)
       : strings.stampTooSmall(node, write, others),
     ...(standIns.size === 0 ? [] : [strings.standIn([...standIns.keys()], [...standIns.values()])]),
-  ].join(' ');
+  ]);
 }
 
 export function requestLines(strings: RingStoryStrings): RingLines {
@@ -47,7 +48,10 @@ export function requestLines(strings: RingStoryStrings): RingLines {
         const isClockwise = natural.every((node, i) => routes.walk(positionOf(key))[i] === node);
         const role = natural.includes(to) ? 'replica' : future.includes(to) ? 'future' : 'fallback';
         const write = writeOf(scene, op, key);
-        return `${strings.replicas(key, natural, isClockwise)} ${strings.forwards(scene.node, write, to, role)}`;
+        return joinSentences([
+          strings.replicas(key, natural, isClockwise),
+          strings.forwards(scene.node, write, to, role),
+        ]);
       },
       why: () => strings.whyForward,
     },
@@ -59,7 +63,7 @@ export function requestLines(strings: RingStoryStrings): RingLines {
     'asks-for-copies': {
       name: names.write,
       weight: 'step',
-      say: (params, scene) => `${beginning(strings, params, scene)} ${strings.needsCopies(params.needs)}`,
+      say: (params, scene) => joinSentences([beginning(strings, params, scene), strings.needsCopies(params.needs)]),
       why: (_, scene) => ((scene.also('writes-version')?.beside.length ?? 0) > 0 ? strings.whySiblings : undefined),
       quorum: (_, scene) => tallyOf([scene.node], 'put', scene),
     },
@@ -78,7 +82,8 @@ export function writeQuorumLines(strings: RingStoryStrings): RingLines {
     say({ op, key, nodes, needs }, scene) {
       const { node, moment } = scene;
       const asks = scene.also('asks-for-copies');
-      if (asks !== undefined) return `${beginning(strings, asks, scene)} ${strings.acknowledgesAtOnce(node, isEarly)}`;
+      if (asks !== undefined)
+        return joinSentences([beginning(strings, asks, scene), strings.acknowledgesAtOnce(node, isEarly)]);
       const write = writeOf(scene, op, key);
       // No response arrives with a timeout, so only the coordinator's own hints can have completed the quorum.
       return moment.choice!.type === 'fire'

@@ -9,6 +9,9 @@ import { itOrThem, REFUSALS, versions, writtenValue } from './en-phrases.ts';
 
 type Off = readonly RingRule[];
 
+const onlyHave = (nodes: readonly string[]): string =>
+  nodes.length === 0 ? 'No server has' : `Only ${list(nodes)} ${hasOrHave(nodes)}`;
+
 const writes = (op: string, value: string | null) => (value === null ? `${op} deletes it` : `${op} writes “${value}”`);
 
 /** Describes what a new version replaces. `seen` is the version vector that its client has read. */
@@ -53,7 +56,7 @@ export const englishNotes = noteTexts<NoteParams, RingRule>({
   'write-done': ({ op, key, nodes, needs }, node, off) => `${node} acknowledges ${op}
     ${allOn(off, 'hints-do-not-count') ? `${list(nodes)} ${hasOrHave(nodes)} stored ${key}` : `It counts ${list(nodes)} for ${key}, including hints`}. W = ${quantity(needs, 'is', 'are')} needed.`,
   'write-done-early': ({ op, key, nodes, needs }, node) => `${node} acknowledges ${op} too early
-    Only ${list(nodes)} ${hasOrHave(nodes)} stored ${key}, but W = ${needs}. The rule that waits for W copies is off.`,
+    ${onlyHave(nodes)} stored ${key}, but W = ${needs}. The rule that waits for W copies is off.`,
   'asks-for-reads': ({ op, key, to, needs }, node, off) => `${node} reads ${key} from ${list(to)}
     ${allOn(off, 'read-quorum') ? `${op} completes after R = ${needs} of them reply.` : `${op} completes after the first reply, because the rule that waits for R = ${needs} is off.`}`,
   'answer-counted': ({ op, from, found, count, needs }, node) => `${node} receives ${from}’s reply
@@ -62,9 +65,9 @@ export const englishNotes = noteTexts<NoteParams, RingRule>({
     ${list(nodes)} replied. The result for ${key} is ${values.length === 0 ? 'nothing' : list(values.map((value) => `“${value}”`))}.
     ${siblings ? 'These are siblings: the client can merge them and write the result.' : ''}`,
   'read-done-early': ({ op, key, nodes, needs }, node) => `${node} responds to ${op} too early
-    Only ${list(nodes)} ${hasOrHave(nodes)} replied for ${key}, but R = ${needs}. The rule that waits for R replies is off.`,
+    ${onlyHave(nodes)} replied for ${key}, but R = ${needs}. The rule that waits for R replies is off.`,
   'read-failed': ({ op, key, nodes, needs }, node) => `${node} cannot complete ${op}
-    Only ${list(nodes)} ${hasOrHave(nodes)} replied for ${key}, but R = ${needs}.
+    ${onlyHave(nodes)} replied for ${key}, but R = ${needs}.
     The client will retry.`,
   repairs: ({ op, key, to }, node) => `${node} repairs ${key} on ${list(to)}
     The read ${op} found ${plural(to.length, 'a stale copy', 'stale copies')} there, so ${node} sends the current one (read repair).`,
@@ -75,7 +78,7 @@ export const englishNotes = noteTexts<NoteParams, RingRule>({
   'loses-patience': ({ op, nodes, answered }, node) => `${node} stops waiting for ${op}
     ${nodes.length === 0 ? 'All servers have replied.' : `${list(nodes)} ${hasOrHave(nodes)} not replied in time.`}${answered ? ' The client already has its response.' : ''}`,
   'gives-up': ({ op, nodes, needs }, node) => `${node} gives up on ${op}
-    Only ${list(nodes)} ${hasOrHave(nodes)} stored it, but W = ${needs}. The write is not undone, and may still reach other servers.
+    ${onlyHave(nodes)} stored it, but W = ${needs}. The write is not undone, and may still reach other servers.
     The client gets no response, because the outcome is unknown.`,
   'late-answer': ({ op, from }, node) => `${node} ignores a late reply from ${from}
 The reply is no longer needed for ${op}.`,

@@ -77,7 +77,8 @@ export const englishProperties = propertyTexts<PropertyParams>(
     ReadRepaired: ({ node, home, key, since }) =>
       `A read at ${node} found a stale copy of ${key} on ${home}, and ${since} ms later it is still there.`,
     Written: ({ op, key }) => `${op} has written ${key}.`,
-    Siblings: ({ op, key, values }) => `${op} returns ${quantity(values.length, 'value')} of ${key}: ${list(values)}.`,
+    Siblings: ({ op, key, values }) =>
+      `${op} returns ${quantity(values.length, 'value')} of ${key}: ${list(values.map((value) => `“${value}”`))}.`,
     Stale: ({ op, key, version, value }) =>
       `${op} of ${key} does not return ${operation(version)} (${writtenValue(value)}).`,
     NewThenOld: ({ op, key, shown }) =>

@@ -144,7 +144,7 @@ export const englishView = {
         silent.map((server) => (asked[server] == null ? server : `${server} (for ${asked[server]})`)),
       );
       const quorum = kind === 'put' ? `W = ${needs}` : `R = ${needs}`;
-      return `${node}, ${op} ${kind} ${key}: ${list(Object.keys(heard))} replied, ${quorum}${answered ? ', the client has its response' : ''}${silent.length === 0 ? '' : `; no reply from ${missing} yet`}.`;
+      return `${node}, ${op} ${kind} ${key}: ${list(Object.keys(heard), 'no server')} replied, ${quorum}${answered ? ', the client has its response' : ''}${silent.length === 0 ? '' : `; no reply from ${missing} yet`}.`;
     },
   },
   repair: {

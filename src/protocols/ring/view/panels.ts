@@ -1,5 +1,6 @@
 /** The ring's panels: the ring itself, the copies of each key, pending operations, repairs and read staleness. */
 import { getOwn } from '#base/own.ts';
+import { joinClauses } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Panel, Statement, TableCell } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
@@ -76,7 +77,7 @@ function copyCell(
   );
   const listed = place >= 0;
   const own = item !== null ? [copyText(item)] : listed ? [says.nothing] : [];
-  const text = [...own, ...kept].join('; ');
+  const text = joinClauses([...own, ...kept]);
   const odd = item === null || cellsOf(item).length > 1;
   return {
     text: listed ? `${says.places[place] ?? place + 1} ${text}` : text,

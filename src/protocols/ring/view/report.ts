@@ -2,6 +2,7 @@
  * Reports a node's state in the literature's terms, for the command line and exports, and formats versions and rings as
  * text.
  */
+import { joinPhrases } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import { clientReport } from '#protocols/shared/kit/view/report.ts';
@@ -46,9 +47,7 @@ function mapped<T>(table: { readonly [key: string]: T }, make: (value: T) => Pla
 
 /** `n1 on the ring, n5 joining`. */
 export function ringText(ring: Membership, { statuses }: ViewStrings): string {
-  return Object.entries(ring)
-    .map(([node, { status }]) => `${node} ${statuses[status]}`)
-    .join(', ');
+  return joinPhrases(Object.entries(ring).map(([node, { status }]) => `${node} ${statuses[status]}`));
 }
 
 /** Formats a clock in dvvset notation, showing values for versions. † marks a tombstone. */

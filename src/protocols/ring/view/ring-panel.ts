@@ -1,4 +1,5 @@
 /** The ring panel: the owner of each arc, the keys and whether their copies agree, and the ranges that are moving. */
+import { joinPhrases } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { RingArc, RingKey, RingOwner, RingPanel, Statement, Tone } from '#model/panels.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
@@ -43,7 +44,7 @@ function ownerOf({ world, ring, routes, disks }: RingContents, node: NodeId, str
   return {
     id: node,
     node,
-    label: status === 'normal' ? node : `${node}, ${name}`,
+    label: status === 'normal' ? node : joinPhrases([node, name]),
     tone: state === null ? 'down' : toneOf(state),
     share,
     load: null,

@@ -1,4 +1,5 @@
 /** The ring's view: each server's status, pending operations and hints, and the labels on messages. */
+import { joinClauses } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Field } from '#model/panels.ts';
 import type { MessageView, NodeView, View } from '#model/view.ts';
@@ -94,7 +95,7 @@ function diskFields({ store, hints, ring, names }: NonNullable<Disk>, strings: V
   const kept = Object.entries(hints).map(([home, slots]) => `${home}: ${slotsText(slots, strings.none)}`);
   return titled(strings.fields, 'disk', {
     store: slotsText(store, strings.none),
-    hints: kept.join('; ') || strings.none,
+    hints: joinClauses(kept) || strings.none,
     ring: ringText(ring, strings),
     names: names === 0 ? undefined : String(names),
   });

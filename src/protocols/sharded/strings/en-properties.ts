@@ -127,7 +127,8 @@ export const englishProperties = {
       `${node} votes yes on ${shortTid(tid)}, but ${group}’s log has no prepare record.`,
     PreparedLocked: ({ group, tid, key }) =>
       `${shortTid(tid)} is prepared in ${group}, but ${key} is not locked for it.`,
-    MovesEnd: ({ group, shard, since }) => `In ${group} the move of shard ${shard} has not ended since ${since} ms.`,
+    MovesEnd: ({ group, shard, since }) =>
+      `In ${group} the move of shard ${shard} began at ${since} ms and has not ended.`,
     LocksEnd: ({ group, tid, since }) => `${shortTid(tid)} has been prepared in ${group} since ${since} ms.`,
     Moved: ({ group, shard, from }) => `${group} received shard ${shard} from ${from}.`,
     Committed: ({ group, tid, participants }) =>

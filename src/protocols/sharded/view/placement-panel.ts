@@ -2,6 +2,7 @@
  * The placement panel. Each shard has the colour of the group that actually serves it, and moving and stale shards are
  * marked.
  */
+import { joinClauses } from '#base/prose.ts';
 import { getOwn } from '#base/own.ts';
 import type { RingArc, RingKey, RingOwner, RingPanel, Statement } from '#model/panels.ts';
 import { crc16 } from '#placement/hashes/checksums.ts';
@@ -78,10 +79,10 @@ function arcOf(
   const text = ring.arc(shard, group, group === null ? null : leaderIn(world, group), requests, range);
   const more =
     move !== null
-      ? `; ${ring.moving(shard, move.from, move.to)}`
+      ? [ring.moving(shard, move.from, move.to)]
       : group !== owner && group !== null && owner !== null
-        ? `; ${ring.stale(shard, group, owner, config.num)}`
-        : '';
+        ? [ring.stale(shard, group, owner, config.num)]
+        : [];
   return {
     from,
     to,
@@ -91,7 +92,7 @@ function arcOf(
     label: String(shard),
     load: requests / busiest,
     ...(move === null ? {} : { move }),
-    text: text + more,
+    text: joinClauses([text, ...more]),
   };
 }
 

@@ -1,4 +1,5 @@
 /** The sharded store's view: the groups that each server leads, moving shards and message labels. */
+import { joinPhrases, withRemark } from '#base/prose.ts';
 import type { Field } from '#model/panels.ts';
 import type { NodeView } from '#model/view.ts';
 import { clientView } from '#protocols/shared/client/view/view.ts';
@@ -117,13 +118,13 @@ function memoryFields(group: GroupId, { raft, machine }: Replica, strings: ViewS
   const { config, pending, prepared, coordinating } = machine;
   const shards = Object.entries(machine.shards).map(([id, shard]) => {
     const contents = contentsText(shard.data);
-    return `${id}${shard.other === null ? '' : ` (${stateOf(shard, strings)})`}${contents && ` {${contents}}`}`;
+    return `${shard.other === null ? id : withRemark(String(id), stateOf(shard, strings))}${contents && ` {${contents}}`}`;
   });
   const locks = Object.entries(machine.locks).map(([key, tid]) => `${key}: ${shortTid(tid)}`);
   return fieldsIn(group, 'memory', strings, {
     ...common,
     config: `${config.num}${pending === null ? '' : ` (${pending.num} …)`}`,
-    shards: shards.join(', '),
+    shards: joinPhrases(shards),
     locks: locks.join(', '),
     transactions: Object.keys({ ...prepared, ...coordinating })
       .map(shortTid)

@@ -1,4 +1,5 @@
 /** The faults that the store's form can schedule, their targets, and the labels of the plan's lines. */
+import { joinPhrases } from '#base/prose.ts';
 import { parseAlias, zoneIn, type Choice } from '#model/choice.ts';
 import type { Language } from '#model/language.ts';
 import type { FaultStep, FaultTarget, FaultTemplate, LineLabel } from '#model/load-form.ts';
@@ -20,7 +21,7 @@ function nameOf(target: string, language: Language): string {
     if (zone !== null) return aliases.zone(zone);
     return alias?.shard == null ? node : aliases[alias.role](alias.shard);
   };
-  return target.split(',').map(name).join(', ');
+  return joinPhrases(target.split(',').map(name));
 }
 
 /** Roles come first, because they mean the same in every design. */

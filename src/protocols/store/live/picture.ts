@@ -1,4 +1,5 @@
 /** The store's live picture: its layers and shards with their load, and what the monitor believes beside what is true. */
+import { joinPhrases } from '#base/prose.ts';
 import { inEachLanguage, type Language } from '#model/language.ts';
 import type { LivePicture, PictureNode, SystemPicture } from '#model/live-picture.ts';
 import type { Bucket } from '#model/load.ts';
@@ -51,16 +52,19 @@ function nodeOf(scene: Scene, id: NodeId): PictureNode {
     [names.belief, belief],
     [names.zone, zone],
     [names.load, copies === undefined || status === 'down' ? null : work(busy, level(id, 'queue'))],
-    [names.fault, faults.join(', ') || null],
+    [names.fault, joinPhrases(faults) || null],
   ] as const;
   const isOnlyLeader = actual === 'leader' && copies?.filter((copy) => level(copy, 'leader') === 1).length === 1;
   return {
     id,
     status,
     isLeader,
-    description: [id, belief ?? states[actual], ...faults, ...(zone === null ? [] : [own.system.inZone(zone)])].join(
-      ', ',
-    ),
+    description: joinPhrases([
+      id,
+      belief ?? states[actual],
+      ...faults,
+      ...(zone === null ? [] : [own.system.inZone(zone)]),
+    ]),
     details: details.flatMap(([name, value]) => (value === null ? [] : [[name, value] as const])),
     actions: nodeActions(id, isOnlyLeader, scene),
   };

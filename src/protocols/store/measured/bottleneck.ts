@@ -1,4 +1,5 @@
 /** Names what limited a run, from its gauges and the parts of its latency. Routers and the cache take no time, so they are never saturated. */
+import { joinSentences } from '#base/prose.ts';
 import type { Bottleneck } from '#model/design-review.ts';
 import type { Report } from '#model/load.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -28,7 +29,7 @@ type Busiest = { readonly node: NodeId; readonly shard: number; readonly busy: n
 
 function found(node: NodeId | null, saturated: boolean, say: Say, details: readonly Explain[] = []): Bottleneck {
   const text = reviewSentence(({ bottleneck, explanations }) =>
-    [say(bottleneck), ...details.map((explain) => explain(explanations))].join(' '),
+    joinSentences([say(bottleneck), ...details.map((explain) => explain(explanations))]),
   );
   return { node, saturated, text, suggestsSweep: false };
 }

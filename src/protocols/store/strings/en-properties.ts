@@ -12,7 +12,7 @@ const valueText = (write: string | null): string => (write === null ? 'no value'
 
 const PROBLEMS: { readonly [problem in Problem]: (params: AnswerParams) => string } = {
   'stale-read': ({ id, key, value, newer }) =>
-    `Read ${id} returned ${valueText(value)} for ${key}, although the later write ${newer} was visible before it began.`,
+    `Read ${id} returned ${valueText(value)} for ${key}, although a later write, ${newer}, was visible before it began.`,
   'lost-write': ({ id, key, cause }) =>
     `Write ${id} to ${key} was acknowledged, but ${(cause && LOSSES[cause]) ?? 'its shard now serves without it'}.`,
   'lost-update': ({ id, key }) =>

@@ -1,4 +1,5 @@
 /** The panels of three-phase commit: recent transactions as lanes, which guarantees hold, and the tables. */
+import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import type { Panel, Statement, StatementsPanel, TableCell, TablePanel } from '#model/panels.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
@@ -61,11 +62,11 @@ function verdictsPanel(
     const [commit, abort] = [who('commit'), who('abort')];
     return commit.length === 0 || abort.length === 0
       ? []
-      : [statement('bad', `${tid}: ${lines.split(commit, abort)}`, 'BHG §7.3, AC1')];
+      : [statement('bad', withLabel(tid, lines.split(commit, abort)), 'BHG §7.3, AC1')];
   });
   const decided = items(firsts).filter((first) => first !== null).length;
   const mistakes = seen.flatMap(({ tid, misjudged }) =>
-    misjudged.length === 0 ? [] : [statement('bad', `${tid}: ${lines.misjudged(mistaken(misjudged))}`, 'BHG §7.5')],
+    misjudged.length === 0 ? [] : [statement('bad', withLabel(tid, lines.misjudged(mistaken(misjudged))), 'BHG §7.5')],
   );
   const statements = [
     ...splits,
@@ -108,11 +109,11 @@ function terminationPanel(world: SiteWorld, strings: ViewStrings): TablePanel {
 }
 
 function answersOf({ entry, wait, said, reported }: ActiveTransaction, { states, none }: ViewStrings): string {
-  if (wait === 'votes' || wait === 'acks') return said.join(', ');
+  if (wait === 'votes' || wait === 'acks') return joinPhrases(said);
   const answers = entry.sites.flatMap((site) =>
     reported[site] === undefined ? [] : [`${site} ${states[reported[site].state]}`],
   );
-  return answers.join(', ') || none;
+  return joinPhrases(answers) || none;
 }
 
 /** The termination rule that applies to the replies received so far. */
@@ -161,7 +162,7 @@ function quorumRow(
       String(commit),
       count(['pa', 'a'], abort),
       String(abort),
-      attempts.join(', ') || strings.none,
+      joinPhrases(attempts) || strings.none,
     ],
   };
 }
@@ -192,11 +193,9 @@ const COUNTED: Concurrent = {
 
 function concurrencyPanel({ concurrent }: ThreePhaseObserved, counting: boolean, strings: ViewStrings): TablePanel {
   const theory = counting ? COUNTED : THEORY;
-  const name = (letter: StateLetter) => `${strings.states[letter]} (${letter})`;
+  const name = (letter: StateLetter) => withRemark(strings.states[letter], letter);
   const text = (letters: readonly StateLetter[]) =>
-    STATE_LETTERS.filter((letter) => letters.includes(letter))
-      .map(name)
-      .join(', ') || strings.none;
+    joinPhrases(STATE_LETTERS.filter((letter) => letters.includes(letter)).map(name)) || strings.none;
   const rows: Rows = STATE_LETTERS.filter((letter) => counting || letter !== 'pa').map((letter) => {
     const seen = concurrent[letter];
     const torn = seen.includes('c') && seen.includes('a');
@@ -209,7 +208,7 @@ function concurrencyPanel({ concurrent }: ThreePhaseObserved, counting: boolean,
 
 /** A cell that is highlighted as a warning if the list is not empty. */
 function warning(all: readonly string[], { none }: ViewStrings): TableCell {
-  return { text: all.join(', ') || none, mood: all.length > 0 ? 'warn' : 'plain' };
+  return { text: joinPhrases(all) || none, mood: all.length > 0 ? 'warn' : 'plain' };
 }
 
 function locksPanel(world: SiteWorld, strings: ViewStrings): TablePanel {
@@ -230,7 +229,7 @@ function sitesPanel({ nodes }: SiteWorld, strings: ViewStrings): TablePanel {
     const decided = endings.chunks
       .flat()
       .flatMap((ending) => (ending === null ? [] : [`${ending.tid} ${strings.outcomes[ending.outcome]}`]));
-    const last = decided.slice(-SHOWN).join(', ');
+    const last = joinPhrases(decided.slice(-SHOWN));
     return [
       { node, cells: [node, warning(undecided, strings), last || strings.none, contentsText(store, strings.none)] },
     ];

@@ -2,6 +2,7 @@
  * The view of three-phase commit: each site's role, votes and badges, and message labels. The text comes from a string
  * table.
  */
+import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import type { Field, Tone } from '#model/panels.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
@@ -66,7 +67,7 @@ const messageView = messageViews<Message, ViewStrings>({
     State: {
       letter: 's',
       kind: 'reply',
-      label: ({ reported }, name, { states }) => `${name}: ${states[reported.state]}`,
+      label: ({ reported }, name, { states }) => withLabel(name, states[reported.state]),
     },
     Newer: { letter: 'r', kind: 'reply', answer: 'no' },
     Blocked: { letter: 'X' },
@@ -84,7 +85,7 @@ const messageView = messageViews<Message, ViewStrings>({
         .join(' ') || none,
     why: (why: Reason, { reasons }) => reasons[why],
     state: (state: 'p' | 'pa', { states }) => states[state],
-    reported: ({ state, attempt }: Reported, { states }) => `${states[state]}, ${ballotLabel(attempt)}`,
+    reported: ({ state, attempt }: Reported, { states }) => joinPhrases([states[state], ballotLabel(attempt)]),
     heard: ({ up }: UndecidedReport) => up.join(', '),
   },
   epoch: ({ tid }) => colourOf(tid),
@@ -165,7 +166,11 @@ const SHOWN = 5;
 function diskFields({ entries, endings, store }: SiteDurable, strings: ViewStrings): readonly Field[] {
   const { none, states, outcomes } = strings;
   const entryText = ({ tid, state, attempt, elected }: Entry) =>
-    `${tid} ${states[state]} (${state}), last_elected ${ballotLabel(elected)}, last_attempt ${ballotLabel(attempt)}`;
+    joinPhrases([
+      withRemark(`${tid} ${states[state]}`, state),
+      `last_elected ${ballotLabel(elected)}`,
+      `last_attempt ${ballotLabel(attempt)}`,
+    ]);
   const decided = items(endings).flatMap((ending) => ending ?? []);
   const shown = decided.slice(-SHOWN).map(({ tid, outcome }) => `${tid} ${outcomes[outcome]}`);
   return titled(strings.fields, 'disk', {
@@ -178,14 +183,14 @@ function diskFields({ entries, endings, store }: SiteDurable, strings: ViewStrin
 function memoryFields({ live, locks }: SiteState, strings: ViewStrings): readonly Field[] {
   const each = (say: (live: ActiveTransaction) => string) =>
     Object.values(live)
-      .map((one) => `${one.entry.tid}: ${say(one)}`)
+      .map((one) => withLabel(one.entry.tid, say(one)))
       .join(' · ') || strings.none;
   const lines = Object.entries(locks).map(
     ([key, { held, waiting }]) =>
       `${key}: ${[...held.map(({ tid }) => tid), ...waiting.map(({ tid }) => `(${tid})`)].join(' ')}`,
   );
   return titled(strings.fields, 'memory', {
-    waits: each(({ wait, leader }) => `${strings.waits[wait]}, ${leader}`),
+    waits: each(({ wait, leader }) => joinPhrases([strings.waits[wait], leader])),
     up: each(({ entry }) => entry.up.join(', ')),
     ranks: each(({ entry }) => ballotLabel(entry.elected)),
     locks: lines.join(' · ') || strings.none,

@@ -11,14 +11,6 @@ import { valueFound, keys, queued } from '#protocols/shared/transactions/strings
 import type { TwoPhaseRule } from '#protocols/two-phase/node/rules.ts';
 import { DONE, nth, VARIANTS, VOTES } from './en-phrases.ts';
 
-const PHASES = {
-  waiting: 'is still waiting for locks',
-  working: 'has not voted yet',
-  prepared: 'is in doubt',
-  committed: 'was committed by an operator',
-  aborted: 'was aborted by an operator',
-} as const;
-
 /** In Paxos Commit, ballot 0 belongs to the participant itself. */
 const inBallot = (ballot: Ballot) => `ballot ${ballot === 0 ? '0' : ballotLabel(ballot)}`;
 
@@ -193,7 +185,7 @@ export const englishNotes = noteTexts<NoteParams, TwoPhaseRule>({
   'peer-tells': ({ tid, to, decision }, node) => `${node} tells ${to} to ${decision} ${tid}
     It has already ${DONE[decision]} the transaction.`,
   'peer-aborts-itself': ({ tid, to, phase, binds }, node) => `${node} tells ${to} to abort ${tid}
-    ${node} ${PHASES[phase]}, so it can still abort. ${binds ? 'It aborts first and forces that to disk, so that it cannot vote yes later.' : 'However, it does not abort and may still vote yes, because the rule that makes its reply binding is off.'}`,
+    ${node} ${phase === 'waiting' ? 'is still waiting for locks' : 'has not voted yet'}, so it can still abort. ${binds ? 'It aborts first and forces that to disk, so that it cannot vote yes later.' : 'However, it does not abort and may still vote yes, because the rule that makes its reply binding is off.'}`,
   'peer-never-saw': ({ tid, to }, node) => `${node} tells ${to} to abort ${tid}
     It has no record of ${tid}, and from now on refuses to take part in it.`,
   'peer-in-doubt-too': ({ tid, to }, node) => `${node} cannot tell ${to} the outcome

@@ -92,6 +92,19 @@ export const englishView = {
   },
   votes: VOTES,
   unknown: 'unknown',
+  /** How a transaction ended on a server. */
+  outcomes: { commit: 'commit', abort: 'abort', readOnly: 'readOnly' },
+  /** The phase of a transaction on a coordinator, a participant or a server that takes it over. */
+  phases: {
+    waiting: 'waiting',
+    working: 'working',
+    voting: 'voting',
+    prepared: 'prepared',
+    committed: 'committed',
+    aborted: 'aborted',
+    promising: 'promising',
+    accepting: 'accepting',
+  },
   record: (record: LogRecord) =>
     `${record.kind} ${record.tid}${'heuristic' in record && record.heuristic ? ' (operator)' : ''}`,
   panels: {
@@ -143,7 +156,7 @@ export const englishView = {
     cannotDecide: ({ nodes, why, blocked }: Doubt) =>
       blocked
         ? `${nodeList(nodes)} cannot learn the outcome, because ${list(why, 'there is no server to ask')}.`
-        : `${does(nodes, 'is', 'are')} waiting for the outcome. ${list(why)}.`,
+        : `${does(nodes, 'is', 'are')} waiting for the outcome.${why.length === 0 ? '' : ` ${list(why)}.`}`,
     obstacles: obstaclesText,
     waits: (node: string, names: readonly string[], blockers: readonly string[]) =>
       `${node} is waiting for ${queued(names, blockers)}.`,

@@ -8,7 +8,7 @@ import type { Timeline } from '#protocols/two-phase/verify/timeline.ts';
 import { mustConfirm } from '#protocols/two-phase/node/settings.ts';
 
 /** The number of log writes and how many of them are forced, as in the table in R*. */
-interface BookWrites {
+export interface BookWrites {
   readonly all: number;
   readonly forced: number;
 }

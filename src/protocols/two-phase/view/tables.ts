@@ -2,6 +2,7 @@
  * The tables: the disks, measured and expected costs, locks with their holders and waiting transactions, and the
  * stores.
  */
+import { joinPhrases, joinSentences, withRemark } from '#base/prose.ts';
 import type { TableCell, TablePanel } from '#model/panels.ts';
 import type { Env } from '#model/protocol.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
@@ -36,7 +37,7 @@ export function tables(
     return env === undefined || known === undefined ? [] : [costsRow(env, known, timeline, strings)];
   });
   const claims = (of: readonly LockClaim[]) =>
-    of.map(({ tid, mode }) => `${tid} (${strings.modes[mode]})`).join(', ') || none;
+    joinPhrases(of.map(({ tid, mode }) => withRemark(tid, strings.modes[mode]))) || none;
   const locks: Rows = up.flatMap(([node, state]) =>
     Object.entries(state.locks).map(([key, { held, waiting }]) => {
       const epoch = held[0] === undefined ? null : numberIn(held[0].tid);
@@ -96,7 +97,7 @@ function costsRow(
   const cells = figures(measuredCost(timeline)).map((is, place) => ({ is, right: book?.[place] ?? none }));
   const found = costReasons(env, known, timeline);
   const variant = says.variant(presumption(env), booleanSetting(env, 'paxosCommit'));
-  const because = found.map((reason) => says.reasons[reason.why](reason)).join(' ') || says.other(variant);
+  const because = joinSentences(found.map((reason) => says.reasons[reason.why](reason))) || says.other(variant);
   const why = cells.every(({ is, right }) => is === right) ? says.expected(variant) : because;
   return {
     node: null,

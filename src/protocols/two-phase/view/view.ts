@@ -1,4 +1,5 @@
 /** The view of two-phase commit: which nodes coordinate, are in doubt or hold locks, and the message labels. */
+import { joinPhrases, joinSentences } from '#base/prose.ts';
 import type { Field } from '#model/panels.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { NodeView, View } from '#model/view.ts';
@@ -57,7 +58,7 @@ const messageView = messageViews<Message, ViewStrings>({
       letter: 'V',
       kind: 'reply',
       answer: ({ vote }) => (vote === 'no' ? 'no' : 'yes'),
-      label: ({ vote, tid }, name, { votes }) => `${name} ${votes[vote]} ${tid}`,
+      label: ({ vote, tid }, name, { votes }) => joinSentences([name, votes[vote], tid]),
     },
     COMMIT: { letter: 'C', ...ofTransaction },
     ABORT: { letter: 'A', ...ofTransaction },
@@ -68,7 +69,8 @@ const messageView = messageViews<Message, ViewStrings>({
       letter: 'd',
       kind: 'reply',
       answer: ({ decision }) => (decision === 'commit' ? 'yes' : 'no'),
-      label: ({ decision, tid }, name, { unknown }) => `${name} ${decision === 'unknown' ? unknown : decision} ${tid}`,
+      label: ({ decision, tid }, name, { unknown, outcomes }) =>
+        joinSentences([name, decision === 'unknown' ? unknown : outcomes[decision], tid]),
     },
     PHASE_1A: { letter: '1', ...ofBallot },
     PHASE_1B: { letter: '1b', kind: 'reply', ...ofBallot },
@@ -161,27 +163,27 @@ function diskFields(
   unforced: readonly LogRecord[],
   strings: ViewStrings,
 ): readonly Field[] {
-  const done = finished.slice(-SHOWN).map(([tid, finish]) => `${tid} ${finish}`);
+  const done = finished.slice(-SHOWN).map(([tid, finish]) => `${tid} ${strings.outcomes[finish]}`);
   return titled(strings.fields, 'disk', {
     log: recordsText(log, strings),
     unforced: recordsText(unforced, strings),
     store: Object.keys(store).length === 0 ? strings.none : JSON.stringify(store),
-    finished: done.join(', ') || strings.none,
+    finished: joinPhrases(done) || strings.none,
     incarnation: incarnation === 0 ? undefined : String(incarnation),
   });
 }
 
-function memoryFields(state: ServerState, { fields, none }: ViewStrings): readonly Field[] {
-  const phases = (all: { readonly [tid: string]: { readonly phase: string } }) =>
-    Object.entries(all).map(([tid, { phase }]) => `${tid} ${phase}`);
+function memoryFields(state: ServerState, { fields, none, phases: names }: ViewStrings): readonly Field[] {
+  const phases = (all: { readonly [tid: string]: { readonly phase: keyof typeof names } }) =>
+    Object.entries(all).map(([tid, { phase }]) => `${tid} ${names[phase]}`);
   const locks = Object.entries(state.locks).map(([key, { held }]) => `${key}: ${held.map(({ tid }) => tid).join(' ')}`);
   const votes = state.acceptor.slice(-SHOWN).map(([tid, { accepted }]) => `${tid} ${Object.keys(accepted).join('+')}`);
   return titled(fields, 'memory', {
-    coordinating: phases(state.coordinating).join(', ') || none,
-    participating: phases(state.participating).join(', ') || none,
+    coordinating: joinPhrases(phases(state.coordinating)) || none,
+    participating: joinPhrases(phases(state.participating)) || none,
     locks: locks.join(', ') || none,
     acceptor: votes.join(', ') || undefined,
-    takeovers: phases(state.takeovers).join(', ') || undefined,
+    takeovers: joinPhrases(phases(state.takeovers)) || undefined,
   });
 }
 

@@ -58,7 +58,11 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
   'established-vote-recorded': ({ from, leader, peerEpoch, round, state, supporters, leading }, node) => `
     ${node} learns that ${from} ${state === 'LEADING' ? 'is the leader' : `follows ${leader}`}
     ${from} chose ${leader} with epoch ${peerEpoch} in round ${round}. ${node} counts ${list(supporters)} for that vote${leading ? '' : `, but ${leader} itself has not yet confirmed that it is the leader`}.`,
-  'answers-looking': ({ to, leader, round, state }, node) => `${node} tells ${to} who the leader is
+  'answers-looking': ({ to, leader, round, state }, node) =>
+    state === 'LOOKING'
+      ? `${node} sends its vote to ${to}
+    Both are looking for a leader. ${node} replies with its current vote: ${leader}, in round ${round}.`
+      : `${node} tells ${to} who the leader is
     ${to} is looking for a leader. ${node} ${DOING[state]}, so it replies with the winning vote: ${leader}, in round ${round}.`,
   'notification-ignored': ({ from, state, role }, node) => `${node} ignores a vote from ${from}
     ${from} ${DOING[state]}, and ${node} ${DOING[role]}.`,
@@ -142,10 +146,10 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
     return `${node} needs no transactions
       ${to === NO_ZXID ? `Its history is empty, like ${leader}’s.` : `Its history already ends at ${zxid(to)}, like ${leader}’s.`}`;
   },
-  truncated: ({ leader, zxid: to, removed, txns }, node, off) => `${node} truncates its log after ${zxid(to)}
+  truncated: ({ leader, zxid: to, removed, txns }, node, off) => `${node} truncates ${logAfter(to)}
     ${leader} does not have ${zxids(removed)}.${off.length === 0 ? ` ${plural(removed.length, 'It was', 'They were')} never committed.` : ''}${txns === 0 ? '' : ` ${node} receives ${transactions(txns)} from ${leader} instead.`}`,
   'truncate-skipped': ({ leader, zxid: to, kept }, node) => `${node} does not truncate its log
-    ${leader} sent TRUNC ${zxid(to)}, but ${node} keeps ${zxids(kept)}, because the rule is off.
+    ${leader} sent TRUNC ${to === NO_ZXID ? 'for the whole log' : zxid(to)}, but ${node} keeps ${zxids(kept)}, because the rule is off.
     Its history now differs from its leader’s.`,
   'snap-received': ({ leader, zxid: to, txns }, node) => `${node} receives a snapshot from ${leader}
     It replaces its own history with the snapshot${txns === 0 ? '' : ` and ${transactions(txns)} after it`}, up to ${zxid(to)}.`,
@@ -264,12 +268,17 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
 
 /** Explains which of the three parts of a vote decided the comparison. */
 function because(peerEpoch: number, last: Zxid, ownPeerEpoch: number, ownZxid: Zxid, off: Off): string {
+  if (ownPeerEpoch < 0) return 'An observer cannot be elected, so any voter is better.';
   const byEpoch = allOn(off, 'vote-compares-epoch');
   if (peerEpoch !== ownPeerEpoch && byEpoch) return `The later epoch wins: ${peerEpoch} over ${ownPeerEpoch}.`;
   const equal = byEpoch ? 'The epochs are equal' : 'The rule that compares epochs first is off';
   return last === ownZxid
     ? `${equal}, and the zxids are the same, so the larger server id wins.`
-    : `${equal}, so the larger zxid wins: ${zxid(last)} over ${zxid(ownZxid)}.`;
+    : `${equal}, so the larger zxid wins: ${zxid(last)} over ${ownZxid === NO_ZXID ? 'an empty history' : zxid(ownZxid)}.`;
+}
+
+function logAfter(last: number): string {
+  return last === NO_ZXID ? 'its whole log' : `its log after ${zxid(last)}`;
 }
 
 /** Explains the choice of synchronisation method. `bound` is the end of the committed log, or the truncation point. */
@@ -279,13 +288,13 @@ function syncReason({ learner, kind, why, peerZxid, zxid: to, max }: NoteParams[
   const epochStart = `${peer} is the start of an epoch rather than a transaction, so ${learner} is assumed to have everything before it.`;
   const reasons: { readonly [reason in typeof why]: string } = {
     S1: 'Nothing is missing, so DIFF is empty.',
-    S2: `${learner} is ahead, so it must truncate its log after ${zxid(bound)}.`,
+    S2: `${learner} is ahead, so it must truncate ${logAfter(bound)}.`,
     'S3-diff': `${peer} is within the log in memory, so only the transactions after it are sent.`,
-    'S3-trunc': `${peer} is not in the log in memory, so ${learner} must truncate its log after ${zxid(bound)}.`,
+    'S3-trunc': `${peer} is not in the log in memory, so ${learner} must truncate ${logAfter(bound)}.`,
     'S3-snap': otherEpoch,
     'S3-start': epochStart,
     'S4-diff': `${peer} is older than the log in memory but within the log file, so only the transactions after it are sent.`,
-    'S4-trunc': `The log file does not have ${peer}, so ${learner} must truncate ${bound === 0 ? 'its whole log' : `its log after ${zxid(bound)}`}.`,
+    'S4-trunc': `The log file does not have ${peer}, so ${learner} must truncate ${logAfter(bound)}.`,
     'S4-snap': otherEpoch,
     'S4-start': epochStart,
     S5: 'Neither the log in memory nor the log file goes back that far, so the whole state is sent.',

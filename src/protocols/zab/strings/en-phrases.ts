@@ -20,9 +20,11 @@ export const zxids = (ids: readonly Zxid[]) =>
 /** Where a history ends: `ends at 2.5`. */
 export const historyEnd = (last: Zxid) => (last === NO_ZXID ? 'is empty' : `ends at ${zxid(last)}`);
 
-/** A vote as elections compare it: `n3 (epoch 1, 1.4)`. */
+/** A vote as elections compare it: `n3 (epoch 1, 1.4)`. An observer's vote for itself has a negative epoch. */
 export const vote = (leader: NodeId, peerEpoch: number, last: Zxid) =>
-  `${leader} (epoch ${peerEpoch}, ${last === NO_ZXID ? 'no transactions' : zxid(last)})`;
+  peerEpoch < 0
+    ? `${leader} (an observer)`
+    : `${leader} (epoch ${peerEpoch}, ${last === NO_ZXID ? 'no transactions' : zxid(last)})`;
 
 /** `1 transaction`, `3 transactions`. */
 export const transactions = (count: number) => quantity(count, 'transaction');

@@ -1,5 +1,6 @@
 /** English strings for the properties: what each guarantees, and the message shown when it is violated. */
 import { propertyTexts } from '#protocols/shared/kit/strings/texts.ts';
+import { epochOf, NO_ZXID } from '#protocols/zab/node/zxid.ts';
 import type { PropertyParams } from '#protocols/zab/verify/properties.ts';
 import { nodesHave, list, vote, zxid } from './en-phrases.ts';
 
@@ -99,7 +100,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     Integrity: ({ node, zxid: id, value, proposed }) =>
       `${node} delivers “${value}” as ${zxid(id)}, but ${quoted(proposed)} was proposed with that zxid.`,
     LocalPrimaryOrder: ({ node, zxid: id, previous }) =>
-      `${node} delivers ${zxid(id)} after ${zxid(previous)}, but the leader proposed it earlier.`,
+      `${node} delivers ${zxid(id)} ${previous === NO_ZXID ? 'first' : `directly after ${zxid(previous)}`}, but it is not the ${epochOf(id) === epochOf(previous) ? 'next' : 'first'} transaction that its leader proposed.`,
     GlobalPrimaryOrder: ({ node, zxid: id, previous }) =>
       `${node} delivers ${zxid(id)} after ${zxid(previous)}, which is from a later epoch.`,
     PrimaryIntegrity: ({ node, epoch, zxid: id, missing, by }) =>

@@ -223,17 +223,17 @@ export const englishView = {
 /** A clause that explains why a leader chose this synchronisation method. */
 function syncReason({ kind, why, peerZxid, zxid: to, txns, lastProcessed, max }: NoteParams['sync-chosen']): string {
   const rest = txns === 0 ? '' : `; ${following(txns)}`;
-  const bound = zxid(kind === 'TRUNC' ? to : max);
+  const bound = kind === 'TRUNC' ? to : max;
   const peer = `its last zxid ${zxid(peerZxid)} is`;
   const notThere = `${peer} not in the leader’s log`;
   const [otherEpoch, cut] = [
     `${notThere}, and the next transaction there is from another epoch`,
-    `${notThere}: TRUNC after ${bound}${rest}`,
+    `${notThere}: TRUNC ${bound === NO_ZXID ? 'of its whole log' : `after ${zxid(bound)}`}${rest}`,
   ];
   const epochStart = `${peer} the start of an epoch rather than a transaction${rest}`;
   const reasons: { readonly [reason in typeof why]: string } = {
     S1: peerZxid === NO_ZXID ? 'neither has any transactions' : `both histories end at ${zxid(peerZxid)}`,
-    S2: `${peer} after ${bound}, the leader’s last one`,
+    S2: bound === NO_ZXID ? `${notThere}, which is empty` : `${peer} after ${zxid(bound)}, the leader’s last one`,
     'S3-diff': `${peer} within the leader’s log${rest}`,
     'S3-trunc': cut,
     'S3-snap': otherEpoch,

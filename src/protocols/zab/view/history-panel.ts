@@ -2,6 +2,7 @@
  * The History panel: every server's transactions with their status, and what the leader is waiting for. It is indexed
  * by position, because zxid counters restart in every epoch.
  */
+import { joinClauses } from '#base/prose.ts';
 import { at } from '#base/sequence.ts';
 import type { LogCell, LogPanel, LogRow } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -56,7 +57,7 @@ function rowOf(
   // Also show the transactions that a synchronising learner has only in memory.
   const last = log.txns.at(-1)?.zxid ?? log.base;
   const more = state?.following?.sync?.packetsNotCommitted.filter(({ zxid }) => zxid > last) ?? [];
-  const text = `${strings.purged(log.base)}; ${strings.snapshot(snapshot.zxid, snapshot.through)}`;
+  const text = joinClauses([strings.purged(log.base), strings.snapshot(snapshot.zxid, snapshot.through)]);
   return {
     node,
     tone: state === null ? 'down' : toneOf(state),

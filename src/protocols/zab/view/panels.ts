@@ -1,4 +1,5 @@
 /** ZAB's panels: histories and their synchronisation, phases and votes, the leader's state, and stale reads. */
+import { joinPhrases } from '#base/prose.ts';
 import type { Panel, Statement, StatementsPanel, TableCell, Field, PhasePanel, PhaseRow } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contentsText, statement, tablePanel } from '#protocols/shared/kit/view/panels.ts';
@@ -96,7 +97,7 @@ function learnersPanel(world: ZabWorld, strings: ViewStrings) {
     const { stage, sync, lastZxid, observer } = learner;
     const acked = leading.outstanding.filter(({ acks }) => acks.includes(node)).at(-1)?.txn.zxid ?? delivered;
     const silence = leading.tick - learner.heard;
-    const text = observer ? `${leader.stages[stage]}, ${roles.OBSERVING}` : leader.stages[stage];
+    const text = observer ? joinPhrases([leader.stages[stage], roles.OBSERVING]) : leader.stages[stage];
     const cells: readonly (string | TableCell)[] = [
       node,
       { text, mood: stage === 'serving' ? 'good' : 'plain' },

@@ -1,5 +1,6 @@
 /** One row per server, with a mark for each of the first requests that it gets. */
 import { useMemo } from 'react';
+import { joinSentences } from '#base/prose.ts';
 import { DEFAULT_SOURCE, DEFAULT_URI, firstPicks, isRandom } from '#balancing/config/first-picks.ts';
 import type { Pool } from '#balancing/pool.ts';
 import { serverIds } from '#balancing/settings.ts';
@@ -50,7 +51,7 @@ export function PicksTable({ pool }: { readonly pool: Pool }) {
         </tbody>
       </table>
       <p className={styles.hint}>
-        {picks[0] === null ? strings.noServer : note} {isRandom(pool) && strings.random}
+        {joinSentences([picks[0] === null ? strings.noServer : note, isRandom(pool) ? strings.random : ''])}
       </p>
     </div>
   );

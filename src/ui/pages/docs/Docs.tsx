@@ -9,7 +9,8 @@ import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { Article } from './Article.tsx';
 import styles from './docs.module.css';
 import { Glossary } from './Glossary.tsx';
-import { addressOfTerm, contents, loadPage } from './manual.ts';
+import { InEnglish } from './InEnglish.tsx';
+import { addressOfTerm, contents, languageOfPage, loadPage } from './manual.ts';
 import { docsStrings } from './strings/en.ts';
 
 export function Docs({ title, path, query }: PageProps) {
@@ -28,6 +29,7 @@ function Index({ title, text }: { readonly title: string; readonly text: string 
   const strings = useStrings(docsStrings);
   return (
     <ViewFrame title={title} text={text}>
+      <InEnglish />
       <ul className={content.cards}>
         <Card {...strings.glossary} icon={<BookA aria-hidden />} opens={addressOfTerm(null)} />
         <Card {...strings.keys} icon={<Keyboard aria-hidden />} opens={() => lab.openDialog({ type: 'help' })} />
@@ -42,7 +44,7 @@ function Index({ title, text }: { readonly title: string; readonly text: string 
           <Section key={group.title} title={group.title}>
             <ul className={`${content.rows} ${styles.index}`}>
               {group.pages.map((page) => (
-                <li key={page.name}>
+                <li key={page.name} lang={languageOfPage(page.name)}>
                   <a href={addressInManual(page.name)}>
                     <strong>{page.title}</strong> <small>{page.text}</small>
                   </a>

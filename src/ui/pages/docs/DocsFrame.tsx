@@ -1,16 +1,19 @@
 /** The frame of a page of the manual: the contents on the left, and the text beside them. */
 import { useEffect, useId, useLayoutEffect, useRef, type ReactNode } from 'react';
+import type { Language } from '#model/language.ts';
 import { GLOSSARY_PATH, addressInManual } from '#model/manual.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { usePageFrame } from '#ui/shared/page/ViewFrame.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './docs.module.css';
-import { contents } from './manual.ts';
+import { contents, languageOfPage } from './manual.ts';
 import { docsStrings } from './strings/en.ts';
 
 interface Props {
   readonly name: string;
   readonly title: string;
+  /** The language of the title, if it may differ from the reader's. */
+  readonly language?: Language;
   /** The `data-section` to scroll to. */
   readonly section: string | null;
   /** Shown to the right of the text if there is room. */
@@ -18,7 +21,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-export function DocsFrame({ name, title, section, aside, children }: Props) {
+export function DocsFrame({ name, title, language, section, aside, children }: Props) {
   const strings = useStrings(docsStrings);
   const narrow = useMedia('(width < 900px)');
   const frame = usePageFrame(title);
@@ -42,7 +45,7 @@ export function DocsFrame({ name, title, section, aside, children }: Props) {
         <Contents current={name} />
       )}
       <article className={styles.text}>
-        <h1 id={heading} data-manual>
+        <h1 id={heading} lang={language} data-manual>
           {title}
         </h1>
         {children}
@@ -65,8 +68,8 @@ function Contents({ current }: { readonly current: string }) {
     if (top < element.scrollTop || top > element.scrollTop + element.clientHeight - 40)
       element.scrollTop = top - element.clientHeight / 2;
   }, []);
-  const link = (name: string, title: string) => (
-    <li key={name}>
+  const link = (name: string, title: string, language?: Language) => (
+    <li key={name} lang={language}>
       <a href={addressInManual(name)} aria-current={name === current ? 'page' : undefined}>
         {title}
       </a>
@@ -83,7 +86,7 @@ function Contents({ current }: { readonly current: string }) {
       {contents.map(({ title, pages }) => (
         <div key={title} lang="en" data-manual>
           <p>{title}</p>
-          <ul aria-label={title}>{pages.map((page) => link(page.name, page.title))}</ul>
+          <ul aria-label={title}>{pages.map((page) => link(page.name, page.title, languageOfPage(page.name)))}</ul>
         </div>
       ))}
     </nav>

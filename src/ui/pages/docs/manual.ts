@@ -1,4 +1,6 @@
 /** The manual, as `src/docs/site/plugin.ts` renders it. Each page is a chunk of its own. */
+import { availableLanguages } from '#app/screen/languages.ts';
+import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import { GLOSSARY_PATH, manualPageName, type ManualGroup, type ManualPage } from '#model/manual.ts';
 import { awaited } from '#ui/shared/loading/lazy.tsx';
 
@@ -19,6 +21,15 @@ export function loadPage(name: string): Promise<ManualPage> | null {
   if (load === undefined) return null;
   if (!requested.has(name)) requested.set(name, awaited(load()));
   return requested.get(name)!;
+}
+
+export function hasPage(name: string): boolean {
+  return loaders.has(name);
+}
+
+/** The manual is in English, except that a translation may have one page, which is named by its language tag. */
+export function languageOfPage(name: string): Language {
+  return availableLanguages().find((language) => language === name) ?? FIXED_LANGUAGE;
 }
 
 export function addressOfTerm(subject: string | null, term?: string): string {

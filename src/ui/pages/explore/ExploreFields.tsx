@@ -3,6 +3,7 @@ import { useId } from 'react';
 import { symmetricNodes } from '#app/explore/fits.ts';
 import { ORDERS } from '#app/explore/job.ts';
 import { exploration, setupOf, type ExploreDraft } from '#app/explore/explore.ts';
+import { joinPhrases, withLabel } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Bounds, Setup } from '#model/search-config.ts';
 import { LIMITS } from '#model/world.ts';
@@ -92,9 +93,9 @@ function VariantField({ draft, plugin }: Omit<Props, 'error'>) {
       >
         <option value="">{strings.usualVariant}</option>
         {variants.map((config, place) => {
-          const name = Object.entries(config)
-            .map(([key, value]) => `${settings[key]!.title}: ${String(value)}`)
-            .join(', ');
+          const name = joinPhrases(
+            Object.entries(config).map(([key, value]) => withLabel(settings[key]!.title, String(value))),
+          );
           return (
             <option key={name} value={place}>
               {name}

@@ -9,6 +9,7 @@ import { DRAWABLE } from '#app/explore/graph.ts';
 import type { Job } from '#app/explore/job.ts';
 import { symmetricNodes } from '#app/explore/fits.ts';
 import { exploration } from '#app/explore/explore.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -200,9 +201,7 @@ function Answer({ job, plugin }: Props) {
   const summary = isAllowedFailure ? strings.unguaranteed(text) : strings.allHold(holding, untried);
   if (figures.kind === 'fuzz' || request.kind === 'fuzz') {
     return figures.kind === 'fuzz' && figures.runs > 0 ? (
-      <p className={styles.answer}>
-        {strings.randomTests(figures.runs, figures.events)} {summary}
-      </p>
+      <p className={styles.answer}>{joinSentences([strings.randomTests(figures.runs, figures.events), summary])}</p>
     ) : null;
   }
   if (figures.distinct === 0) return null;
@@ -213,10 +212,7 @@ function Answer({ job, plugin }: Props) {
   const within = strings.within(servers.length, bounds, epoch);
   return (
     <div className={styles.answer} data-complete={(figures.complete && !isAllowedFailure) || undefined}>
-      <p>
-        {figures.complete ? strings.covered(within, figures.distinct) : strings.sofar(within, figures.distinct)}{' '}
-        {summary}
-      </p>
+      <p>{joinSentences([(figures.complete ? strings.covered : strings.sofar)(within, figures.distinct), summary])}</p>
       {figures.complete && <Uncovered request={request} plugin={plugin} />}
     </div>
   );

@@ -4,6 +4,7 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { closeHistory, historyOf, showHistory } from '#app/histories/history-store.ts';
 import { HISTORY_SAMPLES } from '#app/histories/samples.ts';
+import { spaceAfter } from '#base/prose.ts';
 import { openFile } from '#ui/shared/files.ts';
 import { TextEntry } from '#ui/shared/page/TextEntry.tsx';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
@@ -52,7 +53,9 @@ export function HistoryView({ title }: PageProps) {
     >
       {problem !== null && opened !== null && (
         <p className={`${page.problem} ${styles.problem}`} role="alert">
-          <strong>{strings.failed(name)}</strong> {problem}
+          <strong>{strings.failed(name)}</strong>
+          {spaceAfter(strings.failed(name))}
+          {problem}
         </p>
       )}
       {opened !== null ? (

@@ -3,6 +3,7 @@ import { CircleHelp, CircleX, ShieldCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { checkAgain, stopChecking, weakerVerdicts, type HistoryState } from '#app/histories/history-store.ts';
 import type { OpenedHistory } from '#app/histories/open-history.ts';
+import { joinSentences, withLabel } from '#base/prose.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { Citation } from '#ui/shared/references/Citation.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -49,11 +50,14 @@ export function Verdict({
                 : said.unknown}
         </h3>
         <p>
-          {isEmpty ? strings.nothingToCheckText(coverage.unchecked < coverage.operations) : textOf(opened, strings)}
-          {unusedFields.slice(0, NAMED).map(({ text }) => ` ${strings.explanation(sentenceIn(text, language))}`)}
-          {firstBad?.why !== undefined && ` ${strings.explanation(sentenceIn(firstBad.why, language))}`}
-          {keys !== undefined &&
-            ` ${strings.failedKeys(keys.failed.slice(0, NAMED_KEYS).map(valueText), keys.failed.length, keys.total)}`}
+          {joinSentences([
+            isEmpty ? strings.nothingToCheckText(coverage.unchecked < coverage.operations) : textOf(opened, strings),
+            ...unusedFields.slice(0, NAMED).map(({ text }) => strings.explanation(sentenceIn(text, language))),
+            ...(firstBad?.why === undefined ? [] : [strings.explanation(sentenceIn(firstBad.why, language))]),
+            ...(keys === undefined
+              ? []
+              : [strings.failedKeys(keys.failed.slice(0, NAMED_KEYS).map(valueText), keys.failed.length, keys.total)]),
+          ])}
         </p>
         <p className={styles.means}>
           <Citation text={said.means} />
@@ -91,7 +95,7 @@ function Weaker({ opened }: { readonly opened: OpenedHistory }) {
       {known.map(([promise, verdict]) => (
         <li key={promise} data-verdict={String(verdict)}>
           <button type="button" onClick={() => void checkAgain(lab, { consistency: promise })}>
-            {strings.verdicts[promise].name}: {verdict ? strings.holds : strings.violated}
+            {withLabel(strings.verdicts[promise].name, verdict ? strings.holds : strings.violated)}
           </button>
         </li>
       ))}

@@ -2,6 +2,7 @@
  * Searches a history's operations. Every search term must match either a process (`p7` or its name) or the start of a
  * word in the operation.
  */
+import { foldForFilter } from '#base/filter-words.ts';
 import { textOf, type ChartModel } from './chart/chart-model.ts';
 
 /** Returns null if the query is empty. */
@@ -9,13 +10,12 @@ export function foundIn(
   model: Pick<ChartModel, 'bars' | 'rows' | 'operations' | 'keyed'>,
   query: string,
 ): ReadonlySet<number> | null {
-  const words = query
-    .toLowerCase()
+  const words = foldForFilter(query)
     .split(/\s+/)
     .filter((word) => word !== '');
   if (words.length === 0) return null;
   const fits = model.bars.filter((bar) => {
-    const [process, whole] = [model.rows[bar.row]!.toLowerCase(), ` ${textOf(model, bar).toLowerCase()}`];
+    const [process, whole] = [foldForFilter(model.rows[bar.row]!), ` ${foldForFilter(textOf(model, bar))}`];
     return words.every((word) => whole.includes(` ${word}`) || word === process || word === `p${process}`);
   });
   return new Set(fits.map(({ id }) => id));

@@ -3,6 +3,7 @@ import { CircleCheck, CircleX, Download, Server, ServerOff } from 'lucide-react'
 import { useId } from 'react';
 import { useStore } from 'zustand';
 import { pipeline, toggleServer } from '#app/pipeline/pipeline-store.ts';
+import { joinSentences, spaceAfter } from '#base/prose.ts';
 import { REDUNDANCY } from '#chunking/pipeline.ts';
 import { download } from '#ui/shared/files.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -115,7 +116,9 @@ function Banner({ isGood, title, lines }: BannerProps) {
     <div className={styles.verdict} data-good={isGood}>
       <Icon size={20} aria-hidden />
       <p>
-        <strong>{title}</strong> {lines.join(' ')}
+        <strong>{title}</strong>
+        {spaceAfter(title)}
+        {joinSentences(lines)}
       </p>
     </div>
   );

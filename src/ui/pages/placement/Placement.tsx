@@ -9,6 +9,7 @@ import { placementLesson, placementLessonLink } from '#app/course/placement-stat
 import { placementLink, followPlacement } from '#app/placement/placement-address.ts';
 import { startPlacementStats, openPlan, placement } from '#app/placement/placement-store.ts';
 import { EXAMPLES } from '#app/placement/examples.ts';
+import { spaceAfter } from '#base/prose.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -95,9 +96,12 @@ function Watch() {
       </p>
     );
   if (example === undefined) return null;
+  const title = strings.exampleTitle(strings.example[example.id].title);
   return (
     <p className={styles.watch}>
-      <strong>{strings.exampleTitle(strings.example[example.id].title)}</strong> {strings.example[example.id].watch}
+      <strong>{title}</strong>
+      {spaceAfter(title)}
+      {strings.example[example.id].watch}
     </p>
   );
 }

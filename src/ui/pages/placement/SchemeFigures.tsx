@@ -1,5 +1,6 @@
 /** A scheme's cost and key movement, compared with the minimum, with hash mod N and with theory. */
 import { area, curveBasis, scaleLinear } from 'd3';
+import { joinSentences } from '#base/prose.ts';
 import type { PlacementStats } from '#placement/lab/stats.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './placement.module.css';
@@ -59,8 +60,11 @@ function Moved({ stats: { moves } }: { readonly stats: PlacementStats }) {
       <Share name={strings.numbers.least} share={moves.least} kind="least" />
       <Share name={strings.numbers.modulo} share={moves.modulo} kind="modulo" />
       <p className={styles.soft}>
-        {strings.numbers.movedOf(moves.moved, moves.keys)} {strings.numbers.needless(moves.needless)}{' '}
-        {strings.numbers.leastOf(moves.even)}
+        {joinSentences([
+          strings.numbers.movedOf(moves.moved, moves.keys),
+          strings.numbers.needless(moves.needless),
+          strings.numbers.leastOf(moves.even),
+        ])}
       </p>
     </div>
   );

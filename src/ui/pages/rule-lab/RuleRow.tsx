@@ -4,6 +4,7 @@ import { useId } from 'react';
 import { exploration } from '#app/explore/explore.ts';
 import type { Lab } from '#app/lab.ts';
 import { watchViolation } from '#app/rule-lab/watch.ts';
+import { joinPhrases, joinSentences } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { Citation } from '#ui/shared/references/Citation.tsx';
 import { plugins } from '#ui/shared/loading/plugins.ts';
@@ -45,11 +46,7 @@ export function RuleRow({ row, plugin }: { readonly row: Row; readonly plugin: P
       <div className={styles.properties}>
         <span className={styles.label}>{strings.property}</span>
         <span>{violated}</span>
-        {others.length > 0 && (
-          <span className={styles.soft}>
-            {strings.also} {others.join(', ')}
-          </span>
-        )}
+        {others.length > 0 && <span className={styles.soft}>{joinSentences([strings.also, joinPhrases(others)])}</span>}
       </div>
       <div className={styles.actions}>
         {violation !== null && (

@@ -34,4 +34,6 @@ test('a row matches words from any of its texts, in any order and case', () => {
   expect(matches(row, '')).toBe(true);
   expect(matches(row, `RAFT ${row.title.split(' ').toReversed().join(' ').toUpperCase()}`)).toBe(true);
   expect(matches(row, `raft ${row.title} zebra`)).toBe(false);
+  const chinese = { ...row, title: '每个任期只投一票' };
+  expect(['Raft任期', '任期，一票', 'ZAB任期'].map((sought) => matches(chinese, sought))).toEqual([true, true, false]);
 });

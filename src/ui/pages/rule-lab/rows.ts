@@ -1,6 +1,7 @@
 /** What a row of the Rules page shows. */
 import { propertyTitle } from '#app/plugins/property-strings.ts';
 import type { KnownViolation } from '#app/rule-lab/violation.ts';
+import { filterWords, foldForFilter } from '#base/filter-words.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { RuleId } from '#model/protocol.ts';
@@ -46,9 +47,6 @@ export function rowsOf(
 
 /** Returns true if every word occurs somewhere in the row. */
 export function matches({ protocol, id, title, text, source, guards, violated }: Row, sought: string): boolean {
-  const all = [protocol, id, title, text, source, ...guards, violated].join('\n').toLowerCase();
-  return sought
-    .toLowerCase()
-    .split(/\s+/)
-    .every((word) => all.includes(word));
+  const all = foldForFilter([protocol, id, title, text, source, ...guards, violated].join('\n'));
+  return filterWords(sought).every((word) => all.includes(word));
 }

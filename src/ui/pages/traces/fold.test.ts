@@ -107,6 +107,7 @@ test('a search matches all words in titles, lanes and fields, and field:value on
   expect(titles('host:b')).toEqual(['b hears of a', 'b works 0']);
   expect(titles('host:b hears')).toEqual(['b hears of a']);
   expect(titles('clock:"b":2')).toEqual(['b works 0']);
+  expect(titles('host：ｂ\u3000hears')).toEqual(['b hears of a']);
   expect(titles('host:nobody')).toEqual([]);
 });
 

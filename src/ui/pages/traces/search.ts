@@ -1,5 +1,6 @@
 /** Searches a trace for words and `field:value` terms, all of which must match. */
 import type { Execution, TraceEvent } from '#app/traces/trace.ts';
+import { foldForFilter } from '#base/filter-words.ts';
 
 /** Returns null if the query is empty. */
 export function matching({ lanes, events }: Execution, query: string): ReadonlySet<number> | null {
@@ -8,7 +9,7 @@ export function matching({ lanes, events }: Execution, query: string): ReadonlyS
     .toLowerCase()
     .split(/\s+/)
     .filter((word) => word !== '')
-    .map(testOf);
+    .map(testOfEitherWidth);
   if (tests.length === 0) return null;
   const found = new Set<number>();
   for (const [index, event] of events.entries())
@@ -17,6 +18,12 @@ export function matching({ lanes, events }: Execution, query: string): ReadonlyS
 }
 
 type Test = (event: TraceEvent, lane: string) => boolean;
+
+/** An input method types “level：warn” with a full-width colon, but a log may contain full-width text too. */
+function testOfEitherWidth(word: string): Test {
+  const tests = [...new Set([word, word.replace('：', ':'), foldForFilter(word)])].map(testOf);
+  return (event, lane) => tests.some((fits) => fits(event, lane));
+}
 
 function testOf(word: string): Test {
   const has = (text: string, part: string): boolean => text.toLowerCase().includes(part);

@@ -2,7 +2,7 @@
  * Keyboard handling. Command shortcuts work everywhere, 1 to 9 select a node, and fault keys act on the selection.
  * A control that was focused by keyboard handles keys first, so Space presses it. A control that was clicked does not,
  * so Space still plays or pauses. Single-key shortcuts are disabled while the user is typing or a menu is open, and can
- * be switched off (WCAG 2.1.4). No shortcut works inside `data-own-keys`, or while an input method composes text.
+ * be switched off (WCAG 2.1.4). No shortcut works inside `data-own-keys`. See also `input-method.ts`.
  */
 import { useEffect, useRef, type RefObject } from 'react';
 import { createKeybindingsHandler } from 'tinykeys';
@@ -101,7 +101,7 @@ function rests(lab: Lab, event: KeyboardEvent, reach: 'single' | 'edits' | 'ever
   const clicked = reachedByPointer();
   if (within('[role="menu"], [role="listbox"]') || (within('[role="dialog"]') && (dialog !== null || !clicked)))
     return true;
-  if (event.isComposing || within('[data-own-keys]')) return true;
+  if (within('[data-own-keys]')) return true;
   if (within(TYPING)) return reach !== 'everywhere';
   if (reach !== 'single') return false;
   if (!preferences.keys) return true;

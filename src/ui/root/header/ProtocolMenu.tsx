@@ -6,6 +6,7 @@ import { isAttached } from '#app/run/branch.ts';
 import { openScenario } from '#app/scenarios/open-scenario.ts';
 import { derivedNodes, resized } from '#app/scenarios/resize.ts';
 import { subjectStrings } from '#app/subjects/strings/en.ts';
+import { withLabel } from '#base/prose.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { FAMILIES } from '#model/subject.ts';
 import { LIMITS } from '#model/world.ts';
@@ -33,7 +34,7 @@ export function ProtocolMenu({ isCurrent }: { readonly isCurrent: boolean }) {
       <Menu.Trigger
         className={header.tab}
         aria-current={isCurrent || undefined}
-        aria-label={isCurrent ? `${strings.moreSubjects}: ${title}` : strings.moreSubjects}
+        aria-label={isCurrent ? withLabel(strings.moreSubjects, title) : strings.moreSubjects}
       >
         <span data-name>{isCurrent ? title : strings.more}</span>
         <ChevronDown size={14} aria-hidden />

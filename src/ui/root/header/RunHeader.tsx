@@ -2,6 +2,7 @@
 import { Presentation, Search } from 'lucide-react';
 import { useEffect } from 'react';
 import { commandOf, isOffered } from '#ui/root/commands/commands.ts';
+import { LanguageSwitch } from '#ui/root/navigation/LanguageSwitch.tsx';
 import { Brand, Links, SiteMenu } from '#ui/root/navigation/Navigation.tsx';
 import { navigationStrings } from '#ui/root/navigation/strings/en.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
@@ -45,6 +46,7 @@ export function RunHeader() {
                 <Presentation size={17} aria-hidden />
               </IconButton>
             )}
+            <LanguageSwitch />
             <MainMenu />
           </>
         )}

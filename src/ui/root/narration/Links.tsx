@@ -5,6 +5,7 @@ import { arrivalOf } from '#app/address/screen-place.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { appStrings } from '#app/strings/en.ts';
+import { withLabel } from '#base/prose.ts';
 import { print } from '#model/text.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useReading } from '#ui/run/use-round.ts';
@@ -86,7 +87,8 @@ export function SharedRun() {
   });
   return (
     <p className={styles.shared} data-line="shared">
-      <b>{strings.sharedRun}:</b> {strings.sharedChanges(changes, done.length - changes.length)}
+      <b>{withLabel(strings.sharedRun, '')}</b>
+      {strings.sharedChanges(changes, done.length - changes.length)}
     </p>
   );
 }

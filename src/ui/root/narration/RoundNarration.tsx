@@ -1,4 +1,5 @@
 /** The name and the sentence of the round on screen, and what follows from it. */
+import { displayWidth } from '#base/display-width.ts';
 import type { Round } from '#model/story.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useOperationNames } from '#ui/run/use-operation-names.ts';
@@ -15,8 +16,10 @@ import { narrationStrings } from './strings/en.ts';
 import { useLead } from './use-lead.ts';
 
 /** Longer sentences get a smaller size, so that they keep to the same room. */
-const lengthOf = ({ length }: string): 'short' | 'medium' | 'long' =>
-  length <= 84 ? 'short' : length <= 112 ? 'medium' : 'long';
+function lengthOf(text: string): 'short' | 'medium' | 'long' {
+  const length = displayWidth(text);
+  return length <= 84 ? 'short' : length <= 112 ? 'medium' : 'long';
+}
 
 export function RoundNarration() {
   const strings = useStrings(narrationStrings);

@@ -6,6 +6,7 @@ import { isRecording } from '#app/state.ts';
 import { nameOperations } from '#app/verdicts/operation-names.ts';
 import { outcomeAt } from '#app/verdicts/outcome-at.ts';
 import type { RunOutcome } from '#app/verdicts/outcome.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { useNow } from '#ui/run/now.ts';
@@ -60,7 +61,7 @@ export function SecondLine({ failure, outlook: when }: Props) {
     paused.length > 0 && strings.paused(paused),
     isCut && strings.cut,
   ];
-  const text = outlook || facts.filter(Boolean).join(' ');
+  const text = outlook || joinSentences(facts.filter((fact) => fact !== false));
   if (text === '') return null;
   const Icon = isCut ? Scissors : repairs.length > 0 ? Zap : Bandage;
   return (

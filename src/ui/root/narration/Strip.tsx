@@ -31,7 +31,7 @@ function iconOf({ kind, action }: Segment): LucideIcon | null {
 }
 
 /** A segment has no room for the remark in “NEWLEADER (synchronisation)”, but it has for that in “Prepare (1a)”. */
-const LONG_REMARK = / \([^)]{8,}\)$/;
+const LONG_REMARK = / \([^)]{8,}\)$|（[^）]{4,}）$/;
 
 export function Strip({ label, segments, current, valueText, unknown = 0, isSteps, onChoose, onDrag }: Props) {
   const chooseAt = ({ currentTarget, clientX }: PointerEvent<HTMLElement>): void => {

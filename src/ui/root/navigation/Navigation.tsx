@@ -9,6 +9,7 @@ import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { LanguageSwitch } from './LanguageSwitch.tsx';
 import { PreferenceItems } from './PreferenceItems.tsx';
 import styles from './navigation.module.css';
 import { useSections } from './sections.ts';
@@ -64,6 +65,7 @@ export function Navigation() {
       <div className={styles.end}>
         <BackToRun />
         <SearchField />
+        <LanguageSwitch />
         <SiteMenu withLinks={narrow} />
       </div>
     </nav>

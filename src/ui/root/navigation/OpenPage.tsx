@@ -3,6 +3,7 @@ import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import type { Lab } from '#app/lab.ts';
 import type { Page } from '#app/state.ts';
+import { spaceAfter } from '#base/prose.ts';
 import { routes } from '#ui/root/routes.ts';
 import { keptForDialog } from '#ui/shared/keyboard/typed-ahead.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
@@ -72,7 +73,9 @@ function Notice() {
   return (
     <div className={styles.problem} role="alert">
       <p>
-        <strong>{problem.title}</strong> {problem.detail}
+        <strong>{problem.title}</strong>
+        {spaceAfter(problem.title)}
+        {problem.detail}
       </p>
       <button
         type="button"

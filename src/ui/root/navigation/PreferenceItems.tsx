@@ -1,10 +1,12 @@
 /** The user's preferences as the items of a menu. */
 import { Menu } from '@base-ui/react/menu';
+import type { ReactNode } from 'react';
 import { isAttached } from '#app/run/branch.ts';
 import { availableLanguages } from '#app/screen/languages.ts';
 import type { Language } from '#model/language.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { ownNameOf } from './LanguageSwitch.tsx';
 import styles from './navigation.module.css';
 import { navigationStrings } from './strings/en.ts';
 
@@ -53,15 +55,19 @@ export function PreferenceItems() {
   );
 }
 
-/** The name of each language in that language. */
-function languageNames(): Record<Language, string> {
-  const names = availableLanguages().map((tag) => [tag, new Intl.DisplayNames([tag], { type: 'language' }).of(tag)]);
-  return Object.fromEntries(names) as Record<Language, string>;
+function languageNames(): Record<Language, ReactNode> {
+  const names = availableLanguages().map((tag) => [
+    tag,
+    <span key={tag} lang={tag}>
+      {ownNameOf(tag)}
+    </span>,
+  ]);
+  return Object.fromEntries(names) as Record<Language, ReactNode>;
 }
 
 interface ChoicesProps<T extends string> {
   readonly title: string;
-  readonly options: { readonly [option in T]: string };
+  readonly options: { readonly [option in T]: ReactNode };
   readonly value: T;
   readonly choose: (option: T) => void;
 }

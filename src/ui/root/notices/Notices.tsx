@@ -7,6 +7,7 @@ import { isExercisePlayer } from '#app/exercises/exercise-status.ts';
 import { guideOf, isGuidePlayer } from '#app/guide/guide-status.ts';
 import { fixesOmittedFrom } from '#app/share/old-format.ts';
 import { appStrings } from '#app/strings/en.ts';
+import { spaceAfter } from '#base/prose.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -38,7 +39,9 @@ export function Notices() {
         <div className={`${styles.notice} ${styles.problem}`} role="alert">
           <CircleAlert size={16} aria-hidden />
           <div className={styles.text}>
-            <strong>{problem.title}</strong> {problem.detail}
+            <strong>{problem.title}</strong>
+            {spaceAfter(problem.title)}
+            {problem.detail}
           </div>
           {status === 'broken' && (
             <button type="button" className={controls.button} onClick={() => lab.recover()}>

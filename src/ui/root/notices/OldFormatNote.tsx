@@ -3,6 +3,7 @@ import { X } from 'lucide-react';
 import { useState } from 'react';
 import type { OmittedFixes } from '#app/share/old-format.ts';
 import { shareStrings } from '#app/share/strings/strings.ts';
+import { joinSentences } from '#base/prose.ts';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
@@ -18,7 +19,7 @@ export function OldFormatNote({ fixes }: { readonly fixes: OmittedFixes }) {
     <div className={`${styles.notice} ${own.note}`} role="note">
       <details className={styles.text} open={fixes.isScenario}>
         <summary>{strings.summary(fixes)}</summary>
-        {strings.list(fixes)} {strings.remedy(fixes)}
+        {joinSentences([strings.list(fixes), strings.remedy(fixes)])}
       </details>
       <button
         type="button"

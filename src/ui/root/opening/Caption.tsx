@@ -5,6 +5,7 @@
 import { useRef } from 'react';
 import { useStore } from 'zustand';
 import type { GuidePlayer } from '#app/guide/guide-player.ts';
+import { joinSentences } from '#base/prose.ts';
 import { Steps } from '#ui/run/guide/Steps.tsx';
 import { verdictOf } from '#ui/run/guide/verdict.ts';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';
@@ -86,7 +87,7 @@ function useCaption(player: GuidePlayer): { readonly say: string; readonly hint:
   if (question !== null) {
     const how = touch ? howToAnswer.tap : howToAnswer.click;
     return {
-      say: say === '' ? question.ask : `${say} ${question.ask}`,
+      say: say === '' ? question.ask : joinSentences([say, question.ask]),
       hint: answer === null ? how : strings.youSaid(question.options[answer]!),
     };
   }

@@ -2,6 +2,7 @@
  * Draws a message as a label, or a heartbeat as a dot. Its path starts and ends beside the servers, never under them.
  */
 import { memo, useMemo, useRef } from 'react';
+import { displayWidth } from '#base/display-width.ts';
 import type { MessageView } from '#model/view.ts';
 import { fractionAt, fractionWithoutMotion, opacityAt, type Flight } from '#ui/run/stage/messages/flight.ts';
 import { along, laneBetween, type Place } from '#ui/run/stage/geometry/lane.ts';
@@ -22,7 +23,7 @@ export const Message = memo(function Message({ flight, look, strings, layout }: 
   const mark = useRef<SVGGElement>(null);
   const reduced = useReducedMotion();
   const { places, text, radius } = layout;
-  const width = (strings?.length ?? 0) * text * 0.56 + text;
+  const width = displayWidth(strings ?? '') * text * 0.56 + text;
   const lane = useMemo(() => {
     const [from, to] = [places[flight.packet.from]!, places[flight.packet.to]!];
     // A label is wide, so it needs more room the closer its lane is to horizontal.

@@ -3,6 +3,7 @@ import { useCallback, useEffect, useRef, useState, type RefObject } from 'react'
 import { useStore } from 'zustand';
 import type { GuidePlayer } from '#app/guide/guide-player.ts';
 import { coreSubjectStrings } from '#app/subjects/strings/core.ts';
+import { LanguageSwitch } from '#ui/root/navigation/LanguageSwitch.tsx';
 import { LaterWordTips } from '#ui/shared/glossary/LaterWordTips.tsx';
 import { useReducedMotion } from '#ui/run/stage/motion.ts';
 import { keepFocus } from '#ui/shared/keyboard/focus.ts';
@@ -28,7 +29,11 @@ interface Props {
 export function Opening({ player, leave, Search }: Props) {
   const strings = useStrings(openingStrings);
   useRootAttributes(useLab());
-  const ended = useStore(player.store, ({ phase }) => phase === 'ended');
+  useEffect(() => {
+    document.title = strings.brand;
+  }, [strings]);
+  // Any change of the guide renders the stage and the summary again, because their texts follow its language.
+  const ended = useStore(player.store).phase === 'ended';
   const reduced = useReducedMotion();
   useEffect(() => player.setReduced(reduced), [player, reduced]);
   useEffect(() => bindKeys(player, leave), [player, leave]);
@@ -45,6 +50,7 @@ export function Opening({ player, leave, Search }: Props) {
         <p>{strings.real}</p>
         <CoreSubjects leave={leave} />
         <OpeningSearch Search={Search} leave={() => leave(null)} />
+        <LanguageSwitch />
         <button type="button" className={styles.quiet} onClick={() => leave(null)}>
           {strings.skip}
         </button>

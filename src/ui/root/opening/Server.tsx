@@ -1,5 +1,7 @@
 /** A large drawing of a server, with its name, role, timer ring, leader's crown and the values on its disk. */
 import { useRef } from 'react';
+import { displayWidth } from '#base/display-width.ts';
+import { joinPhrases } from '#base/prose.ts';
 import type { LogRow } from '#model/panels.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { NodeView } from '#model/view.ts';
@@ -69,7 +71,7 @@ export function Server({ id, record, look, longest, layout, stored, chosen, pres
               press();
             },
           })}
-      aria-label={role === '' ? id : `${id}, ${role}`}
+      aria-label={role === '' ? id : joinPhrases([id, role])}
       onClick={() => press?.()}
     >
       <circle className={styles.hit} r={r + 9} />
@@ -81,7 +83,7 @@ export function Server({ id, record, look, longest, layout, stored, chosen, pres
         {id}
       </text>
       {role !== '' && !covered && (
-        <text className={styles.role} y={r * 0.27} fontSize={Math.max(12, r * (role.length > 7 ? 0.2 : 0.23))}>
+        <text className={styles.role} y={r * 0.27} fontSize={Math.max(12, r * (displayWidth(role) > 7 ? 0.2 : 0.23))}>
           {role}
         </text>
       )}

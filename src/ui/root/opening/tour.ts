@@ -38,23 +38,29 @@ class Tour implements GuideControls {
     offers: [],
     manual: true,
   }));
-  readonly guide: GuideControls['guide'];
-  readonly skip: string;
   private readonly lab: Lab;
-  private readonly strings: (typeof tourStrings)['en'];
   private at = 0;
   private progress!: Progress;
 
   constructor(lab: Lab) {
     this.lab = lab;
-    this.strings = tourStrings[lab.store.getState().language];
-    const { steps, saw, next, skip } = this.strings;
-    this.guide = {
+  }
+
+  private get strings() {
+    return tourStrings[this.lab.store.getState().language];
+  }
+
+  get guide(): GuideControls['guide'] {
+    const { steps, saw, next } = this.strings;
+    return {
       stops: [],
       tasks: STEPS.map(({ id }) => steps[id]),
       end: { saw, next: NEXT.map(([key, opens]) => ({ text: next[key], opens })) },
     };
-    this.skip = skip;
+  }
+
+  get skip(): string {
+    return this.strings.skip;
   }
 
   begin(): void {
@@ -73,6 +79,9 @@ class Tour implements GuideControls {
       () => outline(null),
       // Opening another run ends the tour.
       lab.store.subscribe(({ branch }) => (branch.scenario === scenario ? this.check() : this.end())),
+      lab.store.subscribe(
+        ({ language }, before) => language !== before.language && this.say(this.store.getState().phase),
+      ),
       lab.screen.drawers.subscribe(() => this.check()),
       guideOf(lab).subscribe(() => ends.forEach((end) => end())),
     ];
@@ -85,8 +94,7 @@ class Tour implements GuideControls {
     this.progress = { lab, from: lab.store.getState().cursor, hasPressedCopy: false };
     outline(step?.id ?? null);
     if (step === undefined) return this.store.setState({ ...EMPTY_DISPLAY, phase: 'ended', step: at });
-    const { ask, hint } = this.strings.steps[step.id];
-    this.store.setState({ ...EMPTY_DISPLAY, phase: 'task', say: ask, hint, step: at + 1 });
+    this.say('task');
     this.check();
   }
 
@@ -94,7 +102,19 @@ class Tour implements GuideControls {
     const step = STEPS[this.at];
     if (this.store.getState().phase !== 'task' || step === undefined || !step.isDone(this.progress)) return;
     outline(null);
-    this.store.setState({ phase: 'standing', say: this.strings.steps[step.id].now, hint: '' });
+    this.say('standing');
+  }
+
+  /** Shows the current step's task, or its result once it is done. */
+  private say(phase: GuideState['phase']): void {
+    const step = STEPS[this.at];
+    if (step === undefined) return;
+    const { ask, hint, now } = this.strings.steps[step.id];
+    this.store.setState({
+      phase,
+      step: this.at + 1,
+      ...(phase === 'task' ? { say: ask, hint } : { say: now, hint: '' }),
+    });
   }
 
   goOn(): void {

@@ -1,6 +1,7 @@
 /** The two large areas of a run, each under its title: the stage, and the subject's main picture. */
 import { isAttached } from '#app/run/branch.ts';
 import { LoadTestButton } from '#ui/pages/load/LoadTestButton.tsx';
+import { LanguageSwitch } from '#ui/root/navigation/LanguageSwitch.tsx';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { Pictures } from '#ui/run/panels/Pictures.tsx';
 import { SelectionPopover } from '#ui/run/card/SelectionPopover.tsx';
@@ -18,14 +19,16 @@ const Subject = lazyPart(async () => (await import('#ui/run/attach/AttachedBar.t
 export function StageArea({ isTitled = true }: { readonly isTitled?: boolean }) {
   const strings = useStrings(shellStrings);
   const attached = useLabState(isAttached);
-  // A phone shows the card as a bottom sheet.
+  const hasHeader = useLabState(({ embedded, presenting }) => !embedded && !presenting);
+  // A phone shows the card as a bottom sheet, and its header has no room for the language switch.
   const isPhone = useMedia('(width < 700px)');
   return (
     <div className={styles.stage}>
       {isTitled && (
         <div className={styles.stageTitle}>
           <LazyPart>{attached ? <Subject /> : <ScenarioPicker />}</LazyPart>
-          <LoadTestButton className={controls.plain} />
+          <LoadTestButton className={controls.plain} labelClassName={isPhone ? controls.hidden : undefined} />
+          {isPhone && hasHeader && <LanguageSwitch />}
         </div>
       )}
       <section className={styles.cluster} aria-label={strings.stage}>

@@ -28,9 +28,10 @@ export function ScenarioPicker() {
   const { scenarioId, plugin } = useLabState(({ scenarioId, plugin }) => ({ scenarioId, plugin }));
   // Loaded before the list opens, so that its items do not move.
   const subjects = useSubjects();
-  const course = useStore(guideOf(lab), (guide) =>
-    isLessonPlayer(guide) ? guide.lesson.title : exerciseOn(lab)?.title || null,
-  );
+  const course = useLead(() => {
+    const guide = guideOf(lab).getState();
+    return isLessonPlayer(guide) ? guide.lesson.title : exerciseOn(lab)?.title || null;
+  });
   const kind = useStore(guideOf(lab), isLessonPlayer) ? strings.lesson : strings.scenario;
   const isChanged = useLabState(({ branch }) => branch.script.length > 0) && scenarioId !== null && course === null;
   // A scenario's title can give away the answer to an open question.

@@ -1,6 +1,7 @@
 /** The Timeline's controls: go to the start, step by event or key event, speed and position. */
 import { ChevronLeft, ChevronRight, SkipBack } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { withRemark } from '#base/prose.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -55,7 +56,7 @@ function TransportButton({ id, className, hint, children }: ButtonProps) {
   const command = timeCommands.find((other) => other.id === id)!;
   const available = useLabState((state) => command.enabled?.(state) ?? true);
   const label = useStrings(command.label);
-  const title = `${label} (${shownKey(strings, command.keys![0]!)})`;
+  const title = withRemark(label, shownKey(strings, command.keys![0]!));
   return (
     <button
       type="button"

@@ -74,7 +74,7 @@ function Content({ choose }: { readonly choose: (entry: Entry) => void }) {
   const picked = useRef(false);
   /** Enter chooses the first result for the typed text, even if the list has not been updated yet. */
   const chooseFirst = (event: KeyboardEvent<HTMLInputElement>): void => {
-    if (event.key !== 'Enter' || picked.current || event.nativeEvent.isComposing) return;
+    if (event.key !== 'Enter' || picked.current) return;
     event.preventDefault();
     event.stopPropagation();
     const first = firstResultOf(event.currentTarget.value);

@@ -4,13 +4,14 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { SearchIndex } from '#app/search/search-index.ts';
+import { asTyped, hasSeveralWords, hasWord, isPhrasedAs } from '#app/search/typed-text.ts';
 import type { LabState } from '#app/state.ts';
 import type { Language } from '#model/language.ts';
 import type { PluginSource } from '#model/plugin.ts';
-import type { Entry } from './entry.ts';
+import { withEnglishNames, type Entry } from './entry.ts';
 import { protocolEntries } from './protocol-entries.ts';
 import { runEntries } from './run-entries.ts';
-import { searchStrings } from './strings/en.ts';
+import { vocabularies } from './vocabulary.ts';
 
 /** Indexing pauses after this long, so that typing stays smooth. */
 const SLICE_MS = 8;
@@ -46,13 +47,13 @@ export class Catalogue {
 
   constructor(language: Language) {
     this.language = language;
-    this.index = new SearchIndex(searchStrings[language]);
+    this.index = new SearchIndex(vocabularies[language]);
   }
 
   /** Replaces the commands with those that are available in this state, and returns them. */
   setRun(state: LabState): readonly Entry[] {
     for (const { id } of this.ofRun) this.index.remove(id);
-    this.ofRun = runEntries(state);
+    this.ofRun = withEnglishNames(this.language, (language) => runEntries({ ...state, language }));
     for (const entry of this.ofRun) this.index.add(entry);
     return this.ofRun;
   }
@@ -65,46 +66,46 @@ export class Catalogue {
     const { language } = this;
     const site = () => import('./site-entries.ts');
     const subjects = import('#app/subjects/subjects.ts').then(({ describeSubjects }) => describeSubjects(listed));
-    const protocol = async ({ load, describe }: PluginSource) =>
-      protocolEntries(await load(), language, await describe?.());
+    const protocol = async ({ load, describe }: PluginSource) => {
+      const [plugin, description] = [await load(), await describe?.()];
+      return withEnglishNames(language, (one) => protocolEntries(plugin, one, description));
+    };
     const terms = async ({ name, load }: PluginSource) => {
-      const glossary = (await (await load()).glossary?.())?.[language] ?? [];
-      return (await site()).termEntries(
-        glossary,
-        (await subjects).find((subject) => subject.name === name) ?? null,
-        language,
-      );
+      const glossary = await (await load()).glossary?.();
+      const subject = (await subjects).find((one) => one.name === name) ?? null;
+      const { termEntries } = await site();
+      return withEnglishNames(language, (one) => termEntries(glossary?.[one] ?? [], subject, one));
     };
     const first = await this.addAll([
-      Promise.all([site(), subjects]).then(([{ siteEntries }, all]) => siteEntries(all, language)),
+      Promise.all([site(), subjects]).then(([{ siteEntries }, all]) =>
+        withEnglishNames(language, (one) => siteEntries(all, one)),
+      ),
       ...listed.filter(({ name }) => name === current).map(protocol),
     ]);
     const rest = await this.addAll([
       ...listed.map(protocol),
       ...listed.map(terms),
       Promise.all([site(), import('#ui/pages/docs/manual-sections.ts')]).then(
-        ([{ manualEntries }, { sectionsByPage }]) => manualEntries(sectionsByPage, language),
+        async ([{ manualEntries }, { loadSections }]) => manualEntries(await loadSections(language), language),
       ),
     ]);
     this.store.setState({ status: first && rest ? 'ready' : 'failed' });
   }
 
   search(query: string, { embedded, live, page, plugin }: LabState): readonly Entry[] {
-    const { intents, kinds } = searchStrings[this.language];
-    const words = query.toLowerCase().split(/[\s:]+/);
-    const typed = query.trim().toLowerCase();
-    const asks = (openers: string): boolean =>
-      openers.split(', ').some((opener) => `${typed} `.startsWith(`${opener} `));
+    const { definitions, instructions, namesOf } = vocabularies[this.language];
+    const typed = asTyped(query);
+    const asks = (phrases: readonly string[]): boolean => phrases.some((phrase) => isPhrasedAs(typed, phrase));
     const asked = [
-      ...NAMED_KINDS.filter((kind) => words.includes(kinds[kind].toLowerCase())),
-      ...(asks(intents.definition) ? ['term', 'subject'] : []),
-      ...(asks(intents.instructions) ? ['docs', 'tool', 'command'] : []),
+      ...NAMED_KINDS.filter((kind) => namesOf(kind).some((name) => hasWord(typed, name.toLowerCase()))),
+      ...(asks(definitions) ? ['term', 'subject'] : []),
+      ...(asks(instructions) ? ['docs', 'tool', 'command'] : []),
     ];
     const onScreen = page?.type === 'subject' ? page.path : plugin.protocol.name;
     return this.index.search(query, ({ kind, title, subject, opens }) => {
       // An embedded or live run has no site around it.
       if (typeof opens === 'string' && (embedded || live !== undefined)) return 0;
-      if (kind === 'command' && typed.includes(' ') && title.toLowerCase().startsWith(typed)) return TYPED_COMMAND;
+      if (kind === 'command' && hasSeveralWords(typed) && asTyped(title).startsWith(typed)) return TYPED_COMMAND;
       return (subject === onScreen ? ON_SCREEN : 1) * (asked.includes(kind) ? ASKED_KIND : 1);
     });
   }

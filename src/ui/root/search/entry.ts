@@ -1,7 +1,8 @@
 import type { Lab } from '#app/lab.ts';
 import type { Searchable } from '#app/search/search-index.ts';
-import type { Language } from '#model/language.ts';
-import { searchStrings, type Kind } from './strings/en.ts';
+import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
+import type { Kind } from './strings/en.ts';
+import { vocabularies } from './vocabulary.ts';
 
 /** A result of the search. Its id is its kind and its name, such as `scenario:raft/figure-8`. */
 export interface Entry extends Searchable {
@@ -37,11 +38,11 @@ type Parts = Pick<Entry, 'title' | 'opens'> & Partial<Omit<Entry, 'id' | 'kind'>
 
 /** The words of `name` are searched too, so an entry is still found when its title is reworded or translated. */
 export function createEntry(language: Language, kind: Kind, name: string, parts: Parts): Entry {
-  const { kinds, keywords } = searchStrings[language];
+  const { namesOf, keywordsOf } = vocabularies[language];
   const { description = '', text = description, place = null, context = '', weight = 1 } = parts;
   const id = `${kind}:${name}`;
   const ownName = name.replace(/^.*[/#]/, '');
-  const listed = [keywords[id], keywords[`${kind}:*/${ownName}`]].flatMap((line) => line?.split(', ') ?? []);
+  const listed = [id, `${kind}:*/${ownName}`].flatMap(keywordsOf);
   return {
     subject: null,
     ...parts,
@@ -52,7 +53,24 @@ export function createEntry(language: Language, kind: Kind, name: string, parts:
     text: `${text} ${ownName}`,
     keywords: parts.keywords ?? [],
     answers: listed,
-    context: `${kinds[kind]} ${place ?? ''} ${context}`,
+    context: `${namesOf(kind).join(' ')} ${place ?? ''} ${context}`,
     weight: KIND_WEIGHTS[kind] * weight,
   };
+}
+
+/** Creates entries in a language. Their English titles and keywords find them too. */
+export function withEnglishNames(
+  language: Language,
+  create: (language: Language) => readonly Entry[],
+): readonly Entry[] {
+  if (language === FIXED_LANGUAGE) return create(language);
+  const [translated, english] = [create(language), create(FIXED_LANGUAGE)];
+  const byId = new Map(english.map((entry) => [entry.id, entry]));
+  return translated.map((entry, index) => {
+    // The id of a glossary term is translated, but a translation keeps the order of the terms.
+    const original = byId.get(entry.id) ?? (english.length === translated.length ? english[index] : undefined);
+    if (original === undefined) return entry;
+    const keywords = [...new Set([...entry.keywords, original.title, ...original.keywords])];
+    return { ...entry, keywords, ...(original.names && { names: [...(entry.names ?? []), ...original.names] }) };
+  });
 }

@@ -5,6 +5,7 @@ import type { TypedLine } from '#app/faults/typed-line.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { isAttached } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
+import { withLabel } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
 import { print } from '#model/text.ts';
 import { openRunDialog } from '#ui/pages/tools/open-run-dialog.ts';
@@ -84,7 +85,7 @@ function faultEntries(state: LabState): readonly Entry[] {
       .filter(({ refused }) => refused === null)
       .map((fault) =>
         createEntry(language, 'command', `${node} ${fault.id}`, {
-          title: `${node}: ${faultLabel(faultStrings[language], fault)}`,
+          title: withLabel(node, faultLabel(faultStrings[language], fault)),
           weight: 0.75,
           opens: (lab) => perform(lab, fault),
         }),

@@ -12,6 +12,7 @@ import { chosenSettings } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';
+import { sentenceIn } from '#model/sentence.ts';
 import { Field } from '#ui/shared/dialog/DialogFrame.tsx';
 import dialogs from '#ui/shared/dialog/dialogs.module.css';
 import { SettingField } from '#ui/run/dialogs/scenario/ScenarioFields.tsx';
@@ -141,7 +142,7 @@ function SettingValue({ setting, propose }: Pick<ChoiceProps, 'propose'> & { rea
     if (loadErrors[0] !== undefined) return explain(loadErrors[0], language);
     const setup = { plugin, scenario: { ...scenario, config: withSetting(scenario.config, setting, value) } };
     const why = startProblem(setup);
-    return why === null ? setup : problems.cannotStart(why.en);
+    return why === null ? setup : problems.cannotStart(sentenceIn(why, language));
   }, [plugin, scenario, setting, value, current, language, strings, problems]);
   useLayoutEffect(() => propose(typeof outcome === 'string' ? null : outcome), [propose, outcome]);
   const inWords = (text: string) => valueText(protocolStrings, text);
@@ -202,7 +203,7 @@ export function ProtocolChoice({ propose }: ChoiceProps) {
       {Object.keys(branch.scenario.disks).length > 0 && <p>{problems.noDisks}</p>}
       {setup !== null && setup.leftOut.length > 0 && <p>{problems.leftOut(LETTERS[1], setup.leftOut)}</p>}
       {setup === null && <Wrong text={strings.notLoaded} />}
-      {why !== null && <Wrong text={problems.cannotStart(why.en)} />}
+      {why !== null && <Wrong text={problems.cannotStart(sentenceIn(why, language))} />}
     </>
   );
 }

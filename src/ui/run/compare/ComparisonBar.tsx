@@ -5,6 +5,7 @@
 import { ChevronFirst, ChevronRight, Lock, LockOpen, X } from 'lucide-react';
 import { useStore } from 'zustand';
 import { comparisonStrings } from '#app/compare/strings/en.ts';
+import { joinSentences } from '#base/prose.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './compare.module.css';
@@ -18,7 +19,9 @@ export function ComparisonBar({ comparison }: ComparisonProps) {
   return (
     <section className={styles.bar} aria-label={strings.comparison}>
       <p className={styles.sentence} role="status">
-        {finding?.difference != null && <strong>{finding.isFirst ? strings.isFirst : strings.isLater} </strong>}
+        {finding?.difference != null && (
+          <strong>{joinSentences([finding.isFirst ? strings.isFirst : strings.isLater, ''])}</strong>
+        )}
         {finding === null
           ? strings.searching
           : (finding.difference?.sentence ?? noDifference(finding.until, finding.isFirst))}

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { isAttached } from '#app/run/branch.ts';
 import { momentOf } from '#app/state.ts';
+import { toHalfWidth } from '#base/half-width.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { errorSentence, sentenceIn } from '#model/sentence.ts';
@@ -29,7 +30,7 @@ export function RequestDialog({ client: first, to: preset }: { readonly client: 
   const [client, setClient] = useState(first);
   const [to, setTo] = useState(preset ?? '');
   const [command, setCommand] = useState(() => commands.usual ?? suggestion(commands.examples, begun + queued.length));
-  const wrong = command.trim() === '' ? null : inputError(() => commands.parse(command.trim()), language);
+  const wrong = commandError(command.trim(), (text) => commands.parse(text), language);
   const send = (): void => {
     void lab.choose({ type: 'request', node: client, command: command.trim(), ...(to === '' ? {} : { to }) });
     lab.openDialog(null);
@@ -117,6 +118,14 @@ function Servers() {
 function suggestion(examples: readonly string[], asked: number): string {
   const first = examples[0] ?? '';
   return /\d$/.test(first) ? first.replace(/\d+$/, String(asked + 1)) : (examples[asked % examples.length] ?? '');
+}
+
+/** Full-width characters may be part of a value, so they are pointed out instead of replaced. */
+function commandError(command: string, parse: (text: string) => unknown, language: Language): string | null {
+  const error = command === '' ? null : inputError(() => parse(command), language);
+  const plain = toHalfWidth(command);
+  const isOnlyWidth = error !== null && inputError(() => parse(plain), language) === null;
+  return isOnlyWidth ? dialogStrings[language].request.halfWidth(plain) : error;
 }
 
 /** Returns the parser's error message, or null if the input is valid. */

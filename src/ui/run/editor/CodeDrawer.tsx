@@ -8,6 +8,7 @@ import { fillEmptyEditor, openSavedFile } from '#app/editor/open.ts';
 import { prepareToRun, runCode } from '#app/editor/run-code.ts';
 import { savedFile, savedFiles } from '#app/editor/saved-files.ts';
 import { editorStrings } from '#app/editor/strings/en.ts';
+import { spaceAfter } from '#base/prose.ts';
 import { ownCode } from '#model/own-name.ts';
 import { showLine } from '#ui/run/LineLink.tsx';
 import panels from '#ui/run/panels/Panels.module.css';
@@ -146,7 +147,9 @@ function Problem({ problem: { title, reason, line } }: { readonly problem: CodeP
     <div className={styles.problem} role="alert">
       <CircleX size={16} aria-hidden />
       <p>
-        <strong>{title}</strong> {reason}
+        <strong>{title}</strong>
+        {spaceAfter(title)}
+        {reason}
       </p>
       {line !== null && (
         <button type="button" className={controls.button} onClick={() => showLine(lab, line)}>

@@ -6,7 +6,8 @@ import { useStore } from 'zustand';
 import type { Editor } from '#app/editor/editor.ts';
 import { runCode } from '#app/editor/run-code.ts';
 import { editorStrings } from '#app/editor/strings/en.ts';
-import { adoptText, editableState, goToLine, markLine, scrollToLine } from './codemirror.ts';
+import { useLabState } from '#ui/shared/use-lab.ts';
+import { adoptText, editableState, goToLine, markLine, scrollToLine, translateEditor } from './codemirror.ts';
 import styles from './editor.module.css';
 import type { CodeProblem } from './use-problem.ts';
 
@@ -50,6 +51,11 @@ export function CodePane({ editor, problem }: { readonly editor: Editor; readonl
       made.destroy();
     };
   }, [editor, key]);
+
+  const language = useLabState((state) => state.language);
+  useEffect(() => {
+    translateEditor(view.current!, editorStrings[language].codeOf(editor.document.fileName), language);
+  }, [editor, key, language]);
 
   // The line's number is only known to be right for the text that failed.
   const line = useStore(editor.store, ({ document }) => (problem?.source === document.text ? problem.line : null));

@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import type { Editor, TestRun } from '#app/editor/editor.ts';
 import { editorStrings } from '#app/editor/strings/en.ts';
 import { openFailure, runTests, stopTests, suiteOf } from '#app/editor/tests.ts';
+import { spaceAfter } from '#base/prose.ts';
 import { lineIn } from '#model/own-name.ts';
 import { showLine } from '#ui/run/LineLink.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -87,7 +88,10 @@ function Result({ editor, tests, index }: Props & { readonly tests: TestRun; rea
   const isNext = tests.status === 'running' && index === tests.results.length;
   const state = result === undefined ? (isNext ? 'running' : 'waiting') : message === null ? 'passed' : 'failed';
   const Icon = ICONS[state];
-  const [trace, line] = [result?.failure?.trace ?? null, message === null ? null : lineIn(message)];
+  const { trace = null, params } = result?.failure ?? {};
+  // The message may be translated, but the exception itself names its line in English.
+  const error = params?.['error'];
+  const line = lineIn(typeof error === 'string' ? error : (message ?? ''));
   const open = (): void => {
     openFailure(editor, tests.source, trace!).catch((error: unknown) => editor.fail(tests.source, error));
   };
@@ -106,7 +110,9 @@ function Result({ editor, tests, index }: Props & { readonly tests: TestRun; rea
         {message !== null && <p>{message}</p>}
         {message !== null && result!.hint !== null && (
           <p className={controls.soft}>
-            <b>{strings.hint}</b> {result!.hint}
+            <b>{strings.hint}</b>
+            {spaceAfter(strings.hint)}
+            {result!.hint}
           </p>
         )}
         {(trace !== null || line !== null) && (

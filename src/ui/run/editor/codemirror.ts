@@ -5,7 +5,7 @@ import { javascript, javascriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';
-import { EditorState, type Extension, type Line } from '@codemirror/state';
+import { Compartment, EditorState, type Extension, type Line } from '@codemirror/state';
 import {
   EditorView,
   highlightActiveLine,
@@ -26,6 +26,22 @@ export interface EditingActions {
   readonly drop: (files: readonly File[]) => void;
 }
 
+const texts = new Compartment();
+
+/** Everything that depends on the reader's language. */
+function textsIn(label: string, language: Language): Extension {
+  return [
+    EditorState.phrases.of(editorStrings[language].phrases),
+    EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+    javascriptLanguage.data.of({ autocomplete: completeApi(language) }),
+  ];
+}
+
+/** Changes the language, and keeps the text, the cursor and the undo history. */
+export function translateEditor(view: EditorView, label: string, language: Language): void {
+  view.dispatch({ effects: texts.reconfigure(textsIn(label, language)) });
+}
+
 function showing(label: string, language: Language): Extension {
   return [
     lineNumbers(),
@@ -36,8 +52,7 @@ function showing(label: string, language: Language): Extension {
     hangingIndent,
     theme,
     EditorState.tabSize.of(2),
-    EditorState.phrases.of(editorStrings[language].phrases),
-    EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+    texts.of(textsIn(label, language)),
   ];
 }
 
@@ -58,7 +73,6 @@ export function editableState(doc: string, label: string, language: Language, ac
     autocompletion({ icons: false }),
     // The drawer cuts off whatever leaves it.
     tooltips({ tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }),
-    javascriptLanguage.data.of({ autocomplete: completeApi(language) }),
     keymap.of([
       { key: 'Mod-Enter', run: () => (actions.run(), true) },
       { key: 'Ctrl-Enter', run: () => (actions.run(), true) },

@@ -1,4 +1,5 @@
 import { useStore } from 'zustand';
+import { translateCodeError } from '#app/editor/code-error-text.ts';
 import { toFailure, type Editor, type Failure } from '#app/editor/editor.ts';
 import { editorStrings } from '#app/editor/strings/en.ts';
 import { momentOf } from '#app/state.ts';
@@ -14,15 +15,19 @@ export function useProblem(editor: Editor): CodeProblem | null {
   const { problem: strings } = useStrings(editorStrings);
   const failure = useStore(editor.store, (state) => state.failure);
   const ran = useStore(editor.store, ({ document }) => document.ran);
-  const { name, node, error } = useLabState((state) => {
+  const { name, node, error, language } = useLabState((state) => {
     const failed = Object.entries(momentOf(state).world.nodes).find(([, record]) => record.error !== null);
-    return { name: state.plugin.protocol.name, node: failed?.[0] ?? '', error: failed?.[1].error ?? null };
+    const { plugin, language } = state;
+    return { name: plugin.protocol.name, node: failed?.[0] ?? '', error: failed?.[1].error ?? null, language };
+  });
+  const titled = (problem: Failure, title: string): CodeProblem => ({
+    ...problem,
+    reason: translateCodeError(problem.reason, language),
+    title,
   });
   const crash = failure?.crash;
-  if (failure !== null && crash === undefined) return { ...failure, title: strings.failed };
+  if (failure !== null && crash === undefined) return titled(failure, strings.failed);
   if (error !== null && ran !== null && ownCode(name) === ran)
-    return { ...toFailure(ran, error), title: strings.crashed(node) };
-  return failure === null || crash === undefined
-    ? null
-    : { ...failure, title: strings.crashedInTrial(crash.node, crash.at) };
+    return titled(toFailure(ran, error), strings.crashed(node));
+  return failure === null || crash === undefined ? null : titled(failure, strings.crashedInTrial(crash.node, crash.at));
 }

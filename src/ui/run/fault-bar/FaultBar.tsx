@@ -154,10 +154,9 @@ function Action({ enabled, title, className = '', onClick, children }: ActionPro
 function ServerItems({ title, ids }: { readonly title: string; readonly ids: readonly FaultId[] }) {
   const { store } = useLab();
   const { short, bar } = useStrings(faultStrings);
-  const items = useServers().flatMap(({ id: node, name }) => {
+  const items = useServers().flatMap(({ id: node, note }) => {
     const fault = nodeFaults(store.getState(), node).find(({ id }) => ids.includes(id));
     if (fault === undefined) return [];
-    const note = name.split(', ').slice(1).join(', ');
     return <FaultItem key={node} fault={fault} label={bar.onServer(short[fault.id]!, node)} note={note} />;
   });
   return items.length > 0 && <FaultGroup title={title}>{items}</FaultGroup>;

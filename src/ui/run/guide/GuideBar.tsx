@@ -4,6 +4,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { GuideState } from '#app/guide/guide-state.ts';
 import type { GuideControls } from '#app/guide/guide-status.ts';
+import { joinSentences } from '#base/prose.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
@@ -100,7 +101,9 @@ export function GuideSentence({ player, state }: Props) {
   if (phase === 'ended') return <Saw lines={player.guide.end.saw} />;
   const asks = question !== null && answer === null;
   const chosen = question !== null && answer !== null ? strings.youSaid(question.options[answer]!) : '';
-  const more = [verdictOf(strings, player.guide, state), asks ? question.ask : chosen, hint].filter(Boolean).join(' ');
+  const more = joinSentences(
+    [verdictOf(strings, player.guide, state), asks ? question.ask : chosen, hint].filter(Boolean),
+  );
   const said = say === '' ? title : forTouch(say);
   // A glossary definition could reveal the answer.
   const explained = (text: string, beside = '') => (asks ? text : <GlossaryText text={text} beside={beside} />);

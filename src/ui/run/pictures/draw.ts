@@ -6,11 +6,11 @@
 import { latestAt } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
 import type { Millis } from '#model/protocol.ts';
-import { clipped } from '#ui/run/stage/geometry/labels.ts';
+import { cutToWidth, textWidth } from '#ui/run/stage/geometry/text-width.ts';
 import { paletteOf, type Palette } from '#ui/shared/drawing/palette.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import type { Size } from '#ui/shared/drawing/size.ts';
-import { embeddedTypeface } from '#ui/shared/theme/typeface.ts';
+import { embeddedTypeface, systemTypefaces } from '#ui/shared/theme/typeface.ts';
 import { plainColour } from './colours.ts';
 import { drawFooter, MARGIN } from './footer.ts';
 import { drawLogs, logsHeight } from './logs-picture.ts';
@@ -41,8 +41,9 @@ type Draw = (time?: Millis) => Promise<Picture>;
 
 /** The height of the heading in px. The stage leaves this much room above its nodes. */
 const HEADING_PX = 36;
-/** The share of the width that the title may use. `clipped` assumes a smaller font, and the time needs room too. */
-const TITLE_SHARE = 0.65;
+const HEADING_FONT_PX = 14;
+/** The title leaves room for the longest time, so that it is the same in every frame of an animation. */
+const TIME_PX = textWidth(' · 000.000 s', HEADING_FONT_PX);
 
 export function drawPicture(options: PictureOptions): Promise<Picture> {
   return withDrawing(options, (draw) => draw());
@@ -83,6 +84,7 @@ function drawing(
   const computed = paletteOf(host);
   const palette: Palette = (css) => plainColour(computed(css));
   const common = { ...options, palette, font: getComputedStyle(host).fontFamily };
+  const fonts = typeface + systemTypefaces(common.font);
   const width = size.width * runs.length;
   const logsTop = parts === 'timeline' ? HEADING_PX : size.height;
   const upper = logsTop + (options.logs === true ? Math.max(...runs.map(({ state }) => logsHeight(state))) : 0);
@@ -102,12 +104,14 @@ function drawing(
       if (options.logs === true) column.append(moved(0, logsTop, drawLogs(state, size.width, palette)));
       if (parts !== 'stage') column.append(moved(0, upper, drawTimeline(state, { ...common, ...size, height: lower })));
       if (index > 0) column.append(element('rect', { width: 1, height: upper + lower, fill: palette('var(--line)') }));
-      const heading = `${clipped(run.title, size.width * TITLE_SHARE)} · ${measureStrings[state.language].clock(Math.floor(state.time))}`;
-      column.append(element('text', { x: MARGIN, y: 24, 'font-size': 14, fill: palette('var(--ink-soft)') }, heading));
+      const title = cutToWidth(run.title, HEADING_FONT_PX, size.width - 2 * MARGIN - TIME_PX);
+      const heading = `${title} · ${measureStrings[state.language].clock(Math.floor(state.time))}`;
+      const style = { 'font-size': HEADING_FONT_PX, fill: palette('var(--ink-soft)') };
+      column.append(element('text', { x: MARGIN, y: 24, ...style }, heading));
       body.append(column);
     }
     body.append(moved(0, upper + lower, footer.image));
-    return pictureOf(whole, element('title', {}, caption || runs[0]!.title), body, element('style', {}, typeface));
+    return pictureOf(whole, element('title', {}, caption || runs[0]!.title), body, element('style', {}, fonts));
   };
 }
 

@@ -1,8 +1,8 @@
 /** Draws the caption below a picture, and the link as a QR code with a clickable label. */
+import { wrap } from '#base/line-breaks.ts';
 import type { Sheet } from '#ui/shared/drawing/sheet.ts';
 import { qrCode } from './qr-code.ts';
 import { element } from './svg.ts';
-import { wrap } from './wrap.ts';
 
 export const MARGIN = 16;
 /** The share of a line to fill. The rest allows for wider fonts in the viewer. */

@@ -3,7 +3,7 @@ import { Context } from 'svgcanvas';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
-import { clipped } from '#ui/run/stage/geometry/labels.ts';
+import { cutToWidth } from '#ui/run/stage/geometry/text-width.ts';
 import { matchesOf } from '#ui/run/timeline/filter.ts';
 import { placeFlags, type PlacedFlag } from '#ui/run/timeline/flags/flag-places.ts';
 import { layoutOf, ROW } from '#ui/shared/drawing/layout.ts';
@@ -80,11 +80,13 @@ function paintFlag(scene: Scene, { flags, along, row }: PlacedFlag): void {
   ctx.fillRect(along - 0.5, across - 6, 1, 12);
   ctx.fillRect(along, across - 6, 7, 6);
   if (row < 0) return;
-  const text = clipped(
+  const size = 11;
+  const text = cutToWidth(
     flags.length === 1 ? flags[0].text : strings.faults(flags.length),
+    size,
     Math.min(170, layout.width - along - 10),
   );
-  write(scene, text, along + 10, across, { fill });
+  write(scene, text, along + 10, across, { fill, size });
   if (flags.every(({ refused, error }) => refused !== null || error !== null))
     ctx.fillRect(along + 10, across, ctx.measureText(text).width, 1);
 }

@@ -1,6 +1,7 @@
 /** The servers' names for menus and dialogs, and the groups of servers that can reach each other. */
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { momentOf } from '#app/state.ts';
+import { joinPhrases } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { useProtocolStrings, useLabState, useView, useStrings } from '#ui/shared/use-lab.ts';
 import { groupsOf, isCut, type Groups } from './links/groups.ts';
@@ -8,8 +9,17 @@ import { lookOfNode } from '#ui/run/looks.ts';
 import { epochName, stateName } from './names.ts';
 import { stageStrings } from './strings/en.ts';
 
-/** `name` is a text such as 'n3, leader, term 2'. For `store`, see `NodeView`. */
-export function useServers(): readonly { readonly id: NodeId; readonly name: string; readonly store: boolean }[] {
+interface Server {
+  readonly id: NodeId;
+  /** A text such as 'n3, leader, term 2'. */
+  readonly name: string;
+  /** The name without the id. */
+  readonly note: string;
+  /** See `NodeView`. */
+  readonly store: boolean;
+}
+
+export function useServers(): readonly Server[] {
   const strings = useStrings(stageStrings);
   const view = useView();
   const protocolStrings = useProtocolStrings();
@@ -19,11 +29,8 @@ export function useServers(): readonly { readonly id: NodeId; readonly name: str
     const record = nodes[id]!;
     const look = lookOfNode(view, record, id);
     const parts = record.status === 'down' ? [] : [look.role, epochName(protocolStrings, look)];
-    return {
-      id,
-      store: look.store === true,
-      name: [id, ...parts, stateName(strings, record)].filter((part) => part !== null).join(', '),
-    };
+    const phrases = [...parts, stateName(strings, record)].filter((part) => part !== null);
+    return { id, store: look.store === true, name: joinPhrases([id, ...phrases]), note: joinPhrases(phrases) };
   });
 }
 

@@ -2,6 +2,7 @@
 import { isAttached, keepsHistory } from '#app/run/branch.ts';
 import { idleLinesAt } from '#app/run/idle-lines.ts';
 import { outcomeStrings } from '#app/verdicts/strings/en.ts';
+import { withLabel } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
@@ -44,7 +45,7 @@ export function StripDetails({
           <h3>{strings.history}</h3>
           <p>
             {strings.operations(now.history.operations.length)}
-            {now.history.operations.length > 0 && `: ${strings.outcomes(outcomesOf(now.history))}`}{' '}
+            {now.history.operations.length > 0 && withLabel('', strings.outcomes(outcomesOf(now.history)))}{' '}
             <Verdict now={now} explain={(text) => <GlossaryText text={text} />} />
           </p>
         </>

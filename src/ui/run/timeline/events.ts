@@ -1,5 +1,6 @@
 /** Describes an event for the table, and checks whether it matches the search. */
 import type { Branch } from '#app/run/branch.ts';
+import { joinPhrases } from '#base/prose.ts';
 import { timerText, type ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
@@ -71,7 +72,9 @@ function came(branch: Branch, seq: number, context: RowContext): string {
     if (was !== null && (was.role !== role || was.epoch !== epoch))
       parts.push(
         strings.table.becomes(
-          epoch === null ? role : `${role}, ${strings.epoch(protocolStrings.epoch, protocolStrings.epochText(epoch))}`,
+          epoch === null
+            ? role
+            : joinPhrases([role, strings.epoch(protocolStrings.epoch, protocolStrings.epochText(epoch))]),
         ),
       );
   }

@@ -1,4 +1,5 @@
 /** Matches messages, lanes and events against the user's search. Every word must name a message type or a node. */
+import { filterWords } from '#base/filter-words.ts';
 import type { NodeId } from '#model/protocol.ts';
 
 export interface Matches {
@@ -10,9 +11,8 @@ export interface Matches {
 }
 
 export function matchesOf(query: string, nodes: readonly NodeId[]): Matches {
-  const words = query
-    .toLowerCase()
-    .split(/[\s,>→]+/)
+  const words = filterWords(query)
+    .flatMap((word) => word.split(/[,>→]/))
     .filter((word) => word !== '');
   const named = words.filter((word) => nodes.some((id) => id.toLowerCase() === word));
   const types = words.filter((word) => !named.includes(word));

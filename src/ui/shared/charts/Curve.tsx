@@ -1,6 +1,7 @@
 /** Lines and points over a linear horizontal axis and a logarithmic vertical one, such as latency against throughput. */
 import { extent, line, max, scaleLinear } from 'd3';
 import { useId, useRef } from 'react';
+import { joinPhrases, withLabel } from '#base/prose.ts';
 import type { Series } from '#model/charts.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import styles from './charts.module.css';
@@ -57,7 +58,9 @@ export function Curve({ series, units, description }: Props) {
               {kind !== 'model' &&
                 points.map(([across, up], at) => (
                   <circle key={at} cx={x(across)} cy={axis.y(up)} r={kind === 'marker' ? 5 : 3}>
-                    <title>{`${label}: ${formatValue(up, units[1])}, ${formatValue(across, units[0])}`}</title>
+                    <title>
+                      {withLabel(label, joinPhrases([formatValue(up, units[1]), formatValue(across, units[0])]))}
+                    </title>
                   </circle>
                 ))}
             </g>

@@ -6,7 +6,7 @@ import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './charts.module.css';
 import { Heat, Lines, Rows, rowsHeight, Swatch } from './plots.tsx';
 import { countWarmUpColumns, readColumn, seriesOf, summarise } from './read-out.ts';
-import { formatValue, MARGIN } from './scales.ts';
+import { formatIn, formatValue, MARGIN } from './scales.ts';
 import { LayerSwatch, MeanBar, Stack } from './Stack.tsx';
 import { chartStrings } from './strings/en.ts';
 
@@ -55,7 +55,7 @@ export function Figure({ column, ...plot }: PlotProps & { readonly column: numbe
           {(chart.type === 'heat' || chart.type === 'rows') && values.length === 0 && (
             <span aria-hidden>
               {top === undefined ? strings.fewer : 0} <i className={styles.shades} />{' '}
-              {top === undefined ? strings.more : formatValue(top, chart.unit)}
+              {top === undefined ? strings.more : formatIn(strings, top, chart.unit)}
             </span>
           )}
         </span>

@@ -1,6 +1,7 @@
 /** Charts on one time axis, with marked events and a cursor that the pointer or the keyboard moves. */
 import { scaleLinear } from 'd3';
 import { useId, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react';
+import { joinPhrases, withLabel } from '#base/prose.ts';
 import type { TimeCharts as Data } from '#model/charts.ts';
 import type { Millis } from '#model/protocol.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
@@ -78,7 +79,7 @@ function Marks({ data, x, width }: PartProps & { readonly width: number }) {
     <ul className={styles.marks} aria-label={strings.marks} data-two-rows={labels.some(({ row }) => row === 1)}>
       {labels.map(({ marks, left, row }, index) => {
         const { label, kind } = marks[0]!;
-        const all = marks.map((mark) => `${strings.seconds(formatSeconds(mark.at))}: ${mark.label}`).join('\n');
+        const all = marks.map((mark) => withLabel(strings.seconds(formatSeconds(mark.at)), mark.label)).join('\n');
         return (
           <li key={index} style={{ left }} data-row={row} data-kind={kind} title={all}>
             <span aria-hidden>{marks.length === 1 ? label : strings.andMore(label, marks.length - 1)}</span>
@@ -138,7 +139,7 @@ function Cursor({
   const at = from + (column ?? 0) * step;
   const values = data.charts.map((chart) => {
     const parts = readColumn(chart, column ?? 0, strings).map((one) => `${one.label} ${one.value}`);
-    return `${chart.title}: ${parts.join(', ')}`;
+    return withLabel(chart.title, joinPhrases(parts));
   });
   return (
     <div

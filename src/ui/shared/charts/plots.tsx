@@ -1,6 +1,7 @@
 /** The SVG content of each kind of chart. `x` maps a column number, which may be fractional, to pixels. */
 import { area, extent, line, max, range } from 'd3';
 import { useId, type ReactNode } from 'react';
+import { cutToColumns } from '#base/display-width.ts';
 import type { HeatMap, LineChart, RowChart, Series } from '#model/charts.ts';
 import styles from './charts.module.css';
 import { spreadOf } from './read-out.ts';
@@ -107,7 +108,7 @@ export function rowsHeight({ rows }: RowChart): number {
   return rows.length * (rows.length > 8 ? 13 : 18);
 }
 
-const MAX_LABEL_LENGTH = 7;
+const MAX_LABEL_COLUMNS = 7;
 
 /** `hatch` is the id of the pattern for nodes that are not running. */
 export function Rows({ chart, x, height, hatch }: PlotProps<RowChart> & { readonly hatch: string }) {
@@ -132,7 +133,7 @@ export function Rows({ chart, x, height, hatch }: PlotProps<RowChart> & { readon
         <g key={label} className={styles.tick} transform={`translate(0 ${row * pitch})`}>
           <rect x={left} width={right - left} height={pitch - 2} />
           <text x={left - 8} y={pitch / 2 - 1} dy="0.32em" textAnchor="end">
-            {label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label}
+            {cutToColumns(label, MAX_LABEL_COLUMNS)}
           </text>
         </g>
       ))}

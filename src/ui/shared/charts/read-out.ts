@@ -1,7 +1,8 @@
 /** What a chart says in words: its values in one column, and a summary for people who cannot see it. */
 import { extent, maxIndex } from 'd3';
+import { joinSentences } from '#base/prose.ts';
 import type { Chart, HeatMap, Series, TimeCharts } from '#model/charts.ts';
-import { formatNumber, formatValue } from './scales.ts';
+import { formatIn, formatNumber, formatValue } from './scales.ts';
 import type { chartStrings } from './strings/en.ts';
 
 type Strings = typeof chartStrings.en;
@@ -45,7 +46,7 @@ export function readColumn(
   if (chart.type !== 'heat')
     return seriesOf(chart).map(({ label, values: { [column]: value } }) => ({
       label,
-      value: chart.type === 'rows' && value === null ? strings.notRunning : formatValue(value, chart.unit),
+      value: chart.type === 'rows' && value === null ? strings.notRunning : formatIn(strings, value, chart.unit),
     }));
   const counts = chart.counts[column] ?? [];
   const bin = maxIndex(counts);
@@ -57,7 +58,7 @@ export function readColumn(
 export function summarise(chart: Chart, axis: Axis, strings: Strings): string {
   const { from, step } = axis;
   const first = countWarmUpColumns(chart, axis);
-  const text = (value: number | undefined) => formatValue(value, chart.unit);
+  const text = (value: number | undefined) => formatIn(strings, value, chart.unit);
   const spread = chart.type === 'heat' ? spreadOf(chart) : null;
   if (spread !== null) return strings.spread(text(spread[0]), text(spread[1]));
   const sentences = seriesOf(chart).flatMap(({ label, values }) => {
@@ -66,5 +67,5 @@ export function summarise(chart: Chart, axis: Axis, strings: Strings): string {
     const peak = strings.seconds(formatSeconds(from + values.indexOf(high, first) * step));
     return [strings.range(label, text(low), text(high), peak)];
   });
-  return sentences.join(' ') || strings.noData;
+  return joinSentences(sentences) || strings.noData;
 }

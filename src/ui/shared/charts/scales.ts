@@ -1,5 +1,6 @@
 /** Scales, colours and number formats that all charts share. */
 import { format, scaleLinear, scaleLog, type ScaleContinuousNumeric } from 'd3';
+import { displayWidth } from '#base/display-width.ts';
 import type { Series, TimeMark } from '#model/charts.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
 
@@ -18,6 +19,15 @@ export function formatNumber(value: number): string {
 export function formatValue(value: number | null | undefined, unit: string): string {
   if (value === null || value === undefined) return '–';
   return `${formatNumber(value)}${unit === '' || unit.startsWith('/') ? '' : ' '}${unit}`;
+}
+
+/** Like `formatValue`, for a unit that may be `%`, which languages space differently. */
+export function formatIn(
+  strings: { readonly percent: (number: string) => string },
+  value: number | null | undefined,
+  unit: string,
+): string {
+  return unit === '%' && typeof value === 'number' ? strings.percent(formatNumber(value)) : formatValue(value, unit);
 }
 
 export function colourOf(tone: Series['tone']): string {
@@ -57,14 +67,14 @@ export interface MarkLabel {
   readonly row: 0 | 1;
 }
 
-const CHARACTER_WIDTH_PX = 6.2;
+const COLUMN_WIDTH_PX = 6.2;
 
 /** Places the labels of marks in two rows. A mark joins the previous label if it has the same time or finds no room. */
 export function placeMarks(marks: readonly TimeMark[], x: (at: number) => number, width: number): readonly MarkLabel[] {
   const labels: MarkLabel[] = [];
   const ends = [-Infinity, -Infinity];
   for (const mark of marks) {
-    const length = (mark.label.length + 5) * CHARACTER_WIDTH_PX;
+    const length = (displayWidth(mark.label) + 5) * COLUMN_WIDTH_PX;
     const left = Math.max(0, Math.min(x(mark.at), width - length));
     const row = ([0, 1] as const).find((candidate) => ends[candidate]! <= left);
     const last = labels.at(-1);

@@ -1,5 +1,6 @@
 /** The control for a setting's value. Each form supplies its own label, and draws a switch in its own way. */
 import type { ComponentProps } from 'react';
+import { withRemark } from '#base/prose.ts';
 import type { Plain, Setting } from '#model/protocol.ts';
 import { allowsFractions } from '#model/setting-value.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -51,5 +52,5 @@ export function SettingInput({ setting, value, change, inWords, reports, textPro
 
 /** The title of a setting, followed by its unit if it has one. */
 export function titleWithUnit(setting: Setting, title: string, inWords: (unit: string) => string): string {
-  return setting.kind === 'number' && setting.unit !== '' ? `${title} (${inWords(setting.unit)})` : title;
+  return setting.kind === 'number' && setting.unit !== '' ? withRemark(title, inWords(setting.unit)) : title;
 }

@@ -3,6 +3,7 @@
  * surrounding dialog.
  */
 import { useState } from 'react';
+import { toHalfWidth } from '#base/half-width.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 
 /** If `valid` returns false, the text is marked as invalid and the form rejects it. `entered` is called after Enter. */
@@ -24,15 +25,17 @@ export function TextInput({
     setKnown(initial);
     setTyped(initial);
   }
+  // The field itself is never rewritten, because that would interrupt an input method.
+  const text = rest.inputMode === 'decimal' ? toHalfWidth(typed) : typed;
   const take = (): void => {
-    if (typed !== initial) commit(typed);
+    if (typed !== initial) commit(text);
   };
   return (
     <input
       {...rest}
       className={controls.field}
       value={typed}
-      aria-invalid={!valid(typed)}
+      aria-invalid={!valid(text)}
       onChange={(event) => setTyped(event.target.value)}
       onBlur={take}
       onKeyDown={(event) => {

@@ -21,13 +21,13 @@ export function paletteOf(element: HTMLElement): Palette {
   };
 }
 
-/** Calls back whenever the page's colours or its typeface change. Returns a function that stops it. */
+/** Calls back whenever the page's colours, typeface or language change. Returns a function that stops it. */
 export function onThemeChange(change: () => void): () => void {
   const system = ['(prefers-color-scheme: dark)', '(forced-colors: active)'].map((query) => matchMedia(query));
   const root = new MutationObserver(change);
   root.observe(document.documentElement, {
     attributes: true,
-    attributeFilter: ['data-theme', 'data-typeface', 'class', 'style'],
+    attributeFilter: ['data-theme', 'data-typeface', 'lang', 'class', 'style'],
   });
   for (const query of system) query.addEventListener('change', change);
   return () => {

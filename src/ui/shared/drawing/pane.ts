@@ -96,6 +96,7 @@ export class Pane<L extends PaneLayout> {
       () => select(root).on('.zoom', null),
       onThemeChange(() => {
         this.palette = paletteOf(root);
+        this.font = getComputedStyle(root).fontFamily;
         this.invalidate();
       }),
     );

@@ -75,7 +75,7 @@ export function fontOf(family: string, size: number, bold: boolean): string {
   return `${bold ? '600 ' : ''}${size}px ${family}`;
 }
 
-/** One cache per palette, because a diagram gets a new palette when the typeface arrives. */
+/** One cache per palette, because a diagram gets a new palette when the typeface arrives or the language changes. */
 const widthCaches = new WeakMap<Palette, Map<string, number>>();
 
 /** The width of a text in pixels. Measurements are cached. */

@@ -7,8 +7,9 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLabState } from '#ui/shared/use-lab.ts';
 import { Explained } from './Explained.tsx';
+import styles from './Explained.module.css';
 import { glossaryOf } from './glossary.ts';
-import { piecesOf } from './sentence.ts';
+import { piecesOf, withPunctuation } from './sentence.ts';
 
 interface Props {
   readonly text: string;
@@ -29,15 +30,14 @@ export const GlossaryText = memo(function GlossaryText(props: Props) {
 function Pieces({ text, beside, plugin }: Props) {
   const { shown, language } = useLabState((state) => ({ shown: state.plugin, language: state.language }));
   const glossary = use(glossaryOf(plugin ?? shown, language));
-  const pieces = piecesOf(glossary, text, beside);
+  const pieces = withPunctuation(piecesOf(glossary, text, beside));
   const [first, second] = pieces.filter(({ meaning }) => meaning !== null);
   if (first === undefined) return text;
   return (
-    <span>
-      {pieces.map((piece) =>
-        piece.meaning === null ? (
-          piece.text
-        ) : (
+    <span data-terms>
+      {pieces.map((piece) => {
+        if (piece.meaning === null) return piece.text;
+        const term = (
           <Explained
             key={piece.text}
             word={piece.text}
@@ -46,8 +46,16 @@ function Pieces({ text, beside, plugin }: Props) {
             tabIndex={piece === first ? 0 : -1}
             onKeyDown={toNeighbour}
           />
-        ),
-      )}
+        );
+        if (piece.before === '' && piece.after === '') return term;
+        return (
+          <span key={piece.text} className={styles.unbroken}>
+            {piece.before}
+            {term}
+            {piece.after}
+          </span>
+        );
+      })}
     </span>
   );
 }
@@ -58,6 +66,6 @@ function toNeighbour(event: KeyboardEvent<HTMLButtonElement>): void {
   // Elsewhere these keys step through the run, which would replace the text.
   event.preventDefault();
   event.stopPropagation();
-  const strings = [...word.parentElement!.querySelectorAll('button')];
+  const strings = [...word.closest('[data-terms]')!.querySelectorAll('button')];
   strings[strings.indexOf(word) + (key === 'ArrowRight' ? 1 : -1)]?.focus();
 }

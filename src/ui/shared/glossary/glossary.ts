@@ -47,7 +47,7 @@ async function fetched(plugin: ProtocolPlugin, language: Language): Promise<Glos
  */
 export function explained({ protocol, lab }: Glossary, label: string): string | null {
   const plain = label.toLowerCase();
-  const wanted = [plain, plain.replace(/^[a-z]\d+ /, '')];
+  const wanted = [plain, plain.replace(/^[a-z]\d+ 的?/, '')];
   const found = [...protocol, ...lab].find(({ forms }) => forms.some((form) => wanted.includes(form.toLowerCase())));
   return found?.text ?? null;
 }

@@ -3,7 +3,7 @@ import { draftPlugins, plugins } from '#protocols/index.ts';
 import { scenarioBranch } from '#testing/scenario-branch.ts';
 import { sweep } from '#testing/sweep.ts';
 import { explained, glossaryOf, type Glossary } from './glossary.ts';
-import { meaningsIn, piecesOf } from './sentence.ts';
+import { meaningsIn, piecesOf, withPunctuation } from './sentence.ts';
 
 const marked = (glossary: Glossary, text: string, beside?: string): string =>
   piecesOf(glossary, text, beside)
@@ -20,6 +20,35 @@ test.each([
   ['', ''],
 ])('whole words are marked once each, preferring the longest match: %s', (text, expected) => {
   expect(marked(raft, text)).toBe(expected);
+});
+
+const chinese: Glossary = {
+  lab: [['Leader'], ['选举'], ['选举超时'], ['任期'], ['键']].map((forms) => ({ forms, text: `${forms[0]} 的定义` })),
+  protocol: [{ forms: ['日志'], text: '日志的定义' }],
+};
+
+test.each([
+  ['选举超时后开始选举。', '<选举超时>后开始<选举>。'],
+  ['新Leader进入任期3，Leaders 不算。', '新<Leader>进入<任期>3，Leaders 不算。'],
+  ['n1日志-2', 'n1<日志>-2'],
+  ['关键在于键 x', '关键在于<键> x'],
+])('Chinese terms need no word boundaries, and Latin terms may touch Chinese: %s', (text, expected) => {
+  expect(marked(chinese, text)).toBe(expected);
+});
+
+test('full-width punctuation stays with the term beside it, and no text is lost', () => {
+  const pieces = withPunctuation(piecesOf(chinese, '）先选举，（任期）加一（'));
+  expect(pieces.map(({ before, text, after }) => before + text + after)).toEqual([
+    '）先',
+    '选举，',
+    '',
+    '（任期）',
+    '加一（',
+  ]);
+});
+
+test('the group before a Chinese label is ignored', () => {
+  expect(['g1 日志', 'g1 的日志'].map((label) => explained(chinese, label))).toEqual(['日志的定义', '日志的定义']);
 });
 
 test('an everyday word is explained as a label, and not in a sentence', () => {

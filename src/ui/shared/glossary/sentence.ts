@@ -1,4 +1,5 @@
 /** Finds glossary terms in sentences. */
+import { UNSPACED } from '#base/prose.ts';
 import type { Glossary } from './glossary.ts';
 
 /** A piece of text. `meaning` is null for the text between terms. */
@@ -24,8 +25,23 @@ function indexOf({ lab, protocol }: Glossary): Index {
   const longestFirst = [...meanings.keys()]
     .toSorted((one, other) => other.length - one.length)
     .map((form) => form.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+  // Chinese has no word boundaries, so a term may touch anything at an end that is a Chinese character.
+  const [start, end] = [`(?:(?<![\\w-])|(?=[${UNSPACED}]))`, `(?:(?![\\w-])|(?<=[${UNSPACED}]))`];
   // Include a possessive ending, so that a line never starts with the apostrophe.
-  return { pattern: new RegExp(`(?<![\\w-])(${longestFirst.join('|')})(?:’s)?(?![\\w-])`, 'gi'), meanings };
+  return { pattern: new RegExp(`${start}(${longestFirst.join('|')})(?:’s)?${end}`, 'gi'), meanings };
+}
+
+const ONE_CHARACTER = new RegExp(`^[${UNSPACED}]$`);
+let segmenter: Intl.Segmenter | undefined;
+
+/**
+ * A Chinese term of one character is often part of an unrelated word, as 键 (key) is of 关键 (crucial). Longer terms are
+ * not checked, because the browser's dictionary lacks most technical words and would split them in the wrong places.
+ */
+function isPartOfWord(term: string, text: string, start: number): boolean {
+  if (!ONE_CHARACTER.test(term) || Intl.Segmenter === undefined) return false;
+  segmenter ??= new Intl.Segmenter('zh', { granularity: 'word' });
+  return segmenter.segment(text).containing(start)!.segment !== term;
 }
 
 interface Use {
@@ -40,7 +56,8 @@ export function usesIn(glossary: Glossary, text: string): readonly Use[] {
   indexes.set(glossary, index);
   return [...text.matchAll(index.pattern)].flatMap((match) => {
     const meaning = index.meanings.get(match[1]!.toLowerCase());
-    return meaning === undefined ? [] : [{ word: match[0], start: match.index, meaning }];
+    const [word, start] = [match[0], match.index];
+    return meaning === undefined || isPartOfWord(word, text, start) ? [] : [{ word, start, meaning }];
   });
 }
 
@@ -66,4 +83,19 @@ export function piecesOf(glossary: Glossary, text: string, beside = ''): readonl
     end = start + word.length;
   }
   return [...pieces, { text: text.slice(end), meaning: null }];
+}
+
+const [OPENING, CLOSING] = [/[（《]*$/, /^[，。、：；？！）》]*/];
+
+/**
+ * Moves the full-width punctuation around each term into its piece. A browser may break a line on either side of a button,
+ * so the punctuation could otherwise end up alone at the edge of another line.
+ */
+export function withPunctuation(pieces: readonly Piece[]): readonly (Piece & { before: string; after: string })[] {
+  return pieces.map(({ text, meaning }, index) => {
+    const [previous, next] = [pieces[index - 1]?.text, pieces[index + 1]?.text];
+    if (meaning !== null) return { text, meaning, before: OPENING.exec(previous!)![0], after: CLOSING.exec(next!)![0] };
+    const rest = previous === undefined ? text : text.replace(CLOSING, '');
+    return { text: next === undefined ? rest : rest.replace(OPENING, ''), meaning, before: '', after: '' };
+  });
 }

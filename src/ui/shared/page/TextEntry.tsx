@@ -1,6 +1,7 @@
 /** The start page of a tool that reads text. The user pastes it, chooses or drops a file, or tries a sample. */
 import { FileUp } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
+import { spaceAfter } from '#base/prose.ts';
 import { openFile } from '#ui/shared/files.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab } from '#ui/shared/use-lab.ts';
@@ -56,7 +57,9 @@ export function TextEntry<Sample extends string>({ strings, samples, problem, op
         </h2>
         {problem !== null && (
           <p id={`${id}-problem`} className={page.problem} role="alert">
-            <strong>{problem.title}</strong> {problem.detail}
+            <strong>{problem.title}</strong>
+            {spaceAfter(problem.title)}
+            {problem.detail}
           </p>
         )}
         <textarea
@@ -116,10 +119,10 @@ function Samples<Sample extends string>({
   );
 }
 
-/** Focuses the box. If the message names a line in English, also selects that line. */
+/** Focuses the box. If the message names a line in English or Chinese, also selects that line. */
 function selectNamedLine(box: HTMLTextAreaElement, message: string): void {
   box.focus();
-  const number = Number(/\bline ([\d,]+)/i.exec(message)?.[1]?.replaceAll(',', ''));
+  const number = Number(/(?:\bline |第 ?(?=[\d,]+ ?行))([\d,]+)/i.exec(message)?.[1]?.replaceAll(',', ''));
   const lines = box.value.split('\n');
   const line = lines[number - 1];
   if (line === undefined) return;

@@ -33,7 +33,7 @@ export type NoteTexts<N, R extends RuleId = RuleId> = {
 };
 
 /** True if all the given rules are on. Use it to guard a claim that depends on them. */
-export const allOn = <R extends RuleId>(off: readonly R[], ...rules: readonly R[]) =>
+export const allOn = <R extends RuleId>(off: readonly R[], ...rules: readonly NoInfer<R>[]) =>
   !rules.some((rule) => off.includes(rule));
 
 /** Parses the texts of notes: a title, a body and an optional third line that says what happens next. */

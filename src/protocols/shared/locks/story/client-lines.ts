@@ -1,4 +1,5 @@
 /** The lines about a client that takes a lock, works under it and gives it back. */
+import { joinSentences } from '#base/prose.ts';
 import type { Line, Reply } from '#model/story.ts';
 import type { CycleNotes } from '#protocols/shared/locks/node/notes.ts';
 import type { LockStoryStrings } from '#protocols/shared/locks/strings/en-story.ts';
@@ -16,7 +17,7 @@ function acquisition<P>(strings: LockStoryStrings, held: CycleNotes['has-lock'],
   const text = strings.acquires(scene.node, held, scene.also('reads-resource') !== undefined);
   return {
     ...belief(rivals.length === 0 ? strings.names.acquired : strings.names.twoHolders),
-    say: () => (rivals.length === 0 ? text : `${text} ${strings.alsoHolds(rivals, lock)}`),
+    say: () => (rivals.length === 0 ? text : joinSentences([text, strings.alsoHolds(rivals, lock)])),
     why: () => (token === null ? strings.whyNoToken : strings.whyToken),
   };
 }
@@ -58,8 +59,8 @@ export function replyLine(
   const { node, was } = scene;
   // The next operation in the client's queue can begin in the same event.
   const next = scene.also('asks-for-lock');
-  const sequel = next === undefined ? '' : ` ${strings.asks([node], next.lock, next.mode === 'shared')}`;
-  const line = (name: string, text: string) => ({ ...belief(name), say: () => text + sequel });
+  const sequel = next === undefined ? [] : [strings.asks([node], next.lock, next.mode === 'shared')];
+  const line = (name: string, text: string) => ({ ...belief(name), say: () => joinSentences([text, ...sequel]) });
   const [held, ended, stopped] = [scene.also('has-lock'), scene.also('ends-cycle'), scene.also('stops-waiting')];
   const [obstacle, unlocked] = [scene.also('cannot-begin'), scene.also('gives-back-lock')];
   if (ended !== undefined)

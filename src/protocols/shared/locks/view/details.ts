@@ -1,6 +1,7 @@
 /**
  * The details below the bars: holders, queues, the protected lists, counts, and what the service does not guarantee.
  */
+import { joinPhrases } from '#base/prose.ts';
 import type { QueuePlace } from '#model/lock-chart.ts';
 import type { LockPanel, TablePanel } from '#model/panels.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
@@ -32,7 +33,7 @@ const LATEST_OPERATIONS = 5;
  */
 export function holdersOf(scene: Scene): TablePanel {
   const { strings } = scene;
-  const joined = (texts: readonly string[], none = strings.none) => texts.join(', ') || none;
+  const joined = (texts: readonly string[], none = strings.none) => joinPhrases(texts) || none;
   const rows = scene.observed.cluster.clients.map((node) => {
     const beliefs = presentBeliefs(scene).filter(({ client }) => client === node);
     const grants = grantsInForce(scene).filter(({ client }) => client === node);

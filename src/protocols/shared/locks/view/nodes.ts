@@ -1,4 +1,5 @@
 /** The appearance of clients, the resource and lock servers on the stage and in the inspector. */
+import { joinPhrases } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { NodeView } from '#model/view.ts';
 import { downNode, titled } from '#protocols/shared/kit/view/view.ts';
@@ -48,7 +49,7 @@ function clientView(state: ClientState, service: ServiceView, strings: LockViewS
     fields: [
       ...titled(strings.fields, 'disk', { operations: String(operations) }),
       ...titled(strings.fields, 'memory', {
-        beliefs: held.join(', ') || strings.none,
+        beliefs: joinPhrases(held) || strings.none,
         phase: phase ?? strings.none,
         read: current?.read == null ? undefined : current.read.value || strings.none,
         queue: commands.join(', ') || strings.none,

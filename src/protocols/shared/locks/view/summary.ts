@@ -1,4 +1,5 @@
 /** The sentence above the chart, which says who thinks it holds a lock and to whom the service has granted it. */
+import { joinSentences } from '#base/prose.ts';
 import type { Severity, Statement } from '#model/panels.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import type { BeliefSpan } from '#protocols/shared/locks/verify/beliefs.ts';
@@ -30,7 +31,7 @@ export function summaryOf(scene: Scene): Statement {
     const holders = distinct(grantsInForce(scene).flatMap((grant) => (grant.lock === lock ? [grant.client] : [])));
     return holders.length === 0 ? [] : [strings.other(lock, holders)];
   });
-  return statement(first.mood, [first.text, ...rest].join(' '));
+  return statement(first.mood, joinSentences([first.text, ...rest]));
 }
 
 function ofLock(scene: Scene, lock: string): Statement {
@@ -40,7 +41,7 @@ function ofLock(scene: Scene, lock: string): Statement {
   const grants = grantsInForce(scene).filter((grant) => grant.lock === lock);
   const waiters = waitersFor(scene, lock);
   const waiting = waiters.length === 0 ? [] : [strings.waiting(waiters)];
-  if (beliefs.length + grants.length === 0) return statement('plain', [strings.free(lock), ...waiting].join(' '));
+  if (beliefs.length + grants.length === 0) return statement('plain', joinSentences([strings.free(lock), ...waiting]));
 
   const servers = lockServers(observed.cluster);
   const server = servers.length === 1 ? servers[0]! : null;
@@ -61,11 +62,11 @@ function ofLock(scene: Scene, lock: string): Statement {
     ...(holders.length === 0 ? [] : [ofHolders]),
   ];
   const down = holders.filter((client) => moment.world.nodes[client]!.status === 'down');
-  const text = [
+  const text = joinSentences([
     strings.sentence(ofClients(scene, lock, ungranted.length === 0 ? beliefs : ungranted), ofService),
     ...(down.length === 0 ? [] : [strings.down(down)]),
     ...waiting,
-  ].join(' ');
+  ]);
 
   const twice = grants.some((a) => grants.some((b) => a.client !== b.client && conflict(a.mode, b.mode)));
   if (twice || ungranted.some(({ doubt }) => !doubt)) return statement('bad', text);

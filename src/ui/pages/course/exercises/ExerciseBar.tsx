@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import type { ExercisePlayer, ExerciseState } from '#app/exercises/exercise-player.ts';
 import type { Exercise } from '#app/exercises/exercise.ts';
 import { exerciseStrings } from '#app/exercises/strings/en.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
 import { parsePlan, printPlan } from '#model/text.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
@@ -31,11 +32,13 @@ function barTexts(
     const yours = answer === null ? '' : strings.yourAnswer(options[answer]!.say);
     if (part !== 'result') return [question, yours];
     const right = options[key!.option]!.say;
-    return answer === key!.option ? [strings.right(right), question] : [strings.shows(right), `${question} ${yours}`];
+    return answer === key!.option
+      ? [strings.right(right), question]
+      : [strings.shows(right), joinSentences([question, yours])];
   }
   if (reached === null) return [task || strings.reach(goal), advice(exercise, state, language)];
   const rank = best === null || actions > best ? [] : [actions < best ? strings.beatsBest : strings.equalsBest];
-  return [[strings.solved(actions), ...rank].join(' '), explanation(exercise, language)];
+  return [joinSentences([strings.solved(actions), ...rank]), explanation(exercise, language)];
 }
 
 function advice(exercise: Exercise, { changed, obstacle, help }: ExerciseState, language: Language): string {

@@ -32,7 +32,7 @@ export function GoalReference({ start, whole }: { readonly start: Branch; readon
   return (
     <details className={dialog.fold}>
       <summary>{strings.title}</summary>
-      <table className={`${dialog.table} ${styles.reference}`}>
+      <table className={styles.reference}>
         <tbody>
           {rows.map(([meaning, code]) => (
             <tr key={meaning}>

@@ -1,4 +1,5 @@
 /** One page, black on white in every theme. */
+import { joinSentences } from '#base/prose.ts';
 import { LogTable } from '#ui/run/panels/logs/LogTable.tsx';
 import { dataUrlOf } from '#ui/run/pictures/svg.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
@@ -38,9 +39,7 @@ function PrintedBlock({ block }: { readonly block: Block }) {
       return (
         <figure className={styles.logs} tabIndex={0}>
           <LogTable logs={block.logs} labelled />
-          <figcaption>
-            {block.text} {strings.edges}
-          </figcaption>
+          <figcaption>{joinSentences([block.text, strings.edges])}</figcaption>
         </figure>
       );
     case 'options':

@@ -1,4 +1,5 @@
 /** A worksheet as one Markdown file. Pictures are embedded at its end, so that the text can be read and edited. */
+import { joinSentences } from '#base/prose.ts';
 import type { LogRows } from '#ui/run/panels/logs/log-table.ts';
 import type { Picture } from '#ui/run/pictures/svg.ts';
 import type { Block, Page } from './pages.ts';
@@ -42,7 +43,7 @@ function paragraphsOf(
     case 'picture':
       return [image(block.text, block.picture)];
     case 'logs':
-      return [table(block.logs), `${text} ${strings.marks}`];
+      return [table(block.logs), joinSentences([text, strings.marks])];
     case 'address':
       return [`${text} <${block.address}>`, ...(block.code === null ? [] : [image(strings.code, block.code)])];
   }

@@ -1,4 +1,5 @@
 /** Describes a worksheet's pages as blocks, from which both the printed page and the Markdown are rendered. */
+import { joinSentences } from '#base/prose.ts';
 import type { LogRows } from '#ui/run/panels/logs/log-table.ts';
 import type { Picture } from '#ui/run/pictures/svg.ts';
 import type { Sheet } from './sheet.ts';
@@ -38,7 +39,7 @@ function questionPage(
   { title, before, asked, ask, options, task, address, code }: DrawnSheet,
   strings: WorksheetStrings,
 ): Page {
-  const blocks: Block[] = [{ type: 'name', text: strings.name }, ...paragraph(before.join(' ')), ...(asked ?? [])];
+  const blocks: Block[] = [{ type: 'name', text: strings.name }, ...paragraph(joinSentences(before)), ...(asked ?? [])];
   if (ask !== '')
     blocks.push(
       { type: 'strong', text: ask },

@@ -9,6 +9,9 @@ const en = {
     title: 'Page not found',
     text: (name: string) => `The manual has no page named “${name}”. Its pages are listed below.`,
   },
+  /** Shown only in translations. The second text links to the manual's page in the reader's language. */
+  inEnglish: 'The manual is in English.',
+  aboutTranslation: 'Read the introduction in your language',
   contents: 'Contents',
   overview: 'Overview',
   onThisPage: 'On this page',

@@ -3,9 +3,7 @@ import type { FaultKind } from '#app/explore/explore.ts';
 import type { Job, Order, SearchRequest } from '#app/explore/job.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Bounds } from '#model/search-config.ts';
-
-/** Cases are counted only up to this number. */
-const MOST_CASES = 1_000;
+import { MOST_CASES, permutations, units } from '#ui/pages/explore/figures.ts';
 
 function inCases(cases: number | true): string {
   if (cases === true) return '';
@@ -67,7 +65,7 @@ const en = {
   symmetryText: 'States that differ only in the names of identical servers count as one.',
   /** Shown when there are too many interchangeable servers for symmetry reduction. */
   toldApart: (servers: number) =>
-    `Not possible here: ${servers} identical servers have ${formatNumber(Array.from({ length: servers }, (_, i) => i + 1).reduce((product, i) => product * i, 1))} permutations, which is too many to try.`,
+    `Not possible here: ${servers} identical servers have ${formatNumber(permutations(servers))} permutations, which is too many to try.`,
   workers: 'Workers',
   seed: 'First seed',
   rules: 'Rules',
@@ -128,21 +126,7 @@ const en = {
   generated: (generated: number) => `${formatNumber(generated)} generated`,
   perState: (bytes: number) => `${formatNumber(Math.round(bytes))} bytes per state`,
   count: formatNumber,
-  bytes: (bytes: number) =>
-    bytes < 1e6
-      ? `${Math.round(bytes / 1e3)} KB`
-      : bytes < 1e9
-        ? `${(bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0)} MB`
-        : `${(bytes / 1e9).toFixed(1)} GB`,
-  /** `ms` is simulated time. */
-  hours: (ms: number) =>
-    ms < 60_000
-      ? `${Math.round(ms / 1000)} s`
-      : ms < 3_600_000
-        ? `${(ms / 60_000).toFixed(1)} min`
-        : `${(ms / 3_600_000).toFixed(1)} h`,
-  seconds: (seconds: number) =>
-    seconds < 60 ? `${seconds.toFixed(1)} s` : `${Math.floor(seconds / 60)} min ${Math.round(seconds % 60)} s`,
+  ...units,
   /** What was covered, as a sentence. */
   covered: (bounds: string, states: number) => `Every schedule with ${bounds}: ${formatNumber(states)} states.`,
   sofar: (bounds: string, states: number) =>

@@ -144,6 +144,7 @@ test('a search matches processes and word prefixes', async () => {
     model.bars.filter(({ id }) => foundIn(model, query)?.has(id)).map((bar) => textOf(model, bar));
   expect(texts('p0')).toEqual(['write 1', 'write 2']);
   expect(texts('wri 2')).toEqual(['write 2']);
+  expect(texts('ｗｒｉ\u3000２')).toEqual(['write 2']);
   expect(texts('rite')).toEqual([]);
   expect(foundIn(model, '  ')).toBeNull();
 });

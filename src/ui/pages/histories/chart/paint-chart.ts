@@ -1,5 +1,6 @@
 /** Paints one frame of a history: the ruler, fault bands, bars, order and names. */
 import { scaleLinear } from 'd3';
+import { cutToColumns, displayWidth } from '#base/display-width.ts';
 import type { PaneSheet } from '#ui/shared/drawing/pane.ts';
 import { fading, hatch, strokeOrder } from '#ui/shared/drawing/strokes.ts';
 import { pixelAt, timeAt } from '#ui/shared/drawing/viewport.ts';
@@ -179,8 +180,8 @@ function clipped(ctx: CanvasRenderingContext2D, text: string, room: number): str
   if (room < 14) return '';
   const { width } = ctx.measureText(text);
   if (width <= room) return text;
-  const length = Math.floor((text.length * room) / width) - 2;
-  return length < 3 ? '' : `${text.slice(0, length)}…`;
+  const columns = Math.floor((displayWidth(text) * room) / width) - 1;
+  return columns < 4 ? '' : cutToColumns(text, columns);
 }
 
 function paintOrder(scene: ChartScene): void {

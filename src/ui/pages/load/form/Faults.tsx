@@ -3,6 +3,7 @@ import { Plus, X } from 'lucide-react';
 import { useState, type SubmitEvent } from 'react';
 import { useStore } from 'zustand';
 import { describeChoice, withFault } from '#app/load/fault-plan.ts';
+import { withRemark } from '#base/prose.ts';
 import { readPlanned } from '#model/text.ts';
 import { changeSetup, loadPage } from '#app/load/load-store.ts';
 import { parseSeconds, type LoadTest } from '#app/load/load-test.ts';
@@ -10,6 +11,7 @@ import type { LoadForm } from '#model/load-form.ts';
 import type { Scenario } from '#model/trace.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { chartStrings } from '#ui/shared/charts/strings/en.ts';
+import { toHalfWidth } from '#base/half-width.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -108,7 +110,7 @@ function NewFault({ test, form, scenario }: NewFaultProps) {
   const fault = form.faults[kind]!;
   const add = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    const read = (name: string) => String(new FormData(event.currentTarget).get(name));
+    const read = (name: string) => toHalfWidth(String(new FormData(event.currentTarget).get(name)));
     const at = parseSeconds(read('at'), 1);
     const length = fault.end === undefined || read('for').trim() === '' ? null : parseSeconds(read('for'), 1);
     const isValid = at < parseSeconds(test.duration) && (length === null || length > 0);
@@ -139,7 +141,7 @@ function NewFault({ test, form, scenario }: NewFaultProps) {
             .filter(({ node }) => fault.accepts?.(node) ?? true)
             .map(({ node, name, label = node }) => (
               <option key={node} value={node}>
-                {name === null ? label : `${node} (${name})`}
+                {name === null ? label : withRemark(node, name)}
               </option>
             ))}
         </select>

@@ -12,6 +12,7 @@ import {
   type TestProblem,
 } from '#app/load/load-test.ts';
 import { appStrings } from '#app/strings/en.ts';
+import { withoutFullStop } from '#base/prose.ts';
 import type { SettingGroup } from '#model/load-form.ts';
 import type { Plain } from '#model/protocol.ts';
 import { sentenceIn } from '#model/sentence.ts';
@@ -93,7 +94,7 @@ export function Form({ test, problem, head, below }: FormProps) {
 function Problem({ test, problem }: Props & { readonly problem: TestProblem }) {
   const { badValue } = useStrings(loadPageStrings).form;
   const language = useLabState((state) => state.language);
-  const clause = sentenceIn(problem.text, language).replace(/\.$/, '');
+  const clause = withoutFullStop(sentenceIn(problem.text, language));
   const whole = appStrings[language].sentence(clause);
   // The name of a setting keeps its spelling at the start of a sentence.
   const text = /^\w+=/.test(clause) ? clause[0] + whole.slice(1) : whole;

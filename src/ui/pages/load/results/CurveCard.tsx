@@ -3,11 +3,13 @@ import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { measurements, measureOnly, type Measurement } from '#app/load/measurements.ts';
 import { curveOf } from '#app/load/results.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { SweepPoint } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { Curve, type CurveSeries } from '#ui/shared/charts/Curve.tsx';
-import { colourOf, formatValue } from '#ui/shared/charts/scales.ts';
+import { colourOf, formatIn, formatValue } from '#ui/shared/charts/scales.ts';
+import { chartStrings } from '#ui/shared/charts/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './results.module.css';
@@ -53,9 +55,7 @@ export function CurveCard({
       <h2>{strings.title}</h2>
       <Key theory={theory?.name} />
       <Curve series={series} units={['/s', 'ms']} description={strings.describe(points.length)} />
-      <p className={styles.note}>
-        {sweep?.error ?? strings.text} {theory?.fit}
-      </p>
+      <p className={styles.note}>{joinSentences([sweep?.error ?? strings.text, theory?.fit ?? ''])}</p>
       {(sweep === undefined ? !isAutomatic : sweep.status === 'stopped') && (
         <button type="button" className={controls.button} onClick={() => measureOnly('sweep', plugin, [spec])}>
           {strings.sweep}
@@ -91,6 +91,7 @@ function Key({ theory }: { readonly theory: string | undefined }) {
 
 function Points({ points }: { readonly points: readonly SweepPoint[] }) {
   const { curve: strings, summary } = useStrings(loadPageStrings);
+  const formats = useStrings(chartStrings);
   return (
     <table className={styles.table}>
       <thead>
@@ -107,7 +108,7 @@ function Points({ points }: { readonly points: readonly SweepPoint[] }) {
           <tr key={rate}>
             <th scope="row">{formatValue(rate, '/s')}</th>
             <td>{formatValue(throughput, '/s')}</td>
-            <td>{formatValue(Math.round(errors * 100), '%')}</td>
+            <td>{formatIn(formats, Math.round(errors * 100), '%')}</td>
             <td>{formatValue(latency?.mean, '')}</td>
             <td>{formatValue(latency?.p99, '')}</td>
           </tr>

@@ -3,12 +3,14 @@ import type { ReactNode } from 'react';
 import { isRunning, type Measurement } from '#app/load/measurements.ts';
 import { warningsOf, wrongCountsOf } from '#app/load/results.ts';
 import { describeOutcome } from '#app/verdicts/outcome.ts';
+import { joinSentences } from '#base/prose.ts';
 import { BUCKET_MS } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { OutcomeLabel } from '#ui/run/strip/Outcome.tsx';
-import { formatValue } from '#ui/shared/charts/scales.ts';
+import { formatIn, formatValue } from '#ui/shared/charts/scales.ts';
+import { chartStrings } from '#ui/shared/charts/strings/en.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { figuresOf } from './figures.ts';
 import { withoutEffect } from './marks.ts';
@@ -41,6 +43,7 @@ export function Summary({ plugin, measurement, title, children }: SummaryProps) 
 }
 
 function Tiles({ plugin, measurement }: Props) {
+  const formats = useStrings(chartStrings);
   const wrong = wrongCountsOf(
     plugin,
     measurement,
@@ -57,7 +60,7 @@ function Tiles({ plugin, measurement }: Props) {
     },
     {
       name: strings.errors,
-      value: formatValue(errorPercent, '%'),
+      value: formatIn(formats, errorPercent, '%'),
       note: strings.errorCount(errors),
       isBad: errors > 0,
     },
@@ -112,8 +115,8 @@ function Verdict({ plugin, measurement }: Props) {
   return (
     <div role="status">
       <OutcomeLabel {...describeOutcome(plugin, language, report.properties)} />
-      {said(false).length > 0 && <span>{said(false).join(' ')}</span>}
-      {warnings.length > 0 && <strong>{warnings.join(' ')}</strong>}
+      {said(false).length > 0 && <span>{joinSentences(said(false))}</span>}
+      {warnings.length > 0 && <strong>{joinSentences(warnings)}</strong>}
     </div>
   );
 }

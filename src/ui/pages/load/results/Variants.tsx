@@ -18,11 +18,13 @@ import { wrongCountsOf } from '#app/load/results.ts';
 import { wrongAnswersBefore } from '#app/load/second-summary.ts';
 import { describeOutcome } from '#app/verdicts/outcome.ts';
 import { outcomeStrings } from '#app/verdicts/strings/en.ts';
+import { withLabel } from '#base/prose.ts';
 import { percentile } from '#model/histogram.ts';
 import type { Language } from '#model/language.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { PropertyIcon } from '#ui/run/panels/properties/PropertyIcon.tsx';
-import { colourOf, formatValue } from '#ui/shared/charts/scales.ts';
+import { colourOf, formatIn, formatValue } from '#ui/shared/charts/scales.ts';
+import { chartStrings } from '#ui/shared/charts/strings/en.ts';
 import { valueText } from '#ui/shared/format/value-text.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
@@ -55,7 +57,7 @@ function describeVariant({ plugin, setup, variants }: LoadTest, name: string, la
         : setting.kind === 'switch'
           ? strings[value === true ? 'on' : 'off']
           : valueText(own, String(value));
-    return `${own.settings[setting.key]?.title ?? setting.key}: ${text}`;
+    return withLabel(own.settings[setting.key]?.title ?? setting.key, text);
   });
   if (plan !== undefined) parts.push(strings.otherPlan);
   if (seed !== undefined) parts.push(strings.otherSeed(seed));
@@ -118,6 +120,7 @@ interface RowProps {
 function Row({ test, run: { variant, key, spec }, index, isSelected, highest }: RowProps) {
   const strings = useStrings(loadPageStrings).variants;
   const { states } = useStrings(outcomeStrings);
+  const formats = useStrings(chartStrings);
   const language = useLabState((state) => state.language);
   const remove = (name: string): void => {
     const current = loadPage.getState().test!;
@@ -154,7 +157,7 @@ function Row({ test, run: { variant, key, spec }, index, isSelected, highest }: 
         <Sparkline values={columns.map(({ ok }) => ok / highest.ok)} duration={spec.duration} tone={index} />
         <span>{formatValue(throughput, '/s')}</span>
       </td>
-      <td data-bad={errorPercent !== null && errorPercent > 0}>{formatValue(errorPercent, '%')}</td>
+      <td data-bad={errorPercent !== null && errorPercent > 0}>{formatIn(formats, errorPercent, '%')}</td>
       <td>{formatValue(latency?.p50, 'ms')}</td>
       <td>
         <Sparkline
@@ -171,7 +174,7 @@ function Row({ test, run: { variant, key, spec }, index, isSelected, highest }: 
         </td>
       )}
       <td>
-        <span role="img" aria-label={states[state]} title={`${strings.verdict}: ${states[state]}`}>
+        <span role="img" aria-label={states[state]} title={withLabel(strings.verdict, states[state])}>
           <PropertyIcon state={state} />
         </span>
         {variant !== null && (

@@ -4,13 +4,15 @@ import { propertyTitle } from '#app/plugins/property-strings.ts';
 import { describeLoad } from '#app/load/results.ts';
 import { failureText, reasonText } from '#app/verdicts/outcome.ts';
 import { outcomeStrings } from '#app/verdicts/strings/en.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { LoadForm } from '#model/load-form.ts';
 import type { Report } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { PropertyIcon } from '#ui/run/panels/properties/PropertyIcon.tsx';
-import { formatValue } from '#ui/shared/charts/scales.ts';
+import { formatIn, formatValue } from '#ui/shared/charts/scales.ts';
+import { chartStrings } from '#ui/shared/charts/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './results.module.css';
@@ -23,10 +25,12 @@ export function Servers({
   readonly targets: ReturnType<LoadForm['targets']>;
 }) {
   const strings = useStrings(loadPageStrings).nodes;
+  const formats = useStrings(chartStrings);
   const servers = Object.entries(report.nodes).filter(([, gauges]) => 'busyMs' in gauges);
   const total = sum(servers, ([, { served = 0, failed = 0 }]) => served + failed);
   const hasFailures = servers.some(([, { failed = 0 }]) => failed > 0);
-  const percent = (part = 0, whole: number) => formatValue(whole > 0 ? Math.round((part * 100) / whole) : null, '%');
+  const percent = (part = 0, whole: number) =>
+    formatIn(formats, whole > 0 ? Math.round((part * 100) / whole) : null, '%');
   if (servers.length === 0) return null;
   return (
     <section className={styles.card} aria-label={strings.title}>
@@ -84,11 +88,7 @@ export function Checks({ plugin, report, open }: ChecksProps) {
               <PropertyIcon state={state} />
               <div>
                 {propertyTitle(plugin, language, name)} <small>{states[state]}</small>
-                {failure !== null && (
-                  <p className={styles.note}>
-                    {failure} {reason}
-                  </p>
-                )}
+                {failure !== null && <p className={styles.note}>{joinSentences([failure, reason ?? ''])}</p>}
                 {at !== null && (
                   <button
                     type="button"
@@ -104,8 +104,11 @@ export function Checks({ plugin, report, open }: ChecksProps) {
         })}
       </ul>
       <p className={styles.note}>
-        {summary.totals(describeLoad(report, language), report.begun, report.open)}{' '}
-        {report.warmUp > 0 && summary.warmUp(report.warmUp / 1000)} {summary.checksum}{' '}
+        {joinSentences([
+          summary.totals(describeLoad(report, language), report.begun, report.open),
+          ...(report.warmUp > 0 ? [summary.warmUp(report.warmUp / 1000)] : []),
+          summary.checksum,
+        ])}{' '}
         <code data-checksum>{report.checksum}</code>
       </p>
     </section>

@@ -3,6 +3,7 @@ import { group } from 'd3';
 import { describeChoice } from '#app/load/fault-plan.ts';
 import type { Measurement } from '#app/load/measurements.ts';
 import { propertyTitle } from '#app/plugins/property-strings.ts';
+import { joinSentences, withFullStop } from '#base/prose.ts';
 import type { TimeMark } from '#model/charts.ts';
 import type { Language } from '#model/language.ts';
 import { BUCKET_MS, type Mark } from '#model/load.ts';
@@ -91,7 +92,7 @@ export function withoutEffect(
   const texts = oncePerLine(marks).flatMap((mark) => {
     if (mark.kind === 'ignored') {
       const { title, text } = noteOf(mark, plugin, language);
-      return `${title}. ${text}`;
+      return joinSentences([withFullStop(title), text]);
     }
     if (mark.kind !== 'plan' || !mark.skipped) return [];
     const { label } = describeChoice(mark.line ?? mark.choice, plugin.loadForm?.[language], spec.scenario);

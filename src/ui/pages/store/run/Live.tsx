@@ -6,6 +6,7 @@ import { errorsIn } from '#app/load/columns.ts';
 import { loadPage } from '#app/load/load-store.ts';
 import { isRunning, type Measurement } from '#app/load/measurements.ts';
 import { act, advance, lastAction, play, playhead, showTime, undoAction } from '#app/load/playhead.ts';
+import { joinSentences } from '#base/prose.ts';
 import { mergeHistograms, percentile } from '#model/histogram.ts';
 import type { LiveAction } from '#model/live-picture.ts';
 import { BUCKET_MS, type Bucket } from '#model/load.ts';
@@ -150,7 +151,7 @@ function Status({
   const language = useLabState((state) => state.language);
   const effects = last === null ? [] : withoutEffect(test!.plugin, measurement, language, last.at);
   const hint = Number(measurement.spec.scenario.config['zones']) > 1 ? strings.hintWithZones : strings.hint;
-  const done = last === null ? hint : [strings.added(last.label, formatSeconds(last.at)), ...effects].join(' ');
+  const done = last === null ? hint : joinSentences([strings.added(last.label, formatSeconds(last.at)), ...effects]);
   return (
     <span data-notice={obstacle !== null || effects.length > 0}>
       <span role="status">{obstacle ?? (isBehind ? strings.restarts : done)}</span>{' '}

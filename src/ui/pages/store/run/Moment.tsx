@@ -4,6 +4,7 @@ import { followRequest } from '#app/load/follow-request.ts';
 import { isRunning, type Measurement } from '#app/load/measurements.ts';
 import { playhead, showTime } from '#app/load/playhead.ts';
 import { slowestTime, summariseSecond, type SecondSummary } from '#app/load/second-summary.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { TimeMark } from '#model/charts.ts';
 import type { Language } from '#model/language.ts';
 import { BUCKET_MS, CHECKPOINT_MS } from '#model/load.ts';
@@ -64,20 +65,20 @@ function eventsOf(
 function describe({ p99, usual, ok, errors, wrongAnswers, longestQueue }: SecondSummary, language: Language): string {
   const strings = storePageStrings[language].moment;
   const latency = formatValue(p99, 'ms');
-  return [
-    p99 === null
-      ? strings.silent
-      : usual === null
-        ? strings.steady(ok, latency)
-        : strings.spike(latency, formatValue(usual, 'ms')),
-    errors > 0 && strings.errors(errors),
-    wrongAnswers > 0 && strings.wrong(wrongAnswers),
-    longestQueue !== null &&
-      longestQueue.length >= NOTABLE_QUEUE &&
-      strings.queue(longestQueue.node, longestQueue.length),
-  ]
-    .filter(Boolean)
-    .join(' ');
+  return joinSentences(
+    [
+      p99 === null
+        ? strings.silent
+        : usual === null
+          ? strings.steady(ok, latency)
+          : strings.spike(latency, formatValue(usual, 'ms')),
+      errors > 0 && strings.errors(errors),
+      wrongAnswers > 0 && strings.wrong(wrongAnswers),
+      longestQueue !== null &&
+        longestQueue.length >= NOTABLE_QUEUE &&
+        strings.queue(longestQueue.node, longestQueue.length),
+    ].filter((text) => text !== false),
+  );
 }
 
 export function Moment({ plugin, measurement, time, watch }: Props) {
@@ -112,11 +113,11 @@ function Second({ plugin, measurement, time }: Pick<Props, 'plugin' | 'measureme
   const [from, to] = [second.from, second.from + CHECKPOINT_MS];
   const events = eventsOf(plugin, measurement, second, language);
   const causes = (isBad(second) && plugin.measurable!.explainSpike?.(spec.scenario, items, from, to)) || [];
-  const text = [
+  const text = joinSentences([
     describe(second, language),
     ...causes.map((cause) => sentenceIn(cause, language)),
     ...(from < spec.warmUp ? [strings.warmUp] : []),
-  ].join(' ');
+  ]);
   const wrong =
     second.wrongAnswers > 0 ? result?.wrongAnswers?.listed.find(({ at }) => at >= from && at < to) : undefined;
   // A second in which no request ended opens at its first event.

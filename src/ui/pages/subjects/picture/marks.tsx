@@ -1,5 +1,6 @@
 /** The elements of a small cluster picture. */
 import { memo } from 'react';
+import { displayWidth } from '#base/display-width.ts';
 import type { MessageView, NodeView } from '#model/view.ts';
 import type { ShownValue } from '#model/guided-view.ts';
 import type { LinkId } from '#model/ids.ts';
@@ -79,8 +80,10 @@ export const Server = memo(function Server({
   );
 });
 
-/** The estimated width of a character of a value. */
+/** The estimated width of one column of a value. */
 const CHARACTER_PX = 5.6;
+/** Chinese characters become illegible sooner than letters, so they are drawn larger. */
+const HAS_CHINESE = /\p{Script=Han}/u;
 
 function Caption({
   role,
@@ -91,16 +94,21 @@ function Caption({
   readonly value: ShownValue | undefined;
   readonly radius: number;
 }) {
-  const width = (value?.text.length ?? 0) * CHARACTER_PX + 12;
+  const width = displayWidth(value?.text ?? '') * CHARACTER_PX + 12;
   const room = radius > MIN_RADIUS_WITH_ROLE ? 110 : 60;
   if (value === undefined || value.state === 'none' || width > room)
     return (
-      <text className={styles.role} y={radius + 15}>
+      <text className={styles.role} data-dense={HAS_CHINESE.test(role)} y={radius + 15}>
         {role}
       </text>
     );
   return (
-    <g className={styles.value} style={{ color: paletteColour(value.colour) }} data-state={value.state}>
+    <g
+      className={styles.value}
+      style={{ color: paletteColour(value.colour) }}
+      data-state={value.state}
+      data-dense={HAS_CHINESE.test(value.text)}
+    >
       <rect x={-width / 2} y={radius + 4} width={width} height={15} rx={4} />
       <text y={radius + 15}>{value.text}</text>
     </g>

@@ -8,7 +8,7 @@ const en = {
   things: 'With a node, link or message selected',
   mouse: 'Mouse and touch',
   mouseLines: [
-    'Use the toolbar above the cluster to crash, partition or slow down servers, send requests and undo your changes.',
+    'Use the toolbar at the bottom to crash, partition or slow down servers, send requests and undo your changes.',
     'Click a node, a message or a link to see its details and the available actions.',
     'To open its context menu, right-click it, press and hold it, or press Shift+F10.',
     'Drag from one node to another to cut the link between them.',

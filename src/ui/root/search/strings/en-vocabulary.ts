@@ -8,7 +8,10 @@ export const stopWords = `a about actually after again also am an and any anyone
   was we were what whats when where whether which while who why will with work works would you your
   become becomes became deal deals handled possible know way ways good people suddenly somehow properly goes went`;
 
-/** A question that starts with one of these asks for a definition, or for instructions. */
+/**
+ * A question that starts with one of these asks for a definition, or for instructions. In a translation, a phrase that
+ * begins with “…” ends the question.
+ */
 export const intents = {
   definition: "what is, what are, what's, whats, what does, define, meaning of, definition of",
   instructions: 'how do i, how can i, how to, can i, where do i, where can i, where is',

@@ -1,6 +1,7 @@
 /** The dialog for setting the latency and loss of one link, in one or both directions. */
 import { useState } from 'react';
 import { momentOf } from '#app/state.ts';
+import { joinSentences, withLabel } from '#base/prose.ts';
 import type { LinkId } from '#model/ids.ts';
 import { endsOf, linkId } from '#model/world.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -47,11 +48,11 @@ export function LinkDialog({ link }: { readonly link: LinkId }) {
       </label>
       <label className={styles.check}>
         <input type="checkbox" checked={asNetwork} onChange={(event) => setAsNetwork(event.target.checked)} />
-        {strings.latency}: {strings.asNetwork}
+        {withLabel(strings.latency, strings.asNetwork)}
       </label>
       {!asNetwork && (
         <div className={styles.row}>
-          <Field label={`${strings.latency} ${strings.min}`}>
+          <Field label={joinSentences([strings.latency, strings.min])}>
             <NumberInput value={min} onChange={setMin} min={0} max={60_000} />
           </Field>
           <Field label={strings.max}>

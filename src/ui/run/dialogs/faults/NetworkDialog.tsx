@@ -1,6 +1,7 @@
 /** The dialog for setting latency, loss, duplication and reordering on all links. */
 import { useState } from 'react';
 import { momentOf } from '#app/state.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
@@ -35,7 +36,7 @@ export function NetworkDialog() {
   return (
     <DialogFrame title={strings.title} text={strings.text} submit={() => void apply()} invalid={!ordered || !shares}>
       <div className={styles.row}>
-        <Field label={`${strings.latency} ${strings.min}`}>
+        <Field label={joinSentences([strings.latency, strings.min])}>
           <NumberInput value={min} onChange={setMin} min={0} max={60_000} />
         </Field>
         <Field label={strings.max}>

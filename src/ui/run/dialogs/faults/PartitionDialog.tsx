@@ -4,6 +4,7 @@
 import { useState } from 'react';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { shapesOf } from '#app/faults/shapes.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -30,7 +31,7 @@ export function PartitionDialog() {
   return (
     <DialogFrame
       title={strings.title}
-      text={`${strings.text} ${strings.clientsNote}`}
+      text={joinSentences([strings.text, strings.clientsNote])}
       submit={() => make({ type: 'partition', groups })}
       submitLabel={strings.cut}
       invalid={groups.length < 2}

@@ -5,6 +5,7 @@
  */
 import { derivedNodes } from '#app/scenarios/resize.ts';
 import { explain } from '#app/share/strings/strings.ts';
+import { withLabel } from '#base/prose.ts';
 import { LIMITS } from '#model/world.ts';
 import { shortName } from '#model/own-name.ts';
 import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
@@ -25,7 +26,7 @@ export function ScenarioDialog({ plan: given }: { readonly plan: string | undefi
   const language = useLabState((state) => state.language);
   const { known, retry, protocol, typed, choose, edit, editOwn } = useTypedScenario(given);
   const loadError = typed?.loadErrors[0];
-  const wrong = loadError === undefined ? undefined : `${strings.invalid}: ${explain(loadError, language)}`;
+  const wrong = loadError === undefined ? undefined : withLabel(strings.invalid, explain(loadError, language));
   const start = (): void => {
     if (typed === null || loadError !== undefined) return;
     lab.openDialog(null);

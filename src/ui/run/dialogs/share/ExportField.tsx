@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { LETTERS, type Side } from '#app/compare/pair.ts';
 import { runTitles } from '#app/compare/titles.ts';
 import type { Lab } from '#app/lab.ts';
+import { joinSentences } from '#base/prose.ts';
 import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { download } from '#ui/shared/files.ts';
@@ -83,7 +84,7 @@ function Formats({ lab, prefix }: { readonly lab: Lab; readonly prefix: string }
     <div className={styles.export}>
       <Field
         label={strings.label}
-        hint={failed ? strings.failed : lacks.length > 0 ? lacks.join(' ') : undefined}
+        hint={failed ? strings.failed : lacks.length > 0 ? joinSentences(lacks) : undefined}
         wrong={failed}
       >
         <select

@@ -12,6 +12,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
 import { ExportField } from './ExportField.tsx';
 import styles from '#ui/shared/dialog/dialogs.module.css';
+import { FIXED_LANGUAGE } from '#model/language.ts';
 import { dialogStrings } from '#ui/run/dialogs/strings/en.ts';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 
@@ -34,10 +35,12 @@ export function ShareDialog() {
   const isLive = useLabState(({ live }) => live !== undefined);
   const { linkHint } = useStrings(attachedStrings);
   const url = link === null ? '' : `${page}#${link.fragment}`;
+  // A frame is in the language of the page around it, which is most likely that of its author.
+  const lang = useLabState(({ language }) => (language === FIXED_LANGUAGE ? '' : `&lang=${language}`));
   const embed =
     link === null
       ? ''
-      : `<iframe src="${page}?embed=1#${link.fragment}" width="800" height="600" title="${brand}"></iframe>`;
+      : `<iframe src="${page}?embed=1${lang}#${link.fragment}" width="800" height="600" title="${brand}"></iframe>`;
   const copy = async (text: string): Promise<void> => {
     await navigator.clipboard.writeText(text);
     setCopied(true);

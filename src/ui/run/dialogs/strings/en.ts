@@ -18,6 +18,7 @@ const en = {
     text: 'The client retries and follows redirects until it gets a response or gives up.',
     client: 'Client',
     command: 'Command',
+    halfWidth: (command: string) => `The command has full-width characters. Write ${command}`,
     server: 'Send first to',
     anyServer: 'the client’s choice',
     /** Describes one side of a partition. */

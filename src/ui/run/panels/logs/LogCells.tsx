@@ -2,6 +2,7 @@
  * The contents of a row of the log grid: entries, empty cells, the snapshot box and the leaders' match and next marks.
  */
 import { memo } from 'react';
+import { joinPhrases } from '#base/prose.ts';
 import type { LogCell, LogRow } from '#model/panels.ts';
 import { valueInPageNotation } from '#ui/run/notation.ts';
 import { useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
@@ -58,7 +59,7 @@ export const Entry = memo(function Entry({
     <div
       role="gridcell"
       aria-colindex={index + 1}
-      aria-label={compared ? `${name}, ${comparedWord}` : name}
+      aria-label={compared ? joinPhrases([name, comparedWord]) : name}
       className={`${cells.cell} ${styles.place}`}
       data-cell={`${row}:${index}`}
       data-decision={decision}
@@ -83,12 +84,12 @@ interface EmptyProps extends Place {
 export const Empty = memo(function Empty({ row, node, index, left, active, compared, incoming }: EmptyProps) {
   const strings = useStrings(panelStrings);
   const { nothing, onItsWay } = strings.logs;
-  const name = incoming === undefined ? nothing(node, index) : `${nothing(node, index)}, ${onItsWay}`;
+  const name = incoming === undefined ? nothing(node, index) : joinPhrases([nothing(node, index), onItsWay]);
   return (
     <div
       role="gridcell"
       aria-colindex={index + 1}
-      aria-label={compared ? `${name}, ${strings.logs.compared}` : name}
+      aria-label={compared ? joinPhrases([name, strings.logs.compared]) : name}
       className={`${cells.empty} ${styles.place}`}
       data-cell={`${row}:${index}`}
       data-compared={compared || undefined}

@@ -4,6 +4,7 @@
  */
 import { Fragment, useRef, useState, type CSSProperties } from 'react';
 import { capitalise } from '#base/english.ts';
+import { withFullStop } from '#base/prose.ts';
 import type { LogPanel, LogRow } from '#model/panels.ts';
 import { useNow } from '#ui/run/now.ts';
 import { RowName } from '#ui/run/panels/kinds/parts/RowName.tsx';
@@ -134,7 +135,7 @@ function Foot({ panel: { rows, quorum, comparison } }: Pick<Props, 'panel'>) {
   const remark = comparison?.text ?? (quorum?.allowed === false ? quorum.text : null);
   return (
     <div className={styles.foot}>
-      {remark !== null && <p className={styles.remark}>{capitalise(remark)}.</p>}
+      {remark !== null && <p className={styles.remark}>{withFullStop(capitalise(remark))}</p>}
       <LogKey rows={rows} />
     </div>
   );

@@ -3,6 +3,7 @@
  * needed.
  */
 import { useId } from 'react';
+import { isUnspaced } from '#base/prose.ts';
 import type { Rule } from '#model/property.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -67,7 +68,7 @@ function RuleItem({ rule }: { readonly rule: Rule }) {
           {rule.guards.length > 0 && <> · {strings.guards} </>}
           {rule.guards.map((property, index) => (
             <span key={property}>
-              {index > 0 && ', '}
+              {index > 0 && (isUnspaced(strings.guards) ? '、' : ', ')}
               <button
                 type="button"
                 className={`${controls.link} ${styles.link}`}

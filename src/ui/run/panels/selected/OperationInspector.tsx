@@ -1,4 +1,5 @@
 /** The inspector for a client operation: its call and return, and the events in between if there is room. */
+import { withLabel } from '#base/prose.ts';
 import type { OpId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -45,7 +46,7 @@ export function OperationInspector({ op, short = false }: { readonly op: OpId; r
         </Pair>
         {returned !== null && (
           <Pair name={selected.outcome}>
-            {clients.outcomes[returned.outcome]}: {clients.outcomeTexts[returned.outcome]}
+            {withLabel(clients.outcomes[returned.outcome], clients.outcomeTexts[returned.outcome])}
           </Pair>
         )}
         {returned !== null && (

@@ -2,6 +2,7 @@
 import { X } from 'lucide-react';
 import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { Selection } from '#app/state.ts';
+import { joinPhrases } from '#base/prose.ts';
 import type { LinkId } from '#model/ids.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { endsOf, linkId, type Link, type World } from '#model/world.ts';
@@ -38,10 +39,10 @@ function LinkInspector({ link }: { readonly link: LinkId }) {
 function condition(world: World, from: NodeId, to: NodeId, strings: SelectedStrings): string {
   const flying = world.packets.filter((packet) => packet.from === from && packet.to === to).length;
   const states = troubles(world.links[linkId(from, to)], strings);
-  return [
+  return joinPhrases([
     ...(states.length === 0 ? [strings.healthy] : states),
     ...(flying > 0 ? [strings.inFlight(flying)] : []),
-  ].join(', ');
+  ]);
 }
 
 function troubles(link: Link | undefined, strings: SelectedStrings): readonly string[] {

@@ -178,7 +178,7 @@ export const rules = {
   guards: 'Protects',
   on: 'on',
   off: 'off',
-  ofDefault: (value: string) => `default ${value}`,
+  ofDefault: (value: string) => (value === '' ? 'empty by default' : `default ${value}`),
   outOfRange: (min: number, max: number, unit: string) => `From ${min} to ${max} ${unit}`,
   rerun: 'Runs the same scenario again',
   refused: 'The run could not be replayed to the end',

@@ -4,6 +4,8 @@
  */
 import { scaleLinear, scalePoint, type ScaleLinear, type ScalePoint } from 'd3';
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { displayWidth } from '#base/display-width.ts';
+import { joinPhrases } from '#base/prose.ts';
 import type { Tone } from '#model/panels.ts';
 import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
 import { extendTracks, tracksOf } from '#ui/run/timeline/tracks/tracks.ts';
@@ -168,7 +170,7 @@ function Step({
   const wide = x(to) - x(from);
   return (
     <g stroke={epochColour(epoch)}>
-      <title>{`${role}, ${protocolStrings.epochText(epoch)}, ${duration(from)} – ${duration(to)}`}</title>
+      <title>{joinPhrases([role, protocolStrings.epochText(epoch), `${duration(from)} – ${duration(to)}`])}</title>
       {joined && <line className={styles.rise} x1={x(from)} x2={x(from)} y1={y(before.epoch)} y2={level} />}
       <line
         className={styles.step}
@@ -178,7 +180,7 @@ function Step({
         y1={level}
         y2={level}
       />
-      {wide > Math.max(16, protocolStrings.epochText(epoch).length * 7) && before?.epoch !== epoch && (
+      {wide > Math.max(16, displayWidth(protocolStrings.epochText(epoch)) * 7) && before?.epoch !== epoch && (
         <text className={styles.epoch} x={x(from) + 3} y={level - 5} fill={epochInk(epoch)}>
           {protocolStrings.epochText(epoch)}
         </text>

@@ -1,4 +1,5 @@
 /** The area that explains the event on screen, after any further sentences about its round. */
+import { joinSentences, withLabel } from '#base/prose.ts';
 import { useNow } from '#ui/run/now.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import { useRound } from '#ui/run/use-round.ts';
@@ -18,10 +19,11 @@ function Announcer() {
   const playing = useLabState(({ status }) => status === 'playing');
   const { checkState, cursor } = useNow();
   const fresh = checkState.violated.find(({ seq }) => seq === cursor);
+  const said = fresh && protocolStrings.properties[fresh.property];
   const violation =
     fresh === undefined
       ? ''
-      : `${strings.why.violated(protocolStrings.properties[fresh.property]?.title ?? fresh.property)}: ${protocolStrings.properties[fresh.property]?.violation(fresh.params) ?? ''} `;
+      : `${withLabel(strings.why.violated(said?.title ?? fresh.property), said?.violation(fresh.params) ?? '')} `;
   return (
     <div className={controls.hidden} role="status" aria-live="polite">
       {violation}
@@ -43,7 +45,7 @@ export function Explanation() {
     <>
       <section className={styles.explanation} data-part="why" tabIndex={0} aria-label={why.card}>
         <div className={styles.content}>
-          {details !== undefined && <p className={styles.details}>{details.join(' ')}</p>}
+          {details !== undefined && <p className={styles.details}>{joinSentences(details)}</p>}
           <WhyCard />
         </div>
       </section>

@@ -5,6 +5,7 @@ import { ArrowLeftToLine, ArrowRightToLine, CircleX } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { isAttached } from '#app/run/branch.ts';
 import { promiseStrings, verdictAt } from '#app/verdicts/verdict.ts';
+import { joinSentences } from '#base/prose.ts';
 import { operationsIn, ToOperations } from '#ui/run/panels/clients/ToOperations.tsx';
 import { wrongText } from '#ui/run/panels/clients/wrong-text.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
@@ -81,9 +82,9 @@ export function WhyCard() {
           {strings.why.also(rest.slice(shown.length).map(({ title }) => title))}
         </button>
       )}
-      {event.changes !== null && event.changes.length > 0 && <Paragraph text={event.changes.join(' ')} />}
+      {event.changes !== null && event.changes.length > 0 && <Paragraph text={joinSentences(event.changes)} />}
       {(event.sent.length > 0 || event.lost.length > 0) && (
-        <p className={styles.traffic}>{[...event.sent, ...event.lost].join(' ')}</p>
+        <p className={styles.traffic}>{joinSentences([...event.sent, ...event.lost])}</p>
       )}
       {now.moment.choice?.type === 'say' && (
         <LazyPart>
@@ -140,7 +141,7 @@ function Note({ entry, first = false }: { readonly entry: ExplainedNote; readonl
         <GlossaryText text={title} beside={`${text} ${then ?? ''}`} />
       </h2>
       <p>
-        <GlossaryText text={then === undefined ? text : `${text} ${then}`} />{' '}
+        <GlossaryText text={then === undefined ? text : joinSentences([text, then])} />{' '}
         <span className={styles.source}>
           {source !== null && <Citation text={source} />} {rule !== null && <RuleSwitch rule={rule} />}
         </span>

@@ -80,6 +80,14 @@ describe('describeMoment', () => {
       /^Sent AppendEntries to n\d, n\d, n\d and n\d\./,
     );
   });
+  test('a receiver of several messages of one type is named once', () => {
+    const seq = branch.moments.findIndex(({ effects }) => effects.some(({ type }) => type === 'send'));
+    const now = nowOf(branch, seq);
+    const sends = now.moment.effects.filter(({ type }) => type === 'send');
+    const sentTwice = { ...now, moment: { ...now.moment, effects: [...now.moment.effects, ...sends] } };
+    expect(describeMoment(now, 'en').sent).toHaveLength(1);
+    expect(describeMoment(sentTwice, 'en').sent).toEqual(describeMoment(now, 'en').sent);
+  });
   test('planned actions are attributed to the plan, including lines that could not be applied', () => {
     const planned = branch.moments
       .map((_, seq) => describeMoment(nowOf(branch, seq), 'en'))

@@ -109,7 +109,7 @@ function sentOf({ moment }: Now, { view, strings }: Speech): readonly string[] {
     const { type } = view.message(effect.message);
     receivers.set(type, [...(receivers.get(type) ?? []), effect.to]);
   }
-  return [...receivers].map(([type, to]) => strings.sent(type, to));
+  return [...receivers].map(([type, to]) => strings.sent(type, [...new Set(to)]));
 }
 
 function lostOf({ moment }: Now, { view, strings }: Speech): readonly string[] {

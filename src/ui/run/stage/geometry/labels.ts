@@ -8,9 +8,6 @@ export interface Box {
   readonly bottom: number;
 }
 
-/** The average width of a letter in a label. */
-const LETTER = 6;
-
 export function boxAround({ x, y }: Point, half: number): Box {
   return { left: x - half, right: x + half, top: y - half, bottom: y + half };
 }
@@ -21,10 +18,4 @@ export function overlap(a: Box, b: Box): number {
     Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) *
     Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top))
   );
-}
-
-/** Truncates text to a width, adding an ellipsis if needed. */
-export function clipped(text: string, width: number): string {
-  const letters = Math.max(1, Math.floor(width / LETTER));
-  return text.length <= letters ? text : `${text.slice(0, letters - 1)}…`;
 }

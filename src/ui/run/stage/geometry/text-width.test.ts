@@ -13,3 +13,8 @@ test('cutToWidth keeps the longest start of a text that fits, and at least one l
     }),
   );
 });
+
+test('Chinese characters, their punctuation and the quotation marks around them are one em wide', () => {
+  expect(textWidth('“已提交”，——', 10)).toBe(80);
+  expect(textWidth('“a”', 10)).toBeLessThan(20);
+});

@@ -1,16 +1,24 @@
 /** Estimates the width of text without measuring it, so that layout is a pure function. It errs on the wide side for Inter. */
+import { isUnspaced } from '#base/prose.ts';
 
 const NARROW = /[iljtfr.,:;|'’!()I 1]/;
-const WIDE = /[mwMW→←…%]|[^\0-\u2e7f]/;
+const WIDE = /[mwMW→←…%]/;
+/** Chinese characters and their punctuation are exactly one em wide in every font. */
+const FULL_WIDTH = /[—\u2e80-\u{10ffff}]/u;
 
-const emsByRule = (letter: string): number => (NARROW.test(letter) ? 0.36 : WIDE.test(letter) ? 0.98 : 0.63);
+const emsByRule = (letter: string): number =>
+  FULL_WIDTH.test(letter) ? 1 : NARROW.test(letter) ? 0.36 : WIDE.test(letter) ? 0.98 : 0.63;
 /** Attached programs send long texts in every frame, so the common letters are looked up. */
 const ASCII_EMS = Array.from({ length: 128 }, (_, code) => emsByRule(String.fromCharCode(code)));
-const emsOf = (letter: string): number => ASCII_EMS[letter.charCodeAt(0)] ?? emsByRule(letter);
+
+/** Quotation marks are full-width in a Chinese text. */
+function emsOf(letter: string, text: string): number {
+  return ASCII_EMS[letter.charCodeAt(0)] ?? ('“”'.includes(letter) && isUnspaced(text) ? 1 : emsByRule(letter));
+}
 
 export function textWidth(text: string, fontSize: number): number {
   let ems = 0;
-  for (const letter of text) ems += emsOf(letter);
+  for (const letter of text) ems += emsOf(letter, text);
   return ems * fontSize;
 }
 
@@ -18,10 +26,10 @@ export function textWidth(text: string, fontSize: number): number {
 export function cutToWidth(text: string, fontSize: number, width: number): string {
   let [ems, read, kept] = [0, 0, 0];
   for (const letter of text) {
-    ems += emsOf(letter);
+    ems += emsOf(letter, text);
     if (kept > 0 && ems * fontSize > width) return `${text.slice(0, kept)}…`;
     read += letter.length;
-    if (kept === 0 || (ems + emsOf('…')) * fontSize <= width) kept = read;
+    if (kept === 0 || (ems + emsOf('…', text)) * fontSize <= width) kept = read;
   }
   return text;
 }

@@ -1,4 +1,5 @@
 /** A preview of the current drawing gesture and its effect. */
+import { displayWidth } from '#base/display-width.ts';
 import { sizesText } from '#ui/run/stage/links/groups.ts';
 import type { Layout } from '#ui/run/stage/geometry/layout.ts';
 import { bearing, laneBetween, type Place, type Point } from '#ui/run/stage/geometry/lane.ts';
@@ -87,7 +88,7 @@ function saying(draft: Draft, { draft: strings }: StageStrings): string {
 }
 
 function Says({ at, layout, text }: { readonly at: Point; readonly layout: Layout; readonly text: string }) {
-  const half = text.length * 3.4 + 10;
+  const half = displayWidth(text) * 3.4 + 10;
   const x = Math.max(half + 4, Math.min(layout.width - half - 4, at.x));
   const y = at.y < 52 ? at.y + 34 : at.y - 26;
   return (

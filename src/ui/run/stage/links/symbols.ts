@@ -1,4 +1,5 @@
 /** The symbols on links (cut, held, slow or lossy), each at a place where it covers nothing else. */
+import { joinPhrases } from '#base/prose.ts';
 import { linkId, type World } from '#model/world.ts';
 import { boxAt, isFree, outlineOf } from '#ui/run/stage/geometry/free-space.ts';
 import type { Box } from '#ui/run/stage/geometry/labels.ts';
@@ -42,7 +43,7 @@ export function linkSymbols(
         .find((at) => isFree(boxAt(at, size), [...taken, ...symbols], areaOf(layout)));
       if (point !== undefined) symbols.push({ ...point, ...boxAt(point, size), pair, kind, text });
     };
-    const figures = [...new Set([...linkDeviations(strings, there), ...linkDeviations(strings, back)])].join(', ');
+    const figures = joinPhrases([...new Set([...linkDeviations(strings, there), ...linkDeviations(strings, back)])]);
     if (isCut(links, a, b)) add('cut', wireOf(layout, a, b));
     else if (there?.cut === true) add('cut', routeOf(layout, a, b));
     else if (back?.cut === true) add('cut', routeOf(layout, b, a));

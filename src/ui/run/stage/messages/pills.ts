@@ -89,7 +89,7 @@ function pillOf(flight: Flight, context: PillContext): Pill {
   const heartbeat = foldsHeartbeats && !held ? null : { text: look.type };
   const label: Label | null = packet.reset ? notice : isHeartbeat ? heartbeat : guided.message(packet.message);
   const content = label?.text ?? (held ? look.type : '');
-  const isNamed = new RegExp(`^${look.type.replaceAll(/\W/g, '.')}\\b`, 'i').test(content);
+  const isNamed = new RegExp(`^${look.type.replaceAll(/[^\p{L}\d]/gu, '.')}(?!\\w)`, 'i').test(content);
   const words = cutToWidth(content, layout.type.main, Math.min(260, layout.width / 2));
   return {
     key: keyOfFlight(flight),

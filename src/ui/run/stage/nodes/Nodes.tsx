@@ -1,5 +1,6 @@
 /** The marks of the nodes: a circle for a server, a box for a client or a resource, and the values beside them. */
 import { Check, Hourglass, Lock, X } from 'lucide-react';
+import { isUnspaced } from '#base/prose.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Cursor } from '#ui/run/stage/arrangement.ts';
 import { tagReachOf } from '#ui/run/stage/geometry/free-space.ts';
@@ -154,7 +155,8 @@ function Card({ figure: { id, place, look, card }, type, strings }: Props) {
   const isSplit = parts.length > 1 && !card!.isWaiting;
   const main = fit((isSplit ? parts[0] : card?.main)?.text ?? '', type.main);
   const status = fit(isSplit ? parts[1]!.text : (card?.status ?? ''), type.small, card?.isWaiting === true ? 14 : 0);
-  const pitch = 0.58 * halfHeight;
+  // Chinese characters are taller than letters.
+  const pitch = (isUnspaced(word) ? 0.62 : 0.58) * halfHeight;
   const top = card === null ? 0 : status.text === '' ? -0.55 * pitch : -pitch;
   return (
     <>

@@ -1,4 +1,5 @@
 /** Fits a node's values and notes into its slot. */
+import { lineBreaksIn, type LineBreak } from '#base/line-breaks.ts';
 import type { ShownValue } from '#model/guided-view.ts';
 import { usedPart, type Slot } from '#ui/run/stage/geometry/free-space.ts';
 import type { Box } from '#ui/run/stage/geometry/labels.ts';
@@ -55,14 +56,20 @@ export function chipsIn(slot: Slot, values: readonly Entry[], notes: readonly st
   });
 }
 
-/** Splits an entry that does not fit in two, at a comma if possible and otherwise at a space. */
+/** Splits an entry that does not fit in two, at a comma if possible, otherwise at a space, and else near its middle. */
 export function inParts(entry: Entry, fits: (part: Entry) => boolean): readonly Entry[] {
   if (fits(entry)) return [entry];
   const { icon: _, ...plain } = entry;
   const { text } = entry;
-  const splits = [...text.matchAll(/, /g), ...[...text.matchAll(/ /g)].toReversed()].map(({ index, 0: separator }) => [
-    { ...entry, text: text.slice(0, index) },
-    { ...plain, text: text.slice(index + separator.length) },
+  const breaks = lineBreaksIn(text);
+  const offCentre = ({ end }: LineBreak): number => Math.abs(2 * end - text.length);
+  const splits = [
+    ...breaks.filter(({ end }) => /[,，、]/.test(text.charAt(end - 1))),
+    ...breaks.filter(({ end }) => text[end] === ' ').toReversed(),
+    ...breaks.filter(({ end, next }) => end === next).toSorted((a, b) => offCentre(a) - offCentre(b)),
+  ].map(({ end, next }) => [
+    { ...entry, text: text.slice(0, end).replace(/[,，、]$/, '') },
+    { ...plain, text: text.slice(next) },
   ]);
   return splits.find((parts) => parts.every(fits)) ?? [entry];
 }

@@ -1,5 +1,6 @@
 /** What the stage shows in and beside each node at the current event. */
 import { resultStateAt } from '#app/verdicts/client-result.ts';
+import { joinPhrases } from '#base/prose.ts';
 import type { GuidedView, NodeSummary } from '#model/guided-view.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
@@ -144,9 +145,9 @@ function asCard(known: Known, values: readonly Entry[], operation: Operation | n
     status,
     isWaiting: status === waiting,
   };
-  const description = [...values.map(({ text, state }) => strings.value(text, state)), status]
-    .filter(Boolean)
-    .join(', ');
+  const description = joinPhrases(
+    [...values.map(({ text, state }) => strings.value(text, state)), status].filter(Boolean),
+  );
   return { ...common, card, chips: [], description };
 }
 
@@ -154,7 +155,7 @@ function beside(id: NodeId, values: readonly Entry[], texts: readonly string[], 
   const [slot, notes] = [layout.slots.get(id), texts.filter(Boolean)];
   return {
     chips: slot === undefined ? [] : chipsIn(slot, values, notes, layout.type),
-    description: [...values.map(({ text, state }) => strings.value(text, state)), ...notes].join(', '),
+    description: joinPhrases([...values.map(({ text, state }) => strings.value(text, state)), ...notes]),
   };
 }
 

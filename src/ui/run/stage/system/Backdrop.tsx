@@ -1,4 +1,5 @@
 /** What lies behind a system's nodes: the column titles, the flows between the layers, and the shards' boxes. */
+import { joinPhrases } from '#base/prose.ts';
 import type { ShardRow, SystemCard, SystemView } from '#model/system-view.ts';
 import type { Box } from '#ui/run/stage/geometry/labels.ts';
 import type { Point } from '#ui/run/stage/geometry/lane.ts';
@@ -103,7 +104,7 @@ function Shard({ shard, box }: { readonly shard: ShardRow; readonly box: RowBox 
       data-mood={mood}
       data-spare={isSpare}
       role="img"
-      aria-label={[name, state, contents].filter(Boolean).join(', ')}
+      aria-label={joinPhrases([name, state, contents].filter(Boolean))}
     >
       <rect x={left} y={top} width={right - left} height={height} rx={Math.min(10, height / 3)} />
       <text

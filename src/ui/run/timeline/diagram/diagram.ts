@@ -250,6 +250,7 @@ export class Diagram {
       this.lab.timeline.subscribe(this.invalidate),
       onThemeChange(() => {
         this.palette = paletteOf(root);
+        this.font = getComputedStyle(root).fontFamily;
         this.invalidate();
       }),
     );

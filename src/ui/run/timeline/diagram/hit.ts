@@ -1,4 +1,5 @@
 /** Finds and describes the item under the pointer. */
+import { withRemark } from '#base/prose.ts';
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { Millis } from '#model/protocol.ts';
 import { lostAt } from '#app/verdicts/verdict.ts';
@@ -89,7 +90,7 @@ export function describe(scene: Scene, protocolStrings: ProtocolStrings, hit: Hi
           ? null
           : strings.epoch(protocolStrings.epoch, protocolStrings.epochText(segment.epoch));
       return [
-        strings.node(hit.lane.id, segment?.status === 'paused' ? `${role} (${strings.status.paused})` : role, epoch),
+        strings.node(hit.lane.id, segment?.status === 'paused' ? withRemark(role, strings.status.paused) : role, epoch),
         strings.ms(hit.time),
       ];
     }

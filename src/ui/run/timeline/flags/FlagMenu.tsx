@@ -3,6 +3,7 @@ import { Popover } from '@base-ui/react/popover';
 import { useState, type RefObject } from 'react';
 import { isAttached } from '#app/run/branch.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import { toHalfWidth } from '#base/half-width.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import type { Flag } from '#ui/run/timeline/tracks/faults.ts';
 import styles from '#ui/run/timeline/Timeline.module.css';
@@ -39,8 +40,9 @@ function Act({ flag, close }: { readonly flag: Flag; readonly close: () => void 
   const strings = useStrings(timelineStrings);
   const [to, setTo] = useState(String(flag.at));
   const movable = useLabState((state) => !isAttached(state));
-  const wanted = Number(to);
-  const sound = /^\d+$/.test(to.trim()) && wanted <= 10_000_000;
+  const digits = toHalfWidth(to).trim();
+  const wanted = Number(digits);
+  const sound = /^\d+$/.test(digits) && wanted <= 10_000_000;
   return (
     <form
       className={styles.act}

@@ -13,6 +13,7 @@ import {
   type RefObject,
 } from 'react';
 import { isAttached, type Branch } from '#app/run/branch.ts';
+import { joinClauses } from '#base/prose.ts';
 import type { Millis } from '#model/protocol.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import type { Diagram } from '#ui/run/timeline/diagram/diagram.ts';
@@ -175,7 +176,7 @@ function FlagButton({
         aria-haspopup="dialog"
         aria-expanded={open}
         title={movable !== null ? strings.flagHint : undefined}
-        aria-label={flags.map((one) => strings.flag(one.text, one.at)).join('; ')}
+        aria-label={joinClauses(flags.map((one) => strings.flag(one.text, one.at)))}
         {...handlers}
         onFocus={onFocus}
         onKeyDown={(event) => {

@@ -241,6 +241,7 @@ describe('event rows', () => {
     const expected = branch.moments.flatMap((_, seq) => (matchesEvent(branch, seq, view, matches) ? [seq] : []));
     matchingEvents(branch, 100, view, 'append n2');
     expect(matchingEvents(branch, branch.moments.length, view, 'append n2')).toEqual(expected);
+    expect(matchingEvents(branch, branch.moments.length, view, 'append、ｎ２')).toEqual(expected);
     expect(expected.length).toBeGreaterThan(0);
     expect(expected.length).toBeLessThan(branch.moments.length);
   });

@@ -1,4 +1,5 @@
 /** The layout of lanes: rows for overlapping items, space for labels, and positions that keep marks apart. */
+import { cutToColumns, displayWidth } from '#base/display-width.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Lane, LaneMark, LanesPanel } from '#model/panels.ts';
 
@@ -17,7 +18,7 @@ export const LARGE_LETTER_PX = 8.2;
 const LABEL_MARGIN = 12;
 /** The least distance between two different times on the axis of phases. */
 const STEP_PX = 6;
-/** A truncated label with this many letters or fewer is omitted. */
+/** A truncated label with this many columns or fewer is omitted. */
 const FEWEST = 7;
 
 /** Assigns each lock to the first row in which it does not overlap an earlier lock. */
@@ -105,9 +106,8 @@ export function spread(wanted: readonly number[], width: number): readonly numbe
 
 /** Truncates a label to fit. Returns '' if too little would remain. */
 export function truncated(text: string, room: number, letter = LETTER_PX): string {
-  const letters = Math.floor(room / letter);
-  if (text.length <= letters) return text;
-  return letters <= FEWEST ? '' : `${text.slice(0, letters - 1)}…`;
+  const columns = Math.floor(room / letter);
+  return columns <= FEWEST && displayWidth(text) > columns ? '' : cutToColumns(text, columns);
 }
 
 /** The wider of the two parts into which a line divides a bar, or the whole bar if the line misses it. */
@@ -138,7 +138,7 @@ export function phaseAxis(
   const times = [...new Set([...changes, end])].toSorted((a, b) => a - b);
   const needs = spans.map(({ from: start, to: until, label }) => ({
     part: clearOf(start, until ?? end, line),
-    px: label.length * LARGE_LETTER_PX + LABEL_MARGIN + 1,
+    px: displayWidth(label) * LARGE_LETTER_PX + LABEL_MARGIN + 1,
   }));
   const least = new Map<Millis, number>();
   let reached = -STEP_PX;
@@ -158,5 +158,5 @@ export function markLabels(marks: readonly LaneMark[], places: readonly number[]
 }
 
 export function lengthOf(text: string): number {
-  return text.length * LETTER_PX;
+  return displayWidth(text) * LETTER_PX;
 }

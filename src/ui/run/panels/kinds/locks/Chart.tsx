@@ -1,6 +1,7 @@
 /** The chart of locks over time. It is the only part of the panel that is redrawn in every frame. */
 import { ticks } from 'd3';
 import { useRef, type CSSProperties } from 'react';
+import { displayWidth } from '#base/display-width.ts';
 import type { LockBar, LockLane, LockMark } from '#model/lock-chart.ts';
 import type { LockPanel } from '#model/panels.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
@@ -96,7 +97,7 @@ function Bar({ bar, frame, labelled }: { readonly bar: LockBar; readonly frame: 
   const { kind, client, label, short = label, text } = bar;
   const [past, coming] = extentsOf(frame, bar);
   const fits = (extent: Extent | null, said: string) =>
-    kind === 'conflict' || ((extent?.width ?? 0) * frame.width) / 100 >= said.length * LETTER + 6;
+    kind === 'conflict' || ((extent?.width ?? 0) * frame.width) / 100 >= displayWidth(said) * LETTER + 6;
   const [saying, said] =
     [label, short]
       .flatMap((one) => [[past, one] as const, [coming, one] as const])

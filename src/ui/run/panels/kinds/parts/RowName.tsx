@@ -1,6 +1,7 @@
 /** The name of a row's server in a main picture, with a crown if it is in charge. Pressing it selects the server. */
 import { Crown, Zap } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { joinClauses } from '#base/prose.ts';
 import type { Tone } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
@@ -39,7 +40,7 @@ export function RowName({ node, tone, epoch, details = [], children }: Props) {
         {isDown && <Zap size={14} aria-hidden />}
       </b>{' '}
       <small>{isDown ? down : children}</small>
-      <span className={controls.hidden}> {details.join('; ')}</span>
+      <span className={controls.hidden}> {joinClauses(details)}</span>
     </button>
   );
 }

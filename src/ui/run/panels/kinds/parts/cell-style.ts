@@ -1,7 +1,8 @@
 import type { CSSProperties } from 'react';
+import { displayWidth } from '#base/display-width.ts';
 import { epochColour } from '#ui/shared/theme/epochs.ts';
 
 /** The variables of a cell in cells.module.css: its colour, and the length from which the size of its text follows. */
 export function cellStyle(epoch: number | null, label: string): CSSProperties {
-  return { '--epoch': epochColour(epoch), '--letters': Math.max(1, label.length) } as CSSProperties;
+  return { '--epoch': epochColour(epoch), '--letters': Math.max(1, displayWidth(label)) } as CSSProperties;
 }

@@ -1,6 +1,7 @@
 /** A strip of phases that shows each node's current phase, what the node is waiting for, and its key values. */
 import { HardDrive, MemoryStick } from 'lucide-react';
 import { useLayoutEffect, useRef, useState } from 'react';
+import { withLabel } from '#base/prose.ts';
 import type { PhasePanel, PhaseRow } from '#model/panels.ts';
 import { Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/run/panels/kinds/parts/NodeName.tsx';
@@ -29,7 +30,7 @@ export function Phases({ panel: { title, phases, rows, lines } }: { readonly pan
         <div className={styles.canvas}>
           <ol ref={strip} className={styles.strip} aria-label={strings.phases}>
             {phases.map(({ id, label, text }) => (
-              <li key={id} className={styles.phase} data-tip={text} aria-label={`${label}: ${text}`} tabIndex={0}>
+              <li key={id} className={styles.phase} data-tip={text} aria-label={withLabel(label, text)} tabIndex={0}>
                 <span aria-hidden>{label}</span>
               </li>
             ))}

@@ -1,6 +1,7 @@
 /** Writes, backups, the archived log and recoveries on one time axis, under a summary and the measured figures. */
 import { ticks } from 'd3';
 import { useRef } from 'react';
+import { displayWidth } from '#base/display-width.ts';
 import type { RecoveryPanel } from '#model/panels.ts';
 import type { RecoveryItem } from '#model/recovery-chart.ts';
 import { Summary } from '#ui/run/panels/kinds/parts/Lines.tsx';
@@ -105,7 +106,7 @@ function Item({
   const right = to === undefined ? left : axis.place(to);
   const next = later.find((one) => one.kind !== 'link');
   const fits = (words: string, percent: number) =>
-    percent * axis.pixelsPerPercent >= words.length * LETTER_PX + (to === undefined ? MARK_PX : 4);
+    percent * axis.pixelsPerPercent >= displayWidth(words) * LETTER_PX + (to === undefined ? MARK_PX : 4);
   const isInside = to !== undefined && fits(label, right - left);
   const room = (next === undefined ? 100 : axis.place(next.from)) - right;
   const beside = isInside ? '' : ([label, short].find((words) => fits(words, room)) ?? '');

@@ -1,5 +1,6 @@
 /** Pure functions that compute the positions, in px, of a ring's arcs, a line's boxes, and their labels and keys. */
 import { arc as sector } from 'd3';
+import { cutToColumns, displayWidth } from '#base/display-width.ts';
 import type { RingArc, RingKey, RingPanel } from '#model/panels.ts';
 import { lengthOf } from '#ui/run/panels/kinds/lanes/layout.ts';
 
@@ -95,7 +96,7 @@ export function arcMiddle(
   const way = radius - ARC_WIDTH / 2;
   return {
     ...onCircle(middleOf(arc), way),
-    fits: text.length <= 3 && lengthOf(text) + 4 <= 2 * Math.PI * way * spanOf(arc),
+    fits: displayWidth(text) <= 3 && lengthOf(text) + 4 <= 2 * Math.PI * way * spanOf(arc),
   };
 }
 
@@ -230,7 +231,7 @@ function labelled(
 
 /** Truncates a key's name for the label beside its mark. */
 export function keyName(label: string): string {
-  return label.length <= 10 ? label : `${label.slice(0, 9)}…`;
+  return cutToColumns(label, 10);
 }
 
 /** A row of boxes below the marks of its keys. Positions are measured from the top left. */

@@ -1,5 +1,6 @@
 /** A table that is drawn as a picture, with one row per server and the same cells as a log. */
 import { Fragment, useRef, type CSSProperties } from 'react';
+import { joinPhrases, withLabel } from '#base/prose.ts';
 import type { Conclusion, TableCell, TablePanel, TableRow } from '#model/panels.ts';
 import { useNow } from '#ui/run/now.ts';
 import { cellStyle } from '#ui/run/panels/kinds/parts/cell-style.ts';
@@ -107,7 +108,7 @@ function Row({ row, before, columns, number, active }: RowProps) {
             className={tile === undefined ? cells.empty : cells.cell}
             style={tile === undefined ? undefined : cellStyle(colour, text)}
             role="gridcell"
-            aria-label={tile?.description ?? `${row.node}, ${heading}: ${text}`}
+            aria-label={tile?.description ?? withLabel(joinPhrases([row.node, heading]), text)}
             tabIndex={column === active ? 0 : -1}
             data-cell={`${number}:${column}`}
             data-state={tile?.state}

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import type { Host } from '#hosts/nodes/host.ts';
+import { begin } from '#kernel/begin.ts';
+import { apply, compute } from '#kernel/kernel.ts';
+import { addLanguage } from '#model/language.ts';
+import { sentenceIn, type Sentence } from '#model/sentence.ts';
+import { parse } from '#model/text.ts';
+import raft from '#protocols/raft/index.ts';
+import { MARKED, markedTranslation } from '#testing/pseudo-language.ts';
+import { scenarioBranch } from '#testing/scenario-branch.ts';
+import { Nodes } from './nodes.ts';
+
+addLanguage(MARKED, markedTranslation);
+
+/** Copies its responses, as a worker does. */
+const copyingHost: Host = {
+  kind: 'workers',
+  execute: async (call, world) => structuredClone(compute(raft.protocol, world, call)),
+  resume: async () => {},
+  settle() {},
+  living: () => [],
+  dispose() {},
+};
+
+test('the reason why a node in a worker rejected a command can be translated, and the run is the same', async () => {
+  const branch = scenarioBranch(raft, raft.scenarios[0]!.id, 20);
+  const [{ world }, choice] = [branch.moments.at(-1)!, parse('request c1 fetch x')];
+  const nodes = new Nodes(raft.protocol, () => {});
+  nodes.moveTo(copyingHost);
+  const answer = await nodes.answer(branch, begin(raft.protocol, branch.scenario, world, choice, world.now));
+  const effects = answer !== null && 'step' in answer ? answer.step[1] : [];
+  expect(effects).toEqual(apply(raft.protocol, branch.scenario, world, choice).effects);
+  const [why] = effects.flatMap((effect) => (effect.type === 'note' ? [effect.with['why'] as Sentence] : []));
+  expect(sentenceIn(why!, MARKED)).toMatch(/^⟦.*fetch.*⟧$/);
+});
