@@ -2,10 +2,17 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
 import { defineStrings, inEachLanguage, type Language, type Translation } from '#model/language.ts';
 import { sentence, sentenceIn } from '#model/sentence.ts';
-import { defineTranslation, translate } from '#model/translation.ts';
+import { translate } from '#model/translation.ts';
+import { defineTranslation } from '#translations/define.ts';
 import raft from '#protocols/raft/index.ts';
 import type { raftStrings } from '#protocols/raft/strings/en.ts';
-import { availableLanguages, loadLanguage, loadLanguageOrEnglish, provideTranslations } from './languages.ts';
+import {
+  availableLanguages,
+  loadLanguage,
+  loadLanguageOrEnglish,
+  provideTranslations,
+  withTranslatedTables,
+} from './languages.ts';
 import { languageFor, storedPreferences } from './preferences.ts';
 import { Screen } from './screen.ts';
 
@@ -16,10 +23,17 @@ const english = {
 };
 const table = defineStrings('example', english);
 
-const german = defineTranslation([
-  translate<typeof table>('example', { menu: { files: (count) => `${count} Dateien` }, steps: ['eins'] }),
-  translate<typeof raftStrings>('raft', { notes: { 'election-won': () => ({ title: 'Gewählt', text: '' }) } }),
-]);
+const germanExample = translate<typeof table>('example', {
+  menu: { open: 'Öffnen', files: (count) => `${count} Dateien` },
+  steps: ['eins'],
+});
+const germanRaft = translate<typeof raftStrings>('raft', {
+  notes: { 'election-won': () => ({ title: 'Gewählt', text: '' }) },
+});
+const german = defineTranslation(
+  { './example.ts': async () => germanExample, './protocols/raft.ts': async () => germanRaft },
+  ['example.menu.open'],
+);
 
 let offered = 0;
 
@@ -33,12 +47,13 @@ function offer(load: () => Promise<Translation> = async () => german): Language 
 
 const offline = () => Promise.reject(new Error('offline'));
 
-afterEach(() => {
+afterEach(async () => {
+  await loadLanguage('en');
   provideTranslations({});
   vi.unstubAllGlobals();
 });
 
-test('missing keys and tables fall back to English', async () => {
+test('missing keys, outdated texts and missing tables fall back to English', async () => {
   const language = offer();
   await loadLanguage(language);
   const { title, menu, steps } = table[language];
@@ -80,6 +95,30 @@ test('a language is offered without being downloaded', async () => {
   expect(languageFor(DEFAULT_PREFERENCES, ['fr', 'de-AT', 'en'])).toBe(language);
   expect(await loadLanguageOrEnglish('en')).toBe('en');
   expect(load).not.toHaveBeenCalled();
+});
+
+test('a table is downloaded when its code loads, and only while its language is in use', async () => {
+  const first = vi.fn(async () => ['firstPart', { title: 'Eins' }] as const);
+  const second = vi.fn(async () => ['secondPart', { title: 'Zwei' }] as const);
+  const translation = defineTranslation({ './first-part.ts': first, './second-part.ts': second });
+  const language = offer(async () => translation);
+  await loadLanguage(language);
+  expect(first).not.toHaveBeenCalled();
+  expect((await withTranslatedTables(defineStrings('firstPart', english)))[language].title).toBe('Eins');
+  await loadLanguage('en');
+  const secondPart = await withTranslatedTables(defineStrings('secondPart', english));
+  expect(second).not.toHaveBeenCalled();
+  await loadLanguage(language);
+  expect(secondPart[language].title).toBe('Zwei');
+  expect(first).toHaveBeenCalledOnce();
+});
+
+test('a table that fails to load stays English, and the tables beside it are still translated', async () => {
+  const slow = () => new Promise<['slow', unknown]>((resolve) => setTimeout(resolve, 5, ['slow', { title: 'Titel' }]));
+  const language = offer(async () => defineTranslation({ './lost.ts': offline, './slow.ts': slow }));
+  await loadLanguage(language);
+  const tables = await withTranslatedTables([defineStrings('lost', english), defineStrings('slow', english)]);
+  expect(tables.map((one) => one[language].title)).toEqual(['Title', 'Titel']);
 });
 
 test('a stored language is kept only if it is available', () => {

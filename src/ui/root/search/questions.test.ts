@@ -8,13 +8,21 @@ import type { LabState } from '#app/state.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { plugins, draftPlugins } from '#protocols/index.ts';
+import { LANGUAGES } from '#testing/languages.ts';
 import { Catalogue } from './catalogue.ts';
 import type { Entry } from './entry.ts';
 import { keywords } from './strings/en-keywords.ts';
+import chineseQuestions from './testdata/questions-zh-Hans.txt?raw';
 import questions from './testdata/questions.txt?raw';
+
+// Marking a text as outdated must not fail the Chinese questions, so they use its last translation.
+vi.mock('#translations/zh-Hans/outdated.json', () => ({ default: [] }));
 
 const catalogue = new Catalogue('en');
 await catalogue.load(plugins, 'raft');
+const CHINESE = LANGUAGES.find((language: string) => language === 'zh-Hans')!;
+const chinese = new Catalogue(CHINESE);
+await chinese.load(plugins, 'raft');
 let onHome: LabState;
 let onRaft: LabState;
 
@@ -40,21 +48,26 @@ function search(query: string, state = onRaft, within = catalogue): readonly Ent
 
 const matches = (pattern: string, id: string): boolean => new RegExp(`^${pattern.replaceAll('*', '.*')}$`).test(id);
 
-const cases = questions
-  .split('\n')
-  .filter((line) => line !== '' && !line.startsWith('#'))
-  .map((line) => {
-    const [, query = '', arrow, answers = ''] = /^(.*) (=>|->) (.*)$/.exec(line)!;
-    return { query, count: arrow === '=>' ? 1 : 3, answers: answers.split(' ') };
-  });
+const casesIn = (file: string) =>
+  file
+    .split('\n')
+    .filter((line) => line !== '' && !line.startsWith('#'))
+    .map((line) => {
+      const [, query = '', arrow, answers = ''] = /^(.*) (=>|->) (.*)$/.exec(line)!;
+      return { query, count: arrow === '=>' ? 1 : 3, answers: answers.split(' ') };
+    });
 
-test.each(cases)('$query', ({ query, count, answers }) => {
+function expectAnswer({ query, count, answers }: ReturnType<typeof casesIn>[number], within: Catalogue): void {
   for (const state of [onHome, onRaft]) {
-    const ids = search(query, state).map(({ id }) => id);
+    const ids = search(query, state, within).map(({ id }) => id);
     const isAnswered = ids.slice(0, count).some((id) => answers.some((answer) => matches(answer, id)));
     expect(isAnswered, `${query}: ${ids.slice(0, 5).join(' ')}`).toBe(true);
   }
-});
+}
+
+test.each(casesIn(questions))('$query', (question) => expectAnswer(question, catalogue));
+
+test.each(casesIn(chineseQuestions))('in Chinese: $query', (question) => expectAnswer(question, chinese));
 
 test('every subject is the first result for its title', async () => {
   for (const { name, describe } of plugins)
@@ -80,6 +93,21 @@ test('every command with a label of several words is the first result for that l
   expect(commands.map(({ title }) => catalogue.search(title, onRaft)[0]?.title)).toEqual(
     commands.map(({ title }) => title),
   );
+});
+
+test('in Chinese, subjects and commands are the first result for their titles', async () => {
+  for (const { name, describe } of plugins)
+    expect(search((await describe!()).strings[CHINESE].title, onRaft, chinese)[0]?.id).toBe(`subject:${name}`);
+  const commands = chinese.setRun(onRaft).filter(({ kind, title }) => kind === 'command' && title.length > 3);
+  expect(commands.length).toBeGreaterThan(30);
+  expect(commands.map(({ title }) => chinese.search(title.replaceAll(' ', ''), onRaft)[0]?.title)).toEqual(
+    commands.map(({ title }) => title),
+  );
+});
+
+test('Chinese words that occur nowhere find nothing, and the Chinese page of the manual is not in the English search', () => {
+  expect(['火锅', '天气预报', '熊猫是什么？'].flatMap((query) => search(query, onRaft, chinese))).toEqual([]);
+  expect(search('切换语言')).toEqual([]);
 });
 
 test('every line of the keyword table belongs to an entry', () => {

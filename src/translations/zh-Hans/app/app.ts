@@ -1,0 +1,57 @@
+import type { appStrings } from '#app/strings/en.ts';
+import { formatNumber } from '#base/english.ts';
+import { translate } from '#model/translation.ts';
+import { list, zh } from '#translations/zh-Hans/zh-text.ts';
+
+export const table = translate<typeof appStrings>('app', {
+  continued: '回到故事',
+  reset: { type: '连接断开', label: '连接断开' },
+  sentence: (text) => (/[。？?]$/.test(text) ? text : `${text}。`),
+  moved: (what, at) => zh`${what} 移至 ${at} ms`,
+  commonProperties: {
+    linearizability: {
+      title: '线性一致性',
+      violation: '找不到一种操作顺序，既符合实际的时间先后，又能解释客户端得到的结果。',
+    },
+    'sequential-consistency': {
+      title: '顺序一致性',
+      violation: '找不到一种操作顺序，既保持各客户端自己的操作次序，又能解释客户端得到的结果。',
+    },
+    durability: { title: '已确认的写入不会丢失', violation: '有已确认的写入丢失了。' },
+    'non-blocking': { title: '参与者不会阻塞', violation: '有参与者阻塞了。' },
+    'no-error': { title: '节点不会抛出错误', violation: '有节点抛出了错误。' },
+  },
+  problems: {
+    host: '节点已改在本页面中运行，不再使用 Worker',
+    hostDetail: (why) => zh`原因是${why}。没有丢失任何内容，运行会从同一个事件继续。`,
+    hostWhy: {
+      absent: '此浏览器不支持 Worker',
+      forbidden: '此页面框架不允许使用 Worker',
+      start: '有 Worker 加载失败',
+      build: '有 Worker 来自实验室的其他版本，刷新页面即可更新',
+      crash: '有 Worker 出错',
+      timeout: '有 Worker 没有响应',
+      stopped: '有 Worker 被终止',
+    },
+    choice: (what) => zh`现在无法执行“${what}”`,
+    noStop: '后面没有关键事件了。',
+    noStopDetail: (events) =>
+      zh`接下来的 ${formatNumber(events)} 个事件中没有新情况。可以试试发送命令、切断链路或让节点崩溃。`,
+    limit: '事件数已达上限',
+    limitDetail: (moments) =>
+      zh`一次运行最多包含 ${formatNumber(moments)} 个事件。可以退回到之前的位置再继续，或重新开始本场景。`,
+    stored: '内存已达上限',
+    storedDetail: (megabytes) =>
+      zh`一次运行最多保存 ${megabytes} MB 的状态，而每一步都会保存对应节点的完整状态。请减小状态，或重新开始本场景。`,
+    code: '实验室出现内部错误',
+    language: '无法加载此语言',
+    plugin: '无法打开此协议',
+    unknownScenario: (protocol, name) => zh`${protocol} 没有名为“${name}”的场景。`,
+    unknownExample: (name, known) => zh`没有名为“${name}”的示例。现有的示例是 ${list(known)}。`,
+    unknownStep: (name, count) => zh`本教程没有步骤“${name}”，只有第 1 到第 ${count} 步。`,
+    link: '打开此链接时出现问题',
+    file: '打开此文件时出现问题',
+    tooLarge: (megabytes) => zh`文件超过 ${megabytes} MB，请截取一部分再打开`,
+    notText: (line) => zh`第 ${line} 行：不是 UTF-8 文本，请将文件保存为 UTF-8 编码`,
+  },
+});

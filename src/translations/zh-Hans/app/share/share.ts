@@ -1,0 +1,133 @@
+import type { shareStrings } from '#app/share/strings/strings.ts';
+import { formatNumber } from '#base/english.ts';
+import type { Plain, Setting } from '#model/protocol.ts';
+import type { Refusal } from '#model/refusal.ts';
+import { sentenceIn, type Sentence } from '#model/sentence.ts';
+import { allowsFractions } from '#model/setting-value.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
+import { translate } from '#model/translation.ts';
+import { CHINESE, list, zh } from '#translations/zh-Hans/zh-text.ts';
+
+const said = (detail: Sentence): string => sentenceIn(detail, CHINESE);
+const text = (value: Plain): string => (typeof value === 'string' ? `“${value}”` : JSON.stringify(value));
+
+function expected(setting: Setting): string {
+  switch (setting.kind) {
+    case 'number':
+      return zh`${setting.min} 到 ${setting.max} ${setting.unit} 之间的${allowsFractions(setting) ? '数' : '整数'}`;
+    case 'switch':
+      return 'true 或 false';
+    case 'choice':
+      return `以下值之一：${list(setting.options)}`;
+    case 'text':
+      return '字符串';
+  }
+}
+
+function numbers(field: string, min: number, max: number): string {
+  return field === 'loss' || field === 'duplicate' ? '不超过 100% 的百分比，例如 10%' : zh`${min} 到 ${max} 之间的整数`;
+}
+
+interface RefusedLine {
+  readonly line: number;
+  readonly seq: number;
+  readonly choice: string;
+  readonly why: Refusal;
+}
+
+const refusedLine = ({ line, seq, choice, why }: RefusedLine): string =>
+  zh`脚本第 ${line} 行，事件 ${seq} 之后的“${choice}”：${explainRefusal(why, CHINESE)}`;
+
+export const table = translate<typeof shareStrings>('share', {
+  loadErrors: {
+    damaged: ({ detail }) => `无法读取：${said(detail)}`,
+    'too-large': ({ limit }) => zh`内容太大，超过了 ${formatNumber(limit)} 个字符`,
+    'newer-version': ({ version, newest }) =>
+      zh`它是用较新版本的实验室创建的（格式 ${version}，而当前版本最高支持格式 ${newest}）`,
+    'unknown-protocol': ({ name, known }) => zh`没有协议“${name}”，可用的协议有：${list(known)}`,
+    'absent-protocol': ({ name, why }) => zh`无法加载“${name}”的代码（${why}），请重试或刷新页面`,
+    'own-code': ({ reason, line }) => zh`协议代码${line === null ? '' : zh`第 ${line} 行`}有错误：${reason}`,
+    declined: () => '需要运行它自带的代码，而你选择了不运行',
+    'unknown-rule': ({ name, known }) => zh`没有规则“${name}”，可用的规则有：${list(known)}`,
+    'unknown-setting': ({ name, known }) => zh`没有设置项“${name}”，可用的设置项有：${list(known)}`,
+    'unknown-option': ({ name, known }) =>
+      zh`没有设置项“${name}”；如果它是真实产品的选项，说明这里没有模拟；可用的设置项有：${list(known)}`,
+    'unmodelled-option': ({ name, nearest, others }) =>
+      nearest !== null && typeof nearest === 'object'
+        ? zh`选项“${name}”在这里不是设置项，请在计划中使用命令，例如“${nearest.command}”`
+        : zh`没有模拟选项“${name}”，${nearest === null ? '请去掉它' : zh`最接近的设置项是 ${nearest}`}。这里可用的设置项有：${list(others)}`,
+    'bad-setting': ({ setting, value }) => zh`${text(value)} 不是 ${setting.key} 的有效值，应为 ${expected(setting)}`,
+    'bad-number': ({ field, value, min, max }) =>
+      zh`${text(value)} 不是 ${field} 的有效值，应为 ${numbers(field, min, max)}`,
+    'bad-name': ({ name }) =>
+      zh`“${name}”不是有效的节点名，请使用 n1、c1 或 pg-0 这样的名称（以字母开头，后面最多 11 个字母、数字、_ 或 -）；每个 - 后面必须是数字，因为 a-b 表示链路`,
+    'reserved-name': ({ name }) => zh`“${name}”是保留字，不能用作节点名，请换一个，例如 n1 或 c1`,
+    'taken-name': ({ name }) => zh`有两个节点都叫“${name}”`,
+    'bad-latency': ({ detail }) => said(detail),
+    'unfit-settings': ({ detail }) => `这些设置不适用于随机测试所用的任何集群：${said(detail)}`,
+    'impossible-settings': ({ detail }) => said(detail),
+    'bad-disk': ({ node, detail }) => zh`${node} 的磁盘：${said(detail)}`,
+    'bad-plan': ({ line, detail }) => zh`计划第 ${line} 行：${said(detail)}`,
+    'bad-choice': ({ line, detail }) => zh`脚本第 ${line} 行：${said(detail)}`,
+    'unknown-node': refusedLine,
+    'unknown-packet': refusedLine,
+    'impossible-choice': refusedLine,
+    'ended-early': ({ seq, length }) => zh`运行在事件 ${seq} 之后就结束了，而原来的运行有 ${length} 个事件`,
+    'stores-too-much': ({ seq, megabytes }) =>
+      zh`事件 ${seq} 之后，各节点的状态超过了单次运行 ${megabytes} MB 的存储上限`,
+    differs: ({ expected: was, actual }) => zh`重放结果与分享的运行不一致（校验和是 ${actual}，应为 ${was}）`,
+  },
+  details: {
+    noRun: '其中没有运行记录（缺少 s=1.…）',
+    noVersion: 's= 后面没有以版本号开头，应形如 s=1.…',
+    garbled: '有字符缺失或被改动',
+    notJson: (why) => `不是有效的 JSON（${why}）`,
+    tooDeep: (limit) => zh`值的嵌套超过了 ${limit} 层`,
+    noField: (path) => `没有“${path}”这个字段`,
+    missingField: (path) => `缺少字段“${path}”`,
+    wrongField: (path, received, wanted) => zh`${path ?? '整个文档'} 是 ${received}，但应为 ${wanted ?? '其他值'}`,
+    noScriptLine: (line) => `“${line}”不是有效的脚本行，请写成 231 1204ms crash n3 的形式`,
+    outOfOrder: (seq, before) => zh`顺序有误：事件 ${seq} 并不晚于事件 ${before}`,
+    backInTime: (at) => `${at}ms 早于上一行的时间`,
+    slow: (latest) => `延迟不能超过 ${latest}ms`,
+    late: (at, latest) => `${at}ms 太晚了，最晚只能是 ${latest}ms`,
+    noSuchNode: '没有这个节点',
+    planInPlan: '计划中不能包含动作“plan”',
+    noNode: (node, known) => zh`没有节点 ${node}，可用的节点有：${list(known)}`,
+    noShard: (shard, known) => zh`没有分片 ${shard}，可用的分片有：${list(known)}`,
+    noZone: (zone, known) =>
+      zh`没有可用区 ${zone}，请调大设置项 zones，或使用以下之一：${list(known.map((one) => `zone:${one}`))}`,
+    needsOneNode: (name) => zh`${name} 代表多个节点，但这里只能指定一个`,
+    leaderOfWhichShard: (shards) =>
+      `每个分片都有自己的 Leader，请写成以下之一：${list(shards.map((shard) => `leader:${shard}`))}`,
+    notAClient: (node, clients) => zh`${node} 不是客户端，可用的客户端有：${list(clients)}`,
+    forServers: (client, command, server) =>
+      zh`${client} 是客户端，但“${command}”必须直接发给节点：request ${server} ${command}`,
+    twoGroups: '有节点同时属于两个组',
+  },
+  oldFormat: {
+    summary: ({ isScenario, format }) =>
+      isScenario
+        ? zh`此场景使用格式 ${format}，因此运行时不会应用后来的缺陷修复。`
+        : '本次运行有部分配置与当前的默认值不同。',
+    list: ({ rules, settings }) =>
+      [
+        ...(rules.length === 0 ? [] : [`已关闭的规则：${list(rules)}。`]),
+        ...settings.map(({ key, value, current }) => zh`设置项 ${key} 是 ${text(value)}，而不是 ${text(current)}。`),
+      ].join(''),
+    remedy: ({ isScenario, newest }) =>
+      isScenario
+        ? zh`要使用当前的行为，请把文件中的 "consensusLab" 设为 ${newest}。`
+        : '要使用当前的行为，请修改这些项，或开始新的运行。',
+  },
+  kept: {
+    nothing: '无法从中恢复任何内容，因此没有打开。',
+    scenario: '场景已恢复，运行将从头开始。',
+    upTo: (seq) => zh`运行已恢复到事件 ${seq}。`,
+    whole: '当前显示的是本地重放的结果。',
+  },
+  size: {
+    long: (length) => zh`此链接有 ${formatNumber(length)} 个字符，有些程序会截断超过 2,000 个字符的链接`,
+    tooLong: (length) => zh`本次运行的链接长达 ${formatNumber(length)} 个字符，很多程序都会将其截断。请改为保存为文件`,
+  },
+});

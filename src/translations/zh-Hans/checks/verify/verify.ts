@@ -1,0 +1,40 @@
+import type { verifyStrings } from '#checks/verify/strings/en.ts';
+import { translate } from '#model/translation.ts';
+import { list, zh } from '#translations/zh-Hans/zh-text.ts';
+
+const oneOf = (known: readonly string[]): string =>
+  known.length === 0 ? '也没有其他可用的' : `可用的有：${list(known)}`;
+
+export const table = translate<typeof verifyStrings>('verify', {
+  randomRuns: (count) => zh`${count} 次随机运行`,
+  hiddenState: {
+    title: '所有状态都在 node.state 中',
+    hint: '每一步之前，顶层变量都会重置。节点需要记住的内容都要放在 node.state 中。',
+  },
+  failures: {
+    goal: (goal) => `本次运行没有达成目标：${goal}`,
+    notViolated: (property) => `本次运行没有违反性质“${property}”。`,
+    tooLong: (events) =>
+      zh`执行 ${events} 个事件后仍未结束，已强制终止。是不是定时器触发得太频繁，或者每条消息都会引发下一条？`,
+    hiddenState: (node) => zh`如果文件的顶层变量保留原来的值，${node} 在这里的行为就会不同。`,
+    stopped: (seconds) => zh`有一次调用耗时超过 ${seconds} 秒，代码已被终止。是不是有死循环？`,
+    notRun: '代码在之前的测试中已被终止，所以这个测试没有运行。',
+    unsuitable: (why) => `无法运行这个测试：${why}。`,
+    threw: (node, error) => zh`${node} 抛出了错误：${error}`,
+  },
+  problems: {
+    plan: (line, why) => `计划中的“${line}”这一行无效：${why}`,
+    goal: (why) => `目标无效：${why}`,
+    noNode: (node, known) => zh`没有节点 ${node}，${oneOf(known)}`,
+    notAClient: (node) => zh`${node} 不是客户端`,
+    noClients: '协议没有 `request` 处理函数，所以运行中没有客户端',
+    noLiars: '协议没有设置 `byzantine`，所以节点都不能撒谎',
+    noRule: (rule, known) => `没有规则“${rule}”，${oneOf(known)}`,
+    noProperty: (property, known) => `没有性质“${property}”，${oneOf(known)}`,
+    otherSize: (wanted, fixed) => zh`这次运行需要 ${wanted} 个节点，但协议把节点数固定为 ${fixed}`,
+    electionsWithFaults: '使用 `elections` 时，故障由实验室自动选择，所以测试中不能再指定 `faults`',
+    noElections:
+      '使用 `elections` 时，协议需要有名为 `election` 的定时器和 `application: keyValue`，而且不能固定 `servers`',
+    notKeyValue: '用于评分的测试需要 `application: keyValue`，这样实验室才能自行检查响应',
+  },
+});

@@ -1,0 +1,59 @@
+import type { modelStrings } from '#model/strings/strings.ts';
+import { translate } from '#model/translation.ts';
+import { list, zh } from '#translations/zh-Hans/zh-text.ts';
+
+const STATUSES = { up: '运行中', down: '已宕机', paused: '已暂停' };
+
+export const table = translate<typeof modelStrings>('model', {
+  refusals: {
+    'no-packet': ({ packet }) => zh`没有在途的消息 ${packet}`,
+    'no-node': ({ node }) => {
+      const [role, shard] = node.split(':');
+      if (role === 'zone') return zh`可用区 ${shard} 中没有适用于该动作的节点`;
+      return shard === undefined ? zh`节点 ${node} 不存在` : zh`分片 ${shard} 没有 ${role} 节点`;
+    },
+    'no-leader': () => '当前没有 Leader',
+    status: ({ node, status }) => zh`${node} ${status === 'up' ? '正在运行' : STATUSES[status]}`,
+    'no-timer': ({ node, timer }) => zh`${node} 的定时器 ${timer} 没有在计时`,
+    'not-first': ({ packet }) => zh`同一连接上还有更早的消息，必须先于 ${packet} 送达`,
+    cut: ({ packet }) => zh`${packet} 所在的链路不通`,
+    'on-connection': ({ packet }) => zh`${packet} 通过连接传输，所以不会重复，丢失时也一定会通知节点`,
+    'not-a-client': ({ node }) => zh`${node} 不是客户端`,
+    'not-a-server': ({ node }) => zh`${node} 不是服务端节点`,
+    'own-disk': () => '接入的程序自行管理文件',
+    'no-backup': ({ node }) => zh`${node} 的磁盘还没有备份`,
+    'not-a-program': ({ node }) => zh`${node} 不是接入的程序`,
+    recording: () => '这是一份运行记录，其中的程序并未运行',
+    stated: ({ why }) => why,
+    'two-groups': () => '同一个节点出现在了两个分组中',
+    unchanged: () => '没有任何变化',
+    'no-plan-line': () => '计划已全部执行完',
+    'no-client': () => '本场景没有客户端',
+    'nothing-to-heal': () => '当前没有切断的链路，也没有扣留的消息',
+  },
+  statuses: STATUSES,
+  text: {
+    line: (number, why) => zh`第 ${number} 行：${why}`,
+    notAChoice: (word, known) => zh`“${word}”不是有效的动作，可用的动作有：${list(known)}`,
+    lonelyTime: '时间后面必须跟一个动作，例如 2s crash n3',
+    notATime: (word) => zh`“${word}”不是有效的时间，请写成 1200ms 或 2s`,
+    notANode: (word, { servers, client }) => zh`“${word}”不是有效的节点，请写成 ${servers[0]} 或 ${client}`,
+    notAPacket: (word, { servers: [a, b] }) => zh`“${word}”不是有效的消息，请写成 ${a}>${b}#3`,
+    notALink: (word, { servers: [a, b] }) => zh`“${word}”不是有效的链路，请写成 ${a}>${b}（单向）或 ${a}-${b}（双向）`,
+    notWholeRange: (word) => zh`“${word}”的毫秒数带有小数，请使用整数，例如 1ms 或 5-40ms`,
+    notARange: (word) => zh`“${word}”不是有效的范围，请写成 5-40ms`,
+    backwards: (min, max) => zh`范围 ${min}-${max}ms 写反了，请写成 ${max}-${min}ms`,
+    notAShare: (word) => zh`“${word}”不是百分比，请写成 10%`,
+    notARate: (word) => zh`“${word}”不是 0.01 到 100 之间的速率`,
+    notADisk: (words, node) =>
+      zh`“${words}”不是有效的重启方式，请写成 restart ${node}、restart ${node} empty 或 restart ${node} from backup`,
+    notWhole: (word) => zh`“${word}”不是整数`,
+    missing: { node: '缺少节点', timer: '缺少定时器', link: '缺少链路' },
+    noCommand: ({ client }) => zh`请求需要指定客户端和命令，请先写 request ${client}，再写命令`,
+    oneGroup: ({ servers }) => {
+      const middle = Math.floor(servers.length / 2);
+      return zh`网络分区至少要把节点分成两组，请写成 partition ${servers.slice(0, middle).join()} | ${servers.slice(middle).join()}`;
+    },
+    idleClock: ({ servers }) => zh`调整时钟需要指定速率或跳变量，请写成 clock ${servers[0]} rate 1.5`,
+  },
+});

@@ -1,0 +1,18 @@
+import type { lieStrings } from '#protocols/own/strings/lies.ts';
+import { translate } from '#model/translation.ts';
+import { nodeList } from '#translations/zh-Hans/zh-phrases.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
+
+export const table = translate<typeof lieStrings>('own-protocol-lies', {
+  title: (node) => zh`${node} 撒谎`,
+  round: '撒谎',
+  reply: '响应',
+  label: (content) => (content === null ? '谎言' : `谎言：${content}`),
+  altered(node, to, type, changes, spared) {
+    const values = changes.map(({ field, sent, correct }) => zh`${field} 是“${sent}”而非“${correct}”`);
+    const others = spared.length === 0 ? '' : zh`，发给 ${nodeList(spared)} 的却是真实的值`;
+    return zh`${node} 对 ${nodeList(to)} 撒谎：${type} 中的 ${values.join('，')}${others}。`;
+  },
+  invented: (node, to, type) => zh`${node} 向 ${nodeList(to)} 发送了 ${type}，而正常的节点不会发送这条消息。`,
+  withheld: (node, to, type) => zh`${node} 故意不向 ${nodeList(to)} 发送 ${type}。`,
+});

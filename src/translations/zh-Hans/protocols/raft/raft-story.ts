@@ -1,0 +1,129 @@
+import { translate } from '#model/translation.ts';
+import type { Configuration } from '#protocols/raft/node/state.ts';
+import type { Described, raftStoryStrings } from '#protocols/raft/strings/en-story.ts';
+import { commandText, nodeList } from '#translations/zh-Hans/zh-phrases.ts';
+import { list, zh } from '#translations/zh-Hans/zh-text.ts';
+
+const entries = (from: number, to: number): string =>
+  from >= to ? `条目 ${to}` : `条目 ${from}${to === from + 1 ? '、' : '–'}${to}`;
+
+const members = ({ voters, old }: Configuration): string =>
+  old === null ? `成员配置（${list(voters)}）` : `联合配置（${list(old)} → ${list(voters)}）`;
+
+function content({ entry, command }: Described): string {
+  if (entry.kind === 'command') return command === null ? `任期 ${entry.term} 的条目` : commandText(command);
+  if (entry.kind === 'config') return members(entry.config);
+  return entry.kind === 'register' ? zh`${entry.client} 的会话` : 'no-op';
+}
+
+const range = (from: number, to: number, last: Described | null): string =>
+  `${entries(from, to)}${from >= to && last?.command != null ? `（${content(last)}）` : ''}`;
+
+const inVain = (isHopeless: boolean): string => (isHopeless ? '，但连不上多数派' : '');
+
+const CAUSES = { timeout: '超时', 'pre-vote': '得到了足够的支持', transfer: '收到接任通知' };
+
+export const table = translate<typeof raftStoryStrings>('raftStory', {
+  names: {
+    preVote: 'PreVote',
+    preVoteReply: 'PreVote 响应',
+    requestVote: 'RequestVote',
+    vote: '投票',
+    counting: '计票',
+    elected: '选出 Leader',
+    lost: '落选',
+    stepDown: '退位',
+    redirect: '重定向',
+    append: 'AppendEntries',
+    appendReply: 'AppendEntries 响应',
+    catchUp: '追赶',
+    check: '一致性检查',
+    repair: '日志修复',
+    commit: '提交',
+    commitRule: '提交规则',
+    apply: '应用',
+    read: '读取',
+    readConfirmed: '读取已确认',
+    snapshot: 'InstallSnapshot',
+    transfer: 'Leader 转移',
+  },
+  term: (term) => `任期 ${term}`,
+  leader: 'Leader',
+
+  asksForPreVotes: (nodes, isHopeless) =>
+    zh`${nodeList(nodes)} 超时，询问其他节点是否愿意投票给自己${inVain(isHopeless)}。`,
+  whyPreVote: '只有多数派愿意投票，节点才会增大任期，所以无法当选的节点不会干扰 Leader。',
+  wouldVote: (nodes, candidate) => zh`${nodeList(nodes)} 愿意投票给 ${candidate}。`,
+  wouldNotVote: (nodes, candidate, why) =>
+    zh`${nodeList(nodes)} 不愿投票给 ${candidate}，因为${why === 'log-behind' ? zh`${candidate} 的日志不够新` : 'Leader 可能还在运行'}。`,
+  asksForVotes: (nodes, term, cause, isHopeless) =>
+    zh`${nodeList(nodes)} ${CAUSES[cause]}，成为任期 ${term} 的 Candidate 并开始拉票${inVain(isHopeless)}。`,
+  asksInVain: (nodes) => zh`${nodeList(nodes)} 超时后开始拉票，但连不上多数派。`,
+  votes: (nodes, candidate, term) => zh`${nodeList(nodes)} 在任期 ${term} 投票给 ${candidate}。`,
+  whyVotes: '每个节点在一个任期内只投一票，而且只投给日志至少和自己一样新的 Candidate。',
+  alreadyVoted: (nodes, candidate, term, votedFor) =>
+    zh`${nodeList(nodes)} 在任期 ${term} 已经投票给 ${votedFor ?? '自己'}，所以拒绝了 ${candidate}。`,
+  logBehind: (nodes, candidate) => zh`${candidate} 的日志不够新，${nodeList(nodes)} 拒绝投票给它。`,
+  whyLogBehind: (candidate, index, term) =>
+    index === 0
+      ? zh`${candidate} 的日志是空的。`
+      : zh`${candidate} 的日志止于任期 ${term} 的条目 ${index}。比较日志时，先看谁的末尾任期高；任期相同，再看谁的日志长。`,
+  ignoresCandidate: (nodes, candidate) =>
+    zh`Leader 可能还在运行，所以 ${nodeList(nodes)} 忽略了 ${candidate} 的投票请求。`,
+  hasVotes: (node, have, need) => zh`${node} 需要 ${need} 票，目前有 ${have} 票。`,
+  wins: (node, votes, term, hasNoOp) =>
+    zh`${node} ${votes.length > 1 ? `以 ${votes.length} 票` : '凭自己的一票'}当选任期 ${term} 的 Leader${hasNoOp ? '，并追加一条 no-op' : ''}。`,
+  whyNoOp: 'no-op 是空条目。提交它时，之前的 Leader 留下的条目也会一并提交。',
+  loses: (node, term, refused) => zh`${nodeList(refused)} 拒绝投票，${node} 无法在任期 ${term} 当选。`,
+  hearsOfTerm: (node, term, from) => zh`${node} 从 ${from} 得知任期已增大到 ${term}，于是退位。`,
+  dropsEntries: (node, term, from, to) =>
+    zh`${node} 得知任期已增大到 ${term}，于是退位，并丢弃自己的${entries(from, to)}。`,
+  lacksQuorum: (node) => zh`${node} 太久没有收到多数派的消息，于是退位。`,
+  wasRemoved: (node) => zh`${node} 不再是成员，于是退位。`,
+  redirects: (node, client, leader) =>
+    leader === null
+      ? zh`${node} 告诉 ${client}，自己不知道谁是 Leader。`
+      : zh`${node} 不是 Leader，于是把 ${client} 重定向到 ${leader}。`,
+
+  appends: (node, described, hasFollowers) =>
+    zh`${node} 把 ${content(described)} 追加到日志，记为条目 ${described.entry.index}${hasFollowers ? '，并发给各 Follower' : ''}。`,
+  stores: (nodes, leader, from, to, last) => zh`${nodeList(nodes)} 保存了 ${leader} 发来的${range(from, to, last)}。`,
+  lacks: (nodes, leader, index) => zh`${nodeList(nodes)} 缺少条目 ${index}，${leader} 只好从日志中更早的位置开始发送。`,
+  differs: (nodes, leader, index) =>
+    zh`双方的日志在条目 ${index} 处不一致，${nodeList(nodes)} 拒绝了 ${leader} 的 AppendEntries。`,
+  replaces: (nodes, leader, from, to, lost, kept) =>
+    from === to && lost?.command != null && kept !== null
+      ? zh`${nodeList(nodes)} 用 ${kept.command === null ? content(kept) : zh`${leader} 的 ${content(kept)}`} 覆盖了条目 ${from} 中的 ${content(lost)}。`
+      : zh`${nodeList(nodes)} 的${entries(from, to)} 与 ${leader} 的日志不一致，因此被删除。`,
+  whyReplaces: (ownTerm, term) =>
+    zh`原条目来自任期 ${ownTerm}，Leader 的条目来自任期 ${term}。Follower 总是以 Leader 的日志为准。`,
+  commits: (node, holders, from, to, last, clients) =>
+    zh`${nodeList(holders)} 已保存${range(to, to, last)}，于是 ${node} 提交${from < to ? entries(from, to) : '该条目'}${clients.length === 0 ? '' : zh`，并回复 ${nodeList(clients)}`}。`,
+  waitsForOwnTerm: (node, index, last, term) =>
+    zh`多数派已保存${range(index, index, last)}，但它来自任期 ${term}，所以 ${node} 还不能提交。`,
+  whyWaits: 'Leader 只对本任期的条目统计副本数，更早的条目随它们一并提交。',
+  commitsOldTerm: (node, index, term) =>
+    zh`条目 ${index} 来自任期 ${term}，但由于规则已关闭，${node} 仅凭副本数就提交了它。`,
+  applies: (nodes, from, to) => zh`${nodeList(nodes)} 得知${entries(from, to)} 已提交。`,
+  sendsSnapshot: (node, to, index) => zh`${node} 已丢弃 ${to} 需要的条目，所以改发截至条目 ${index} 的快照。`,
+  installsSnapshot: (nodes, from, index) =>
+    zh`${nodeList(nodes)} 安装 ${from} 的快照，其中涵盖截至条目 ${index} 的日志。`,
+
+  checksLeadership: (node) => zh`处理读请求之前，${node} 先向 Follower 确认自己是否仍是 Leader。`,
+  leadershipConfirmed: (node) => zh`多数派确认 ${node} 仍是 Leader，它可以处理读请求了。`,
+  readsByLease: (node) => zh`按 ${node} 自己的时钟，租约仍然有效，所以它不经确认就处理了读请求。`,
+  readsLocally: (node, client) => zh`${node} 没有询问其他节点，直接用本地状态处理 ${client} 的读请求。`,
+  beginsTransfer: (node, to) => zh`${node} 停止接受写入，开始把 Leader 身份转移给 ${to}。`,
+
+  chapters: {
+    beforeCrash: '集群选出 Leader，并提交一次写入。',
+    crash: 'Leader 崩溃。',
+    newLeader: '旧 Leader 不在，新 Leader 照常接受写入。',
+    rejoin: '旧 Leader 回归。',
+    a: '(a) n1 是任期 2 的 Leader。出现网络分区，它的条目 x = 2 只复制到了 n2。',
+    b: '(b) n1 崩溃。n5 在任期 3 当选，但还没来得及复制条目 x = 3 就被隔离了。',
+    c: '(c) n5 崩溃。n1 在任期 4 当选，把 x = 2 复制到了多数派，但还没来得及复制 x = 4 就被隔离了。',
+    d: '(d) n1 崩溃。n5 仍能当选，并覆盖了 x = 2，尽管多数派已经保存过它。',
+    e: '(e) 安全的结局（论文中以 n1 为例）：Leader 在崩溃之前复制了本任期的条目。',
+  },
+});

@@ -1,0 +1,22 @@
+import { translate } from '#model/translation.ts';
+import type { raftStrings } from '#protocols/raft/strings/en.ts';
+import { chineseOptions } from './zh-options.ts';
+import { raftChinese } from './zh-raft.ts';
+import { chineseScenarios } from './zh-scenarios.ts';
+
+export const table = translate<typeof raftStrings>('raft', {
+  ...raftChinese,
+  promise: '所有节点执行同一份日志。只要多数派的磁盘完好，已提交的条目就不会丢失。',
+  survives: [
+    '崩溃、重启和断电，前提是多数派节点能恢复运行，而且磁盘数据完好',
+    '消息丢失、重复、延迟或乱序',
+    '网络分区：有多数派的一侧继续工作，另一侧等待',
+  ],
+  fails: [
+    '没有多数派：在多数派恢复之前，什么都无法提交',
+    '节点重启时磁盘已清空或只有旧数据：已提交的条目可能丢失，而且现任 Leader 不会重发该节点确认过的条目',
+    '各节点启动时的成员配置不同，或者节点发送虚假消息',
+  ],
+  rules: chineseOptions.rules,
+  scenarios: chineseScenarios,
+});

@@ -1,0 +1,45 @@
+import { translate } from '#model/translation.ts';
+import { zxidText } from '#protocols/zab/node/zxid.ts';
+import type { zabStrings } from '#protocols/zab/strings/en.ts';
+import { asTyped } from '#translations/texts.ts';
+import { clientChinese } from '#translations/zh-Hans/protocols/shared/client/zh-client.ts';
+import { chineseNotes } from './zh-notes.ts';
+import { chineseProperties } from './zh-properties.ts';
+import { chineseRules, chineseScenarios, chineseSettings } from './zh-texts.ts';
+import { chineseView } from './zh-view.ts';
+
+export const table = translate<typeof zabStrings>('zab', {
+  name: 'ZAB',
+  epoch: 'epoch',
+  epochText: String,
+  slotText: zxidText,
+  promise: '与 ZooKeeper 一样，每个 epoch 由一个 Leader 按顺序广播修改。只要多数派的磁盘完好，已提交的修改就不会丢失。',
+  survives: [
+    '崩溃、重启和断电，只要多数派节点能带着完好的磁盘重启',
+    '连接断开、链路变慢和网络分区：多数派一侧继续工作',
+    'Leader 崩溃时还有未提交的提案：下一任 Leader 要么在所有节点上提交这些提案，要么在所有节点上删除',
+  ],
+  fails: [
+    '没有多数派：在多数派恢复之前，什么都无法提交',
+    '普通读取可能读到旧值：除非客户端先调用 sync()，否则节点直接读取本地状态',
+    '磁盘丢失已刷盘的写入，或者节点发送虚假消息',
+  ],
+  rules: chineseRules,
+  properties: chineseProperties,
+  notes: chineseNotes,
+  scenarios: chineseScenarios,
+  settings: chineseSettings,
+  values: { ...asTyped('local', 'sync', 'silence', 'reset'), ticks: '个 tick', sessions: '个', txns: '个事务' },
+  timers: {
+    finalize: 'finalizeWait',
+    notify: '重发选票',
+    connect: '重连',
+    init: 'initLimit',
+    read: 'syncLimit',
+    tick: '半个 tick',
+    sync: '刷盘',
+    snapshot: '复制快照',
+  },
+  client: clientChinese,
+  view: chineseView,
+});

@@ -1,0 +1,42 @@
+import type { worksheetStrings } from '#ui/pages/course/worksheet/strings/en.ts';
+import { translate } from '#model/translation.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
+
+export const table = translate<typeof worksheetStrings>('worksheet', {
+  button: '练习单…',
+  title: '练习单',
+  text: '每道题单独占一页，答案另起页附在后面。',
+  close: '返回',
+  lessons: '课程',
+  all: '全部课程',
+  core: '速成课程',
+  part: (title) => `${title}：全部课程`,
+  pages: '打印内容',
+  contents: { both: '题目和答案', questions: '仅题目', answers: '仅答案' },
+  print: '打印',
+  markdown: '保存为 Markdown',
+  working: '正在准备…',
+  count: (pages) => zh`${pages} 页`,
+  failed: (why) => `无法生成练习单（${why}）。请检查网络连接，返回后重试。`,
+  lesson: (number, title) => zh`第 ${number} 课：${title}`,
+  exercise: '练习',
+  answer: (title) => `答案 · ${title}`,
+  name: '姓名：',
+  option: (index, text) => `(${String.fromCharCode(97 + index)}) ${text}`,
+  reason: '你的理由：',
+  steps: '你的步骤：',
+  reasonAndSteps: '你的理由和步骤：',
+  open: '到 Consensus Lab 中试一试：',
+  openWithoutCode: '到 Consensus Lab 中试一试（网址太长，无法生成二维码）：',
+  code: '网址的二维码',
+  pictures: {
+    stage: '运行暂停时的集群状态',
+    both: '答案揭晓那一刻的集群和时间线',
+    placed: '两种方案下各节点保存的键',
+    moved: '变更之后的同一批节点。没有迁移的键以浅色显示。',
+  },
+  moved: (scheme, share) => zh`${scheme}：迁移了 ${share} 的键`,
+  logs: (title, epoch) => zh`${title}，按索引排列${epoch === null ? '' : zh`，粗体为${epoch}`}。`,
+  edges: '实心：节点知道该条目已提交。虚线框：已保存。点线框加阴影：尚未落盘。“…”：已并入快照。',
+  marks: '✓：节点知道该条目已提交。◌：尚未落盘。“…”：已并入快照。',
+});

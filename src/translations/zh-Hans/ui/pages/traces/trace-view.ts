@@ -1,0 +1,88 @@
+import { formatNumber } from '#base/english.ts';
+import { translate } from '#model/translation.ts';
+import { list, zh } from '#translations/zh-Hans/zh-text.ts';
+import type { traceViewStrings } from '#ui/pages/traces/strings/en.ts';
+
+export const table = translate<typeof traceViewStrings>('traceView', {
+  text: '在时间线上查看节点日志，或 etcd-raft、Apalache、Quint 和 TLC 的轨迹。',
+  open: '打开文件',
+  openFolder: '打开文件夹',
+  assumptions: '日志解析说明',
+  formats: {
+    shiviz: '带向量时钟的日志',
+    log: '节点日志',
+    'etcd-raft': 'etcd-raft 轨迹',
+    itf: '状态轨迹（ITF）',
+    tlc: 'TLC 轨迹',
+  },
+  paste: '粘贴文本',
+  entry: {
+    label: '粘贴日志或轨迹',
+    submit: '显示时间线',
+    choose: '选择文件…',
+    drop: '或把文件、文件夹拖到本页任意位置',
+    pasted: '粘贴的文本',
+    formats:
+      '支持节点日志（单个文件，或每个节点一个文件）、带向量时钟的日志（ShiViz、GoVector）、etcd-raft 轨迹、Apalache 或 Quint 的 ITF 轨迹，以及 TLC 的错误轨迹。所有数据都只留在浏览器中。',
+    samplesTitle: '或者试试示例',
+    samples: {
+      serverLog: { title: '三个节点的日志', text: '一次故障切换，采用 docker compose logs 的格式。' },
+      vectorClocks: { title: '带向量时钟的日志', text: '一次写入的复制过程。从时钟可以看出哪些事件是消息。' },
+    },
+  },
+  reading: '正在读取文件…',
+  size: (events, lanes, arrows) =>
+    zh`${formatNumber(lanes)} 条泳道，${formatNumber(events)} 个事件${arrows === 0 ? '' : zh`，${formatNumber(arrows)} 个箭头`}`,
+  loop: (state) => zh`最后一个状态之后，轨迹回到状态 ${state}，无限循环。`,
+  execution: '执行',
+  unnamed: (number) => zh`第 ${number} 次`,
+  search: '搜索关键词或“字段:值”，所有条件都必须匹配。',
+  searchHint: '搜索',
+  found: (count, of) => `${formatNumber(count)}/${formatNumber(of)}`,
+  nextFound: '下一个匹配项（N）',
+  previousFound: '上一个匹配项（Shift+N）',
+  collapse: '折叠本地事件',
+  zoomIn: '放大（+）',
+  zoomOut: '缩小（-）',
+  fit: '显示全部（F）',
+  expression: '表达式',
+  picture: (events, lanes) =>
+    zh`时空图，共 ${formatNumber(events)} 个事件，泳道有 ${list(lanes.slice(0, 12))}${lanes.length > 12 ? '等' : ''}。`,
+  walk: '事件',
+  keys: '用方向键在事件之间移动，按 [ 和 ] 跳到当前事件的原因或后果。按 + 或 - 缩放，按 F 显示全部，按 C 折叠本地事件，按 / 搜索。',
+  nothing: '未选中事件',
+  details: {
+    title: '详情',
+    none: '选中一个事件，查看文件中关于它的全部记录。',
+    at: (lane, place, line) => zh`${lane}，第 ${place} 步${line > 0 ? zh`，第 ${line} 行` : ''}`,
+    run: (count, lane) => zh`${lane} 上的 ${formatNumber(count)} 个本地事件`,
+    apart: '展开这些事件',
+    heardFrom: '发送方',
+    heardBy: '接收方',
+    shows: (lane, title) => `${lane}：${title}`,
+  },
+  state: { title: (at) => zh`状态 ${at}`, was: (text) => zh`原为 ${text}`, new: '新增', gone: '已移除' },
+  lacks: {
+    title: '这段轨迹无法展示的内容',
+    replay: '实验室没有生成这段轨迹的代码，所以无法重放或修改。',
+    laws: '不检查任何性质，也不解释事件。',
+    time: '轨迹只记录了事件的顺序，没有记录时间，所以图中的距离没有意义。',
+    states: '轨迹没有记录节点在内存中和磁盘上的状态。',
+    losses: '未送达的消息不会显示。',
+    messages: '轨迹没有记录节点之间的消息，所以没有箭头。',
+    faults: '崩溃、暂停和网络分区只有写进了日志才会显示。',
+  },
+  form: {
+    title: '日志格式',
+    text: '用正则表达式匹配每个事件，其中必须有命名分组“event”和“host”。如果“clock”分组匹配到向量时钟，就会画出箭头；“time”分组决定顺序。其他命名分组都会成为字段。',
+    known: '预设',
+    own: '自定义',
+    lines: '匹配事件的表达式',
+    executions: '各次执行之间的分隔符',
+    executionsHint: '只有一次执行时留空。分组“trace”用来给每次执行命名。',
+    read: '读取日志',
+    reading: '正在读取…',
+    unguarded: '这里无法使用 Web Worker，如果表达式匹配太慢，页面可能一直卡住，只能关掉页面。',
+    cancel: '取消',
+  },
+});

@@ -1,0 +1,34 @@
+import type { Millis } from '#model/protocol.ts';
+import { translate } from '#model/translation.ts';
+import { nodeList } from '#translations/zh-Hans/zh-phrases.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
+import type { narrationStrings } from '#ui/root/narration/strings/en.ts';
+
+const time = (millis: Millis): string => (millis < 10_000 ? `${millis} ms` : `${(millis / 1_000).toFixed(1)} s`);
+
+export const table = translate<typeof narrationStrings>('narration', {
+  narration: '解说',
+  start: '开始',
+  beginning: '运行开始。',
+  noRound: '目前还没有完成任何一轮。',
+  invitation: '点击“下一轮”往下看，或点击一个节点让它崩溃。',
+  place: (round, at) => zh`第 ${round} 轮 · ${time(at)}`,
+  why: '为什么？',
+  backToStory: '回到故事',
+  sharedRun: '分享的运行',
+  sharedChange: (what, at) => zh`${time(at)} 时，${what.replace(/。.*$/, '')}`,
+  sharedChanges: (changes, earlier) =>
+    zh`${earlier === 0 ? '' : zh`此前还有 ${earlier} 次操作；`}${changes.join('；')}。`,
+  planLine: (line) => `“${line}”`,
+  down: (nodes) => zh`${nodeList(nodes)} 已宕机。`,
+  paused: (nodes) => zh`${nodeList(nodes)} 已暂停。`,
+  cut: '部分链路已切断，或链路上的消息被扣留。',
+  restart: (nodes) => zh`重启 ${nodeList(nodes)}`,
+  resume: (nodes) => zh`让 ${nodeList(nodes)} 继续`,
+  heal: '恢复网络',
+  strip: '轮次',
+  position: (number, name) => zh`第 ${number} 轮：${name}`,
+  steps: '步骤',
+  step: (step, of, name) => zh`第 ${step}/${of} 步${name === '' ? '' : `：${name}`}`,
+  stepNames: { start: '开始', question: '问题', task: '轮到你了', end: '小结' },
+});

@@ -1,0 +1,30 @@
+import { translate } from '#model/translation.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
+import type { pictureStrings } from '#ui/run/pictures/strings/en.ts';
+
+export const table = translate<typeof pictureStrings>('picture', {
+  title: '保存图片',
+  text: '把此刻保存为图片，或把一段运行保存为动画。',
+  preview: '图片预览',
+  parts: { label: '内容', options: { both: '集群和时间线', stage: '集群', timeline: '时间线' } },
+  format: { label: '格式', options: { png: 'PNG', svg: 'SVG', gif: 'GIF 动画' } },
+  theme: { label: '配色', options: { light: '浅色', dark: '深色' } },
+  from: '起点（ms）',
+  to: '终点（ms）',
+  seconds: '时长（s）',
+  markers: '在时间线上添加标记（按 M），即可自动填入起止时间。',
+  wrongRange: (end) => zh`目前只运行到 ${end} ms。请输入 0 到 ${end} ms 之间的两个时刻，较早的在前。`,
+  wrongSeconds: (least, most) => zh`时长必须在 ${least} 到 ${most} 秒之间。`,
+  caption: '说明文字',
+  logs: '包含各节点的日志',
+  logsKey: (title, epoch) => zh`${title}：每个条目上写着 ${epoch ?? 'ID'} 和命令，实心的条目已提交。`,
+  linked: '添加二维码，扫码可回到此刻',
+  openRun: '扫码在 Consensus Lab 中打开本次运行。',
+  linkTooLong: '本次运行的链接太长，无法放进图片。请改用“分享”发送。',
+  save: '保存',
+  cancel: '取消',
+  working: '正在绘制…',
+  cancelled: '已取消，没有保存任何内容。',
+  saved: (name, size) => zh`已保存 ${name}（${size}）。`,
+  failed: (why) => zh`无法生成图片（${why}）。本次运行不受影响，请刷新页面后重试。`,
+});

@@ -1,0 +1,27 @@
+/** Phrases that all protocols share, so that nodes and values are written the same way. */
+import type { NodeId } from '#model/protocol.ts';
+import { assignmentsIn, inOrder, keyReadBy } from '#model/strings/en-phrases.ts';
+import { joinList, zh } from './zh-text.ts';
+
+export { commandText, keyReadBy } from '#model/strings/en-phrases.ts';
+
+/** 'n1、n2、n3' or 'n1、n2 或 n3', in order and without repeats. */
+export function nodeList(nodes: readonly NodeId[], conjunction: 'and' | 'or' = 'and'): string {
+  return conjunction === 'or' ? joinList(inOrder(nodes), '或') : inOrder(nodes).join('、');
+}
+
+/** '自己和 n2、n3', if `self` is among the nodes. */
+export function withSelf(nodes: readonly NodeId[], self: NodeId): string {
+  const others = nodeList(nodes.filter((node) => node !== self));
+  if (!nodes.includes(self)) return others;
+  return others === '' ? '自己' : zh`自己和 ${others}`;
+}
+
+/** A command as a noun: '写请求 x = 1', '对 x 的读请求' or '请求“cas x 1 2”'. */
+export function requestText(command: string): string {
+  const key = keyReadBy(command);
+  if (key !== null) return zh`对 ${key} 的读请求`;
+  const assignments = assignmentsIn(command);
+  if (assignments === null) return `请求“${command}”`;
+  return assignments.length === 1 ? zh`写请求 ${assignments[0]}` : `事务（${assignments.join('，')}）`;
+}
