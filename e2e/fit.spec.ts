@@ -1,8 +1,8 @@
 // Tests that the run screen of every subject fits in three windows without scrolling, and is accessible.
-import type { Locator } from '@playwright/test';
 import { plugins } from '#protocols/index.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { defaultRunOf } from './default-runs.ts';
+import { hiddenPixels } from './hidden-pixels.ts';
 import { expect, test, type Lab } from './lab.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -15,14 +15,6 @@ const SIZES = [
 
 /** Several subjects share one load of the page. */
 const SUBJECTS_PER_TEST = 2;
-
-/** How many pixels of an element are scrolled out of sight or outside the window. */
-const hiddenPixels = (element: Locator): Promise<number> =>
-  element.evaluate((it) => {
-    const { right, bottom } = it.getBoundingClientRect();
-    const hidden = [it.scrollHeight - it.clientHeight, it.scrollWidth - it.clientWidth];
-    return Math.floor(Math.max(...hidden, right - window.innerWidth, bottom - window.innerHeight));
-  });
 
 async function expectToFit(lab: Lab, when: string): Promise<void> {
   const parts = {

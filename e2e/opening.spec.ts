@@ -156,7 +156,7 @@ test.describe('with reduced motion', () => {
   test('with Tab and Enter, the focus is always on the next button to press', async ({ page, visit }) => {
     await visit();
     await expect(question(page)).toBeVisible();
-    for (const _stop of ['raft', 'paxos', 'zab', 'two-phase', 'ring', 'search', 'skip', 'n1'])
+    for (const _stop of ['raft', 'paxos', 'zab', 'two-phase', 'ring', 'search', 'language', 'skip', 'n1'])
       await page.keyboard.press('Tab');
     await expect(server(page, 'n1')).toBeFocused();
     await page.keyboard.press('Enter');

@@ -42,6 +42,9 @@ export function findOthers(): readonly Found[] {
   ];
 }
 
+/** The page follows the browser's language, which follows the environment. */
+const IN_ENGLISH = { ...process.env, LANGUAGE: 'en_US', LC_ALL: 'C.UTF-8' };
+
 function onPath(...names: readonly string[]): string | null {
   const folders = (process.env['PATH'] ?? '').split(delimiter);
   return names.flatMap((name) => folders.map((folder) => join(folder, name))).find(existsSync) ?? null;
@@ -67,7 +70,10 @@ async function ends(program: ChildProcess): Promise<void> {
 async function launchFirefox(path: string): Promise<OtherBrowser> {
   const profile = mkdtempSync(join(tmpdir(), 'lab-firefox-'));
   writeFileSync(join(profile, 'user.js'), 'user_pref("marionette.port", 0);\n');
-  const program = spawn(path, ['--headless', '--marionette', '--no-remote', '--profile', profile], { stdio: 'ignore' });
+  const program = spawn(path, ['--headless', '--marionette', '--no-remote', '--profile', profile], {
+    stdio: 'ignore',
+    env: IN_ENGLISH,
+  });
   const chosen = join(profile, 'MarionetteActivePort');
   const port = await appears(program, () => (existsSync(chosen) && Number(readFileSync(chosen, 'utf8'))) || null);
   const marionette = new Marionette(connect(port, '127.0.0.1'));
@@ -149,7 +155,7 @@ async function launchWebKit(path: string, virtual: string | null): Promise<Other
   const port = await freePort();
   const program = spawn(path, [`--port=${port}`], {
     stdio: 'ignore',
-    env: { ...process.env, DISPLAY: String(display) },
+    env: { ...IN_ENGLISH, DISPLAY: String(display) },
   });
   const ask = async (way: string, body: object | null, method = 'POST'): Promise<unknown> => {
     const answer = await fetch(`http://127.0.0.1:${port}/session${way}`, {

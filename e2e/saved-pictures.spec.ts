@@ -2,8 +2,10 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import jsQR from 'jsqr';
+import { CHINESE } from '#translations/zh-Hans/zh-text.ts';
 import { findings } from './axe.ts';
-import { expect, test } from './lab.ts';
+import { expect, linkTo, test } from './lab.ts';
+import { hasChineseFont, NO_CHINESE_FONT } from './text-problems.ts';
 
 const CAPTION = '</text><b>n1 & "n2"</b> 领导者';
 
@@ -88,6 +90,49 @@ test('by keyboard: SVG, PNG and GIF show the run, its caption and its link', asy
   }, gif.toString('base64'));
   expect(frames).toBe(18);
   await lab.rests(70);
+});
+
+test('a Chinese picture names its language, and wraps a caption without spaces to fit', async ({ lab, page }) => {
+  test.skip(!(await hasChineseFont(page)), NO_CHINESE_FONT);
+  const caption = '少数派联系不上多数节点，所以无法提交任何日志条目。'.repeat(5);
+  await lab.prefer({ language: CHINESE });
+  await lab.open(await linkTo({ plan: '200ms partition n1,n2 | n3,n4,n5', length: 70 }));
+  await lab.rests(70);
+  await page.getByRole('button', { name: '更多', exact: true }).click();
+  await page.getByRole('menuitem', { name: /^分享/ }).click();
+  await page.getByRole('button', { name: /^保存图片/ }).click();
+  const dialog = page.getByRole('dialog', { name: '保存图片' });
+  await dialog.getByLabel('说明文字').fill(caption);
+  await dialog.getByLabel('格式').selectOption('svg');
+  await dialog.getByLabel('包含各节点的日志').check();
+  const svg = await saved(page, () => dialog.getByRole('button', { name: '保存', exact: true }).click());
+
+  const viewer = await page.context().newPage();
+  await viewer.goto(`data:image/svg+xml;base64,${svg.toString('base64')}`);
+  const { language, lines, outside } = await viewer.evaluate(async () => {
+    await document.fonts.ready;
+    const picture = document.documentElement;
+    const link = picture.querySelector('a')!;
+    const captionLines = [...link.parentElement!.querySelectorAll(':scope > text')];
+    const { left, right } = picture.getBoundingClientRect();
+    const qrCodeLeft = link.nextElementSibling!.getBoundingClientRect().left;
+    return {
+      language: picture.getAttribute('xml:lang'),
+      lines: captionLines.map(({ textContent }) => textContent),
+      outside: [...picture.querySelectorAll('text')]
+        .filter((text) => {
+          const box = text.getBoundingClientRect();
+          return box.left < left || box.right > (captionLines.includes(text) ? qrCodeLeft : right);
+        })
+        .map(({ textContent }) => textContent),
+    };
+  });
+  expect(language).toBe('zh-Hans');
+  expect(String(svg)).toContain('实心的条目已提交');
+  expect(lines.length).toBeGreaterThan(1);
+  expect(lines.join('')).toBe(caption);
+  expect(lines.filter((line) => /^[，。]/.test(line))).toEqual([]);
+  expect(outside).toEqual([]);
 });
 
 test.describe('on a phone, with reduced motion', () => {

@@ -130,3 +130,23 @@ test('the address of a folded page of the manual opens its section', async ({ pa
   await page.goto('./#/docs/maelstrom');
   await expect(page.getByRole('heading', { name: "The lab's servers in Maelstrom" })).toBeFocused();
 });
+
+test('the Chinese search answers a question, and only it downloads the Chinese vocabulary', async ({ lab, page }) => {
+  const scripts: Promise<string>[] = [];
+  page.on('response', (response) => response.url().endsWith('.js') && void scripts.push(response.text()));
+  const hasVocabulary = async () => (await Promise.all(scripts)).some((script) => script.includes('二阶段提交'));
+  await lab.open('#/tools');
+  await lab.press('Control+k');
+  await ask(lab, '2PC', 'subject:two-phase');
+  expect(await hasVocabulary()).toBe(false);
+  await lab.press('Escape');
+
+  await page.getByRole('button', { name: '中文', exact: true }).click();
+  await page.getByRole('button', { name: '搜索' }).click();
+  await page.getByRole('combobox', { name: '搜索' }).fill('切换语言');
+  await expect(page.getByRole('listbox')).toHaveAttribute('aria-busy', 'false');
+  await expect(page.getByRole('option').first()).toHaveAttribute('data-result-id', 'docs:zh-Hans#切换语言');
+  expect(await hasVocabulary()).toBe(true);
+  await lab.press('Enter');
+  await expect(page.getByRole('heading', { name: '切换语言' })).toBeInViewport();
+});

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { plugins } from '#protocols/index.ts';
 import { expect, linkTo, test, type Lab } from './lab.ts';
+import { showRun } from './show-run.ts';
 import { labelProblems, sidesOn } from './stage-labels.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -14,20 +15,6 @@ const SIZES = [
 const ROUNDS = 4;
 
 const subjects = await Promise.all(plugins.map(async ({ name, load }) => ({ name, ...(await load()).scenarios[0]! })));
-
-/** Opens a run without loading the page again. */
-async function show({ page }: Lab, fragment: string): Promise<void> {
-  const first = await page.evaluateHandle(() => window.lab.store.getState().branch.moments[0]);
-  await page.evaluate((hash) => void (location.hash = hash), fragment);
-  await page.waitForFunction((old) => window.lab.store.getState().branch.moments[0] !== old, first);
-  // A scenario without a guide starts to play.
-  await page.evaluate(async () => {
-    await window.lab.screen.queue(async () => {});
-    window.lab.pause();
-    window.lab.seek(0);
-  });
-  await expect(page.locator('html:not([data-loading]) main svg[role=group]')).toBeVisible();
-}
 
 /** A failure does not end the test, so that one run reports every subject. */
 async function expectClearStage(lab: Lab, when: string): Promise<void> {
@@ -57,7 +44,7 @@ for (const size of SIZES) {
     await page.setViewportSize(size);
     await lab.openRun({ length: 1, open: 'none' });
     for (const { name, id, scenario } of subjects) {
-      await show(lab, `#/${name}/${id}`);
+      await showRun(page, `#/${name}/${id}`);
       for (let round = 1; round <= ROUNDS; round++) {
         await lab.goOn();
         await expectClearStage(lab, `${name}, round ${round}`);
@@ -84,7 +71,7 @@ test('nine servers fit in three groups, and equal messages share a label', async
   await lab.settles();
   for (const size of SIZES) {
     await page.setViewportSize(size);
-    await show(lab, await linkTo({ servers, clients: ['c1', 'c2'], seed: size.width, length: 1, open: 'none' }));
+    await showRun(page, await linkTo({ servers, clients: ['c1', 'c2'], seed: size.width, length: 1, open: 'none' }));
     await lab.goOn();
     const [messages, labels] = [await lab.message('').count(), await page.locator('[data-label]').count()];
     expect(messages).toBeGreaterThan(6);

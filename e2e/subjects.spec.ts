@@ -197,9 +197,12 @@ test.describe('on a phone', () => {
     contextOptions: { reducedMotion: 'reduce' },
   });
 
-  test('the bar has the logo, the search and one menu, and no page scrolls sideways', async ({ lab, page }) => {
+  test('the bar has the logo, the search, the language switch and one menu, and no page scrolls sideways', async ({
+    lab,
+    page,
+  }) => {
     await lab.open('#/');
-    await expect(lab.site.locator('a, button')).toHaveText(['Consensus Lab', /^Search/, '']);
+    await expect(lab.site.locator('a, button')).toHaveText(['Consensus Lab', /^Search/, '中文', '']);
     expect(await findings(lab)).toEqual([]);
     await lab.goTo('Docs');
     for (const path of new Set([...PAGES, ...subjects.map(({ name }) => name)])) {
