@@ -1,6 +1,6 @@
 /** The text equivalent of the chart, with one row per operation in call order. */
 import { useEffect, useId, useRef, type KeyboardEvent } from 'react';
-import { VList, type VListHandle } from 'virtua';
+import { RowList, type RowListHandle } from '#ui/shared/page/RowList.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { textOf, type ChartBar, type ChartModel } from './chart/chart-model.ts';
 import styles from './histories.module.css';
@@ -18,14 +18,14 @@ interface ListProps {
 
 export function OperationList({ model, found, selected, choose }: ListProps) {
   const strings = useStrings(historyStrings);
-  const list = useRef<VListHandle>(null);
+  const list = useRef<RowListHandle>(null);
   const id = useId();
   const bars = found === null ? model.bars : model.bars.filter(({ id }) => found.has(id));
   const place = bars.findIndex(({ id }) => id === selected);
   // Centre an operation that was selected outside the list, so that its neighbours are visible too.
   const stepped = useRef(false);
   useEffect(() => {
-    if (place >= 0) list.current?.scrollToIndex(place, { align: stepped.current ? 'nearest' : 'center' });
+    if (place >= 0) list.current?.reveal(place, stepped.current ? 'nearest' : 'center');
     stepped.current = false;
   }, [place]);
   const move = (event: KeyboardEvent): void => {
@@ -38,10 +38,10 @@ export function OperationList({ model, found, selected, choose }: ListProps) {
     choose(bars[Math.max(0, Math.min(bars.length - 1, place < 0 ? 0 : place + step))]!.id);
   };
   return (
-    <VList
+    <RowList
       ref={list}
       className={styles.list}
-      itemSize={ROW_HEIGHT}
+      rowHeight={ROW_HEIGHT}
       data={bars}
       role="listbox"
       tabIndex={0}
@@ -62,7 +62,7 @@ export function OperationList({ model, found, selected, choose }: ListProps) {
           choose={choose}
         />
       )}
-    </VList>
+    </RowList>
   );
 }
 

@@ -1,7 +1,6 @@
 /** The keyboard-accessible list of nodes, and the form that sets the initial nodes. */
 import { Plus } from 'lucide-react';
 import { useId, useMemo, useRef, useState, type KeyboardEvent } from 'react';
-import { VList, type VListHandle } from 'virtua';
 import { useStore } from 'zustand';
 import { restartWith, applyChanges, placement, select } from '#app/placement/placement-store.ts';
 import { newMembers, membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/plan.ts';
@@ -9,6 +8,7 @@ import { member, type Member } from '#placement/placement.ts';
 import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import page from '#ui/shared/page/page.module.css';
+import { RowList, type RowListHandle } from '#ui/shared/page/RowList.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
 import styles from './placement.module.css';
@@ -22,7 +22,7 @@ export function Members() {
   const { plan, at, selected } = useStore(placement);
   const members = useMemo(() => membersAfter(plan, at), [plan, at]);
   const places = useMemo(() => new Map(rosterOf(plan).map((id, place) => [id, place])), [plan]);
-  const list = useRef<VListHandle>(null);
+  const list = useRef<RowListHandle>(null);
   const current = Math.max(
     0,
     members.findIndex(({ id }) => id === selected),
@@ -33,7 +33,7 @@ export function Members() {
     if (next === undefined) return;
     event.preventDefault();
     select(next.id);
-    list.current?.scrollToIndex(to!, { align: 'nearest' });
+    list.current?.reveal(to!);
     const box = event.currentTarget;
     // The row may not have been rendered yet.
     requestAnimationFrame(() =>
@@ -50,11 +50,11 @@ export function Members() {
         className={styles.members}
         onKeyDown={go}
       >
-        <VList ref={list} style={{ height: ROW * Math.min(ROWS, members.length) }} data={members}>
+        <RowList ref={list} style={{ height: ROW * Math.min(ROWS, members.length) }} data={members} rowHeight={ROW}>
           {(one, i) => (
             <Row key={one.id} one={one} place={places.get(one.id)!} on={one.id === selected} reached={i === current} />
           )}
-        </VList>
+        </RowList>
       </div>
       <Beginning />
     </section>

@@ -3,11 +3,11 @@
  * as usual.
  */
 import { useEffect, useMemo, useRef } from 'react';
-import { VList, type VListHandle } from 'virtua';
 import type { Branch } from '#app/run/branch.ts';
 import type { View } from '#model/view.ts';
 import { useFocus } from '#ui/run/focus.ts';
 import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
+import { RowList, type RowListHandle } from '#ui/shared/page/RowList.tsx';
 import { useProtocolStrings, useLab, useLabState, useTimeline, useView, useStrings } from '#ui/shared/use-lab.ts';
 import { eventRow, matchingEvents, type RowContext } from './events.ts';
 import styles from './Timeline.module.css';
@@ -27,7 +27,7 @@ export function EventTable() {
   }));
   const rows = useRows(branch, length, view);
   const root = useRef<HTMLDivElement>(null);
-  const list = useRef<VListHandle>(null);
+  const list = useRef<RowListHandle>(null);
   const place =
     rows.seqs === null
       ? cursor
@@ -36,7 +36,7 @@ export function EventTable() {
           rows.seqs.findLastIndex((seq) => seq <= cursor),
         );
   useEffect(() => {
-    list.current?.scrollToIndex(place, { align: 'nearest' });
+    list.current?.reveal(place);
   }, [place]);
   const context = useMemo(() => ({ view, protocolStrings, strings }), [view, protocolStrings, strings]);
   const { table } = strings;
@@ -54,11 +54,11 @@ export function EventTable() {
       {rows.count === 0 ? (
         <p className={styles.none}>{table.none}</p>
       ) : (
-        <VList
+        <RowList
           ref={list}
           role="rowgroup"
           className={styles.rows}
-          itemSize={ROW_HEIGHT}
+          rowHeight={ROW_HEIGHT}
           data={rows}
           tabIndex={0}
           aria-label={table.caption}
@@ -77,7 +77,7 @@ export function EventTable() {
               />
             );
           }}
-        </VList>
+        </RowList>
       )}
       <WordTips area={root} focusable="[role=rowgroup]" />
     </div>
