@@ -47,6 +47,17 @@ test('full-width punctuation stays with the term beside it, and no text is lost'
   ]);
 });
 
+test('English punctuation stays with its term too', () => {
+  const pieces = withPunctuation(piecesOf(raft, 'It needs a quorum, in the same (“term”).'));
+  expect(pieces.map(({ before, text, after }) => before + text + after)).toEqual([
+    'It needs a ',
+    'quorum,',
+    ' in the same ',
+    '(“term”).',
+    '',
+  ]);
+});
+
 test('the group before a Chinese label is ignored', () => {
   expect(['g1 日志', 'g1 的日志'].map((label) => explained(chinese, label))).toEqual(['日志的定义', '日志的定义']);
 });

@@ -85,10 +85,10 @@ export function piecesOf(glossary: Glossary, text: string, beside = ''): readonl
   return [...pieces, { text: text.slice(end), meaning: null }];
 }
 
-const [OPENING, CLOSING] = [/[（《]*$/, /^[，。、：；？！）》]*/];
+const [OPENING, CLOSING] = [/[(“（《]*$/, /^[.,:;?!)”，。、：；？！）》]*/];
 
 /**
- * Moves the full-width punctuation around each term into its piece. A browser may break a line on either side of a button,
+ * Moves the punctuation around each term into its piece. A browser may break a line on either side of a button,
  * so the punctuation could otherwise end up alone at the edge of another line.
  */
 export function withPunctuation(pieces: readonly Piece[]): readonly (Piece & { before: string; after: string })[] {
