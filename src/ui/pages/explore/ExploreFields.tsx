@@ -7,6 +7,7 @@ import { joinPhrases, withLabel } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Bounds, Setup } from '#model/search-config.ts';
 import { LIMITS } from '#model/world.ts';
+import { valueText } from '#ui/shared/format/value-text.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import page from '#ui/shared/page/page.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -76,7 +77,7 @@ export function ExploreFields({ draft, plugin, error }: Props) {
 /** Offers the combinations of settings that are worth a separate search, labelled by their values. */
 function VariantField({ draft, plugin }: Omit<Props, 'error'>) {
   const strings = useStrings(exploreStrings);
-  const settings = useLabState(({ language }) => plugin.strings[language].settings);
+  const own = useLabState(({ language }) => plugin.strings[language]);
   const { variants = [] } = plugin.search ?? {};
   if (variants.length === 0) return null;
   return (
@@ -94,7 +95,9 @@ function VariantField({ draft, plugin }: Omit<Props, 'error'>) {
         <option value="">{strings.usualVariant}</option>
         {variants.map((config, place) => {
           const name = joinPhrases(
-            Object.entries(config).map(([key, value]) => withLabel(settings[key]!.title, String(value))),
+            Object.entries(config).map(([key, value]) =>
+              withLabel(own.settings[key]!.title, valueText(own, String(value))),
+            ),
           );
           return (
             <option key={name} value={place}>

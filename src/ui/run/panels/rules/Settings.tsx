@@ -9,6 +9,7 @@ import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { valueText } from '#ui/shared/format/value-text.ts';
 import { useFound } from '#ui/run/panels/use-found.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
+import { defaultRemark } from './default-remark.ts';
 import { PresetCard } from './PresetPicker.tsx';
 import { rerun, withSetting } from './rerun.ts';
 import styles from './Rules.module.css';
@@ -30,7 +31,7 @@ export function Settings() {
 
 function SettingItem({ setting, value }: { readonly setting: Setting; readonly value: Plain }) {
   const lab = useLab();
-  const { rules: strings } = useStrings(panelStrings);
+  const language = useLabState((state) => state.language);
   const protocolStrings = useProtocolStrings();
   const config = useLabState(({ branch }) => branch.scenario.config);
   const [label, text] = [useId(), useId()];
@@ -50,7 +51,7 @@ function SettingItem({ setting, value }: { readonly setting: Setting; readonly v
         </h3>
         <p id={text}>
           <GlossaryText text={said?.text ?? ''} />
-          {value !== setting.value && <> ({strings.ofDefault(valueText(protocolStrings, String(setting.value)))})</>}
+          {value !== setting.value && defaultRemark(setting.value, protocolStrings, language)}
         </p>
       </div>
       <Control setting={setting} value={value} label={label} text={text} change={change} />
