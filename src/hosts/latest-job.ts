@@ -3,7 +3,7 @@
  * the worker cannot start or fails, the main thread repeats its job and runs all later ones.
  */
 import type { WorkerLike } from './nodes/worker-link.ts';
-import { startWorker, type BackgroundWorker } from './pool.ts';
+import { startWorker, type BackgroundWorker } from './background-worker.ts';
 
 export interface JobRunner<Job> {
   /** Results arrive in the order of their jobs. Some jobs are skipped, but never the latest. */

@@ -4,7 +4,7 @@
  */
 import type { DiskModel } from './cause.ts';
 import type { Guides } from './guide.ts';
-import type { GuidedView } from './guided-view.ts';
+import type { StageView } from './stage-view.ts';
 import type { Language, Localized } from './language.ts';
 import type { Presets } from './presets.ts';
 import type { LivePicture } from './live-picture.ts';
@@ -18,7 +18,7 @@ import type { ScenarioPreset } from './scenario-preset.ts';
 import type { SearchConfig } from './search-config.ts';
 import type { Sentence } from './sentence.ts';
 import type { CommandLanguage, ExportedOperation, Guarantee, Spec } from './spec.ts';
-import type { Story } from './story.ts';
+import type { RoundTable } from './story.ts';
 import type { Family, SubjectDescription } from './subject.ts';
 import type { Scenario, Trace } from './trace.ts';
 import type { View } from './view.ts';
@@ -28,8 +28,8 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly protocol: Protocol<S, M, D>;
   /** How the protocol is displayed, in each language. */
   readonly views: Localized<View<S, M, D, G>>;
-  /** Loads the values and words of the guided view. Without it, that view shows the badges and labels of `views`. */
-  readonly guidedView?: () => Promise<Localized<GuidedView<S, M, D, G>>>;
+  /** Loads the values and words on the stage. Without it, the stage shows the badges and labels of `views`. */
+  readonly stageView?: () => Promise<Localized<StageView<S, M, D, G>>>;
   readonly strings: Localized<ProtocolStrings>;
   /**
    * Each note's source in the literature, and the rule that controls it, if any. A `notable` note makes its moment a
@@ -72,7 +72,7 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
    */
   readonly guides?: (scenario?: string) => Promise<Localized<Guides>>;
   /** Loads the table that names the rounds of a run. Without it, they are narrated from the notes or the messages. */
-  readonly story?: () => Promise<Localized<Story>>;
+  readonly roundTable?: () => Promise<Localized<RoundTable>>;
   /** Loads explanations of the terms in the plugin's headings and labels. */
   readonly glossary?: () => Promise<Localized<readonly GlossaryEntry[]>>;
   /** Returns the event that a step moves to, for plugins that skip some events. */

@@ -1,5 +1,5 @@
 /**
- * A story is a protocol's table for telling its runs in rounds. It is keyed by note, because one type of message can mean
+ * A round table holds the sentences that tell a protocol's runs. It is keyed by note, because one type of message can mean
  * several things: Raft's AppendEntries is a heartbeat, a write or a repair. `app/story` cuts the rounds.
  */
 import type { Millis, NodeId, OpId, Outcome, Params, Plain } from './protocol.ts';
@@ -73,7 +73,7 @@ export type Entry<P = Params, E = Scene> = Line<P, E> | null | ((params: P, scen
 export type Reply = { readonly op: OpId; readonly command: string; readonly outcome: Outcome; readonly result: Plain };
 
 /** One sentence of an outlook. `expects` is what it predicts, in a form that tests check by simulation. */
-export interface Forecast<X = unknown> {
+export interface Prediction<X = unknown> {
   readonly text: string;
   readonly expects: X | null;
 }
@@ -88,7 +88,7 @@ export interface Chapter {
   readonly tells?: readonly string[];
 }
 
-export interface Story<N = AnyNotes, S = unknown, M = unknown, D = unknown> {
+export interface RoundTable<N = AnyNotes, S = unknown, M = unknown, D = unknown> {
   /** The heaviest note of an event counts, and the first of equally heavy ones. */
   readonly lines: { readonly [K in keyof N]?: Entry<N[K], Scene<N, S, M, D>> };
   /** Replaces the usual sentence for the end of a client's operation. Returning `undefined` keeps it. */
@@ -104,14 +104,14 @@ export interface Story<N = AnyNotes, S = unknown, M = unknown, D = unknown> {
    * What is still possible after a fault, if there are no further ones. It is reasoned from the state, and says nothing
    * rather than something false. It is not asked after a disk was replaced or another assumption was broken.
    */
-  readonly outlook?: (world: World<S, M, D>, scenario: Scenario) => readonly Forecast[];
+  readonly outlook?: (world: World<S, M, D>, scenario: Scenario) => readonly Prediction[];
   /** By the name of the scenario. They are narrated until the user changes the run. */
   readonly chapters?: { readonly [scenario: string]: readonly Chapter[] };
 }
 
-/** Erases a story's type parameters. */
-export function defineStory<N, S, M, D>(story: Story<N, S, M, D>): Story {
-  return story as unknown as Story;
+/** Erases a table's type parameters. */
+export function defineRoundTable<N, S, M, D>(story: RoundTable<N, S, M, D>): RoundTable {
+  return story as unknown as RoundTable;
 }
 
 /** What happens in one message delay, or one fault. */

@@ -11,13 +11,13 @@ import zab from './zab/index.ts';
 /** What a node's counter shows during a scenario, without repeats. */
 async function countsOf(plugin: ProtocolPlugin, id: string, node: NodeId): Promise<readonly string[]> {
   const { scenario } = presetOf(plugin, id);
-  const guided = (await plugin.guidedView!()).en;
+  const stageView = (await plugin.stageView!()).en;
   const { moments } = replayScenario(plugin, id);
   let checkState = initialCheckState(plugin, scenario);
   const counts = moments.slice(1).map((moment, before) => {
     checkState = checkMoment(plugin, checkState, moment, moments[before]!.world);
     const view = scenario.servers.includes(node) ? 'server' : 'client';
-    const { counter } = guided[view]!(moment.world.nodes[node]!, node, checkState.observed);
+    const { counter } = stageView[view]!(moment.world.nodes[node]!, node, checkState.observed);
     return counter === undefined ? '' : `${counter.unit} ${counter.nodes.length}/${counter.need} of ${counter.of}`;
   });
   return counts.filter((count, i) => count !== '' && count !== counts[i - 1]);

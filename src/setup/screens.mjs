@@ -18,7 +18,7 @@ const RUN_SCREEN = [
   'app/share/codec.ts',
   'protocols/raft/story/story.ts',
   'protocols/raft/strings/glossary.ts',
-  'protocols/raft/view/guided.ts',
+  'protocols/raft/view/stage.ts',
   'protocols/subjects.ts',
   ...readdirSync(join(root, 'src/protocols')).map((folder) => `protocols/${folder}/subject.ts`),
   'ui/root/header/RunHeader.tsx',

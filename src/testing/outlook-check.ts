@@ -9,7 +9,7 @@ import { clockScheduler, clockSchedulerUntil } from '#kernel/schedule.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId, Outcome, Params, Plain } from '#model/protocol.ts';
-import type { Forecast } from '#model/story.ts';
+import type { Prediction } from '#model/story.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';
@@ -88,7 +88,7 @@ export interface OutlookResults {
 export function checkOutlooks<X extends { readonly kind: string }, S>(
   plugin: ProtocolPlugin,
   scenarios: readonly Scenario[],
-  outlook: (world: never, scenario: Scenario) => readonly Forecast<X>[],
+  outlook: (world: never, scenario: Scenario) => readonly Prediction<X>[],
   comesTrue: (expectation: X, future: Future<S>) => boolean,
 ): OutlookResults {
   const tested: Record<string, number> = {};

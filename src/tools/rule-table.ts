@@ -11,7 +11,7 @@ import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import type { KnownViolation } from '#app/rule-lab/violation.ts';
 import { VIOLATIONS } from '#app/rule-lab/violations.ts';
-import { startWorker, type BackgroundWorker } from '#hosts/pool.ts';
+import { startWorker, type BackgroundWorker } from '#hosts/background-worker.ts';
 import { plugins } from '#protocols/index.ts';
 import type { RuleTask } from './rule-worker.ts';
 import { workerThread } from '#library/thread.ts';

@@ -19,7 +19,7 @@ const flawsOf = (text: string) =>
 sweep(NAMES)('%s has a table, and its opening scenario takes few presses', async (name) => {
   const plugin = await load(name);
   const { rounds } = await tellScenario(plugin, openingScenario(plugin).id);
-  expect(plugin.story).toBeDefined();
+  expect(plugin.roundTable).toBeDefined();
   expect(rounds.length).toBeGreaterThan(2);
   expect(rounds.length).toBeLessThanOrEqual(CORE.includes(name) ? 11 : 15);
 });

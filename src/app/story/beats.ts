@@ -1,7 +1,7 @@
 /** Finds the one thing that is worth telling about an event. */
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { NodeId, OpId, Params } from '#model/protocol.ts';
-import type { Line, Reply, Scene, Story, Weight } from '#model/story.ts';
+import type { Line, Reply, Scene, RoundTable, Weight } from '#model/story.ts';
 import type { Moment, World } from '#model/world.ts';
 import { CLIENT_SENDS, nameOfCause, replyLine, requestLine } from './common-lines.ts';
 import { fallbackLine, type ChosenLine } from './fallback.ts';
@@ -37,9 +37,9 @@ export const isReply = ({ note }: Beat): boolean => note === REPLY;
 export const isStep = (beat: Beat): boolean => beat.line.weight !== 'detail' && !isReply(beat);
 
 export function beatOf(voice: Voice, moment: Moment, was: World, pending: Pending): Beat | null {
-  const { story, plugin, language } = voice;
+  const { roundTable, plugin, language } = voice;
   const { effects, packet, world } = moment;
-  if (story !== null && !effects.some(({ type }) => type === 'note' || type === 'reply')) return null;
+  if (roundTable !== null && !effects.some(({ type }) => type === 'note' || type === 'reply')) return null;
   const node = moment.node!;
   const scene: Scene = {
     scenario: voice.scenario,
@@ -52,7 +52,7 @@ export function beatOf(voice: Voice, moment: Moment, was: World, pending: Pendin
     commandOf: (id) => pending.findLast(({ op, client }) => op === id || client === id)?.command ?? null,
   };
   const chosen =
-    replyIn(voice, scene) ?? (story === null ? fallbackLine(voice, scene) : listedLine(voice, story, scene));
+    replyIn(voice, scene) ?? (roundTable === null ? fallbackLine(voice, scene) : listedLine(voice, roundTable, scene));
   if (chosen === null) return null;
   const { note, params, line } = chosen;
   const kind = packet === null || packet.reset === true ? null : viewOf(plugin, language).message(packet.message).kind;
@@ -69,29 +69,29 @@ function replyIn(voice: Voice, scene: Scene): ChosenLine | null {
     // A run that begins at a checkpoint does not know the operations that began before it.
     if (command === null) continue;
     const reply: Reply = { op, command, outcome, result };
-    const own = voice.story?.reply?.(reply, scene);
+    const own = voice.roundTable?.reply?.(reply, scene);
     const line = own === undefined ? replyLine(voice, reply) : own;
     if (line !== null && line.skip?.(reply, scene) !== true) return { note: REPLY, params: reply, line: line as Line };
   }
   return null;
 }
 
-function listedLine(voice: Voice, story: Story, scene: Scene): ChosenLine | null {
+function listedLine(voice: Voice, roundTable: RoundTable, scene: Scene): ChosenLine | null {
   let best: ChosenLine | null = null;
   for (const effect of scene.moment.effects) {
     if (effect.type !== 'note') continue;
     const { note, with: params } = effect;
-    const line = lineOf(voice, story, note, params, scene);
+    const line = lineOf(voice, roundTable, note, params, scene);
     if (line === null || (best !== null && RANK[line.weight] <= RANK[best.line.weight])) continue;
     if (line.skip?.(params, scene) !== true) best = { note, params, line };
   }
   return best;
 }
 
-function lineOf(voice: Voice, story: Story, note: string, params: Params, scene: Scene): Line | null {
-  const entry = Object.hasOwn(story.lines, note) ? story.lines[note] : undefined;
+function lineOf(voice: Voice, roundTable: RoundTable, note: string, params: Params, scene: Scene): Line | null {
+  const entry = Object.hasOwn(roundTable.lines, note) ? roundTable.lines[note] : undefined;
   if (entry !== undefined) return typeof entry === 'function' ? entry(params, scene) : entry;
-  if (story.ignores?.(note) === true) return null;
+  if (roundTable.ignores?.(note) === true) return null;
   if (note === CLIENT_SENDS) return requestLine(voice, params, scene);
   if (voice.plugin.notes[note]?.notable !== true) return null;
   const name = nameOfCause(voice, scene);

@@ -7,7 +7,7 @@ import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Voice } from './voice.ts';
 
-export function chaptersOf({ plugin, scenario, story }: Voice): readonly Chapter[] {
+export function chaptersOf({ plugin, scenario, roundTable }: Voice): readonly Chapter[] {
   const identify = ({ servers, clients, seed, network, disks, config, off, plan }: Scenario): string =>
     canonical([
       servers,
@@ -19,7 +19,7 @@ export function chaptersOf({ plugin, scenario, story }: Voice): readonly Chapter
       off.toSorted(),
       printPlan(plan),
     ]);
-  for (const [name, chapters] of Object.entries(story?.chapters ?? {})) {
+  for (const [name, chapters] of Object.entries(roundTable?.chapters ?? {})) {
     const preset = presetNamed(plugin, name);
     if (preset !== undefined && identify(preset.scenario) === identify(scenario)) return chapters;
   }

@@ -32,7 +32,7 @@ export function wordFaults(voice: Voice, faults: readonly Fault[]): Wording {
 }
 
 function tell(voice: Voice, { moment, was, farewell }: Fault): readonly [name: string, text: string] {
-  const { plugin, language, story, strings } = voice;
+  const { plugin, language, roundTable, strings } = voice;
   const choice = moment.choice!;
   const node = moment.node ?? ('node' in choice ? choice.node : '');
   const error = moment.world.nodes[node]?.error ?? null;
@@ -44,7 +44,7 @@ function tell(voice: Voice, { moment, was, farewell }: Fault): readonly [name: s
   const packet = 'packet' in choice ? was.packets.find(({ id }) => id === choice.packet) : undefined;
   const about: FaultContext = {
     node,
-    role: state === null ? null : (story?.role?.(state, node) ?? null),
+    role: state === null ? null : (roundTable?.role?.(state, node) ?? null),
     message:
       packet === undefined
         ? ''
@@ -61,8 +61,8 @@ function tell(voice: Voice, { moment, was, farewell }: Fault): readonly [name: s
 }
 
 /** What is still possible in this world, or '' if nothing can be said. */
-export function outlookIn({ story, scenario, strings }: Voice, world: World, isPredictable: boolean): string {
-  const forecasts = isPredictable ? (story?.outlook?.(world, scenario) ?? []) : [];
+export function outlookIn({ roundTable, scenario, strings }: Voice, world: World, isPredictable: boolean): string {
+  const forecasts = isPredictable ? (roundTable?.outlook?.(world, scenario) ?? []) : [];
   const servers = runningAmong(world, scenario.servers);
   const cutOff = runningAmong(world, scenario.clients).filter(
     (client) => servers.length > 0 && contactsOf(world, client, servers).length === 0,

@@ -142,7 +142,8 @@ export class Narrator {
     const { packet } = beat.scene.moment;
     const isReaction = packet !== null && packet.seq >= (this.beats[0]?.seq ?? Infinity);
     // Without a story, the weights are guesses, so what a node does next on its own stays in its round.
-    const isSequel = (other: Beat): boolean => this.voice.story === null && packet === null && other.node === beat.node;
+    const isSequel = (other: Beat): boolean =>
+      this.voice.roundTable === null && packet === null && other.node === beat.node;
     if (isReaction || this.beats.some((other) => areRivals(beat, other) && !isSequel(other))) this.close();
     this.beats = [...this.beats, beat];
   }

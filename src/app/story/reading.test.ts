@@ -152,7 +152,7 @@ test('no round holds a narrated event together with the reaction to it', async (
 });
 
 describe('without a table', () => {
-  const { story: _, ...plain } = raft;
+  const { roundTable: _, ...plain } = raft;
 
   test('rounds are named after messages and told by the titles of notes', async () => {
     const { rounds } = await tell(plain, calm, 900);

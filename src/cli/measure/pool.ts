@@ -4,7 +4,7 @@ import type { Context } from '#cli/command.ts';
 import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
 import { workerThread } from '#library/thread.ts';
 import type { FromBatchWorker, ToBatchWorker } from '#hosts/measure/wire.ts';
-import { startWorker, type BackgroundWorker } from '#hosts/pool.ts';
+import { startWorker, type BackgroundWorker } from '#hosts/background-worker.ts';
 import { measureSetup, type MeasuredRun, type MeasuredSetup } from '#library/measure.ts';
 import { BUCKET_MS, CHECKPOINT_MS, type Bucket, type Report } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

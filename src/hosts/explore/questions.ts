@@ -5,7 +5,7 @@ import type { Drawing } from '#checks/explore/graph.ts';
 import type { Setup } from '#model/search-config.ts';
 import { spawnExplorer } from './pool.ts';
 import type { FromExplorer, Subject, ToExplorer } from './wire.ts';
-import { startWorker } from '#hosts/pool.ts';
+import { startWorker } from '#hosts/background-worker.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 
 /**

@@ -7,7 +7,7 @@ import { expressionsInHeader } from '#checks/traces/trace-kind.ts';
 import type { Reading } from '#checks/traces/read.ts';
 import type { TraceProblem } from '#checks/traces/trace-error.ts';
 import { filesOf, type TraceInput } from '#checks/traces/trace-file.ts';
-import { startWorker } from '#hosts/pool.ts';
+import { startWorker } from '#hosts/background-worker.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 
 export interface ToReader {

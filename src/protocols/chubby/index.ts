@@ -43,6 +43,6 @@ export default lockPlugin({
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomChubby,
   glossary: async () => (await import('./strings/glossary.ts')).chubbyGlossary,
-  story: async () => (await import('./story/story.ts')).chubbyStory,
+  roundTable: async () => (await import('./story/story.ts')).chubbyRoundTable,
   guides: async () => (await import('./scenarios/guides.ts')).chubbyGuides,
 });

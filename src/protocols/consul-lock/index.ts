@@ -32,7 +32,7 @@ export default lockPlugin({
     byRule: lossBy('session', { renewalDeadline: true }),
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomConsulLock,
-  story: async () => (await import('./story/story.ts')).consulLockStory,
+  roundTable: async () => (await import('./story/story.ts')).consulLockRoundTable,
   guides: async () => (await import('./scenarios/guides.ts')).consulGuides,
   glossary: async () => (await import('./strings/glossary.ts')).consulGlossary,
 });

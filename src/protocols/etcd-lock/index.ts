@@ -32,7 +32,7 @@ export default lockPlugin({
     byRule: { ...lossBy('session'), 'guard-writes': { config: { protection: 'transaction' } } },
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomEtcdLock,
-  story: async () => (await import('./story/story.ts')).etcdLockStory,
+  roundTable: async () => (await import('./story/story.ts')).etcdLockRoundTable,
   guides: async () => (await import('./scenarios/guides.ts')).etcdGuides,
   glossary: async () => (await import('./strings/glossary.ts')).etcdGlossary,
 });

@@ -41,8 +41,8 @@ export default pluginWithDefaults<State, Message, Durable, Observed>({
   scenarios: FILE_STORE_SCENARIOS,
   views: inEachLanguage(fileStoreView),
   report: reportNode,
-  guidedView: async () => (await import('./view/guided.ts')).fileStoreGuidedView,
+  stageView: async () => (await import('./view/stage.ts')).fileStoreStageView,
   guides: async () => (await import('./scenarios/guides.ts')).fileStoreGuides,
-  story: async () => (await import('./story/story.ts')).fileStoreStory,
+  roundTable: async () => (await import('./story/story.ts')).fileStoreRoundTable,
   glossary: async () => (await import('./strings/glossary.ts')).fileStoreGlossary,
 });

@@ -21,7 +21,7 @@ async function playOrders(lie: string, byzantine: readonly string[] = ['n1']) {
   const moments = [...play(plugin.protocol, scenario, clockSchedulerUntil(scenario, until), 100)];
   const { world } = moments.at(-1)!;
   const { rounds } = await tellRun(plugin, traceUntil(scenario, [], world.seq), 'en');
-  const { en: stage } = await plugin.guidedView!();
+  const { en: stage } = await plugin.stageView!();
   const sent = moments.flatMap(({ effects }) => effects.filter((effect) => effect.type === 'send'));
   return {
     story: rounds.map(({ text }) => text),

@@ -115,7 +115,7 @@ test('the rounds of a protocol are narrated without any declaration, and leave o
 test('messages get words and kinds, and a field named log is drawn as a log', async () => {
   const plugin = await loadOwnPlugin(REPLICATED);
   const { moments } = momentsOf(plugin, PLAN, 300);
-  const [view, stage] = [plugin.views.en, (await plugin.guidedView!()).en];
+  const [view, stage] = [plugin.views.en, (await plugin.stageView!()).en];
   const sent = moments.flatMap(({ effects }) => effects.flatMap((one) => (one.type === 'send' ? [one.message] : [])));
   const looks = sent.map((message) =>
     `${view.message(message).type} ${view.message(message).kind} ${stage.message(message)?.text}`.trim(),

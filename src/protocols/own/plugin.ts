@@ -35,9 +35,9 @@ import { descriptionErrors } from './strings/errors.ts';
 import { lieStrings } from './strings/lies.ts';
 import { runObserver, searchObserver, type Observed } from './verify/observer.ts';
 import { LINEARIZABLE_REPLIES, propertiesOf } from './verify/properties.ts';
-import { ownGuidedView } from './view/guided.ts';
+import { ownStageView } from './view/stage.ts';
 import { liesText } from './view/lies.ts';
-import { ownStory } from './view/story.ts';
+import { ownRoundTable } from './view/story.ts';
 import { ownView } from './view/view.ts';
 
 /** `name` is the name under which links, files and workers find the protocol. See `serverCode` for `isPure`. */
@@ -75,8 +75,8 @@ export function ownPlugin(name: string, description: Description, guest: Guest, 
     notes: notesOf(description),
     scenarios: scenarios.map((scenario) => presetOf(scenario, runs.setUp)),
     views: inEachLanguage((language) => ownView(description, service.language, language)),
-    guidedView: async () => ownGuidedView(description, service.language),
-    story: async () => ownStory(description),
+    stageView: async () => ownStageView(description, service.language),
+    roundTable: async () => ownRoundTable(description),
     report: (record) => ({ ...fieldsOf(latestOf(record)), status: record.status }),
     guarantee: (scenario) =>
       spec === null

@@ -43,8 +43,8 @@ export default definePlugin({
   randomTests: async () => (await import('./verify/random-tests.ts')).raftTests,
   scenarios: RAFT_SCENARIOS,
   glossary: async () => (await import('./strings/glossary.ts')).raftGlossary,
-  guidedView: async () => (await import('./view/guided.ts')).raftGuidedView,
-  story: async () => (await import('./story/story.ts')).raftStory,
+  stageView: async () => (await import('./view/stage.ts')).raftStageView,
+  roundTable: async () => (await import('./story/story.ts')).raftRoundTable,
   guides: async (scenario) =>
     scenario === 'first-election'
       ? (await import('./scenarios/guides-intro.ts')).introGuides

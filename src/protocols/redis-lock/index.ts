@@ -27,7 +27,7 @@ export default lockPlugin({
     byRule: lossBy('validity'),
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomRedisLock,
-  story: async () => (await import('./story/story.ts')).redisLockStory,
+  roundTable: async () => (await import('./story/story.ts')).redisLockRoundTable,
   guides: async () => (await import('./scenarios/guides.ts')).redisLockGuides,
   glossary: async () => (await import('./strings/glossary.ts')).redisLockGlossary,
 });

@@ -42,7 +42,7 @@ export default lockPlugin({
     },
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomRedlock,
-  story: async () => (await import('./story/story.ts')).redlockStory,
+  roundTable: async () => (await import('./story/story.ts')).redlockRoundTable,
   guides: async () => (await import('./scenarios/guides.ts')).redlockGuides,
   glossary: async () => (await import('./strings/glossary.ts')).redlockGlossary,
 });

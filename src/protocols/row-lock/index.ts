@@ -27,7 +27,7 @@ export default lockPlugin({
     byRule: { ...lossBy('lease'), 'same-transaction': { config: { protection: 'transaction' } } },
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomRowLock,
-  story: async () => (await import('./story/story.ts')).rowLockStory,
+  roundTable: async () => (await import('./story/story.ts')).rowLockRoundTable,
   guides: async () => (await import('./scenarios/guides.ts')).rowGuides,
   glossary: async () => (await import('./strings/glossary.ts')).rowGlossary,
 });

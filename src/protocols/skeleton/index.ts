@@ -20,6 +20,6 @@ export default pluginWithDefaults({
   rules: SKELETON_RULES,
   commands: skeletonCommands,
   scenarios: SKELETON_SCENARIOS,
-  story: async () => (await import('./story/story.ts')).skeletonStory,
+  roundTable: async () => (await import('./story/story.ts')).skeletonRoundTable,
   glossary: async () => (await import('./strings/glossary.ts')).skeletonGlossary,
 });

@@ -46,7 +46,7 @@ export default lockPlugin({
     byRule: lossBy('silence'),
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomZookeeperLock,
-  story: async () => (await import('./story/story.ts')).zookeeperLockStory,
+  roundTable: async () => (await import('./story/story.ts')).zookeeperLockRoundTable,
   guides: async () => (await import('./scenarios/guides.ts')).zookeeperGuides,
   glossary: async () => (await import('./strings/glossary.ts')).zookeeperGlossary,
 });

@@ -1,6 +1,6 @@
 /** How the balancer's runs are told in rounds: a few requests from beginning to end, and what goes wrong under load. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory } from '#model/story.ts';
+import { defineRoundTable } from '#model/story.ts';
 import type { ServerNoteParams } from '#protocols/balancer/node/state.ts';
 import { balancerStoryStrings } from '#protocols/balancer/strings/en-story.ts';
 import { titled } from '#protocols/shared/kit/story/notes.ts';
@@ -11,9 +11,9 @@ import type { ProxyNoteParams } from '#protocols/shared/proxy/node/notes.ts';
 import { proxyLines } from '#protocols/shared/proxy/story/lines.ts';
 import { proxyStoryStrings } from '#protocols/shared/proxy/strings/en-story.ts';
 
-export const balancerStory = inEachLanguage((language) => {
+export const balancerRoundTable = inEachLanguage((language) => {
   const strings = balancerStoryStrings[language];
-  return defineStory<LoadNotes & ProxyNoteParams & ServerNoteParams, unknown, unknown, unknown>({
+  return defineRoundTable<LoadNotes & ProxyNoteParams & ServerNoteParams, unknown, unknown, unknown>({
     lines: {
       ...generatorLines(loadStoryStrings[language]),
       ...workLines(loadStoryStrings[language]),

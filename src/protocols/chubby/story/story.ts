@@ -3,7 +3,7 @@ import { chubby } from '#protocols/chubby/chubby.ts';
 import { CHUBBY_NOTES, type NoteParams } from '#protocols/chubby/node/notes.ts';
 import { chubbyStoryStrings } from '#protocols/chubby/strings/en-story.ts';
 import { step, stepOfOperation, type LockLines, type LockScene } from '#protocols/shared/locks/story/scene.ts';
-import { lockStory } from '#protocols/shared/locks/story/story.ts';
+import { lockRoundTable } from '#protocols/shared/locks/story/story.ts';
 import type { LockStoryStrings } from '#protocols/shared/locks/strings/en-story.ts';
 
 type Strings = (typeof chubbyStoryStrings)['en'];
@@ -81,7 +81,7 @@ function fileLines(strings: Strings): Lines {
   };
 }
 
-export const chubbyStory = lockStory<NoteParams>((shared, language) => {
+export const chubbyRoundTable = lockRoundTable<NoteParams>((shared, language) => {
   const strings = chubbyStoryStrings[language];
   return {
     notes: CHUBBY_NOTES,

@@ -5,11 +5,11 @@ import { consulStoryStrings } from '#protocols/consul-lock/strings/en-story.ts';
 import type { CallNotes } from '#protocols/shared/locks/node/leader-client.ts';
 import { step, stepOfOperation, type LockLines } from '#protocols/shared/locks/story/scene.ts';
 import { sessionEndLines, sessionLoss } from '#protocols/shared/locks/story/session-lines.ts';
-import { lockStory } from '#protocols/shared/locks/story/story.ts';
+import { lockRoundTable } from '#protocols/shared/locks/story/story.ts';
 
 type Notes = NoteParams & CallNotes;
 
-export const consulLockStory = lockStory<Notes>((shared, language) => {
+export const consulLockRoundTable = lockRoundTable<Notes>((shared, language) => {
   const strings = consulStoryStrings[language];
   const { names } = shared;
   const delayed: LockLines<Notes>['delay-refuses'] = {

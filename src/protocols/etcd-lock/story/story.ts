@@ -7,7 +7,7 @@ import { notesOf } from '#protocols/shared/kit/story/events.ts';
 import type { CallNotes } from '#protocols/shared/locks/node/leader-client.ts';
 import { step, stepOfOperation, type LockLines, type LockScene } from '#protocols/shared/locks/story/scene.ts';
 import { sessionEndLines, sessionLoss } from '#protocols/shared/locks/story/session-lines.ts';
-import { lockStory } from '#protocols/shared/locks/story/story.ts';
+import { lockRoundTable } from '#protocols/shared/locks/story/story.ts';
 import type { LockStoryStrings } from '#protocols/shared/locks/strings/en-story.ts';
 
 type Notes = NoteParams & CallNotes;
@@ -72,7 +72,7 @@ function leaseLines(shared: LockStoryStrings, strings: Strings): LockLines<Notes
   };
 }
 
-export const etcdLockStory = lockStory<Notes>((shared, language) => {
+export const etcdLockRoundTable = lockRoundTable<Notes>((shared, language) => {
   const strings = etcdStoryStrings[language];
   return {
     notes: ETCD_NOTES,

@@ -1,6 +1,6 @@
 /** How the file store's runs are narrated in rounds. Of the metadata log, only a new leader is narrated. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory, type Line, type Reply, type Scene, type Story } from '#model/story.ts';
+import { defineRoundTable, type Line, type Reply, type Scene, type RoundTable } from '#model/story.ts';
 import type { FileStoreNotes } from '#protocols/file-store/node/notes.ts';
 import type { Durable, FileClientState, Message, State } from '#protocols/file-store/node/state.ts';
 import { fileStoreStoryStrings, type FileStoreStoryStrings } from '#protocols/file-store/strings/en-story.ts';
@@ -10,7 +10,7 @@ import { notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
 
 type Notes = FileStoreNotes & Pick<RaftNotes, 'election-won'> & Pick<ClientNoteParams, 'client-no-answer'>;
 type FileScene = Scene<Notes, State, Message, Durable>;
-type Lines = Story<Notes, State, Message, Durable>['lines'];
+type Lines = RoundTable<Notes, State, Message, Durable>['lines'];
 
 /** Repairs within the same period of this length share a sentence. */
 const REPAIR_WAVE_MS = 100;
@@ -158,9 +158,9 @@ function replyLine(
   };
 }
 
-export const fileStoreStory = inEachLanguage((language) => {
+export const fileStoreRoundTable = inEachLanguage((language) => {
   const strings = fileStoreStoryStrings[language];
-  return defineStory<Notes, State, Message, Durable>({
+  return defineRoundTable<Notes, State, Message, Durable>({
     lines: { ...requestLines(strings), ...repairLines(strings) },
     reply: (reply, scene) => replyLine(strings, reply, scene),
     ignores: () => true,

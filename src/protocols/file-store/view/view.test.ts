@@ -25,16 +25,16 @@ function click(actions: readonly PanelAction[], label: string): string {
 }
 
 sweep(plugin.scenarios)('every node, message and panel of $id has its texts', async ({ id }) => {
-  const guided = (await plugin.guidedView!()).en;
+  const stageView = (await plugin.stageView!()).en;
   const { moments, checkStates } = playedBranch(plugin, id);
   const shown = moments.map((moment, seq) => {
     const { node, packet, world } = moment;
     const { observed } = checkStates[seq]!;
     const record = world.nodes[node ?? 's1']!;
-    const looks = [view.node(record, node ?? 's1'), guided.server(record, node ?? 's1', observed)];
+    const looks = [view.node(record, node ?? 's1'), stageView.server(record, node ?? 's1', observed)];
     return [
       looks,
-      packet && [view.message(packet.message), guided.message(packet.message)],
+      packet && [view.message(packet.message), stageView.message(packet.message)],
       view.panels(moment, observed),
     ];
   });

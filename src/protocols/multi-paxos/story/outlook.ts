@@ -1,7 +1,7 @@
 /** What a Multi-Paxos cluster can still do after a fault. */
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Forecast } from '#model/story.ts';
+import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { hasLeader, numberSetting } from '#protocols/multi-paxos/node/settings.ts';
@@ -29,7 +29,7 @@ export function multiPaxosOutlook(
   world: World,
   scenario: Scenario,
   language: Language,
-): readonly Forecast<MajorityExpectation>[] {
+): readonly Prediction<MajorityExpectation>[] {
   const { servers } = scenario;
   const stateOf = (node: NodeId): ServerState => world.nodes[node]!.state as ServerState;
   const env = servers.map(stateOf).find((state) => state !== null)?.env;

@@ -1,13 +1,13 @@
 /** What the lines of Multi-Paxos's story read from an event. */
 import type { NodeId } from '#model/protocol.ts';
-import type { Scene, Story, Tally } from '#model/story.ts';
+import type { Scene, RoundTable, Tally } from '#model/story.ts';
 import { membersAt } from '#protocols/multi-paxos/node/configuration.ts';
 import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';
 import { ruleOn } from '#protocols/multi-paxos/node/rules.ts';
 import type { Durable, Message, ServerState } from '#protocols/multi-paxos/node/state.ts';
 
 export type LogScene = Scene<NoteParams, ServerState, Message, Durable>;
-export type LogLines = Story<NoteParams, ServerState, Message, Durable>['lines'];
+export type LogLines = RoundTable<NoteParams, ServerState, Message, Durable>['lines'];
 
 /** Counts those of the nodes that are members in the slot. */
 export function tallyOf(

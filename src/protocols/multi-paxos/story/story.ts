@@ -1,6 +1,6 @@
 /** How the runs of Multi-Paxos are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory } from '#model/story.ts';
+import { defineRoundTable } from '#model/story.ts';
 import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/multi-paxos/node/state.ts';
 import { multiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-story.ts';
@@ -8,9 +8,9 @@ import { phase1Lines, preemptionLines } from './leadership.ts';
 import { multiPaxosOutlook } from './outlook.ts';
 import { learningLines, phase2Lines, readLines } from './slots.ts';
 
-export const multiPaxosStory = inEachLanguage((language) => {
+export const multiPaxosRoundTable = inEachLanguage((language) => {
   const strings = multiPaxosStoryStrings[language];
-  return defineStory<NoteParams, ServerState, Message, Durable>({
+  return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     lines: {
       ...phase1Lines(strings),
       ...preemptionLines(strings),

@@ -11,7 +11,7 @@ import { messageView } from './marks.ts';
 import { matrixPanel } from './panels.ts';
 import { serverView } from './view.ts';
 
-export { multiPaxosMessageLabel } from './guided-messages.ts';
+export { multiPaxosMessageLabel } from './stage-messages.ts';
 
 export function multiPaxosGroupView(
   strings: MultiPaxosGroupStrings,

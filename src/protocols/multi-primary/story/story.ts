@@ -1,6 +1,6 @@
 /** How multi-primary runs are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory, type Scene } from '#model/story.ts';
+import { defineRoundTable, type Scene } from '#model/story.ts';
 import type { NoteParams } from '#protocols/multi-primary/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/multi-primary/node/state.ts';
 import { multiPrimaryStoryStrings } from '#protocols/multi-primary/strings/en-story.ts';
@@ -9,10 +9,10 @@ import { notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
 const updatesIn = (scene: Scene<NoteParams, ServerState, Message, Durable>): number =>
   notesOf(scene, 'updates-copy').length;
 
-export const multiPrimaryStory = inEachLanguage((language) => {
+export const multiPrimaryRoundTable = inEachLanguage((language) => {
   const strings = multiPrimaryStoryStrings[language];
   const { names } = strings;
-  return defineStory<NoteParams, ServerState, Message, Durable>({
+  return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     lines: {
       'accepts-write': {
         ...titled(names.write),

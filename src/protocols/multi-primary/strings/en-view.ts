@@ -69,7 +69,7 @@ export const view = {
     lost: (latest: number | null) => (latest === null ? 'Lost updates' : `The latest ${latest} lost updates`),
     loss: describeLoss,
   },
-  guided: {
+  stage: {
     add: (element: string) => `add ${element}`,
     remove: (element: string) => `remove ${element}`,
     outcome: (write: string, isDone: boolean) => `${write}: ${isDone ? 'done' : 'refused'}`,

@@ -2,7 +2,7 @@
 import { getOwn } from '#base/own.ts';
 import { joinClauses, withRemark } from '#base/prose.ts';
 import type { CopyValue, ShownCopy } from '#model/copies-panel.ts';
-import { colourOfValue } from '#model/guided-view.ts';
+import { colourOfValue } from '#model/stage-view.ts';
 import type { Panel, Statement } from '#model/panels.ts';
 import type { Item } from '#protocols/shared/conflicts/node/items.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';

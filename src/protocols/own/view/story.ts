@@ -1,7 +1,7 @@
 /** Narrates a user's protocol without any declaration, from what each step received, changed and sent. */
 import { inEachLanguage, type Localized } from '#model/language.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
-import { defineStory, type Line, type Scene, type Story, type Weight } from '#model/story.ts';
+import { defineRoundTable, type Line, type Scene, type RoundTable, type Weight } from '#model/story.ts';
 import type { Description } from '#protocols/own/description.ts';
 import { handlersOf } from '#protocols/own/node/handlers.ts';
 import { LIES_NOTE } from '#protocols/own/node/lies.ts';
@@ -176,7 +176,7 @@ function withLies(line: Line<Params, OwnScene> | null, lies: string, name: strin
   };
 }
 
-export function ownStory(description: Description): Localized<Story> {
+export function ownRoundTable(description: Description): Localized<RoundTable> {
   return inEachLanguage((language) => {
     const own = ownStrings[language];
     const words: Words = { story: ownStoryStrings[language], own, epoch: own.epochs[description.epoch] };
@@ -186,7 +186,7 @@ export function ownStory(description: Description): Localized<Story> {
         ? line
         : withLies(line, liesText(scene.node, lies, language), lieStrings[language].round);
     };
-    return defineStory<Notes, State, Message, Durable>({
+    return defineRoundTable<Notes, State, Message, Durable>({
       lines: { ...Object.fromEntries(handlersOf(description).map((handler) => [handler, entry])), [LIES_NOTE]: null },
       role: (state) =>
         state.kind === 'server' && state.leads !== null

@@ -2,7 +2,7 @@
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import type { Forecast } from '#model/story.ts';
+import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { isQuorum, type Phase, type Roles } from '#protocols/paxos/node/roles.ts';
@@ -17,7 +17,7 @@ export type PaxosExpectation =
   /** A new proposal that is sent to any of these servers gets a result. Or none of them completes a new phase 1. */
   | { readonly kind: 'responds' | 'no-ballot'; readonly nodes: readonly NodeId[] };
 
-type Forecasts = readonly Forecast<PaxosExpectation>[];
+type Forecasts = readonly Prediction<PaxosExpectation>[];
 
 const stateOf = (world: World, node: NodeId): ServerState | null => world.nodes[node]!.state as ServerState | null;
 

@@ -1,6 +1,6 @@
 /** What the lines of Paxos's story read from an event. */
 import type { NodeId } from '#model/protocol.ts';
-import type { Scene, Story, Tally } from '#model/story.ts';
+import type { Scene, RoundTable, Tally } from '#model/story.ts';
 import type { World } from '#model/world.ts';
 import type { NoteParams } from '#protocols/paxos/node/notes.ts';
 import { isQuorum, type Phase, type Roles } from '#protocols/paxos/node/roles.ts';
@@ -16,7 +16,7 @@ import type { Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { isInFlight } from '#protocols/shared/kit/story/in-flight.ts';
 
 export type PaxosScene = Scene<NoteParams, ServerState, Message, Durable>;
-export type PaxosLines = Story<NoteParams, ServerState, Message, Durable>['lines'];
+export type PaxosLines = RoundTable<NoteParams, ServerState, Message, Durable>['lines'];
 
 /** A grid needs a whole row or column, which one count cannot show. */
 export function tallyOf(nodes: readonly NodeId[], phase: Phase, { state: { roles } }: PaxosScene): Tally | undefined {

@@ -1,6 +1,6 @@
 /** How the runs of Paxos are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory } from '#model/story.ts';
+import { defineRoundTable } from '#model/story.ts';
 import type { NoteParams } from '#protocols/paxos/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/paxos/node/state.ts';
 import { paxosStoryStrings } from '#protocols/paxos/strings/en-story.ts';
@@ -9,9 +9,9 @@ import { paxosChapters } from './chapters.ts';
 import { paxosOutlook } from './outlook.ts';
 import { acceptLines, leaderLines, prepareLines, retryLines } from './proposers.ts';
 
-export const paxosStory = inEachLanguage((language) => {
+export const paxosRoundTable = inEachLanguage((language) => {
   const strings = paxosStoryStrings[language];
-  return defineStory<NoteParams, ServerState, Message, Durable>({
+  return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     lines: {
       ...prepareLines(strings),
       ...promiseLines(strings),

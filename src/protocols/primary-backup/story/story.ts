@@ -1,7 +1,7 @@
 /** How primary-backup runs are told in rounds. Notable notes that are not listed here are told by their titles. */
 import { inEachLanguage } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { defineStory, type Scene, type Story } from '#model/story.ts';
+import { defineRoundTable, type Scene, type RoundTable } from '#model/story.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import type { ServerNotes } from '#protocols/primary-backup/node/notes.ts';
 import type { Durable, ServerState } from '#protocols/primary-backup/node/state.ts';
@@ -9,7 +9,7 @@ import { primaryBackupStoryStrings, type StoryStrings } from '#protocols/primary
 import { everyTime, titled } from '#protocols/shared/kit/story/notes.ts';
 
 type ServerScene = Scene<ServerNotes, ServerState, Message, Durable>;
-type Lines = Story<ServerNotes, ServerState, Message, Durable>['lines'];
+type Lines = RoundTable<ServerNotes, ServerState, Message, Durable>['lines'];
 type Acknowledged = { readonly index: number; readonly required: number; readonly confirmedBy: readonly NodeId[] };
 
 /** The claim that accompanies an acknowledgement names the replicas, whereas the note only counts them. */
@@ -102,9 +102,9 @@ function failoverLines(strings: StoryStrings): Lines {
   };
 }
 
-export const primaryBackupStory = inEachLanguage((language) => {
+export const primaryBackupRoundTable = inEachLanguage((language) => {
   const strings = primaryBackupStoryStrings[language];
-  return defineStory<ServerNotes, ServerState, Message, Durable>({
+  return defineRoundTable<ServerNotes, ServerState, Message, Durable>({
     lines: { ...replicationLines(strings), ...failoverLines(strings) },
     role: ({ role }) => (role === 'primary' || role === 'monitor' ? strings.roles[role] : null),
   });

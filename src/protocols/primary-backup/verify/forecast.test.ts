@@ -12,7 +12,7 @@ import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import type { Log } from '#protocols/primary-backup/node/state.ts';
 import { primaryBackup } from '#protocols/primary-backup/primary-backup.ts';
 import { sweep } from '#testing/sweep.ts';
-import { forecastOf, type Forecast } from './forecast.ts';
+import { forecastOf, type FailoverForecast } from './forecast.ts';
 import { hasEntry } from './guarantees.ts';
 import { claimed, observer, type ClusterMoment, type ClusterWorld, type Observed } from './observer.ts';
 import { primaryBackupTests } from './random-tests.ts';
@@ -55,7 +55,7 @@ class Fork {
 const opsOf = (writes: readonly { readonly op: OpId }[]) => writes.map(({ op }) => op);
 
 /** Crashes the primary and tries every replica, both at once and after the messages in flight have arrived. */
-function failovers(start: () => Fork, forecast: Exclude<Forecast, { kind: 'split-brain' }>): readonly Fork[] {
+function failovers(start: () => Fork, forecast: Exclude<FailoverForecast, { kind: 'split-brain' }>): readonly Fork[] {
   const crashed = () => {
     const fork = start();
     if (forecast.primary !== null) fork.take({ type: 'crash', node: forecast.primary });

@@ -21,7 +21,7 @@ export interface Outlook {
   readonly possible: readonly Relied[];
 }
 
-export type Forecast =
+export type FailoverForecast =
   /** `primary` is null if there is none, so that the failover is all that remains to happen. */
   | { readonly kind: 'failover'; readonly primary: NodeId | null; readonly outlooks: readonly Outlook[] }
   /** Too few replicas are running or reachable. `unreplicated` are the writes that no other server has. */
@@ -41,7 +41,7 @@ export function writesInFlight({ packets }: ClusterWorld, { pending }: Observed)
 }
 
 /** Writes that are already lost are counted only in a split brain. */
-export function forecastOf(world: ClusterWorld, observed: Observed, policy: Policy): Forecast {
+export function forecastOf(world: ClusterWorld, observed: Observed, policy: Policy): FailoverForecast {
   const running = policy.members.flatMap((id) => memoryOf(world.nodes[id]) ?? []);
   const primaries = running.filter(({ role }) => role === 'primary');
   const [all, coming] = [items(observed.writes.all), writesInFlight(world, observed)];

@@ -9,7 +9,7 @@ import { statement } from '#protocols/shared/kit/view/panels.ts';
 import { commonIndex, lastIndex, positionsOf } from '#protocols/primary-backup/node/log.ts';
 import type { Log, ServerState } from '#protocols/primary-backup/node/state.ts';
 import type { ViewStrings } from '#protocols/primary-backup/strings/en-view.ts';
-import { forecastOf, writesInFlight, type Forecast } from '#protocols/primary-backup/verify/forecast.ts';
+import { forecastOf, writesInFlight, type FailoverForecast } from '#protocols/primary-backup/verify/forecast.ts';
 import { hasEntry, type Position } from '#protocols/primary-backup/verify/guarantees.ts';
 import type { ClusterWorld, Lost, Observed } from '#protocols/primary-backup/verify/observer.ts';
 import { syncStateOf } from './sync-state.ts';
@@ -97,7 +97,7 @@ function packed(entries: readonly LogRulerEntry[]): readonly (readonly LogRulerE
   return rows.slice(0, MAX_LOST);
 }
 
-function endangered(forecast: Forecast): readonly Position[] {
+function endangered(forecast: FailoverForecast): readonly Position[] {
   if (forecast.kind === 'stuck') return forecast.unreplicated;
   return forecast.kind === 'failover' ? forecast.outlooks.flatMap(({ possible }) => possible) : [];
 }
@@ -125,7 +125,7 @@ function statusOf(
   return strings.lag(lastIndex(reference) - reached, oldest === undefined ? 0 : now - oldest.at, syncState);
 }
 
-function summaryOf(forecast: Forecast, { writes }: Observed, { forecast: strings }: ViewStrings): Statement {
+function summaryOf(forecast: FailoverForecast, { writes }: Observed, { forecast: strings }: ViewStrings): Statement {
   if (forecast.kind === 'stuck')
     return statement('warn', strings.stuck(forecast.primary, forecast.unreplicated.length));
   const losses = forecast.outlooks.map(({ node, certain, possible }) => ({

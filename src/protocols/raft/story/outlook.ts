@@ -1,7 +1,7 @@
 /** What a Raft cluster can still do after a fault. */
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Forecast } from '#model/story.ts';
+import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { numberSetting } from '#protocols/raft/node/settings.ts';
@@ -14,7 +14,7 @@ export function raftOutlook(
   world: World,
   scenario: Scenario,
   language: Language,
-): readonly Forecast<MajorityExpectation>[] {
+): readonly Prediction<MajorityExpectation>[] {
   const { servers } = scenario;
   const stateOf = (node: NodeId): ServerState => world.nodes[node]!.state as ServerState;
   const states = servers.map(stateOf).filter((state) => state !== null);

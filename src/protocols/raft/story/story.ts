@@ -1,6 +1,6 @@
 /** How Raft's runs are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory } from '#model/story.ts';
+import { defineRoundTable } from '#model/story.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/raft/node/state.ts';
 import { raftStoryStrings } from '#protocols/raft/strings/en-story.ts';
@@ -9,9 +9,9 @@ import { leaderLines, preVoteLines, voteLines } from './elections.ts';
 import { raftOutlook } from './outlook.ts';
 import { appendLines, commitLines, readLines } from './replication.ts';
 
-export const raftStory = inEachLanguage((language) => {
+export const raftRoundTable = inEachLanguage((language) => {
   const strings = raftStoryStrings[language];
-  return defineStory<NoteParams, ServerState, Message, Durable>({
+  return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     lines: {
       ...preVoteLines(strings),
       ...voteLines(strings),

@@ -11,7 +11,7 @@ import { entriesText, messageView } from './message-view.ts';
 import { decisionName, logsPanel } from './panels.ts';
 import { serverView } from './view.ts';
 
-export { raftMessageLabel } from './guided-messages.ts';
+export { raftMessageLabel } from './stage-messages.ts';
 
 export function raftGroupView(
   strings: RaftGroupStrings,

@@ -1,13 +1,13 @@
 /** How backups and recoveries are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory, type Chapter, type Scene, type Story } from '#model/story.ts';
+import { defineRoundTable, type Chapter, type Scene, type RoundTable } from '#model/story.ts';
 import type { NoteParams } from '#protocols/recovery/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/recovery/node/state.ts';
 import { recoveryStoryStrings, type RecoveryStoryStrings } from '#protocols/recovery/strings/en-story.ts';
 import { recoveryCommands } from '#protocols/recovery/text/commands.ts';
 import { titled } from '#protocols/shared/kit/story/notes.ts';
 
-type Lines = Story<NoteParams, ServerState, Message, Durable>['lines'];
+type Lines = RoundTable<NoteParams, ServerState, Message, Durable>['lines'];
 type Notes = readonly (keyof NoteParams)[];
 
 /** The command that a client's request in this event carries. */
@@ -91,9 +91,9 @@ function chaptersOf({ chapters }: RecoveryStoryStrings): readonly Chapter[] {
   ];
 }
 
-export const recoveryStory = inEachLanguage((language) => {
+export const recoveryRoundTable = inEachLanguage((language) => {
   const strings = recoveryStoryStrings[language];
-  return defineStory<NoteParams, ServerState, Message, Durable>({
+  return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     lines: { ...backupLines(strings), ...restoreLines(strings) },
     role: ({ kind, role }) => (kind !== 'server' || role === 'spare' ? null : strings.roles[role]),
     chapters: { 'point-in-time': chaptersOf(strings) },

@@ -226,7 +226,7 @@ export const englishView = {
     outage: (since: Millis) => `The data has been unavailable since ${duration(since)}.`,
     lost: (cause: LossCause) => `acknowledged, but ${CAUSES[cause]}`,
   },
-  guided: {
+  stage: {
     deletedAll: 'deleted all',
     timeline: (timeline: number) => `timeline ${timeline}`,
     backups: (count: number) => quantity(count, 'backup'),

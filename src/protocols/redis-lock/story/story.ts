@@ -3,7 +3,7 @@ import { NOTES, type ReplicationNotes } from '#protocols/redis-lock/node/notes.t
 import { redisLock } from '#protocols/redis-lock/redis-lock.ts';
 import { replicationStoryStrings } from '#protocols/redis-lock/strings/en-story.ts';
 import { step, stepOfOperation, type LockLines, type LockScene } from '#protocols/shared/locks/story/scene.ts';
-import { lockStory } from '#protocols/shared/locks/story/story.ts';
+import { lockRoundTable } from '#protocols/shared/locks/story/story.ts';
 import type { KeyspaceState } from '#protocols/shared/redis/node/state.ts';
 import { causeOfLoss, keyLines, libraryLines, type RedisNotes } from '#protocols/shared/redis/story/story.ts';
 
@@ -13,7 +13,7 @@ function lostKeys(kept: readonly string[], { was, node }: LockScene): readonly s
   return Object.keys((was.nodes[node]!.state as KeyspaceState).keys).filter((lock) => !kept.includes(lock));
 }
 
-export const redisLockStory = lockStory<Notes>((shared, language) => {
+export const redisLockRoundTable = lockRoundTable<Notes>((shared, language) => {
   const strings = replicationStoryStrings[language];
   const { names } = shared;
   const replication: LockLines<Notes> = {

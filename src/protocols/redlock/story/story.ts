@@ -4,7 +4,7 @@ import { NOTES, type RestartNotes } from '#protocols/redlock/node/notes.ts';
 import { restartStoryStrings } from '#protocols/redlock/strings/en-story.ts';
 import { lockServers } from '#protocols/shared/locks/node/cluster.ts';
 import { oncePerOperation, step, type LockScene } from '#protocols/shared/locks/story/scene.ts';
-import { lockStory } from '#protocols/shared/locks/story/story.ts';
+import { lockRoundTable } from '#protocols/shared/locks/story/story.ts';
 import { neededToSet } from '#protocols/shared/redis/node/library.ts';
 import type { KeyspaceState } from '#protocols/shared/redis/node/state.ts';
 import {
@@ -23,7 +23,7 @@ function mastersWithKey(lock: string, scene: LockScene): Tally {
   return { nodes: masters.filter(hasKey), need: neededToSet(env, masters.length), of: masters.length };
 }
 
-export const redlockStory = lockStory<RedisNotes & RestartNotes>((shared, language) => {
+export const redlockRoundTable = lockRoundTable<RedisNotes & RestartNotes>((shared, language) => {
   const strings = restartStoryStrings[language];
   return {
     notes: NOTES,

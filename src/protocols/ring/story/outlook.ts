@@ -3,7 +3,7 @@ import { getOwn } from '#base/own.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import type { Forecast } from '#model/story.ts';
+import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { isAdmin, isRingCommand, keyOf } from '#protocols/ring/node/commands.ts';
@@ -22,7 +22,7 @@ export type RingExpectation =
   | { readonly kind: 'writes' | 'no-writes' | 'no-reads'; readonly key: string; readonly nodes: Nodes }
   | { readonly kind: 'hands-off'; readonly key: string; readonly hints: readonly (readonly [NodeId, home: NodeId])[] };
 
-type Forecasts = readonly Forecast<RingExpectation>[];
+type Forecasts = readonly Prediction<RingExpectation>[];
 
 interface Situation {
   readonly world: World;
@@ -85,7 +85,7 @@ function writeForecasts(situation: Situation, strings: RingStoryStrings): Foreca
   const isSplit = able.some((a) =>
     able.some((b) => !votersOf(a, situation).some((node) => votersOf(b, situation).includes(node))),
   );
-  const forecasts: Forecast<RingExpectation>[] = [];
+  const forecasts: Prediction<RingExpectation>[] = [];
   if (able.length > 0 && isPrompt)
     forecasts.push({
       text: strings.canWrite(able.length > 1 && able.length === replicas.length ? null : able, need, needsFallbacks),

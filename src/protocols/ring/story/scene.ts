@@ -1,6 +1,6 @@
 /** What the lines of the ring's story read from an event. */
 import type { NodeId, OpId } from '#model/protocol.ts';
-import type { Scene, Story, Tally } from '#model/story.ts';
+import type { Scene, RoundTable, Tally } from '#model/story.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import { routesOf, type Routes } from '#protocols/ring/node/routes.ts';
 import { numberSetting, quorumOf } from '#protocols/ring/node/settings.ts';
@@ -8,7 +8,7 @@ import type { Durable, Message, Request, ServerState } from '#protocols/ring/nod
 import { answerOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
 
 export type RingScene = Scene<NoteParams, ServerState, Message, Durable>;
-export type RingLines = Story<NoteParams, ServerState, Message, Durable>['lines'];
+export type RingLines = RoundTable<NoteParams, ServerState, Message, Durable>['lines'];
 
 /** The routes according to the node's own ring. */
 export function routesAt({ state: { env, disk } }: RingScene): Routes {

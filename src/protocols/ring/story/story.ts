@@ -1,6 +1,6 @@
 /** How the ring's runs are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory } from '#model/story.ts';
+import { defineRoundTable } from '#model/story.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/ring/node/state.ts';
 import { ringStoryStrings } from '#protocols/ring/strings/en-story.ts';
@@ -10,9 +10,9 @@ import { ringOutlook } from './outlook.ts';
 import { readLines, timeoutLines } from './reads.ts';
 import { requestLines, writeQuorumLines } from './writes.ts';
 
-export const ringStory = inEachLanguage((language) => {
+export const ringRoundTable = inEachLanguage((language) => {
   const strings = ringStoryStrings[language];
-  return defineStory<NoteParams, ServerState, Message, Durable>({
+  return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     lines: {
       ...requestLines(strings),
       ...writeQuorumLines(strings),

@@ -3,9 +3,9 @@ import { ROW_NOTES, type NoteParams } from '#protocols/row-lock/node/notes.ts';
 import { rowLock } from '#protocols/row-lock/row-lock.ts';
 import { rowStoryStrings } from '#protocols/row-lock/strings/en-story.ts';
 import { oncePerOperation, step, stepOfOperation } from '#protocols/shared/locks/story/scene.ts';
-import { lockStory } from '#protocols/shared/locks/story/story.ts';
+import { lockRoundTable } from '#protocols/shared/locks/story/story.ts';
 
-export const rowLockStory = lockStory<NoteParams>(({ names }, language) => {
+export const rowLockRoundTable = lockRoundTable<NoteParams>(({ names }, language) => {
   const strings = rowStoryStrings[language];
   return {
     notes: ROW_NOTES,

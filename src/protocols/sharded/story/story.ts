@@ -1,6 +1,6 @@
 /** How the sharded store's runs are narrated in rounds: its moves and transactions, and not the logs underneath. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory, type Story } from '#model/story.ts';
+import { defineRoundTable, type RoundTable } from '#model/story.ts';
 import { CONTROLLER } from '#protocols/sharded/node/layout.ts';
 import type { NoteParams } from '#protocols/sharded/node/notes.ts';
 import type { Durable, GroupId, Message, Move, State } from '#protocols/sharded/node/state.ts';
@@ -10,7 +10,7 @@ import { transactionStoryStrings } from '#protocols/shared/transactions/strings/
 
 /** Of Raft's notes, only the result of an election is narrated. */
 type Notes = NoteParams & { readonly 'election-won': { readonly group: GroupId; readonly term: number } };
-type Lines = Story<Notes, State, Message, Durable>['lines'];
+type Lines = RoundTable<Notes, State, Message, Durable>['lines'];
 
 function routingLines(strings: ShardedStoryStrings): Lines {
   const { names } = strings;
@@ -141,9 +141,9 @@ function transactionLines(strings: ShardedStoryStrings): Lines {
   };
 }
 
-export const shardedStory = inEachLanguage((language) => {
+export const shardedRoundTable = inEachLanguage((language) => {
   const strings = shardedStoryStrings[language];
-  return defineStory<Notes, State, Message, Durable>({
+  return defineRoundTable<Notes, State, Message, Durable>({
     lines: { ...routingLines(strings), ...moveLines(strings), ...transactionLines(strings) },
     // Only transactions have a table of values as their result.
     reply: (reply) =>

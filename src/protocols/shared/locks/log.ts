@@ -1,6 +1,6 @@
 /** The replicated log underneath a lock service. The observer and the views see it as if it ran on its own. */
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Label } from '#model/guided-view.ts';
+import type { Label } from '#model/stage-view.ts';
 import type { Language, Localized } from '#model/language.ts';
 import {
   diskModelOfGroup,
@@ -18,7 +18,7 @@ export interface ServiceLog<G = unknown, M = unknown, D = unknown, O = unknown> 
   readonly strings: Localized<GroupStrings<unknown>>;
   readonly glossary: NonNullable<ProtocolPlugin['glossary']>;
   view(language: Language): GroupView<G, M, D, O>;
-  /** Returns the label of a log message in the guided view. */
+  /** Returns the label of a log message on the stage. */
   messageLabel(message: M, language: Language): Label | null;
 }
 

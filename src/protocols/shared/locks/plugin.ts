@@ -34,7 +34,7 @@ type Shared = 'notes' | 'rules' | 'scenarios' | 'timers' | 'randomTests';
 export interface ServiceParts<T extends ServiceTypes, O, W>
   extends
     Pick<ProtocolPlugin, Shared>,
-    Partial<Pick<ProtocolPlugin, 'commands' | 'guides' | 'story' | 'glossary' | 'guarantee' | 'epochKey'>> {
+    Partial<Pick<ProtocolPlugin, 'commands' | 'guides' | 'roundTable' | 'glossary' | 'guarantee' | 'epochKey'>> {
   readonly protocol: LockProtocol<T>;
   readonly checker: ServiceChecker<T, O>;
   /** Properties in addition to the shared lock properties. */
@@ -109,11 +109,11 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
     report: (record) => lockReport(record, report),
     strings: inEachLanguage((language) => withDefaultStrings(strings[language], rules, log, language)),
     views,
-    async guidedView() {
-      const { lockGuidedView } = await import('./view/guided.ts');
+    async stageView() {
+      const { lockStageView } = await import('./view/stage.ts');
       const { commands = lockCommands } = own;
       return inEachLanguage((language) =>
-        lockGuidedView({ service: view(strings[language]), view: views[language], commands, log }, language),
+        lockStageView({ service: view(strings[language]), view: views[language], commands, log }, language),
       );
     },
   });

@@ -1,12 +1,12 @@
 /** How the skeleton's runs are narrated in rounds. `known-already` is not listed, so ignored copies get no round. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory } from '#model/story.ts';
+import { defineRoundTable } from '#model/story.ts';
 import type { Durable, Message, NoteParams, ServerState } from '#protocols/skeleton/node/state.ts';
 import { skeletonStoryStrings } from '#protocols/skeleton/strings/en-story.ts';
 
-export const skeletonStory = inEachLanguage((language) => {
+export const skeletonRoundTable = inEachLanguage((language) => {
   const strings = skeletonStoryStrings[language];
-  return defineStory<NoteParams, ServerState, Message, Durable>({
+  return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     lines: {
       delivers: {
         name: strings.deliver,

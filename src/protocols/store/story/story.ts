@@ -1,6 +1,6 @@
 /** How the store's runs are told in rounds: a few requests through all layers, failovers, and the operator's commands. */
 import { inEachLanguage, type Localized } from '#model/language.ts';
-import { defineStory, type Line, type Reply, type Scene, type Story } from '#model/story.ts';
+import { defineRoundTable, type Line, type Reply, type Scene, type RoundTable } from '#model/story.ts';
 import { everyTime, titled } from '#protocols/shared/kit/story/notes.ts';
 import { followed, ifFollowed, type Followed } from '#protocols/shared/load/story/followed.ts';
 import { generatorLines, workLines, type LoadNotes } from '#protocols/shared/load/story/lines.ts';
@@ -18,7 +18,7 @@ import { storeStoryStrings, type StoreStoryStrings } from '#protocols/store/stri
 
 type Notes = LoadNotes & ProxyNoteParams & StoreNotes;
 type StoreScene = Scene<Notes>;
-type Lines = Story<Notes>['lines'];
+type Lines = RoundTable<Notes>['lines'];
 
 const replicaOf = (state: unknown) => replicaIn(state as State | null);
 
@@ -115,11 +115,11 @@ function successLine(strings: StoreStoryStrings, { op, outcome, result }: Reply,
 }
 
 /** Each kind of log has its own notes, and any of them may be the one with which a leader becomes ready. */
-export function storeStory(logNotes: readonly string[]): Localized<Story> {
+export function storeRoundTable(logNotes: readonly string[]): Localized<RoundTable> {
   return inEachLanguage((language) => {
     const strings = storeStoryStrings[language];
     const failover = (_: unknown, scene: StoreScene) => failoverLine(strings, scene);
-    return defineStory<Notes, unknown, unknown, unknown>({
+    return defineRoundTable<Notes, unknown, unknown, unknown>({
       lines: {
         ...Object.fromEntries(logNotes.map((note) => [note, failover])),
         ...generatorLines(loadStoryStrings[language]),

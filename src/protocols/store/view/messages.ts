@@ -1,9 +1,9 @@
 /** How the store's messages are shown. Those of a shard's log look as they do in the log's own subject. */
-import type { Label } from '#model/guided-view.ts';
+import type { Label } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
 import type { OpId, Plain } from '#model/protocol.ts';
 import type { MessageView } from '#model/view.ts';
-import { labelFor } from '#protocols/shared/kit/view/guided.ts';
+import { labelFor } from '#protocols/shared/kit/view/stage.ts';
 import { fieldsOfMessage } from '#protocols/shared/kit/view/view.ts';
 import { loadMessageView } from '#protocols/shared/load/view/nodes.ts';
 import { multiPaxosGroupStrings } from '#protocols/multi-paxos/strings/group.ts';
@@ -62,7 +62,7 @@ function fieldText(value: unknown): string {
   return text.length > MAX_FIELD_LENGTH ? `${text.slice(0, MAX_FIELD_LENGTH)}…` : text;
 }
 
-/** `view` is for the Lab view, and `label` for the guided view. */
+/** `view` is for the drawers, and `label` for the stage. */
 export function storeMessages(replication: Replication, language: Language) {
   const { own, load } = wordsIn(language);
   const { messages: words } = own;

@@ -33,11 +33,11 @@ describe.each(REPLICATIONS)('after a leader has crashed, with %s', { tags: 'slow
 
   test('every node, message and panel has readable text, and the shard is shown without a leader', async () => {
     const { plugin, view, moments, checkStates, packets, systemAt, tableAt } = crash();
-    const guided = (await plugin.guidedView!()).en;
+    const stageView = (await plugin.stageView!()).en;
     const shown = [
       ...packets.map(({ message }) => {
         const { label, fields } = view.message(message);
-        return [label, fields.map(({ value }) => value), guided.message(message)?.text];
+        return [label, fields.map(({ value }) => value), stageView.message(message)?.text];
       }),
       ...moments.map(({ node, world }) => node && view.node(world.nodes[node]!, node)),
       view.panels(moments.at(-1)!, checkStates.at(-1)!.observed, moments),

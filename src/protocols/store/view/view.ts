@@ -1,4 +1,4 @@
-/** The store in the Lab view. */
+/** The store's nodes, messages and panels. */
 import type { Language } from '#model/language.ts';
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { Cluster, LegendMark, View } from '#model/view.ts';

@@ -2,7 +2,7 @@
 import type { Language } from '#model/language.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import { contactsOf, reaches, runningAmong } from '#model/reach.ts';
-import type { Forecast } from '#model/story.ts';
+import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { fact, isClosed, isTimely, keepsRules } from '#protocols/shared/kit/story/conditions.ts';
@@ -20,7 +20,7 @@ export type ThreePhaseExpectation =
   /** All of these sites decide, or none of them does. */
   | { readonly kind: 'decides' | 'blocked'; readonly tid: TransactionId; readonly nodes: Nodes };
 
-type Forecasts = readonly Forecast<ThreePhaseExpectation>[];
+type Forecasts = readonly Prediction<ThreePhaseExpectation>[];
 
 const stateOf = (world: World, node: NodeId): SiteState => world.nodes[node]!.state as SiteState;
 

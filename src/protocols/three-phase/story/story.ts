@@ -1,6 +1,6 @@
 /** How the runs of three-phase commit are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory } from '#model/story.ts';
+import { defineRoundTable } from '#model/story.ts';
 import { outcomeLine, participantLines } from '#protocols/shared/transactions/story/lines.ts';
 import { transactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';
 import type { NoteParams } from '#protocols/three-phase/node/notes.ts';
@@ -10,10 +10,10 @@ import { threePhaseOutlook } from './outlook.ts';
 import { decisionLines, preCommitLines, votingLines } from './phases.ts';
 import { electionLines, terminationLines } from './termination.ts';
 
-export const threePhaseStory = inEachLanguage((language) => {
+export const threePhaseRoundTable = inEachLanguage((language) => {
   const strings = threePhaseStoryStrings[language];
   const shared = transactionStoryStrings[language];
-  return defineStory<NoteParams, SiteState, Message, Durable>({
+  return defineRoundTable<NoteParams, SiteState, Message, Durable>({
     lines: {
       ...votingLines(strings),
       ...participantLines(shared),

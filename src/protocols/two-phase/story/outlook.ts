@@ -2,7 +2,7 @@
 import type { Language } from '#model/language.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import { reaches, runningAmong } from '#model/reach.ts';
-import type { Forecast } from '#model/story.ts';
+import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { isTimely, keepsRules } from '#protocols/shared/kit/story/conditions.ts';
@@ -29,7 +29,7 @@ export type TwoPhaseExpectation =
       readonly nodes: Nodes;
     };
 
-type Forecasts = readonly Forecast<TwoPhaseExpectation>[];
+type Forecasts = readonly Prediction<TwoPhaseExpectation>[];
 
 /** Many transactions can be open at once, and a reader takes in only a few sentences. */
 const MOST_FORECASTS = 3;

@@ -1,6 +1,6 @@
 /** What the lines of two-phase commit's story read from an event. */
 import type { NodeId } from '#model/protocol.ts';
-import type { Scene, Story, Tally } from '#model/story.ts';
+import type { Scene, RoundTable, Tally } from '#model/story.ts';
 import type { World } from '#model/world.ts';
 import { isInFlight } from '#protocols/shared/kit/story/in-flight.ts';
 import type { TransactionId } from '#protocols/shared/transactions/node/operations.ts';
@@ -10,7 +10,7 @@ import { NEW_DISK } from '#protocols/two-phase/node/state.ts';
 import type { Durable, Message, Nodes, ServerDurable, ServerState } from '#protocols/two-phase/node/state.ts';
 
 export type CommitScene = Scene<NoteParams, ServerState, Message, Durable>;
-export type CommitLines = Story<NoteParams, ServerState, Message, Durable>['lines'];
+export type CommitLines = RoundTable<NoteParams, ServerState, Message, Durable>['lines'];
 
 /** What a server would find on its disk if it restarted now. */
 export function diskOf({ nodes }: World, node: NodeId): ServerDurable {

@@ -1,6 +1,6 @@
 /** How the runs of two-phase commit are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory } from '#model/story.ts';
+import { defineRoundTable } from '#model/story.ts';
 import { outcomeLine, participantLines } from '#protocols/shared/transactions/story/lines.ts';
 import { transactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';
 import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
@@ -14,10 +14,10 @@ import { twoPhaseOutlook } from './outlook.ts';
 import { outcomeLines, terminationLines, votingLines } from './participants.ts';
 import { paxosCommitLines } from './paxos-commit.ts';
 
-export const twoPhaseStory = inEachLanguage((language) => {
+export const twoPhaseRoundTable = inEachLanguage((language) => {
   const strings = twoPhaseStoryStrings[language];
   const shared = transactionStoryStrings[language];
-  return defineStory<NoteParams, ServerState, Message, Durable>({
+  return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     lines: {
       ...collectingLines(strings),
       ...participantLines(shared),

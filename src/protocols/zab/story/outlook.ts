@@ -1,7 +1,7 @@
 /** What a ZAB ensemble can still do after a fault. */
 import type { Language } from '#model/language.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
-import type { Forecast } from '#model/story.ts';
+import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { keepsRules } from '#protocols/shared/kit/story/conditions.ts';
@@ -30,7 +30,7 @@ export function zabOutlook(
   world: World,
   scenario: Scenario,
   language: Language,
-): readonly Forecast<MajorityExpectation>[] {
+): readonly Prediction<MajorityExpectation>[] {
   const strings = zabStoryStrings[language];
   const stateOf = (node: NodeId): ServerState => world.nodes[node]!.state as ServerState;
   const states = scenario.servers.map(stateOf).filter((state) => state !== null);

@@ -1,7 +1,7 @@
 /** What the lines of ZAB's story read from an event. */
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
-import type { Scene, Story, Tally } from '#model/story.ts';
+import type { Scene, RoundTable, Tally } from '#model/story.ts';
 import { notesOf } from '#protocols/shared/kit/story/events.ts';
 import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import { isQuorum, quorumSize, votersOf } from '#protocols/zab/node/settings.ts';
@@ -9,7 +9,7 @@ import type { Durable, Message, ServerState } from '#protocols/zab/node/state.ts
 import type { ZabStoryStrings } from '#protocols/zab/strings/en-story.ts';
 
 export type ZabScene = Scene<NoteParams, ServerState, Message, Durable>;
-export type ZabLines = Story<NoteParams, ServerState, Message, Durable>['lines'];
+export type ZabLines = RoundTable<NoteParams, ServerState, Message, Durable>['lines'];
 
 export const notesIn = <K extends keyof NoteParams>(scene: ZabScene, note: K): readonly NoteParams[K][] =>
   notesOf(scene, note);

@@ -1,6 +1,6 @@
 /** How ZAB's runs are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineStory } from '#model/story.ts';
+import { defineRoundTable } from '#model/story.ts';
 import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/zab/node/state.ts';
 import { zabStoryStrings } from '#protocols/zab/strings/en-story.ts';
@@ -11,9 +11,9 @@ import { electionLines, givingUpLines } from './election.ts';
 import { zabOutlook } from './outlook.ts';
 import { discoveryLines, synchronisationLines } from './recovery.ts';
 
-export const zabStory = inEachLanguage((language) => {
+export const zabRoundTable = inEachLanguage((language) => {
   const strings = zabStoryStrings[language];
-  return defineStory<NoteParams, ServerState, Message, Durable>({
+  return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     lines: {
       ...electionLines(strings),
       ...givingUpLines(strings),

@@ -9,7 +9,7 @@ import type { ZabGroupStrings } from '#protocols/zab/strings/group.ts';
 import { historyPanel } from './history-panel.ts';
 import { messageView, serverView } from './view.ts';
 
-export { zabMessageLabel } from './guided-messages.ts';
+export { zabMessageLabel } from './stage-messages.ts';
 
 export function zabGroupView(
   strings: ZabGroupStrings,

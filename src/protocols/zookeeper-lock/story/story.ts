@@ -3,7 +3,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { notesOf } from '#protocols/shared/kit/story/events.ts';
 import { step, stepOfOperation, type LockLines, type LockScene } from '#protocols/shared/locks/story/scene.ts';
 import { isIdle, sessionEndLines, sessionLoss } from '#protocols/shared/locks/story/session-lines.ts';
-import { lockStory } from '#protocols/shared/locks/story/story.ts';
+import { lockRoundTable } from '#protocols/shared/locks/story/story.ts';
 import type { LockStoryStrings } from '#protocols/shared/locks/strings/en-story.ts';
 import { ZOOKEEPER_NOTES, type NoteParams } from '#protocols/zookeeper-lock/node/notes.ts';
 import { zookeeperStoryStrings } from '#protocols/zookeeper-lock/strings/en-story.ts';
@@ -74,7 +74,7 @@ function sessionLines(shared: LockStoryStrings, strings: Strings): LockLines<Not
   };
 }
 
-export const zookeeperLockStory = lockStory<NoteParams>((shared, language) => {
+export const zookeeperLockRoundTable = lockRoundTable<NoteParams>((shared, language) => {
   const strings = zookeeperStoryStrings[language];
   return {
     notes: ZOOKEEPER_NOTES,

@@ -10,7 +10,7 @@ import type { ArrangementProps } from './arrangement.ts';
 import { roomOf } from './geometry/layout.ts';
 import { layoutTorn, layoutWhole, type Plan } from './ground/ground-layout.ts';
 import { sidesOf, type Cast } from './ground/sides.ts';
-import { useGuidedView } from './guided-view.ts';
+import { useStageView } from './stage-view.ts';
 import { useStable, type Setting } from './use-scene.ts';
 
 const Layers = lazyPart(async () => (await import('./layers/Layers.tsx')).Layers);
@@ -47,7 +47,7 @@ export function Arranged({ size, forAudience, children }: Props) {
 
 /** A circle, a star or rows, in which the sides of a partition move apart. */
 function OnGrounds({ room, cast, sides, children }: ArrangementProps) {
-  const { shape = 'circle', hasValuesInPicture } = useGuidedView();
+  const { shape = 'circle', hasValuesInPicture } = useStageView();
   const plan = useMemo(
     (): Plan => ({ cast, shape, hasValues: !hasValuesInPicture }),
     [cast, shape, hasValuesInPicture],

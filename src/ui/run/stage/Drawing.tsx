@@ -9,7 +9,7 @@ import { areaOf, tearReachOf, type Layout } from './geometry/layout.ts';
 import { wireOf } from './geometry/route.ts';
 import { areSeparated } from './ground/sides.ts';
 import { Tears } from './ground/Tears.tsx';
-import { useGuidedView } from './guided-view.ts';
+import { useStageView } from './stage-view.ts';
 import { Links } from './links/Links.tsx';
 import { linkSymbols, type LinkSymbol } from './links/symbols.ts';
 import { Messages } from './messages/Messages.tsx';
@@ -35,13 +35,13 @@ interface Props extends Cursor {
 export function Drawing({ scene, round, isAsking, showsIdleClients, ...cursor }: Props) {
   const { now, layout, cast, sides, flights, pairs, backdrop, obstacles: fixed, hasWires = false, Nodes } = scene;
   const { links } = now.world;
-  const [view, guided, strings] = [useView(), useGuidedView(), useStrings(stageStrings)];
+  const [view, stageView, strings] = [useView(), useStageView(), useStrings(stageStrings)];
   const protocolStrings = useProtocolStrings();
   const foldsHeartbeats = useLabState(({ preferences }) => preferences.foldHeartbeats);
   const { commands } = now.branch.plugin;
-  const figures = Nodes ? [] : figuresOf({ now, view, guided, layout, strings, protocolStrings, commands });
+  const figures = Nodes ? [] : figuresOf({ now, view, stageView, layout, strings, protocolStrings, commands });
   const symbols = useLinkSymbols(scene);
-  const mayHide = !showsIdleClients && guided.shape !== 'rows' && layout.grounds !== undefined;
+  const mayHide = !showsIdleClients && stageView.shape !== 'rows' && layout.grounds !== undefined;
   const isNeeded = (id: string): boolean =>
     sides.some((side) => side.includes(id) && !cast.servers.some((server) => side.includes(server))) ||
     symbols.some(({ pair }) => pair.includes(id)) ||
@@ -56,8 +56,8 @@ export function Drawing({ scene, round, isAsking, showsIdleClients, ...cursor }:
     const reach = tearReachOf(layout.type);
     return { ...areaOf(layout), left: x - reach, right: x + reach };
   });
-  const counters = placeCounters(figures, completedCounter(round, now, guided), layout, [...taken, ...tears]);
-  const context = { layout, view, guided, figures, foldsHeartbeats, strings };
+  const counters = placeCounters(figures, completedCounter(round, now, stageView), layout, [...taken, ...tears]);
+  const context = { layout, view, stageView, figures, foldsHeartbeats, strings };
   const longest = (timer: string) => longestTimeout(now.branch.moments, now.cursor, timer);
   return (
     <>

@@ -1,12 +1,12 @@
 /** The conditions under which an outlook may say that something can happen. */
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
-import type { Forecast } from '#model/story.ts';
+import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 
 /** A sentence that describes the present and predicts nothing. */
-export function fact(text: string): Forecast<never> {
+export function fact(text: string): Prediction<never> {
   return { text, expects: null };
 }
 

@@ -5,7 +5,7 @@
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, reaches, runningAmong } from '#model/reach.ts';
-import type { Forecast } from '#model/story.ts';
+import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { outlookStrings } from '#protocols/shared/kit/strings/en-outlook.ts';
@@ -31,7 +31,7 @@ export interface Electorate {
   readonly isPatient: boolean;
 }
 
-type Forecasts = readonly Forecast<MajorityExpectation>[];
+type Forecasts = readonly Prediction<MajorityExpectation>[];
 
 export function majorityOutlook(
   world: World,

@@ -1,5 +1,5 @@
 /** The lines about load generators and work queues. Of the requests that are not followed, only first failures are told. */
-import type { Line, Scene, Story } from '#model/story.ts';
+import type { Line, Scene, RoundTable } from '#model/story.ts';
 import { reaches } from '#model/reach.ts';
 import { everyTime, notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
 import type { GeneratorNoteParams } from '#protocols/shared/load/node/generator-state.ts';
@@ -9,7 +9,7 @@ import { ifFollowed } from './followed.ts';
 
 export type LoadNotes = GeneratorNoteParams & WorkNoteParams;
 type LoadScene = Scene<LoadNotes>;
-type LoadLines = Story<LoadNotes>['lines'];
+type LoadLines = RoundTable<LoadNotes>['lines'];
 
 /** The lengths at which a growing queue is mentioned. */
 const LONG_QUEUES = [10, 100, 1_000];

@@ -1,10 +1,10 @@
 /** How load generators, nodes with queues and their messages are shown. */
 import { firstValue, valuesOf } from '#base/sorted-map.ts';
-import type { NodeSummary, ShownValue } from '#model/guided-view.ts';
+import type { NodeSummary, ShownValue } from '#model/stage-view.ts';
 import type { Field } from '#model/panels.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { MessageView, NodeView } from '#model/view.ts';
-import { labelFor } from '#protocols/shared/kit/view/guided.ts';
+import { labelFor } from '#protocols/shared/kit/view/stage.ts';
 import { fieldsOfMessage, titled } from '#protocols/shared/kit/view/view.ts';
 import type { GeneratorState } from '#protocols/shared/load/node/generator-state.ts';
 import type { LoadMessage } from '#protocols/shared/load/node/wire.ts';

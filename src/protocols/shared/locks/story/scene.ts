@@ -1,6 +1,6 @@
 /** What the lines of a lock's story read from an event. */
 import type { NodeId, Plain } from '#model/protocol.ts';
-import type { Scene, Story } from '#model/story.ts';
+import type { Scene, RoundTable } from '#model/story.ts';
 import type { World } from '#model/world.ts';
 import type { ClientState } from '#protocols/shared/locks/node/client-turn.ts';
 import { conflict, type Mode } from '#protocols/shared/locks/node/commands.ts';
@@ -10,7 +10,7 @@ export type SharedNotes = CycleNotes & ResourceNotes;
 
 /** `N` maps the service's own notes to their parameters. */
 export type LockScene<N = unknown> = Scene<N & SharedNotes>;
-export type LockLines<N = unknown> = Story<N & SharedNotes>['lines'];
+export type LockLines<N = unknown> = RoundTable<N & SharedNotes>['lines'];
 
 type At = Pick<Scene, 'world' | 'node' | 'scenario'>;
 

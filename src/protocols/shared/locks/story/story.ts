@@ -1,6 +1,6 @@
 /** Builds the story of a lock service. It tells what happens to the lock, and leaves out the log that stores it. */
 import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
-import { defineStory, type Story } from '#model/story.ts';
+import { defineRoundTable, type RoundTable } from '#model/story.ts';
 import type { ClientState } from '#protocols/shared/locks/node/client-turn.ts';
 import { CYCLE_NOTES, RESOURCE_NOTES, type OperatorNotes } from '#protocols/shared/locks/node/notes.ts';
 import { lockStoryStrings, type LockStoryStrings } from '#protocols/shared/locks/strings/en-story.ts';
@@ -8,7 +8,7 @@ import { clientLines, replyLine, type CauseOfLoss } from './client-lines.ts';
 import { accessLines, resourceLines } from './resource-lines.ts';
 import { step, type LockLines, type LockScene, type SharedNotes } from './scene.ts';
 
-export interface ServiceStory<N> {
+export interface ServiceRoundTable<N> {
   /** The service's own notes. All others belong to its log, unless every lock has them. */
   readonly notes: object;
   readonly lines: LockLines<N>;
@@ -31,7 +31,11 @@ function commandLines({ names }: LockStoryStrings): LockLines<OperatorNotes> {
   };
 }
 
-function roleOf(strings: LockStoryStrings, leader: ServiceStory<unknown>['leader'], state: unknown): string | null {
+function roleOf(
+  strings: LockStoryStrings,
+  leader: ServiceRoundTable<unknown>['leader'],
+  state: unknown,
+): string | null {
   const { kind } = state as { readonly kind: string };
   if (kind === 'resource') return strings.resourceRole;
   if (kind === 'server') return leader?.protocol.leads(state as never) == null ? null : leader.title;
@@ -39,17 +43,17 @@ function roleOf(strings: LockStoryStrings, leader: ServiceStory<unknown>['leader
   return locks.length === 0 ? null : strings.holderRole(locks);
 }
 
-export function lockStory<N>(
-  describe: (shared: LockStoryStrings, language: Language) => ServiceStory<N>,
-): Localized<Story> {
+export function lockRoundTable<N>(
+  describe: (shared: LockStoryStrings, language: Language) => ServiceRoundTable<N>,
+): Localized<RoundTable> {
   return inEachLanguage((language) => {
     const strings = lockStoryStrings[language];
     const { notes, lines, causeOfLoss, callEnds, leader } = describe(
       strings,
       language,
-    ) as unknown as ServiceStory<unknown>;
+    ) as unknown as ServiceRoundTable<unknown>;
     const known = { ...CYCLE_NOTES, ...RESOURCE_NOTES, ...notes };
-    return defineStory<SharedNotes, unknown, unknown, unknown>({
+    return defineRoundTable<SharedNotes, unknown, unknown, unknown>({
       lines: {
         ...clientLines(strings, causeOfLoss),
         ...accessLines(strings),

@@ -1,5 +1,5 @@
 /** The interface through which a lock service extends the shared lock view. */
-import type { Counter } from '#model/guided-view.ts';
+import type { Counter } from '#model/stage-view.ts';
 import type { LockLine } from '#model/lock-chart.ts';
 import type { Panel } from '#model/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
@@ -73,7 +73,7 @@ export interface ServiceView<T extends ServiceTypes = ServiceTypes, O = unknown>
    * replaces the log's values.
    */
   server(record: LockRecord<T>): Partial<NodeView>;
-  /** What this server's own data says about the locks, for the guided view. null if it has no data now. */
+  /** What this server's own data says about the locks, for the stage. null if it has no data now. */
   holders(record: LockRecord<T>): readonly KnownHolder[] | null;
   /**
    * Describes the client library. `doing` replaces the phase, and everything else is appended to the shared client

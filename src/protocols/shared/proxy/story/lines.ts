@@ -1,13 +1,13 @@
 /** The lines about a load balancer: its choices for followed requests, and the changes in its servers' health. */
 import type { OpId } from '#model/protocol.ts';
-import type { Scene, Story } from '#model/story.ts';
+import type { Scene, RoundTable } from '#model/story.ts';
 import { everyTime, notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
 import { followed, ifFollowed } from '#protocols/shared/load/story/followed.ts';
 import type { ProxyNoteParams } from '#protocols/shared/proxy/node/notes.ts';
 import type { ProxyStoryStrings } from '#protocols/shared/proxy/strings/en-story.ts';
 
 type ProxyScene = Scene<ProxyNoteParams>;
-type ProxyLines = Story<ProxyNoteParams>['lines'];
+type ProxyLines = RoundTable<ProxyNoteParams>['lines'];
 
 /** What the balancer does in the same event about a request whose try has failed. */
 function sequelOf(id: OpId, scene: ProxyScene) {

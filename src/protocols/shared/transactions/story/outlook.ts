@@ -1,7 +1,7 @@
 /** Whether a new transaction can commit. The answer is the same for two-phase and three-phase commit. */
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
-import type { Forecast } from '#model/story.ts';
+import type { Prediction } from '#model/story.ts';
 import type { World } from '#model/world.ts';
 import type { TransactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';
 
@@ -18,7 +18,7 @@ export function newTransactionOutlook(
   participants: readonly NodeId[],
   isReliable: boolean,
   strings: TransactionStoryStrings,
-): readonly Forecast<NewTransactionExpectation>[] {
+): readonly Prediction<NewTransactionExpectation>[] {
   if (world.nodes[coordinator]!.status !== 'up')
     return [{ text: strings.noCoordinator(coordinator), expects: { kind: 'no-transaction', nodes: participants } }];
   const contacts = contactsOf(world, coordinator, participants);

@@ -61,7 +61,7 @@ export const view = {
     lost: (latest) => (latest === null ? '丢失的更新' : zh`最近丢失的 ${latest} 次更新`),
     loss: describeLoss,
   },
-  guided: {
+  stage: {
     add: (element) => zh`添加 ${element}`,
     remove: (element) => zh`移除 ${element}`,
     outcome: (write, isDone) => `${write}：${isDone ? '完成' : '拒绝'}`,

@@ -163,7 +163,7 @@ export const chineseView = {
     outage: (since) => zh`数据从 ${duration(since)} 起一直不可用。`,
     lost: (cause) => zh`已确认，但${CAUSES[cause]}`,
   },
-  guided: {
+  stage: {
     deletedAll: '已全部删除',
     timeline: (timeline) => zh`时间线 ${timeline}`,
     backups: (count) => zh`${count} 个备份`,

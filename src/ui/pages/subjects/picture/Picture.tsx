@@ -4,7 +4,7 @@
  */
 import { memo, useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { surveyScenario, Thumbnail } from '#app/scenarios/thumbnail.ts';
-import type { GuidedView } from '#model/guided-view.ts';
+import type { StageView } from '#model/stage-view.ts';
 import type { Localized } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
@@ -53,7 +53,7 @@ export const Picture = memo(function Picture({
   const { servers } = preset.scenario;
   const [thumbnail] = useState(() => new Thumbnail(plugin, preset));
   const [{ places, links }] = useState(() => layoutOf(plugin, preset, view));
-  const guided = useGuidedView(plugin);
+  const stageView = useStageView(plugin);
   const frame = useRef<SVGSVGElement>(null);
   const [marks] = useState(() => new Map<string, SVGGElement>());
   const { world, observed, packets, runs } = useCluster(thumbnail, { paused, frame, places, marks });
@@ -82,7 +82,7 @@ export const Picture = memo(function Picture({
           place={place}
           record={world.nodes[place.id]!}
           look={lookOfNode(view, world.nodes[place.id]!, place.id)}
-          value={guided?.server(world.nodes[place.id]!, place.id, observed).values.at(-1)}
+          value={stageView?.server(world.nodes[place.id]!, place.id, observed).values.at(-1)}
         />
       ))}
       {places.clients.map((place) => (
@@ -98,11 +98,11 @@ export const Picture = memo(function Picture({
 });
 
 /** Null until it has loaded. The picture shows the servers' roles in the meantime. */
-function useGuidedView(plugin: ProtocolPlugin): GuidedView | null {
+function useStageView(plugin: ProtocolPlugin): StageView | null {
   const language = useLabState((state) => state.language);
-  const [views, setViews] = useState<Localized<GuidedView> | null>(null);
+  const [views, setViews] = useState<Localized<StageView> | null>(null);
   useEffect(() => {
-    plugin.guidedView?.().then(setViews, () => undefined);
+    plugin.stageView?.().then(setViews, () => undefined);
   }, [plugin]);
   return views?.[language] ?? null;
 }

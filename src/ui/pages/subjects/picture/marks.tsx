@@ -2,7 +2,7 @@
 import { memo } from 'react';
 import { displayWidth } from '#base/display-width.ts';
 import type { MessageView, NodeView } from '#model/view.ts';
-import type { ShownValue } from '#model/guided-view.ts';
+import type { ShownValue } from '#model/stage-view.ts';
 import type { LinkId } from '#model/ids.ts';
 import { linkId, type NodeRecord } from '#model/world.ts';
 import { Cylinder, Crown, Cross, Padlock, PauseBars, Sheet } from '#ui/run/stage/glyphs.tsx';

@@ -1,5 +1,5 @@
 /** The ways to place one side's nodes on its ground. Each shape offers several candidates, in order of preference. */
-import type { GuidedView } from '#model/guided-view.ts';
+import type { StageView } from '#model/stage-view.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { tagReachOf } from '#ui/run/stage/geometry/free-space.ts';
 import type { Box } from '#ui/run/stage/geometry/labels.ts';
@@ -7,7 +7,7 @@ import type { Place, Point } from '#ui/run/stage/geometry/lane.ts';
 import type { Size } from '#ui/shared/drawing/size.ts';
 import type { Cast } from './sides.ts';
 
-export type Shape = NonNullable<GuidedView['shape']> | 'circle';
+export type Shape = NonNullable<StageView['shape']> | 'circle';
 
 /** The sizes of the nodes. `slot` is the space to reserve for each server's values. */
 export interface Marks {

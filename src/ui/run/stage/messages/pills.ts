@@ -1,5 +1,5 @@
 /** What is drawn for each message in flight: its route, its colour and its words. */
-import type { GuidedView, Label } from '#model/guided-view.ts';
+import type { StageView, Label } from '#model/stage-view.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { MessageView, View } from '#model/view.ts';
 import { lookOfMessage } from '#ui/run/looks.ts';
@@ -49,7 +49,7 @@ export interface Pill {
 export interface PillContext {
   readonly layout: Layout;
   readonly view: View;
-  readonly guided: GuidedView;
+  readonly stageView: StageView;
   readonly figures: readonly Figure[];
   readonly foldsHeartbeats: boolean;
   readonly strings: StageStrings;
@@ -81,13 +81,13 @@ export function pillsOf(flights: readonly Flight[], context: PillContext, obstac
 }
 
 function pillOf(flight: Flight, context: PillContext): Pill {
-  const { layout, view, guided, foldsHeartbeats, strings } = context;
+  const { layout, view, stageView, foldsHeartbeats, strings } = context;
   const { packet, held } = flight;
   const look = lookOfMessage(view, packet);
   const isHeartbeat = look.kind.startsWith('heartbeat');
-  const notice = guided.hasQuietResets === true ? null : { text: strings.connectionLost };
+  const notice = stageView.hasQuietResets === true ? null : { text: strings.connectionLost };
   const heartbeat = foldsHeartbeats && !held ? null : { text: look.type };
-  const label: Label | null = packet.reset ? notice : isHeartbeat ? heartbeat : guided.message(packet.message);
+  const label: Label | null = packet.reset ? notice : isHeartbeat ? heartbeat : stageView.message(packet.message);
   const content = label?.text ?? (held ? look.type : '');
   const isNamed = new RegExp(`^${look.type.replaceAll(/[^\p{L}\d]/gu, '.')}(?!\\w)`, 'i').test(content);
   const words = cutToWidth(content, layout.type.main, Math.min(260, layout.width / 2));

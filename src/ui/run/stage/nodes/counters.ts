@@ -1,5 +1,5 @@
 /** The counters of the nodes that are collecting a quorum, each at a free place beside its node. */
-import type { Counter, GuidedView } from '#model/guided-view.ts';
+import type { Counter, StageView } from '#model/stage-view.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Round } from '#model/story.ts';
 import type { Now } from '#ui/run/now.ts';
@@ -35,7 +35,7 @@ const LOOK_BACK = 60;
 export function completedCounter(
   round: Round | null,
   { branch, cursor }: Pick<Now, 'branch' | 'cursor'>,
-  guided: GuidedView,
+  stageView: StageView,
 ): { readonly node: NodeId; readonly counter: Counter } | null {
   const quorum = round?.quorum;
   if (round === null || quorum === undefined || quorum.have < quorum.need) return null;
@@ -44,7 +44,7 @@ export function completedCounter(
     const { node, packet } = branch.moments[seq]!;
     if (node === null || !branch.scenario.servers.includes(node)) continue;
     const { world } = branch.moments[seq - 1]!;
-    const { counter } = guided.server(world.nodes[node]!, node, branch.checkStates[seq - 1]!.observed);
+    const { counter } = stageView.server(world.nodes[node]!, node, branch.checkStates[seq - 1]!.observed);
     if (counter?.need !== quorum.need || counter.nodes.length !== counter.need - 1) continue;
     const voter = packet?.from ?? node;
     if (!counter.nodes.includes(voter) && [...counter.nodes, voter].every((id) => quorum.nodes.includes(id)))

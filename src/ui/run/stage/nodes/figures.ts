@@ -1,7 +1,7 @@
 /** What the stage shows in and beside each node at the current event. */
 import { resultStateAt } from '#app/verdicts/client-result.ts';
 import { joinPhrases } from '#base/prose.ts';
-import type { GuidedView, NodeSummary } from '#model/guided-view.ts';
+import type { StageView, NodeSummary } from '#model/stage-view.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -44,7 +44,7 @@ export interface Figure {
 export interface Viewpoint {
   readonly now: Now;
   readonly view: View;
-  readonly guided: GuidedView;
+  readonly stageView: StageView;
   readonly layout: Layout;
   readonly strings: StageStrings;
   readonly protocolStrings: ProtocolStrings;
@@ -68,11 +68,11 @@ export function figuresOf(viewpoint: Viewpoint): readonly Figure[] {
 }
 
 function serverFigure(place: Place, viewpoint: Viewpoint): Figure {
-  const { now, view, guided, layout, strings, protocolStrings } = viewpoint;
+  const { now, view, stageView, layout, strings, protocolStrings } = viewpoint;
   const { id, halfWidth: radius } = place;
   const record = now.world.nodes[id]!;
   const look = lookOfNode(view, record, id);
-  const summary = guided.server(record, id, now.checkState.observed);
+  const summary = stageView.server(record, id, now.checkState.observed);
   const name = serverName(strings, protocolStrings, id, record, look);
   const known = {
     id,
@@ -99,7 +99,7 @@ function serverFigure(place: Place, viewpoint: Viewpoint): Figure {
   const isCut = detail === '' && layout.tagWidth > 0 && asTag(role).text !== role;
   const texts = [detail, hasRole || isEvident || isCut ? '' : role].filter(Boolean);
   const tag = layout.tagWidth === 0 ? undefined : texts.shift();
-  const values = guided.hasValuesInPicture ? [] : summary.values.filter(({ state }) => state !== 'none');
+  const values = stageView.hasValuesInPicture ? [] : summary.values.filter(({ state }) => state !== 'none');
   return {
     ...known,
     ...beside(id, values, [...troublesOf(record, strings), ...texts, summary.note ?? ''], viewpoint),
@@ -111,11 +111,11 @@ function serverFigure(place: Place, viewpoint: Viewpoint): Figure {
 }
 
 function clientFigure(place: Place, viewpoint: Viewpoint): Figure {
-  const { now, view, guided, strings, commands } = viewpoint;
+  const { now, view, stageView, strings, commands } = viewpoint;
   const { id } = place;
   const record = now.world.nodes[id]!;
   const look = lookOfNode(view, record, id);
-  const summary = guided.client?.(record, id, now.checkState.observed) ?? { values: [] };
+  const summary = stageView.client?.(record, id, now.checkState.observed) ?? { values: [] };
   const operation = latestOperation(now.history, id);
   const pending = operation?.returned === null ? commands.print(operation.command) : null;
   const name = strings.client(id, stateName(strings, record), pending, look.queue ?? [], look.holds?.text);
@@ -175,14 +175,14 @@ function colourOf({ colour, isInCharge }: NodeSummary, { epoch, tone }: NodeView
 }
 
 /** What a client is waiting for, or how its latest operation ended. */
-function operationEntry(operation: Operation | null, summary: NodeSummary, { now, guided }: Viewpoint): Entry[] {
+function operationEntry(operation: Operation | null, summary: NodeSummary, { now, stageView }: Viewpoint): Entry[] {
   if (operation === null) return [];
   const { op, command, returned } = operation;
   if (returned?.outcome !== 'ok') {
-    const request = guided.request(command);
+    const request = stageView.request(command);
     return request === null ? [] : [{ ...request, state: 'pending' }];
   }
-  const result = summary.values.length > 0 ? null : guided.result(command, returned.result);
+  const result = summary.values.length > 0 ? null : stageView.result(command, returned.result);
   if (result === null) return [];
   const verdict = resultStateAt(now.branch, now.cursor, op, returned.seq);
   const state = verdict === 'violated' ? 'wrong' : verdict === 'failed-not-guaranteed' ? 'excused' : 'plain';

@@ -1,6 +1,6 @@
 import { formatNumber, quantity } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
-import type { Counter } from '#model/guided-view.ts';
+import type { Counter } from '#model/stage-view.ts';
 import type { NodeRecord } from '#model/world.ts';
 
 const en = {

@@ -32,7 +32,6 @@ export const en = {
     count === 1
       ? `1 operation waiting: ${first} (${why})`
       : `${formatNumber(count)} operations waiting, starting with ${first} (${why})`,
-  waitingShort: (count: number) => `${formatNumber(count)} waiting`,
   waits: (command: string, client: NodeId, why: string) => `${client}: ${command} is waiting (${why})`,
   reasons: {
     onItsWay: (to: NodeId) => `on its way to ${to}`,

@@ -30,7 +30,6 @@ export const table = translate<typeof stripStrings>('strip', {
     count === 1
       ? zh`1 个操作在等待：${first}（${why}）`
       : zh`${formatNumber(count)} 个操作在等待，第一个是 ${first}（${why}）`,
-  waitingShort: (count) => zh`${formatNumber(count)} 个等待中`,
   waits: (command, client, why) => zh`${client}：${command} 正在等待（${why}）`,
   reasons: {
     onItsWay: (to) => zh`正在发往 ${to}`,

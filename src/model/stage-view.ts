@@ -1,0 +1,84 @@
+/**
+ * What the stage shows of a protocol: the words in and beside each node, and those on each message. It is written for
+ * readers who are new to the protocol, and is loaded on demand (`ProtocolPlugin.stageView`).
+ */
+import type { NodeId, Plain } from './protocol.ts';
+import type { Tally } from './story.ts';
+import type { NodeRecord } from './world.ts';
+
+/** A few words in a box, such as "x = 1". About 16 characters fit. */
+export interface Label {
+  readonly text: string;
+  /** An index into the palette. Give equal values the same colour, so that readers can follow a value from node to node. */
+  readonly colour?: number;
+  /** A chunk's hash in hexadecimal. It gives the label that chunk's colour instead. */
+  readonly digest?: string;
+  /** Marks a message that a correct server would not have sent. */
+  readonly isLie?: true;
+}
+
+export interface ShownValue extends Label {
+  /**
+   * settled: the node treats it as final (tinted). pending: it may still change (dashed). plain: a status, not a value
+   * (outlined). none: a placeholder such as "empty". wrong: the node is mistaken about it.
+   */
+  readonly state: 'settled' | 'pending' | 'plain' | 'none' | 'wrong';
+  readonly icon?: 'lock' | 'yes' | 'no';
+}
+
+/** A quorum that a node is collecting. It is drawn with a pip per voter. */
+export interface Counter extends Tally {
+  readonly unit: 'vote' | 'promise' | 'accepted' | 'copy' | 'ack' | 'reply' | 'lock';
+  /** Nodes that do not count yet but are about to, such as a leader whose own copy is not synced. */
+  readonly pending?: readonly NodeId[];
+}
+
+export interface NodeSummary {
+  /** Replaces `NodeView.role`. Use '' if the role does not matter. */
+  readonly role?: string;
+  /** The tag at the bottom of a server, such as "voted yes". The default is its epoch, such as "term 2". */
+  readonly detail?: string;
+  /** If there is not enough room, the first ones are left out. */
+  readonly values: readonly ShownValue[];
+  /** A line under the values, such as "waiting to retry". */
+  readonly note?: string;
+  /** Draws `NodeView.timer` as an arc. Set it only if that timer matters to the reader. */
+  readonly showsTimer?: boolean;
+  /** An index into the palette, or null for none. It replaces the epoch's colour for the node and its messages. */
+  readonly colour?: number | null;
+  /** Whether the server is filled, if it is not a leader with a crown. */
+  readonly isInCharge?: boolean;
+  readonly counter?: Counter;
+  /** The servers of which this one needs a majority. The sides of a partition then say whether they have one. */
+  readonly voters?: readonly NodeId[];
+}
+
+export interface StageView<S = unknown, M = unknown, D = unknown, G = unknown> {
+  /** A star has the first server above the others. Rows are for a service, its clients and a resource. The default is a circle. */
+  readonly shape?: 'star' | 'rows';
+  /** The main picture shows the servers' values, so the stage leaves them out. */
+  readonly hasValuesInPicture?: true;
+  /** Called for servers that are down, too. */
+  server(record: NodeRecord<S, D>, id: NodeId, observed: G): NodeSummary;
+  /** For clients that keep more than their latest operation. */
+  client?(record: NodeRecord<S, D>, id: NodeId, observed: G): NodeSummary;
+  /** The content of a message, which is shown under its name. null draws it as a dot. Heartbeats are always dots. */
+  message(message: M): Label | null;
+  /** Draws lost connections as dots. Use it where every crash breaks many connections, whose labels would hide the cluster. */
+  readonly hasQuietResets?: true;
+  /** A client's pending operation, such as "write x = 1". null leaves it out. */
+  request(command: Plain): Label | null;
+  /** The same operation after it has succeeded, such as "wrote x = 1". */
+  result(command: Plain, result: Plain): Label | null;
+}
+
+/** The palette without steel, which is too close to teal on a small label. */
+const VALUE_COLOURS = [2, 0, 1, 4, 5];
+
+/** Consecutive numbers, and words that differ only in their last letter, get different colours. */
+export function colourOfValue(value: string): number {
+  const sum = /^\d+$/.test(value)
+    ? Number(value.at(-1))
+    : Array.from(value).reduce((total, letter) => total + letter.codePointAt(0)!, 0) + 2 * value.length;
+  return VALUE_COLOURS[sum % VALUE_COLOURS.length]!;
+}

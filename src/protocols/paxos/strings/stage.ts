@@ -1,0 +1,20 @@
+/** The stage's texts for Paxos. */
+import { defineStrings } from '#model/language.ts';
+
+export const paxosStageStrings = defineStrings('paxos-stage', {
+  roles: { proposer: 'proposer', acceptor: 'acceptor', learner: 'learner' },
+  noVote: 'no vote yet',
+  noValue: 'no value yet',
+  voted: (value: string) => `voted ${value}`,
+  proposes: (value: string) => `proposes ${value}`,
+  chosen: (value: string) => `${value} is chosen`,
+  promised: (ballot: string) => `promised ${ballot}`,
+  backsOff: 'waiting to retry',
+  ballot: (ballot: string) => `ballot ${ballot}`,
+  promiseWithVote: (value: string) => `I accepted ${value}`,
+  query: 'your vote?',
+  propose: (value: string) => `propose ${value}`,
+  read: 'read the value',
+  got: (value: string) => `got ${value}`,
+  gotNothing: 'nothing chosen',
+});

@@ -1,0 +1,107 @@
+/** Paxos on the stage: what each server proposes, has voted for, and knows to be chosen. */
+import type { Counter, Label, NodeSummary, ShownValue } from '#model/stage-view.ts';
+import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
+import { isClientAnswer, isClientCall, type ClientMessage } from '#protocols/shared/client/node/wire.ts';
+import { clientMessageLabel, type OperationLabels } from '#protocols/shared/client/view/stage.ts';
+import type { SharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
+import { diskOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
+import { defineStageView, labelFor, orPlaceholder } from '#protocols/shared/kit/view/stage.ts';
+import { isPaxosCommand } from '#protocols/paxos/node/commands.ts';
+import { rolesOf } from '#protocols/paxos/node/roles.ts';
+import type { Durable, Message, ServerState, State } from '#protocols/paxos/node/state.ts';
+import { paxosStageStrings } from '#protocols/paxos/strings/stage.ts';
+import { paxosCommands } from '#protocols/paxos/text/commands.ts';
+import type { PaxosObserved } from '#protocols/paxos/verify/observer.ts';
+
+type Strings = typeof paxosStageStrings.en;
+
+export const paxosStageView = defineStageView<State, Message, Durable, PaxosObserved>((words, language) => {
+  const strings = paxosStageStrings[language];
+  const operations: OperationLabels = {
+    request(command) {
+      if (!isPaxosCommand(command)) return { text: paxosCommands.print(command) };
+      return command.op === 'read' ? { text: strings.read } : labelFor(strings.propose(command.value), command.value);
+    },
+    result: (_, value) =>
+      typeof value === 'string' ? labelFor(strings.got(value), value) : { text: strings.gotNothing },
+  };
+  return {
+    ...operations,
+    hasValuesInPicture: true,
+    server(record) {
+      const state = memoryOf(record);
+      if (state !== null) return summaryOf(state, strings);
+      return { values: orPlaceholder(shown(strings.voted, diskOf(record)?.vVal ?? null, 'pending'), strings.noVote) };
+    },
+    message: (message) =>
+      isClientCall(message) || isClientAnswer(message)
+        ? clientMessageLabel(words, operations, message)
+        : messageLabel(message, words, strings),
+  };
+});
+
+function shown(say: (value: string) => string, value: string | null, state: ShownValue['state']): ShownValue[] {
+  return value === null ? [] : [{ ...labelFor(say(value), value), state }];
+}
+
+function summaryOf(state: ServerState, strings: Strings): NodeSummary {
+  const { roles, env, phase, value, vVal, chosen, promised, ballot } = state;
+  const { proposer, acceptor, learner } = rolesOf(roles, env.self);
+  const proposes = phase !== 'idle' && phase !== 'done';
+  // A server with several roles is named after the one that it is playing.
+  const role = proposes ? 'proposer' : acceptor ? 'acceptor' : proposer ? 'proposer' : learner ? 'learner' : null;
+  const isAsking = phase === 'prepare' || phase === 'accept';
+  const promise = acceptor && promised > 0 ? strings.promised(ballotLabel(promised)) : '';
+  const majority = Math.floor(roles.acceptors.length / 2) + 1;
+  const counter = counterOf(state);
+  const values = [
+    ...shown(strings.proposes, phase === 'accept' && value !== vVal ? value : null, 'plain'),
+    ...shown(strings.voted, vVal === chosen?.value ? null : vVal, 'pending'),
+    ...shown(strings.chosen, chosen?.value ?? null, 'settled'),
+  ];
+  return {
+    role: role === null ? '' : strings.roles[role],
+    values: orPlaceholder(values, acceptor ? strings.noVote : strings.noValue),
+    // The colour is that of the promise, so a proposer that has promised a higher ballot says so.
+    detail: isAsking && ballot >= promised ? strings.ballot(ballotLabel(ballot)) : promise,
+    note: phase === 'backoff' ? strings.backsOff : '',
+    ...(isAsking && { isInCharge: ballot >= promised }),
+    ...(roles.phase1 === majority && roles.phase2 === majority && { voters: roles.acceptors }),
+    ...(counter !== null && { counter }),
+  };
+}
+
+/** Grid quorums are not a matter of numbers, so they have no counter. */
+function counterOf({ roles, phase, promises, accepts }: ServerState): Counter | null {
+  const need = phase === 'prepare' ? roles.phase1 : phase === 'accept' ? roles.phase2 : null;
+  if (typeof need !== 'number') return null;
+  const size = { need, of: roles.acceptors.length };
+  return phase === 'prepare'
+    ? { ...size, unit: 'promise', nodes: promises.map(({ from }) => from) }
+    : { ...size, unit: 'accepted', nodes: accepts };
+}
+
+function messageLabel(
+  message: Exclude<Message, ClientMessage>,
+  words: SharedStageStrings,
+  strings: Strings,
+): Label | null {
+  switch (message.type) {
+    case 'Prepare':
+      return { text: strings.ballot(ballotLabel(message.ballot)) };
+    case 'Promise':
+      return message.vVal === null
+        ? { text: strings.ballot(ballotLabel(message.ballot)) }
+        : labelFor(strings.promiseWithVote(message.vVal), message.vVal);
+    case 'Accept':
+    case 'Accepted':
+    case 'Chosen':
+      return labelFor(message.value, message.value);
+    case 'Nack':
+      return { text: words.refused };
+    case 'Query':
+      return { text: strings.query };
+    case 'Heartbeat':
+      return null;
+  }
+}

@@ -1,0 +1,54 @@
+/** Raft on the stage: each server's term and store, and the votes or copies that it is counting. */
+import type { NodeSummary } from '#model/stage-view.ts';
+import type { Plain } from '#model/protocol.ts';
+import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
+import { changeLabel, clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
+import { defineStageView, replicaValues } from '#protocols/shared/kit/view/stage.ts';
+import { matchOf } from '#protocols/raft/node/commit.ts';
+import { majority } from '#protocols/raft/node/configuration.ts';
+import { lastIndex } from '#protocols/raft/node/log.ts';
+import type { Durable, Message, ServerState, State } from '#protocols/raft/node/state.ts';
+import { raftCommands } from '#protocols/raft/text/commands.ts';
+import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
+import { memoryOf, writtenOf } from '#protocols/raft/verify/records.ts';
+import { entryLabel, raftMessageLabel } from './stage-messages.ts';
+
+export const raftStageView = defineStageView<State, Message, Durable, RaftObserved>((words, language) => {
+  const operations = keyValueOperations(words, raftCommands);
+  const labelOf = (command: Plain) => changeLabel(words, command);
+  return {
+    ...operations,
+    hasValuesInPicture: true,
+    server(record) {
+      const state = memoryOf(record);
+      const latest = state ?? writtenOf(record);
+      if (latest === null) return { values: replicaValues(words, {}, []) };
+      const { log, snapshot } = latest;
+      const applied = state?.lastApplied ?? snapshot.lastIndex;
+      const unapplied = log.entries.filter(({ index }) => index > applied);
+      const labels = unapplied.map((entry) => entryLabel(words, entry, labelOf));
+      const values = replicaValues(words, (state ?? snapshot).machine.store, labels);
+      return state === null ? { values } : { values, showsTimer: true, ...quorumOf(state) };
+    },
+    message: (message) =>
+      isClientCall(message) || isClientAnswer(message)
+        ? clientMessageLabel(words, operations, message)
+        : raftMessageLabel(message, language, labelOf),
+  };
+});
+
+/** A joint configuration needs two majorities, which one counter cannot show. */
+function quorumOf(state: ServerState): Pick<NodeSummary, 'voters' | 'counter'> {
+  const { env, config, votes, leading, commitIndex, log } = state;
+  if (config.old !== null) return {};
+  const { voters } = config;
+  const size = { need: majority(env, voters.length), of: voters.length };
+  if (votes !== null)
+    return { voters, counter: { ...size, unit: 'vote', nodes: votes.granted.filter((id) => voters.includes(id)) } };
+  // Copies of an entry from an earlier term do not commit it (§3.6.2).
+  const index = Math.max(commitIndex + 1, leading?.termStart ?? Infinity);
+  if (index > lastIndex(log)) return { voters };
+  const nodes = voters.filter((id) => matchOf(state, id) >= index);
+  const pending = voters.filter((id) => id === env.self && !nodes.includes(id));
+  return { voters, counter: { ...size, unit: 'copy', nodes, pending } };
+}

@@ -1,0 +1,89 @@
+/** The leaderless store on the stage: each server's colour, status and counter, and the words on messages. */
+import type { Label } from '#model/stage-view.ts';
+import type { Language } from '#model/language.ts';
+import { seatColour } from '#model/server-ring.ts';
+import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
+import { clientMessageLabel, keyValueOperations, type OperationLabels } from '#protocols/shared/client/view/stage.ts';
+import { sharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
+import { defineStageView, labelFor, valueLabel } from '#protocols/shared/kit/view/stage.ts';
+import { answerOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
+import { statusOf } from '#protocols/ring/node/membership.ts';
+import { numberSetting, quorumOf } from '#protocols/ring/node/settings.ts';
+import type { Durable, Message, RingMessage, State } from '#protocols/ring/node/state.ts';
+import { ringStageViewStrings } from '#protocols/ring/strings/stage.ts';
+import { ringCommands } from '#protocols/ring/text/commands.ts';
+import type { RingObserved } from '#protocols/ring/verify/observer.ts';
+import { contents, memoryOf } from '#protocols/ring/verify/records.ts';
+
+export const ringStageView = defineStageView<State, Message, Durable, RingObserved>((words, language) => {
+  const strings = ringStageViewStrings[language];
+  const operations = keyValueOperations(words, ringCommands);
+  return {
+    ...operations,
+    hasValuesInPicture: true,
+    server(record, id, { servers }) {
+      const state = memoryOf(record);
+      const status = statusOf(contents(record)?.ring ?? {}, id);
+      const open = Object.values(state?.requests ?? {}).find(({ answered }) => !answered);
+      return {
+        role: strings.roles[status],
+        values: [],
+        colour: status === 'gone' ? null : seatColour(servers.indexOf(id)),
+        isInCharge: status === 'joining',
+        ...(open !== undefined && {
+          counter: {
+            unit: open.kind === 'get' ? 'reply' : 'copy',
+            nodes: Object.keys(open.heard),
+            need: quorumOf(state!.env, open.kind),
+            of: Math.max(numberSetting(state!.env, 'copies'), Object.keys(open.heard).length),
+          },
+        }),
+      };
+    },
+    message: (message) =>
+      isClientCall(message) || isClientAnswer(message)
+        ? clientMessageLabel(words, operations, message)
+        : messageLabel(message, operations, language),
+  };
+});
+
+const valuesOf = (item: Item | null): readonly string[] => [answerOf(item) ?? []].flat();
+
+/** `home` is the server for which the copy is kept, if it is a hint. */
+function copyLabel(key: string, item: Item | null, home: string | null, language: Language): Label {
+  const strings = ringStageViewStrings[language];
+  const value = valuesOf(item).join(', ');
+  const label = value === '' ? { text: strings.deleted(key) } : valueLabel(sharedStageStrings[language], key, value);
+  return home === null ? label : { ...label, text: strings.hint(label.text, home) };
+}
+
+function messageLabel(message: RingMessage, operations: OperationLabels, language: Language): Label | null {
+  const [words, strings] = [sharedStageStrings[language], ringStageViewStrings[language]];
+  switch (message.type) {
+    case 'Forward':
+      return operations.request(message.request.command);
+    case 'Put':
+      return copyLabel(message.key, message.item, message.home, language);
+    case 'Repair':
+    case 'Handoff':
+      return copyLabel(message.key, message.item, null, language);
+    case 'PutOk':
+    case 'HandoffOk':
+      return { text: words.stored };
+    case 'Get':
+      return { text: words.change.read(message.key) };
+    case 'GetOk': {
+      const value = valuesOf(message.item).join(', ');
+      return value === '' ? { text: strings.hasNothing } : labelFor(strings.has(value), value);
+    }
+    case 'Fetch':
+      return { text: strings.fetch };
+    case 'Stream':
+    case 'Exchange':
+      return { text: strings.keys(message.items.length) };
+    case 'Compare':
+      return { text: strings.compare };
+    default:
+      return null;
+  }
+}

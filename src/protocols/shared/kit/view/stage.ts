@@ -1,0 +1,60 @@
+/** Building blocks for a protocol's stage view (`model/stage-view.ts`). */
+import { colourOfValue, type StageView, type Label, type ShownValue } from '#model/stage-view.ts';
+import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
+import { sharedStageStrings, type SharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
+
+/** `make` receives the shared strings in the user's language. */
+export function defineStageView<S, M, D, G>(
+  make: (words: SharedStageStrings, language: Language) => StageView<S, M, D, G>,
+): Localized<StageView<S, M, D, G>> {
+  return inEachLanguage((language) => make(sharedStageStrings[language], language));
+}
+
+/** Creates a label in the colour of the given value. */
+export function labelFor(text: string, value: string): Label {
+  return { text, colour: colourOfValue(value) };
+}
+
+/** "x = 1" */
+export function valueLabel(words: SharedStageStrings, key: string, value: string): Label {
+  return labelFor(words.value(key, value), value);
+}
+
+export function storeValues(
+  words: SharedStageStrings,
+  store: { readonly [key: string]: string },
+  state: ShownValue['state'] = 'settled',
+): readonly ShownValue[] {
+  return Object.entries(store).map(([key, value]) => ({ ...valueLabel(words, key, value), state }));
+}
+
+/** The values, or a placeholder if there are none. */
+export function orPlaceholder(values: readonly ShownValue[], text: string): readonly ShownValue[] {
+  return values.length > 0 ? values : [{ text, state: 'none' }];
+}
+
+/** Beyond this number, pending entries are shown only as a count. */
+const MAX_PENDING = 3;
+
+/** The values of a replica: its store, then the entries of its log that it has not applied yet. */
+export function replicaValues(
+  words: SharedStageStrings,
+  store: { readonly [key: string]: string },
+  unapplied: readonly (Label | null)[],
+): readonly ShownValue[] {
+  const pending = unapplied.flatMap((label) => (label === null ? [] : [{ ...label, state: 'pending' as const }]));
+  const count: ShownValue = { text: words.log.entries(unapplied.length), state: 'pending' };
+  return orPlaceholder(
+    [...storeValues(words, store), ...(pending.length > MAX_PENDING ? [count] : pending)],
+    words.empty,
+  );
+}
+
+/**
+ * Labels a message that carries log entries with the single entry, or else with their number. Internal entries are
+ * null.
+ */
+export function entriesLabel(words: SharedStageStrings, entries: readonly (Label | null)[]): Label | null {
+  const shown = entries.filter((label) => label !== null);
+  return shown.length > 1 ? { text: words.log.entries(entries.length) } : (shown[0] ?? null);
+}

@@ -1,0 +1,20 @@
+/** The stage's texts for the commit protocols. */
+import { defineStrings } from '#model/language.ts';
+
+const en = {
+  outcomes: { commit: 'committed', abort: 'aborted' },
+  orders: { commit: 'commit', abort: 'abort' },
+  undecided: 'no decision yet',
+  undecidedOnDisk: 'no decision on disk',
+  idle: 'no transaction',
+  votedYes: 'voted yes',
+  waitsForLock: 'awaiting a lock',
+  canCommit: 'can you commit?',
+  askOutcome: 'outcome?',
+  unknown: 'I don’t know',
+  readOnly: 'read-only',
+};
+
+export const commitStageStrings = defineStrings('commit-stage', en);
+
+export type CommitStrings = typeof en;

@@ -1,0 +1,79 @@
+/** Three-phase commit on the stage: each site's data and locks, and how far its latest transaction has come. */
+import { items } from '#base/sequence.ts';
+import type { Label } from '#model/stage-view.ts';
+import type { Language } from '#model/language.ts';
+import { isClientAnswer, isClientCall, type ClientMessage } from '#protocols/shared/client/node/wire.ts';
+import { clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
+import { sharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
+import { defineStageView, orPlaceholder, storeValues } from '#protocols/shared/kit/view/stage.ts';
+import type { Durable, Message, State } from '#protocols/three-phase/node/state.ts';
+import { threePhaseStageStrings } from '#protocols/three-phase/strings/stage.ts';
+import { threePhaseCommands } from '#protocols/three-phase/text/commands.ts';
+import type { ThreePhaseObserved } from '#protocols/three-phase/verify/observer.ts';
+import { memoryOf, writtenOf } from '#protocols/three-phase/verify/records.ts';
+import { commitStageStrings } from '#protocols/shared/transactions/strings/stage.ts';
+import { lockedWrites, outcomeValue, transactionOperations } from '#protocols/shared/transactions/view/stage.ts';
+import { roleOf } from './view.ts';
+
+export const threePhaseStageView = defineStageView<State, Message, Durable, ThreePhaseObserved>((words, language) => {
+  const [strings, commit] = [threePhaseStageStrings[language], commitStageStrings[language]];
+  const operations = transactionOperations(words, keyValueOperations(words, threePhaseCommands));
+  return {
+    ...operations,
+    shape: 'star',
+    server(record, id) {
+      const [state, disk] = [memoryOf(record), writtenOf(record)];
+      const latest = state ?? disk;
+      const live = Object.values(state?.live ?? {});
+      const entries = state === null ? Object.values(disk?.entries ?? {}) : live.map(({ entry }) => entry);
+      const ending = entries.length > 0 || latest === null ? null : items(latest.endings).findLast(Boolean);
+      const values = [
+        ...storeValues(words, latest?.store ?? {}),
+        ...entries.flatMap(({ writes }) => lockedWrites(words, writes)),
+        ...(ending == null ? [] : [outcomeValue(commit, ending.outcome)]),
+      ];
+      const role = state === null ? null : roleOf(state);
+      const [active, entry] = [live.at(-1), entries.at(-1)];
+      const progress = entry === undefined ? '' : strings.states[entry.state];
+      const voters =
+        active?.wait === 'votes' && active.leader === id ? active.entry.sites.filter((site) => site !== id) : [];
+      const yes = voters.filter((site) => active!.said.includes(site));
+      const idle = role === 'coordinator' ? commit.idle : words.empty;
+      return {
+        ...(role === 'elected' && { role: strings.coordinator }),
+        values: orPlaceholder(values, entry === undefined ? idle : commit.undecided),
+        detail: progress,
+        note: active?.wait === 'locks' ? commit.waitsForLock : '',
+        ...((role === 'coordinator' || role === 'elected') && { isInCharge: true }),
+        ...(voters.length > 0 && { counter: { unit: 'vote', nodes: yes, need: voters.length, of: voters.length } }),
+      };
+    },
+    message: (message) =>
+      isClientCall(message) || isClientAnswer(message)
+        ? clientMessageLabel(words, operations, message)
+        : messageLabel(message, language),
+  };
+});
+
+function messageLabel(message: Exclude<Message, ClientMessage>, language: Language): Label {
+  const [words, commit] = [sharedStageStrings[language], commitStageStrings[language]];
+  const strings = threePhaseStageStrings[language];
+  if (message.type === 'State') return { text: strings.states[message.reported.state] };
+  const texts = {
+    CanCommit: commit.canCommit,
+    Yes: words.yes,
+    No: words.no,
+    PreCommit: strings.preCommit,
+    PreAbort: strings.preAbort,
+    Ack: words.ok,
+    DoCommit: commit.orders.commit,
+    Abort: commit.orders.abort,
+    Elect: strings.takeOver,
+    StateReq: strings.askState,
+    Newer: strings.newer,
+    Blocked: strings.blocked,
+    DecisionReq: commit.askOutcome,
+    Undecided: commit.unknown,
+  };
+  return { text: texts[message.type] };
+}

@@ -1,0 +1,107 @@
+/** Two-phase commit on the stage: the coordinator's decision, and each participant's data, locks and outcome. */
+import type { Label, NodeSummary } from '#model/stage-view.ts';
+import type { Language } from '#model/language.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
+import { clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
+import { sharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
+import { defineStageView, orPlaceholder, storeValues } from '#protocols/shared/kit/view/stage.ts';
+import { commitStageStrings } from '#protocols/shared/transactions/strings/stage.ts';
+import {
+  lockedWrites,
+  operationsLabel,
+  outcomeValue,
+  transactionOperations,
+} from '#protocols/shared/transactions/view/stage.ts';
+import { participationsOn } from '#protocols/two-phase/node/server.ts';
+import { coordinates } from '#protocols/two-phase/node/settings.ts';
+import { decisionIn, isDecided } from '#protocols/two-phase/node/state.ts';
+import type { CommitMessage, Decision, Durable, Message, State } from '#protocols/two-phase/node/state.ts';
+import { twoPhaseStageStrings } from '#protocols/two-phase/strings/stage.ts';
+import { twoPhaseCommands } from '#protocols/two-phase/text/commands.ts';
+import type { KnownTransaction, TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
+import { memoryOf, writtenOf, type TwoPhaseRecord } from '#protocols/two-phase/verify/records.ts';
+
+export const twoPhaseStageView = defineStageView<State, Message, Durable, TwoPhaseObserved>((words, language) => {
+  const operations = transactionOperations(words, keyValueOperations(words, twoPhaseCommands));
+  return {
+    ...operations,
+    shape: 'star',
+    server(record, id, { transactions }) {
+      const latest = transactions.findLast((one) => one.coordinator === id || one.participants.includes(id));
+      return summaryOf(record, id, latest, language);
+    },
+    message: (message) =>
+      isClientCall(message) || isClientAnswer(message)
+        ? clientMessageLabel(words, operations, message)
+        : messageLabel(message, language),
+  };
+});
+
+/** `transaction` is the latest one in which the server takes part. */
+function summaryOf(
+  record: TwoPhaseRecord,
+  id: NodeId,
+  transaction: KnownTransaction | undefined,
+  language: Language,
+): NodeSummary {
+  const [words, commit] = [sharedStageStrings[language], commitStageStrings[language]];
+  const [state, disk] = [memoryOf(record), writtenOf(record)];
+  const shares = Object.values(state?.participating ?? (disk === null ? {} : participationsOn(disk)));
+  const outcome = transaction === undefined ? null : knownOutcome(record, id, transaction);
+  const values = [
+    ...storeValues(words, (state ?? disk)?.store ?? {}),
+    ...shares.flatMap(({ phase, writes }) => (isDecided(phase) ? [] : lockedWrites(words, writes))),
+    ...(outcome === null ? [] : [outcomeValue(commit, outcome)]),
+  ];
+  const voting = Object.values(state?.coordinating ?? {}).findLast(({ phase }) => phase === 'voting');
+  const phase = shares.at(-1)?.phase;
+  const manually = isDecided(phase) ? twoPhaseStageStrings[language].manually : '';
+  const isUndecided = transaction?.coordinator === id && outcome === null;
+  const idle = state !== null && coordinates(state.env) ? commit.idle : words.empty;
+  const yes = voting?.votes.filter(([, vote]) => vote !== 'no').map(([node]) => node) ?? [];
+  const of = voting?.participants.length ?? 0;
+  return {
+    values: orPlaceholder(values, transaction?.coordinator === id ? commit.undecided : idle),
+    detail: phase === 'prepared' ? commit.votedYes : '',
+    note: phase === 'waiting' ? commit.waitsForLock : isUndecided && state === null ? commit.undecidedOnDisk : manually,
+    ...(state !== null && coordinates(state.env) && { isInCharge: true }),
+    ...(voting !== undefined && { counter: { unit: 'vote', nodes: yes, need: of, of } }),
+  };
+}
+
+/** The outcome as far as this server knows it. */
+function knownOutcome(record: TwoPhaseRecord, id: NodeId, transaction: KnownTransaction): Decision | null {
+  const { tid, coordinator, outcome, decidedBy } = transaction;
+  const state = memoryOf(record);
+  const latest = state ?? writtenOf(record);
+  const phase = (state?.participating[tid] ?? state?.coordinating[tid])?.phase;
+  if (phase !== undefined) return isDecided(phase) ? decisionIn(phase) : null;
+  const finished = latest?.finished.findLast(([other]) => other === tid)?.[1];
+  if (finished !== undefined) return finished === 'readOnly' ? null : finished;
+  // A running coordinator forgets a transaction only when it is over.
+  return decidedBy === id || (coordinator === id && state !== null) ? outcome : null;
+}
+
+function messageLabel(message: CommitMessage, language: Language): Label {
+  const [words, commit] = [sharedStageStrings[language], commitStageStrings[language]];
+  const { prepare, promise, accept, accepted } = twoPhaseStageStrings[language];
+  if (message.type === 'WORK') return operationsLabel(words, message.ops);
+  if (message.type === 'VOTE') return { text: message.vote === 'readOnly' ? commit.readOnly : words[message.vote] };
+  if (message.type === 'DECISION')
+    return { text: message.decision === 'unknown' ? commit.unknown : commit.outcomes[message.decision] };
+  const texts = {
+    WORKED: words.done,
+    PREPARE: commit.canCommit,
+    COMMIT: commit.orders.commit,
+    ABORT: commit.orders.abort,
+    ACK: words.ok,
+    INQUIRY: commit.askOutcome,
+    DECISION_REQ: commit.askOutcome,
+    PHASE_1A: prepare,
+    PHASE_1B: promise,
+    PHASE_2A: accept,
+    PHASE_2B: accepted,
+  };
+  return { text: texts[message.type] };
+}

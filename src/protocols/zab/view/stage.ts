@@ -1,0 +1,69 @@
+/** ZAB on the stage: each server's role and epoch, its store, and the transactions that it has not applied yet. */
+import type { Counter } from '#model/stage-view.ts';
+import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
+import { clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
+import { defineStageView, replicaValues } from '#protocols/shared/kit/view/stage.ts';
+import { agreeing } from '#protocols/zab/node/election.ts';
+import { quorumSize, votersOf } from '#protocols/zab/node/settings.ts';
+import type { Durable, Message, ServerState, State } from '#protocols/zab/node/state.ts';
+import { zabStageStrings } from '#protocols/zab/strings/stage.ts';
+import { zabCommands } from '#protocols/zab/text/commands.ts';
+import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
+import { memoryOf, writtenOf } from '#protocols/zab/verify/records.ts';
+import { txnChange, zabMessageLabel } from './stage-messages.ts';
+
+export const zabStageView = defineStageView<State, Message, Durable, ZabObserved>((words, language) => {
+  const strings = zabStageStrings[language];
+  const operations = keyValueOperations(words, zabCommands);
+  return {
+    ...operations,
+    hasValuesInPicture: true,
+    server(record) {
+      const state = memoryOf(record);
+      const latest = state ?? writtenOf(record);
+      if (latest === null) return { values: replicaValues(words, {}, []) };
+      const { log, snapshot, currentEpoch } = latest;
+      const applied = state?.lastProcessed ?? snapshot.zxid;
+      const labels = log.txns.filter(({ zxid }) => zxid > applied).map((txn) => txnChange(words, txn));
+      const values = replicaValues(words, (state ?? snapshot).machine.store, labels);
+      if (state === null) return { values };
+      const { role, phase, vote } = state;
+      const epoch = currentEpoch === 0 ? '' : strings.epoch(currentEpoch);
+      const isSyncing = phase !== 'BROADCAST' && role !== 'STOPPED' && role !== 'LOOKING';
+      const counter = counterOf(state);
+      return {
+        role: strings.roles[role],
+        detail: role === 'LOOKING' ? strings.votesFor(vote.leader) : isSyncing ? strings.syncing : epoch,
+        values,
+        voters: votersOf(state.env),
+        ...(counter !== null && { counter }),
+      };
+    },
+    message: (message) =>
+      isClientCall(message) || isClientAnswer(message)
+        ? clientMessageLabel(words, operations, message)
+        : zabMessageLabel(message, language),
+  };
+});
+
+/**
+ * A server that votes for itself counts its votes. A leader counts the acknowledgements of its epoch, then of its history,
+ * and then of its oldest open proposal.
+ */
+function counterOf(state: ServerState): Counter | null {
+  const { env, phase, leading, electing, vote } = state;
+  const voters = votersOf(env);
+  const counter = (unit: Counter['unit'], nodes: Counter['nodes']): Counter => ({
+    unit,
+    nodes: nodes.filter((id) => voters.includes(id)),
+    need: quorumSize(env),
+    of: voters.length,
+  });
+  if (electing !== null && vote.leader === env.self && voters.includes(env.self))
+    return counter('vote', agreeing({ state }));
+  if (leading === null) return null;
+  const early = phase === 'DISCOVERY' ? leading.electing : leading.newLeaderAcks;
+  const acks = phase === 'BROADCAST' ? leading.outstanding[0]?.acks : early;
+  if (acks === undefined || (phase !== 'BROADCAST' && acks.length === 0)) return null;
+  return counter('ack', acks);
+}

@@ -1,0 +1,24 @@
+import { translate } from '#model/translation.ts';
+import type { zabStageStrings } from '#protocols/zab/strings/stage.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
+
+export const table = translate<typeof zabStageStrings>('zab-stage', {
+  epoch: (epoch) => `epoch ${epoch}`,
+  roles: { LOOKING: 'LOOKING', FOLLOWING: 'Follower', LEADING: 'Leader', OBSERVING: 'Observer', STOPPED: '已停止' },
+  votesFor: (node) => zh`投票给 ${node}`,
+  syncing: '同步中',
+  vote: (node) => zh`投给 ${node}`,
+  leads: (node) => zh`${node} 是 Leader`,
+  forward: '请求',
+  messages: {
+    FOLLOWERINFO: '我跟随你',
+    OBSERVERINFO: '我来观察',
+    ACKEPOCH: '已接受 epoch',
+    DIFF: 'DIFF：补齐',
+    TRUNC: 'TRUNC：截断',
+    SNAP: 'SNAP：快照',
+    UPTODATE: '已是最新',
+    SYNC: 'sync',
+    REFUSED: '不是 Leader',
+  },
+});

@@ -1,0 +1,38 @@
+/** The stage view of the plugin on screen. */
+import { use } from 'react';
+import type { StageView, ShownValue } from '#model/stage-view.ts';
+import { inEachLanguage, type Localized } from '#model/language.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { resultText } from '#model/result.ts';
+import { awaited } from '#ui/shared/loading/lazy.tsx';
+import { useLabState } from '#ui/shared/use-lab.ts';
+
+const loading = new WeakMap<ProtocolPlugin, Promise<Localized<StageView>>>();
+
+/** Suspends while the view is loading. */
+export function useStageView(): StageView {
+  const { plugin, language } = useLabState(({ plugin, language }) => ({ plugin, language }));
+  const views = loading.get(plugin) ?? awaited(plugin.stageView?.() ?? Promise.resolve(defaultStageView(plugin)));
+  loading.set(plugin, views);
+  return use(views)[language];
+}
+
+const DEFAULT_FIELDS = 2;
+
+/**
+ * The fallback for plugins without a stage view. It shows a server's badges or first fields, and the labels of
+ * messages.
+ */
+export function defaultStageView({ views, commands }: ProtocolPlugin): Localized<StageView> {
+  return inEachLanguage((language) => ({
+    server(record, id) {
+      const { badges, fields } = views[language].node(record, id);
+      const texts =
+        badges.length > 0 ? badges : fields.slice(0, DEFAULT_FIELDS).map((one) => `${one.name} = ${one.value}`);
+      return { values: texts.map((text): ShownValue => ({ text, state: 'plain' })), showsTimer: true };
+    },
+    message: (message) => ({ text: views[language].message(message).label }),
+    request: (command) => ({ text: commands.print(command) }),
+    result: (command, result) => ({ text: [commands.print(command), resultText(result)].filter(Boolean).join(' → ') }),
+  }));
+}
