@@ -42,6 +42,7 @@ export async function full(): Promise<readonly Figure[]> {
     twoWorkerFigure(both.speed),
     figure('two workers compared with one', both.gain, 'times', 1.6, 'at least'),
     figure('the same in a small search (target: 1, minus measurement noise)', small.gain, 'times', 0.95, 'at least'),
+    ...sharedModelFigures(3),
   ];
 }
 
@@ -51,6 +52,16 @@ export async function summary(): Promise<readonly Figure[]> {
     ...commitFigures(1),
     ...raftFigures(raft, 1),
     twoWorkerFigure(explored(`${RAFT} --states ${SHARED}`, 2).statesPerSecond),
+    ...sharedModelFigures(1),
+  ];
+}
+
+function sharedModelFigures(rounds: number): readonly Figure[] {
+  const long = twoWorkers('2pc --servers 9 --no-symmetry', rounds);
+  const short = twoWorkers('2pc --servers 8 --no-symmetry', 3 * rounds);
+  return [
+    figure('two workers compared with one, two-phase commit with 9 managers', long.gain, 'times', 1.5, 'at least'),
+    figure('the same with 8, a short search (target: 1, minus noise)', short.gain, 'times', 0.95, 'at least'),
   ];
 }
 
