@@ -35,7 +35,11 @@ function content(value: unknown, seen: Set<unknown>): unknown {
   return [tag.code, ...tag.reads().map((one) => content(read(one), seen))];
 }
 
+/** Everything that a text's fingerprint covers, as JSON. */
+export function wordingOf(text: unknown): string {
+  return JSON.stringify(content(text, new Set()));
+}
+
 export function fingerprint(text: unknown): string {
-  const json = JSON.stringify(content(text, new Set()));
-  return createHash('sha256').update(json).digest('hex').slice(0, 6);
+  return createHash('sha256').update(wordingOf(text)).digest('hex').slice(0, 6);
 }

@@ -2,14 +2,17 @@
 import { expect, test } from 'vitest';
 import type { Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
-import type { Language } from '#model/language.ts';
+import { addLanguage, type Language } from '#model/language.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import { disturbedScenarios } from '#testing/fault-schedules.ts';
 import '#testing/languages.ts';
+import { markTexts } from '#testing/pseudo-language.ts';
 import { pairsIn, playUntil, textsOf, type TextPair } from '#testing/run-texts.ts';
+import { isRecord } from '#translations/define.ts';
 import { nowOf } from '#ui/run/now.ts';
 import { describeMoment } from '#ui/run/panels/why/describe-moment.ts';
+import { translation } from './index.ts';
 import outdated from './outdated.json';
 import { CHINESE } from './zh-text.ts';
 
@@ -70,8 +73,30 @@ function flawsOf(english: string, chinese: string, typed: ReadonlySet<string>): 
   ];
 }
 
-/** An outdated text is shown in English, with English punctuation, and can be a part of any Chinese sentence. */
-const isExcused = (flaw: string): boolean => outdated.length > 0 && (flaw in PATTERNS || flaw.includes('English'));
+/** An outdated text is shown in English, with English punctuation, and can be a part of a Chinese sentence. */
+const isExcusable = (flaw: string): boolean => flaw in PATTERNS || flaw.includes('English');
+
+let copies = 0;
+
+/** Adds a copy of Chinese in which the given texts have other words, which reveals the sentences that contain them. */
+function chineseWithAltered(ids: readonly string[]): Language {
+  const alter = (id: string, value: unknown): unknown => {
+    if (ids.includes(id)) return markTexts(value, (text) => text.replaceAll(/[a-z]/g, 'x').replace(/^./u, 'X'));
+    if (!isRecord(value) || !ids.some((other) => other.startsWith(`${id}.`))) return value;
+    return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, alter(`${id}.${key}`, part)]));
+  };
+  const language = `${CHINESE}-x-${++copies}` as Language;
+  addLanguage(language, { ...translation, translate: (name, en) => alter(name, translation.translate(name, en)) });
+  return language;
+}
+
+async function sentencesContaining(ids: readonly string[], branch: Branch): Promise<ReadonlySet<string>> {
+  if (ids.length === 0) return new Set();
+  const pairs = pairsIn(await allTextsOf(branch, CHINESE), await allTextsOf(branch, chineseWithAltered(ids)));
+  return new Set(
+    pairs.flatMap(({ english: original, translated: altered }) => (original === altered ? [] : [original])),
+  );
+}
 
 function typedWords({ plugin, scenario, histories }: Branch): ReadonlySet<string> {
   const commands = items(histories.at(-1)!.operations).map(({ command }) => plugin.commands.print(command));
@@ -98,15 +123,25 @@ test.for(SUBJECTS)('runs of %s say the same in well-formed Chinese', { tags: 'sl
   for (const { scenario, until } of [opening, broken, disturbed]) {
     const branch = playUntil(plugin, scenario, until, EVENTS_PER_RUN);
     const typed = typedWords(branch);
+    const excused = await sentencesContaining(outdated, branch);
     for (const pair of pairsIn(await allTextsOf(branch, 'en'), await allTextsOf(branch, CHINESE))) {
       const { place, english, translated } = pair;
       pairs.push(pair);
       for (const flaw of flawsOf(english, translated, typed))
-        if (!isExcused(flaw)) flaws.add(`${place} has ${flaw}: ${translated} (${english})`);
+        if (!excused.has(translated) || !isExcusable(flaw))
+          flaws.add(`${place} has ${flaw}: ${translated} (${english})`);
     }
   }
   expect([...flaws]).toEqual([]);
   expect(pairs.filter(({ english, translated }) => english !== translated).length).toBeGreaterThan(20);
+});
+
+test('an outdated text excuses only the sentences that contain it', { tags: 'slow' }, async () => {
+  const raft = await plugins.find(({ name }) => name === 'raft')!.load();
+  const { scenario, until } = openingScenario(raft);
+  const excused = await sentencesContaining(['raftStory.commits'], playUntil(raft, scenario, until, EVENTS_PER_RUN));
+  expect(excused.size).toBeGreaterThan(0);
+  for (const sentence of excused) expect(sentence).toMatch(/提交|commits/);
 });
 
 test.for([
