@@ -17,7 +17,7 @@ export interface PagePath<Name extends string = PageName> {
 export interface ScenarioAddress {
   readonly protocol: string;
   readonly scenario: string;
-  /** False if the address asks for the Lab view. */
+  /** False for `?view=lab`, which plays the scenario without a guide and with the Timeline open. */
   readonly guided: boolean;
 }
 

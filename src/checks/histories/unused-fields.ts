@@ -38,7 +38,7 @@ const HARMLESS_VALUES: readonly (readonly [name: RegExp, value: RegExp])[] = [
   [/^(?:addr|address|url)$/, /^(?:\w+:\/\/)?[\w.[\]:-]*(?::\d+|\.\w+)\/?$/],
   [/^(?:level|severity)$/, /^:?(?:trace|debug|info|warn|warning|error)$/i],
 ];
-/** A client's request number, unless it numbers the events. */
+/** A field with such a name counts either one client's requests or all events of the history. */
 const SEQUENCE = /^seq(?:uence)?(?:no|num|number|id)?$/;
 const TIME =
   /time(?!out)|stamp|clock|date$|^(?:ts?|at|when|start|begin|end|call|return|(?:ts|t)?(?:ns|us|ms)|nanos|millis)$/;

@@ -74,12 +74,12 @@ export class Path {
   readonly id: OpId;
   generation: number;
   readonly begun: Millis;
-  /** The client's latest attempt that has reached the balancer, and the account until then. */
+  /** The client's latest attempt that has reached the balancer, and where the request's time went until then. */
   attempt = 0;
   front: Account | null = null;
   visits: readonly Visit[] = NONE;
   legs: readonly Leg[] = NONE;
-  /** These are for `HoldUps`. */
+  /** `HoldUps` uses these three to name the node that delayed the request. */
   router: NodeId | null = null;
   timedOutAt: NodeId | null = null;
   disk: NodeId | null = null;

@@ -102,7 +102,7 @@ function Shown({ picture, isMain, explained }: PictureProps) {
     >
       {isMain && presets !== undefined && !presenting && (
         <LazyPart>
-          <PresetBar presets={presets} hasOptions />
+          <PresetBar presets={presets} />
         </LazyPart>
       )}
       {isFitted && <MainPicture maxScale={presenting ? MAX_SCALE_PRESENTING : MAX_SCALE} explained={explained} />}

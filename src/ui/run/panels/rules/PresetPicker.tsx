@@ -12,23 +12,22 @@ interface Props {
   readonly presets: Presets;
 }
 
-/** The bar above the main picture. The guided view has no settings form, and so no link to it. */
-export function PresetBar({ presets, hasOptions }: Props & { readonly hasOptions: boolean }) {
+/** The bar above the main picture. */
+export function PresetBar({ presets }: Props) {
   const lab = useLab();
   const strings = useStrings(panelStrings).rules;
   return (
     <div className={styles.bar}>
       <PresetSelect presets={presets} />
-      {hasOptions && (
-        <button
-          type="button"
-          className={controls.plain}
-          onClick={() => lab.screen.drawers.setState({ tab: 'rules', item: null })}
-        >
-          <SlidersHorizontal size={14} aria-hidden />
-          {strings.options}
-        </button>
-      )}
+
+      <button
+        type="button"
+        className={controls.plain}
+        onClick={() => lab.screen.drawers.setState({ tab: 'rules', item: null })}
+      >
+        <SlidersHorizontal size={14} aria-hidden />
+        {strings.options}
+      </button>
     </div>
   );
 }

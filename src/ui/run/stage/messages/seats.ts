@@ -99,7 +99,7 @@ function candidatesOf({ route, sizes, stop }: SeatRequest): readonly Seat[] {
   });
 }
 
-/** The boxes that cover the rest of a label's way. */
+/** Returns boxes around the area that a label will still pass through on its way to the receiver. */
 function wayOf({ route, sizes }: SeatRequest, seat: Seat, progress: number): readonly Box[] {
   const { width, height } = sizes[seat.form]!;
   const steps = Math.max(1, Math.ceil((2 * seat.reach * distance(route.from, route.to)) / STRIDE));

@@ -45,7 +45,7 @@ export function layoutRing(given: Room, seats: Seating, clients: readonly NodeId
   const servers = dial.seats.map((seat) => {
     if (!spares.includes(seat.node)) return circle(seat.node, seat, dial.seatRadius);
     const { x, y } = corner(clients.length + spares.indexOf(seat.node));
-    // It leaves room for its tag.
+    // A spare server is drawn smaller and higher than a client's card, so that its tag fits below it.
     return circle(seat.node, { x, y: y - 4 }, card.height / 2 - 4);
   });
   const cards = clients.map((id, index): Place => ({
