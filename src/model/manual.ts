@@ -37,8 +37,15 @@ const FOLDED_PAGES = new Map([
   ['pictures', { name: 'presenting', section: 'pictures' }],
 ]);
 
+/** Pages that were split off from a released page, with the headings that they took from it. */
+const SPLIT_PAGES: readonly { readonly name: string; readonly from: string; readonly sections: readonly string[] }[] = [
+  { name: 'properties', from: 'guide', sections: ['the-states-of-a-property', 'which-fault-excuses-a-failure'] },
+];
+
 /** Returns the page and section at which the text of an address is today. */
 export function locateInManual(name: string, section: string | null): { name: string; section: string | null } {
+  const split = SPLIT_PAGES.find(({ from, sections }) => from === name && sections.includes(section ?? ''));
+  if (split !== undefined) return { name: split.name, section };
   const folded = FOLDED_PAGES.get(name);
   return folded === undefined ? { name, section } : { name: folded.name, section: section ?? folded.section };
 }
