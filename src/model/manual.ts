@@ -40,6 +40,15 @@ const FOLDED_PAGES = new Map([
 /** Pages that were split off from a released page, with the headings that they took from it. */
 const SPLIT_PAGES: readonly { readonly name: string; readonly from: string; readonly sections: readonly string[] }[] = [
   { name: 'properties', from: 'guide', sections: ['the-states-of-a-property', 'which-fault-excuses-a-failure'] },
+  {
+    name: 'store-model',
+    from: 'store',
+    sections: ['zones', 'disks', 'reads', 'what-the-store-does-not-model', 'measured-and-calculated'],
+  },
+  { name: 'store-checks', from: 'store', sections: ['what-is-checked', 'the-checklist'] },
+  { name: 'store-latency', from: 'store', sections: ['where-the-time-goes', 'the-bottleneck', 'following-a-request'] },
+  { name: 'store-command', from: 'store', sections: ['on-the-command-line', 'results', 'sweeps', 'in-ci'] },
+  { name: 'add-a-lock-service', from: 'locks', sections: ['add-a-service'] },
 ];
 
 /** Returns the page and section at which the text of an address is today. */
