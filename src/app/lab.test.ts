@@ -151,7 +151,7 @@ test('steps, rounds and key events are consistent in both directions', async () 
   await settled(lab, () => expect(at(lab).cursor).toBe(round));
 });
 
-test('if no key event is ahead, the search for one stops and leaves the run unchanged', async () => {
+test('if no key event is ahead, the search for one stops and leaves the run unchanged', { tags: 'slow' }, async () => {
   const lab = await labAt(0);
   await lab.open(plugin, { ...scenario, clients: [], plan: [] }, null);
   for (let seq = 0, problem = null; problem === null;) {

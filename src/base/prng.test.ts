@@ -46,7 +46,7 @@ test('drawing does not modify the generator', () => {
   );
 });
 
-test('chance matches its probability at 0, at 1 and in between', () => {
+test('chance matches its probability at 0, at 1 and in between', { tags: 'slow' }, () => {
   let [prng, hits] = [seeded(3), 0];
   for (let i = 0; i < 10_000; i++) {
     const { value: hit, next } = chance(prng, 0.2);

@@ -120,7 +120,7 @@ test('an impossible result is wrong even if the effect is right', () => {
   ).toBe('c1.2');
 });
 
-test('many unknown writes to different keys are cheap while nothing reads them', () => {
+test('many unknown writes to different keys are cheap while nothing reads them', { tags: 'slow' }, () => {
   const events = Array.from({ length: 400 }, (_, n) => [
     call(`c1.${n}`, `put ${'xyz'[n % 3]!} ${n}`),
     reply(`c1.${n}`, null, 'unknown'),

@@ -43,7 +43,7 @@ test('a Node thread runs a browser worker and keeps messages in order', async ()
   expect(heard).toEqual(['heard a', 'heard b']);
 });
 
-test('two workers can be connected by a message channel', async () => {
+test('two workers can be connected by a message channel', { tags: 'slow' }, async () => {
   const { worker } = hire(echo);
   const { port1, port2 } = new MessageChannel();
   const said = new Promise((resolve) => {
@@ -55,7 +55,7 @@ test('two workers can be connected by a message channel', async () => {
   port1.close();
 });
 
-test('a worker that throws is reported once and terminated', async () => {
+test('a worker that throws is reported once and terminated', { tags: 'slow' }, async () => {
   const { worker, failures, news } = hire(echo);
   worker.post('throw');
   await news();
@@ -72,13 +72,13 @@ test('a worker that cannot be started fails asynchronously', async () => {
   expect(failures).toEqual(['workers are not allowed here: Error: no workers in this frame']);
 });
 
-test('a worker with a missing file fails with a message', async () => {
+test('a worker with a missing file fails with a message', { tags: 'slow' }, async () => {
   const { failures, news } = hire(() => workerThread('testing/absent.worker.ts'));
   await news();
   expect(failures[0]).toMatch(/^a worker failed: .*absent\.worker/);
 });
 
-test('a worker in an infinite loop can be stopped', async () => {
+test('a worker in an infinite loop can be stopped', { tags: 'slow' }, async () => {
   const { worker, heard, failures, news } = hire(echo);
   worker.post('a');
   await news();

@@ -1,3 +1,4 @@
+import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import type { Protocol } from '#model/protocol.ts';
 import { parse, parsePlan } from '#model/text.ts';
@@ -41,7 +42,7 @@ function outline({ choice, losses, world }: Moment): string {
   return JSON.stringify([choice, losses.map(({ packet, why }) => [packet.id, why]), world.prng, packets]);
 }
 
-test.each([
+sweep([
   ['independent messages', plain, { reorder: true, duplicate: 0.1 }],
   ['links that keep the order', plain, { reorder: false }],
   ['full inboxes', limited, { reorder: true }],

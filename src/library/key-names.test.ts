@@ -1,5 +1,6 @@
 // Keys are user input, so a key named like a member of Object.prototype must behave like any other.
-import { describe, expect, test } from 'vitest';
+import { sweep } from '#testing/sweep.ts';
+import { describe, expect } from 'vitest';
 import { run } from './index.ts';
 
 describe.each([
@@ -22,7 +23,7 @@ describe.each([
     };
   };
 
-  test.each(['constructor', 'toString', '__proto__'])('reads and writes the key %s', (key) => {
+  sweep(['constructor', 'toString', '__proto__'])('reads and writes the key %s', (key) => {
     const usual = outcome('usual');
     expect(usual.answers[2]).toContain('"1"');
     expect(outcome(key)).toEqual(usual);

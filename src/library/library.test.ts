@@ -35,7 +35,7 @@ test('run applies options to a built-in scenario', () => {
   expect([whole.ok, changed.now <= 500, changed.trace.scenario.seed]).toEqual([true, true, 3]);
 });
 
-test('run checks the client history against the guaranteed model and for linearizability', () => {
+test('run checks the client history against the guaranteed model and for linearizability', { tags: 'slow' }, () => {
   const repeated = run('raft', { scenario: 'duplicate-request-broken' });
   expect([repeated.ok, repeated.linearizable, repeated.laws['linearizable']]).toEqual([false, false, undefined]);
   expect(repeated.laws).toMatchObject({ ExactlyOnce: 'broken', linearizability: 'broken' });
@@ -48,7 +48,7 @@ test('run checks the client history against the guaranteed model and for lineari
   expect(run('raft', { scenario: 'figure-7' })).toMatchObject({ linearizable: 'unknown', undecided: 'starting-disks' });
 });
 
-test('run reaches a verdict despite many operations with an unknown outcome', () => {
+test('run reaches a verdict despite many operations with an unknown outcome', { tags: 'slow' }, () => {
   const load = [1, 2, 3, 4, 5].map((client) => `300ms request c${client} workload 100ms`).join('\n');
   const settings = { giveUpAfter: 200 };
   const result = run('raft', { servers: 3, clients: 5, network: { loss: '20%' }, settings, plan: load, until: 8_000 });
@@ -56,17 +56,21 @@ test('run reaches a verdict despite many operations with an unknown outcome', ()
   expect(result).toMatchObject({ linearizable: true, undecided: null, laws: { linearizability: 'holds' } });
 });
 
-test('measure and sweep count the store’s wrong answers, and leave the balancer’s fields as they are', () => {
-  const load = { users: 2, think: 20, duration: 600 };
-  const result = measure('store', { ...load, design: 'consensus', settings: { shards: 1 }, buckets: true });
-  expect(result).toMatchObject({ wrongAnswers: 0, begun: result.ok + result.refused + result.unknown + result.open });
-  expect(result.buckets!.reduce((sum, { ok }) => sum + ok, 0)).toBe(result.ok);
-  expect(sweep('store', { ...load, vary: { shards: [1] } }).runs[0]!.checksum).toBe(result.checksum);
-  expect(sweep('balancer', { duration: 200, vary: { rate: [10, 20] } }).runs).toMatchObject([
-    { values: { rate: 10 }, load: { rate: 10 }, failed: 0 },
-    { values: { rate: 20 }, load: { rate: 20 }, failed: 0 },
-  ]);
-});
+test(
+  'measure and sweep count the store’s wrong answers, and leave the balancer’s fields as they are',
+  { tags: 'slow' },
+  () => {
+    const load = { users: 2, think: 20, duration: 600 };
+    const result = measure('store', { ...load, design: 'consensus', settings: { shards: 1 }, buckets: true });
+    expect(result).toMatchObject({ wrongAnswers: 0, begun: result.ok + result.refused + result.unknown + result.open });
+    expect(result.buckets!.reduce((sum, { ok }) => sum + ok, 0)).toBe(result.ok);
+    expect(sweep('store', { ...load, vary: { shards: [1] } }).runs[0]!.checksum).toBe(result.checksum);
+    expect(sweep('balancer', { duration: 200, vary: { rate: [10, 20] } }).runs).toMatchObject([
+      { values: { rate: 10 }, load: { rate: 10 }, failed: 0 },
+      { values: { rate: 20 }, load: { rate: 20 }, failed: 0 },
+    ]);
+  },
+);
 
 test('sweep and checklist reject bad options before they measure', () => {
   expect(() => sweep('store', { vary: { shards: [3, 99] } })).toThrow('with shards=99: ');
@@ -76,7 +80,7 @@ test('sweep and checklist reject bad options before they measure', () => {
   expect(() => measure('balancer', { design: 'consensus' })).toThrow('no ready-made designs');
 });
 
-test('shrink, link and replay reproduce the violation with a smaller run', async () => {
+test('shrink, link and replay reproduce the violation with a smaller run', { tags: 'slow' }, async () => {
   const long = broken();
   expect(long).toMatchObject({ ok: false, reason: 'violation', laws: { VoteOnce: 'broken' } });
   const short = await shrink(long.trace, { law: 'VoteOnce' });
@@ -88,7 +92,7 @@ test('shrink, link and replay reproduce the violation with a smaller run', async
   expect(await replay(JSON.parse(JSON.stringify(short.trace)))).toEqual(same);
 });
 
-test('explore searches everything within its bounds, or finds the shortest violation', async () => {
+test('explore searches everything within its bounds, or finds the shortest violation', { tags: 'slow' }, async () => {
   const found = await explore('raft', { off: ['vote-once'] });
   expect(found).toMatchObject({ ok: false, reason: 'violation', complete: false, laws: { VoteOnce: 'broken' } });
   expect(found.steps).toHaveLength(3);

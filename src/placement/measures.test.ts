@@ -181,12 +181,16 @@ describe('closed forms', () => {
     return Math.max(...relative.map((load, i) => Math.abs(form.atMost(load) - (i + 0.5) / count)));
   }
 
-  test('measured shares match the theory for rings with 1 and 20 virtual nodes, and for modulo', () => {
-    // The distance exceeds 1.95 / √300 for one seed in 1,000.
-    expect(distance(ring, 1, 300, 20_000)).toBeLessThan(1.95 / Math.sqrt(300));
-    expect(distance(ring, 20, 300, 20_000)).toBeLessThan(1.95 / Math.sqrt(300));
-    expect(distance(mod, 0, 300, 20_000)).toBeLessThan(1.95 / Math.sqrt(300));
-  });
+  test(
+    'measured shares match the theory for rings with 1 and 20 virtual nodes, and for modulo',
+    { tags: 'slow' },
+    () => {
+      // The distance exceeds 1.95 / √300 for one seed in 1,000.
+      expect(distance(ring, 1, 300, 20_000)).toBeLessThan(1.95 / Math.sqrt(300));
+      expect(distance(ring, 20, 300, 20_000)).toBeLessThan(1.95 / Math.sqrt(300));
+      expect(distance(mod, 0, 300, 20_000)).toBeLessThan(1.95 / Math.sqrt(300));
+    },
+  );
 
   test('there is no expectation with unequal weights, a failed member or an unknown form', () => {
     const even = [member('a'), member('b')];

@@ -41,7 +41,7 @@ function moved(
 const near = (share: number, keys: number): number => 4 * Math.sqrt((share * (1 - share)) / keys);
 
 describe('from n members to n + 1', () => {
-  test.each([
+  sweep([
     { scheme: mod, n: 1 },
     { scheme: mod, n: 4 },
     { scheme: mod, n: 100 },

@@ -46,9 +46,13 @@ function found(scripts: Record<string, number>, environment: NodeJS.ProcessEnv):
     .replace(folder, '');
 }
 
-test.skipIf(process.platform === 'win32')('a browser that fails to start is ignored (skipped on Windows)', () => {
-  expect(found({ chromium: 1, 'google-chrome': 0 }, {})).toBe('/google-chrome');
-});
+test.skipIf(process.platform === 'win32')(
+  'a browser that fails to start is ignored (skipped on Windows)',
+  { tags: 'slow' },
+  () => {
+    expect(found({ chromium: 1, 'google-chrome': 0 }, {})).toBe('/google-chrome');
+  },
+);
 
 test('CHROMIUM_PATH comes first and must exist', () => {
   expect(found({ chromium: 0 }, { CHROMIUM_PATH: process.execPath })).toBe(process.execPath);

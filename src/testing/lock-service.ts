@@ -38,7 +38,7 @@ export function testLockService(plugin: ProtocolPlugin): void {
     expect(played.observed.unpromised).toEqual([]);
   });
 
-  test('a paused holder thinks it still has the lock, and the resource refuses its write', () => {
+  test('a paused holder thinks it still has the lock, and the resource refuses its write', { tags: 'slow' }, () => {
     const played = run('paused-holder');
     expect(played.sighted).toEqual(expect.arrayContaining(['StaleBelief', 'HandedOver', 'Refused']));
     expect(played.observed.counts).toMatchObject({ overlaps: 1, staleRefused: 1, staleAccepted: 0, cycles: 1 });
@@ -49,7 +49,7 @@ export function testLockService(plugin: ProtocolPlugin): void {
     expect(answersTo(plugin, run('holder-crashes'), 'c2')).toEqual(['cycle x → null']);
   });
 
-  test('an application that ignores a lost lock overlaps with the next holder, and one that stops does not', () => {
+  test('an application overlaps with the next holder only if it ignores a lost lock', { tags: 'slow' }, () => {
     expect(run('ignores-lost-lock').observed.counts).toMatchObject({ overlaps: 1, staleRefused: 1 });
     expect(run('ignores-lost-lock', { off: [] }).observed.counts).toMatchObject({ staleRefused: 0, staleAccepted: 0 });
   });

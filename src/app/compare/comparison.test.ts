@@ -94,32 +94,36 @@ test('with different settings, manual actions are repeated in B at the same time
   expect(runTitles(comparison.branches, 'en')[1]).toMatch(/^Raft · .*: 900 ms$/);
 });
 
-test('faults, undo and redo apply to both runs unless unlocked, and `leader` is resolved per run', async () => {
-  const { a, b, comparison } = await beside(await idleLab(raft, calm), zab);
-  await goTo(a, 700);
-  const leaders = [a, b].map((lab) => leaderOf(at(lab).plugin.protocol, momentOf(at(lab)).world));
-  expect(new Set(leaders).size).toBe(2);
-  await b.choose(parse('crash leader'));
-  const both = leaders.map((leader) => [`700 crash ${leader}`]);
-  expect([done(a), done(b)]).toEqual(both);
-  a.undo();
-  await settled(a);
-  expect([done(a), done(b)]).toEqual([[], []]);
-  b.redo();
-  comparison.setLocked(false);
-  await b.choose(parse('pause n1'));
-  expect([done(a).length, done(b).length]).toEqual([1, 2]);
-  comparison.setLocked(true);
-  await b.choose(parse('resume n1'));
-  expect(at(a).problem?.title).toBe('“resume n1” was applied only to B.');
-  b.undo();
-  b.undo();
-  await settled(a);
-  expect([done(a), done(b)]).toEqual(both);
-  a.reschedule(at(a).cursor, 650);
-  await settled(a);
-  for (const lab of [a, b]) expect(at(lab).branch.scenario.plan.at(-1)).toMatchObject([650, { type: 'crash' }]);
-});
+test(
+  'faults, undo and redo apply to both runs unless unlocked, and `leader` is resolved per run',
+  { tags: 'slow' },
+  async () => {
+    const { a, b, comparison } = await beside(await idleLab(raft, calm), zab);
+    await goTo(a, 700);
+    const leaders = [a, b].map((lab) => leaderOf(at(lab).plugin.protocol, momentOf(at(lab)).world));
+    expect(new Set(leaders).size).toBe(2);
+    await b.choose(parse('crash leader'));
+    const both = leaders.map((leader) => [`700 crash ${leader}`]);
+    expect([done(a), done(b)]).toEqual(both);
+    a.undo();
+    await settled(a);
+    expect([done(a), done(b)]).toEqual([[], []]);
+    b.redo();
+    comparison.setLocked(false);
+    await b.choose(parse('pause n1'));
+    expect([done(a).length, done(b).length]).toEqual([1, 2]);
+    comparison.setLocked(true);
+    await b.choose(parse('resume n1'));
+    expect(at(a).problem?.title).toBe('“resume n1” was applied only to B.');
+    b.undo();
+    b.undo();
+    await settled(a);
+    expect([done(a), done(b)]).toEqual(both);
+    a.reschedule(at(a).cursor, 650);
+    await settled(a);
+    for (const lab of [a, b]) expect(at(lab).branch.scenario.plan.at(-1)).toMatchObject([650, { type: 'crash' }]);
+  },
+);
 
 test('identical runs stay identical after stepping, seeking and dropping a message', async () => {
   const { a, b, comparison } = await beside(await idleLab(raft, calm, 401), { off: ['session-table'] });
@@ -157,24 +161,28 @@ test('the clock keeps advancing for a run that has no more events', async () => 
   expect(done(a)).toEqual(done(b));
 });
 
-test('comparing two branches shows where they diverge and how nodes differ, and keeping B keeps both', async () => {
-  const a = await idleLab(raft, calm, 600);
-  await a.choose(parse('crash n2'), 300);
-  await compareWith(a, at(a).branches[0]!);
-  const comparison = comparisonOf(a).getState()!;
-  expect(runTitles(comparison.branches, 'en')).toEqual([
-    'Raft · crash n2 at 300 ms',
-    'Raft · without crash n2 at 300 ms',
-  ]);
-  expect((await comparison.findFirst())?.sentence).toBe('At 300 ms, only in A: n2 crashed.');
-  await comparison.toFirstDifference();
-  // Losing all memory counts as one difference, not one per field.
-  expect(nodeDifferences(at(a), at(comparison.labs[1]), 'en')).toEqual([
-    { node: 'n2', field: 'status', here: 'down', there: 'up' },
-  ]);
-  await comparison.keep(1);
-  expect(at(a)).toMatchObject({ branchId: 1, time: 300, branches: { length: 2 } });
-});
+test(
+  'comparing two branches shows where they diverge and how nodes differ, and keeping B keeps both',
+  { tags: 'slow' },
+  async () => {
+    const a = await idleLab(raft, calm, 600);
+    await a.choose(parse('crash n2'), 300);
+    await compareWith(a, at(a).branches[0]!);
+    const comparison = comparisonOf(a).getState()!;
+    expect(runTitles(comparison.branches, 'en')).toEqual([
+      'Raft · crash n2 at 300 ms',
+      'Raft · without crash n2 at 300 ms',
+    ]);
+    expect((await comparison.findFirst())?.sentence).toBe('At 300 ms, only in A: n2 crashed.');
+    await comparison.toFirstDifference();
+    // Losing all memory counts as one difference, not one per field.
+    expect(nodeDifferences(at(a), at(comparison.labs[1]), 'en')).toEqual([
+      { node: 'n2', field: 'status', here: 'down', there: 'up' },
+    ]);
+    await comparison.keep(1);
+    expect(at(a)).toMatchObject({ branchId: 1, time: 300, branches: { length: 2 } });
+  },
+);
 
 test('the comparison survives a change to either run, and ends when B is kept or another scenario opens', async () => {
   const { a, comparison } = await beside(await idleLab(raft, calm), multiPaxos);

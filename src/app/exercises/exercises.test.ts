@@ -80,7 +80,7 @@ test('the answer comes from the run, and the teacher’s solution is the best kn
   expect(checkForm({ ...FORM, goal: 'c1.1 = ok' }, start).goal?.text.en).toContain('without any action');
 });
 
-test('a student’s link records the answer and the solution', async () => {
+test('a student’s link records the answer and the solution', { tags: 'slow' }, async () => {
   const { lab, player, state } = await opened(LINK);
   expect([player.exercise.title, state().part]).toEqual([FORM.title, 'question']);
   player.answer(0);

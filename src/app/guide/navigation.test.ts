@@ -131,7 +131,7 @@ test('repeated presses of Show me and Next do each action once, however slow the
   expect(requests).toEqual([expect.stringMatching(/put y 1$/), expect.stringMatching(/put y 2$/)]);
 });
 
-test('a generated guide starts after the election', async () => {
+test('a generated guide starts after the election', { tags: 'slow' }, async () => {
   const { lab, player } = await guided('snapshot');
   await arrival(player);
   const { branch, cursor } = lab.store.getState();

@@ -53,62 +53,70 @@ async function opened(fragment: string, guides = true): Promise<Lab> {
   return lab;
 }
 
-test('a link restores every stop, question, task and the end, and the guide continues from there', async () => {
-  const lab = freshLab();
-  await beginScenario(
-    lab,
-    raft,
-    raft.scenarios.find(({ id }) => id === 'figure-8-broken')!,
-  );
-  const player = playerOf(lab);
-  player.setReduced(true); // Makes each stop wait.
-  const phases: string[] = [];
-  for (let step = ''; step !== 'ended';) {
-    await until(() => expect(player.store.getState().phase).not.toBe('going'));
-    const { phase, question, answer } = player.store.getState();
-    phases.push(phase);
-    const { fragment } = await linkTo(lab);
-    const other = await opened(fragment);
-    await until(() => expect(seen(other)).toEqual(seen(lab)));
-    expect((await linkTo(other)).fragment).toBe(fragment);
-    other.dispose();
-    step = phase;
-    if (phase === 'task') await player.showHow();
-    else if (question !== null && answer === null) player.answer(1);
-    else player.goOn();
-    await until(() => expect(player.store.getState().phase !== phase || phase === 'ended').toBe(true));
-  }
-  expect(phases).toEqual([...Array<string>(5).fill('standing'), 'task', 'standing', 'standing', 'ended']);
-  lab.dispose();
-});
+test(
+  'a link restores every stop, question, task and the end, and the guide continues from there',
+  { tags: 'slow' },
+  async () => {
+    const lab = freshLab();
+    await beginScenario(
+      lab,
+      raft,
+      raft.scenarios.find(({ id }) => id === 'figure-8-broken')!,
+    );
+    const player = playerOf(lab);
+    player.setReduced(true); // Makes each stop wait.
+    const phases: string[] = [];
+    for (let step = ''; step !== 'ended';) {
+      await until(() => expect(player.store.getState().phase).not.toBe('going'));
+      const { phase, question, answer } = player.store.getState();
+      phases.push(phase);
+      const { fragment } = await linkTo(lab);
+      const other = await opened(fragment);
+      await until(() => expect(seen(other)).toEqual(seen(lab)));
+      expect((await linkTo(other)).fragment).toBe(fragment);
+      other.dispose();
+      step = phase;
+      if (phase === 'task') await player.showHow();
+      else if (question !== null && answer === null) player.answer(1);
+      else player.goOn();
+      await until(() => expect(player.store.getState().phase !== phase || phase === 'ended').toBe(true));
+    }
+    expect(phases).toEqual([...Array<string>(5).fill('standing'), 'task', 'standing', 'standing', 'ended']);
+    lab.dispose();
+  },
+);
 
-test('an unknown position keeps the run, and the guide continues from the moment on screen', async () => {
-  const lab = freshLab();
-  await beginScenario(
-    lab,
-    raft,
-    raft.scenarios.find(({ id }) => id === 'figure-8-broken')!,
-  );
-  const player = playerOf(lab);
-  player.setReduced(true);
-  await until(() => expect(player.store.getState().phase).toBe('standing'));
-  const { say } = player.store.getState();
-  const { fragment } = await linkTo(lab);
-  const [run] = fragment.split('&g=');
-  const from = async (place: string, guides = true) => {
-    const other = await opened(`${run}&g=${place}`, guides);
-    const guide = guideOf(other).getState();
-    expect(other.store.getState()).toMatchObject({ problem: null, cursor: lab.store.getState().cursor });
-    return guide === null ? null : playerOf(other).store.getState();
-  };
-  for (const place of ['figure-8-broken', 'figure-8-broken.answer-9', 'figure-8-broken.answer-x.hat-3..from-99999'])
-    expect(await from(place)).toMatchObject({ phase: 'standing', say, answer: null });
-  expect(await from('figure-8-broken.task-99')).toMatchObject({ phase: 'ended' });
-  expect(await from('figure-8-broken.task-0.from-999999.done-7')).toMatchObject({ phase: 'task' });
-  for (const place of ['', 'no-such-scenario', 'first-election', '%E0%A4%A']) expect(await from(place)).toBeNull();
-  expect(await from('figure-8-broken', false)).toBeNull();
-  lab.dispose();
-});
+test(
+  'an unknown position keeps the run, and the guide continues from the moment on screen',
+  { tags: 'slow' },
+  async () => {
+    const lab = freshLab();
+    await beginScenario(
+      lab,
+      raft,
+      raft.scenarios.find(({ id }) => id === 'figure-8-broken')!,
+    );
+    const player = playerOf(lab);
+    player.setReduced(true);
+    await until(() => expect(player.store.getState().phase).toBe('standing'));
+    const { say } = player.store.getState();
+    const { fragment } = await linkTo(lab);
+    const [run] = fragment.split('&g=');
+    const from = async (place: string, guides = true) => {
+      const other = await opened(`${run}&g=${place}`, guides);
+      const guide = guideOf(other).getState();
+      expect(other.store.getState()).toMatchObject({ problem: null, cursor: lab.store.getState().cursor });
+      return guide === null ? null : playerOf(other).store.getState();
+    };
+    for (const place of ['figure-8-broken', 'figure-8-broken.answer-9', 'figure-8-broken.answer-x.hat-3..from-99999'])
+      expect(await from(place)).toMatchObject({ phase: 'standing', say, answer: null });
+    expect(await from('figure-8-broken.task-99')).toMatchObject({ phase: 'ended' });
+    expect(await from('figure-8-broken.task-0.from-999999.done-7')).toMatchObject({ phase: 'task' });
+    for (const place of ['', 'no-such-scenario', 'first-election', '%E0%A4%A']) expect(await from(place)).toBeNull();
+    expect(await from('figure-8-broken', false)).toBeNull();
+    lab.dispose();
+  },
+);
 
 test('a link without a position opens the run without a guide', async () => {
   const lab = freshLab();

@@ -45,15 +45,19 @@ sweep([2_000, 0, 1_000])('the second that starts at %i ms ends in the next check
   expect(second.checkStates.at(-1)!.observed).toEqual(next.checkStates[0]!.observed);
 });
 
-test('the first second comes from its own run, not from the one that was measured before it', async () => {
-  const isDone = () => [...measurements.getState().measure.values()].every(({ status }) => status === 'done');
-  measureOnly('measure', store, [{ ...smallStoreTest(), duration: 200, warmUp: 0 }]);
-  await vi.waitFor(() => expect(isDone()).toBe(true), { timeout: 20_000 });
-  measureOnly('measure', balancer, [spec]);
-  await vi.waitFor(() => expect(isDone()).toBe(true), { timeout: 20_000 });
-  expect(branchOf(await labAt(300)).moments[0]!.world.nodes).not.toHaveProperty('monitor');
-  measureOnly('measure', balancer, []);
-});
+test(
+  'the first second comes from its own run, not from the one that was measured before it',
+  { tags: 'slow' },
+  async () => {
+    const isDone = () => [...measurements.getState().measure.values()].every(({ status }) => status === 'done');
+    measureOnly('measure', store, [{ ...smallStoreTest(), duration: 200, warmUp: 0 }]);
+    await vi.waitFor(() => expect(isDone()).toBe(true), { timeout: 20_000 });
+    measureOnly('measure', balancer, [spec]);
+    await vi.waitFor(() => expect(isDone()).toBe(true), { timeout: 20_000 });
+    expect(branchOf(await labAt(300)).moments[0]!.world.nodes).not.toHaveProperty('monitor');
+    measureOnly('measure', balancer, []);
+  },
+);
 
 test('the second in which a leader of the store crashes ends in the next checkpoint', { tags: 'slow' }, async () => {
   const run = smallStoreTest();

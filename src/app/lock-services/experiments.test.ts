@@ -107,7 +107,7 @@ sweep(guarded)('with its rules on, %s violates no property in the experiment %s'
   expect(run.advance(Infinity)!.violation).toBeNull();
 });
 
-test('every run in the debate is a scenario with a written guide', async () => {
+test('every run in the debate is a scenario with a written guide', { tags: 'slow' }, async () => {
   for (const [name, scenario] of Object.values(DEBATE).flat()) {
     const guides = await services[LOCK_SERVICES.indexOf(name)]!.guides!();
     expect(Object.keys(guides.en)).toContain(scenario);

@@ -58,7 +58,7 @@ test('a citation without an entry is detected', () => {
   expect(unknownIn('Raft §9.6; hashicorp/raft #606; CUBRID PR#7554; KAFKA-20895; Vote.java, equals')).toEqual([]);
 });
 
-test('every entry is complete and cited', () => {
+test('every entry is complete and cited', { tags: 'slow' }, () => {
   const { works, reports } = REFERENCES;
   const all = [...works, ...reports];
   expect(works.filter(({ by, title }) => by === '' || title === '')).toEqual([]);

@@ -38,7 +38,7 @@ sweep(COURSE)('$id: with another seed exactly one option comes true', async (les
   expect(played((await lessonQuestion(plugins, lesson, 1_000 + lesson.number, 'en'))!)).not.toBe('');
 });
 
-test.each([
+sweep([
   ['leader', 'raft/first-election'],
   ['vote', 'raft/figure-8'],
   ['vote', 'two-phase/no-vote'],

@@ -127,7 +127,7 @@ test.each([
   lab.dispose();
 });
 
-test('a failed frame is reported, and the lab recovers at the last good moment', async () => {
+test('a failed frame is reported, and the lab recovers at the last good moment', { tags: 'slow' }, async () => {
   const { lab, tick, answers, cursor } = await slowLab();
   lab.play();
   tick();

@@ -90,24 +90,30 @@ test('defaults are written out, so changing one does not affect old links', asyn
   expect(opened.shared!.trace.scenario.config['pace']).toBe(10);
 });
 
-test('100 manual choices fit in 2,000 characters and 500 in 8,000, and more need a file', async () => {
-  const hands = Array.from({ length: 100 }, (_, index) => index * 7919 + (index % 13) * 31);
-  const typical = shared(runManually(hands, 2_000));
-  const busy = (count: number): Shared => ({
-    ...typical,
-    trace: {
-      ...typical.trace,
-      script: Array.from({ length: count }, (_, i) => [
-        i * 9 + (i % 5),
-        i * 70 + ((i * i) % 61),
-        typical.trace.script[(i * 37) % 100]![2],
-      ]),
-    },
-  });
-  const links = await Promise.all([typical, busy(500), busy(2_500)].map(async (run) => encodeLink(gossipPlugin, run)));
-  expect(links.map(({ size }) => size)).toEqual(['safe', 'long', 'too-long']);
-  expect(links[0]!.fragment.length).toBeLessThan(LINK_LIMITS.safe);
-});
+test(
+  '100 manual choices fit in 2,000 characters and 500 in 8,000, and more need a file',
+  { tags: 'slow' },
+  async () => {
+    const hands = Array.from({ length: 100 }, (_, index) => index * 7919 + (index % 13) * 31);
+    const typical = shared(runManually(hands, 2_000));
+    const busy = (count: number): Shared => ({
+      ...typical,
+      trace: {
+        ...typical.trace,
+        script: Array.from({ length: count }, (_, i) => [
+          i * 9 + (i % 5),
+          i * 70 + ((i * i) % 61),
+          typical.trace.script[(i * 37) % 100]![2],
+        ]),
+      },
+    });
+    const links = await Promise.all(
+      [typical, busy(500), busy(2_500)].map(async (run) => encodeLink(gossipPlugin, run)),
+    );
+    expect(links.map(({ size }) => size)).toEqual(['safe', 'long', 'too-long']);
+    expect(links[0]!.fragment.length).toBeLessThan(LINK_LIMITS.safe);
+  },
+);
 
 test('any single change to a link is detected', async () => {
   const { fragment } = await encodeLink(gossipPlugin, shared(runManually([3, 1, 4], 60)));
@@ -148,7 +154,7 @@ test('decoding never throws on arbitrary input', async () => {
   );
 });
 
-test('arbitrary JSON with a valid digest is reported as damaged', async () => {
+test('arbitrary JSON with a valid digest is reported as damaged', { tags: 'slow' }, async () => {
   await fc.assert(
     fc.asyncProperty(fc.json(), async (text) => {
       expect((await decodeLink(PLUGINS, await linkOf(text))).loadError?.kind).toBe('damaged');

@@ -125,19 +125,28 @@ test('a violation ends its round with the checker’s sentence', async () => {
   );
 });
 
-test('the command line prints the story before the summary, and replay and the library tell the same', async () => {
-  const files: Record<string, string> = {};
-  const { out } = await commandLine('run raft --scenario new-leader --rounds --save run.lab.json', { plugins, files });
-  const json = JSON.parse((await commandLine('replay run.lab.json --rounds --json', { plugins, files })).out);
-  expect(out).toContain(await scenarioTranscript(raft, 'new-leader'));
-  expect(json.rounds[2]).toMatchObject({
-    name: 'Crash',
-    text: 'n3, the leader, crashes.',
-    outlook: expect.any(String),
-  });
-  expect(json).toMatchObject(await library.rounds(files['run.lab.json']!));
-  expect(JSON.parse((await commandLine('replay run.lab.json --json', { plugins, files })).out).rounds).toBeUndefined();
-});
+test(
+  'the command line prints the story before the summary, and replay and the library tell the same',
+  { tags: 'slow' },
+  async () => {
+    const files: Record<string, string> = {};
+    const { out } = await commandLine('run raft --scenario new-leader --rounds --save run.lab.json', {
+      plugins,
+      files,
+    });
+    const json = JSON.parse((await commandLine('replay run.lab.json --rounds --json', { plugins, files })).out);
+    expect(out).toContain(await scenarioTranscript(raft, 'new-leader'));
+    expect(json.rounds[2]).toMatchObject({
+      name: 'Crash',
+      text: 'n3, the leader, crashes.',
+      outlook: expect.any(String),
+    });
+    expect(json).toMatchObject(await library.rounds(files['run.lab.json']!));
+    expect(
+      JSON.parse((await commandLine('replay run.lab.json --json', { plugins, files })).out).rounds,
+    ).toBeUndefined();
+  },
+);
 
 test('no round holds a narrated event together with the reaction to it', async () => {
   for (const scenario of raftSchedules(3)) {

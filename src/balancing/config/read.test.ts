@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { MAX_CONFIG_BYTES } from '#balancing/limits.ts';
 import { measuredRows, sampleConfig } from '#testing/balancer-rows.ts';
@@ -246,7 +247,7 @@ test.each([
   expect(() => readConfig(text)).toThrow(message);
 });
 
-test('a file at the size limit is read, and a larger one is refused', () => {
+test('a file at the size limit is read, and a larger one is refused', { tags: 'slow' }, () => {
   const text = 'upstream u { server a; }'.padEnd(MAX_CONFIG_BYTES);
   expect(poolsIn(text)).toHaveLength(1);
   expect(() => readConfig(`${text} `)).toThrow('larger than 1 MB');
@@ -271,7 +272,7 @@ describe('properties', () => {
   );
   const layout = fc.infiniteStream(fc.nat(99));
 
-  test.each(['nginx', 'haproxy'])('the layout of a generated %s file does not change its pool', (product) => {
+  sweep(['nginx', 'haproxy'])('the layout of a generated %s file does not change its pool', (product) => {
     fc.assert(
       fc.property(servers, layout, (list, choices) => {
         const oneOf = (...options: string[]): string => options[choices.next().value % options.length]!;
@@ -299,7 +300,7 @@ describe('properties', () => {
     );
   });
 
-  test('a damaged file gives either pools that can pick, or a mistake in one of its lines', () => {
+  test('a damaged file gives either pools that can pick, or a mistake in one of its lines', { tags: 'slow' }, () => {
     const insertion = fc.oneof(
       fc.constantFrom('', ';', '{', '}', '"', "'", '\\', '\n', '#', '$', '0', ' constructor ', '\n__proto__ '),
       fc.string({ unit: 'binary', maxLength: 3 }),

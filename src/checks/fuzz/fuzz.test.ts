@@ -165,7 +165,7 @@ test('a rule is not blamed for a violation that also happens with it on', () => 
   expect(isDueToRules(raft, { version: 1, scenario: violated, script: [], length: 0 }, 'VoteOnce', until)).toBe(true);
 });
 
-test.each(plugins)('with all rules on, the fuzzer plays the random tests of $name unchanged', async ({ load }) => {
+sweep(plugins)('with all rules on, the fuzzer plays the random tests of $name unchanged', async ({ load }) => {
   const plugin = await load();
   const randomTests = await plugin.randomTests();
   expect(runOf(plugin, randomTests, 7, []).scenario).toEqual(randomTests(7, []).scenario);

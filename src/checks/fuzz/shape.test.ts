@@ -33,7 +33,7 @@ sweep(loaded.map(({ protocol }) => protocol.name))('%s: only the requested fault
   expect(tests.filter(({ scenario }) => scenario.network.duplicate > 0)).toEqual([]);
 });
 
-test('each kind of fault can be requested on its own', async () => {
+test('each kind of fault can be requested on its own', { tags: 'slow' }, async () => {
   for (const kind of FAULT_KINDS) expect(faultsIn(await testsOf('raft', { faults: [kind], every: 50 })).size).toBe(1);
 });
 

@@ -65,7 +65,7 @@ test('the gossip violation shrinks to three ticks of a single node', async () =>
   expect(length).toBe(4);
 });
 
-test('shrinking gives the same run with or without slicing', async () => {
+test('shrinking gives the same run with or without slicing', { tags: 'slow' }, async () => {
   const large = await found(raft, ['vote-once'], ['VoteOnce']);
   expect(shrunk(raft, large, 100)).toEqual(shrunk(raft, large));
 });

@@ -1,6 +1,7 @@
 /** Damaged histories in every format must end in a verdict or in a one-line TextError, and never in another exception. */
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { sweep } from '#testing/sweep.ts';
+import { expect } from 'vitest';
 import { runToEnd } from '#base/run-to-end.ts';
 import { TextError } from '#model/sentence.ts';
 import { answering } from './answer.ts';
@@ -103,7 +104,7 @@ function check(text: string): void {
   runToEnd(answering(read, {}, { configurations: 1_000 }));
 }
 
-test.each(Object.entries(SAMPLES))('%s with random damage', (_, samples) => {
+sweep(Object.entries(SAMPLES))('%s with random damage', (_, samples) => {
   for (const sample of samples) check(sample);
   const counts = { checked: 0, refused: 0 };
   fc.assert(

@@ -87,7 +87,7 @@ describe('versioned-key-value', () => {
     expect([1, 7].map((version) => checkText(returning(version)).checkResult.verdict)).toEqual([true, 'unknown']);
   });
 
-  test('concurrent histories get the verdict of a search through all orders', () => {
+  test('concurrent histories get the verdict of a search through all orders', { tags: 'slow' }, () => {
     type Timed = { readonly exchange: Exchange; readonly Start: number; readonly End: number };
     const fits = (left: readonly Timed[], value: string, version: number): boolean =>
       left.length === 0 ||

@@ -55,12 +55,16 @@ describe.skipIf(ABSENT)('published histories (skipped without ../shared)', () =>
     expect(wrong).toEqual([]);
   });
 
-  test('the etcd verdicts are the same whether a failed compare-and-set is observed or ignored', () => {
-    const all = published().filter(({ model }) => model === 'cas-register-strict');
-    expect(all.filter(({ file }) => runCheck(file, 'cas-register') !== runCheck(file, 'cas-register-strict'))).toEqual(
-      [],
-    );
-  });
+  test(
+    'the etcd verdicts are the same whether a failed compare-and-set is observed or ignored',
+    { tags: 'slow' },
+    () => {
+      const all = published().filter(({ model }) => model === 'cas-register-strict');
+      expect(
+        all.filter(({ file }) => runCheck(file, 'cas-register') !== runCheck(file, 'cas-register-strict')),
+      ).toEqual([]);
+    },
+  );
 
   test('an etcd log and Jepsen’s EDN file of the same run get the same verdict', () => {
     for (const { file } of published()

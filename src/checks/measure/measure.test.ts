@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '#base/run-to-end.ts';
 import { checkMoment } from '#checks/properties.ts';
@@ -40,7 +41,7 @@ const ROUGH = loadedScenario(
 );
 
 describe('the counts', () => {
-  test.each([1, 2, 3])('every request is counted exactly once after every bucket, with seed %i', (seed) => {
+  sweep([1, 2, 3])('every request is counted exactly once after every bucket, with seed %i', (seed) => {
     const run = measure({ ...ROUGH, seed }, 4_000);
     let open = 0;
     for (const { begun, ok, refused, failed, unknown, ...bucket } of run.buckets) {
@@ -52,7 +53,7 @@ describe('the counts', () => {
     expect(new Set(Object.values(statesIn(run)))).toEqual(new Set(['holds']));
   });
 
-  test('a measured run has the same events as an ordinary run', () => {
+  test('a measured run has the same events as an ordinary run', { tags: 'slow' }, () => {
     const moments = [...play(loadedServer.protocol, ROUGH, clockSchedulerUntil(ROUGH, 3_999), Infinity)];
     const replies = moments.flatMap(({ effects }) => effects.filter((effect) => effect.type === 'reply'));
     const run = measure(ROUGH, 4_000);
@@ -73,7 +74,7 @@ describe('the counts', () => {
     expect(run.nodes['s1']).toMatchObject({ served: 20, busyMs: 400, queue: 0 });
   });
 
-  test('the checksum repeats, and changes with the seed', () => {
+  test('the checksum repeats, and changes with the seed', { tags: 'slow' }, () => {
     expect(measure(ROUGH, 2_000).checksum).toBe(measure({ ...ROUGH }, 2_000).checksum);
     expect(measure(ROUGH, 2_000).checksum).not.toBe(measure({ ...ROUGH, seed: 2 }, 2_000).checksum);
   });
@@ -123,7 +124,7 @@ describe('the properties', () => {
 });
 
 describe('agreement with theory', () => {
-  test('in a closed loop, users = throughput × (latency + think time)', () => {
+  test('in a closed loop, users = throughput × (latency + think time)', { tags: 'slow' }, () => {
     for (const think of [0, 300]) {
       const { throughput, latency } = measure(
         loadedScenario({ loop: 'closed', users: 50, think, arrivals: 'even', serviceTime: 10 }),
@@ -164,7 +165,7 @@ describe('agreement with theory', () => {
 });
 
 describe('checkpoints', () => {
-  test('a cloned checkpoint continues as an ordinary run that ends in the next one', () => {
+  test('a cloned checkpoint continues as an ordinary run that ends in the next one', { tags: 'slow' }, () => {
     const scenario = { ...ROUGH, off: ['discard-late-responses'] };
     const checkpoints = new Checkpoints();
     measuredRun(loadedServer, scenario, { until: 4_000, checkpoints });
@@ -185,7 +186,7 @@ describe('checkpoints', () => {
     }
   });
 
-  test('a long run keeps fewer checkpoints, and any second can still be opened', () => {
+  test('a long run keeps fewer checkpoints, and any second can still be opened', { tags: 'slow' }, () => {
     const scenario = loadedScenario({ rate: 1 });
     const checkpoints = new Checkpoints();
     runToEnd(measuring(loadedServer, scenario, { until: 1_300_000, checkpoints }));
@@ -253,7 +254,7 @@ describe('limits', () => {
     expect(measure(scenario, 60_000).stopped).toBe('eventsPerSecond');
   });
 
-  test('a paused node fills only its own inbox', () => {
+  test('a paused node fills only its own inbox', { tags: 'slow' }, () => {
     const scenario = loadedScenario({ rate: 5_000, serviceTime: 0 }, '1ms pause s1', { servers: ['s1', 's2'] });
     const run = measure(scenario, 600);
     expect(run.overflowed).toBeGreaterThan(100);
@@ -261,7 +262,7 @@ describe('limits', () => {
   });
 });
 
-test('a sweep raises the load until the servers are overloaded', () => {
+test('a sweep raises the load until the servers are overloaded', { tags: 'slow' }, () => {
   const scenario = loadedScenario({ loop: 'closed' }, '2s crash s1');
   expect(sweepRates(loadedServer, scenario)).toEqual([5, 15, 25, 30, 35, 40, 42.5, 45, 47.5, 50, 55]);
   const [calm, busy, over] = runToEnd(sweeping(loadedServer, scenario, [10, 40, 100], { until: 10_000 }));

@@ -1,5 +1,6 @@
 /** Damaged, deep and oversized traces give a trace or a clear error, never an exception. */
 import fc from 'fast-check';
+import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { foreignFormats } from '#app/exports/foreign.ts';
 import { fileKindOf } from '#app/files/files.ts';
@@ -57,7 +58,7 @@ const LOGS = {
     'State 1: <Initial predicate>\n/\\ rm = (a :> 1 @@ b :> 1)\n\nState 2: <Step line 1>\n/\\ rm = [a |-> 2, b |-> 1]\n',
 };
 
-test.each([
+sweep([
   ...Object.entries(LOGS).map(([name, text]) => [name, mutatedText(text)] as const),
   ...Object.entries({ ITF, TLC, ETCD, RECORD }).map(
     ([name, value]) => [name, fc.oneof(mutatedJson(value), mutatedText(JSON.stringify(value)))] as const,

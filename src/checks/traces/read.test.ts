@@ -1,5 +1,6 @@
 /** Traces of other tools: what is read, in what order, and the messages for invalid files. */
 import { existsSync, readFileSync } from 'node:fs';
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { golden, type Answer } from '#testing/datadriven.ts';
 import { DEFAULT_EXPRESSION, KNOWN_EXPRESSIONS } from './expressions.ts';
@@ -43,7 +44,7 @@ function raised({ events }: Execution): number {
 }
 
 describe.skipIf(!existsSync(SHARED))('published traces (skipped without ../shared)', () => {
-  test.each([
+  sweep([
     ['shiviz/simple-reliable-broadcast.log', 1, 39, 3, 18],
     ['shiviz/reliable-broadcast.log', 1, 116, 4, 48],
     ['shiviz/chord.log', 1, 1235, 8, 1008],
@@ -71,7 +72,7 @@ describe.skipIf(!existsSync(SHARED))('published traces (skipped without ../share
     expect(sum(({ arrows }) => arrows.length)).toBeLessThanOrEqual(edges);
   });
 
-  test('etcd-raft: every receive from another server has a matching send', () => {
+  test('etcd-raft: every receive from another server has a matching send', { tags: 'slow' }, () => {
     const trace = traceIn(textOf('etcd-raft/p400.ndjson'));
     const { lanes, events, arrows } = trace.executions[0]!;
     expect([trace.format, events.length, lanes.join()]).toEqual(['etcd-raft', 400, '1,2,3,4,5']);

@@ -136,29 +136,33 @@ function happen(pair: Pair, what: typeof happening extends fc.Arbitrary<infer T>
   }
 }
 
-test('each connection delivers a prefix of one peer connection’s messages, in order and without duplicates', () => {
-  let words = 0;
-  let losses = 0;
-  fc.assert(
-    fc.property(fc.array(happening, { minLength: 10, maxLength: 150, size: 'max' }), (all) => {
-      const pair = new Pair();
-      for (const what of all) happen(pair, what);
-      for (const end of [pair.ends.a, pair.ends.b]) {
-        const heard = end.heard.filter((segment) => segment.length > 0);
-        for (const segment of heard) {
-          expect(new Set(segment.map(({ connection }) => connection)).size).toBe(1);
-          expect(segment.map(({ place }) => place)).toEqual(segment.map((_, index) => index));
-          words += segment.length;
+test(
+  'each connection delivers a prefix of one peer connection’s messages, in order and without duplicates',
+  { tags: 'slow' },
+  () => {
+    let words = 0;
+    let losses = 0;
+    fc.assert(
+      fc.property(fc.array(happening, { minLength: 10, maxLength: 150, size: 'max' }), (all) => {
+        const pair = new Pair();
+        for (const what of all) happen(pair, what);
+        for (const end of [pair.ends.a, pair.ends.b]) {
+          const heard = end.heard.filter((segment) => segment.length > 0);
+          for (const segment of heard) {
+            expect(new Set(segment.map(({ connection }) => connection)).size).toBe(1);
+            expect(segment.map(({ place }) => place)).toEqual(segment.map((_, index) => index));
+            words += segment.length;
+          }
+          const connections = heard.map(([first]) => first!.connection);
+          expect(new Set(connections).size).toBe(connections.length);
+          losses += end.segment;
         }
-        const connections = heard.map(([first]) => first!.connection);
-        expect(new Set(connections).size).toBe(connections.length);
-        losses += end.segment;
-      }
-    }),
-    { numRuns: 300 },
-  );
-  expect([words > 1_000, losses > 1_000]).toEqual([true, true]);
-});
+      }),
+      { numRuns: 300 },
+    );
+    expect([words > 1_000, losses > 1_000]).toEqual([true, true]);
+  },
+);
 
 test('once the network recovers, every message arrives or the connection is reported as lost', () => {
   fc.assert(

@@ -230,16 +230,20 @@ test('requests beyond the number of proxies are queued, and those beyond the que
   ]);
 });
 
-test('without a quorum, a read definitely fails, and so does a write that never got a session', async () => {
-  const { send, answers } = node();
-  send(init('n0', 'n1', 'n2'));
-  expect(await answers({ type: 'read', key: 1 }, { type: 'write', key: 1, value: 1 })).toMatchObject([
-    { type: 'error', code: 11 },
-    { type: 'error', code: 11 },
-  ]);
-});
+test(
+  'without a quorum, a read definitely fails, and so does a write that never got a session',
+  { tags: 'slow' },
+  async () => {
+    const { send, answers } = node();
+    send(init('n0', 'n1', 'n2'));
+    expect(await answers({ type: 'read', key: 1 }, { type: 'write', key: 1, value: 1 })).toMatchObject([
+      { type: 'error', code: 11 },
+      { type: 'error', code: 11 },
+    ]);
+  },
+);
 
-test('a late reply is not sent, because the client has given up', async () => {
+test('a late reply is not sent, because the client has given up', { tags: 'slow' }, async () => {
   const { send, said, clock, answers } = node();
   send(init('n0', 'n1', 'n2'), { type: 'read', key: 1, msg_id: 77 });
   clock.reads = 60_000;

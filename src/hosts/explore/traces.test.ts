@@ -68,14 +68,14 @@ describe('workers that partition the states report the same traces as one worker
     expect(await violatedAlike({ type: 'model', name: 'single-copy', size })).toEqual(['linearizable']);
   });
 
-  test('in the same order, when the search continues after a violation', async () => {
+  test('in the same order, when the search continues after a violation', { tags: 'slow' }, async () => {
     const subject = without('raft', 'vote-once', 'persist-vote', 'fsync-before-ack');
     const properties = await violatedAlike(subject, { all: true, bounds: { ...NO_BOUNDS, depth: 6 } });
     expect(properties.length).toBeGreaterThan(2);
   });
 });
 
-test('the worker that ends a search at a violation does not finish the level', async () => {
+test('the worker that ends a search at a violation does not finish the level', { tags: 'slow' }, async () => {
   const subject = without('raft', 'count-own-term-votes');
   const { generated, violations } = await search(subject, 2);
   const whole = await search(subject, 2, { all: true, bounds: { ...NO_BOUNDS, depth: violations[0]!.length } });

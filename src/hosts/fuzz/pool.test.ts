@@ -69,7 +69,7 @@ test.each([1, 2, 5])('with %i workers the lowest failing seed wins, whichever is
   expect([state, found?.seed]).toEqual(['found', 4]);
 });
 
-test('without a violation, every seed runs once and the pool reports the end', async () => {
+test('without a violation, every seed runs once and the pool reports the end', { tags: 'slow' }, async () => {
   const { state, tally, found, failures } = await fuzzed(QUIET, 3, inPlace);
   expect([state, tally.runs, found, failures]).toEqual(['ended', 12, null, []]);
   expect(tally.millis).toBeGreaterThan(12 * 1_000);
@@ -100,7 +100,7 @@ test('a paused pool runs nothing until it is resumed', { tags: 'slow' }, async (
   expect([heard, pool.progress.tally.runs]).toEqual([['paused', 'running', 'ended'], 30]);
 });
 
-test('without a last seed it runs until stopped, and keeps its results', async () => {
+test('without a last seed it runs until stopped, and keeps its results', { tags: 'slow' }, async () => {
   const { state, tally } = await fuzzed({ ...QUIET, last: null }, 2, inPlace, (pool, progress) => {
     if (progress.state === 'running') pool.stop();
   });

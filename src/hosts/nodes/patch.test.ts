@@ -123,7 +123,7 @@ describe('a patch', () => {
     );
   });
 
-  test('refers to objects from the request instead of sending them back', () => {
+  test('refers to objects from the request instead of sending them back', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(value, plain, edits, (previous, message, changes) => {
         const next = altered({ previous, last: [message], all: { message } }, changes);

@@ -193,7 +193,7 @@ describe('a crash', () => {
 });
 
 describe('a seek', () => {
-  test('continues from the displayed state, whether or not the host was notified', async () => {
+  test('continues from the displayed state, whether or not the host was notified', { tags: 'slow' }, async () => {
     const host = hostOf();
     const trace = randomTest(protocol, scenario, 300, 8);
     const expected = replay(protocol, trace);

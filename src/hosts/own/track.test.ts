@@ -47,11 +47,18 @@ test('the last step adds at least 200 random runs', () => {
   expect(runs.reduce((a, b) => a + b)).toBeGreaterThanOrEqual(200);
 });
 
-test('the starter code runs in the sandbox and fails the first test, whose goal is given in words', async () => {
-  const plugin = await loadOwnPlugin(STARTING_CODE['raft-1']);
-  const [first] = verify(plugin, trackTests('raft-1', 'en'));
-  expect(first!.failure).toMatchObject({ kind: 'goal', params: { goal: expect.stringContaining('the only leader') } });
-});
+test(
+  'the starter code runs in the sandbox and fails the first test, whose goal is given in words',
+  { tags: 'slow' },
+  async () => {
+    const plugin = await loadOwnPlugin(STARTING_CODE['raft-1']);
+    const [first] = verify(plugin, trackTests('raft-1', 'en'));
+    expect(first!.failure).toMatchObject({
+      kind: 'goal',
+      params: { goal: expect.stringContaining('the only leader') },
+    });
+  },
+);
 
 test.each(TRACK_STEPS)('the code that %s starts from has TODOs for that step, and none for earlier ones', (step) => {
   const numbers = [...STARTING_CODE[step].matchAll(/TODO step (\d)/g)].map(([, number]) => Number(number));

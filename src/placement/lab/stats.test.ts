@@ -211,7 +211,7 @@ test('an error in one pane is reported and does not affect the other', () => {
   expect(right).toHaveProperty('owners');
 });
 
-test('copies are on different racks and never on a node that is down', () => {
+test('copies are on different racks and never on a node that is down', { tags: 'slow' }, () => {
   const given = plan({
     members: newMembers([], 9, 3),
     replicas: 3,

@@ -60,7 +60,7 @@ const weighed = fc.integer({ min: 1, max: 5 });
 const some = { numRuns: 12 };
 
 describe.each(family)('%s', (_, scheme, settings) => {
-  test('a walk lists every member once, and the lookup ends at its first member that is up', () => {
+  test('a walk lists every member once, and the lookup ends at its first member that is up', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(company(weighed, fc.boolean()), (members) => {
         // Bounded loads depend on the existing keys.
@@ -80,7 +80,7 @@ describe.each(family)('%s', (_, scheme, settings) => {
     );
   });
 
-  test('the figure has one arc per point, at ascending fractions of a turn', () => {
+  test('the figure has one arc per point, at ascending fractions of a turn', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(company(weighed), (members) => {
         const placement = built(scheme, members, settings);
@@ -127,7 +127,7 @@ const independent: readonly (readonly [
 ).map(([scheme, settings, weights]) => [scheme.id, scheme, settings, weights] as const);
 
 describe.each(independent)('%s', (_, scheme, settings, weights) => {
-  test('a join moves keys only to the new member, and a leave moves only the leaver’s keys', () => {
+  test('a join moves keys only to the new member, and a leave moves only the leaver’s keys', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(company(weights), fc.nat(), (members, which) => {
         const one = members[which % members.length]!;
@@ -145,7 +145,7 @@ describe.each(independent)('%s', (_, scheme, settings, weights) => {
     );
   });
 
-  test('a failure moves only the failed member’s keys', () => {
+  test('a failure moves only the failed member’s keys', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(company(weights), fc.nat(), (members, which) => {
         const failed = members.map((one, i) => (i === which % members.length ? { ...one, up: false } : one));
@@ -223,34 +223,40 @@ describe('Dynamo’s third strategy', () => {
   const held = (placement: Placement) =>
     placement.members.map(({ id }) => partitions(placement).filter((owner) => owner === id).length);
 
-  test('a join takes ⌊Q / (S + 1)⌋ partitions, a leave reassigns only the leaver’s, and nothing else moves (§6.2)', () => {
-    fc.assert(
-      fc.property(
-        fc.integer({ min: 1, max: 12 }),
-        fc.integer({ min: 16, max: 100 }),
-        fc.constantFrom('random', 'round-robin'),
-        fc.nat(1000),
-        fc.nat(12),
-        (count, q, deal, seed, at) => {
-          const settings = { partitions: q, deal, seed };
-          const few = built(dynamo3, members(count), settings);
-          const many = built(dynamo3, members(count).toSpliced(at, 0, member(`n${count}`)), settings, {
-            keys: [],
-            before: few,
-          });
-          const back = built(dynamo3, members(count), settings, { keys: [], before: many });
-          const [before, joined, left] = [few, many, back].map(partitions);
-          const moved = before!.flatMap((owner, i) => (owner === joined![i] ? [] : [joined![i]]));
-          expect(moved).toEqual(Array.from({ length: Math.floor(q / (count + 1)) }, () => `n${count}`));
-          expect(
-            joined!.flatMap((owner, i) => (owner === left![i] ? [] : [owner])).every((owner) => owner === `n${count}`),
-          ).toBe(true);
-          for (const placement of [few, many, back])
-            expect(Math.max(...held(placement)) - Math.min(...held(placement))).toBeLessThanOrEqual(1);
-        },
-      ),
-    );
-  });
+  test(
+    'a join takes ⌊Q / (S + 1)⌋ partitions, a leave reassigns only the leaver’s, and nothing else moves (§6.2)',
+    { tags: 'slow' },
+    () => {
+      fc.assert(
+        fc.property(
+          fc.integer({ min: 1, max: 12 }),
+          fc.integer({ min: 16, max: 100 }),
+          fc.constantFrom('random', 'round-robin'),
+          fc.nat(1000),
+          fc.nat(12),
+          (count, q, deal, seed, at) => {
+            const settings = { partitions: q, deal, seed };
+            const few = built(dynamo3, members(count), settings);
+            const many = built(dynamo3, members(count).toSpliced(at, 0, member(`n${count}`)), settings, {
+              keys: [],
+              before: few,
+            });
+            const back = built(dynamo3, members(count), settings, { keys: [], before: many });
+            const [before, joined, left] = [few, many, back].map(partitions);
+            const moved = before!.flatMap((owner, i) => (owner === joined![i] ? [] : [joined![i]]));
+            expect(moved).toEqual(Array.from({ length: Math.floor(q / (count + 1)) }, () => `n${count}`));
+            expect(
+              joined!
+                .flatMap((owner, i) => (owner === left![i] ? [] : [owner]))
+                .every((owner) => owner === `n${count}`),
+            ).toBe(true);
+            for (const placement of [few, many, back])
+              expect(Math.max(...held(placement)) - Math.min(...held(placement))).toBeLessThanOrEqual(1);
+          },
+        ),
+      );
+    },
+  );
 
   test('partitions are assigned in proportion to weight', () => {
     const weights = [1, 2, 5];

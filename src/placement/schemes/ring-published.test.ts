@@ -1,4 +1,5 @@
 /** Compares the ring schemes with the points and owners that each real program publishes. */
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { VECTORS_ABSENT, vectors } from '#testing/vectors.ts';
 import { built } from '#placement/build.ts';
@@ -81,7 +82,7 @@ describe('ketama', () => {
     expect(points(ketamaOriginal, 'a:11211')).not.toBe(points(ketamaOriginal, 'a'));
   });
 
-  test.skipIf(VECTORS_ABSENT)('all published rows (skipped without ../shared)', () => {
+  test.skipIf(VECTORS_ABSENT)('all published rows (skipped without ../shared)', { tags: 'slow' }, () => {
     const [plain, spy, original] = [ketama, ketamaSpymemcached, ketamaOriginal].map((scheme) => built(scheme, servers));
     const unescaped = (key: string) => key.replaceAll('\\\\', '\\');
     for (const [key, hash, point, server] of vectors('ketama_libmemcached')) {
@@ -223,10 +224,14 @@ describe('one SHA-1 point per node', () => {
     ['A,B,C', [4876, 8866, 6258], [4578, 5068, 10354]],
     ['10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.4', [2283, 6270, 5719, 5728], [1589, 2673, 9846, 5892]],
   ];
-  test.each(groups)('%s: the nearest point and the next point clockwise', (ids, nearest, clockwise) => {
-    expect(counts(built(seedRing, named(ids.split(','))), keys(20_000))).toEqual(nearest);
-    expect(counts(built(seedRingClockwise, named(ids.split(','))), keys(20_000))).toEqual(clockwise);
-  });
+  test.each(groups)(
+    '%s: the nearest point and the next point clockwise',
+    { tags: 'slow' },
+    (ids, nearest, clockwise) => {
+      expect(counts(built(seedRing, named(ids.split(','))), keys(20_000))).toEqual(nearest);
+      expect(counts(built(seedRingClockwise, named(ids.split(','))), keys(20_000))).toEqual(clockwise);
+    },
+  );
 
   test('the written form fails, and the lookup shows where', () => {
     const placement = built(seedRing, named(['node1', 'node2']), { reading: 'written' });
@@ -257,7 +262,7 @@ describe('balance', () => {
   };
 
   // Lamping and Veach, arXiv:1406.2294, Table 1: 0.998, 0.315, 0.0997 for 1, 10 and 100 points; the closed form is √((n - 1) / (n v + 1)).
-  test.each([
+  sweep([
     [1, 0.9979],
     [10, 0.3152],
     [100, 0.0997],
@@ -290,7 +295,7 @@ describe('balance', () => {
     ).toBeLessThan(0.25);
   });
 
-  test('21 probes keep the maximum within 1.05 of the mean (arXiv:1505.00062, §1)', () => {
+  test('21 probes keep the maximum within 1.05 of the mean (arXiv:1505.00062, §1)', { tags: 'slow' }, () => {
     const nodes = Array.from({ length: 30 }, (_, i) => member(`node-${i}`));
     const worst = (probes: number) => Math.max(...counts(built(multiProbe, nodes, { probes }), keys(36_000))) / 1_200;
     expect(worst(21)).toBeLessThan(1.05 + 0.09); // Three times the sampling error of 1,200 keys per node.

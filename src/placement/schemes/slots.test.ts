@@ -179,22 +179,28 @@ describe('Maglev', () => {
     );
   });
 
-  test('1,000 backends have 65 or 66 of 65,537 slots; one that fails changes about 0.68 % of all, ten 3.30 %, fifty 8.25 %', () => {
-    const all = Array.from({ length: 1000 }, (_, i) => member(`backend-${String(i)}`));
-    const before = owners(built(maglevEnvoy, all));
-    const counts = new Int32Array(1000);
-    for (const owner of before) counts[owner]! += 1;
-    expect([Math.min(...counts), Math.max(...counts)]).toEqual([65, 66]);
-    for (const [failed, share] of [
-      [1, 0.0068],
-      [10, 0.033],
-      [50, 0.0825],
-    ] as const) {
-      const after = owners(built(maglevEnvoy, all.slice(failed)));
-      const changed = after.filter((owner, slot) => owner + failed !== before[slot]).length / after.length;
-      expect(Math.abs(changed / share - 1), 'which ones failed is not told: a little more or less').toBeLessThan(0.02);
-    }
-  });
+  test(
+    '1,000 backends have 65 or 66 of 65,537 slots; one that fails changes about 0.68 % of all, ten 3.30 %, fifty 8.25 %',
+    { tags: 'slow' },
+    () => {
+      const all = Array.from({ length: 1000 }, (_, i) => member(`backend-${String(i)}`));
+      const before = owners(built(maglevEnvoy, all));
+      const counts = new Int32Array(1000);
+      for (const owner of before) counts[owner]! += 1;
+      expect([Math.min(...counts), Math.max(...counts)]).toEqual([65, 66]);
+      for (const [failed, share] of [
+        [1, 0.0068],
+        [10, 0.033],
+        [50, 0.0825],
+      ] as const) {
+        const after = owners(built(maglevEnvoy, all.slice(failed)));
+        const changed = after.filter((owner, slot) => owner + failed !== before[slot]).length / after.length;
+        expect(Math.abs(changed / share - 1), 'which ones failed is not told: a little more or less').toBeLessThan(
+          0.02,
+        );
+      }
+    },
+  );
 
   test('a table whose size is not prime would never fill, and is refused', () => {
     for (const scheme of [maglev, maglevEnvoy])

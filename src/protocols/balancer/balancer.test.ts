@@ -5,6 +5,7 @@ import { formSettings, withPreset } from '#model/presets.ts';
 import type { Scenario } from '#model/trace.ts';
 import { balancerIn } from '#protocols/shared/proxy/verify/observer.ts';
 import { balancerScenario, runBalancer } from '#testing/balancer-run.ts';
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import plugin from './index.ts';
 import { mainConfig } from './node/settings.ts';
@@ -32,7 +33,7 @@ test('a crash during a request retries a GET but not a POST', () => {
   expect(outcomes).toEqual(['ok', 'failed']);
 });
 
-test('a crash with thousands of open requests fails each of them', () => {
+test('a crash with thousands of open requests fails each of them', { tags: 'slow' }, () => {
   const run = runBalancer(
     { servers: 1, serviceTime: 5_000 },
     '0ms request c1 burst 5000/s for 300ms\n400ms crash s1',
@@ -42,7 +43,7 @@ test('a crash with thousands of open requests fails each of them', () => {
   expect([balancerIn(run.world.nodes['lb1'])!.requests.size, run.violated]).toEqual([0, []]);
 });
 
-test('a paused server with a full inbox is silent, and is not mistaken for a crashed one', () => {
+test('a paused server with a full inbox is silent, and is not mistaken for a crashed one', { tags: 'slow' }, () => {
   const config = { servers: 1, check: true, checkInterval: 1_000 };
   const run = runBalancer(config, '10ms pause s1\n10ms request c1 burst 5000/s for 250ms', 1_100);
   expect(run.world.packets.filter(({ to }) => to === 's1')).toHaveLength(1_024 + 1);
@@ -62,7 +63,7 @@ test('a circuit breaker sends one trial per pause, doubles the pause, and closes
   expect(run.shareOf('s1', run.notes('restores-server')[0]!.time)).toBeCloseTo(1 / 3, 1);
 });
 
-test.each(['generic', 'haproxy'])('slow start lets a returning server’s share grow (%s)', (product) => {
+sweep(['generic', 'haproxy'])('slow start lets a returning server’s share grow (%s)', (product) => {
   const plan = '0ms request lb1 disable s1\n100ms request lb1 enable s1';
   const run = runBalancer({ ...STEADY, product, servers: 2, slowStart: 2_000 }, plan, 3_000);
   expect(run.shareOf('s1', 100, 600)).toBeLessThan(0.2);

@@ -8,6 +8,7 @@ import { CLOSED, httpStatusOf } from '#protocols/shared/proxy/node/wire.ts';
 import { balancerIn } from '#protocols/shared/proxy/verify/observer.ts';
 import { configOfRow } from '#testing/balancer-picks.ts';
 import { BalancerRun, balancerScenario } from '#testing/balancer-run.ts';
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { mainConfig } from './node/settings.ts';
 import type { Message } from './node/state.ts';
@@ -116,7 +117,7 @@ test('every measured row is replayed', () => {
 });
 
 describe.each(REQUEST_FILES)('%s, %s', (program, path) => {
-  test.each(rowsOf(path).map((row) => [Object.values(row).slice(0, 3).join(' — '), row] as const))('%s', (_, row) => {
+  sweep(rowsOf(path).map((row) => [Object.values(row).slice(0, 3).join(' — '), row] as const))('%s', (_, row) => {
     const { result, times, violated } = replay(program, row);
     expect([result, violated]).toEqual([row['result'], []]);
     if (row['ms'] === undefined || row['ms'] === '-') return;

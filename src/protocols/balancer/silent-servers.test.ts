@@ -29,7 +29,7 @@ describe.each([
       ({ outcome }) => outcome !== 'ok',
     ).length;
 
-  test('loses only the request that takes the idle connection', () => expect(lost(false)).toBe(1));
+  test('loses only the request that takes the idle connection', { tags: 'slow' }, () => expect(lost(false)).toBe(1));
   test('loses every other request under the rules of older saved runs', () => expect(lost(true)).toBe(130));
 });
 

@@ -46,18 +46,22 @@ test('TryAcquire fails in one round trip, and events notify both clients', () =>
   expect(notes(played, 'lock-released')).toEqual([]);
 });
 
-test('a holder is notified once of a waiting request, and an unsubscribed handle gets no events', () => {
-  const played = planned('ephemeral-file', [
-    '500 request c1 open x events',
-    '500 request c1 lock x',
-    '600 request c2 open x',
-    '700 request c2 lock x',
-    '2500 request c1 unlock x',
-  ]);
-  expect([events(played, 'c1'), events(played, 'c2')]).toEqual([['conflicting-request x', 'lock-acquired x'], []]);
-});
+test(
+  'a holder is notified once of a waiting request, and an unsubscribed handle gets no events',
+  { tags: 'slow' },
+  () => {
+    const played = planned('ephemeral-file', [
+      '500 request c1 open x events',
+      '500 request c1 lock x',
+      '600 request c2 open x',
+      '700 request c2 lock x',
+      '2500 request c1 unlock x',
+    ]);
+    expect([events(played, 'c1'), events(played, 'c2')]).toEqual([['conflicting-request x', 'lock-acquired x'], []]);
+  },
+);
 
-test('TryAcquire fails during a lock-delay, but can join existing readers', () => {
+test('TryAcquire fails during a lock-delay, but can join existing readers', { tags: 'slow' }, () => {
   const played = planned('own-lock-delay', [
     '500 request c1 lock x',
     '500 request c3 rlock y',
@@ -68,22 +72,30 @@ test('TryAcquire fails during a lock-delay, but can join existing readers', () =
   expect([refusals(played), answers(played, 'c2')]).toEqual([['lock-delay'], ['lock x try → fail', 'rlock y try → 1']]);
 });
 
-test('an ephemeral file is deleted when its client’s session ends, which raises a directory event', () => {
-  const played = run('ephemeral-file');
-  expect(events(played, 'c2')).toEqual(['child-added e', 'child-changed e', 'child-removed e']);
-  expect(notes(played, 'ephemeral-deleted')[0]!.at - notes(played, 'ends-session')[0]!.at).toBe(40);
-});
+test(
+  'an ephemeral file is deleted when its client’s session ends, which raises a directory event',
+  { tags: 'slow' },
+  () => {
+    const played = run('ephemeral-file');
+    expect(events(played, 'c2')).toEqual(['child-added e', 'child-changed e', 'child-removed e']);
+    expect(notes(played, 'ephemeral-deleted')[0]!.at - notes(played, 'ends-session')[0]!.at).toBe(40);
+  },
+);
 
 const SHARED = ['500 request c1 open e ephemeral', '500 request c1 set e a', '700 request c2 open e'];
 const CLOSED = [...SHARED, '800 request c1 close e', '900 request c1 get e', '1000 request c2 close e'];
 
-test('an ephemeral file is deleted when its last handle is closed and the caches are invalidated', () => {
-  const played = planned('ephemeral-file', [...CLOSED, '1200 request c1 get e']);
-  expect(notes(played, 'ephemeral-deleted')).toMatchObject([{ at: 1_050 }]);
-  expect(answers(played, 'c1').slice(-2)).toEqual(['get e → a', 'get e → null']);
-});
+test(
+  'an ephemeral file is deleted when its last handle is closed and the caches are invalidated',
+  { tags: 'slow' },
+  () => {
+    const played = planned('ephemeral-file', [...CLOSED, '1200 request c1 get e']);
+    expect(notes(played, 'ephemeral-deleted')).toMatchObject([{ at: 1_050 }]);
+    expect(answers(played, 'c1').slice(-2)).toEqual(['get e → a', 'get e → null']);
+  },
+);
 
-test('a new master recreates handles and deletes an ephemeral file that no client refreshes', () => {
+test('a new master recreates handles and deletes an ephemeral file that no client refreshes', { tags: 'slow' }, () => {
   const played = run('handles-after-fail-over');
   expect(notes(played, 'handle-recreated').map((one) => one.with.file)).toEqual(['e', 'x']);
   expect(answers(played, 'c1').at(-1)).toBe('set x 1 → null');
@@ -91,7 +103,7 @@ test('a new master recreates handles and deletes an ephemeral file that no clien
   expect(notes(played, 'deletes-ephemeral')).toMatchObject([{ at: began + 6_000, with: { file: 'f' } }]);
 });
 
-test('a subscription survives a fail-over but ends with the session', () => {
+test('a subscription survives a fail-over but ends with the session', { tags: 'slow' }, () => {
   const played = planned('handles-after-fail-over', [
     '500 request c2 open x events',
     '700 crash n1',
@@ -179,17 +191,17 @@ test('a sequencer is valid only while the lock is held in its mode and generatio
   expect(answers(played, 'c2').map((answer) => answer.endsWith('true'))).toEqual([true, false, false, false]);
 });
 
-test('CheckSequencer refuses a late write that the highest-generation check would accept', () => {
+test('CheckSequencer refuses a late write that the highest-generation check would accept', { tags: 'slow' }, () => {
   expect(run('check-sequencer').observed.counts).toMatchObject({ staleRefused: 1, staleAccepted: 0 });
   expect(run('check-sequencer', { config: {} }).observed.counts).toMatchObject({ staleRefused: 0, staleAccepted: 1 });
 });
 
-test('CheckSequencer protects a resource that has no check of its own', () => {
+test('CheckSequencer protects a resource that has no check of its own', { tags: 'slow' }, () => {
   const played = run('paused-holder', { config: { checkSequencers: true }, off: ['fence-writes', 'fence-reads'] });
   expect([played.violated, played.observed.counts]).toMatchObject([[], { staleRefused: 1, cycles: 1 }]);
 });
 
-test('a client can choose its lock-delay, up to the cell’s limit', () => {
+test('a client can choose its lock-delay, up to the cell’s limit', { tags: 'slow' }, () => {
   const [x, y] = run('own-lock-delay').observed.ledger.grants.slice(2);
   expect([x!.lock, y!.from - x!.from]).toEqual(['x', 800]);
   const played = planned('own-lock-delay', ['500 request c1 lock x 9s', '500 request c1 lock y 0ms', '900 crash c1']);
@@ -204,17 +216,17 @@ test('a master that ignores an ACL is caught', () => {
   expect(run('access-control', {}, allowsAll).violated).toEqual(['AccessChecked']);
 });
 
-test('a master that keeps a closed handle is caught', () => {
+test('a master that keeps a closed handle is caught', { tags: 'slow' }, () => {
   const closesOther = faulty((one) => (one.type === 'Close' ? { ...one, handle } : one));
   expect(planned('handles-after-fail-over', CLOSED, {}, closesOther).violated).toEqual(['EphemeralDeleted']);
 });
 
-test('a master that ignores a refresh is caught', () => {
+test('a master that ignores a refresh is caught', { tags: 'slow' }, () => {
   const ignoresRefresh = faulty((one) => (one.type === 'KeepAlive' ? { ...one, handles: [] } : one));
   expect(run('handles-after-fail-over', {}, ignoresRefresh).violated).toEqual(['EphemeralKept']);
 });
 
-test('a master that shortens a chosen lock-delay is caught', () => {
+test('a master that shortens a chosen lock-delay is caught', { tags: 'slow' }, () => {
   const halvesDelay = faulty((one) => (one.type === 'Acquire' && one.lockDelay ? { ...one, lockDelay: 100 } : one));
   expect(run('own-lock-delay', {}, halvesDelay).violated).toEqual(['DelayHeld']);
 });
@@ -227,15 +239,19 @@ test('a master that reports every sequencer as valid is caught', () => {
   expect(planned('deleted-file', CHECKS, {}, saysValid).violated).toEqual(['SequencerTrue']);
 });
 
-test('events are late without held KeepAlives, and a non-conservative fail-over deletes an open file', () => {
-  const written = ['500 request c2 open x events', '600 request c1 set x a'];
-  expect(planned('deleted-file', written, { off: ['keepalive-waits'] }).violated).toEqual(['PromptEvents']);
-  const hasty = { config: { refreshTime: 1 }, off: ['conservative-fail-over'] };
-  expect(run('handles-after-fail-over', hasty).violated).toContain('EphemeralKept');
-  expect(run('handles-after-fail-over', { ...hasty, off: [] }).violated).toEqual([]);
-});
+test(
+  'events are late without held KeepAlives, and a non-conservative fail-over deletes an open file',
+  { tags: 'slow' },
+  () => {
+    const written = ['500 request c2 open x events', '600 request c1 set x a'];
+    expect(planned('deleted-file', written, { off: ['keepalive-waits'] }).violated).toEqual(['PromptEvents']);
+    const hasty = { config: { refreshTime: 1 }, off: ['conservative-fail-over'] };
+    expect(run('handles-after-fail-over', hasty).violated).toContain('EphemeralKept');
+    expect(run('handles-after-fail-over', { ...hasty, off: [] }).violated).toEqual([]);
+  },
+);
 
-test('a client’s chip shows whether its cache is valid, dropped or off, and the grace period', () => {
+test('a client’s chip shows whether its cache is valid, dropped or off, and the grace period', { tags: 'slow' }, () => {
   const chips = (id: string, client: string) => {
     const all = run(id).moments.map(({ world }) => chubby.views.en.node(world.nodes[client]!, client).chip);
     return [...new Set(all.flatMap((chip) => (chip ? [`${chip.label} ${chip.timer}`] : [])))];
@@ -248,7 +264,7 @@ test('a client’s chip shows whether its cache is valid, dropped or off, and th
   expect(chips('sleeping-cache', 'c2')).toContain('cache: off grace');
 });
 
-test('the handles panel shows which handles the new master knows about', () => {
+test('the handles panel shows which handles the new master knows about', { tags: 'slow' }, () => {
   const { moments, observed } = planned('ephemeral-file', [
     '500 request c1 open e ephemeral',
     '500 request c1 open x events',

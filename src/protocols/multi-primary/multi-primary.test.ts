@@ -58,7 +58,7 @@ const EXPECTED: { readonly [id in ScenarioId]: readonly [stores: readonly object
   'shared-count': [everywhere({ likes: 1 }), { NoLostUpdate: 'violated', ...STALE }],
 };
 
-test.each(Object.keys(EXPECTED) as ScenarioId[])('%s ends as described', (id) => {
+sweep(Object.keys(EXPECTED) as ScenarioId[])('%s ends as described', (id) => {
   expectVerdict(plugin, id, replayScenario(plugin, id));
   const { stores, failed } = play(id);
   expect([stores, failed]).toEqual(EXPECTED[id]);
@@ -149,7 +149,7 @@ const PROOFS: { readonly [rule in RuleName]: string } = {
   'persist-before-ack': '10ms cut n1-n2,n1-n3\n20ms request c1 put x 1\n100ms crash n1 lose 1',
 };
 
-test.each(plugin.rules)('$id is needed for its first property', ({ id, guards }) => {
+sweep(plugin.rules)('$id is needed for its first property', ({ id, guards }) => {
   const plan = PROOFS[id as RuleName];
   expect(playPlan(plan, { off: [id] }).failed[guards[0]!]).toBe('violated');
   expect(Object.values(playPlan(plan).failed)).not.toContain('violated');

@@ -96,11 +96,14 @@ export default protocol({
 });`;
 const PLAN = '110ms request c2 put x 1\n400ms crash n1';
 
-test('the rounds of a protocol are narrated without any declaration, and leave out its heartbeats', async () => {
-  const plugin = await loadOwnPlugin(REPLICATED);
-  const { scenario, moments } = momentsOf(plugin, PLAN);
-  const { rounds } = await tellRun(plugin, traceUntil(scenario, [], moments.length - 1), 'en');
-  expect(rounds.map(({ name, text }) => `${name}: ${text}`)).toMatchInlineSnapshot(`
+test(
+  'the rounds of a protocol are narrated without any declaration, and leave out its heartbeats',
+  { tags: 'slow' },
+  async () => {
+    const plugin = await loadOwnPlugin(REPLICATED);
+    const { scenario, moments } = momentsOf(plugin, PLAN);
+    const { rounds } = await tellRun(plugin, traceUntil(scenario, [], moments.length - 1), 'en');
+    expect(rounds.map(({ name, text }) => `${name}: ${text}`)).toMatchInlineSnapshot(`
     [
       "Request: n2 receives c2’s request “put x 1” and redirects c2 to n1.",
       "Request: n1 receives c2’s request “put x 1” and sends Copy (put x 1) to the other servers.",
@@ -110,7 +113,8 @@ test('the rounds of a protocol are narrated without any declaration, and leave o
       "Crash: n1, the leader, crashes.",
     ]
   `);
-});
+  },
+);
 
 test('messages get words and kinds, and a field named log is drawn as a log', async () => {
   const plugin = await loadOwnPlugin(REPLICATED);

@@ -183,7 +183,7 @@ describe('a switchover', () => {
     expect(play({}, `${LAGGING}; 130ms request n1 switchover`, 3)).toMatchObject({ n3: { role: 'primary' } });
   });
 
-  test('waits for its target until the operator aborts it, or for 10 s in MongoDB', () => {
+  test('waits for its target until the operator aborts it, or for 10 s in MongoDB', { tags: 'slow' }, () => {
     const waiting = (preset: string) => {
       const trial = new Trial({ preset }).do('request n2 pause-apply');
       trial.write('a');

@@ -1,6 +1,7 @@
 /** Replays what real PostgreSQL did. The files in `testdata` describe how each row was measured. */
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { sweep } from '#testing/sweep.ts';
+import { expect } from 'vitest';
 import { runPlan } from '#testing/recovery-run.ts';
 
 function rowsOf(file: string): readonly (readonly string[])[] {
@@ -89,7 +90,7 @@ const ERRORS: { readonly [message: string]: string | null } = {
   'FATAL: could not locate required checkpoint record': 'not-on-timeline',
 };
 
-test.each([...rowsOf('postgres_point_in_time.tsv'), ...rowsOf('postgres_recovery_targets.tsv')])(
+sweep([...rowsOf('postgres_point_in_time.tsv'), ...rowsOf('postgres_recovery_targets.tsv')])(
   'target %s, archive %s: %s with %s',
   (target, archive, result, rows, timeline, message) => {
     const options = (TARGETS[target] ?? target).replace(/\{(.+)\}/, (_, name: string) => PLACEHOLDERS[name]!);

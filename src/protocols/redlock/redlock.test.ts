@@ -105,7 +105,7 @@ test('a split vote of 2, 2 and 1 blocks the lock for a TTL unless the failed att
   expect(run('split-vote', 'rule unlock-everywhere on').observed.ledger.grants[0]!.from).toBeLessThan(900);
 });
 
-test('no client ever wins with equal retry delays, and all three finish with random ones', () => {
+test('no client ever wins with equal retry delays, and all three finish with random ones', { tags: 'slow' }, () => {
   expect(grants(run('equal-retry-delays'))).toEqual([]);
   expect(run('equal-retry-delays', 'rule random-retry on').observed.counts.cycles).toBe(3);
 });

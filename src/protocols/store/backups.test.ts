@@ -139,7 +139,7 @@ describe('under load', () => {
   });
 });
 
-test('a restore leaves only the writes after its target time missing', () => {
+test('a restore leaves only the writes after its target time missing', { tags: 'slow' }, () => {
   const config = { rate: 60, shards: 1, backup: 'continuous', backupInterval: 1_000, startAfter: 500 };
   const deletion = '2s request monitor delete-keys k*';
   const wrongAnswersWith = (plan: string) => measureStore(storeScenario(config, plan), 3_000).wrongAnswers!;

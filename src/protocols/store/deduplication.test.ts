@@ -60,7 +60,7 @@ test('without count-references, replacing a file damages others', () => {
   expect(claimsNamed(moments, 'chunk-missing').length).toBeGreaterThan(0);
 });
 
-test('a restore that reaches the shards at different times leaves every file complete', () => {
+test('a restore that reaches the shards at different times leaves every file complete', { tags: 'slow' }, () => {
   const plan = `800ms request monitor backup
     1000ms slow monitor>leader:s2 150ms
     1200ms request monitor restore

@@ -62,7 +62,7 @@ describe('durable writes', () => {
     fc.assert(holds, { numRuns: 6 });
   });
 
-  test.each([
+  sweep([
     ['raft', 1],
     ['zab', 3],
     ['primary-sync', 2],
@@ -157,7 +157,7 @@ describe('reads that bypass the log', () => {
     return measureStore(storeScenario(config, plan), 2_000);
   }
 
-  test.each(['read-index', 'lease'])('%s returns nothing stale from a deposed leader', (readFrom) => {
+  test.each(['read-index', 'lease'])('%s returns nothing stale from a deposed leader', { tags: 'slow' }, (readFrom) => {
     expect(failuresOf(runWithDeposedLeader(readFrom, ''))).toEqual({});
   });
 
@@ -192,7 +192,7 @@ describe('a transfer of the leadership', () => {
 });
 
 describe('a command without effect says why', () => {
-  test.each<[Config, string, string | null]>([
+  sweep<[Config, string, string | null]>([
     [{}, 'request follower:s1 slowdown 9', 'no-service-time'],
     [{ serviceTime: 1 }, 'request follower:s1 slowdown 9', 'not-serving'],
     [{ replication: 'primary-async' }, 'request leader:s1 disk 1s', 'asynchronous'],
@@ -217,7 +217,7 @@ describe('a command without effect says why', () => {
     ]);
   });
 
-  test('a transfer to a crashed copy times out, and the calls that waited are served', () => {
+  test('a transfer to a crashed copy times out, and the calls that waited are served', { tags: 'slow' }, () => {
     const plan = '400 request leader:s1 transfer s1a\n590 crash s1b\n600 request s1a transfer s1b';
     const run = measureStore(instant({ rate: 100 }, plan), 1_000);
     expect(run.marks.findLast(({ kind }) => kind === 'ignored')).toMatchObject({

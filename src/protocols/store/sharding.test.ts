@@ -42,14 +42,14 @@ sweep(SHARDINGS)('with %s sharding, keys move to a new shard under load and no a
   expect(keysAt(24, 's1a') + keysAt(24, 's2a') + keysAt(24, 's3a')).toBe(40);
 });
 
-test('a shard that does not wait for its new keys serves stale reads', () => {
+test('a shard that does not wait for its new keys serves stale reads', { tags: 'slow' }, () => {
   const scenario = storeScenario(GROWING, `1100ms slow monitor>leader:s2 150ms\n${ADD}`);
   expect(failuresOf(measureStore(scenario, 1_800))).toEqual({});
   const careless = measureStore({ ...scenario, off: ['wait-for-moved-keys'] }, 1_800);
   expect(failuresOf(careless)['NoStaleReads']).toBe('violated');
 });
 
-test('an asynchronous primary does not lose a handover in a failover', () => {
+test('an asynchronous primary does not lose a handover in a failover', { tags: 'slow' }, () => {
   const config = { ...GROWING, replication: 'primary-async', replicationLag: 500 };
   const plan = `${ADD}\n1300ms crash leader:s1 lose 9\n1300ms crash leader:s3 lose 9`;
   const run = measureStore(storeScenario(config, plan), 3_000);

@@ -74,12 +74,12 @@ test('a write that is sent again is applied once', () => {
   expect(resultsOf(moments)[1]!.version).toBeLessThan(600 * 100);
 });
 
-test('a shard forgets the results of writes that can no longer be retried', () => {
+test('a shard forgets the results of writes that can no longer be retried', { tags: 'slow' }, () => {
   const moments = playStore(storeScenario({ shards: 1, rate: 200, startAfter: 400 }), 1_500);
   expect(machineOf(moments, 's1a').sessions['c1']!.receipts.size).toBeLessThan(15);
 });
 
-test('group commit puts several calls into one entry', () => {
+test('group commit puts several calls into one entry', { tags: 'slow' }, () => {
   const sizes = (linger: number) =>
     notesNamed(playStore(storeScenario({ shards: 1, rate: 400, startAfter: 400, linger }), 700), 'proposes-batch');
   expect(new Set(sizes(0).map(({ count }) => count))).toEqual(new Set([1]));
@@ -108,7 +108,7 @@ test('a monitor that is cut off suspects nodes that are up', () => {
   expect(notesNamed(moments, 'suspects-node').map(({ node }) => node)).toEqual(['r2']);
 });
 
-test('requests survive the crash of a router', () => {
+test('requests survive the crash of a router', { tags: 'slow' }, () => {
   const run = measureStore(storeScenario({ shards: 1, rate: 200 }, '1s crash r2'), 2_000);
   expect(run.ok + run.open).toBe(run.begun);
   expect(countBetween(run, 'ok', 1_000, 2_000)).toBeGreaterThan(150);

@@ -11,6 +11,7 @@ import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import type { ClientState } from '#protocols/shared/locks/node/client-turn.ts';
 import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import zookeeperLock from './index.ts';
 import type { Observed } from './verify/observer.ts';
@@ -183,14 +184,18 @@ describe('timing and costs', () => {
     },
   );
 
-  test('a client stops after two thirds of the timeout, and abandons its session after four thirds unless that is disabled', () => {
-    const played = run('holder-cut-off');
-    const heard = notes(played, 'first-in-line')[0]!.at;
-    expect([notes(played, 'loses-server')[0]!.at - heard, notes(played, 'gives-up-session')[0]!.at - heard]).toEqual([
-      666, 1_333,
-    ]);
-    expect(notes(run('holder-cut-off', { config: { clientExpires: false } }), 'gives-up-session')).toEqual([]);
-  });
+  test(
+    'a client stops after two thirds of the timeout, and abandons its session after four thirds unless that is disabled',
+    { tags: 'slow' },
+    () => {
+      const played = run('holder-cut-off');
+      const heard = notes(played, 'first-in-line')[0]!.at;
+      expect([notes(played, 'loses-server')[0]!.at - heard, notes(played, 'gives-up-session')[0]!.at - heard]).toEqual([
+        666, 1_333,
+      ]);
+      expect(notes(run('holder-cut-off', { config: { clientExpires: false } }), 'gives-up-session')).toEqual([]);
+    },
+  );
 
   test('locks survive a wall clock jump and a power failure on all servers', () => {
     const all = (line: string) => ['n1', 'n2', 'n3'].map((id) => line.replace('?', id)).join('; ');
@@ -228,7 +233,7 @@ describe('sessions', () => {
     expect([answers(played, 'c2'), queue(played)]).toEqual([['lock x → fail'], ['c1 0']]);
   });
 
-  test('end-session works only on the leader, and the holder finds out when it reconnects', () => {
+  test('end-session works only on the leader, and the holder finds out when it reconnects', { tags: 'slow' }, () => {
     const asked = '500 request c1 lock x; 600 request c2 lock x; 800 request n1 end-session c1';
     expect(holders(planned(asked))).toEqual(['c1']);
     const played = planned(`${asked}; 900 request n3 end-session c1`);
@@ -243,7 +248,7 @@ describe('sessions', () => {
     expect([second!.end?.at, believers(played), played.violated]).toEqual([second!.from, ['c3'], []]);
   });
 
-  test.each([1, 2, 3, 9])('a cluster of %i servers grants a lock', (count) => {
+  sweep([1, 2, 3, 9])('a cluster of %i servers grants a lock', (count) => {
     const played = run('two-clients', { servers: servers(count), plan: parsePlan('500 request c1 lock x') });
     expect([believers(played), played.violated]).toEqual([['c1'], []]);
   });
@@ -266,12 +271,12 @@ describe('properties that no rule guards catch a planted fault', () => {
     return { ...state, log: { ...log, machine: { ...log.machine, store: { ...log.machine.store, ...change } } } };
   };
 
-  test('a node that has outlived its session', () => {
+  test('a node that has outlived its session', { tags: 'slow' }, () => {
     expect(verdict('EphemeralOwned', inTree({}))).toBeNull();
     expect(verdict('EphemeralOwned', inTree({ sessions: {} }))).toMatchObject({ server: 'n2', lock: 'x', sequence: 0 });
   });
 
-  test('a watch that has outlived its node', () => {
+  test('a watch that has outlived its node', { tags: 'slow' }, () => {
     expect(verdict('WatchTruth', inTree({}))).toBeNull();
     expect(verdict('WatchTruth', inTree({ locks: {} }))).toEqual({
       server: 'n2',
@@ -306,9 +311,13 @@ describe('properties that no rule guards catch a planted fault', () => {
   });
 });
 
-test('a client whose event was lost with its connection during a partition does not count as a lost wake-up', async () => {
-  const randomTest = (await zookeeperLock.randomTests())(1_070, []);
-  expect(new FuzzRun(zookeeperLock, randomTest, withTornSteps(randomTest)).advance(Infinity)).toMatchObject({
-    violation: null,
-  });
-});
+test(
+  'a client whose event was lost with its connection during a partition does not count as a lost wake-up',
+  { tags: 'slow' },
+  async () => {
+    const randomTest = (await zookeeperLock.randomTests())(1_070, []);
+    expect(new FuzzRun(zookeeperLock, randomTest, withTornSteps(randomTest)).advance(Infinity)).toMatchObject({
+      violation: null,
+    });
+  },
+);

@@ -1,3 +1,4 @@
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { ActorSpace } from '#checks/explore/actors.ts';
 import { RuleSpace, type Action, type System } from '#checks/explore/rules.ts';
@@ -18,7 +19,7 @@ function searched(space: Space, all = true) {
 }
 
 describe('a reference model reproduces the published counts:', () => {
-  test.each<[string, () => Space, distinct: number, generated: number | null, depth: number | null]>([
+  sweep<[string, () => Space, distinct: number, generated: number | null, depth: number | null]>([
     ['two-phase commit, 3 resource managers', () => new RuleSpace(twoPhaseCommit(3)), 288, 1146, 11],
     ['two-phase commit, 5 resource managers', () => new RuleSpace(twoPhaseCommit(5)), 8832, 58_146, 17],
     ['a register in one place, 2 clients', () => new ActorSpace(singleCopy(1, 2)), 93, 121, 9],
@@ -62,7 +63,7 @@ describe('a fault planted in a model is found:', () => {
     ]);
   });
 
-  test('a leader that ignores accepted values when it proposes', () => {
+  test('a leader that ignores accepted values when it proposes', { tags: 'slow' }, () => {
     const wilful = planted(tlaPaxos(), 'Phase2a', (name) => (sent) => {
       const [, bal, val] = name.split(' ');
       const known = sent as readonly { readonly type: string; readonly bal: number }[];

@@ -49,7 +49,7 @@ test('a pending operation counts as time without service', async () => {
   expect(runs).toMatchObject([{ withoutService: 0 }, { withoutService: 400, roundTrips: null }]);
 });
 
-test('compare prints a text report, and exits with 1 if a property is violated', async () => {
+test('compare prints a text report, and exits with 1 if a property is violated', { tags: 'slow' }, async () => {
   const lines = [
     'two-phase three-phase --scenario coordinator-crash',
     'zab raft --plan faults.txt --until 1500ms',

@@ -49,7 +49,7 @@ test(
   },
 );
 
-test('shrink reduces a run from fuzz --no-shrink to the same run that fuzz would print', async () => {
+test('shrink reduces a run from fuzz --no-shrink to the same run that fuzz would print', { tags: 'slow' }, async () => {
   const found = JSON.parse((await call(`${VIOLATING} --no-shrink --json`)).out) as FuzzDocument;
   const small = JSON.parse((await call(`${VIOLATING} --json`)).out) as FuzzDocument;
   const { code, out } = await call(`shrink ${found.violation!.link} --law MsgInv --json`);
@@ -193,7 +193,7 @@ test.each([
   expect([code, err]).toEqual([2, expect.stringMatching(expected)]);
 });
 
-test('shards with different test flags are not merged', async () => {
+test('shards with different test flags are not merged', { tags: 'slow' }, async () => {
   const files = {
     ...(await shardsOf('fuzz paxos --seeds 4 --faults crash', 2)),
     'other.json': (await call('fuzz paxos --seeds 4 --workers 1 --json --shard 1/2')).out,

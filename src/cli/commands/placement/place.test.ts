@@ -1,4 +1,5 @@
 /** Tests `place`, `move` and `schemes`: JSON documents, text tables, key files and error messages. */
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
 import { commandLine } from '#testing/command-line.ts';
@@ -38,7 +39,7 @@ describe('place', () => {
     expect([bare.replicas, bare.points]).toEqual([undefined, undefined]);
   });
 
-  test.each(SCHEMES.map(({ id }) => id))(
+  sweep(SCHEMES.map(({ id }) => id))(
     '%s places every key on a node that is up, which is also its first replica',
     async (scheme) => {
       const { owners, replicas, measures, points } = await placed(
@@ -163,7 +164,7 @@ describe('place', () => {
 describe('move', () => {
   const KEYS = { k: Array.from({ length: 2000 }, (_, i) => `key-${i}`).join('\n') };
 
-  test('the document has the documented fields', async () => {
+  test('the document has the documented fields', { tags: 'slow' }, async () => {
     const document = await documentOf<MoveDocument>('move jump --from a,b,c --to a,b,c,d --keys k', KEYS);
     expect(Object.keys(document).toSorted()).toEqual(Object.keys(cli.help.moveFields).toSorted());
     expect(document).toMatchObject({ scheme: 'jump', least: 0.25, modulo: 0.75, fromSurvivors: document.moved });
@@ -202,7 +203,7 @@ describe('move', () => {
   });
 });
 
-test('schemes lists every scheme with its settings and description', async () => {
+test('schemes lists every scheme with its settings and description', { tags: 'slow' }, async () => {
   const { schemes } = await documentOf<{
     readonly schemes: readonly {
       readonly id: string;

@@ -39,7 +39,7 @@ test('lin-kv answers every request from the latest state', () => {
   }
 });
 
-test('seq-kv can be stale, but each client sees all writes in one order, including its own', () => {
+test('seq-kv can be stale, but each client sees all writes in one order, including its own', { tags: 'slow' }, () => {
   const [ask, rng] = [started('seqkv'), new Rng(2)];
   /** The nth write (counting from 1) stores n under the nth key of this list. */
   const keys: string[] = [];

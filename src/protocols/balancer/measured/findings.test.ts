@@ -1,4 +1,5 @@
 /** What a load test counts, and the causes that it gives. */
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { readConfig } from '#balancing/config/read.ts';
 import { balancerSettings } from '#balancing/settings.ts';
@@ -34,7 +35,7 @@ describe('overload', () => {
     expect(setupFor(plugin, withFile(nginx(upstream), {})).scenario.config['rate']).toBeCloseTo(0.7 * capacity);
   });
 
-  test.each([
+  sweep([
     [
       nginx('server a; server b backup; server c backup;'),
       { rate: 100 },

@@ -31,7 +31,7 @@ const CASES: { readonly [rule in BalancerRule]: readonly [Scenario['config'], pl
   ],
 };
 
-test.each(plugin.rules)('without $id, a property that it guards is violated', ({ id, guards }) => {
+sweep(plugin.rules)('without $id, a property that it guards is violated', ({ id, guards }) => {
   const [config, plan, until] = CASES[id as BalancerRule];
   expect(runBalancer(config, plan, until).violated).toEqual([]);
   const { violated } = runBalancer(config, plan, until, { off: [id] }).checks;
@@ -45,7 +45,7 @@ test('a failed request is reported even without a fault, and a calm run has no f
   expect(runBalancer({ rate: 60 }, '', 1_000).excused).toEqual([]);
 });
 
-test('a load above the capacity is not mistaken for a failure to recover', () => {
+test('a load above the capacity is not mistaken for a failure to recover', { tags: 'slow' }, () => {
   const run = runBalancer({ servers: 1, rate: 70, clientTimeout: 300 }, '', 8_000);
   expect([run.successSince(6_000), run.excused]).toEqual([0, ['RequestsSucceed overload']]);
 });

@@ -77,7 +77,7 @@ test('rack-failure: the file is read and repaired, but only with rack awareness'
   expect(naive.panel.files[0]!.chunks.filter(({ state }) => state === 'missing')).toHaveLength(2);
 });
 
-test('erasure-coding: the file survives three losses, and a fourth only after a repair', () => {
+test('erasure-coding: the file survives three losses, and a fourth only after a repair', { tags: 'slow' }, () => {
   const { results, failures, statuses, holders, bytesUploaded, panel } = play('erasure-coding');
   expect([results, statuses, bytesUploaded]).toEqual([['ok', V1, 'unreadable'], ['lost'], 3_006]);
   expect([failures['FilesSurvive'], holders('missing')]).toEqual(['too-many-failures', ['s1', 's3', 's5', 's8']]);

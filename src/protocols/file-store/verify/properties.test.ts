@@ -1,4 +1,5 @@
 /** Every checker catches a planted fault, and no exemption covers more than it should. */
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { searchViolation, setupFor } from '#checks/explore/plugin/find.ts';
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
@@ -51,7 +52,7 @@ const WITHOUT: { readonly [rule in FileStoreRule]: Case } = {
   scrub: ['RedundancyRestored', 4_200, `${UPLOAD}\n600ms request s1 corrupt`],
 };
 
-test.each(Object.keys(WITHOUT) as FileStoreRule[])('a property is violated only without %s', (rule) => {
+sweep(Object.keys(WITHOUT) as FileStoreRule[])('a property is violated only without %s', (rule) => {
   const [property, until, plan, settings] = WITHOUT[rule];
   const options = { config: { ...config, ...settings } };
   expect(runFiles(until, plan, { ...options, off: [rule] }).failures[property]).toBe('violated');

@@ -362,7 +362,7 @@ test('every scenario has a description of at least one full sentence', () => {
     expect(multiPaxos.strings.en.scenarios[id]!.watch).toMatch(/^[A-Z].{30,}\.$/);
 });
 
-test.each([
+sweep([
   ['leader', false],
   ['multi', false],
   ['pipelined', false],

@@ -1,5 +1,6 @@
 /** Merging is commutative, associative and idempotent, and never loses an update that a copy has counted. */
 import fc from 'fast-check';
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { canonical } from '#base/fingerprint.ts';
 import type { Env } from '#model/protocol.ts';
@@ -53,7 +54,7 @@ function violatedLaw(conflicts: string, writes: fc.Arbitrary<Write>, off: readon
 }
 
 describe('the merge laws', () => {
-  test.each([
+  sweep([
     ['a last-writer-wins register', 'last-writer-wins', register],
     ['a register with siblings', 'siblings', register],
     ['a counter', 'siblings', counter],

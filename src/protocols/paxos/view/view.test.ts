@@ -129,7 +129,7 @@ test('a second chosen value is shown as a violation', () => {
   ).toBe(true);
 });
 
-test('the ladder shows each ballot’s owner and its safe values', () => {
+test('the ladder shows each ballot’s owner and its safe values', { tags: 'slow' }, () => {
   const { ladder } = shown('three-wishes', 180);
   expect(
     ladder.rungs.map(({ epoch, owner, value, state, safe }) => `${epoch} ${owner} ${value} ${state}: ${safe}`),

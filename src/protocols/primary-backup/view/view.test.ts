@@ -65,7 +65,7 @@ test('the form shows only the options of the chosen product, with its defaults',
   expect(shown('redis')).not.toHaveProperty('synchronous_commit');
 });
 
-test('every command in a server’s menu is accepted', () => {
+test('every command in a server’s menu is accepted', { tags: 'slow' }, () => {
   const { moments, scenario } = playedBranch(plugin, 'split-brain');
   for (const id of scenario.servers)
     for (const command of plugin.views.en.node(moments.at(-1)!.world.nodes[id]!, id).acts!) {

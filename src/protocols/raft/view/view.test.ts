@@ -83,7 +83,7 @@ test('an entry is on its way only to the followers that its message can reach', 
   expect(logs.rows.map(({ incoming }) => incoming.map(({ index }) => index))).toEqual([[], [entry.index], [], [], []]);
 });
 
-test('a snapshot replaces the entries that it covers', () => {
+test('a snapshot replaces the entries that it covers', { tags: 'slow' }, () => {
   const { logs } = shown('snapshot', 3_000);
   expect(rowOf(logs, 'n5')).toMatchObject({ snapshot: { index: 16 } });
   expect(rowOf(logs, 'n5').cells[0]!.index).toBe(17);

@@ -29,7 +29,7 @@ const PLAIN = { network: 12, service: 3, groupCommit: 10, replication: 4 };
 const UPDATES = { workload: 'ycsb-f', locks: 'fenced', linger: 0 };
 
 describe('the parts equal a calculation', () => {
-  test.each<[string, Config, readonly string[], Partial<LatencyParts>]>([
+  sweep<[string, Config, readonly string[], Partial<LatencyParts>]>([
     ['a write', {}, [WRITE], PLAIN],
     ['Raft, whose copies sync in parallel', { diskLatency: 7 }, [WRITE], { ...PLAIN, fsync: 7 }],
     ['Multi-Paxos', { diskLatency: 7, replication: 'multi-paxos' }, [WRITE], { ...PLAIN, fsync: 7 }],
@@ -200,7 +200,7 @@ sweep(SERVICES.slice(0, 6).map((one) => [one] as const))('a healthy store with %
   expect(measureStore(scenario, 2_500, 1_500).latencyParts).toMatchObject({ retry: 0 });
 });
 
-test('a run that resumes from a checkpoint has the same parts', () => {
+test('a run that resumes from a checkpoint has the same parts', { tags: 'slow' }, () => {
   const scenario = storeScenario({ shards: 1, rate: 1_000, serviceTime: 0.5, diskLatency: 5, startAfter: 800 });
   const checkpoints = new Checkpoints();
   const whole = measuredRun(storePlugin, scenario, { until: 1_200, checkpoints });

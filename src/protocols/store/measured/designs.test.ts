@@ -1,3 +1,4 @@
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { assembleNew } from '#app/share/start-problem.ts';
 import { print } from '#model/text.ts';
@@ -34,7 +35,7 @@ describe('ready-made designs', () => {
     expect(warned).toEqual(['low-latency: async-failover', 'low-latency: stale-reads', 'read-heavy: stale-cache']);
   });
 
-  test.each(STORE_DESIGNS)('$id has a checklist whose runs can all be opened', ({ settings }) => {
+  sweep(STORE_DESIGNS)('$id has a checklist whose runs can all be opened', ({ settings }) => {
     for (const item of storeChecklist(storeScenario(settings)))
       if (item.notApplicable === null)
         for (const { scenario } of item.runs) expect(loadErrorsOf(scenario), item.id).toEqual([]);
@@ -111,14 +112,14 @@ describe('two designs meet the same users and faults', () => {
     return { requests, crashes };
   }
 
-  test('in an open loop, the same requests arrive at the same times', () => {
+  test('in an open loop, the same requests arrive at the same times', { tags: 'slow' }, () => {
     const inputs = inputsOf({ rate: 100 });
     expect(inputs.requests.length).toBeGreaterThan(80);
     expect(inputs.crashes).toEqual(['600 s2']);
     expect(inputsOf({ rate: 100, ...OTHER })).toEqual(inputs);
   });
 
-  test('in a closed loop, each user makes the same requests in the same order', () => {
+  test('in a closed loop, each user makes the same requests in the same order', { tags: 'slow' }, () => {
     const load = { loop: 'closed', users: 10, think: 30 };
     const both = [inputsOf(load), inputsOf({ ...load, ...OTHER })];
     for (let user = 1; user <= load.users; user++) {

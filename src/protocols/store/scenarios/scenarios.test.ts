@@ -48,7 +48,7 @@ test('one-request: the crash of a follower does not slow a write down', () => {
   expect(run('one-request', 'at 400 crash s3c').latencyOf('c1.1')).toBe(110);
 });
 
-test('leader-crash: only the requests for s1 wait, none fails, and the monitor notices last', () => {
+test('leader-crash: only the requests for s1 wait, none fails, and the monitor notices last', { tags: 'slow' }, () => {
   const { requests, outcomes, notes, systemAt, failed } = run('leader-crash');
   expect([outcomes(0), failed]).toEqual([['ok'], []]);
   const slow = requests.filter(({ latency }) => latency > 200).map(({ id }) => id);

@@ -171,7 +171,7 @@ test('AC3 catches an abort when all voted yes and nothing failed', () => {
   expect(verdict('AC3', VOTED, after(VOTED, 'n1', ending(VOTED, 'n1', 'abort', 'vote-timeout')))).toBeNull();
 });
 
-test('AC3 does not require a commit when votes are delayed behind duplicates', () => {
+test('AC3 does not require a commit when votes are delayed behind duplicates', { tags: 'slow' }, () => {
   const copied = (reorder: boolean) =>
     runAndCheck(
       threePhase,

@@ -26,7 +26,7 @@ sweep(VARIANTS)('%s: no property is violated, nothing throws, and most runs make
   if (variant !== 'naive') expectReached(results, { Terminated: 0.6 });
 });
 
-test('every transaction is decided after the faults end', () => {
+test('every transaction is decided after the faults end', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 1_000_000 }),

@@ -91,7 +91,7 @@ test('lanes show how long each site was in doubt and when the transaction was de
   expect(n2.locks).toEqual([{ from: 30, to: 70, state: 'held', label: 'x', text: '' }]);
 });
 
-test('lines explain which sites cannot decide and why', () => {
+test('lines explain which sites cannot decide and why', { tags: 'slow' }, () => {
   const lines = (id: string | null, until: number) =>
     shown(id, until).lanes[0]!.lines.map(({ mood, text }) => `${mood}: ${text}`);
   expect(lines('crash-uncertain', 300)).toEqual([
@@ -140,7 +140,7 @@ test('conflicting decisions are listed with the false suspicion that caused them
   );
 });
 
-test('tables show the coordinator, its rank and rule, the locks and the votes', () => {
+test('tables show the coordinator, its rank and rule, the locks and the votes', { tags: 'slow' }, () => {
   const taken = shown('tr4', 279);
   expect(taken.table('termination')).toEqual([
     [
@@ -166,7 +166,7 @@ test('tables show the coordinator, its rank and rule, the locks and the votes', 
   expect(shown(null, 200).table('sites')[1]).toEqual(['n2', '–', 'c1.1 committed', 'x=1']);
 });
 
-test('a site shows its role, its timer and the votes it has received', () => {
+test('a site shows its role, its timer and the votes it has received', { tags: 'slow' }, () => {
   const voting = shown(null, 40).node('n1');
   expect(voting).toMatchObject({
     role: 'coordinator',

@@ -54,7 +54,7 @@ test(
   },
 );
 
-test('a late decision does not replace the coordinator’s reply to a newer operation', () => {
+test('a late decision does not replace the coordinator’s reply to a newer operation', { tags: 'slow' }, () => {
   const randomTest = randomTwoPhase(1_931_761);
   const run = new Run(twoPhase, randomTest, withTornSteps(randomTest)).advance(Infinity)!;
   expect(run.violation).toBeNull();
@@ -63,7 +63,7 @@ test('a late decision does not replace the coordinator’s reply to a newer oper
 test.each([
   ['may vote no on a duplicate PREPARE', 701_102],
   ['may abort duplicate work without affecting the outcome', 930_877],
-])('a read-only voter that has forgotten its vote %s', (_what, seed) => {
+])('a read-only voter that has forgotten its vote %s', { tags: 'slow' }, (_what, seed) => {
   const randomTest = randomTwoPhase(seed);
   expect(checkRandomTest(twoPhase, randomTest).violated).toEqual([]);
 });
@@ -84,7 +84,7 @@ test('heuristic decisions violate only HeuristicDamage', { tags: 'slow' }, () =>
   expect([...violated]).toEqual(['HeuristicDamage']);
 });
 
-test('the same scenario leads to the same world', () => {
+test('the same scenario leads to the same world', { tags: 'slow' }, () => {
   expectDeterministic(
     twoPhase,
     sampleSeeds(6).map((seed) => randomTwoPhase(seed)),

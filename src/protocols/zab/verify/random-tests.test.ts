@@ -80,7 +80,7 @@ const PROMPT = {
   sessionLimit: 16,
 };
 
-test('the same scenario leads to the same world', () => {
+test('the same scenario leads to the same world', { tags: 'slow' }, () => {
   expectDeterministic(
     zab,
     sampleSeeds(5).map((seed) => randomZab(seed)),

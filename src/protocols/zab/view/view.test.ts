@@ -80,7 +80,7 @@ test('the Votes table shows the votes that each server has received and which of
   expect(phases.rows[4]!.text).toBe('n2, n3 and n5 vote for n3; waiting for a better vote');
 });
 
-test('the Phases panel shows what each server is waiting for and how it was synchronised', () => {
+test('the Phases panel shows what each server is waiting for and how it was synchronised', { tags: 'slow' }, () => {
   const { phases } = shown('first-epoch', 305);
   expect(phases.phases.map(({ label }) => label)).toEqual(['Election', 'Discovery', 'Sync', 'Broadcast']);
   const [n1, n2, n3, , n5] = phases.rows;
@@ -268,7 +268,7 @@ test.each<[Message, string, string, number | null]>([
   expect(view.message(message)).toMatchObject({ type: message.type, kind, label, epoch });
 });
 
-test('every note and message in every scenario renders as complete text', () => {
+test('every note and message in every scenario renders as complete text', { tags: 'slow' }, () => {
   const texts = new Set<string>();
   const seen = new Map<string, number>();
   for (const { scenario, until } of zab.scenarios) {

@@ -1,4 +1,7 @@
-/** Tests a page that follows a live run: what it shows, and how its commands affect the programs. */
+/**
+ * Tests a page that follows a live run: what it shows, and how its commands affect the programs.
+ * @module-tag slow
+ */
 import { sampleSeeds } from '#testing/random-checks.ts';
 import { Writable } from 'node:stream';
 import fc from 'fast-check';
@@ -52,7 +55,7 @@ function expectPresent(page: Follower, { live }: Session): void {
 }
 
 describe('following', () => {
-  test('the page follows the run with a lag of less than 0.1 s', { tags: 'slow' }, async () => {
+  test('the page follows the run with a lag of less than 0.1 s', async () => {
     const { session, page } = await begun(numberedBroadcast({ hasMistake: false }), '--rate', '100');
     await commands(session, 'clients on');
     for (let round = 0; round < 20; round++) {
@@ -101,7 +104,7 @@ describe('following', () => {
 
   test.each(sampleSeeds(5).map((seed, index) => [seed, index] as const))(
     'even with delayed commands, the run advances only while it is playing and no dialog is open (seed %i)',
-    { tags: 'slow' },
+
     async (seed, index) => {
       const { session, pages, page } = await begun();
       const { lab } = page;

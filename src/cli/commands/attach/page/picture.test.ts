@@ -97,7 +97,7 @@ test('a message shows its body as written, and a repetition is marked', () => {
   expect(second).toMatchObject({ repeated: true, label: 'again: tell 1' });
 });
 
-test('any program output can be shown, truncated to a limited length', () => {
+test('any program output can be shown, truncated to a limited length', { tags: 'slow' }, () => {
   const body = fc.dictionary(
     fc.constantFrom('type', 'in_reply_to', '__proto__', 'x'),
     fc.oneof(fc.jsonValue(), fc.constant('y'.repeat(20_000))),

@@ -154,21 +154,25 @@ test.for([
   ['constant', 100, 100],
   ['uniform', 180, 200],
   ['exponential', 300, 2_000],
-] as const)('--latency-dist %s has the given mean, and its run replays', async ([distribution, leastMax, mostMax]) => {
-  const flags = `--latency 100 --latency-dist ${distribution} --save run.json --seed 1`;
-  const { files } = await run(
-    programs.ids(),
-    `test -w unique-ids --bin node --concurrency 20 --rate 60 --time-limit 2 ${flags}`,
-  );
-  vi.useRealTimers();
-  const { moments } = await openSaved({ plugins: [], read: () => files.get('run.json')! } as never, 'run.json');
-  const latencies = moments.flatMap(({ packet: p }) =>
-    p?.from === 'lintso' || p?.to === 'lintso' ? [p.due - p.sent] : [],
-  );
-  expect(Math.abs(latencies.reduce((sum, one) => sum + one) / latencies.length - 100)).toBeLessThan(20);
-  expect(Math.max(...latencies)).toBeGreaterThanOrEqual(leastMax);
-  expect(Math.max(...latencies)).toBeLessThanOrEqual(mostMax);
-});
+] as const)(
+  '--latency-dist %s has the given mean, and its run replays',
+  { tags: 'slow' },
+  async ([distribution, leastMax, mostMax]) => {
+    const flags = `--latency 100 --latency-dist ${distribution} --save run.json --seed 1`;
+    const { files } = await run(
+      programs.ids(),
+      `test -w unique-ids --bin node --concurrency 20 --rate 60 --time-limit 2 ${flags}`,
+    );
+    vi.useRealTimers();
+    const { moments } = await openSaved({ plugins: [], read: () => files.get('run.json')! } as never, 'run.json');
+    const latencies = moments.flatMap(({ packet: p }) =>
+      p?.from === 'lintso' || p?.to === 'lintso' ? [p.due - p.sent] : [],
+    );
+    expect(Math.abs(latencies.reduce((sum, one) => sum + one) / latencies.length - 100)).toBeLessThan(20);
+    expect(Math.max(...latencies)).toBeGreaterThanOrEqual(leastMax);
+    expect(Math.max(...latencies)).toBeLessThanOrEqual(mostMax);
+  },
+);
 
 test('--key-count, --max-txn-length and --max-writes-per-key shape the transactions', async () => {
   const flags = '--key-count 1 --max-txn-length 2 --max-writes-per-key 3';

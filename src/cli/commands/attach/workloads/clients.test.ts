@@ -23,37 +23,45 @@ function operationsOf({ branch }: Pick<LiveRun, 'branch'>) {
   }));
 }
 
-test('a client’s requests and servers depend on the seed, not on timing, and it has one pending operation at a time', async () => {
-  const asked = async (flags: string) => {
-    const run = await testRun(
-      programs.transactions('lin-kv'),
-      `-w txn-list-append --nodes 5 --clients 2 --time-limit 2 ${flags}`,
-    );
-    const all = operationsOf(run);
-    expect(new Set(all.map(({ server }) => server)).size).toBe(5);
-    return ['c1', 'c2'].map((client) => {
-      const own = all.filter((operation) => operation.client === client);
-      expect(own.slice(1).every(({ invoked }, at) => invoked.seq > own[at]!.returned!.seq)).toBe(true);
-      return own.slice(0, 5).map(({ server, text }) => `${server} ${text}`);
-    });
-  };
-  const calm = await asked('--nemesis none');
-  expect(await asked('--nemesis delay --latency 20-50')).toEqual(calm);
-  expect(await asked('--nemesis none --seed 2')).not.toEqual(calm);
-});
+test(
+  'a client’s requests and servers depend on the seed, not on timing, and it has one pending operation at a time',
+  { tags: 'slow' },
+  async () => {
+    const asked = async (flags: string) => {
+      const run = await testRun(
+        programs.transactions('lin-kv'),
+        `-w txn-list-append --nodes 5 --clients 2 --time-limit 2 ${flags}`,
+      );
+      const all = operationsOf(run);
+      expect(new Set(all.map(({ server }) => server)).size).toBe(5);
+      return ['c1', 'c2'].map((client) => {
+        const own = all.filter((operation) => operation.client === client);
+        expect(own.slice(1).every(({ invoked }, at) => invoked.seq > own[at]!.returned!.seq)).toBe(true);
+        return own.slice(0, 5).map(({ server, text }) => `${server} ${text}`);
+      });
+    };
+    const calm = await asked('--nemesis none');
+    expect(await asked('--nemesis delay --latency 20-50')).toEqual(calm);
+    expect(await asked('--nemesis none --seed 2')).not.toEqual(calm);
+  },
+);
 
-test('clients keep their rate, count the time limit from the call, and send no value twice', async () => {
-  const session = await startedSession(programs.set(), '-w', 'g-set');
-  const { live } = session;
-  for (let value = 31; value <= 60; value++) await commands(session, `request c1>n0 add ${value}`);
-  await onTestClock(live.wait(3_000));
-  const begin = live.now();
-  await onTestClock(runClients(live, { ...LOAD, timeLimit: 5_000 }));
-  expect(live.now() - begin).toBeGreaterThanOrEqual(5_000);
-  const added = operationsOf(live).filter(({ body }) => body['type'] === 'add');
-  expect(new Set(added.map(({ text }) => text)).size).toBe(added.length);
-  expect(Math.abs(operationsOf(live).length - 30 - 200)).toBeLessThan(20);
-});
+test(
+  'clients keep their rate, count the time limit from the call, and send no value twice',
+  { tags: 'slow' },
+  async () => {
+    const session = await startedSession(programs.set(), '-w', 'g-set');
+    const { live } = session;
+    for (let value = 31; value <= 60; value++) await commands(session, `request c1>n0 add ${value}`);
+    await onTestClock(live.wait(3_000));
+    const begin = live.now();
+    await onTestClock(runClients(live, { ...LOAD, timeLimit: 5_000 }));
+    expect(live.now() - begin).toBeGreaterThanOrEqual(5_000);
+    const added = operationsOf(live).filter(({ body }) => body['type'] === 'add');
+    expect(new Set(added.map(({ text }) => text)).size).toBe(added.length);
+    expect(Math.abs(operationsOf(live).length - 30 - 200)).toBeLessThan(20);
+  },
+);
 
 test('a crashed or paused client continues afterwards, and no requests are sent while the run is stopped', async () => {
   const session = await startedSession(programs.echo(), '-w', 'echo');

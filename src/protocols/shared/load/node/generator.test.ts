@@ -59,7 +59,7 @@ describe('open load', () => {
     expect(requests.map(({ id, at }) => `${id}@${at}`)).toEqual(['c1.1@0', 'c2.1@100', 'c1.2@200', 'c2.2@300']);
   });
 
-  test('Poisson arrivals have a variance equal to their mean', () => {
+  test('Poisson arrivals have a variance equal to their mean', { tags: 'slow' }, () => {
     const counts = measure(loadedScenario({ ...INSTANT, rate: 50 }), 100_000).buckets.map(({ begun }) => begun);
     const mean = counts.reduce((sum, count) => sum + count) / counts.length;
     const variance = counts.reduce((sum, count) => sum + (count - mean) ** 2, 0) / counts.length;
@@ -111,7 +111,7 @@ describe('the requests', () => {
     expect(shown(1, 1)).not.toEqual(shown(1, 2));
   });
 
-  test('the office, the writes and the most popular key get their shares', () => {
+  test('the office, the writes and the most popular key get their shares', { tags: 'slow' }, () => {
     const config = { ...INSTANT, rate: 3_000, users: 10_000, office: 40, writes: 25, keyDistribution: 'zipf' };
     const requests = requestsIn(loadedScenario(config), 1_000);
     const share = (test: (request: (typeof requests)[number]) => boolean) =>

@@ -1,3 +1,4 @@
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { apply } from '#kernel/kernel.ts';
 import { play } from '#kernel/replay.ts';
@@ -151,7 +152,7 @@ describe('a retry storm after a pause of one second', () => {
     expect(goodShare(cure)).toBe(0);
   });
 
-  test.each([
+  sweep([
     { queueLimit: 8 },
     { queueOrder: 'lifo' },
     { queueOrder: 'adaptive-lifo' },

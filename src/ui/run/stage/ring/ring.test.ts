@@ -131,7 +131,7 @@ test('when a server joins, it takes its seat and no other node moves', () => {
   ]);
 });
 
-test('all twenty keys of the story are labelled on a desktop, before and after the join', () => {
+test('all twenty keys of the story are labelled on a desktop, before and after the join', { tags: 'slow' }, () => {
   const names = 'asp deer puma cow elk hog pup hen cat eel pig fly ram fox dog wolf wasp swan crab cod'.split(' ');
   const keys = names
     .toSorted()
