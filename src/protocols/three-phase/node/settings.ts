@@ -67,3 +67,8 @@ export function quorumsOf(env: Env, votes: number) {
   const commit = Math.min(votes, Vc > 0 ? Vc : Va > 0 ? Math.max(1, all + 1 - Va) : Math.floor(votes / 2) + 1);
   return { votes, commit, abort: Math.min(votes, Va > 0 ? Va : Math.max(1, votes + 1 - commit)) };
 }
+
+/** The coordinator owns no keys, unless it is the only site. */
+export function ownersIn({ servers }: Env): Env['servers'] {
+  return servers.length > 1 ? servers.slice(1) : servers;
+}

@@ -166,7 +166,10 @@ function concludeTotalFailure(turn: SiteTurn, live: ActiveTransaction): void {
 }
 
 /** Returns the largest subgroup whose members considered no site outside it to be up. */
-function closed(group: readonly NodeId[], back: { readonly [site: NodeId]: UndecidedReport }): readonly NodeId[] {
+export function closed(
+  group: readonly NodeId[],
+  back: { readonly [site: NodeId]: Pick<UndecidedReport, 'up'> },
+): readonly NodeId[] {
   const next = group.filter((site) => back[site]!.up.every((other) => group.includes(other)));
   return next.length === group.length ? group : closed(next, back);
 }

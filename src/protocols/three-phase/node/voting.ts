@@ -16,6 +16,7 @@ import {
 import { participantsOf, shareOf } from '#protocols/shared/transactions/node/placement.ts';
 import { abortDecision, answerClient, coordinates, decide, decideForAll } from './decision.ts';
 import { preCommit } from './precommit.ts';
+import { ownersIn } from './settings.ts';
 import { firstRank, UNANSWERED, type Entry, type ActiveTransaction, type MessageOf, type Reason } from './state.ts';
 import { changed, changedEntry, type SiteTurn } from './turn.ts';
 
@@ -44,8 +45,7 @@ export function onClientCall(turn: SiteTurn, _from: NodeId, call: ClientCall): v
  */
 function begin(turn: SiteTurn, tid: TransactionId, all: readonly Operation[]): void {
   const { env, store } = turn.state;
-  // The coordinator owns no keys, unless it is the only site.
-  const owners = env.servers.length > 1 ? env.servers.slice(1) : env.servers;
+  const owners = ownersIn(env);
   const sites = [...new Set([turn.self, ...participantsOf(all, owners)])];
   const rank = firstRank(env);
   const ops = shareOf(all, turn.self, owners);

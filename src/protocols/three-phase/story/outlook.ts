@@ -1,7 +1,7 @@
 /** What three-phase commit can still do after a fault. */
 import type { Language } from '#model/language.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
-import { contactsOf, reaches, runningAmong } from '#model/reach.ts';
+import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
@@ -14,6 +14,7 @@ import { countsVotes, quorumsOf, timeoutOf, variantOf } from '#protocols/three-p
 import type { ActiveTransaction, Message, Nodes, SiteState } from '#protocols/three-phase/node/state.ts';
 import { decisionOf } from '#protocols/three-phase/node/turn.ts';
 import { threePhaseStoryStrings } from '#protocols/three-phase/strings/en-story.ts';
+import { isBlocked } from '#protocols/three-phase/verify/blocked.ts';
 
 export type ThreePhaseExpectation =
   | NewTransactionExpectation
@@ -42,16 +43,20 @@ export function threePhaseOutlook(world: World, scenario: Scenario, language: La
   const sites = runningAmong(world, liveAt(world, undecided[0]!, tid)!.entry.sites);
   const situation = { world, env, tid, sites };
   const able = isReliable ? undecided.filter((node) => canDecide(situation, node)) : [];
-  const blocked = undecided.filter((node) => isBlocked(situation, node));
+  const blocked = undecided.filter((node) => isBlocked(world, node, tid));
   const active = undecided.filter((node) => !liveAt(world, node, tid)!.recovering);
   const isSplit = active.some((node) => contactsOf(world, node, active).length < active.length);
-  const restarted = undecided.filter((node) => !active.includes(node) && !able.includes(node));
+  const restarted = undecided.filter((node) => ![...active, ...able, ...blocked].includes(node));
   const forecast = (kind: 'decides' | 'blocked', nodes: Nodes, text: string): Forecasts =>
     nodes.length === 0 ? [] : [{ text, expects: { kind, tid, nodes } }];
   const hasCoordinator = able.every((node) => contactsOf(world, node, sites).includes(servers[0]!));
   return [
     ...forecast('decides', able, strings.canDecide(able, named, hasCoordinator || isSplit ? null : servers[0]!)),
-    ...forecast('blocked', blocked, strings.blocked(blocked, named)),
+    ...forecast(
+      'blocked',
+      blocked,
+      countsVotes(env) ? strings.blocked(blocked, named) : strings.cannotRecover(blocked),
+    ),
     ...(isSplit && !countsVotes(env) ? [fact(strings.mayDisagree)] : []),
     ...(restarted.length > 0 ? [fact(strings.mustAsk(restarted))] : []),
   ];
@@ -85,24 +90,6 @@ function canDecide({ world, env, tid, sites }: Situation, node: NodeId): boolean
   // A coordinator that learns of a newer one stops, and may then have no site left to ask.
   const isSuperseded = hasInFlight(world, tid, group, ({ type }) => type === 'Newer');
   return !isSuperseded && lives.some(({ recovering }) => !recovering);
-}
-
-/** Only the quorum-based variants block. Everything that the site can hear, even indirectly, must be too little. */
-function isBlocked({ world, env, tid, sites }: Situation, node: NodeId): boolean {
-  if (!countsVotes(env)) return false;
-  const heard = new Set([node]);
-  for (const to of heard) for (const from of sites) if (reaches(world, from, to)) heard.add(from);
-  const lives = [...heard].map((site) => liveAt(world, site, tid));
-  // A site that has not voted, or a coordinator that is still counting, may reach a decision without a quorum here.
-  const isWaiting = (live: ActiveTransaction | undefined): boolean =>
-    live !== undefined && !['locks', 'votes', 'acks', 'states'].includes(live.wait);
-  if (
-    !lives.every(isWaiting) ||
-    hasInFlight(world, tid, [...heard], ({ type }) => type === 'DoCommit' || type === 'Abort')
-  )
-    return false;
-  const { commit, abort } = quorumsOf(env, lives[0]!.entry.sites.length);
-  return heard.size < Math.min(commit, abort);
 }
 
 function hasInFlight(

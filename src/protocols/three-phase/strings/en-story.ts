@@ -125,6 +125,8 @@ const en = {
     blocked: (nodes: Nodes, named: Named) =>
       `${nodeList(nodes)} cannot reach a quorum, so ${the(named)} stays undecided there.`,
     mayDisagree: 'This variant cannot tell a cut from a crash, so each side may decide without the other.',
+    cannotRecover: (nodes: Nodes) =>
+      `${nodeList(nodes)} may have missed a decision and cannot reach a site that would know, so ${agree(nodes, 'it is', 'they are')} blocked.`,
     mustAsk: (nodes: Nodes) =>
       `${nodeList(nodes)} may have missed a decision, and must first hear from the other sites.`,
   },

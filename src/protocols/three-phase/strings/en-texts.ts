@@ -89,7 +89,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     Terminated: `A new coordinator took over
       A new coordinator decides a transaction.`,
     Blocked: `A participant was blocked
-      A site cannot decide: either it cannot reach a quorum, or it has restarted and no operational site is left to tell it the decision.`,
+      A site cannot decide until a fault is repaired: either it cannot reach a quorum, or it is recovering and no site that it can reach can tell it the decision.`,
     Answered: `A client received a reply
       A client learns that its transaction is committed.`,
   },

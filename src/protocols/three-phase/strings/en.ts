@@ -44,7 +44,7 @@ const english: ThreePhaseStrings = {
   rules: englishRules,
   properties: englishProperties,
   conditions: {
-    'no-quorum': () => 'without a reachable quorum, or after all sites have failed',
+    'no-quorum': () => 'without a reachable quorum, or while a recovering site cannot learn the decision',
     'false-suspicion': () => 'after a site was wrongly assumed to have crashed',
     quorums: () => 'to a variant with quorums',
     'no-quorums': () => 'to a variant without quorums',

@@ -23,7 +23,7 @@ import type {
   SiteState,
   State,
 } from '#protocols/three-phase/node/state.ts';
-import { timeoutOf } from '#protocols/three-phase/node/settings.ts';
+import { ownersIn, timeoutOf } from '#protocols/three-phase/node/settings.ts';
 import { decisionOf } from '#protocols/three-phase/node/turn.ts';
 import { recordChange, entryIn, latestOf, memoryOf, type SiteMoment, type SiteWorld } from './records.ts';
 import { isOver, observeTransaction, UNSEEN_TRANSACTION, type SeenTransaction } from './seen.ts';
@@ -124,7 +124,7 @@ function observeSite(next: Next, moment: SiteMoment, change: RecordChange<State,
   if (undecidedIn(old) !== undecidedIn(now))
     for (const tid of Object.keys(undecidedIn(now)))
       if (transactionSeen(next, tid) === undefined && decisionOf({ env, endings: now!.endings }, tid) === null)
-        begun(next, entryIn(now, tid)!, env.clients, moment);
+        begun(next, entryIn(now, tid)!, env, moment);
   // A start, a crash or a pause affects all transactions.
   const whole = memoryOf(before) === null || memoryOf(after) === null || before.status !== after.status;
   next.seen.forEach((seen, place) => {
@@ -180,7 +180,7 @@ const KEPT = 5;
 const MOST = 64;
 
 /** Starts tracking a transaction. A yes vote on a starting disk counts as that site's vote. */
-function begun(next: Next, entry: Entry, clients: readonly NodeId[], moment: SiteMoment): void {
+function begun(next: Next, entry: Entry, env: Env, moment: SiteMoment): void {
   const { tid, sites } = entry;
   const { node, world } = moment;
   const { votes, endings, attempts, obeyed, coordinators, misjudged, lanes } = UNSEEN_TRANSACTION;
@@ -193,8 +193,9 @@ function begun(next: Next, entry: Entry, clients: readonly NodeId[], moment: Sit
     misjudged,
     lanes,
     tid,
-    number: numberOf(tid, clients),
+    number: numberOf(tid, env.clients),
     sites,
+    owners: ownersIn(env),
     ops: opsOf(moment, entry),
     began: world.now,
     letters: Object.fromEntries(sites.map((site) => [site, 'q' as const])),

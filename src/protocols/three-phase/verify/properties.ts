@@ -15,6 +15,7 @@ import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
 import { unlockedKey } from '#protocols/shared/transactions/node/locks.ts';
 import { numberSetting, countsVotes, quorumsOf, timeoutOf, variantOf } from '#protocols/three-phase/node/settings.ts';
 import type { Durable, StateLetter, Message, SiteDurable, State } from '#protocols/three-phase/node/state.ts';
+import { isBlocked } from './blocked.ts';
 import { isFastEnough, transactionSeen, type NewDecision, type ThreePhaseObserved } from './observer.ts';
 import { recordChange, diskOf, memoryOf, isOperational, type SiteMoment, type SiteWorld } from './records.ts';
 import type { SeenTransaction } from './seen.ts';
@@ -221,20 +222,16 @@ const PROPERTIES = {
     const decides = effects.some((effect) => effect.type === 'fact' && effect.fact.type === 'decides');
     return last?.node === site && decides ? { tid, site, rank: last.rank } : null;
   }),
-  /** The quorum-based variants block if no quorum is reachable. The others block only after all sites have failed. */
+  /** The quorum-based variants block if no quorum is reachable. In the others, only a recovering site can block. */
   Blocked: {
-    ...sometimes('Skeen ’82; BHG §7.5, total failure', ({ node: site, choice, world, effects }) =>
-      firstViolation(effects, (effect) => {
-        if (effect.type === 'note' && (effect.note === 'blocked' || effect.note === 'waits-blocked'))
-          return { tid: String(effect.with['tid']), site: site! };
-        if (effect.type !== 'send' || effect.message.type !== 'DecisionReq' || choice?.type !== 'fire') return null;
-        const { tid } = effect.message;
-        const { recovering, entry } = memoryOf(world.nodes[site!])?.live[tid] ?? {};
-        return recovering === true && !entry!.sites.some((other) => isOperational(world.nodes[other], tid))
-          ? { tid, site: site! }
-          : null;
-      }),
-    ),
+    ...sometimes('Skeen ’82; BHG §7.5, total failure', ({ node, choice, world }, _was, { lastFault }) => {
+      // A blocked site keeps timing out, so until there is a fault it is enough to look at timeouts.
+      const sites = lastFault > 0 ? Object.keys(world.nodes) : choice?.type === 'fire' ? [node!] : [];
+      return firstViolation(sites, (site) => {
+        const tid = Object.keys(memoryOf(world.nodes[site])?.live ?? {}).find((one) => isBlocked(world, site, one));
+        return tid === undefined ? null : { tid, site };
+      });
+    }),
     failureOf: () => ({ property: 'non-blocking', exemption: exemptionOf('no-quorum') }),
   },
   Answered: sometimes('BHG §7.1', clientAnswered),

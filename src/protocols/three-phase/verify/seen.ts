@@ -42,6 +42,8 @@ export interface SeenTransaction extends Readonly<typeof UNSEEN_TRANSACTION> {
   readonly tid: string;
   readonly number: number;
   readonly sites: Nodes;
+  /** The servers among which the keys are divided. */
+  readonly owners: Nodes;
   /** The operations seen so far. */
   readonly ops: readonly Operation[];
   readonly began: Millis;
@@ -78,7 +80,7 @@ type Sketch = Draft<SeenTransaction>;
 /** Copies field by field, because this runs on most events and a spread is several times slower. */
 function sketchOf(seen: SeenTransaction): Sketch {
   const { votes, endings, attempts, obeyed, coordinators, misjudged, lanes } = seen;
-  const { tid, number, sites, ops, began, letters, absent, whole } = seen;
+  const { tid, number, sites, owners, ops, began, letters, absent, whole } = seen;
   return {
     votes,
     endings,
@@ -90,6 +92,7 @@ function sketchOf(seen: SeenTransaction): Sketch {
     tid,
     number,
     sites,
+    owners,
     ops,
     began,
     letters,

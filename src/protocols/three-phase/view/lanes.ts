@@ -9,6 +9,7 @@ import { statement } from '#protocols/shared/kit/view/panels.ts';
 import { waitsFor } from '#protocols/shared/transactions/node/locks.ts';
 import { operationsText } from '#protocols/shared/transactions/node/operation-text.ts';
 import { ruleOn } from '#protocols/three-phase/node/rules.ts';
+import { isBlocked } from '#protocols/three-phase/verify/blocked.ts';
 import type { ThreePhaseObserved } from '#protocols/three-phase/verify/observer.ts';
 import { memoryOf, isOperational, writtenOf, type SiteWorld } from '#protocols/three-phase/verify/records.ts';
 import { isOver, EMPTY_LANE, wasDown, type SeenTransaction } from '#protocols/three-phase/verify/seen.ts';
@@ -41,6 +42,7 @@ export function lanesPanel(
     to,
     lanes: sites.map((site) => laneOf(site, seen, world, to, strings)),
     decision: first && { at: first.at, outcome: first.outcome, text: strings.lanes.decided(first.outcome, first.by) },
+    blocked: sites.some((site) => isBlocked(world, site, tid)),
     lines: over ? [] : linesOf(seen, world, strings),
   };
 }

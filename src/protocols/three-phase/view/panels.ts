@@ -34,10 +34,10 @@ export function threePhasePanels(
 ): readonly Panel[] {
   const env = runningServers(world)[0]?.[1].env ?? null;
   const counting = env !== null && countsVotes(env);
-  // Undecided transactions come before finished ones, and the newest come first within each group.
+  // The latest transaction comes first, because the stage shows it. Undecided ones come before the other finished ones.
   const all = observed.seen.toReversed();
   const undecided = all.filter((seen) => !isOver(seen));
-  const recent = [...undecided, ...all.filter(isOver)].slice(0, SHOWN);
+  const recent = [...new Set([...all.slice(0, 1), ...undecided, ...all])].slice(0, SHOWN);
   const quorums = undecided.map((seen) => quorumRow(seen, world, env, strings));
   const columns = ['transaction', 'uncertain', 'committable', 'commit', 'abortable', 'abort', 'attempt'] as const;
   return [

@@ -1,18 +1,19 @@
-/** Three-phase commit on the stage: each site's data and locks, and how far its latest transaction has come. */
-import { items } from '#base/sequence.ts';
+/** Three-phase commit on the stage: each site's data and locks, and how far the run's latest transaction has come. */
+import { at } from '#base/sequence.ts';
 import type { Label } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
 import { isClientAnswer, isClientCall, type ClientMessage } from '#protocols/shared/client/node/wire.ts';
 import { clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
 import { sharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
-import { defineStageView, orPlaceholder, storeValues } from '#protocols/shared/kit/view/stage.ts';
+import { defineStageView, orPlaceholder } from '#protocols/shared/kit/view/stage.ts';
 import type { Durable, Message, State } from '#protocols/three-phase/node/state.ts';
 import { threePhaseStageStrings } from '#protocols/three-phase/strings/stage.ts';
 import { threePhaseCommands } from '#protocols/three-phase/text/commands.ts';
 import type { ThreePhaseObserved } from '#protocols/three-phase/verify/observer.ts';
 import { memoryOf, writtenOf } from '#protocols/three-phase/verify/records.ts';
+import { shareOf } from '#protocols/shared/transactions/node/placement.ts';
 import { commitStageStrings } from '#protocols/shared/transactions/strings/stage.ts';
-import { lockedWrites, outcomeValue, transactionOperations } from '#protocols/shared/transactions/view/stage.ts';
+import { transactionOperations, valuesWithOutcome } from '#protocols/shared/transactions/view/stage.ts';
 import { roleOf } from './view.ts';
 
 export const threePhaseStageView = defineStageView<State, Message, Durable, ThreePhaseObserved>((words, language) => {
@@ -21,19 +22,21 @@ export const threePhaseStageView = defineStageView<State, Message, Durable, Thre
   return {
     ...operations,
     shape: 'star',
-    server(record, id) {
+    server(record, id, { seen }) {
       const [state, disk] = [memoryOf(record), writtenOf(record)];
       const latest = state ?? disk;
       const live = Object.values(state?.live ?? {});
       const entries = state === null ? Object.values(disk?.entries ?? {}) : live.map(({ entry }) => entry);
-      const ending = entries.length > 0 || latest === null ? null : items(latest.endings).findLast(Boolean);
-      const values = [
-        ...storeValues(words, latest?.store ?? {}),
-        ...entries.flatMap(({ writes }) => lockedWrites(words, writes)),
-        ...(ending == null ? [] : [outcomeValue(commit, ending.outcome)]),
-      ];
+      const shown = seen.at(-1);
+      const { tid, ops = [], owners = [] } = shown ?? {};
+      const outcome = (shown && latest && at(latest.endings, shown.number - 1))?.outcome ?? null;
+      const pending = entries.map(({ writes }) => writes);
+      const ending = outcome && { outcome, ops, share: shareOf(ops, id, owners) };
+      const values = valuesWithOutcome(words, commit, latest?.store ?? {}, pending, ending);
       const role = state === null ? null : roleOf(state);
-      const [active, entry] = [live.at(-1), entries.at(-1)];
+      const active = live.find((one) => one.entry.tid === tid);
+      const entry = entries.find((one) => one.tid === tid);
+      const earlier = entries.some((one) => one !== entry) ? commit.earlierOpen : '';
       const progress = entry === undefined ? '' : strings.states[entry.state];
       const voters =
         active?.wait === 'votes' && active.leader === id ? active.entry.sites.filter((site) => site !== id) : [];
@@ -43,7 +46,7 @@ export const threePhaseStageView = defineStageView<State, Message, Durable, Thre
         ...(role === 'elected' && { role: strings.coordinator }),
         values: orPlaceholder(values, entry === undefined ? idle : commit.undecided),
         detail: progress,
-        note: active?.wait === 'locks' ? commit.waitsForLock : '',
+        note: active?.wait === 'locks' ? commit.waitsForLock : earlier,
         ...((role === 'coordinator' || role === 'elected') && { isInCharge: true }),
         ...(voters.length > 0 && { counter: { unit: 'vote', nodes: yes, need: voters.length, of: voters.length } }),
       };

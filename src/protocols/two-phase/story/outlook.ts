@@ -14,7 +14,15 @@ import { participationsOn } from '#protocols/two-phase/node/server.ts';
 import { booleanSetting, coordinatorsIn, numberSetting, participantsIn } from '#protocols/two-phase/node/settings.ts';
 import type { Nodes } from '#protocols/two-phase/node/state.ts';
 import { twoPhaseStoryStrings } from '#protocols/two-phase/strings/en-story.ts';
-import { blockedIn, canTalk, isOnItsWay, keysLockedBy, partOf, stateOf, unblockedIn } from './doubt.ts';
+import {
+  blockedIn,
+  canTalk,
+  isOnItsWay,
+  keysLockedBy,
+  partOf,
+  stateOf,
+  unblockedIn,
+} from '#protocols/two-phase/verify/doubt.ts';
 import { diskOf } from './scene.ts';
 
 export type TwoPhaseExpectation =
@@ -38,13 +46,14 @@ export function twoPhaseOutlook(world: World, scenario: Scenario, language: Lang
   const running = runningAmong(world, scenario.servers);
   if (!keepsRules(scenario) || running.length === 0) return [];
   const { env } = stateOf(world, running[0]!);
-  if (booleanSetting(env, 'paxosCommit') || coordinatorsIn(env).length > 1) return [];
+  const isBasic = !booleanSetting(env, 'paxosCommit') && coordinatorsIn(env).length === 1;
   const open = running.flatMap((node) => {
     const { coordinating, participating } = stateOf(world, node);
     return [...Object.keys(coordinating), ...Object.keys(participating)];
   });
-  const forecasts = [...new Set(open)].flatMap((tid) => transactionOutlook(world, scenario, env, tid, language));
-  if (forecasts.length > 0) return forecasts.slice(0, MOST_FORECASTS);
+  const predict = isBasic ? transactionOutlook : blockedOutlook;
+  const forecasts = [...new Set(open)].flatMap((tid) => predict(world, scenario, env, tid, language));
+  if (forecasts.length > 0 || !isBasic) return forecasts.slice(0, MOST_FORECASTS);
   const isPatient = (['voteTimeout', 'prepareTimeout'] as const).every(
     (timeout) => numberSetting(env, timeout) > 2 * world.network.latency[1],
   );
@@ -67,6 +76,14 @@ function silentIn(world: World, coordinator: NodeId, tid: TransactionId): Nodes 
   return known.participants.filter((node) => !mayVote(node));
 }
 
+function blockedOutlook(world: World, scenario: Scenario, env: Env, tid: TransactionId, language: Language): Forecasts {
+  const nodes = blockedIn(world, env, tid);
+  if (nodes.length === 0) return [];
+  const named = nameOf(tid, { world, scenario });
+  const text = twoPhaseStoryStrings[language].outlook.blocked(nodes, named, keysLockedBy(world, nodes, tid));
+  return [{ text, expects: { kind: 'blocked', tid, nodes } }];
+}
+
 function transactionOutlook(
   world: World,
   scenario: Scenario,
@@ -83,8 +100,7 @@ function transactionOutlook(
     nodes: Nodes,
     text: string,
   ): Forecasts => (nodes.length === 0 ? [] : [{ text, expects: { kind, tid, nodes } }]);
-  const blocked = blockedIn(world, env, tid);
-  const stuck = forecast('blocked', blocked, strings.blocked(blocked, named, keysLockedBy(world, blocked, tid)));
+  const stuck = blockedOutlook(world, scenario, env, tid, language);
   const silent = silentIn(world, coordinator, tid);
   if (silent.length > 0)
     return [...forecast('decides-abort', [coordinator], strings.willAbort(coordinator, named, silent)), ...stuck];

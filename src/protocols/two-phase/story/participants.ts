@@ -8,7 +8,7 @@ import { lookup } from '#protocols/two-phase/node/recent.ts';
 import { booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import type { Decision, Message, Nodes } from '#protocols/two-phase/node/state.ts';
 import type { TwoPhaseStoryStrings } from '#protocols/two-phase/strings/en-story.ts';
-import { blockedIn, keysLockedBy } from './doubt.ts';
+import { blockedIn, keysLockedBy } from '#protocols/two-phase/verify/doubt.ts';
 import { diskOf, unanimity, type CommitLines, type CommitScene } from './scene.ts';
 
 type About = { readonly tid: string };

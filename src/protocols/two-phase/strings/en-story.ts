@@ -67,7 +67,7 @@ const paxos = {
     `${does(nodes, 'accepts', 'accept')} the votes proposed in ${ballot(number)}.`,
   concludes: (node: NodeId, named: Named, no: Nodes) =>
     no.length === 0
-      ? `The acceptors have accepted no vote against ${the(named)}, so ${node} decides to commit.`
+      ? `A majority of the acceptors has accepted every participant’s yes, so ${node} decides to commit${mention('', named)}.`
       : `The acceptors have accepted a no for ${nodeList(no)}, so ${node} decides to abort${mention('', named)}.`,
 };
 

@@ -114,7 +114,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     Aborted: `A transaction was aborted
       A server decides to abort a transaction.`,
     Blocked: `A participant was blocked
-      A participant is in doubt, and no server that it can reach knows the decision. Two-phase commit allows this.`,
+      A participant is in doubt, and cannot learn the decision until a fault is repaired. Two-phase commit allows this.`,
   },
   {
     AC1: ({ tid, node, decision, other, otherDecision }) =>

@@ -5,7 +5,7 @@ import { list } from '#protocols/shared/kit/strings/en-phrases.ts';
 import { queued } from '#protocols/shared/transactions/strings/en-phrases.ts';
 import { DONE, VARIANTS, VOTES } from './en-phrases.ts';
 import { asTyped } from '#protocols/shared/kit/strings/texts.ts';
-import type { Doubt, Obstacle } from '#protocols/two-phase/verify/doubt.ts';
+import type { Doubt, Obstacle } from '#protocols/two-phase/view/obstacles.ts';
 import type { LaneMark } from '#model/panels.ts';
 import type { LegendMark } from '#model/view.ts';
 import type { TimeMark } from '#protocols/two-phase/verify/timeline.ts';
@@ -22,6 +22,7 @@ const OBSTACLES = {
   'no-trace': 'has no record of the transaction',
   operator: 'only has an operator’s heuristic decision',
   'takes-over': 'is asking the acceptors',
+  'acceptors-apart': 'cannot reach a majority of the acceptors',
   'not-voted': 'has not voted yet',
 } as const;
 

@@ -1,110 +1,163 @@
 /**
- * Explains why a participant cannot decide: which servers it could ask, and why each of them cannot tell it the
- * outcome. A participant is blocked if no reachable server can help.
+ * Which participants in doubt will learn the outcome of a transaction, and which cannot. Some are in neither group,
+ * because it depends on timing. The outlook, the picture and the verdict all use these definitions.
  */
-import type { NodeId } from '#model/protocol.ts';
-import { linkId } from '#model/world.ts';
-import { lookup } from '#protocols/two-phase/node/recent.ts';
-import { memoryOf, type TwoPhaseWorld } from './records.ts';
+import type { Env, NodeId } from '#model/protocol.ts';
+import { contactsOf, isLinkOpen, reaches, runningAmong } from '#model/reach.ts';
+import type { World } from '#model/world.ts';
+import { heldBy } from '#protocols/shared/transactions/node/locks.ts';
+import type { TransactionId } from '#protocols/shared/transactions/node/operations.ts';
+import { packetsAbout } from '#protocols/shared/transactions/verify/in-flight.ts';
+import { isComplete, lookup } from '#protocols/two-phase/node/recent.ts';
+import { ruleOn } from '#protocols/two-phase/node/rules.ts';
 import { acceptorQuorum, acceptorsIn, booleanSetting } from '#protocols/two-phase/node/settings.ts';
-import {
-  decisionIn,
-  isDecided,
-  type ParticipantOutcome,
-  type Nodes,
-  type Participation,
-} from '#protocols/two-phase/node/state.ts';
-import { missingFrom } from '#protocols/two-phase/node/coordinator.ts';
+import { isDecided } from '#protocols/two-phase/node/state.ts';
+import type { Message, Nodes, Participation, ServerState } from '#protocols/two-phase/node/state.ts';
 
-export type Obstacle =
-  /** The server is unreachable. */
-  | { readonly why: 'down' | 'paused' | 'cut'; readonly node: NodeId }
-  /** The server is reachable but does not know the outcome. */
-  | { readonly why: 'in-doubt' | 'read-only' | 'no-trace' | 'operator'; readonly node: NodeId }
-  /** The server will know the outcome soon. */
-  | { readonly why: 'undecided'; readonly node: NodeId; readonly missing: Nodes }
-  | { readonly why: 'takes-over'; readonly node: NodeId; readonly ballot: number }
-  /** The server could give the outcome, but has not been asked or its reply has not arrived. */
-  | { readonly why: 'knows'; readonly node: NodeId; readonly finish: ParticipantOutcome | null }
-  | { readonly why: 'not-voted'; readonly node: NodeId }
-  /** Paxos Commit: too few acceptors are reachable. */
-  | { readonly why: 'no-majority'; readonly node: NodeId; readonly reached: Nodes; readonly needed: number };
+/** The server must not be down. */
+export const stateOf = (world: World, node: NodeId): ServerState => world.nodes[node]!.state as ServerState;
 
-/** Participants that cannot decide a transaction, and the reasons as text. */
-export interface Doubt {
-  readonly nodes: Nodes;
-  readonly why: readonly string[];
-  readonly blocked: boolean;
+export function canTalk(world: World, a: NodeId, b: NodeId): boolean {
+  return a === b ? world.nodes[a]!.status === 'up' : reaches(world, a, b) && reaches(world, b, a);
 }
 
-/** Obstacles that resolve themselves over time. */
-const HOPEFUL: readonly Obstacle['why'][] = ['undecided', 'takes-over', 'knows', 'not-voted'];
-
-export function isBlocked(world: TwoPhaseWorld, node: NodeId, known: Participation): boolean {
-  return !obstacles(world, node, known).some(({ why }) => HOPEFUL.includes(why));
-}
-
-/** For each node that the participant can ask, why it has not received the decision from that node yet. */
-export function obstacles(world: TwoPhaseWorld, node: NodeId, known: Participation): readonly Obstacle[] {
-  const env = memoryOf(world.nodes[node])?.env;
-  if (env === undefined) return [];
-  if (booleanSetting(env, 'paxosCommit'))
-    return [ofAcceptors(world, node, acceptorsIn(env), acceptorQuorum(env), known)];
-  const peers = booleanSetting(env, 'cooperative')
-    ? known.participants.filter((peer) => peer !== node && peer !== known.coordinator)
-    : [];
-  return [
-    outOfReach(world, node, known.coordinator) ?? ofCoordinator(world, known),
-    ...peers.map(
-      (peer) => outOfReach(world, node, peer) ?? ofPeer(world, peer, known.tid, booleanSetting(env, 'readOnlyVotes')),
-    ),
-  ];
-}
-
-function outOfReach({ nodes, links }: TwoPhaseWorld, from: NodeId, to: NodeId): Obstacle | null {
-  if (from === to) return null;
-  const { status } = nodes[to]!;
-  if (status !== 'up') return { why: status, node: to };
-  const ways = [links[linkId(from, to)], links[linkId(to, from)]];
-  return ways.some((link) => link?.cut === true || link?.held === true) ? { why: 'cut', node: to } : null;
-}
-
-function ofCoordinator(world: TwoPhaseWorld, { tid, coordinator: node }: Participation): Obstacle {
-  const known = memoryOf(world.nodes[node])?.coordinating[tid];
-  if (known === undefined) return { why: 'knows', node, finish: null };
-  return isDecided(known.phase)
-    ? { why: 'knows', node, finish: decisionIn(known.phase) }
-    : { why: 'undecided', node, missing: missingFrom(known) };
-}
-
-function ofPeer(world: TwoPhaseWorld, node: NodeId, tid: string, readOnlyVotes: boolean): Obstacle {
-  const state = memoryOf(world.nodes[node]);
-  const phase = state?.participating[tid]?.phase;
-  const finish = state === null ? undefined : lookup(state.finished, tid);
-  if (phase !== undefined)
-    return { why: phase === 'prepared' ? 'in-doubt' : isDecided(phase) ? 'operator' : 'not-voted', node };
-  if (finish === undefined) return { why: readOnlyVotes ? 'no-trace' : 'not-voted', node };
-  return finish === 'readOnly' ? { why: 'read-only', node } : { why: 'knows', node, finish };
-}
-
-/** One server that can exchange messages with a majority of the acceptors is enough. */
-function ofAcceptors(
-  world: TwoPhaseWorld,
+/** Whether a message of one of the types is in flight to or from the node. A peer's “unknown” does not count. */
+export function isOnItsWay(
+  world: World,
+  tid: TransactionId,
+  types: readonly Message['type'][],
+  end: 'from' | 'to',
   node: NodeId,
-  acceptors: Nodes,
-  needed: number,
-  known: Participation,
-): Obstacle {
-  const { tid, coordinator } = known;
-  const reached = acceptors.filter((acceptor) =>
-    acceptor === node ? world.nodes[node]!.status === 'up' : outOfReach(world, node, acceptor) === null,
+): boolean {
+  return packetsAbout<Message>(world, tid).some(({ message, [end]: other }) => {
+    if (other !== node) return false;
+    return types.includes(message.type) && !(message.type === 'DECISION' && message.decision === 'unknown');
+  });
+}
+
+/** The running servers that have voted yes and do not know the outcome. */
+export function inDoubtAbout(world: World, env: Env, tid: TransactionId): Nodes {
+  return runningAmong(world, env.servers).filter((node) => partOf(world, node, tid)?.phase === 'prepared');
+}
+
+export function keysLockedBy(world: World, nodes: Nodes, tid: TransactionId): readonly string[] {
+  return nodes.flatMap((node) => heldBy(stateOf(world, node).locks, tid));
+}
+
+export function partOf(world: World, node: NodeId, tid: TransactionId): Participation | undefined {
+  return stateOf(world, node).participating[tid];
+}
+
+function knowsOutcome(world: World, node: NodeId, tid: TransactionId): boolean {
+  const finish = lookup(stateOf(world, node).finished, tid);
+  return finish === 'commit' || finish === 'abort';
+}
+
+/** The participants in doubt that will learn the outcome if no message is lost. This does not cover Paxos Commit. */
+export function unblockedIn(world: World, env: Env, tid: TransactionId): Nodes {
+  const doubters = inDoubtAbout(world, env, tid);
+  if (doubters.length === 0) return [];
+  const part = partOf(world, doubters[0]!, tid)!;
+  const isSource = (node: NodeId): boolean =>
+    node === part.coordinator ||
+    knowsOutcome(world, node, tid) ||
+    isOnItsWay(world, tid, ['COMMIT', 'ABORT'], 'to', node);
+  const found = new Set(runningAmong(world, env.servers).filter(isSource));
+  const asked = serversToAsk(env, part);
+  for (const from of found)
+    if (asked.includes(from)) for (const to of doubters) if (canTalk(world, from, to)) found.add(to);
+  return doubters.filter((node) => found.has(node));
+}
+
+/** The servers that a participant will ask for the outcome from now on. */
+function serversToAsk(env: Env, { coordinator, participants, phase, asked }: Participation): Nodes {
+  if (booleanSetting(env, 'paxosCommit')) return [...(asked === 0 ? [coordinator] : []), ...acceptorsIn(env)];
+  return [coordinator, ...(booleanSetting(env, 'cooperative') && phase === 'prepared' ? participants : [])];
+}
+
+interface Situation {
+  readonly world: World;
+  readonly env: Env;
+  readonly tid: TransactionId;
+  readonly coordinator: NodeId;
+  readonly running: Nodes;
+  /** The running participants that ask for the outcome, as they do even after a heuristic decision. */
+  readonly waiting: Nodes;
+}
+
+/** The running participants in doubt that cannot learn the outcome until a fault is repaired. */
+export function blockedIn(world: World, env: Env, tid: TransactionId): Nodes {
+  const doubters = inDoubtAbout(world, env, tid);
+  if (doubters.length === 0 || !ruleOn(env, 'no-unilateral-abort-after-yes')) return [];
+  const { coordinator } = partOf(world, doubters[0]!, tid)!;
+  const hasAcceptors = booleanSetting(env, 'paxosCommit');
+  if (!hasAcceptors && doubters.every((node) => canTalk(world, node, coordinator))) return [];
+  const running = runningAmong(world, env.servers);
+  const waiting = running.filter((node) => doubters.includes(node) || isDecided(partOf(world, node, tid)?.phase));
+  const situation = { world, env, tid, coordinator, running, waiting };
+  const announcing = running.filter((node) =>
+    hasAcceptors ? mayConclude(situation, node) : stateOf(world, node).coordinating[tid] !== undefined,
   );
-  if (reached.length < needed) return { why: 'no-majority', node, reached, needed };
-  const isOpen = memoryOf(world.nodes[coordinator])?.coordinating[tid] !== undefined;
-  if (isOpen && outOfReach(world, node, coordinator) === null) return ofCoordinator(world, known);
-  for (const id of acceptors) {
-    const ballot = memoryOf(world.nodes[id])?.takeovers[tid]?.ballot;
-    if (ballot !== undefined) return { why: 'takes-over', node: id, ballot };
-  }
-  return { why: 'knows', node: reached[0]!, finish: null };
+  const hopeful = new Set([...announcing, ...running.filter((node) => mayAnswer(situation, node))]);
+  for (const from of hopeful)
+    for (const to of waiting)
+      if (isLinkOpen(world, from, to) && (announcing.includes(from) || mayAsk(situation, to, from))) hopeful.add(to);
+  return doubters.filter((node) => !hopeful.has(node));
+}
+
+function mayAsk({ world, env, tid }: Situation, node: NodeId, other: NodeId): boolean {
+  if (serversToAsk(env, partOf(world, node, tid)!).includes(other) && (node === other || reaches(world, node, other)))
+    return true;
+  return packetsAbout<Message>(world, tid).some(
+    ({ from, to, message: { type } }) => from === node && to === other && ['INQUIRY', 'DECISION_REQ'].includes(type),
+  );
+}
+
+function hasNotVoted({ world, tid, waiting }: Situation, node: NodeId): boolean {
+  if (partOf(world, node, tid) !== undefined) return !waiting.includes(node);
+  return isOnItsWay(world, tid, ['WORK', 'PREPARE'], 'to', node);
+}
+
+function remembersOutcome({ world, tid }: Situation, node: NodeId): boolean {
+  return (
+    knowsOutcome(world, node, tid) ||
+    stateOf(world, node).log.some((record) => record.tid === tid && 'by' in record && record.by === 'coordinator')
+  );
+}
+
+/** Whether a server may reply to an inquiry with the outcome, without asking another server. */
+function mayAnswer(situation: Situation, node: NodeId): boolean {
+  const { world, env, tid, coordinator } = situation;
+  if (remembersOutcome(situation, node) || isOnItsWay(world, tid, ['COMMIT', 'ABORT', 'DECISION'], 'to', node))
+    return true;
+  // A participant that has not voted can still abort.
+  if (hasNotVoted(situation, node)) return true;
+  if (booleanSetting(env, 'paxosCommit')) return false;
+  // So can one without a record, unless it may have voted read-only or forgotten the transaction.
+  const { participating, finished } = stateOf(world, node);
+  const isStranger = participating[tid] === undefined && !booleanSetting(env, 'readOnlyVotes') && isComplete(finished);
+  return node === coordinator || isStranger;
+}
+
+/** Paxos Commit: whether a server may find out the outcome from the acceptors and send it to all participants. */
+function mayConclude(situation: Situation, node: NodeId): boolean {
+  const { world, env, tid, running, waiting } = situation;
+  const { coordinating, takeovers } = stateOf(world, node);
+  const isExpected = (types: readonly Message['type'][]): boolean =>
+    running.some((other) => isOnItsWay(world, tid, types, 'to', other));
+  const hasQuorum = contactsOf(world, node, acceptorsIn(env)).length >= acceptorQuorum(env);
+  if (takeovers[tid] !== undefined && (hasQuorum || isExpected(['PHASE_2A', 'PHASE_2B']))) return true;
+  if (coordinating[tid] !== undefined)
+    return (
+      hasQuorum ||
+      coordinating[tid].phase !== 'voting' ||
+      isExpected(['VOTE', 'PHASE_2B']) ||
+      running.some((other) => hasNotVoted(situation, other))
+    );
+  if (!hasQuorum || remembersOutcome(situation, node)) return false;
+  return (
+    isOnItsWay(world, tid, ['INQUIRY'], 'to', node) ||
+    waiting.some((other) => mayAsk(situation, other, node)) ||
+    running.some((other) => hasNotVoted(situation, other))
+  );
 }

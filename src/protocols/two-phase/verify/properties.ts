@@ -31,7 +31,7 @@ import type {
   State,
 } from '#protocols/two-phase/node/state.ts';
 import { mustConfirm, presumedDecision } from '#protocols/two-phase/node/settings.ts';
-import { isBlocked } from './doubt.ts';
+import { blockedIn } from './doubt.ts';
 import {
   answerIn,
   isInDoubt,
@@ -243,11 +243,7 @@ const PROPERTIES = {
    */
   Blocked: {
     ...sometimes('BHG §7.4, blocked', ({ world }, _was, { faultFreeSince, doubts }) =>
-      faultFreeSince !== null || doubts.length === 0
-        ? null
-        : firstViolation(inDoubt(world), ([node, known]) =>
-            isBlocked(world, node, known) ? { tid: known.tid, node } : null,
-          ),
+      faultFreeSince !== null || doubts.length === 0 ? null : firstBlocked(world),
     ),
     failureOf: () => ({ property: 'non-blocking', exemption: exemptionOf('decision-unreachable') }),
   },
@@ -257,6 +253,14 @@ export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export type TwoPhaseProperty = keyof PropertyParams;
 
 export const TWO_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES);
+
+function firstBlocked(world: TwoPhaseWorld): { readonly tid: string; readonly node: NodeId } | null {
+  const doubters = new Map(inDoubt(world).map(([node, { tid }]) => [tid, node]));
+  return firstViolation(doubters, ([tid, doubter]) => {
+    const [node] = blockedIn(world, memoryOf(world.nodes[doubter])!.env, tid);
+    return node === undefined ? null : { tid, node };
+  });
+}
 
 /** What should have been on disk: a record; with Paxos Commit a vote, or an acceptor's promise or acceptance. */
 type Lacking = 'prepared' | 'decision' | 'commit' | 'acceptors' | 'vote' | 'promise' | 'acceptance';

@@ -11,7 +11,8 @@ import { heldBy, waitsFor } from '#protocols/shared/transactions/node/locks.ts';
 import type { TransactionId } from '#protocols/shared/transactions/node/operations.ts';
 import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
 import { lookup } from '#protocols/two-phase/node/recent.ts';
-import { booleanSetting } from '#protocols/two-phase/node/settings.ts';
+import { ruleOn } from '#protocols/two-phase/node/rules.ts';
+import { booleanSetting, logsParticipants, participantsIn } from '#protocols/two-phase/node/settings.ts';
 import type { CommitMessage, Decision, RecordKind, ServerState, Vote } from '#protocols/two-phase/node/state.ts';
 import type { TwoPhaseMoment, TwoPhaseWorld } from './records.ts';
 
@@ -67,6 +68,11 @@ function copyOf(counts: Counts): Counts {
 export interface Timeline {
   readonly tid: TransactionId;
   readonly from: Millis;
+  readonly coordinator: NodeId;
+  /** The servers among which the keys are divided. */
+  readonly owners: readonly NodeId[];
+  /** When the coordinator restarted without a record of the undecided transaction, which aborts it. */
+  readonly abandoned: Millis | null;
   /**
    * The time since which no node has been working on the transaction, in doubt about it, or waiting for an
    * acknowledgement.
@@ -114,7 +120,7 @@ const FORCED = { coordinator: 'coordinatorForced', participant: 'participantForc
 const UNFORCED = { coordinator: 'coordinatorUnforced', participant: 'participantUnforced' } as const;
 
 const CLAIMED: { readonly [claim: string]: Observer } = {
-  begins: (book, { tid }) => begin(book, tid),
+  begins: (book, { tid }, state) => begin(book, tid, participantsIn(state!.env)),
   logs(book, { tid, record, forced, role }) {
     mark(book, tid, forced ? 'forced' : 'unforced', record);
     tally(book, tid, (forced ? FORCED : UNFORCED)[role]);
@@ -161,9 +167,10 @@ export function observeTimelines(
   for (const effect of effects) {
     if (effect.type === 'send' && 'tid' in effect.message) tally(book, effect.message.tid, PARTS[effect.message.type]);
     else if (effect.type === 'fact' && effect.fact.type === 'claims')
-      CLAIMED[effect.fact.claim]?.(book, effect.fact.with as unknown as Said, state);
+      CLAIMED[effect.fact.claim]?.(book, effect.fact.with as unknown as Said, state ?? memoryOf(before));
     else if (effect.type === 'note') NOTED[effect.note]?.(book, effect.with as unknown as Said, state);
   }
+  if (choice?.type === 'restart' && state !== null) abandon(book, state, choice.disk === undefined);
   const known = choice?.type === 'restart' ? null : memoryOf(before);
   if (state !== null)
     for (const tid of known === null ? book.timelines.map((timeline) => timeline.tid) : touched(state, known))
@@ -187,6 +194,7 @@ function touched(state: ServerState, before: ServerState): ReadonlySet<Transacti
 
 /** A mutable timeline, copied at most once per event. */
 interface Draft extends Timeline {
+  abandoned: Millis | null;
   over: Millis | null;
   readonly lanes: { [node: NodeId]: TimeLane };
   readonly counts: Counts;
@@ -206,11 +214,24 @@ interface Book {
 }
 
 /** Starts a timeline. If the list is full, it replaces a finished timeline or else the oldest. */
-function begin(book: Book, tid: TransactionId): void {
+function begin(book: Book, tid: TransactionId, owners: readonly NodeId[]): void {
   const all = book.timelines;
-  if (all.some((other) => other.tid === tid)) return;
+  const again = open(book, tid);
+  if (again !== null) {
+    again.abandoned = null;
+    return;
+  }
   const spare = all.findIndex(({ over }) => over !== null);
-  const fresh: Timeline = { tid, from: book.now, over: null, lanes: {}, counts: NO_COUNTS };
+  const fresh: Timeline = {
+    tid,
+    from: book.now,
+    coordinator: book.node,
+    owners,
+    abandoned: null,
+    over: null,
+    lanes: {},
+    counts: NO_COUNTS,
+  };
   book.timelines = [...(all.length < MOST.stories ? all : all.toSpliced(Math.max(0, spare), 1)), fresh];
 }
 
@@ -219,8 +240,8 @@ function open(book: Book, tid: TransactionId): Draft | null {
   if (book.draft?.tid === tid) return book.draft;
   const at = book.timelines.findLastIndex((timeline) => timeline.tid === tid);
   if (at < 0) return null;
-  const known = book.timelines[at]!;
-  book.draft = { tid, from: known.from, over: known.over, lanes: { ...known.lanes }, counts: copyOf(known.counts) };
+  const { from, coordinator, owners, abandoned, over, lanes, counts } = book.timelines[at]!;
+  book.draft = { tid, from, coordinator, owners, abandoned, over, lanes: { ...lanes }, counts: copyOf(counts) };
   book.timelines = book.timelines.with(at, book.draft);
   return book.draft;
 }
@@ -272,6 +293,15 @@ function crash(book: Book, written: ServerState['log'], kept: ServerState['log']
     if (!kept.includes(record)) mark(book, record.tid, 'lost', record.kind);
 }
 
+/** Marks the undecided transactions that a restarted coordinator has forgotten. */
+function abandon(book: Book, { env, coordinating }: ServerState, hasOwnDisk: boolean): void {
+  // With presumed commit and Paxos Commit, a transaction whose collecting record was lost may still commit.
+  if (logsParticipants(env) && !(hasOwnDisk && ruleOn(env, 'force-collecting-record'))) return;
+  for (const { tid, coordinator } of book.timelines)
+    if (coordinator === book.node && coordinating[tid] === undefined && !book.isDecided(tid))
+      open(book, tid)!.abandoned ??= book.now;
+}
+
 /** Updates a transaction's lane from this node's current memory. */
 function see(book: Book, tid: TransactionId, state: ServerState, before: ServerState | null): void {
   const lane = book.timelines.findLast((timeline) => timeline.tid === tid)?.lanes[book.node];
@@ -289,7 +319,7 @@ function see(book: Book, tid: TransactionId, state: ServerState, before: ServerS
   const draft = open(book, tid);
   if (draft === null) return;
   const busy = Object.values(draft.lanes).some(({ spans }) => isBusy(spans.at(-1)));
-  draft.over = busy || !book.isDecided(tid) ? null : (draft.over ?? book.now);
+  draft.over = busy || (draft.abandoned === null && !book.isDecided(tid)) ? null : (draft.over ?? book.now);
 }
 
 function isBusy(last: TimeLane['spans'][number] | undefined): boolean {

@@ -5,7 +5,7 @@ import { runningServers } from '#protocols/shared/kit/verify/running.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import { waitOf } from '#protocols/shared/transactions/node/locks.ts';
 import { operationsText } from '#protocols/shared/transactions/node/operation-text.ts';
-import { isBlocked, obstacles, type Doubt, type Obstacle } from '#protocols/two-phase/verify/doubt.ts';
+import { blockedIn } from '#protocols/two-phase/verify/doubt.ts';
 import { transactionOf, type KnownTransaction, type TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
 import { memoryOf, type TwoPhaseMoment, type TwoPhaseWorld } from '#protocols/two-phase/verify/records.ts';
 import type { Timeline } from '#protocols/two-phase/verify/timeline.ts';
@@ -14,6 +14,8 @@ import type { ServerState } from '#protocols/two-phase/node/state.ts';
 import type { TwoPhaseStrings } from '#protocols/two-phase/strings/en.ts';
 import type { ViewStrings } from '#protocols/two-phase/strings/en-view.ts';
 import { commandLabel } from '#model/strings/en-phrases.ts';
+import { obstacles, type Doubt, type Obstacle } from './obstacles.ts';
+import { outcomeOf } from './outcome.ts';
 
 /** Extra time after the end, so that the last marks are not drawn on the edge. */
 const MARGIN_MS: Millis = 20;
@@ -24,9 +26,9 @@ export function lanesPanels({ world }: TwoPhaseMoment, observed: TwoPhaseObserve
   return observed.timelines.toReversed().flatMap((timeline): readonly LanesPanel[] => {
     const known = transactionOf(observed, timeline.tid);
     if (known === undefined) return [];
-    const { tid, coordinator, participants, outcome, decidedAt: at } = known;
+    const { tid, coordinator, participants } = known;
     const lanes = [...new Set([coordinator, ...participants, ...Object.keys(timeline.lanes)])];
-    const decided = outcome === null || at === null ? null : { at, outcome };
+    const decided = outcomeOf(world, known, timeline);
     const command = commandLabel(operationsText(known.ops));
     return [
       {
@@ -43,8 +45,12 @@ export function lanesPanels({ world }: TwoPhaseMoment, observed: TwoPhaseObserve
         lanes: lanes.map((node) =>
           laneOf(world, node, node === coordinator, participants.includes(node), timeline, strings.view),
         ),
-        decision: decided && { ...decided, text: says.decision(decided.outcome, known.decidedBy, known.presumed) },
-        ...standingOf(world, known, strings.view),
+        decision: decided && {
+          at: decided.at,
+          outcome: decided.outcome,
+          text: says.decision(decided.outcome, decided.by, decided.presumed),
+        },
+        ...standingOf(world, { ...known, outcome: decided?.outcome ?? null }, strings.view),
       },
     ];
   });
@@ -129,10 +135,10 @@ function standingOf(
     const state = memoryOf(world.nodes[node]);
     return state === null ? [] : [[node, state] as const];
   });
-  const doubters = up.flatMap(([node, { participating }]): readonly Doubter[] => {
+  const doubters = up.flatMap(([node, { env, participating }]): readonly Doubter[] => {
     const share = participating[tid];
     if (share?.phase !== 'prepared') return [];
-    return [{ node, blocked: isBlocked(world, node, share), why: obstacles(world, node, share) }];
+    return [{ node, blocked: blockedIn(world, env, tid).includes(node), why: obstacles(world, node, share) }];
   });
   const waiting = up.flatMap(([node, { locks, participating }]) => {
     const { keys, blockers } = waitOf(locks, tid);

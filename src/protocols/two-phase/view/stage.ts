@@ -5,13 +5,13 @@ import type { NodeId } from '#model/protocol.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
 import { clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
 import { sharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
-import { defineStageView, orPlaceholder, storeValues } from '#protocols/shared/kit/view/stage.ts';
+import { defineStageView, orPlaceholder } from '#protocols/shared/kit/view/stage.ts';
+import { shareOf } from '#protocols/shared/transactions/node/placement.ts';
 import { commitStageStrings } from '#protocols/shared/transactions/strings/stage.ts';
 import {
-  lockedWrites,
   operationsLabel,
-  outcomeValue,
   transactionOperations,
+  valuesWithOutcome,
 } from '#protocols/shared/transactions/view/stage.ts';
 import { participationsOn } from '#protocols/two-phase/node/server.ts';
 import { coordinates } from '#protocols/two-phase/node/settings.ts';
@@ -19,7 +19,7 @@ import { decisionIn, isDecided } from '#protocols/two-phase/node/state.ts';
 import type { CommitMessage, Decision, Durable, Message, State } from '#protocols/two-phase/node/state.ts';
 import { twoPhaseStageStrings } from '#protocols/two-phase/strings/stage.ts';
 import { twoPhaseCommands } from '#protocols/two-phase/text/commands.ts';
-import type { KnownTransaction, TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
+import { transactionOf, type KnownTransaction, type TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
 import { memoryOf, writtenOf, type TwoPhaseRecord } from '#protocols/two-phase/verify/records.ts';
 
 export const twoPhaseStageView = defineStageView<State, Message, Durable, TwoPhaseObserved>((words, language) => {
@@ -27,10 +27,7 @@ export const twoPhaseStageView = defineStageView<State, Message, Durable, TwoPha
   return {
     ...operations,
     shape: 'star',
-    server(record, id, { transactions }) {
-      const latest = transactions.findLast((one) => one.coordinator === id || one.participants.includes(id));
-      return summaryOf(record, id, latest, language);
-    },
+    server: (record, id, observed) => summaryOf(record, id, observed, language),
     message: (message) =>
       isClientCall(message) || isClientAnswer(message)
         ? clientMessageLabel(words, operations, message)
@@ -38,25 +35,25 @@ export const twoPhaseStageView = defineStageView<State, Message, Durable, TwoPha
   };
 });
 
-/** `transaction` is the latest one in which the server takes part. */
-function summaryOf(
-  record: TwoPhaseRecord,
-  id: NodeId,
-  transaction: KnownTransaction | undefined,
-  language: Language,
-): NodeSummary {
+/** Every server's badge, vote and counter refer to the run's latest transaction, which the picture shows too. */
+function summaryOf(record: TwoPhaseRecord, id: NodeId, observed: TwoPhaseObserved, language: Language): NodeSummary {
   const [words, commit] = [sharedStageStrings[language], commitStageStrings[language]];
   const [state, disk] = [memoryOf(record), writtenOf(record)];
   const shares = Object.values(state?.participating ?? (disk === null ? {} : participationsOn(disk)));
-  const outcome = transaction === undefined ? null : knownOutcome(record, id, transaction);
-  const values = [
-    ...storeValues(words, (state ?? disk)?.store ?? {}),
-    ...shares.flatMap(({ phase, writes }) => (isDecided(phase) ? [] : lockedWrites(words, writes))),
-    ...(outcome === null ? [] : [outcomeValue(commit, outcome)]),
-  ];
-  const voting = Object.values(state?.coordinating ?? {}).findLast(({ phase }) => phase === 'voting');
-  const phase = shares.at(-1)?.phase;
-  const manually = isDecided(phase) ? twoPhaseStageStrings[language].manually : '';
+  const timeline = observed.timelines.at(-1);
+  const transaction = timeline && transactionOf(observed, timeline.tid);
+  const presumed = timeline?.coordinator === id && timeline.abandoned !== null ? 'abort' : null;
+  const outcome = transaction === undefined ? null : (knownOutcome(record, id, transaction) ?? presumed);
+  const ops = transaction?.ops ?? [];
+  const open = shares.filter(({ phase }) => !isDecided(phase));
+  const pending = open.map(({ writes }) => writes);
+  const ending = outcome && { outcome, ops, share: shareOf(ops, id, timeline!.owners) };
+  const values = valuesWithOutcome(words, commit, (state ?? disk)?.store ?? {}, pending, ending);
+  const coordination = timeline && state?.coordinating[timeline.tid];
+  const voting = coordination?.phase === 'voting' ? coordination : undefined;
+  const phase = shares.find(({ tid }) => tid === timeline?.tid)?.phase;
+  const earlier = open.some(({ tid }) => tid !== timeline?.tid) ? commit.earlierOpen : '';
+  const remark = isDecided(phase) ? twoPhaseStageStrings[language].manually : earlier;
   const isUndecided = transaction?.coordinator === id && outcome === null;
   const idle = state !== null && coordinates(state.env) ? commit.idle : words.empty;
   const yes = voting?.votes.filter(([, vote]) => vote !== 'no').map(([node]) => node) ?? [];
@@ -64,7 +61,7 @@ function summaryOf(
   return {
     values: orPlaceholder(values, transaction?.coordinator === id ? commit.undecided : idle),
     detail: phase === 'prepared' ? commit.votedYes : '',
-    note: phase === 'waiting' ? commit.waitsForLock : isUndecided && state === null ? commit.undecidedOnDisk : manually,
+    note: phase === 'waiting' ? commit.waitsForLock : isUndecided && state === null ? commit.undecidedOnDisk : remark,
     ...(state !== null && coordinates(state.env) && { isInCharge: true }),
     ...(voting !== undefined && { counter: { unit: 'vote', nodes: yes, need: of, of } }),
   };

@@ -18,6 +18,7 @@ import { acceptorsIn, participantsIn, presumption, booleanSetting } from '#proto
 import type { LogRecord } from '#protocols/two-phase/node/state.ts';
 import type { ViewStrings } from '#protocols/two-phase/strings/en-view.ts';
 import { measuredCost, costReasons, expectedCost, type Cost } from './costs.ts';
+import { outcomeOf } from './outcome.ts';
 
 type Rows = TablePanel['rows'];
 
@@ -34,7 +35,9 @@ export function tables(
   const env = up[0]?.[1].env;
   const costs: Rows = observed.timelines.toReversed().flatMap((timeline) => {
     const known = transactionOf(observed, timeline.tid);
-    return env === undefined || known === undefined ? [] : [costsRow(env, known, timeline, strings)];
+    if (env === undefined || known === undefined) return [];
+    const outcome = outcomeOf(world, known, timeline)?.outcome ?? null;
+    return [costsRow(env, { ...known, outcome }, timeline, strings)];
   });
   const claims = (of: readonly LockClaim[]) =>
     joinPhrases(of.map(({ tid, mode }) => withRemark(tid, strings.modes[mode]))) || none;

@@ -3,6 +3,8 @@ import { defineStrings } from '#model/language.ts';
 
 const en = {
   outcomes: { commit: 'committed', abort: 'aborted' },
+  outcomeOf: (outcome: string, operations: string) => `${outcome}: ${operations}`,
+  earlierOpen: 'earlier one still open',
   orders: { commit: 'commit', abort: 'abort' },
   undecided: 'no decision yet',
   undecidedOnDisk: 'no decision on disk',

@@ -103,6 +103,7 @@ export const table = translate<typeof threePhaseStoryStrings>('threePhaseStory',
       zh`${without === null ? '' : zh`即使没有 ${without}，`}${nodeList(nodes)} 仍然可以${mention('对', named)}做出决定。`,
     blocked: (nodes, named) => zh`${nodeList(nodes)} 联系不上 Quorum，所以${the(named)}在这一侧会一直悬而未决。`,
     mayDisagree: '这个变体分不清是链路切断还是节点崩溃，所以两侧可能各自做出决定。',
+    cannotRecover: (nodes) => zh`${nodeList(nodes)} 可能错过了决定，又联系不上知情的节点，因此阻塞。`,
     mustAsk: (nodes) => zh`${nodeList(nodes)} 可能错过了决定，必须先收到其他节点的消息。`,
   },
 });

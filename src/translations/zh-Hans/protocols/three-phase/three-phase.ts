@@ -25,7 +25,7 @@ export const table = translate<typeof threePhaseStrings>('threePhase', {
   rules: chineseRules,
   properties: chineseProperties,
   conditions: {
-    'no-quorum': () => '在联系不上 Quorum 时，或在所有节点都出现故障之后',
+    'no-quorum': () => '在联系不上 Quorum 时，或在恢复中的节点无法得知决定时',
     'false-suspicion': () => '在有节点被误判为崩溃之后',
     quorums: () => '在使用 Quorum 的变体中',
     'no-quorums': () => '在不使用 Quorum 的变体中',

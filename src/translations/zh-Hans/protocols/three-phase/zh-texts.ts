@@ -77,7 +77,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     Terminated: `有新协调者接管
       新协调者对一个事务做出了决定。`,
     Blocked: `有参与者阻塞
-      某个节点无法做出决定：要么联系不上 Quorum，要么重启后已经没有正常节点能把决定告诉它。`,
+      故障修复之前，某个节点无法做出决定：要么联系不上 Quorum，要么正在恢复，而它能联系到的节点都无法把决定告诉它。`,
     Answered: `有客户端收到响应
       某个客户端得知自己的事务已提交。`,
   },

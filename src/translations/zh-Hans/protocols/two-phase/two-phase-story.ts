@@ -38,7 +38,7 @@ const paxos = {
   accepts: (nodes, number) => zh`${nodeList(nodes)} 接受以${ballot(number)} 提议的投票。`,
   concludes: (node, named, no) =>
     no.length === 0
-      ? zh`Acceptor 接受的投票中没有反对票，于是 ${decides(node, 'commit', named)}。`
+      ? zh`每个参与者的赞成票都已被多数派 Acceptor 接受，于是 ${decides(node, 'commit', named)}。`
       : zh`Acceptor 接受了记在 ${nodeList(no)} 名下的反对票，于是 ${decides(node, 'abort', named)}。`,
 } satisfies Translated<TwoPhaseStoryStrings['paxos']>;
 

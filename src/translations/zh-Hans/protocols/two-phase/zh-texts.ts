@@ -109,7 +109,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     Aborted: `有事务中止
       某个节点决定中止一个事务。`,
     Blocked: `有参与者阻塞
-      某个参与者处于存疑状态，而它能联系到的节点都不知道最终决定。两阶段提交允许出现这种情况。`,
+      某个参与者处于存疑状态，在故障修复之前无法得知最终决定。两阶段提交允许出现这种情况。`,
   },
   {
     AC1: ({ tid, node, decision, other, otherDecision }) =>

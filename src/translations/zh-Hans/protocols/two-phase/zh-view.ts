@@ -1,6 +1,6 @@
 import type { Translated } from '#model/translation.ts';
 import type { ViewStrings } from '#protocols/two-phase/strings/en-view.ts';
-import type { Obstacle } from '#protocols/two-phase/verify/doubt.ts';
+import type { Obstacle } from '#protocols/two-phase/view/obstacles.ts';
 import { DECISIONS, queued } from '#translations/zh-Hans/protocols/shared/transactions/zh-phrases.ts';
 import { nodeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
@@ -15,6 +15,7 @@ const OBSTACLES = {
   'no-trace': '没有该事务的记录',
   operator: '只知道运维人员的启发式决定',
   'takes-over': '正在询问 Acceptor',
+  'acceptors-apart': '联系不上多数派 Acceptor',
   'not-voted': '还没有投票',
 };
 

@@ -4,6 +4,8 @@ import { DECISIONS, DONE } from './zh-phrases.ts';
 
 export const table = translate<typeof commitStageStrings>('commit-stage', {
   outcomes: DONE,
+  outcomeOf: (outcome, operations) => `${outcome}：${operations}`,
+  earlierOpen: '较早的事务未结束',
   orders: DECISIONS,
   undecided: '尚未决定',
   undecidedOnDisk: '磁盘上没有决定',

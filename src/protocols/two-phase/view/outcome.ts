@@ -1,0 +1,27 @@
+/** The outcome of a transaction as the pictures show it. It can be abort although no coordinator has decided so. */
+import type { Millis, NodeId } from '#model/protocol.ts';
+import type { Decision } from '#protocols/two-phase/node/state.ts';
+import type { KnownTransaction } from '#protocols/two-phase/verify/observer.ts';
+import type { TwoPhaseWorld } from '#protocols/two-phase/verify/records.ts';
+import type { Timeline } from '#protocols/two-phase/verify/timeline.ts';
+
+interface Outcome {
+  readonly outcome: Decision;
+  readonly at: Millis;
+  readonly by: NodeId | null;
+  readonly presumed: boolean;
+}
+
+export function outcomeOf({ nodes }: TwoPhaseWorld, known: KnownTransaction, timeline: Timeline): Outcome | null {
+  const { tid, outcome, decidedAt, decidedBy, presumed, coordinator, votes } = known;
+  if (timeline.abandoned !== null && outcome !== 'commit')
+    return { outcome: 'abort', at: timeline.abandoned, by: coordinator, presumed: true };
+  if (outcome !== null) return { outcome, at: decidedAt!, by: decidedBy, presumed };
+  const { status, state } = nodes[coordinator]!;
+  if (status === 'up' && state?.kind === 'server' && state.coordinating[tid] !== undefined) return null;
+  // The coordinator is not there to count it, but a single no vote rules out a commit.
+  const by = Object.keys(votes).find((node) => votes[node]?.vote === 'no');
+  if (by === undefined) return null;
+  const at = timeline.lanes[by]?.marks.find(({ kind }) => kind === 'no')?.at ?? timeline.from;
+  return { outcome: 'abort', at, by, presumed: false };
+}
