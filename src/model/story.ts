@@ -100,6 +100,8 @@ export interface RoundTable<N = AnyNotes, S = unknown, M = unknown, D = unknown>
   readonly ignores?: (note: string) => boolean;
   /** How a fault's sentence introduces a node: 'the leader'. */
   readonly role?: (state: S, node: NodeId) => string | null;
+  /** What was on the `lost` disk and is not on the `restored` one, which is null if empty: 'its vote for n3 in term 1'. */
+  readonly lostData?: (lost: D, restored: D | null) => readonly string[];
   /**
    * What is still possible after a fault, if there are no further ones. It is reasoned from the state, and says nothing
    * rather than something false. It is not asked after a disk was replaced or another assumption was broken.

@@ -3,6 +3,7 @@ import { fmix32 } from '#base/prng.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
+import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 
 /** Seeded random numbers. */
@@ -73,6 +74,38 @@ export function faultSchedule(kind: ScheduleKind, seed: number): Scenario {
     plan,
     network: DEFAULT_NETWORK,
   };
+}
+
+/** The schedule after a prelude, such as a change of membership, that has `millis` to finish. */
+function withPrelude(scenario: Scenario, prelude: string, millis: number): Scenario {
+  const delayed = scenario.plan.map(([at, choice]): Planned => [at + millis, choice]);
+  return { ...scenario, plan: [...parsePlan(prelude), ...delayed] };
+}
+
+/**
+ * Adds or removes a server before the faults or while they begin, or leaves one spare. `setting` is the setting that
+ * lists the initial members.
+ */
+export function withMembershipChange(scenario: Scenario, setting: string): Scenario {
+  const draws = new Draws(-scenario.seed);
+  const node = draws.pick(scenario.servers);
+  const config = { ...scenario.config, [setting]: scenario.servers.filter((other) => other !== node).join() };
+  const change = draws.pick(['add', 'add', 'remove', 'remove', null]);
+  if (change === null) return { ...scenario, config };
+  return withPrelude(change === 'add' ? { ...scenario, config } : scenario, `600ms request c2 ${change} ${node}`, 600);
+}
+
+/** Restarts one server with an empty or an older disk, at a random point of the schedule. */
+export function withReplacedDisk(scenario: Scenario): Scenario {
+  const draws = new Draws(-scenario.seed);
+  const [node, disk] = [draws.pick(scenario.servers), draws.pick(['empty', 'backup'] as const)];
+  const at = draws.pick(scenario.plan)[0] + 100;
+  const faults: readonly Planned[] = [
+    [draws.below(at), { type: 'backup', node }],
+    [at, { type: 'crash', node }],
+    [at + 5, { type: 'restart', node, disk }],
+  ];
+  return { ...scenario, plan: [...scenario.plan, ...faults].toSorted(([a], [b]) => a - b) };
 }
 
 /** `count` variations of each built-in scenario, with up to three further faults and repairs at random times. */

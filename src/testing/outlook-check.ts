@@ -2,6 +2,8 @@
  * Tests outlooks against what really happens. After each fault of a schedule, the world is copied, the rest of the plan
  * is dropped, and the copy runs on with other random numbers.
  */
+import { predictionsIn } from '#app/story/outlook.ts';
+import { loadVoice } from '#app/story/voice.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
 import { play } from '#kernel/replay.ts';
@@ -14,6 +16,7 @@ import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';
 import { PROBE } from './fault-schedules.ts';
+import { playUntil } from './run-texts.ts';
 
 /** One possible future of a world, with the notes and replies that it has produced. */
 export class Future<S = unknown> {
@@ -120,4 +123,15 @@ export function checkOutlooks<X extends { readonly kind: string }, S>(
     }
   }
   return { faults, tested, wrong };
+}
+
+/** The outlook that the page shows in these scenarios. Unlike a protocol's own, it knows of replaced disks. */
+export async function shownOutlook<X>(
+  plugin: ProtocolPlugin,
+  scenarios: readonly Scenario[],
+): Promise<(world: World, scenario: Scenario) => readonly Prediction<X>[]> {
+  const voice = await loadVoice(plugin, scenarios[0]!, 'en');
+  const branches = new Map(scenarios.map((one) => [one, playUntil(plugin, one, one.plan.at(-1)![0], LIMITS.moments)]));
+  return (world, scenario) =>
+    predictionsIn({ ...voice, scenario }, world, branches.get(scenario)!.checkStates[world.seq]!) as Prediction<X>[];
 }

@@ -1,11 +1,13 @@
 /** Puts the faults of one round into words, with the outlook that follows from them. */
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { joinSentences } from '#base/prose.ts';
+import type { CheckState } from '#checks/properties.ts';
+import { diskAtRestart } from '#kernel/disks.ts';
 import type { Choice } from '#model/choice.ts';
-import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { Beat } from './beats.ts';
 import { speak, type Wording } from './beat-text.ts';
+import { outlookIn } from './outlook.ts';
 import type { FaultContext } from './strings/en-faults.ts';
 import type { Voice } from './voice.ts';
 
@@ -14,14 +16,13 @@ export interface Fault {
   readonly was: World;
   /** What the node had to say, if it shut itself down. */
   readonly farewell: Beat | null;
-  /** False if an assumption of the protocol is broken, for example because a disk was replaced. */
-  readonly isPredictable: boolean;
+  readonly checkState: CheckState;
 }
 
 export function wordFaults(voice: Voice, faults: readonly Fault[]): Wording {
   const told = faults.map((fault) => tell(voice, fault));
   const last = faults.at(-1)!;
-  const outlook = outlookIn(voice, last.moment.world, last.isPredictable);
+  const outlook = outlookIn(voice, last.moment.world, last.checkState);
   return {
     kind: 'fault',
     action: faults[0]!.moment.choice!.type,
@@ -57,18 +58,13 @@ function tell(voice: Voice, { moment, was, farewell }: Fault): readonly [name: s
   const sayings: {
     readonly [type in Choice['type']]: (choice: never, about: FaultContext) => readonly [string, string];
   } = strings.faults;
-  return sayings[choice.type](choice as never, about);
+  const [name, text] = sayings[choice.type](choice as never, about);
+  const lost = lostIn(voice, choice, was);
+  return [name, lost.length === 0 ? text : joinSentences([text, strings.hasLost(lost)])];
 }
 
-/** What is still possible in this world, or '' if nothing can be said. */
-export function outlookIn({ roundTable, scenario, strings }: Voice, world: World, isPredictable: boolean): string {
-  const forecasts = isPredictable ? (roundTable?.outlook?.(world, scenario) ?? []) : [];
-  const servers = runningAmong(world, scenario.servers);
-  const cutOff = runningAmong(world, scenario.clients).filter(
-    (client) => servers.length > 0 && contactsOf(world, client, servers).length === 0,
-  );
-  return joinSentences([
-    ...forecasts.map(({ text }) => text),
-    ...(cutOff.length === 0 ? [] : [strings.cutOff(cutOff)]),
-  ]);
+function lostIn({ roundTable }: Voice, choice: Choice, was: World): readonly string[] {
+  if (choice.type !== 'restart' || choice.disk === undefined) return [];
+  const { durable } = was.nodes[choice.node]!;
+  return durable === null ? [] : (roundTable?.lostData?.(durable, diskAtRestart(was, choice)) ?? []);
 }

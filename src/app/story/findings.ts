@@ -9,8 +9,8 @@ import type { Voice } from './voice.ts';
 
 /** `index` is the event's position in the branch's columns. */
 export function findingsAt(voice: Voice, branch: Branch, index: number, isManual: boolean): Findings {
-  const isPredictable = branch.checkStates[index]!.broken.length === 0;
-  return { failure: violationAt(voice, branch, index) ?? failureAt(voice, branch, index), isPredictable, isManual };
+  const checkState = branch.checkStates[index]!;
+  return { failure: violationAt(voice, branch, index) ?? failureAt(voice, branch, index), checkState, isManual };
 }
 
 function violationAt({ plugin, language, strings }: Voice, branch: Branch, index: number): Findings['failure'] {

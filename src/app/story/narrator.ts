@@ -11,6 +11,7 @@
  * flight, so a message behind a cut cannot keep a round open.
  */
 import { joinSentences } from '#base/prose.ts';
+import type { CheckState } from '#checks/properties.ts';
 import { CATEGORY } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Chapter, Round } from '#model/story.ts';
@@ -19,13 +20,14 @@ import { beatOf, isReply, isStep, type Beat, type Pending } from './beats.ts';
 import { wordFaults, type Fault } from './fault-text.ts';
 import { Freshness } from './freshness.ts';
 import { wordBeats, type Wording } from './beat-text.ts';
+import { isPredictable } from './outlook.ts';
 import type { Voice } from './voice.ts';
 
 /** What the checkers and the script know about an event. */
 export interface Findings {
   /** The properties that first failed at this event, in words. */
   readonly failure: { readonly kind: 'violation' | 'failure'; readonly text: string } | null;
-  readonly isPredictable: boolean;
+  readonly checkState: CheckState;
   readonly isManual: boolean;
 }
 
@@ -98,7 +100,7 @@ export class Narrator {
     };
   }
 
-  private take(moment: Moment, was: World, { isPredictable }: Findings): void {
+  private take(moment: Moment, was: World, { checkState }: Findings): void {
     const { world, node } = moment;
     const choice = moment.choice!;
     if (moment.refused !== null) return;
@@ -109,14 +111,14 @@ export class Narrator {
     const isSameFault = isFault && wasPlanned(world, was) && world.now === was.now;
     if (this.faults.length > 0 && !isSameFault) this.close();
     if (isDown) this.pending = this.pending.filter(({ client }) => client !== node);
-    if (isFault) return this.addFault({ moment, was, farewell: null, isPredictable });
+    if (isFault) return this.addFault({ moment, was, farewell: null, checkState });
     const latest = this.beats.at(-1);
     if (latest !== undefined && world.now - latest.scene.world.now > world.network.latency[1]) this.close();
     if (node === null || was.nodes[node]!.status === 'down') return;
     if (isDown) {
       const hasExited = moment.effects.some(({ type }) => type === 'exit');
       const farewell = hasExited ? beatOf(this.voice, moment, was, this.pending) : null;
-      return this.addFault({ moment, was, farewell, isPredictable });
+      return this.addFault({ moment, was, farewell, checkState });
     }
     if (choice.type === 'request') this.freshness.noteRequest();
     const beat = this.freshness.filter(this.beatIn(moment, was), moment, this.beats);
@@ -179,8 +181,8 @@ export class Narrator {
 
   private closeAtFailure(world: World, { kind, text }: NonNullable<Findings['failure']>): void {
     const wording = this.wording();
-    // After a fault, the outlook says more precisely what is no longer guaranteed.
-    if (kind === 'failure' && wording?.outlook !== undefined)
+    // After a fault, the outlook says more precisely what is no longer guaranteed, unless it can predict nothing.
+    if (kind === 'failure' && wording?.outlook !== undefined && isPredictable(this.faults.at(-1)!.checkState))
       return this.finish(world, { ...wording, details: [text] });
     const { text: before, outlook: _, ...rest } = wording ?? { text: '' };
     const name = this.voice.strings.names[kind];

@@ -11,9 +11,9 @@ import type { Ending, Round } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';
 import { chaptersOf } from './chapters.ts';
-import { outlookIn } from './fault-text.ts';
 import { findingsAt } from './findings.ts';
 import { Narrator } from './narrator.ts';
+import { outlookIn } from './outlook.ts';
 import type { Voice } from './voice.ts';
 
 /** How many events without a round end the story. */
@@ -123,7 +123,7 @@ export class Reading {
 
   /** What is still possible at event `seq` if there are no further faults, or '' if nothing can be said. */
   outlook(branch: Branch, seq: number): string {
-    return outlookIn(this.voice, branch.moments[seq]!.world, branch.checkStates[seq]!.broken.length === 0);
+    return outlookIn(this.voice, branch.moments[seq]!.world, branch.checkStates[seq]!);
   }
 
   /** Every round of a branch that will not be extended. The last one is narrated as far as the branch goes. */

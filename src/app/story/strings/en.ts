@@ -91,6 +91,9 @@ const en = {
     }.`,
   unreached: (node: NodeId, to: readonly NodeId[]) => `${node} cannot reach ${nodeList(to, 'or')}.`,
   cutOff: (clients: readonly NodeId[]) => `${does(clients, 'is', 'are')} cut off from every running server.`,
+  hasLost: (items: readonly string[]) => `It has lost ${joinList(items)}.`,
+  unpredictable: (servers: readonly NodeId[]) =>
+    `${nodeList(servers)} lost data that the protocol relies on, so the lab cannot predict what happens next.`,
   traffic,
   noteTitle: asSentence,
   /** `rest` is a title without its subject: 'accepts the value'. */

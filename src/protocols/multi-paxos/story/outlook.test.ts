@@ -6,7 +6,8 @@ import type { World } from '#model/world.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import type { ServerState } from '#protocols/multi-paxos/node/state.ts';
 import type { MajorityExpectation } from '#protocols/shared/kit/story/majority-outlook.ts';
-import { checkOutlooks, type Future } from '#testing/outlook-check.ts';
+import { withMembershipChange, withReplacedDisk } from '#testing/fault-schedules.ts';
+import { checkOutlooks, shownOutlook, type Future } from '#testing/outlook-check.ts';
 import { multiPaxosSchedules } from '#testing/paxos-schedules.ts';
 import { multiPaxosOutlook } from './outlook.ts';
 
@@ -57,4 +58,32 @@ test('the simulation catches an outlook that overlooks cuts', () => {
     plan: parsePlan('20ms fire n1 election\n300ms partition n1 | n2 | n3'),
   };
   expect(checkOutlooks(multiPaxos, [split], naive, comesTrue).wrong).toHaveLength(1);
+});
+
+test('no prediction is false in 60 schedules with a replaced disk', { tags: 'slow' }, async () => {
+  const schedules = multiPaxosSchedules(60).map(withReplacedDisk);
+  const shown = await shownOutlook<MajorityExpectation>(multiPaxos, schedules);
+  const { tested, wrong } = checkOutlooks(multiPaxos, schedules, shown, comesTrue);
+  expect(wrong).toEqual([]);
+  expect(Object.keys(tested).length).toBeGreaterThan(2);
+});
+
+test('no prediction is false in 100 schedules with a spare, a new or a removed server', { tags: 'slow' }, () => {
+  const schedules = multiPaxosSchedules(100).map((one) => withMembershipChange(one, 'members'));
+  const { tested, wrong } = checkOutlooks(multiPaxos, schedules, outlook, comesTrue);
+  expect(wrong).toEqual([]);
+  for (const kind of ['commits', 'no-commit', 'elects']) expect(tested[kind], kind).toBeGreaterThan(10);
+});
+
+test('no prediction is false in 40 schedules that end with a leader that hears nothing', { tags: 'slow' }, () => {
+  const schedules = multiPaxosSchedules(40).map((one) => {
+    const at = one.plan.at(-1)![0];
+    const cuts = one.servers.map((node) => `${at + 400}ms cut ${node}>leader`);
+    return { ...one, plan: [...one.plan, ...parsePlan([`${at}ms heal`, ...cuts].join('\n'))] };
+  });
+  const stalls = (world: World, scenario: Scenario) =>
+    outlook(world, scenario).filter(({ text }) => text.includes('start no election'));
+  const { tested, wrong } = checkOutlooks(multiPaxos, schedules, stalls, comesTrue);
+  expect(wrong).toEqual([]);
+  expect(tested['no-commit']).toBeGreaterThan(5);
 });

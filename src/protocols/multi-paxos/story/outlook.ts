@@ -5,25 +5,16 @@ import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { hasLeader, numberSetting } from '#protocols/multi-paxos/node/settings.ts';
-import { knownSlots } from '#protocols/multi-paxos/node/slots.ts';
-import type { ServerDurable, ServerState } from '#protocols/multi-paxos/node/state.ts';
+import type { Message, ServerState } from '#protocols/multi-paxos/node/state.ts';
 import { multiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-story.ts';
+import { isChangeRequested, unreachedServers } from '#protocols/shared/client/story/outlook.ts';
 import { keepsRules } from '#protocols/shared/kit/story/conditions.ts';
-import { majorityOutlook, type MajorityExpectation } from '#protocols/shared/kit/story/majority-outlook.ts';
-
-/** False during and after a change of membership, which moves the majority. */
-function hasFixedMembers(world: World, servers: readonly NodeId[]): boolean {
-  return servers.every((node) => {
-    const state = world.nodes[node]!.state as ServerState | null;
-    const kept = state ?? (world.nodes[node]!.durable as ServerDurable | null);
-    if (kept === null) return true;
-    const configs = state?.configs ?? kept.snapshot.configs;
-    const values = [...knownSlots(kept.accepted).map(([, { value }]) => value), ...(state?.queue ?? [])];
-    return (
-      configs.every(({ members }) => members.length === servers.length) && values.every(({ kind }) => kind !== 'config')
-    );
-  });
-}
+import {
+  majorityOutlook,
+  type Electorate,
+  type MajorityExpectation,
+} from '#protocols/shared/kit/story/majority-outlook.ts';
+import { settledConfig } from './members.ts';
 
 export function multiPaxosOutlook(
   world: World,
@@ -33,19 +24,37 @@ export function multiPaxosOutlook(
   const { servers } = scenario;
   const stateOf = (node: NodeId): ServerState => world.nodes[node]!.state as ServerState;
   const env = servers.map(stateOf).find((state) => state !== null)?.env;
-  if (env === undefined || !keepsRules(scenario) || !hasFixedMembers(world, servers)) return [];
-  const forecasts = majorityOutlook(
-    world,
-    scenario,
-    {
-      voters: servers,
-      leads: (node) => (stateOf(node).role === 'leading' ? stateOf(node).ballot : null),
-      epochOf: (node) => Math.max(stateOf(node).promised, stateOf(node).leader),
-      epochText: multiPaxosStoryStrings[language].ballot,
-      isPatient: numberSetting(env, 'electionTimeout') > numberSetting(env, 'heartbeat') + 2 * world.network.latency[1],
+  const config = settledConfig(world, servers);
+  if (env === undefined || config === null || isChangeRequested(world, scenario) || !keepsRules(scenario)) return [];
+  const epochOf = (node: NodeId): number => Math.max(stateOf(node).promised, stateOf(node).leader);
+  const isChallenged = (ballot: number): boolean =>
+    (world as World<unknown, Message>).packets.some(
+      ({ message }) => message.type === 'Nack' || ('ballot' in message && message.ballot > ballot),
+    );
+  const electorate: Electorate = {
+    voters: config.members,
+    hasChanged: config.from > 1,
+    leads: (node) => (stateOf(node).role === 'leading' ? stateOf(node).ballot : null),
+    epochOf,
+    epochText: multiPaxosStoryStrings[language].ballot,
+    isPatient: numberSetting(env, 'electionTimeout') > numberSetting(env, 'heartbeat') + 2 * world.network.latency[1],
+    heartbeats: {
+      follows(node, leader) {
+        const { ballot } = stateOf(leader);
+        return stateOf(node).role === 'follower' && epochOf(node) <= ballot && !isChallenged(ballot);
+      },
+      checksQuorum: false,
     },
-    language,
-  );
-  // The other sentences speak of a leader, which the basic variant does not have.
-  return hasLeader(env) ? forecasts : forecasts.filter(({ expects }) => expects?.kind === 'no-commit');
+  };
+  const predictions = majorityOutlook(world, scenario, electorate, language).filter(({ expects }) => {
+    if (expects?.kind === 'no-commit') return true;
+    // The other sentences speak of a leader, which the basic variant does not have.
+    if (!hasLeader(env)) return false;
+    // Servers that have not learned of the change still need a majority of the previous members.
+    return (
+      (expects?.kind !== 'elects' && expects?.kind !== 'commits') ||
+      expects.nodes.some((node) => stateOf(node).commitUpTo + 1 >= config.from)
+    );
+  });
+  return [...predictions, ...unreachedServers(world, scenario, language)];
 }

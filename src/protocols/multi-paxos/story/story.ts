@@ -5,6 +5,7 @@ import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/multi-paxos/node/state.ts';
 import { multiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-story.ts';
 import { phase1Lines, preemptionLines } from './leadership.ts';
+import { describeLoss } from './lost-data.ts';
 import { multiPaxosOutlook } from './outlook.ts';
 import { learningLines, phase2Lines, readLines } from './slots.ts';
 
@@ -19,6 +20,7 @@ export const multiPaxosRoundTable = inEachLanguage((language) => {
       ...readLines(strings),
     },
     role: ({ role }) => (role === 'leading' ? strings.leader : null),
+    lostData: (lost, restored) => describeLoss(lost, restored, language),
     outlook: (world, scenario) => multiPaxosOutlook(world, scenario, language),
   });
 });

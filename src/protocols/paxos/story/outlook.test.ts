@@ -6,8 +6,8 @@ import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import paxos from '#protocols/paxos/index.ts';
 import type { ServerState } from '#protocols/paxos/node/state.ts';
-import { PROBE } from '#testing/fault-schedules.ts';
-import { checkOutlooks, type Future } from '#testing/outlook-check.ts';
+import { Draws, PROBE, withReplacedDisk } from '#testing/fault-schedules.ts';
+import { checkOutlooks, shownOutlook, type Future } from '#testing/outlook-check.ts';
 import { paxosSchedules } from '#testing/paxos-schedules.ts';
 import { paxosOutlook, type PaxosExpectation } from './outlook.ts';
 
@@ -70,4 +70,27 @@ test('the simulation catches an outlook that overlooks cuts', () => {
   const scenario = { ...split, plan: parsePlan('20ms partition n1 | n2, n3') };
   expect(checkOutlooks(paxos, [scenario], outlook, comesTrue).wrong).toEqual([]);
   expect(checkOutlooks(paxos, [scenario], naive, comesTrue).wrong).toHaveLength(1);
+});
+
+test('no prediction is false in 60 schedules with a replaced disk', { tags: 'slow' }, async () => {
+  const schedules = paxosSchedules(60).map(withReplacedDisk);
+  const shown = await shownOutlook<PaxosExpectation>(paxos, schedules);
+  const { tested, wrong } = checkOutlooks(paxos, schedules, shown, comesTrue);
+  expect(wrong).toEqual([]);
+  expect(Object.keys(tested).length).toBeGreaterThan(2);
+});
+
+test('no prediction is false in 150 schedules with random initial votes', { tags: 'slow' }, () => {
+  const schedules = paxosSchedules(150).map((scenario) => {
+    const draws = new Draws(-scenario.seed);
+    const disks = scenario.servers.map((node) => {
+      const round = 1 + draws.below(3);
+      const vote = draws.chance() ? { vBal: `${round}.1`, vVal: draws.pick(['A', 'B']) } : {};
+      return [node, { promised: `${round + draws.below(3)}.1`, ...vote }] as const;
+    });
+    return { ...scenario, disks: Object.fromEntries(disks) };
+  });
+  const { tested, wrong } = checkOutlooks(paxos, schedules, outlook, comesTrue);
+  expect(wrong).toEqual([]);
+  for (const kind of KINDS) expect(tested[kind], kind).toBeGreaterThan(20);
 });

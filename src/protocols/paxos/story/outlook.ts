@@ -9,7 +9,9 @@ import { isQuorum, type Phase, type Roles } from '#protocols/paxos/node/roles.ts
 import { booleanSetting, numberSetting } from '#protocols/paxos/node/settings.ts';
 import type { ServerState, Value } from '#protocols/paxos/node/state.ts';
 import { paxosStoryStrings } from '#protocols/paxos/strings/en-story.ts';
+import { unreachedServers } from '#protocols/shared/client/story/outlook.ts';
 import { fact, isClosed, isTimely, keepsRules } from '#protocols/shared/kit/story/conditions.ts';
+import { isSafeStart } from './safe-start.ts';
 import { hasQuorum, recordOf, usesMajorities } from './scene.ts';
 
 export type PaxosExpectation =
@@ -17,7 +19,7 @@ export type PaxosExpectation =
   /** A new proposal that is sent to any of these servers gets a result. Or none of them completes a new phase 1. */
   | { readonly kind: 'responds' | 'no-ballot'; readonly nodes: readonly NodeId[] };
 
-type Forecasts = readonly Prediction<PaxosExpectation>[];
+type Predictions = readonly Prediction<PaxosExpectation>[];
 
 const stateOf = (world: World, node: NodeId): ServerState | null => world.nodes[node]!.state as ServerState | null;
 
@@ -30,17 +32,16 @@ function chosenValue(world: World, servers: readonly NodeId[], roles: Roles): Va
   return learned ?? vote?.vVal ?? null;
 }
 
-export function paxosOutlook(world: World, scenario: Scenario, language: Language): Forecasts {
+export function paxosOutlook(world: World, scenario: Scenario, language: Language): Predictions {
   const strings = paxosStoryStrings[language].outlook;
   const { servers } = scenario;
-  // Starting disks may hold votes that no run of Paxos could have cast.
-  if (!keepsRules(scenario, 'back-off') || Object.keys(scenario.disks).length > 0) return [];
+  if (!keepsRules(scenario, 'back-off')) return [];
   const running = runningAmong(world, servers);
   if (running.length === 0) return [fact(strings.noneRunning)];
   const { roles, env } = stateOf(world, running[0]!)!;
   const isMajority = usesMajorities(roles);
-  const value = chosenValue(world, servers, roles);
-  const chosen: Forecasts =
+  const value = isSafeStart(scenario, roles, env) ? chosenValue(world, servers, roles) : null;
+  const chosen: Predictions =
     value === null ? [] : [{ text: strings.staysChosen(value, isMajority), expects: { kind: 'stays-chosen', value } }];
   const proposers = runningAmong(world, roles.proposers);
   if (proposers.length === 0)
@@ -62,13 +63,18 @@ export function paxosOutlook(world: World, scenario: Scenario, language: Languag
     numberSetting(env, 'phaseTimeout') > 2 * delay &&
     (!booleanSetting(env, 'distinguished') || hasStableLeader);
   const isEveryProposer = (nodes: readonly NodeId[]): boolean => nodes.length > 1 && nodes.length === proposers.length;
-  const can: Forecasts[number] = {
+  const can: Predictions[number] = {
     text: strings.canSucceed(isEveryProposer(able) ? null : able, value, isMajority),
     expects: { kind: 'responds', nodes: able },
   };
-  const cannot: Forecasts[number] = {
+  const cannot: Predictions[number] = {
     text: strings.cannotSucceed(isEveryProposer(unable) ? null : unable, isMajority),
     expects: { kind: 'no-ballot', nodes: unable },
   };
-  return [...chosen, ...(canSucceed ? [can] : []), ...(unable.length > 0 ? [cannot] : [])];
+  return [
+    ...chosen,
+    ...(canSucceed ? [can] : []),
+    ...(unable.length > 0 ? [cannot] : []),
+    ...unreachedServers(world, scenario, language),
+  ];
 }

@@ -6,6 +6,7 @@ import type { Durable, Message, ServerState } from '#protocols/paxos/node/state.
 import { paxosStoryStrings } from '#protocols/paxos/strings/en-story.ts';
 import { learnerLines, promiseLines, voteLines } from './acceptors.ts';
 import { paxosChapters } from './chapters.ts';
+import { describeLoss } from './lost-data.ts';
 import { paxosOutlook } from './outlook.ts';
 import { acceptLines, leaderLines, prepareLines, retryLines } from './proposers.ts';
 
@@ -32,6 +33,7 @@ export const paxosRoundTable = inEachLanguage((language) => {
           }
         : undefined,
     role: ({ phase, ballot }) => (phase === 'prepare' || phase === 'accept' ? strings.proposer(ballot) : null),
+    lostData: (lost, restored) => describeLoss(lost, restored, language),
     outlook: (world, scenario) => paxosOutlook(world, scenario, language),
     chapters: paxosChapters(strings),
   });

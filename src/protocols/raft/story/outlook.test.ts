@@ -5,8 +5,8 @@ import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';
 import type { MajorityExpectation } from '#protocols/shared/kit/story/majority-outlook.ts';
-import { PROBE } from '#testing/fault-schedules.ts';
-import { checkOutlooks, type Future } from '#testing/outlook-check.ts';
+import { PROBE, withMembershipChange, withReplacedDisk } from '#testing/fault-schedules.ts';
+import { checkOutlooks, shownOutlook, type Future } from '#testing/outlook-check.ts';
 import { raftSchedules } from '#testing/raft-schedules.ts';
 import { tell } from '#testing/story.ts';
 import { raftOutlook } from './outlook.ts';
@@ -78,4 +78,32 @@ describe('a follower that cannot hear the leader can keep a connected majority f
     const split = { ...scenario, plan: parsePlan('20ms fire n1 election\n300ms partition n1 | n2 | n3') };
     expect(checkOutlooks(raft, [split], naive, comesTrue).wrong).toHaveLength(1);
   });
+});
+
+test('no prediction is false in 60 schedules with a replaced disk', { tags: 'slow' }, async () => {
+  const schedules = raftSchedules(60).map(withReplacedDisk);
+  const shown = await shownOutlook<MajorityExpectation>(raft, schedules);
+  const { tested, wrong } = checkOutlooks(raft, schedules, shown, comesTrue);
+  expect(wrong).toEqual([]);
+  expect(Object.keys(tested).length).toBeGreaterThan(2);
+});
+
+test('no prediction is false in 100 schedules with a spare, a new or a removed server', { tags: 'slow' }, () => {
+  const schedules = raftSchedules(100).map((one) => withMembershipChange(one, 'voters'));
+  const { tested, wrong } = checkOutlooks(raft, schedules, outlook, comesTrue);
+  expect(wrong).toEqual([]);
+  for (const kind of ['commits', 'no-commit', 'elects']) expect(tested[kind], kind).toBeGreaterThan(10);
+});
+
+test('no prediction is false in 40 schedules that end with a leader that hears nothing', { tags: 'slow' }, () => {
+  const schedules = raftSchedules(40).map((one) => {
+    const at = one.plan.at(-1)![0];
+    const cuts = one.servers.map((node) => `${at + 400}ms cut ${node}>leader`);
+    return { ...one, plan: [...one.plan, ...parsePlan([`${at}ms heal`, ...cuts].join('\n'))] };
+  });
+  const stalls = (world: World, scenario: Scenario) =>
+    outlook(world, scenario).filter(({ text }) => text.includes('start no election'));
+  const { tested, wrong } = checkOutlooks(raft, schedules, stalls, comesTrue);
+  expect(wrong).toEqual([]);
+  expect(tested['no-commit']).toBeGreaterThan(5);
 });

@@ -6,6 +6,7 @@ import type { Durable, Message, ServerState } from '#protocols/raft/node/state.t
 import { raftStoryStrings } from '#protocols/raft/strings/en-story.ts';
 import { raftChapters } from './chapters.ts';
 import { leaderLines, preVoteLines, voteLines } from './elections.ts';
+import { describeLoss } from './lost-data.ts';
 import { raftOutlook } from './outlook.ts';
 import { appendLines, commitLines, readLines } from './replication.ts';
 
@@ -21,6 +22,7 @@ export const raftRoundTable = inEachLanguage((language) => {
       ...readLines(strings),
     },
     role: ({ role }) => (role === 'leader' ? strings.leader : null),
+    lostData: (lost, restored) => describeLoss(lost, restored, language),
     outlook: (world, scenario) => raftOutlook(world, scenario, language),
     chapters: raftChapters(strings),
   });

@@ -7,8 +7,8 @@ import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import type { MajorityExpectation } from '#protocols/shared/kit/story/majority-outlook.ts';
 import zab from '#protocols/zab/index.ts';
-import { PROBE } from '#testing/fault-schedules.ts';
-import { checkOutlooks, type Future } from '#testing/outlook-check.ts';
+import { PROBE, withReplacedDisk } from '#testing/fault-schedules.ts';
+import { checkOutlooks, shownOutlook, type Future } from '#testing/outlook-check.ts';
 import { tell } from '#testing/story.ts';
 import { zabSchedules } from '#testing/zab-schedules.ts';
 import { zabOutlook } from './outlook.ts';
@@ -94,8 +94,18 @@ test('a leader that was replaced during a pause will step down', async () => {
   expect(check([scenario])).toMatchObject({ tested: { 'steps-down': 1 }, wrong: [] });
 });
 
-test('there is no outlook with observers, which the counts would include', async () => {
-  const { rounds } = await tell(zab, threeServers('600ms crash n2', { observers: 'n1' }), 600);
-  expect(rounds.at(-1)!.kind).toBe('fault');
-  expect(rounds.at(-1)!.outlook).toBeUndefined();
+test('no prediction is false in 60 schedules with an observer', { tags: 'slow' }, () => {
+  const { tested, wrong } = check(
+    zabSchedules(60).map((one) => ({ ...one, config: { ...one.config, observers: 'n2' } })),
+  );
+  expect(wrong).toEqual([]);
+  for (const kind of ['commits', 'no-commit', 'elects']) expect(tested[kind], kind).toBeGreaterThan(5);
+});
+
+test('no prediction is false in 60 schedules with a replaced disk', { tags: 'slow' }, async () => {
+  const schedules = zabSchedules(60).map(withReplacedDisk);
+  const shown = await shownOutlook<MajorityExpectation>(zab, schedules);
+  const { tested, wrong } = checkOutlooks(zab, schedules, shown, comesTrue);
+  expect(wrong).toEqual([]);
+  expect(Object.keys(tested).length).toBeGreaterThan(2);
 });

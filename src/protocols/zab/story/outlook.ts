@@ -4,9 +4,10 @@ import type { Env, NodeId } from '#model/protocol.ts';
 import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
+import { unreachedServers } from '#protocols/shared/client/story/outlook.ts';
 import { keepsRules } from '#protocols/shared/kit/story/conditions.ts';
 import { majorityOutlook, type MajorityExpectation } from '#protocols/shared/kit/story/majority-outlook.ts';
-import { numberSetting, observersOf, ticksToMillis } from '#protocols/zab/node/settings.ts';
+import { numberSetting, ticksToMillis, votersOf } from '#protocols/zab/node/settings.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 import { zabStoryStrings } from '#protocols/zab/strings/en-story.ts';
 import { zab } from '#protocols/zab/zab.ts';
@@ -34,11 +35,10 @@ export function zabOutlook(
   const strings = zabStoryStrings[language];
   const stateOf = (node: NodeId): ServerState => world.nodes[node]!.state as ServerState;
   const states = scenario.servers.map(stateOf).filter((state) => state !== null);
-  // The sentences count servers, so every server must be able to vote.
-  const allVote = states.every(({ env, role }) => role !== 'STOPPED' && observersOf(env).length === 0);
-  if (!allVote || !keepsRules(scenario)) return [];
+  // A server that refuses to start would be counted as running.
+  if (states.some(({ role }) => role === 'STOPPED') || !keepsRules(scenario)) return [];
   const electorate = {
-    voters: scenario.servers,
+    voters: states[0] === undefined ? scenario.servers : votersOf(states[0].env),
     leads: (node: NodeId) => zab.leads(stateOf(node)),
     // An epoch that was only proposed deposes no leader.
     epochOf: (node: NodeId) => stateOf(node).currentEpoch,
@@ -46,8 +46,9 @@ export function zabOutlook(
     isPatient: states.every(({ env }) => isPatient(env, world.network.latency[1])),
   };
   // An old leader never hears of the new epoch. It steps down because its followers have left.
-  return majorityOutlook(world, scenario, electorate, language).map(({ text, expects }) => ({
+  const predictions = majorityOutlook(world, scenario, electorate, language).map(({ text, expects }) => ({
     text: expects?.kind === 'steps-down' ? strings.willStepDown(expects.node, expects.epoch) : text,
     expects,
   }));
+  return [...predictions, ...unreachedServers(world, scenario, language)];
 }

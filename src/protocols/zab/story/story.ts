@@ -8,6 +8,7 @@ import { zab } from '#protocols/zab/zab.ts';
 import { broadcastLines, readLines } from './broadcast.ts';
 import { zabChapters } from './chapters.ts';
 import { electionLines, givingUpLines } from './election.ts';
+import { describeLoss } from './lost-data.ts';
 import { zabOutlook } from './outlook.ts';
 import { discoveryLines, synchronisationLines } from './recovery.ts';
 
@@ -33,6 +34,7 @@ export const zabRoundTable = inEachLanguage((language) => {
       };
     },
     role: (state) => (state.kind === 'server' && zab.leads(state) !== null ? strings.leader : null),
+    lostData: (lost, restored) => describeLoss(lost, restored, language),
     outlook: (world, scenario) => zabOutlook(world, scenario, language),
     chapters: zabChapters(strings),
   });

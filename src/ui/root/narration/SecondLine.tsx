@@ -34,18 +34,19 @@ interface Props {
   readonly outlook: 'never' | 'whileBroken' | 'always';
 }
 
-/** There is room for one line. A violation comes first, then the outlook, another failure, and what is broken. */
+/** There is room for one line. A violation comes first, then a prediction, another failure, and what is broken. */
 export function SecondLine({ failure, outlook: when }: Props) {
   const strings = useStrings(narrationStrings);
   const reading = useReading();
-  const { branch, cursor, world } = useNow();
+  const { branch, cursor, world, checkState } = useNow();
   const repairs = when === 'never' ? [] : repairsOf(world);
   const isShown = repairs.length > 0 || when === 'always';
   const outlook = useMemo(
     () => (isShown ? (reading?.outlook(branch, cursor) ?? '') : ''),
     [reading, branch, cursor, isShown],
   );
-  if (failure !== null && (failure.state === 'violated' || outlook === ''))
+  const predicts = outlook !== '' && checkState.diskFaults.length === 0;
+  if (failure !== null && (failure.state === 'violated' || !predicts))
     return (
       <p className={styles.second} data-outcome={failure.state} data-result data-conclusion>
         <ShieldAlert size="1em" aria-hidden />

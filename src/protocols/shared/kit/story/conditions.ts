@@ -3,7 +3,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
-import type { World } from '#model/world.ts';
+import { endsOf, type World } from '#model/world.ts';
 
 /** A sentence that describes the present and predicts nothing. */
 export function fact(text: string): Prediction<never> {
@@ -15,17 +15,27 @@ export function keepsRules({ off }: Scenario, ...harmless: readonly string[]): b
   return off.every((rule) => harmless.includes(rule));
 }
 
-/** True if messages are neither lost at random nor slower than at the start, and all clocks run at normal speed. */
-export function isTimely({ network, links, nodes, packets }: World, scenario: Scenario): boolean {
+/** True if messages between these nodes are neither lost at random nor slower than at the start. */
+export function isReliable({ network, links, packets }: World, scenario: Scenario, among: readonly NodeId[]): boolean {
+  const isInside = (link: string): boolean => endsOf(link).every((node) => among.includes(node));
   return (
     network.loss === 0 &&
     network.latency[1] <= scenario.network.latency[1] &&
-    !packets.some(({ held }) => held) &&
-    Object.values(links).every(
-      ({ latency, loss }) => latency === null && (loss === null || loss === 0 || loss === 1),
-    ) &&
-    Object.values(nodes).every(({ clock }) => clock.rate === 1)
+    !packets.some(({ id, held }) => held && isInside(id)) &&
+    Object.entries(links).every(
+      ([link, { latency, loss }]) =>
+        (latency === null && (loss === null || loss === 0 || loss === 1)) || !isInside(link),
+    )
   );
+}
+
+/** True if the network between these nodes is reliable, and their clocks run at normal speed. */
+export function isTimely(
+  world: World,
+  scenario: Scenario,
+  among: readonly NodeId[] = Object.keys(world.nodes),
+): boolean {
+  return isReliable(world, scenario, among) && among.every((node) => world.nodes[node]!.clock.rate === 1);
 }
 
 /**

@@ -62,6 +62,8 @@ export const table = translate<typeof storyStrings>('story', {
   sends: (client, command, to, isRetry, obstacle) =>
     zh`${client} ${isRetry ? '仍未得到结果，于是' : ''}向 ${to} 发送 ${requestText(command)}${obstacle === null ? '' : zh`，但 ${to} ${OBSTACLES[obstacle]}`}。`,
   unreached: (node, to) => zh`${node} 连不上 ${nodeList(to)}。`,
+  hasLost: (items) => zh`它丢失了 ${joinList(items)}。`,
+  unpredictable: (servers) => zh`${nodeList(servers)} 丢失了协议所依赖的数据，实验室无法预测接下来的情况。`,
   cutOff: (clients) => zh`${nodeList(clients)} 与所有运行中的节点都失去了联系。`,
   traffic: (nodes, { received, hasTimedOut, becomesLeader, decided, sent }) => {
     const parts = [

@@ -1,0 +1,31 @@
+/** The outlook of a run: the protocol's predictions, as long as its assumptions hold, and what applies to every subject. */
+import { joinSentences } from '#base/prose.ts';
+import type { CheckState } from '#checks/properties.ts';
+import { contactsOf, runningAmong } from '#model/reach.ts';
+import type { Prediction } from '#model/story.ts';
+import type { World } from '#model/world.ts';
+import type { Voice } from './voice.ts';
+
+/** False once a server has lost data with its disk, or another assumption of the protocol no longer holds. */
+export function isPredictable({ broken, diskFaults }: CheckState): boolean {
+  return broken.length === 0 && diskFaults.length === 0;
+}
+
+export function predictionsIn(voice: Voice, world: World, checkState: CheckState): readonly Prediction[] {
+  const { roundTable, scenario, strings } = voice;
+  const servers = runningAmong(world, scenario.servers);
+  const cutOff = runningAmong(world, scenario.clients).filter(
+    (client) => servers.length > 0 && contactsOf(world, client, servers).length === 0,
+  );
+  const replaced = roundTable?.outlook === undefined ? [] : checkState.diskFaults.map(({ node }) => node);
+  return [
+    ...(isPredictable(checkState) ? (roundTable?.outlook?.(world, scenario) ?? []) : []),
+    ...(replaced.length === 0 ? [] : [{ text: strings.unpredictable(replaced), expects: null }]),
+    ...(cutOff.length === 0 ? [] : [{ text: strings.cutOff(cutOff), expects: null }]),
+  ];
+}
+
+/** What is still possible in this world, or '' if nothing can be said. */
+export function outlookIn(voice: Voice, world: World, checkState: CheckState): string {
+  return joinSentences(predictionsIn(voice, world, checkState).map(({ text }) => text));
+}
