@@ -3,8 +3,10 @@
  * commands: Firefox over Marionette, and WebKit over HTTP.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { connect, type Socket } from 'node:net';
+import { createServer } from 'node:http';
+import { type AddressInfo, connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
@@ -67,9 +69,36 @@ async function ends(program: ChildProcess): Promise<void> {
   await ended;
 }
 
+/** Turns off Firefox's background requests, and sends any that remain to a local proxy. Loopback bypasses the proxy. */
+function firefoxPreferences(proxyPort: number): string {
+  return Object.entries({
+    'marionette.port': 0,
+    'app.normandy.enabled': false,
+    'browser.region.update.enabled': false,
+    'datareporting.healthreport.uploadEnabled': false,
+    'dom.push.connection.enabled': false,
+    'extensions.update.enabled': false,
+    'media.gmp-manager.updateEnabled': false,
+    'network.captive-portal-service.enabled': false,
+    'network.connectivity-service.enabled': false,
+    'network.proxy.allow_bypass': false,
+    'network.proxy.failover_direct': false,
+    'network.dns.disablePrefetch': true,
+    'network.trr.mode': 5, // Turns off DNS over HTTPS.
+    'network.proxy.type': 1,
+    'network.proxy.http': '127.0.0.1',
+    'network.proxy.http_port': proxyPort,
+    'network.proxy.ssl': '127.0.0.1',
+    'network.proxy.ssl_port': proxyPort,
+  })
+    .map(([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`)
+    .join('');
+}
+
 async function launchFirefox(path: string): Promise<OtherBrowser> {
   const profile = mkdtempSync(join(tmpdir(), 'lab-firefox-'));
-  writeFileSync(join(profile, 'user.js'), 'user_pref("marionette.port", 0);\n');
+  const proxy = await startRefusingServer();
+  writeFileSync(join(profile, 'user.js'), firefoxPreferences(proxy.port));
   const program = spawn(path, ['--headless', '--marionette', '--no-remote', '--profile', profile], {
     stdio: 'ignore',
     env: IN_ENGLISH,
@@ -87,7 +116,8 @@ async function launchFirefox(path: string): Promise<OtherBrowser> {
     close: async () => {
       marionette.end();
       await ends(program);
-      rmSync(profile, { recursive: true, force: true });
+      await proxy.close();
+      rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
     },
   };
 }
@@ -146,7 +176,7 @@ async function launchWebKit(path: string, virtual: string | null): Promise<Other
   const { DISPLAY } = process.env;
   const screen =
     DISPLAY === undefined && virtual !== null
-      ? spawn(virtual, ['-displayfd', '1'], { stdio: ['ignore', 'pipe', 'ignore'] })
+      ? spawn(virtual, ['-displayfd', '1', '-nolisten', 'tcp'], { stdio: ['ignore', 'pipe', 'ignore'] })
       : null;
   const display =
     screen === null
@@ -155,7 +185,8 @@ async function launchWebKit(path: string, virtual: string | null): Promise<Other
   const port = await freePort();
   const program = spawn(path, [`--port=${port}`], {
     stdio: 'ignore',
-    env: { ...IN_ENGLISH, DISPLAY: String(display) },
+    // A virtual display has no accessibility bus and no GPU.
+    env: { ...IN_ENGLISH, DISPLAY: String(display), NO_AT_BRIDGE: '1', WEBKIT_DISABLE_COMPOSITING_MODE: '1' },
   });
   const ask = async (way: string, body: object | null, method = 'POST'): Promise<unknown> => {
     const answer = await fetch(`http://127.0.0.1:${port}/session${way}`, {
@@ -181,11 +212,17 @@ async function launchWebKit(path: string, virtual: string | null): Promise<Other
   };
 }
 
+async function startRefusingServer(): Promise<{ readonly port: number; close(): Promise<unknown> }> {
+  const server = createServer((_request, response) => response.writeHead(403).end());
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  return {
+    port: (server.address() as AddressInfo).port,
+    close: () => new Promise((resolve) => server.close(resolve).closeAllConnections()),
+  };
+}
+
 async function freePort(): Promise<number> {
-  const { createServer } = await import('node:net');
-  const server = createServer().listen(0, '127.0.0.1');
-  await new Promise((resolve) => server.once('listening', resolve));
-  const { port } = server.address() as { readonly port: number };
-  await new Promise((resolve) => server.close(resolve));
-  return port;
+  const server = await startRefusingServer();
+  await server.close();
+  return server.port;
 }
