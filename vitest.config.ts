@@ -8,14 +8,15 @@ import { manual } from './src/docs/site/plugin.ts';
 import { browserArguments, findBrowser } from './src/setup/browser.mjs';
 import { filesOutsideTier } from './src/setup/tiers.mjs';
 
-const executablePath = findBrowser();
-
 // Simulations allocate many short-lived objects, so the test threads get a larger young generation.
 setFlagsFromString('--max-semi-space-size=64');
 
 /** The test runner sets LAB_TIER. Without it, Vitest runs the tests of both tiers. */
 const tier = process.env['LAB_TIER'];
 const skippedFiles = tier === 'quick' || tier === 'slow' ? filesOutsideTier(tier) : [];
+
+/** A tier's unit tests run in Node, so a wrong CHROMIUM_PATH must not stop them. */
+const executablePath = tier === undefined ? findBrowser() : null;
 
 /** Property tests try the same cases in every run, so that a rare case cannot fail an unrelated commit. */
 const seedText = process.env['LAB_PROPERTY_SEED'] ?? '1';

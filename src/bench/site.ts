@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chromium, type Page } from 'playwright';
 import type { Lab } from '#app/lab.ts';
-import { browserArguments, findBrowser } from '#setup/browser.mjs';
+import { browserArguments, ensureBrowser } from '#setup/browser.mjs';
 
 declare global {
   interface Window {
@@ -17,17 +17,14 @@ export const SITE = `http://127.0.0.1:${PORT}/`;
 export type InPage = <T>(measure: (page: Page) => Promise<T>) => Promise<T>;
 
 export async function withSite<R>(measureAll: (inPage: InPage) => Promise<R>): Promise<R> {
+  const executablePath = ensureBrowser();
   const server = spawn(
     process.execPath,
     ['node_modules/vite/bin/vite.js', 'preview', '--host', '127.0.0.1', '--port', String(PORT), '--strictPort'],
     { stdio: ['ignore', 'pipe', 'inherit'] },
   );
   await once(server.stdout, 'data');
-  const executablePath = findBrowser();
-  const browser = await chromium.launch({
-    args: browserArguments,
-    ...(executablePath === null ? {} : { executablePath }),
-  });
+  const browser = await chromium.launch({ args: browserArguments, executablePath });
   try {
     // Only one page is open at a time, because a run in another page would compete for the processor.
     const inPage = async <T>(measure: (page: Page) => Promise<T>): Promise<T> => {

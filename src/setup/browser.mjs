@@ -47,14 +47,19 @@ export function findBrowser() {
   return [playwrightsOwn(), ...onPath, ...systemPaths].find((path) => path !== null && answers(path)) ?? null;
 }
 
-/** The executable to use, installing one when there is none; throws one clear error when that fails. */
-export function ensureBrowser() {
-  return findBrowser() ?? download() ?? installWithApt() ?? missing();
+export const NO_BROWSER =
+  'No Chromium was found or could be installed: install one, or set CHROMIUM_PATH to its executable';
+
+/** Returns the executable to use, installing one if there is none. Returns null if that fails. */
+export function findOrInstallBrowser() {
+  return findBrowser() ?? download() ?? installWithApt();
 }
 
-/** @returns {never} */
-function missing() {
-  throw new Error('No Chromium was found or could be installed: install one, or set CHROMIUM_PATH to its executable');
+/** Like `findOrInstallBrowser`, for commands that can do nothing without a browser. */
+export function ensureBrowser() {
+  const path = findOrInstallBrowser();
+  if (path === null) throw new Error(NO_BROWSER);
+  return path;
 }
 
 function playwrightsOwn() {

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { buildId } from './build-id.mjs';
-import { root } from './dependencies.mjs';
+import { ensureDependencies, root } from './dependencies.mjs';
 import { checkLoadSizes, readLoadReport } from './load-sizes.mjs';
 import { tool } from './tool.mjs';
 
@@ -49,6 +49,12 @@ export function isBuilt() {
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   if (process.argv.includes('--if-changed') && isBuilt()) console.log('already built');
   else {
+    try {
+      ensureDependencies();
+    } catch (error) {
+      console.error(error instanceof Error ? error.message : error);
+      process.exit(1);
+    }
     const { ok, stderr, note } = await build();
     process.stderr.write(stderr);
     if (note !== undefined) console.log(note);

@@ -3,7 +3,7 @@ import { setUp, staticChecks, unitTests } from './stages.mjs';
 import { Summary } from './summary.mjs';
 
 const summary = new Summary();
-if (await summary.stage('set-up', () => setUp({ browser: false }))) {
+if (await summary.stage('set-up', setUp)) {
   await staticChecks(summary);
   await summary.stage('quick unit tests', () => unitTests('quick'));
 }

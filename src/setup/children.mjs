@@ -2,6 +2,7 @@
 // everything that it started, and so does the end of the npm process that runs the script.
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
+import { createInterface } from 'node:readline';
 import { root } from './dependencies.mjs';
 import { endProcessTrees, findProcess } from './process-tree.mjs';
 
@@ -13,6 +14,7 @@ const NPM_POLL_MS = 200;
  * @typedef {object} Options
  * @property {NodeJS.ProcessEnv} [env] Added to the environment of this process.
  * @property {boolean} [capture] Collects the output instead of printing it.
+ * @property {(line: string) => void} [onLine] Receives each line of the captured stdout as it arrives.
  */
 /** @typedef {{ ok: boolean, stdout: string, stderr: string }} Result */
 
@@ -27,7 +29,7 @@ let stopping = false;
  * @param {Options} [options]
  * @returns {Promise<Result>}
  */
-export function runNode(args, { env = {}, capture = false } = {}) {
+export function runNode(args, { env = {}, capture = false, onLine } = {}) {
   watchForStop();
   return new Promise((resolve, reject) => {
     if (stopping) return;
@@ -35,7 +37,8 @@ export function runNode(args, { env = {}, capture = false } = {}) {
     const child = spawn(process.execPath, args, {
       cwd: root,
       stdio: ['ignore', output, output],
-      env: { ...process.env, ...env },
+      // Each tool chooses its own NODE_ENV. An inherited value would select the wrong build of React.
+      env: { ...process.env, NODE_ENV: undefined, ...env },
       // Keeps Ctrl-C from ending the child before `stop` has found the child's own children.
       detached: capture && process.platform !== 'win32',
     });
@@ -46,6 +49,7 @@ export function runNode(args, { env = {}, capture = false } = {}) {
     let [stdout, stderr] = ['', ''];
     child.stdout?.setEncoding('utf8').on('data', (text) => (stdout += text));
     child.stderr?.setEncoding('utf8').on('data', (text) => (stderr += text));
+    if (onLine && child.stdout) createInterface(child.stdout).on('line', onLine);
     child.on('exit', () => running.delete(pid));
     child.on('close', (code) => {
       if (!stopping) resolve({ ok: code === 0, stdout, stderr });

@@ -2,103 +2,13 @@
  * Runs the real scripts, through npm and .ci/run, in a temporary project whose tools are small fakes.
  * @module-tag slow
  */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { root } from './dependencies.mjs';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test, vi } from 'vitest';
+import { createProject, start } from '#testing/fake-project.ts';
 import { findProcess } from './process-tree.mjs';
 
 const WAIT = { timeout: 20_000, interval: 20 };
-
-const TOOLS = {
-  knip: 'knip',
-  oxlint: 'oxlint',
-  oxfmt: 'oxfmt',
-  playwright: '@playwright/test',
-  tsc: 'typescript',
-  vite: 'vite',
-  vitest: 'vitest',
-};
-
-/**
- * Logs its call and writes what the real tool would. The tool named by FAIL fails. The tool named by HANG never ends,
- * and starts a process in a group of its own that ignores signals, like a stuck browser.
- */
-const FAKE_TOOL = `
-const fs = require('node:fs');
-const [name, args] = [require('node:path').basename(__filename, '.cjs'), process.argv.slice(2).join(' ')];
-const fails = process.env.FAIL === name;
-fs.appendFileSync('calls', name + ' ' + args + '\\n');
-if (process.env.HANG === name) {
-  const stuck = "for (const s of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(s, () => {});" +
-    "require('fs').appendFileSync('pids', process.ppid + ' ' + process.pid + ' '); setTimeout(() => {}, 60000)";
-  require('node:child_process').spawn(process.execPath, ['-e', stuck], { detached: true, stdio: 'ignore' });
-} else if (name === 'vite') {
-  for (const folder of ['dist/assets', 'lib']) fs.mkdirSync(folder, { recursive: true });
-  fs.writeFileSync('dist/index.html', '');
-  const size = (screen) => ({ kilobytes: screen === process.env.LARGE ? Number(process.env.KB) : 100, translations: {} });
-  const report = Object.fromEntries(['intro', 'run', 'drawers'].map((screen) => [screen, size(screen)]));
-  fs.writeFileSync('dist/load-sizes.json', JSON.stringify(report));
-} else if (name === 'vitest') {
-  const assertionResults = ['passed', 'passed', 'skipped'].map((status) => ({ status, tags: args.includes('=slow') ? ['slow'] : [] }));
-  fs.writeFileSync(args.split('--outputFile.json=')[1], JSON.stringify({ testResults: [{ name: 'a', assertionResults }] }));
-} else if (name === 'playwright') {
-  const stats = { expected: 5, unexpected: 0, flaky: 0, skipped: 0 };
-  fs.writeFileSync(process.env.PLAYWRIGHT_JSON_OUTPUT_FILE, JSON.stringify({ stats }));
-}
-if (name !== 'vite' && name !== 'tsc') console.log('details from ' + name);
-process.exitCode = fails ? 1 : 0;
-`;
-
-function createProject(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'lab-runner-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const write = (path: string, text: string) => {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text, { mode: 0o755 });
-  };
-  for (const path of ['src/setup', 'package.json', '.ci'])
-    cpSync(join(root, path), join(folder, path), { recursive: true });
-  for (const path of ['package-lock.json', 'node_modules/.package-lock.json']) write(path, '{"packages":{}}');
-  write('src/protocols/index.ts', '');
-  // With Go and a Chinese font, .ci/run installs nothing.
-  write('bin/fc-list', '#!/bin/sh\necho Noto Sans CJK SC');
-  for (const path of ['vite.config.ts', 'index.html', 'public/icon', 'docs/README.md', 'bin/go']) write(path, '');
-  for (const [name, packageName] of Object.entries(TOOLS)) {
-    write(`node_modules/${packageName}/package.json`, JSON.stringify({ bin: `${name}.cjs` }));
-    write(`node_modules/${packageName}/${name}.cjs`, FAKE_TOOL);
-  }
-  return folder;
-}
-
-function start(command: string, env: NodeJS.ProcessEnv = {}) {
-  const folder = createProject();
-  const [program = '', ...args] = command.split(' ');
-  const child = spawn(program, args, {
-    cwd: folder,
-    detached: true,
-    stdio: ['ignore', 'pipe', 'ignore'],
-    env: {
-      PATH: [join(folder, 'bin'), process.env['PATH']].join(delimiter),
-      HOME: folder,
-      CHROMIUM_PATH: process.execPath,
-      npm_config_update_notifier: 'false',
-      ...env,
-    },
-  });
-  let output = '';
-  child.stdout.on('data', (text) => (output += text));
-  const ended = once(child, 'close').then(([code]) => ({
-    code,
-    output,
-    lastLine: output.trimEnd().split('\n').at(-1),
-  }));
-  const read = (name: string) => (existsSync(join(folder, name)) ? readFileSync(join(folder, name), 'utf8') : '');
-  return { pid: child.pid!, ended, read };
-}
 
 describe.skipIf(process.platform === 'win32')('the test runner (skipped on Windows, which has no signals)', () => {
   test('.ci/run runs both tiers, builds once and ends with the sum', async () => {
@@ -138,6 +48,41 @@ describe.skipIf(process.platform === 'win32')('the test runner (skipped on Windo
     const { code, output } = await start('npm run build', { LARGE: screen, KB: kilobytes }).ended;
     expect([code, output.includes('over the limit')]).toEqual([expectedCode, expectedCode === 1]);
     expect(output).toContain(text);
+  });
+
+  test('every test stage gets the shard, and the smoke tests get only their files', async () => {
+    const { ended, read } = start('.ci/run', { LAB_SHARD: '2/4', NODE_ENV: 'production' });
+    expect((await ended).code).toBe(0);
+    expect(read('calls').match(/ --shard=2\/4$/gm)).toHaveLength(5);
+    expect(read('calls')).toContain('playwright test e2e/quick.spec.ts --grep @smoke');
+  });
+
+  test('a failure is printed while its stage is still running', async () => {
+    const { pid, ended, printed, read } = start('npm run test:slow', { HANG: 'vitest' });
+    await vi.waitFor(() => expect(printed()).toContain('FAIL  a test\n      its error'), WAIT);
+    await vi.waitFor(() => expect(read('pids')).not.toBe(''), WAIT);
+    process.kill(-pid, 'SIGTERM');
+    expect((await ended).output).not.toContain('slow unit tests');
+  });
+
+  test.each([
+    ['npm test', 0, 'NOT RUN: smoke tests\n2 passed, 0 failed, 2 skipped'],
+    ['.ci/run', 1, 'FAILED: browser unit tests; end-to-end tests\n2 passed, 2 failed, 1 skipped'],
+  ])('without a browser, %s runs the other stages and exits with %i', async (command, expectedCode, text) => {
+    const folder = createProject();
+    writeFileSync(
+      join(folder, 'src/setup/browser.mjs'),
+      "export const NO_BROWSER = 'No Chromium', findOrInstallBrowser = () => null;",
+    );
+    const { code, output } = await start(command, {}, folder).ended;
+    expect(code).toBe(expectedCode);
+    expect(output).toMatch(/smoke tests .* No Chromium/);
+    expect(output).toContain(text);
+  });
+
+  test('a wrong CHROMIUM_PATH fails only the smoke tests', async () => {
+    const { output } = await start('npm test', { CHROMIUM_PATH: '/no/such' }).ended;
+    expect(output).toContain('which does not exist\n\nFAILED: smoke tests\n2 passed, 1 failed');
   });
 
   // A terminal sends Ctrl-C to the whole process group; `kill` sends its signal to one process.

@@ -1,9 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { difference, root } from './dependencies.mjs';
+import { findNodeProblem, satisfies } from './node-version.mjs';
 
 const elsewhere = process.platform === 'win32' ? 'linux' : 'win32';
 
@@ -22,6 +23,28 @@ test.each([
   ['another platform is there', { a: { os: [elsewhere] } }, { a: { os: [elsewhere] } }, 'a is for another platform'],
 ])('dependencies: %s', (_case, wanted, installed, why) => {
   expect(difference(wanted, installed)).toBe(why);
+});
+
+test.each([
+  [{ os: ['linux'], cpu: ['x64'] }, 'a is missing'],
+  [{ os: ['linux'], cpu: ['x64'], libc: ['glibc'] }, 'a is missing'],
+  [{ os: ['linux'], cpu: ['x64'], libc: ['musl'] }, null],
+  [{ os: ['linux'], cpu: ['arm64'] }, null],
+  [{ cpu: ['wasm32'] }, null],
+  [{}, null],
+])('an optional package is required only if it is native to the platform: %j', (fields, why) => {
+  expect(difference({ a: { optional: true, ...fields } }, {}, { os: 'linux', cpu: 'x64', libc: 'glibc' })).toBe(why);
+});
+
+test.each(['12.22.9', '18.20.8', '20.18.3', '21.7.3', '22.11.0'])('Node %s is refused', (version) => {
+  expect(findNodeProblem(version)).toContain(`but this is Node ${version}`);
+});
+
+test.each(['20.19.0', '22.12.0', '24.0.0', '26.0.0'])('the lab and its dependencies accept Node %s', (version) => {
+  expect(findNodeProblem(version)).toBeNull();
+  const { packages } = JSON.parse(readFileSync(join(root, 'node_modules/.package-lock.json'), 'utf8'));
+  const refusing = Object.keys(packages).filter((path) => !satisfies(version, packages[path].engines?.node ?? '>=0'));
+  expect(refusing).toEqual([]);
 });
 
 /** Runs findBrowser with these fake executables first on the path. Each exits with the given code. */

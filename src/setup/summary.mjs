@@ -6,6 +6,7 @@
  * @property {boolean} ok
  * @property {string} stdout Printed only if the stage fails.
  * @property {string} stderr Always printed, so that warnings are not hidden.
+ * @property {boolean} [skipped] The stage could not run, and counts as one skipped test. The note gives the reason.
  * @property {Counts} [counts] Present if the stage runs tests.
  * @property {string} [note] Appended to the stage's line.
  */
@@ -18,6 +19,8 @@ export class Summary {
   #totals = { passed: 0, failed: 0, skipped: 0 };
   /** @type {string[]} */
   #failedStages = [];
+  /** @type {string[]} */
+  #skippedStages = [];
 
   /**
    * Runs a stage and resolves to whether it passed. A stage that fails without a failed test counts as one failure.
@@ -33,14 +36,19 @@ export class Summary {
     } catch (error) {
       outcome = { ok: false, stdout: '', stderr: String(error) };
     }
-    const { stdout, stderr, counts, note } = outcome;
+    const { stdout, stderr, counts, note, skipped } = outcome;
     const ok = outcome.ok && (counts === undefined || (counts.failed === 0 && counts.passed > 0));
     const seconds = `${Math.round((performance.now() - startMs) / 1000)} s`;
-    const columns = [ok ? 'ok  ' : 'FAIL', name.padEnd(20), seconds.padStart(5), counts && formatCounts(counts), note];
+    const status = skipped ? 'skip' : ok ? 'ok  ' : 'FAIL';
+    const columns = [status, name.padEnd(20), seconds.padStart(5), counts && formatCounts(counts), note];
     console.log(columns.filter(Boolean).join('  '));
     for (const text of ok ? [stderr] : [stdout, stderr]) if (text.trim() !== '') console.log(text.trimEnd());
     this.#totals.passed += counts?.passed ?? 0;
     this.#totals.skipped += counts?.skipped ?? 0;
+    if (skipped) {
+      this.#totals.skipped += 1;
+      this.#skippedStages.push(name);
+    }
     if (!ok) {
       this.#totals.failed += Math.max(1, counts?.failed ?? 0);
       this.#failedStages.push(name);
@@ -50,6 +58,7 @@ export class Summary {
 
   /** Prints the totals and sets the exit code. */
   finish() {
+    if (this.#skippedStages.length > 0) console.log(`\nNOT RUN: ${this.#skippedStages.join('; ')}`);
     if (this.#failedStages.length > 0) console.log(`\nFAILED: ${this.#failedStages.join('; ')}`);
     console.log(formatCounts(this.#totals));
     process.exitCode = this.#failedStages.length === 0 ? 0 : 1;

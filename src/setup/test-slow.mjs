@@ -3,7 +3,7 @@ import { browserUnitTests, buildIfStale, endToEndTests, setUp, unitTests } from 
 import { Summary } from './summary.mjs';
 
 const summary = new Summary();
-if (await summary.stage('set-up', () => setUp({ browser: true }))) {
+if (await summary.stage('set-up', setUp)) {
   const built = await summary.stage('build', buildIfStale);
   await summary.stage('slow unit tests', () => unitTests('slow'));
   await summary.stage('browser unit tests', browserUnitTests);

@@ -5,7 +5,7 @@ import { endToEndTests, setUp, staticChecks, unitTests } from './stages.mjs';
 import { Summary } from './summary.mjs';
 
 const summary = new Summary();
-if (await summary.stage('set-up', () => setUp({ browser: true }))) {
+if (await summary.stage('set-up', setUp)) {
   const [built] = await Promise.all([summary.stage('build', build), staticChecks(summary)]);
   await summary.stage('quick unit tests', () => unitTests('quick'));
   if (built) await summary.stage('smoke tests', () => endToEndTests('quick'));

@@ -28,6 +28,22 @@ export function filesOutsideTier(tier) {
     .filter((path) => !mayHaveTestsOf(tier, readFileSync(join(root, path), 'utf8')));
 }
 
+/** The files with smoke tests. Playwright compiles every file that it is given, and some others import all protocols. */
+export function smokeFiles() {
+  return readdirSync(join(root, 'e2e'), { recursive: true, encoding: 'utf8' })
+    .map((name) => `e2e/${name.replaceAll('\\', '/')}`)
+    .filter((path) => path.endsWith('.spec.ts') && readFileSync(join(root, path), 'utf8').includes('@smoke'));
+}
+
+/** The arguments that make Vitest or Playwright run part of a tier. @param {string | undefined} shard such as `2/4` */
+export function shardArguments(shard) {
+  if (!shard) return [];
+  const [, index = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(shard)?.map(Number) ?? [];
+  if (index < 1 || index > count)
+    throw new Error(`LAB_SHARD must name a part and the number of parts, such as 2/4, but it is '${shard}'`);
+  return [`--shard=${shard}`];
+}
+
 /**
  * Vitest reports the tests of the other tier as skipped, so they are left out of the counts.
  * @param {Report} report

@@ -1,7 +1,14 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from './dependencies.mjs';
-import { budgetNotice, countTests, filesOutsideTier, findUnreachableTests, type TestResult } from './tiers.mjs';
+import {
+  budgetNotice,
+  countTests,
+  filesOutsideTier,
+  findUnreachableTests,
+  shardArguments,
+  type TestResult,
+} from './tiers.mjs';
 
 const QUICK_FILE = 'src/base/names.test.ts';
 const SLOW_FILE = 'src/setup/runner.test.ts';
@@ -34,6 +41,10 @@ test('every test file is imported by at least one tier', () => {
 test('a slow test in a file that the slow tier does not import is reported', () => {
   expect(findUnreachableTests(report(QUICK_FILE, { tags: ['slow'] }))).toEqual([expect.stringContaining('names.test')]);
   expect(findUnreachableTests(report(SLOW_FILE, { tags: ['slow'] }))).toEqual([]);
+});
+
+test.each(['2', '0/4', '5/4', 'a/b', '1/4/2'])('the shard %s is refused', (shard) => {
+  expect(() => shardArguments(shard)).toThrow('such as 2/4');
 });
 
 test('the notice names tests and files that are over budget', () => {
