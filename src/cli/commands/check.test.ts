@@ -224,51 +224,47 @@ test('a history without requests has nothing to check', async () => {
   expect([code, out]).toEqual([0, expect.stringMatching(/^none\.edn: nothing to check: /)]);
 });
 
-test(
-  'a saved run is checked against its plugin’s guarantee, and its exports get the same verdict',
-  { tags: 'slow' },
-  async () => {
-    const plan =
-      '400ms request c1 put x 1\n600ms request c2 get x\n700ms crash leader\n1s request c1 append x 2\n3s request c2 get x\n';
-    const files: { [path: string]: string } = { 'p.txt': plan };
-    const ran = await call('run raft --servers 3 --clients 2 --until 5s --plan p.txt --save run.json --json', files);
-    const { link } = JSON.parse(ran.out) as { readonly link: string };
-    const whole = {
-      verdict: true,
-      firstBad: null,
-      operations: 4,
-      nothingToJudge: false,
-      milliseconds: expect.any(Number),
-      format: 'run',
-      model: 'spec',
-      modelReason: 'it is the specification of the run’s protocol',
-      assumptions: [],
-      unchecked: 0,
-      uncheckedReasons: [],
-      suggestions: [],
-      consistency: 'linearizable',
-    };
-    for (const word of [link, 'run.json', '-']) {
-      const { code, out } = await call(`check ${word} --json`, { ...files, '-': files['run.json']! });
-      expect([code, JSON.parse(out)]).toEqual([0, whole]);
-    }
-    for (const format of ['edn', 'json']) {
-      const history = (await call(`trace ${link} --format ${format}`)).out;
-      const { out } = await call('check exported --json', { exported: history });
-      expect(JSON.parse(out)).toMatchObject({ verdict: true, operations: 4, format, model: 'key-value' });
-      const wrong = await call('check exported --json', { exported: history.replaceAll('"12"', '"3"') });
-      expect([wrong.code, JSON.parse(wrong.out)]).toMatchObject([
-        1,
-        { verdict: false, firstBad: { op: expect.stringMatching(/^p1 get "x" "3" ok$/) } },
-      ]);
-    }
-    expect(JSON.parse((await call(`check ${link} --model key-value --json`)).out)).toMatchObject({
-      verdict: true,
-      model: 'key-value',
-      format: 'run',
-    });
-  },
-);
+test('a saved run and its exports get the same verdict on its plugin’s guarantee', { tags: 'slow' }, async () => {
+  const plan =
+    '400ms request c1 put x 1\n600ms request c2 get x\n700ms crash leader\n1s request c1 append x 2\n3s request c2 get x\n';
+  const files: { [path: string]: string } = { 'p.txt': plan };
+  const ran = await call('run raft --servers 3 --clients 2 --until 5s --plan p.txt --save run.json --json', files);
+  const { link } = JSON.parse(ran.out) as { readonly link: string };
+  const whole = {
+    verdict: true,
+    firstBad: null,
+    operations: 4,
+    nothingToJudge: false,
+    milliseconds: expect.any(Number),
+    format: 'run',
+    model: 'spec',
+    modelReason: 'it is the specification of the run’s protocol',
+    assumptions: [],
+    unchecked: 0,
+    uncheckedReasons: [],
+    suggestions: [],
+    consistency: 'linearizable',
+  };
+  for (const word of [link, 'run.json', '-']) {
+    const { code, out } = await call(`check ${word} --json`, { ...files, '-': files['run.json']! });
+    expect([code, JSON.parse(out)]).toEqual([0, whole]);
+  }
+  for (const format of ['edn', 'json']) {
+    const history = (await call(`trace ${link} --format ${format}`)).out;
+    const { out } = await call('check exported --json', { exported: history });
+    expect(JSON.parse(out)).toMatchObject({ verdict: true, operations: 4, format, model: 'key-value' });
+    const wrong = await call('check exported --json', { exported: history.replaceAll('"12"', '"3"') });
+    expect([wrong.code, JSON.parse(wrong.out)]).toMatchObject([
+      1,
+      { verdict: false, firstBad: { op: expect.stringMatching(/^p1 get "x" "3" ok$/) } },
+    ]);
+  }
+  expect(JSON.parse((await call(`check ${link} --model key-value --json`)).out)).toMatchObject({
+    verdict: true,
+    model: 'key-value',
+    format: 'run',
+  });
+});
 
 test('a stale read in a run is reported at the same event as in the exported history', async () => {
   const { out } = await call('run --scenario stale-read raft --json');
