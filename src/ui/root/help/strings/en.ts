@@ -23,8 +23,8 @@ const en = {
   presenting: 'In presentation mode',
   presenterKeys: {
     next: 'Go to the next step of a guide or lesson; without one, show the results',
-    remote: 'Go to the next step; without a guide, to the next key event',
-    remoteBack: 'Go to the previous step; without a guide, to the previous key event',
+    remote: 'Go to the next step; without a guide, to the next round',
+    remoteBack: 'Go to the previous step; without a guide, to the previous round',
     results: 'Show or hide the results',
   },
 };

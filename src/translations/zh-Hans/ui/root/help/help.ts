@@ -23,8 +23,8 @@ export const table = translate<typeof helpStrings>('help', {
   presenting: '演示模式下',
   presenterKeys: {
     next: '进入讲解或课程的下一步；两者都没有时显示结果',
-    remote: '进入下一步；没有讲解时跳到下一个关键事件',
-    remoteBack: '回到上一步；没有讲解时跳到上一个关键事件',
+    remote: '进入下一步；没有讲解时跳到下一轮',
+    remoteBack: '回到上一步；没有讲解时跳到上一轮',
     results: '显示或隐藏结果',
   },
 });
