@@ -1,12 +1,11 @@
 /**
- * * Coordinates an operation (Dynamo §4.5, §4.6, §5). The coordinator contacts N servers and responds to the client
+ * Coordinates an operation (Dynamo §4.5, §4.6, §5). The coordinator contacts N servers and responds to the client
  * once W have stored a write or R have replied to a read. Fallback servers replace those that did not reply, and stale
  * copies are repaired. A put that does not reach W copies gets no response, because its outcome is unknown.
  */
 import { getOwn } from '#base/own.ts';
 import { withKey, withoutKey } from '#base/table.ts';
 import type { NodeId, OpId, Plain } from '#model/protocol.ts';
-import { isWrite } from './commands.ts';
 import { join, type Context } from '#protocols/shared/conflicts/node/dvv.ts';
 import { answerOf, idsOf, sameItem, type Item } from '#protocols/shared/conflicts/node/items.ts';
 import { mergedItem } from './items.ts';
@@ -15,37 +14,27 @@ import { allReplicasOf, positionOf } from './routes.ts';
 import { ruleOn } from './rules.ts';
 import type { ServerTurn } from './server-turn.ts';
 import { numberSetting, quorumOf, booleanSetting } from './settings.ts';
-import type { MessageOf, Request, RingRequest } from './state.ts';
+import type { IncomingWrite, MessageOf, Request, RingRequest } from './state.ts';
 import { mergeIntoStore, mergeIntoHints, knownItem, suspect } from './store.ts';
-import { makeVersion } from './versions.ts';
+import { makeVersion, reuseVersion } from './versions.ts';
 
 /** The server to contact, and the server that it substitutes for, if any. */
 type Target = readonly [node: NodeId, home: NodeId | null];
 
-/** The most times that a request is forwarded. Servers may disagree about the ring. */
-const HOPS = 2;
 /** The number of timeouts after which a coordinator abandons an operation. */
 const ROUNDS = 4;
 
-export function onPut(turn: ServerTurn, request: RingRequest, hops: number): void {
-  const { client, seq, command } = request;
-  if (!isWrite(command)) return;
-  if ((turn.disk.heard[client] ?? 0) >= seq) return turn.note('request-again', { client, seq });
-  const targets = targetsOf(turn, command.key, 'put');
-  const mine = targets.find(([node]) => node === turn.self);
-  if (mine === undefined) return forward(turn, request, command.key, hops, targets);
-  const made = makeVersion(turn, request, command, mine[1]);
-  const own = { asked: withKey({}, turn.self, mine[1]), heard: withKey({}, turn.self, null) };
-  begin(turn, { ...newRequest('put', request, command.key), ...made, ...own }, targets);
-}
-
-/** Only a replica of the key may number its versions (Dynamo §5: "coordinated by one of the top N nodes"). */
-function forward(turn: ServerTurn, request: RingRequest, key: string, hops: number, targets: readonly Target[]): void {
-  const op = `${request.client}.${request.seq}`;
-  const to = (targets.find(([node]) => !turn.state.suspects.includes(node)) ?? targets[0])?.[0];
-  if (to === undefined || hops >= HOPS) return turn.note('nobody-to-ask', { op, key });
-  turn.note('forwards', { op, key, to, owners: targets.map(([node]) => node) });
-  turn.send(to, { type: 'Forward', request, hops: hops + 1 });
+/** This server must be one of the targets. `via` is the server that forwarded the write, if it awaits a response. */
+export function coordinateWrite(
+  turn: ServerTurn,
+  write: IncomingWrite,
+  targets: readonly Target[],
+  via: NodeId | null,
+): void {
+  const [self, home] = targets.find(([node]) => node === turn.self)!;
+  const made = reuseVersion(turn, write, home) ?? makeVersion(turn, write, home);
+  const own = { asked: withKey({}, self, home), heard: withKey({}, self, null), ...(via !== null && { via }) };
+  begin(turn, { ...newRequest('put', write.request, write.command.key), ...made, ...own }, targets);
 }
 
 /** Any server can coordinate a read, because a read creates no version. */
@@ -56,7 +45,7 @@ export function onGet(turn: ServerTurn, request: RingRequest, key: string): void
 }
 
 /** The replicas of a key. A write also goes to its future replicas. */
-function ownersOf(turn: ServerTurn, key: string, kind: Request['kind']): readonly NodeId[] {
+export function ownersOf(turn: ServerTurn, key: string, kind: Request['kind']): readonly NodeId[] {
   const replicas = turn.replicas(key);
   return kind === 'put' && ruleOn(turn.env, 'write-to-joining') ? allReplicasOf(replicas) : replicas.natural;
 }
@@ -65,12 +54,17 @@ function ownersOf(turn: ServerTurn, key: string, kind: Request['kind']): readonl
  * Dynamo §4.6: a sloppy quorum uses the first N healthy servers clockwise. A strict quorum uses the preference list,
  * even if some of it seems to be down.
  */
-function targetsOf(turn: ServerTurn, key: string, kind: Request['kind']): readonly Target[] {
+export function targetsOf(
+  turn: ServerTurn,
+  key: string,
+  kind: Request['kind'],
+  down: readonly NodeId[] = turn.state.suspects,
+): readonly Target[] {
   const owners = ownersOf(turn, key, kind);
   if (!booleanSetting(turn.env, 'sloppy')) return owners.map((node) => [node, null]);
-  const spare = fallbackServers(turn, key, owners);
+  const spare = fallbackServers(turn, key, [...owners, ...down]);
   return owners.flatMap((home): readonly Target[] => {
-    if (home === turn.self || !turn.state.suspects.includes(home)) return [[home, null]];
+    if (home === turn.self || !down.includes(home)) return [[home, null]];
     const node = spare.next().value;
     return node === undefined ? [] : [[node, home]];
   });
@@ -163,7 +157,9 @@ function settle(turn: ServerTurn, op: OpId): void {
   const item = kind === 'put' ? request.item : heard.reduce(together, null);
   const needs = quorumOf(env, kind);
   const { natural, future } = turn.replicas(key);
-  const has = (list: readonly NodeId[]) => list.filter((node) => counted.includes(node)).length >= needs;
+  // After several timeouts, two servers may stand in for the same replica. With failover, both copies count.
+  const copies = booleanSetting(env, 'failover') ? counted : [...new Set(counted)];
+  const has = (list: readonly NodeId[]) => copies.filter((node) => list.includes(node)).length >= needs;
   const enough =
     kind === 'get' ? counted.length >= needs : has(natural) && (!ruleOn(env, 'write-to-joining') || has(future));
   const early = heard.length > 0 && !ruleOn(env, kind === 'put' ? 'write-quorum' : 'read-quorum');
@@ -194,6 +190,12 @@ function acknowledge(turn: ServerTurn, request: Request, enough: boolean): void 
   turn.note(enough ? 'write-done' : 'write-done-early', { op, key, nodes: Object.keys(heard), needs });
   turn.claim('acknowledges', { op, key, id: version! });
   reply(turn, request, { result: null });
+  reportProgress(turn, request, true);
+}
+
+/** Keeps the server that forwarded a write from trying another coordinator. */
+function reportProgress(turn: ServerTurn, { op, via }: Request, done: boolean): void {
+  if (via !== undefined) turn.send(via, { type: 'ForwardOk', op, done });
 }
 
 function answerRead(turn: ServerTurn, request: Request, nodes: readonly NodeId[], enough: boolean): void {
@@ -286,6 +288,7 @@ function writeAgain(turn: ServerTurn, request: Request, silent: readonly NodeId[
   if (!answered) for (const node of silent) sendTo(turn, request, node, asked[node] ?? null);
   const { heard } = next;
   const waits = !answered || Object.keys(next.asked).some((node) => !(node in heard) && !silent.includes(node));
+  if (!answered) reportProgress(turn, request, rounds >= ROUNDS);
   if (rounds < ROUNDS && waits) return wait(turn, next);
   if (!answered) turn.note('gives-up', { op, nodes: Object.keys(heard), needs: quorumOf(turn.env, 'put') });
   close(turn, op);

@@ -1,6 +1,6 @@
 /** Writes and merges items according to the scenario's conflict policy and the ring's rules. */
 import { canonical } from '#base/fingerprint.ts';
-import type { Env } from '#model/protocol.ts';
+import type { Env, OpId } from '#model/protocol.ts';
 import { murmur3x32 } from '#placement/hashes/murmur3.ts';
 import { join, lww, newList, sync, update, type Context } from '#protocols/shared/conflicts/node/dvv.ts';
 import { isAtMost, sameCell, type Cell, type Item } from '#protocols/shared/conflicts/node/items.ts';
@@ -29,6 +29,12 @@ function flat({ entries, anonymous }: Item, actor: string): Item {
     entries: entries.map(([other, counter, cells]) => [other, counter, other === actor ? cells.slice(0, 1) : cells]),
     anonymous,
   };
+}
+
+/** The operation that wrote a version: c1.3 for `c1.3@n2`. A write that was retried may have several versions. */
+export function operationOf(version: string): OpId {
+  const end = version.indexOf('@');
+  return end < 0 ? version : version.slice(0, end);
 }
 
 /** A 32-bit hash of an item. */

@@ -23,9 +23,12 @@ const at = noteSources();
 export const RING_NOTES = {
   // Coordinating
   forwards: at<About & { to: NodeId; owners: Nodes }>('Dynamo §5'),
+  'forward-answered': at<Op & { from: NodeId; done: boolean }>('Riak, retry_put_coordinator_failure'),
+  'forward-times-out': notable(at<Op & { nodes: Nodes }>('Dynamo §4.5, §4.8.3')),
+  'reuses-version': at<About>('Dynamo §4.4'),
   'nobody-to-ask': at<About>('Dynamo §5'),
   'writes-version': at<Written & { seen: Texts; beside: Texts; actor: string }>('Almeida et al. 2014', 'dots'),
-  'stamps-version': at<Written & { at: number }>('Cassandra, cell timestamps', 'greatest-timestamp'),
+  'stamps-version': at<Written & { at: number; by?: NodeId }>('Cassandra, cell timestamps', 'greatest-timestamp'),
   'stamp-too-small': notable(
     at<Written & { at: number; kept: string | null; keptAt: number }>(
       'Cassandra, cell timestamps',

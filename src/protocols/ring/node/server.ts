@@ -4,13 +4,14 @@ import type { Env, Input, Millis, NodeId, Step } from '#model/protocol.ts';
 import { handle, type Handlers } from '#protocols/shared/kit/node/handlers.ts';
 import { onCompare, onExchange, onSyncTimer } from './anti-entropy.ts';
 import { isAdmin, isRingCommand, type AdminCommand } from './commands.ts';
-import { onAnswer, onGet, onPut, onRequestTimeout } from './coordinator.ts';
+import { onAnswer, onGet, onRequestTimeout } from './coordinator.ts';
+import { onForwardOk, onForwardTimeout, onPong, onPut } from './forwarding.ts';
 import { digestOf } from './items.ts';
 import { foundingRing, type Membership } from './membership.ts';
 import * as moving from './join-leave.ts';
 import { ServerTurn } from './server-turn.ts';
 import { numberSetting, positionsIn, racksIn } from './settings.ts';
-import type { Message, MessageOf, RingRequest, ServerDurable, ServerState, TimerKind } from './state.ts';
+import type { Message, MessageOf, RingRequest, Route, ServerDurable, ServerState, TimerKind } from './state.ts';
 import { mergeIntoStore, mergeIntoHints, deliverHints, markReachable, knownItem, onHintDelivered } from './store.ts';
 
 type Result = Step<ServerState, Message, ServerDurable>;
@@ -49,10 +50,11 @@ export function stepServer(state: ServerState, input: Input<Message>): Result {
 
 const HANDLERS: Handlers<ServerTurn, Message, TimerKind> = {
   client(turn, _from, call) {
-    if (call.type === 'ClientRequest') onRequest(turn, call, 0); // There are no sessions.
+    if (call.type === 'ClientRequest') onRequest(turn, call, { hops: 0 }, null); // There are no sessions.
   },
   messages: {
-    Forward: (turn, _from, { request, hops }) => onRequest(turn, request, hops),
+    Forward: (turn, from, message) => onRequest(turn, message.request, message, from),
+    ForwardOk: onForwardOk,
     Put: onCopy,
     PutOk: onAnswer,
     Get(turn, from, { op, key, version }) {
@@ -73,10 +75,10 @@ const HANDLERS: Handlers<ServerTurn, Message, TimerKind> = {
     Exchange: onExchange,
     Gossip: (turn, from, { ring }) => moving.onGossip(turn, from, ring),
     Ping: (turn, from) => turn.send(from, { type: 'Pong' }),
-    Pong: () => {},
+    Pong: onPong,
   },
   timers: {
-    request: onRequestTimeout,
+    request: (turn, op) => (turn.state.forwarded?.[op] === undefined ? onRequestTimeout : onForwardTimeout)(turn, op),
     gossip: onGossipTimer,
     sync: onSyncTimer,
     probe: onProbeTimer,
@@ -123,14 +125,14 @@ function onCopy(turn: ServerTurn, from: NodeId, { op, key, item, home, version }
   turn.send(from, { type: 'PutOk', op, ...newerRing(turn, version) });
 }
 
-function onRequest(turn: ServerTurn, request: RingRequest, hops: number): void {
+function onRequest(turn: ServerTurn, request: RingRequest, route: Route, via: NodeId | null): void {
   const { command, client, seq } = request;
   if (!isRingCommand(command)) return;
   if (isAdmin(command)) return onAdmin(turn, client, seq, command);
   if (turn.routes.natural.owners.length === 0)
     return turn.send(client, { type: 'ClientReply', seq, status: 'refused', why: 'nobody-on-the-ring' });
   if (command.op === 'get') onGet(turn, request, command.key);
-  else onPut(turn, request, hops);
+  else onPut(turn, request, route, via);
 }
 
 /** Join and leave must be sent to the server concerned. Any running server can handle a removal. */

@@ -1,5 +1,5 @@
 /** The store's settings: replication factor, quorum sizes and repair mechanisms. */
-import type { Env, NodeId, Setting } from '#model/protocol.ts';
+import type { Env, Millis, NodeId, Setting } from '#model/protocol.ts';
 import { LIMITS } from '#model/world.ts';
 import { CONFLICTS, type Conflicts } from '#protocols/shared/conflicts/node/items.ts';
 import { settingErrors } from '#protocols/shared/kit/node/setting-error.ts';
@@ -30,6 +30,7 @@ export const RING_SETTINGS = [
   { key: 'members', kind: 'text', value: '' },
   { key: 'racks', kind: 'text', value: '' },
   { key: 'smartClients', kind: 'switch', value: false },
+  { key: 'failover', kind: 'switch', value: true, later: { since: 6, before: false } },
   { key: 'readRepair', kind: 'switch', value: true },
   { key: 'syncEvery', kind: 'number', value: 400, min: 0, max: 600_000, unit: 'ms' },
   { key: 'gossipEvery', kind: 'number', value: 300, min: 10, max: 600_000, unit: 'ms' },
@@ -50,6 +51,11 @@ export function conflicts({ config }: Pick<Env, 'config'>): Conflicts {
 /** The quorum size for a write or a read. */
 export function quorumOf(env: Pick<Env, 'config'>, kind: 'put' | 'get'): number {
   return numberSetting(env, kind === 'put' ? 'writeQuorum' : 'readQuorum');
+}
+
+/** How long a server waits after forwarding a write. A coordinator reports back at its own timeout at the latest. */
+export function forwardTimeout(env: Pick<Env, 'config'>): Millis {
+  return 2 * numberSetting(env, 'replyTimeout');
 }
 
 /** Whether every read quorum intersects every write quorum (Gifford 1979). */

@@ -3,11 +3,12 @@
  * terms from Riak and Cassandra where the paper has none.
  */
 import type { Table } from '#base/table.ts';
-import type { Env, NodeId, OpId } from '#model/protocol.ts';
+import type { Env, Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { ClientDurable, ClientState } from '#protocols/shared/client/node/client.ts';
 import type { ClientCall, ClientMessage } from '#protocols/shared/client/node/wire.ts';
 import type { Context } from '#protocols/shared/conflicts/node/dvv.ts';
 import type { Item } from '#protocols/shared/conflicts/node/items.ts';
+import type { WriteCommand } from './commands.ts';
 import type { Membership } from './membership.ts';
 
 /** A stored item. `actor` is the name under which this server numbers versions of it, or null if it never has. */
@@ -45,6 +46,31 @@ export interface Request {
   readonly answered: boolean;
   /** Number of timeouts so far. */
   readonly rounds: number;
+  /** The server that forwarded the write and awaits a response. */
+  readonly via?: NodeId;
+}
+
+/** What travels with a forwarded write. Without failover, that is only `hops`. */
+export type Route = {
+  readonly hops: number;
+  /** The servers that the sender suspects. */
+  readonly down?: readonly NodeId[];
+  /** The write's timestamp. It is taken once, so that a delayed attempt cannot overwrite a later write. */
+  readonly stamp?: { readonly by: NodeId; readonly at: Millis };
+};
+
+/** A write that needs a coordinator. */
+export interface IncomingWrite extends Required<Route> {
+  readonly op: OpId;
+  readonly request: RingRequest;
+  readonly command: WriteCommand;
+}
+
+export interface ForwardedWrite extends IncomingWrite {
+  /** The servers to which it was forwarded, in order. */
+  readonly tried: readonly NodeId[];
+  /** The servers that were pinged with the latest attempt and have not responded. */
+  readonly pinged: readonly NodeId[];
 }
 
 /** A key that is being handed over, and the servers that have acknowledged it. */
@@ -56,6 +82,8 @@ export interface ServerState {
   /** The durable state. Every change is written, so memory holds the same data. */
   readonly disk: ServerDurable;
   readonly requests: Table<Request>;
+  /** Forwarded writes whose coordinator has not finished. Absent until there is one. */
+  readonly forwarded?: Table<ForwardedWrite>;
   /** Servers that failed to reply and have sent nothing since. Failure detection is purely local (Dynamo §4.8.3). */
   readonly suspects: readonly NodeId[];
   /** Round-robin positions for choosing the next gossip peer and the next anti-entropy peer. */
@@ -96,7 +124,9 @@ export type HandOverReason = 'hint' | 'stray' | 'leaving';
  */
 type Messages = {
   /** Passes a write to a server that can coordinate it. */
-  Forward: { request: RingRequest; hops: number };
+  Forward: { request: RingRequest } & Route;
+  /** If `done` is false, the coordinator is still collecting copies. Otherwise the write must not be retried. */
+  ForwardOk: { op: OpId; done: boolean };
   /** If `home` is set, the copy is a hint for that server. A null `item` deletes the key. */
   Put: { op: OpId; key: string; item: Item | null; home: NodeId | null; version: number };
   PutOk: { op: OpId; ring?: Membership };
@@ -128,5 +158,5 @@ export type Message = RingMessage | ClientMessage | RingRequest | RingReply;
 
 export const TIMERS = ['request', 'gossip', 'sync', 'probe', 'stream'] as const;
 export type TimerKind = (typeof TIMERS)[number];
-/** `request:c1.3` is the coordinator's timeout for that operation. */
+/** `request:c1.3` is the timeout of the server that coordinates or has forwarded that operation. */
 export type TimerName = Exclude<TimerKind, 'request'> | `request:${OpId}`;

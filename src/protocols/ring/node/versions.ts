@@ -1,18 +1,33 @@
 /**
- * Creates the version for a write, either numbered in a dotted version vector or stamped with the coordinator's clock.
+ * Creates the version for a write, either numbered in a dotted version vector or stamped with the time of its arrival.
  */
 import { getOwn } from '#base/own.ts';
 import { withKey, withoutKey } from '#base/table.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { WriteCommand } from './commands.ts';
 import { cellsOf, idsOf, type Cell } from '#protocols/shared/conflicts/node/items.ts';
-import { writtenItem } from './items.ts';
+import { operationOf, writtenItem } from './items.ts';
 import type { NoteParams } from './notes.ts';
 import { ruleOn } from './rules.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { conflicts } from './settings.ts';
-import type { Request, RingRequest, Slot } from './state.ts';
+import { booleanSetting, conflicts } from './settings.ts';
+import type { IncomingWrite, Request, Slot } from './state.ts';
 import { setHint } from './store.ts';
+
+/** Continues with the version that an earlier coordinator of the same write has stored here, if there is one. */
+export function reuseVersion(
+  turn: ServerTurn,
+  { op, request, command: { key } }: IncomingWrite,
+  home: NodeId | null,
+): Pick<Request, 'item' | 'version'> | null {
+  const { env, disk } = turn;
+  if (!booleanSetting(env, 'failover')) return null;
+  const item = getOwn(home === null ? disk.store : disk.hints[home], key)?.item ?? null;
+  const version = idsOf(item).find((id) => operationOf(id) === op);
+  if (version === undefined) return null;
+  turn.note('reuses-version', { op, key });
+  turn.keep({ heard: withKey(disk.heard, request.client, request.seq) });
+  return { item, version };
+}
 
 /**
  * Creates the version and stores it locally, as a hint if `home` is set. The claim is recorded first, so that a crash
@@ -20,15 +35,13 @@ import { setHint } from './store.ts';
  */
 export function makeVersion(
   turn: ServerTurn,
-  { client, seq, seenKey }: RingRequest,
-  command: WriteCommand,
+  { op, request: { client, seq, seenKey }, command, stamp }: IncomingWrite,
   home: NodeId | null,
 ): Pick<Request, 'item' | 'version'> {
   const { env, disk } = turn;
   const { key } = command;
-  const op = `${client}.${seq}`;
   const slot = getOwn(home === null ? disk.store : disk.hints[home], key);
-  const cell: Cell = { id: `${op}@${turn.self}`, value: command.op === 'put' ? command.value : null, at: turn.clock };
+  const cell: Cell = { id: `${op}@${turn.self}`, value: command.op === 'put' ? command.value : null, at: stamp.at };
   const seen = command.blind === true ? undefined : seenKey;
   const [actor, names] = actorFor(turn, slot, home !== null);
   const forgets = cell.value === null && !ruleOn(env, 'tombstones');
@@ -45,7 +58,8 @@ export function makeVersion(
   });
   const written = { op, key, value: cell.value };
   if (item === null) turn.note('forgets-key', { op, key });
-  else if (conflicts(env) === 'last-writer-wins') noteStamp(turn, written, cell, cellsOf(item)[0]);
+  else if (conflicts(env) === 'last-writer-wins')
+    noteStamp(turn, stamp.by === turn.self ? written : { ...written, by: stamp.by }, cell, cellsOf(item)[0]);
   else {
     const beside = idsOf(item).filter((id) => id !== cell.id);
     const context = (seen?.context ?? []).map((entry) => entry.join(':'));

@@ -3,9 +3,12 @@ import { joinSentences } from '#base/prose.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Line } from '#model/story.ts';
 import { isWrite } from '#protocols/ring/node/commands.ts';
+import { operationOf } from '#protocols/ring/node/items.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import { positionOf } from '#protocols/ring/node/routes.ts';
 import type { RingStoryStrings, Write } from '#protocols/ring/strings/en-story.ts';
+import { idsOn } from '#protocols/ring/verify/causal-history.ts';
+import { disksIn } from '#protocols/ring/verify/records.ts';
 import { cellsOf } from '#protocols/shared/conflicts/node/items.ts';
 import { notesOf } from '#protocols/shared/kit/story/notes.ts';
 import { clientOf, messageOf, requestOf, routesAt, tallyOf, type RingLines, type RingScene } from './scene.ts';
@@ -13,13 +16,62 @@ import { clientOf, messageOf, requestOf, routesAt, tallyOf, type RingLines, type
 /** The value is left out if last-writer-wins has already discarded it. */
 export function writeOf(scene: RingScene, op: OpId, key: string): Write {
   const message = messageOf(scene);
-  const asked = message?.type === 'Forward' ? message.request : message?.type === 'ClientRequest' ? message : null;
+  const received = message?.type === 'Forward' ? message.request : message?.type === 'ClientRequest' ? message : null;
+  const asked = received ?? scene.was.nodes[scene.node]!.state?.forwarded?.[op]?.request ?? null;
   const client = clientOf(op);
   if (asked !== null && isWrite(asked.command))
     return { client, key, value: asked.command.op === 'put' ? asked.command.value : null };
   const request = requestOf(scene, op);
   if (request?.item === null) return { client, key, value: null };
   return { client, key, value: cellsOf(request?.item ?? null).find(({ id }) => id === request?.version)?.value };
+}
+
+/** The sentence about the timeout of a forwarded write, if that is what this event is. */
+function timeoutOf(strings: RingStoryStrings, scene: RingScene): readonly string[] {
+  return notesOf(scene, 'forward-times-out').map(({ nodes }) => strings.noResponse(scene.node, nodes));
+}
+
+/** Whether this event creates a version for a write of which some server already has one. */
+function isSecondVersion(op: OpId, key: string, scene: RingScene): boolean {
+  if (scene.also('writes-version') === undefined) return false;
+  return [...disksIn(scene.was)].some(([, disk]) => idsOn(disk, key, true).some((id) => operationOf(id) === op));
+}
+
+function forwardLine(
+  strings: RingStoryStrings,
+  { op, key, to }: NoteParams['forwards'],
+  scene: RingScene,
+): Line<NoteParams['forwards'], RingScene> {
+  const { node, state } = scene;
+  const routes = routesAt(scene);
+  const { natural, future } = routes.at(positionOf(key));
+  const role = natural.includes(to) ? 'replica' : future.includes(to) ? 'future' : 'fallback';
+  const write = writeOf(scene, op, key);
+  const timeout = scene.also('forward-times-out');
+  if (timeout !== undefined) {
+    const earlier = state.forwarded![op]!.tried.slice(0, -1);
+    return {
+      name: strings.names.failover,
+      weight: 'step',
+      same: () => [op, node, to],
+      say: () => strings.forwardsAgain(node, write, timeout.nodes, to, earlier.includes(to) ? 'again' : role),
+      why: () => strings.whySuspicion,
+    };
+  }
+  const isClockwise = natural.every((other, i) => routes.walk(positionOf(key))[i] === other);
+  const before = role === 'replica' ? natural.slice(0, natural.indexOf(to)) : natural;
+  const skipped = before.filter((other) => state.suspects.includes(other));
+  return {
+    name: strings.names.preferenceList,
+    weight: 'step',
+    say: () =>
+      joinSentences([
+        strings.replicas(key, natural, isClockwise),
+        strings.forwards(node, write, to, role),
+        ...(skipped.length === 0 ? [] : [strings.passesOver(node, skipped)]),
+      ]),
+    why: () => strings.whyForward,
+  };
 }
 
 /** What the coordinator does with a write that it has just received. */
@@ -29,9 +81,12 @@ function beginning(strings: RingStoryStrings, { op, key, to }: NoteParams['asks-
   const others = to.filter((other) => other !== node);
   const standIns = new Map(notesOf(scene, 'stands-in').map((one) => [one.node, one.home]));
   return joinSentences([
-    scene.also('stamp-too-small') === undefined
-      ? strings.coordinates(node, write, others)
-      : strings.stampTooSmall(node, write, others),
+    ...timeoutOf(strings, scene),
+    scene.also('reuses-version') !== undefined
+      ? strings.continues(node, write, others)
+      : scene.also('stamp-too-small') === undefined
+        ? strings.coordinates(node, write, others)
+        : strings.stampTooSmall(node, write, others),
     ...(standIns.size === 0 ? [] : [strings.standIn([...standIns.keys()], [...standIns.values()])]),
   ]);
 }
@@ -39,31 +94,23 @@ function beginning(strings: RingStoryStrings, { op, key, to }: NoteParams['asks-
 export function requestLines(strings: RingStoryStrings): RingLines {
   const { names } = strings;
   return {
-    forwards: {
-      name: names.preferenceList,
-      weight: 'step',
-      say({ op, key, to }, scene) {
-        const routes = routesAt(scene);
-        const { natural, future } = routes.at(positionOf(key));
-        const isClockwise = natural.every((node, i) => routes.walk(positionOf(key))[i] === node);
-        const role = natural.includes(to) ? 'replica' : future.includes(to) ? 'future' : 'fallback';
-        const write = writeOf(scene, op, key);
-        return joinSentences([
-          strings.replicas(key, natural, isClockwise),
-          strings.forwards(scene.node, write, to, role),
-        ]);
-      },
-      why: () => strings.whyForward,
-    },
+    forwards: (params, scene) => forwardLine(strings, params, scene),
+    'forward-times-out': null,
     'nobody-to-ask': {
       name: names.dropped,
       weight: 'step',
-      say: ({ op, key }, scene) => strings.drops(scene.node, writeOf(scene, op, key)),
+      say: ({ op, key }, scene) =>
+        joinSentences([...timeoutOf(strings, scene), strings.drops(scene.node, writeOf(scene, op, key))]),
     },
     'asks-for-copies': {
       name: names.write,
       weight: 'step',
-      say: (params, scene) => joinSentences([beginning(strings, params, scene), strings.needsCopies(params.needs)]),
+      same: (params, { node }) => [params, node],
+      say: (params, scene) =>
+        joinSentences([
+          beginning(strings, params, scene),
+          isSecondVersion(params.op, params.key, scene) ? strings.secondVersion : strings.needsCopies(params.needs),
+        ]),
       why: (_, scene) => ((scene.also('writes-version')?.beside.length ?? 0) > 0 ? strings.whySiblings : undefined),
       quorum: (_, scene) => tallyOf([scene.node], 'put', scene),
     },

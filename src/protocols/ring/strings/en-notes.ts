@@ -29,13 +29,19 @@ export const englishNotes = noteTexts<NoteParams, RingRule>({
   // Coordinating
   forwards: ({ op, key, to, owners }, node) => `${node} forwards ${op} to ${to}
     A write is coordinated by one of the servers that will store it. For ${key} these are ${list(owners)}.`,
+  'forward-answered': ({ op, from, done }, node) => `${node} ${done ? 'stops' : 'keeps'} waiting for ${from}
+    ${done ? `${from} has handled ${op}, so ${node} will not forward it again.` : `${from} is still collecting copies for ${op}.`}`,
+  'forward-times-out': ({ op, nodes }, node) => `${node} looks for another coordinator
+    It forwarded ${op}, and ${list(nodes)} ${hasOrHave(nodes)} not responded in time.`,
+  'reuses-version': ({ op, key }, node) => `${node} takes over ${op}
+    It already has the version of ${key} that an earlier coordinator created for this write, so it creates no new one.`,
   'nobody-to-ask': ({ op, key }, node) => `${node} drops ${op}
     It does not store ${key}, and either knows no server to forward the request to, or the request was forwarded too many times.`,
   'writes-version': ({ op, key, value, seen, beside, actor }, node, off) => `${node} creates a new version of ${key}
     ${writes(op, value)}. ${replaced(seen, actor, off)} The new version gets ${actor}’s next number.
     ${beside.length === 0 ? '' : `${capitalise(versions(beside))} ${plural(beside.length, 'stays as a sibling', 'stay as siblings')}, because the client had not read ${itOrThem(beside)}.`}`,
-  'stamps-version': ({ op, key, value, at }, node, off) => `${node} writes ${key} with timestamp ${at}
-    ${writes(op, value)}. The timestamp comes from ${node}’s own clock.
+  'stamps-version': ({ op, key, value, at, by }, node, off) => `${node} writes ${key} with timestamp ${at}
+    ${writes(op, value)}. The timestamp comes from ${by === undefined ? `${node}’s own clock` : `the clock of ${by}, which forwarded the write`}.
     ${allOn(off, 'greatest-timestamp') ? 'The greatest timestamp wins, regardless of which write arrives last.' : ''}`,
   'stamp-too-small': ({ op, key, value, at, kept, keptAt }, node) => `${node} does not change ${key}
     ${writes(op, value)}, with timestamp ${at}. But ${node} already has ${writtenValue(kept)} with timestamp ${keptAt}, and the greater timestamp wins.

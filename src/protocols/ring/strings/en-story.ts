@@ -52,6 +52,26 @@ const requests = {
     `${node} is not a replica, so it forwards ${written(write)} to ${to}${
       { replica: '', future: ', which is about to become one', fallback: ', a fallback server' }[role]
     }.`,
+  passesOver: (node: NodeId, suspects: Nodes) => `${node} suspects that ${does(suspects, 'is', 'are')} down.`,
+  noResponse: (node: NodeId, silent: Nodes) => `${node} gets no response from ${nodeList(silent, 'or')}.`,
+  forwardsAgain: (
+    node: NodeId,
+    write: Write,
+    silent: Nodes,
+    to: NodeId,
+    role: 'replica' | 'future' | 'fallback' | 'again',
+  ) =>
+    `${node} gets no response from ${nodeList(silent, 'or')}, so it forwards ${written(write)} to ${to}${
+      {
+        replica: ', another replica',
+        future: ', which is about to become a replica',
+        fallback: ', a fallback server',
+        again: ' again',
+      }[role]
+    }.`,
+  continues: (node: NodeId, write: Write, others: Nodes) =>
+    `${node} already has ${request(write)}. It takes over as coordinator${others.length === 0 ? '' : ` and sends it to ${nodeList(others)}`}.`,
+  secondVersion: 'Another server has coordinated the same write, so it now has more than one version.',
   whyForward:
     'A key’s hash is its position on the ring. The first N servers clockwise from there are its replicas, or its preference list.',
   drops: (node: NodeId, write: Write) => `${node} finds no replica that can take ${request(write)}, and drops it.`,
@@ -207,6 +227,7 @@ const outlook = {
 const en = {
   names: {
     preferenceList: 'Preference list',
+    failover: 'Failover',
     dropped: 'Request dropped',
     write: 'Write',
     replicate: 'Replicate',

@@ -59,7 +59,7 @@ How long a client waits for a response. It then retries a read on another server
     sloppy: `Sloppy quorum
       On: if a server does not respond, the next one on the ring stores the write for it, with a hint. Off: only the key’s own replicas count.`,
     conflicts: `Conflicts
-      siblings: concurrent versions are kept until a client merges them (dotted version vectors). last-writer-wins: only the version with the greatest timestamp is kept, and timestamps come from the coordinator’s clock.`,
+      siblings: concurrent versions are kept until a client merges them (dotted version vectors). last-writer-wins: only the version with the greatest timestamp is kept, and timestamps come from the servers’ clocks.`,
     tokens: `Tokens per server
       The number of positions (virtual nodes) that each server has on the ring, unless “Token positions” lists it.`,
     positions: `Token positions
@@ -70,6 +70,8 @@ How long a client waits for a response. It then retries a read on another server
       Which servers may fail together, such as n1:a n2:a n3:b. Copies go to different racks if possible.`,
     smartClients: `Clients know the ring
       On: clients send requests directly to the first server of the key’s preference list. Off: they ask any server, which forwards writes if necessary.`,
+    failover: `Write failover
+      On: a server that forwards a write timestamps it, and tries the next healthy server after twice the coordinator timeout. Every fallback server’s copy counts towards W. Off: a write is forwarded only once, and only one copy counts per replica.`,
     readRepair: `Read repair
       After a read, servers with a stale copy receive the current one.`,
     syncEvery: `Anti-entropy interval

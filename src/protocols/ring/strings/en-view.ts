@@ -49,6 +49,7 @@ export const englishView = {
   /** Message labels, by message type. */
   labels: {
     Forward: ({ request }: MessageOf<'Forward'>) => commandText(request.command),
+    ForwardOk: ({ done }: MessageOf<'ForwardOk'>): string => (done ? 'handled' : 'in progress'),
     Put: ({ key, item, home }: MessageOf<'Put'>) => (home === null ? `${key}←${value(item)}` : `${key} for ${home}`),
     PutOk: 'stored',
     Get: ({ key }: MessageOf<'Get'>) => `${key}?`,

@@ -43,6 +43,8 @@ const english: RingStrings = {
     'it is not linearizable: even with R + W > N, one read may return the new value and a later read the old one',
     'with sloppy quorums or R + W ≤ N, a read may miss an acknowledged write',
     'concurrent writes are kept as siblings until a client merges them; with last-writer-wins, clocks decide which one is dropped',
+    'a forwarded write that is retried may be applied twice, as in Riak: its value can reappear as a sibling, even after it was replaced or deleted',
+    'a client sends each write only once, so the write times out if the server that it contacts is down',
     'data is lost if all the servers that hold it are lost permanently',
   ],
   rules: englishRules,

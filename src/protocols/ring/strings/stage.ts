@@ -8,6 +8,8 @@ export const ringStageViewStrings = defineStrings('ring-stage-view', {
   /** A copy that a server keeps for one that it cannot reach. */
   hint: (value: string, home: string) => `${value} for ${home}`,
   has: (value: string) => `I have ${value}`,
+  handled: 'handled',
+  inProgress: 'in progress',
   hasNothing: 'I have nothing',
   fetch: 'send my keys',
   keys: (count: number) => quantity(count, 'key'),

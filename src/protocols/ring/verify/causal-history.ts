@@ -5,6 +5,7 @@
 import { getOwn } from '#base/own.ts';
 import type { Env, NodeId, OpId } from '#model/protocol.ts';
 import { isAtMost, idsOf } from '#protocols/shared/conflicts/node/items.ts';
+import { operationOf } from '#protocols/ring/node/items.ts';
 import { conflicts } from '#protocols/ring/node/settings.ts';
 import type { ServerDurable } from '#protocols/ring/node/state.ts';
 
@@ -59,8 +60,8 @@ export function containsVersion(
   }
   if (conflicts(history) === 'last-writer-wins')
     return (wanted) => standing.some((known) => known.op === wanted.op || isAtMost(wanted, known));
-  const seen = new Set(standing.flatMap(({ op, past }) => [op, ...past]));
-  return ({ id, op }) => seen.has(op) || seen.has(id);
+  const seen = new Set(standing.flatMap(({ op, past }) => [op, ...past.map(operationOf)]));
+  return ({ op }) => seen.has(op);
 }
 
 /** The live versions of a key on a disk, optionally including hints. */

@@ -304,6 +304,8 @@ const PROPERTIES = {
       const [kept] = cellsOf(own);
       if (version === undefined || kept === undefined || idsOf(own).includes(id) || kept.at <= version.at) return null;
       if (versionNamed(observed, key, kept.id)?.acked == null) return null;
+      // Another coordinator may have completed the same write before it was overwritten.
+      if (getOwn(observed.versions, key)!.some(({ op, acked }) => op === version.op && acked !== null)) return null;
       return { node: moment.node!, key, version: id, value: version.value, kept: kept.value };
     });
   }),

@@ -62,6 +62,8 @@ function messageLabel(message: RingMessage, operations: OperationLabels, languag
   switch (message.type) {
     case 'Forward':
       return operations.request(message.request.command);
+    case 'ForwardOk':
+      return { text: message.done ? strings.handled : strings.inProgress };
     case 'Put':
       return copyLabel(message.key, message.item, message.home, language);
     case 'Repair':

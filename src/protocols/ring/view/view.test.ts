@@ -142,6 +142,7 @@ test('every message in every scenario has a letter, a label and readable fields'
   }
   for (const type of [
     'Forward',
+    'ForwardOk',
     'Put',
     'PutOk',
     'Get',

@@ -50,13 +50,14 @@ function serverView(record: RingRecord, id: NodeId, strings: ViewStrings): NodeV
   } = state;
   const status = ring[id]?.status ?? 'gone';
   const open = Object.values(requests).filter(({ answered }) => !answered);
+  const awaited = open[0]?.op ?? Object.keys(state.forwarded ?? {})[0];
   const { badges } = strings;
   return {
     role: strings.statuses[status],
     tone: toneOf(state),
     membership,
     epoch: versionOf(ring),
-    timer: open.length > 0 ? `request:${open[0]!.op}` : status === 'joining' ? 'stream' : probing ? 'probe' : null,
+    timer: awaited !== undefined ? `request:${awaited}` : status === 'joining' ? 'stream' : probing ? 'probe' : null,
     votes: open.length === 0 ? [] : votesOf(Object.keys(open[0]!.asked), Object.keys(open[0]!.heard)),
     badges: [
       ...open.map(({ kind, key, heard }) => badges.waits(kind, key, Object.keys(heard).length, quorumOf(env, kind))),
@@ -115,6 +116,7 @@ const usualMessage = messageViews<Message, ViewStrings>({
   commands: ringCommands,
   looks: {
     Forward: { letter: 'F' },
+    ForwardOk: { letter: 'f', kind: 'reply', answer: 'yes' },
     Put: { letter: 'P' },
     PutOk: { letter: 'p', kind: 'reply', answer: 'yes' },
     Get: { letter: 'G' },

@@ -7,6 +7,8 @@ export const table = translate<typeof ringStageViewStrings>('ring-stage-view', {
   deleted: (key) => zh`${key} 已删除`,
   hint: (value, home) => zh`${value}（代 ${home}）`,
   has: (value) => zh`我有 ${value}`,
+  handled: '已处理',
+  inProgress: '处理中',
   hasNothing: '我没有',
   fetch: '把键发给我',
   keys: (count) => zh`${count} 个键`,

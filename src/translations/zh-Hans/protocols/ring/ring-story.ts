@@ -33,6 +33,7 @@ const noneOf = (silent: readonly NodeId[]): string => zh`${nodeList(silent)} ${s
 export const table = translate<typeof ringStoryStrings>('ringStory', {
   names: {
     preferenceList: '首选列表',
+    failover: '故障转移',
     dropped: '丢弃请求',
     write: '写入',
     replicate: '复制',
@@ -68,6 +69,20 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
     zh`从 ${key} 起沿顺时针方向${isClockwise ? '，依次是' : '挑选，并分散到不同机架，依次是'} ${list(replicas)}。`,
   forwards: (node, write, to, role) =>
     zh`${node} 不是副本节点，所以把 ${written(write)} 转发给${{ replica: '', future: '即将成为副本节点的', fallback: '替补节点' }[role]} ${to}。`,
+  passesOver: (node, suspects) => zh`${node} 怀疑 ${nodeList(suspects)} 已宕机。`,
+  noResponse: (node, silent) => zh`${noneOf(silent)} ${node}。`,
+  forwardsAgain: (node, write, silent, to, role) =>
+    zh`${noneOf(silent)}，于是 ${node} 把 ${written(write)} ${
+      {
+        replica: '转发给另一个副本节点',
+        future: '转发给即将成为副本节点的',
+        fallback: '转发给替补节点',
+        again: '再次转发给',
+      }[role]
+    } ${to}。`,
+  continues: (node, write, others) =>
+    zh`${node} 已存有 ${request(write)}。它接手协调${others.length === 0 ? '' : zh`，再发给 ${nodeList(others)}`}。`,
+  secondVersion: '另一个节点也协调过这次写入，所以它现在有不止一个版本。',
   whyForward: '键的哈希值就是它在环上的位置。从这里起顺时针方向的前 N 个节点是它的副本节点，也叫首选列表。',
   drops: (node, write) => zh`${node} 找不到能接手的副本节点，只好丢弃 ${request(write)}。`,
   coordinates: (node, write, others) =>

@@ -30,13 +30,19 @@ export const chineseNotes = noteTexts<NoteParams, RingRule>({
   // Coordinating
   forwards: ({ op, key, to, owners }, node) => zh`${node} 把 ${op} 转发给 ${to}
     写入要由负责存储该键的节点之一来协调。负责 ${key} 的是 ${list(owners)}。`,
+  'forward-answered': ({ op, from, done }, node) => zh`${node} ${done ? '不再' : '继续'}等待 ${from}
+    ${done ? zh`${from} 已处理 ${op}，所以 ${node} 不会再次转发。` : zh`${from} 仍在为 ${op} 收集副本。`}`,
+  'forward-times-out': ({ op, nodes }, node) => zh`${node} 另找协调节点
+    它转发了 ${op}，但 ${list(nodes)} 没有及时回复。`,
+  'reuses-version': ({ op, key }, node) => zh`${node} 接手 ${op}
+    它已存有先前的协调节点为这次写入创建的 ${key} 的版本，所以不再创建新版本。`,
   'nobody-to-ask': ({ op, key }, node) => zh`${node} 丢弃 ${op}
     它不负责存储 ${key}，而且要么不知道该转发给哪个节点，要么这个请求已经转发了太多次。`,
   'writes-version': ({ op, key, value, seen, beside, actor }, node, off) => zh`${node} 创建 ${key} 的新版本
     ${writes(op, value)}。${replaced(seen, actor, off)}新版本使用 ${actor} 的下一个编号。
     ${beside.length === 0 ? '' : zh`客户端没有读到过${versions(beside)}，所以将其保留为并存版本。`}`,
-  'stamps-version': ({ op, key, value, at }, node, off) => zh`${node} 写入 ${key}，时间戳为 ${at}
-    ${writes(op, value)}。时间戳取自 ${node} 自己的时钟。
+  'stamps-version': ({ op, key, value, at, by }, node, off) => zh`${node} 写入 ${key}，时间戳为 ${at}
+    ${writes(op, value)}。时间戳取自 ${by === undefined ? zh`${node} 自己` : zh`转发这次写入的 ${by}`} 的时钟。
     ${allOn(off, 'greatest-timestamp') ? '无论哪次写入最后到达，都是时间戳最大的胜出。' : ''}`,
   'stamp-too-small': ({ op, key, value, at, kept, keptAt }, node) => zh`${node} 不修改 ${key}
     ${writes(op, value)}，时间戳为 ${at}。但 ${node} 已有时间戳为 ${keptAt} 的${writtenValue(kept)}，时间戳更大的胜出。

@@ -39,6 +39,7 @@ export const chineseView = {
   },
   labels: {
     Forward: ({ request }) => commandText(request.command),
+    ForwardOk: ({ done }) => (done ? '已处理' : '处理中'),
     Put: ({ key, item, home }) => (home === null ? `${key}←${value(item)}` : zh`${key} 代 ${home}`),
     PutOk: '已保存',
     Get: ({ key }) => `${key}?`,
