@@ -105,8 +105,9 @@ export interface RoundTable<N = AnyNotes, S = unknown, M = unknown, D = unknown>
   /**
    * What is still possible after a fault, if there are no further ones. It is reasoned from the state, and says nothing
    * rather than something false. It is not asked after a disk was replaced or another assumption was broken.
+   * `observed` is what the plugin's observer remembers of the run so far.
    */
-  readonly outlook?: (world: World<S, M, D>, scenario: Scenario) => readonly Prediction[];
+  readonly outlook?: (world: World<S, M, D>, scenario: Scenario, observed: unknown) => readonly Prediction[];
   /** By the name of the scenario. They are narrated until the user changes the run. */
   readonly chapters?: { readonly [scenario: string]: readonly Chapter[] };
 }

@@ -19,7 +19,7 @@ export function predictionsIn(voice: Voice, world: World, checkState: CheckState
   );
   const replaced = roundTable?.outlook === undefined ? [] : checkState.diskFaults.map(({ node }) => node);
   return [
-    ...(isPredictable(checkState) ? (roundTable?.outlook?.(world, scenario) ?? []) : []),
+    ...(isPredictable(checkState) ? (roundTable?.outlook?.(world, scenario, checkState.observed) ?? []) : []),
     ...(replaced.length === 0 ? [] : [{ text: strings.unpredictable(replaced), expects: null }]),
     ...(cutOff.length === 0 ? [] : [{ text: strings.cutOff(cutOff), expects: null }]),
   ];

@@ -22,7 +22,7 @@ import { makeVersion, reuseVersion } from './versions.ts';
 type Target = readonly [node: NodeId, home: NodeId | null];
 
 /** The number of timeouts after which a coordinator abandons an operation. */
-const ROUNDS = 4;
+export const ROUNDS = 4;
 
 /** This server must be one of the targets. `via` is the server that forwarded the write, if it awaits a response. */
 export function coordinateWrite(
@@ -159,7 +159,8 @@ function settle(turn: ServerTurn, op: OpId): void {
   const { natural, future } = turn.replicas(key);
   // After several timeouts, two servers may stand in for the same replica. With failover, both copies count.
   const copies = booleanSetting(env, 'failover') ? counted : [...new Set(counted)];
-  const has = (list: readonly NodeId[]) => copies.filter((node) => list.includes(node)).length >= needs;
+  const has = (list: readonly NodeId[]) =>
+    list.length >= needs && copies.filter((node) => list.includes(node)).length >= needs;
   const enough =
     kind === 'get' ? counted.length >= needs : has(natural) && (!ruleOn(env, 'write-to-joining') || has(future));
   const early = heard.length > 0 && !ruleOn(env, kind === 'put' ? 'write-quorum' : 'read-quorum');
@@ -284,6 +285,15 @@ function writeAgain(turn: ServerTurn, request: Request, silent: readonly NodeId[
     const node = spare.next().value;
     if (node !== undefined) next = ask(turn, next, [[node, home]]);
     else if (item !== null) next = keepHint(turn, next, home, item);
+  }
+  if (!answered && booleanSetting(turn.env, 'failover')) {
+    // A replica that was passed over at the start may have come back since.
+    const healthy = ownersOf(turn, key, 'put').filter((node) => !turn.state.suspects.includes(node));
+    next = ask(
+      turn,
+      next,
+      healthy.map((node): Target => [node, null]),
+    );
   }
   if (!answered) for (const node of silent) sendTo(turn, request, node, asked[node] ?? null);
   const { heard } = next;

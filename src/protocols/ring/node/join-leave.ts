@@ -118,7 +118,11 @@ function handOverMisplacedKeys(turn: ServerTurn): void {
  * The arcs that a joining server still needs. Each comes from the server that loses it, or from all replicas if none
  * does.
  */
-function missing({ routes, self, state }: ServerTurn): readonly (readonly [source: NodeId, arc: string])[] {
+export function missingArcs({
+  routes,
+  self,
+  state,
+}: Pick<ServerTurn, 'routes' | 'self' | 'state'>): readonly (readonly [source: NodeId, arc: string])[] {
   return routes.arcs.flatMap(({ natural, future, to }) => {
     if (!future.includes(self) || natural.includes(self)) return [];
     const displaced = natural.filter((node) => !future.includes(node));
@@ -130,7 +134,7 @@ function missing({ routes, self, state }: ServerTurn): readonly (readonly [sourc
 
 export function fetchMissing(turn: ServerTurn): void {
   if (turn.status !== 'joining') return;
-  const wanted = missing(turn);
+  const wanted = missingArcs(turn);
   if (wanted.length === 0) return serve(turn);
   const sources = [...new Set(wanted.map(([source]) => source))];
   turn.note('begins-to-join', { arcs: wanted.length, sources });
@@ -164,7 +168,7 @@ export function onStream(turn: ServerTurn, from: NodeId, { arc, items }: Message
   if (turn.status !== 'joining' || fetched.includes(`${arc}@${from}`)) return;
   turn.state.fetched = [...fetched, `${arc}@${from}`];
   const arrived = fetched.length + 1;
-  const left = missing(turn).length;
+  const left = missingArcs(turn).length;
   turn.note('stream-arrived', { from, keys: items.length, arrived, of: arrived + left });
   if (left === 0) serve(turn);
 }

@@ -13,7 +13,7 @@ import type { ServerTurn } from './server-turn.ts';
 import type { Slot, Slots } from './state.ts';
 
 /** Merges the server's own copy of a key with any hints that it holds for the key. */
-export function knownItem({ env, disk: { store, hints } }: ServerTurn, key: string): Item | null {
+export function knownItem({ env, disk: { store, hints } }: Pick<ServerTurn, 'env' | 'disk'>, key: string): Item | null {
   let item = getOwn(store, key)?.item ?? null;
   for (const home in hints) {
     const hint = getOwn(hints[home]!, key);

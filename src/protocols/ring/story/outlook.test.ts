@@ -12,8 +12,8 @@ import { movingRingSchedules, ringSchedules } from '#testing/ring-schedules.ts';
 import { tell } from '#testing/story.ts';
 import { ringOutlook, type RingExpectation } from './outlook.ts';
 
-/** Longer than all the timeouts of one operation at its coordinator. */
-const ATTEMPT_MS = 700;
+/** As long as a client waits for a response. */
+const ATTEMPT_MS = 1_000;
 
 function comesTrue(expected: RingExpectation, future: Future): boolean {
   const { key } = expected;
@@ -22,19 +22,25 @@ function comesTrue(expected: RingExpectation, future: Future): boolean {
       future.has(/^hint-delivered$/, [node], (params) => params['key'] === key && params['home'] === home);
     return future.wait(2_000, () => expected.hints.every(isDelivered));
   }
+  if (expected.kind === 'times-out') {
+    const reply = () => future.replies.find(({ client }) => client === expected.client);
+    return future.wait(ATTEMPT_MS, () => reply() !== undefined) && reply()!.outcome === 'unknown';
+  }
   const { kind, nodes } = expected;
   const completes = (note: RegExp, at: readonly NodeId[]) => () =>
     future.has(note, at, ({ op }) => (op as string).startsWith(`${PROBE}.`));
   if (kind === 'no-reads')
     return !future.attempt(nodes, `get ${key}`, completes(/^read-done/, nodes), nodes.length, ATTEMPT_MS);
-  // A server may first have to learn which others have gone or come back, so it gets two attempts.
-  const writes = (node: NodeId) =>
-    future.attempt([node], `put ${key} 9`, completes(/^write-done/, [node]), 2, ATTEMPT_MS);
+  const writes = (node: NodeId) => {
+    const copy = future.fork();
+    const isAcknowledged = () => copy.replies.some(({ client, outcome }) => client === PROBE && outcome === 'ok');
+    return copy.attempt([node], `put ${key} 9`, isAcknowledged, 1, ATTEMPT_MS);
+  };
   return kind === 'writes' ? nodes.every(writes) : !nodes.some(writes);
 }
 
-const outlook = (world: World, scenario: Scenario) => ringOutlook(world, scenario, 'en');
-const KINDS = ['writes', 'no-writes', 'no-reads', 'hands-off'];
+const outlook = (world: World, scenario: Scenario) => ringOutlook(world, scenario, 'en', null);
+const KINDS = ['writes', 'no-writes', 'no-reads', 'times-out', 'hands-off'];
 
 test('no forecast is false in 25 random schedules', () => {
   const { tested, wrong } = checkOutlooks(ring, ringSchedules(25), outlook, comesTrue);
@@ -66,8 +72,65 @@ test('the simulation catches an outlook that overlooks cuts', () => {
   expect(checkOutlooks(ring, [split], naive, comesTrue).wrong).toHaveLength(1);
 });
 
-test('with many keys, the outlook is about one that the fault affects', async () => {
+/** The outlook after the last of the faults, which are added to a story. */
+async function outlookAfter(
+  story: string,
+  lines: string,
+  config: Scenario['config'] = {},
+): Promise<string | undefined> {
+  const { scenario } = presetNamed(ring, story)!;
+  const added = parsePlan(lines.replaceAll(' / ', '\n'));
+  const plan = [...scenario.plan, ...added].toSorted(([a], [b]) => a - b);
+  const { rounds } = await tell(
+    ring,
+    { ...scenario, plan, config: { ...scenario.config, ...config } },
+    added.at(-1)![0] + 1,
+  );
+  return rounds.findLast(({ kind }) => kind === 'fault')!.outlook;
+}
+
+test.each([
+  ['0ms crash n3', 'The key x belongs on n3, n4 and n5. New writes can succeed'],
+  ['500ms crash n2', 'The key x belongs'],
+  ['400ms request c1 get swan / 500ms crash n4', 'The key swan belongs'],
+  ['151ms crash n3,n4,n5', 'none of which is running. No running server has x = 1.'],
+  ['0ms crash n1', 'c1 will send a request to n1, which is down.'],
+  ['105ms crash n1', 'c1 never resends a write, so this one will time out.'],
+  [
+    '151ms partition n2,n6,c1 | n1,n3,n4,n5',
+    'c1 can reach no server that has x = 1. New writes through n2 or n6 cannot get W = 2 copies',
+  ],
+  [
+    '400ms crash n3 / 450ms request c1>n1 remove n3 / 600ms crash n4',
+    'belongs on n4, n5 and n1. New writes can succeed',
+  ],
+])('in the first story, the outlook after "%s" says "%s"', async (lines, text) => {
+  expect(await outlookAfter('clockwise-write', lines)).toContain(text);
+});
+
+test.each([
+  ['111ms crash n6', 'n6 cannot finish joining until it runs again.'],
+  ['111ms crash n3', 'n6 needs keys from n3, which it cannot reach.'],
+  ['0ms crash n2 / 200ms crash n4', 'The key elk belongs on n6. New writes can succeed'],
+  ['0ms partition n2 | n1,n3,n4,n5,n6,c1 / 200ms crash n4', 'New writes through n1, n3, n5 or n6 can succeed'],
+  ['0ms crash n2 / 200ms restart n2', 'n2 has not yet heard of the latest change'],
+])('when a server joins, the outlook after "%s" says "%s"', async (lines, text) => {
+  expect(await outlookAfter('add-a-server', lines)).toContain(text);
+});
+
+test.each([{ failover: false }, { retryAfter: 200 }])(
+  'with %o, only writes through a replica are promised',
+  async (config) => {
+    expect(await outlookAfter('clockwise-write', '0ms crash n3', config)).toContain(
+      'writes through n4 or n5 can succeed',
+    );
+  },
+);
+
+test('without requests, the outlook is about a key that the fault affects', async () => {
   const { scenario } = presetNamed(ring, 'add-a-server')!;
   const { rounds } = await tell(ring, { ...scenario, plan: parsePlan('50ms crash n4') }, 60);
-  expect(rounds[0]!.outlook).toBe('The key fly belongs on n4, which is not running.');
+  expect(rounds[0]!.outlook).toContain(
+    'The key fly belongs on n4, which is not running. No running server has fly = 12.',
+  );
 });

@@ -1,114 +1,174 @@
-/** What a ring can still do after a fault. It speaks of one key, because each key has its own replicas. */
+/** What a ring's clients can still do after a fault. It speaks of one key, because each key has its own replicas. */
 import { getOwn } from '#base/own.ts';
 import type { Language } from '#model/language.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { NodeId, OpId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
-import { isAdmin, isRingCommand, keyOf } from '#protocols/ring/node/commands.ts';
+import { isAdmin, isRingCommand, isWrite } from '#protocols/ring/node/commands.ts';
+import { mergedItem, operationOf } from '#protocols/ring/node/items.ts';
+import { missingArcs } from '#protocols/ring/node/join-leave.ts';
 import { memberInTransit, sameRing, statusOf } from '#protocols/ring/node/membership.ts';
-import { positionOf, routesOf } from '#protocols/ring/node/routes.ts';
-import { booleanSetting, numberSetting, quorumOf } from '#protocols/ring/node/settings.ts';
-import type { RingClientState, ServerState } from '#protocols/ring/node/state.ts';
+import { routesOf } from '#protocols/ring/node/routes.ts';
+import { quorumOf } from '#protocols/ring/node/settings.ts';
+import { knownItem } from '#protocols/ring/node/store.ts';
 import { ringStoryStrings, type RingStoryStrings } from '#protocols/ring/strings/en-story.ts';
-import { disksIn, type RingWorld } from '#protocols/ring/verify/records.ts';
-import { fact, isTimely, keepsRules } from '#protocols/shared/kit/story/conditions.ts';
+import { idsOn } from '#protocols/ring/verify/causal-history.ts';
+import { memoryOf, type RingWorld } from '#protocols/ring/verify/records.ts';
+import { unreachedServers } from '#protocols/shared/client/story/outlook.ts';
+import { cellsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
+import { fact, keepsRules } from '#protocols/shared/kit/story/conditions.ts';
+import { situationOf, type Situation } from './situation.ts';
+import { cannotWrite, canWrite, downstreamOf, needsFallbacks, votersOf } from './write-chances.ts';
 
 type Nodes = readonly NodeId[];
 
 export type RingExpectation =
-  /** Each of these servers can acknowledge a new write of the key, or none of them can. Or none can complete a read. */
+  /** A new write of the key succeeds through each of these servers, or through none. Or none can complete a read. */
   | { readonly kind: 'writes' | 'no-writes' | 'no-reads'; readonly key: string; readonly nodes: Nodes }
+  | { readonly kind: 'times-out'; readonly key: string; readonly client: NodeId }
   | { readonly kind: 'hands-off'; readonly key: string; readonly hints: readonly (readonly [NodeId, home: NodeId])[] };
 
-type Forecasts = readonly Prediction<RingExpectation>[];
+type Predictions = readonly Prediction<RingExpectation>[];
 
-interface Situation {
-  readonly world: World;
-  readonly key: string;
-  readonly env: ServerState['env'];
-  readonly replicas: Nodes;
-  /** The running servers that are on the ring. */
-  readonly members: Nodes;
-  /** Whether responses arrive before a coordinator's timeout. Without that, nothing can be promised. */
-  readonly isPrompt: boolean;
-}
-
-export function ringOutlook(world: World, scenario: Scenario, language: Language): Forecasts {
+/** `latestKey` is that of the run's latest read or write. */
+export function ringOutlook(
+  world: World,
+  scenario: Scenario,
+  language: Language,
+  latestKey: string | null,
+): Predictions {
   const strings = ringStoryStrings[language];
-  const running = runningAmong(world, scenario.servers);
-  if (running.length === 0 || !keepsRules(scenario)) return [];
-  const { env, disk } = world.nodes[running[0]!]!.state as ServerState;
-  const disks = [...disksIn(world as RingWorld)].map(([, one]) => one);
-  const commands = scenario.clients.flatMap((id) => {
-    const current = (world.nodes[id]!.state as RingClientState | null)?.current;
-    return current == null || !isRingCommand(current.command) ? [] : [current.command];
-  });
-  const isSettled = memberInTransit(disk.ring) === null && disks.every(({ ring }) => sameRing(ring, disk.ring));
-  if (!isSettled || commands.some(isAdmin)) return [];
-  const members = running.filter((node) => statusOf(disk.ring, node) === 'normal');
-  const replicasOf = (key: string): Nodes => routesOf(env, disk.ring).at(positionOf(key)).natural;
-  const isAffected = (key: string): boolean =>
-    replicasOf(key).some((node) => !members.includes(node) || contactsOf(world, node, members).length < members.length);
-  // The most topical key comes first: one that is in use, then one with a hint, then any stored key.
-  const keys = [
-    ...commands.flatMap((command) => keyOf(command) ?? []),
-    ...disks.flatMap(({ hints }) => Object.values(hints).flatMap(Object.keys)),
-    ...disks.flatMap(({ store }) => Object.keys(store)),
-  ];
-  const key = keys.find(isAffected) ?? keys[0] ?? 'x';
-  const replicas = replicasOf(key);
-  if (replicas.length === 0) return [];
-  const isPrompt = isTimely(world, scenario) && numberSetting(env, 'replyTimeout') > 2 * world.network.latency[1];
-  const situation = { world, key, env, replicas, members, isPrompt };
-  return [
+  const situation = keepsRules(scenario) ? situationOf(world as RingWorld, scenario, latestKey) : null;
+  if (situation === null || situation.replicas.length === 0) return [];
+  const { key, replicas, ring, disks, running, clients, pending } = situation;
+  const warnings = [...unreachedServers(world, scenario, language), ...abandonedWrites(situation, strings)];
+  const facts = [
     fact(strings.belongsOn(key, replicas, runningAmong(world, replicas).length === 0)),
-    ...writeForecasts(situation, strings),
-    ...readForecasts(situation, running, strings),
-    ...hintForecasts(situation, running, strings),
+    ...missingValues(situation, strings),
+    ...warnings,
+  ];
+  const moving = memberInTransit(ring);
+  if (moving !== null) return [...facts, fact(describeChange(moving, situation, strings))];
+  if (pending.some(({ command }) => isRingCommand(command) && isAdmin(command))) return facts;
+  const contacts = running.filter((node) => contactsOf(world, node, clients).length > 0);
+  const behind = running.filter((node) => !sameRing(disks.get(node)!.ring, ring));
+  const settled = contacts.filter((node) => !downstreamOf(node, situation).some((other) => behind.includes(other)));
+  return [
+    ...facts,
+    ...writePredictions(situation, settled, warnings.length > 0, strings),
+    ...(settled.length < contacts.length
+      ? [fact(strings.haveOlderRing(behind))]
+      : readPredictions(situation, contacts, strings)),
+    ...(behind.length > 0 ? [] : hintPredictions(situation, strings)),
   ];
 }
 
-/** The servers whose responses can count towards a quorum that `node` collects. */
-function votersOf(node: NodeId, { world, env, replicas, members }: Situation): Nodes {
-  return contactsOf(world, node, booleanSetting(env, 'sloppy') ? members : runningAmong(world, replicas));
+/** Says so if the key's current value is only on servers that are stopped, or out of a client's reach. */
+function missingValues(situation: Situation, strings: RingStoryStrings): Predictions {
+  const { world, env, disks, key, running, clients, pending } = situation;
+  const items = [...disks.values()].flatMap((disk) => knownItem({ env, disk }, key) ?? []);
+  const current = cellsOf(items.reduce<Item | null>((all, item) => mergedItem(env, all, item), null));
+  const values = current.filter(({ id, value }) => value !== null && !pending.some(({ op }) => op === operationOf(id)));
+  const missingOn = (nodes: Nodes): string | null => {
+    const held = nodes.flatMap((node) => idsOn(disks.get(node)!, key, true)).map(operationOf);
+    const heldValues = current.filter(({ id }) => held.includes(operationOf(id))).map(({ value }) => value);
+    return values.find(({ value }) => !heldValues.includes(value))?.value ?? null;
+  };
+  const lost = missingOn(running);
+  if (lost !== null) return [fact(strings.noneHasValue(key, lost))];
+  return clients.flatMap((client) => {
+    const reached = contactsOf(world, client, running).flatMap((node) => contactsOf(world, node, running));
+    const value = reached.length === 0 ? null : missingOn(reached);
+    return value === null ? [] : [fact(strings.cannotReachValue(client, key, value))];
+  });
 }
 
-function writeForecasts(situation: Situation, strings: RingStoryStrings): Forecasts {
-  const { world, key, env, replicas, isPrompt } = situation;
+/** A client sends a write only once, so it waits in vain if no message and no server is concerned with it any more. */
+function abandonedWrites({ world, pending }: Situation, strings: RingStoryStrings): Predictions {
+  const isInFlight = (client: NodeId): boolean =>
+    world.packets.some(({ from, to, message }) => {
+      const isOwn =
+        from === client || to === client || (message.type === 'Forward' && message.request.client === client);
+      return isOwn && world.nodes[to]!.status !== 'down';
+    });
+  const isOpen = (op: OpId): boolean =>
+    Object.values(world.nodes).some((record) => {
+      const state = memoryOf(record);
+      return state?.requests[op]?.answered === false || state?.forwarded?.[op] !== undefined;
+    });
+  return pending.flatMap(({ client, op, command }): Predictions => {
+    if (!isWrite(command) || isInFlight(client) || isOpen(op)) return [];
+    return [{ text: strings.willTimeOut(client), expects: { kind: 'times-out', key: command.key, client } }];
+  });
+}
+
+function describeChange(node: NodeId, { world, env, ring, running }: Situation, strings: RingStoryStrings): string {
+  const isJoining = statusOf(ring, node) === 'joining';
+  if (!running.includes(node)) return strings.changeStopped(node, isJoining);
+  const state = memoryOf(world.nodes[node])!;
+  const sources = isJoining
+    ? missingArcs({ routes: routesOf(env, ring), self: node, state }).map(([from]) => from)
+    : [];
+  const isStreaming = (source: NodeId): boolean =>
+    world.packets.some(({ from, to, message }) => from === source && to === node && message.type === 'Stream');
+  const contacts = contactsOf(world, node, running);
+  const unreached = sources.filter((source) => !contacts.includes(source) && !isStreaming(source));
+  return unreached.length > 0 ? strings.needsKeysFrom(node, unreached) : strings.isChanging(node, isJoining);
+}
+
+/** After a warning about a particular request, the servers that do accept writes are always named. */
+function writePredictions(
+  situation: Situation,
+  contacts: Nodes,
+  hasWarned: boolean,
+  strings: RingStoryStrings,
+): Predictions {
+  const { key, env, running } = situation;
   const need = quorumOf(env, 'put');
-  const live = runningAmong(world, replicas);
-  const able = live.filter((node) => Math.min(votersOf(node, situation).length, replicas.length) >= need);
-  const unable = live.filter((node) => !able.includes(node));
-  const needsFallbacks = able.some((node) => contactsOf(world, node, live).length < need);
-  const isSplit = able.some((a) =>
-    able.some((b) => !votersOf(a, situation).some((node) => votersOf(b, situation).includes(node))),
-  );
-  const forecasts: Prediction<RingExpectation>[] = [];
-  if (able.length > 0 && isPrompt)
-    forecasts.push({
-      text: strings.canWrite(able.length > 1 && able.length === replicas.length ? null : able, need, needsFallbacks),
+  const able = contacts.filter((node) => canWrite(node, situation));
+  const unable = contacts.filter((node) => cannotWrite(node, situation));
+  const unlessAll = (nodes: Nodes): Nodes | null => (nodes.length === running.length ? null : nodes);
+  const predictions: Prediction<RingExpectation>[] = [];
+  if (able.length > 0)
+    predictions.push({
+      text: hasWarned
+        ? strings.canWriteThrough(able)
+        : strings.canWrite(
+            unlessAll(able),
+            need,
+            able.some((node) => needsFallbacks(node, situation)),
+          ),
       expects: { kind: 'writes', key, nodes: able },
     });
+  if (able.some((a) => able.some((b) => !downstreamOf(a, situation).includes(b))))
+    predictions.push(fact(strings.mayConflict));
   if (unable.length > 0)
-    forecasts.push({ text: strings.cannotWrite(unable, need), expects: { kind: 'no-writes', key, nodes: unable } });
-  return isSplit && isPrompt ? [...forecasts, fact(strings.mayConflict)] : forecasts;
+    predictions.push({
+      text: strings.cannotWrite(unlessAll(unable), need),
+      expects: { kind: 'no-writes', key, nodes: unable },
+    });
+  return predictions;
 }
 
-function readForecasts(situation: Situation, running: Nodes, strings: RingStoryStrings): Forecasts {
+/** A client retries a read at other servers, so reads fail for certain only if they fail everywhere. */
+function readPredictions(situation: Situation, contacts: Nodes, strings: RingStoryStrings): Predictions {
   const { key, env } = situation;
   const need = quorumOf(env, 'get');
-  if (running.some((node) => votersOf(node, situation).length >= need)) return [];
-  return [{ text: strings.cannotRead(key, need), expects: { kind: 'no-reads', key, nodes: running } }];
+  if (contacts.length === 0 || contacts.some((node) => votersOf(node, situation).length >= need)) return [];
+  return [{ text: strings.cannotRead(key, need), expects: { kind: 'no-reads', key, nodes: contacts } }];
 }
 
-function hintForecasts({ world, key, isPrompt }: Situation, running: Nodes, strings: RingStoryStrings): Forecasts {
-  const hints = running.flatMap((node) => {
-    const { disk } = world.nodes[node]!.state as ServerState;
-    const homes = contactsOf(world, node, running).filter((home) => getOwn(disk.hints[home], key) !== undefined);
-    return homes.map((home) => [node, home] as const);
-  });
+function hintPredictions(
+  { world, disks, key, running, members, isPrompt }: Situation,
+  strings: RingStoryStrings,
+): Predictions {
+  const hints = running.flatMap((node) =>
+    contactsOf(world, node, members)
+      .filter((home) => getOwn(disks.get(node)!.hints[home], key) !== undefined)
+      .map((home) => [node, home] as const),
+  );
   if (hints.length === 0 || !isPrompt) return [];
   const text = strings.willHandOff(
     hints.map(([node]) => node),

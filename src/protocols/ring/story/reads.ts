@@ -83,7 +83,7 @@ export function timeoutLines(strings: RingStoryStrings): RingLines {
       const { node, was } = scene;
       const before = was.nodes[node]!.state!.requests[op]!;
       const { kind, key, asked } = requestOf(scene, op)!;
-      const fallbacks = Object.keys(asked).filter((other) => !(other in before.asked));
+      const fallbacks = Object.keys(asked).filter((other) => !(other in before.asked) && asked[other] !== null);
       const homes = notesOf(scene, 'keeps-hint').map(({ home }) => home);
       const isNews = fallbacks.length > 0 || homes.length > 0 || scene.also('suspects') !== undefined;
       if (nodes.length === 0 || OUTCOMES.some((note) => scene.also(note) !== undefined)) return null;

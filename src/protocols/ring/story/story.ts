@@ -4,6 +4,7 @@ import { defineRoundTable } from '#model/story.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/ring/node/state.ts';
 import { ringStoryStrings } from '#protocols/ring/strings/en-story.ts';
+import type { RingObserved } from '#protocols/ring/verify/observer.ts';
 import { antiEntropyLines, hintLines, replicaLines } from './copies.ts';
 import { adminReply, joinLines, leaveLines } from './membership.ts';
 import { ringOutlook } from './outlook.ts';
@@ -25,6 +26,7 @@ export const ringRoundTable = inEachLanguage((language) => {
       ...leaveLines(strings),
     },
     reply: (reply) => adminReply(strings, reply),
-    outlook: (world, scenario) => ringOutlook(world, scenario, language),
+    outlook: (world, scenario, observed) =>
+      ringOutlook(world, scenario, language, (observed as RingObserved).latestKey),
   });
 });

@@ -208,18 +208,32 @@ const membership = {
     `${client} learns that ${node} ${op === 'remove' ? 'has been removed' : `has begun to ${op}`}.`,
 };
 
+/** `through` lists the servers to which clients send them, or is null for all that are running. */
+const newWrites = (through: Nodes | null): string =>
+  through === null ? 'New writes' : `New writes through ${nodeList(through, 'or')}`;
+
 const outlook = {
   belongsOn: (key: string, replicas: Nodes, areAllStopped: boolean) =>
     `The key ${key} belongs on ${joinList(replicas)}${
       areAllStopped ? plural(replicas.length, ', which is not running', ', none of which is running') : ''
     }.`,
-  /** `nodes` is null for all of several replicas. */
-  canWrite: (nodes: Nodes | null, need: number, needsFallbacks: boolean) =>
-    `${nodes === null ? 'Each of them' : nodeList(nodes)} can collect ${copies(need)}${needsFallbacks ? ' with the help of fallback servers' : ''}, so writes can succeed${nodes === null ? '' : ' there'}.`,
-  cannotWrite: (nodes: Nodes, need: number) =>
-    `${nodeList(nodes)} cannot collect ${copies(need)}, so ${plural(nodes.length, 'it', 'they')} cannot acknowledge new writes.`,
+  noneHasValue: (key: string, value: string) => `No running server has ${key} = ${value}.`,
+  cannotReachValue: (client: NodeId, key: string, value: string) =>
+    `${client} can reach no server that has ${key} = ${value}.`,
+  willTimeOut: (client: NodeId) => `${client} never resends a write, so this one will time out.`,
+  isChanging: (node: NodeId, isJoining: boolean) => `${node} is still ${isJoining ? 'joining' : 'leaving'} the ring.`,
+  changeStopped: (node: NodeId, isJoining: boolean) =>
+    `${node} cannot finish ${isJoining ? 'joining' : 'leaving'} until it runs again.`,
+  needsKeysFrom: (node: NodeId, sources: Nodes) =>
+    `To finish joining, ${node} needs keys from ${nodeList(sources)}, which it cannot reach.`,
+  haveOlderRing: (nodes: Nodes) => `${does(nodes, 'has', 'have')} not yet heard of the latest change to the ring.`,
+  canWrite: (through: Nodes | null, need: number, needsFallbacks: boolean) =>
+    `${newWrites(through)} can succeed, because ${needsFallbacks ? 'fallback servers count towards' : 'they reach enough replicas for'} W = ${need}.`,
+  canWriteThrough: (nodes: Nodes) => `${newWrites(nodes)} can succeed.`,
+  cannotWrite: (through: Nodes | null, need: number) =>
+    `${newWrites(through)} cannot get ${copies(need)}, so they time out.`,
   mayConflict: 'The copies may then get conflicting versions.',
-  cannotRead: (key: string, need: number) => `No server can collect ${responses(need)}, so new reads of ${key} fail.`,
+  cannotRead: (key: string, need: number) => `New reads of ${key} cannot get ${responses(need)}, so they fail.`,
   willHandOff: (nodes: Nodes, homes: Nodes) =>
     `${nodeList(nodes)} will deliver the ${new Set(nodes).size + new Set(homes).size > 2 ? 'hints' : 'hint'} for ${nodeList(homes)}.`,
 };

@@ -68,6 +68,8 @@ function initial({ config, servers, disks }: Scenario) {
     /** The versions that completed reads have returned. */
     shown: {} as ByKey<Texts>,
     delivered: null as Delivered | null,
+    /** The key of the latest read or write. */
+    latestKey: null as string | null,
     acks: 0,
     /** Numbers the periods in which all servers agree on the ring and none is moving. Null outside such a period. */
     era: Object.keys(disks).length === 0 ? 1 : (null as number | null),
@@ -160,6 +162,7 @@ const CLAIMS: {
 function begun(observed: Written, client: NodeId, op: OpId, command: Plain): void {
   const key = keyOf(command);
   if (key === null) return;
+  observed.latestKey = key;
   const { era } = observed;
   if (isWrite(command)) {
     const write = [op, era, observed.contexts[`${client} ${key}`] ?? []] as const;

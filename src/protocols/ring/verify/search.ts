@@ -37,11 +37,11 @@ export const ringSearch: SearchConfig<State, Message, Durable, RingObserved> = {
   epochOf: () => 1,
   plainer: withoutOwnServer,
   observe(observed, moment, was) {
-    const { faultFreeSince, changed } = observed;
+    const { faultFreeSince, changed, latestKey } = observed;
     const next = ringObserver.observe(observed, moment, was);
-    return next.faultFreeSince === faultFreeSince && next.changed === changed
+    return next.faultFreeSince === faultFreeSince && next.changed === changed && next.latestKey === latestKey
       ? next
-      : { ...next, faultFreeSince, changed };
+      : { ...next, faultFreeSince, changed, latestKey };
   },
   forget: (observed) => (observed.delivered === null ? observed : { ...observed, delivered: null }),
 };

@@ -28,6 +28,8 @@ const result = (key: string, values: Texts): string =>
 const keyList = (keys: Texts): string => (keys.length > MOST_LISTED ? `${keys.length} 个键` : list(keys));
 const copies = (count: number): string => `W = ${count} 个副本`;
 const responses = (count: number): string => `R = ${count} 个响应`;
+const newWrites = (through: readonly NodeId[] | null): string =>
+  through === null ? '新的写入' : zh`发给 ${nodeList(through)} 的新写入`;
 const noneOf = (silent: readonly NodeId[]): string => zh`${nodeList(silent)} ${silent.length > 1 ? '都' : ''}没有回复`;
 
 export const table = translate<typeof ringStoryStrings>('ringStory', {
@@ -185,10 +187,18 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
 
   belongsOn: (key, replicas, areAllStopped) =>
     zh`键 ${key} 应存放在 ${list(replicas)} 上${areAllStopped ? (replicas.length === 1 ? '，但该节点没有运行' : '，但这些节点都没有运行') : ''}。`,
-  canWrite: (nodes, need, needsFallbacks) =>
-    zh`${nodes === null ? '其中每个节点都' : nodeList(nodes)} 能${needsFallbacks ? '借助替补节点' : ''}凑齐 ${copies(need)}，所以${nodes === null ? '' : '发到那里的'}写入可以成功。`,
-  cannotWrite: (nodes, need) => zh`${nodeList(nodes)} 凑不齐 ${copies(need)}，无法确认新的写入。`,
+  noneHasValue: (key, value) => zh`正在运行的节点上都没有 ${key} = ${value}。`,
+  cannotReachValue: (client, key, value) => zh`${client} 联系不上任何存有 ${key} = ${value} 的节点。`,
+  willTimeOut: (client) => zh`${client} 从不重发写入，所以这次写入会超时。`,
+  isChanging: (node, isJoining) => zh`${node} 仍在${isJoining ? '加入' : '退出'}哈希环。`,
+  changeStopped: (node, isJoining) => zh`${node} 恢复运行后才能完成${isJoining ? '加入' : '退出'}。`,
+  needsKeysFrom: (node, sources) => zh`${node} 需要 ${nodeList(sources)} 上的键才能完成加入，却联系不上对方。`,
+  haveOlderRing: (nodes) => zh`${nodeList(nodes)} 还不知道哈希环的最新变更。`,
+  canWrite: (through, need, needsFallbacks) =>
+    zh`${newWrites(through)}可以成功，因为${needsFallbacks ? '替补节点也计入' : '能到达的副本节点足以满足'} W = ${need}。`,
+  canWriteThrough: (nodes) => zh`${newWrites(nodes)}可以成功。`,
+  cannotWrite: (through, need) => zh`${newWrites(through)}凑不齐 ${copies(need)}，所以会超时。`,
   mayConflict: '这样一来，各副本上可能出现互相冲突的版本。',
-  cannotRead: (key, need) => zh`没有节点能凑齐 ${responses(need)}，所以再读取 ${key} 会失败。`,
+  cannotRead: (key, need) => zh`再读取 ${key} 时凑不齐 ${responses(need)}，所以会失败。`,
   willHandOff: (nodes, homes) => zh`${nodeList(nodes)} 会把暂存写入交还给 ${nodeList(homes)}。`,
 });
