@@ -19,7 +19,9 @@ export function parseObject(text: string, line: number): JsonObject {
   try {
     value = JSON.parse(text) as Json;
   } catch (error) {
-    throw new TraceError({ kind: 'bad-line', line, why: (error as Error).message });
+    // Newer versions of V8 add a line number, which counts from the start of this text instead of the file.
+    const why = (error as Error).message.replace(/ \(line \d+ column \d+\)$/, '');
+    throw new TraceError({ kind: 'bad-line', line, why });
   }
   if (isNestedTooDeep(value)) throw new TraceError({ kind: 'too-deep', limit: MAX_NESTING });
   return isJsonObject(value) ? value : {};
