@@ -56,6 +56,8 @@ export interface Line<P = Params, E = Scene> {
   readonly once?: true;
   /** It moves to the details if the round has anything else to say. */
   readonly isAside?: true;
+  /** Later rounds make no sense without it, so it never moves to the details for lack of room. */
+  readonly isEssential?: boolean;
   /** One sentence of about 90 characters. The default is the title of the note. */
   readonly say?: (params: P, group: Group<P, E>) => string;
   /** A further sentence for readers who ask why. */

@@ -32,8 +32,8 @@ export function wordBeats(voice: Voice, beats: readonly Beat[]): Wording {
   const told = new Set([main]);
   let length = displayWidth(main.text);
   for (const spoken of ranked) {
-    const { weight, isAside = false } = spoken.first.line;
-    if (spoken === main || isAside || length + displayWidth(spoken.text) > ROOM[weight]) continue;
+    const { weight, isAside = false, isEssential = false } = spoken.first.line;
+    if (spoken === main || isAside || (!isEssential && length + displayWidth(spoken.text) > ROOM[weight])) continue;
     told.add(spoken);
     length += displayWidth(spoken.text) + 1;
   }

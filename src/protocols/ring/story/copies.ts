@@ -1,14 +1,50 @@
 /** The lines of the ring's story about storing copies, hinted handoff and anti-entropy. */
 import { getOwn } from '#base/own.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import type { Line } from '#model/story.ts';
-import { digestOf } from '#protocols/ring/node/items.ts';
+import { digestOf, operationOf } from '#protocols/ring/node/items.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
+import { conflicts } from '#protocols/ring/node/settings.ts';
+import { ruleOn } from '#protocols/ring/node/rules.ts';
 import type { RingStoryStrings } from '#protocols/ring/strings/en-story.ts';
 import { contents } from '#protocols/ring/verify/records.ts';
-import { cellsOf } from '#protocols/shared/conflicts/node/items.ts';
+import { cellsOf, isAtMost, type Cell } from '#protocols/shared/conflicts/node/items.ts';
 import { clientOf, messageOf, valuesOf, type RingLines, type RingScene } from './scene.ts';
+
+/** How many discarded versions one exchange of keys names. */
+const MOST_DISCARDS = 2;
+
+/** The node's one version of a key, if timestamps decide between versions. */
+function winnerIn(world: RingScene['world'], key: string, { node, state: { env } }: RingScene): Cell | undefined {
+  if (conflicts(env) !== 'last-writer-wins' || !ruleOn(env, 'greatest-timestamp')) return undefined;
+  return cellsOf(getOwn(contents(world.nodes[node])?.store, key)?.item ?? null)[0];
+}
+
+/**
+ * Under last-writer-wins, the line for a version that loses on timestamps. A write that overwrites a completed one is
+ * routine, and gets no such line.
+ */
+function discardLine(
+  strings: RingStoryStrings,
+  key: string,
+  scene: RingScene,
+): Line<NoteParams['knew-already'], RingScene> | null {
+  const message = messageOf(scene)!;
+  const own = winnerIn(scene.was, key, scene);
+  const [received] = cellsOf('item' in message ? message.item : null);
+  if (own === undefined || received === undefined || own.value === received.value) return null;
+  const [lost, kept] = isAtMost(own, received) ? [own, received] : [received, own];
+  if (lost === own && message.type === 'Put' && scene.commandOf(operationOf(own.id)) === null) return null;
+  return {
+    name: strings.names.discarded,
+    weight: 'step',
+    isEssential: true,
+    same: () => [lost.id, kept.id],
+    say: (_, { nodes }) => strings.discards(nodes, key, lost, kept),
+  };
+}
 
 /** The line for a copy that arrives with a write, a read repair or a hint. `isNew` is false if it changes nothing. */
 function arrivalLine(
@@ -23,6 +59,8 @@ function arrivalLine(
   if (message === undefined || !('key' in message) || message.key !== key) return null;
   const item = getOwn(scene.state.disk.store, key)?.item ?? null;
   const same = () => [message.type, key, digestOf(item), isNew];
+  const discard = discardLine(strings, key, scene);
+  if (discard !== null) return discard;
   if (message.type === 'Handoff' && message.why === 'hint')
     return {
       name: names.delivered,
@@ -39,7 +77,7 @@ function arrivalLine(
       say: (_, { nodes }) => strings.stores(nodes, key, valuesOf(item)),
     };
   if (message.type !== 'Put') return null;
-  const cell = cellsOf(item).find(({ id }) => id === `${message.op}@${from}`);
+  const cell = cellsOf(item).find(({ id }) => operationOf(id) === message.op);
   if (cell === undefined) return null;
   const write = { client: clientOf(message.op), key, value: cell.value };
   return {
@@ -127,7 +165,15 @@ export function antiEntropyLines(strings: RingStoryStrings): RingLines {
       weight: 'result',
       skip: ({ keys }) => keys.length === 0,
       same: (_, { world }) => world.seq,
-      say: ({ peer, keys }, { node }) => strings.exchanged(node, peer, keys),
+      say: ({ peer, keys }, scene) => {
+        const discards = keys.flatMap((key) => {
+          const [lost, kept] = [winnerIn(scene.was, key, scene), winnerIn(scene.world, key, scene)];
+          return lost === undefined || kept === undefined || lost.value === kept.value
+            ? []
+            : [strings.discards([scene.node], key, lost, kept)];
+        });
+        return joinSentences([strings.exchanged(scene.node, peer, keys), ...discards.slice(0, MOST_DISCARDS)]);
+      },
     },
   };
 }

@@ -1,8 +1,9 @@
 /** The lines of the ring's story about joining and leaving. */
 import { getOwn } from '#base/own.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { reaches } from '#model/reach.ts';
 import type { Line, Reply } from '#model/story.ts';
-import { versionOf } from '#protocols/ring/node/membership.ts';
+import { statusOf, versionOf } from '#protocols/ring/node/membership.ts';
 import { positionOf } from '#protocols/ring/node/routes.ts';
 import type { RingStoryStrings } from '#protocols/ring/strings/en-story.ts';
 import { disksIn } from '#protocols/ring/verify/records.ts';
@@ -48,7 +49,9 @@ export function joinLines(strings: RingStoryStrings): RingLines {
       say({ to, arcs, keys }, scene) {
         const [arc, ...more] = arcsGainedBy(to, scene);
         const isAll = more.length === 0 && arc?.natural.join() === scene.node && arc.future.join() === to;
-        return isAll ? strings.takesOver(to, scene.node, keys) : strings.streams(scene.node, to, arcs, keys);
+        return isAll && reaches(scene.world, scene.node, to)
+          ? strings.takesOver(to, scene.node, keys)
+          : strings.streams(scene.node, to, arcs, keys);
       },
     },
     serves: {
@@ -72,7 +75,10 @@ export function joinLines(strings: RingStoryStrings): RingLines {
     'change-refused': {
       name: names.refused,
       weight: 'step',
-      say: (p, { node }) => strings.refuses(node, p.node, p.why),
+      say: ({ node: other, why }, { node, state }) =>
+        why === 'not-on-the-ring'
+          ? strings.refusesToRemove(node, other, statusOf(state.disk.ring, other))
+          : strings.refuses(node, other, why),
     },
     'ring-changed': null,
     'ring-went-back': { name: names.gossip, weight: 'step', say: ({ from }, { node }) => strings.goesBack(node, from) },

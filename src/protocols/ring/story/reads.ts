@@ -6,7 +6,7 @@ import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import { quorumOf } from '#protocols/ring/node/settings.ts';
 import type { RingStoryStrings } from '#protocols/ring/strings/en-story.ts';
 import { notesOf } from '#protocols/shared/kit/story/notes.ts';
-import { clientOf, requestOf, tallyOf, type RingLines, type RingScene } from './scene.ts';
+import { askedBy, clientOf, requestOf, tallyOf, type RingLines, type RingScene } from './scene.ts';
 import { writeOf } from './writes.ts';
 
 /** The values in the response that this event sends to the client. */
@@ -39,7 +39,8 @@ export function readLines(strings: RingStoryStrings): RingLines {
     'asks-for-reads': {
       name: names.read,
       weight: 'step',
-      say: ({ op, key, to, needs }, { node }) => strings.reads(node, clientOf(op), key, to, needs),
+      say: ({ op, key, to, needs }, scene) =>
+        strings.reads(scene.node, clientOf(op), key, askedBy(scene, op, to), needs),
       why: () => strings.whyAnyReader,
       quorum: ({ op }, scene) => tallyOf(heardOf(op, scene), 'get', scene),
     },
@@ -91,6 +92,7 @@ export function timeoutLines(strings: RingStoryStrings): RingLines {
       return {
         name: fallbacks.length > 0 ? strings.names.sloppyQuorum : strings.names.timeout,
         weight: 'step',
+        isEssential: kind === 'put' && fallbacks.length > 0,
         same: () => [op, node, before.rounds],
         say: () =>
           kind === 'put'

@@ -24,6 +24,11 @@ export function requestOf({ state, was, node }: RingScene, op: OpId): Request | 
   return state.requests[op] ?? was.nodes[node]!.state?.requests[op];
 }
 
+/** The servers that a new operation goes to: its `targets`, and any suspected replica for which no server stands in. */
+export function askedBy(scene: RingScene, op: OpId, targets: readonly NodeId[]): readonly NodeId[] {
+  return [...new Set([...targets, ...Object.keys(requestOf(scene, op)?.asked ?? {})])];
+}
+
 export const clientOf = (op: OpId): NodeId => op.slice(0, op.lastIndexOf('.'));
 
 /** An item's values. The list is empty if the key is deleted. */

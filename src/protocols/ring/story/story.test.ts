@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { presetNamed } from '#model/scenario-preset.ts';
+import { parsePlan } from '#model/text.ts';
 import ring from '#protocols/ring/index.ts';
 import { positionOf, tokensOf } from '#protocols/ring/node/routes.ts';
 import { cellsOf } from '#protocols/shared/conflicts/node/items.ts';
@@ -28,6 +29,31 @@ test('with three copies, the story of the new server mentions the two further ar
   expect(rounds[2]!.text).toBe(
     'n6 has 11 keys and announces that it now serves reads. The other 9 keys stay where they are.',
   );
+});
+
+const LAST_WRITER_WINS = { conflicts: 'last-writer-wins' };
+
+test.each([
+  ['clockwise-write', '0ms crash n3', 'n1 gets no response from n3, so it forwards x = 1 to n4', {}],
+  ['clockwise-write', '121ms crash n3', 'n4 already has c1’s write x = 1. It takes over', {}],
+  ['clockwise-write', '0ms pause n3\n395ms resume n3', 'so it now has more than one version.', {}],
+  ['clockwise-write', '0ms request c1>n1 remove n1', 'a server can leave, but cannot remove itself.', {}],
+  ['clockwise-write', '0ms request c1>n1 remove n6', 'n6 is not on it.', {}],
+  ['add-a-server', '111ms crash n6', 'n3 sends one arc with 4 keys to n6. n3 cannot reach n6.', {}],
+  ['shopping-cart', '', 'n4 stores c2’s write cart = milk+eggs+bread', {}],
+  ['shopping-cart', '', 'so it sends cart = milk+eggs+bread to n3', {}],
+  ['two-writers', '', 'n2 discards x = red, because x = blue has the same timestamp', LAST_WRITER_WINS],
+  [
+    'partition-siblings',
+    '0ms clock n2 jump 50ms',
+    'x = right, because x = left has a greater timestamp (560 against 510).',
+    LAST_WRITER_WINS,
+  ],
+])('%s with "%s" says "%s"', async (id, lines, sentence, config) => {
+  const { scenario, until } = presetNamed(ring, id)!;
+  const plan = [...scenario.plan, ...parsePlan(lines)].toSorted(([a], [b]) => a - b);
+  const { rounds } = await tell(ring, { ...scenario, plan, config: { ...scenario.config, ...config } }, until);
+  expect(rounds.map(({ text }) => text).join('\n')).toContain(sentence);
 });
 
 const has = (slots: Slots | undefined, key: string, value: string) =>

@@ -11,7 +11,7 @@ import { idsOn } from '#protocols/ring/verify/causal-history.ts';
 import { disksIn } from '#protocols/ring/verify/records.ts';
 import { cellsOf } from '#protocols/shared/conflicts/node/items.ts';
 import { notesOf } from '#protocols/shared/kit/story/notes.ts';
-import { clientOf, messageOf, requestOf, routesAt, tallyOf, type RingLines, type RingScene } from './scene.ts';
+import { askedBy, clientOf, messageOf, requestOf, routesAt, tallyOf, type RingLines, type RingScene } from './scene.ts';
 
 /** The value is left out if last-writer-wins has already discarded it. */
 export function writeOf(scene: RingScene, op: OpId, key: string): Write {
@@ -31,10 +31,16 @@ function timeoutOf(strings: RingStoryStrings, scene: RingScene): readonly string
   return notesOf(scene, 'forward-times-out').map(({ nodes }) => strings.noResponse(scene.node, nodes));
 }
 
-/** Whether this event creates a version for a write of which some server already has one. */
-function isSecondVersion(op: OpId, key: string, scene: RingScene): boolean {
-  if (scene.also('writes-version') === undefined) return false;
-  return [...disksIn(scene.was)].some(([, disk]) => idsOn(disk, key, true).some((id) => operationOf(id) === op));
+/** What the coordinator needs, or else what it does not know about a write that arrives late. */
+function remark(
+  strings: RingStoryStrings,
+  { op, key, needs }: NoteParams['asks-for-copies'],
+  scene: RingScene,
+): string {
+  const { was, node } = scene;
+  const hasVersion = [...disksIn(was)].some(([, disk]) => idsOn(disk, key, true).some((id) => operationOf(id) === op));
+  if (hasVersion && scene.also('writes-version') !== undefined) return strings.secondVersion;
+  return scene.commandOf(op) === null ? strings.arrivesLate(node, clientOf(op)) : strings.needsCopies(needs);
 }
 
 function forwardLine(
@@ -54,8 +60,15 @@ function forwardLine(
       name: strings.names.failover,
       weight: 'step',
       same: () => [op, node, to],
-      say: () => strings.forwardsAgain(node, write, timeout.nodes, to, earlier.includes(to) ? 'again' : role),
-      why: () => strings.whySuspicion,
+      say: () =>
+        strings.forwardsAgain(
+          node,
+          write,
+          timeout.nodes,
+          to,
+          earlier.includes(to) ? 'again' : state.suspects.includes(to) ? 'suspect' : role,
+        ),
+      why: () => strings.whyFailover,
     };
   }
   const isClockwise = natural.every((other, i) => routes.walk(positionOf(key))[i] === other);
@@ -78,7 +91,7 @@ function forwardLine(
 function beginning(strings: RingStoryStrings, { op, key, to }: NoteParams['asks-for-copies'], scene: RingScene) {
   const { node } = scene;
   const write = writeOf(scene, op, key);
-  const others = to.filter((other) => other !== node);
+  const others = askedBy(scene, op, to).filter((other) => other !== node);
   const standIns = new Map(notesOf(scene, 'stands-in').map((one) => [one.node, one.home]));
   return joinSentences([
     ...timeoutOf(strings, scene),
@@ -105,12 +118,9 @@ export function requestLines(strings: RingStoryStrings): RingLines {
     'asks-for-copies': {
       name: names.write,
       weight: 'step',
+      isEssential: true,
       same: (params, { node }) => [params, node],
-      say: (params, scene) =>
-        joinSentences([
-          beginning(strings, params, scene),
-          isSecondVersion(params.op, params.key, scene) ? strings.secondVersion : strings.needsCopies(params.needs),
-        ]),
+      say: (params, scene) => joinSentences([beginning(strings, params, scene), remark(strings, params, scene)]),
       why: (_, scene) => ((scene.also('writes-version')?.beside.length ?? 0) > 0 ? strings.whySiblings : undefined),
       quorum: (_, scene) => tallyOf([scene.node], 'put', scene),
     },

@@ -3,6 +3,8 @@ import { joinList, plural, quantity } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { does, nodeList, withSelf } from '#model/strings/en-phrases.ts';
+import type { Status } from '#protocols/ring/node/membership.ts';
+import type { Cell } from '#protocols/shared/conflicts/node/items.ts';
 import { itOrThem, REFUSALS } from './en-phrases.ts';
 
 type Nodes = readonly NodeId[];
@@ -22,7 +24,7 @@ interface Timeout {
 /** Beyond this many, keys and values are counted instead of listed. */
 const MOST_LISTED = 4;
 
-const written = ({ key, value }: Write): string =>
+const written = ({ key, value }: Omit<Write, 'client'>): string =>
   value === undefined ? `the write to ${key}` : value === null ? `the deletion of ${key}` : `${key} = ${value}`;
 
 const request = ({ client, key, value }: Write): string =>
@@ -59,7 +61,7 @@ const requests = {
     write: Write,
     silent: Nodes,
     to: NodeId,
-    role: 'replica' | 'future' | 'fallback' | 'again',
+    role: 'replica' | 'future' | 'fallback' | 'again' | 'suspect',
   ) =>
     `${node} gets no response from ${nodeList(silent, 'or')}, so it forwards ${written(write)} to ${to}${
       {
@@ -67,8 +69,12 @@ const requests = {
         future: ', which is about to become a replica',
         fallback: ', a fallback server',
         again: ' again',
+        suspect: ', although it suspects every replica',
       }[role]
     }.`,
+  whyFailover:
+    'With each retry, the server also pings the other candidates, so that it need not wait for them one by one.',
+  arrivesLate: (node: NodeId, client: NodeId) => `${node} does not know that ${client} is no longer waiting for it.`,
   continues: (node: NodeId, write: Write, others: Nodes) =>
     `${node} already has ${request(write)}. It takes over as coordinator${others.length === 0 ? '' : ` and sends it to ${nodeList(others)}`}.`,
   secondVersion: 'Another server has coordinated the same write, so it now has more than one version.',
@@ -121,7 +127,7 @@ const requests = {
   },
   readTimesOut: (node: NodeId, key: string, { silent, fallbacks, answered }: Timeout) =>
     `${node} gets no response about ${key} from ${nodeList(silent, 'or')}, so it ${
-      fallbacks.length > 0 ? `asks ${joinList(fallbacks)}` : answered ? 'suspects a failure' : 'asks again'
+      fallbacks.length > 0 ? `asks ${withSelf(fallbacks, node)}` : answered ? 'suspects a failure' : 'asks again'
     }.`,
   whySuspicion: 'Each server decides for itself which others seem to be down, and pings them until they respond.',
 };
@@ -134,6 +140,12 @@ const repairs = {
     }`,
   stores: (nodes: Nodes, key: string, values: Texts) =>
     `${values.length > 1 ? does(nodes, 'now holds', 'now hold') : does(nodes, 'stores', 'store')} ${versions(key, values)}.`,
+  discards: (nodes: Nodes, key: string, lost: Cell, kept: Cell) =>
+    `${does(nodes, 'discards', 'discard')} ${written({ key, value: lost.value })}, because ${written({ key, value: kept.value })} ${
+      kept.at === lost.at
+        ? 'has the same timestamp and wins the tie'
+        : `has a greater timestamp (${kept.at} against ${lost.at})`
+    }.`,
   forgets: (nodes: Nodes, key: string) => `${does(nodes, 'deletes', 'delete')} ${key} without leaving a tombstone.`,
   keepsFor: (node: NodeId, key: string, values: Texts, home: NodeId) =>
     `${node} stores ${versions(key, values)} with a hint that ${plural(values.length || 1, 'it belongs', 'they belong')} on ${home}.`,
@@ -184,6 +196,15 @@ const membership = {
   servesUnready: (node: NodeId) => `${node} joins the ring and serves reads at once, without fetching any keys.`,
   refuses: (node: NodeId, other: NodeId, why: string) =>
     `${node} refuses to change the ring: ${other} ${REFUSALS[why] ?? why}.`,
+  refusesToRemove: (node: NodeId, other: NodeId, status: Status) =>
+    `${node} refuses to change the ring: ${
+      {
+        gone: `${other} is not on it`,
+        joining: `${other} is still joining`,
+        leaving: `${other} is already leaving`,
+        normal: 'a server can leave, but cannot remove itself',
+      }[status]
+    }.`,
   goesBack: (node: NodeId, from: NodeId) => `${node} hears an older ring from ${from} and goes back to it.`,
   leaves: (node: NodeId, keys: Texts, to: Nodes) =>
     `${node} begins to leave the ring${keys.length === 0 ? '' : ` and hands ${keyList(keys)} over to ${nodeList(to)}`}.`,
@@ -242,6 +263,7 @@ const en = {
   names: {
     preferenceList: 'Preference list',
     failover: 'Failover',
+    discarded: 'Last writer wins',
     dropped: 'Request dropped',
     write: 'Write',
     replicate: 'Replicate',

@@ -10,7 +10,7 @@ type Texts = readonly string[];
 /** Beyond this many, keys and values are counted instead of listed. */
 const MOST_LISTED = 4;
 
-const written = ({ key, value }: Write): string =>
+const written = ({ key, value }: Omit<Write, 'client'>): string =>
   value === undefined ? zh`对 ${key} 的写入` : value === null ? zh`对 ${key} 的删除` : `${key} = ${value}`;
 
 const request = (write: Write): string =>
@@ -36,6 +36,7 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
   names: {
     preferenceList: '首选列表',
     failover: '故障转移',
+    discarded: '最后写入胜出',
     dropped: '丢弃请求',
     write: '写入',
     replicate: '复制',
@@ -80,8 +81,11 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
         future: '转发给即将成为副本节点的',
         fallback: '转发给替补节点',
         again: '再次转发给',
+        suspect: '转发给同样疑似宕机的',
       }[role]
     } ${to}。`,
+  whyFailover: '每次重试时，节点还会 ping 其他候选节点，这样就不必逐个等待。',
+  arrivesLate: (node, client) => zh`${node} 不知道 ${client} 已不再等待这次写入。`,
   continues: (node, write, others) =>
     zh`${node} 已存有 ${request(write)}。它接手协调${others.length === 0 ? '' : zh`，再发给 ${nodeList(others)}`}。`,
   secondVersion: '另一个节点也协调过这次写入，所以它现在有不止一个版本。',
@@ -129,7 +133,7 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
   },
   readTimesOut: (node, key, { silent, fallbacks, answered }) =>
     zh`${noneOf(silent)}对 ${key} 的读请求，于是 ${node} ${
-      fallbacks.length > 0 ? zh`改问 ${list(fallbacks)}` : answered ? '怀疑对方出了故障' : '再次询问'
+      fallbacks.length > 0 ? zh`改问 ${withSelf(fallbacks, node)}` : answered ? '怀疑对方出了故障' : '再次询问'
     }。`,
   whySuspicion: '每个节点自行判断哪些节点疑似宕机，并不断发送 ping，直到对方回复。',
 
@@ -137,6 +141,10 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
     zh`${nodeList(nodes)} 保存 ${written(write)}。${beside.length === 0 ? '' : zh`在 ${nodeList(beside)} 上，它与并发的版本并存。`}`,
   stores: (nodes, key, values) =>
     zh`${nodeList(nodes)} ${values.length > 1 ? '现在存有' : '保存'} ${versions(key, values)}。`,
+  discards: (nodes, key, lost, kept) =>
+    zh`${nodeList(nodes)} 丢弃 ${written({ key, value: lost.value })}，因为 ${written({ key, value: kept.value })} ${
+      kept.at === lost.at ? '的时间戳与它相同，并在平局中胜出' : zh`的时间戳更大（${kept.at} 大于 ${lost.at}）`
+    }。`,
   forgets: (nodes, key) => zh`${nodeList(nodes)} 删除 ${key}，没有留下墓碑。`,
   keepsFor: (node, key, values, home) => zh`${node} 暂存 ${versions(key, values)}，并注明本应存放在 ${home} 上。`,
   deliversHints: (node, keys, home) => zh`${node} 把暂存的 ${keyList(keys)} 发给 ${home}。`,
@@ -169,6 +177,15 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
     zh`${node} ${keys === 0 ? '上没有键，它' : zh`已有 ${keys} 个键，`}宣布开始处理读请求。${others === 0 ? '' : zh`其余 ${others} 个键留在原处。`}`,
   servesUnready: (node) => zh`${node} 加入哈希环，没有拉取任何键就立即开始处理读请求。`,
   refuses: (node, other, why) => zh`${node} 拒绝变更哈希环：${other} ${REFUSALS[why] ?? why}。`,
+  refusesToRemove: (node, other, status) =>
+    zh`${node} 拒绝变更哈希环：${
+      {
+        gone: zh`${other} 不在环上`,
+        joining: zh`${other} 仍在加入`,
+        leaving: zh`${other} 已经在退出`,
+        normal: '节点可以退出，但不能移除自己',
+      }[status]
+    }。`,
   goesBack: (node, from) => zh`${node} 从 ${from} 收到较旧的哈希环，并退回到这个版本。`,
   leaves: (node, keys, to) =>
     zh`${node} 开始退出哈希环${keys.length === 0 ? '' : zh`，把 ${keyList(keys)} 移交给 ${nodeList(to)}`}。`,
