@@ -87,7 +87,7 @@ test('if every server is a member, one can leave from its card and be added agai
   await openStory(lab, 'put-and-get', false);
   await expect(addButton(lab)).toHaveAttribute('title', /^Every server is already a member/);
   await lab.node('n1').click();
-  await lab.selected.getByRole('button', { name: 'Leave the cluster' }).click();
+  await lab.selected.getByRole('button', { name: 'Remove from the cluster' }).click();
   await nextRoundUntil(lab, addButton(lab).and(lab.page.getByTitle('Ask n1 to join the cluster')));
   await expect(addButton(lab)).toHaveAttribute('aria-disabled', 'false');
 });

@@ -12,7 +12,7 @@ import { movingPackets, removePacket } from './backlog.ts';
 import { clockReading, withClock } from './clock.ts';
 import { breakConnections, pairsIn, pairsOf, peersOf } from './connections.ts';
 import { diskAtRestart, withBackup } from './disks.ts';
-import { envOf } from './initial-world.ts';
+import { envOf, newRecord } from './initial-world.ts';
 import { changedNode, changedWorld, draftOfRecord, draftOfWorld, withRecord, type Draft } from './copies.ts';
 import { withLinks, cutLinks } from './network.ts';
 import { linksBetween, linksWithin } from './partitions.ts';
@@ -136,6 +136,8 @@ function carryOut<S, M, D>(
       return fire(world, choice);
     case 'restart':
       return restart(protocol, scenario, world, choice);
+    case 'client':
+      return placeClient(protocol, scenario, world, choice);
     case 'backup':
       return withoutCall(choice, withBackup(world, choice.node));
     case 'crash':
@@ -271,6 +273,24 @@ function restart<S, M, D>(
     ...withoutCall<S, M, D>(choice, up),
     call: { type: 'boot', node: choice.node, env, durable, clock: clockReading(record.clock, world.now) },
   };
+}
+
+/** Gives the client the same cuts as the server, and starts it if it is new. */
+function placeClient<S, M, D>(
+  protocol: Protocol<S, M, D>,
+  scenario: Scenario,
+  world: World<S, M, D>,
+  choice: ChoiceOf<'client'>,
+): OwnEffect<S, M, D> {
+  const { node, to } = choice;
+  const others = Object.keys(world.nodes).filter((id) => id !== node);
+  const linksOf = (id: NodeId) => others.flatMap((other) => [linkId(id, other), linkId(other, id)]);
+  const [own, copied] = [linksOf(node), linksOf(to)];
+  const cuts = own.filter((_, index) => world.links[copied[index]!]?.cut === true);
+  const moved = cut(changedWorld(world, { links: withLinks(world.links, own, { cut: false }) }), choice, cuts);
+  if (node in world.nodes) return moved;
+  const added = changedWorld(moved.world, { nodes: withRecord<S, M, D>(world.nodes, node, newRecord<S, D>(null)) });
+  return { ...restart(protocol, scenario, added, { type: 'restart', node }), choice };
 }
 
 function request<S, M, D>(

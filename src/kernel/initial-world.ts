@@ -12,10 +12,11 @@ const known = new WeakMap<Scenario, Map<NodeId, Env>>();
 export function envOf(protocol: Protocol, scenario: Scenario, self: NodeId): Env {
   const envs = known.get(scenario) ?? new Map<NodeId, Env>();
   known.set(scenario, envs);
+  const { servers, clients } = scenario;
   const env = envs.get(self) ?? {
     self,
-    servers: scenario.servers,
-    clients: scenario.clients,
+    servers,
+    clients: protocol.addsClients && !servers.includes(self) && !clients.includes(self) ? [...clients, self] : clients,
     config: completeSettings(protocol, scenario.config),
     off: scenario.off,
     ...(protocol.usesSeed && { seed: scenario.seed }),
@@ -48,22 +49,27 @@ export function networkOf<S, M, D>(
     : network;
 }
 
+/** A node that has never run. */
+export function newRecord<S, D>(durable: D | null): NodeRecord<S, D> {
+  return {
+    status: 'down',
+    state: null,
+    durable,
+    unsynced: [],
+    timers: {},
+    clock: TRUE_CLOCK,
+    sent: 0,
+    boots: 0,
+    error: null,
+  };
+}
+
 /** Every node starts down, with the disk that the scenario gives it. Throws if `format` rejects a disk. */
 export function initialWorld<S, M, D>(protocol: Protocol<S, M, D>, scenario: Scenario): World<S, M, D> {
   const record = (id: NodeId): NodeRecord<S, D> => {
     const disk = scenario.disks[id];
     const durable = disk === undefined ? null : protocol.format(disk, envOf(protocol as Protocol, scenario, id));
-    return {
-      status: 'down',
-      state: null,
-      durable,
-      unsynced: [],
-      timers: {},
-      clock: TRUE_CLOCK,
-      sent: 0,
-      boots: 0,
-      error: null,
-    };
+    return newRecord(durable);
   };
   return {
     seq: 0,

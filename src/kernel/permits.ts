@@ -1,10 +1,11 @@
 /** Decides whether a world permits a choice. The time of the choice does not matter. */
 import { parseAlias, type Choice } from '#model/choice.ts';
+import { clientsIn, freeClientNames } from '#model/clients.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { LinkId } from '#model/ids.ts';
-import { endsOf, isStopped, type NodeRecord, type Packet, type World } from '#model/world.ts';
+import { endsOf, isStopped, LIMITS, type NodeRecord, type Packet, type World } from '#model/world.ts';
 import { isFirstInChannel } from './connections.ts';
 
 /** A node that has never run starts automatically. A crashed node needs an explicit restart. */
@@ -35,7 +36,7 @@ export function refusal(
   scenario: Scenario,
   world: World,
   choice: Choice,
-  { operates, attached }: Pick<Protocol, 'operates' | 'attached'> = {},
+  { operates, attached, addsClients }: Pick<Protocol, 'operates' | 'attached' | 'addsClients'> = {},
 ): Refusal | null {
   switch (choice.type) {
     case 'deliver':
@@ -70,8 +71,14 @@ export function refusal(
     case 'request':
       return (
         refuseNode(world, choice.node, STATUSES.request) ??
-        (operates?.(choice.command) === true ? null : refuseClient(scenario, choice.node)) ??
+        (operates?.(choice.command) === true ? null : refuseClient(scenario, world, choice.node)) ??
         (choice.to === undefined ? null : refuseNode(world, choice.to, ANY_STATUS))
+      );
+    case 'client':
+      return (
+        refuseClientName({ ...scenario, clients: clientsIn(world, scenario) }, choice.node, addsClients) ??
+        refuseNode(world, choice.to, ANY_STATUS) ??
+        (scenario.servers.includes(choice.to) ? null : { kind: 'not-a-server', node: choice.to })
       );
     case 'say':
       return (
@@ -124,8 +131,17 @@ function missing(id: NodeId): Refusal {
   return parseAlias(id)?.role === 'leader' ? { kind: 'no-leader' } : { kind: 'no-node', node: id };
 }
 
-function refuseClient(scenario: Scenario, id: NodeId): Refusal | null {
-  return scenario.clients.includes(id) ? null : { kind: 'not-a-client', node: id };
+function refuseClient(scenario: Scenario, world: World, id: NodeId): Refusal | null {
+  return clientsIn(world, scenario).includes(id) ? null : { kind: 'not-a-client', node: id };
+}
+
+/** Why the choice `client` cannot name this node, given the clients that exist. */
+export function refuseClientName(scenario: Scenario, id: NodeId, addsClients = false): Refusal | null {
+  if (!addsClients) return { kind: 'fixed-clients' };
+  if (scenario.clients.includes(id) || freeClientNames(scenario).includes(id)) return null;
+  return scenario.servers.includes(id)
+    ? { kind: 'not-a-client', node: id }
+    : { kind: 'client-limit', limit: LIMITS.clients };
 }
 
 /**

@@ -63,6 +63,7 @@ export const NODE_FIELDS: { readonly [T in Choice['type']]: Each<Extract<keyof C
   reorder: [],
   clock: ['node'],
   request: ['node', 'to'],
+  client: ['node', 'to'],
   say: ['node'],
   plan: [],
 };

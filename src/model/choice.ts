@@ -54,6 +54,8 @@ export type Choice =
   | { readonly type: 'reorder'; readonly on: boolean }
   | { readonly type: 'clock'; readonly node: NodeId; readonly rate?: number; readonly jump?: Millis }
   | { readonly type: 'request'; readonly node: NodeId; readonly to?: NodeId; readonly command: string }
+  /** Puts a client on a server's side of every cut, and starts the client if it does not exist yet. */
+  | { readonly type: 'client'; readonly node: NodeId; readonly to: NodeId }
   /** A line that an attached program wrote. It is a choice, so that a replay needs no program. */
   | { readonly type: 'say'; readonly node: NodeId; readonly text: string }
   /** Runs the next line of the scenario's plan. The resulting moment records that line's choice. */
@@ -101,6 +103,7 @@ export const CATEGORY: { readonly [T in Choice['type']]: 'step' | 'request' | 'f
   plan: 'step',
   say: 'step',
   request: 'request',
+  client: 'request',
   restart: 'repair',
   resume: 'repair',
   release: 'repair',

@@ -2,6 +2,7 @@
  * A plugin is everything that a folder under `protocols/` exports: a protocol with its views, properties, rules,
  * scenarios and strings. The rest of the lab works with any plugin.
  */
+import type { Actions } from './actions.ts';
 import type { DiskModel } from './cause.ts';
 import type { Guides } from './guide.ts';
 import type { StageView } from './stage-view.ts';
@@ -63,6 +64,8 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly rules: readonly Rule[];
   readonly spec: Spec | null;
   readonly commands: CommandLanguage;
+  /** The requests on each server's card. The protocol must set `addsClients`. */
+  readonly actions?: Actions<S, M, D>;
   readonly scenarios: readonly ScenarioPreset[];
   /** Present if a setting chooses between several products. Forms then show only the settings that apply. */
   readonly presets?: Presets;

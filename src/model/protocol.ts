@@ -148,6 +148,8 @@ export interface Protocol<S = unknown, M = unknown, D = unknown> {
   readonly checkOperation?: (command: string, env: Env) => unknown;
   /** Throws a TextError if a client's command is well-formed but makes no sense with these settings. */
   readonly checkCommand?: (command: string, env: Env) => unknown;
+  /** The choice `client` is allowed. Servers must then serve clients that are not in their `Env`. */
+  readonly addsClients?: true;
   /** Its nodes derive random numbers from `Env.seed`. */
   readonly usesSeed?: true;
   /**

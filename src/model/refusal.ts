@@ -20,6 +20,8 @@ export type Refusal =
   | { readonly kind: 'on-connection'; readonly packet: PacketId }
   | { readonly kind: 'not-a-client'; readonly node: NodeId }
   | { readonly kind: 'not-a-server'; readonly node: NodeId }
+  | { readonly kind: 'fixed-clients' }
+  | { readonly kind: 'client-limit'; readonly limit: number }
   | { readonly kind: 'own-disk' }
   | { readonly kind: 'no-backup'; readonly node: NodeId }
   | { readonly kind: 'not-a-program'; readonly node: NodeId }
@@ -31,6 +33,7 @@ export type Refusal =
   | { readonly kind: 'no-plan-line' }
   /** The choice was applied but changed nothing. */
   | { readonly kind: 'unchanged' }
-  /** These two refuse a user's action that has no corresponding choice. */
+  /** These refuse a user's action that has no corresponding choice. */
   | { readonly kind: 'no-client' }
+  | { readonly kind: 'no-member' }
   | { readonly kind: 'nothing-to-heal' };

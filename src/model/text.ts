@@ -62,6 +62,8 @@ export function print(choice: Choice): string {
       return `clock ${choice.node}${option('rate', choice.rate)}${option('jump', choice.jump, 'ms')}`;
     case 'request':
       return `request ${choice.node}${choice.to === undefined ? '' : `>${choice.to}`} ${choice.command}`;
+    case 'client':
+      return `client ${choice.node} at ${choice.to}`;
     case 'say':
       return `say ${choice.node} ${choice.text}`;
   }
@@ -232,6 +234,7 @@ const VERBS: { readonly [verb in Verb]: Read } = {
   reorder: (words) => ({ type: 'reorder', on: words[0] !== 'off' }),
   clock: (words) => clock(nodes(words[0]), words.slice(1)),
   request: (words, line) => request(words[0], line),
+  client,
   // Only programs write it, so it is not among the verbs that are suggested.
   say: (words, line) => ({ type: 'say', node: node(words[0]), text: line.trim().replace(/^say\s+\S+\s*/, '') }),
 };
@@ -259,6 +262,11 @@ function request(who: string | undefined, line: string): Choice {
   const command = line.trim().replace(/^request\s+(?:,\s+|\S)+\s*/, '');
   if (command === '') throw wrong((text, examples) => text.noCommand(examples));
   return { type: 'request', node: nodes(from), ...(to === undefined ? {} : { to: node(to) }), command };
+}
+
+function client([id, at, server]: readonly string[]): Choice {
+  if (at !== 'at' || server === undefined) throw wrong((text, examples) => text.noPlace(examples));
+  return { type: 'client', node: node(id), to: node(server) };
 }
 
 function partition(text: string): Choice {

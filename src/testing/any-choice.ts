@@ -28,6 +28,7 @@ const KINDS: { readonly [T in Choice['type']]: Arbitrary<Rest<T>> } = {
   deliver: fc.record({ packet, cut, lose }, { requiredKeys: ['packet'] }),
   fire: fc.record({ node, timer: fc.constant('election'), cut, lose }, { requiredKeys: ['node', 'timer'] }),
   restart: fc.record({ node, disk: fc.constantFrom('empty', 'backup'), cut, lose }, { requiredKeys: ['node'] }),
+  client: fc.record({ node, to: node }),
   backup: fc.record({ node }),
   crash: fc.record({ node, lose }, { requiredKeys: ['node'] }),
   pause: fc.record({ node }),

@@ -6,6 +6,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { problemIn } from '#app/share/scenario.ts';
 import type { Choice } from '#model/choice.ts';
+import { clientsIn } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -22,7 +23,8 @@ export interface Situation extends Setup {
 
 /** Returns null if the other run has no such message, node or command. */
 export function counterpart(choice: Choice, from: Situation, to: Situation): Choice | null {
-  if (!('packet' in choice)) return choice.type === 'plan' || isUnderstood(to, choice) ? choice : null;
+  const scenario = { ...to.scenario, clients: clientsIn(to.world, to.scenario) };
+  if (!('packet' in choice)) return choice.type === 'plan' || isUnderstood({ ...to, scenario }, choice) ? choice : null;
   const packet = from.world.packets.find(({ id }) => id === choice.packet);
   if (packet === undefined) return null;
   const alike = to.world.packets.filter((other) => kindOf(to, other) === kindOf(from, packet));

@@ -43,8 +43,8 @@ export function milestonesAt(branch: Branch, seq: number, language: Language): r
     if (!before.includes(property))
       add('violation', property, '', strings.violated(propertyTitle(plugin, language, property)), null);
   for (const id in world.nodes) {
-    const [was, { status }] = [moments[seq - 1]!.world.nodes[id]!, world.nodes[id]!];
-    if (was.boots === 0 || was.status === status) continue;
+    const [was, { status }] = [moments[seq - 1]!.world.nodes[id], world.nodes[id]!];
+    if (was === undefined || was.boots === 0 || was.status === status) continue;
     add('status', status, id, status === 'down' ? strings.down(id) : eventTitle(branch, seq, language), null);
   }
   for (const { property } of checkStates[seq]!.sighted.slice(checkStates[seq - 1]!.sighted.length))

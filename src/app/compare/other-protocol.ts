@@ -3,6 +3,7 @@
  * supports.
  */
 import { chosenSettings } from '#app/share/scenario.ts';
+import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { kindOfTimer } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
@@ -30,10 +31,11 @@ export function forProtocol(from: Setup, plugin: ProtocolPlugin): Translated {
     off: [],
     disks: {},
   };
+  const withClients = withPlannedClients(plugin.protocol, scenario);
   const fits = ([, choice]: Planned): boolean =>
     !('packet' in choice) &&
     (choice.type !== 'fire' || plugin.timers.includes(kindOfTimer(choice.timer))) &&
-    isUnderstood({ plugin, scenario }, choice);
+    isUnderstood({ plugin, scenario: withClients }, choice);
   return {
     plugin,
     scenario: { ...scenario, plan: scenario.plan.filter(fits) },

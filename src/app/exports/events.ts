@@ -7,6 +7,7 @@ import { notGuaranteedText } from '#app/verdicts/outcome.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { joinSentences } from '#base/prose.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
+import { clientsIn } from '#model/clients.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Effect, NodeId, Plain } from '#model/protocol.ts';
@@ -61,6 +62,12 @@ export function runOf(
     language,
     events: [...eventsOf(plugin, checked ?? initialCheckState(plugin, scenario), moments)],
   };
+}
+
+/** All clients of the run, including those that were added during it. */
+export function clientsOfRun({ scenario, events }: Run): readonly NodeId[] {
+  const last = events.at(-1);
+  return last === undefined ? scenario.clients : clientsIn(last.moment.world, scenario);
 }
 
 function* eventsOf(plugin: ProtocolPlugin, initial: CheckState, moments: Iterable<Moment>): Generator<Event> {

@@ -7,6 +7,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { Packet } from '#model/world.ts';
 import {
+  clientsOfRun,
   epochText,
   excusedText,
   messageText,
@@ -20,7 +21,7 @@ import { MAX_LENGTH, escaped, Participants, sizeOf } from './mermaid-text.ts';
 import { exportStrings } from './strings/en.ts';
 
 export const mermaid: Format = function* (run) {
-  const { servers, clients } = run.scenario;
+  const [{ servers }, clients] = [run.scenario, clientsOfRun(run)];
   const names = new Participants([...clients, ...servers]);
   const strings = exportStrings[run.language].mermaid;
   const head = [

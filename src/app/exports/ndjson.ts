@@ -24,7 +24,7 @@ export function eventObject(run: Run, event: Event): { readonly [field: string]:
     effects: effectObjects(event),
     notes: notes(run, moment),
     ...(losses.length === 0 ? {} : { lost: losses.map((loss) => ({ ...packetObject(loss.packet), why: loss.why })) }),
-    ...(error === null || was.nodes[node!]!.error === error ? {} : { error }),
+    ...(error === null || was.nodes[node!]?.error === error ? {} : { error }),
     ...(violated.length === 0
       ? {}
       : {
@@ -86,8 +86,8 @@ function effectObjects({ moment, was, sent }: Event): readonly object[] {
 }
 
 function diskOf(world: World, node: string): unknown {
-  const record = world.nodes[node]!;
-  return record.unsynced.at(-1) ?? record.durable;
+  const record = world.nodes[node];
+  return record?.unsynced.at(-1) ?? record?.durable ?? null;
 }
 
 /** Returns the fields of `next` that differ from `before`. */

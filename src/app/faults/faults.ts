@@ -4,15 +4,17 @@
  * currently unavailable.
  */
 import { isolate } from '#kernel/partitions.ts';
+import type { ActionKind } from '#model/actions.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { LinkId } from '#model/ids.ts';
 import { endsOf, linkId, type Packet, type World } from '#model/world.ts';
-import { isAttached } from '#app/run/branch.ts';
+import { clientsOf, isAttached } from '#app/run/branch.ts';
 import { typeWord } from '#app/attach/live/wire.ts';
 import type { Dialog, LabState } from '#app/state.ts';
 import { isRecording, momentOf, refusalOf } from '#app/state.ts';
+import { serverActions, type ServerAction } from './server-actions.ts';
 
 export type FaultId =
   | 'crash'
@@ -28,8 +30,7 @@ export type FaultId =
   | 'fire'
   | 'clock'
   | 'request'
-  | 'join'
-  | 'leave'
+  | ActionKind
   | 'operate'
   | 'command'
   | 'deliver'
@@ -57,7 +58,11 @@ export interface Fault {
   /** The shortcut key, which applies to the selected item. */
   readonly key: string | null;
   /** `command` is sent to `consensus-lab attach` in a live run. */
-  readonly does: { readonly choice: Choice } | { readonly dialog: Dialog } | { readonly command: string };
+  readonly does:
+    | { readonly choice: Choice }
+    | { readonly dialog: Dialog }
+    | { readonly command: string }
+    | { readonly action: ServerAction };
   readonly refused: Refusal | null;
 }
 
@@ -81,8 +86,15 @@ export function nodeFaults(state: LabState, node: NodeId): readonly Fault[] {
     .flatMap((id) => [linkId(node, id), linkId(id, node)])
     .filter((link) => world.links[link]?.cut === true);
   const act = acting(state);
-  const { timer, acts = [], membership } = plugin.views[state.language].node(record, node);
-  const faults: Fault[] = [];
+  const { timer, acts = [] } = plugin.views[state.language].node(record, node);
+  const actions = serverActions(state.branch, state.cursor, node).map((action): Fault => ({
+    id: action.kind,
+    key: null,
+    does: { action },
+    refused: action.refused,
+  }));
+  const membership = actions.filter(({ id }) => id === 'join' || id === 'remove');
+  const faults = actions.filter((action) => !membership.includes(action));
   if (record.status === 'down') faults.push(act('restart', 'r', { type: 'restart', node }));
   else {
     const lose = record.unsynced.length;
@@ -92,22 +104,14 @@ export function nodeFaults(state: LabState, node: NodeId): readonly Fault[] {
     else faults.push(act('pause', 'p', { type: 'pause', node }));
     if (timer !== null && record.timers[timer] !== undefined)
       faults.push(act('fire', 't', { type: 'fire', node, timer }));
-    if (membership === 'spare') faults.push(membershipFault(state, 'join', node));
-    if (membership === 'member') faults.push(membershipFault(state, 'leave', node));
-    const asks = state.branch.scenario.clients.includes(node) ? 'command' : 'operate';
+    const asks = state.branch.scenario.servers.includes(node) ? 'operate' : 'command';
     for (const command of acts) faults.push(act(asks, null, { type: 'request', node, command }));
   }
   if (cuts.length > 0) faults.push(act('rejoin', 'i', { type: 'mend', links: cuts }));
   else if (everybody.length > 1) faults.push(act('isolate', 'i', isolate(everybody, node)));
+  faults.push(...membership);
   if (!isAttached(state)) faults.push(asking(state, 'clock', null, { type: 'clock', node }));
   return [...faults, ...diskFaults(state, node), requestFault(state, node)];
-}
-
-/** An idle client asks the server to join or leave. */
-function membershipFault(state: LabState, id: 'join' | 'leave', node: NodeId): Fault {
-  const { client } = requestOf(state, node);
-  const choice: Choice = { type: 'request', node: client, to: node, command: `${id} ${node}` };
-  return { id, key: null, does: { choice }, refused: client === '' ? { kind: 'no-client' } : refusalOf(state, choice) };
 }
 
 /** The next server that can join, or why there is none. Null if the subject cannot add servers. */
@@ -145,7 +149,7 @@ function requestFault(state: LabState, node: NodeId): Fault {
  */
 export function requestOf(state: LabState, node: NodeId | null): Extract<Dialog, { readonly type: 'request' }> {
   const { branch, language } = state;
-  const { clients } = branch.scenario;
+  const clients = clientsOf(branch, state.cursor);
   if (node !== null && clients.includes(node)) return { type: 'request', client: node, to: null };
   const { nodes } = momentOf(state).world;
   const view = branch.plugin.views[language];

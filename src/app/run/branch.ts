@@ -12,9 +12,10 @@ import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { initialMoment } from '#kernel/kernel.ts';
 import { clockScheduler, type Next } from '#kernel/schedule.ts';
+import { clientsIn } from '#model/clients.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Guarantee } from '#model/spec.ts';
-import type { Millis } from '#model/protocol.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import type { Origin } from '#app/share/origin.ts';
@@ -99,6 +100,11 @@ export function extend(branch: Branch, moment: Moment): boolean {
   writes.push(written(plugin.spec, scenario.servers, writes[last]!, moment, was));
   costs.push(addCosts(costs[last]!, moment));
   return violated;
+}
+
+/** The clients that exist at a moment, by default the branch's latest. */
+export function clientsOf({ moments, scenario }: Branch, seq = moments.length - 1): readonly NodeId[] {
+  return clientsIn(moments[seq]!.world, scenario);
 }
 
 /** Returns the run's consistency guarantee, or null if there is none to check. */

@@ -1,6 +1,7 @@
 /** Adapts a scenario to a different number of servers, keeping the parts that still apply. */
 import { completeSettings } from '#kernel/initial-world.ts';
 import { replay } from '#kernel/replay.ts';
+import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -22,9 +23,11 @@ export function resized(
   const settings = Object.fromEntries(Object.entries(config).filter(([, value]) => !names(value)));
   const kept = assemble(plugin, { servers, clients, seed, network, settings, off }).scenario;
   const scenario = starts(plugin, kept) ? kept : assemble(plugin, { servers, clients, seed, network, off }).scenario;
+  const placed = plan.filter(([, choice]) => choice.type === 'client' && !gone.includes(choice.to));
+  const withClients = withPlannedClients(plugin.protocol, scenario, placed);
   return {
     ...scenario,
-    plan: plan.filter(([, choice]) => problemIn(() => planLineProblem(plugin, scenario, choice)) === null),
+    plan: plan.filter(([, choice]) => problemIn(() => planLineProblem(plugin, withClients, choice)) === null),
     disks: Object.fromEntries(
       Object.entries(disks).filter(
         ([id, disk]) => (scenario.servers.includes(id) || scenario.clients.includes(id)) && !names(membersOn(disk)),

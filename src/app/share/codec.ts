@@ -27,7 +27,7 @@ export interface Link {
 }
 
 export async function encodeLink(plugin: ProtocolPlugin, shared: Shared): Promise<Link> {
-  const { format, settings, off } = writtenScenario(plugin, shared.trace.scenario);
+  const { format, settings, off } = writtenScenario(plugin, shared.trace.scenario, shared.trace.script);
   const packed = await packJson(toTuple(shared, settings, off));
   return sizedLink(`s=${format}.${packed}&t=${shared.position}`);
 }

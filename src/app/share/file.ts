@@ -52,7 +52,7 @@ const FileForm = v.strictObject({
 export function writeFile(plugin: ProtocolPlugin, { trace, position, checksum, about }: Shared): string {
   const { scenario, script, length } = trace;
   const { protocol, servers, clients, seed, network, plan, disks } = scenario;
-  const { format, settings, off } = writtenScenario(plugin, scenario);
+  const { format, settings, off } = writtenScenario(plugin, scenario, script);
   const [from, to] = network.latency;
   const form: v.InferInput<typeof FileForm> = {
     consensusLab: format,

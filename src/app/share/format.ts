@@ -3,9 +3,10 @@
  * in an older format replays without it.
  */
 import { completeSettings } from '#kernel/initial-world.ts';
+import type { Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain, Protocol } from '#model/protocol.ts';
-import type { Scenario } from '#model/trace.ts';
+import type { Scenario, Scripted } from '#model/trace.ts';
 
 export const NEWEST_FORMAT = 6;
 
@@ -16,14 +17,30 @@ export function unknownSettings({ settings }: Protocol, format: number): { reado
   );
 }
 
-/** Returns the oldest format that can express the scenario, with the settings and disabled rules that this format knows. */
-export function writtenScenario({ protocol, rules }: ProtocolPlugin, { config, off }: Scenario) {
+/** The oldest format that knows the choice. */
+function formatOfChoice(choice: Choice): number {
+  return choice.type === 'client' || (choice.type === 'request' && /^vote\s+no$/.test(choice.command)) ? 6 : 1;
+}
+
+/** The oldest format that can express the scenario's settings and rules. */
+function formatOfSettings({ protocol, rules }: ProtocolPlugin, { config, off }: Scenario): number {
   const all = completeSettings(protocol, config);
   const needed = [
     ...rules.map(({ id, since = 1 }) => (off.includes(id) ? 1 : since)),
     ...protocol.settings.map(({ key, later }) => (later === undefined || all[key] === later.before ? 1 : later.since)),
   ];
-  const format = Math.max(1, ...needed);
+  return Math.max(1, ...needed);
+}
+
+/**
+ * Returns the oldest format that can express the run, with the settings and disabled rules that this format knows. An
+ * old run that was continued with a newer choice lists its old defaults explicitly.
+ */
+export function writtenScenario(plugin: ProtocolPlugin, scenario: Scenario, script: readonly Scripted[] = []) {
+  const [{ protocol, rules }, { config, off, plan }] = [plugin, scenario];
+  const all = completeSettings(protocol, config);
+  const choices = [...plan.map(([, choice]) => choice), ...script.map(([, , choice]) => choice)];
+  const format = Math.max(formatOfSettings(plugin, scenario), ...new Set(choices.map(formatOfChoice)));
   const unknown = unknownSettings(protocol, format);
   return {
     format,
@@ -37,7 +54,7 @@ export function writtenScenario({ protocol, rules }: ProtocolPlugin, { config, o
  * it after a fix. The settings that `own` changes itself are kept.
  */
 export function asOfFormatOf(plugin: ProtocolPlugin, saved: Scenario, own: Scenario): Scenario {
-  const older = unknownSettings(plugin.protocol, writtenScenario(plugin, saved).format);
+  const older = unknownSettings(plugin.protocol, formatOfSettings(plugin, saved));
   const defaults = completeSettings(plugin.protocol, {});
   const replaced = Object.entries(older).filter(([key]) => (own.config[key] ?? defaults[key]) === defaults[key]);
   return { ...own, config: { ...own.config, ...Object.fromEntries(replaced) } };

@@ -3,19 +3,23 @@
  * Errors that depend on the state (`refusal`) are found when the line is executed.
  */
 import { envOf } from '#kernel/initial-world.ts';
+import { refuseClientName } from '#kernel/permits.ts';
 import { takesOperation, zonesOf } from '#kernel/plan.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
-import { LEADER, parseAlias, zoneIn, type Choice } from '#model/choice.ts';
+import { LEADER, parseAlias, zoneIn, type Choice, type ChoiceOf } from '#model/choice.ts';
 import { PlanSyntaxError } from '#model/plan-syntax-error.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { errorSentence, type Sentence } from '#model/sentence.ts';
+import type { Refusal } from '#model/refusal.ts';
+import { errorSentence, sentence, type Sentence } from '#model/sentence.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import type { Scenario } from '#model/trace.ts';
 import { detailed } from './strings/strings.ts';
 
 /** Returns null if the line is valid. May throw a TextError from the plugin's command parser. */
 export function planLineProblem(plugin: ProtocolPlugin, scenario: Scenario, choice: Choice): Sentence | null {
   if (choice.type === 'plan') return detailed((strings) => strings.planInPlan);
+  if (choice.type === 'client') return clientProblem(plugin, scenario, choice);
   const named = nodesOf(choice);
   const problem = nameProblem(plugin, scenario, named);
   if (problem !== null) return problem;
@@ -42,6 +46,13 @@ export function planErrorSentence(error: unknown, { protocol }: ProtocolPlugin, 
   if (!(error instanceof PlanSyntaxError)) return errorSentence(error);
   const inShards = scenario.servers.filter((id) => protocol.shardOf?.(id) != null);
   return error.saidWith(inShards.length > 1 ? inShards : scenario.servers, scenario.clients);
+}
+
+function clientProblem(plugin: ProtocolPlugin, scenario: Scenario, { node, to }: ChoiceOf<'client'>): Sentence | null {
+  const why: Refusal | null =
+    refuseClientName(scenario, node, plugin.protocol.addsClients) ??
+    (scenario.clients.includes(to) ? { kind: 'not-a-server', node: to } : null);
+  return why === null ? nameProblem(plugin, scenario, [to]) : sentence((language) => explainRefusal(why, language));
 }
 
 function nameProblem({ protocol }: ProtocolPlugin, scenario: Scenario, named: readonly NodeId[]): Sentence | null {

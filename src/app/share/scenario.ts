@@ -4,6 +4,7 @@
  */
 import { matchSettingName } from '#base/names.ts';
 import { envOf, completeSettings } from '#kernel/initial-world.ts';
+import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId, Plain, Setting } from '#model/protocol.ts';
 import { settingValue } from '#model/setting-value.ts';
@@ -255,13 +256,14 @@ export function checkedPlan(
   lines: readonly string[],
 ): readonly Planned[] {
   const planned: Planned[] = [];
+  const withClients = withPlannedClients(plugin.protocol, scenario, readableLines(lines));
   /** Adds the line to the plan, or returns what is wrong with it. */
   const add = (line: string): Sentence | null => {
     try {
       const [at, choice] = parsePlanned(line) ?? [];
       if (at === undefined || choice === undefined) return null;
       if (at > LATEST) return detailed((strings) => strings.late(at, LATEST));
-      const why = planLineProblem(plugin, scenario, choice);
+      const why = planLineProblem(plugin, withClients, choice);
       if (why === null) planned.push([at, choice]);
       return why;
     } catch (error) {

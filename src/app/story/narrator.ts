@@ -103,7 +103,7 @@ export class Narrator {
   private take(moment: Moment, was: World, { checkState }: Findings): void {
     const { world, node } = moment;
     const choice = moment.choice!;
-    if (moment.refused !== null) return;
+    if (moment.refused !== null || choice.type === 'client') return;
     const isFault = CATEGORY[choice.type] === 'fault' || CATEGORY[choice.type] === 'repair';
     const isDown = node !== null && world.nodes[node]!.status === 'down';
     if (choice.type === 'restart' && was.nodes[choice.node]!.boots === 0 && !isDown) return;

@@ -1,6 +1,7 @@
 /** The outlook of a run: the protocol's predictions, as long as its assumptions hold, and what applies to every subject. */
 import { joinSentences } from '#base/prose.ts';
 import type { CheckState } from '#checks/properties.ts';
+import { clientsIn } from '#model/clients.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Prediction } from '#model/story.ts';
 import type { World } from '#model/world.ts';
@@ -14,7 +15,7 @@ export function isPredictable({ broken, diskFaults }: CheckState): boolean {
 export function predictionsIn(voice: Voice, world: World, checkState: CheckState): readonly Prediction[] {
   const { roundTable, scenario, strings } = voice;
   const servers = runningAmong(world, scenario.servers);
-  const cutOff = runningAmong(world, scenario.clients).filter(
+  const cutOff = runningAmong(world, clientsIn(world, scenario)).filter(
     (client) => servers.length > 0 && contactsOf(world, client, servers).length === 0,
   );
   const replaced = roundTable?.outlook === undefined ? [] : checkState.diskFaults.map(({ node }) => node);

@@ -125,6 +125,7 @@ const WAYS: { readonly [T in Choice['type']]: readonly Way[] } = {
   pause: [],
   resume: [],
   backup: [],
+  client: [],
   plan: [],
   say: [],
 };

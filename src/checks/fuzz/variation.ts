@@ -165,6 +165,7 @@ export const FAULTS: { readonly [T in Choice['type']]: (draw: VariationDraft) =>
   release: none,
   delay: none,
   backup: none,
+  client: none,
   plan: none,
   say: none,
 };

@@ -3,6 +3,7 @@
  * `value`, and faults become nemesis events.
  */
 import { concerns } from '#checks/monitor.ts';
+import { clientsIn } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Spec } from '#model/spec.ts';
 import type { NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
@@ -20,7 +21,11 @@ export interface Transition {
 const NANOSECONDS = 1_000_000;
 
 /** The history of a run, without administrative commands. */
-export function historyOf(plugin: Checkable, scenario: Scenario, steps: Iterable<Transition>): readonly HistoryEvent[] {
+export function historyOf(
+  plugin: Checkable,
+  scenario: Scenario,
+  steps: readonly Transition[],
+): readonly HistoryEvent[] {
   const events = runEvents(plugin, scenario, steps);
   return plugin.exported === undefined ? events.map(({ event }) => event) : inOwnWords(events, plugin.exported);
 }
@@ -89,7 +94,7 @@ export function checkOf(plugin: ProtocolPlugin, { config }: Scenario): NonNullab
 export function operationsAsked(
   plugin: Checkable,
   scenario: Scenario,
-  steps: Iterable<Transition>,
+  steps: readonly Transition[],
 ): readonly HistoryEvent[] {
   return runEvents(plugin, scenario, steps).map(({ event: { key: _, error: __, ...event }, exactly }) => ({
     ...event,
@@ -107,9 +112,10 @@ interface RunEvent {
   readonly operation?: { readonly begun: Begun; readonly outcome: Outcome | null; readonly result: Plain };
 }
 
-function runEvents({ spec }: Checkable, scenario: Scenario, steps: Iterable<Transition>): readonly RunEvent[] {
+function runEvents({ spec }: Checkable, scenario: Scenario, steps: readonly Transition[]): readonly RunEvent[] {
   const all: RunEvent[] = [];
-  const processes = new Processes(scenario.clients);
+  const last = steps.at(-1)?.moment.world;
+  const processes = new Processes(last === undefined ? scenario.clients : clientsIn(last, scenario));
   for (const { moment, was } of steps) {
     const time = moment.world.now * NANOSECONDS;
     const add = (event: Omit<HistoryEvent, 'index' | 'time'>, more?: Omit<RunEvent, 'event'>): void => {

@@ -1,5 +1,5 @@
 /** `check`: checks the consistency of a history from Jepsen or another tool, or of a saved run. */
-import { runOf, valueText } from '#app/exports/events.ts';
+import { clientsOfRun, runOf, valueText } from '#app/exports/events.ts';
 import { isRun } from '#app/files/files.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
 import { explain } from '#app/share/strings/strings.ts';
@@ -237,7 +237,7 @@ async function runCase(context: Context, file: string, question: Question): Prom
     format: 'run',
     answer: (options) => ({ ...known, ...runToEnd(checkingHistory({ events }, choice, options)) }),
     opText: (end) =>
-      `${clientOf(scenario.clients, end)} ${valueText(plugin, asked(end).value)} ${end.type} ${valueText(plugin, end.value)}`,
+      `${clientOf(clientsOfRun(run), end)} ${valueText(plugin, asked(end).value)} ${end.type} ${valueText(plugin, end.value)}`,
   };
 }
 

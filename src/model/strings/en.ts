@@ -25,6 +25,8 @@ const refusals: { readonly [K in Refusal['kind']]: (refusal: Extract<Refusal, { 
     `${packet} travels on a connection, so it cannot be duplicated and its loss is always reported`,
   'not-a-client': ({ node }) => `${node} is not a client`,
   'not-a-server': ({ node }) => `${node} is not a server`,
+  'fixed-clients': () => 'this protocol cannot add or move clients during a run',
+  'client-limit': ({ limit }) => `a run has at most ${limit} clients, and an added one must be named c1 to c${limit}`,
   'own-disk': () => 'attached programs manage their own files',
   'no-backup': ({ node }) => `the disk of ${node} has not been backed up`,
   'not-a-program': ({ node }) => `${node} is not an attached program`,
@@ -34,6 +36,7 @@ const refusals: { readonly [K in Refusal['kind']]: (refusal: Extract<Refusal, { 
   unchanged: () => 'nothing changed',
   'no-plan-line': () => 'the plan has no more lines',
   'no-client': () => 'this scenario has no client',
+  'no-member': () => 'no other member is running',
   'nothing-to-heal': () => 'nothing is cut or held',
 };
 
@@ -64,6 +67,7 @@ export const en = {
     missing: { node: 'a node is missing', timer: 'a timer is missing', link: 'a link is missing' },
     noCommand: ({ client }: ExampleNodes) =>
       `a request needs a client and a command; write request ${client} followed by the command`,
+    noPlace: ({ servers }: ExampleNodes) => `a client needs a name and a server; write client c2 at ${servers[0]}`,
     oneGroup: ({ servers }: ExampleNodes) => {
       const middle = Math.floor(servers.length / 2);
       return `a partition needs at least two groups; write partition ${servers.slice(0, middle).join()} | ${servers.slice(middle).join()}`;

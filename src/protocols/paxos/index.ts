@@ -13,6 +13,7 @@ import { PAXOS_SCENARIOS } from './scenarios/scenarios.ts';
 import { paxos } from './paxos.ts';
 import { PAXOS_RULES, paxosSearch } from './verify/rules.ts';
 import { PAXOS_TIMERS } from './node/state.ts';
+import { paxosActions } from './view/actions.ts';
 import { paxosReport, paxosView } from './view/view.ts';
 import { paxosStrings } from './strings/en.ts';
 
@@ -28,6 +29,7 @@ export default definePlugin({
   rules: PAXOS_RULES,
   spec,
   commands: paxosCommands,
+  actions: paxosActions,
   // A starting disk may hold a vote that the history does not contain.
   guarantee: ({ disks }) => (Object.keys(disks).length === 0 ? 'linearizable' : null),
   randomTests: async () => (await import('./verify/random-tests.ts')).randomPaxos,

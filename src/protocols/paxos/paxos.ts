@@ -17,6 +17,7 @@ export const paxos: Protocol<State, Message, Durable> = protocolOf({
   settings: PAXOS_SETTINGS,
   server: { boot: bootServer, step: stepServer, leads: (state) => (leads(state) ? state.ballot : null) },
   client: clientCode({ ...commandReader(paxosCommands), ...paxosSemantics }),
+  addsClients: true,
   format,
   inputError: paxosError,
 });

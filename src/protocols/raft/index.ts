@@ -12,6 +12,7 @@ import { raftObserver } from './verify/observer.ts';
 import { RAFT_PROPERTIES } from './verify/properties.ts';
 import { RAFT_SCENARIOS } from './scenarios/scenarios.ts';
 import { raft } from './raft.ts';
+import { raftActions } from './view/actions.ts';
 import { raftReport } from './view/report.ts';
 import { RAFT_RULES } from './verify/rules.ts';
 import { raftSearch } from './verify/search.ts';
@@ -39,6 +40,7 @@ export default definePlugin({
   rules: RAFT_RULES,
   spec,
   commands: raftCommands,
+  actions: raftActions,
   guarantee: (scenario) => storeGuarantee(scenario, 'linearizable'),
   randomTests: async () => (await import('./verify/random-tests.ts')).raftTests,
   scenarios: RAFT_SCENARIOS,

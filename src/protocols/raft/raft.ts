@@ -22,6 +22,7 @@ export const raft: Protocol<State, Message, Durable> = protocolOf({
   },
   operates: isOperation,
   client: clientCode({ ...commandReader(raftCommands), ...keyValueSemantics }),
+  addsClients: true,
   format,
   inputError: raftError,
 });

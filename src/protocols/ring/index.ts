@@ -14,6 +14,7 @@ import { ringObserver } from './verify/observer.ts';
 import { RING_PROPERTIES } from './verify/properties.ts';
 import { RING_SCENARIOS } from './scenarios/scenarios.ts';
 import { RING_NOTES } from './node/notes.ts';
+import { ringActions } from './view/actions.ts';
 import { ringReport } from './view/report.ts';
 import { ring } from './ring.ts';
 import { RING_RULES } from './verify/rules.ts';
@@ -32,6 +33,7 @@ export default definePlugin({
   rules: RING_RULES,
   spec: ringSpec,
   commands: ringCommands,
+  actions: ringActions,
   // What a get may return depends on what its client has seen, which the properties check.
   guarantee: () => 'convergent',
   randomTests: async () => (await import('./verify/random-tests.ts')).ringTests,

@@ -16,6 +16,7 @@ export const ring: Protocol<State, Message, Durable> = protocolOf({
   settings: RING_SETTINGS,
   server: { boot: bootServer, step: stepServer, leads: () => null },
   client: ringClients({ ...commandReader(ringCommands), ...ringSemantics }),
+  addsClients: true,
   format,
   inputError,
 });

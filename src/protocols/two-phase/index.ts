@@ -12,6 +12,7 @@ import { TWO_PHASE_NOTES } from './node/notes.ts';
 import { TWO_PHASE_RULES, twoPhaseSearch } from './verify/rules.ts';
 import { twoPhase } from './two-phase.ts';
 import { TIMERS } from './node/state.ts';
+import { twoPhaseActions } from './view/actions.ts';
 import { twoPhaseReport, twoPhaseView } from './view/view.ts';
 import { twoPhaseStrings } from './strings/en.ts';
 
@@ -24,6 +25,7 @@ export default definePlugin({
   rules: TWO_PHASE_RULES,
   spec: transactionSpec,
   commands: twoPhaseCommands,
+  actions: twoPhaseActions,
   guarantee: () => 'linearizable',
   randomTests: async () => (await import('./verify/random-tests.ts')).randomTwoPhase,
   scenarios: TWO_PHASE_SCENARIOS,

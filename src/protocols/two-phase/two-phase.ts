@@ -26,6 +26,7 @@ export const twoPhase: Protocol<State, Message, Durable> = protocolOf({
   },
   operates: isOperation,
   client: clientCode({ ...commandReader(twoPhaseCommands), ...transactionSemantics, route: TO_COORDINATOR }),
+  addsClients: true,
   format,
   inputError,
 });

@@ -3,6 +3,7 @@ import { definePlugin } from '#model/plugin.ts';
 import { spec } from '#protocols/shared/client/node/key-value.ts';
 import { storeGuarantee } from '#protocols/shared/client/verify/guarantee.ts';
 import { clientNotes } from '#protocols/shared/client/verify/notes.ts';
+import { keyValueOffers } from '#protocols/shared/client/view/actions.ts';
 import { timersOf } from '#protocols/shared/kit/view/timers.ts';
 import { stringsAndViews } from '#protocols/shared/kit/strings/protocol-strings.ts';
 import { zabCommands } from './text/commands.ts';
@@ -35,6 +36,7 @@ export default definePlugin({
   rules: ZAB_RULES,
   spec,
   commands: zabCommands,
+  actions: { offers: keyValueOffers },
   // Any server serves reads from what it has delivered. A connection never duplicates a request.
   guarantee(scenario) {
     const { clientConnections = true, sessions = false } = scenario.config;

@@ -34,6 +34,7 @@ export const zab: Protocol<State, Message, Durable> = protocolOf({
       return server === null ? NOBODY : [server];
     },
   },
+  addsClients: true,
   format,
   inputError: zabError,
 });

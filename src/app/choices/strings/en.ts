@@ -64,6 +64,10 @@ const choices: {
       ? { title: `${node} started`, text: null }
       : { title: `${node} restarted`, text: 'It has only the state that was on its disk.' };
   },
+  client: ({ node, to }) => ({
+    title: `Client ${node} is placed beside ${to}`,
+    text: `It is on the same side of every cut as ${to}.`,
+  }),
   backup: ({ node }) => ({
     title: `${node}’s disk was backed up`,
     text: 'After a crash, the server can restart from this copy.',

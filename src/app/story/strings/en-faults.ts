@@ -75,6 +75,7 @@ export const faults: { readonly [T in Choice['type']]: (choice: ChoiceOf<T>, abo
     if (disk === undefined) return ['Restart', `${node} restarts with what it had on disk.`];
     return ['Restart', `${node} restarts ${disk === 'empty' ? 'with an empty disk' : 'from an old backup'}.`];
   },
+  client: ({ node, to }) => ['Client', `Client ${node} is placed beside ${to}.`],
   backup: ({ node }) => ['Backup', `${node}’s disk is backed up.`],
   pause: (_, about) => ['Pause', `${subject(about)} is paused. It keeps its memory, but responds to nothing.`],
   resume: ({ node }) => ['Resume', `${node} resumes where it stopped.`],

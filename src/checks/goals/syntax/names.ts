@@ -1,6 +1,7 @@
 /** Validates the names in a goal, because a goal with an unknown name would silently never be reached. */
 import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY } from '#model/choice.ts';
+import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Goal } from '#model/guide.ts';
 import { isVerb, parse } from '#model/text.ts';
@@ -22,9 +23,10 @@ export function checkGoal(goal: Goal, subject: Subject): void {
 function checkCondition(condition: Condition, { plugin, scenario }: Subject): void {
   const { kind, text, node, peer, client, choice, note, rule, outcome, servers } = condition;
   if (kind === 'moved') throw goalError((strings) => strings.onlyPlacement);
+  const { clients } = withPlannedClients(plugin.protocol, scenario);
   for (const id of choice === undefined ? [node, peer] : nodesOf(parse(choice)))
-    if (id !== undefined) requireName('node', id, [...scenario.servers, ...scenario.clients]);
-  if (client !== undefined) requireName('client', client, scenario.clients);
+    if (id !== undefined) requireName('node', id, [...scenario.servers, ...clients]);
+  if (client !== undefined) requireName('client', client, clients);
   if (note !== undefined) requireName('note', note, Object.keys(plugin.notes));
   if (rule !== undefined)
     requireName(

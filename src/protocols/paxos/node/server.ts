@@ -105,9 +105,9 @@ function onClientCall(turn: ServerTurn, from: NodeId, call: MessageOf<'RegisterC
 function pointElsewhere(turn: ServerTurn, from: NodeId, call: MessageOf<'ClientRequest'>): void {
   const { env, roles, leaderId } = turn.state;
   const { client, seq } = call;
-  const to = roles.proposers.includes(env.self)
-    ? leaderId
-    : (roles.proposers[env.clients.indexOf(client) % roles.proposers.length] ?? null);
+  // A client that was added during the run is not in the list.
+  const place = env.clients.includes(client) ? env.clients.indexOf(client) : env.clients.length;
+  const to = roles.proposers.includes(env.self) ? leaderId : (roles.proposers[place % roles.proposers.length] ?? null);
   if (to === null || from !== client || env.config['followers'] !== 'forward')
     return leader.redirect(turn, client, seq, to);
   turn.note('handed-on', { client, to });

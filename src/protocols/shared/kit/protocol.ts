@@ -7,7 +7,7 @@ import { SettingError } from '#protocols/shared/kit/node/setting-error.ts';
 
 interface Parts<S, SD, C, CD, M, W> extends Pick<
   Protocol,
-  'checkOperation' | 'checkCommand' | 'usesSeed' | 'limits' | 'nodes' | 'unmodelled'
+  'checkOperation' | 'checkCommand' | 'addsClients' | 'usesSeed' | 'limits' | 'nodes' | 'unmodelled'
 > {
   readonly name: string;
   readonly settings: readonly Setting[];

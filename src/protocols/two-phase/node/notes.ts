@@ -27,6 +27,9 @@ const general = noteTable<Named>();
 const at = <K extends string = never, T = unknown>(source: string, rule?: RuleId) =>
   general<K | 'tid', T>(source, rule);
 
+/** Searches never give the order to vote no, so its notes are left out of their coverage. */
+const uncounted = <N>(note: N) => ({ ...note, uncounted: true }) as const;
+
 const COOPERATIVE = 'BHG §7.4, cooperative termination';
 
 export const TWO_PHASE_NOTES = {
@@ -91,6 +94,9 @@ export const TWO_PHASE_NOTES = {
   // Operators
   'heuristic-decision': notable(at<'decision' | 'keys'>('R* §6')),
   'heuristic-refused': general<never, { tid: string | null; client: NodeId | null }>('R* §6'),
+  'will-vote-no': uncounted(general('BHG §7.4')),
+  'cannot-vote-no': uncounted(general<never, { tid: string | null }>('BHG §7.4')),
+  'votes-no-as-told': uncounted(at('BHG §7.4')),
   'heuristic-was-right': at<'decision'>('R* §6'),
   'heuristic-damage': notable(at<'decided' | 'outcome'>('R* §6')),
   // Recovery

@@ -1,6 +1,6 @@
 /**
- * Heuristic decisions (R* §6): an operator decides for a participant that cannot wait any longer. The guess may be
- * wrong.
+ * An operator's commands. `vote no` makes a participant refuse a transaction. In a heuristic decision (R* §6), the
+ * operator decides for a participant that cannot wait any longer, and the guess may be wrong.
  */
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { Reply } from '#protocols/shared/client/node/wire.ts';
@@ -9,6 +9,7 @@ import { heldBy } from '#protocols/shared/transactions/node/locks.ts';
 import { applyWrites, type TransactionId } from '#protocols/shared/transactions/node/operations.ts';
 import { grantFreeLocks } from './participant.ts';
 import type { ServerTurn } from './server-turn.ts';
+import { participantsIn } from './settings.ts';
 import { PHASE_AFTER, type Decision, type Request } from './state.ts';
 
 /**
@@ -35,7 +36,22 @@ export function heuristicIn(text: string): HeuristicCommand | null {
 
 /** True for a command sent directly to the server, which runs immediately even if clients are busy. */
 export function isOperation(text: string): boolean {
-  return heuristicIn(text)?.node === null;
+  return isVoteNo(text) || heuristicIn(text)?.node === null;
+}
+
+export function isVoteNo(text: string): boolean {
+  return /^\s*vote\s+no\s*$/.test(text);
+}
+
+/** The order is kept in memory until the next vote. It is refused if every open transaction already has a yes vote. */
+export function onVoteNo(turn: ServerTurn): void {
+  const { env, participating } = turn.state;
+  if (!participantsIn(env).includes(env.self)) return turn.note('cannot-vote-no', { tid: null });
+  const open = Object.values(participating);
+  if (open.length > 0 && !open.some(({ phase }) => phase === 'waiting' || phase === 'working'))
+    return turn.note('cannot-vote-no', { tid: open.at(-1)!.tid });
+  turn.state.willVoteNo = true;
+  turn.note('will-vote-no', {});
 }
 
 /**

@@ -106,6 +106,9 @@ function vote(turn: ServerTurn, known: Participation): void {
   if (refusal !== null) {
     turn.note('votes-no', obstacleOf(known));
     voteNo(turn, known);
+  } else if (state.willVoteNo) {
+    turn.note('votes-no-as-told', { tid });
+    voteNo(turn, known);
   } else if (readsOnly(ops) && booleanSetting(state.env, 'readOnlyVotes')) {
     // T6: there is nothing to undo or redo, so it needs no record and no second phase.
     turn.note('votes-read-only', { tid, keys });
@@ -146,6 +149,7 @@ export function claimNoVote(turn: ServerTurn, tid: TransactionId): void {
 
 /** T2: a participant may abort unilaterally as long as it has not voted yes. */
 export function voteNo(turn: ServerTurn, known: Participation): void {
+  if (turn.state.willVoteNo) delete turn.state.willVoteNo;
   claimNoVote(turn, known.tid);
   applyDecision(turn, known, 'abort', 'alone');
   sendVote(turn, known, 'no');

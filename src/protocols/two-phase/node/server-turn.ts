@@ -41,6 +41,7 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
 
   constructor(state: ServerState, clock: Millis) {
     super(state, clock, draftOf(state));
+    if (state.willVoteNo) this.state.willVoteNo = true;
   }
 
   on(rule: TwoPhaseRule): boolean {

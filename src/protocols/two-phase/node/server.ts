@@ -6,7 +6,7 @@ import type { Env, Input, Millis, Step } from '#model/protocol.ts';
 import { handle, type Handlers } from '#protocols/shared/kit/node/handlers.ts';
 import { heldBy, NO_LOCKS, reacquire } from '#protocols/shared/transactions/node/locks.ts';
 import { decide, onAck, onClientCall, onInquiry, onVote, onVotesTimeout, onWorked, resend } from './coordinator.ts';
-import { heuristicIn, onHeuristic } from './operator.ts';
+import { heuristicIn, isVoteNo, onHeuristic, onVoteNo } from './operator.ts';
 import { onDecision, onLocksTimeout, onPrepare, onPrepareTimeout, onWork } from './participant.ts';
 import {
   onInquiryToAll,
@@ -63,7 +63,8 @@ export function bootServer(env: Env, durable: ServerDurable | null, clock: Milli
 export function stepServer(state: ServerState, input: Input<Message>): Result {
   const turn = new ServerTurn(state, input.clock);
   const command = input.type === 'request' ? heuristicIn(input.command) : null;
-  if (command === null) handle(turn, input, HANDLERS);
+  if (input.type === 'request' && isVoteNo(input.command)) onVoteNo(turn);
+  else if (command === null) handle(turn, input, HANDLERS);
   else onHeuristic(turn, null, command);
   return finish(turn);
 }

@@ -191,7 +191,10 @@ export const NEW_DISK = {
 };
 
 export type ServerDurable = Readonly<typeof NEW_DISK>;
-export type ServerState = Readonly<ReturnType<typeof initialState>>;
+export type ServerState = Readonly<ReturnType<typeof initialState>> & {
+  /** An operator has told this participant to vote no at its next vote. */
+  readonly willVoteNo?: true;
+};
 
 /** The state after starting from that disk. Everything else was in memory and is lost. */
 export function initialState(env: Env, disk: ServerDurable) {

@@ -57,7 +57,8 @@ export function twoPhaseOutlook(world: World, scenario: Scenario, language: Lang
   const isPatient = (['voteTimeout', 'prepareTimeout'] as const).every(
     (timeout) => numberSetting(env, timeout) > 2 * world.network.latency[1],
   );
-  const isReliable = isPatient && isTimely(world, scenario);
+  const isWilling = running.every((node) => !stateOf(world, node).willVoteNo);
+  const isReliable = isWilling && isPatient && isTimely(world, scenario);
   const strings = transactionStoryStrings[language];
   return newTransactionOutlook(world, coordinatorsIn(env)[0]!, participantsIn(env), isReliable, strings);
 }

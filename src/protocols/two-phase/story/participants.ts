@@ -49,6 +49,14 @@ export function votingLines(strings: TwoPhaseStoryStrings): CommitLines {
       say: ({ tid, forced }, group) => strings.votesYes(group.nodes, nameOf(tid, group), forced),
       why: (_, { scenario }) => (keepsRules(scenario) ? strings.whyVotesYes : undefined),
     },
+    'will-vote-no': { name: names.voteNo, weight: 'result', say: (_, { nodes }) => strings.willVoteNo(nodes) },
+    'cannot-vote-no': {
+      name: names.voteNo,
+      weight: 'result',
+      same: (_, { node }) => node,
+      say: ({ tid }, { node }) => (tid === null ? strings.hasNoVote(node) : strings.hasVotedYes(node)),
+    },
+    'votes-no-as-told': { ...refusal, say: ({ tid }, group) => strings.votesNoAsTold(group.nodes, nameOf(tid, group)) },
     'votes-read-only': { ...vote, say: ({ tid }, group) => strings.votesReadOnly(group.nodes, nameOf(tid, group)) },
     'gives-up-waiting-for-prepare': {
       ...refusal,

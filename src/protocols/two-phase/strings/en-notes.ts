@@ -152,6 +152,12 @@ export const englishNotes = noteTexts<NoteParams, TwoPhaseRule>({
     PREPARE for ${tid} arrived again.`,
   'votes-no': ({ tid, operation, found: value }, node) => `${node} votes no on ${tid}
     “${operation}” fails because ${valueFound(value)}. It aborts immediately and releases its locks.`,
+  'will-vote-no': (_, node) => `${node} will vote no
+    A participant may refuse any transaction until it has voted yes. The operator’s order is kept in memory, so a crash erases it.`,
+  'cannot-vote-no': ({ tid }, node) => `${node} cannot vote no
+    ${tid === null ? 'It is not a participant.' : `It has voted yes on ${tid}, and the coordinator may already have committed because of that vote.`}`,
+  'votes-no-as-told': ({ tid }, node) => `${node} votes no on ${tid}
+    An operator told it to. A commit needs every vote, so it aborts immediately and releases its locks.`,
   'votes-read-only': ({ tid, keys: names }, node) => `${node} votes read-only on ${tid}
     It only read ${keys(names)}, so it needs neither a log record nor the decision. It releases its locks immediately.`,
   'refuses-late-prepare': ({ tid, finish }, node) => `${node} refuses a late PREPARE

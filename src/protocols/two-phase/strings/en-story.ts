@@ -106,6 +106,7 @@ const en = {
     presumption: 'Presumed outcome',
     peerReply: 'Cooperative termination',
     blocked: 'Blocked',
+    voteNo: 'Operator',
     heuristic: 'Heuristic decision',
     retry: 'Repeated request',
     paxos: { ...PHASE_NAMES, takeover: 'Takeover (1a)' },
@@ -130,6 +131,11 @@ const en = {
     'A yes vote is binding: the participant must be able to commit even after a crash, and may no longer abort alone.',
   votesReadOnly: (nodes: Nodes, named: Named) =>
     `${does(nodes, 'has', 'have')} nothing to write, and ${agree(nodes, 'votes', 'vote')} read-only${mention('on', named)}.`,
+  willVoteNo: (nodes: Nodes) => `${does(nodes, 'is', 'are')} told to answer the next Prepare with a no vote.`,
+  hasVotedYes: (node: NodeId) => `${node} has voted yes and cannot take it back.`,
+  hasNoVote: (node: NodeId) => `${node} is not a participant, so it has no vote.`,
+  votesNoAsTold: (nodes: Nodes, named: Named) =>
+    `${does(nodes, 'votes', 'vote')} no and ${agree(nodes, 'aborts', 'abort')} ${the(named)}.`,
   givesUp: (nodes: Nodes, named: Named) =>
     `${does(nodes, 'was', 'were')} not asked to vote in time, and ${agree(nodes, 'aborts', 'abort')} ${the(named)} alone.`,
   refusesPrepare: (nodes: Nodes, named: Named, isUnknown: boolean) =>

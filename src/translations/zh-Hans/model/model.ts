@@ -20,6 +20,8 @@ export const table = translate<typeof modelStrings>('model', {
     'on-connection': ({ packet }) => zh`${packet} 通过连接传输，所以不会重复，丢失时也一定会通知节点`,
     'not-a-client': ({ node }) => zh`${node} 不是客户端`,
     'not-a-server': ({ node }) => zh`${node} 不是服务端节点`,
+    'fixed-clients': () => '此协议不能在运行中添加或移动客户端',
+    'client-limit': ({ limit }) => `一次运行最多有 ${limit} 个客户端，新增客户端的名称必须是 c1 到 c${limit}`,
     'own-disk': () => '接入的程序自行管理文件',
     'no-backup': ({ node }) => zh`${node} 的磁盘还没有备份`,
     'not-a-program': ({ node }) => zh`${node} 不是接入的程序`,
@@ -29,6 +31,7 @@ export const table = translate<typeof modelStrings>('model', {
     unchanged: () => '没有任何变化',
     'no-plan-line': () => '计划已全部执行完',
     'no-client': () => '本场景没有客户端',
+    'no-member': () => '没有其他成员在运行',
     'nothing-to-heal': () => '当前没有切断的链路，也没有扣留的消息',
   },
   statuses: STATUSES,
@@ -50,6 +53,7 @@ export const table = translate<typeof modelStrings>('model', {
     notWhole: (word) => zh`“${word}”不是整数`,
     missing: { node: '缺少节点', timer: '缺少定时器', link: '缺少链路' },
     noCommand: ({ client }) => zh`请求需要指定客户端和命令，请先写 request ${client}，再写命令`,
+    noPlace: ({ servers }) => `需要指定客户端和节点，请写成 client c2 at ${servers[0]}`,
     oneGroup: ({ servers }) => {
       const middle = Math.floor(servers.length / 2);
       return zh`网络分区至少要把节点分成两组，请写成 partition ${servers.slice(0, middle).join()} | ${servers.slice(middle).join()}`;

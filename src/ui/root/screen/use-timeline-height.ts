@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { usePanelRef } from 'react-resizable-panels';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
+import { clientsOf } from '#app/run/branch.ts';
 import { useFocus } from '#ui/run/focus.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
 
@@ -23,7 +24,7 @@ export function useTimelineHeight(isOpen: boolean): {
   readonly height: number;
   readonly panelRef: ReturnType<typeof usePanelRef>;
 } {
-  const nodes = useLabState(({ branch }) => clusterOf(branch).servers.length + branch.scenario.clients.length);
+  const nodes = useLabState(({ branch }) => clusterOf(branch).servers.length + clientsOf(branch).length);
   // The timeline is the main view of a request that is followed, so it then gets its greatest height.
   const lanes = useFocus()?.request === undefined ? nodes : Infinity;
   const panelRef = usePanelRef();

@@ -3,7 +3,7 @@ import { activeLab } from '#app/compare/comparison-status.ts';
 import { nodeFaults } from '#app/faults/faults.ts';
 import type { TypedLine } from '#app/faults/typed-line.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
-import { isAttached } from '#app/run/branch.ts';
+import { clientsOf, isAttached } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
 import { withLabel } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
@@ -80,7 +80,7 @@ function dialogToolEntries(language: Language): readonly Entry[] {
  */
 function faultEntries(state: LabState): readonly Entry[] {
   const { branch, language } = state;
-  return [...clusterOf(branch).servers, ...branch.scenario.clients].flatMap((node) =>
+  return [...clusterOf(branch).servers, ...clientsOf(branch)].flatMap((node) =>
     nodeFaults(state, node)
       .filter(({ refused }) => refused === null)
       .map((fault) =>

@@ -1,6 +1,6 @@
 /** The dialog for sending a command from any client to any server. */
 import { useState } from 'react';
-import { isAttached } from '#app/run/branch.ts';
+import { clientsOf, isAttached } from '#app/run/branch.ts';
 import { momentOf } from '#app/state.ts';
 import { toHalfWidth } from '#base/half-width.ts';
 import type { Language } from '#model/language.ts';
@@ -20,8 +20,8 @@ export function RequestDialog({ client: first, to: preset }: { readonly client: 
   const strings = useRequestStrings();
   const view = useView();
   const { nodes } = useLabState(momentOf).world;
-  const { clients, commands, language, begun } = useLabState(({ branch, plugin, language, cursor }) => ({
-    clients: branch.scenario.clients,
+  const clients = useLabState(({ branch, cursor }) => clientsOf(branch, cursor));
+  const { commands, language, begun } = useLabState(({ branch, plugin, language, cursor }) => ({
     commands: plugin.commands,
     language,
     begun: branch.histories[cursor]!.operations.length,

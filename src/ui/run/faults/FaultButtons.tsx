@@ -1,15 +1,18 @@
 /** The actions of the context menu without the gesture: buttons for the common ones, and a menu for the rest. */
 import {
+  CircleMinus,
+  CirclePlus,
   Clock,
+  Eye,
   Hand,
   Link,
-  LogIn,
-  LogOut,
   Pause,
+  Pencil,
   Play,
   RotateCcw,
   Scissors,
   Send,
+  ThumbsDown,
   Timer,
   Unplug,
   X,
@@ -29,6 +32,11 @@ import { faultStrings } from './strings/en.ts';
 
 /** The common actions in the order of their buttons. Faults have an amber icon. */
 const COMMON: readonly (readonly [FaultId, ComponentType<{ readonly size: number }>, isFault: boolean])[] = [
+  ['write', Pencil, false],
+  ['read', Eye, false],
+  ['propose', Pencil, false],
+  ['transact', Pencil, false],
+  ['voteNo', ThumbsDown, false],
   ['crash', Zap, true],
   ['restart', RotateCcw, false],
   ['isolate', Unplug, true],
@@ -37,8 +45,8 @@ const COMMON: readonly (readonly [FaultId, ComponentType<{ readonly size: number
   ['resume', Play, false],
   ['fire', Timer, false],
   ['request', Send, false],
-  ['join', LogIn, false],
-  ['leave', LogOut, false],
+  ['join', CirclePlus, false],
+  ['remove', CircleMinus, false],
   ['deliver', Send, false],
   ['cutBoth', Scissors, true],
   ['mend', Link, false],
@@ -56,10 +64,12 @@ export function FaultButtons({ target, children }: { readonly target: FaultTarge
   const strings = useStrings(faultStrings);
   const faults = useFaults(target);
   const { keys, language } = useLabState(({ preferences, language }) => ({ keys: preferences.keys, language }));
-  const common = COMMON.flatMap(([id, Icon, isFault]) =>
+  // The protocol's own requests take the place of the request dialog.
+  const hasActions = faults.some(({ does }) => 'action' in does);
+  const common = COMMON.filter(([id]) => id !== 'request' || !hasActions).flatMap(([id, Icon, isFault]) =>
     faults.filter((fault) => fault.id === id).map((fault) => ({ fault, Icon, isFault })),
   );
-  const others = faults.filter(({ id }) => strings.short[id] === undefined);
+  const others = faults.filter((fault) => !common.some((one) => one.fault === fault));
   const act = (fault: Fault): void => {
     perform(lab, fault);
     // The State drawer goes on showing the selection.
@@ -67,19 +77,21 @@ export function FaultButtons({ target, children }: { readonly target: FaultTarge
   };
   return (
     <div className={styles.buttons} role="group" aria-label={targetLabel(strings, target)}>
-      {common.map(({ fault, Icon, isFault }) => (
+      {common.map(({ fault, Icon, isFault }, index) => (
         <button
           key={fault.id}
           type="button"
           className={styles.button}
           data-fault={isFault}
+          data-divided={(fault.id === 'crash' && index > 0) || undefined}
           aria-label={faultLabel(strings, fault)}
           aria-disabled={fault.refused !== null}
           title={fault.refused === null ? faultLabel(strings, fault) : explainRefusal(fault.refused, language)}
           onClick={() => act(fault)}
         >
           <Icon size={15} aria-hidden />
-          {strings.short[fault.id]}
+          {strings.short[fault.id] ?? faultLabel(strings, fault)}
+          {index === 0 && <SenderHint fault={fault} />}
           {keys && fault.key !== null && <kbd className={styles.key}>{keyLabel(strings, fault.key)}</kbd>}
         </button>
       ))}
@@ -95,4 +107,11 @@ export function FaultButtons({ target, children }: { readonly target: FaultTarge
       </div>
     </div>
   );
+}
+
+function SenderHint({ fault: { does } }: { readonly fault: Fault }) {
+  const { senders } = useStrings(faultStrings);
+  const sender = 'action' in does ? does.action.sender : null;
+  if (sender === null || sender.kind === 'idle') return null;
+  return <span className={styles.sender}>{senders[sender.kind](sender.client)}</span>;
 }

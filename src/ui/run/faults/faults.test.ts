@@ -159,11 +159,11 @@ describe('adding a server', () => {
     const lab = await booted('clockwise-write');
     const next = (): unknown => nextToJoin(lab.store.getState());
     expect(next()).toEqual({ node: 'n6' });
-    expect(labels(lab, { type: 'node', node: 'n1' })).toContain('Leave the cluster');
-    const { does } = faultsOf(lab.store.getState(), { type: 'node', node: 'n6' }).find(({ id }) => id === 'join')!;
-    const choice = { type: 'request', node: 'c1', to: 'n6', command: 'join n6' } as const;
-    expect(does).toEqual({ choice });
-    await lab.choose(choice);
+    expect(labels(lab, { type: 'node', node: 'n1' })).toContain('Remove from the cluster');
+    const join = faultsOf(lab.store.getState(), { type: 'node', node: 'n6' }).find(({ id }) => id === 'join')!;
+    const choices = [{ type: 'client' }, { type: 'request', to: 'n6', command: 'join n6' }];
+    expect(join.does).toMatchObject({ action: { choices } });
+    perform(lab, join);
     await stepUntil(lab, () => next() === 'changing');
     await stepUntil(lab, () => next() !== 'changing');
     expect(next()).toBe('full');

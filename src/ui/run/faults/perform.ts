@@ -6,6 +6,7 @@ import { followerOf } from '#ui/shared/hooks/use-live.ts';
 export function perform(lab: Lab, { does, refused }: Fault): void {
   if (refused !== null) return;
   if ('choice' in does) void lab.choose(does.choice);
+  else if ('action' in does) void lab.chooseAll(does.action.choices);
   else if ('command' in does) void followerOf(lab).ask(does.command);
   else lab.openDialog(does.dialog);
 }

@@ -1,6 +1,7 @@
 /** Draws the timeline as SVG by running the page's painters on a recording context. */
 import { Context } from 'svgcanvas';
 import { viewOf } from '#app/plugins/plugin-view.ts';
+import { clientsOf } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
 import { cutToWidth } from '#ui/run/stage/geometry/text-width.ts';
@@ -25,8 +26,8 @@ interface Options extends Pick<Sheet, 'palette' | 'font'> {
   readonly filter: TimelineFilter;
 }
 
-export function timelineHeight({ branch: { scenario } }: LabState): number {
-  return Math.max(250, 78 + 30 * (scenario.servers.length + scenario.clients.length));
+export function timelineHeight({ branch }: LabState): number {
+  return Math.max(250, 78 + 30 * (branch.scenario.servers.length + clientsOf(branch).length));
 }
 
 export function drawTimeline(state: LabState, { width, height, range, filter, palette, font }: Options): SVGElement {

@@ -1,6 +1,7 @@
 /** Arranges the nodes of the run on screen, and passes the resulting scene to its children. */
 import { useMemo, type ReactNode } from 'react';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
+import { clientsIn } from '#model/clients.ts';
 import { lookOfNode } from '#ui/run/looks.ts';
 import { useNow } from '#ui/run/now.ts';
 import type { Size } from '#ui/shared/drawing/size.ts';
@@ -39,7 +40,7 @@ export function Arranged({ size, forAudience, children }: Props) {
   const cluster = clusterOf(branch);
   const resource = cluster.servers.find((id) => lookOfNode(view, world.nodes[id]!, id).store === true) ?? null;
   const servers = cluster.servers.filter((id) => id !== resource);
-  const cast = useStable<Cast>({ servers, clients: branch.scenario.clients, resource });
+  const cast = useStable<Cast>({ servers, clients: clientsIn(world, branch.scenario), resource });
   const sides = useStable(useMemo(() => sidesOf(cast, world.links), [cast, world.links]));
   const room = useMemo(() => roomOf(size, forAudience), [size, forAudience]);
   return <Arrange {...{ room, cast, sides }}>{(arrangement) => children({ ...arrangement, cast, sides })}</Arrange>;

@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
+import { clientsOf } from '#app/run/branch.ts';
 import type { Drawn } from '#ui/shared/glossary/word-at.ts';
 import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -99,7 +100,8 @@ function Handle({ handle }: { readonly handle: RefObject<HTMLDivElement | null> 
 function Picture({ canvas }: { readonly canvas: RefObject<HTMLCanvasElement | null> }) {
   const strings = useStrings(timelineStrings);
   const { branch, rough } = useLabState((state) => ({ branch: state.branch, rough: Math.floor(state.length / 100) }));
-  const [{ servers }, { clients }] = [clusterOf(branch), branch.scenario];
+  const { servers } = clusterOf(branch);
+  const clients = useLabState((state) => clientsOf(state.branch));
   const { seq, now } = branch.moments[Math.min(branch.moments.length - 1, Math.max(rough * 100, 0))]!.world;
   return (
     <canvas

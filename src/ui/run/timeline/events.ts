@@ -1,5 +1,6 @@
 /** Describes an event for the table, and checks whether it matches the search. */
 import type { Branch } from '#app/run/branch.ts';
+import { clientsOf } from '#app/run/branch.ts';
 import { joinPhrases } from '#base/prose.ts';
 import { timerText, type ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -116,7 +117,7 @@ const known = new WeakMap<Branch['moments'], { query: string; view: View; upTo: 
  * Returns the matching seqs below `length` in ascending order. When the run grows, only the new events are searched.
  */
 export function matchingEvents(branch: Branch, length: number, view: View, query: string): readonly number[] {
-  const { servers, clients } = branch.scenario;
+  const [{ servers }, clients] = [branch.scenario, clientsOf(branch)];
   const found = known.get(branch.moments);
   const memo = found?.query === query && found.view === view ? found : { query, view, upTo: 0, seqs: [] };
   known.set(branch.moments, memo);

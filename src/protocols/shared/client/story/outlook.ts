@@ -1,5 +1,6 @@
 /** The clients' part of an outlook. A healthy cluster does not help a request that goes to an unreachable server. */
 import { CATEGORY } from '#model/choice.ts';
+import { clientsIn } from '#model/clients.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
@@ -16,7 +17,7 @@ import { outlookStrings, type Obstacle } from '#protocols/shared/kit/strings/en-
 export function unreachedServers(world: World, scenario: Scenario, language: Language): readonly Prediction<never>[] {
   const strings = outlookStrings[language];
   const running = runningAmong(world, scenario.servers);
-  return runningAmong(world, scenario.clients).flatMap((client) => {
+  return runningAmong(world, clientsIn(world, scenario)).flatMap((client) => {
     const contacts = contactsOf(world, client, running);
     // The narrator reports a client that is cut off from every server.
     if (contacts.length === 0) return [];
@@ -67,9 +68,9 @@ function isRegistering({ nodes }: World, { env }: ClientState): boolean {
 }
 
 /** True if a client is asking a replicated log to change its members. */
-export function isChangeRequested({ nodes }: World, { clients }: Scenario): boolean {
-  return clients.some((client) => {
-    const state = nodes[client]!.state as ClientState | null;
+export function isChangeRequested(world: World, scenario: Scenario): boolean {
+  return clientsIn(world, scenario).some((client) => {
+    const state = world.nodes[client]!.state as ClientState | null;
     const operations = state?.current == null ? [] : [state.current, ...state.queue];
     return operations.some(({ command }) => isAdmin(command) && command.op !== 'transfer');
   });

@@ -2,6 +2,7 @@
  * The outlook of a protocol in which a leader needs a majority. "Cannot" follows from counting the servers with which a
  * node can exchange messages. "Can" is said only of a closed group on a timely network.
  */
+import { clientsIn } from '#model/clients.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, reaches, runningAmong } from '#model/reach.ts';
@@ -65,7 +66,7 @@ export function majorityOutlook(
   const unable = running.filter((node) => !able.includes(node));
   const leaders = unable.filter((node) => electorate.leads(node) !== null);
   const outside = unable.filter((node) => !contacts(node).some((other) => [...able, ...leaders].includes(other)));
-  const stranded = runningAmong(world, scenario.clients).filter((client) => {
+  const stranded = runningAmong(world, clientsIn(world, scenario)).filter((client) => {
     const servers = contactsOf(world, client, runningAmong(world, scenario.servers));
     return servers.length > 0 && servers.every((server) => unable.includes(server));
   });

@@ -129,6 +129,7 @@ const USUAL: { readonly [T in Choice['type']]: readonly FaultName[] } = {
   reorder: [],
   // No protocol guarantees safety after a disk fault, so there would be nothing to find.
   backup: [],
+  client: [],
   // These end other faults or are not faults.
   restart: [],
   resume: [],

@@ -147,6 +147,7 @@ function ofChoice(choice: Choice, cluster: Cluster, { world }: LockMoment): read
     case 'crash':
     case 'restart':
     case 'backup':
+    case 'client':
     case 'resume':
     case 'release':
     case 'releaseLink':

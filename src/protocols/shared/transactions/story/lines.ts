@@ -1,4 +1,5 @@
 /** The lines that the stories of the commit protocols share. */
+import { clientsIn } from '#model/clients.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Line, Reply, Scene } from '#model/story.ts';
 import type { ClientDurable } from '#protocols/shared/client/node/client.ts';
@@ -16,7 +17,7 @@ export function nameOf(tid: TransactionId, { world, scenario }: Setting): Named 
   return {
     client,
     isLatest: seq >= begun(client),
-    isOnly: scenario.clients.every((other) => other === client || begun(other) === 0),
+    isOnly: clientsIn(world, scenario).every((other) => other === client || begun(other) === 0),
   };
 }
 

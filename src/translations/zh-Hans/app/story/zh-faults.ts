@@ -56,6 +56,7 @@ export const faults = {
     if (disk === undefined) return ['重启', zh`${node} ${RESTARTS}`];
     return ['重启', zh`${node} ${disk === 'empty' ? '清空磁盘后' : '从旧的备份'}重启。`];
   },
+  client: ({ node, to }) => ['客户端', zh`客户端 ${node} 来到 ${to} 旁边。`],
   backup: ({ node }) => ['备份', zh`${node} 的磁盘已备份。`],
   pause: (_, about) => ['暂停', zh`${subject(about)} 暂停。内存中的数据还在，但它不再有任何响应。`],
   resume: ({ node }) => ['继续', zh`${node} 从暂停处继续运行。`],

@@ -73,6 +73,7 @@ export const table = translate<typeof twoPhaseStoryStrings>('twoPhaseStory', {
     presumption: '推定的结果',
     peerReply: '协作终止',
     blocked: '阻塞',
+    voteNo: '运维命令',
     heuristic: '启发式决定',
     retry: '重复的请求',
     paxos: { ...PHASE_NAMES, takeover: '接管（1a）' },
@@ -93,6 +94,10 @@ export const table = translate<typeof twoPhaseStoryStrings>('twoPhaseStory', {
       : zh`由于规则已关闭，${nodeList(nodes)} 没有刷盘就${mention('对', named)}投了赞成票。`,
   whyVotesYes: '赞成票一经投出就不能反悔：参与者即使中途崩溃，恢复后也必须能够提交，而且不能再自行中止。',
   votesReadOnly: (nodes, named) => zh`${nodeList(nodes)} 没有要写入的内容，于是${mention('对', named)}投只读票。`,
+  willVoteNo: (nodes) => zh`${nodeList(nodes)} 接到命令：收到下一个 Prepare 时投反对票。`,
+  hasVotedYes: (node) => zh`${node} 已投赞成票，不能反悔。`,
+  hasNoVote: (node) => zh`${node} 不是参与者，没有投票权。`,
+  votesNoAsTold: (nodes, named) => zh`${nodeList(nodes)} 投反对票，并中止${the(named)}。`,
   givesUp: (nodes, named) => zh`${nodeList(nodes)} 没有按时收到投票请求，于是自行中止${the(named)}。`,
   refusesPrepare: (nodes, named, isUnknown) =>
     zh`${nodeList(nodes)} ${isUnknown ? zh`没有${the(named)}的记录` : zh`已经中止了${the(named)}`}，于是投反对票。`,

@@ -154,6 +154,12 @@ export const chineseNotes = noteTexts<NoteParams, TwoPhaseRule>({
     它又收到了 ${tid} 的 PREPARE。`,
   'votes-no': ({ tid, operation, found }, node) => zh`${node} 对 ${tid} 投反对票
     “${operation}”执行失败，因为${valueFound(found)}。它立即中止并释放锁。`,
+  'will-vote-no': (_, node) => zh`${node} 将投反对票
+    投赞成票之前，参与者可以拒绝任何事务。这条运维命令只保存在内存中，崩溃后就会丢失。`,
+  'cannot-vote-no': ({ tid }, node) => zh`${node} 不能投反对票
+    ${tid === null ? '它不是参与者。' : zh`它已对 ${tid} 投了赞成票，协调者可能已据此提交。`}`,
+  'votes-no-as-told': ({ tid }, node) => zh`${node} 对 ${tid} 投反对票
+    这是运维人员的要求。提交需要全票赞成，所以它立即中止并释放锁。`,
   'votes-read-only': ({ tid, keys: names }, node) => zh`${node} 对 ${tid} 投只读票
     它只读取了${keys(names)}，所以既不用写日志，也不需要知道最终决定。它立即释放锁。`,
   'refuses-late-prepare': ({ tid, finish }, node) => zh`${node} 拒绝迟到的 PREPARE

@@ -19,7 +19,12 @@ const labels: { readonly [id in FaultId]: FaultLabel } = {
   clock: () => 'Set the clock…',
   request: () => 'Send a client request…',
   join: () => 'Join the cluster',
-  leave: () => 'Leave the cluster',
+  remove: () => 'Remove from the cluster',
+  write: ([write]) => `Write ${write} here`,
+  read: ([key]) => `Read ${key} here`,
+  propose: ([value]) => `Propose ${value}`,
+  transact: () => 'Start a transaction',
+  voteNo: () => 'Vote no',
   operate: ([, command]) => `Operator command: ${command}`,
   command: ([, command]) => `Request: ${command}`,
   deliver: () => 'Deliver now',
@@ -51,8 +56,6 @@ const short: { readonly [id in FaultId]?: string } = {
   resume: 'Resume',
   isolate: 'Isolate',
   rejoin: 'Reconnect',
-  join: 'Join',
-  leave: 'Leave',
   fire: 'Time out now',
   request: 'Send a client request',
   deliver: 'Deliver',
@@ -77,8 +80,8 @@ const bar = {
   addHint: (node: string) => `Ask ${node} to join the cluster`,
   cannotAdd: {
     changing: 'Another server is still joining or leaving. Press Next round until it has finished.',
-    full: 'Every server is already a member. Select one and press Leave, or open the scenario “Adding a server”.',
-    down: 'Every running server is already a member. Restart the others, or select one and press Leave.',
+    full: 'Every server is already a member. Select one and remove it, or open the scenario “Adding a server”.',
+    down: 'Every running server is already a member. Restart the others, or select one and remove it.',
   },
   heal: 'Heal',
   healHint: 'Restore all links, and restart or resume all nodes',
@@ -103,6 +106,12 @@ export const en = {
   short,
   bar,
   more: 'More actions',
+  /** Which client will send a request, unless an idle one is already in place. */
+  senders: {
+    new: (client: string) => `as new client ${client}`,
+    moved: (client: string) => `${client} moves here`,
+    busy: (client: string) => `${client} stops waiting`,
+  },
   /** The names of keys that are not letters. */
   keys,
   /** The titles of menus and button rows, by target. */

@@ -2,7 +2,7 @@
 import { Check, CircleHelp, Clock3, TriangleAlert, X } from 'lucide-react';
 import { memo, useMemo } from 'react';
 import { Virtualizer } from 'virtua';
-import { guaranteeOf, isAttached, keepsHistory } from '#app/run/branch.ts';
+import { clientsOf, guaranteeOf, isAttached, keepsHistory } from '#app/run/branch.ts';
 import { resultStateAt } from '#app/verdicts/client-result.ts';
 import type { PropertyState } from '#model/property.ts';
 import { lostAt } from '#app/verdicts/verdict.ts';
@@ -27,7 +27,7 @@ export function Clients({ scroller }: { readonly scroller: React.RefObject<HTMLE
   const { clients: strings } = useStrings(panelStrings);
   const { branch, world, history, cursor } = useNow();
   const selected = useLabState(({ selection }) => (selection?.type === 'operation' ? selection.op : null));
-  const { clients } = branch.scenario;
+  const clients = clientsOf(branch, cursor);
   const wrong = branch.monitors[cursor]?.wrong?.op ?? null;
   const lost = lostAt(branch, cursor);
   const list = useMemo(() => itemsOf(clients, history), [clients, history]);

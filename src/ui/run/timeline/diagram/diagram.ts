@@ -3,7 +3,7 @@
  * listens to the lab, the window and the pointer directly, so playback causes no React renders.
  */
 import { select, zoom, zoomIdentity, type D3ZoomEvent, type ZoomBehavior } from 'd3';
-import { latestAt } from '#app/run/branch.ts';
+import { clientsOf, latestAt } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
@@ -62,7 +62,7 @@ export class Diagram {
     cursor: -1,
     length: -1,
   };
-  private matches: { readonly query: string; readonly run: unknown; readonly matches: Matches } | null = null;
+  private matches: { readonly query: string; readonly nodes: string; readonly matches: Matches } | null = null;
   private scrubbing = false;
   private magnification = 1;
   /** Null after a resize. Measuring in every frame would force a layout of whatever React has just changed. */
@@ -183,10 +183,9 @@ export class Diagram {
   }
 
   private matchesFor(query: string, { branch }: LabState): Matches {
-    if (this.matches?.query !== query || this.matches.run !== branch.scenario) {
-      const { servers, clients } = branch.scenario;
-      this.matches = { query, run: branch.scenario, matches: matchesOf(query, [...servers, ...clients]) };
-    }
+    const nodes = [...branch.scenario.servers, ...clientsOf(branch)];
+    if (this.matches?.query !== query || this.matches.nodes !== nodes.join())
+      this.matches = { query, nodes: nodes.join(), matches: matchesOf(query, nodes) };
     return this.matches.matches;
   }
 

@@ -2,8 +2,9 @@
  * The data that the diagram draws: lanes, arrows, bars, bands and flags, each in time order. It is built incrementally
  * from a branch's moments, and adding a moment takes constant time however long the run is.
  */
-import { isAttached, type Branch } from '#app/run/branch.ts';
+import { clientsOf, isAttached, type Branch } from '#app/run/branch.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
+import { newRecord } from '#kernel/initial-world.ts';
 import type { Focus } from '#model/focus.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import type { Millis, NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
@@ -102,11 +103,11 @@ export interface Tracks {
 }
 
 export function emptyTracks(branch: Branch, view: View, focus: Focus | null = null): Tracks {
-  const [{ servers }, { clients }] = [clusterOf(branch), branch.scenario];
+  const [{ servers }, clients] = [clusterOf(branch), clientsOf(branch)];
   const { nodes } = branch.moments[0]!.world;
   const lanes = (focus?.nodes ?? [...servers, ...clients]).map((id): Lane => ({
     id,
-    label: view.node(nodes[id]!, id).label ?? id,
+    label: view.node(nodes[id] ?? newRecord(null), id).label ?? id,
     client: clients.includes(id),
     segments: [],
   }));
@@ -135,7 +136,7 @@ const known = new WeakMap<readonly Moment[] | Focus, Tracks>();
 /** Returns the tracks that have been built for a branch so far. The cache is keyed by its focus or its array of moments. */
 export function tracksOf(branch: Branch, view: View, focus: Focus | null = null): Tracks {
   const found = known.get(focus ?? branch.moments);
-  const lanes = focus?.nodes.length ?? clusterOf(branch).servers.length + branch.scenario.clients.length;
+  const lanes = focus?.nodes.length ?? clusterOf(branch).servers.length + clientsOf(branch).length;
   if (found?.view === view && found.lanes.length === lanes) return found;
   const fresh = emptyTracks(branch, view, focus);
   known.set(focus ?? branch.moments, fresh);
@@ -175,7 +176,7 @@ function takeIn(tracks: Tracks, moment: Moment, was: World | null): void {
 }
 
 function relook(tracks: Tracks, lane: Lane, world: World): void {
-  const record = world.nodes[lane.id]!;
+  const record = world.nodes[lane.id] ?? newRecord(null);
   const look = record.status === 'down' ? null : tracks.view.node(record, lane.id);
   const status = record.status === 'down' && record.boots === 0 ? 'unborn' : record.status;
   const { role, tone, epoch } = look ?? { role: '', tone: 'idle' as const, epoch: null };

@@ -1,0 +1,104 @@
+/** Turns a protocol's offers, such as "write here", into choices, with a client that can deliver the request. */
+import { clientsOf, type Branch } from '#app/run/branch.ts';
+import { items } from '#base/sequence.ts';
+import { refusal } from '#kernel/permits.ts';
+import type { ActionKind, ActionRequest } from '#model/actions.ts';
+import type { Choice } from '#model/choice.ts';
+import { freeClientNames } from '#model/clients.ts';
+import { FIXED_LANGUAGE } from '#model/language.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { isLinkOpen, runningAmong } from '#model/reach.ts';
+import type { Refusal } from '#model/refusal.ts';
+
+export interface Sender {
+  readonly client: NodeId;
+  /** A `moved` client comes from another side of the network. A `busy` one gives up its pending requests first. */
+  readonly kind: 'idle' | 'new' | 'moved' | 'busy';
+}
+
+export interface ServerAction {
+  readonly kind: ActionKind;
+  /** What the label names, such as `x = 5`. */
+  readonly about: string;
+  /** Null if the action needs no client. */
+  readonly sender: Sender | null;
+  /** They belong together, as one step of Undo. */
+  readonly choices: readonly Choice[];
+  readonly refused: Refusal | null;
+}
+
+/** The timer at which the shared client gives up. It runs exactly while an operation is pending. */
+const DEADLINE = 'deadline';
+
+/** The actions of a server at event `seq`. */
+export function serverActions(branch: Branch, seq: number, server: NodeId): readonly ServerAction[] {
+  const { plugin, scenario } = branch;
+  const { world } = branch.moments[seq]!;
+  if (plugin.actions === undefined || !scenario.servers.includes(server)) return [];
+  const offers = plugin.actions.offers(server, { scenario, world, used: usedIn(branch, seq) });
+  return offers.map(({ kind, about = '', operation, request, refused }): ServerAction => {
+    const sent = request && routeRequest(branch, seq, request);
+    const orders: Choice[] = operation === undefined ? [] : [{ type: 'request', node: server, command: operation }];
+    const choices = [...orders, ...(sent?.choices ?? [])];
+    const why: Refusal | null =
+      refused ?? (sent === null ? { kind: 'no-client' } : refusal(scenario, world, choices[0]!, plugin.protocol));
+    return { kind, about, sender: sent?.sender ?? null, choices, refused: why };
+  });
+}
+
+function usedIn({ plugin, scenario, script, histories }: Branch, seq: number): string {
+  const manual = script.filter(([after]) => after < seq).map(([, , choice]) => choice);
+  const choices = [...scenario.plan.map(([, choice]) => choice), ...manual];
+  return [
+    ...choices.flatMap((choice) => (choice.type === 'request' ? [choice.command] : [])),
+    ...items(histories[seq]!.operations).map(({ command }) => plugin.commands.print(command)),
+    JSON.stringify(scenario.disks),
+  ].join('\n');
+}
+
+/** The choices that send a request to a server at once. Returns null if no client is running and none can be added. */
+export function routeRequest(
+  branch: Branch,
+  seq: number,
+  request: ActionRequest,
+): { readonly sender: Sender; readonly choices: readonly Choice[] } | null {
+  const sender = chooseSender(branch, seq, request);
+  if (sender === null) return null;
+  const [{ client: node, kind }, { to, command }] = [sender, request];
+  const choices: Choice[] = [];
+  if (kind === 'busy') {
+    const { queue = [] } = branch.plugin.views[FIXED_LANGUAGE].node(branch.moments[seq]!.world.nodes[node]!, node);
+    for (let left = queue.length; left >= 0; left--) choices.push({ type: 'fire', node, timer: DEADLINE });
+  }
+  if (kind === 'new' || !isConnected(branch, seq, node, to)) choices.push({ type: 'client', node, to });
+  return { sender, choices: [...choices, { type: 'request', node, to, command }] };
+}
+
+function chooseSender(branch: Branch, seq: number, { to, preferred = [] }: ActionRequest): Sender | null {
+  const { scenario } = branch;
+  const { world } = branch.moments[seq]!;
+  const clients = clientsOf(branch, seq);
+  const isRestricted = runningAmong(world, preferred).length > 0;
+  const running = runningAmong(world, isRestricted ? preferred : clients);
+  const dueOf = (id: NodeId): number | undefined => world.nodes[id]!.timers[DEADLINE]?.due;
+  const idle = running.filter((id) => dueOf(id) === undefined);
+  const near = idle.filter((id) => isConnected(branch, seq, id, to));
+  // The plan's own request would have to wait behind the user's.
+  const planned = scenario.plan.slice(world.planned).flatMap(([, one]) => (one.type === 'request' ? [one.node] : []));
+  const first = (kind: Sender['kind'], [client]: readonly NodeId[]): Sender | null =>
+    client === undefined ? null : { client, kind };
+  const unplanned = near.filter((id) => !planned.includes(id));
+  const longestWaiting = (): readonly NodeId[] => running.toSorted((a, b) => dueOf(a)! - dueOf(b)!);
+  return (
+    first('idle', unplanned) ??
+    first('new', isRestricted ? [] : freeClientNames({ ...scenario, clients })) ??
+    first('idle', near) ??
+    first('moved', idle) ??
+    first('busy', longestWaiting())
+  );
+}
+
+function isConnected({ moments }: Branch, seq: number, client: NodeId, server: NodeId): boolean {
+  const { world } = moments[seq]!;
+  return isLinkOpen(world, client, server) && isLinkOpen(world, server, client);
+}

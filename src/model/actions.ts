@@ -1,0 +1,36 @@
+/** What a user can ask of one server with a single click. `app/faults/server-actions.ts` turns an offer into choices. */
+import type { NodeId } from './protocol.ts';
+import type { Refusal } from './refusal.ts';
+import type { Scenario } from './trace.ts';
+import type { World } from './world.ts';
+
+export type ActionKind = 'write' | 'read' | 'propose' | 'transact' | 'voteNo' | 'join' | 'remove';
+
+export interface ActionRequest {
+  readonly to: NodeId;
+  readonly command: string;
+  /** If any of these clients is running, one of them sends the request. */
+  readonly preferred?: readonly NodeId[];
+}
+
+export interface ActionOffer {
+  readonly kind: ActionKind;
+  /** What the label names, such as `x = 5` or `cake`. */
+  readonly about?: string;
+  /** An operator's command to the server itself. It precedes the request. */
+  readonly operation?: string;
+  readonly request?: ActionRequest;
+  readonly refused?: Refusal;
+}
+
+export interface ActionContext<S = unknown, M = unknown, D = unknown> {
+  readonly scenario: Scenario;
+  readonly world: World<S, M, D>;
+  /** The run's past and planned commands and its starting disks, one per line, so that an offer can use a new value. */
+  readonly used: string;
+}
+
+export interface Actions<S = unknown, M = unknown, D = unknown> {
+  /** Called for servers that are down, too. */
+  offers(server: NodeId, context: ActionContext<S, M, D>): readonly ActionOffer[];
+}

@@ -1,0 +1,27 @@
+/** The clients of a run: those of its scenario, and those that the choice `client` has added. */
+import type { NodeId, Protocol } from './protocol.ts';
+import type { Scenario } from './trace.ts';
+import { LIMITS, type World } from './world.ts';
+
+type Nodes = Pick<Scenario, 'servers' | 'clients'>;
+
+const NAMES = Array.from({ length: LIMITS.clients }, (_, index) => `c${index + 1}`);
+
+/** The names that an added client can have. There are none once the limit is reached. */
+export function freeClientNames({ servers, clients }: Nodes): readonly NodeId[] {
+  return clients.length >= LIMITS.clients ? [] : NAMES.filter((id) => !clients.includes(id) && !servers.includes(id));
+}
+
+export function clientsIn({ nodes }: World, scenario: Nodes): readonly NodeId[] {
+  const added = freeClientNames(scenario).filter((id) => id in nodes);
+  return added.length === 0 ? scenario.clients : [...scenario.clients, ...added];
+}
+
+/** The scenario with the clients that a plan adds, against which the names in that plan can be checked. */
+export function withPlannedClients({ addsClients }: Protocol, scenario: Scenario, plan = scenario.plan): Scenario {
+  let result = scenario;
+  for (const [, choice] of addsClients ? plan : [])
+    if (choice.type === 'client' && freeClientNames(result).includes(choice.node))
+      result = { ...result, clients: [...result.clients, choice.node] };
+  return result;
+}
