@@ -29,17 +29,12 @@ export async function borrow(
   await keeper.evaluate(() => localStorage.clear());
 }
 
-/** Creates the browser of a returning visitor who has turned guides off and keeps the Timeline open. */
+/** Creates the browser of a new user who has seen the introduction and has changed no preference. */
 async function keep(browser: Browser): Promise<Kept> {
   const context = await browser.newContext();
   await context.addInitScript(() => {
     if (location.search.includes('embed=1')) return localStorage.clear(); // Embedded labs store nothing.
     localStorage.setItem('consensus-lab.opening', 'seen');
-    const key = 'consensus-lab.preferences';
-    localStorage.setItem(
-      key,
-      JSON.stringify({ guides: false, view: 'lab', ...JSON.parse(localStorage.getItem(key) ?? '{}') }),
-    );
   });
   await context.addInitScript(slowAnimationLoops);
   const keeper = await context.newPage();

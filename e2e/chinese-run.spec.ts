@@ -1,11 +1,12 @@
 // Tests that the introduction and the run screen fit in Chinese, and which parts of the translation they download.
 import { join } from 'node:path';
 import { test as fresh, type Page } from '@playwright/test';
+import { plugins } from '#protocols/index.ts';
 import { root } from '#setup/dependencies.mjs';
 import { readLoadReport } from '#setup/load-sizes.mjs';
 import { CHINESE } from '#translations/zh-Hans/zh-text.ts';
 import { hiddenPixels } from './hidden-pixels.ts';
-import { expect, test } from './lab.ts';
+import { expect, linkTo, test } from './lab.ts';
 import { showRun } from './show-run.ts';
 import { labelProblems } from './stage-labels.ts';
 import { hasChineseFont, NO_CHINESE_FONT, textProblems } from './text-problems.ts';
@@ -15,13 +16,9 @@ const SIZES = [
   { width: 1100, height: 700 },
   { width: 390, height: 844 },
 ] as const;
-const SCENARIOS = [
-  'raft/first-election',
-  'paxos/one-proposer',
-  'zab/one-write',
-  'two-phase/one-transaction',
-  'ring/one-write',
-];
+const STORIES = (await Promise.all(plugins.map(({ load }) => load()))).flatMap(({ protocol, scenarios }) =>
+  scenarios.filter(({ isStory }) => isStory).map(({ id }) => `${protocol.name}/${id}`),
+);
 const ROUNDS = 4;
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -57,12 +54,12 @@ test.describe('with a Chinese font', () => {
     ]);
   });
 
-  test('nothing is clipped or covered on the run screen of the core subjects', async ({ lab, page }) => {
+  test('nothing is clipped or covered in any story', async ({ lab, page }) => {
     test.setTimeout(180_000);
-    await lab.prefer({ language: CHINESE, view: 'guided' });
-    await lab.open();
+    await lab.prefer({ language: CHINESE });
+    await lab.open(await linkTo({ length: 1, open: 'none' }));
     await expect(lab.root).toHaveAttribute('lang', 'zh-Hans');
-    for (const scenario of SCENARIOS) {
+    for (const scenario of STORIES) {
       await showRun(page, `#/${scenario}`);
       for (let round = 1; round <= ROUNDS; round++) await lab.goOn();
       for (const size of SIZES) {

@@ -21,6 +21,7 @@ test('by keyboard: a claim’s address leads to its glossary terms, its run, the
   await expect(card.getByRole('button', { name: 'Open the run' })).toBeFocused();
   await lab.press('Enter');
   await expect(page.getByRole('region', { name: 'Myth' })).toContainText('n1 commits entry 2');
+  await lab.drawerButton('Timeline').press('Enter');
   await expect(lab.why.getByRole('heading').first()).toHaveText('n1 commits entry 2');
   await expect(lab.why.getByRole('button', { name: /^commit/ }).first()).toHaveAccessibleDescription(
     /^An entry is committed/,

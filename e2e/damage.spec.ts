@@ -25,10 +25,10 @@ for (const [name, damage, says] of LOST) {
     await lab.open(damage(await linkTo(RUN)));
     await expect(page.getByRole('alert')).toHaveText(says);
     await expect(page.getByRole('alert')).toContainText('Nothing could be recovered');
-    await expect(lab.picker).toContainText('First election');
+    await expect(lab.picker).toContainText('An election and a write');
     await page.getByRole('alert').getByRole('button', { name: 'Dismiss' }).click();
     await expect(page.getByRole('alert')).toHaveCount(0);
-    await lab.plays();
+    await lab.steps();
     await expect.poll(() => lab.seq()).toBeGreaterThan(3);
     await expect(lab.root).toHaveAttribute('data-host', 'workers');
   });

@@ -1,4 +1,4 @@
-/** The default scenario of a subject, and the events at which its picture and its explanation need the most room. */
+/** The scenarios that a new user sees first, and the events at which their picture and explanation need the most room. */
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { encodeLink } from '#app/share/codec.ts';
@@ -6,6 +6,13 @@ import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { mainPanelOf } from '#model/main-panel.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import { openingScenario, type ScenarioPreset } from '#model/scenario-preset.ts';
+
+/** A subject's stories or, if it has none, the scenario with which it opens. */
+export function firstScenariosOf(plugin: ProtocolPlugin): readonly ScenarioPreset[] {
+  const stories = plugin.scenarios.filter(({ isStory }) => isStory);
+  return stories.length > 0 ? stories : [openingScenario(plugin)];
+}
 
 export interface DefaultRun {
   /** The link, including its `#`. It opens at the last event. */
@@ -15,8 +22,8 @@ export interface DefaultRun {
   readonly fullest: readonly number[];
 }
 
-export async function defaultRunOf(plugin: ProtocolPlugin): Promise<DefaultRun> {
-  const branch = play(plugin);
+export async function defaultRunOf(plugin: ProtocolPlugin, preset: ScenarioPreset): Promise<DefaultRun> {
+  const branch = play(plugin, preset);
   const { scenario, moments, checkStates } = branch;
   const view = viewOf(plugin, 'en');
   const pictures = moments.map((moment, seq) => mainPanelOf(view, view.panels(moment, checkStates[seq]!.observed)));
@@ -33,8 +40,7 @@ export async function defaultRunOf(plugin: ProtocolPlugin): Promise<DefaultRun> 
   return { link: `#${fragment}`, length, fullest: [...fullest].toSorted((a, b) => a - b) };
 }
 
-function play(plugin: ProtocolPlugin): Branch {
-  const { scenario, until } = plugin.scenarios[0]!;
+function play(plugin: ProtocolPlugin, { scenario, until }: ScenarioPreset): Branch {
   const branch = firstBranch(plugin, scenario);
   const schedule = clockScheduler(scenario);
   for (;;) {

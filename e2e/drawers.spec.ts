@@ -5,7 +5,6 @@ import { expect, linkTo, test } from './lab.ts';
 const CORE = { raft: 'Raft', paxos: 'Paxos', zab: 'ZAB', 'two-phase': 'Two-phase commit', ring: 'Hash ring' };
 
 test('each of the five core subjects is one click away, and opens with its first story', async ({ lab, page }) => {
-  await lab.prefer({ guides: true, view: 'guided' });
   await lab.open('#/three-phase/three-phases');
   for (const [name, title] of Object.entries(CORE)) {
     const tab = page.getByRole('group', { name: 'Subjects' }).getByRole('button', { name: title, exact: true });
@@ -21,7 +20,6 @@ test('each of the five core subjects is one click away, and opens with its first
 });
 
 test('the Timeline keeps the event and is remembered, and a link without “open” opens it', async ({ lab, page }) => {
-  await lab.prefer({ view: 'guided' });
   await lab.openRun({ length: 60, open: 'none' });
   await expect(lab.timeline).toHaveCount(0);
   await lab.drawerButton('Timeline').click();

@@ -151,6 +151,7 @@ test('with a rule off, the search finds the shortest run that violates a propert
   lab,
   page,
 }) => {
+  await lab.prefer({ guides: false });
   await openSearch(lab, ['vote-once']);
   await start(lab);
   await status(lab, 'Done');
@@ -161,6 +162,7 @@ test('with a rule off, the search finds the shortest run that violates a propert
   await page.getByRole('button', { name: 'Watch it' }).click();
   await expect(lab.picker).toBeVisible();
   await expect(lab.root).toHaveAttribute('data-status', 'violated', { timeout: 30_000 });
+  await lab.openTab('Timeline');
   await expect(lab.why).toContainText(property);
 });
 
@@ -195,6 +197,7 @@ test('Rules opens on the current subject, filters rules, shows a violation and s
   lab,
   page,
 }) => {
+  await lab.prefer({ guides: false });
   await lab.open();
   await lab.settles();
   await lab.press('u');
@@ -257,5 +260,6 @@ test('random tests describe the shrunk run, and the result’s buttons fit on a 
   expect.soft(x + width).toBeLessThan(390);
   await page.setViewportSize(size);
   await page.getByRole('button', { name: 'Open at the violation' }).click();
+  await lab.openTab('Timeline');
   await expect(lab.why).toContainText(told);
 });

@@ -39,12 +39,13 @@ test('a saved file can be opened by drop and by button', async ({ lab, page }) =
   });
 
   await lab.open();
-  await lab.plays();
+  await lab.steps();
   await drop(page, text);
   await lab.rests(151);
   expect(await lab.log()).toEqual(logs);
   await expect(lab.node('n2')).toHaveAccessibleName(/, down/);
 
+  await lab.openTab('Timeline');
   await lab.toStart();
   const chooser = page.waitForEvent('filechooser');
   await lab.press('Control+o');
@@ -61,7 +62,7 @@ test('a file’s description is shown as plain text and stays with the run', asy
   await expect(line).toHaveText(about);
   expect(JSON.parse((await saved(lab)).text)).toMatchObject({ about, seed: 2 });
   await lab.open();
-  await lab.plays();
+  await lab.steps();
   await expect(line).toHaveCount(0);
 });
 

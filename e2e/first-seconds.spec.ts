@@ -4,9 +4,10 @@ import { expect, test } from './lab.ts';
 /** The goal is three seconds. The timeout allows for a busy machine, and the measured time is in the report. */
 const TIMEOUT = { timeout: 10_000 };
 
-test('the run elects a leader and commits a command without any input', { tag: '@smoke' }, async ({ lab, page }) => {
+test('Play elects a leader and commits a command', { tag: '@smoke' }, async ({ lab, page }) => {
   const start = performance.now();
   await lab.open();
+  await lab.play();
   await expect(lab.leader).toBeVisible(TIMEOUT);
   await expect(lab.entry(/x = 1, committed/).first()).toBeVisible(TIMEOUT);
   const seconds = ((performance.now() - start) / 1000).toFixed(1);
@@ -17,7 +18,8 @@ test('the run elects a leader and commits a command without any input', { tag: '
   await expect(lab.root).toHaveAttribute('data-host', 'workers');
 });
 
-test('the run plays automatically and can be paused', async ({ lab }) => {
+test('with guides off, the run plays automatically and can be paused', async ({ lab }) => {
+  await lab.prefer({ guides: false });
   await lab.open();
   await expect.poll(() => lab.seq()).toBeGreaterThan(30);
   await expect(lab.playButton).toHaveText('Pause');

@@ -1,7 +1,9 @@
 // Tests that the run screen of every subject fits in three windows without scrolling, and is accessible.
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { openingScenario, type ScenarioPreset } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import { findingsLightAndDark } from './axe.ts';
-import { defaultRunOf } from './default-runs.ts';
+import { defaultRunOf, firstScenariosOf } from './default-runs.ts';
 import { hiddenPixels } from './hidden-pixels.ts';
 import { expect, test, type Lab } from './lab.ts';
 
@@ -34,14 +36,30 @@ async function expectToFit(lab: Lab, when: string): Promise<void> {
   await expect.poll(cutOff, `${when}, ${lab.page.viewportSize()!.width} px`).toEqual([]);
 }
 
+async function expectFullestToFit(lab: Lab, plugin: ProtocolPlugin, preset: ScenarioPreset): Promise<void> {
+  const { page } = lab;
+  const { link, length, fullest } = await defaultRunOf(plugin, preset);
+  await lab.open(`${link}&open=none`);
+  await lab.rests(length);
+  await expect(page.getByRole('list', { name: 'Legend' })).toHaveCount(0);
+  for (const size of SIZES) {
+    await page.setViewportSize(size);
+    for (const seq of fullest) {
+      await page.evaluate((to) => window.lab.seek(to), seq);
+      await lab.rests(seq);
+      await expectToFit(lab, `${plugin.protocol.name}/${preset.id} at event ${seq}`);
+    }
+  }
+}
+
 for (let first = 0; first < plugins.length; first += SUBJECTS_PER_TEST) {
   const subjects = plugins.slice(first, first + SUBJECTS_PER_TEST);
   const names = subjects.map(({ name }) => name).join(', ');
   test(`${names}: the stage, the picture, the sentence and the bar fit without scrolling`, async ({ lab, page }) => {
-    await lab.prefer({ guides: true, view: 'guided' });
+    test.setTimeout(120_000);
     for (const { name, load } of subjects) {
       const plugin = await load();
-      await lab.open(`#/${name}/${plugin.scenarios[0]!.id}`);
+      await lab.open(`#/${name}/${openingScenario(plugin).id}`);
       await expect(lab.root).toHaveAttribute('data-protocol', name);
       await expect(lab.sentence).toBeVisible();
       await lab.goOn();
@@ -51,18 +69,7 @@ for (let first = 0; first < plugins.length; first += SUBJECTS_PER_TEST) {
       }
       expect(await findingsLightAndDark(lab, 'main'), name).toEqual([]);
 
-      const { link, length, fullest } = await defaultRunOf(plugin);
-      await lab.open(`${link}&open=none`);
-      await lab.rests(length);
-      await expect(page.getByRole('list', { name: 'Legend' })).toHaveCount(0);
-      for (const size of SIZES) {
-        await page.setViewportSize(size);
-        for (const seq of fullest) {
-          await page.evaluate((to) => window.lab.seek(to), seq);
-          await lab.rests(seq);
-          await expectToFit(lab, `${name} at event ${seq}`);
-        }
-      }
+      for (const preset of firstScenariosOf(plugin)) await expectFullestToFit(lab, plugin, preset);
     }
   });
 }

@@ -37,7 +37,6 @@ async function goThrough(lab: Lab): Promise<void> {
 
 test.describe('by keyboard alone', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
-  test.beforeEach(({ lab }) => lab.prefer({ guides: true, view: 'guided' }));
 
   for (const [protocol, scenario, sentence] of [
     ['Raft', 'raft/first-election', 'Each ring is a timer'],

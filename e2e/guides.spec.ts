@@ -5,7 +5,6 @@ import { expect, test, type Lab } from './lab.ts';
 
 // With reduced motion, Next shows the next caption at once, however slow the machine is.
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
-test.beforeEach(({ lab }) => lab.prefer({ guides: true, view: 'guided' }));
 
 async function openGuide(lab: Lab, address: string, caption: string): Promise<void> {
   await lab.open(address);

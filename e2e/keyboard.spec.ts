@@ -46,7 +46,7 @@ test('the search runs commands, acts on nodes and opens scenarios', async ({ lab
   await lab.rests(0);
   await lab.searchScenario('raft/figure-7');
   await expect(lab.node('n7')).toBeVisible();
-  await lab.plays();
+  await lab.steps();
 });
 
 test('switching off single-key shortcuts leaves buttons and key combinations working', async ({ lab, page }) => {
@@ -112,6 +112,7 @@ const CLICKS: readonly (readonly [what: string, click: (lab: Lab) => Promise<voi
 
 for (const [what, click] of CLICKS) {
   test(`after a click on ${what}, Space still plays and pauses and other shortcuts work`, async ({ lab, page }) => {
+    await lab.prefer({ guides: false });
     await lab.openAt(150);
     await click(lab);
     const played = (await lab.root.getAttribute('data-status')) === 'playing';

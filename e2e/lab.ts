@@ -117,6 +117,23 @@ export class Lab extends ScreenParts {
     await this.rootMatches('[data-status=playing]');
   }
 
+  /** Presses Play in a scenario that waits for its reader. */
+  async play(): Promise<void> {
+    await this.settles();
+    await expect(this.playButton).toHaveText('Play');
+    await this.playButton.click();
+    await this.plays();
+  }
+
+  /** Checks that a scenario is open and that a press moves it on. */
+  async steps(): Promise<void> {
+    await expect(this.sentence).toBeVisible();
+    await this.page.evaluate(() => window.lab.screen.queue(async () => {}));
+    const before = await this.seq();
+    await this.goOn();
+    await expect.poll(() => this.seq()).toBeGreaterThan(before);
+  }
+
   async press(...keys: readonly string[]): Promise<void> {
     await this.page.locator('main[tabindex]').first().waitFor({ state: 'attached' }); // Shortcuts are bound once the panels load.
     for (const key of keys) await this.page.keyboard.press(key);
@@ -153,6 +170,11 @@ export class Lab extends ScreenParts {
     await this.next.click();
     await this.page.evaluate(() => window.lab.screen.queue(async () => {}));
     await this.rootMatches(':not([data-status=playing])');
+  }
+
+  /** False while a guide waits for an answer or for a task to be done. */
+  async canGoOn(): Promise<boolean> {
+    return (await this.next.isVisible()) && this.next.isEnabled();
   }
 
   /** Opens a drawer, unless it is open already. */

@@ -88,7 +88,6 @@ test('the lesson on placement follows a presenter’s keys, and its link holds t
 });
 
 test('“Why?” cannot give away the answer to a lesson’s question', async ({ lab, page }) => {
-  await lab.prefer({ view: 'guided' });
   await lab.open('#lesson=figure-8');
   await expect(page.getByRole('button', { name: 'Begin' })).toBeFocused();
   await goTo(lab, 'question');
@@ -100,7 +99,6 @@ test('“Why?” cannot give away the answer to a lesson’s question', async ({
 });
 
 test('a lesson’s task is done on the card of its server', async ({ lab, page }) => {
-  await lab.prefer({ view: 'guided' });
   await lab.open('#lesson=paused-leader');
   await expect(page.getByRole('button', { name: 'Begin' })).toBeFocused();
   await goTo(lab, 'task');
@@ -142,7 +140,6 @@ test.describe('on a phone', () => {
       await lab.controls.getByRole('button', { name, exact: true }).tap();
       await expect(bar).toContainText(then);
     };
-    await lab.prefer({ view: 'guided' });
     await lab.open('#lesson=election&hide=why');
     await expect(bar).toBeVisible();
     await lab.settles();

@@ -55,7 +55,6 @@ test('a copied link opens the same screen in a fresh profile, paused, and says w
   browser,
 }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await lab.prefer({ guides: true, view: 'guided' });
   await lab.open('#/raft/election-and-write');
   await lab.settles();
   for (let round = 0; round < 3; round++) await lab.goOn();

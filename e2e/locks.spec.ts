@@ -39,8 +39,6 @@ test('a paused holder still thinks it holds the lock, and its write is refused',
 
 test('while a question is open the bars stay, and what would answer it is hidden', async ({ lab, page }) => {
   await openPausedHolder(lab, 0);
-  await lab.fromSettings('menuitemcheckbox', 'Show scenario guides');
-  await lab.press('Escape');
   await lab.choose('Two clients, one lock');
   await lab.choose('The holder is paused');
   const guide = page.getByRole('region', { name: 'Guide' });
@@ -84,6 +82,7 @@ test('the table of services is computed in the page, a cell opens its run and a 
   await expect(table.getByRole('button', { name: /^update lost\. / })).toHaveCount(7);
   await table.getByRole('button', { name: /^update lost\. .* Database lock: / }).click();
   await expect(lab.root).toHaveAttribute('data-protocol', 'row-lock');
+  await lab.openTab('Timeline');
   await expect(lab.why).toContainText('c1’s write has replaced the list x, and c2’s “cycle x” has been lost.');
 
   await page.goBack();

@@ -16,7 +16,7 @@ test(
 
     await page.getByRole('link', { name: 'Start', exact: true }).click();
     await expect(page).toHaveTitle(/. · Paxos · Consensus Lab$/);
-    await lab.plays();
+    await expect(lab.sentence).toBeVisible();
     await page.goBack();
     await expect(lab.titled('Paxos')).toBeVisible();
     await expect(backToRun).toBeVisible();
@@ -29,8 +29,7 @@ test(
 
 test('a page pauses the run and ignores its keys, and Back resumes it', async ({ lab, page }) => {
   await lab.open();
-  await lab.settles();
-  await lab.plays();
+  await lab.play();
   await lab.press('g');
   await expect(lab.home).toBeFocused();
   await expect(page).toHaveURL(/#\/$/);
@@ -56,7 +55,7 @@ test('Back returns to the same place in a long page, and the same link restarts 
     .click();
   const link = page.locator('a[href="#/raft/leader-leaves-in-vain"]');
   await link.click();
-  await expect.poll(() => lab.seq()).toBeGreaterThan(8);
+  await expect(lab.sentence).toBeVisible();
   await page.goBack();
   await expect(link).toBeInViewport();
   await page.evaluate(() => Object.assign(window, { before: window.lab.store.getState().branch }));
@@ -124,7 +123,7 @@ test('a run can be opened from the navigation bar by keyboard', async ({ lab, pa
   await tabTo('Raft');
   await expect(lab.titled('Raft')).toBeFocused();
   await tabTo('Start');
-  await lab.plays();
+  await lab.steps();
 });
 
 test('a link to the placement lesson shows its question and starts no run', async ({ lab, page }) => {
@@ -165,6 +164,6 @@ test('after the introduction the address holds the run, and Back stays on the si
   await page.getByRole('button', { name: 'Skip to the lab' }).click();
   await expect(page).toHaveURL(/#s=/);
   await page.goBack();
-  await lab.plays();
+  await lab.steps();
   await expect(lab.site).toBeVisible();
 });

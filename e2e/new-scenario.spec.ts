@@ -12,6 +12,7 @@ for (const sizes of [
   test(`clusters of ${sizes.join(', ')} nodes elect a leader`, async ({ lab, page }) => {
     await lab.open();
     await lab.settles();
+    await lab.openTab('Timeline');
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('2×');
     for (const servers of sizes) {
       await test.step(`${servers} nodes`, async () => {

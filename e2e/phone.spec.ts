@@ -86,7 +86,6 @@ test.describe('with a guide', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
   test('a card leaves the caption and Next in sight, starts at its top, and covers nothing', async ({ lab }) => {
-    await lab.prefer({ guides: true, view: 'guided' });
     await lab.open('#/raft/figure-8-broken');
     await expect(lab.guide).toContainText('n1 is the leader in term 4');
     await lab.settles();

@@ -6,8 +6,10 @@ const { properties, scenarios } = raft.strings.en;
 
 /** Plays Figure 8 with its rule off, until the expected violation. */
 async function figure8(lab: Lab): Promise<void> {
+  await lab.prefer({ guides: false });
   await lab.open();
   await lab.settles();
+  await lab.openTab('Timeline');
   await lab.page.getByRole('combobox', { name: 'Speed' }).selectOption('Maximum');
   await lab.choose(scenarios['figure-8-broken']!.title);
   await expect(lab.root).toHaveAttribute('data-status', 'violated');

@@ -143,7 +143,7 @@ test('the protocol menu offers the other protocols and the cluster sizes', async
   const last = loaded.at(-1)!;
   await page.getByRole('menuitemradio', { name: new RegExp(`^${literal(last.strings.en.name)}(?!\\w)`) }).click();
   await expect(lab.root).toHaveAttribute('data-protocol', last.protocol.name);
-  await lab.plays();
+  await expect(lab.guide).toBeVisible();
 });
 
 test.describe('without a connection', () => {
@@ -163,8 +163,7 @@ test.describe('without a connection', () => {
     });
     await lab.open(`#${fragment}`);
     await expect(page.getByRole('alert')).toContainText(`The code of '${protocol.name}' could not be loaded`);
-    await lab.plays();
-    await lab.press('k');
+    await lab.steps();
     await expect(page).not.toHaveURL(new RegExp(fragment.slice(0, 40)));
     connected = true;
     await page.goBack();
@@ -179,7 +178,7 @@ test.describe('without a connection', () => {
     let connected = true;
     await page.route('**/*.js', (route) => (connected ? route.continue() : route.abort()));
     await lab.open();
-    await lab.settles();
+    await lab.play();
     await expect(moreSubjects(lab)).toBeEnabled();
     connected = false;
     const last = plugins.at(-1)!.name;
@@ -196,6 +195,6 @@ test.describe('without a connection', () => {
     connected = true;
     await lab.searchScenario(`${last}/${loaded.at(-1)!.scenarios[0]!.id}`);
     await expect(lab.root).toHaveAttribute('data-protocol', last);
-    await lab.plays();
+    await expect(lab.guide).toBeVisible();
   });
 });

@@ -16,8 +16,10 @@ const PARTS = [0, 1, 2, 3];
 
 for (const part of PARTS) {
   test(`every scenario has its expected outcome, part ${part + 1}`, async ({ lab, page }) => {
+    await lab.prefer({ guides: false });
     await lab.open();
     await lab.settles();
+    await lab.openTab('Timeline');
     await lab.fromSettings('menuitemcheckbox', 'Stop at a violation');
     await lab.press('Escape');
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('Maximum');

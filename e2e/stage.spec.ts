@@ -1,6 +1,7 @@
 // Measures the stage on the real page: in every subject, with nine servers, and with partitions.
 import type { Page } from '@playwright/test';
 import { plugins } from '#protocols/index.ts';
+import { firstScenariosOf } from './default-runs.ts';
 import { expect, linkTo, test, type Lab } from './lab.ts';
 import { showRun } from './show-run.ts';
 import { labelProblems, sidesOn } from './stage-labels.ts';
@@ -14,7 +15,7 @@ const SIZES = [
 ] as const;
 const ROUNDS = 4;
 
-const subjects = await Promise.all(plugins.map(async ({ name, load }) => ({ name, ...(await load()).scenarios[0]! })));
+const presets = (await Promise.all(plugins.map(({ load }) => load()))).flatMap(firstScenariosOf);
 
 /** A failure does not end the test, so that one run reports every subject. */
 async function expectClearStage(lab: Lab, when: string): Promise<void> {
@@ -43,9 +44,10 @@ for (const size of SIZES) {
     test.setTimeout(600_000);
     await page.setViewportSize(size);
     await lab.openRun({ length: 1, open: 'none' });
-    for (const { name, id, scenario } of subjects) {
-      await showRun(page, `#/${name}/${id}`);
-      for (let round = 1; round <= ROUNDS; round++) {
+    for (const { id, scenario } of presets) {
+      const name = `${scenario.protocol}/${id}`;
+      await showRun(page, `#/${name}`);
+      for (let round = 1; round <= ROUNDS && (await lab.canGoOn()); round++) {
         await lab.goOn();
         await expectClearStage(lab, `${name}, round ${round}`);
       }

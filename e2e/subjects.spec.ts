@@ -153,7 +153,6 @@ test.describe('with reduced motion', () => {
 });
 
 test('a subject shows six scenarios, stories first, and Start opens the first', async ({ lab, page }) => {
-  await lab.prefer({ guides: true });
   await lab.open('#/raft');
   const scenarios = page.getByRole('region', { name: 'Scenarios' });
   await expect(scenarios.getByRole('link')).toHaveCount(6);

@@ -65,7 +65,6 @@ test('the home page loads no example, and one opens from it ready to step', asyn
   // These texts are in CodeMirror, sucrase, QuickJS and the source of every example.
   const heavy = /cm-scroller|_interopRequireWildcard|QTS_NewRuntime|export default protocol</;
   const countHeavy = async () => (await Promise.all(scripts)).filter((text) => heavy.test(text)).length;
-  await lab.prefer({ guides: true });
   await lab.open('#/');
   const link = lab.home.getByRole('link', { name: 'PBFT example' });
   await expect(link).toHaveAttribute('href', '#/examples/pbft');
