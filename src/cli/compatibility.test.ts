@@ -18,6 +18,9 @@ const FILES = {
   ...Object.fromEntries(blocksOfKind(BLOCKS, 'file').map(([name, lines]) => [name, expand(`${lines.join('\n')}\n`)])),
 };
 
+/** One call measures all runs of the checklist, so it cannot be split. */
+const CHECKLIST_OPTIONS = { tags: 'slow', timeout: 120_000 };
+
 function expand(text: string): string {
   return text.replace(/\$([A-Z_]+)/g, (_, name: string) => LINKS[name]!);
 }
@@ -29,6 +32,7 @@ describe.each(BLOCKS.filter(([title]) => title.startsWith('lab')))('%s', (first,
   const fields = rest.slice(end + 1);
   const files = { ...FILES };
   const outputs: Output[] = [];
+  const options = first.includes('--checklist') ? CHECKLIST_OPTIONS : {};
 
   /** A call may read a file that an earlier one saved, so the earlier calls run first. Each call runs only once. */
   async function outputOf(index: number): Promise<Output> {
@@ -36,13 +40,13 @@ describe.each(BLOCKS.filter(([title]) => title.startsWith('lab')))('%s', (first,
     return outputs[index]!;
   }
 
-  test.each(calls.map((call, index) => [call, index] as const))(`${rest[end]}: %s`, async (_, index) => {
+  test.each(calls.map((call, index) => [call, index] as const))(`${rest[end]}: %s`, options, async (_, index) => {
     const { code, err } = await outputOf(index);
     expect(`exit ${code}`, err).toBe(rest[end]);
   });
 
   if (fields.length > 0)
-    test('prints the same JSON fields', async () => {
+    test('prints the same JSON fields', options, async () => {
       await outputOf(calls.length - 1);
       const documents = outputs.flatMap(({ out }) => documentsIn(out));
       expect(fieldMismatches(documents, fields)).toEqual([]);

@@ -6,6 +6,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { print } from '#model/text.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import { namesOf } from '#testing/scenario-run.ts';
+import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { RunningHash } from './digest.ts';
 import { withSavedScenarios, generatedRun } from './generators.ts';
@@ -42,6 +43,14 @@ test.each(PROTOCOLS)('scenarios of %s, whose names still open', async (protocol)
 
 test.each(protocolsOf(savedIn('rules.txt')))('runs of the Rules page: %s', async (protocol) => {
   await replayAll(of(protocol, savedIn('rules.txt')));
+});
+
+sweep(protocolsOf(savedIn('format-5.txt')))('runs of %s in format 5', async (protocol) => {
+  await replayAll(of(protocol, savedIn('format-5.txt')));
+});
+
+sweep(protocolsOf(savedIn('code.txt')))('links that contain the code of the example %s', async (example) => {
+  await replayAll(of(example, savedIn('code.txt')));
 });
 
 test('files and a handwritten link', async () => {

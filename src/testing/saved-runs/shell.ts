@@ -2,6 +2,8 @@
 import { Readable } from 'node:stream';
 import { vi } from 'vitest';
 import * as launchers from '#cli/commands/attach/process/system-launcher.ts';
+import { verifierInPlace } from '#hosts/own/in-place.ts';
+import * as threads from '#library/thread.ts';
 import { attachedSource, plugins } from '#protocols/index.ts';
 import { inPlaceLauncher, onTestClock, type ProgramCode } from '#testing/attach/in-place.ts';
 import { numberedBroadcast } from '#testing/attach/numbered-broadcast.ts';
@@ -41,6 +43,7 @@ export async function runInShell(line: string, files: { [path: string]: string }
     vi
       .spyOn(launchers, 'systemLauncher')
       .mockImplementation(({ args: [program] }) => inPlaceLauncher(PROGRAMS[program!]!)),
+    ...(typed.startsWith('verify ') ? [vi.spyOn(threads, 'workerThread').mockImplementation(verifierInPlace)] : []),
   ];
   const run = () => commandLine(typed, { plugins, files, full: output !== undefined });
   try {

@@ -84,3 +84,14 @@ test('exported progress is imported and stored under the same key', async () => 
   progressOf(await labInFakePage('', storage)).import(textOf('files/consensus-lab-progress.json'));
   expect(parsedValues(storage)).toMatchObject(parsedValues(storageOf('progress')));
 });
+
+test('progress in the track is read from storage and from an exported file', async () => {
+  const text = textOf('files/track-progress.json');
+  const { format: _, ...records } = JSON.parse(text) as { readonly format: string };
+  const [key] = storageOf('progress').keys();
+  const stored = progressOf(await labInFakePage('', new Map([[key!, text]])));
+  expect(stored.store.getState()).toMatchObject(records);
+  const imported = progressOf(await labInFakePage());
+  imported.import(text);
+  expect(JSON.parse(imported.export())).toMatchObject(JSON.parse(text));
+});
