@@ -56,6 +56,22 @@ test.each([
   expect(rounds.map(({ text }) => text).join('\n')).toContain(sentence);
 });
 
+test('a deleted value that a late coordinator brings back is a failure without a guarantee', async () => {
+  const { scenario } = presetNamed(ring, 'put-and-get')!;
+  const plan = parsePlan(`
+    0ms pause n3
+    100ms request c1>n1 put x 1
+    500ms request c1>n4 get x
+    600ms request c1>n4 delete x
+    900ms resume n3
+    1200ms request c1>n4 get x`);
+  const { rounds } = await tell(ring, { ...scenario, plan, config: { sloppy: false } }, 1_300);
+  expect(rounds.map(({ text }) => text).join()).toContain('n3 does not know that c1 is no longer waiting for it.');
+  expect(rounds.filter(({ verdict }) => verdict !== undefined)).toMatchObject([
+    { kind: 'failure', verdict: expect.stringContaining('when a write is coordinated twice') },
+  ]);
+});
+
 const has = (slots: Slots | undefined, key: string, value: string) =>
   cellsOf(slots?.[key]?.item ?? null).some((cell) => cell.value === value);
 const holds = ({ disk }: ServerState, key: string, value: string) =>

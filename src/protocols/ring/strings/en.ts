@@ -57,6 +57,7 @@ const english: RingStrings = {
   conditions: {
     'small-quorums': () => 'with R + W ≤ N',
     'sloppy-quorums': () => 'with sloppy quorums',
+    'repeated-write': () => 'when a write is coordinated twice',
     'ring-change': () => 'across a change of the ring',
     'last-writer-wins': () => 'under last-writer-wins',
     siblings: () => 'when siblings are kept',

@@ -64,6 +64,29 @@ export function containsVersion(
   return ({ op }) => seen.has(op);
 }
 
+/**
+ * Finds a value among these versions that an acknowledged delete has removed, and that is back only because its write was
+ * coordinated a second time.
+ */
+export function deletedDuplicate(
+  history: CausalHistory,
+  key: string,
+  ids: readonly string[],
+): { readonly version: string; readonly back: string } | null {
+  for (const version of getOwn(history.versions, key) ?? []) {
+    const { value, acked, dot, past } = version;
+    if (value !== null || acked === null || dot === null) continue;
+    const back = ids.find(
+      (id) =>
+        !past.includes(id) &&
+        past.some((seen) => operationOf(seen) === operationOf(id)) &&
+        versionNamed(history, key, id)?.value != null,
+    );
+    if (back !== undefined && containsVersion(history, key, ids)(version)) return { version: version.id, back };
+  }
+  return null;
+}
+
 /** The live versions of a key on a disk, optionally including hints. */
 export function idsOn({ store, hints }: ServerDurable, key: string, withHints: boolean): readonly string[] {
   const own = idsOf(getOwn(store, key)?.item ?? null);

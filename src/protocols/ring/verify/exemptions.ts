@@ -17,7 +17,11 @@ function weakQuorums(cluster: Cluster): Exemption | null {
 
 export const EXEMPTIONS: { readonly [property: string]: Partial<Property<State, Message, Durable, RingObserved>> } = {
   Fresh: { notApplicable: weakQuorums, severity: 1 },
-  Resurrection: { notApplicable: weakQuorums, severity: 1 },
+  Resurrection: {
+    notApplicable: weakQuorums,
+    exemption: ({ isDuplicate }) => when(isDuplicate === true, 'repeated-write'),
+    severity: 1,
+  },
   Durable: {
     severity: 2,
     lostWriteExemption: (observed) =>

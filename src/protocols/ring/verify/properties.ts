@@ -27,7 +27,14 @@ import type { Durable, Message, State } from '#protocols/ring/node/state.ts';
 import { EXEMPTIONS } from './exemptions.ts';
 import { MOST_VERSIONS, type RingObserved } from './observer.ts';
 import { changed, diskOf, disksIn, memoryOf, type Disk } from './records.ts';
-import { holders, idsOn, containsVersion, acknowledgedVersions, versionNamed } from './causal-history.ts';
+import {
+  holders,
+  idsOn,
+  containsVersion,
+  deletedDuplicate,
+  acknowledgedVersions,
+  versionNamed,
+} from './causal-history.ts';
 
 const { always, timed, converges, sometimes, where } = propertyMakers<State, Message, Durable, RingObserved>();
 const claims = claimsOf<ClaimParams>();
@@ -70,7 +77,7 @@ const PROPERTIES = {
       const read = promisedRead(observed);
       if (read === null) return null;
       const { op, key, era, ids } = read;
-      return firstViolation(read.missed, ({ id: version, value, at, past, era: since }) => {
+      const missed = firstViolation(read.missed, ({ id: version, value, at, past, era: since }) => {
         if (value !== null || since !== era) return null;
         const isOlder = (id: string) => {
           const known = versionNamed(observed, key, id);
@@ -79,6 +86,9 @@ const PROPERTIES = {
         const back = ids.find((id) => past.includes(id) || isOlder(id));
         return back === undefined ? null : { op, key, version, value, back };
       });
+      if (missed !== null) return missed;
+      const duplicate = deletedDuplicate(observed, key, ids);
+      return duplicate && { op, key, value: null, ...duplicate, isDuplicate: true };
     }),
   ),
 

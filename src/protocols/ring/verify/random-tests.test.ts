@@ -27,6 +27,7 @@ function restless({ nodes }: World): readonly string[] {
       );
     return [
       ...Object.keys((node as ServerState).requests),
+      ...Object.keys((node as ServerState).forwarded ?? {}),
       ...Object.keys((node as ServerState).handed),
       ...Object.keys((node as ServerState).disk.hints),
     ].map((what) => `${id} ${what}`);
@@ -60,8 +61,13 @@ test('properties also hold when a server is removed and may rejoin', { tags: 'sl
   expect(removed.length).toBeGreaterThan(3);
 });
 
+/** The seeds below were chosen for what they do without failover. */
+function withoutFailover({ scenario, ...rest }: RandomTest): RandomTest {
+  return { ...rest, scenario: { ...scenario, config: { ...scenario.config, failover: false } } };
+}
+
 test('a key that belongs to its server again is not handed over', () => {
-  const randomTest = randomRing(10_084);
+  const randomTest = withoutFailover(randomRing(10_084));
   expect(restless(checkRandomTest(ring, randomTest).world)).toEqual([]);
 });
 
@@ -71,7 +77,7 @@ test.each([
   [2001, 'a replica of a key does not also hold hints for it'],
   [18, 'a replica that has received the write in the meantime need not be repaired'],
 ])('seed %i: %s', (seed) => {
-  const randomTest = randomRing(seed);
+  const randomTest = withoutFailover(randomRing(seed));
   expect(checkRandomTest(ring, randomTest).violated).toEqual([]);
 });
 

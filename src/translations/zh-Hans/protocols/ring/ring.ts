@@ -39,6 +39,7 @@ export const table = translate<typeof ringStrings>('ring', {
   conditions: {
     'small-quorums': () => '在 R + W ≤ N 时',
     'sloppy-quorums': () => '在使用宽松 Quorum 时',
+    'repeated-write': () => '在同一次写入被协调两次时',
     'ring-change': () => '在哈希环发生变更时',
     'last-writer-wins': () => '在采用最后写入胜出时',
     siblings: () => '在保留并存版本时',
