@@ -1,6 +1,7 @@
 /** Reports a run, either as a JSON document or as a few lines of text. */
 import { violationText } from '#app/plugins/property-strings.ts';
 import { transcriptOf } from '#app/story/transcript.ts';
+import { nameRecordedOperations } from '#app/verdicts/operation-names.ts';
 import type { RunRecord } from '#library/record.ts';
 import type { RoundsResult } from '#library/types.ts';
 import { isOwnName, shortName } from '#model/own-name.ts';
@@ -72,6 +73,13 @@ function summary(plugin: ProtocolPlugin, scenario: Scenario, document: RunDocume
   const checksResponses = plugin.protocol.attached !== undefined || plugin.measurable?.wrongAnswers !== undefined;
   const isCheckedByProperties = checksResponses && document.undecided === 'no-specification';
   const ended = (wanted: string) => operations.filter(({ outcome }) => outcome === wanted).length;
+  const named = (line: string): string =>
+    nameRecordedOperations(
+      line,
+      { plugin, scenario },
+      LANGUAGE,
+      (id) => operations.find(({ op }) => op === id)?.command,
+    );
   return [
     strings.title(name, scenario.servers.length, scenario.clients.length, scenario.seed, events, now),
     ...(cluster === undefined ? [] : [headed('cluster', cluster)]),
@@ -95,7 +103,7 @@ function summary(plugin: ProtocolPlugin, scenario: Scenario, document: RunDocume
     ...(plugin.listsOperations ? operationLines(document) : []),
     ...document.withoutEffect.map(({ line, why }) => headed('idle', strings.withoutEffect(line, why))),
     ...(record.measurements()?.lines ?? []).map(({ label, text }) => `${label.padEnd(WIDTH)}${text}`),
-    ...propertyLines(isCheckedByProperties ? { ...document, undecided: null } : document),
+    ...propertyLines(isCheckedByProperties ? { ...document, undecided: null } : document).map(named),
     ...operations
       .filter(({ op }) => document.lostWrites.includes(op))
       .map(({ op, command }) => headed('lost', strings.lostWrite(op, command, record.whyLost(op)))),

@@ -199,6 +199,13 @@ export interface Round {
     readonly need: number;
     readonly of: number;
     readonly nodes: readonly string[];
+    /** In a joint configuration, the count among the old voters. The other fields then count the new voters. */
+    readonly old?: {
+      readonly have: number;
+      readonly need: number;
+      readonly of: number;
+      readonly nodes: readonly string[];
+    };
   };
   /** After a fault, what is still possible. */
   readonly outlook?: string;

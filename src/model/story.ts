@@ -2,6 +2,7 @@
  * A round table holds the sentences that tell a protocol's runs. It is keyed by note, because one type of message can mean
  * several things: Raft's AppendEntries is a heartbeat, a write or a repair. `app/story` cuts the rounds.
  */
+import type { AccessesOf } from './accesses.ts';
 import type { Millis, NodeId, OpId, Outcome, Params, Plain } from './protocol.ts';
 import type { Scenario } from './trace.ts';
 import type { Moment, World } from './world.ts';
@@ -25,6 +26,8 @@ export interface Scene<N = AnyNotes, S = unknown, M = unknown, D = unknown> {
   readonly node: NodeId;
   /** The node's state after the event, or before it if the node shut down. */
   readonly state: S;
+  /** What the protocol's observer knows of the whole run after the event. */
+  readonly observed: unknown;
   /** The parameters of another note of the same event, if it has that note. */
   also<K extends keyof N>(note: K): N[K] | undefined;
   /** The command of an operation that is in progress, as users type it. Takes the operation's id or its client. */
@@ -44,6 +47,8 @@ export interface Tally {
   readonly nodes: readonly NodeId[];
   readonly need: number;
   readonly of: number;
+  /** In a joint configuration, the count among the old voters. The other fields then count the new voters. */
+  readonly old?: Tally;
 }
 
 export interface Line<P = Params, E = Scene> {
@@ -60,6 +65,8 @@ export interface Line<P = Params, E = Scene> {
   readonly isEssential?: boolean;
   /** One sentence of about 90 characters. The default is the title of the note. */
   readonly say?: (params: P, group: Group<P, E>) => string;
+  /** Without `say`, the title is followed by the first sentence of the note's explanation. */
+  readonly givesReason?: true;
   /** A further sentence for readers who ask why. */
   readonly why?: (params: P, group: Group<P, E>) => string | undefined;
   readonly quorum?: (params: P, group: Group<P, E>) => Tally | undefined;
@@ -95,6 +102,10 @@ export interface RoundTable<N = AnyNotes, S = unknown, M = unknown, D = unknown>
   readonly lines: { readonly [K in keyof N]?: Entry<N[K], Scene<N, S, M, D>> };
   /** Replaces the usual sentence for the end of a client's operation. Returning `undefined` keeps it. */
   readonly reply?: (reply: Reply, scene: Scene<N, S, M, D>) => Line<Reply, Scene<N, S, M, D>> | null | undefined;
+  /** Why a request fails, as a clause, by the code in the server's response. */
+  readonly refusals?: { readonly [code: string]: string | ((command: string) => string) };
+  /** Lets the rounds point out stale reads if the commands are not those of the key-value store. */
+  readonly accesses?: AccessesOf;
   /**
    * By default, a notable note that is not listed is narrated by its title, so that the effects of a switched-off rule
    * appear. This returns true for notes that are never narrated, such as those of an embedded log.
@@ -119,6 +130,8 @@ export function defineRoundTable<N, S, M, D>(story: RoundTable<N, S, M, D>): Rou
   return story as unknown as RoundTable;
 }
 
+export type Quorum = Omit<Tally, 'old'> & { readonly have: number; readonly old?: Quorum };
+
 /** What happens in one message delay, or one fault. */
 export interface Round {
   /** The first and the last event. The rounds of a run follow each other without a gap. */
@@ -134,7 +147,7 @@ export interface Round {
   readonly action?: string;
   /** In a violation or a failure, the checker's sentence, with which `text` ends. */
   readonly verdict?: string;
-  readonly quorum?: Tally & { readonly have: number };
+  readonly quorum?: Quorum;
   readonly outlook?: string;
   /** Further sentences for readers who ask why. */
   readonly details?: readonly string[];

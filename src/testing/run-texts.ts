@@ -67,7 +67,6 @@ export async function textsOf(branch: Branch, language: Language): Promise<Recor
     rounds: rounds.map(({ details = [], ...round }) => ({
       ...round,
       text: joinSentences([round.text, ...details]),
-      verdict: named(round.verdict ?? null),
     })),
     verdicts: [
       text,

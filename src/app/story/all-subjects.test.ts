@@ -1,9 +1,12 @@
 /** What holds for the rounds of every subject. */
 import { expect, test } from 'vitest';
+import { VIOLATIONS } from '#app/rule-lab/violations.ts';
+import { decodeLink } from '#app/share/codec.ts';
 import { listedScenarios, openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import { tell, tellScenario } from '#testing/story.ts';
 import { sweep } from '#testing/sweep.ts';
+import { tellRun } from './tell-run.ts';
 
 const CORE = ['raft', 'paxos', 'zab', 'two-phase', 'ring'];
 const NAMES = plugins.map(({ name }) => name);
@@ -38,24 +41,38 @@ sweep(CORE)('%s lists three stories first, and opens without a fault or an idle 
 });
 
 test.each(NAMES)(
-  'the first 2 s of every scenario of %s are told without gaps or broken text',
+  'the first 2 s of every scenario of %s, and all of those with a violation, are told without gaps or broken text',
   { tags: 'slow', timeout: 120_000 },
   async (name) => {
     const plugin = await load(name);
     const flaws: string[] = [];
-    for (const { id, scenario, until } of plugin.scenarios) {
-      const { rounds } = await tell(plugin, scenario, Math.min(until, 2_000));
+    for (const { id, scenario, until, violates } of plugin.scenarios) {
+      const { rounds } = await tell(plugin, scenario, violates === null ? Math.min(until, 2_000) : until);
       expect(
         rounds.map(({ from }) => from),
         id,
       ).toEqual(rounds.map((_, index) => (rounds[index - 1]?.to ?? 0) + 1));
-      for (const { kind, text, outlook, details = [] } of rounds) {
-        // A checker's sentence may name an operation, which the Clients panel lists.
-        const texts = [kind === 'protocol' || kind === 'fault' ? text : [], outlook ?? [], details].flat();
+      for (const { text, outlook, details = [] } of rounds) {
+        const texts = [text, outlook ?? [], details].flat();
         flaws.push(...texts.flatMap(flawsOf).map((flaw) => `${id}: ${flaw}`));
       }
     }
     expect(flaws).toEqual([]);
+  },
+);
+
+test.each([...new Set(VIOLATIONS.map(({ protocol }) => protocol))])(
+  'the violation of every rule of %s is told without broken text or the id of an operation',
+  { tags: 'slow', timeout: 120_000 },
+  async (name) => {
+    const verdicts: string[] = [];
+    for (const { fragment } of VIOLATIONS.filter(({ protocol }) => protocol === name)) {
+      const { plugin, shared } = await decodeLink(plugins, `#${fragment}`);
+      const { rounds } = await tellRun(plugin!, shared!.trace, 'en');
+      verdicts.push(...rounds.flatMap(({ verdict }) => verdict ?? []));
+    }
+    expect(verdicts).not.toEqual([]);
+    expect(verdicts.flatMap(flawsOf)).toEqual([]);
   },
 );
 

@@ -3,9 +3,9 @@ import { displayWidth } from '#base/display-width.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Params } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
-import type { Group, Round } from '#model/story.ts';
+import type { Group, Quorum, Round, Tally } from '#model/story.ts';
 import { isStep, RANK, type Beat } from './beats.ts';
-import { titleSentence } from './common-lines.ts';
+import { reasonSentence, titleSentence } from './common-lines.ts';
 import type { Voice } from './voice.ts';
 
 export type Wording = Omit<Round, 'from' | 'to' | 'at'>;
@@ -67,20 +67,26 @@ export function speak(voice: Voice, beats: readonly Beat[]): Spoken {
   const group: Group<Params> = { ...scene, nodes, all, scenes: beats.map((beat) => beat.scene) };
   const text =
     line.say?.(params, group) ??
-    titleSentence(
-      voice,
-      note,
-      beats.map((beat) => [beat.node, beat.params]),
-    );
+    (line.givesReason
+      ? reasonSentence(voice, note, last.node, params)
+      : titleSentence(
+          voice,
+          note,
+          beats.map((beat) => [beat.node, beat.params]),
+        ));
   const tally = line.quorum?.(params, group);
-  const counted = [...new Set(tally?.nodes)];
   return {
     first: beats[0]!,
     name: line.name,
     text: nodes.length === 1 ? withUnreached(voice, text, last) : text,
     why: line.why?.(params, group),
-    quorum: tally === undefined ? undefined : { have: counted.length, need: tally.need, of: tally.of, nodes: counted },
+    quorum: tally && quorumOf(tally),
   };
+}
+
+function quorumOf({ nodes, need, of, old }: Tally): Quorum {
+  const counted = [...new Set(nodes)];
+  return { have: counted.length, need, of, nodes: counted, ...(old === undefined ? {} : { old: quorumOf(old) }) };
 }
 
 /** Says so if none of a step's messages will be handled, because the run would otherwise seem to stop for no reason. */

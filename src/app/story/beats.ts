@@ -1,9 +1,11 @@
 /** Finds the one thing that is worth telling about an event. */
 import { viewOf } from '#app/plugins/plugin-view.ts';
+import type { History } from '#checks/history.ts';
+import type { CheckState } from '#checks/properties.ts';
 import type { NodeId, OpId, Params } from '#model/protocol.ts';
 import type { Line, Reply, Scene, RoundTable, Weight } from '#model/story.ts';
 import type { Moment, World } from '#model/world.ts';
-import { CLIENT_SENDS, nameOfCause, replyLine, requestLine } from './common-lines.ts';
+import { CLIENT_SENDS, nameOfCause, replyLine, requestLine, withStaleness } from './common-lines.ts';
 import { fallbackLine, type ChosenLine } from './fallback.ts';
 import type { Voice } from './voice.ts';
 
@@ -26,6 +28,12 @@ export type Pending = readonly {
   readonly began: number;
 }[];
 
+/** What the checkers have recorded up to and including an event. */
+export interface Recorded {
+  readonly history: History;
+  readonly checkState: CheckState;
+}
+
 export const RANK: { readonly [weight in Weight]: number } = { detail: 1, step: 2, result: 3 };
 
 /** Takes the place of a note's name for the end of a client's operation. */
@@ -36,7 +44,13 @@ export const isReply = ({ note }: Beat): boolean => note === REPLY;
 /** True for what a node does of its own accord, as opposed to a response or the end of a client's operation. */
 export const isStep = (beat: Beat): boolean => beat.line.weight !== 'detail' && !isReply(beat);
 
-export function beatOf(voice: Voice, moment: Moment, was: World, pending: Pending): Beat | null {
+export function beatOf(
+  voice: Voice,
+  moment: Moment,
+  was: World,
+  pending: Pending,
+  { history, checkState }: Recorded,
+): Beat | null {
   const { roundTable, plugin, language } = voice;
   const { effects, packet, world } = moment;
   if (roundTable !== null && !effects.some(({ type }) => type === 'note' || type === 'reply')) return null;
@@ -48,11 +62,13 @@ export function beatOf(voice: Voice, moment: Moment, was: World, pending: Pendin
     world,
     node,
     state: world.nodes[node]!.state ?? was.nodes[node]!.state,
+    observed: checkState.observed,
     also: (note) => effects.flatMap((one) => (one.type === 'note' && one.note === note ? [one.with] : []))[0],
     commandOf: (id) => pending.findLast(({ op, client }) => op === id || client === id)?.command ?? null,
   };
   const chosen =
-    replyIn(voice, scene) ?? (roundTable === null ? fallbackLine(voice, scene) : listedLine(voice, roundTable, scene));
+    replyIn(voice, scene, history) ??
+    (roundTable === null ? fallbackLine(voice, scene) : listedLine(voice, roundTable, scene));
   if (chosen === null) return null;
   const { note, params, line } = chosen;
   const kind = packet === null || packet.reset === true ? null : viewOf(plugin, language).message(packet.message).kind;
@@ -61,7 +77,7 @@ export function beatOf(voice: Voice, moment: Moment, was: World, pending: Pendin
   return { note, params, line, seq: world.seq, node, owner: isResponse ? packet!.from : node, key, scene };
 }
 
-function replyIn(voice: Voice, scene: Scene): ChosenLine | null {
+function replyIn(voice: Voice, scene: Scene, history: History): ChosenLine | null {
   for (const effect of scene.moment.effects) {
     if (effect.type !== 'reply') continue;
     const { op, outcome, result } = effect;
@@ -71,7 +87,8 @@ function replyIn(voice: Voice, scene: Scene): ChosenLine | null {
     const reply: Reply = { op, command, outcome, result };
     const own = voice.roundTable?.reply?.(reply, scene);
     const line = own === undefined ? replyLine(voice, reply) : own;
-    if (line !== null && line.skip?.(reply, scene) !== true) return { note: REPLY, params: reply, line: line as Line };
+    if (line !== null && line.skip?.(reply, scene) !== true)
+      return { note: REPLY, params: reply, line: withStaleness(voice, line, history) as Line };
   }
   return null;
 }

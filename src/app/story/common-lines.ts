@@ -1,5 +1,7 @@
 /** The lines that all protocols share: a client's requests and replies, and notes that are narrated by their titles. */
-import { joinSentences } from '#base/prose.ts';
+import { getOwn } from '#base/own.ts';
+import { firstSentence, joinSentences } from '#base/prose.ts';
+import type { History } from '#checks/history.ts';
 import { timerText } from '#model/protocol-strings.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
@@ -25,13 +27,57 @@ export function requestLine({ strings }: Voice, params: Params, { world, moment,
   };
 }
 
-export function replyLine({ strings }: Voice, { outcome }: Reply): Line<Reply> {
+export function replyLine(voice: Voice, { outcome }: Reply): Line<Reply> {
+  const { strings } = voice;
   return {
     name: outcome === 'unknown' ? strings.names.noReply : strings.names.reply,
     weight: 'result',
     same: ({ op }) => op,
-    say: (reply, { node }) => strings.reply(node, reply),
+    say(reply, scene) {
+      const reason = outcome === 'fail' ? reasonFor(voice, reply, scene) : undefined;
+      return reason === undefined ? strings.reply(scene.node, reply) : strings.fails(scene.node, reply.command, reason);
+    },
   };
+}
+
+function reasonFor({ strings, roundTable }: Voice, { command, result }: Reply, scene: Scene): string | undefined {
+  if (scene.also('client-gives-up') !== undefined) return strings.timedOut;
+  const reason = typeof result === 'string' ? getOwn(roundTable?.refusals ?? {}, result) : undefined;
+  return typeof reason === 'function' ? reason(command) : reason;
+}
+
+/** Adds to the sentence of a reply that its value is stale, if the history proves that. */
+export function withStaleness(
+  { staleReads, strings, plugin }: Voice,
+  line: Line<Reply>,
+  history: History,
+): Line<Reply> {
+  const { say } = line;
+  if (staleReads === null || say === undefined) return line;
+  return {
+    ...line,
+    say(reply, group) {
+      const stale = staleReads.find(history, reply.op);
+      if (stale === null) return say(reply, group);
+      const { client, command } = stale.newer;
+      const proof =
+        stale.kind === 'read'
+          ? strings.staleAfterRead(client)
+          : strings.staleAfterWrite(client, plugin.commands.print(command));
+      return joinSentences([say(reply, group), proof]);
+    },
+  };
+}
+
+/** Tells a note by its title and the first sentence of its explanation. */
+export function reasonSentence(
+  { plugin, language, scenario, strings }: Voice,
+  note: string,
+  node: NodeId,
+  params: Params,
+): string {
+  const { title, text } = plugin.strings[language].notes[note]!(params, node, scenario.off);
+  return joinSentences([strings.noteTitle(title), firstSentence(text)]);
 }
 
 /** A round without a declared name is called after the message or the timer that set it off. */

@@ -1,6 +1,7 @@
 /** Tells the narrator what a branch's checkers found at one event. */
 import { propertyTitle, violationText } from '#app/plugins/property-strings.ts';
 import { guaranteeOf, type Branch } from '#app/run/branch.ts';
+import { nameOperations } from '#app/verdicts/operation-names.ts';
 import { describeOutcome } from '#app/verdicts/outcome.ts';
 import { PROMISES } from '#checks/properties.ts';
 import type { Params } from '#model/protocol.ts';
@@ -10,7 +11,9 @@ import type { Voice } from './voice.ts';
 /** `index` is the event's position in the branch's columns. */
 export function findingsAt(voice: Voice, branch: Branch, index: number, isManual: boolean): Findings {
   const checkState = branch.checkStates[index]!;
-  return { failure: violationAt(voice, branch, index) ?? failureAt(voice, branch, index), checkState, isManual };
+  const found = violationAt(voice, branch, index) ?? failureAt(voice, branch, index);
+  const failure = found && { ...found, text: nameOperations(found.text, branch, index, voice.language) };
+  return { failure, checkState, isManual, history: branch.histories[index]! };
 }
 
 function violationAt({ plugin, language, strings }: Voice, branch: Branch, index: number): Findings['failure'] {

@@ -11,12 +11,11 @@
  * flight, so a message behind a cut cannot keep a round open.
  */
 import { joinSentences } from '#base/prose.ts';
-import type { CheckState } from '#checks/properties.ts';
 import { CATEGORY } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Chapter, Round } from '#model/story.ts';
 import { wasPlanned, type Moment, type World } from '#model/world.ts';
-import { beatOf, isReply, isStep, type Beat, type Pending } from './beats.ts';
+import { beatOf, isReply, isStep, type Beat, type Pending, type Recorded } from './beats.ts';
 import { wordFaults, type Fault } from './fault-text.ts';
 import { Freshness } from './freshness.ts';
 import { wordBeats, type Wording } from './beat-text.ts';
@@ -24,10 +23,9 @@ import { isPredictable } from './outlook.ts';
 import type { Voice } from './voice.ts';
 
 /** What the checkers and the script know about an event. */
-export interface Findings {
+export interface Findings extends Recorded {
   /** The properties that first failed at this event, in words. */
   readonly failure: { readonly kind: 'violation' | 'failure'; readonly text: string } | null;
-  readonly checkState: CheckState;
   readonly isManual: boolean;
 }
 
@@ -100,7 +98,8 @@ export class Narrator {
     };
   }
 
-  private take(moment: Moment, was: World, { checkState }: Findings): void {
+  private take(moment: Moment, was: World, findings: Findings): void {
+    const { checkState } = findings;
     const { world, node } = moment;
     const choice = moment.choice!;
     if (moment.refused !== null || choice.type === 'client') return;
@@ -117,15 +116,15 @@ export class Narrator {
     if (node === null || was.nodes[node]!.status === 'down') return;
     if (isDown) {
       const hasExited = moment.effects.some(({ type }) => type === 'exit');
-      const farewell = hasExited ? beatOf(this.voice, moment, was, this.pending) : null;
+      const farewell = hasExited ? beatOf(this.voice, moment, was, this.pending, findings) : null;
       return this.addFault({ moment, was, farewell, checkState });
     }
     if (choice.type === 'request') this.freshness.noteRequest();
-    const beat = this.freshness.filter(this.beatIn(moment, was), moment, this.beats);
+    const beat = this.freshness.filter(this.beatIn(moment, was, findings), moment, this.beats);
     if (beat !== null) this.addBeat(beat);
   }
 
-  private beatIn(moment: Moment, was: World): Beat | null {
+  private beatIn(moment: Moment, was: World, recorded: Recorded): Beat | null {
     const { commands } = this.voice.plugin;
     for (const effect of moment.effects)
       if (effect.type === 'invoke')
@@ -133,7 +132,7 @@ export class Narrator {
           ...this.pending,
           { op: effect.op, client: moment.node!, command: commands.print(effect.command), began: moment.world.seq },
         ];
-    const beat = beatOf(this.voice, moment, was, this.pending);
+    const beat = beatOf(this.voice, moment, was, this.pending, recorded);
     for (const effect of moment.effects)
       if (effect.type === 'reply') this.pending = this.pending.filter(({ op }) => op !== effect.op);
     if (beat === null || isReply(beat)) return beat;

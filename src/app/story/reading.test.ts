@@ -7,6 +7,7 @@ import * as library from '#library/index.ts';
 import type { Step } from '#model/protocol.ts';
 import type { Round } from '#model/story.ts';
 import { parse, parsePlan } from '#model/text.ts';
+import { LIMITS } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { commandLine } from '#testing/command-line.ts';
@@ -228,4 +229,25 @@ test('a long result is cut between two of its items', () => {
   expect(storyStrings.en.reply('c1', { op: 'c1.1', command: 'read', outcome: 'ok', result })).toBe(
     'c1 gets the result of its request “read”: [100,101,102,103,104,105,106,107,108,109,110,…',
   );
+});
+
+test('after the user’s own fault, chapters no longer name or hide rounds', async () => {
+  const lab = await idleLab(raft, presetOf(raft, 'figure-8-panels').scenario);
+  await press(lab);
+  expect((await onScreen(lab)).round!.name).toBe('(a) Leader elected');
+  await lab.choose(parse('crash n4'));
+  const { branch } = lab.store.getState();
+  const names = (await readingOf(branch, 'en')).slice(branch, 1, 15, 1_000).map(({ name }) => name);
+  expect(names).toContain('RequestVote');
+  expect(names.filter((name) => name.startsWith('('))).toEqual([]);
+});
+
+test('a run that reaches the event limit ends by naming it', async ({ onTestFinished }) => {
+  const limit = vi.spyOn(LIMITS as { moments: number }, 'moments', 'get').mockReturnValue(300);
+  onTestFinished(() => limit.mockRestore());
+  const { ending, moments } = await tell(raft, calm, 60_000);
+  expect(ending).toEqual({
+    name: 'Event limit',
+    text: `The run reaches the limit of 300 events at ${moments.at(-1)!.world.now} ms, and nothing later is simulated.`,
+  });
 });

@@ -141,6 +141,8 @@ export class Reading {
     const { narrator, tip, quietSince } = this.future!;
     const { world } = tip.moments.at(-1)!;
     const hasStopped = clockScheduler(branch.scenario)(world) === null;
+    if (!hasStopped && world.seq >= LIMITS.moments)
+      return { name: ending.limit, text: ending.reachesLimit(LIMITS.moments, world.now) };
     const { servers, clients } = narrator.stalledSince(Math.max(seq, quietSince));
     const stalled = [
       ...(servers.length === 0 || hasStopped ? [] : [ending.retrying(servers)]),

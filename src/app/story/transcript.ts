@@ -1,6 +1,7 @@
 /** A told run as plain text, with one line per round. */
 import { alignRight, displayWidth } from '#base/display-width.ts';
 import type { Language } from '#model/language.ts';
+import type { Quorum } from '#model/story.ts';
 import { storyStrings } from './strings/en.ts';
 import type { ToldRun } from './tell-run.ts';
 
@@ -9,8 +10,12 @@ export function transcriptOf({ rounds, ending }: ToldRun, language: Language): s
   const numberWidth = String(rounds.length).length;
   const timeWidth = displayWidth(strings.time(rounds.at(-1)?.at ?? 0));
   const indent = ' '.repeat(numberWidth + timeWidth + 4);
+  const counted = ({ have, need, of, old }: Quorum): string =>
+    old === undefined
+      ? strings.quorum(have, need, of)
+      : strings.jointQuorum(counted(old), strings.quorum(have, need, of));
   const lines = rounds.flatMap(({ at, name, text, quorum, outlook, chapter }, index) => {
-    const count = quorum === undefined ? '' : ` [${strings.quorum(quorum.have, quorum.need, quorum.of)}]`;
+    const count = quorum === undefined ? '' : ` [${counted(quorum)}]`;
     const place = `${String(index + 1).padStart(numberWidth)}  ${alignRight(strings.time(at), timeWidth)}`;
     return [
       ...(chapter === undefined ? [] : [`${indent}== ${chapter}`]),

@@ -1,4 +1,6 @@
 /** Everything that is needed to tell one run in one language. */
+import { StaleReads } from '#checks/stale-reads.ts';
+import { keyValueAccesses } from '#model/accesses.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RoundTable } from '#model/story.ts';
@@ -12,10 +14,14 @@ export interface Voice {
   /** Null if the protocol declares none. */
   readonly roundTable: RoundTable | null;
   readonly strings: StoryStrings;
+  /** Null if the meaning of the commands is not known. */
+  readonly staleReads: StaleReads | null;
 }
 
 /** `plugin` must be the variant for this scenario. Rejects if the story's code cannot be fetched. */
 export async function loadVoice(plugin: ProtocolPlugin, scenario: Scenario, language: Language): Promise<Voice> {
   const roundTable = (await plugin.roundTable?.())?.[language] ?? null;
-  return { plugin, scenario, language, roundTable, strings: storyStrings[language] };
+  const accesses = roundTable?.accesses ?? (plugin.spec?.touches === undefined ? null : keyValueAccesses);
+  const staleReads = accesses && new StaleReads(accesses, Object.keys(scenario.disks).length === 0);
+  return { plugin, scenario, language, roundTable, strings: storyStrings[language], staleReads };
 }

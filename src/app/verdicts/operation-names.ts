@@ -1,20 +1,30 @@
-/** Puts a checker's sentence into the words of the run screen. Reports and JSON keep the ids of operations. */
+/** Puts a checker's sentence into the words of the rounds. Verdicts in JSON and in exports keep the ids of operations. */
 import type { Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
 import type { Language } from '#model/language.ts';
 import type { OpId } from '#model/protocol.ts';
-import { operationStrings, type NamedOperation } from './strings/en-operations.ts';
+import { operationStrings } from './strings/en-operations.ts';
 
 /** Replaces ids such as `c2.1` with “c2’s read of x”. Only operations that began by event `seq` are known. */
 export function nameOperations(text: string, branch: Branch, seq: number, language: Language): string {
-  const { plugin, histories } = branch;
+  return nameRecordedOperations(text, branch, language, (id) => {
+    const operation = items(branch.histories[seq]!.operations).find(({ op }) => op === id);
+    return operation && branch.plugin.commands.print(operation.command);
+  });
+}
+
+/** The same for any record of a run. An operation whose command is not recorded is named by its number. */
+export function nameRecordedOperations(
+  text: string,
+  { plugin, scenario }: Pick<Branch, 'plugin' | 'scenario'>,
+  language: Language,
+  commandOf: (op: OpId) => string | undefined,
+): string {
   // The logs of attached programs are searched by these ids, and their clients repeat the same commands.
   if (plugin.protocol.attached !== undefined) return text;
-  const find = (id: OpId): NamedOperation | null => {
-    const operation = items(histories[seq]!.operations).find(({ op }) => op === id);
-    return operation === undefined
-      ? null
-      : { client: operation.client, command: plugin.commands.print(operation.command) };
-  };
-  return operationStrings[language].named(text, find);
+  return operationStrings[language].named(text, (id) => {
+    const [client, command] = [id.split('.')[0]!, commandOf(id) ?? null];
+    const isGenerator = plugin.measurable !== undefined && scenario.clients.includes(client);
+    return command !== null || isGenerator ? { client, command } : null;
+  });
 }

@@ -54,3 +54,12 @@ export function requestText(command: string): string {
   if (assignments === null) return `request “${command}”`;
   return assignments.length === 1 ? `write ${assignments[0]}` : `transaction (${assignments.join(', ')})`;
 }
+
+/** 'x = 1 and y = 2'. Of more than three, only the first two are named: 'x = 1, y = 2 and 3 more'. */
+export function shortList(items: readonly string[]): string {
+  return joinList(items.length > 3 ? [...items.slice(0, 2), `${items.length - 2} more`] : items);
+}
+
+/** Follows a sentence about a read from an outdated state, if the result was right all the same. */
+export const ifCurrent = (isCurrent: boolean | undefined): string =>
+  isCurrent ? ' The value happens to be current.' : '';

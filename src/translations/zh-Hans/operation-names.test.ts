@@ -32,7 +32,7 @@ test.skipIf(isOutdated).each([
   ['n2 已中止事务 c1.2。', 'n2 已中止 c1 的事务。'],
   ['操作 c2.2 成功。', 'c2 的“cas x 1 2”成功。'],
   ['n3 获知槽位 3 的值是“put x stale”。', 'n3 获知槽位 3 的值是“x = stale”。'],
-  ['n1 开始 c1.2/2 和 c9.1。', 'n1 开始 c1.2/2 和 c9.1。'],
+  ['n1 开始 c1.2/2 和 c9.1。', 'n1 开始 c1 的事务和 c9.1。'],
   ['c2.1 返回“c1.1”，而 y = c1.2。', 'c2 对 x 的读请求返回“c1.1”，而 y = c1.2。'],
 ])('“%s” is shown as “%s”', (text, shown) => {
   expect(named(text, find)).toBe(shown);

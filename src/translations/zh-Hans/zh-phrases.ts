@@ -25,3 +25,10 @@ export function requestText(command: string): string {
   if (assignments === null) return `请求“${command}”`;
   return assignments.length === 1 ? zh`写请求 ${assignments[0]}` : `事务（${assignments.join('，')}）`;
 }
+
+/** Of more than three items, only the first two are named. */
+export function shortList(items: readonly string[]): string {
+  return joinList(items.length > 3 ? [...items.slice(0, 2), `另外 ${items.length - 2} 项`] : items);
+}
+
+export const ifCurrent = (isCurrent: boolean | undefined): string => (isCurrent ? '读到的值恰好是最新的。' : '');

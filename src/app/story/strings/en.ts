@@ -1,5 +1,5 @@
 /** The sentences of rounds that belong to no particular protocol. */
-import { capitalise, joinList } from '#base/english.ts';
+import { capitalise, formatNumber, joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
@@ -84,6 +84,12 @@ const en = {
   threw: (node: NodeId, error: string) => asSentence(`${node} crashes with an error: ${error}`),
   violated: (property: string, what: string) => `The property “${property}” is violated. ${what}`,
   reply,
+  fails: (client: NodeId, command: string, reason: string) =>
+    `${client}’s ${requestText(command)} fails, because ${reason}.`,
+  timedOut: 'no server has completed it in time',
+  staleAfterWrite: (writer: NodeId, command: string) =>
+    `That read is stale: ${writer}’s ${requestText(command)} had already succeeded.`,
+  staleAfterRead: (reader: NodeId) => `That read is stale: ${reader} had already read a newer value.`,
   /** `obstacle` is why the request will not be handled, if it will not. */
   sends: (client: NodeId, command: string, to: NodeId, isRetry: boolean, obstacle: 'down' | 'paused' | 'cut' | null) =>
     `${client} ${isRetry ? 'still has no result and sends' : 'sends'} its ${requestText(command)} to ${to}${
@@ -99,11 +105,15 @@ const en = {
   /** `rest` is a title without its subject: 'accepts the value'. */
   sharedTitle: (nodes: readonly NodeId[], rest: string) => asSentence(`Each of ${nodeList(nodes)} ${rest}`),
   quorum: (have: number, need: number, of: number) => `${have} of ${of}, needs ${need}`,
+  jointQuorum: (old: string, next: string) => `old voters ${old}; new voters ${next}`,
   time: (millis: Millis) => `${millis} ms`,
   ending: {
     atRest: 'At rest',
     noProgress: 'No progress',
     stopped: 'End of the run',
+    limit: 'Event limit',
+    reachesLimit: (events: number, millis: Millis) =>
+      `The run reaches the limit of ${formatNumber(events)} events at ${millis} ms, and nothing later is simulated.`,
     nothingLeft: 'Nothing more happens until you send a request or cause a fault.',
     routine: 'Nothing new happens for now. Send a request or cause a fault to see more.',
     retrying: (servers: readonly NodeId[]) => `${does(servers, 'keeps', 'keep')} trying, and nothing comes of it.`,

@@ -24,7 +24,7 @@ test.each([
   ['n2 has aborted c1.2.', 'n2 has aborted c1’s transaction.'],
   ['Operation c2.2 succeeded.', 'c2’s “cas x 1 2” succeeded.'],
   ['n3 learns “put x stale” for slot 3.', 'n3 learns “x = stale” for slot 3.'],
-  ['n1 begins c1.2/2 and c9.1.', 'n1 begins c1.2/2 and c9.1.'],
+  ['n1 begins c1.2/2 and c9.1.', 'n1 begins c1’s transaction and c9.1.'],
   ['n1 has c1.3 (add cart milk).', 'n1 has c1’s “add cart milk”.'],
   ['c2.1 returns “c1.1”, but y = c1.2.', 'c2’s read of x returns “c1.1”, but y = c1.2.'],
 ])('“%s” is shown as “%s”', (text, shown) => {

@@ -5,18 +5,19 @@ import { commandText, requestText, withAssignments } from '#model/strings/en-phr
 
 export interface NamedOperation {
   readonly client: NodeId;
-  readonly command: string;
+  /** Null if the run does not record it, as for a load generator's requests. */
+  readonly command: string | null;
 }
 
 /**
  * An id, with the words around it that its name makes redundant: 'The read c2.1 of x' or '“put x 2” (c1.2)'. A workload
- * writes ids as values, so an id in quotes or after '=' is not a mention.
+ * writes ids as values, so an id in quotes or after '=' is not a mention. A transaction's id may have a suffix: 'c1.2/2'.
  */
 const MENTION = new RegExp(
   [
     String.raw`“[^”]+”(?: \((?<aside>[a-z]+\d+\.\d+)\))?|`,
     String.raw`\b(?<lead>the client sent |version |(?:[Tt]he )?(?:[Rr]equest|[Oo]peration|[Rr]ead|[Ww]rite) )?`,
-    String.raw`(?<!= )(?<id>[a-z]+\d+\.\d+)(?![\w/]|\.\d)(?: of (?<key>[\w-]+))?(?: \((?:“[^”]*”|(?:put|add|remove|increment|decrement) [^)]*)\))?`,
+    String.raw`(?<!= )(?<id>[a-z]+\d+\.\d+)(?:/\w+(?:\.\d+)?)?(?![\w/]|\.\d)(?: of (?<key>[\w-]+))?(?: \((?:“[^”]*”|(?:put|add|remove|increment|decrement) [^)]*)\))?`,
   ].join(''),
   'g',
 );
@@ -32,6 +33,8 @@ function named(text: string, find: (op: OpId) => NamedOperation | null): string 
     const operation = op === undefined ? null : find(op);
     if (operation === null) return whole;
     const { client, command } = operation;
+    if (command === null)
+      return `${client}’s request number ${op!.slice(client.length + 1)}${key === undefined ? '' : ` of ${key}`}`;
     const ofKey = key === undefined || command.split(' ').includes(key) ? '' : ` of ${key}`;
     if (lead === 'version ') return `the version ${commandText(command)}${ofKey}`;
     return `${lead === 'the client sent ' ? `${client} sent its` : `${client}’s`} ${nounOf(command)}${ofKey}`;

@@ -1,9 +1,11 @@
 /** How the file store's runs are narrated in rounds. Of the metadata log, only a new leader is narrated. */
+import type { AccessesOf } from '#model/accesses.ts';
 import { inEachLanguage } from '#model/language.ts';
 import { defineRoundTable, type Line, type Reply, type Scene, type RoundTable } from '#model/story.ts';
 import type { FileStoreNotes } from '#protocols/file-store/node/notes.ts';
 import type { Durable, FileClientState, Message, State } from '#protocols/file-store/node/state.ts';
 import { fileStoreStoryStrings, type FileStoreStoryStrings } from '#protocols/file-store/strings/en-story.ts';
+import { fileSpec } from '#protocols/file-store/verify/spec.ts';
 import type { RaftNotes } from '#protocols/raft/node/group.ts';
 import type { ClientNoteParams } from '#protocols/shared/client/node/client.ts';
 import { notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
@@ -158,10 +160,18 @@ function replyLine(
   };
 }
 
+const accesses: AccessesOf = (command, result) => {
+  const { op, file: key } = command as { readonly op: string; readonly file: string };
+  if (op === 'read') return result === undefined ? [] : [{ kind: 'read', key, values: [result] }];
+  const [files] = fileSpec.apply(fileSpec.initial, command);
+  return [{ kind: 'write', key, value: fileSpec.apply(files, { op: 'read', file: key })[1] }];
+};
+
 export const fileStoreRoundTable = inEachLanguage((language) => {
   const strings = fileStoreStoryStrings[language];
   return defineRoundTable<Notes, State, Message, Durable>({
     lines: { ...requestLines(strings), ...repairLines(strings) },
+    accesses,
     reply: (reply, scene) => replyLine(strings, reply, scene),
     ignores: () => true,
     role: (state) =>

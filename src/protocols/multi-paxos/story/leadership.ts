@@ -1,6 +1,7 @@
 /** The lines of Multi-Paxos's story about phase 1 and leaders. */
 import type { MultiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-story.ts';
-import { notesOf, tallyOf, type LogLines } from './scene.ts';
+import { explained, explainedOnce } from '#protocols/shared/kit/story/notes.ts';
+import { adoptsHighest, notesOf, tallyOf, type LogLines } from './scene.ts';
 
 const byBallot = ({ ballot }: { readonly ballot: number }): number => ballot;
 
@@ -42,7 +43,8 @@ export function phase1Lines(strings: MultiPaxosStoryStrings): LogLines {
     leads: {
       name: names.elected,
       weight: 'result',
-      say: ({ promises }, group) => strings.leads(group.node, promises, notesOf(group, 'proposes')),
+      say: ({ promises }, group) =>
+        strings.leads(group.node, promises, notesOf(group, 'proposes'), adoptsHighest(group)),
       why: () => strings.whyLeads,
       quorum: ({ promises, fromSlot }, group) => tallyOf(promises, fromSlot, group),
     },
@@ -76,6 +78,8 @@ export function preemptionLines(strings: MultiPaxosStoryStrings): LogLines {
       weight: 'detail',
       say: ({ members, slot }, { nodes }) => strings.changesMembers(nodes, members, slot),
     },
+    'reconfiguration-refused': explained(names.refused),
+    'too-busy': explainedOnce(names.refused),
     redirected: {
       name: names.redirect,
       weight: 'detail',

@@ -1,8 +1,26 @@
 /** The lines of Multi-Paxos's story about phase 2, learning and reads. */
+import { joinSentences } from '#base/prose.ts';
 import type { MultiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-story.ts';
-import { notesOf, tallyOf, type LogLines, type LogScene } from './scene.ts';
+import { adoptsHighest, discardedWrites, notesOf, tallyOf, type LogLines, type LogScene } from './scene.ts';
 
 const byProposal = ({ ballot, slot }: { readonly ballot: number; readonly slot: number }) => [ballot, slot];
+
+/** Follows a sentence with the writes that its servers give up. */
+function withDiscards(
+  strings: MultiPaxosStoryStrings,
+  { scenes }: { readonly scenes: readonly LogScene[] },
+  text: string,
+): string {
+  const losers = scenes.filter((scene) => discardedWrites(scene).length > 0);
+  if (losers.length === 0) return text;
+  return joinSentences([
+    text,
+    strings.discards(
+      losers.map(({ node }) => node),
+      [...new Set(losers.flatMap(discardedWrites))],
+    ),
+  ]);
+}
 
 export function phase2Lines(strings: MultiPaxosStoryStrings): LogLines {
   const { names } = strings;
@@ -10,13 +28,19 @@ export function phase2Lines(strings: MultiPaxosStoryStrings): LogLines {
     proposes: {
       name: names.accept,
       weight: 'step',
-      say: (proposal, group) => strings.proposes(group.node, proposal, group.also('promise-counted') !== undefined),
+      say(proposal, group) {
+        const counted = group.also('promise-counted');
+        if (proposal.why !== 'adopted') return strings.proposes(group.node, proposal, counted !== undefined);
+        const { prepared } = group.state;
+        const promises = counted?.promises ?? (prepared.length > 0 ? prepared : [group.node]);
+        return strings.adopts(group.node, proposal, promises, adoptsHighest(group));
+      },
     },
     accepted: {
       name: names.accepted,
       weight: 'detail',
       same: byProposal,
-      say: ({ slot, value }, { nodes }) => strings.accepts(nodes, slot, value),
+      say: ({ slot, value }, group) => withDiscards(strings, group, strings.accepts(group.nodes, slot, value)),
     },
     'accept-refused': {
       name: names.rejected,
@@ -55,7 +79,7 @@ export function learningLines(strings: MultiPaxosStoryStrings): LogLines {
       weight: 'detail',
       same: (_, scene) => notesOf(scene, 'learned').map(({ slot, value }) => [slot, value]),
       skip: (_, scene) => scene.also('accepted') !== undefined,
-      say: (_, group) => strings.learns(group.nodes, notesOf(group, 'learned')),
+      say: (_, group) => withDiscards(strings, group, strings.learns(group.nodes, notesOf(group, 'learned'))),
     },
     'vote-is-of-another-ballot': {
       name: names.learn,
@@ -81,7 +105,7 @@ export function learningLines(strings: MultiPaxosStoryStrings): LogLines {
       name: names.catchUp,
       weight: 'result',
       same: ({ from, upTo }) => [from, upTo],
-      say: ({ from, upTo }, { nodes }) => strings.installsSnapshot(nodes, from, upTo),
+      say: ({ from, upTo }, group) => withDiscards(strings, group, strings.installsSnapshot(group.nodes, from, upTo)),
     },
     'proposes-elsewhere': {
       name: names.slotLost,
@@ -104,7 +128,7 @@ export function readLines(strings: MultiPaxosStoryStrings): LogLines {
       name: strings.names.readConfirmed,
       say: (_, { node }) => strings.leadershipConfirmed(node),
     },
-    'read-waits-for-own-ballot': read,
+    'read-waits-for-own-ballot': { ...read, givesReason: true },
     'read-unconfirmed': read,
     // The heartbeat round that replaces the lease is narrated instead.
     'lease-expired': null,

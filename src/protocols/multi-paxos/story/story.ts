@@ -4,6 +4,7 @@ import { defineRoundTable } from '#model/story.ts';
 import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/multi-paxos/node/state.ts';
 import { multiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-story.ts';
+import { failureReasonStrings } from '#protocols/shared/client/strings/en-refusals.ts';
 import { phase1Lines, preemptionLines } from './leadership.ts';
 import { describeLoss } from './lost-data.ts';
 import { multiPaxosOutlook } from './outlook.ts';
@@ -19,6 +20,7 @@ export const multiPaxosRoundTable = inEachLanguage((language) => {
       ...learningLines(strings),
       ...readLines(strings),
     },
+    refusals: failureReasonStrings[language],
     role: ({ role }) => (role === 'leading' ? strings.leader : null),
     lostData: (lost, restored) => describeLoss(lost, restored, language),
     outlook: (world, scenario) => multiPaxosOutlook(world, scenario, language),

@@ -1,5 +1,6 @@
 /** English explanations of notes, and the descriptions and violation messages of properties. */
 import { plural, quantity } from '#base/english.ts';
+import { ifCurrent } from '#model/strings/en-phrases.ts';
 import type { MultiPaxosRule } from '#protocols/multi-paxos/node/rules.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { inBallot, list } from '#protocols/shared/kit/strings/en-phrases.ts';
@@ -308,8 +309,8 @@ export const englishProperties = propertyTexts<PropertyParams>(
       `${node} executes “${value}” in slot ${slot}, but ${first} executed “${firstValue}” there.`,
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>
       `${node} executes ${client}’s operation ${seq}, “${value}”, in slot ${again}, but it was already executed in slot ${first}.`,
-    ReadSafety: ({ op, node, slot, decided }) =>
-      `${node} serves read ${op} as of slot ${slot}, but slot ${decided} was decided before the client sent it.`,
+    ReadSafety: ({ op, node, slot, decided, isCurrent }) =>
+      `${node} serves read ${op} as of slot ${slot}, but slot ${decided} was decided before the client sent it.${ifCurrent(isCurrent)}`,
     Lease: ({ node, ballot: own, leader, leaderBallot }) =>
       `${node} serves a read under its lease from ${inBallot(own)}, but ${leader} is already the leader with ${inBallot(leaderBallot)}.`,
     SlotValue: ({ slot, ballot: number, first, second, node }) =>

@@ -2,13 +2,13 @@
 import { joinList, plural } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { commandText, does, nodeList, withSelf } from '#model/strings/en-phrases.ts';
+import { commandText, does, nodeList, withSelf, shortList } from '#model/strings/en-phrases.ts';
 import { ballotLabel, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { ballot, PHASE_NAMES, WHY_BALLOT } from '#protocols/shared/kit/strings/en-ballots.ts';
 
 type Nodes = readonly NodeId[];
 type Filled = { readonly slot: number; readonly value: string };
-type Proposed = Filled & { readonly why: string };
+type Proposed = Filled & { readonly why: string; readonly reported: number };
 
 /** Takes a value as `node/value-text.ts` prints it. */
 function content(value: string): string {
@@ -25,19 +25,23 @@ function slots(numbers: readonly number[]): string {
 }
 
 function proposes(node: NodeId, { slot, value, why }: Proposed, endsPhase1: boolean): string {
-  if (why === 'adopted')
-    return `${node} must propose ${content(value)} in slot ${slot}, because an acceptor has already accepted it.`;
   if (why !== 'new') return `${node} fills slot ${slot} with a no-op.`;
   return `${node} ${endsPhase1 ? 'has enough promises, and ' : ''}asks the acceptors to accept ${content(value)} in slot ${slot}.`;
 }
 
-function leads(node: NodeId, promises: Nodes, proposed: readonly Proposed[]): string {
+/** With the rule off, a leader adopts the vote with the lowest ballot. */
+const rank = (isHighest: boolean): string => (isHighest ? 'highest' : 'lowest');
+
+function leads(node: NodeId, promises: Nodes, proposed: readonly Proposed[], isHighest: boolean): string {
   const becomes = `${node} becomes the leader with ${promises.length > 1 ? `promises from ${withSelf(promises, node)}` : 'only its own promise'}.`;
   const list = (why: string): readonly Proposed[] => proposed.filter((one) => one.why === why);
   const [adopted, holes] = [list('adopted'), list('hole')];
-  const repeated = adopted.length === 1 ? content(adopted[0]!.value) : 'the reported values';
+  const repeated =
+    adopted.length === 1
+      ? `${content(adopted[0]!.value)}, their ${rank(isHighest)}-ballot vote (${ballotLabel(adopted[0]!.reported)}),`
+      : `their ${rank(isHighest)}-ballot votes`;
   const parts = [
-    ...(adopted.length === 0 ? [] : [`proposes ${repeated} again in ${slots(adopted.map(({ slot }) => slot))}`]),
+    ...(adopted.length === 0 ? [] : [`proposes ${repeated} in ${slots(adopted.map(({ slot }) => slot))}`]),
     ...(holes.length === 0
       ? []
       : [`fills ${slots(holes.map(({ slot }) => slot))} with ${plural(holes.length, 'a no-op', 'no-ops')}`]),
@@ -47,6 +51,7 @@ function leads(node: NodeId, promises: Nodes, proposed: readonly Proposed[]): st
 
 const en = {
   names: {
+    refused: 'Request refused',
     ...PHASE_NAMES,
     elected: 'Leader elected',
     takeover: 'New leader',
@@ -95,6 +100,10 @@ const en = {
       : `${node} is not the leader, and redirects ${client} to ${leader}.`,
 
   proposes,
+  adopts: (node: NodeId, { slot, value, reported }: Proposed, promises: Nodes, isHighest: boolean) =>
+    `In the ${plural(promises.length, 'promise')} from ${nodeList(promises)}, ${content(value)} has the ${rank(isHighest)} ballot (${ballotLabel(reported)}), so ${node} ${isHighest ? 'must propose' : 'proposes'} it in slot ${slot}.`,
+  discards: (nodes: Nodes, writes: readonly string[]) =>
+    `That replaces ${shortList(writes.map(content))} on ${nodeList(nodes)}.`,
   accepts: (nodes: Nodes, slot: number, value: string) =>
     `${does(nodes, 'accepts', 'accept')} ${content(value)} in slot ${slot}.`,
   refusesAccept: (nodes: Nodes, from: NodeId) =>

@@ -1,6 +1,7 @@
 /** All properties of Multi-Paxos; those that concern most runs come first. */
 import type { NodeId } from '#model/protocol.ts';
 import { proposerOf, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
+import { markIfCurrent } from '#protocols/shared/client/verify/current-value.ts';
 import { needsSessions } from '#protocols/shared/client/verify/sessions.ts';
 import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
 import { clientAnswered, propertiesOfEach } from '#protocols/shared/kit/verify/each.ts';
@@ -17,7 +18,7 @@ import { promisedAt } from '#protocols/multi-paxos/node/acceptor.ts';
 import type { Claims, NamedValue, ProposedValue } from '#protocols/multi-paxos/node/notes.ts';
 import { numberSetting, isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
 import { inSlot, lastSlot } from '#protocols/multi-paxos/node/slots.ts';
-import type { Durable, Message, ServerDurable, State } from '#protocols/multi-paxos/node/state.ts';
+import type { Durable, Message, ServerDurable, ServerState, State } from '#protocols/multi-paxos/node/state.ts';
 import { namedValue, valueKey } from '#protocols/multi-paxos/node/value-text.ts';
 import { executedIn, membersOf, recordAt, votersFor, type FirstProposal, type PaxosObserved } from './observer.ts';
 import { claimed, isTrueQuorumOf, leadersOf, type PaxosMoment, type PaxosWorld } from './records.ts';
@@ -71,9 +72,12 @@ const PROPERTIES = {
   ),
 
   /** A read reflects everything that was decided when it was sent. Local reads can violate this. */
-  ReadSafety: onClaim('reads').always('PML §5.2', ({ op, slot }, node, { reads }) => {
-    const decided = reads[op];
-    return decided !== undefined && slot < decided ? { op, node, slot, decided } : null;
+  ReadSafety: onClaim('reads').always('PML §5.2', ({ op, slot }, node, observed, { world }) => {
+    const decided = observed.reads[op];
+    if (decided === undefined || slot >= decided) return null;
+    const missed = Array.from({ length: decided - slot }, (_, i) => recordAt(observed, slot + i + 1).learned?.value);
+    const isUpToDate = ({ applied }: ServerState): boolean => applied >= decided;
+    return { op, node, slot, decided, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
   }),
 
   /** A server that serves a lease read is the leader with the highest ballot. */

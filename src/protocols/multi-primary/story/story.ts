@@ -1,18 +1,36 @@
 /** How multi-primary runs are narrated in rounds. */
+import { getOwn } from '#base/own.ts';
 import { inEachLanguage } from '#model/language.ts';
+import type { NodeId } from '#model/protocol.ts';
 import { defineRoundTable, type Scene } from '#model/story.ts';
 import type { NoteParams } from '#protocols/multi-primary/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/multi-primary/node/state.ts';
+import { includes, type Vector } from '#protocols/multi-primary/node/vector.ts';
 import { multiPrimaryStoryStrings } from '#protocols/multi-primary/strings/en-story.ts';
 import { notesOf, titled } from '#protocols/shared/kit/story/notes.ts';
 
 const updatesIn = (scene: Scene<NoteParams, ServerState, Message, Durable>): number =>
   notesOf(scene, 'updates-copy').length;
 
+/** The servers whose copy of the key has an update that this server's copy lacks. */
+function serversAhead(
+  key: string,
+  { world, scenario, node }: Scene<NoteParams, ServerState, Message, Durable>,
+): readonly NodeId[] {
+  const vectorAt = (id: NodeId): Vector => {
+    const { state, durable } = world.nodes[id]!;
+    const held = state ?? durable;
+    return (held?.kind === 'server' ? getOwn(held.store, key)?.vector : undefined) ?? {};
+  };
+  return scenario.servers.filter((id) => !includes(vectorAt(node), vectorAt(id)));
+}
+
 export const multiPrimaryRoundTable = inEachLanguage((language) => {
   const strings = multiPrimaryStoryStrings[language];
   const { names } = strings;
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
+    // The server's own line tells from the version vectors that a read is stale, for counters and sets too.
+    accesses: () => [],
     lines: {
       'accepts-write': {
         ...titled(names.write),
@@ -27,7 +45,10 @@ export const multiPrimaryRoundTable = inEachLanguage((language) => {
         ...titled(names.refused),
         say: ({ command, key, type }, { node }) => strings.wrongType(node, command, key, type),
       },
-      reads: { ...titled(names.read), say: ({ key }, { node }) => strings.reads(node, key) },
+      reads: {
+        ...titled(names.read),
+        say: ({ key }, scene) => strings.reads(scene.node, key, serversAhead(key, scene)),
+      },
       'updates-copy': {
         name: names.replicate,
         weight: 'detail',

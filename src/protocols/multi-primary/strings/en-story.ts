@@ -41,7 +41,10 @@ export const multiPrimaryStoryStrings = defineStrings('multiPrimaryStory', {
     `${node} has ${key} = ${value}, so it refuses to subtract ${amount}.`,
   wrongType: (node: NodeId, command: string, key: string, type: string) =>
     `${node} refuses ${commandText(command)}, because ${key} is a ${type}.`,
-  reads: (node: NodeId, key: string) => `${node} reads its own copy of ${key}, without asking any other server.`,
+  reads: (node: NodeId, key: string, ahead: Nodes) =>
+    ahead.length > 0
+      ? `${node} reads its own copy of ${key}, which is stale: ${does(ahead, 'has', 'have')} an update that it lacks.`
+      : `${node} reads its own copy of ${key}, without asking any other server.`,
   update: (nodes: Nodes, from: NodeId, key: string, value: Value, more: number) =>
     `${does(nodes, 'receives', 'receive')} ${value === null ? `the deletion of ${key}` : copy(key, value)} from ${from}${
       more === 0 ? '' : ', along with other keys'

@@ -26,7 +26,7 @@ export function promiseLines(strings: PaxosStoryStrings): PaxosLines {
       strings.promises(
         nodes,
         ballot,
-        all.flatMap(({ by, vVal }) => (vVal === null ? [] : [{ by, value: vVal }])),
+        all.flatMap(({ by, vBal, vVal }) => (vVal === null ? [] : [{ by, ballot: vBal, value: vVal }])),
       ),
     why: () => strings.whyPromises,
     quorum({ ballot }, group) {

@@ -72,8 +72,8 @@ export function acceptLines(strings: PaxosStoryStrings): PaxosLines {
     'value-forced': {
       ...accept,
       quorum,
-      say: ({ from, value, own }, { node }) => strings.adopts(node, from, value, own),
-      why: ({ value, vBal }) => strings.whyAdopts(value, vBal),
+      say: ({ promises, vBal, value, own }, { node }) => strings.adopts(node, promises, { ballot: vBal, value }, own),
+      why: ({ from, value, vBal }) => strings.whyAdopts(from, { ballot: vBal, value }),
     },
     'value-ignored': {
       ...accept,

@@ -76,10 +76,18 @@ const CLAIMS: readonly Claim<ServerState>[] = [
       ),
   ],
   [
-    String.raw`(n\d) has enough promises, but (n\d|it) had accepted (\w+)`,
-    ({ during, ever }, node, voter, value) =>
-      forAll(during, node, (state) => state.value === value) &&
-      forAll(ever, voter === 'it' ? node : voter, ({ vVal }) => vVal === value),
+    String.raw`In the promises? from ${NODES}, (\w+) has the highest ballot \(${BALLOT}\), so (n\d) must`,
+    ({ during }, nodes, value, ballot, node) =>
+      forAll(during, node, ({ promises, value: proposed }) => {
+        const [highest] = promises.toSorted((a, b) => b.vBal - a.vBal);
+        const senders = promises.map(({ from }) => from).toSorted();
+        return (
+          proposed === value &&
+          highest?.vVal === value &&
+          ballotLabel(highest.vBal) === ballot &&
+          senders.join() === namesIn(nodes).join()
+        );
+      }),
   ],
   [
     `${NODES} accepts? (\\w+) in ballot ${BALLOT}.( With a)?`,
@@ -136,7 +144,11 @@ describe('names and counts agree with the servers’ states', () => {
 
   test('a sentence that names the wrong acceptor is caught', async () => {
     const { scenario } = presetNamed(paxos, 'proposer-crashes')!;
-    const told = withPlantedPhrase(await tellScenario(paxos, 'proposer-crashes'), 'but n3 had', 'but n1 had');
-    expect(untruePhrases(told, scenario, CLAIMS)).toEqual([expect.stringContaining('n1 had accepted tea')]);
+    const told = withPlantedPhrase(
+      await tellScenario(paxos, 'proposer-crashes'),
+      'from n3 and n4, tea',
+      'from n3 and n5, tea',
+    );
+    expect(untruePhrases(told, scenario, CLAIMS)).toEqual([expect.stringContaining('from n3 and n5, tea')]);
   });
 });

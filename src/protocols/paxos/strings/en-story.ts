@@ -9,7 +9,7 @@ import { ballotLabel, type Ballot } from '#protocols/shared/ballots/node/ballot.
 import { ballot, PHASE_NAMES, WHY_BALLOT } from '#protocols/shared/kit/strings/en-ballots.ts';
 
 type Nodes = readonly NodeId[];
-type Report = { readonly by: NodeId; readonly value: Value };
+type Report = Proposal & { readonly by: NodeId };
 
 /** Why a proposer starts a ballot. The `value` of a read is null. */
 export type PrepareCause =
@@ -31,13 +31,17 @@ const isGenerated = (value: Value): boolean => /^c\d+\.\d+$/.test(value);
 const learns = (count: number, isSound: boolean): string =>
   `${isSound ? 'learn' : 'conclude'}${count === 1 ? 's' : ''}`;
 
+const MOST_VOTES = 4;
+
 function reports(nodes: Nodes, votes: readonly Report[]): string {
   const values = [...new Set(votes.map(({ value }) => value))];
   const votersFor = (value: Value): Nodes => votes.filter((vote) => vote.value === value).map(({ by }) => by);
   if (values.length === 0) return `, and ${nodes.length === 1 ? 'has' : 'have'} accepted nothing yet`;
   if (values.length === 1 && new Set(votersFor(values[0]!)).size === nodes.length)
     return `, and ${nodes.length === 1 ? 'reports' : 'report'} having accepted ${values[0]}`;
-  return `. ${joinList(values.map((value) => `${does(votersFor(value), 'reports', 'report')} having accepted ${value}`))}`;
+  if (values.length === 1) return `. ${does(votersFor(values[0]!), 'reports', 'report')} having accepted ${values[0]}`;
+  const listed = votes.toSorted((a, b) => b.ballot - a.ballot).slice(0, MOST_VOTES);
+  return `. Their ${listed.length < votes.length ? 'highest ' : ''}votes are ${joinList(listed.map((vote) => `${vote.value} in ${ballotLabel(vote.ballot)} (${vote.by})`))}`;
 }
 
 function prepares(node: NodeId, number: Ballot, cause: PrepareCause): string {
@@ -88,10 +92,10 @@ const en = {
     `${node} has ${promises.length === 1 ? 'a promise' : 'promises'} from ${withSelf(promises, node)}. No value was reported, so it proposes ${value}.`,
   whyFree: 'If no acceptor of a quorum has accepted anything, no lower ballot can have chosen a value.',
   /** `own` is the value of the proposer's client, if it has one. */
-  adopts: (node: NodeId, from: NodeId, value: Value, own: Value | null) =>
-    `${node} has enough promises, but ${from === node ? 'it' : from} had accepted ${value}, so ${from === node ? 'it' : node} must propose ${value}${own === null || own === value ? '' : ` instead of ${own}`}.`,
-  whyAdopts: (value: Value, number: Ballot) =>
-    `The highest vote reported is for ${value}, in ${ballot(number)}. If any value is already chosen, it is that one.`,
+  adopts: (node: NodeId, promises: Nodes, { ballot: number, value }: Proposal, own: Value | null) =>
+    `In the ${promises.length === 1 ? 'promise' : 'promises'} from ${nodeList(promises)}, ${value} has the highest ballot (${ballotLabel(number)}), so ${node} must propose ${value}${own === null || own === value ? '' : ` instead of ${own}`}.`,
+  whyAdopts: (from: NodeId, vote: Proposal) =>
+    `${from} had accepted ${proposal(vote)}. If any value is already chosen, it is that one. Promises that have not arrived do not count.`,
   ignoresReport: (node: NodeId, from: NodeId, reported: Value, value: Value) =>
     `With the rule off, ${node} proposes ${value}, although ${from === node ? 'it' : from} had accepted ${reported}.`,
   adoptsOlder: (node: NodeId, older: Proposal, newer: Proposal) =>

@@ -6,7 +6,8 @@ import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import type { ServerNotes } from '#protocols/primary-backup/node/notes.ts';
 import type { Durable, ServerState } from '#protocols/primary-backup/node/state.ts';
 import { primaryBackupStoryStrings, type StoryStrings } from '#protocols/primary-backup/strings/en-story.ts';
-import { everyTime, titled } from '#protocols/shared/kit/story/notes.ts';
+import { failureReasonStrings } from '#protocols/shared/client/strings/en-refusals.ts';
+import { everyTime, explained, explainedOnce, titled } from '#protocols/shared/kit/story/notes.ts';
 
 type ServerScene = Scene<ServerNotes, ServerState, Message, Durable>;
 type Lines = RoundTable<ServerNotes, ServerState, Message, Durable>['lines'];
@@ -62,6 +63,13 @@ function replicationLines(strings: StoryStrings): Lines {
       retry: true,
       say: ({ client }, { node }) => strings.notPrimary(node, client),
     },
+    'read-only': explained(names.refused),
+    'read-refused': explained(names.refused),
+    'too-few-replicas': explained(names.refused),
+    'no-lease': explainedOnce(names.refused),
+    'request-postponed': explainedOnce(names.refused),
+    'write-error': explained(names.write),
+    'apply-fails': explained(names.stuck),
     'replica-lost': { ...titled(names.connection), weight: 'detail' },
     'sends-snapshot': titled(names.fullCopy),
     'entries-discarded': {
@@ -84,6 +92,7 @@ function failoverLines(strings: StoryStrings): Lines {
   return {
     'suspects-primary': { name: names.suspicion, weight: 'step', retry: true },
     'starts-failover': { name: names.failover, weight: 'step', retry: true },
+    'refuses-vote': { ...explainedOnce(names.failover), weight: 'detail' },
     'chooses-primary': {
       name: names.failover,
       weight: 'step',
@@ -97,8 +106,9 @@ function failoverLines(strings: StoryStrings): Lines {
     'steps-down': { ...titled(names.stepDown), say: ({ why }, { node }) => strings.stepsDown(node, why) },
     // It yields to whatever the command sets off in the same event.
     'command-done': { ...titled(names.operator), weight: 'detail' },
-    'command-inapplicable': titled(names.operator),
-    'command-invalid': titled(names.operator),
+    'switchover-aborted': explained(names.operator),
+    'command-inapplicable': explained(names.operator),
+    'command-invalid': explained(names.operator),
   };
 }
 
@@ -106,6 +116,7 @@ export const primaryBackupRoundTable = inEachLanguage((language) => {
   const strings = primaryBackupStoryStrings[language];
   return defineRoundTable<ServerNotes, ServerState, Message, Durable>({
     lines: { ...replicationLines(strings), ...failoverLines(strings) },
+    refusals: failureReasonStrings[language],
     role: ({ role }) => (role === 'primary' || role === 'monitor' ? strings.roles[role] : null),
   });
 });

@@ -1,15 +1,12 @@
 /** The English sentences of primary-backup's rounds. The table that uses them is in `story/`. */
-import { joinList, quantity } from '#base/english.ts';
+import { quantity } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { commandText, does } from '#model/strings/en-phrases.ts';
+import { commandText, does, shortList } from '#model/strings/en-phrases.ts';
 import type { ServerNotes } from '#protocols/primary-backup/node/notes.ts';
 import type { Blocked, EarlyEnd, Level } from '#protocols/primary-backup/node/state.ts';
 
 type Nodes = readonly NodeId[];
-
-/** Beyond this many, discarded writes are counted instead of listed. */
-const MOST_LISTED = 3;
 
 const EARLY: { readonly [why in EarlyEnd]: string } = {
   timeout: 'The wait for replicas times out',
@@ -28,6 +25,7 @@ const position = (last: number): string => (last === 0 ? 'an empty log' : `the l
 
 const en = {
   names: {
+    refused: 'Request refused',
     write: 'Write',
     replicate: 'Replicate',
     acknowledge: 'Acknowledge',
@@ -67,9 +65,7 @@ const en = {
   notPrimary: (node: NodeId, client: NodeId) => `${node} is not the primary, so it rejects ${client}’s request.`,
   discards: (node: NodeId, after: number, commands: readonly string[]) =>
     `${node} discards ${after === 0 ? 'its entries' : `its log after entry ${after}`}${
-      commands.length === 0
-        ? ''
-        : `, including ${commands.length > MOST_LISTED ? `${commands.length} writes` : joinList(commands.map(commandText))}`
+      commands.length === 0 ? '' : `, including ${shortList(commands.map(commandText))}`
     }.`,
   cannotFollow: (node: NodeId, primary: NodeId, why: Blocked) =>
     `${node} cannot follow ${primary}${why === 'diverged' ? ', because their logs have diverged' : ''}. The operator has to repair it.`,

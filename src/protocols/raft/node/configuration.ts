@@ -24,7 +24,7 @@ export function majority(env: Env, size: number): number {
 }
 
 /** The groups that must each agree: two while the configuration is joint. */
-function halves(env: Env, config: Configuration): readonly (readonly NodeId[])[] {
+export function halves(env: Env, config: Configuration): readonly (readonly NodeId[])[] {
   return config.old === null || !ruleOn(env, 'joint-both-majorities') ? [config.voters] : [config.old, config.voters];
 }
 

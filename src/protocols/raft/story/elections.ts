@@ -3,7 +3,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
 import { isQuorum } from '#protocols/raft/node/configuration.ts';
 import type { RaftStoryStrings } from '#protocols/raft/strings/en-story.ts';
-import { tallyOf, type RaftLines, type RaftScene } from './scene.ts';
+import { discardedWrites, isJoint, tallyOf, type RaftLines, type RaftScene } from './scene.ts';
 
 /** Candidates that cannot reach a majority are narrated once, without their terms and their few votes. */
 function isHopeless(candidate: NodeId, { world, scenario, state }: RaftScene): boolean {
@@ -21,6 +21,7 @@ const response = {
 export function preVoteLines(strings: RaftStoryStrings): RaftLines {
   const { names } = strings;
   const reply = { ...response, name: names.preVoteReply };
+  const isTold = (scene: RaftScene): boolean => scene.also('timeout-now-asks-first') !== undefined;
   return {
     'asks-for-pre-votes': {
       name: names.preVote,
@@ -28,14 +29,23 @@ export function preVoteLines(strings: RaftStoryStrings): RaftLines {
       retry: true,
       // A server that is a majority by itself goes straight on to the election.
       skip: (_, scene) => scene.also('asks-for-votes') !== undefined,
-      same: ({ term }, scene) => (isHopeless(scene.node, scene) ? null : term),
-      say: (_, group) => strings.asksForPreVotes(group.nodes, isHopeless(group.node, group)),
+      same: ({ term }, scene) => [isTold(scene), isHopeless(scene.node, scene) ? null : term],
+      say: (_, group) =>
+        strings.asksForPreVotes(group.nodes, isTold(group), isHopeless(group.node, group), isJoint(group)),
       why: () => strings.whyPreVote,
     },
     'pre-vote-granted': { ...reply, say: ({ candidate }, { nodes }) => strings.wouldVote(nodes, candidate) },
     'pre-vote-refused-leader-alive': {
       ...reply,
       say: ({ candidate }, { nodes }) => strings.wouldNotVote(nodes, candidate, 'leader-alive'),
+    },
+    'pre-vote-refused-standing': {
+      ...reply,
+      say: ({ candidate }, { nodes }) => strings.wouldNotVote(nodes, candidate, 'standing'),
+    },
+    'pre-vote-refused-last-leader': {
+      ...reply,
+      say: ({ candidate }, { nodes }) => strings.wouldNotVote(nodes, candidate, 'last-leader'),
     },
     'pre-vote-refused-log-behind': {
       ...reply,
@@ -57,8 +67,14 @@ export function voteLines(strings: RaftStoryStrings): RaftLines {
       same: ({ term, force }, scene) => [causeOf(force, scene), isHopeless(scene.node, scene) ? null : term],
       say: ({ term, force }, group) =>
         group.all.some((other) => other.term !== term) && group.nodes.length > 1
-          ? strings.asksInVain(group.nodes)
-          : strings.asksForVotes(group.nodes, term, causeOf(force, group), isHopeless(group.node, group)),
+          ? strings.asksInVain(group.nodes, isJoint(group))
+          : strings.asksForVotes(
+              group.nodes,
+              term,
+              causeOf(force, group),
+              isHopeless(group.node, group),
+              isJoint(group),
+            ),
       quorum: (_, group) => (group.nodes.length === 1 ? tallyOf([group.node], group) : undefined),
     },
     'vote-granted': {
@@ -85,12 +101,8 @@ export function voteLines(strings: RaftStoryStrings): RaftLines {
       name: names.counting,
       weight: 'detail',
       same: ({ term }, { node }) => [node, term],
-      skip: ({ granted }, scene) =>
-        !granted ||
-        scene.state.role !== 'candidate' ||
-        scene.state.config.old !== null ||
-        isHopeless(scene.node, scene),
-      say: ({ votes }, group) => strings.hasVotes(group.node, new Set(votes).size, tallyOf(votes, group)!.need),
+      skip: ({ granted }, scene) => !granted || scene.state.role !== 'candidate' || isHopeless(scene.node, scene),
+      say: ({ votes }, group) => strings.hasVotes(group.node, tallyOf([...new Set(votes)], group)),
       quorum: ({ votes }, group) => tallyOf(votes, group),
     },
   };
@@ -108,7 +120,7 @@ export function leaderLines(strings: RaftStoryStrings): RaftLines {
       name: names.elected,
       weight: 'result',
       say: ({ votes, term }, group) =>
-        strings.wins(group.node, [...new Set(votes)], term, group.also('proposed') !== undefined),
+        strings.wins(group.node, tallyOf([...new Set(votes)], group), term, group.also('proposed') !== undefined),
       why: (_, group) => (group.also('proposed') === undefined ? undefined : strings.whyNoOp),
       quorum: ({ votes }, group) => tallyOf(votes, group),
     },
@@ -125,10 +137,10 @@ export function leaderLines(strings: RaftStoryStrings): RaftLines {
         const cut = group.also('log-truncated');
         return cut === undefined
           ? strings.hearsOfTerm(group.node, term, from)
-          : strings.dropsEntries(group.node, term, cut.index, cut.index + cut.removed - 1);
+          : strings.dropsEntries(group.node, term, cut.index, cut.index + cut.removed - 1, discardedWrites(group));
       },
     },
-    'steps-down-no-quorum': { ...stepDown, say: (_, { node }) => strings.lacksQuorum(node) },
+    'steps-down-no-quorum': { ...stepDown, say: (_, group) => strings.lacksQuorum(group.node, isJoint(group)) },
     'steps-down-removed': { ...stepDown, say: (_, { node }) => strings.wasRemoved(node) },
     'transfer-began': {
       name: names.transfer,

@@ -1,10 +1,13 @@
 /** The lines of Raft's story about the log and about reads. */
 import type { NodeId } from '#model/protocol.ts';
-import { entryAt, entryText } from '#protocols/raft/node/log.ts';
+import type { Line } from '#model/story.ts';
+import { entryAt, entryText, lastIndex } from '#protocols/raft/node/log.ts';
+import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import type { ServerState } from '#protocols/raft/node/state.ts';
 import type { Described, RaftStoryStrings } from '#protocols/raft/strings/en-story.ts';
 import { isPlaceholder } from '#protocols/raft/view/placeholder.ts';
-import { receiversOf, tallyOf, type RaftLines } from './scene.ts';
+import { explainedOnce } from '#protocols/shared/kit/story/notes.ts';
+import { commitTally, discardedWrites, isJoint, receiversOf, type RaftLines, type RaftScene } from './scene.ts';
 
 /** Null if the entry is already part of a snapshot. */
 function describe({ log }: ServerState, index: number): Described | null {
@@ -12,6 +15,32 @@ function describe({ log }: ServerState, index: number): Described | null {
   return entry === null
     ? null
     : { entry, command: entry.kind === 'command' && !isPlaceholder(entry) ? entryText(entry) : null };
+}
+
+/** Resent entries that the follower already has are not narrated. */
+function acceptedLine(
+  strings: RaftStoryStrings,
+  { from: leader, entries }: NoteParams['append-accepted'],
+  scene: RaftScene,
+): Line<unknown, RaftScene> | null {
+  const { names } = strings;
+  const { state, was, node } = scene;
+  const [before, last] = [lastIndex(was.nodes[node]!.state!.log), lastIndex(state.log)];
+  if (last === before || scene.also('log-truncated') !== undefined) return null;
+  const same = () => [leader, state.currentTerm, before, last];
+  if (last < before)
+    return {
+      name: names.appendReply,
+      weight: 'step',
+      same,
+      say: (_, { nodes }) => strings.cutsAfterMessage(nodes, leader, last + 1, before, discardedWrites(scene)),
+    };
+  return {
+    name: entries > 1 ? names.catchUp : names.appendReply,
+    weight: entries > 1 ? 'step' : 'detail',
+    same,
+    say: (_, { nodes }) => strings.stores(nodes, leader, before + 1, last, describe(state, last)),
+  };
 }
 
 export function appendLines(strings: RaftStoryStrings): RaftLines {
@@ -34,16 +63,7 @@ export function appendLines(strings: RaftStoryStrings): RaftLines {
       say: ({ index }, group) =>
         strings.appends(group.node, describe(group.state, index)!, receiversOf(group, 'AppendEntries').length > 0),
     },
-    'append-accepted': ({ entries }) => ({
-      name: entries > 1 ? names.catchUp : names.appendReply,
-      weight: entries > 1 ? 'step' : 'detail',
-      same: ({ from, prevLogIndex }, { state }) => [from, state.currentTerm, prevLogIndex, entries],
-      // A resent entry that the follower already has is not narrated.
-      skip: (_, { state, was, node }) => state.log === was.nodes[node]!.state!.log,
-      say({ from, matchIndex }, { nodes, state }) {
-        return strings.stores(nodes, from, matchIndex - entries + 1, matchIndex, describe(state, matchIndex));
-      },
-    }),
+    'append-accepted': (params, scene) => acceptedLine(strings, params, scene),
     'append-refused-too-short': {
       ...mismatch,
       say: ({ from, prevLogIndex }, { nodes }) => strings.lacks(nodes, from, prevLogIndex),
@@ -55,10 +75,16 @@ export function appendLines(strings: RaftStoryStrings): RaftLines {
     'log-truncated': {
       name: names.repair,
       weight: 'step',
-      say({ from, index, removed }, { nodes, node, state, was }) {
-        const lost = describe(was.nodes[node]!.state!, index);
-        return strings.replaces(nodes, from, index, index + removed - 1, lost, describe(state, index));
-      },
+      same: (params, scene) => [params, discardedWrites(scene)],
+      say: ({ from, index, removed }, group) =>
+        strings.replaces(
+          group.nodes,
+          from,
+          index,
+          index + removed - 1,
+          discardedWrites(group),
+          describe(group.state, index),
+        ),
       why: ({ ownTerm, term }) => strings.whyReplaces(ownTerm, term),
     },
     'snapshot-sent': {
@@ -71,8 +97,8 @@ export function appendLines(strings: RaftStoryStrings): RaftLines {
     'snapshot-installed': {
       name: names.snapshot,
       weight: 'result',
-      same: ({ from, index }) => [from, index],
-      say: ({ from, index }, { nodes }) => strings.installsSnapshot(nodes, from, index),
+      same: ({ from, index }, scene) => [from, index, discardedWrites(scene)],
+      say: ({ from, index }, group) => strings.installsSnapshot(group.nodes, from, index, discardedWrites(group)),
     },
     // The entry that changes the membership is narrated when it is appended and when it is committed.
     'config-in-force': null,
@@ -87,9 +113,16 @@ export function commitLines(strings: RaftStoryStrings): RaftLines {
       weight: 'result',
       say({ holders, from, index }, group) {
         const clients = receiversOf(group, 'ClientReply');
-        return strings.commits(group.node, holders, from, index, describe(group.state, index), clients);
+        return strings.commits(
+          group.node,
+          commitTally(holders, group),
+          from,
+          index,
+          describe(group.state, index),
+          clients,
+        );
       },
-      quorum: ({ holders }, group) => tallyOf(holders, group),
+      quorum: ({ holders }, group) => commitTally(holders, group),
     },
     'commit-waits-for-own-term': {
       name: names.commitRule,
@@ -102,7 +135,7 @@ export function commitLines(strings: RaftStoryStrings): RaftLines {
       name: names.commit,
       weight: 'result',
       say: ({ index, entryTerm }, { node }) => strings.commitsOldTerm(node, index, entryTerm),
-      quorum: ({ holders }, group) => tallyOf(holders, group),
+      quorum: ({ holders }, group) => commitTally(holders, group),
     },
     'commit-learned': {
       name: names.apply,
@@ -122,8 +155,9 @@ export function readLines(strings: RaftStoryStrings): RaftLines {
     'read-confirmed': {
       name: strings.names.readConfirmed,
       weight: 'step',
-      say: (_, { node }) => strings.leadershipConfirmed(node),
+      say: (_, group) => strings.leadershipConfirmed(group.node, isJoint(group)),
     },
+    'read-waits-for-own-term': explainedOnce(read.name),
     'read-by-lease': { ...read, say: (_, { node }) => strings.readsByLease(node) },
     'read-local': {
       ...read,

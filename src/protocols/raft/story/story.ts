@@ -4,10 +4,12 @@ import { defineRoundTable } from '#model/story.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/raft/node/state.ts';
 import { raftStoryStrings } from '#protocols/raft/strings/en-story.ts';
+import { failureReasonStrings } from '#protocols/shared/client/strings/en-refusals.ts';
 import { raftChapters } from './chapters.ts';
 import { leaderLines, preVoteLines, voteLines } from './elections.ts';
 import { describeLoss } from './lost-data.ts';
 import { raftOutlook } from './outlook.ts';
+import { refusalLines } from './refusals.ts';
 import { appendLines, commitLines, readLines } from './replication.ts';
 
 export const raftRoundTable = inEachLanguage((language) => {
@@ -20,7 +22,9 @@ export const raftRoundTable = inEachLanguage((language) => {
       ...appendLines(strings),
       ...commitLines(strings),
       ...readLines(strings),
+      ...refusalLines(strings),
     },
+    refusals: failureReasonStrings[language],
     role: ({ role }) => (role === 'leader' ? strings.leader : null),
     lostData: (lost, restored) => describeLoss(lost, restored, language),
     outlook: (world, scenario) => raftOutlook(world, scenario, language),

@@ -1,4 +1,5 @@
 /** English titles, descriptions and violation messages for Raft's properties. */
+import { ifCurrent } from '#model/strings/en-phrases.ts';
 import { list } from '#protocols/shared/kit/strings/en-phrases.ts';
 import { propertyTexts } from '#protocols/shared/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/raft/verify/properties.ts';
@@ -101,8 +102,8 @@ export const englishProperties = propertyTexts<PropertyParams>(
         return `At entry ${index} ${node} goes from configuration {${otherVoters.join(', ')}} to {${voters.join(', ')}}. Majorities of the two may not overlap.`;
       return `The snapshot of ${node} up to entry ${index} has configuration {${voters.join(', ')}}, but {${otherVoters.join(', ')}} was committed at entry ${other}.`;
     },
-    ReadSafety: ({ op, node, index, committed }) =>
-      `When the client sent ${op}, entries up to ${committed} were committed; ${node} reads its state at entry ${index}.`,
+    ReadSafety: ({ op, node, index, committed, isCurrent }) =>
+      `When the client sent ${op}, entries up to ${committed} were committed; ${node} reads its state at entry ${index}.${ifCurrent(isCurrent)}`,
     Lease: ({ node, term, leader, leaderTerm }) =>
       `${node} serves a read under its lease from term ${term}, but ${leader} is already the leader in term ${leaderTerm}.`,
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>

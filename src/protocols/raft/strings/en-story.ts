@@ -1,7 +1,8 @@
 /** The English sentences of Raft's rounds. The table that uses them is in `story/`. */
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { commandText, does, nodeList } from '#model/strings/en-phrases.ts';
+import type { Tally } from '#model/story.ts';
+import { commandText, does, nodeList, shortList } from '#model/strings/en-phrases.ts';
 import type { Configuration, Entry } from '#protocols/raft/node/state.ts';
 
 type Nodes = readonly NodeId[];
@@ -27,8 +28,32 @@ function content({ entry, command }: Described): string {
 const range = (from: number, to: number, last: Described | null): string =>
   `${entries(from, to)}${from >= to && last?.command != null ? ` (${content(last)})` : ''}`;
 
+/** 'entries 2 and 3 (x = 1 and y = 2)'. */
+const withWrites = (from: number, to: number, writes: readonly string[]): string =>
+  `${entries(from, to)}${writes.length === 0 ? '' : ` (${shortList(writes.map(commandText))})`}`;
+
+const quorum = (isJoint: boolean): string => (isJoint ? 'both an old and a new majority' : 'a majority');
+const inVain = (isHopeless: boolean, isJoint: boolean): string =>
+  isHopeless ? `, but cannot reach ${quorum(isJoint)}` : '';
+const bothCounts = (old: Tally, next: Tally): string =>
+  `${old.nodes.length} of ${old.of} old voters and ${next.nodes.length} of ${next.of} new voters`;
+
+function votesWon(node: NodeId, tally: Tally): string {
+  const { nodes, old } = tally;
+  if (old !== undefined) return `both majorities (${bothCounts(old, tally)})`;
+  return nodes.length > 1 ? `${nodes.length} votes` : nodes[0] === node ? 'its own vote' : `${nodes[0]}’s vote`;
+}
+
+const OBJECTIONS = {
+  'log-behind': 'whose log is less up to date',
+  'leader-alive': 'because a leader may still be alive',
+  standing: 'because with the rule off, a candidate supports no other',
+  'last-leader': 'because with the rule off, the last known leader is refused',
+};
+
 const en = {
   names: {
+    refused: 'Request refused',
     preVote: 'PreVote',
     preVoteReply: 'PreVote reply',
     requestVote: 'RequestVote',
@@ -54,13 +79,19 @@ const en = {
   term: (term: number) => `term ${term}`,
   leader: 'the leader',
 
-  asksForPreVotes: (nodes: Nodes, isHopeless: boolean) =>
-    `${does(nodes, 'times out and asks', 'time out and ask')} whether the others would vote in an election${isHopeless ? ', but cannot reach a majority' : ''}.`,
+  asksForPreVotes: (nodes: Nodes, isTold: boolean, isHopeless: boolean, isJoint: boolean) =>
+    `${isTold ? does(nodes, 'is told to take over, and first asks', 'are told to take over, and first ask') : does(nodes, 'times out and asks', 'time out and ask')} whether the others would vote in an election${inVain(isHopeless, isJoint)}.`,
   whyPreVote: 'The term is raised only if a majority would vote, so a server that cannot win disturbs no leader.',
   wouldVote: (nodes: Nodes, candidate: NodeId) => `${nodeList(nodes)} would vote for ${candidate}.`,
-  wouldNotVote: (nodes: Nodes, candidate: NodeId, why: 'leader-alive' | 'log-behind') =>
-    `${nodeList(nodes)} would not vote for ${candidate}, ${why === 'log-behind' ? 'whose log is less up to date' : 'because a leader may still be alive'}.`,
-  asksForVotes: (nodes: Nodes, term: number, cause: 'timeout' | 'pre-vote' | 'transfer', isHopeless: boolean) => {
+  wouldNotVote: (nodes: Nodes, candidate: NodeId, why: keyof typeof OBJECTIONS) =>
+    `${nodeList(nodes)} would not vote for ${candidate}, ${OBJECTIONS[why]}.`,
+  asksForVotes: (
+    nodes: Nodes,
+    term: number,
+    cause: 'timeout' | 'pre-vote' | 'transfer',
+    isHopeless: boolean,
+    isJoint: boolean,
+  ) => {
     const reason = {
       timeout: does(nodes, 'times out', 'time out'),
       'pre-vote': does(nodes, 'has enough support', 'have enough support'),
@@ -68,9 +99,10 @@ const en = {
     }[cause];
     const asks =
       nodes.length > 1 ? `become candidates for term ${term} and ask` : `becomes a candidate for term ${term} and asks`;
-    return `${reason}, ${asks} for votes${isHopeless ? ', but cannot reach a majority' : ''}.`;
+    return `${reason}, ${asks} for votes${inVain(isHopeless, isJoint)}.`;
   },
-  asksInVain: (nodes: Nodes) => `${nodeList(nodes)} time out and ask for votes, but cannot reach a majority.`,
+  asksInVain: (nodes: Nodes, isJoint: boolean) =>
+    `${nodeList(nodes)} time out and ask for votes${inVain(true, isJoint)}.`,
   votes: (nodes: Nodes, candidate: NodeId, term: number) =>
     `${does(nodes, 'votes', 'vote')} for ${candidate} in term ${term}.`,
   whyVotes: 'A server votes once per term, and only for a candidate whose log is at least as up to date as its own.',
@@ -85,17 +117,21 @@ const en = {
       : `${candidate}’s log ends with entry ${index} of term ${term}. A later last term wins, and then the longer log.`,
   ignoresCandidate: (nodes: Nodes, candidate: NodeId) =>
     `${does(nodes, 'ignores', 'ignore')} ${candidate}’s request for votes, because a leader may still be alive.`,
-  hasVotes: (node: NodeId, have: number, need: number) => `${node} has ${have} of the ${need} votes that it needs.`,
-  wins: (node: NodeId, votes: Nodes, term: number, hasNoOp: boolean) =>
-    `${node} wins term ${term} with ${votes.length > 1 ? `${votes.length} votes` : 'its own vote'}${hasNoOp ? ', becomes the leader and appends a no-op' : ' and becomes the leader'}.`,
+  hasVotes: (node: NodeId, tally: Tally) =>
+    tally.old === undefined
+      ? `${node} has ${tally.nodes.length} of the ${tally.need} votes that it needs.`
+      : `${node} has votes from ${bothCounts(tally.old, tally)}, and needs a majority of each.`,
+  wins: (node: NodeId, tally: Tally, term: number, hasNoOp: boolean) =>
+    `${node} wins term ${term} with ${votesWon(node, tally)}${hasNoOp ? ', becomes the leader and appends a no-op' : ' and becomes the leader'}.`,
   whyNoOp: 'A no-op is an empty entry. Committing it also commits any entries that earlier leaders left behind.',
   loses: (node: NodeId, term: number, refused: Nodes) =>
     `${node} cannot win term ${term}, because ${nodeList(refused)} refused.`,
   hearsOfTerm: (node: NodeId, term: number, from: NodeId) =>
     `${node} hears of term ${term} from ${from} and stops being the leader.`,
-  dropsEntries: (node: NodeId, term: number, from: number, to: number) =>
-    `${node} hears of term ${term}, stops being the leader and gives up its ${entries(from, to)}.`,
-  lacksQuorum: (node: NodeId) => `${node} has not heard from a majority for too long, and stops being the leader.`,
+  dropsEntries: (node: NodeId, term: number, from: number, to: number, writes: readonly string[]) =>
+    `${node} hears of term ${term}, stops being the leader and gives up its ${withWrites(from, to, writes)}.`,
+  lacksQuorum: (node: NodeId, isJoint: boolean) =>
+    `${node} has not heard from ${quorum(isJoint)} for too long, and stops being the leader.`,
   wasRemoved: (node: NodeId) => `${node} is no longer a member, so it stops being the leader.`,
   redirects: (node: NodeId, client: NodeId, leader: NodeId | null) =>
     leader === null
@@ -110,14 +146,16 @@ const en = {
     `${does(nodes, 'lacks', 'lack')} entry ${index}, so ${leader} must go further back in its log.`,
   differs: (nodes: Nodes, leader: NodeId, index: number) =>
     `${does(nodes, 'rejects', 'reject')} ${leader}’s AppendEntries, because the logs differ at entry ${index}.`,
-  replaces: (nodes: Nodes, leader: NodeId, from: number, to: number, lost: Described | null, kept: Described | null) =>
-    from === to && lost?.command != null && kept !== null
-      ? `${does(nodes, 'overwrites', 'overwrite')} ${content(lost)} in entry ${from} with ${kept.command === null ? content(kept) : `${leader}’s ${content(kept)}`}.`
-      : `${does(nodes, 'deletes', 'delete')} ${entries(from, to)}, because ${leader}’s log differs there.`,
+  replaces: (nodes: Nodes, leader: NodeId, from: number, to: number, lost: readonly string[], kept: Described | null) =>
+    from === to && lost.length === 1 && kept !== null
+      ? `${does(nodes, 'overwrites', 'overwrite')} ${commandText(lost[0]!)} in entry ${from} with ${kept.command === null ? content(kept) : `${leader}’s ${content(kept)}`}.`
+      : `${does(nodes, 'deletes', 'delete')} ${withWrites(from, to, lost)}, because ${leader}’s log differs there.`,
+  cutsAfterMessage: (nodes: Nodes, leader: NodeId, from: number, to: number, lost: readonly string[]) =>
+    `With the rule off, ${does(nodes, 'deletes', 'delete')} ${withWrites(from, to, lost)}, because a message from ${leader} ends at entry ${from - 1}.`,
   whyReplaces: (ownTerm: number, term: number) =>
     `The old entry is from term ${ownTerm} and the leader’s from term ${term}. A follower always takes the leader’s log.`,
-  commits: (node: NodeId, holders: Nodes, from: number, to: number, last: Described | null, clients: Nodes) =>
-    `${does(holders, 'has', 'have')} ${range(to, to, last)}, so ${node} commits ${from < to ? entries(from, to) : 'it'}${clients.length === 0 ? '' : ` and responds to ${nodeList(clients)}`}.`,
+  commits: (node: NodeId, tally: Tally, from: number, to: number, last: Described | null, clients: Nodes) =>
+    `${tally.old === undefined ? `${does(tally.nodes, 'has', 'have')} ${range(to, to, last)}, so` : `${bothCounts(tally.old, tally)} have ${range(to, to, last)}. With both majorities,`} ${node} commits ${from < to ? entries(from, to) : 'it'}${clients.length === 0 ? '' : ` and responds to ${nodeList(clients)}`}.`,
   waitsForOwnTerm: (node: NodeId, index: number, last: Described | null, term: number) =>
     `A majority has ${range(index, index, last)}, but it is from term ${term}, so ${node} may not commit it yet.`,
   whyWaits: 'A leader counts copies only for entries of its own term. Earlier entries are committed along with those.',
@@ -127,17 +165,21 @@ const en = {
     `${does(nodes, 'learns', 'learn')} that ${entries(from, to)} ${from < to ? 'are' : 'is'} committed.`,
   sendsSnapshot: (node: NodeId, to: NodeId, index: number) =>
     `${node} has discarded entries that ${to} needs, so it sends a snapshot up to entry ${index}.`,
-  installsSnapshot: (nodes: Nodes, from: NodeId, index: number) =>
-    `${does(nodes, 'installs', 'install')} ${from}’s snapshot, which covers the log up to entry ${index}.`,
+  installsSnapshot: (nodes: Nodes, from: NodeId, index: number, lost: readonly string[]) =>
+    `${does(nodes, 'installs', 'install')} ${from}’s snapshot, which covers the log up to entry ${index}${lost.length === 0 ? '' : `, and ${nodes.length > 1 ? 'discard' : 'discards'} ${shortList(lost.map(commandText))}`}.`,
 
   checksLeadership: (node: NodeId) =>
     `Before it serves the read, ${node} asks its followers whether it is still the leader.`,
-  leadershipConfirmed: (node: NodeId) =>
-    `A majority confirms that ${node} is still the leader, so it may serve the read.`,
+  leadershipConfirmed: (node: NodeId, isJoint: boolean) =>
+    `${isJoint ? 'Majorities of the old and the new voters confirm' : 'A majority confirms'} that ${node} is still the leader, so it may serve the read.`,
   readsByLease: (node: NodeId) =>
     `By its own clock, ${node}’s lease is still valid, so it serves the read without asking.`,
   readsLocally: (node: NodeId, client: NodeId) =>
     `${node} serves ${client}’s read from its own state, without asking any other server.`,
+  doesNotAdd: (node: NodeId, added: Nodes, behind: Nodes) =>
+    `${node} does not add ${nodeList(added, 'or')}, because ${nodeList(behind)} did not catch up with its log in time.`,
+  postponesChange: (node: NodeId, client: NodeId) =>
+    `${node} refuses ${client}’s membership change for now, because it has not yet committed an entry of its own term.`,
   beginsTransfer: (node: NodeId, to: NodeId) =>
     `${node} stops taking writes and begins to hand the leadership to ${to}.`,
 

@@ -5,13 +5,14 @@ import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire
 import { changeLabel, clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
 import { defineStageView, replicaValues } from '#protocols/shared/kit/view/stage.ts';
 import { matchOf } from '#protocols/raft/node/commit.ts';
-import { majority } from '#protocols/raft/node/configuration.ts';
+import { votersOf } from '#protocols/raft/node/configuration.ts';
 import { lastIndex } from '#protocols/raft/node/log.ts';
 import type { Durable, Message, ServerState, State } from '#protocols/raft/node/state.ts';
 import { raftCommands } from '#protocols/raft/text/commands.ts';
 import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
 import { memoryOf, writtenOf } from '#protocols/raft/verify/records.ts';
 import { entryLabel, raftMessageLabel } from './stage-messages.ts';
+import { tallyIn } from './tally.ts';
 
 export const raftStageView = defineStageView<State, Message, Durable, RaftObserved>((words, language) => {
   const operations = keyValueOperations(words, raftCommands);
@@ -37,18 +38,15 @@ export const raftStageView = defineStageView<State, Message, Durable, RaftObserv
   };
 });
 
-/** A joint configuration needs two majorities, which one counter cannot show. */
 function quorumOf(state: ServerState): Pick<NodeSummary, 'voters' | 'counter'> {
   const { env, config, votes, leading, commitIndex, log } = state;
-  if (config.old !== null) return {};
-  const { voters } = config;
-  const size = { need: majority(env, voters.length), of: voters.length };
-  if (votes !== null)
-    return { voters, counter: { ...size, unit: 'vote', nodes: votes.granted.filter((id) => voters.includes(id)) } };
+  // In a joint configuration, a majority of one set of voters is not enough.
+  const voters = config.old === null ? { voters: config.voters } : {};
+  if (votes !== null) return { ...voters, counter: { ...tallyIn(env, config, votes.granted), unit: 'vote' } };
   // Copies of an entry from an earlier term do not commit it (§3.6.2).
   const index = Math.max(commitIndex + 1, leading?.termStart ?? Infinity);
-  if (index > lastIndex(log)) return { voters };
-  const nodes = voters.filter((id) => matchOf(state, id) >= index);
-  const pending = voters.filter((id) => id === env.self && !nodes.includes(id));
-  return { voters, counter: { ...size, unit: 'copy', nodes, pending } };
+  if (index > lastIndex(log)) return voters;
+  const nodes = votersOf(config).filter((id) => matchOf(state, id) >= index);
+  const pending = config.voters.filter((id) => id === env.self && !nodes.includes(id));
+  return { ...voters, counter: { ...tallyIn(env, config, nodes), unit: 'copy', pending } };
 }

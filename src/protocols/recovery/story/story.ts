@@ -1,10 +1,12 @@
 /** How backups and recoveries are narrated in rounds. */
+import { keyValueAccesses, type AccessesOf } from '#model/accesses.ts';
 import { inEachLanguage } from '#model/language.ts';
 import { defineRoundTable, type Chapter, type Scene, type RoundTable } from '#model/story.ts';
 import type { NoteParams } from '#protocols/recovery/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/recovery/node/state.ts';
 import { recoveryStoryStrings, type RecoveryStoryStrings } from '#protocols/recovery/strings/en-story.ts';
 import { recoveryCommands } from '#protocols/recovery/text/commands.ts';
+import { opOf } from '#protocols/shared/kit/node/command.ts';
 import { titled } from '#protocols/shared/kit/story/notes.ts';
 
 type Lines = RoundTable<NoteParams, ServerState, Message, Durable>['lines'];
@@ -91,9 +93,13 @@ function chaptersOf({ chapters }: RecoveryStoryStrings): readonly Chapter[] {
   ];
 }
 
+const accesses: AccessesOf = (command, result) =>
+  opOf(command) === 'delete-all' ? [{ kind: 'update', key: null }] : keyValueAccesses(command, result);
+
 export const recoveryRoundTable = inEachLanguage((language) => {
   const strings = recoveryStoryStrings[language];
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
+    accesses,
     lines: { ...backupLines(strings), ...restoreLines(strings) },
     role: ({ kind, role }) => (kind !== 'server' || role === 'spare' ? null : strings.roles[role]),
     chapters: { 'point-in-time': chaptersOf(strings) },

@@ -2,6 +2,7 @@
 import { NOTES, type ReplicationNotes } from '#protocols/redis-lock/node/notes.ts';
 import { redisLock } from '#protocols/redis-lock/redis-lock.ts';
 import { replicationStoryStrings } from '#protocols/redis-lock/strings/en-story.ts';
+import { explained, explainedOnce } from '#protocols/shared/kit/story/notes.ts';
 import { step, stepOfOperation, type LockLines, type LockScene } from '#protocols/shared/locks/story/scene.ts';
 import { lockRoundTable } from '#protocols/shared/locks/story/story.ts';
 import type { KeyspaceState } from '#protocols/shared/redis/node/state.ts';
@@ -26,7 +27,8 @@ export const redisLockRoundTable = lockRoundTable<Notes>((shared, language) => {
       say: ({ locks }, { node }) => strings.promoted(node, locks),
       why: () => strings.whyPromoted,
     },
-    'already-master': step(names.operator),
+    'already-master': explained(names.operator),
+    'read-only': explainedOnce(names.failed),
     'follows-master': {
       ...step(names.failover),
       skip: ({ wasMaster }) => !wasMaster,

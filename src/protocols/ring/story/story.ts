@@ -1,15 +1,24 @@
 /** How the ring's runs are narrated in rounds. */
+import { keyValueAccesses, type AccessesOf } from '#model/accesses.ts';
 import { inEachLanguage } from '#model/language.ts';
 import { defineRoundTable } from '#model/story.ts';
+import { isWrite } from '#protocols/ring/node/commands.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import type { Durable, Message, ServerState } from '#protocols/ring/node/state.ts';
 import { ringStoryStrings } from '#protocols/ring/strings/en-story.ts';
 import type { RingObserved } from '#protocols/ring/verify/observer.ts';
+import { failureReasonStrings } from '#protocols/shared/client/strings/en-refusals.ts';
 import { antiEntropyLines, hintLines, replicaLines } from './copies.ts';
 import { adminReply, joinLines, leaveLines } from './membership.ts';
 import { ringOutlook } from './outlook.ts';
 import { readLines, timeoutLines } from './reads.ts';
 import { requestLines, writeQuorumLines } from './writes.ts';
+
+/** A deletion leaves the versions that its client has not read, so a later read may rightly return them. */
+const accesses: AccessesOf = (command, result) =>
+  isWrite(command) && command.op === 'delete'
+    ? [{ kind: command.blind ? 'update' : 'tombstone', key: command.key }]
+    : keyValueAccesses(command, result);
 
 export const ringRoundTable = inEachLanguage((language) => {
   const strings = ringStoryStrings[language];
@@ -25,6 +34,8 @@ export const ringRoundTable = inEachLanguage((language) => {
       ...joinLines(strings),
       ...leaveLines(strings),
     },
+    accesses,
+    refusals: failureReasonStrings[language],
     reply: (reply) => adminReply(strings, reply),
     outlook: (world, scenario, observed) =>
       ringOutlook(world, scenario, language, (observed as RingObserved).latestKey),

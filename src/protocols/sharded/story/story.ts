@@ -5,6 +5,7 @@ import { CONTROLLER } from '#protocols/sharded/node/layout.ts';
 import type { NoteParams } from '#protocols/sharded/node/notes.ts';
 import type { Durable, GroupId, Message, Move, State } from '#protocols/sharded/node/state.ts';
 import { shardedStoryStrings, type ShardedStoryStrings } from '#protocols/sharded/strings/en-story.ts';
+import { explained } from '#protocols/shared/kit/story/notes.ts';
 import { nameOf, outcomeLine } from '#protocols/shared/transactions/story/lines.ts';
 import { transactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';
 
@@ -40,6 +41,7 @@ function routingLines(strings: ShardedStoryStrings): Lines {
       name: names.wrongGroup,
       say: ({ group, client, config }) => strings.wrongGroup(group, client, config),
     },
+    'admin-refused': explained(names.refused),
     'not-now': {
       ...refusal,
       name: names.busy,
@@ -150,6 +152,7 @@ export const shardedRoundTable = inEachLanguage((language) => {
       reply.outcome === 'ok' && typeof reply.result === 'object' && !Array.isArray(reply.result)
         ? outcomeLine(reply, transactionStoryStrings[language])
         : undefined,
+    refusals: { refused: strings.operationRefused },
     role(state) {
       const groups = Object.entries(state.kind === 'server' ? state.groups : {});
       const led = groups.filter(([, { leading }]) => leading !== null).map(([group]) => group);

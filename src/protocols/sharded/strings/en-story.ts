@@ -42,6 +42,7 @@ function applies(group: GroupId, config: number, pulls: Shards, leaves: Shards):
 
 const en = {
   names: {
+    refused: 'Request refused',
     lookup: 'Shard lookup',
     routing: 'Routing',
     wrongGroup: 'Wrong group',
@@ -68,6 +69,11 @@ const en = {
     sent === null
       ? `${client} receives configuration ${config}.`
       : `${client} finds in configuration ${config} that its ${requestText(sent.command)} belongs to group ${sent.group}, and sends it there.`,
+  operationRefused: (command: string) =>
+    [
+      ...(/(^|; )check /.test(command) ? ['a key does not have the value that it checks for'] : []),
+      ...(/(^|; )(add|transfer) /.test(command) ? ['a balance is too low or not a number'] : []),
+    ].join(', or '),
   wrongGroup: (group: GroupId, client: NodeId, config: number) =>
     `${group} refuses ${client}’s request, because it does not own the key in configuration ${config}.`,
   busy: (group: GroupId, client: NodeId, why: keyof typeof BUSY) =>

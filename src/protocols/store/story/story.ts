@@ -1,4 +1,5 @@
 /** How the store's runs are told in rounds: a few requests through all layers, failovers, and the operator's commands. */
+import type { AccessesOf } from '#model/accesses.ts';
 import { inEachLanguage, type Localized } from '#model/language.ts';
 import { defineRoundTable, type Line, type Reply, type Scene, type RoundTable } from '#model/story.ts';
 import { everyTime, titled } from '#protocols/shared/kit/story/notes.ts';
@@ -13,7 +14,7 @@ import type { StoreNotes } from '#protocols/store/node/notes.ts';
 import { storeConfig } from '#protocols/store/node/settings.ts';
 import { replicaIn, type State } from '#protocols/store/node/state.ts';
 import { shardName, topologyOf } from '#protocols/store/node/topology.ts';
-import type { Item, Message } from '#protocols/store/node/wire.ts';
+import type { Item, Operation, Message } from '#protocols/store/node/wire.ts';
 import { storeStoryStrings, type StoreStoryStrings } from '#protocols/store/strings/en-story.ts';
 
 type Notes = LoadNotes & ProxyNoteParams & StoreNotes;
@@ -114,6 +115,13 @@ function successLine(strings: StoreStoryStrings, { op, outcome, result }: Reply,
   return { name: strings.names.response, weight: 'result', same: () => op, say } as const;
 }
 
+/** Every write stores the id of its request. */
+const accesses: AccessesOf = (command, result, id) => {
+  const { op, key } = command as Operation;
+  if (op !== 'get') return [{ kind: 'write', key, value: id }];
+  return result === undefined ? [] : [{ kind: 'read', key, values: [(result as Item | null)?.value ?? null] }];
+};
+
 /** Each kind of log has its own notes, and any of them may be the one with which a leader becomes ready. */
 export function storeRoundTable(logNotes: readonly string[]): Localized<RoundTable> {
   return inEachLanguage((language) => {
@@ -128,6 +136,7 @@ export function storeRoundTable(logNotes: readonly string[]): Localized<RoundTab
         ...requestLines(strings),
         ...monitorLines(strings),
       },
+      accesses,
       reply: (reply, scene) => successLine(strings, reply, scene),
       ignores: () => true,
       role(state) {

@@ -1,6 +1,7 @@
 /** How the runs of two-phase commit are narrated in rounds. */
 import { inEachLanguage } from '#model/language.ts';
 import { defineRoundTable } from '#model/story.ts';
+import { failureReasonStrings } from '#protocols/shared/client/strings/en-refusals.ts';
 import { outcomeLine, participantLines } from '#protocols/shared/transactions/story/lines.ts';
 import { transactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';
 import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
@@ -33,6 +34,7 @@ export const twoPhaseRoundTable = inEachLanguage((language) => {
         say: ({ client, to }, { nodes }) => shared.redirects(nodes, client, to),
       },
     },
+    refusals: failureReasonStrings[language],
     reply: (reply) => (heuristicIn(reply.command) === null ? outcomeLine(reply, shared) : undefined),
     role(state, node) {
       if (state.kind !== 'server') return null;

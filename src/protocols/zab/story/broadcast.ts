@@ -2,6 +2,7 @@
 import type { NodeId } from '#model/protocol.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';
 import { receiversOf } from '#protocols/shared/kit/story/events.ts';
+import { explainedOnce } from '#protocols/shared/kit/story/notes.ts';
 import { txnAt } from '#protocols/zab/node/history.ts';
 import type { Txn } from '#protocols/zab/node/txn.ts';
 import type { Zxid } from '#protocols/zab/node/zxid.ts';
@@ -30,6 +31,8 @@ export function broadcastLines(strings: ZabStoryStrings): ZabLines {
       skip: ({ client }, scene) => !isFirstAttempt(client, scene),
       say: ({ client }, group) => strings.turnsAway(group.node, client, group.commandOf(client)),
     },
+    'behind-client': explainedOnce(names.turnedAway),
+    'request-refused-not-serving': explainedOnce(names.turnedAway),
     'request-forwarded': {
       name: names.request,
       weight: 'step',

@@ -3,6 +3,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import type { Group } from '#model/story.ts';
 import { isBetter, isMoreRecent } from '#protocols/zab/node/election.ts';
+import { lastLogged } from '#protocols/zab/node/history.ts';
 import { ruleOn } from '#protocols/zab/node/rules.ts';
 import { isObserver, numberSetting } from '#protocols/zab/node/settings.ts';
 import type { Merit, ZabStoryStrings } from '#protocols/zab/strings/en-story.ts';
@@ -18,8 +19,12 @@ function isPassing({ world, node, state: { env, vote } }: ZabScene): boolean {
   });
 }
 
-function meritOf(candidate: Voted, { scenes, state: { env } }: Group<Voted, ZabScene>): Merit {
+function meritOf(candidate: Voted, { scenes, world, state: { env } }: Group<Voted, ZabScene>): Merit {
   if (!ruleOn(env, 'vote-compares-epoch')) return 'zxid-only';
+  // With a rule off, a vote leaves out the end of the log, and so says nothing about the histories.
+  const compared = [...scenes.map(({ state }) => state), world.nodes[candidate.leader]!.state];
+  if (compared.some((state) => state?.role === 'LOOKING' && state.lastProcessed < lastLogged(state)))
+    return 'applied-only';
   const newer = scenes.filter(({ state }) =>
     isMoreRecent(env, candidate, { peerEpoch: state.currentEpoch, zxid: state.lastProcessed }),
   );

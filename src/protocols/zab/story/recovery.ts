@@ -1,8 +1,12 @@
 /** The lines of ZAB's story about discovery and synchronisation, the phases between an election and the broadcast. */
+import { items } from '#base/sequence.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { txnAt } from '#protocols/zab/node/history.ts';
 import { ruleOn } from '#protocols/zab/node/rules.ts';
+import type { Txn } from '#protocols/zab/node/txn.ts';
+import { epochOf } from '#protocols/zab/node/zxid.ts';
 import type { Transfer, ZabStoryStrings } from '#protocols/zab/strings/en-story.ts';
+import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
 import { shortCount, tallyOf, type ZabLines, type ZabScene } from './scene.ts';
 
 type Acked = { readonly acks: readonly NodeId[] };
@@ -72,6 +76,21 @@ function transfersIn({ moment }: ZabScene): readonly Transfer[] {
   });
 }
 
+/** The transactions that a learner had logged, and that are neither in the leader's snapshot nor in the log after it. */
+function lostToSnapshot({ was, node, state: { log, currentEpoch }, observed }: ZabScene): readonly Txn[] {
+  const before = was.nodes[node]!.state!;
+  if (before.following?.sync?.kind !== 'SNAP') return [];
+  const { initial, committed, given } = observed as ZabObserved;
+  const inherited = initial[currentEpoch]?.log;
+  const delivered = new Set(items(committed).map(({ zxid }) => zxid));
+  return before.log.txns.filter(({ zxid }) => {
+    if (zxid > log.base) return txnAt(log, zxid) === null;
+    if (epochOf(zxid) === currentEpoch || inherited === undefined) return false;
+    // What the leader had purged from its log was committed. The contents of an initial snapshot are not known.
+    return zxid > inherited.base ? txnAt(inherited, zxid) === null : zxid > given && !delivered.has(zxid);
+  });
+}
+
 export function synchronisationLines(strings: ZabStoryStrings): ZabLines {
   const { names } = strings;
   /** The last transaction of a new leader's history, unless the leader had already delivered it. */
@@ -105,11 +124,17 @@ export function synchronisationLines(strings: ZabStoryStrings): ZabLines {
     },
     // The leader's sentence has told of the snapshot, and the learner's acknowledgement follows.
     'snap-received': null,
-    'new-leader-accepted': {
-      name: names.ackNewLeader,
-      weight: 'detail',
-      same: ({ leader, epoch }) => [leader, epoch],
-      say: ({ leader, epoch }, { nodes }) => strings.adoptsHistory(nodes, leader, epoch),
+    'new-leader-accepted'({ leader, epoch }, scene) {
+      const lost = lostToSnapshot(scene);
+      return {
+        name: names.ackNewLeader,
+        weight: lost.length === 0 ? 'detail' : 'step',
+        same: () => [leader, epoch, ...lost.map(({ zxid }) => zxid)],
+        say: (_, { nodes }) =>
+          lost.length === 0
+            ? strings.adoptsHistory(nodes, leader, epoch)
+            : strings.losesToSnapshot(nodes, leader, lost),
+      };
     },
     'new-leader-acked': shortCount(strings, names.ackNewLeader, ({ acks }: Acked) => acks),
     'broadcast-begins': {

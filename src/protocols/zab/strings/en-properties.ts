@@ -1,4 +1,5 @@
 /** English strings for the properties: what each guarantees, and the message shown when it is violated. */
+import { ifCurrent } from '#model/strings/en-phrases.ts';
 import { propertyTexts } from '#protocols/shared/kit/strings/texts.ts';
 import { epochOf, NO_ZXID } from '#protocols/zab/node/zxid.ts';
 import type { PropertyParams } from '#protocols/zab/verify/properties.ts';
@@ -125,8 +126,8 @@ export const englishProperties = propertyTexts<PropertyParams>(
       `${node} and ${other} have both delivered up to ${zxid(id)}, but ${key} is ${quoted(value)} on ${node} and ${quoted(otherValue)} on ${other}.`,
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>
       `${node} executes command ${seq} from ${client}, “${value}”, as ${zxid(first)} and again as ${zxid(again)}.`,
-    SyncBarrier: ({ op, node, epoch, lastCommitted, committed }) =>
-      `When the client sent ${op}, ${zxid(committed)} was committed in epoch ${epoch}, but ${node} replies with its state as of ${lastCommitted === 0 ? 'the beginning' : zxid(lastCommitted)}.`,
+    SyncBarrier: ({ op, node, epoch, lastCommitted, committed, isCurrent }) =>
+      `When the client sent ${op}, ${zxid(committed)} was committed in epoch ${epoch}, but ${node} replies with its state as of ${lastCommitted === 0 ? 'the beginning' : zxid(lastCommitted)}.${ifCurrent(isCurrent)}`,
     BestElected: ({ node, leader, better, peerEpoch, zxid: id, betterEpoch, betterZxid }) =>
       `${node} elects ${vote(leader, peerEpoch, id)}, but ${vote(better, betterEpoch, betterZxid)}, which took part, is better.`,
     LeaderInTime: ({ voters, since }) =>

@@ -2,7 +2,7 @@
 import { joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { commandText, does, nodeList, requestText } from '#model/strings/en-phrases.ts';
+import { commandText, does, nodeList, requestText, shortList } from '#model/strings/en-phrases.ts';
 import { keyValueText } from '#protocols/shared/client/node/key-value.ts';
 import type { SyncKind } from '#protocols/zab/node/state.ts';
 import type { Txn } from '#protocols/zab/node/txn.ts';
@@ -15,7 +15,7 @@ type Nodes = readonly NodeId[];
 type Txns = readonly (Txn | null)[];
 
 /** How a candidate's history compares with those of the servers that switch to it. */
-export type Merit = 'newer' | 'equal' | 'mixed' | 'zxid-only';
+export type Merit = 'newer' | 'equal' | 'mixed' | 'zxid-only' | 'applied-only';
 
 /** What a leader sends to one learner before NEWLEADER. */
 export interface Transfer {
@@ -45,6 +45,7 @@ const MERITS: { readonly [merit in Merit]: string } = {
   newer: 'whose history is more recent',
   equal: 'which has an equally recent history and a higher id',
   mixed: 'whose history is at least as recent',
+  'applied-only': 'ignoring transactions that are logged but not yet applied',
   'zxid-only': 'comparing only the last transactions and the ids',
 };
 
@@ -152,7 +153,9 @@ const en = {
   whySynchronises: (epoch: number, acks: Nodes) =>
     `${does(acks, 'has', 'have')} accepted epoch ${epoch}, so the leader’s history becomes the start of that epoch.`,
   truncates: (node: NodeId, leader: NodeId, txns: Txns) =>
-    `${node} deletes ${contents(txns)} from its log, because ${leader}’s history does not include ${them(txns)}.`,
+    `${node} deletes ${shortList(txns.map(content))} from its log, because ${leader}’s history does not include ${them(txns)}.`,
+  losesToSnapshot: (nodes: Nodes, leader: NodeId, txns: Txns) =>
+    `${does(nodes, 'installs', 'install')} ${leader}’s snapshot and ${nodes.length > 1 ? 'discard' : 'discards'} ${shortList(txns.map(content))}, because ${leader}’s history does not include ${them(txns)}.`,
   adoptsHistory: (nodes: Nodes, leader: NodeId, epoch: number) =>
     `${does(nodes, 'adopts', 'adopt')} ${leader}’s history and ${nodes.length > 1 ? 'acknowledge' : 'acknowledges'} ${leader} as the leader of epoch ${epoch}.`,
   /** `last` is the end of the history, if the leader had not delivered it before. */

@@ -1,6 +1,7 @@
 /** All properties of ZAB, checked at every event. The most widely relevant come first. */
 import { getOwn } from '#base/own.ts';
-import { at } from '#base/sequence.ts';
+import { at, items } from '#base/sequence.ts';
+import { markIfCurrent } from '#protocols/shared/client/verify/current-value.ts';
 import { needsSessions } from '#protocols/shared/client/verify/sessions.ts';
 import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/shared/kit/verify/properties.ts';
 import { committedAfter, committedAt, lastCommitted, placeAfter, type Delivery, type ZabObserved } from './observer.ts';
@@ -174,10 +175,15 @@ const PROPERTIES = {
    * sync() guarantees only the commits of the current epoch, because a deposed leader that has not noticed yet also
    * completes it.
    */
-  SyncBarrier: eachClaim('ZooKeeper (USENIX ATC 2010) §4.4', 'reads', (read, node, { reads }) => {
+  SyncBarrier: eachClaim('ZooKeeper (USENIX ATC 2010) §4.4', 'reads', (read, node, observed, world) => {
     const { op, mode, lastCommitted, epoch } = read;
-    const committed = mode === 'sync' ? (reads[op]?.[epoch] ?? 0) : 0;
-    return lastCommitted < committed ? { op, node, epoch, lastCommitted, committed } : null;
+    const committed = mode === 'sync' ? (observed.reads[op]?.[epoch] ?? 0) : 0;
+    if (lastCommitted >= committed) return null;
+    const missed = items(observed.committed).flatMap(({ zxid, value }) =>
+      zxid > lastCommitted && zxid <= committed ? [value] : [],
+    );
+    const isUpToDate = (server: ServerState): boolean => server.lastCommitted >= committed;
+    return { op, node, epoch, lastCommitted, committed, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
   }),
 
   // Liveness without faults

@@ -1,6 +1,7 @@
 /** How the runs of the ZooKeeper lock are narrated in rounds. */
 import type { NodeId } from '#model/protocol.ts';
 import { notesOf } from '#protocols/shared/kit/story/events.ts';
+import { explained, explainedOnce } from '#protocols/shared/kit/story/notes.ts';
 import { step, stepOfOperation, type LockLines, type LockScene } from '#protocols/shared/locks/story/scene.ts';
 import { isIdle, sessionEndLines, sessionLoss } from '#protocols/shared/locks/story/session-lines.ts';
 import { lockRoundTable } from '#protocols/shared/locks/story/story.ts';
@@ -55,6 +56,8 @@ function queueLines({ names }: LockStoryStrings, strings: Strings): LockLines<No
 function sessionLines(shared: LockStoryStrings, strings: Strings): LockLines<NoteParams> {
   const { names } = shared;
   return {
+    'client-knows-more': ({ refused }) => explainedOnce(refused ? names.refused : names.failover),
+    'wrong-password': explained(names.refused),
     'ends-session': { ...step(names.expiry), say: (params, { node }) => strings.endsSession(node, params) },
     'session-closed': {
       ...step(strings.names.closed),

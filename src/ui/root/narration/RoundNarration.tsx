@@ -2,7 +2,6 @@
 import { displayWidth } from '#base/display-width.ts';
 import type { Round } from '#model/story.ts';
 import { useNow } from '#ui/run/now.ts';
-import { useOperationNames } from '#ui/run/use-operation-names.ts';
 import { useRound } from '#ui/run/use-round.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
@@ -68,13 +67,11 @@ function Say({ text }: { readonly text: string }) {
 
 /** A violation leads with the checker's sentence, and the rest of its round moves to the second line. */
 function Told({ round: { text, verdict } }: { readonly round: Round }) {
-  const named = useOperationNames();
   if (verdict === undefined) return <Say text={text} />;
-  const said = named(verdict);
   return (
     <>
-      <p data-line="say" data-length={lengthOf(said)} data-result>
-        {said}
+      <p data-line="say" data-length={lengthOf(verdict)} data-result>
+        {verdict}
       </p>
       <p data-line="hint">{text.slice(0, -verdict.length).trim()}</p>
     </>

@@ -2,6 +2,7 @@
 import { at } from '#base/sequence.ts';
 import { exemptionOf } from '#model/property.ts';
 import type { Env } from '#model/protocol.ts';
+import { markIfCurrent } from '#protocols/shared/client/verify/current-value.ts';
 import { needsSessions } from '#protocols/shared/client/verify/sessions.ts';
 import { isHealthy } from '#protocols/shared/kit/verify/connectivity.ts';
 import { begunEpoch, firstViolation } from '#protocols/shared/kit/verify/properties.ts';
@@ -26,9 +27,12 @@ export const CLIENT_PROPERTIES = {
   ),
 
   /** A read reflects everything that was committed when it was sent. Local reads can violate this. */
-  ReadSafety: onClaims('Raft §6.4', 'reads', ({ op, index }, node, observed) => {
+  ReadSafety: onClaims('Raft §6.4', 'reads', ({ op, index }, node, observed, world) => {
     const committed = observed.reads[op];
-    return committed === undefined || index >= committed ? null : { op, node, index, committed };
+    if (committed === undefined || index >= committed) return null;
+    const missed = Array.from({ length: committed - index }, (_, i) => at(observed.committed, index + i)?.value);
+    const isUpToDate = ({ lastApplied }: ServerState): boolean => lastApplied >= committed;
+    return { op, node, index, committed, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
   }),
 
   /** A server that uses a lease, for its own read or a follower's, is the leader with the highest term. */

@@ -1,12 +1,15 @@
 /** Builds the story of a lock service. It tells what happens to the lock, and leaves out the log that stores it. */
+import type { AccessesOf } from '#model/accesses.ts';
 import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
 import { defineRoundTable, type RoundTable } from '#model/story.ts';
+import { explained } from '#protocols/shared/kit/story/notes.ts';
 import type { ClientState } from '#protocols/shared/locks/node/client-turn.ts';
+import type { LockCommand } from '#protocols/shared/locks/node/commands.ts';
 import { CYCLE_NOTES, RESOURCE_NOTES, type OperatorNotes } from '#protocols/shared/locks/node/notes.ts';
 import { lockStoryStrings, type LockStoryStrings } from '#protocols/shared/locks/strings/en-story.ts';
 import { clientLines, replyLine, type CauseOfLoss } from './client-lines.ts';
 import { accessLines, resourceLines } from './resource-lines.ts';
-import { step, type LockLines, type LockScene, type SharedNotes } from './scene.ts';
+import { type LockLines, type LockScene, type SharedNotes } from './scene.ts';
 
 export interface ServiceRoundTable<N> {
   /** The service's own notes. All others belong to its log, unless every lock has them. */
@@ -21,15 +24,22 @@ export interface ServiceRoundTable<N> {
 
 /** A command that cannot be run is narrated by the title of its note. */
 function commandLines({ names }: LockStoryStrings): LockLines<OperatorNotes> {
-  const operator = step(names.operator);
+  const operator = explained(names.operator);
   return {
-    'command-refused': step(names.failed),
+    'command-refused': explained(names.failed),
     'not-a-lock-server': operator,
     'nothing-to-promote': operator,
     'no-session-to-end': operator,
     'operator-needs-leader': operator,
   };
 }
+
+/** For services with files. An empty result proves nothing, because an ephemeral file disappears without a command. */
+const accesses: AccessesOf = (command, result) => {
+  const { op, lock: key, value = null } = command as LockCommand;
+  if (op === 'set' || op === 'delete') return [{ kind: 'write', key, value }];
+  return op === 'get' && result != null ? [{ kind: 'read', key, values: [result] }] : [];
+};
 
 function roleOf(
   strings: LockStoryStrings,
@@ -66,6 +76,7 @@ export function lockRoundTable<N>(
         if (own === undefined) return replyLine(strings, causeOfLoss, reply, scene);
         return { name: own.name, weight: 'result', say: () => own.text };
       },
+      accesses,
       ignores: (note) => !Object.hasOwn(known, note),
       role: (state) => roleOf(strings, leader, state),
     });

@@ -1,4 +1,5 @@
 import type { storyStrings } from '#app/story/strings/en.ts';
+import { formatNumber } from '#base/english.ts';
 import type { Plain } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
 import { translate } from '#model/translation.ts';
@@ -59,6 +60,11 @@ export const table = translate<typeof storyStrings>('story', {
       ? zh`${client} 得知 ${request} 已成功。`
       : zh`${client} 收到 ${request} 的结果：${briefly(shown)}`;
   },
+  fails: (client, command, reason) =>
+    zh`${client} ${keyReadBy(command) === null ? '的' : ''}${requestText(command)} 失败，因为${reason}。`,
+  timedOut: '没有节点及时完成该请求',
+  staleAfterWrite: (writer, command) => zh`这是过期读：${writer} 的 ${requestText(command)} 此前已经成功。`,
+  staleAfterRead: (reader) => zh`这是过期读：${reader} 此前已经读到更新的值。`,
   sends: (client, command, to, isRetry, obstacle) =>
     zh`${client} ${isRetry ? '仍未得到结果，于是' : ''}向 ${to} 发送 ${requestText(command)}${obstacle === null ? '' : zh`，但 ${to} ${OBSTACLES[obstacle]}`}。`,
   unreached: (node, to) => zh`${node} 连不上 ${nodeList(to)}。`,
@@ -80,11 +86,15 @@ export const table = translate<typeof storyStrings>('story', {
   noteTitle: asSentence,
   sharedTitle: (nodes, rest) => asSentence(zh`${nodeList(nodes)} ${rest}`),
   quorum: (have, need, of) => zh`${have}/${of}，需要 ${need}`,
+  jointQuorum: (old, next) => zh`旧成员 ${old}；新成员 ${next}`,
   time: (millis) => `${millis} ms`,
   ending: {
     atRest: '已静止',
     noProgress: '没有进展',
     stopped: '运行结束',
+    limit: '事件数上限',
+    reachesLimit: (events, millis) =>
+      zh`运行在 ${millis} ms 达到 ${formatNumber(events)} 个事件的上限，之后的部分不再模拟。`,
     nothingLeft: '除非你发送请求或制造故障，否则不会再有新的事件。',
     routine: '暂时没有新情况。发送请求或制造故障，看看会发生什么。',
     retrying: (servers) => zh`${nodeList(servers)} 一直在尝试，但始终没有结果。`,

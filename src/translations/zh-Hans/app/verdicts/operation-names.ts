@@ -15,7 +15,7 @@ const MENTION = new RegExp(
   [
     `(?:${NOUN})?“[^”]+”（(?<aside>${ID})）|“[^”]+”|`,
     String.raw`(?:(?<sender>客户端发[送出])${NOUN}? |(?<owner>(?:对 )?\b(?<key>[\w-]+) 的)?(?<noun>版本|${NOUN}) )?`,
-    String.raw`\b(?<!= )(?<id>${ID})(?![\w/]|\.\d)(?<object> 对 (?<objectKey>[\w-]+) 的${NOUN})?(?:（(?:“[^”]*”|(?:put|add|remove|increment|decrement) [^）]*)）)?`,
+    String.raw`\b(?<!= )(?<id>${ID})(?:/\w+(?:\.\d+)?)?(?![\w/]|\.\d)(?<object> 对 (?<objectKey>[\w-]+) 的${NOUN})?(?:（(?:“[^”]*”|(?:put|add|remove|increment|decrement) [^）]*)）)?`,
   ].join(''),
   'g',
 );
@@ -49,7 +49,12 @@ export const table = translate<typeof operationStrings>('operation-names', {
       const op = parts['aside'] ?? parts['id'];
       const operation = op === undefined ? null : find(op);
       if (operation === null) continue;
-      named = zh`${named}${text.slice(end, match.index)}${nameOf(parts, operation.client, operation.command)}`;
+      const { client, command } = operation;
+      const name =
+        command === null
+          ? zh`${parts['key'] === client ? '' : (parts['owner'] ?? '')}${client} 的第 ${op!.slice(client.length + 1)} 个请求`
+          : nameOf(parts, client, command);
+      named = zh`${named}${text.slice(end, match.index)}${name}`;
       end = match.index + match[0].length;
     }
     return withAssignments(zh`${named}${text.slice(end)}`);

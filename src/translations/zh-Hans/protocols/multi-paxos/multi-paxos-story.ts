@@ -3,10 +3,10 @@ import { translate } from '#model/translation.ts';
 import type { multiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-story.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { ballot, PHASE_NAMES, WHY_BALLOT } from '#translations/zh-Hans/protocols/shared/kit/zh-ballots.ts';
-import { commandText, nodeList, withSelf } from '#translations/zh-Hans/zh-phrases.ts';
+import { commandText, nodeList, withSelf, shortList } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
-type Proposed = { readonly slot: number; readonly value: string; readonly why: string };
+type Proposed = { readonly slot: number; readonly value: string; readonly why: string; readonly reported: number };
 
 /** Takes a value as `node/value-text.ts` prints it. */
 function content(value: string): string {
@@ -24,16 +24,20 @@ function slots(numbers: readonly number[]): string {
 }
 
 function proposes(node: NodeId, { slot, value, why }: Proposed, endsPhase1: boolean): string {
-  if (why === 'adopted') return zh`${node} 必须在槽位 ${slot} 提议 ${content(value)}，因为已经有 Acceptor 接受了它。`;
   if (why !== 'new') return zh`${node} 用 no-op 填上槽位 ${slot}。`;
   return zh`${node} ${endsPhase1 ? '得到了足够的承诺，' : ''}请求 Acceptor 在槽位 ${slot} 接受 ${content(value)}。`;
 }
 
-function leads(node: NodeId, promises: readonly NodeId[], proposed: readonly Proposed[]): string {
+const rank = (isHighest: boolean): string => (isHighest ? '编号最大' : '编号最小');
+
+function leads(node: NodeId, promises: readonly NodeId[], proposed: readonly Proposed[], isHighest: boolean): string {
   const becomes = zh`${node} ${promises.length > 1 ? zh`得到 ${withSelf(promises, node)} 的承诺，` : '仅凭自己的承诺'}当选 Leader。`;
   const only = (why: string): readonly Proposed[] => proposed.filter((one) => one.why === why);
   const [adopted, holes] = [only('adopted'), only('hole')];
-  const repeated = adopted.length === 1 ? content(adopted[0]!.value) : '报告上来的值';
+  const repeated =
+    adopted.length === 1
+      ? zh`其中${rank(isHighest)}（${ballotLabel(adopted[0]!.reported)}）的 ${content(adopted[0]!.value)}`
+      : `其中${rank(isHighest)}的值`;
   const parts = [
     ...(adopted.length === 0 ? [] : [zh`在${slots(adopted.map(({ slot }) => slot))} 重新提议 ${repeated}`]),
     ...(holes.length === 0 ? [] : [zh`用 no-op 填上${slots(holes.map(({ slot }) => slot))}`]),
@@ -43,6 +47,7 @@ function leads(node: NodeId, promises: readonly NodeId[], proposed: readonly Pro
 
 export const table = translate<typeof multiPaxosStoryStrings>('multiPaxosStory', {
   names: {
+    refused: '请求被拒绝',
     ...PHASE_NAMES,
     elected: '选出 Leader',
     takeover: '新 Leader',
@@ -85,6 +90,9 @@ export const table = translate<typeof multiPaxosStoryStrings>('multiPaxosStory',
       : zh`${node} 不是 Leader，把 ${client} 重定向到 ${leader}。`,
 
   proposes,
+  adopts: (node, { slot, value, reported }, promises, isHighest) =>
+    zh`在 ${nodeList(promises)} 的承诺中，${content(value)} 的${rank(isHighest)}（${ballotLabel(reported)}），所以 ${node} ${isHighest ? '必须' : ''}在槽位 ${slot} 提议它。`,
+  discards: (nodes, writes) => zh`${nodeList(nodes)} 上的 ${shortList(writes.map(content))} 因此被取代。`,
   accepts: (nodes, slot, value) => zh`${nodeList(nodes)} 在槽位 ${slot} 接受 ${content(value)}。`,
   refusesAccept: (nodes, from) => zh`${nodeList(nodes)} 已承诺更大的编号，因此拒绝 ${from} 的提案。`,
   chooses: (node, acks, slot, value) =>

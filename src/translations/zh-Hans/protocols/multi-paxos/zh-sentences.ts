@@ -4,7 +4,7 @@ import type { PropertyParams } from '#protocols/multi-paxos/verify/properties.ts
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { noteTexts, propertyTexts } from '#translations/texts.ts';
 import { inBallot } from '#translations/zh-Hans/protocols/shared/kit/zh-ballots.ts';
-import { withSelf } from '#translations/zh-Hans/zh-phrases.ts';
+import { withSelf, ifCurrent } from '#translations/zh-Hans/zh-phrases.ts';
 import { joinList, list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 type Off = readonly MultiPaxosRule[];
@@ -278,8 +278,8 @@ export const chineseProperties = propertyTexts<PropertyParams>(
       zh`${node} 在槽位 ${slot} 执行“${value}”，但 ${first} 在该槽位执行的是“${firstValue}”。`,
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>
       zh`${node} 在槽位 ${again} 执行 ${client} 的操作 ${seq}（“${value}”），但这个操作已在槽位 ${first} 执行过。`,
-    ReadSafety: ({ op, node, slot, decided }) =>
-      zh`${node} 用截至槽位 ${slot} 的状态处理读操作 ${op}，但客户端发出请求之前，槽位 ${decided} 就已决定。`,
+    ReadSafety: ({ op, node, slot, decided, isCurrent }) =>
+      zh`${node} 用截至槽位 ${slot} 的状态处理读操作 ${op}，但客户端发出请求之前，槽位 ${decided} 就已决定。${ifCurrent(isCurrent)}`,
     Lease: ({ node, ballot: own, leader, leaderBallot }) =>
       zh`${node} 凭${inBallot(own)} 的租约处理读请求，但 ${leader} 已经是${inBallot(leaderBallot)} 的 Leader。`,
     SlotValue: ({ slot, ballot: number, first, second, node }) =>

@@ -26,7 +26,10 @@ export const table = translate<typeof multiPrimaryStoryStrings>('multiPrimarySto
   refusesDecrement: (node, key, value, amount) => zh`${node} 上 ${key} = ${value}，所以它拒绝扣减 ${amount}。`,
   wrongType: (node, command, key, type) =>
     zh`${node} 拒绝 ${commandText(command)}，因为 ${key} 是${TYPES[type as keyof typeof TYPES] ?? type}。`,
-  reads: (node, key) => zh`${node} 不询问其他节点，直接读取 ${key} 的本地副本。`,
+  reads: (node, key, ahead) =>
+    ahead.length > 0
+      ? zh`${node} 读取 ${key} 的本地副本，但它已过期：缺少 ${nodeList(ahead)} 上的更新。`
+      : zh`${node} 不询问其他节点，直接读取 ${key} 的本地副本。`,
   update: (nodes, from, key, value, more) =>
     zh`${nodeList(nodes)} 从 ${from} 收到 ${value === null ? zh`对 ${key} 的删除` : copy(key, value)}${more === 0 ? '' : '，还有其他键的更新'}。`,
   resolve: (nodes, { from, key, by, mine, theirs, value }) =>

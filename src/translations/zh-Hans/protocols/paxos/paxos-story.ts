@@ -8,7 +8,7 @@ import { nodeList, withSelf } from '#translations/zh-Hans/zh-phrases.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
 
 type Nodes = readonly NodeId[];
-type Report = { readonly by: NodeId; readonly value: Value };
+type Report = Proposal & { readonly by: NodeId };
 
 const quorum = (isMajority: boolean): string => (isMajority ? '多数派' : '一个 Quorum');
 const ofAcceptors = (isMajority: boolean): string => (isMajority ? '过半数的 Acceptor' : '一个 Quorum');
@@ -18,13 +18,17 @@ const thenWaits = (waits: boolean): string => (waits ? '，等一会儿再重试
 const isGenerated = (value: Value): boolean => /^c\d+\.\d+$/.test(value);
 const learns = (isSound: boolean): string => (isSound ? '获知' : '认定');
 
+const MOST_VOTES = 4;
+
 function reports(nodes: Nodes, votes: readonly Report[]): string {
   const values = [...new Set(votes.map(({ value }) => value))];
   const votersFor = (value: Value): Nodes => votes.filter((vote) => vote.value === value).map(({ by }) => by);
   if (values.length === 0) return nodes.length === 1 ? '，此前没有接受过任何值' : '，此前都没有接受过任何值';
   if (values.length === 1 && new Set(votersFor(values[0]!)).size === nodes.length)
     return zh`，并报告自己接受过 ${values[0]}`;
-  return `。${values.map((value) => zh`${nodeList(votersFor(value))} 报告自己接受过 ${value}`).join('，')}`;
+  if (values.length === 1) return zh`。${nodeList(votersFor(values[0]!))} 报告自己接受过 ${values[0]}`;
+  const listed = votes.toSorted((a, b) => b.ballot - a.ballot).slice(0, MOST_VOTES);
+  return zh`。${listed.length < votes.length ? '编号最大的几次' : '报告的'}投票是 ${listed.map((vote) => zh`${ballotLabel(vote.ballot)} 的 ${vote.value}（${vote.by}）`).join('、')}`;
 }
 
 function prepares(node: NodeId, number: Ballot, cause: PrepareCause): string {
@@ -72,10 +76,10 @@ export const table = translate<typeof paxosStoryStrings>('paxosStory', {
   proposesFreely: (node, promises, value) =>
     zh`${node} 得到了 ${withSelf(promises, node)} 的承诺。承诺中没有报告任何值，于是它提议 ${value}。`,
   whyFree: '如果一个 Quorum 中的 Acceptor 都没接受过任何值，更小的编号下就不可能有值已被选定。',
-  adopts: (node, from, value, own) =>
-    zh`${node} 得到了足够的承诺，但 ${from === node ? '它自己' : from} 接受过 ${value}，所以 ${from === node ? '' : node} 必须提议 ${value}${own === null || own === value ? '' : zh`，而不是 ${own}`}。`,
-  whyAdopts: (value, number) =>
-    zh`报告的投票中，编号最大的是 ${ballotLabel(number)}，投给了 ${value}。如果已经有值被选定，那一定就是它。`,
+  adopts: (node, promises, { ballot: number, value }, own) =>
+    zh`在 ${nodeList(promises)} 的承诺中，${value} 的编号最大（${ballotLabel(number)}），所以 ${node} 必须提议 ${value}${own === null || own === value ? '' : zh`，而不是 ${own}`}。`,
+  whyAdopts: (from, vote) =>
+    zh`${from} 接受过${proposal(vote)}。如果已经有值被选定，那一定就是它。尚未送达的承诺不算在内。`,
   ignoresReport: (node, from, reported, value) =>
     zh`由于规则已关闭，尽管 ${from === node ? '自己' : from} 接受过 ${reported}，${node} 还是提议了 ${value}。`,
   adoptsOlder: (node, older, newer) =>

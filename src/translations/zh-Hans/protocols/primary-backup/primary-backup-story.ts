@@ -1,10 +1,8 @@
 import { translate } from '#model/translation.ts';
 import type { Level } from '#protocols/primary-backup/node/state.ts';
 import type { primaryBackupStoryStrings } from '#protocols/primary-backup/strings/en-story.ts';
-import { commandText, nodeList } from '#translations/zh-Hans/zh-phrases.ts';
-import { list, zh } from '#translations/zh-Hans/zh-text.ts';
-
-const MOST_LISTED = 3;
+import { commandText, nodeList, shortList } from '#translations/zh-Hans/zh-phrases.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
 
 const EARLY = { timeout: '等待从节点超时', degraded: '半同步复制已关闭', cancelled: '对从节点的等待已取消' };
 
@@ -22,6 +20,7 @@ const end = (last: number): string => (last === 0 ? '日志为空' : zh`日志�
 
 export const table = translate<typeof primaryBackupStoryStrings>('primaryBackupStory', {
   names: {
+    refused: '请求被拒绝',
     write: '写入',
     replicate: '复制',
     acknowledge: '确认',
@@ -58,9 +57,7 @@ export const table = translate<typeof primaryBackupStoryStrings>('primaryBackupS
   notPrimary: (node, client) => zh`${node} 不是主节点，所以拒绝了 ${client} 的请求。`,
   discards: (node, after, commands) =>
     zh`${node} 丢弃${after === 0 ? '自己的日志条目' : zh`条目 ${after} 之后的日志`}${
-      commands.length === 0
-        ? ''
-        : zh`，其中包括 ${commands.length > MOST_LISTED ? zh`${commands.length} 次写入` : list(commands.map(commandText))}`
+      commands.length === 0 ? '' : zh`，其中包括 ${shortList(commands.map(commandText))}`
     }。`,
   cannotFollow: (node, primary, why) =>
     zh`${node} 无法跟随 ${primary}${why === 'diverged' ? '，因为两者的日志已分叉' : ''}。需要运维人员来修复。`,

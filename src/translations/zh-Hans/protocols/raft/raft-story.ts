@@ -1,7 +1,8 @@
+import type { Tally } from '#model/story.ts';
 import { translate } from '#model/translation.ts';
 import type { Configuration } from '#protocols/raft/node/state.ts';
 import type { Described, raftStoryStrings } from '#protocols/raft/strings/en-story.ts';
-import { commandText, nodeList } from '#translations/zh-Hans/zh-phrases.ts';
+import { commandText, nodeList, shortList } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 const entries = (from: number, to: number): string =>
@@ -19,12 +20,32 @@ function content({ entry, command }: Described): string {
 const range = (from: number, to: number, last: Described | null): string =>
   `${entries(from, to)}${from >= to && last?.command != null ? `（${content(last)}）` : ''}`;
 
-const inVain = (isHopeless: boolean): string => (isHopeless ? '，但连不上多数派' : '');
+const withWrites = (from: number, to: number, writes: readonly string[]): string =>
+  `${entries(from, to)}${writes.length === 0 ? '' : `（${shortList(writes.map(commandText))}）`}`;
+
+const quorum = (isJoint: boolean): string => (isJoint ? '新旧两个多数派' : '多数派');
+const inVain = (isHopeless: boolean, isJoint: boolean): string =>
+  isHopeless ? `，但${isJoint ? '无法同时连上' : '连不上'}${quorum(isJoint)}` : '';
+const bothCounts = (old: Tally, next: Tally): string =>
+  `${old.of} 个旧成员中的 ${old.nodes.length} 个和 ${next.of} 个新成员中的 ${next.nodes.length} 个`;
+
+function votesWon(node: string, tally: Tally): string {
+  const { nodes, old } = tally;
+  if (old !== undefined) return `凭两个多数派（${bothCounts(old, tally)}）`;
+  return nodes.length > 1 ? `以 ${nodes.length} 票` : zh`凭${nodes[0] === node ? '自己' : nodes[0]}的一票`;
+}
+
+const OBJECTIONS = {
+  'leader-alive': 'Leader 可能还在运行',
+  standing: '规则关闭后，Candidate 不支持其他节点',
+  'last-leader': '规则关闭后，上一任 Leader 会被拒绝',
+};
 
 const CAUSES = { timeout: '超时', 'pre-vote': '得到了足够的支持', transfer: '收到接任通知' };
 
 export const table = translate<typeof raftStoryStrings>('raftStory', {
   names: {
+    refused: '请求被拒绝',
     preVote: 'PreVote',
     preVoteReply: 'PreVote 响应',
     requestVote: 'RequestVote',
@@ -50,15 +71,15 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
   term: (term) => `任期 ${term}`,
   leader: 'Leader',
 
-  asksForPreVotes: (nodes, isHopeless) =>
-    zh`${nodeList(nodes)} 超时，询问其他节点是否愿意投票给自己${inVain(isHopeless)}。`,
+  asksForPreVotes: (nodes, isTold, isHopeless, isJoint) =>
+    zh`${nodeList(nodes)} ${isTold ? '收到接任通知，先' : '超时，'}询问其他节点是否愿意投票给自己${inVain(isHopeless, isJoint)}。`,
   whyPreVote: '只有多数派愿意投票，节点才会增大任期，所以无法当选的节点不会干扰 Leader。',
   wouldVote: (nodes, candidate) => zh`${nodeList(nodes)} 愿意投票给 ${candidate}。`,
   wouldNotVote: (nodes, candidate, why) =>
-    zh`${nodeList(nodes)} 不愿投票给 ${candidate}，因为${why === 'log-behind' ? zh`${candidate} 的日志不够新` : 'Leader 可能还在运行'}。`,
-  asksForVotes: (nodes, term, cause, isHopeless) =>
-    zh`${nodeList(nodes)} ${CAUSES[cause]}，成为任期 ${term} 的 Candidate 并开始拉票${inVain(isHopeless)}。`,
-  asksInVain: (nodes) => zh`${nodeList(nodes)} 超时后开始拉票，但连不上多数派。`,
+    zh`${nodeList(nodes)} 不愿投票给 ${candidate}，因为${why === 'log-behind' ? zh`${candidate} 的日志不够新` : OBJECTIONS[why]}。`,
+  asksForVotes: (nodes, term, cause, isHopeless, isJoint) =>
+    zh`${nodeList(nodes)} ${CAUSES[cause]}，成为任期 ${term} 的 Candidate 并开始拉票${inVain(isHopeless, isJoint)}。`,
+  asksInVain: (nodes, isJoint) => zh`${nodeList(nodes)} 超时后开始拉票${inVain(true, isJoint)}。`,
   votes: (nodes, candidate, term) => zh`${nodeList(nodes)} 在任期 ${term} 投票给 ${candidate}。`,
   whyVotes: '每个节点在一个任期内只投一票，而且只投给日志至少和自己一样新的 Candidate。',
   alreadyVoted: (nodes, candidate, term, votedFor) =>
@@ -70,15 +91,18 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
       : zh`${candidate} 的日志止于任期 ${term} 的条目 ${index}。比较日志时，先看谁的末尾任期高；任期相同，再看谁的日志长。`,
   ignoresCandidate: (nodes, candidate) =>
     zh`Leader 可能还在运行，所以 ${nodeList(nodes)} 忽略了 ${candidate} 的投票请求。`,
-  hasVotes: (node, have, need) => zh`${node} 需要 ${need} 票，目前有 ${have} 票。`,
-  wins: (node, votes, term, hasNoOp) =>
-    zh`${node} ${votes.length > 1 ? `以 ${votes.length} 票` : '凭自己的一票'}当选任期 ${term} 的 Leader${hasNoOp ? '，并追加一条 no-op' : ''}。`,
+  hasVotes: (node, tally) =>
+    tally.old === undefined
+      ? zh`${node} 需要 ${tally.need} 票，目前有 ${tally.nodes.length} 票。`
+      : zh`${bothCounts(tally.old, tally)}已投票给 ${node}，而它需要两边都过半。`,
+  wins: (node, tally, term, hasNoOp) =>
+    zh`${node} ${votesWon(node, tally)}当选任期 ${term} 的 Leader${hasNoOp ? '，并追加一条 no-op' : ''}。`,
   whyNoOp: 'no-op 是空条目。提交它时，之前的 Leader 留下的条目也会一并提交。',
   loses: (node, term, refused) => zh`${nodeList(refused)} 拒绝投票，${node} 无法在任期 ${term} 当选。`,
   hearsOfTerm: (node, term, from) => zh`${node} 从 ${from} 得知任期已增大到 ${term}，于是退位。`,
-  dropsEntries: (node, term, from, to) =>
-    zh`${node} 得知任期已增大到 ${term}，于是退位，并丢弃自己的${entries(from, to)}。`,
-  lacksQuorum: (node) => zh`${node} 太久没有收到多数派的消息，于是退位。`,
+  dropsEntries: (node, term, from, to, writes) =>
+    zh`${node} 得知任期已增大到 ${term}，于是退位，并丢弃自己的${withWrites(from, to, writes)}。`,
+  lacksQuorum: (node, isJoint) => zh`${node} 太久没有${isJoint ? '同时' : ''}收到${quorum(isJoint)}的消息，于是退位。`,
   wasRemoved: (node) => zh`${node} 不再是成员，于是退位。`,
   redirects: (node, client, leader) =>
     leader === null
@@ -92,13 +116,15 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
   differs: (nodes, leader, index) =>
     zh`双方的日志在条目 ${index} 处不一致，${nodeList(nodes)} 拒绝了 ${leader} 的 AppendEntries。`,
   replaces: (nodes, leader, from, to, lost, kept) =>
-    from === to && lost?.command != null && kept !== null
-      ? zh`${nodeList(nodes)} 用 ${kept.command === null ? content(kept) : zh`${leader} 的 ${content(kept)}`} 覆盖了条目 ${from} 中的 ${content(lost)}。`
-      : zh`${nodeList(nodes)} 的${entries(from, to)} 与 ${leader} 的日志不一致，因此被删除。`,
+    from === to && lost.length === 1 && kept !== null
+      ? zh`${nodeList(nodes)} 用 ${kept.command === null ? content(kept) : zh`${leader} 的 ${content(kept)}`} 覆盖了条目 ${from} 中的 ${commandText(lost[0]!)}。`
+      : zh`${nodeList(nodes)} 的${withWrites(from, to, lost)} 与 ${leader} 的日志不一致，因此被删除。`,
+  cutsAfterMessage: (nodes, leader, from, to, lost) =>
+    zh`${leader} 的消息止于条目 ${from - 1}，由于规则已关闭，${nodeList(nodes)} 删除了${withWrites(from, to, lost)}。`,
   whyReplaces: (ownTerm, term) =>
     zh`原条目来自任期 ${ownTerm}，Leader 的条目来自任期 ${term}。Follower 总是以 Leader 的日志为准。`,
-  commits: (node, holders, from, to, last, clients) =>
-    zh`${nodeList(holders)} 已保存${range(to, to, last)}，于是 ${node} 提交${from < to ? entries(from, to) : '该条目'}${clients.length === 0 ? '' : zh`，并回复 ${nodeList(clients)}`}。`,
+  commits: (node, tally, from, to, last, clients) =>
+    zh`${tally.old === undefined ? nodeList(tally.nodes) : bothCounts(tally.old, tally)} 已保存${range(to, to, last)}，${tally.old === undefined ? '' : '两边都已过半，'}于是 ${node} 提交${from < to ? entries(from, to) : '该条目'}${clients.length === 0 ? '' : zh`，并回复 ${nodeList(clients)}`}。`,
   waitsForOwnTerm: (node, index, last, term) =>
     zh`多数派已保存${range(index, index, last)}，但它来自任期 ${term}，所以 ${node} 还不能提交。`,
   whyWaits: 'Leader 只对本任期的条目统计副本数，更早的条目随它们一并提交。',
@@ -106,13 +132,16 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
     zh`条目 ${index} 来自任期 ${term}，但由于规则已关闭，${node} 仅凭副本数就提交了它。`,
   applies: (nodes, from, to) => zh`${nodeList(nodes)} 得知${entries(from, to)} 已提交。`,
   sendsSnapshot: (node, to, index) => zh`${node} 已丢弃 ${to} 需要的条目，所以改发截至条目 ${index} 的快照。`,
-  installsSnapshot: (nodes, from, index) =>
-    zh`${nodeList(nodes)} 安装 ${from} 的快照，其中涵盖截至条目 ${index} 的日志。`,
+  installsSnapshot: (nodes, from, index, lost) =>
+    zh`${nodeList(nodes)} 安装 ${from} 的快照，其中涵盖截至条目 ${index} 的日志${lost.length === 0 ? '' : zh`，并丢弃 ${shortList(lost.map(commandText))}`}。`,
 
   checksLeadership: (node) => zh`处理读请求之前，${node} 先向 Follower 确认自己是否仍是 Leader。`,
-  leadershipConfirmed: (node) => zh`多数派确认 ${node} 仍是 Leader，它可以处理读请求了。`,
+  leadershipConfirmed: (node, isJoint) => zh`${quorum(isJoint)}确认 ${node} 仍是 Leader，它可以处理读请求了。`,
   readsByLease: (node) => zh`按 ${node} 自己的时钟，租约仍然有效，所以它不经确认就处理了读请求。`,
   readsLocally: (node, client) => zh`${node} 没有询问其他节点，直接用本地状态处理 ${client} 的读请求。`,
+  doesNotAdd: (node, added, behind) =>
+    zh`${nodeList(behind)} 没有及时追上日志，所以 ${node} 不添加 ${nodeList(added)}。`,
+  postponesChange: (node, client) => zh`${node} 还没有提交本任期的条目，所以暂时拒绝 ${client} 的成员变更。`,
   beginsTransfer: (node, to) => zh`${node} 停止接受写入，开始把 Leader 身份转移给 ${to}。`,
 
   chapters: {

@@ -1,6 +1,7 @@
 import type { NodeId } from '#model/protocol.ts';
 import type { PropertyParams } from '#protocols/raft/verify/properties.ts';
 import { propertyTexts } from '#translations/texts.ts';
+import { ifCurrent } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 const CHANGED = { term: '任期', vote: '投票对象', commitIndex: '提交索引', matchIndex: '匹配索引' };
@@ -95,8 +96,8 @@ export const chineseProperties = propertyTexts<PropertyParams>(
         return zh`${node} 在条目 ${index} 把成员配置从 ${set(otherVoters)} 改为 ${set(voters)}，两者的多数派可能不相交。`;
       return zh`${node} 截至条目 ${index} 的快照中，成员配置是 ${set(voters)}，但条目 ${other} 提交的是 ${set(otherVoters)}。`;
     },
-    ReadSafety: ({ op, node, index, committed }) =>
-      zh`客户端发出操作 ${op} 时，日志已提交到条目 ${committed}，而 ${node} 读取的是条目 ${index} 处的状态。`,
+    ReadSafety: ({ op, node, index, committed, isCurrent }) =>
+      zh`客户端发出操作 ${op} 时，日志已提交到条目 ${committed}，而 ${node} 读取的是条目 ${index} 处的状态。${ifCurrent(isCurrent)}`,
     Lease: ({ node, term, leader, leaderTerm }) =>
       zh`${node} 凭任期 ${term} 的租约处理了读请求，但 ${leader} 已经是任期 ${leaderTerm} 的 Leader。`,
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>

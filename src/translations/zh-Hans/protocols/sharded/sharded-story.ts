@@ -29,6 +29,7 @@ const because = (why: keyof typeof REASONS | null): string => (why === null ? ''
 
 export const table = translate<typeof shardedStoryStrings>('shardedStory', {
   names: {
+    refused: '请求被拒绝',
     lookup: '查找分片',
     routing: '路由',
     wrongGroup: '找错副本组',
@@ -55,6 +56,11 @@ export const table = translate<typeof shardedStoryStrings>('shardedStory', {
     sent === null
       ? zh`${client} 收到配置 ${config}。`
       : zh`${client} 从配置 ${config} 查到，${requestText(sent.command)} 应由副本组 ${sent.group} 处理，于是发了过去。`,
+  operationRefused: (command) =>
+    [
+      ...(/(^|; )check /.test(command) ? ['某个键的值与检查的不符'] : []),
+      ...(/(^|; )(add|transfer) /.test(command) ? ['余额不足或不是数字'] : []),
+    ].join('，或者'),
   wrongGroup: (group, client, config) =>
     zh`在配置 ${config} 中，这个键不归 ${group} 管，所以 ${group} 拒绝了 ${client} 的请求。`,
   busy: (group, client, why) => zh`${group} 让 ${client} 稍后再试，因为${BUSY[why]}。`,

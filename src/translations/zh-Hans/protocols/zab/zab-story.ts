@@ -5,7 +5,7 @@ import type { SyncKind } from '#protocols/zab/node/state.ts';
 import type { Txn } from '#protocols/zab/node/txn.ts';
 import { counterOf, epochOf, zxidText } from '#protocols/zab/node/zxid.ts';
 import type { Merit, Transfer, zabStoryStrings } from '#protocols/zab/strings/en-story.ts';
-import { commandText, keyReadBy, nodeList, requestText } from '#translations/zh-Hans/zh-phrases.ts';
+import { commandText, keyReadBy, nodeList, requestText, shortList } from '#translations/zh-Hans/zh-phrases.ts';
 import { joinList, zh } from '#translations/zh-Hans/zh-text.ts';
 import { transactions } from './zh-phrases.ts';
 
@@ -30,6 +30,7 @@ const MERITS: Record<Merit, string> = {
   newer: '因为后者的事务历史较新',
   equal: '因为事务历史一样新，而后者的 ID 更大',
   mixed: '因为后者的事务历史至少一样新',
+  'applied-only': '比较时忽略了已写入日志但尚未应用的事务',
   'zxid-only': '比较时只看了最后一个事务和节点 ID',
 };
 
@@ -126,7 +127,9 @@ export const table = translate<typeof zabStoryStrings>('zabStory', {
   whySynchronises: (epoch, acks) =>
     zh`${nodeList(acks)} 已接受 epoch ${epoch}，所以 Leader 的事务历史成为这个 epoch 的起点。`,
   truncates: (node, leader, txns) =>
-    zh`${node} 从日志中删掉了${contents(txns)}，因为 ${leader} 的事务历史中没有${txns.length > 1 ? '这些' : '这个'}事务。`,
+    zh`${node} 从日志中删掉了${shortList(txns.map(content))}，因为 ${leader} 的事务历史中没有${txns.length > 1 ? '这些' : '这个'}事务。`,
+  losesToSnapshot: (nodes, leader, txns) =>
+    zh`${nodeList(nodes)} 安装 ${leader} 的快照并丢弃${shortList(txns.map(content))}，因为 ${leader} 的事务历史中没有${txns.length > 1 ? '这些' : '这个'}事务。`,
   adoptsHistory: (nodes, leader, epoch) =>
     zh`${nodeList(nodes)} 采用 ${leader} 的事务历史，并承认 ${leader} 是 epoch ${epoch} 的 Leader。`,
   beginsBroadcast: (leader, epoch, last) =>

@@ -1,6 +1,7 @@
 import { epochOf, NO_ZXID } from '#protocols/zab/node/zxid.ts';
 import type { PropertyParams } from '#protocols/zab/verify/properties.ts';
 import { propertyTexts } from '#translations/texts.ts';
+import { ifCurrent } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 import { history, vote, zxid } from './zh-phrases.ts';
 
@@ -122,8 +123,8 @@ export const chineseProperties = propertyTexts<PropertyParams>(
       zh`${node}、${other} 都已交付到 ${zxid(id)}，但 ${key} 在 ${node} 上${hasValue(value)}，在 ${other} 上却${hasValue(otherValue)}。`,
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>
       zh`${node} 把 ${client} 的命令 ${seq}“${value}”执行了两次，分别是 ${zxid(first)} 和 ${zxid(again)}。`,
-    SyncBarrier: ({ op, node, epoch, lastCommitted, committed }) =>
-      zh`客户端发送 ${op} 时，${zxid(committed)} 已在 epoch ${epoch} 中提交，${node} 却用${lastCommitted === 0 ? '初始' : zh`截至 ${zxid(lastCommitted)} 的`}状态回复。`,
+    SyncBarrier: ({ op, node, epoch, lastCommitted, committed, isCurrent }) =>
+      zh`客户端发送 ${op} 时，${zxid(committed)} 已在 epoch ${epoch} 中提交，${node} 却用${lastCommitted === 0 ? '初始' : zh`截至 ${zxid(lastCommitted)} 的`}状态回复。${ifCurrent(isCurrent)}`,
     BestElected: ({ node, leader, better, peerEpoch, zxid: id, betterEpoch, betterZxid }) =>
       zh`${node} 选出了 ${vote(leader, peerEpoch, id)}，但同样参选的 ${vote(better, betterEpoch, betterZxid)}更优。`,
     LeaderInTime: ({ voters, since }) =>

@@ -1,6 +1,9 @@
-/** A counter has a pip per voter and a bar at the quorum. */
+/** A counter has a pip per voter and a bar at the quorum. A joint configuration has two such rows. */
+import { joinClauses } from '#base/prose.ts';
+import type { Counter } from '#model/stage-view.ts';
+import type { Tally } from '#model/story.ts';
 import type { StageStrings } from '#ui/run/stage/strings/en.ts';
-import { BAR_GAP, PIP_GAP, type PlacedCounter } from './counters.ts';
+import { BAR_GAP, isReached, PIP_GAP, type CounterForm, type PlacedCounter } from './counters.ts';
 import styles from './nodes.module.css';
 
 /** Smaller pips have no room for a name. */
@@ -8,31 +11,57 @@ const NAMED_PIP = 20;
 
 export function CounterMark({ placed, strings }: { readonly placed: PlacedCounter; readonly strings: StageStrings }) {
   const { left, top, figure, counter, form } = placed;
-  const { nodes, need, of, unit, pending = [] } = counter;
-  const { width, height, pip, fontSize, padding } = form;
-  const named = [...nodes, ...pending];
-  const isEnough = nodes.length >= need;
-  const [have, needed] = [strings.counter.units[unit](nodes.length), strings.counter.needed(need)];
-  const y = height - padding - pip / 2;
-  const xOf = (index: number): number => padding + pip / 2 + index * (pip + PIP_GAP) + (index >= need ? BAR_GAP : 0);
+  const { width, height, padding } = form;
+  const { units, needed, name, amongOld, amongNew } = strings.counter;
+  const count = ({ nodes }: Tally): string => units[counter.unit](nodes.length);
+  const rows =
+    counter.old === undefined
+      ? [{ tally: counter, have: count(counter) }]
+      : [
+          { tally: counter.old, have: amongOld(count(counter.old)) },
+          { tally: counter, have: amongNew(count(counter)) },
+        ];
   return (
     <g
       className={styles.counter}
       transform={`translate(${left} ${top})`}
       style={{ color: figure.colour ?? 'var(--ink-soft)' }}
       data-counter={figure.id}
-      data-enough={isEnough}
+      data-enough={isReached(counter)}
       role="img"
-      aria-label={strings.counter.name(figure.id, have, needed)}
+      aria-label={joinClauses(rows.map(({ tally, have }) => name(figure.id, have, needed(tally.need))))}
     >
       <rect width={width} height={height} rx={padding + 2} />
+      {rows.map((row, index) => (
+        <Row key={index} {...row} top={(index * (height - padding)) / rows.length} form={form} strings={strings} />
+      ))}
+    </g>
+  );
+}
+
+interface RowProps {
+  readonly tally: Omit<Counter, 'unit'>;
+  readonly have: string;
+  readonly top: number;
+  readonly form: CounterForm;
+  readonly strings: StageStrings;
+}
+
+function Row({ tally: { nodes, need, of, pending = [] }, have, top, form, strings }: RowProps) {
+  const { width, pip, fontSize, padding } = form;
+  const named = [...nodes, ...pending];
+  const isEnough = nodes.length >= need;
+  const y = padding + 1.5 * fontSize + pip / 2;
+  const xOf = (index: number): number => padding + pip / 2 + index * (pip + PIP_GAP) + (index >= need ? BAR_GAP : 0);
+  return (
+    <g transform={`translate(0 ${top})`} data-reached={isEnough}>
       {fontSize > 0 && (
         <g fontSize={fontSize}>
           <text className={styles.have} x={padding} y={padding + 0.5 * fontSize}>
             {have}
           </text>
           <text className={styles.need} x={width - padding} y={padding + 0.5 * fontSize}>
-            {isEnough ? strings.counter.enough : needed}
+            {isEnough ? strings.counter.enough : strings.counter.needed(need)}
           </text>
         </g>
       )}

@@ -1,7 +1,7 @@
 /** The counters of the nodes that are collecting a quorum, each at a free place beside its node. */
 import type { Counter, StageView } from '#model/stage-view.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Round } from '#model/story.ts';
+import type { Round, Tally } from '#model/story.ts';
 import type { Now } from '#ui/run/now.ts';
 import { boxAt, crosses, isFree } from '#ui/run/stage/geometry/free-space.ts';
 import type { Box } from '#ui/run/stage/geometry/labels.ts';
@@ -28,6 +28,25 @@ const MAX_COUNTERS = 3;
 /** How many of a round's events are searched for the one that completed its quorum. */
 const LOOK_BACK = 60;
 
+export function isReached({ nodes, need, old }: Tally): boolean {
+  return nodes.length >= need && (old === undefined || isReached(old));
+}
+
+/** Whether the voter is all that a count lacks to become this quorum. */
+function completes(voter: NodeId, count: Tally, quorum: Tally): boolean {
+  const nodes = count.nodes.length >= count.need ? count.nodes : [...count.nodes, voter];
+  return (
+    new Set(nodes).size >= count.need &&
+    nodes.every((id) => quorum.nodes.includes(id)) &&
+    (count.old === undefined || completes(voter, count.old, quorum.old!))
+  );
+}
+
+function merge({ nodes, need, of, old }: Tally, quorum: Tally): Tally {
+  const merged = { nodes: [...new Set([...nodes, ...quorum.nodes])], need, of };
+  return old === undefined ? merged : { ...merged, old: merge(old, quorum.old!) };
+}
+
 /**
  * A node forgets its count as soon as it has enough. This finds the event of the round in which that happened, so that
  * the full counter stays on screen for the rest of the round.
@@ -38,17 +57,16 @@ export function completedCounter(
   stageView: StageView,
 ): { readonly node: NodeId; readonly counter: Counter } | null {
   const quorum = round?.quorum;
-  if (round === null || quorum === undefined || quorum.have < quorum.need) return null;
+  if (round === null || quorum === undefined || !isReached(quorum)) return null;
   const last = Math.min(cursor, round.to);
   for (let seq = last; seq >= Math.max(1, round.from, last - LOOK_BACK); seq--) {
     const { node, packet } = branch.moments[seq]!;
     if (node === null || !branch.scenario.servers.includes(node)) continue;
     const { world } = branch.moments[seq - 1]!;
     const { counter } = stageView.server(world.nodes[node]!, node, branch.checkStates[seq - 1]!.observed);
-    if (counter?.need !== quorum.need || counter.nodes.length !== counter.need - 1) continue;
-    const voter = packet?.from ?? node;
-    if (!counter.nodes.includes(voter) && [...counter.nodes, voter].every((id) => quorum.nodes.includes(id)))
-      return { node, counter: { ...counter, nodes: [...new Set([...counter.nodes, ...quorum.nodes])], pending: [] } };
+    if (counter?.need !== quorum.need || counter.old?.need !== quorum.old?.need || isReached(counter)) continue;
+    if (completes(packet?.from ?? node, counter, quorum))
+      return { node, counter: { ...counter, ...merge(counter, quorum), pending: [] } };
   }
   return null;
 }
@@ -81,13 +99,15 @@ export const PIP_GAP = 4;
 export const BAR_GAP = 6;
 
 /** From largest to smallest. The size does not depend on the count, so that the counter stays where it is. */
-function formsOf({ of }: Counter, { isLarge, small }: Type): readonly CounterForm[] {
+function formsOf(counter: Counter, { isLarge, small }: Type): readonly CounterForm[] {
+  const of = Math.max(counter.of, counter.old?.of ?? 0);
+  const [rows, headingEms] = counter.old === undefined ? [1, 10.8] : [2, 13.6];
   const form = (pip: number, fontSize: number, padding: number): CounterForm => ({
     pip,
     fontSize,
     padding,
-    width: Math.max(of * (pip + PIP_GAP) - PIP_GAP + BAR_GAP, 10.8 * fontSize) + 2 * padding,
-    height: pip + 1.5 * fontSize + 2 * padding,
+    width: Math.max(of * (pip + PIP_GAP) - PIP_GAP + BAR_GAP, headingEms * fontSize) + 2 * padding,
+    height: rows * (pip + 1.5 * fontSize + padding) + padding,
   });
   return [...(isLarge && of <= 7 ? [form(26, 13, 11)] : []), form(13, isLarge ? 11.5 : small + 0.5, 7), form(10, 0, 5)];
 }

@@ -50,6 +50,8 @@ const en = {
       ack: (count: number) => quantity(count, 'ack'),
       reply: (count: number) => quantity(count, 'reply', 'replies'),
     } satisfies Record<Counter['unit'], (count: number) => string>,
+    amongOld: (have: string) => `${have} (old)`,
+    amongNew: (have: string) => `${have} (new)`,
     needed: (count: number) => `${count} needed`,
     enough: '✓ enough',
     name: (node: string, have: string, needed: string) => `${node} has ${have}, ${needed}`,

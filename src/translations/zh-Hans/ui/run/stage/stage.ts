@@ -41,6 +41,8 @@ export const table = translate<typeof stageStrings>('stage', {
       ack: (count) => zh`${count} 个确认`,
       reply: (count) => zh`${count} 个响应`,
     },
+    amongOld: (have) => `${have}（旧）`,
+    amongNew: (have) => `${have}（新）`,
     needed: (count) => zh`需要 ${count}`,
     enough: '✓ 已足够',
     name: (node, have, needed) => zh`${node} 现有 ${have}，${needed}`,

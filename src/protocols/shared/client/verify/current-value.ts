@@ -1,0 +1,35 @@
+/** A read from an outdated state still returns the right value if the entries that it missed left its key unchanged. */
+import { getOwn } from '#base/own.ts';
+import type { NodeId, OpId } from '#model/protocol.ts';
+import type { World } from '#model/world.ts';
+import type { ClientState } from '#protocols/shared/client/node/client.ts';
+import { isKeyValue, type Store } from '#protocols/shared/client/node/key-value.ts';
+
+interface OutdatedRead<S> {
+  readonly op: OpId;
+  readonly node: NodeId;
+  /** The texts of the entries that the read missed, or undefined for one that is not known. */
+  readonly missed: readonly (string | undefined)[];
+  /** Whether a server has applied all of them. */
+  readonly isUpToDate: (server: S) => boolean;
+}
+
+/** Returns the parameter for the read's violation, which is absent unless the value is known to be current. */
+export function markIfCurrent<S extends { readonly kind: 'server'; readonly machine: { readonly store: Store } }>(
+  { nodes }: World,
+  { op, node, missed, isUpToDate }: OutdatedRead<S>,
+): { readonly isCurrent?: true } {
+  const [client, seq] = op.split('.');
+  const current = (nodes[client!]?.state as ClientState | null | undefined)?.current;
+  if (current?.seq !== Number(seq) || !isKeyValue(current.command)) return {};
+  const { key } = current.command;
+  const serverAt = (id: NodeId): S | null => nodes[id]!.state as S | null;
+  const reader = serverAt(node);
+  const agrees = (server: S | null): boolean =>
+    reader !== null &&
+    server?.kind === 'server' &&
+    isUpToDate(server) &&
+    getOwn(server.machine.store, key) === getOwn(reader.machine.store, key);
+  const isUntouched = missed.length > 0 && missed.every((text) => text?.split(' ').includes(key) === false);
+  return isUntouched || Object.keys(nodes).map(serverAt).some(agrees) ? { isCurrent: true } : {};
+}

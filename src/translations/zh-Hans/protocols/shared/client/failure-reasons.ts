@@ -1,0 +1,15 @@
+import { translate } from '#model/translation.ts';
+import type { failureReasonStrings } from '#protocols/shared/client/strings/en-refusals.ts';
+
+export const table = translate<typeof failureReasonStrings>('failure-reasons', {
+  'unknown-server': '没有这个节点',
+  'no-voter-left': '变更后将没有投票成员',
+  'no-members': '变更后将没有成员',
+  'too-slow': '新节点没有及时追上',
+  'not-a-voter': '该节点不是投票成员',
+  'timed-out': '该节点没有及时接任',
+  superseded: '另一次转移取代了它',
+  'nobody-on-the-ring': '环上没有节点',
+  'not-in-doubt': '该节点没有存疑的事务',
+  'connection lost': '连接已断开',
+});
