@@ -25,6 +25,7 @@ test('a lesson can be completed by keyboard alone, from the list to its explanat
     await page.keyboard.press('Enter');
     await expect(bar).toContainText(then);
   };
+  await lab.prefer({ view: 'lab' });
   await lab.open('#learn');
   await page.getByRole('link', { name: 'Two votes to one' }).press('Enter');
   await enter('Begin', 'n4 votes no');
@@ -118,6 +119,7 @@ test.describe('in a short window', () => {
   }) => {
     const bar = page.locator(BAR);
     const heightOfStage = async () => (await lab.cluster.boundingBox())!.height;
+    await lab.prefer({ view: 'lab' });
     await lab.open('#learn');
     await page.getByRole('button', { name: /^I know this.*“Raft”/ }).click();
     await expect(bar.getByRole('group', { name: 'What will c1 read from x afterwards?' })).toBeVisible();
