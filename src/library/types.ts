@@ -178,6 +178,8 @@ export interface RunResult extends Result, RunReport {
   readonly servers: { readonly [id: string]: { readonly [field: string]: Plain } };
 }
 
+type Count = { readonly have: number; readonly need: number; readonly of: number; readonly nodes: readonly string[] };
+
 /** What happens in one message delay, or one fault. */
 export interface Round {
   /** The numbers of its first and last event. Rounds follow each other without a gap. */
@@ -194,18 +196,9 @@ export interface Round {
   /** In a violation or a failure, the checker's sentence, with which `text` ends. */
   readonly verdict?: string;
   /** The quorum that is being collected: `have` of `of` nodes count so far, and `need` are enough. */
-  readonly quorum?: {
-    readonly have: number;
-    readonly need: number;
-    readonly of: number;
-    readonly nodes: readonly string[];
+  readonly quorum?: Count & {
     /** In a joint configuration, the count among the old voters. The other fields then count the new voters. */
-    readonly old?: {
-      readonly have: number;
-      readonly need: number;
-      readonly of: number;
-      readonly nodes: readonly string[];
-    };
+    readonly old?: Count;
   };
   /** After a fault, what is still possible. */
   readonly outlook?: string;
