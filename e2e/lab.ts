@@ -113,6 +113,15 @@ export class Lab extends ScreenParts {
     await expect(button).toBeFocused();
   }
 
+  /** Waits until a new run rests with its nodes started, and plays it. */
+  async playFromStart(): Promise<void> {
+    await this.page.waitForFunction(() => {
+      const { branch, cursor, status } = window.lab.store.getState();
+      return status === 'paused' && cursor === branch.scenario.servers.length + branch.scenario.clients.length;
+    });
+    await this.page.evaluate(() => window.lab.play());
+  }
+
   async plays(): Promise<void> {
     await this.rootMatches('[data-status=playing]');
   }

@@ -130,7 +130,8 @@ test('the browser’s Back and Forward buttons switch between runs', async ({ la
   await page.getByRole('spinbutton', { name: 'Servers' }).fill('3');
   await page.getByRole('button', { name: 'Start' }).click();
   await expect(lab.node('n4')).toHaveCount(0);
-  await expect.poll(() => lab.seq()).toBeGreaterThan(3);
+  await lab.playFromStart();
+  await expect.poll(() => lab.seq()).toBeGreaterThan(5);
   await lab.press('k');
   await address(lab);
   const seq = await lab.seq();

@@ -22,6 +22,7 @@ for (const sizes of [
         await expect(lab.node(`n${servers}`)).toBeVisible();
         await expect(lab.node(`n${servers + 1}`)).toHaveCount(0);
         await expect(lab.root).toHaveAttribute('data-workers', String(servers + 2));
+        await lab.playFromStart();
         await expect(lab.leader).toBeVisible();
         await page.evaluate(() => window.lab.pause()); // A fast run would slow down the next dialog.
       });
@@ -55,6 +56,7 @@ test('an invalid scenario cannot start, and the dialog explains why', async ({ l
   await plan.fill('20ms crash n3');
   await expect(why).toHaveCount(0);
   await start.click();
+  await lab.playFromStart();
   await expect(lab.node('n3')).toHaveAccessibleName(/, down/);
   await expect(page.getByRole('toolbar', { name: 'Actions in this run' })).toContainText('crash n3');
 });

@@ -120,12 +120,11 @@ async function state(lab: Lab): Promise<unknown> {
   });
 }
 
-test('the protocol menu offers the other protocols and the cluster sizes', async ({ lab, page }) => {
+test('the protocol menu offers the other protocols', async ({ lab, page }) => {
   await lab.open();
   await lab.settles();
   const protocol = moreSubjects(lab);
   await protocol.click();
-  await expect(page.getByRole('menuitemradio', { name: '3 servers' })).toBeChecked();
   const locks = page.getByRole('menuitem', { name: 'Lock services' });
   await locks.press('ArrowRight');
   for (const { strings } of loaded)
@@ -134,12 +133,6 @@ test('the protocol menu offers the other protocols and the cluster sizes', async
     ).toBeVisible();
   await lab.press('ArrowLeft');
   await expect(locks).toBeFocused();
-  await page.getByRole('menuitemradio', { name: '5 servers' }).click();
-  await expect(lab.node('n4')).toBeVisible();
-  await expect(lab.leader).toBeVisible();
-  await expect(lab.picker).toContainText('Your own scenario');
-  await protocol.click();
-  await expect(page.getByRole('menuitemradio', { name: '5 servers' })).toBeChecked();
   const last = loaded.at(-1)!;
   await page.getByRole('menuitemradio', { name: new RegExp(`^${literal(last.strings.en.name)}(?!\\w)`) }).click();
   await expect(lab.root).toHaveAttribute('data-protocol', last.protocol.name);

@@ -41,7 +41,8 @@ export type Overlay = Page | Dialog;
 
 /** A modal dialog. Unlike a page, it has no address. */
 export type Dialog =
-  | { readonly type: 'request'; readonly client: NodeId; readonly to: NodeId | null }
+  /** With `anyClient`, the user has not chosen `client`, so one that reaches the server may take its place. */
+  | { readonly type: 'request'; readonly client: NodeId; readonly to: NodeId | null; readonly anyClient?: true }
   | { readonly type: 'clock'; readonly node: NodeId }
   | { readonly type: 'delay'; readonly packet: PacketId }
   | { readonly type: 'link'; readonly link: LinkId }

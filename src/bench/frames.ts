@@ -1,5 +1,8 @@
 /** The frame rate of the run screen while it plays Raft with five servers at the default speed. */
 import { encodeLink } from '#app/share/codec.ts';
+import { freeClientNames } from '#model/clients.ts';
+import { parsePlan } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
 import { busyCluster, loadProtocol } from './cluster.ts';
 import { figure, type Figure } from './figures.ts';
 import { loadOf } from './playback.ts';
@@ -11,6 +14,15 @@ const START = 150;
 /** What is open, as a link says it. */
 const SCREENS = { 'drawers closed': 'none', 'Timeline and State open': 'timeline.state.n1' } as const;
 
+/** Adds clients up to the limit, as the actions on a card do, and keeps each of them busy. */
+function withFiveClients(scenario: Scenario): Scenario {
+  const lines = freeClientNames(scenario).flatMap((id) => [
+    `0ms client ${id} at n1`,
+    `0ms request ${id} workload 400ms`,
+  ]);
+  return { ...scenario, plan: [...parsePlan(lines.join('\n')), ...scenario.plan] };
+}
+
 export function full(): Promise<readonly Figure[]> {
   return measureFrames(Object.entries(SCREENS));
 }
@@ -21,11 +33,16 @@ export function summary(): Promise<readonly Figure[]> {
 
 async function measureFrames(screens: readonly (readonly [name: string, open: string])[]): Promise<readonly Figure[]> {
   const plugin = await loadProtocol('raft');
-  const trace = { version: 1 as const, scenario: busyCluster(plugin.protocol.name, 7), script: [], length: START };
-  const { fragment } = await encodeLink(plugin, { trace, position: START, checksum: null });
+  const busy = busyCluster(plugin.protocol.name, 7);
+  const cases = screens.flatMap(([name, open]) => [
+    { name, open, scenario: busy },
+    { name: `five clients, ${name}`, open, scenario: withFiveClients(busy) },
+  ]);
   return withSite(async (inPage) => {
     const figures: Figure[] = [];
-    for (const [name, open] of screens) {
+    for (const { name, open, scenario } of cases) {
+      const trace = { version: 1 as const, scenario, script: [], length: START };
+      const { fragment } = await encodeLink(plugin, { trace, position: START, checksum: null });
       const { time, frames } = await inPage(async (page) => {
         await page.goto(`${SITE}#${fragment}&open=${open}`);
         await page.locator(`html[data-seq="${START}"]:not([data-loading]) [data-next]`).waitFor();

@@ -154,7 +154,12 @@ export function requestOf(state: LabState, node: NodeId | null): Extract<Dialog,
   const { nodes } = momentOf(state).world;
   const view = branch.plugin.views[language];
   const idle = clients.find((id) => nodes[id]!.status === 'up' && view.node(nodes[id]!, id).tone !== 'blocked');
-  return { type: 'request', client: idle ?? clients[0] ?? '', to: node };
+  return {
+    type: 'request',
+    client: idle ?? clients[0] ?? '',
+    to: node,
+    ...(branch.plugin.actions && { anyClient: true }),
+  };
 }
 
 export function packetFaults(state: LabState, packet: Packet): readonly Fault[] {

@@ -8,6 +8,7 @@ import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { shortName } from '#model/own-name.ts';
+import type { Scenario } from '#model/trace.ts';
 
 /** Plays a scenario, by default the one with which its subject opens. The screen does not change until the code has loaded. */
 export async function openScenario(
@@ -66,6 +67,13 @@ export async function beginScenario(
   // If something else was opened in the meantime and has no guide, release the space reserved for one.
   if (player === null && mayHaveGuide && latest.get(lab) === preset) guideOf(lab).setState(null, true);
   if (!isGuided && stays()) await startNodes(lab);
+}
+
+/** Opens a scenario of the user's own, paused and with its nodes running. */
+export async function openPaused(lab: Lab, plugin: ProtocolPlugin, scenario: Scenario): Promise<void> {
+  lab.pause();
+  await lab.open(plugin, scenario, null);
+  await startNodes(lab);
 }
 
 /** A generated guide is worth having only for a violation. Any other run is narrated better by its rounds. */

@@ -45,7 +45,7 @@ function OpenDialog() {
     return <DialogFrame title={needsWholeRun.title}>{needsWholeRun.detail}</DialogFrame>;
   switch (dialog?.type) {
     case 'request':
-      return <RequestDialog client={dialog.client} to={dialog.to} />;
+      return <RequestDialog {...dialog} />;
     case 'clock':
       return <ClockDialog node={dialog.node} />;
     case 'delay':

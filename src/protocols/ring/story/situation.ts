@@ -1,4 +1,5 @@
 /** What an outlook needs to know about a world: the key that the user is following, its replicas, and who reaches them. */
+import { clientsIn } from '#model/clients.ts';
 import type { Env, NodeId, OpId, Plain } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -37,7 +38,7 @@ export function situationOf(world: RingWorld, scenario: Scenario, latestKey: str
   const disks = new Map(disksIn(world));
   if (env === undefined || disks.size === 0) return null;
   const ring = [...disks.values()].map((disk) => disk.ring).reduce((all, one) => mergedRing(all, one));
-  const [running, clients] = [runningAmong(world, scenario.servers), runningAmong(world, scenario.clients)];
+  const [running, clients] = [runningAmong(world, scenario.servers), runningAmong(world, clientsIn(world, scenario))];
   const members = running.filter((node) => statusOf(ring, node) === 'normal');
   const states = clients.map((client) => world.nodes[client]!.state as RingClientState);
   const pending = states.flatMap(({ current, env: { self } }) =>

@@ -1,15 +1,13 @@
-/** The menu of all subjects and of cluster sizes. */
+/** The menu of all subjects. */
 import { Menu } from '@base-ui/react/menu';
 import { Check, ChevronDown, ChevronRight } from 'lucide-react';
 import { addressOfSubject } from '#app/load/load-address.ts';
 import { isAttached } from '#app/run/branch.ts';
 import { openScenario } from '#app/scenarios/open-scenario.ts';
-import { derivedNodes, resized } from '#app/scenarios/resize.ts';
 import { subjectStrings } from '#app/subjects/strings/en.ts';
 import { withLabel } from '#base/prose.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { FAMILIES } from '#model/subject.ts';
-import { LIMITS } from '#model/world.ts';
 import { isOwnName } from '#model/own-name.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
@@ -20,8 +18,6 @@ import { useSubjects } from '#ui/shared/loading/subjects.ts';
 import styles from './ProtocolMenu.module.css';
 import header from './header.module.css';
 import { shellStrings } from '#ui/root/strings/en.ts';
-
-const SIZES = Array.from({ length: LIMITS.servers }, (_, i) => i + 1);
 
 /** `isCurrent` is true if the subject on screen has no tab of its own, so that this button shows its name. */
 export function ProtocolMenu({ isCurrent }: { readonly isCurrent: boolean }) {
@@ -59,7 +55,6 @@ export function ProtocolMenu({ isCurrent }: { readonly isCurrent: boolean }) {
             <CommandItem command={commandOf('code')} />
             <div className={controls.separator} />
             <Protocols current={current} />
-            {!attached && <Sizes />}
           </Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>
@@ -127,36 +122,5 @@ function LockServices({ members, current }: MembersProps) {
         </Menu.Positioner>
       </Menu.Portal>
     </Menu.SubmenuRoot>
-  );
-}
-
-function Sizes() {
-  const lab = useLab();
-  const strings = useStrings(shellStrings);
-  const { plugin, scenario } = useLabState(({ plugin, branch }) => ({ plugin, scenario: branch.scenario }));
-  const resize = (servers: number): void => {
-    void lab.open(plugin, resized(plugin, scenario, servers), null).then(() => lab.play());
-  };
-  if (derivedNodes(plugin, scenario.config).includes('servers')) return null;
-  return (
-    <>
-      <div className={controls.separator} />
-      <Menu.Group className={styles.row}>
-        <Menu.GroupLabel className={styles.heading}>{strings.servers}</Menu.GroupLabel>
-        <Menu.RadioGroup className={styles.sizes} value={scenario.servers.length} onValueChange={resize}>
-          {SIZES.map((size) => (
-            <Menu.RadioItem
-              key={size}
-              value={size}
-              className={styles.size}
-              closeOnClick
-              aria-label={strings.serversOf(size)}
-            >
-              {size}
-            </Menu.RadioItem>
-          ))}
-        </Menu.RadioGroup>
-      </Menu.Group>
-    </>
   );
 }

@@ -11,6 +11,7 @@ import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { ScenarioPicker } from './ScenarioPicker.tsx';
+import { SizeMenu } from './SizeMenu.tsx';
 import styles from './screen.module.css';
 
 const Subject = lazyPart(async () => (await import('#ui/run/attach/AttachedBar.tsx')).Subject);
@@ -28,6 +29,7 @@ export function StageArea({ isTitled = true }: { readonly isTitled?: boolean }) 
         <div className={styles.stageTitle}>
           <LazyPart>{attached ? <Subject /> : <ScenarioPicker />}</LazyPart>
           <LoadTestButton className={controls.plain} labelClassName={isPhone ? controls.hidden : undefined} />
+          {hasHeader && !attached && <SizeMenu />}
           {isPhone && hasHeader && <LanguageSwitch />}
         </div>
       )}

@@ -23,7 +23,7 @@ const en = {
   /** Shown while a search is running. */
   searches: 'Find violations: a check is running',
   aboutSubject: (subject: string) => `About ${subject}`,
-  servers: 'Servers',
+  servers: 'Restart with this many servers',
   serversOf: (servers: number) => quantity(servers, 'server'),
   scenario: 'Scenario',
   lesson: 'Lesson',

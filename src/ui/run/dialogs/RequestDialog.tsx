@@ -1,12 +1,15 @@
 /** The dialog for sending a command from any client to any server. */
 import { useState } from 'react';
+import { routeRequest } from '#app/faults/server-actions.ts';
+import { typedCommand } from '#app/faults/typed-command.ts';
 import { clientsOf, isAttached } from '#app/run/branch.ts';
-import { momentOf } from '#app/state.ts';
+import { momentOf, type Dialog } from '#app/state.ts';
 import { toHalfWidth } from '#base/half-width.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { errorSentence, sentenceIn } from '#model/sentence.ts';
 import { attachedStrings } from '#ui/run/attach/strings/en.ts';
+import { faultStrings } from '#ui/run/faults/strings/en.ts';
 import { lookOfNode } from '#ui/run/looks.ts';
 import { useGroups, useServers } from '#ui/run/stage/use-servers.ts';
 import { useLab, useLabState, useView, useStrings } from '#ui/shared/use-lab.ts';
@@ -15,24 +18,29 @@ import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
 import styles from '#ui/shared/dialog/dialogs.module.css';
 import { dialogStrings } from './strings/en.ts';
 
-export function RequestDialog({ client: first, to: preset }: { readonly client: NodeId; readonly to: NodeId | null }) {
+export function RequestDialog({ client: first, to: preset, anyClient }: Extract<Dialog, { readonly type: 'request' }>) {
   const lab = useLab();
   const strings = useRequestStrings();
   const view = useView();
   const { nodes } = useLabState(momentOf).world;
-  const clients = useLabState(({ branch, cursor }) => clientsOf(branch, cursor));
-  const { commands, language, begun } = useLabState(({ branch, plugin, language, cursor }) => ({
-    commands: plugin.commands,
-    language,
-    begun: branch.histories[cursor]!.operations.length,
-  }));
+  const { senders } = useStrings(faultStrings);
+  const { branch, cursor, language } = useLabState(({ branch, cursor, language }) => ({ branch, cursor, language }));
+  const [{ commands }, clients] = [branch.plugin, clientsOf(branch, cursor)];
+  const begun = branch.histories[cursor]!.operations.length;
   const queued = clients.flatMap((id) => lookOfNode(view, nodes[id]!, id).queue ?? []);
-  const [client, setClient] = useState(first);
+  const [chosen, setClient] = useState(anyClient ? null : first);
   const [to, setTo] = useState(preset ?? '');
-  const [command, setCommand] = useState(() => commands.usual ?? suggestion(commands.examples, begun + queued.length));
-  const wrong = commandError(command.trim(), (text) => commands.parse(text), language);
+  const [typed, setTyped] = useState(() => commands.usual ?? suggestion(commands.examples, begun + queued.length));
+  const command = typedCommand(commands, typed);
+  // A workload belongs to its client, so it is never given to another one.
+  const isRouted = chosen === null && to !== '' && !command.startsWith('workload');
+  const routed = isRouted ? routeRequest(branch, cursor, { to, command }) : null;
+  const { client, kind } = routed?.sender ?? { client: chosen ?? first, kind: 'idle' as const };
+  const reading = command === typed.trim() ? undefined : strings.sentAs(command);
+  const wrong = commandError(command, (text) => commands.parse(text), language);
   const send = (): void => {
-    void lab.choose({ type: 'request', node: client, command: command.trim(), ...(to === '' ? {} : { to }) });
+    if (routed !== null) void lab.chooseAll(routed.choices);
+    else void lab.choose({ type: 'request', node: client, command, ...(to === '' ? {} : { to }) });
     lab.openDialog(null);
   };
   return (
@@ -41,13 +49,13 @@ export function RequestDialog({ client: first, to: preset }: { readonly client: 
       text={strings.text}
       submit={send}
       submitLabel={strings.send}
-      invalid={command.trim() === '' || wrong !== null}
+      invalid={command === '' || wrong !== null}
     >
-      <Field label={strings.command} hint={wrong ?? undefined} wrong={wrong !== null}>
+      <Field label={strings.command} hint={wrong ?? reading} wrong={wrong !== null}>
         <input
           className={controls.field}
-          value={command}
-          onChange={(event) => setCommand(event.target.value)}
+          value={typed}
+          onChange={(event) => setTyped(event.target.value)}
           onFocus={(event) => event.target.select()}
           autoFocus
           autoComplete="off"
@@ -55,22 +63,11 @@ export function RequestDialog({ client: first, to: preset }: { readonly client: 
           aria-invalid={wrong !== null}
         />
       </Field>
-      <div className={styles.chips} role="group" aria-label={strings.examples}>
-        {commands.examples.map((example) => (
-          <button
-            key={example}
-            type="button"
-            className={`${controls.button} ${styles.chip}`}
-            onClick={() => setCommand(example)}
-          >
-            {example}
-          </button>
-        ))}
-      </div>
+      <Examples onChoose={setTyped} />
       <div className={styles.row}>
-        <Field label={strings.client}>
+        <Field label={strings.client} hint={kind === 'idle' ? undefined : senders[kind](client)}>
           <select className={controls.field} value={client} onChange={(event) => setClient(event.target.value)}>
-            {clients.map((id) => (
+            {[...new Set([...clients, client])].map((id) => (
               <option key={id}>{id}</option>
             ))}
           </select>
@@ -83,6 +80,27 @@ export function RequestDialog({ client: first, to: preset }: { readonly client: 
         </Field>
       </div>
     </DialogFrame>
+  );
+}
+
+function Examples({ onChoose }: { readonly onChoose: (example: string) => void }) {
+  const strings = useStrings(dialogStrings).request;
+  const { commands, actions } = useLabState(({ plugin }) => plugin);
+  const meanings: { readonly [example: string]: string } = strings.meanings;
+  const isExplained = actions !== undefined;
+  return (
+    <div className={isExplained ? styles.examples : styles.chips} role="group" aria-label={strings.examples}>
+      {commands.examples.map((example) => (
+        <button
+          key={example}
+          type="button"
+          className={isExplained ? undefined : controls.button}
+          onClick={() => onChoose(example)}
+        >
+          <code className={styles.chip}>{example}</code> {isExplained && <span>{meanings[example]}</span>}
+        </button>
+      ))}
+    </div>
   );
 }
 

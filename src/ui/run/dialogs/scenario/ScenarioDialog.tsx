@@ -3,12 +3,14 @@
  * typed, in the same way as files and command-line arguments. Choosing another protocol loads the defaults of its first
  * scenario.
  */
+import { openPaused } from '#app/scenarios/open-scenario.ts';
 import { derivedNodes } from '#app/scenarios/resize.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { withLabel } from '#base/prose.ts';
 import { LIMITS } from '#model/world.ts';
 import { shortName } from '#model/own-name.ts';
 import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
+import { useSubjects } from '#ui/shared/loading/subjects.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
@@ -30,7 +32,7 @@ export function ScenarioDialog({ plan: given }: { readonly plan: string | undefi
   const start = (): void => {
     if (typed === null || loadError !== undefined) return;
     lab.openDialog(null);
-    void lab.open(typed.plugin, typed.scenario, null).then(() => lab.play());
+    void openPaused(lab, typed.plugin, typed.scenario);
   };
   return (
     <DialogFrame
@@ -81,6 +83,7 @@ function ProtocolField({
 }) {
   const strings = useStrings(dialogStrings).scenario;
   const language = useLabState((state) => state.language);
+  const subjects = useSubjects();
   return (
     <Field label={strings.protocol}>
       <select
@@ -90,7 +93,9 @@ function ProtocolField({
       >
         {known.map(({ name, plugin }) => (
           <option key={name} value={shortName(name)}>
-            {plugin?.strings[language].name ?? name}
+            {subjects.find((subject) => subject.name === name)?.strings[language].title ??
+              plugin?.strings[language].name ??
+              name}
           </option>
         ))}
       </select>

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { paxosCommands } from '#protocols/paxos/text/commands.ts';
+import { raftCommands } from '#protocols/raft/text/commands.ts';
+import { twoPhaseCommands } from '#protocols/two-phase/text/commands.ts';
+import { typedCommand } from './typed-command.ts';
+
+test.each([
+  ['x = 5', 'put x 5', raftCommands],
+  [' Write key=tea ', 'put key tea', raftCommands],
+  ['read x', 'get x', raftCommands],
+  ['put x =5', 'put x =5', raftCommands],
+  ['x = 1, y = 2', 'x = 1, y = 2', raftCommands],
+  ['x = 1, y = 2; get z', 'put x 1; put y 2; get z', twoPhaseCommands],
+  ['x = 5', 'x = 5', paxosCommands],
+])('"%s" is read as "%s"', (typed, command, commands) => {
+  expect(typedCommand(commands, typed)).toBe(command);
+});

@@ -1,0 +1,61 @@
+/** The size of a cluster as the user sees it. A scenario that lists its `members` also has spare servers, which do not count. */
+import { renameNodes } from '#model/choice-nodes.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { NodeId, Plain } from '#model/protocol.ts';
+import type { Planned, Scenario } from '#model/trace.ts';
+import { LIMITS } from '#model/world.ts';
+import { resized } from './resize.ts';
+
+export function foundersOf({ servers, config }: Scenario): readonly NodeId[] {
+  const listed = String(config['members'] ?? '').split(/[\s,]+/);
+  const founders = servers.filter((id) => listed.includes(id));
+  return founders.length > 0 ? founders : servers;
+}
+
+/** The scenario with `size` members. Its spare servers follow them, as far as the limit allows. */
+export function withClusterSize(plugin: ProtocolPlugin, scenario: Scenario, size: number): Scenario {
+  const { config, disks } = scenario;
+  if (!config['members'] && !config['positions']) return resized(plugin, scenario, size);
+  const founders = foundersOf(scenario);
+  const spares = scenario.servers.filter((id) => !founders.includes(id));
+  const servers = Array.from({ length: Math.min(size + spares.length, LIMITS.servers) }, (_, i) => `n${i + 1}`);
+  const members = servers.slice(0, size);
+  const names = new Map([
+    ...founders.map((id, i) => [id, members[i]] as const),
+    ...spares.map((id, i) => [id, servers[size + i]] as const),
+  ]);
+  const hasCommonDisk = new Set(founders.map((id) => JSON.stringify(disks[id]))).size === 1;
+  const given = members.flatMap((id, i): [NodeId, Plain][] => {
+    const disk = disks[founders[hasCommonDisk ? 0 : i] ?? ''];
+    return disk === undefined ? [] : [[id, disk]];
+  });
+  const changed: Scenario = {
+    ...scenario,
+    config: {
+      ...config,
+      members: members.join(' '),
+      ...(config['positions'] ? { positions: spreadEvenly(servers, size) } : {}),
+    },
+    plan: scenario.plan.flatMap((line) => renameLine(line, names)),
+    disks: Object.fromEntries(given),
+  };
+  return resized(plugin, changed, servers.length);
+}
+
+/** Positions on the ring. A spare server is halfway between two members. */
+function spreadEvenly(servers: readonly NodeId[], size: number): string {
+  const placeOf = (index: number): number => (index < size ? index : (index + 1.5) % size);
+  return servers.map((id, index) => `${id}:${Math.round((360 * placeOf(index)) / size)}`).join(' ');
+}
+
+/** Leaves out a line that names a server without a new name. */
+function renameLine([at, choice]: Planned, names: ReadonlyMap<NodeId, NodeId | undefined>): readonly Planned[] {
+  let isKept = true;
+  const rename = (id: NodeId): NodeId => {
+    isKept &&= !names.has(id) || names.get(id) !== undefined;
+    return names.get(id) ?? id;
+  };
+  const named = renameNodes(choice, rename);
+  const line = named.type === 'request' ? { ...named, command: named.command.replaceAll(/\w+/g, rename) } : named;
+  return isKept ? [[at, line]] : [];
+}

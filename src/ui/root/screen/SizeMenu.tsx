@@ -1,0 +1,75 @@
+/** The menu of cluster sizes on the stage. Choosing one restarts the run, paused. */
+import { Menu } from '@base-ui/react/menu';
+import { ChevronDown, Server } from 'lucide-react';
+import { viewOf } from '#app/plugins/plugin-view.ts';
+import { foundersOf, withClusterSize } from '#app/scenarios/cluster-size.ts';
+import { openPaused } from '#app/scenarios/open-scenario.ts';
+import { derivedNodes } from '#app/scenarios/resize.ts';
+import type { LabState } from '#app/state.ts';
+import { LIMITS } from '#model/world.ts';
+import { shellStrings } from '#ui/root/strings/en.ts';
+import { lookOfNode } from '#ui/run/looks.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './SizeMenu.module.css';
+
+const SIZES = Array.from({ length: LIMITS.servers }, (_, i) => i + 1);
+
+export function SizeMenu() {
+  const lab = useLab();
+  const strings = useStrings(shellStrings);
+  const { plugin, scenario } = useLabState(({ plugin, branch }) => ({ plugin, scenario: branch.scenario }));
+  const size = useLabState(sizeOnScreen);
+  if (derivedNodes(plugin, scenario.config).includes('servers')) return null;
+  const resize = (wanted: number): void => {
+    if (wanted !== size) void openPaused(lab, plugin, withClusterSize(plugin, scenario, wanted));
+  };
+  return (
+    <Menu.Root>
+      <Menu.Trigger className={`${controls.button} ${styles.trigger}`} aria-label={strings.serversOf(size)}>
+        <span className={styles.icon}>
+          <Server size={14} aria-hidden />
+          {size}
+        </span>
+        <span className={styles.words}>{strings.serversOf(size)}</span>
+        <ChevronDown className={styles.words} size={14} aria-hidden />
+      </Menu.Trigger>
+      <Menu.Portal>
+        <Menu.Positioner sideOffset={4} align="end" style={{ zIndex: 30 }}>
+          <Menu.Popup className={controls.popup}>
+            <Menu.Group>
+              <Menu.GroupLabel className={styles.heading}>{strings.servers}</Menu.GroupLabel>
+              <Menu.RadioGroup className={styles.sizes} value={size} onValueChange={resize}>
+                {SIZES.map((one) => (
+                  <Menu.RadioItem
+                    key={one}
+                    value={one}
+                    className={styles.size}
+                    closeOnClick
+                    aria-label={strings.serversOf(one)}
+                  >
+                    {one}
+                  </Menu.RadioItem>
+                ))}
+              </Menu.RadioGroup>
+            </Menu.Group>
+          </Menu.Popup>
+        </Menu.Positioner>
+      </Menu.Portal>
+    </Menu.Root>
+  );
+}
+
+/** Follows the servers that have joined or left, if the subject reports them. */
+function sizeOnScreen({ branch: { plugin, scenario, moments }, cursor, language }: LabState): number {
+  const { world } = moments[cursor]!;
+  const founders = foundersOf(scenario);
+  return scenario.servers.filter((id) => {
+    const record = world.nodes[id]!;
+    const { membership } = lookOfNode(viewOf(plugin, language), record, id);
+    if (membership === undefined || record.boots === 0) return founders.includes(id);
+    if (membership === 'spare' || record.status !== 'down') return membership !== 'spare';
+    // A server that is down does not know whether it has been removed.
+    return plugin.actions?.offers(id, { scenario, world, used: '' }).some(({ kind }) => kind === 'remove');
+  }).length;
+}
