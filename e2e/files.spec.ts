@@ -32,7 +32,7 @@ test('a saved file can be opened by drop and by button', async ({ lab, page }) =
   const [logs, { name, text }] = [await lab.log(), await saved(lab)];
   expect(name).toBe('raft-151-events.lab.json');
   expect(JSON.parse(text)).toMatchObject({
-    consensusLab: 5,
+    consensusLab: 6,
     protocol: 'raft',
     script: [expect.stringMatching(/^150 \d+ms crash n2$/)],
     length: 151,

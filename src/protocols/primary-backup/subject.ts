@@ -6,5 +6,5 @@ export const subject: SubjectDescription = {
   picture: 'replication-lag',
   groups: { basics: ['stale-replica'], advanced: ['first-or-any', 'log-or-snapshot'] },
   guarantees: ['synchronous-commit', 'log-or-snapshot', null],
-  limits: ['replication-lag', 'semi-sync-timeout', 'split-brain', 'stale-replica', 'empty-master'],
+  limits: ['replication-lag', 'semi-sync-timeout', 'split-brain', 'stale-replica', 'empty-master', null],
 };

@@ -19,5 +19,5 @@ export const subject: SubjectDescription = {
     ],
   },
   guarantees: ['leader-crash', 'reordered-append', 'cut-off-leader'],
-  limits: ['cut-off-leader', 'empty-disk', 'different-members'],
+  limits: ['cut-off-leader', 'empty-disk', 'different-members', null],
 };

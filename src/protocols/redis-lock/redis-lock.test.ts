@@ -57,7 +57,7 @@ test('a holder keeps its lock by extending it, unless extension is disabled', ()
 test('a replica that has the key keeps the lock through a failover', () => {
   const played = run('failover-keeps-lock');
   expect(believers(played)).toEqual(['c1']);
-  expect(notes(played, 'key-extended').map(({ node }) => node)).toEqual(['n2']);
+  expect(notes(played, 'key-extended').map(({ node }) => node)).toEqual(['n2', 'n2']);
   expect(played.observed.unpromised).toEqual([]);
 });
 

@@ -7,5 +7,5 @@ export const subject: SubjectDescription = {
     advanced: ['masters-in-turn', 'token-or-owner', 'slow-links'],
   },
   guarantees: ['two-masters-down', 'holder-crashes', 'slow-links', 'restart-without-fsync'],
-  limits: ['paused-holder', 'default-restart', 'clock-jump', 'slow-links', null, null],
+  limits: ['paused-holder', 'default-restart', 'clock-jump', 'slow-links', null, null, null],
 };

@@ -7,5 +7,5 @@ export const subject: SubjectDescription = {
     advanced: ['late-starter', 'no-expiry', 'lock-of-a-connection', 'renew-deadline'],
   },
   guarantees: ['holder-crashes', 'skewed-clock', null],
-  limits: ['paused-holder', 'work-outlasts-lease', null, null],
+  limits: ['paused-holder', 'work-outlasts-lease', null, null, null],
 };

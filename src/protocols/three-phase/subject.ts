@@ -17,5 +17,5 @@ export const subject: SubjectDescription = {
     ],
   },
   guarantees: ['coordinator-crash', 'total-failure', 'split-quorum'],
-  limits: ['split-brain', 'split-quorum'],
+  limits: ['split-brain', 'split-quorum', null],
 };

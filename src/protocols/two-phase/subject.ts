@@ -18,5 +18,5 @@ export const subject: SubjectDescription = {
     ],
   },
   guarantees: ['participant-recovery', 'not-voted-peer', 'no-vote', 'paxos-commit'],
-  limits: ['coordinator-crash', 'not-voted-peer', 'heuristic-wrong'],
+  limits: ['coordinator-crash', 'not-voted-peer', 'heuristic-wrong', null],
 };

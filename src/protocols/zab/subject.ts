@@ -9,5 +9,5 @@ export const subject: SubjectDescription = {
     advanced: ['sync', 'observers', 'fuzzy-snapshot', 'diff-trunc-snap'],
   },
   guarantees: ['leader-crash', 'connection-lost', 'diff-trunc-snap'],
-  limits: ['no-quorum', 'stale-read', 'zk-3911'],
+  limits: ['no-quorum', 'stale-read', 'zk-3911', null, null],
 };

@@ -55,7 +55,7 @@ const balancerEnglish = {
   promise:
     'A balancer spreads requests over several servers, avoids those that fail, and gives each request at most one response.',
   survives: [
-    'a server that is drained before it stops: no request fails',
+    'a server that is drained before it stops: no request fails, once its sticky sessions have ended or moved',
     'a slow server, if the algorithm looks at open requests or latency',
     'a short overload, if servers limit their queues or retries have a budget',
   ],

@@ -45,13 +45,14 @@ const fileStoreEnglish = {
     'Files are split into chunks, stored once, and spread over racks so that they can be read back byte for byte after failures.',
   survives: [
     'The loss of any three chunk servers with 6+3 erasure coding, or any two with three copies',
-    'The failure of a whole rack',
+    'The failure of a whole rack: stored files stay readable',
     'Silent corruption, which checksums and scrubbing find',
     'The failure of the metadata leader during an upload',
   ],
   fails: [
     'The loss of more parts of a chunk than it has parity, before they are repaired',
     'Two different chunks with the same hash, which can be constructed for MD5',
+    'Fewer running chunk servers than a chunk has parts, as after a rack failure with the default settings: uploads of new chunks are refused',
   ],
   rules: rulesEnglish,
   properties: propertiesEnglish,

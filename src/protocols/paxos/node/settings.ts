@@ -1,6 +1,6 @@
 /** The settings of Paxos: roles, quorums, how values are learned, and timeouts. */
 import type { Setting } from '#model/protocol.ts';
-import { TIMEOUT_SETTINGS } from '#protocols/shared/client/node/settings.ts';
+import { ROTATE_SERVERS, TIMEOUT_SETTINGS } from '#protocols/shared/client/node/settings.ts';
 import { settingsOf } from '#protocols/shared/kit/node/settings.ts';
 
 export const PAXOS_SETTINGS = [
@@ -21,6 +21,7 @@ export const PAXOS_SETTINGS = [
   { key: 'phaseTimeout', kind: 'number', value: 100, min: 1, max: 60_000, unit: 'ms' },
   { key: 'backoff', kind: 'number', value: 40, min: 1, max: 60_000, unit: 'ms' },
   ...TIMEOUT_SETTINGS,
+  ROTATE_SERVERS,
 ] as const satisfies readonly Setting[];
 
 export type PaxosSetting = (typeof PAXOS_SETTINGS)[number]['key'];

@@ -124,6 +124,7 @@ const english: PaxosStrings = {
   settings: {
     retryAfter: clientEnglish.settings.retryAfter,
     giveUpAfter: clientEnglish.settings.giveUpAfter,
+    rotateServers: clientEnglish.settings.rotateServers,
     ...titledTexts({
       proposers: `Proposers
       For example n1,n2. Empty: all servers.`,

@@ -88,6 +88,7 @@ const english: PrimaryBackupStrings = {
     'without fencing, an old primary keeps acknowledging writes',
     'reads from a replica can be stale',
     'replicas copy the primary even if it has lost its data',
+    'a synchronous PostgreSQL standby that hangs or is cut off blocks writes until wal_sender_timeout, unless ANY lets another standby acknowledge them',
   ],
   differences: differencesEnglish,
   rules: rulesEnglish,

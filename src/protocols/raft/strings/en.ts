@@ -40,6 +40,7 @@ const english: RaftStrings = {
     'no majority: nothing is committed until one is available again',
     'a server that restarts with an empty or older disk: committed entries can be lost, and the current leader does not resend entries that the server once acknowledged',
     'servers that start with different memberships, or send false messages',
+    'adding an unreachable voter: a one-member etcd cluster accepts it and then stops taking writes; the lab cannot show this outage, because its leader refuses a server that does not catch up',
   ],
   ...englishOptions,
   notes: englishNotes,

@@ -56,7 +56,7 @@ const english: RedlockStrings = {
   survives: [
     'the loss of a minority of the masters: 2 of 5',
     'a holder that crashes: its keys expire after the TTL',
-    'slow messages, and a pause before the client’s second clock check',
+    'slow messages whose replies arrive within the reply timeout, and a pause before the client’s second clock check',
     'a restart of a master, but only if it syncs every write or stays out of service for one TTL; neither is the default',
   ],
   fails: [
@@ -66,6 +66,7 @@ const english: RedlockStrings = {
     'a clock that runs too fast on a master, or is set back on a client that is acquiring the lock: two clients can hold the lock',
     'the loss of a majority of the masters: no client can acquire or extend a lock',
     'fairness: waiting clients poll, and any of them may win',
+    'trying the masters one by one with a short TTL: each silent master costs a reply timeout, so a holder may not extend its lock in time',
   ],
   rules: titledTexts({
     majority: `Set the key on a majority

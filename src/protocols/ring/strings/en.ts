@@ -35,7 +35,7 @@ const english: RingStrings = {
     'Every key is stored on N servers of a ring, with no leader. Any reachable servers can accept writes, and the copies converge later.',
   survives: [
     'crashed or partitioned servers: other servers accept their writes and deliver them later',
-    'partitions: with sloppy quorums, both sides accept writes, and no acknowledged write is lost',
+    'partitions: with sloppy quorums, each side with at least W servers accepts writes, and no acknowledged write is lost',
     'messages that are lost, duplicated, delayed or reordered',
     'servers that join and leave while clients read and write',
   ],

@@ -61,6 +61,7 @@ const english: RowStrings = {
     'work that outlasts a lease without renewals, unless the application stops by itself',
     'a database that is down: no client can acquire or renew a lock',
     'fairness: waiting clients poll, and any of them may win',
+    'a jump of the database’s clock, if leases expire by that clock: they end early or late',
   ],
   rules: titledTexts({
     'conditional-take': `Take the row in one statement

@@ -34,12 +34,13 @@ const english: ThreePhaseStrings = {
     'Either all sites commit a transaction or none does, and a crash does not block the others, provided that every silent site has really crashed.',
   survives: [
     'a crash of the coordinator at any point: the others elect a new one and decide',
-    'crashes of all sites but one; if all sites crash, they decide once the last one to fail has recovered',
+    'crashes of all sites but one; if all sites crash, they decide once the recovered sites can tell that the last one to fail is among them',
     'with quorums (variants quorum and e3pc): partitions, lost and late messages; at most one side decides, and the other waits',
   ],
   fails: [
     'without quorums: partitions, lost or late messages and long pauses can make sites decide differently',
     'with quorums: sites that cannot reach a quorum are blocked',
+    'a new coordinator only finishes transactions in progress: new ones need the original coordinator and all their participants',
   ],
   rules: englishRules,
   properties: englishProperties,

@@ -40,6 +40,7 @@ const english: TwoPhaseStrings = {
     'a coordinator that fails after the votes blocks the participants, with their keys locked, until it recovers',
     'a single unresponsive participant aborts every transaction that needs it',
     'an operator who decides for a blocked participant may guess wrong, and the data must then be repaired manually',
+    'Paxos Commit only finishes a failed coordinator’s transactions: new ones need another coordinator, and by default there is none',
   ],
   rules: englishRules,
   properties: englishProperties,

@@ -60,7 +60,7 @@ export const englishRules = titledTexts<ZabRule>({
 });
 
 export const englishSettings = {
-  ...clientEnglish.settings,
+  giveUpAfter: clientEnglish.settings.giveUpAfter,
   ...titledTexts({
     sessions: `Remember requests (not in ZooKeeper)
       On: servers remember each client’s last request, so clients can retry it and it is still executed only once. Off, as in ZooKeeper: a client that loses its connection cannot know whether its write was executed, and a repeated write is executed again (ClientCnxn.java, conLossPacket).`,

@@ -220,3 +220,18 @@ test('a workload runs until it is switched off, and its queue stays bounded', ()
 test('an invalid command is not sent', () => {
   expect(client().ask('dance')).toEqual([]);
 });
+
+test.each([
+  [true, ['n2', 'n3', 'n2', 'n3']],
+  [false, ['n2', 'n2', 'n2', 'n2']],
+])('with rotateServers %s, a client that is redirected to a silent leader turns to %j', (rotateServers, expected) => {
+  const { ask, fire, hear, state } = client({ rotateServers, sessions: false });
+  ask('get x');
+  const asked = expected.map(() => {
+    fire('retry');
+    const server = state().server!;
+    hear(server, { type: 'ClientReply', seq: 1, status: 'redirect', leader: 'n1' });
+    return server;
+  });
+  expect(asked).toEqual(expected);
+});

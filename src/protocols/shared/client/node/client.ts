@@ -49,6 +49,8 @@ export interface ClientState {
   readonly workload: Millis | null;
   /** The highest stamp received from any server. Absent if the protocol does not use stamps. */
   readonly seen?: number;
+  /** The servers that it has turned to after a timeout since its last success. Absent until the first timeout. */
+  readonly fallbacks?: readonly NodeId[];
 }
 
 export const CLIENT_TIMERS = ['retry', 'deadline', 'workload'] as const;
@@ -203,7 +205,7 @@ function giveUp(turn: AnyTurn, service: RoutedService): void {
   const harmless = current.attempts === 0 || service.effect(current.command, env) === 'none';
   const outcome = harmless ? 'fail' : 'unknown';
   turn.note('client-gives-up', { seq: current.seq, attempts: current.attempts, outcome });
-  tryAnotherServer(turn);
+  leaveSilentServer(turn);
   finishOperation(turn, outcome, null, service);
 }
 
@@ -222,6 +224,21 @@ export function tryAnotherServer({ state }: AnyTurn): void {
   if (state.server !== null) state.server = servers[(servers.indexOf(state.server) + 1) % servers.length] ?? null;
 }
 
+/**
+ * Turns to a different server after each timeout. The next one in order may be cut off together with a deposed leader,
+ * and would then redirect the client to that leader forever.
+ */
+function leaveSilentServer(turn: AnyTurn): void {
+  const { env, server: silent, fallbacks = [] } = turn.state;
+  if (silent === null || !booleanSetting(env, 'rotateServers')) return tryAnotherServer(turn);
+  const after = env.servers.indexOf(silent) + 1;
+  const others = [...env.servers.slice(after), ...env.servers.slice(0, after)].filter((id) => id !== silent);
+  const untried = others.find((id) => !fallbacks.includes(id));
+  const next = untried ?? others[0] ?? silent;
+  turn.state.server = next;
+  turn.state.fallbacks = untried === undefined ? [next] : withLast(fallbacks, next);
+}
+
 /** Routes requests to the cluster's leader by following redirects, within a session if sessions are on. */
 export const LEADER_ROUTING: Routing = { send, retry: onRetry, hear: onAnswer };
 
@@ -233,7 +250,7 @@ function onRetry(turn: LeaderTurn, service: Service): void {
     const asked = requestedServer(current, 1) ?? turn.state.server;
     turn.note('client-no-answer', { from: asked, seq: current?.seq ?? 0 });
     if (mayNotRepeat(turn, service)) return giveUp(turn, service);
-    if (asked === turn.state.server) tryAnotherServer(turn);
+    if (asked === turn.state.server) leaveSilentServer(turn);
   }
   turn.state.hops = 0;
   send(turn, service);
@@ -288,6 +305,7 @@ function onAnswer(turn: LeaderTurn, from: NodeId, message: { readonly type: stri
   switch (message.status) {
     case 'ok': {
       if (message.stamp !== undefined) turn.state.seen = Math.max(message.stamp, turn.state.seen ?? 0);
+      if (turn.state.fallbacks !== undefined) turn.state.fallbacks = [];
       if (current?.to !== from) turn.state.server = from;
       return finishOperation(turn, 'ok', message.result, service);
     }

@@ -191,6 +191,7 @@ function onFailure(turn: Turn, lock: string, round: Round, why: Failure, named: 
   if (seeks) turn.update({ master: named ?? nextServer(turn.env, master) });
   if (round.of === 'Set') return seeks ? tryLock(turn) : retryLater(turn, lock);
   if (why === 'refused') lose(turn, lock);
+  else if (seeks && turn.env.config['retryExtensions'] === true) extend(turn, lock);
   else extendLater(turn, lock);
 }
 

@@ -42,13 +42,14 @@ export const table = translate<typeof fileStoreStrings>('fileStore', {
   promise: '文件切分成数据块，去重后分散保存到各个机架，发生故障后仍能一字节不差地读出。',
   survives: [
     '损失任意 3 个数据节点（6+3 纠删码），或任意 2 个（三副本）',
-    '整个机架发生故障',
+    '整个机架发生故障：已存储的文件仍可读取',
     '静默损坏：校验和与巡检能发现它',
     '元数据 Leader 在上传过程中发生故障',
   ],
   fails: [
     '修复完成之前，一个数据块丢失的片段数超过了校验片段数',
     '两个不同的数据块哈希值相同：对 MD5 来说，这可以人为构造',
+    '运行中的数据节点少于一个数据块的片段数，例如默认设置下有一个机架发生故障：新数据块的上传会被拒绝',
   ],
   rules: rulesChinese,
   properties: propertiesChinese,

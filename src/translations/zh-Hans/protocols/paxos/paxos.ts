@@ -106,6 +106,7 @@ export const table = translate<typeof paxosStrings>('paxos', {
   settings: {
     retryAfter: clientChinese.settings.retryAfter,
     giveUpAfter: clientChinese.settings.giveUpAfter,
+    rotateServers: clientChinese.settings.rotateServers,
     ...titledTexts({
       proposers: `Proposer
       例如 n1,n2。留空表示所有节点。`,

@@ -48,6 +48,7 @@ export const table = translate<typeof primaryBackupStrings>('primaryBackup', {
     '如果不隔离旧主，旧主节点会继续确认写入',
     '读从节点可能读到旧值',
     '即使主节点丢了数据，从节点也会照样与它同步',
+    'PostgreSQL 的同步从节点卡住或被隔离时，写入会一直阻塞到 wal_sender_timeout 超时，除非用 ANY 允许其他从节点确认',
   ],
   differences: differencesChinese,
   rules: rulesChinese,

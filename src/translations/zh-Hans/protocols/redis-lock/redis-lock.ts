@@ -96,6 +96,8 @@ export const table = translate<typeof redisLockStrings>('redisLock', {
     ...titledTexts({
       waitReplicas: `WAIT 等待的从节点数
         要有多少个从节点确认收到键，客户端才认为设置或续期成功。默认为 0，即客户端不发送 WAIT。Redisson 会发送这条命令。`,
+      retryExtensions: `立即重试续期
+        开启：续期请求没有到达主节点时，持有者立即尝试下一个节点。关闭（与较早保存的运行一致）：它要等到下一次续期才重试，所以主节点短暂重启就可能让它失去锁。`,
       wallClock: `按墙上时钟过期
         开启（与 Redis 一致）：主节点的墙上时钟走到过期时间，键就过期。关闭：键按单调定时器过期，不受时钟跳变影响。Redis 不支持这种方式。`,
     }),

@@ -40,7 +40,7 @@ export const table = translate<typeof redlockStrings>('redlock', {
   survives: [
     '少数主节点失效：5 个中的 2 个',
     '持有者崩溃：它的键会在 TTL 到期后自动删除',
-    '消息延迟高，以及客户端在再次检查时钟之前暂停',
+    '消息延迟高但响应没有超时，以及客户端在再次检查时钟之前暂停',
     '主节点重启，但前提是它每次写入都刷盘，或者在一个 TTL 内不提供服务；两者都不是默认行为',
   ],
   fails: [
@@ -50,6 +50,7 @@ export const table = translate<typeof redlockStrings>('redlock', {
     '主节点的时钟走得太快，或者客户端在获取锁的过程中时钟回拨：可能有两个客户端同时持有锁',
     '多数主节点失效：所有客户端都无法获取锁或续期',
     '公平性：等待的客户端各自轮询，谁都可能抢到锁',
+    'TTL 较短时逐个尝试主节点：每个没有响应的主节点都要等到超时，持有者可能来不及续期',
   ],
   rules: titledTexts({
     majority: `在多数派上设置键

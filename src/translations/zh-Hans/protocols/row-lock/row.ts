@@ -45,6 +45,7 @@ export const table = translate<typeof rowStrings>('row', {
     '工作耗时超过租期又不续期，除非应用程序自己停下来',
     '数据库宕机：所有客户端都无法获取锁或续期',
     '公平性：等待的客户端各自轮询，谁都可能抢到锁',
+    '租约按数据库的时钟过期时，该时钟发生跳变：租约会提前或推迟结束',
   ],
   rules: titledTexts({
     'conditional-take': `用一条语句完成加锁

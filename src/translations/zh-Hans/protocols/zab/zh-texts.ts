@@ -58,7 +58,7 @@ export const chineseRules = titledTexts({
 });
 
 export const chineseSettings = {
-  ...clientChinese.settings,
+  giveUpAfter: clientChinese.settings.giveUpAfter,
   ...titledTexts({
     sessions: `记住请求（ZooKeeper 没有）
       开启：节点记住每个客户端的最后一个请求，客户端可以重试，请求仍然只执行一次。关闭（与 ZooKeeper 相同）：连接断开后，客户端无法知道写入是否已执行，重复的写入会再次执行（ClientCnxn.java，conLossPacket）。`,
