@@ -64,6 +64,15 @@ test('no forecast is false in 100 schedules in which a server joins or leaves', 
   expect(tested['writes']).toBeGreaterThan(50);
 });
 
+test('no forecast is false in 40 schedules without failover', { tags: 'slow' }, () => {
+  const scenarios = ringSchedules(240)
+    .slice(200)
+    .map((scenario) => ({ ...scenario, config: { ...scenario.config, failover: false } }));
+  const { tested, wrong } = checkOutlooks(ring, scenarios, outlook, comesTrue);
+  expect(wrong).toEqual([]);
+  expect(tested['writes']).toBeGreaterThan(20);
+});
+
 test('the simulation catches an outlook that overlooks cuts', () => {
   const naive = (world: World, run: Scenario) => outlook({ ...world, links: {} }, run);
   const scenario = { ...ringSchedules(1)[0]!, servers: ['n1', 'n2', 'n3'], config: {} };

@@ -3,6 +3,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, reaches, runningAmong } from '#model/reach.ts';
 import { ROUNDS } from '#protocols/ring/node/coordinator.ts';
 import { booleanSetting, forwardTimeout, numberSetting, quorumOf } from '#protocols/ring/node/settings.ts';
+import { memoryOf } from '#protocols/ring/verify/records.ts';
 import type { Situation } from './situation.ts';
 
 type Nodes = readonly NodeId[];
@@ -48,13 +49,16 @@ export function needsFallbacks(contact: NodeId, situation: Situation): boolean {
 export function canWrite(contact: NodeId, situation: Situation): boolean {
   const { world, env, replicas, clients, isPrompt } = situation;
   const unreached = replicas.includes(contact) ? 0 : replicas.length - contactsOf(world, contact, replicas).length;
-  if (!isPrompt || (unreached > 0 && !booleanSetting(env, 'failover'))) return false;
+  const coordinators = coordinatorsFor(contact, situation);
+  const suspectsWrongly = (node: NodeId): boolean =>
+    contactsOf(world, node, memoryOf(world.nodes[node])!.suspects).length > 0;
+  const needsFailover = unreached > 0 || [contact, ...coordinators].some(suspectsWrongly);
+  if (!isPrompt || (needsFailover && !booleanSetting(env, 'failover'))) return false;
   const longest =
     Math.min(unreached, MOST_FAILOVERS) * forwardTimeout(env) +
     (needsFallbacks(contact, situation) ? ROUNDS * numberSetting(env, 'replyTimeout') : 0) +
     MESSAGE_DELAYS * world.network.latency[1];
   if (longest >= Math.min(numberSetting(env, 'retryAfter'), numberSetting(env, 'giveUpAfter'))) return false;
-  const coordinators = coordinatorsFor(contact, situation);
   const senders = contactsOf(world, contact, clients);
   const succeeds = (node: NodeId): boolean =>
     Math.min(votersOf(node, situation).length, replicas.length) >= quorumOf(env, 'put') &&
