@@ -4,7 +4,7 @@
  * discards the ways that do not explain it, and the first return that none explains is the first wrong operation.
  */
 import { canonical } from '#base/fingerprint.ts';
-import type { Spec } from '#model/spec.ts';
+import { isStartKnown, type Spec } from '#model/spec.ts';
 import type { OpId, Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
@@ -81,7 +81,7 @@ const SHOWN = 12;
 
 /** Returns null if there is no spec, or if the starting disks do not determine the initial state. */
 export function initialMonitor(spec: Spec | null, { disks }: Pick<Scenario, 'disks'>): Monitored | null {
-  if (spec === null || (spec.given === undefined && Object.keys(disks).length > 0)) return null;
+  if (spec === null || !isStartKnown(spec, disks)) return null;
   return {
     ways: [{ state: spec.given?.(disks) ?? spec.initial, early: new Map(), order: null }],
     pending: [],

@@ -5,7 +5,7 @@ import type { Scenario } from './trace.ts';
 /** The sequential specification of the service. The nodes replicate it, and the history checker checks against it. */
 export interface Spec {
   readonly initial: Plain;
-  /** The initial state according to a scenario's starting disks. Absent if the disks do not determine it. */
+  /** The initial state according to a scenario's starting disks. Absent or null if the disks do not determine it. */
   given?(disks: Scenario['disks']): Plain;
   apply(state: Plain, command: Plain): readonly [next: Plain, result: Plain];
   /** The keys that a command uses. Commands with no key in common are independent. By default all commands interact. */
@@ -24,6 +24,11 @@ export interface Spec {
    * `new`.
    */
   readonly store?: 'key-value';
+}
+
+/** A history can be checked only if the state in which it began is known. */
+export function isStartKnown(spec: Spec, disks: Scenario['disks']): boolean {
+  return Object.keys(disks).length === 0 || (spec.given?.(disks) ?? null) !== null;
 }
 
 /** A call or return in Jepsen's format. `hasFailed` means that it got a response which Jepsen counts as a failure. */

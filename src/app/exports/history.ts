@@ -18,9 +18,14 @@ export function historyLacks({ plugin, scenario, language }: Run): readonly stri
   const { spec } = plugin;
   const guarantee = plugin.guarantee(scenario);
   const promisesLess = guarantee === 'convergent' || guarantee === 'sequential';
-  const isGiven = spec?.given === undefined && Object.keys(scenario.disks).length > 0;
+  const isGiven = initialWrites({ plugin, scenario }) === null && Object.keys(scenario.disks).length > 0;
   if (spec === null && plugin.protocol.attached === undefined) return [strings.noSpecification];
   return [...(promisesLess ? [strings.noPromise] : []), ...(isGiven ? [strings.disks] : [])];
+}
+
+/** The initial values are exported as a transaction, so a store without transactions cannot express them. */
+function initialWrites({ plugin: { spec }, scenario }: Pick<Run, 'plugin' | 'scenario'>): Plain {
+  return spec?.store === undefined ? (spec?.given?.(scenario.disks) ?? null) : null;
 }
 
 /** The operation names used by Jepsen's register tests. */
@@ -40,7 +45,7 @@ function history({ plugin, scenario, events }: Run): readonly HistoryEvent[] {
   const asked = seen.filter(({ type }) => type === 'invoke');
   if (asked.every(({ f }) => Object.hasOwn(REGISTER, f)) && !hasLostValue(seen))
     return seen.map((event) => ({ ...event, f: REGISTER[event.f] ?? event.f }));
-  return [...beginning(plugin.spec?.given?.(scenario.disks) ?? {}), ...seen].map((event, index) => ({
+  return [...beginning(initialWrites({ plugin, scenario }) ?? {}), ...seen].map((event, index) => ({
     ...event,
     index,
   }));

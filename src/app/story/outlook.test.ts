@@ -8,10 +8,19 @@ import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
+import threePhase from '#protocols/three-phase/index.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { tell, tellScenario } from '#testing/story.ts';
 
-const PLUGINS: { readonly [name: string]: ProtocolPlugin } = { raft, paxos, zab, 'multi-paxos': multiPaxos };
+const PLUGINS: { readonly [name: string]: ProtocolPlugin } = {
+  raft,
+  paxos,
+  zab,
+  'multi-paxos': multiPaxos,
+  'two-phase': twoPhase,
+  'three-phase': threePhase,
+};
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const CALM = presetNamed(raft, 'election-and-write')!.scenario;
 
@@ -91,6 +100,19 @@ describe('Paxos with initial disks', () => {
     );
   });
 
+  test('says so too after rival votes that none of the earlier ballots could have chosen', async () => {
+    const disks = {
+      n1: vote('1.1', 'A', '4.1'),
+      n2: vote('2.1', 'B'),
+      n3: vote('3.1', 'C'),
+      n4: vote('4.1', 'A'),
+      n5: { promised: '4.1' },
+    };
+    expect(
+      await outlookOf('paxos', '10ms request c1>n5 propose D / 300ms crash n1', { servers: FIVE, disks }),
+    ).toContain('no other value can ever be chosen');
+  });
+
   test.each([
     ['a higher vote contradicts it', { n1: vote('1.1', 'A'), n2: vote('1.1', 'A', '2.3'), n3: vote('2.3', 'B') }],
     ['its ballot has two values', { n1: vote('1.1', 'A'), n2: vote('1.1', 'A'), n3: vote('1.1', 'B') }],
@@ -136,4 +158,17 @@ test.each([
   );
   expect(await outlookOf(protocol, `${request} / 601ms crash n1`)).toContain('c1 is waiting for n1, which is down.');
   expect(await outlookOf(protocol, `${request} / 601ms crash n2`)).not.toContain('c1');
+});
+
+test.each(['two-phase', 'three-phase'])(
+  'the outlook of %s says that a client cannot reach the coordinator',
+  async (protocol) => {
+    const request = '100ms request c1>n1 put x 1';
+    expect(await outlookOf(protocol, `50ms crash n1 / ${request}`)).toBe('No new transaction can start without n1.');
+    expect(await outlookOf(protocol, `50ms cut c1-n1 / ${request}`)).toContain('c1 will send a request to n1, but');
+  },
+);
+
+test('Paxos without back-off promises no result', async () => {
+  expect(await outlookOf('paxos', '10ms crash n3', { off: ['back-off'] })).toMatch(/^n1 and n2 .* keep preempting/);
 });

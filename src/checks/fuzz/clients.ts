@@ -6,7 +6,7 @@ import { checkConsistency } from '#checks/linearizability/weaker.ts';
 import { PROMISES, type HistoryPromise, type Verdict } from '#checks/properties.ts';
 import { concerns } from '#checks/monitor.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Guarantee, Spec } from '#model/spec.ts';
+import { isStartKnown, type Guarantee, type Spec } from '#model/spec.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
@@ -45,7 +45,7 @@ export class Clients {
    */
   static of(plugin: ProtocolPlugin, scenario: Scenario): Clients | null {
     const { spec } = plugin;
-    if (spec === null || (spec.given === undefined && Object.keys(scenario.disks).length > 0)) return null;
+    if (spec === null || !isStartKnown(spec, scenario.disks)) return null;
     return new Clients(spec, plugin.guarantee(scenario), scenario.disks);
   }
 

@@ -32,6 +32,7 @@ import { findingsOf } from '#library/transactions.ts';
 import { shortName } from '#model/own-name.ts';
 import { pluginFor } from '#model/plugin.ts';
 import { sentenceIn } from '#model/sentence.ts';
+import { isStartKnown } from '#model/spec.ts';
 import { wholeNumber } from '#cli/arguments.ts';
 import { BadInput, defineCommand, EXIT, writeJson, type Context } from '#cli/command.ts';
 import { isLink, refuseOtherKinds, openRun, textOf } from '#cli/input.ts';
@@ -225,7 +226,7 @@ async function runCase(context: Context, file: string, question: Question): Prom
     );
   if (plugin.guarantee(scenario) === 'convergent')
     throw new BadInput(strings.promisesLess(shortName(scenario.protocol)));
-  if (spec.given === undefined && Object.keys(scenario.disks).length > 0) throw new BadInput(strings.unknownBeginning);
+  if (!isStartKnown(spec, scenario.disks)) throw new BadInput(strings.unknownBeginning);
   const events = operationsAsked(plugin, scenario, run.events);
   const asked = (end: HistoryEvent): HistoryEvent =>
     events.findLast(({ index, type, process }) => index < end.index && type === 'invoke' && process === end.process)!;

@@ -7,6 +7,7 @@ import { stringsAndViews } from '#protocols/shared/kit/strings/protocol-strings.
 import { spec } from './node/commands.ts';
 import { note, SERVER_NOTES } from './node/notes.ts';
 import { paxosCommands } from './text/commands.ts';
+import { paxosDiskModel } from './verify/disk-model.ts';
 import { paxosObserver } from './verify/observer.ts';
 import { PAXOS_PROPERTIES } from './verify/properties.ts';
 import { PAXOS_SCENARIOS } from './scenarios/scenarios.ts';
@@ -30,6 +31,7 @@ export default definePlugin({
   spec,
   commands: paxosCommands,
   actions: paxosActions,
+  diskModel: paxosDiskModel,
   // A starting disk may hold a vote that the history does not contain.
   guarantee: ({ disks }) => (Object.keys(disks).length === 0 ? 'linearizable' : null),
   randomTests: async () => (await import('./verify/random-tests.ts')).randomPaxos,

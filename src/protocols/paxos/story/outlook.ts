@@ -62,6 +62,7 @@ export function paxosOutlook(world: World, scenario: Scenario, language: Languag
     isTimely(world, scenario) &&
     numberSetting(env, 'phaseTimeout') > 2 * delay &&
     (!booleanSetting(env, 'distinguished') || hasStableLeader);
+  const mayDuel = able.length > 1 && value === null && !keepsRules(scenario);
   const isEveryProposer = (nodes: readonly NodeId[]): boolean => nodes.length > 1 && nodes.length === proposers.length;
   const can: Predictions[number] = {
     text: strings.canSucceed(isEveryProposer(able) ? null : able, value, isMajority),
@@ -74,6 +75,7 @@ export function paxosOutlook(world: World, scenario: Scenario, language: Languag
   return [
     ...chosen,
     ...(canSucceed ? [can] : []),
+    ...(mayDuel ? [fact(strings.mayDuel(able, isMajority))] : []),
     ...(unable.length > 0 ? [cannot] : []),
     ...unreachedServers(world, scenario, language),
   ];

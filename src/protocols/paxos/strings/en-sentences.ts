@@ -278,7 +278,9 @@ export const englishProperties = propertyTexts<PropertyParams>(
         ? `${node} returns “${value ?? ''}” for operation ${op}, but ${chosen === null ? 'nothing is chosen yet' : `“${chosen}” was chosen before`}.`
         : `${node} returns “nothing is chosen” for operation ${op}, but a value was chosen before the client sent it.`,
     DecidedInTime: ({ node, since, ballot, rounds }) =>
-      `${node} has been able to reach its quorums for ${since} ms, but nothing is chosen. After ${rounds} rounds it is at ${inBallot(ballot)}: the proposers keep preempting each other.`,
+      rounds === 0
+        ? `${node} has been able to reach its quorums for ${since} ms, but is still stuck in ${inBallot(ballot)}.`
+        : `${node} has been able to reach its quorums for ${since} ms, but nothing is chosen. After ${rounds} rounds it is at ${inBallot(ballot)}: the proposers keep preempting each other.`,
     Chosen: ({ ballot, value, voters }) => `“${value}” is chosen in ${inBallot(ballot)}: ${list(voters)} voted for it.`,
     Forced: ({ node, ballot, value, from, vBal }) =>
       `${node} proposes “${value}” in ${inBallot(ballot)}, because ${from} voted for it in ${inBallot(vBal)}.`,

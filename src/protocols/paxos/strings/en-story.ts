@@ -156,6 +156,8 @@ const en = {
     /** Null stands for all running proposers. */
     canSucceed: (nodes: Nodes | null, chosen: Value | null, isMajority: boolean) =>
       `${nodes === null ? 'Every running proposer' : nodeList(nodes)} can reach ${ofAcceptors(isMajority)}, so ${chosen === null ? 'a proposal can succeed' : `a new ballot would find ${chosen}`}.`,
+    mayDuel: (nodes: Nodes, isMajority: boolean) =>
+      `${nodeList(nodes)} can reach ${ofAcceptors(isMajority)}, but without back-off, rival proposers can keep preempting each other.`,
     cannotSucceed: (nodes: Nodes | null, isMajority: boolean) =>
       nodes === null
         ? `No proposer can reach ${ofAcceptors(isMajority)}, so no new ballot can succeed.`

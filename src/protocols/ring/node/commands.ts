@@ -57,9 +57,19 @@ export function workloadCommand(client: NodeId, n: number): DataCommand {
 
 type Store = { readonly [key: string]: string };
 
+/** The values on the initial disks, or null if the disks disagree, so that no value is the right one. */
+function initialStore(disks: { readonly [node: NodeId]: Plain }): Store | null {
+  const pairs = Object.values(disks).flatMap((disk) =>
+    Object.entries((disk as { readonly store?: { readonly [key: string]: string | number } } | null)?.store ?? {}),
+  );
+  const store = Object.fromEntries(pairs.map(([key, value]) => [key, String(value)]));
+  return pairs.every(([key, value]) => store[key] === String(value)) ? store : null;
+}
+
 /** The behaviour of a single copy of the store, against which the replicated store's responses are compared. */
 export const ringSpec: Spec = {
   initial: {},
+  given: initialStore,
   apply(state, command) {
     const store = state as Store;
     if (!isRingCommand(command) || isAdmin(command)) return [store, null];

@@ -1,6 +1,6 @@
 /** Tests the parsing and printing of the ring's commands. */
 import { expect, test } from 'vitest';
-import { ringSemantics, workloadCommand } from '#protocols/ring/node/commands.ts';
+import { ringSemantics, ringSpec, workloadCommand } from '#protocols/ring/node/commands.ts';
 import { ringCommands } from './commands.ts';
 
 test('every example parses and prints unchanged', () => {
@@ -31,4 +31,12 @@ test('a steady load writes every value once', () => {
   );
   expect(new Set(values).size).toBe(values.length);
   expect(values.length).toBeGreaterThan(60);
+});
+
+test('the initial disks determine the initial store, unless they disagree', () => {
+  expect(ringSpec.given!({ n1: { store: { x: 1, y: '2' } }, n2: { store: { x: '1' } }, n3: {} })).toEqual({
+    x: '1',
+    y: '2',
+  });
+  expect(ringSpec.given!({ n1: { store: { x: '1' } }, n2: { store: { x: '2' } } })).toBeNull();
 });

@@ -59,7 +59,9 @@ function valueOn(
   says: Says,
 ): WalkStop['value'] {
   const disk = disks.get(node);
-  const item = getOwn(node === home ? disk?.store : disk?.hints[home], key)?.item;
+  // A server responds to a read with any copy that it has, such as one that it has yet to hand over.
+  const places = [disk?.hints[home], disk?.store, ...Object.values(disk?.hints ?? {})];
+  const item = places.map((slots) => getOwn(slots, key)?.item).find((found) => found !== undefined);
   if (item === undefined) {
     const isComing =
       world.nodes[node]!.status !== 'down' &&

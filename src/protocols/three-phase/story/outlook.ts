@@ -9,7 +9,6 @@ import { fact, isClosed, isTimely, keepsRules } from '#protocols/shared/kit/stor
 import type { TransactionId } from '#protocols/shared/transactions/node/operations.ts';
 import { nameOf } from '#protocols/shared/transactions/story/lines.ts';
 import { newTransactionOutlook, type NewTransactionExpectation } from '#protocols/shared/transactions/story/outlook.ts';
-import { transactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';
 import { countsVotes, quorumsOf, timeoutOf, variantOf } from '#protocols/three-phase/node/settings.ts';
 import type { ActiveTransaction, Message, Nodes, SiteState } from '#protocols/three-phase/node/state.ts';
 import { decisionOf } from '#protocols/three-phase/node/turn.ts';
@@ -35,7 +34,7 @@ export function threePhaseOutlook(world: World, scenario: Scenario, language: La
   const [tid] = running.flatMap((node) => Object.keys(stateOf(world, node).live));
   if (tid === undefined) {
     const participants = servers.length > 1 ? servers.slice(1) : servers;
-    return newTransactionOutlook(world, servers[0]!, participants, isReliable, transactionStoryStrings[language]);
+    return newTransactionOutlook(world, scenario, servers[0]!, participants, isReliable, language);
   }
   const strings = threePhaseStoryStrings[language].outlook;
   const named = nameOf(tid, { world, scenario });

@@ -9,7 +9,6 @@ import { isTimely, keepsRules } from '#protocols/shared/kit/story/conditions.ts'
 import type { TransactionId } from '#protocols/shared/transactions/node/operations.ts';
 import { nameOf } from '#protocols/shared/transactions/story/lines.ts';
 import { newTransactionOutlook, type NewTransactionExpectation } from '#protocols/shared/transactions/story/outlook.ts';
-import { transactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';
 import { participationsOn } from '#protocols/two-phase/node/server.ts';
 import { booleanSetting, coordinatorsIn, numberSetting, participantsIn } from '#protocols/two-phase/node/settings.ts';
 import type { Nodes } from '#protocols/two-phase/node/state.ts';
@@ -59,8 +58,7 @@ export function twoPhaseOutlook(world: World, scenario: Scenario, language: Lang
   );
   const isWilling = running.every((node) => !stateOf(world, node).willVoteNo);
   const isReliable = isWilling && isPatient && isTimely(world, scenario);
-  const strings = transactionStoryStrings[language];
-  return newTransactionOutlook(world, coordinatorsIn(env)[0]!, participantsIn(env), isReliable, strings);
+  return newTransactionOutlook(world, scenario, coordinatorsIn(env)[0]!, participantsIn(env), isReliable, language);
 }
 
 /** The participants whose votes the coordinator still needs and cannot get. */

@@ -12,16 +12,27 @@ interface Outcome {
   readonly presumed: boolean;
 }
 
-export function outcomeOf({ nodes }: TwoPhaseWorld, known: KnownTransaction, timeline: Timeline): Outcome | null {
-  const { tid, outcome, decidedAt, decidedBy, presumed, coordinator, votes } = known;
+export function outcomeOf(world: TwoPhaseWorld, known: KnownTransaction, timeline: Timeline): Outcome | null {
+  const { outcome, decidedAt, decidedBy, presumed, coordinator, votes } = known;
   if (timeline.abandoned !== null && outcome !== 'commit')
     return { outcome: 'abort', at: timeline.abandoned, by: coordinator, presumed: true };
   if (outcome !== null) return { outcome, at: decidedAt!, by: decidedBy, presumed };
-  const { status, state } = nodes[coordinator]!;
-  if (status === 'up' && state?.kind === 'server' && state.coordinating[tid] !== undefined) return null;
-  // The coordinator is not there to count it, but a single no vote rules out a commit.
+  // A single no vote rules out a commit, even if the coordinator never gets it.
   const by = Object.keys(votes).find((node) => votes[node]?.vote === 'no');
-  if (by === undefined) return null;
+  if (by === undefined || isCountingNo(world, known)) return null;
   const at = timeline.lanes[by]?.marks.find(({ kind }) => kind === 'no')?.at ?? timeline.from;
   return { outcome: 'abort', at, by, presumed: false };
+}
+
+/** True if the coordinator has a no vote or is about to get one, so that the decision is left to it. */
+function isCountingNo({ nodes, packets, now }: TwoPhaseWorld, { tid, coordinator }: KnownTransaction): boolean {
+  const { status, state } = nodes[coordinator]!;
+  const coordination = status === 'up' && state?.kind === 'server' ? state.coordinating[tid] : undefined;
+  if (coordination === undefined) return false;
+  return (
+    coordination.votes.some(([, vote]) => vote === 'no') ||
+    packets.some(
+      ({ message, due }) => message.type === 'VOTE' && message.tid === tid && message.vote === 'no' && due >= now,
+    )
+  );
 }

@@ -7,7 +7,7 @@ import type { World } from '#model/world.ts';
 import { unreachedServers } from '#protocols/shared/client/story/outlook.ts';
 import { keepsRules } from '#protocols/shared/kit/story/conditions.ts';
 import { majorityOutlook, type MajorityExpectation } from '#protocols/shared/kit/story/majority-outlook.ts';
-import { numberSetting, ticksToMillis, votersOf } from '#protocols/zab/node/settings.ts';
+import { isQuorum, numberSetting, ticksToMillis, votersOf } from '#protocols/zab/node/settings.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 import { zabStoryStrings } from '#protocols/zab/strings/en-story.ts';
 import { zab } from '#protocols/zab/zab.ts';
@@ -25,6 +25,18 @@ function isPatient(env: Env, latency: number): boolean {
     ticksToMillis(env, 'syncLimit') > tick + 2 * latency &&
     ticksToMillis(env, 'initLimit') > finalizeWait + tick + RECOVERY_DELAYS * latency
   );
+}
+
+/** True if one of these servers is an established leader, and still has connections to a quorum among them. */
+function isBroadcasting({ packets }: World, group: readonly ServerState[]): boolean {
+  return group.some(({ env, phase, leading }) => {
+    if (leading === null || phase !== 'BROADCAST') return false;
+    const isConnected = (node: NodeId): boolean =>
+      leading.learners[node]?.forwarding === true &&
+      !packets.some(({ reset, from, to }) => reset && [from, to].includes(node) && [from, to].includes(env.self));
+    const followers = group.filter(({ following }) => following?.leader === env.self).map((state) => state.env.self);
+    return isQuorum(env, [env.self, ...followers.filter(isConnected)]);
+  });
 }
 
 export function zabOutlook(
@@ -45,10 +57,13 @@ export function zabOutlook(
     epochText: strings.epoch,
     isPatient: states.every(({ env }) => isPatient(env, world.network.latency[1])),
   };
-  // An old leader never hears of the new epoch. It steps down because its followers have left.
-  const predictions = majorityOutlook(world, scenario, electorate, language).map(({ text, expects }) => ({
-    text: expects?.kind === 'steps-down' ? strings.willStepDown(expects.node, expects.epoch) : text,
-    expects,
-  }));
+  const predictions = majorityOutlook(world, scenario, electorate, language).map(
+    ({ text, expects }): Prediction<MajorityExpectation> => {
+      // An old leader never hears of the new epoch. It steps down because its followers have left.
+      if (expects?.kind === 'steps-down') return { text: strings.willStepDown(expects.node, expects.epoch), expects };
+      if (expects?.kind !== 'commits' || isBroadcasting(world, expects.nodes.map(stateOf))) return { text, expects };
+      return { text: strings.mustSynchronise(expects.nodes), expects: { ...expects, isDelayed: true } };
+    },
+  );
   return [...predictions, ...unreachedServers(world, scenario, language)];
 }

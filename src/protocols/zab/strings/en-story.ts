@@ -97,6 +97,8 @@ const en = {
   },
   epoch: (epoch: number) => `epoch ${epoch}`,
   leader: 'the leader',
+  mustSynchronise: (nodes: readonly NodeId[]) =>
+    `${nodeList(nodes)} are a majority, but writes can commit only after a quorum has synchronised with a leader.`,
   willStepDown: (node: NodeId, epoch: number) =>
     `${node} still acts as the leader of epoch ${epoch}, but has lost its quorum and will step down.`,
 

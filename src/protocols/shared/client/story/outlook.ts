@@ -56,7 +56,8 @@ function nextServers(world: World, { plan }: Scenario, state: ClientState): read
   const planned = (end < 0 ? rest : rest.slice(0, end)).flatMap((choice) =>
     choice.type === 'request' && choice.node === state.env.self ? [choice.to ?? null] : [],
   );
-  const servers = [...state.queue.map(({ to }) => to), ...planned];
+  const retry = state.current !== null && state.current.attempts > 0 && state.waits === 'pause' ? [state.server] : [];
+  const servers = [...retry, ...state.queue.map(({ to }) => to), ...planned];
   // An idle client begins with the server that it used last, unless it keeps a map of the ring.
   const usesLast = state.current === null && !('ring' in state) && !isRegistering(world, state);
   return servers[0] === null && usesLast ? servers.with(0, state.server) : servers;

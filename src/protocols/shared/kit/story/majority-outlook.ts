@@ -16,7 +16,12 @@ type Nodes = readonly NodeId[];
 
 export type MajorityExpectation =
   /** A new write that is sent to these servers commits, or does not. Or one of them becomes the leader. */
-  | { readonly kind: 'commits' | 'no-commit' | 'elects'; readonly nodes: Nodes }
+  | {
+      readonly kind: 'commits' | 'no-commit' | 'elects';
+      readonly nodes: Nodes;
+      /** Writes fail until the servers have recovered. */
+      readonly isDelayed?: true;
+    }
   | { readonly kind: 'steps-down'; readonly node: NodeId; readonly epoch: number };
 
 /** The functions are called only for running voters. */

@@ -1,9 +1,12 @@
 /** Whether a new transaction can commit. The answer is the same for two-phase and three-phase commit. */
+import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
 import type { Prediction } from '#model/story.ts';
+import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
-import type { TransactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';
+import { unreachedServers } from '#protocols/shared/client/story/outlook.ts';
+import { transactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';
 
 export type NewTransactionExpectation =
   /** No new transaction that involves one of these servers commits. */
@@ -14,15 +17,21 @@ export type NewTransactionExpectation =
 /** `isReliable` is false if messages may be lost or too slow for the timeouts, or if old locks may stay. */
 export function newTransactionOutlook(
   world: World,
+  scenario: Scenario,
   coordinator: NodeId,
   participants: readonly NodeId[],
   isReliable: boolean,
-  strings: TransactionStoryStrings,
+  language: Language,
 ): readonly Prediction<NewTransactionExpectation>[] {
+  const strings = transactionStoryStrings[language];
   if (world.nodes[coordinator]!.status !== 'up')
     return [{ text: strings.noCoordinator(coordinator), expects: { kind: 'no-transaction', nodes: participants } }];
   const contacts = contactsOf(world, coordinator, participants);
   const away = participants.filter((node) => !contacts.includes(node));
   if (away.length > 0) return [{ text: strings.needsAll(away), expects: { kind: 'no-transaction', nodes: away } }];
-  return isReliable ? [{ text: strings.canCommit(coordinator), expects: { kind: 'transaction' } }] : [];
+  if (!isReliable) return [];
+  return [
+    { text: strings.canCommit(coordinator), expects: { kind: 'transaction' } },
+    ...unreachedServers(world, scenario, language),
+  ];
 }

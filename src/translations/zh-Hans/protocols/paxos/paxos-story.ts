@@ -134,6 +134,8 @@ export const table = translate<typeof paxosStoryStrings>('paxosStory', {
     staysChosen: (value, isMajority) => zh`${quorum(isMajority)}已经接受 ${value}，今后不可能再选定其他值。`,
     canSucceed: (nodes, chosen, isMajority) =>
       zh`${nodes === null ? '运行中的 Proposer 都' : nodeList(nodes)}能连上${ofAcceptors(isMajority)}，所以${chosen === null ? '提案可以成功' : zh`发起新提案时会得知 ${chosen} 这个值`}。`,
+    mayDuel: (nodes, isMajority) =>
+      zh`${nodeList(nodes)} 能联系到 Acceptor 的 ${isMajority ? '多数派' : 'Quorum'}，但没有退避，竞争的 Proposer 可能一直互相抢占。`,
     cannotSucceed: (nodes, isMajority) =>
       nodes === null
         ? zh`没有 Proposer 能连上${ofAcceptors(isMajority)}，新的提案都无法成功。`

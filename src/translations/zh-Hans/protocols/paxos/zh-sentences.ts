@@ -272,7 +272,9 @@ export const chineseProperties = propertyTexts<PropertyParams>(
         ? zh`${node} 对操作 ${op} 返回“${value ?? ''}”，但${chosen === null ? '还没有值被选定' : zh`此前选定的是“${chosen}”`}。`
         : zh`${node} 对操作 ${op} 返回“尚未选定任何值”，但客户端发出请求之前，就已经有值被选定。`,
     DecidedInTime: ({ node, since, ballot, rounds }) =>
-      zh`${node} 与所需的 Quorum 已经连通了 ${since} ms，却仍未选定任何值。经过 ${rounds} 轮，它已用到${inBallot(ballot)}：Proposer 一直在互相抢占。`,
+      rounds === 0
+        ? zh`${node} 与所需的 Quorum 已经连通了 ${since} ms，却仍停在${inBallot(ballot)}。`
+        : zh`${node} 与所需的 Quorum 已经连通了 ${since} ms，却仍未选定任何值。经过 ${rounds} 轮，它已用到${inBallot(ballot)}：Proposer 一直在互相抢占。`,
     Chosen: ({ ballot, value, voters }) => zh`“${value}”在${inBallot(ballot)} 下被选定：${list(voters)} 投票给它。`,
     Forced: ({ node, ballot, value, from, vBal }) =>
       zh`${node} 用${inBallot(ballot)} 提议“${value}”，因为 ${from} 曾在${inBallot(vBal)} 下投票给这个值。`,

@@ -82,6 +82,7 @@ export const table = translate<typeof zabStoryStrings>('zabStory', {
   },
   epoch: (epoch) => `epoch ${epoch}`,
   leader: 'Leader',
+  mustSynchronise: (nodes) => zh`${nodeList(nodes)} 构成多数派，但要等 Quorum 与 Leader 同步之后，写入才能提交。`,
   willStepDown: (node, epoch) => zh`${node} 仍在充当 epoch ${epoch} 的 Leader，但已失去 Quorum，将会退位。`,
 
   switchesVote: (nodes, candidate, merit) => zh`${nodeList(nodes)} 改投 ${candidate}，${MERITS[merit]}。`,
