@@ -1,0 +1,77 @@
+/**
+ * Plants a fault for each check in each subject.
+ *
+ * @module-tag slow
+ */
+import { describe, expect, test } from 'vitest';
+import { predictionsIn } from '#app/story/outlook.ts';
+import type { RunOutcome } from '#app/verdicts/outcome.ts';
+import { parse } from '#model/text.ts';
+import { singleClicks } from './cases.ts';
+import type { CheckName } from './checks.ts';
+import { inspect, playStory } from './inspect.ts';
+import { screenAt, type Screen } from './screen.ts';
+import type { Leg } from './visit.ts';
+
+type Plant = (screen: Screen, leg: Leg, stop: number) => Partial<Screen>;
+
+const planting =
+  (plant: Plant): typeof screenAt =>
+  (leg, stop) => {
+    const screen = screenAt(leg, stop);
+    return { ...screen, ...plant(screen, leg, stop) };
+  };
+
+function withState(verdict: RunOutcome, state: RunOutcome['state']): RunOutcome {
+  return { ...verdict, state, results: verdict.results.map((result) => ({ ...result, state })) };
+}
+
+const PLANTS: { readonly [check in CheckName]: Plant } = {
+  // It takes every link for cut.
+  outlook(_, { story, branch }, stop) {
+    const { world } = branch.moments[stop]!;
+    const network = { ...world.network, loss: 1 };
+    return { outlook: predictionsIn(story.voice, { ...world, network }, branch.checkStates[stop]!) };
+  },
+  // It overlooks the clients, and all faults.
+  clients: (_, leg) => ({ outlook: screenAt(leg, leg.branch.script[0]![0]).outlook }),
+  verdict: ({ verdict }) => ({ verdict: withState(verdict, 'failed-not-guaranteed') }),
+  // These two are not redrawn after the click.
+  picture: (_, leg) => ({ picture: screenAt(leg, leg.stops[0]!).picture }),
+  badges: (_, leg) => ({ badges: screenAt(leg, leg.stops[0]!).badges }),
+};
+
+describe.each([
+  ['raft', 'election-and-write'],
+  ['paxos', 'choosing-a-value'],
+  ['zab', 'epoch-and-write'],
+  ['two-phase', 'all-or-nothing'],
+  ['ring', 'clockwise-write'],
+])('in %s', (protocol, id) => {
+  test.each(Object.entries(PLANTS))('the check of the %s catches a planted fault', async (name, plant) => {
+    const clicks = singleClicks(await playStory(protocol, id));
+    expect(clicks.some((click) => inspect(click, planting(plant)).some(({ check }) => check === name))).toBe(true);
+  });
+});
+
+test('the check of the outlook catches a promise that overlooks a replaced disk', async () => {
+  const leg = await playStory('paxos', 'proposer-crashes');
+  const choices = ['crash n3', 'restart n3 empty', 'crash n4', 'restart n4 empty', 'crash n5'].map((line) =>
+    parse(line),
+  );
+  const click = { leg, stop: leg.stops[4]!, choices };
+  const naive = planting((_, { story, branch }, stop) => ({
+    outlook: predictionsIn(story.voice, branch.moments[stop]!.world, branch.checkStates[0]!),
+  }));
+  expect(inspect(click)).toEqual([]);
+  expect(inspect(click, naive)).toMatchObject([{ check: 'outlook', text: expect.stringContaining('no other value') }]);
+});
+
+test.each([
+  ['two-phase', 'blocked-participants', 'non-blocking'],
+  ['ring', 'add-a-server', 'linearizability'],
+])('the check of the verdict catches a failure that %s conceals', async (protocol, id, property) => {
+  const conceal = planting(({ verdict }) => ({ verdict: withState(verdict, 'holds') }));
+  const clicks = singleClicks(await playStory(protocol, id));
+  expect(clicks.some((click) => inspect(click, conceal).some(({ text }) => text.startsWith(property)))).toBe(true);
+});

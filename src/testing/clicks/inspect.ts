@@ -1,0 +1,62 @@
+/** Makes a click, runs to the end, heals, runs to the end again, and checks every screen on the way. */
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { print } from '#model/text.ts';
+import paxos from '#protocols/paxos/index.ts';
+import raft from '#protocols/raft/index.ts';
+import ring from '#protocols/ring/index.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
+import zab from '#protocols/zab/index.ts';
+import type { Click } from './cases.ts';
+import { CHECKS, type CheckName } from './checks.ts';
+import { evidenceOf } from './evidence.ts';
+import type { Oracle } from './oracles/oracle.ts';
+import { paxosOracle } from './oracles/paxos.ts';
+import { raftOracle } from './oracles/raft.ts';
+import { ringOracle } from './oracles/ring.ts';
+import { twoPhaseOracle } from './oracles/two-phase.ts';
+import { zabOracle } from './oracles/zab.ts';
+import { screenAt } from './screen.ts';
+import { act, heal, openStory, type Leg } from './visit.ts';
+
+const SUBJECTS: { readonly [protocol: string]: readonly [ProtocolPlugin, Oracle] } = {
+  raft: [raft, raftOracle],
+  paxos: [paxos, paxosOracle],
+  zab: [zab, zabOracle],
+  'two-phase': [twoPhase, twoPhaseOracle],
+  ring: [ring, ringOracle],
+};
+
+export const STORIES = Object.entries(SUBJECTS).flatMap(([protocol, [{ scenarios }]]) =>
+  scenarios.filter(({ isStory }) => isStory).map(({ id }) => [protocol, id] as const),
+);
+
+export function playStory(protocol: string, id: string): Promise<Leg> {
+  const [plugin, { quietMs }] = SUBJECTS[protocol]!;
+  return openStory(plugin, id, quietMs);
+}
+
+export interface Mistake {
+  readonly check: CheckName;
+  readonly text: string;
+  /** The user's choices as lines of a plan, and the screen. */
+  readonly where: string;
+}
+
+/** Returns the first mistake that each check finds. `show` lets a test plant one. */
+export function inspect({ leg: before, stop, choices }: Click, show = screenAt): readonly Mistake[] {
+  const [, oracle] = SUBJECTS[before.branch.scenario.protocol]!;
+  const broken = act(before, stop, choices);
+  const mistakes = new Map<CheckName, Mistake>();
+  for (const evidence of [broken, heal(broken) ?? []].flat().flatMap(evidenceOf)) {
+    const { leg, world } = evidence;
+    const screen = show(leg, world.seq);
+    for (const check of Object.keys(CHECKS) as CheckName[])
+      for (const [what, shown, expected] of CHECKS[check](screen, evidence, oracle)) {
+        if (shown === expected || JSON.stringify(shown) === JSON.stringify(expected) || mistakes.has(check)) continue;
+        const plan = leg.branch.script.map(([, at, choice]) => `${at}ms ${print(choice)}`).join(' / ');
+        const text = `${what}: ${JSON.stringify(shown)} on screen, but ${JSON.stringify(expected)} in the run`;
+        mistakes.set(check, { check, text, where: `${plan}; at ${world.now} ms, event ${world.seq}` });
+      }
+  }
+  return [...mistakes.values()];
+}

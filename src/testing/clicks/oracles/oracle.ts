@@ -1,0 +1,19 @@
+/** What the test knows about one subject. An oracle reads the nodes' state, and uses none of the protocol’s logic. */
+import type { Panel } from '#model/panels.ts';
+import type { Evidence, Truth } from '#testing/clicks/evidence.ts';
+import type { Badge } from '#testing/clicks/screen.ts';
+import type { Story } from '#testing/clicks/visit.ts';
+
+/** Something on the screen, and what it should be. The two are compared as JSON. */
+export type Comparison = readonly [what: string, shown: unknown, expected: unknown];
+
+export interface Oracle<X = unknown> {
+  readonly quietMs: Story['quietMs'];
+  /** The kinds of prediction that suggest that a request will succeed. */
+  readonly hopes: readonly string[];
+  comesTrue(expectation: X, evidence: Evidence): Truth;
+  /** Whether each of these properties has failed by now. No other may fail, unless a disk was replaced. */
+  failures(evidence: Evidence): { readonly [property: string]: boolean };
+  picture(panel: Panel, evidence: Evidence): Iterable<Comparison>;
+  badge(badge: Badge, evidence: Evidence): Iterable<Comparison>;
+}

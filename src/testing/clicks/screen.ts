@@ -1,0 +1,38 @@
+/** What the page shows at one stop, from the functions that its components call. Checks compare it with the `Evidence`. */
+import { viewOf } from '#app/plugins/plugin-view.ts';
+import { predictionsIn } from '#app/story/outlook.ts';
+import { outcomeAt } from '#app/verdicts/outcome-at.ts';
+import type { RunOutcome } from '#app/verdicts/outcome.ts';
+import { mainPanelOf } from '#model/main-panel.ts';
+import type { Panel } from '#model/panels.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { NodeSummary } from '#model/stage-view.ts';
+import type { Prediction } from '#model/story.ts';
+import type { NodeView } from '#model/view.ts';
+import type { Leg } from './visit.ts';
+
+export interface Badge extends NodeSummary, Pick<NodeView, 'tone' | 'epoch'> {
+  readonly node: NodeId;
+}
+
+export interface Screen {
+  readonly outlook: readonly Prediction[];
+  readonly verdict: RunOutcome;
+  readonly picture: Panel;
+  readonly badges: readonly Badge[];
+}
+
+export function screenAt({ story, branch }: Leg, stop: number): Screen {
+  const view = viewOf(branch.plugin, 'en');
+  const [moment, checkState] = [branch.moments[stop]!, branch.checkStates[stop]!];
+  return {
+    outlook: predictionsIn(story.voice, moment.world, checkState),
+    verdict: outcomeAt(branch, stop, 'en'),
+    picture: mainPanelOf(view, view.panels(moment, checkState.observed, branch.moments))!,
+    badges: branch.scenario.servers.map((node) => {
+      const record = moment.world.nodes[node]!;
+      const { tone, epoch } = view.node(record, node);
+      return { node, tone, epoch, ...story.stageView.server(record, node, checkState.observed) };
+    }),
+  };
+}

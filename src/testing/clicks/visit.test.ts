@@ -1,0 +1,36 @@
+/** @module-tag slow */
+import { expect, test } from 'vitest';
+import { repairsOf } from '#app/faults/faults.ts';
+import type { Lab } from '#app/lab.ts';
+import { nextRound, showRound } from '#app/rounds/step-round.ts';
+import { momentOf } from '#app/state.ts';
+import { Draws } from '#testing/fault-schedules.ts';
+import { idleLab } from '#testing/idle-lab.ts';
+import { singleClicks } from './cases.ts';
+import { playStory, STORIES } from './inspect.ts';
+import { act, heal, type Leg } from './visit.ts';
+
+async function expectSameRounds(lab: Lab, { stops, branch }: Leg): Promise<void> {
+  const cursors: number[] = [];
+  while (cursors.at(-1) !== lab.store.getState().cursor) {
+    cursors.push(lab.store.getState().cursor);
+    await nextRound(lab, { isAnimated: false });
+  }
+  expect(cursors).toEqual(stops);
+  expect(momentOf(lab.store.getState()).world).toEqual(branch.moments[stops.at(-1)!]!.world);
+}
+
+test.each(STORIES)('a visit to the %s story %s passes through the same worlds as the page', async (protocol, id) => {
+  const story = await playStory(protocol, id);
+  const later = singleClicks(story).filter(({ stop }) => stop !== story.stops[0]);
+  const { stop, choices } = new Draws(id.length).pick(later);
+  const lab = await idleLab(story.branch.plugin, story.branch.scenario);
+  await showRound(lab, stop);
+  await lab.chooseAll(choices);
+  const broken = act(story, stop, choices);
+  await expectSameRounds(lab, broken);
+  const healed = heal(broken);
+  if (healed === null) return;
+  await lab.chooseAll(repairsOf(momentOf(lab.store.getState()).world));
+  await expectSameRounds(lab, healed);
+});
