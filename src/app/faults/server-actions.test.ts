@@ -4,6 +4,7 @@ import { forProtocol } from '#app/compare/other-protocol.ts';
 import { runOf } from '#app/exports/events.ts';
 import { formats } from '#app/exports/formats.ts';
 import { clientsOf, cutAfter, extend, firstBranch, upcoming, type Branch } from '#app/run/branch.ts';
+import { rescheduled } from '#app/run/reschedule.ts';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { readFile, writeFile } from '#app/share/file.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
@@ -12,17 +13,19 @@ import { signature } from '#app/share/signature.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { tellRun } from '#app/story/tell-run.ts';
 import { items } from '#base/sequence.ts';
+import { actionKind, actionsBetween } from '#checks/goals/checked-run.ts';
 import { historyOf } from '#checks/histories/run.ts';
 import { apply } from '#kernel/kernel.ts';
 import { isolate } from '#kernel/partitions.ts';
 import { refusal } from '#kernel/permits.ts';
 import { leaderOf } from '#kernel/plan.ts';
+import { replay } from '#kernel/replay.ts';
 import type { ActionKind } from '#model/actions.ts';
 import type { Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { runningAmong } from '#model/reach.ts';
-import { parse, print } from '#model/text.ts';
+import { parse, print, printPlan } from '#model/text.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
@@ -194,6 +197,36 @@ describe('added clients', () => {
     const branch = withStaleWrites();
     const { trace, leftOut } = await carryOver(branch, forProtocol(branch, zab));
     expect([leftOut, trace.script.length]).toEqual([[], 7]);
+  });
+
+  test.each([700, 950])('stay valid when a request is moved to %i ms', (to) => {
+    const branch = withStaleWrites();
+    const { scenario, script } = rescheduled(branch, branch.script.at(-1)![0] + 1, to)!;
+    expect(assemble(raft, { servers: 3, plan: [printPlan(scenario.plan)] }).loadErrors).toEqual([]);
+    const moments = replay(raft.protocol, { version: 1, scenario, script, length: 100 });
+    expect(moments.flatMap(({ refused }) => refused ?? [])).toEqual([]);
+  });
+
+  test('are no extra action in an exercise', () => {
+    const branch = withStaleWrites();
+    expect(actionsBetween(branch, 0, worldOf(branch).seq).map(actionKind)).toEqual([
+      'partition',
+      'request',
+      'request',
+      'request',
+    ]);
+  });
+
+  test('can follow a disk fault', () => {
+    const branch = start(raft, 900);
+    choose(
+      branch,
+      parse('crash n1'),
+      parse('restart n1 empty'),
+      parse('client c2 at n3'),
+      parse('request c2>n3 get x'),
+    );
+    expect(outcomesOf(wait(branch, 300))).toEqual(['ok', 'ok']);
   });
 
   test('have their stale reads caught', () => {

@@ -65,10 +65,12 @@ export function RequestDialog({ client: first, to: preset, anyClient }: Extract<
       </Field>
       <Examples onChoose={setTyped} />
       <div className={styles.row}>
-        <Field label={strings.client} hint={kind === 'idle' ? undefined : senders[kind](client)}>
+        <Field label={strings.client}>
           <select className={controls.field} value={client} onChange={(event) => setClient(event.target.value)}>
             {[...new Set([...clients, client])].map((id) => (
-              <option key={id}>{id}</option>
+              <option key={id} value={id}>
+                {id === client && kind !== 'idle' ? senders[kind](id) : id}
+              </option>
             ))}
           </select>
         </Field>

@@ -164,6 +164,7 @@ describe('adding a server', () => {
     const choices = [{ type: 'client' }, { type: 'request', to: 'n6', command: 'join n6' }];
     expect(join.does).toMatchObject({ action: { choices } });
     perform(lab, join);
+    await lab.screen.queue(async () => {});
     await stepUntil(lab, () => next() === 'changing');
     await stepUntil(lab, () => next() !== 'changing');
     expect(next()).toBe('full');

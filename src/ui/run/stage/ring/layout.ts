@@ -75,9 +75,7 @@ export function layoutRing(given: Room, seats: Seating, clients: readonly NodeId
 function cornersOf(room: Room, { centre, walkRadius, numberRadius }: Dial, card: Size): readonly Point[] {
   const margin = room.type.isLarge ? 20 : 5;
   const [left, right] = [margin + card.width / 2, room.width - margin - card.width / 2];
-  // On a phone, the language switch is at the right end of the title's row.
-  const top = room.type.isLarge ? margin : room.top;
-  const [first, last] = [top + card.height / 2, room.height - margin - card.height / 2];
+  const [first, last] = [room.top + card.height / 2, room.height - margin - card.height / 2];
   const area = { left: 0, top: 0, right: room.width, bottom: room.height };
   const pitch = card.height + 8;
   const taken: Box[] = [];
