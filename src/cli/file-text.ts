@@ -5,7 +5,8 @@ import { cli, LANGUAGE } from './strings/strings.ts';
 
 export interface FileReader {
   /**
-   * Reads a file, or stdin for `-`. `decode` replaces the default strict decoding. `admit` throws if a size is too
+   * Reads a file, or stdin for `-`, and unpacks it if it is gzipped.
+   * `decode` replaces the default strict decoding. `admit` throws if a size is too
    * large, and is called before that many bytes are read. File system errors are not caught.
    */
   read(path: string, decode?: (bytes: Uint8Array) => string, admit?: (bytes: number) => void): string;
@@ -21,7 +22,7 @@ export function textOf(
   try {
     return context.read(path, decode, admit);
   } catch (error) {
-    throw new BadInput(`${path}: ${fileProblem(error, cli.wrong.noFile)}`);
+    throw Object.assign(new BadInput(`${path}: ${fileProblem(error, cli.wrong.noFile)}`), { cause: error });
   }
 }
 

@@ -16,6 +16,7 @@ import { admitFile, textOfFile } from '#app/files/file-text.ts';
 import { draftPlugins, plugins } from '#protocols/index.ts';
 import type { Environment } from './command.ts';
 import { lab } from './lab.ts';
+import { unpack } from './unpack.ts';
 
 /**
  * Lists the files in a folder and its subfolders. Returns paths relative to the folder, or null if the path is not a
@@ -75,7 +76,9 @@ const surroundings: Environment = {
   read(path, decode = textOfFile, admit = admitFile) {
     const file = path === '-' ? 0 : openSync(resolve(folder, path), 'r');
     try {
-      return decode(readAll(file, admit));
+      const bytes = unpack(readAll(file, admit));
+      admit(bytes.length);
+      return decode(bytes);
     } finally {
       if (file !== 0) closeSync(file);
     }

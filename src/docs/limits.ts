@@ -150,7 +150,7 @@ export function limitsPage(): string {
         ['length of a long link', `${number(LINK_LIMITS.long)} characters`, 'the page offers a file instead'],
         ['decompressed size of a link', `${number(LINK_LIMITS.inflated)} bytes`, 'refused'],
         ['a run or scenario', `${number(FILE_LIMIT)} characters`, 'refused'],
-        ['any file', `${number(LARGEST_FILE / 1_000_000)} MB`, 'refused before it is read'],
+        ['any file', `${number(LARGEST_FILE / 1_000_000)} MB`, 'refused before it is read, or while it is unpacked'],
         ['nesting depth in a link, scenario, history or trace', `${MAX_NESTING} levels`, 'refused'],
       ]),
     },

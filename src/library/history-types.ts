@@ -90,6 +90,14 @@ export interface CheckDetails {
   }[];
   /** Present if there is no verdict because the model does not use these fields. `suggestions` has options that settle it. */
   readonly unusedFields?: readonly { readonly name: string; readonly text: string }[];
+  /** Present if the history is a page that holds Porcupine's own result. */
+  readonly porcupine?: {
+    /** False if Porcupine's check failed or timed out. The page does not say which. */
+    readonly passed: boolean;
+    readonly text: string;
+    /** What the lab found, if there is no verdict because that contradicts the page. */
+    readonly disagreement: string | null;
+  };
   /** Why the reported operation is inconsistent, if the model can explain it. */
   readonly explanation?: string;
   /** Present if a history with several keys is not linearizable. `undecided` keys were too expensive to finish. */

@@ -13,25 +13,29 @@ import { LANGUAGE, readText, strings } from './input.ts';
 import { findingsOf } from './transactions.ts';
 import type { CheckDetails, JudgeOptions, JudgeResult, TransactionFindings } from './types.ts';
 
+/** The first bytes of a gzip file that was decoded as UTF-8. */
+const GZIP_AS_TEXT = '\x1f\ufffd';
+
 /** `text` has the type `unknown` because JavaScript callers often pass a Buffer or a list of events. */
 export function checkText(text: unknown, { format, budget, key, ignore, ...rest }: JudgeOptions): JudgeResult {
   if (typeof text !== 'string') throw new BadInput(strings.historyIsNoText);
+  if (text.startsWith(GZIP_AS_TEXT)) throw new BadInput(strings.historyIsGzipped);
   return readText(() => {
     const read = readHistory(text, format);
     const question = { ...rest, key: key?.toString(), ignore: ignore?.toString() };
     const outcome = runToEnd(answering(read, question, budget === undefined ? {} : { configurations: budget }));
-    const { history, choice: checker, checkResult, transactions, coverage, unusedFields } = outcome;
+    const { history, choice: checker, checkResult, transactions, coverage } = outcome;
     const { verdict } = checkResult;
     const findings = transactions === null ? null : findingsOf(transactions, history);
     const isEmpty = coverage.isEmpty || lacksEvidence(outcome);
-    const undecided = unusedFields.length > 0 ? 'unused-fields' : isEmpty ? 'nothing-to-judge' : 'limit';
+    const undecided = doubtOf(outcome) ?? (isEmpty ? 'nothing-to-judge' : 'limit');
     const reason = verdict === false ? 'violation' : verdict === true && !isEmpty ? 'passed' : undecided;
     return {
       ok: reason === 'passed',
       reason,
       violation: verdict === false ? violationText(history.events, checker, outcome, findings) : null,
       examined: coverage.operations,
-      complete: reason !== 'limit' && reason !== 'unused-fields',
+      complete: reason !== 'limit' && doubtOf(outcome) === null,
       model: checker.workload ?? checker.model.name,
       format: read.format,
       consistency: checker.consistency,
@@ -39,6 +43,11 @@ export function checkText(text: unknown, { format, budget, key, ignore, ...rest 
       ...findings,
     };
   });
+}
+
+/** Why the checker's verdict was withheld, if it was. */
+export function doubtOf({ unusedFields, porcupine }: HistoryAnswer): 'unused-fields' | 'porcupine-disagrees' | null {
+  return unusedFields.length > 0 ? 'unused-fields' : porcupine?.disagreement ? 'porcupine-disagrees' : null;
 }
 
 /** True if the verdict is unknown because the history shows too little, and not because a limit was reached. */
@@ -67,7 +76,13 @@ export function badCompletion(events: readonly HistoryEvent[], { checkResult }: 
   return firstBad === null ? null : events.find(({ index }) => index === operations[firstBad.operation]!.return)!;
 }
 
-export function detailsOf({ coverage, suggestions, unusedFields, checkResult }: HistoryAnswer): CheckDetails {
+export function detailsOf({
+  coverage,
+  suggestions,
+  unusedFields,
+  checkResult,
+  porcupine,
+}: HistoryAnswer): CheckDetails {
   const { keys, firstBad } = checkResult;
   const say = (text: Sentence): string => sentenceIn(text, LANGUAGE);
   return {
@@ -79,6 +94,13 @@ export function detailsOf({ coverage, suggestions, unusedFields, checkResult }: 
     ...(unusedFields.length === 0
       ? {}
       : { unusedFields: unusedFields.map(({ name, text }) => ({ name, text: say(text) })) }),
+    ...(porcupine && {
+      porcupine: {
+        passed: porcupine.passed,
+        text: say(porcupine.text),
+        disagreement: porcupine.disagreement && say(porcupine.disagreement),
+      },
+    }),
     ...(firstBad?.why === undefined ? {} : { explanation: say(firstBad.why) }),
     ...(keys === undefined ? {} : { keys }),
   };

@@ -19,8 +19,10 @@ export type ProtocolName = ReleasedName;
  * - `differs`: the replay of a saved run diverged from the original.
  * - `nothing-to-judge`: the history contains nothing that can be checked.
  * - `unused-fields`: the history has fields that its model does not use, and that could change the verdict.
+ * - `porcupine-disagrees`: the lab's reading of a Porcupine page contradicts the result that is stored in it.
  */
-export type Reason = 'passed' | 'violation' | 'limit' | 'differs' | 'nothing-to-judge' | 'unused-fields';
+export type Reason = 'passed' | 'violation' | 'limit' | 'differs' | 'nothing-to-judge' | HistoryDoubt;
+type HistoryDoubt = 'unused-fields' | 'porcupine-disagrees';
 
 /** A run that can be replayed exactly. It is plain data, so you can store it as JSON. */
 export interface Trace {

@@ -38,3 +38,16 @@ export function suggested({ suggestions }: HistoryAnswer): readonly string[] {
 export function assumed({ coverage }: HistoryAnswer): string {
   return coverage.assumptions.map(({ en }) => en).join('\n');
 }
+
+/** A partition of a Porcupine page with one operation after another, of which Porcupine could order the first `ordered`. */
+export function pagePartition(descriptions: readonly string[], ordered = descriptions.length): object {
+  return {
+    History: descriptions.map((Description, at) => ({ ClientId: 0, Start: 2 * at, End: 2 * at + 1, Description })),
+    PartialLinearizations: ordered === 0 ? [] : [Array.from({ length: ordered }, (_, Index) => ({ Index }))],
+    Largest: {},
+  };
+}
+
+export function porcupinePage(...Partitions: readonly object[]): string {
+  return `<!doctype html>\n<script>\nconst data = ${JSON.stringify({ Partitions, Annotations: [] })}\n</script>`;
+}

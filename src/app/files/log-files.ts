@@ -3,6 +3,7 @@ import { TRACE_LIMITS } from '#checks/traces/limits.ts';
 import type { TraceFile } from '#checks/traces/trace-file.ts';
 import { traceKind } from '#checks/traces/trace-kind.ts';
 import type { TraceNote } from '#checks/traces/trace-note.ts';
+import { UnpackError } from './compression.ts';
 import { lenientTextOfFile, textOfFile } from './file-text.ts';
 import { fileKindOf } from './files.ts';
 
@@ -24,7 +25,7 @@ const TEXT_NAME = /\.(?:txt|json|jsonl|ndjson)$|^[^.]+$/i;
 /** glog also writes every line of these files to the INFO file. */
 const GLOG_COPY = /\.(?:WARNING|ERROR|FATAL)(?:\.|$)/;
 
-const nameOf = (path: string): string => path.split(/[/\\]/).at(-1)!;
+const nameOf = (path: string): string => path.split(/[/\\]/).at(-1)!.replace(/\.gz$/i, '');
 
 /** Reads the files that are logs, in the given order, and lists the others in a note. */
 export async function collectLogs(chosen: readonly ChosenFile[]): Promise<Logs> {
@@ -32,12 +33,22 @@ export async function collectLogs(chosen: readonly ChosenFile[]): Promise<Logs> 
   const wanted = found.some((name) => LOG_NAME.test(name)) ? LOG_NAME : TEXT_NAME;
   const hasGlog = found.some((name) => name.includes('.INFO'));
   const [files, skipped]: [TraceFile[], string[]] = [[], []];
+  const packed = new Map<string, Error>();
   let length = 0;
   for (const { path, isInFolder, text: read } of chosen) {
     const name = nameOf(path);
     const isCandidate = !isInFolder || (wanted.test(name) && !(hasGlog && GLOG_COPY.test(name)));
-    const text = isCandidate ? await read() : '';
-    if (!isLog(name, text)) {
+    let text = '';
+    try {
+      if (isCandidate) text = await read();
+    } catch (error) {
+      if (!isUnpackError(error)) throw error;
+      packed.set(path, error);
+      continue;
+    }
+    // `gzip --keep` leaves the same log in two files.
+    const isCopy = path.endsWith('.gz') && files.some((file) => `${file.path}.gz` === path && file.text === text);
+    if (isCopy || !isLog(name, text)) {
       skipped.push(path);
       continue;
     }
@@ -45,7 +56,18 @@ export async function collectLogs(chosen: readonly ChosenFile[]): Promise<Logs> 
     // The parser rejects input this large, so there is no need to load the remaining files.
     if ((length += text.length) > TRACE_LIMITS.text) break;
   }
-  return { files, notes: skipped.length === 0 ? [] : [{ kind: 'skipped-files', paths: skipped }] };
+  const [firstError] = packed.values();
+  if (files.length === 0 && firstError !== undefined) throw firstError;
+  const notes = [
+    { kind: 'skipped-files', paths: skipped },
+    { kind: 'packed-files', paths: [...packed.keys()] },
+  ] as const;
+  return { files, notes: notes.filter(({ paths }) => paths.length > 0) };
+}
+
+/** The command line wraps the error in one that names the file. */
+function isUnpackError(error: unknown): error is Error {
+  return error instanceof UnpackError || (error instanceof Error && error.cause instanceof UnpackError);
 }
 
 /** Jepsen's own log is also a history, so a log's name counts as well as its content. */

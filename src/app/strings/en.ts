@@ -65,6 +65,9 @@ const en = {
     file: 'There was a problem opening this file',
     /** A single line without a full stop. */
     tooLarge: (megabytes: number) => `the file is larger than ${megabytes} MB; open a smaller part`,
+    tooLargeUnpacked: (megabytes: number) => `the unpacked file is larger than ${megabytes} MB; open a smaller part`,
+    badGzip: 'the gzip file cannot be unpacked, and may be truncated or damaged; copy it again, or try gunzip',
+    packed: (format: string) => `the file is packed with ${format}; unpack it first`,
     notText: (line: number) => `line ${line}: this is not UTF-8 text; save the file as UTF-8`,
   },
 };

@@ -1,6 +1,7 @@
 /**
  * Answers a question about a history. The command line, the library and the page all report this result. It adds two things
  * to the checker's verdict: the fields on which the verdict might depend, and other options, each of which has been tried.
+ * It withholds a verdict that contradicts the result in a Porcupine page, unless the user has named the model.
  */
 import { DEFAULT_CONFIGURATIONS, type CheckOptions } from '#checks/linearizability/check.ts';
 import type { HistoryVerdict } from '#checks/linearizability/result.ts';
@@ -8,9 +9,17 @@ import { TextError, type Sentence } from '#model/sentence.ts';
 import { checkingHistory, type HistoryOutcome } from './check-history.ts';
 import { chooseChecker, type CheckerChoice, type Source } from './choose-checker.ts';
 import { fieldName, type ReadEvents } from './event.ts';
+import { contradictsPage, describeResult, withPageResult } from './porcupine-result.ts';
 import { applyQuestion, includesField, type Question } from './question.ts';
 import { historyNote } from './strings/strings.ts';
-import { fieldCandidates, otherCandidates, withField, type Candidate, type Suggestion } from './suggestions.ts';
+import {
+  fieldCandidates,
+  otherCandidates,
+  ownVerdictCandidate,
+  withField,
+  type Candidate,
+  type Suggestion,
+} from './suggestions.ts';
 import { surveyFields, type UnusedField } from './unused-fields.ts';
 import { unusedArguments, unusedResults, unusedStepParts } from './unused-values.ts';
 import { printableText } from './values.ts';
@@ -22,6 +31,13 @@ export interface HistoryAnswer extends HistoryOutcome {
   /** The fields because of which the verdict is unknown. */
   readonly unusedFields: readonly UnusedField[];
   readonly suggestions: readonly Suggestion[];
+  /** Present if the history comes from a page that holds Porcupine's own result. */
+  readonly porcupine?: {
+    readonly passed: boolean;
+    readonly text: Sentence;
+    /** What the lab found, if the verdict is unknown because that contradicts the page. */
+    readonly disagreement: Sentence | null;
+  };
 }
 
 type History = ReadEvents & Source;
@@ -29,6 +45,7 @@ type History = ReadEvents & Source;
 /** The checker's own verdict, and the fields that it did not use. */
 interface Attempt extends Omit<HistoryAnswer, 'suggestions'> {
   readonly ignored: readonly string[];
+  readonly isContradicted: boolean;
 }
 
 /** Checks the history with some options changed. Returns null if they do not apply to it. */
@@ -42,24 +59,44 @@ const LISTED_FIELDS = 8;
 
 /** Yields the number of configurations so far. Throws a TextError if the options do not fit the history. */
 export function* answering(read: History, question: Question, options: CheckOptions): Generator<number, HistoryAnswer> {
-  const { ignored, ...first } = yield* attempting(read, question, options);
+  try {
+    return yield* deciding(read, question, options);
+  } catch (error) {
+    throw withPageResult(error, read.pageResult);
+  }
+}
+
+function* deciding(read: History, question: Question, options: CheckOptions): Generator<number, HistoryAnswer> {
+  const { ignored, isContradicted, ...first } = yield* attempting(read, question, options);
   const { steps, verdict } = first.checkResult;
   const trial = trialOf(read, question, options, steps);
   const isViolated = verdict === false && (yield* isViolatedAnyway(first.unusedFields, question, trial));
   const isInDoubt = first.unusedFields.length > 0 && !isViolated;
+  const disagrees = isContradicted && !isInDoubt;
   const names = [...new Set([...ignored, ...(isInDoubt ? [] : first.unusedFields.map(({ name }) => name))])];
   const answer = {
-    ...(isInDoubt ? withoutVerdict(first) : { ...first, unusedFields: [] }),
+    ...(isInDoubt || disagrees ? withoutVerdict(first) : first),
+    unusedFields: isInDoubt ? first.unusedFields : [],
+    ...reportPage(read, disagrees ? verdict : null),
     coverage: {
       ...first.coverage,
       assumptions: [...ignoredNotes(names, first.history), ...first.coverage.assumptions],
-      isEmpty: first.coverage.isEmpty && !isInDoubt,
+      isEmpty: first.coverage.isEmpty && !isInDoubt && !disagrees,
     },
   };
   const candidates = isInDoubt
     ? fieldCandidates(first.history, first.choice, first.unusedFields, question, MOST_KEYS)
-    : otherCandidates(first.choice, first, question);
+    : [...otherCandidates(first.choice, first, question), ...(disagrees ? [ownVerdictCandidate(first.choice)] : [])];
   return { ...answer, suggestions: yield* tried(candidates, trial) };
+}
+
+function reportPage({ pageResult }: History, withheld: HistoryVerdict | null): Pick<HistoryAnswer, 'porcupine'> {
+  if (pageResult === undefined) return {};
+  const disagreement =
+    withheld === null
+      ? null
+      : historyNote(({ porcupine }) => (withheld === true ? porcupine.labPasses : porcupine.labFails));
+  return { porcupine: { passed: pageResult.incomplete === 0, text: describeResult(pageResult), disagreement } };
 }
 
 function ignoredNotes(names: readonly string[], { resultField }: ReadEvents): readonly Sentence[] {
@@ -74,7 +111,9 @@ function ignoredNotes(names: readonly string[], { resultField }: ReadEvents): re
 
 function* attempting(read: History, question: Question, options: CheckOptions): Generator<number, Attempt> {
   const history = applyQuestion(read, question);
-  const choice = chooseChecker(history.events, question, history);
+  const { pageResult } = history;
+  const { initial = pageResult?.initial } = question;
+  const choice = chooseChecker(history.events, { ...question, initial }, history);
   const outcome = yield* checkingHistory(history, choice, options);
   const { unused, harmless } = surveyFields(history);
   const operations = choice.model === null ? [] : choice.operations;
@@ -88,7 +127,11 @@ function* attempting(read: History, question: Question, options: CheckOptions): 
   const hasResults = history.events.some(({ type }) => type === 'ok') || !outcome.coverage.isEmpty;
   const unusedFields = all.filter(({ name }) => hasResults && !includesField(question.ignore, name));
   const ignored = [...harmless, ...all.filter((one) => !unusedFields.includes(one)).map(({ name }) => name)];
-  return { ...outcome, history, choice, unusedFields, ignored };
+  const isContradicted =
+    pageResult !== undefined &&
+    question.model === undefined &&
+    contradictsPage(pageResult, outcome.checkResult, choice.consistency !== 'linearizable');
+  return { ...outcome, history, choice, unusedFields, ignored, isContradicted };
 }
 
 function trialOf(read: History, question: Question, options: CheckOptions, steps: number): Trial {
@@ -101,8 +144,9 @@ function trialOf(read: History, question: Question, options: CheckOptions, steps
       for (let next = work.next(); ; next = work.next()) {
         if (next.done !== true) yield steps;
         else {
-          const { checkResult, coverage, unusedFields } = next.value;
-          const verdict = checkResult.verdict === true && coverage.isEmpty ? 'unknown' : checkResult.verdict;
+          const { checkResult, coverage, unusedFields, isContradicted } = next.value;
+          const verdict =
+            isContradicted || (checkResult.verdict === true && coverage.isEmpty) ? 'unknown' : checkResult.verdict;
           return { verdict, isSettled: unusedFields.length === 0 };
         }
       }

@@ -54,6 +54,16 @@ export const NEMESIS = 'nemesis';
 /** The operations that are invoked without an argument and return a value. */
 export const READS: ReadonlySet<string> = new Set(['read', 'get', 'dequeue', 'drain']);
 
+/** What Porcupine's own check found, according to its page. */
+export interface PageResult {
+  readonly partitions: number;
+  /** The number of partitions without a complete order. */
+  readonly incomplete: number;
+  /** The operations up to whose return Porcupine found a valid order, by the index of their invocation. */
+  readonly explained: ReadonlySet<number>;
+  readonly initial?: Plain | undefined;
+}
+
 /** What a reader found in a file. */
 export interface ReadEvents {
   readonly events: readonly HistoryEvent[];
@@ -67,6 +77,9 @@ export interface ReadEvents {
   readonly hasUnusableTimes?: boolean;
   /** The field that holds the results, if it is not called `value`. */
   readonly resultField?: string;
+  /** The fields that the outputs of all kinds of operation have, including those from which the reader took them. */
+  readonly sharedFields?: readonly string[];
+  readonly pageResult?: PageResult;
   /** How the history is meant to be checked, if the file shows that. */
   readonly defaults?: { readonly model?: string; readonly consistency?: string };
   /** Present if puts have a version. Its `field` is either part of their value (`areRead`) or an extra field. */

@@ -11,6 +11,7 @@ import {
   isFailure,
   isSuccess,
   nameOf,
+  NUMBERED,
   textOf,
   type Answer,
   type PorcupineOperation,
@@ -34,8 +35,6 @@ const FIELDS = {
 type Role = keyof typeof FIELDS;
 const KNOWN: ReadonlySet<string> = new Set(Object.values(FIELDS).flat());
 
-/** The numbered operations of MIT's distributed systems course, whose inputs have a key. */
-const NUMBERED = ['get', 'put', 'append'];
 const LISTED_FIELDS = 8;
 
 type Request = Pick<PorcupineOperation, 'f' | 'key' | 'asked' | 'otherInput'>;
@@ -129,6 +128,7 @@ export interface ReadOperations {
   readonly operations: readonly PorcupineOperation[];
   readonly notes: readonly Sentence[];
   readonly resultField: string;
+  readonly sharedFields: readonly string[];
 }
 
 /** Throws a TextError that names the fields it found, if an argument, a result or an outcome is not among them. */
@@ -138,7 +138,7 @@ export function operationsFromFields(exchanges: readonly Exchange[], withVersion
   for (const [at, { f }] of requests.entries()) reader.survey(f, exchanges[at]!);
   reader.checkNumbering();
   const operations = requests.map((request, at) => ({ ...request, ...reader.answer(request, exchanges[at]!) }));
-  return { operations, notes: reader.notes(), resultField: reader.resultField };
+  return { operations, notes: reader.notes(), resultField: reader.resultField, sharedFields: reader.sharedFields() };
 }
 
 class FieldReader {
@@ -151,6 +151,10 @@ class FieldReader {
   /** For each numbered operation, whether it ever carries or returns a value that is not zero. */
   private readonly numbered = new Map<string, { carries: boolean; returns: boolean }>();
   private readonly otherPutErrors = new Set<string>();
+  /** For each operation that ever returned, the fields of its outputs. */
+  private readonly outputFields = new Map<string, Set<string>>();
+  /** The operations that return a value other than zero at least once. */
+  private readonly returning = new Set<string>();
   private hasCas = false;
 
   constructor(withVersions: boolean) {
@@ -164,6 +168,19 @@ class FieldReader {
       ...[...this.assumed].map((name) => historyNote(({ read }) => read[name])),
       ...(errors.length === 0 ? [] : [historyNote(({ read }) => read.otherPutErrors(errors))]),
     ];
+  }
+
+  sharedFields(): readonly string[] {
+    const [first = [], ...others] = this.outputFields.values();
+    return [...first].filter((name) => others.every((fields) => fields.has(name)));
+  }
+
+  /** An update that always returns zero has a result all the same, if other updates lack that field. */
+  private zeroResult(f: string, output: Struct): Fields {
+    const name = output.nameOf('value');
+    if (name === undefined || READS.has(f) || f === 'cas' || this.returning.has(f)) return {};
+    const isOwn = [...this.outputFields].some(([other, fields]) => !READS.has(other) && !fields.has(name));
+    return isOwn ? { [name]: output.peek('value')! } : {};
   }
 
   request(written: Plain): Request {
@@ -195,6 +212,12 @@ class FieldReader {
   survey(f: string, exchange: Exchange): void {
     const [input, output] = [new Struct(exchange.input), new Struct(exchange.output)];
     this.hasCas ||= f === 'cas';
+    if (exchange.output !== undefined) {
+      const fields = this.outputFields.get(f) ?? new Set<string>();
+      if (isMap(exchange.output)) for (const name in exchange.output) fields.add(name);
+      this.outputFields.set(f, fields);
+    }
+    if (!isZero(output.peek('value') ?? null)) this.returning.add(f);
     if ((output.peek('flag') ?? exchange.output) === true) this.flagged.add(f);
     if (typeof input.peek('name') !== 'number') return;
     this.assumed.add('numberedOperations');
@@ -232,12 +255,13 @@ class FieldReader {
     if (error !== null && !(this.withVersions && f === 'get' && error === 'ErrNoKey'))
       return this.errorAnswer(request, error);
     const answer = READS.has(f) ? this.readAnswer(f, output, error !== null) : this.updateAnswer(request, output);
+    const unread = { ...output.rest(this.usedRoles), ...this.zeroResult(f, output) };
     // An output may repeat fields of its input, such as the key.
     const isRepeated = ([name, value]: readonly [string, Plain]): boolean =>
       Object.hasOwn(input as Fields, name) && sameValue((input as Fields)[name]!, value);
     return {
       ...answer,
-      otherOutput: Object.fromEntries(Object.entries(output.rest(this.usedRoles)).filter((one) => !isRepeated(one))),
+      otherOutput: Object.fromEntries(Object.entries(unread).filter((one) => !isRepeated(one))),
     };
   }
 

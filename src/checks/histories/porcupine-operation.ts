@@ -1,4 +1,4 @@
-/** The argument and result of a Porcupine operation, taken from its description or from its input and output. */
+/** The names and outcomes of Porcupine's operations, which descriptions and fields have in common. */
 import type { Plain } from '#model/protocol.ts';
 import { fieldName, isMap, READS, type Fields, type HistoryEvent } from './event.ts';
 import { printableText } from './values.ts';
@@ -28,79 +28,23 @@ const NAMES: { readonly [name: string]: string } = {
   enq: 'enqueue',
   deq: 'dequeue',
 };
-const NOTHING = /^(?:null|nil|<nil>|none|absent|missing|err_?no_?key|key not found|not found)$/i;
+/** The numbered operations of MIT's distributed systems course, whose inputs have a key. */
+export const NUMBERED = ['get', 'put', 'append'];
+export const NOTHING = /^(?:null|nil|<nil>|none|absent|missing|err_?no_?key|key not found|not found)$/i;
 
 export function nameOf(name: string): string {
   const plain = name.toLowerCase().replaceAll(/[_-]/g, '');
   return Object.hasOwn(NAMES, plain) ? NAMES[plain]! : plain;
 }
 
-/**
- * Parses a description such as `put('x', '1')`, `get('x') -> '1'` or `cas(1, 2) -> fail`. Throws a TextError for other
- * forms.
- */
-export function described(text: string): PorcupineOperation {
-  const found = /^\s*([\w.-]+)\s*\((.*?)\)\s*(?:(?:->|=>|:)\s*(.*?))?\s*$/s.exec(text);
-  if (found === null) throw historyError(null, (strings) => strings.otherDescription(printableText(text)));
-  const [, name = '', inside = '', result] = found;
-  const f = nameOf(name);
-  const values = argumentsIn(inside);
-  const own = f === 'cas' ? 2 : READS.has(f) || f === 'delete' ? 0 : 1;
-  const key = values.length > own ? values[0] : undefined;
-  const rest = key === undefined ? values : values.slice(1);
-  if (rest.length > own) throw historyError(null, (strings) => strings.otherDescription(printableText(text)));
-  if (f === 'cas' && rest.length < own)
-    throw historyError(null, (strings) => strings.otherDescription(printableText(text)));
-  // It is not known which part of a tuple is the value.
-  if (/^\(.*,.*\)$/s.test(result ?? ''))
-    throw historyError(null, (strings) => strings.otherDescription(printableText(text)));
-  const asked = f === 'cas' ? rest : (rest[0] ?? null);
-  return { f, ...(key === undefined ? {} : { key }), asked, ...answerOf(f, asked, result) };
-}
-
-/** Values are not escaped, so a quotation mark ends a string only before a comma or at the end. */
-function argumentsIn(text: string): readonly Plain[] {
-  const parts = text.match(/\s*(?:'.*?'(?=\s*(?:,|$))|"(?:[^"\\]|\\.)*"|[^,]+)/gs) ?? [];
-  return parts.filter((part) => part.trim() !== '').map(valueIn);
-}
-
-function valueIn(written: string): Plain {
-  const text = written.trim();
-  if (/^'.*'$/s.test(text)) return text.slice(1, -1);
-  if (text.startsWith('"') || /^-?\d{1,15}$/.test(text)) {
-    try {
-      return JSON.parse(text) as Plain;
-    } catch {
-      return text;
-    }
-  }
-  return NOTHING.test(text) ? null : text;
-}
-
 export type Answer = Pick<PorcupineOperation, 'type' | 'answered' | 'error' | 'otherOutput'>;
 
 export const INDETERMINATE: Answer = { type: 'info', answered: null };
 
-function answerOf(f: string, asked: Plain, result: string | undefined): Answer {
-  // etcd's tests put the revision after the value.
-  const [, value, name, revision] = /^(.*?),\s*(rev(?:ision)?):\s*(\S+)$/s.exec(result ?? '') ?? [];
-  if (value !== undefined) return { ...answerOf(f, asked, value), otherOutput: { [name!]: valueIn(revision!) } };
-  const text = (result ?? '').trim();
-  if (READS.has(f)) {
-    if (result === undefined) return INDETERMINATE;
-    // A quoted result is always a value.
-    const isError = !NOTHING.test(text) && (UNKNOWN.test(text) || ERROR.test(text));
-    return isError ? answerToError(f, text) : { type: 'ok', answered: valueIn(text) };
-  }
-  if (text === '') return { type: 'ok', answered: asked };
-  const bare = text.replace(/^\(?['"]?(.*?)['"]?\)?$/s, '$1');
-  return answerToUpdate(f, asked, /^-?\d{1,15}$/.test(text) ? Number(text) : bare);
-}
-
 const SUCCESS =
   /^(?:|(?:\w+_)?ok|true|success|succeeded|done|ack|acked|stored|written|applied|acquired|released|nil|<nil>|null|none)$/i;
-const UNKNOWN = /^(?:unknown|timeout|timed out|\?)$/i;
-const ERROR = /^(?:Err[A-Z_]|[Ee]rr(?:or)?\b|[Ff]ail(?:ed|ure)?\b)/;
+export const UNKNOWN = /^(?:unknown|timeout|timed out|\?)$/i;
+export const ERROR = /^(?:Err[A-Z_]|[Ee]rr(?:or)?\b|[Ff]ail(?:ed|ure)?\b)/;
 /** Errors after which the operation has certainly had no effect. */
 const COMPARE_FAILED = /^(?:false|fail|failed|(?:err_?)?(?:version|mismatch|cas_?failed|precondition.?failed))$/i;
 const REFUSED = /^(?:err_?)?(?:wrong_?leader|not_?leader|wrong_?group|refused|rejected|aborted)$/i;

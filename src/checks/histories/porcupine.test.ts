@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { check } from '#checks/linearizability/check.ts';
 import { modelFor } from './model-for.ts';
-import { described } from './porcupine-operation.ts';
+import { described } from './porcupine-description.ts';
 import { isHistory, readHistory } from './read.ts';
 
 const HISTORY = [

@@ -6,9 +6,26 @@
 import { versionedKeyValue } from '#checks/linearizability/models/versioned.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
-import { fieldName, isZero, type EventType, type Fields, type HistoryEvent, type ReadEvents } from './event.ts';
+import {
+  fieldName,
+  isZero,
+  type EventType,
+  type Fields,
+  type HistoryEvent,
+  type PageResult,
+  type ReadEvents,
+} from './event.ts';
+import { described, isDefaultDescription } from './porcupine-description.ts';
 import { findVersions, operationsFromFields, type Exchange } from './porcupine-fields.ts';
-import { described, fieldsOf, textOf, type PorcupineOperation } from './porcupine-operation.ts';
+import { fieldsOf, textOf, type PorcupineOperation } from './porcupine-operation.ts';
+import {
+  countPartitions,
+  explainedOperations,
+  findInitialValue,
+  readPartitions,
+  withPageResult,
+  type Partition,
+} from './porcupine-result.ts';
 import { OBSERVERS } from './unused-values.ts';
 import { printableText, ValueReader } from './values.ts';
 import { historyError, historyNote } from './strings/strings.ts';
@@ -64,10 +81,16 @@ function historyIn(found: readonly Plain[]): ReadEvents {
   if (partitions.every((one) => Array.isArray(one['history']))) {
     const count = all.flatMap(({ annotations }) => (Array.isArray(annotations) ? annotations : [])).length;
     const notes = count === 0 ? [] : [historyNote(({ read }) => read.annotations(count))];
-    return drawnHistory(
-      partitions.map(({ history }) => listed(history!)),
-      notes,
-    );
+    const checked = readPartitions(partitions);
+    try {
+      return drawnHistory(
+        partitions.map(({ history }) => listed(history!)),
+        checked,
+        notes,
+      );
+    } catch (error) {
+      throw checked === null ? error : withPageResult(error, countPartitions(checked));
+    }
   }
   if (all.every((one) => 'kind' in one)) return exchangedHistory(pairedEvents(all), []);
   return exchangedHistory(
@@ -88,13 +111,13 @@ function exchangedHistory(
   pageNotes: readonly Sentence[],
 ): ReadEvents {
   const read = (withVersions: boolean): ReadEvents => {
-    const { operations, notes, resultField } = operationsFromFields(exchanges, withVersions);
+    const { operations, notes, ...fields } = operationsFromFields(exchanges, withVersions);
     const timed = exchanges.map(({ client, call, return: end, others }, at): Timed => {
       const operation = operations[at]!;
       return { client, call, return: end, ...operation, otherInput: { ...others, ...operation.otherInput } };
     });
     const defaults = withVersions ? { defaults: { model: versionedKeyValue.name } } : {};
-    return { events: eventsOf(timed), notes: [...pageNotes, ...notes], resultField, ...defaults };
+    return { events: eventsOf(timed), notes: [...pageNotes, ...notes], ...fields, ...defaults };
   };
   const versions = findVersions(exchanges);
   if (versions === null) return read(false);
@@ -106,7 +129,11 @@ function listed(value: Plain): readonly Fields[] {
   return (value as readonly Plain[]).map(lowered);
 }
 
-function drawnHistory(partitions: readonly (readonly Fields[])[], notes: readonly Sentence[]): ReadEvents {
+function drawnHistory(
+  partitions: readonly (readonly Fields[])[],
+  checked: readonly Partition[] | null,
+  notes: readonly Sentence[],
+): ReadEvents {
   const drawn = partitions.flatMap((partition, key) =>
     partition.map(({ clientid = 0, start = null, end = null, description = '' }) => ({
       timing: timingOf(clientid, start, end),
@@ -118,18 +145,42 @@ function drawnHistory(partitions: readonly (readonly Fields[])[], notes: readonl
   if (exchanges.some((one) => one !== null)) {
     const other = drawn[exchanges.indexOf(null)];
     if (other !== undefined) throw historyError(null, (strings) => strings.otherDescription(printableText(other.text)));
-    return exchangedHistory(
+    const history = exchangedHistory(
       exchanges.map((one, at) => ({ ...drawn[at]!.timing, ...one! })),
       notes,
     );
+    // The course does not check the version that a get returns, so the lab may find an earlier violation than it did.
+    return checked === null
+      ? history
+      : { ...history, pageResult: { ...countPartitions(checked), explained: new Set() } };
   }
   const operations = drawn.map(({ timing, text }): Timed => ({ ...timing, ...described(text) }));
   // A test may partition by a key that its descriptions leave out.
   const lacksKeys = partitions.length > 1 && operations.every(({ key }) => key === undefined);
   return {
     events: eventsOf(lacksKeys ? operations.map((one, at) => ({ ...one, key: drawn[at]!.key })) : operations),
-    notes: lacksKeys ? [...notes, historyNote(({ read }) => read.partitionKeys)] : notes,
+    notes: [
+      ...notes,
+      ...(lacksKeys ? [historyNote(({ read }) => read.partitionKeys)] : []),
+      ...(drawn.some(({ text }) => isDefaultDescription(text))
+        ? [historyNote(({ read }) => read.defaultDescriptions)]
+        : []),
+    ],
     resultField: 'result',
+    ...(checked === null ? {} : { pageResult: pageResultOf(checked, operations) }),
+  };
+}
+
+function pageResultOf(partitions: readonly Partition[], operations: readonly Timed[]): PageResult {
+  const returns = operations.map((one) => one.return ?? one.call);
+  const explained = new Set(partitions.flatMap((partition) => explainedOperations(partition, returns)));
+  const calls = sortEnds(operations).flatMap(({ place, isCall }, index) =>
+    isCall && explained.has(place) ? [index] : [],
+  );
+  return {
+    ...countPartitions(partitions),
+    explained: new Set(calls),
+    initial: findInitialValue(partitions, operations),
   };
 }
 
@@ -201,13 +252,25 @@ function timeOf(value: Plain): bigint {
   return BigInt(textOf(value));
 }
 
+/** The call or the return of the operation at `place`. */
+interface End {
+  readonly one: Timed;
+  readonly place: number;
+  readonly at: bigint;
+  readonly isCall: boolean;
+}
+
 /** Orders the events by time. As in Porcupine, calls come before returns at the same time. */
-function eventsOf(operations: readonly Timed[]): readonly HistoryEvent[] {
+function sortEnds(operations: readonly Timed[]): readonly End[] {
   const ends = operations.flatMap((one, place) => [
     { one, place, at: one.call, isCall: true },
     ...(one.return === null ? [] : [{ one, place, at: one.return, isCall: false }]),
   ]);
-  ends.sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : Number(b.isCall) - Number(a.isCall)));
+  return ends.sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : Number(b.isCall) - Number(a.isCall)));
+}
+
+function eventsOf(operations: readonly Timed[]): readonly HistoryEvent[] {
+  const ends = sortEnds(operations);
   // An update's result is kept only if it is ever more than a zero value.
   const hasResult = ({ asked, answered }: Timed): boolean => answered !== asked && !isZero(answered);
   const returning = new Set([...OBSERVERS, ...operations.filter(hasResult).map(({ f }) => f)]);

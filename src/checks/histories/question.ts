@@ -38,7 +38,14 @@ export function includesField(list: string | undefined, name: string): boolean {
 
 /** Returns the history as the question wants it read. Throws a TextError if it lacks a field that the question names. */
 export function applyQuestion<H extends ReadEvents>(read: H, question: Question): H {
-  const history = readingFor(read, question);
+  const reading = readingFor(read, question);
+  const startsAsInPage = question.initial === undefined && read.pageResult?.initial !== undefined;
+  const history = startsAsInPage
+    ? withNote(
+        reading,
+        historyNote(({ porcupine }) => porcupine.initial),
+      )
+    : reading;
   const timed = question.time === undefined ? history : withTimeField(history, question.time);
   const keyed = fieldsIn(question.key).reduce(withKeyField, timed);
   if (includesField(question.ignore, 'value') || !namesLocks(keyed.events)) return keyed;

@@ -101,6 +101,11 @@ export function otherCandidates(
   ];
 }
 
+/** Naming the model gives the lab's verdict even if it contradicts a Porcupine page. */
+export function ownVerdictCandidate(choice: CheckerChoice): Candidate {
+  return candidate('model', choice.workload ?? choice.model.name, (strings, passes) => strings.ownVerdict(passes));
+}
+
 function stricterChecks(
   { model: { name }, consistency }: ModelChoice,
   { causes, isEmpty }: Coverage,

@@ -294,3 +294,35 @@ describe('suggestions', () => {
     ]);
   });
 });
+
+describe('a constant field in a result', () => {
+  const deleting = (put: Plain, deleted: Fields): string =>
+    porcupine(
+      [{ Op: 'put', Key: 'k', Value: 'a' }, put],
+      [{ Op: 'delete', Key: 'k' }, deleted],
+      [
+        { Op: 'get', Key: 'k' },
+        { Value: '', Exists: false },
+      ],
+    );
+
+  test.each<readonly [string, Plain]>([
+    ['Exists', false],
+    ['Count', 0],
+    ['Removed', 2],
+    ['Previous', ''],
+    ['Value', 0],
+  ])('%s: %j makes the verdict unknown if only deletes return it', (name, value) => {
+    for (const text of [deleting({}, { [name]: value }), deleting(null, { [name]: value })])
+      expect([verdictOf(text), unusedIn(text), verdictOf(text, { ignore: name })]).toEqual(['unknown', [name], true]);
+  });
+
+  test('counts in JSON lines too, unless it only reports success', () => {
+    const history = (end: Fields): string => lines(['put', 'a'], ['delete', null, {}, end], ['get', null]);
+    expect([history({ existed: false }), history({ status: 204 })].map(unusedIn)).toEqual([['existed'], []]);
+  });
+
+  test('is harmless if all operations return the same struct', () => {
+    expect(verdictOf(deleting({ Value: '', Exists: false }, { Value: '', Exists: false }))).toBe(true);
+  });
+});

@@ -8,7 +8,7 @@ import type { Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import { fieldName, isZero, NEMESIS, READS, type HistoryEvent, type ReadEvents } from './event.ts';
 import { inOrder } from './event-order.ts';
-import { isFailure, isSuccess } from './porcupine-operation.ts';
+import { isFailure, isSuccess, textOf } from './porcupine-operation.ts';
 import { historyNote } from './strings/strings.ts';
 import { printableText } from './values.ts';
 
@@ -56,6 +56,8 @@ interface Survey {
   readonly values: Map<Plain, Plain>;
   /** The number of values that are not zero, by `groupOf`. */
   readonly counts: Map<string, number>;
+  /** The groups that have the field, whatever its value. */
+  readonly groups: Set<string>;
   /** The number of invocations in which it is the number 0. */
   zeros: number;
   isInReads: boolean;
@@ -77,7 +79,7 @@ export function surveyFields(history: ReadEvents): {
   const unused: UnusedField[] = history.hasUnusableTimes === true ? [unusableTimes()] : [];
   const harmless: string[] = [];
   for (const [name, survey] of surveys) {
-    const found = isHarmless(history.events, name) ? null : unusedField(history.events, name, survey, totals);
+    const found = isHarmless(history.events, name) ? null : unusedField(history, name, survey, totals);
     if (found === null) harmless.push(name);
     else unused.push(found);
   }
@@ -117,12 +119,14 @@ function surveysOf(all: readonly HistoryEvent[]): { surveys: Map<string, Survey>
         surveys.set(name, {
           values: new Map(),
           counts: new Map(),
+          groups: new Set(),
           zeros: 0,
           isInReads: false,
           isFlag: false,
           changes: false,
         });
       const survey = surveys.get(name)!;
+      survey.groups.add(group);
       if (type === 'invoke' && value === 0) survey.zeros += 1;
       survey.isInReads ||= type === 'invoke' && READS.has(f);
       survey.changes ||= !sameValue(open.get(process)?.extra?.[name] ?? value, value);
@@ -162,8 +166,20 @@ function meaningOfConstant(
   return (VERSION.test(name) || RESULT.test(name)) && !(OUTCOME.test(name) && isSuccess(text)) ? 'result' : null;
 }
 
+/** A field that only some kinds of operation return is their result, even if it is always false or zero. */
+function isOwnResult(name: string, { values, groups }: Survey, totals: ReadonlyMap<string, number>): boolean {
+  const [value = null] = values.values();
+  const isCode = !RESULT.test(name) && (value === 0 || /^2\d\d$/.test(textOf(value)));
+  if (OUTCOME.test(name) && (isCode || isSuccess(textOf(value).replace(/^:/, '')))) return false;
+  if (TIME.test(name) || SEQUENCE.test(name)) return false;
+  // A completion may repeat an argument.
+  if ([...groups].some(isInvocation) && !(RESULT.test(name) && value === false)) return false;
+  const kinds = [...totals.keys()].filter((group) => group.startsWith('ok '));
+  return kinds.some((group) => groups.has(group)) && !kinds.every((group) => groups.has(group));
+}
+
 function unusedField(
-  events: readonly HistoryEvent[],
+  { events, sharedFields = [] }: ReadEvents,
   name: string,
   survey: Survey,
   totals: ReadonlyMap<string, number>,
@@ -174,7 +190,8 @@ function unusedField(
   const isInInput = [...counts.keys()].some(isInvocation);
   const isSometimesAbsent = [...counts].some(([group, count]) => count < totals.get(group)!);
   if (values.size < 2 && !isSometimesAbsent) {
-    const meaning = meaningOfConstant(plain, survey, totals);
+    const isResult = !sharedFields.includes(name) && isOwnResult(plain, survey, totals);
+    const meaning = meaningOfConstant(plain, survey, totals) ?? (isResult ? 'result' : null);
     if (meaning === null) return null;
     const text = historyNote(({ unused }) => unused.looksLike(shown, meaning));
     return { name, text, mayBe: null, isDecisive: meaning !== 'result' };

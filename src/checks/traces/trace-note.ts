@@ -14,6 +14,8 @@ export type TraceNote =
   | { readonly kind: 'no-zone'; readonly offsetMinutes: number | null }
   /** The zones whose offset is unknown. They are treated like timestamps without a zone. */
   | { readonly kind: 'unread-zones'; readonly names: readonly string[]; readonly offsetMinutes: number | null }
+  /** A line whose timestamp has no fraction shares its second with a line of another server. */
+  | { readonly kind: 'whole-seconds' }
   | { readonly kind: 'no-year' }
   | { readonly kind: 'no-date' }
   | { readonly kind: 'clock-back'; readonly host: string; readonly line: number }
@@ -21,4 +23,5 @@ export type TraceNote =
   /** `line` is the first of them. `path` is empty if only one file was read. */
   | { readonly kind: 'unmatched'; readonly count: number; readonly line: number; readonly path: string }
   | { readonly kind: 'not-utf8' }
+  | { readonly kind: 'packed-files'; readonly paths: readonly string[] }
   | { readonly kind: 'skipped-files'; readonly paths: readonly string[] };

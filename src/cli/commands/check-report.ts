@@ -33,11 +33,12 @@ export interface Found {
 
 export function report(name: string, found: Found): string {
   const { document } = found;
-  const { operations, milliseconds, format, model, unchecked, uncheckedReasons } = document;
+  const { operations, milliseconds, format, model, unchecked, uncheckedReasons, porcupine } = document;
   const lines = [
     strings.about(format, model, operations, milliseconds),
     ...(document.unusedFields ?? []).slice(0, LISTED_FIELDS).map(({ text }) => text),
     ...violationLines(found),
+    ...[porcupine?.text, porcupine?.disagreement].flatMap((line) => line ?? []),
     ...anomalyLines(document).map(cut),
     strings.modelReason(model, document.modelReason),
     ...document.assumptions.map(strings.assumed),

@@ -27,7 +27,7 @@ import type { HistoryVerdict } from '#checks/linearizability/result.ts';
 import { specModel } from '#checks/linearizability/spec-model.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { badInputOf, readText } from '#library/input.ts';
-import { badCompletion, detailsOf, eventText, lacksEvidence } from '#library/judge.ts';
+import { badCompletion, detailsOf, doubtOf, eventText, lacksEvidence } from '#library/judge.ts';
 import { findingsOf } from '#library/transactions.ts';
 import { shortName } from '#model/own-name.ts';
 import { pluginFor } from '#model/plugin.ts';
@@ -169,13 +169,13 @@ function checkCase({ format, answer, opText }: Case, { budget }: Options): Found
   const deadline = budget === undefined ? performance.now() + TIME_LIMIT_SECONDS * 1_000 : Infinity;
   const isOutOfTime = (): boolean => performance.now() > deadline;
   const outcome = answer({ configurations: budget ?? DEFAULT_CONFIGURATIONS, isOutOfTime });
-  const { history, choice: checker, checkResult, transactions, coverage, unusedFields } = outcome;
+  const { history, choice: checker, checkResult, transactions, coverage } = outcome;
   const { verdict, firstBad } = checkResult;
   const end = badCompletion(history.events, outcome);
   const key = firstBad === null ? undefined : checkResult.operations[firstBad.operation]!.key;
   const limit = transactions !== null ? 'cycles' : isOutOfTime() ? 'time' : 'budget';
   const lacking = transactions === null ? 'no-final-read' : 'unrelated';
-  const undecided = unusedFields.length > 0 ? 'unused-fields' : lacksEvidence(outcome) ? lacking : limit;
+  const undecided = doubtOf(outcome) ?? (lacksEvidence(outcome) ? lacking : limit);
   return {
     document: {
       verdict,

@@ -11,6 +11,8 @@ export const en = {
   skippedLine: (line: string) => `The plan line '${line}' was not possible at that time, and was skipped.`,
   unreachedLine: (line: string) => `The run ended before the plan line '${line}'.`,
   noTrace: 'this is not a run; pass the `trace` field of a result, a link, or the text of a saved run',
+  historyIsGzipped:
+    'judge: the history is compressed with gzip; read it with gunzipSync(readFileSync(path)).toString()',
   historyIsNoText:
     "judge: the history must be a string; read a file with readFileSync(path, 'utf8'), or pass JSON.stringify(events)",
   unknownScenario: (name: string, known: readonly string[]) =>

@@ -1,15 +1,13 @@
 /** Turns what the user dropped or chose, including folders, into a list of files. */
-import { admitFile, lenientTextOfFile } from '#app/files/file-text.ts';
+import { readUnpacked } from '#app/files/compression.ts';
+import { lenientTextOfFile } from '#app/files/file-text.ts';
 import { comparePaths, type ChosenFile } from '#app/files/log-files.ts';
 
 function chosenFile(file: File, pathInFolder = file.webkitRelativePath): ChosenFile {
   return {
     path: pathInFolder === '' ? file.name : pathInFolder,
     isInFolder: pathInFolder !== '',
-    async text() {
-      admitFile(file.size);
-      return lenientTextOfFile(new Uint8Array(await file.arrayBuffer()));
-    },
+    text: async () => lenientTextOfFile(await readUnpacked(file)),
   };
 }
 

@@ -77,8 +77,8 @@ export async function openFiles(
     if (files.length === 1 && first.webkitRelativePath === '' && entries[0]?.isDirectory !== true) {
       if (CODE_FILE.test(first.name)) return await openCode(lab, first);
       if (await (await import('#app/files/open-config.ts')).openIfConfig(lab, first)) return;
-      admitFile(first.size);
-      return await openFileText(lab, plugins(), textOfFileOrLog(new Uint8Array(await first.arrayBuffer())), first.name);
+      const { readUnpacked } = await import('#app/files/compression.ts');
+      return await openFileText(lab, plugins(), textOfFileOrLog(await readUnpacked(first)), first.name);
     }
     const { expandFolders } = await import('./chosen-files.ts');
     const logs = await collectLogs(await expandFolders(files, entries));

@@ -94,6 +94,8 @@ function noteText(note: TraceNote): string {
         : `Timestamps without a time zone are assumed to be in ${zoneText(note.offsetMinutes)}`;
     case 'unread-zones':
       return `The offset of ${list(note.names)} is ambiguous or unknown, so lines may be hours out of order; ${note.offsetMinutes === null ? 'all timestamps were taken to be in the same zone' : `those timestamps were taken to be in ${zoneText(note.offsetMinutes)}`}. Replace the name with an offset such as -08:00`;
+    case 'whole-seconds':
+      return 'Some timestamps have only whole seconds, so the order of different servers’ lines within a second is unknown';
     case 'no-year':
       return 'Timestamps without a year are assumed to be within six months of each other';
     case 'no-date':
@@ -112,6 +114,8 @@ function noteText(note: TraceNote): string {
     }
     case 'not-utf8':
       return 'Bytes that are not UTF-8 are shown as \ufffd';
+    case 'packed-files':
+      return `Compressed files that are damaged, too large or not plain gzip were left out: ${list(note.paths)}`;
     case 'skipped-files':
       return `Files that are empty or do not look like logs were left out: ${list(note.paths)}`;
   }

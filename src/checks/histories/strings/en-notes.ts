@@ -50,6 +50,8 @@ export const historyNotesEnglish = {
     keysInValues: 'each value begins with the key, and the keys are independent',
     lockNames: 'the value of acquire and release is the name of the lock',
     partitionKeys: 'each partition of the page is an independent object',
+    defaultDescriptions:
+      'an input without field names is {operation key value}, where 0, 1 and 2 are get, put and append, or {isGet value}',
     broadcast: 'a broadcast adds its message to a set, as in Maelstrom',
     annotations: (count: number) =>
       `the page’s ${groupedQuantity(count, 'annotation')} ${plural(count, 'does', 'do')} not affect the result`,
@@ -63,6 +65,17 @@ export const historyNotesEnglish = {
     numberedOperations: 'the operations 0, 1 and 2 are get, put and append',
     unusedFlag: 'Ok is false for every write, so it applies only to other operations',
     flagMeansFound: 'a read with Ok false found no value',
+  },
+  /** The result that is stored in a Porcupine page. */
+  porcupine: {
+    passed: 'according to the page, Porcupine found the history linearizable',
+    incomplete: (count: number, partitions: number) =>
+      `according to the page, Porcupine found no valid order${partitions === 1 ? '' : ` for ${count} of ${partitions} partitions`}, so its check failed or timed out`,
+    labPasses: 'the lab found a valid order, but the descriptions may omit something that the test’s model checks',
+    labFails:
+      'the lab found a violation among operations that Porcupine accepted, so it may have misread the descriptions or guessed the wrong model',
+    initial: 'the initial value is the one that Porcupine accepted before any update',
+    afterError: (error: string, result: string) => `${error} (${result})`,
   },
   /** Why a field keeps a history from passing. */
   unused: {
@@ -121,6 +134,8 @@ export const historyNotesEnglish = {
     versions: (passes: boolean | null) => `if a put succeeds only at the version that it names${then(passes)}`,
     ignore: (names: readonly string[], passes: boolean | null) =>
       `if the unused ${plural(names.length, 'field')} ${joinList(names)} ${plural(names.length, 'does', 'do')} not matter${then(passes)}`,
+    ownVerdict: (passes: boolean | null) =>
+      `if the lab’s model and its reading of the descriptions are right${then(passes)}`,
     pairs: 'if the values are pairs [key value]',
     initial: (value: string) => `no operation wrote ${value}; if it is the initial value`,
     overdrafts: 'if the test allows negative balances',

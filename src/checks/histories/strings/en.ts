@@ -93,6 +93,8 @@ export const historyErrorsEnglish = {
   notATime: (text: string) => `'${text}' is not a time; write a whole number`,
   otherDescription: (text: string) =>
     `the description '${text}' cannot be read; write operations as put('x', '1'), get('x') -> '1' or cas(1, 2) -> ok`,
+  badOrders: (partition: number) =>
+    `the PartialLinearizations of partition ${partition} do not fit its History; use the page as Porcupine wrote it`,
   unknownInput: (text: string) =>
     `the input ${text} names no operation; give it a field op, such as "get" or "put", and a key and a value where it has them`,
   tooMany: (count: number, most: number) =>

@@ -12,8 +12,9 @@ export interface HostNames {
 }
 
 export function hostsOfPaths(paths: readonly string[]): HostNames {
-  const known = new Set(paths);
-  const parts = paths.map((path) => {
+  const unpacked = paths.map((path) => path.replace(/\.gz$/i, ''));
+  const known = new Set(unpacked);
+  const parts = unpacked.map((path) => {
     const current = path.replace(ROTATION, '');
     return (known.has(current) ? current : path).split(/[/\\]/).filter((part) => part !== '.');
   });

@@ -63,9 +63,17 @@ function orderByTime(events: readonly LogEvent[]): { ordered: readonly LogEvent[
     }
   }
   if (untimed.size > 0) notes.push({ kind: 'hosts-without-time', hosts: [...untimed] });
+  if (hasAmbiguousSecond(instants)) notes.push({ kind: 'whole-seconds' });
   placeUntimed(events, instants);
   const timed = events.map((event) => ({ event, instant: instants.get(event)! }));
   return { ordered: timed.sort((a, b) => compare(a.instant, b.instant)).map(({ event }) => event), notes };
+}
+
+function hasAmbiguousSecond(instants: ReadonlyMap<LogEvent, Instant>): boolean {
+  const hosts = new Map<number, string>();
+  for (const [{ time, host }, { seconds }] of instants) if (time?.isWholeSecond === true) hosts.set(seconds, host);
+  for (const [{ host }, { seconds }] of instants) if ((hosts.get(seconds) ?? host) !== host) return true;
+  return false;
 }
 
 function assumptionsFor(times: readonly Timestamp[]): { assumptions: Assumptions; notes: TraceNote[] } {

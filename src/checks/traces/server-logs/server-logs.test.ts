@@ -298,3 +298,18 @@ describe('GoVector', () => {
     expect(() => read(files({ a: A, b: `${B}b {"b":4}\nend\n` }))).toThrow("b: Line 5: 'b' jumps to local time 4");
   });
 });
+
+test.each([
+  ['01', '01', true],
+  ['01.500', '01', true],
+  ['01', '02', false],
+  ['01.000', '01.500', false],
+])('the order of two servers’ lines at the seconds %s and %s is unknown: %s', (first, second, isUnknown) => {
+  const logAt = (seconds: string): string => `raft2024/05/01 12:00:${seconds} INFO: voted\n`.repeat(2);
+  const { kinds } = read(files({ 'n1.log': logAt(first), 'n2.log': logAt(second) }));
+  expect(kinds.includes('whole-seconds')).toBe(isUnknown);
+});
+
+test('gzipped and rotated logs belong to the same server', () => {
+  expect(hostsOfPaths(['n1.log', 'n1.log.2.gz', 'n2.log.gz']).hosts).toEqual(['n1', 'n1', 'n2']);
+});

@@ -10,6 +10,8 @@ export interface Timestamp {
   /** Whole seconds since the start of that day. */
   readonly seconds: number;
   readonly nanos: number;
+  /** True if the logger wrote no fraction of a second. */
+  readonly isWholeSecond: boolean;
   /** Minutes ahead of UTC, or null if the timestamp has no zone. */
   readonly offsetMinutes: number | null;
   /** The name of its zone, if that does not determine the offset. */
@@ -79,11 +81,20 @@ export function parseCounter(text: string): Timestamp | null {
   if (whole === undefined) return null;
   // A double cannot hold nanoseconds since 1970, so the last nine digits are kept apart.
   const nanos = Number(`${whole.slice(-9)}.${fraction}`);
-  return { ...unixTime(text, whole.slice(0, -9), undefined), nanos };
+  return { ...unixTime(text, whole.slice(0, -9), undefined), nanos, isWholeSecond: false };
 }
 
 function unixTime(text: string, seconds: string, fraction: string | undefined): Timestamp {
-  return { text, year: 1970, month: 1, day: 1, seconds: Number(seconds), nanos: nanosOf(fraction), offsetMinutes: 0 };
+  return {
+    text,
+    year: 1970,
+    month: 1,
+    day: 1,
+    seconds: Number(seconds),
+    nanos: nanosOf(fraction),
+    isWholeSecond: fraction === undefined,
+    offsetMinutes: 0,
+  };
 }
 
 function findCalendarTime(head: string): { readonly time: Timestamp; readonly start: number } | null {
@@ -97,6 +108,7 @@ function findCalendarTime(head: string): { readonly time: Timestamp; readonly st
     ...date,
     seconds: (hour * 60 + Number(minutes)) * 60 + Number(seconds),
     nanos: nanosOf(fraction),
+    isWholeSecond: fraction === undefined,
     ...zoneOf(zone?.trim()),
   };
   return { time, start };

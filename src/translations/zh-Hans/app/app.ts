@@ -52,6 +52,9 @@ export const table = translate<typeof appStrings>('app', {
     link: '打开此链接时出现问题',
     file: '打开此文件时出现问题',
     tooLarge: (megabytes) => zh`文件超过 ${megabytes} MB，请截取一部分再打开`,
+    tooLargeUnpacked: (megabytes) => zh`文件解压后超过 ${megabytes} MB，请只打开其中一部分`,
+    badGzip: '无法解压这个 gzip 文件，它可能不完整或已损坏，请重新复制，或尝试用 gunzip 解压',
+    packed: (format) => zh`文件是用 ${format} 打包的，请先解压`,
     notText: (line) => zh`第 ${line} 行：不是 UTF-8 文本，请将文件保存为 UTF-8 编码`,
   },
 });

@@ -30,7 +30,8 @@ export function Verdict({
   const lab = useLab();
   const strings = useStrings(historyStrings);
   const language = useLabState((state) => state.language);
-  const { checkResult, consistency, coverage, unusedFields } = opened;
+  const { checkResult, consistency, coverage, unusedFields, porcupine } = opened;
+  const isWithheld = unusedFields.length > 0 || Boolean(porcupine?.disagreement);
   const { steps, firstBad, keys } = checkResult;
   const isEmpty = coverage.isEmpty && checkResult.verdict !== false;
   const verdict = isEmpty ? 'empty' : checkResult.verdict;
@@ -57,6 +58,9 @@ export function Verdict({
             ...(keys === undefined
               ? []
               : [strings.failedKeys(keys.failed.slice(0, NAMED_KEYS).map(valueText), keys.failed.length, keys.total)]),
+            ...[porcupine?.text, porcupine?.disagreement].flatMap((text) =>
+              text ? [strings.explanation(sentenceIn(text, language))] : [],
+            ),
           ])}
         </p>
         <p className={styles.means}>
@@ -66,7 +70,7 @@ export function Verdict({
         <Weaker key={opened.model} opened={opened} />
       </div>
       {progress !== null && <CheckingProgress progress={progress} />}
-      {progress === null && verdict === 'unknown' && consistency === 'linearizable' && unusedFields.length === 0 && (
+      {progress === null && verdict === 'unknown' && consistency === 'linearizable' && !isWithheld && (
         <button
           type="button"
           className={controls.button}
@@ -125,6 +129,7 @@ function textOf(opened: OpenedHistory, strings: HistoryStrings): string {
   const { checkResult, consistency, milliseconds, transactions, coverage } = opened;
   const { verdict, firstBad, operations, steps } = checkResult;
   if (opened.unusedFields.length > 0) return strings.unusedFields;
+  if (opened.porcupine?.disagreement) return strings.porcupineDisagrees;
   if (transactions !== null) {
     const { not, unknown } = transactions;
     if (not.length > 0) return strings.transactions.ruledOut(not);

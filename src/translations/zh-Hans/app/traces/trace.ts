@@ -94,6 +94,8 @@ function noteText(note: TraceNote): string {
         : `不带时区的时间戳已按 ${zoneText(note.offsetMinutes)} 处理`;
     case 'unread-zones':
       return zh`${list(note.names)} 的时区偏移有歧义或未知，日志的排序可能有几个小时的偏差；${note.offsetMinutes === null ? '已假定所有时间戳都在同一时区' : `这些时间戳已按 ${zoneText(note.offsetMinutes)} 处理`}。请把时区名换成 -08:00 这样的偏移量`;
+    case 'whole-seconds':
+      return '部分时间戳只精确到秒，因此无法确定同一秒内不同节点的日志行的先后顺序';
     case 'no-year':
       return '部分时间戳不带年份，已假定它们相差不超过 6 个月';
     case 'no-date':
@@ -108,6 +110,8 @@ function noteText(note: TraceNote): string {
     }
     case 'not-utf8':
       return '无法按 UTF-8 解码的字节显示为 \ufffd';
+    case 'packed-files':
+      return `已略过损坏、过大或不是普通 gzip 格式的压缩文件：${list(note.paths)}`;
     case 'skipped-files':
       return `已略过空文件和不像日志的文件：${list(note.paths)}`;
   }

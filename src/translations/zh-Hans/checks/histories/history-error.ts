@@ -74,6 +74,8 @@ export const table = translate<typeof historyErrorStrings>('historyError', {
   notOfPorcupine: (text) => zh`${text} 不是 Porcupine 的操作`,
   notATime: (text) => `“${text}”不是有效的时间，请写成整数`,
   otherDescription: (text) => `无法解析描述“${text}”，请把操作写成 put('x', '1')、get('x') -> '1' 或 cas(1, 2) -> ok`,
+  badOrders: (partition) =>
+    zh`第 ${partition} 个分区的 PartialLinearizations 与其 History 不符，请使用 Porcupine 生成的原始页面`,
   unknownInput: (text) =>
     zh`输入 ${text} 没有指明操作，请加上 op 字段（如 "get" 或 "put"），如果操作带有键和值，也要一并写上`,
   tooMany: (count, most) =>

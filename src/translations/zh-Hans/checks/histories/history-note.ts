@@ -35,6 +35,8 @@ export const table = translate<typeof historyNoteStrings>('historyNote', {
     keysInValues: '每个值都以键开头，各个键相互独立',
     lockNames: 'acquire 和 release 的值是锁的名字',
     partitionKeys: '页面中的每个分区都是独立的对象',
+    defaultDescriptions:
+      '不带字段名的输入是 {operation key value}（0、1、2 分别表示 get、put、append）或 {isGet value}',
     broadcast: '与 Maelstrom 一样，广播就是把消息加入集合',
     annotations: (count) => zh`页面中的 ${formatNumber(count)} 条注解不影响结果`,
     otherPutErrors: (errors) =>
@@ -46,6 +48,17 @@ export const table = translate<typeof historyNoteStrings>('historyNote', {
     numberedOperations: '操作 0、1、2 分别是 get、put、append',
     unusedFlag: '所有写操作的 Ok 都是 false，所以该字段只对其他操作有意义',
     flagMeansFound: '读操作的 Ok 为 false 表示没有读到值',
+  },
+  porcupine: {
+    passed: '页面显示，Porcupine 判定该操作历史满足线性一致性',
+    incomplete: (count, partitions) =>
+      partitions === 1
+        ? '页面显示，Porcupine 没有找到合法的顺序，说明它的检查未通过或已超时'
+        : zh`页面显示，Porcupine 没有为 ${partitions} 个分区中的 ${count} 个找到合法的顺序，说明它的检查未通过或已超时`,
+    labPasses: '实验室找到了合法的顺序，但描述可能省略了测试模型会检查的内容',
+    labFails: '实验室判定 Porcupine 已接受的操作违反了一致性，可能是误读了描述，或者推断的模型不对',
+    initial: '初始值取自 Porcupine 在所有更新之前接受的值',
+    afterError: (error, result) => `${error}（${result}）`,
   },
   unused: {
     varies: (name, one, other) => zh`字段 ${name} 有不同的取值（${one}、${other ?? '缺失'}），但模型没有用到它`,
@@ -99,6 +112,7 @@ export const table = translate<typeof historyNoteStrings>('historyNote', {
     returns: (returned, passes) => `如果更新操作返回的是${returnedValue(returned)}${then(passes)}`,
     versions: (passes) => `如果 put 只有版本号相符才能成功${then(passes)}`,
     ignore: (names, passes) => zh`如果没有用到的字段 ${joinList(names)} 无关紧要${then(passes)}`,
+    ownVerdict: (passes) => `如果实验室的模型和对描述的解读都正确${then(passes)}`,
     pairs: '如果值是 [键 值] 形式的二元组，可以重新检查',
     initial: (value) => zh`没有操作写入过 ${value}；如果这就是初始值，可以重新检查`,
     overdrafts: '如果测试允许余额为负，可以换个模型重新检查',

@@ -181,6 +181,7 @@ export const en = {
   nothingToCheck: 'Nothing to check',
   nothingToCheckText: (hasUpdates: boolean) =>
     `${hasUpdates ? 'No read succeeded, so the updates were never observed' : 'No operation has a result that can be checked'}. This is not a pass.`,
+  porcupineDisagrees: 'The lab and Porcupine disagree.',
   unusedFields: 'The verdict may depend on something that was not checked.',
   noFinalRead: 'No final read succeeded.',
   explanation: (why: string) => `${capitalise(why)}.`,

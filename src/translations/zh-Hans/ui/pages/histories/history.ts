@@ -133,6 +133,7 @@ export const table = translate<typeof historyStrings>('history', {
   nothingToCheck: '没有可检查的内容',
   nothingToCheckText: (hasUpdates) =>
     `${hasUpdates ? '没有一次读取成功，所以无从观察更新的效果' : '所有操作都没有可供检查的结果'}。这不算通过检查。`,
+  porcupineDisagrees: '实验室与 Porcupine 的结论不一致。',
   unusedFields: '有些内容没有检查，可能会影响结论。',
   noFinalRead: '没有成功的最终读取。',
   explanation: (why) => `${why}。`,
