@@ -27,11 +27,13 @@ function withState(verdict: RunOutcome, state: RunOutcome['state']): RunOutcome 
 }
 
 const PLANTS: { readonly [check in CheckName]: Plant } = {
-  // It takes every link for cut.
+  // It assumes that all links between servers are cut.
   outlook(_, { story, branch }, stop) {
     const { world } = branch.moments[stop]!;
-    const network = { ...world.network, loss: 1 };
-    return { outlook: predictionsIn(story.voice, { ...world, network }, branch.checkStates[stop]!) };
+    const { servers } = branch.scenario;
+    const cut = { cut: true, held: false, latency: null, loss: null };
+    const links = Object.fromEntries(servers.flatMap((from) => servers.map((to) => [`${from}>${to}`, cut])));
+    return { outlook: predictionsIn(story.voice, { ...world, links }, branch.checkStates[stop]!) };
   },
   // It overlooks the clients, and all faults.
   clients: (_, leg) => ({ outlook: screenAt(leg, leg.branch.script[0]![0]).outlook }),
