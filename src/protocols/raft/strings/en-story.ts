@@ -155,7 +155,7 @@ const en = {
   whyReplaces: (ownTerm: number, term: number) =>
     `The old entry is from term ${ownTerm} and the leader’s from term ${term}. A follower always takes the leader’s log.`,
   commits: (node: NodeId, tally: Tally, from: number, to: number, last: Described | null, clients: Nodes) =>
-    `${tally.old === undefined ? `${does(tally.nodes, 'has', 'have')} ${range(to, to, last)}, so` : `${bothCounts(tally.old, tally)} have ${range(to, to, last)}. With both majorities,`} ${node} commits ${from < to ? entries(from, to) : 'it'}${clients.length === 0 ? '' : ` and responds to ${nodeList(clients)}`}.`,
+    `${tally.old === undefined ? `${does(tally.nodes, 'has', 'have')} ${range(to, to, last)}, so` : `${bothCounts(tally.old, tally)} have confirmed ${range(to, to, last)}. With both majorities,`} ${node} commits ${from < to ? entries(from, to) : 'it'}${clients.length === 0 ? '' : ` and responds to ${nodeList(clients)}`}.`,
   waitsForOwnTerm: (node: NodeId, index: number, last: Described | null, term: number) =>
     `A majority has ${range(index, index, last)}, but it is from term ${term}, so ${node} may not commit it yet.`,
   whyWaits: 'A leader counts copies only for entries of its own term. Earlier entries are committed along with those.',

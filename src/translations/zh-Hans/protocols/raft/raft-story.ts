@@ -124,7 +124,7 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
   whyReplaces: (ownTerm, term) =>
     zh`原条目来自任期 ${ownTerm}，Leader 的条目来自任期 ${term}。Follower 总是以 Leader 的日志为准。`,
   commits: (node, tally, from, to, last, clients) =>
-    zh`${tally.old === undefined ? nodeList(tally.nodes) : bothCounts(tally.old, tally)} 已保存${range(to, to, last)}，${tally.old === undefined ? '' : '两边都已过半，'}于是 ${node} 提交${from < to ? entries(from, to) : '该条目'}${clients.length === 0 ? '' : zh`，并回复 ${nodeList(clients)}`}。`,
+    zh`${tally.old === undefined ? nodeList(tally.nodes) : bothCounts(tally.old, tally)} 已${tally.old === undefined ? '' : '确认'}保存${range(to, to, last)}，${tally.old === undefined ? '' : '两边都已过半，'}于是 ${node} 提交${from < to ? entries(from, to) : '该条目'}${clients.length === 0 ? '' : zh`，并回复 ${nodeList(clients)}`}。`,
   waitsForOwnTerm: (node, index, last, term) =>
     zh`多数派已保存${range(index, index, last)}，但它来自任期 ${term}，所以 ${node} 还不能提交。`,
   whyWaits: 'Leader 只对本任期的条目统计副本数，更早的条目随它们一并提交。',

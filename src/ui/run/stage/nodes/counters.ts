@@ -86,7 +86,7 @@ export function placeCounters(
     const options = formsOf(counter, layout.type).flatMap((form, rank) =>
       placesBeside(figure.place, form, layout, [...obstacles, ...placed]).map(({ box, cost }) => ({
         placed: { ...box, figure, counter, form },
-        cost: cost + rank * COST.smaller,
+        cost: cost + rank * COST.smaller + (counter.old !== undefined && form.fontSize === 0 ? COST.unlabelled : 0),
       })),
     );
     if (options.length > 0) placed.push(options.reduce((a, b) => (b.cost < a.cost ? b : a)).placed);
@@ -112,8 +112,11 @@ function formsOf(counter: Counter, { isLarge, small }: Type): readonly CounterFo
   return [...(isLarge && of <= 7 ? [form(26, 13, 11)] : []), form(13, isLarge ? 11.5 : small + 0.5, 7), form(10, 0, 5)];
 }
 
-/** In px of distance: a smaller form, a place on a route of the node's own messages, and one nearer to another server. */
-const COST = { smaller: 70, ownRoute: 150, clientRoute: 45, stranger: 60 } as const;
+/**
+ * In px of distance: a smaller form, two rows without their headings, a place on a route of the node's own messages, and
+ * one nearer to another server.
+ */
+const COST = { smaller: 70, unlabelled: 200, ownRoute: 150, clientRoute: 45, stranger: 60 } as const;
 const DIRECTIONS = Array.from({ length: 24 }, (_, i) => ({
   x: Math.cos((i * Math.PI) / 12),
   y: Math.sin((i * Math.PI) / 12),
