@@ -12,22 +12,17 @@ import {
   type FoundFailure,
 } from '#model/cause.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Exemption } from '#model/property.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { Exemption, ReplacedDisk } from '#model/property.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 
-export interface DiskFault extends Exemption {
-  readonly node: NodeId;
+export interface DiskFault extends ReplacedDisk {
   /** The disk that was replaced. */
   readonly lost: unknown;
-  /** The events in which the disk was replaced, the server first acted without it, and the server caught up. */
+  /** The events in which the disk was replaced, and in which the server first acted without it. */
   readonly seq: number;
   readonly spread: number | null;
-  readonly regained: number | null;
   /** The event by which it had caught up, and all the messages that it sent before had arrived. */
   readonly expired: number | null;
-  /** The event in which the loss made a property fail after it had spread. Catching up does not repair that. */
-  readonly harmed: number | null;
   /** Whether the protocol's `diskModel` decides `regained`. It compares positions, so the data may differ all the same. */
   readonly isEstimated: boolean;
 }

@@ -60,11 +60,13 @@ export interface CheckState {
   readonly diskFaults: readonly DiskFault[];
   /** The rules that are switched off. */
   readonly off: readonly Pick<Rule, 'id' | 'guards'>[];
+  /** The names of the properties that limit how long something takes. */
+  readonly timed: readonly string[];
   readonly asked: Asked;
 }
 
 /** What can excuse the failure of any property. */
-type Excuses = Pick<CheckState, 'broken' | 'diskFaults' | 'off' | 'violated' | 'excused'>;
+type Excuses = Pick<CheckState, 'broken' | 'diskFaults' | 'off' | 'timed' | 'violated' | 'excused'>;
 
 /**
  * The properties that still need checking, because they have not been violated or, for `sometimes` properties, seen.
@@ -97,7 +99,8 @@ export function initialCheckState(plugin: ProtocolPlugin, scenario: Scenario): C
     .map((assumption) => ({ assumption, seq: 0, exemption: { kind: assumption.kind, node: null, at: 0 } }));
   const off = scenario.off.map((id) => ({ id, guards: plugin.rules.find((rule) => rule.id === id)?.guards ?? [] }));
   const asked = askedOf(plugin.properties, observed);
-  return { observed, violated: [], sighted: [], excused: [], broken, diskFaults: [], off, asked };
+  const timed = plugin.properties.filter((property) => property.timed).map(({ name }) => name);
+  return { observed, violated: [], sighted: [], excused: [], broken, diskFaults: [], off, timed, asked };
 }
 
 /**
@@ -107,18 +110,20 @@ export function initialCheckState(plugin: ProtocolPlugin, scenario: Scenario): C
 export function checkMoment(plugin: ProtocolPlugin, before: CheckState, moment: Moment, was: World): CheckState {
   const observed = plugin.observer.observe(before.observed, moment, was);
   let { violated, sighted, excused, broken, diskFaults, asked } = before;
-  const { off } = before;
+  const { off, timed } = before;
   if (plugin.assumptions !== undefined) broken = withBroken(broken, plugin.assumptions, moment, was);
   diskFaults = observeDisks(plugin, diskFaults, moment, was);
   if (observed !== before.observed) asked = stillAsked(asked, observed);
   const groups = plugin.observer.isQuiet?.(observed) === true ? asked.ifQuiet : asked.of;
-  for (const { property, check } of groupFor(groups, changeKind(moment, was))) {
-    const params = check(moment, was, observed);
-    if (params === null) continue;
+  const findings = findingsOf(groupFor(groups, changeKind(moment, was)), moment, was, observed);
+  // Failures in one event can explain each other, whatever the order of their properties.
+  const rivals =
+    findings.length < 2 ? NONE : violationsAmong(plugin, findings, { ...before, broken, diskFaults, observed }, moment);
+  for (const { property, params } of findings) {
     const { name } = property;
     const failure: Verdict = { property: name, seq: moment.world.seq, params };
     if (property.kind === 'always') {
-      const excuses = { broken, diskFaults, off, violated, excused };
+      const excuses = { broken, diskFaults, off, timed, violated: [...violated, ...rivals], excused };
       const found = { property: name, params, observed, world: moment.world };
       const { exemption, suspect } = weighCause(excuses, failure, causeOf(plugin, property, excuses, found, moment));
       if (exemption !== null) {
@@ -144,12 +149,48 @@ export function checkMoment(plugin: ProtocolPlugin, before: CheckState, moment: 
     excused === before.excused &&
     broken === before.broken &&
     diskFaults === before.diskFaults;
-  return isSame ? before : { observed, violated, sighted, excused, broken, diskFaults, off, asked };
+  return isSame ? before : { observed, violated, sighted, excused, broken, diskFaults, off, timed, asked };
+}
+
+interface Finding {
+  readonly property: Property;
+  readonly params: Params;
+}
+
+const NONE: readonly never[] = [];
+
+function findingsOf(group: Group, moment: Moment, was: World, observed: unknown): readonly Finding[] {
+  let findings: readonly Finding[] = NONE;
+  for (const { property, check } of group) {
+    const params = check(moment, was, observed);
+    if (params !== null) findings = [...findings, { property, params }];
+  }
+  return findings;
+}
+
+/** The findings that no fault excuses, each taken by itself. */
+function violationsAmong(
+  plugin: ProtocolPlugin,
+  findings: readonly Finding[],
+  state: CheckState,
+  moment: Moment,
+): readonly Verdict[] {
+  const { world } = moment;
+  return findings.flatMap(({ property, params }) => {
+    if (property.kind !== 'always') return [];
+    const failure = { property: property.name, seq: world.seq, params };
+    const cause = causeOf(plugin, property, state, { ...failure, observed: state.observed, world }, moment);
+    return weighCause(state, failure, cause).exemption === null ? [failure] : [];
+  });
 }
 
 function causeOf(plugin: ProtocolPlugin, property: Property, excuses: Excuses, found: FoundFailure, moment: Moment) {
-  const { diskFaults, off } = excuses;
-  const own = property.exemption?.(found.params, found.observed, moment) ?? null;
+  const { off } = excuses;
+  const { params, observed } = found;
+  const diskFaults = excuses.diskFaults.filter(
+    (disk) => property.isBystander?.(disk, params, observed, moment) !== true,
+  );
+  const own = property.exemption?.(params, observed, moment) ?? null;
   const ofDisk =
     diskFaults.length === 0
       ? null
@@ -159,10 +200,10 @@ function causeOf(plugin: ProtocolPlugin, property: Property, excuses: Excuses, f
 
 /**
  * Decides whether a possible cause excuses a failure. An uncertain one does not if a rule that protects the property is
- * switched off, or an earlier violation explains the failure. Where there is both a fault and such a rule, both are named.
+ * switched off, or a violation up to that event explains the failure. Where there is both a fault and such a rule, both are named.
  */
 function weighCause(
-  { off, violated, excused }: Excuses,
+  { off, timed, violated, excused }: Excuses,
   { property, seq, params }: Pick<Verdict, 'property' | 'seq'> & Partial<Verdict>,
   cause: Exemption | null,
 ): { readonly exemption: Exemption | null; readonly suspect: Exemption | null } {
@@ -170,7 +211,10 @@ function weighCause(
   const { uncertain, ...fault } = cause;
   const rules = off.filter(({ guards }) => guards.includes(property)).map(({ id }) => id);
   const named = rules.length === 0 ? fault : { ...fault, rules };
-  const hasRival = rules.length > 0 || violated.some((one) => one.seq <= seq);
+  // A lack of progress does not explain what a loss of data does.
+  const isDataLoss = fault.kind.endsWith('-disk') && !timed.includes(property);
+  const explains = (one: Verdict) => one.seq <= seq && !(isDataLoss && timed.includes(one.property));
+  const hasRival = rules.length > 0 || violated.some(explains);
   // A property that looks at the whole state finds the same failure again at every event.
   const isKnown = ({ failure }: Excused) =>
     failure.property === property && JSON.stringify(failure.params) === JSON.stringify(params);
@@ -237,10 +281,19 @@ export function assumptionBehind({ broken }: Excuses, property: string, seq: num
  * linearizable; null if the property was guaranteed then.
  */
 export function brokenAssumption(excuses: Excuses, property: string, seq = Infinity): Exemption | null {
-  const { diskFaults, off } = excuses;
+  const { off, timed } = excuses;
+  // Every rule that protects a safety property also protects the clients' results, so a disk must have done visible harm.
+  const isUnsafe = isHistoryPromise(property) && off.some(({ guards }) => guards.some((name) => !timed.includes(name)));
+  const diskFaults = isUnsafe ? excuses.diskFaults.filter((disk) => hasExcused(excuses, disk)) : excuses.diskFaults;
   const cause =
     assumptionBehind(excuses, property, seq) ?? diskCauseAt(diskFaults, seq) ?? presumedDisk(diskFaults, seq, off);
   return weighCause(excuses, { property, seq }, cause).exemption;
+}
+
+const isHistoryPromise = (property: string): boolean => Object.values<string>(PROMISES).includes(property);
+
+function hasExcused({ excused }: Excuses, { node, at }: DiskFault): boolean {
+  return excused.some(({ exemption }) => exemption.node === node && exemption.at === at);
 }
 
 /** Groups the properties in advance, because most moments affect only a few. */

@@ -24,6 +24,15 @@ export type Exemption = {
   readonly rules?: readonly RuleId[];
 };
 
+/** A server's restart with an empty or older disk, and what has come of it so far. */
+export interface ReplacedDisk extends Exemption {
+  readonly node: NodeId;
+  /** The event in which the server caught up. */
+  readonly regained: number | null;
+  /** The event in which the loss made a property fail after it had spread. Catching up does not repair that. */
+  readonly harmed: number | null;
+}
+
 /** An exemption that is not tied to one node or time, such as a setting. */
 export function exemptionOf(kind: string): Exemption {
   return { kind, node: null, at: null };
@@ -94,6 +103,11 @@ export interface Property<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly readsFindings?: true;
   /** Called when `check` finds a failure. If it returns a fault or setting, the failure is not a violation. */
   exemption?(params: Params, observed: G, moment: Moment<S, M, D>): Exemption | null;
+  /**
+   * For a property that can be violated with all rules on, for example by a local read: whether the run explains this
+   * failure without that disk, which then does not excuse it.
+   */
+  isBystander?(disk: ReplacedDisk, params: Params, observed: G, moment: Moment<S, M, D>): boolean;
   /** The setting or fault that makes the property's premise false, if there is one. `cluster.config` includes the defaults. */
   notApplicable?(cluster: Pick<Env, 'config' | 'servers'>, observed: G): Exemption | null;
   /** For a `sometimes` property that is bad news: the property that has failed when it is seen, and why that is allowed. */

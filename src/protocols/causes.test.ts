@@ -1,18 +1,26 @@
 /** Examples of which fault excuses a failure. `causes.property.test.ts` checks the same for random faults. */
 import { describe, expect, test } from 'vitest';
+import type { ScenarioParts } from '#app/share/scenario.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import { exemptionOf } from '#model/property.ts';
 import { parsePlan } from '#model/text.ts';
-import { failuresOf } from '#testing/fault-replays.ts';
+import { excusedByMistake, failuresOf, hiddenViolations, withChange } from '#testing/fault-replays.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import chubby from '#protocols/chubby/index.ts';
 import etcdLock from './etcd-lock/index.ts';
+import multiPaxos from './multi-paxos/index.ts';
+import paxos from './paxos/index.ts';
 import primaryBackup from './primary-backup/index.ts';
 import raft from './raft/index.ts';
 import recovery from './recovery/index.ts';
 import redisLock from './redis-lock/index.ts';
 import redlock from './redlock/index.ts';
+import ring from './ring/index.ts';
 import rowLock from './row-lock/index.ts';
+import threePhase from './three-phase/index.ts';
+import twoPhase from './two-phase/index.ts';
+import zab from './zab/index.ts';
 
 describe('a Redis lock', () => {
   const TWO_REQUESTS = '5500ms request c1 lock x; 5700ms request c2 lock x';
@@ -48,10 +56,12 @@ describe('a Redis lock', () => {
 });
 
 /** Plays a scenario with more lines in its plan. */
-function failureIn(plugin: ProtocolPlugin, id: string, lines: string, property: string) {
+function failureIn(plugin: ProtocolPlugin, id: string, lines: string, property: string, extra = 0) {
   const { scenario, until } = presetOf(plugin, id);
   const plan = [...scenario.plan, ...parsePlan(lines)].toSorted(([a], [b]) => a - b);
-  return failuresOf(plugin, { scenario: { ...scenario, plan }, until }).find(({ name }) => name === property)!;
+  return failuresOf(plugin, { scenario: { ...scenario, plan }, until: until + extra }).find(
+    ({ name }) => name === property,
+  )!;
 }
 
 test.each([
@@ -61,6 +71,9 @@ test.each([
   ['chubby', 'ignores-lost-lock', '746ms clock c1 jump 3157ms', 'BeliefInside', chubby],
   ['etcd-lock', 'ignores-lost-lock', '2388ms pause c1\n2624ms resume c1', 'ResourceExclusive', etcdLock],
   ['redlock', 'token-or-owner', '1550ms clock c1 jump 1208ms', 'ResourceExclusive', redlock],
+  ['redlock', 'pause-before-the-look', '1615ms clock c1 jump 3206ms', 'OneHolder', redlock],
+  ['redis-lock', 'ignores-lost-lock', '700ms pause c1\n943ms resume c1', 'BeliefInside', redisLock],
+  ['redis-lock', 'paused-holder', '1s pause c2\n1244ms resume c2', 'ResourceExclusive', redisLock],
   ['redlock', 'default-restart', '618ms crash n1\n618ms restart n1', 'OneHolder', redlock],
 ] as const)('%s, %s: %j changes neither the state nor the cause of %s', (_name, id, lines, property, plugin) => {
   const { state, exemption } = failureIn(plugin, id, '', property);
@@ -111,4 +124,94 @@ test('a backup that replaces a blank disk loses nothing', () => {
   const { propertyDetails } = planOutcome(raft, plan, { servers: 3 });
   const causes = Object.values(propertyDetails).flatMap(({ cause }) => cause?.kind ?? []);
   expect(new Set(causes)).toEqual(new Set(['empty-disk']));
+});
+
+describe('a stale local read in Raft', () => {
+  const run = (plan: string) =>
+    planOutcome(raft, `20ms fire n1 election; ${plan}`, { servers: 3, settings: { reads: 'local' } });
+  const erasing = (node: string) => `400ms request c1>n1 put x 1; 700ms crash ${node}; 710ms restart ${node} empty`;
+
+  test.each(['n1', 'n2', 'n3'])('is a violation behind a partition, although %s has lost its disk', (node) => {
+    const { outcome } = run(`300ms partition n3 | n1,n2; ${erasing(node)}; 1s request c1>n3 get x`);
+    expect(outcome).toMatchObject({ state: 'violated', property: 'ReadSafety' });
+  });
+
+  test('is excused at a server that is behind only because it has lost its disk', () => {
+    const { propertyDetails } = run(`${erasing('n2')}; 1s request c1>n2 get x`);
+    expect(propertyDetails['ReadSafety']!.cause).toEqual({ kind: 'empty-disk', node: 'n2', at: 710 });
+  });
+});
+
+test.each([
+  ['raft', 'lease-clock-skew', 'n4', 318, 'Lease', raft],
+  ['raft', 'lease-clock-skew', 'n4', 318, 'linearizability', raft],
+  ['multi-paxos', 'stale-read', 'n5', 691, 'ReadSafety', multiPaxos],
+  ['multi-paxos', 'lease-clock-skew', 'n4', 654, 'Lease', multiPaxos],
+  ['redis-lock', 'paused-holder-unprotected', 'n3', 2_498, 'linearizability', redisLock],
+  ['zab', 'zk-3911', 'n2', 344, 'ProcessConsistency', zab],
+  ['two-phase', 'heuristic-wrong', 'n4', 652, 'HeuristicDamage', twoPhase],
+  ['three-phase', 'split-brain', 'n1', 444, 'AC1', threePhase],
+  ['three-phase', 'naive-torn', 'n4', 165, 'NB2', threePhase],
+] as const)('%s, %s: the disk that %s loses at %i ms does not excuse %s', (_name, id, node, at, property, plugin) => {
+  expect(failureIn(plugin, id, `${at}ms crash ${node}\n${at}ms restart ${node} empty`, property).state).toBe(
+    'violated',
+  );
+});
+
+test('an earlier lack of progress does not turn the harm of a lost disk into a violation', () => {
+  const lines = '164ms backup n3\n4055ms crash n2\n4085ms crash n3\n4085ms restart n3 from backup';
+  expect(failureIn(paxos, 'duelling-proposers', lines, 'VotesSafe', 3_000).exemption).toMatchObject({
+    kind: 'older-disk',
+  });
+});
+
+test.each([
+  ['three-phases', 'unanimous', 'NB1', threePhase],
+  ['phantom-read', 'wait-for-replicas', 'AcknowledgedWritesSurvive', primaryBackup],
+  ['synchronous-commit', 'hide-until-acknowledged', 'ReadValuesSurvive', primaryBackup],
+] as const)('%s without the rule %s violates %s', (id, rule, name, plugin) => {
+  const failures = failuresOf(plugin, withChange(presetOf(plugin, id), { off: [rule] }));
+  expect(failures).toContainEqual(expect.objectContaining({ name, state: 'violated' }));
+});
+
+test('asynchronous replication does not excuse the loss of a write that a failover could have kept', () => {
+  const preset = primaryBackup.scenarios.find(({ scenario }) => scenario.off.includes('promote-most-advanced'))!;
+  const run = withChange(preset, { config: { ...preset.scenario.config, synchronous_commit: 'local' } });
+  expect(failuresOf(primaryBackup, run)[0]).toMatchObject({ name: 'AcknowledgedWritesSurvive', state: 'violated' });
+});
+
+describe('a stale read on the ring', () => {
+  const PLAN = '50ms hold n3>n1; 100ms request c1>n3 put x 1; 160ms request c2>n1 get x';
+  const run = (settings: ScenarioParts['settings'] & object, off: readonly string[] = [], plan = PLAN, servers = 3) =>
+    planOutcome(ring, plan, { servers, clients: 2, network: { latency: [10, 10] }, settings, off });
+
+  test.each([{}, { writeQuorum: 1 }])(
+    'is a violation if a full read quorum would have prevented it: %j',
+    (settings) => {
+      expect(run(settings, ['read-quorum']).outcome).toMatchObject({ state: 'violated', property: 'Fresh' });
+      expect(run(settings).outcome.state).toBe('holds');
+    },
+  );
+
+  test('is a violation if there are fallback servers but none was used', () => {
+    const { outcome } = run({}, ['read-quorum'], PLAN.replaceAll('n1', 'n4'), 5);
+    expect(outcome).toMatchObject({ state: 'violated', property: 'Fresh' });
+  });
+
+  test('is excused by quorums that did not overlap', () => {
+    expect(run({ readQuorum: 1 }).propertyDetails['Fresh']!.cause).toMatchObject({ kind: 'small-quorums' });
+  });
+
+  test('is blamed on the disk if the quorums did overlap', () => {
+    const plan = '100ms request c1>n3 put x 1; 150ms crash n3; 151ms restart n3 empty; 160ms request c2>n3 get x';
+    expect(run({ readQuorum: 1 }, [], plan).propertyDetails['Fresh']!.cause).toMatchObject({ kind: 'empty-disk' });
+  });
+
+  test('the replays catch a ring that excuses every failure by its settings', () => {
+    const exemption = () => exemptionOf('sloppy-quorums');
+    const lenient = { ...ring, properties: ring.properties.map((property) => ({ ...property, exemption })) };
+    const preset = ring.scenarios.find(({ scenario }) => scenario.off.includes('read-quorum'))!;
+    expect(excusedByMistake(lenient, preset)).toMatchObject([{ name: 'Fresh' }]);
+    expect(hiddenViolations(lenient, preset, () => failuresOf(ring, preset))).toMatchObject([{ name: 'Fresh' }]);
+  });
 });

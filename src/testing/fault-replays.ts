@@ -6,7 +6,7 @@ import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import { RunRecord } from '#library/record.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Exemption } from '#model/property.ts';
-import type { Millis } from '#model/protocol.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 
@@ -86,6 +86,60 @@ export function withRandomFault(run: TimedRun, limit: Millis, seed: number): Tim
   return rng.pick(faults)();
 }
 
+export function withChange({ scenario, until }: TimedRun, change: Partial<Scenario>): TimedRun {
+  return { scenario: { ...scenario, ...change }, until };
+}
+
+/** Returns a run in which a server loses data in the second half of the time, and one in which it only restarts. */
+export function withDataLoss(run: TimedRun, limit: Millis, server: NodeId, seed: number) {
+  const rng = new Rng(seed);
+  const at = Math.max(1, limit - 1 - rng.below(1 + Math.floor(limit / 2)));
+  const saved = withLines(run, rng.below(Math.ceil(at / 2)), [`backup ${server}`]);
+  const [crash, restart] = [`crash ${server}`, `restart ${server}`];
+  const lines = rng.pick([
+    [crash, `${restart} empty`],
+    [crash, `${restart} empty`],
+    [crash, `${restart} from backup`],
+    [`${crash} lose 3`, restart],
+  ]);
+  return { faulty: withLines(saved, at, lines), plain: withLines(saved, at, [crash, restart]) };
+}
+
+/**
+ * The `known` violations that recur in this run, at the same time and with the same details, but are now excused. That is
+ * right only if the run fails even with all rules on, because then each of two causes would have been enough.
+ */
+export function hiddenViolations(
+  plugin: ProtocolPlugin,
+  run: TimedRun,
+  known: () => readonly TimedFailure[],
+): readonly TimedFailure[] {
+  // A run that does not offer linearizability cannot violate it, whatever the cause.
+  const isOffered = (name: string) => name !== 'linearizability' || plugin.guarantee(run.scenario) === 'linearizable';
+  const excused = failuresOf(plugin, run).filter(({ name, state }) => state !== 'violated' && isOffered(name));
+  const violated = excused.length === 0 ? [] : known().filter(({ state }) => state === 'violated');
+  const hidden = excused.filter((one) => violated.some((other) => isSameFailure(one, other)));
+  return run.scenario.off.length === 0 ? hidden : absentWithAllRules(plugin, run, hidden);
+}
+
+/** The failures that a setting excuses although they are what the switched-off rule would have prevented. */
+export function excusedByMistake(plugin: ProtocolPlugin, run: TimedRun): readonly TimedFailure[] {
+  const guarded = plugin.rules.flatMap(({ id, guards }) => (run.scenario.off.includes(id) ? guards : []));
+  const failures = failuresOf(plugin, run);
+  if (failures.some(({ state }) => state === 'violated')) return [];
+  const excused = failures.filter(({ name, exemption }) => exemption?.at === null && guarded.includes(name));
+  return absentWithAllRules(plugin, run, excused);
+}
+
+function absentWithAllRules(
+  plugin: ProtocolPlugin,
+  run: TimedRun,
+  failures: readonly TimedFailure[],
+): readonly TimedFailure[] {
+  const remaining = failures.length === 0 ? [] : failuresOf(plugin, withChange(run, { off: [] }));
+  return failures.filter(({ name }) => !remaining.some((other) => other.name === name));
+}
+
 /** Removes the fault that an exemption names. A replaced disk becomes an ordinary restart. */
 function withoutFault({ scenario, until }: TimedRun, { kind, at }: Exemption): TimedRun {
   const plan = scenario.plan.flatMap(([time, choice]): Scenario['plan'] => {
@@ -106,13 +160,17 @@ export function describeFailure({ name, at, exemption }: TimedFailure): string {
 
 /** The failures that are excused by a fault although a replay without it shows them too, with the same details. */
 export function falseExcuses(plugin: ProtocolPlugin, run: TimedRun): readonly TimedFailure[] {
-  return failuresOf(plugin, run).filter(({ name, failure, exemption, at }) => {
+  return failuresOf(plugin, run).filter((one) => {
+    const { exemption } = one;
     if (exemption?.at == null || !run.scenario.plan.some(([time]) => time === exemption.at)) return false;
-    return failuresOf(plugin, withoutFault(run, exemption)).some(
-      (other) =>
-        other.name === name && other.at === at && detailsOf(other.failure!.params) === detailsOf(failure!.params),
-    );
+    return failuresOf(plugin, withoutFault(run, exemption)).some((other) => isSameFailure(one, other));
   });
 }
 
-const detailsOf = (params: object): string => JSON.stringify({ ...params, fault: null, reason: null });
+/** Leaves out the parameters in which a property reports its own excuse. */
+const detailsOf = ({ failure }: TimedFailure): string =>
+  JSON.stringify({ ...failure!.params, fault: null, reason: null, excuse: null, cause: null });
+
+function isSameFailure(one: TimedFailure, other: TimedFailure): boolean {
+  return one.name === other.name && one.at === other.at && detailsOf(one) === detailsOf(other);
+}

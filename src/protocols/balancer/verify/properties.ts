@@ -1,7 +1,7 @@
 /** The properties of the users, of the balancers and of the system as a whole, and the rules that they depend on. */
 import { findCause } from '#model/cause.ts';
 import type { LoadClaims } from '#model/load.ts';
-import { exemptionOf } from '#model/property.ts';
+import { exemptionOf, type Exemption } from '#model/property.ts';
 import type { Env } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { proxyConfigOf } from '#protocols/balancer/node/settings.ts';
@@ -35,16 +35,23 @@ function sampleIn(moment: Event, observed: Observed) {
   return env === undefined || ended === 0 || ended !== endings(moment).length ? null : sampleAfterCalm(env, observed);
 }
 
+/** Requests are not traced to servers, so if faults have hit several nodes, the latest is only presumed to be the cause. */
+function causeOfFailedRequest(_params: unknown, { faults, load }: Observed, { world }: Event): Exemption {
+  // A request can still be in progress, or a server ejected, some time after the repair.
+  const recent = faults.filter(({ until }) => until === null || world.now - until <= load.lifetime + RECOVERY_MS);
+  const cause = findCause(
+    recent,
+    ({ until }) => until === null,
+    () => true,
+  );
+  if (cause === null) return exemptionOf('overload');
+  return recent.every(({ node }) => node === cause.node) ? cause : { ...cause, presumed: true };
+}
+
 const SYSTEM_PROPERTIES = {
   RequestsSucceed: {
     ...REQUESTS_SUCCEED,
-    exemption: (_params: unknown, { faults, load }: Observed, { world }: Event) =>
-      findCause(
-        faults,
-        ({ until }) => until === null,
-        // A request can still be in progress, or a server ejected, some time after the repair.
-        ({ until }) => world.now - until! <= load.lifetime + RECOVERY_MS,
-      ) ?? exemptionOf('overload'),
+    exemption: causeOfFailedRequest,
   },
   RecoversAfterOverload: {
     ...where(

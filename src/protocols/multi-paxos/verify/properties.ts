@@ -3,6 +3,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { proposerOf, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { markIfCurrent } from '#protocols/shared/client/verify/current-value.ts';
 import { needsSessions } from '#protocols/shared/client/verify/sessions.ts';
+import { hasWrongServerClock, isStaleWithout } from '#protocols/shared/client/verify/stale-reads.ts';
 import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
 import { clientAnswered, propertiesOfEach } from '#protocols/shared/kit/verify/each.ts';
 import {
@@ -23,7 +24,7 @@ import { namedValue, valueKey } from '#protocols/multi-paxos/node/value-text.ts'
 import { executedIn, membersOf, recordAt, votersFor, type FirstProposal, type PaxosObserved } from './observer.ts';
 import { claimed, isTrueQuorumOf, leadersOf, type PaxosMoment, type PaxosWorld } from './records.ts';
 
-const { always, sometimes } = propertyMakers<State, Message, Durable, PaxosObserved>();
+const { always, sometimes, withBystanders } = propertyMakers<State, Message, Durable, PaxosObserved>();
 const inTime = timedProperties<State, Message, Durable, PaxosObserved>();
 const propertiesOn = propertiesOfEach<State, Message, Durable, PaxosObserved>();
 const onClaim = <C extends keyof Claims>(claim: C) => propertiesOn((moment) => claimed(moment, claim));
@@ -72,19 +73,30 @@ const PROPERTIES = {
   ),
 
   /** A read reflects everything that was decided when it was sent. Local reads can violate this. */
-  ReadSafety: onClaim('reads').always('PML §5.2', ({ op, slot }, node, observed, { world }) => {
-    const decided = observed.reads[op];
-    if (decided === undefined || slot >= decided) return null;
-    const missed = Array.from({ length: decided - slot }, (_, i) => recordAt(observed, slot + i + 1).learned?.value);
-    const isUpToDate = ({ applied }: ServerState): boolean => applied >= decided;
-    return { op, node, slot, decided, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
-  }),
+  ReadSafety: withBystanders(
+    onClaim('reads').always('PML §5.2', ({ op, slot }, node, observed, { world }) => {
+      const decided = observed.reads[op];
+      if (decided === undefined || slot >= decided) return null;
+      const missed = Array.from({ length: decided - slot }, (_, i) => recordAt(observed, slot + i + 1).learned?.value);
+      const isUpToDate = ({ applied }: ServerState): boolean => applied >= decided;
+      return { op, node, slot, decided, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
+    }),
+    (disk, { op, node, decided }, _observed, moment) => {
+      const { mode } = claimed(moment, 'reads').find((read) => read.op === op)!;
+      const [latest] = leadersOf(moment.world).toSorted((a, b) => b.ballot - a.ballot);
+      const leader = latest && { node: latest.env.self, isCurrent: latest.applied >= decided };
+      return isStaleWithout(disk, { node, mode, leader }, moment.world);
+    },
+  ),
 
   /** A server that serves a lease read is the leader with the highest ballot. */
-  Lease: onClaim('reads').always('PML §5.2', ({ mode, ballot }, node, _observed, { world }) => {
-    const newer = mode === 'lease' ? leadersOf(world).find((leader) => leader.ballot > ballot) : undefined;
-    return newer === undefined ? null : { node, ballot, leader: newer.env.self, leaderBallot: newer.ballot };
-  }),
+  Lease: withBystanders(
+    onClaim('reads').always('PML §5.2', ({ mode, ballot }, node, _observed, { world }) => {
+      const newer = mode === 'lease' ? leadersOf(world).find((leader) => leader.ballot > ballot) : undefined;
+      return newer === undefined ? null : { node, ballot, leader: newer.env.self, leaderBallot: newer.ballot };
+    }),
+    (_disk, _params, _observed, { world }) => hasWrongServerClock(world),
+  ),
 
   SlotValue: onProposal.always('PMS §2.2, P2, one value per ballot and slot', (proposed, node, observed) => {
     const { slot, ballot, key, value } = proposed;

@@ -24,7 +24,14 @@ const ABOUT = {
   'accept-raises-promise': guarded('PMMC, acceptor: p2b', 'VoteIsPromise', 'Agreement'),
   'persist-promise': guarded('PMS §2.5', 'MessageOnDisk', 'PromisedByQuorum', 'PromiseMonotone', 'Agreement'),
   'persist-accept': guarded('PMS §2.5', 'MessageOnDisk', 'CommittedOnQuorum', 'PromiseMonotone', 'Agreement'),
-  'report-votes': guarded('PMS §2.2, phase 1b', 'PrepareComplete', 'VotesSafe', 'Agreement', 'LogAgreement'),
+  'report-votes': guarded(
+    'PMS §2.2, phase 1b',
+    'PrepareComplete',
+    'VotesSafe',
+    'Agreement',
+    'LogAgreement',
+    'ReadSafety',
+  ),
   'report-truncation': guarded('PML §5, snapshots', 'Agreement', 'PrepareComplete', 'VotesSafe', 'LogAgreement'),
   // Proposers
   'majority-quorum': guarded('PMS §2.2', 'CommittedOnQuorum', 'PromisedByQuorum', 'Agreement'),

@@ -146,7 +146,7 @@ export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export const ALL_PROPERTIES = propertiesFromTable(PROPERTIES);
 
 export const RULES = rulesIn({
-  'merge-copies': guarded(SHAPIRO, 'StrongConvergence', 'Convergence'),
+  'merge-copies': guarded(SHAPIRO, 'StrongConvergence', 'Convergence', 'NoLostUpdate'),
   'tie-break': guarded(THOMAS, 'StrongConvergence', 'Convergence'),
   tombstones: guarded(`${DEMERS} §2`, 'NoLostUpdate', 'StrongConvergence'),
   'per-server-counts': guarded(`${SHAPIRO}, G-Counter`, 'NoLostUpdate'),

@@ -2,10 +2,11 @@
 import { diskFaultIn, findCause, findPossibleCause, presumeCause } from '#model/cause.ts';
 import type { Exemption } from '#model/property.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
+import { contactsOf } from '#model/reach.ts';
 import type { Moment, World } from '#model/world.ts';
 import { lastIndex } from '#protocols/primary-backup/node/log.ts';
 import type { Durable, Log, Policy, State } from '#protocols/primary-backup/node/state.ts';
-import { latestOf } from '#protocols/shared/kit/verify/records.ts';
+import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { hasEntry, lossReason, type Cause, type Reason, type Relied, type Risks } from './guarantees.ts';
 
 export type Fault = Exemption & { readonly at: Millis } &
@@ -103,6 +104,22 @@ function erasedDisk({ faults, current }: Evidence, world: ClusterWorld, entry: R
   );
 }
 
+/** Whether the entry had reached a replica, and the failover left it behind only because a rule is off. */
+function wasPassedOver(
+  { off, current }: Evidence,
+  world: ClusterWorld,
+  entry: Relied,
+  cause: Cause,
+  policy: Policy,
+): boolean {
+  if (cause === 'discarded') return policy.promotionApplies && off.includes('apply-before-promotion');
+  if (cause !== policy.failover || cause === 'operator' || !off.includes('promote-most-advanced')) return false;
+  return contactsOf(world, current!.node, policy.members).some((node) => {
+    const state = memoryOf(world.nodes[node]);
+    return node !== entry.node && state !== null && state.role !== 'primary' && hasEntry(state.log, entry);
+  });
+}
+
 /** Explains why the current primary, or every server, lacks an entry. */
 export function explainLoss(
   observed: Evidence,
@@ -114,6 +131,7 @@ export function explainLoss(
   const { faults, current, risks, off } = observed;
   const disk = erasedDisk(observed, world, entry, cause);
   if (disk !== null) return excuseOf(disk.kind as Reason, disk);
+  if (wasPassedOver(observed, world, entry, cause, policy)) return excuseOf(null);
   const removals = (faults ?? []).filter((fault) => removes(fault, entry));
   const hasCrashed = removals.some(({ kind, node }) => kind === 'crash' && node === current!.node);
   const reasonWith = (known: Risks) =>

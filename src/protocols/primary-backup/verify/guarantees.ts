@@ -91,6 +91,8 @@ export function lossReason(entry: Relied, primary: NodeId, cause: Cause, policy:
   if (weakness === 'replica-write') return weakness;
   if (cause === 'restart') return policy.unsynced === 'none' ? 'no-persistence' : fsync ? null : 'no-fsync';
   if (weakness !== null) return weakness;
+  // The response came too early, so no choice of primary was safe.
+  if ((entry.confirmedBy?.length ?? required) < required) return null;
   if (cause === 'no-copy') return risks.operator ? 'operator-command' : null;
   if (cause === 'discarded') return policy.promotionApplies ? null : 'relay-log';
   const hadIt = required >= policy.members.length - 1 || entry.confirmedBy?.includes(primary) === true;

@@ -213,7 +213,7 @@ function acknowledgedEntry(claim: Claims['acknowledged'], command: Plain): Found
 }
 
 /** The write that produced the value which a read returns, or null if the key has never been written. */
-function readEntry({ writes }: Observed, read: Claims['read'], command: Plain, state: ServerState): Found | null {
+function readEntry({ writes, off }: Observed, read: Claims['read'], command: Plain, state: ServerState): Found | null {
   if (!isKeyValue(command)) return null;
   const { log, policy, role, waiting } = state;
   const isWrite = (other: Plain) => isKeyValue(other) && other.key === command.key && other.op !== 'get';
@@ -231,8 +231,16 @@ function readEntry({ writes }: Observed, read: Claims['read'], command: Plain, s
     return { ...entry, required: Math.floor(policy.members.length / 2), level: 'synced', fsync: true, weakness: null };
   // A write that is still waiting should have been hidden. Its readers are owed what its own client is owed.
   const concern = policy.hidesWaiting ? waiting.find((waiter) => waiter.index === index)?.concern : undefined;
+  const early = off.includes('hide-until-acknowledged') && { confirmedBy: [] };
   if (concern !== undefined && concern.replicas > 0)
-    return { ...entry, required: concern.replicas, level: concern.level, fsync: concern.fsync, weakness: null };
+    return {
+      ...entry,
+      ...early,
+      required: concern.replicas,
+      level: concern.level,
+      fsync: concern.fsync,
+      weakness: null,
+    };
   const weakness = role !== 'primary' ? 'replica-read' : policy.hidesWaiting ? 'visible-unconfirmed' : 'visible-early';
   return { ...entry, required: 0, level: 'received', fsync: false, weakness };
 }

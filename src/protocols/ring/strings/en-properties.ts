@@ -8,9 +8,9 @@ import { operation, versions, writtenValue } from './en-phrases.ts';
 export const englishProperties = propertyTexts<PropertyParams>(
   {
     Fresh: `Overlapping quorums read the latest write
-      If R + W > N, quorums are strict and the ring does not change, a read that begins after a write was acknowledged returns that write or one that replaced it. Under last-writer-wins, it returns a write with at least the same timestamp.`,
+      If R + W > N, no fallback server is used and the ring does not change, a read that begins after a write was acknowledged returns that write or one that replaced it. Under last-writer-wins, it returns a write with at least the same timestamp.`,
     Resurrection: `Deleted values do not return
-      With overlapping strict quorums and an unchanged ring, a read that begins after a delete was acknowledged never returns a deleted value.`,
+      With overlapping quorums, no fallback server and an unchanged ring, a read that begins after a delete was acknowledged never returns a deleted value.`,
     Genuine: `Reads return only written values
       A read returns only values that were written under its key.`,
     ExactSiblings: `Siblings are exactly the concurrent writes

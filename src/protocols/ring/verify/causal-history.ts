@@ -8,6 +8,7 @@ import { isAtMost, idsOf } from '#protocols/shared/conflicts/node/items.ts';
 import { operationOf } from '#protocols/ring/node/items.ts';
 import { conflicts } from '#protocols/ring/node/settings.ts';
 import type { ServerDurable } from '#protocols/ring/node/state.ts';
+import type { UsedQuorum } from './quorums.ts';
 
 export interface KnownVersion {
   readonly id: string;
@@ -26,6 +27,8 @@ export interface KnownVersion {
   readonly era: number | null;
   /** Whether it may be lost, because the only servers that had it may have been removed permanently. */
   readonly excused: boolean;
+  /** The servers that had stored it when its coordinator acknowledged it. See `mayMissWrites`. */
+  readonly quorum?: UsedQuorum;
 }
 
 export interface CausalHistory extends Pick<Env, 'config'> {

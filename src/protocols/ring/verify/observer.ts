@@ -13,16 +13,27 @@ import { observeFaultFree, type FaultFreeSince } from '#protocols/shared/kit/ver
 import { keyOf, isWrite } from '#protocols/ring/node/commands.ts';
 import type { Context } from '#protocols/shared/conflicts/node/dvv.ts';
 import { memberInTransit, sameRing, statusOf } from '#protocols/ring/node/membership.ts';
-import type { ClaimParams } from '#protocols/ring/node/notes.ts';
+import type { ClaimParams, NoteParams } from '#protocols/ring/node/notes.ts';
 import { allReplicasOf, positionOf, routesOf } from '#protocols/ring/node/routes.ts';
 import { RING_SETTINGS } from '#protocols/ring/node/settings.ts';
 import type { Durable, Message, ServerDurable, State } from '#protocols/ring/node/state.ts';
 import { changed, contents, type Changed, disksIn, type RingMoment, type RingWorld } from './records.ts';
+import { mayMissWrites, settingBehind, usedQuorum, type UsedQuorum } from './quorums.ts';
 import { isRepaired, withComparison, withHints, type Comparison, type PendingRepair } from './repairs.ts';
-import { idsOn, containsVersion, type KnownVersion, type CausalHistory } from './causal-history.ts';
+import { holders, idsOn, containsVersion, type KnownVersion, type CausalHistory } from './causal-history.ts';
 
 type Texts = readonly string[];
 type ByKey<T> = { readonly [key: string]: T };
+
+/** For each version that a read lacks, the setting that allowed it to miss that version, if there is one. */
+type Excuses = { readonly [version: string]: ReturnType<typeof settingBehind> };
+
+interface Answer {
+  readonly op: OpId;
+  readonly ids: Texts;
+  readonly context: string;
+  readonly excuses?: Excuses;
+}
 
 /** A read in progress, with the versions that had been acknowledged or returned to others when it began. */
 interface Begun {
@@ -41,6 +52,7 @@ interface Delivered {
   readonly key: string;
   readonly ids: Texts;
   readonly missed: readonly KnownVersion[];
+  readonly excuses: Excuses;
   /** Versions that an earlier read returned and this one did not. */
   readonly unseen: Texts;
   /** The period of stable membership that covers the whole read, or null if the ring changed. */
@@ -59,7 +71,7 @@ function initial({ config, servers, disks }: Scenario) {
     servers,
     versions: {} as CausalHistory['versions'],
     /** Reads to which coordinators have responded. */
-    answered: {} as ByKey<readonly { readonly op: OpId; readonly ids: Texts; readonly context: string }[]>,
+    answered: {} as ByKey<readonly Answer[]>,
     begun: {} as { readonly [op: OpId]: Begun },
     /** What each client's latest read of a key returned, keyed like `c1 x`: the versions and their causal histories. */
     contexts: {} as { readonly [clientAndKey: string]: Texts },
@@ -115,6 +127,8 @@ function observeEffect(observed: Written, moment: RingMoment, effect: Effect<Mes
     if (read === undefined) acknowledged(observed, effect.op);
     else delivered(observed, moment, effect.op, read);
   }
+  if (effect.type === 'note' && ['write-done', 'write-done-early'].includes(effect.note) && mayMissWrites(observed))
+    recordQuorum(observed, moment, effect.with as NoteParams['write-done']);
   if (effect.type !== 'fact' || effect.fact.type !== 'claims') return;
   const { claim, with: params } = effect.fact;
   CLAIMS[claim as keyof ClaimParams]?.(observed, params as never, moment);
@@ -134,8 +148,10 @@ const CLAIMS: {
     const versions = [...known, { id, op, key, value, at, dot, ...about }];
     observed.versions = withKey(observed.versions, key, versions.slice(-MOST_VERSIONS));
   },
-  answers(observed, { op, key, ids, context }) {
-    const answered = [...(getOwn(observed.answered, key) ?? []), { op, ids, context: canonical(context) }];
+  answers(observed, read, moment) {
+    const { op, key, ids, context } = read;
+    const excuses = mayMissWrites(observed) && { excuses: excusesFor(observed, moment, read) };
+    const answered = [...(getOwn(observed.answered, key) ?? []), { op, ids, context: canonical(context), ...excuses }];
     observed.answered = withKey(observed.answered, key, answered.slice(-MOST_READS));
   },
   'finds-stale'(observed, { key, nodes, ids }, { node, world }) {
@@ -158,6 +174,40 @@ const CLAIMS: {
     observed.comparisons = withComparison(observed.comparisons, [node!, peer], world.now, { keys });
   },
 };
+
+/** The replicas of a key on the ring of the acting server. */
+function replicasAt(observed: RingObserved, { node, world }: RingMoment, key: string): readonly NodeId[] {
+  const ring = contents(world.nodes[node!])?.ring;
+  return ring === undefined ? [] : allReplicasOf(routesOf(observed, ring).at(positionOf(key)));
+}
+
+function recordQuorum(observed: Written, moment: RingMoment, { op, key, nodes }: NoteParams['write-done']): void {
+  const quorum = usedQuorum(nodes, replicasAt(observed, moment, key));
+  // If several coordinators acknowledge a write, the client may have heard any of them.
+  const weakest = (other: UsedQuorum = quorum): UsedQuorum => ({
+    replicas: quorum.replicas.filter((node) => other.replicas.includes(node)),
+    fallbacks: Math.max(quorum.fallbacks, other.fallbacks),
+  });
+  const versions = (getOwn(observed.versions, key) ?? []).map((version) =>
+    version.op === op ? { ...version, quorum: weakest(version.quorum) } : version,
+  );
+  observed.versions = withKey(observed.versions, key, versions);
+}
+
+function excusesFor(observed: RingObserved, moment: RingMoment, { key, ids, from }: ClaimParams['answers']): Excuses {
+  const known = getOwn(observed.versions, key) ?? [];
+  const included = containsVersion(observed, key, ids);
+  const replicas = replicasAt(observed, moment, key);
+  const excuses = known
+    .filter((version) => version.acked !== null && !included(version))
+    .map((version) => {
+      const having = holders(observed, disksIn(moment.world), version, false);
+      const lacking = replicas.filter((node) => !having.includes(node) || from.includes(node)).length;
+      const write = known.find(({ op, quorum }) => op === version.op && quorum !== undefined)?.quorum;
+      return [version.id, settingBehind(observed, write ?? usedQuorum([], []), usedQuorum(from, replicas), lacking)];
+    });
+  return Object.fromEntries(excuses) as Excuses;
+}
 
 function begun(observed: Written, client: NodeId, op: OpId, command: Plain): void {
   const key = keyOf(command);
@@ -187,14 +237,15 @@ function acknowledged(observed: Written, op: OpId): void {
 
 function delivered(observed: Written, { node, packet }: RingMoment, op: OpId, { key, must, shown, era }: Begun): void {
   const context = canonical((packet?.message as { readonly context?: Context } | undefined)?.context ?? []);
-  const ids = getOwn(observed.answered, key)?.find((answer) => answer.op === op && answer.context === context)?.ids;
-  if (ids === undefined) return;
+  const answer = getOwn(observed.answered, key)?.find((one) => one.op === op && one.context === context);
+  if (answer === undefined) return;
+  const { ids, excuses = {} } = answer;
   const known = getOwn(observed.versions, key) ?? [];
   const included = containsVersion(observed, key, ids);
   const lacking = known.filter((version) => !included(version));
   const missed = lacking.filter(({ id }) => must.includes(id));
   const unseen = shown.filter((id) => lacking.some((version) => version.id === id));
-  observed.delivered = { op, key, ids, missed, unseen, era: era === observed.era ? era : null };
+  observed.delivered = { op, key, ids, missed, excuses, unseen, era: era === observed.era ? era : null };
   const past = new Set([...ids, ...known.flatMap((version) => (ids.includes(version.id) ? version.past : []))]);
   const seen = known.flatMap(({ id }) => (past.has(id) ? [id] : []));
   observed.contexts = withKey(observed.contexts, `${node} ${key}`, seen);

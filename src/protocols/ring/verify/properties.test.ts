@@ -284,27 +284,17 @@ describe('each property catches a planted violation', () => {
     expect(verdict('TreesEqual', GOOD, beats(GOOD), quiet)).toBeNull();
   });
 
-  test('Fresh, Resurrection, QuorumMoved: no violation where there is no guarantee', () => {
-    const broken = (property: RingProperty, config: object) => {
-      const scene = property === 'QuorumMoved' ? lastOf('serve-unready', 700) : null;
-      if (scene !== null)
-        return verdict(property, scene, after(scene, 'n5'), {
-          ...scene.observed,
-          config: { ...scene.observed.config, ...config },
-        });
-      const checkResult = lastOf('read-quorum-off', 220);
-      return RING_PROPERTIES.find(({ name }) => name === property)!.check(
-        checkResult.moment,
-        checkResult.moment.world,
-        {
-          ...checkResult.observed,
-          config: { ...checkResult.observed.config, ...config },
-        },
-      );
-    };
-    expect(broken('Fresh', {})).toMatchObject({ op: 'c2.1', found: [] });
-    expect(broken('Fresh', { sloppy: true })).toBeNull();
-    expect(broken('Fresh', { readQuorum: 1 })).toBeNull();
-    expect(broken('QuorumMoved', { sloppy: true })).toBeNull();
+  test('Fresh: a read misses a write, although no fallback server was used', () => {
+    const { moment, observed } = lastOf('read-quorum-off', 220);
+    const fresh = RING_PROPERTIES.find(({ name }) => name === 'Fresh')!;
+    expect(fresh.check(moment, moment.world, observed)).toMatchObject({ op: 'c2.1', found: [] });
+    const delivered = { ...observed.delivered!, excuses: { 'c1.1@n3': 'sloppy-quorums' } } as const;
+    expect(fresh.check(moment, moment.world, { ...observed, delivered })).toBeNull();
+  });
+
+  test('QuorumMoved: no violation with sloppy quorums', () => {
+    const scene = lastOf('serve-unready', 700);
+    const observed = { ...scene.observed, config: { ...scene.observed.config, sloppy: true } };
+    expect(verdict('QuorumMoved', scene, after(scene, 'n5'), observed)).toBeNull();
   });
 });

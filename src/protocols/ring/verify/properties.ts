@@ -15,14 +15,7 @@ import { mergedItem } from '#protocols/ring/node/items.ts';
 import { isForward, statusOf, versionOf, type Membership, type Status } from '#protocols/ring/node/membership.ts';
 import type { ClaimParams } from '#protocols/ring/node/notes.ts';
 import { CIRCLE, allReplicasOf, positionOf, routesOf, tokensOf } from '#protocols/ring/node/routes.ts';
-import {
-  numberSetting,
-  conflicts,
-  overlaps,
-  quorumOf,
-  racksIn,
-  booleanSetting,
-} from '#protocols/ring/node/settings.ts';
+import { numberSetting, conflicts, quorumOf, racksIn, booleanSetting } from '#protocols/ring/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/ring/node/state.ts';
 import { EXEMPTIONS } from './exemptions.ts';
 import { MOST_VERSIONS, type RingObserved } from './observer.ts';
@@ -330,12 +323,13 @@ export const RING_PROPERTIES = propertiesFromTable(PROPERTIES).map((property) =>
 }));
 
 /**
- * Returns the read that just completed if freshness is guaranteed for it: the quorums overlap and are strict, and the
- * preference list did not change.
+ * Returns the read that just completed, unless the preference list changed meanwhile. It leaves out the writes that the
+ * read missed because of small or sloppy quorums.
  */
-function promisedRead(observed: RingObserved): RingObserved['delivered'] {
-  const { delivered } = observed;
-  return delivered?.era != null && overlaps(observed) && !booleanSetting(observed, 'sloppy') ? delivered : null;
+function promisedRead({ delivered }: RingObserved): RingObserved['delivered'] {
+  if (delivered?.era == null) return null;
+  const { missed, excuses } = delivered;
+  return missed.length === 0 ? delivered : { ...delivered, missed: missed.filter(({ id }) => excuses[id] == null) };
 }
 
 /** Yields the items, including hints, that are on the second disk and missing or different on the first. */

@@ -21,7 +21,13 @@ const RULES = {
   dots: guarded('Preguiça et al. 2010; Almeida et al. 2014', 'ExactSiblings'),
   'client-context': guarded('Dynamo §4.4', 'ExactSiblings'),
   'fresh-names': guarded('basho/riak_kv#679, Riak 2.1: per-key actor epochs', 'ExactSiblings', 'Durable'),
-  tombstones: guarded('Demers et al. 1987 §2; Cassandra, tombstones', 'Resurrection', 'ExactSiblings'),
+  tombstones: guarded(
+    'Demers et al. 1987 §2; Cassandra, tombstones',
+    'Resurrection',
+    'ExactSiblings',
+    'Fresh',
+    'Durable',
+  ),
   'greatest-timestamp': guarded(
     'Thomas 1979; Cassandra, cell timestamps',
     'GreatestStamp',

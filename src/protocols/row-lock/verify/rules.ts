@@ -8,7 +8,7 @@ const RULES: RuleTable<RowRule, LockProperty> = {
   'conditional-take': guarded(DYNAMODB, 'OneHolder'),
   'token-rises': guarded(KLEPPMANN, 'TokensRise'),
   'renew-own-term': guarded(DYNAMODB, 'EndsRightly', 'TokensRise'),
-  'relative-lease': guarded(KUBERNETES, 'EndsRightly'),
+  'relative-lease': guarded(KUBERNETES, 'EndsRightly', 'BeliefInside'),
   'release-own': guarded(DYNAMODB, 'EndsRightly'),
   'same-transaction': guarded(POSTGRESQL, 'NoStaleWrite', 'NoLostUpdate'),
 };

@@ -124,7 +124,7 @@ export function storeProperties(checker: LogChecker): readonly Property<State, M
 
 export const STORE_RULES = [
   ...rulesIn<StoreRule>({
-    'apply-once': guarded(SOURCES.sessions, 'ValidResponses'),
+    'apply-once': guarded(SOURCES.sessions, 'ValidResponses', 'NoDanglingReferences'),
     'wait-for-moved-keys': guarded(SOURCES.moves, 'NoStaleReads', 'AcknowledgedWritesSurvive'),
     'check-fencing-token': guarded(SOURCES.locks, 'NoLostUpdates'),
     'count-references': guarded(SOURCES.chunks, 'NoDanglingReferences', 'FilesReadBackIntact'),

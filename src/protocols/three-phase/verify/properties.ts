@@ -2,7 +2,8 @@
  * The properties that must always hold, and the outcomes that a run should reach. The most widely relevant come first.
  */
 import { at, items } from '#base/sequence.ts';
-import { exemptionOf } from '#model/property.ts';
+import { namesNode } from '#model/cause.ts';
+import { exemptionOf, type Exemption } from '#model/property.ts';
 import type { Env, Millis, NodeId, Params } from '#model/protocol.ts';
 import { clientAnswered } from '#protocols/shared/kit/verify/each.ts';
 import {
@@ -13,14 +14,34 @@ import {
 } from '#protocols/shared/kit/verify/properties.ts';
 import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
 import { unlockedKey } from '#protocols/shared/transactions/node/locks.ts';
-import { numberSetting, countsVotes, quorumsOf, timeoutOf, variantOf } from '#protocols/three-phase/node/settings.ts';
+import {
+  numberSetting,
+  countsVotes,
+  decidesAlone,
+  quorumsOf,
+  timeoutOf,
+  variantOf,
+} from '#protocols/three-phase/node/settings.ts';
 import type { Durable, StateLetter, Message, SiteDurable, State } from '#protocols/three-phase/node/state.ts';
+import { ruleOn } from '#protocols/three-phase/node/rules.ts';
+import { decisionOf } from '#protocols/three-phase/node/turn.ts';
 import { isBlocked } from './blocked.ts';
-import { isFastEnough, transactionSeen, type NewDecision, type ThreePhaseObserved } from './observer.ts';
-import { recordChange, diskOf, memoryOf, isOperational, type SiteMoment, type SiteWorld } from './records.ts';
+import {
+  INITIAL_OBSERVED,
+  isFastEnough,
+  transactionSeen,
+  type NewDecision,
+  type ThreePhaseObserved,
+} from './observer.ts';
+import { recordChange, diskOf, latestOf, memoryOf, isOperational, type SiteMoment, type SiteWorld } from './records.ts';
 import type { SeenTransaction } from './seen.ts';
 
-const { always, timed, sometimes, where } = propertyMakers<State, Message, Durable, ThreePhaseObserved>();
+const { always, timed, sometimes, where, withBystanders } = propertyMakers<
+  State,
+  Message,
+  Durable,
+  ThreePhaseObserved
+>();
 
 interface Around extends Pick<SiteMoment, 'world' | 'effects'> {
   readonly observed: ThreePhaseObserved;
@@ -63,11 +84,31 @@ function besideCommitted<const T extends Params>(
         ),
   );
   return {
-    ...property,
+    // A site that commits on a timeout does not wait for the others, so only their own disks can have set them back.
+    ...withBystanders(
+      property,
+      (disk, params, _observed, { effects }) =>
+        effects.some((effect) => effect.type === 'note' && effect.note === 'decides-by-timeout') &&
+        !namesNode(params, disk.node),
+    ),
     notApplicable: (cluster: Pick<Env, 'config'>) => (countsVotes(cluster) ? exemptionOf('quorums') : null),
-    exemption: ({ tid }: Params, observed: ThreePhaseObserved) =>
-      transactionSeen(observed, String(tid))!.misjudged.length > 0 ? exemptionOf('false-suspicion') : null,
+    exemption: falseSuspicion,
   };
+}
+
+/** A false suspicion does not excuse a coordinator for leaving out a site because a rule is off. */
+function falseSuspicion(
+  params: Params,
+  observed: ThreePhaseObserved,
+  { node, world, effects }: SiteMoment,
+): Exemption | null {
+  const { misjudged } = transactionSeen(observed, String(params['tid']))!;
+  // Without this rule, the coordinator suspects the sites that it has never asked to pre-commit.
+  if (!ruleOn(memoryOf(world.nodes[node!])!.env, 'unanimous')) return null;
+  const hasSkipped = effects.some(
+    (effect) => effect.type === 'note' && ['commits-unacknowledged', 'tr4-shortcut'].includes(effect.note),
+  );
+  return misjudged.some(({ site }) => !hasSkipped || namesNode(params, site)) ? exemptionOf('false-suspicion') : null;
 }
 
 /**
@@ -100,16 +141,26 @@ const SETTLED = 10;
 
 const PROPERTIES = {
   /** `assumed` is true for variants that guarantee this only without partitions and false suspicion. */
-  AC1: alwaysOf('BHG §7.3, AC1', ({ site, ending: { tid, outcome } }, known, { observed, env }) => {
-    const first =
-      known === undefined
-        ? items(observed.firsts).find((each) => each?.tid === tid)
-        : at(observed.firsts, known.number - 1);
-    if (first == null || first.outcome === outcome) return null;
-    const misjudged = [...new Set(known?.misjudged.map((mistake) => mistake.site))];
-    const assumed = env !== null && !countsVotes(env);
-    return { tid, site, outcome, first: first.by, firstOutcome: first.outcome, assumed, misjudged };
-  }),
+  AC1: withBystanders(
+    alwaysOf('BHG §7.3, AC1', ({ site, ending: { tid, outcome } }, known, { observed, env }) => {
+      const first =
+        known === undefined
+          ? items(observed.firsts).find((each) => each?.tid === tid)
+          : at(observed.firsts, known.number - 1);
+      if (first == null || first.outcome === outcome) return null;
+      const misjudged = [...new Set(known?.misjudged.map((mistake) => mistake.site))];
+      const assumed = env !== null && !countsVotes(env);
+      return { tid, site, outcome, first: first.by, firstOutcome: first.outcome, assumed, misjudged };
+    }),
+    (_disk, { tid, site, outcome, first, assumed, misjudged }, _observed, { world }) => {
+      if (!assumed) return false;
+      const { env } = memoryOf(world.nodes[site])!;
+      // A site that has lost its vote aborts for another reason than a timeout in doubt.
+      const endings = latestOf(world.nodes[outcome === 'abort' ? site : first])?.endings;
+      const why = endings && decisionOf({ env, endings }, tid)?.why;
+      return (misjudged.length > 0 || decidesAlone(env)) && (why == null || why === 'all-uncertain' || why === 'alone');
+    },
+  ),
   /** A transaction commits only if all sites voted yes. */
   AC2: alwaysOf('BHG §7.3, AC3', ({ site, ending: { tid, outcome } }, known) => {
     if (outcome === 'abort' || known?.whole !== true) return null;
@@ -226,7 +277,8 @@ const PROPERTIES = {
   Blocked: {
     ...sometimes('Skeen ’82; BHG §7.5, total failure', ({ node, choice, world }, _was, { lastFault }) => {
       // A blocked site keeps timing out, so until there is a fault it is enough to look at timeouts.
-      const sites = lastFault > 0 ? Object.keys(world.nodes) : choice?.type === 'fire' ? [node!] : [];
+      const hasHadFault = lastFault !== INITIAL_OBSERVED.lastFault;
+      const sites = hasHadFault ? Object.keys(world.nodes) : choice?.type === 'fire' ? [node!] : [];
       return firstViolation(sites, (site) => {
         const tid = Object.keys(memoryOf(world.nodes[site])?.live ?? {}).find((one) => isBlocked(world, site, one));
         return tid === undefined ? null : { tid, site };

@@ -43,7 +43,7 @@ import {
 } from './observer.ts';
 import { diskOf, inDoubt, isInDoubtOn, memoryOf, type TwoPhaseMoment, type TwoPhaseWorld } from './records.ts';
 
-const { always, timed, sometimes, where } = propertyMakers<State, Message, Durable, TwoPhaseObserved>();
+const { always, timed, sometimes, where, withBystanders } = propertyMakers<State, Message, Durable, TwoPhaseObserved>();
 
 interface Around {
   readonly claim: string;
@@ -222,14 +222,13 @@ const PROPERTIES = {
   EndInTime: timed('R* §2.1', ({ node, world }, _was, observed) =>
     late(world, observed, observed.unended, node, (env) => MOST_WAITS * numberSetting(env, 'resendAfter')),
   ),
-  /** Only an operator's heuristic decision can violate this. */
-  HeuristicDamage: alwaysOf(
-    'R* §6, heuristic decisions',
-    ['heuristic', 'decides', 'presumes'],
-    ({ tid }, { outcome, heuristics }) => {
+  /** Only an operator's heuristic decision can violate this, whatever has happened to the disks. */
+  HeuristicDamage: withBystanders(
+    alwaysOf('R* §6, heuristic decisions', ['heuristic', 'decides', 'presumes'], ({ tid }, { outcome, heuristics }) => {
       const node = Object.keys(heuristics).find((id) => heuristics[id] !== outcome);
       return outcome === null || node === undefined ? null : { tid, node, decided: heuristics[node]!, outcome };
-    },
+    }),
+    () => true,
   ),
   Committed: sometimesOf('BHG §7.4', ['decides'], ({ tid, decision }, { participants }) =>
     decision === 'commit' ? { tid, participants } : null,

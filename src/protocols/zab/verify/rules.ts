@@ -10,6 +10,7 @@ const RULES = {
     'ProcessConsistency',
     'ProposalConsistency',
     'BestVote',
+    'PrefixConsistency',
   ),
   'vote-compares-epoch': guarded('FastLeaderElection.java, totalOrderPredicate', 'LeaderLogCompleteness', 'BestVote'),
   'finalize-wait': guarded('FastLeaderElection.java, finalizeWait', 'BestElected'),

@@ -4,6 +4,7 @@ import { exemptionOf } from '#model/property.ts';
 import type { Env } from '#model/protocol.ts';
 import { markIfCurrent } from '#protocols/shared/client/verify/current-value.ts';
 import { needsSessions } from '#protocols/shared/client/verify/sessions.ts';
+import { hasWrongServerClock, isStaleWithout } from '#protocols/shared/client/verify/stale-reads.ts';
 import { isHealthy } from '#protocols/shared/kit/verify/connectivity.ts';
 import { begunEpoch, firstViolation } from '#protocols/shared/kit/verify/properties.ts';
 import { SETTLING_TIMEOUTS } from '#protocols/raft/verify/liveness.ts';
@@ -11,7 +12,7 @@ import { leadersOf, memoryOf } from '#protocols/raft/verify/records.ts';
 import { mayCampaign } from '#protocols/raft/node/configuration.ts';
 import { numberSetting, booleanSetting } from '#protocols/raft/node/settings.ts';
 import type { ServerState } from '#protocols/raft/node/state.ts';
-import { claimed, timedProperty, onClaims, sometimes, timed } from './property.ts';
+import { claimed, timedProperty, onClaims, sometimes, timed, withBystanders } from './property.ts';
 
 export const CLIENT_PROPERTIES = {
   /** A command with a session is executed at only one log index, however often it was sent. */
@@ -27,19 +28,30 @@ export const CLIENT_PROPERTIES = {
   ),
 
   /** A read reflects everything that was committed when it was sent. Local reads can violate this. */
-  ReadSafety: onClaims('Raft §6.4', 'reads', ({ op, index }, node, observed, world) => {
-    const committed = observed.reads[op];
-    if (committed === undefined || index >= committed) return null;
-    const missed = Array.from({ length: committed - index }, (_, i) => at(observed.committed, index + i)?.value);
-    const isUpToDate = ({ lastApplied }: ServerState): boolean => lastApplied >= committed;
-    return { op, node, index, committed, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
-  }),
+  ReadSafety: withBystanders(
+    onClaims('Raft §6.4', 'reads', ({ op, index }, node, observed, world) => {
+      const committed = observed.reads[op];
+      if (committed === undefined || index >= committed) return null;
+      const missed = Array.from({ length: committed - index }, (_, i) => at(observed.committed, index + i)?.value);
+      const isUpToDate = ({ lastApplied }: ServerState): boolean => lastApplied >= committed;
+      return { op, node, index, committed, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
+    }),
+    (disk, { op, node, committed }, _observed, moment) => {
+      const { mode } = claimed(moment, 'reads').find((read) => read.op === op)!;
+      const [latest] = [...leadersOf(moment.world)].toSorted((a, b) => b.currentTerm - a.currentTerm);
+      const leader = latest && { node: latest.env.self, isCurrent: latest.commitIndex >= committed };
+      return isStaleWithout(disk, { node, mode, leader }, moment.world);
+    },
+  ),
 
   /** A server that uses a lease, for its own read or a follower's, is the leader with the highest term. */
-  Lease: onClaims('Raft §6.4.1', 'leases', ({ term }, node, _observed, world) =>
-    firstViolation(leadersOf(world), ({ env, currentTerm: leaderTerm }) =>
-      leaderTerm > term ? { node, term, leader: env.self, leaderTerm } : null,
+  Lease: withBystanders(
+    onClaims('Raft §6.4.1', 'leases', ({ term }, node, _observed, world) =>
+      firstViolation(leadersOf(world), ({ env, currentTerm: leaderTerm }) =>
+        leaderTerm > term ? { node, term, leader: env.self, leaderTerm } : null,
+      ),
     ),
+    (_disk, _params, _observed, { world }) => hasWrongServerClock(world),
   ),
 };
 

@@ -7,7 +7,12 @@ import { recordChange, memoryOf, type RaftMoment, type RaftWorld } from '#protoc
 import { lastIndex } from '#protocols/raft/node/log.ts';
 import type { Claims, Durable, Log, Message, State } from '#protocols/raft/node/state.ts';
 
-export const { always, timed, sometimes, where } = propertyMakers<State, Message, Durable, RaftObserved>();
+export const { always, timed, sometimes, where, withBystanders } = propertyMakers<
+  State,
+  Message,
+  Durable,
+  RaftObserved
+>();
 export const onClaims = propertiesOnClaims<State, Message, Durable, RaftObserved, Claims>();
 export const timedProperty = timedProperties<State, Message, Durable, RaftObserved>();
 

@@ -4,7 +4,7 @@
  * always('Raft §3.4', (moment) => …violation parameters, or null…)`, and `PropertyParamsOf<typeof PROPERTIES>` gives
  * the parameter types.
  */
-import type { Property } from '#model/property.ts';
+import type { Property, ReplacedDisk } from '#model/property.ts';
 import type { Params } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 
@@ -49,6 +49,11 @@ export function propertyMakers<S, M, D, G>() {
       ...property,
       appliesTo,
     }),
+    /** Says which replaced disks a failure does not depend on (see `Property.isBystander`). */
+    withBystanders: <const T extends Params>(
+      property: PropertyEntry<S, M, D, G, T>,
+      isBystander: (disk: ReplacedDisk, params: T, observed: G, moment: Moment<S, M, D>) => boolean,
+    ): PropertyEntry<S, M, D, G, T> => ({ ...property, isBystander }),
   };
 }
 

@@ -105,6 +105,11 @@ function takersOf(victims: readonly GrantRecord[], { observed }: LockFailure): r
 /** Damage to a lock server may have done nothing to the grant, unless the service can tell. */
 function hasHitVictim(damage: Damage, victims: readonly GrantRecord[], checker: ServiceChecker, failure: LockFailure) {
   if (damage.kind === 'operator') return victims.some(({ end }) => end?.why === 'operator');
+  // A client measures most intervals on a clock that does not jump.
+  if (damage.kind === 'clock-jump' && failure.observed.cluster.clients.includes(damage.node!)) return false;
+  // A client that resumes while its grant is in force can still renew it, or stop in time.
+  if (damage.kind === 'client-pause')
+    return victims.some(({ client, end }) => client === damage.node && damage.last >= (end?.at ?? failure.world.now));
   if (damage.nodes.some((node) => victims.some(({ client }) => client === node))) return true;
   return victims.length > 0 && checker.harms !== undefined && failure.property !== 'ResourceExclusive';
 }

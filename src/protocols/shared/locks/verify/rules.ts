@@ -11,7 +11,7 @@ import type { Protection } from '#protocols/shared/locks/node/settings.ts';
 import type { LockProperty } from './observed.ts';
 
 const RULES: RuleTable<SharedRule, LockProperty> = {
-  'stop-when-lost': guarded(KLEPPMANN, 'StopsWhenLost'),
+  'stop-when-lost': guarded(KLEPPMANN, 'StopsWhenLost', 'BeliefInside'),
   'fence-writes': guarded(`${KLEPPMANN}; Chubby paper §2.4`, 'NoStaleWrite', 'NoLostUpdate'),
   'fence-reads': guarded(KLEPPMANN, 'NoLostUpdate', 'NoStaleWrite'),
   'persist-highest': guarded(KLEPPMANN, 'NoStaleWrite', 'NoLostUpdate'),

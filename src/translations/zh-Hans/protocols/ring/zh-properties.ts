@@ -9,9 +9,9 @@ const write = (version: string, key: string, value: string | null): string =>
 export const chineseProperties = propertyTexts<PropertyParams>(
   {
     Fresh: `Quorum 相交就能读到最新写入
-      如果 R + W > N、使用严格 Quorum 且哈希环不变，那么某次写入确认之后才开始的读取，一定会读到这次写入，或者取代了它的后续写入。采用最后写入胜出时，读到的值的时间戳不小于这次写入的时间戳。`,
+      如果 R + W > N、没有用到替补节点且哈希环不变，那么某次写入确认之后才开始的读取，一定会读到这次写入，或者取代了它的后续写入。采用最后写入胜出时，读到的值的时间戳不小于这次写入的时间戳。`,
     Resurrection: `已删除的值不会复活
-      如果使用严格 Quorum、读写 Quorum 相交且哈希环不变，那么在删除确认之后开始的读取，绝不会返回已删除的值。`,
+      如果没有用到替补节点、读写 Quorum 相交且哈希环不变，那么在删除确认之后开始的读取，绝不会返回已删除的值。`,
     Genuine: `只会读到写入过的值
       读取只返回曾经写入该键的值。`,
     ExactSiblings: `并存版本恰好是并发的写入
