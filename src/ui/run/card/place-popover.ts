@@ -44,14 +44,14 @@ export function placePopover({ size, anchor, obstacles, avoided, stage, bounds }
         COST.outside * (width * height - overlap(box, stage));
       if (cost < best.cost) best = { cost, left, top };
     }
-  return { left: Math.round(best.left + GAP_PX), top: Math.round(best.top + GAP_PX) };
+  return { left: best.left + GAP_PX, top: best.top + GAP_PX };
 }
 
-/** The positions within reach of the range from `from` to `to`, limited to the range from `min` to `max`. */
+/** The whole positions within reach of the range from `from` to `to`, limited to the range from `min` to `max`. */
 function positions(from: number, to: number, min: number, max: number): ReadonlySet<number> {
   const count = Math.ceil((to - from + 2 * REACH_PX) / GAP_PX);
   const all = Array.from({ length: count }, (_, index) => from - REACH_PX + index * GAP_PX);
-  return new Set(all.map((position) => Math.max(min, Math.min(max, position))));
+  return new Set(all.map((position) => Math.round(Math.max(min, Math.min(max, position)))));
 }
 
 /** The distance from a box to the centre of the anchor, with a slight preference for lining up their centres. */

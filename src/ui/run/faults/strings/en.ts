@@ -56,6 +56,8 @@ const short: { readonly [id in FaultId]?: string } = {
   resume: 'Resume',
   isolate: 'Isolate',
   rejoin: 'Reconnect',
+  join: 'Join',
+  remove: 'Remove',
   fire: 'Time out now',
   request: 'Send a client request',
   deliver: 'Deliver',

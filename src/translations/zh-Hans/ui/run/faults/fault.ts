@@ -53,6 +53,8 @@ export const table = translate<typeof faultStrings>('fault', {
     resume: '继续',
     isolate: '隔离',
     rejoin: '重新连接',
+    join: '加入',
+    remove: '移除',
     fire: '立即超时',
     request: '发送客户端请求',
     deliver: '送达',
