@@ -157,23 +157,6 @@ export class Lab extends ScreenParts {
     }
   }
 
-  node(id: string): Locator {
-    return this.page.getByRole('button', { name: new RegExp(`^node ${id}, `) });
-  }
-
-  get leader(): Locator {
-    return this.page.getByRole('button', { name: /^node n\d, leader, term \d+$/ });
-  }
-
-  /** A message in flight, by a name like `AppendEntries from n1 to n2` or the start of one. */
-  message(name: string): Locator {
-    return this.page.getByRole('button', { name: new RegExp(`^message ${name}`) });
-  }
-
-  link(a: string, b: string): Locator {
-    return this.page.getByRole('button', { name: `link between ${a} and ${b}` });
-  }
-
   /** Presses Next round or Next, and waits until the run rests. */
   async goOn(): Promise<void> {
     await this.next.click();
@@ -251,11 +234,6 @@ export class Lab extends ScreenParts {
       .getByRole('option', { name: new RegExp(`^${literal(title)}(?! *,)`) })
       .first()
       .click();
-  }
-
-  /** The cells of the log grid with a matching accessible name. */
-  entry(says: RegExp): Locator {
-    return this.page.getByRole('gridcell', { name: says });
   }
 
   /** The corners of a loop around the given adjacent nodes. */

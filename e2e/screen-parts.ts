@@ -90,6 +90,28 @@ export class ScreenParts {
     return this.details.locator('li[data-state=violated]');
   }
 
+  node(id: string): Locator {
+    return this.page.getByRole('button', { name: new RegExp(`^node ${id}, `) });
+  }
+
+  get leader(): Locator {
+    return this.page.getByRole('button', { name: /^node n\d, leader, term \d+$/ });
+  }
+
+  /** A message in flight, by a name like `AppendEntries from n1 to n2` or the start of one. */
+  message(name: string): Locator {
+    return this.page.getByRole('button', { name: new RegExp(`^message ${name}`) });
+  }
+
+  link(a: string, b: string): Locator {
+    return this.page.getByRole('button', { name: `link between ${a} and ${b}` });
+  }
+
+  /** The cells of the log grid with a matching accessible name. */
+  entry(says: RegExp): Locator {
+    return this.page.getByRole('gridcell', { name: says });
+  }
+
   private region(name: string): Locator {
     return this.page.getByRole('region', { name, exact: true });
   }

@@ -14,7 +14,7 @@ import { breakConnections, pairsIn, pairsOf, peersOf } from './connections.ts';
 import { diskAtRestart, withBackup } from './disks.ts';
 import { envOf, newRecord } from './initial-world.ts';
 import { changedNode, changedWorld, draftOfRecord, draftOfWorld, withRecord, type Draft } from './copies.ts';
-import { withLinks, cutLinks } from './network.ts';
+import { copyCuts, withLinks, cutLinks } from './network.ts';
 import { linksBetween, linksWithin } from './partitions.ts';
 import { refusal } from './permits.ts';
 import { resolveLine } from './plan.ts';
@@ -283,13 +283,9 @@ function placeClient<S, M, D>(
   choice: ChoiceOf<'client'>,
 ): OwnEffect<S, M, D> {
   const { node, to } = choice;
-  const others = Object.keys(world.nodes).filter((id) => id !== node);
-  const linksOf = (id: NodeId) => others.flatMap((other) => [linkId(id, other), linkId(other, id)]);
-  const [own, copied] = [linksOf(node), linksOf(to)];
-  const cuts = own.filter((_, index) => world.links[copied[index]!]?.cut === true);
-  const moved = cut(changedWorld(world, { links: withLinks(world.links, own, { cut: false }) }), choice, cuts);
-  if (node in world.nodes) return moved;
-  const added = changedWorld(moved.world, { nodes: withRecord<S, M, D>(world.nodes, node, newRecord<S, D>(null)) });
+  const [moved, losses] = copyCuts(world, to, node);
+  if (node in world.nodes) return { ...withoutCall(choice, moved), losses };
+  const added = changedWorld(moved, { nodes: withRecord<S, M, D>(world.nodes, node, newRecord<S, D>(null)) });
   return { ...restart(protocol, scenario, added, { type: 'restart', node }), choice };
 }
 

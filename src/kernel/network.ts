@@ -173,3 +173,16 @@ export function cutLinks<S, M, D>(
     lost.map((packet) => ({ packet, why: 'cut' as const })),
   ];
 }
+
+/** Cuts and restores the links of `node`, so that it reaches `model` and exactly the nodes that `model` reaches. */
+export function copyCuts<S, M, D>(
+  world: World<S, M, D>,
+  model: NodeId,
+  node: NodeId,
+): readonly [World<S, M, D>, readonly Loss<M>[]] {
+  const others = Object.keys(world.nodes).filter((id) => id !== node);
+  const linksOf = (id: NodeId) => others.flatMap((other) => [linkId(id, other), linkId(other, id)]);
+  const [own, copied] = [linksOf(node), linksOf(model)];
+  const cuts = own.filter((_, index) => world.links[copied[index]!]?.cut === true);
+  return cutLinks(changedWorld(world, { links: withLinks(world.links, own, { cut: false }) }), cuts);
+}

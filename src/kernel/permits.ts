@@ -1,5 +1,5 @@
 /** Decides whether a world permits a choice. The time of the choice does not matter. */
-import { parseAlias, type Choice } from '#model/choice.ts';
+import { parseAlias, type Choice, type ChoiceOf } from '#model/choice.ts';
 import { clientsIn, freeClientNames } from '#model/clients.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
@@ -75,11 +75,7 @@ export function refusal(
         (choice.to === undefined ? null : refuseNode(world, choice.to, ANY_STATUS))
       );
     case 'client':
-      return (
-        refuseClientName({ ...scenario, clients: clientsIn(world, scenario) }, choice.node, addsClients) ??
-        refuseNode(world, choice.to, ANY_STATUS) ??
-        (scenario.servers.includes(choice.to) ? null : { kind: 'not-a-server', node: choice.to })
-      );
+      return refusePlacement(scenario, world, choice, addsClients);
     case 'say':
       return (
         refuseNode(world, choice.node, STATUSES.say) ??
@@ -133,6 +129,19 @@ function missing(id: NodeId): Refusal {
 
 function refuseClient(scenario: Scenario, world: World, id: NodeId): Refusal | null {
   return clientsIn(world, scenario).includes(id) ? null : { kind: 'not-a-client', node: id };
+}
+
+function refusePlacement(
+  scenario: Scenario,
+  world: World,
+  choice: ChoiceOf<'client'>,
+  addsClients = false,
+): Refusal | null {
+  return (
+    refuseClientName({ ...scenario, clients: clientsIn(world, scenario) }, choice.node, addsClients) ??
+    refuseNode(world, choice.to, ANY_STATUS) ??
+    (scenario.servers.includes(choice.to) ? null : { kind: 'not-a-server', node: choice.to })
+  );
 }
 
 /** Why the choice `client` cannot name this node, given the clients that exist. */

@@ -4,7 +4,6 @@
  */
 import { clientsOf, isAttached, type Branch } from '#app/run/branch.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
-import { newRecord } from '#kernel/initial-world.ts';
 import type { Focus } from '#model/focus.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import type { Millis, NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
@@ -107,7 +106,7 @@ export function emptyTracks(branch: Branch, view: View, focus: Focus | null = nu
   const { nodes } = branch.moments[0]!.world;
   const lanes = (focus?.nodes ?? [...servers, ...clients]).map((id): Lane => ({
     id,
-    label: view.node(nodes[id] ?? newRecord(null), id).label ?? id,
+    label: (nodes[id] && view.node(nodes[id], id).label) ?? id,
     client: clients.includes(id),
     segments: [],
   }));
@@ -176,9 +175,9 @@ function takeIn(tracks: Tracks, moment: Moment, was: World | null): void {
 }
 
 function relook(tracks: Tracks, lane: Lane, world: World): void {
-  const record = world.nodes[lane.id] ?? newRecord(null);
-  const look = record.status === 'down' ? null : tracks.view.node(record, lane.id);
-  const status = record.status === 'down' && record.boots === 0 ? 'unborn' : record.status;
+  const record = world.nodes[lane.id];
+  const look = record === undefined || record.status === 'down' ? null : tracks.view.node(record, lane.id);
+  const status = record === undefined || (record.status === 'down' && record.boots === 0) ? 'unborn' : record.status;
   const { role, tone, epoch } = look ?? { role: '', tone: 'idle' as const, epoch: null };
   const last = lane.segments.at(-1);
   if (last?.status === status && last.tone === tone && last.epoch === epoch && last.role === role) return;
