@@ -193,7 +193,7 @@ export interface Round {
   readonly kind: 'protocol' | 'fault' | 'violation' | 'failure';
   readonly name: string;
   readonly text: string;
-  /** In a fault, the first word of its plan line, such as `crash` or `heal`. */
+  /** In a fault, its kind, such as `crash`, `heal` or `holdLink`. */
   readonly action?: string;
   /** In a violation or a failure, the checker's sentence, with which `text` ends. */
   readonly verdict?: string;

@@ -23,12 +23,11 @@ const PROBLEMS: { readonly [problem in Problem]: (params: AnswerParams) => strin
   'unknown-value': ({ id, key }) => `Request ${id} returned a result that no write to ${key} accounts for.`,
   'refused-write-applied': ({ key, value }) =>
     `Write ${value} to ${key} was refused, but a read has returned its value.`,
-  'chunk-missing': ({ id, key, chunk }) =>
-    `Read ${id} failed, because chunk ${chunk} of the file ${key} no longer exists.`,
+  'chunk-missing': ({ id, key, chunk }) => `Read ${id} failed, because ${chunk} of the file ${key} no longer exists.`,
   'wrong-chunks': ({ id, key, value }) =>
     `Request ${id} returned other chunks for ${key} than write ${value} had stored.`,
   'dangling-reference': ({ key, value, chunk }) =>
-    `The file ${key}, written by ${value}, contains chunk ${chunk}, but its shard no longer counts that reference.`,
+    `The file ${key}, written by ${value}, contains ${chunk}, but its shard no longer counts that reference.`,
   'wrong-restore': ({ key, value, newer }) =>
     `The restore left ${key} with ${valueText(value)}, but at the restored time it had ${valueText(newer)}.`,
   'skewed-restore': ({ key, value }) =>

@@ -20,10 +20,10 @@ const PROBLEMS: { readonly [problem in Problem]: (params: AnswerParams) => strin
   'applied-twice': ({ key, value }) => zh`对 ${key} 的写入 ${value} 应用了两次，产生了两个不同的版本。`,
   'unknown-value': ({ id, key }) => zh`请求 ${id} 返回的结果，无法用对 ${key} 的任何一次写入来解释。`,
   'refused-write-applied': ({ key, value }) => zh`对 ${key} 的写入 ${value} 已被拒绝，却有读请求读到了它的值。`,
-  'chunk-missing': ({ id, key, chunk }) => zh`读请求 ${id} 失败，因为文件 ${key} 的数据块 ${chunk} 已不存在。`,
+  'chunk-missing': ({ id, key, chunk }) => zh`读请求 ${id} 失败，因为文件 ${key} 的 ${chunk} 已不存在。`,
   'wrong-chunks': ({ id, key, value }) => zh`请求 ${id} 从 ${key} 读到的数据块，与 ${value} 当初写入的不一致。`,
   'dangling-reference': ({ key, value, chunk }) =>
-    zh`${value} 写入的文件 ${key} 包含数据块 ${chunk}，但分片的引用计数中已没有这个引用。`,
+    zh`${value} 写入的文件 ${key} 包含 ${chunk}，但分片的引用计数中已没有这个引用。`,
   'wrong-restore': ({ key, value, newer }) =>
     zh`恢复之后，${key} ${state(value)}，但在恢复的目标时刻，它${state(newer)}。`,
   'skewed-restore': ({ key, value }) =>
