@@ -61,7 +61,7 @@ test.describe('with a Chinese font', () => {
     await expect(lab.root).toHaveAttribute('lang', 'zh-Hans');
     for (const scenario of STORIES) {
       await showRun(page, `#/${scenario}`);
-      for (let round = 1; round <= ROUNDS; round++) await lab.goOn();
+      for (let round = 1; round <= ROUNDS && (await lab.canGoOn()); round++) await lab.goOn();
       for (const size of SIZES) {
         await page.setViewportSize(size);
         await expect(lab.root).not.toHaveAttribute('data-loading');

@@ -59,7 +59,7 @@ for (const size of SIZES) {
       ];
       await partition(page, groups);
       await expectTorn(page, groups, name);
-      await lab.goOn();
+      if (await lab.canGoOn()) await lab.goOn();
       await expectClearStage(lab, `${name}, torn`);
     }
   });
@@ -82,7 +82,7 @@ test('nine servers fit in three groups, and equal messages share a label', async
     for (let round = 1; round <= 2 * ROUNDS; round++) {
       await expectClearStage(lab, `nine servers at ${size.width} px, round ${round}`);
       if (round === ROUNDS) await partition(page, groups);
-      await lab.goOn();
+      if (await lab.canGoOn()) await lab.goOn();
     }
     await expectTorn(page, groups, `nine servers at ${size.width} px`);
   }

@@ -4,6 +4,7 @@ import type { ReleasedName } from '../protocols/registry.ts';
 import type { CheckDetails, CheckOptions, TransactionFindings } from './history-types.ts';
 
 export type * from './history-types.ts';
+export type * from './round-types.ts';
 
 /** A value that JSON can represent. */
 export type Plain = null | boolean | number | string | readonly Plain[] | { readonly [key: string]: Plain };
@@ -178,42 +179,6 @@ export interface RunResult extends Result, RunReport {
   readonly lostWrites: readonly string[];
   /** The final state of each server. The fields are named as in the protocol's paper. */
   readonly servers: { readonly [id: string]: { readonly [field: string]: Plain } };
-}
-
-type Count = { readonly have: number; readonly need: number; readonly of: number; readonly nodes: readonly string[] };
-
-/** What happens in one message delay, or one fault. */
-export interface Round {
-  /** The numbers of its first and last event. Rounds follow each other without a gap. */
-  readonly from: number;
-  readonly to: number;
-  /** The virtual time at which it ends, in ms. */
-  readonly at: number;
-  /** A `failure` is that of a property which the run does not guarantee. */
-  readonly kind: 'protocol' | 'fault' | 'violation' | 'failure';
-  readonly name: string;
-  readonly text: string;
-  /** In a fault, its kind, such as `crash`, `heal` or `holdLink`. */
-  readonly action?: string;
-  /** In a violation or a failure, the checker's sentence, with which `text` ends. */
-  readonly verdict?: string;
-  /** The quorum that is being collected: `have` of `of` nodes count so far, and `need` are enough. */
-  readonly quorum?: Count & {
-    /** In a joint configuration, the count among the old voters. The other fields then count the new voters. */
-    readonly old?: Count;
-  };
-  /** After a fault, what is still possible. */
-  readonly outlook?: string;
-  /** Further sentences, which the page shows under *Why?*. */
-  readonly details?: readonly string[];
-  /** In a built-in story, the title of the part that begins with this round. */
-  readonly chapter?: string;
-}
-
-export interface RoundsResult {
-  readonly rounds: readonly Round[];
-  /** Why no further round follows. */
-  readonly ending: { readonly name: string; readonly text: string };
 }
 
 /** Describes a cluster, either from scratch or based on a built-in scenario. Every option has a default. */

@@ -3,6 +3,7 @@
  * several things: Raft's AppendEntries is a heartbeat, a write or a repair. `app/story` cuts the rounds.
  */
 import type { AccessesOf } from './accesses.ts';
+import type { Concluder } from './conclusion.ts';
 import type { Millis, NodeId, OpId, Outcome, Params, Plain } from './protocol.ts';
 import type { Scenario } from './trace.ts';
 import type { Moment, World } from './world.ts';
@@ -121,6 +122,8 @@ export interface RoundTable<N = AnyNotes, S = unknown, M = unknown, D = unknown>
    * `observed` is what the plugin's observer remembers of the run so far.
    */
   readonly outlook?: (world: World<S, M, D>, scenario: Scenario, observed: unknown) => readonly Prediction[];
+  /** Loads the code that says how a run turned out. Without it, a run concludes with what its clients were told. */
+  readonly concluder?: () => Promise<Concluder>;
   /** By the name of the scenario. They are narrated until the user changes the run. */
   readonly chapters?: { readonly [scenario: string]: readonly Chapter[] };
 }
@@ -159,4 +162,6 @@ export interface Round {
 export interface Ending {
   readonly name: string;
   readonly text: string;
+  /** The run stops before its story is over. */
+  readonly isCutShort?: true;
 }

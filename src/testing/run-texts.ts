@@ -2,6 +2,7 @@
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { violationText } from '#app/plugins/property-strings.ts';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
+import { loadConclusions } from '#app/story/conclusion/conclude.ts';
 import { Reading } from '#app/story/reading.ts';
 import { loadVoice } from '#app/story/voice.ts';
 import { nameOperations } from '#app/verdicts/operation-names.ts';
@@ -58,7 +59,9 @@ export async function textsOf(branch: Branch, language: Language): Promise<Recor
   const { plugin, scenario, moments, checkStates } = branch;
   const last = moments.length - 1;
   const named = (text: string | null) => text && nameOperations(text, branch, last, language);
-  const rounds = new Reading(await loadVoice(plugin, scenario, language), moments[0]!).whole(branch);
+  const voice = await loadVoice(plugin, scenario, language);
+  const rounds = new Reading(voice, moments[0]!).whole(branch);
+  const { conclusion } = (await loadConclusions(voice)).at(branch, last, { name: '', text: '' });
   const { text, results } = outcomeAt(branch, last, language);
   const view = viewOf(plugin, language);
   const pictured = moments.filter((_, seq) => (last - seq) % Math.ceil(moments.length / PICTURES_PER_RUN) === 0);
@@ -68,6 +71,7 @@ export async function textsOf(branch: Branch, language: Language): Promise<Recor
       ...round,
       text: joinSentences([round.text, ...details]),
     })),
+    conclusion: [conclusion.text, ...conclusion.lines.map((line) => line.text), ...conclusion.details],
     verdicts: [
       text,
       ...results.flatMap((result) => [failureText(plugin, language, result), reasonText(plugin, language, result)]),

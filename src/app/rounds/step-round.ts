@@ -2,7 +2,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Lab } from '#app/lab.ts';
 import { isAttached, type Stops } from '#app/run/branch.ts';
-import { readingOf, stopAt, stopsOf } from '#app/story/stops.ts';
+import type { Reading } from '#app/story/reading.ts';
+import { conclusionsOf, readingOf, stopAt, stopsOf } from '#app/story/stops.ts';
 import { restingTime, RoundPace } from './round-pace.ts';
 
 /** More events than this cannot be followed within a second, so the round is shown at once. */
@@ -43,8 +44,8 @@ export function nextRound(lab: Lab, { isAnimated, limit }: Options): Promise<voi
     // Live programs have no future to look at, so they are stepped until a round is complete.
     if (state.live !== undefined) return leap(lab, 1, stopsOf(reading));
     const round = reading.after(branch, cursor);
-    lab.storyEnd.setState(round === null ? branch.moments[cursor]! : null, true);
-    if (round === null) return;
+    if (round === null) return conclude(lab, reading, limit?.() ?? Infinity);
+    lab.storyEnd.setState(null, true);
     const to = Math.min(round.to, Math.max(cursor + 1, limit?.() ?? Infinity));
     if (!isAnimated || to < round.to || to - cursor > MOST_ANIMATED_EVENTS || isAttached(state))
       return leap(lab, 1, stopAt(to));
@@ -54,16 +55,38 @@ export function nextRound(lab: Lab, { isAnimated, limit }: Options): Promise<voi
   return screen.act(run, task, undefined);
 }
 
+/** Whether the screen shows the conclusion. */
+export function isConcluded(lab: Lab): boolean {
+  const { branch, cursor, live } = lab.store.getState();
+  return live === undefined && lab.storyEnd.getState() === branch.moments[cursor];
+}
+
+/** Delivers the messages that follow the last round, so that the conclusion describes a settled picture. */
+async function conclude(lab: Lab, reading: Reading, limit: number): Promise<void> {
+  if (isConcluded(lab)) return;
+  const conclusions = await conclusionsOf(reading);
+  const before = lab.store.getState();
+  const to = Math.min(conclusions.settle(before.branch, before.cursor), limit);
+  if (to > before.cursor) await leap(lab, 1, stopAt(to));
+  const { branch, cursor } = lab.store.getState();
+  lab.storyEnd.setState(reading.after(branch, cursor) === null ? branch.moments[cursor]! : null, true);
+}
+
 export function previousRound(lab: Lab): Promise<void> {
   const task = async (): Promise<void> => {
-    const { branch, language } = lab.store.getState();
-    await leap(lab, -1, stopsOf(await readingOf(branch, language)));
+    const { branch, cursor, language } = lab.store.getState();
+    const reading = await readingOf(branch, language);
+    // The conclusion may be at the same event as the last round.
+    const last = isConcluded(lab) ? reading.latest(branch, cursor) : null;
+    lab.storyEnd.setState(null, true);
+    await leap(lab, -1, last === null ? stopsOf(reading) : stopAt(last.round.to));
   };
   return lab.screen.act(lab.run, task, undefined);
 }
 
 /** Goes to the end of a round, which may not have been simulated yet. */
 export function showRound(lab: Lab, to: number): Promise<void> {
+  lab.storyEnd.setState(null, true);
   return lab.screen.act(lab.run, () => leap(lab, 1, stopAt(to)), undefined);
 }
 

@@ -246,7 +246,7 @@ test('a run that reaches the event limit ends by naming it', async ({ onTestFini
   const limit = vi.spyOn(LIMITS as { moments: number }, 'moments', 'get').mockReturnValue(300);
   onTestFinished(() => limit.mockRestore());
   const { ending, moments } = await tell(raft, calm, 60_000);
-  expect(ending).toEqual({
+  expect(ending).toMatchObject({
     name: 'Event limit',
     text: `The run reaches the limit of 300 events at ${moments.at(-1)!.world.now} ms, and nothing later is simulated.`,
   });

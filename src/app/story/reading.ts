@@ -60,7 +60,7 @@ interface Future {
 }
 
 export class Reading {
-  private readonly voice: Voice;
+  readonly voice: Voice;
   /** The moments that were read. Branches share the moments before their fork, so these identify a history. */
   private readonly moments: Moment[];
   private readonly rounds: Round[] = [];
@@ -142,7 +142,7 @@ export class Reading {
     const { world } = tip.moments.at(-1)!;
     const hasStopped = clockScheduler(branch.scenario)(world) === null;
     if (!hasStopped && world.seq >= LIMITS.moments)
-      return { name: ending.limit, text: ending.reachesLimit(LIMITS.moments, world.now) };
+      return { name: ending.limit, text: ending.reachesLimit(LIMITS.moments, world.now), isCutShort: true };
     const { servers, clients } = narrator.stalledSince(Math.max(seq, quietSince));
     const stalled = [
       ...(servers.length === 0 || hasStopped ? [] : [ending.retrying(servers)]),

@@ -2,6 +2,7 @@
 import type { Branch, Stops } from '#app/run/branch.ts';
 import type { Language } from '#model/language.ts';
 import type { Moment } from '#model/world.ts';
+import type { Conclusions } from './conclusion/conclude.ts';
 import { MOST_EVENTS_AHEAD, Reading } from './reading.ts';
 import { loadVoice } from './voice.ts';
 
@@ -16,6 +17,18 @@ export async function readingOf({ plugin, scenario, moments }: Branch, language:
   const reading = known.get(language) ?? new Reading(voice, first);
   readings.set(first, known.set(language, reading));
   return reading;
+}
+
+const conclusions = new WeakMap<Reading, Promise<Conclusions>>();
+
+/** Rejects if the code cannot be fetched. It can be retried. */
+export function conclusionsOf(reading: Reading): Promise<Conclusions> {
+  const known = conclusions.get(reading);
+  if (known !== undefined) return known;
+  const loading = import('./conclusion/conclude.ts').then(({ loadConclusions }) => loadConclusions(reading.voice));
+  conclusions.set(reading, loading);
+  loading.catch(() => conclusions.delete(reading));
+  return loading;
 }
 
 /** The stops for one leap. The next round is found once, so that the look-ahead is not repeated for every new event. */

@@ -2,16 +2,18 @@
 import { extend, firstBranch } from '#app/run/branch.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';
+import type { Conclusion } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Ending, Round } from '#model/story.ts';
 import type { Trace } from '#model/trace.ts';
+import { loadConclusions } from './conclusion/conclude.ts';
 import { Reading } from './reading.ts';
 import { loadVoice } from './voice.ts';
 
 export interface ToldRun {
   readonly rounds: readonly Round[];
-  readonly ending: Ending;
+  readonly ending: Conclusion;
 }
 
 /** The ending is found when it is first read, because that simulates thousands of further events. */
@@ -26,11 +28,17 @@ export async function tellRun(plugin: ProtocolPlugin, trace: Trace, language: La
   const reading = new Reading(voice, moments[0]!);
   const rounds = reading.whole(branch);
   const { ending } = voice.strings;
-  const cutShort = { name: ending.stopped, text: ending.cutShort(moments.at(-1)!.world.now) };
+  const conclusions = await loadConclusions(voice);
+  const cutShort: Ending = { name: ending.stopped, text: ending.cutShort(moments.at(-1)!.world.now), isCutShort: true };
   return {
     rounds,
     get ending() {
-      return reading.ending(branch, rounds.at(-1)?.to ?? 0) ?? cutShort;
+      const [told, last] = [rounds.at(-1)?.to ?? 0, moments.length - 1];
+      const found = reading.ending(branch, told) ?? cutShort;
+      // Under load, requests go on without rounds, so a subject without a settled picture concludes at its last event.
+      const isSettling = found.isCutShort !== true && voice.roundTable?.concluder !== undefined;
+      return conclusions.at(branch, isSettling ? Math.min(last, conclusions.settle(branch, told)) : last, found)
+        .conclusion;
     },
   };
 }

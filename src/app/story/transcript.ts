@@ -23,5 +23,6 @@ export function transcriptOf({ rounds, ending }: ToldRun, language: Language): s
       ...(outlook === undefined ? [] : [`${indent}=> ${outlook}`]),
     ];
   });
-  return [...lines, `${indent}${ending.name} | ${ending.text}`].map((line) => `${line}\n`).join('');
+  const conclusion = [`${ending.name} | ${ending.text}`, ...ending.lines.map(({ text }) => `=> ${text}`)];
+  return [...lines, ...conclusion.map((line) => indent + line)].map((line) => `${line}\n`).join('');
 }

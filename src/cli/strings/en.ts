@@ -111,7 +111,7 @@ export const en = {
         'the acknowledged writes (listed by op) that no read can ever return, or that the current primary lacks',
       rounds:
         'with --rounds: each round with from and to (event numbers), at (ms), kind, name and text, and perhaps quorum, outlook, details, chapter, action and verdict',
-      ending: 'with --rounds: why no further round follows, as name and text',
+      ending: 'with --rounds: the conclusion, with the fate of each write',
       link: 'the URL fragment that opens this run in the web page',
     } satisfies Record<keyof RunDocument, string>,
     ...placeHelpEnglish,

@@ -63,3 +63,8 @@ export function shortList(items: readonly string[]): string {
 /** Follows a sentence about a read from an outdated state, if the result was right all the same. */
 export const ifCurrent = (isCurrent: boolean | undefined): string =>
   isCurrent ? ' The value happens to be current.' : '';
+
+/** Begins a sentence with writes and the verb that agrees with them. Keys and values keep their case. */
+export function writesDo(writes: readonly string[], one = 'is', many = 'are'): string {
+  return `${shortList(writes).replace(/^the (?!=)/, 'The ')} ${writes.length === 1 ? one : many}`;
+}

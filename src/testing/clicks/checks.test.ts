@@ -38,6 +38,10 @@ const PLANTS: { readonly [check in CheckName]: Plant } = {
   // It overlooks the clients, and all faults.
   clients: (_, leg) => ({ outlook: screenAt(leg, leg.branch.script[0]![0]).outlook }),
   verdict: ({ verdict }) => ({ verdict: withState(verdict, 'failed-not-guaranteed') }),
+  // It takes every write for lost.
+  conclusion: ({ conclusion }) => ({
+    conclusion: conclusion && { ...conclusion, writes: conclusion.writes.map((write) => ({ ...write, fate: 'lost' })) },
+  }),
   // These two are not redrawn after the click.
   picture: (_, leg) => ({ picture: screenAt(leg, leg.stops[0]!).picture }),
   badges: (_, leg) => ({ badges: screenAt(leg, leg.stops[0]!).badges }),

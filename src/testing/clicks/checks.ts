@@ -3,6 +3,7 @@
  * fault for it in `checks.test.ts`.
  */
 import type { Prediction } from '#model/story.ts';
+import { compareConclusion } from './conclusion.ts';
 import { canTalk, type Evidence } from './evidence.ts';
 import type { Comparison, Oracle } from './oracles/oracle.ts';
 import type { Screen } from './screen.ts';
@@ -62,6 +63,9 @@ export const CHECKS = {
     for (const name of new Set([...Object.keys(expected), ...(evidence.hasReplacedDisk ? [] : names)]))
       yield [`${name} has failed`, names.includes(name), expected[name] ?? false];
   },
+
+  conclusion: ({ conclusion }, evidence, oracle) =>
+    conclusion === null ? [] : compareConclusion(conclusion, evidence, oracle),
 
   picture: ({ picture }, evidence, oracle) => oracle.picture(picture, evidence),
 

@@ -3,6 +3,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import { predictionsIn } from '#app/story/outlook.ts';
 import { outcomeAt } from '#app/verdicts/outcome-at.ts';
 import type { RunOutcome } from '#app/verdicts/outcome.ts';
+import type { Conclusion } from '#model/conclusion.ts';
 import { mainPanelOf } from '#model/main-panel.ts';
 import type { Panel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -20,13 +21,22 @@ export interface Screen {
   readonly verdict: RunOutcome;
   readonly picture: Panel;
   readonly badges: readonly Badge[];
+  /** What the next press shows, if no round follows. */
+  readonly conclusion: Conclusion | null;
 }
 
-export function screenAt({ story, branch }: Leg, stop: number): Screen {
+function conclusionAfter({ story: { conclusions }, branch }: Leg, stop: number): Conclusion {
+  const event = Math.min(conclusions.settle(branch, stop), branch.moments.length - 1);
+  return conclusions.at(branch, event, { name: '', text: '' }).conclusion;
+}
+
+export function screenAt(leg: Leg, stop: number): Screen {
+  const { story, branch, stops } = leg;
   const view = viewOf(branch.plugin, 'en');
   const [moment, checkState] = [branch.moments[stop]!, branch.checkStates[stop]!];
   return {
     outlook: predictionsIn(story.voice, moment.world, checkState),
+    conclusion: stop === stops.at(-1) ? conclusionAfter(leg, stop) : null,
     verdict: outcomeAt(branch, stop, 'en'),
     picture: mainPanelOf(view, view.panels(moment, checkState.observed, branch.moments))!,
     badges: branch.scenario.servers.map((node) => {

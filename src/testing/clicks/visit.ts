@@ -2,6 +2,7 @@
 import { repairsOf } from '#app/faults/faults.ts';
 import { restingTime } from '#app/rounds/round-pace.ts';
 import { cutAfter, extend, firstBranch, type Branch } from '#app/run/branch.ts';
+import { loadConclusions, type Conclusions } from '#app/story/conclusion/conclude.ts';
 import { Reading } from '#app/story/reading.ts';
 import { endOfStart } from '#app/story/stops.ts';
 import { loadVoice, type Voice } from '#app/story/voice.ts';
@@ -17,6 +18,7 @@ import type { World } from '#model/world.ts';
 export interface Story {
   readonly preset: ScenarioPreset;
   readonly voice: Voice;
+  readonly conclusions: Conclusions;
   readonly stageView: StageView;
   /** Shared by all branches, as on the page. */
   readonly reading: Reading;
@@ -43,7 +45,11 @@ export async function openStory(plugin: ProtocolPlugin, id: string, quietMs: Sto
   const branch = firstBranch(plugin, preset.scenario);
   const voice = await loadVoice(branch.plugin, branch.scenario, 'en');
   const stageView = (await branch.plugin.stageView!()).en;
-  const leg = playToEnd({ preset, voice, stageView, reading: new Reading(voice, branch.moments[0]!), quietMs }, branch);
+  const conclusions = await loadConclusions(voice);
+  const leg = playToEnd(
+    { preset, voice, conclusions, stageView, reading: new Reading(voice, branch.moments[0]!), quietMs },
+    branch,
+  );
   return { ...leg, stops: leg.stops.with(0, endOfStart(branch)) };
 }
 

@@ -34,6 +34,7 @@ export const paxosRoundTable = inEachLanguage((language) => {
         : undefined,
     role: ({ phase, ballot }) => (phase === 'prepare' || phase === 'accept' ? strings.proposer(ballot) : null),
     lostData: (lost, restored) => describeLoss(lost, restored, language),
+    concluder: async () => (await import('./conclusion.ts')).paxosConcluder(language),
     outlook: (world, scenario) => paxosOutlook(world, scenario, language),
     chapters: paxosChapters(strings),
   });

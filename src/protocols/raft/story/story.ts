@@ -27,6 +27,7 @@ export const raftRoundTable = inEachLanguage((language) => {
     refusals: failureReasonStrings[language],
     role: ({ role }) => (role === 'leader' ? strings.leader : null),
     lostData: (lost, restored) => describeLoss(lost, restored, language),
+    concluder: async () => (await import('./conclusion.ts')).raftConcluder(language),
     outlook: (world, scenario) => raftOutlook(world, scenario, language),
     chapters: raftChapters(strings),
   });

@@ -104,7 +104,11 @@ function abandonedWrites({ world, pending }: Situation, strings: RingStoryString
   });
 }
 
-function describeChange(node: NodeId, { world, env, ring, running }: Situation, strings: RingStoryStrings): string {
+export function describeChange(
+  node: NodeId,
+  { world, env, ring, running }: Situation,
+  strings: RingStoryStrings,
+): string {
   const isJoining = statusOf(ring, node) === 'joining';
   if (!running.includes(node)) return strings.changeStopped(node, isJoining);
   const state = memoryOf(world.nodes[node])!;

@@ -37,6 +37,7 @@ export const ringRoundTable = inEachLanguage((language) => {
     accesses,
     refusals: failureReasonStrings[language],
     reply: (reply) => adminReply(strings, reply),
+    concluder: async () => (await import('./conclusion.ts')).ringConcluder(language),
     outlook: (world, scenario, observed) =>
       ringOutlook(world, scenario, language, (observed as RingObserved).latestKey),
   });

@@ -41,6 +41,7 @@ export const twoPhaseRoundTable = inEachLanguage((language) => {
       const coordinators = coordinatorsIn(state.env);
       return coordinators.length === 1 && coordinators[0] === node ? shared.coordinator : null;
     },
+    concluder: async () => (await import('./conclusion.ts')).twoPhaseConcluder(language),
     outlook: (world, scenario) => twoPhaseOutlook(world, scenario, language),
     chapters: twoPhaseChapters(strings),
   });

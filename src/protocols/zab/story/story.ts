@@ -35,6 +35,7 @@ export const zabRoundTable = inEachLanguage((language) => {
     },
     role: (state) => (state.kind === 'server' && zab.leads(state) !== null ? strings.leader : null),
     lostData: (lost, restored) => describeLoss(lost, restored, language),
+    concluder: async () => (await import('./conclusion.ts')).zabConcluder(language),
     outlook: (world, scenario) => zabOutlook(world, scenario, language),
     chapters: zabChapters(strings),
   });

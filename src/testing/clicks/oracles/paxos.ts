@@ -25,6 +25,7 @@ const votesBy = foldStates<ServerState, Votes>({ voters: {}, chosen: [] }, (know
 
 export const paxosOracle: Oracle<PaxosExpectation> = {
   quietMs: () => 3_000,
+  hasTakenEffect: ({ command }, evidence) => votesBy(evidence).chosen.includes(command.split(' ')[1]!),
   hopes: ['responds'],
 
   comesTrue(expects, evidence) {

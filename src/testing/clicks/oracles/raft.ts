@@ -16,6 +16,14 @@ const appliedBy = foldStates(NOTHING_APPLIED, (known, state: ServerState, before
   return withApplied(known, [...known.entries.slice(0, from), ...termsIn(state).slice(from, state.commitIndex)]);
 });
 
+const executedBy = foldStates<ServerState, readonly string[]>([], (known, { log, commitIndex }, before) =>
+  known.concat(
+    log.entries
+      .slice(before?.commitIndex ?? 0, commitIndex)
+      .flatMap((entry) => (entry.kind === 'command' ? [`${entry.client}.${entry.seq}`] : [])),
+  ),
+);
+
 function leads(world: World, node: NodeId): number | null {
   const state = stateOf(world, node);
   return state?.role === 'leader' ? state.currentTerm : null;
@@ -23,6 +31,8 @@ function leads(world: World, node: NodeId): number | null {
 
 export const raftOracle: Oracle<MajorityExpectation> = {
   quietMs: () => 400,
+  leads,
+  hasTakenEffect: ({ op }, evidence) => executedBy(evidence).includes(op),
   hopes: ['commits', 'elects'],
   comesTrue: (expects, evidence) => majorityComesTrue(expects, evidence, leads),
   failures: (evidence) => ({ StateMachineSafety: appliedBy(evidence).hasDiverged }),

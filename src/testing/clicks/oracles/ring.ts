@@ -31,6 +31,8 @@ function replicasOf(evidence: Evidence): readonly NodeId[] {
 
 export const ringOracle: Oracle<RingExpectation> = {
   quietMs: () => 1_000,
+  hasTakenEffect: ({ op }, { world, leg }) =>
+    leg.branch.scenario.servers.some((node) => JSON.stringify(diskOf(world, node)).includes(`"${op}@`)),
   hopes: ['writes'],
 
   comesTrue(expects, evidence) {

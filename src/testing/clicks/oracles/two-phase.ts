@@ -81,6 +81,10 @@ function hasAborted(world: World, tid: string): boolean {
 
 export const twoPhaseOracle: Oracle<TwoPhaseExpectation> = {
   quietMs: () => PATIENCE_MS,
+  hasTakenEffect: ({ op }, evidence) =>
+    Object.keys(decisionsBy(evidence)).some(
+      (tid) => tid.startsWith(op) && outcomesOf(evidence, tid).includes('commit'),
+    ),
   hopes: ['transaction'],
 
   comesTrue(expects, evidence) {

@@ -26,6 +26,16 @@ const appliedBy = foldStates(NOTHING_APPLIED, (known, { log, lastCommitted }: Se
   ]),
 );
 
+const executedBy = foldStates<ServerState, readonly string[]>([], (known, { log, lastCommitted }, before) =>
+  lastCommitted === before?.lastCommitted
+    ? known
+    : known.concat(
+        log.txns.flatMap((txn) =>
+          txn.kind === 'set' && txn.zxid <= lastCommitted ? [`${txn.client}.${txn.seq}`] : [],
+        ),
+      ),
+);
+
 function leads(world: World, node: NodeId): number | null {
   const state = stateOf(world, node);
   return state?.role === 'LEADING' && state.phase === 'BROADCAST' ? state.currentEpoch : null;
@@ -42,6 +52,8 @@ export const zabOracle: Oracle<MajorityExpectation> = {
   // A worse vote resets the timer with which a better one is resent, so an election can take many timeouts.
   quietMs: (world) =>
     Object.keys(world.nodes).filter((node) => stateOf(world, node)?.role === 'LOOKING').length > 1 ? 30_000 : 2_400,
+  leads,
+  hasTakenEffect: ({ op }, evidence) => executedBy(evidence).includes(op),
   hopes: ['commits', 'elects'],
   comesTrue: (expects, evidence) => majorityComesTrue(expects, evidence, leads),
   failures: (evidence) => ({ PrefixConsistency: appliedBy(evidence).hasDiverged }),

@@ -1,8 +1,11 @@
 /** The name and the sentence of the round on screen, and what follows from it. */
+import { useMemo } from 'react';
+import { conclusionsOf } from '#app/story/stops.ts';
 import { displayWidth } from '#base/display-width.ts';
 import type { Round } from '#model/story.ts';
 import { useNow } from '#ui/run/now.ts';
-import { useRound } from '#ui/run/use-round.ts';
+import { useReading, useRound } from '#ui/run/use-round.ts';
+import { awaited, lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
 import { LineLink } from '#ui/run/LineLink.tsx';
@@ -14,6 +17,8 @@ import { Sentence } from './Sentence.tsx';
 import { narrationStrings } from './strings/en.ts';
 import { useLead } from './use-lead.ts';
 
+const Conclusion = lazyPart(async () => (await import('./Conclusion.tsx')).Conclusion);
+
 /** Longer sentences get a smaller size, so that they keep to the same room. */
 function lengthOf(text: string): 'short' | 'medium' | 'long' {
   const length = displayWidth(text);
@@ -24,17 +29,23 @@ export function RoundNarration() {
   const strings = useStrings(narrationStrings);
   const failure = useFailure();
   const { current, ending } = useRound();
+  const reading = useReading();
+  const loading = useMemo(() => ending && reading && awaited(conclusionsOf(reading)), [ending, reading]);
   const isPlaying = useLead(isAutomatic);
   const error = Object.values(useNow().world.nodes).find((record) => record.error !== null)?.error;
-  const round = ending === null ? current?.round : undefined;
+  if (ending !== null && loading !== null)
+    return (
+      <LazyPart fallback={<div className={styles.narration} />}>
+        <Conclusion loading={loading} ending={ending} />
+      </LazyPart>
+    );
+  const round = current?.round;
   const chapter = round?.verdict === undefined ? round?.chapter : undefined;
-  const kind = ending !== null ? 'ending' : (round?.kind ?? 'start');
+  const kind = round?.kind ?? 'start';
   return (
     <section className={styles.narration} aria-label={strings.narration} data-part="round" data-kind={kind}>
       <div className={styles.head}>
-        <h2 data-result={round?.verdict === undefined ? undefined : true}>
-          {ending?.name ?? round?.name ?? strings.start}
-        </h2>
+        <h2 data-result={round?.verdict === undefined ? undefined : true}>{round?.name ?? strings.start}</h2>
         {round !== undefined && <span className={styles.place}>{strings.place(current!.number, round.at)}</span>}
         <Why />
         <LineLink message={error ?? null} />
@@ -48,7 +59,7 @@ export function RoundNarration() {
       <div className={styles.text} aria-live={isPlaying ? 'off' : 'polite'}>
         <SharedRun />
         {chapter !== undefined && <p className={controls.hidden}>{chapter}</p>}
-        {ending !== null ? <Say text={ending.text} /> : round === undefined ? <Beginning /> : <Told round={round} />}
+        {round === undefined ? <Beginning /> : <Told round={round} />}
         {round?.verdict === undefined && (
           <SecondLine failure={failure} outlook={round?.kind === 'fault' ? 'always' : 'whileBroken'} />
         )}

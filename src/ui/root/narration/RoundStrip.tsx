@@ -27,7 +27,7 @@ function Rounds() {
   const lab = useLab();
   const strings = useStrings(narrationStrings);
   const reading = useReading();
-  const { current } = useRound();
+  const { current, ending } = useRound();
   const { branch } = useNow();
   const number = current?.number ?? 0;
   const [start, setStart] = useState(0);
@@ -47,14 +47,21 @@ function Rounds() {
     // The current round is known to be over only from later events.
     return current !== null && shown.length === number - start - 1 ? [...shown, current.round] : shown;
   }, [reading, branch, start, number, current, showsFuture, isSecret, eventsAhead]);
+  const isOver = ending !== null;
+  const segments = isOver ? [...rounds, { name: strings.conclusion }] : rounds;
   return (
     <Strip
       label={strings.strip}
-      segments={rounds}
-      current={number - 1 - start}
-      valueText={current === null ? strings.start : strings.position(number, current.round.name)}
-      unknown={Math.max(rounds.length < SHOWN_ROUNDS && !showsFuture ? 1 : 0, FEWEST_PLACES - rounds.length)}
-      onChoose={(index) => void showRound(lab, rounds[index]!.to)}
+      segments={segments}
+      current={isOver ? rounds.length : number - 1 - start}
+      valueText={
+        isOver ? strings.conclusion : current === null ? strings.start : strings.position(number, current.round.name)
+      }
+      unknown={Math.max(
+        rounds.length < SHOWN_ROUNDS && !showsFuture && !isOver ? 1 : 0,
+        FEWEST_PLACES - segments.length,
+      )}
+      onChoose={(index) => void (index < rounds.length && showRound(lab, rounds[index]!.to))}
       onDrag={setDragging}
     />
   );

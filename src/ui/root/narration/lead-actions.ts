@@ -3,7 +3,7 @@ import { activeLab } from '#app/compare/comparison-status.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { nextRound, previousRound, roundTargetOf } from '#app/rounds/step-round.ts';
+import { isConcluded, nextRound, previousRound, roundTargetOf } from '#app/rounds/step-round.ts';
 import { lessonStepOf } from '#ui/pages/lesson/lesson-step.ts';
 import { captionerOf, playerOf } from './use-lead.ts';
 
@@ -24,6 +24,11 @@ export function nextActionOf(lab: Lab): NextAction {
   if (phase === 'ended') return 'round';
   if (isLessonPlayer(player) && lessonStepOf(player, state, lab.store.getState().status) === 'before') return 'begin';
   return phase === 'standing' && question !== null && answer === null ? 'reveal' : 'caption';
+}
+
+/** False while it is the reader's turn, and at the conclusion. */
+export function canGoForward(lab: Lab): boolean {
+  return nextActionOf(lab) !== 'wait' && (captionerOf(lab) !== null || !isConcluded(activeLab(lab)));
 }
 
 export function goForward(lab: Lab, isAnimated: boolean): void {

@@ -47,7 +47,7 @@ export function useLead<T>(select: (lab: Lab) => T): T {
   const guide = useStore(guideOf(lab));
   const subscribe = useCallback(
     (notify: () => void) => {
-      const stores = [lab.store, roundTargetOf(lab), ...(isGuidePlayer(guide) ? [guide.store] : [])];
+      const stores = [lab.store, lab.storyEnd, roundTargetOf(lab), ...(isGuidePlayer(guide) ? [guide.store] : [])];
       const ends = stores.map((store) => store.subscribe(notify));
       return () => ends.forEach((end) => end());
     },

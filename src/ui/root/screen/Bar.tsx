@@ -6,6 +6,7 @@ import { togglePresentation } from '#ui/root/commands/toggle-presentation.ts';
 import { MainMenu } from '#ui/root/header/MainMenu.tsx';
 import {
   canGoBack,
+  canGoForward,
   goBack,
   goForward,
   isAutomatic,
@@ -61,6 +62,7 @@ function Stepping() {
   const [{ next }, { begin, unsure }] = [useStrings(guideStrings), useStrings(lessonStrings)];
   const isAnimated = !useReducedMotion();
   const [action, hasEarlier, isPlaying] = [useLead(nextActionOf), useLead(canGoBack), useLead(isAutomatic)];
+  const hasLater = useLead(canGoForward);
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     // It counts as clicked, so that Space still plays and pauses.
@@ -77,8 +79,8 @@ function Stepping() {
       <button
         ref={button}
         type="button"
-        className={`${action === 'reveal' || action === 'wait' ? controls.button : controls.primary} ${styles.next}`}
-        aria-disabled={action === 'wait'}
+        className={`${action === 'reveal' || !hasLater ? controls.button : controls.primary} ${styles.next}`}
+        aria-disabled={!hasLater}
         data-next
         // The second click of a double click must not skip a question that the first one has only just opened.
         onClick={({ detail }) => (action === 'reveal' && detail > 1) || goForward(lab, isAnimated)}

@@ -13,6 +13,7 @@ const en = {
   invitation: 'Press Next round to follow it, or click a server to crash it.',
   place: (round: number, at: Millis) => `Round ${round} · ${time(at)}`,
   why: 'Why?',
+  conclusion: 'Conclusion',
   backToStory: 'Back to the story',
   sharedRun: 'Shared run',
   /** `what` is a round's text, of which the first sentence is kept, or a line of a plan in quotation marks. */

@@ -14,6 +14,7 @@ export const table = translate<typeof narrationStrings>('narration', {
   invitation: '点击“下一轮”往下看，或点击一个节点让它崩溃。',
   place: (round, at) => zh`第 ${round} 轮 · ${time(at)}`,
   why: '为什么？',
+  conclusion: '结论',
   backToStory: '回到故事',
   sharedRun: '分享的运行',
   sharedChange: (what, at) => zh`${time(at)} 时，${what.replace(/。.*$/, '')}`,

@@ -1,0 +1,24 @@
+// Tests the end of a story: its conclusion, an experiment and the next story.
+import { findingsLightAndDark } from './axe.ts';
+import { expect, test, type Lab } from './lab.ts';
+
+/** The key does nothing at the conclusion, whereas a click would wait for the disabled button. */
+async function conclude(lab: Lab): Promise<void> {
+  while (await lab.canGoOn()) await lab.press('ArrowRight');
+}
+
+test('a story ends with a conclusion, and one click starts an experiment or the next story', async ({ lab, page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.open('#/raft/election-and-write');
+  await expect(lab.sentence).toHaveText('An election and a write');
+  await conclude(lab);
+  await expect(lab.narration).toContainText('x = 1 is committed, and c1 knows it.');
+  expect(await findingsLightAndDark(lab, '[data-kind=ending]')).toEqual([]);
+  await lab.narration.getByRole('button', { name: 'Isolate n3' }).click();
+  await expect(lab.next).toBeEnabled();
+  await expect(lab.next).toBeFocused();
+  await conclude(lab);
+  await expect(lab.sentence).toContainText('n3 still acts as a leader');
+  await lab.narration.getByRole('button', { name: 'Next story' }).click();
+  await expect(page).toHaveURL(/new-leader/);
+});

@@ -1,0 +1,134 @@
+/** How a Paxos run turned out. A proposal is lost once another value is chosen. */
+import { items } from '#base/sequence.ts';
+import { defineConcluder, type Concluder, type EndOfRun, type Suggestion, type Summary } from '#model/conclusion.ts';
+import type { Language } from '#model/language.ts';
+import type { NodeId, Plain } from '#model/protocol.ts';
+import { runningAmong } from '#model/reach.ts';
+import type { Prediction } from '#model/story.ts';
+import { isPaxosCommand } from '#protocols/paxos/node/commands.ts';
+import {
+  PHASE_TIMERS,
+  type Durable,
+  type Message,
+  type ProposerPhase,
+  type ServerState,
+  type State,
+  type Value,
+} from '#protocols/paxos/node/state.ts';
+import { paxosConclusionStrings } from '#protocols/paxos/strings/en-conclusion.ts';
+import type { PaxosMoment, PaxosObserved } from '#protocols/paxos/verify/observer.ts';
+import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
+import { describeStopped, sentenceAbout } from '#protocols/shared/kit/story/conclusion.ts';
+import { keepsRules } from '#protocols/shared/kit/story/conditions.ts';
+import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
+import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
+import type { PaxosExpectation } from './outlook.ts';
+import { recordOf } from './scene.ts';
+
+type End = EndOfRun<State, Message, Durable, PaxosObserved>;
+
+const valueIn = (command: Plain): Value | null =>
+  isPaxosCommand(command) && command.op === 'propose' ? command.value : null;
+
+export function paxosConcluder(language: Language): Concluder {
+  return defineConcluder<State, Message, Durable, PaxosObserved>({
+    // In a duel, a minority's votes can change for ever.
+    progressOf: ({ chosen, vVal }) => [chosen?.value, vVal !== null],
+    nameOf(command) {
+      const value = valueIn(command);
+      return value === null ? null : paxosConclusionStrings[language].proposal(value);
+    },
+    summarise: (end) => summarise(end, language),
+  });
+}
+
+function summarise(end: End, language: Language): Summary {
+  const strings = paxosConclusionStrings[language];
+  const { world, scenario, observed } = end;
+  const running = runningAmong(world, scenario.servers);
+  const stateOf = (node: NodeId): ServerState => memoryOf(world.nodes[node])!;
+  const ballots = items(observed.ballots);
+  const values = [...new Set(ballots.flatMap(({ chosen }) => chosen ?? []))];
+  const [value] = values;
+  const outlook = end.outlook as readonly Prediction<PaxosExpectation>[];
+  const obstacle = outlook.find(({ expects }) => expects?.kind === 'no-ballot');
+  const unable =
+    obstacle?.expects?.kind === 'no-ballot'
+      ? obstacle.expects.nodes.filter((node) => observed.roles?.proposers.includes(node))
+      : [];
+  const trying = running.filter((node) => stateOf(node).phase in PHASE_TIMERS && !unable.includes(node));
+  const isDuel =
+    trying.length > 1 &&
+    trying.every((node) => ballots.some(({ owner, refusals }) => owner === node && refusals.length > 0));
+  const aware = running.filter((node) => stateOf(node).chosen?.value === value);
+  const decisive = ballots.find(({ chosen }) => chosen !== null);
+  const voters = decisive?.votes.filter((vote) => vote.value === value).map(({ node }) => node) ?? [];
+  return {
+    headline: [
+      value === undefined
+        ? strings.nothingChosen
+        : values.length > 1
+          ? strings.severalChosen(values)
+          : strings.chosen(value, aware),
+      ...sentenceAbout(trying, isDuel ? strings.duel : strings.trying),
+      ...describeStopped(end, language),
+      ...(obstacle === undefined ? [] : [obstacle.text]),
+    ],
+    details: [
+      decisive === undefined ? strings.whyNot : strings.whyChosen(voters, value!, ballotLabel(decisive.ballot)),
+    ],
+    leader: null,
+    stuck: running.filter((node) => trying.includes(node) || unable.includes(node)),
+    suggestions: [
+      ...(isDuel ? [{ kind: 'crash', node: trying[0]!, question: strings.questions.endDuel } as const] : []),
+      ...suggestionsFor(end, language),
+    ],
+    statusOf: writeStatuses(end, values, language),
+  };
+}
+
+function writeStatuses(
+  { world, scenario, isPredictable }: End,
+  chosen: readonly Value[],
+  language: Language,
+): Summary['statusOf'] {
+  const strings = paxosConclusionStrings[language];
+  const isSound = isPredictable && keepsRules(scenario, 'back-off') && chosen.length === 1;
+  return ({ command, told, hasReachedServer }) => {
+    const value = valueIn(command)!;
+    const servers = scenario.servers.filter((node) => recordOf(world, node).vVal === value);
+    if (chosen.includes(value))
+      return { fate: 'committed', servers, say: strings.won, isKnown: told === 'ok' && chosen.length === 1 };
+    if (isSound)
+      return {
+        fate: 'lost',
+        servers,
+        say: (writes) => strings.lost(writes, chosen[0]!),
+        isFinal: true,
+        isKnown: told === 'ok',
+      };
+    if (!hasReachedServer) return null;
+    if (chosen.length > 0 || told === 'ok')
+      return { fate: 'unknown', servers, say: serverConclusionStrings[language].unknown };
+    return { fate: 'open', servers, say: (writes) => strings.open(writes, servers) };
+  };
+}
+
+/** A rival and a crash matter only before a value is chosen, so they branch from the first ballot. */
+function suggestionsFor({ moments, observed }: End, language: Language): readonly Suggestion[] {
+  const { questions } = paxosConclusionStrings[language];
+  const proposers = observed.roles?.proposers ?? [];
+  const firstIn = (phase: ProposerPhase): PaxosMoment | undefined =>
+    moments.find(({ node, world }) => memoryOf(world.nodes[node ?? ''])?.phase === phase);
+  const [prepare, accept] = [firstIn('prepare'), firstIn('accept')];
+  const rival = prepare && runningAmong(prepare.world, proposers).findLast((node) => node !== prepare.node);
+  const suggestions: Suggestion[] = [];
+  if (rival !== undefined)
+    suggestions.push({ kind: 'propose', node: rival, at: prepare!.world.seq, question: questions.rival });
+  if (accept !== undefined)
+    suggestions.push({ kind: 'crash', node: accept.node!, at: accept.world.seq, question: questions.crash });
+  return [
+    ...suggestions,
+    ...proposers.map((node): Suggestion => ({ kind: 'propose', node, question: questions.propose })),
+  ];
+}

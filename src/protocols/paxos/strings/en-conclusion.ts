@@ -1,0 +1,33 @@
+/** The English conclusion of a Paxos run. */
+import { joinList } from '#base/english.ts';
+import { defineStrings } from '#model/language.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { does, nodeList, writesDo } from '#model/strings/en-phrases.ts';
+
+type Nodes = readonly NodeId[];
+type Writes = readonly string[];
+
+const en = {
+  proposal: (value: string) => `the proposal of ${value}`,
+  nothingChosen: 'No value is chosen.',
+  chosen: (value: string, aware: Nodes) =>
+    `The value ${value} is chosen, ${aware.length === 0 ? 'but no running server knows' : `and ${does(aware, 'knows', 'know')}`} it.`,
+  severalChosen: (values: readonly string[]) => `More than one value is chosen: ${joinList(values)}.`,
+  duel: (nodes: Nodes) => `${nodeList(nodes)} keep trying, and preempt each other.`,
+  trying: (nodes: Nodes) => `${does(nodes, 'keeps', 'keep')} trying.`,
+  won: (writes: Writes) => writesDo(writes, 'has won', 'have won'),
+  lost: (writes: Writes, value: string) => `${writesDo(writes, 'has', 'have')} lost to ${value}`,
+  open: (writes: Writes, voters: Nodes) =>
+    `${writesDo(writes)} still open${voters.length === 0 ? '' : `, and accepted by ${nodeList(voters)}`}`,
+  whyChosen: (voters: Nodes, value: string, ballot: string) =>
+    `${nodeList(voters)} accepted ${value} in ballot ${ballot}.`,
+  whyNot: 'No ballot has been accepted by a quorum.',
+  questions: {
+    rival: 'Which value wins?',
+    crash: 'Is a value still chosen?',
+    endDuel: 'Does the duel end?',
+    propose: 'What comes back?',
+  },
+};
+
+export const paxosConclusionStrings = defineStrings('paxos-conclusion', en);

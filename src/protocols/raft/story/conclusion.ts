@@ -1,0 +1,131 @@
+/** How a Raft run turned out. An entry is lost once a conflicting one is committed at or before its index. */
+import { defineConcluder, type Concluder, type EndOfRun, type Summary } from '#model/conclusion.ts';
+import type { Language } from '#model/language.ts';
+import type { NodeId, OpId } from '#model/protocol.ts';
+import { commandText } from '#model/strings/en-phrases.ts';
+import { entryAt, lastIndex, lastTerm } from '#protocols/raft/node/log.ts';
+import type { Claims, Durable, Entry, Message, ServerState, State } from '#protocols/raft/node/state.ts';
+import { raftConclusionStrings } from '#protocols/raft/strings/en-conclusion.ts';
+import { raftStoryStrings } from '#protocols/raft/strings/en-story.ts';
+import { committedAt, type CommittedEntry, type RaftObserved } from '#protocols/raft/verify/observer.ts';
+import { latestOf, memoryOf } from '#protocols/raft/verify/records.ts';
+import { mutates } from '#protocols/shared/client/node/key-value.ts';
+import { summariseLeadership, type Leadership } from '#protocols/shared/kit/story/conclusion.ts';
+import { keepsRules } from '#protocols/shared/kit/story/conditions.ts';
+import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
+import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
+
+type End = EndOfRun<State, Message, Durable, RaftObserved>;
+type Position = Pick<Entry, 'index' | 'term'>;
+
+const claimed = claimsOf<Claims>();
+const operationIn = (entry: Entry | null): OpId | null =>
+  entry?.kind === 'command' ? `${entry.client}.${entry.seq}` : null;
+
+export function raftConcluder(language: Language): Concluder {
+  return defineConcluder<State, Message, Durable, RaftObserved>({
+    progressOf: ({ log, synced, commitIndex, role }) => [
+      lastIndex(log),
+      lastTerm(log),
+      synced,
+      commitIndex,
+      role === 'leader',
+    ],
+    nameOf: (command, text) => (mutates(command) ? commandText(text) : null),
+    summarise(end) {
+      const summary = summariseLeadership(end, leadershipIn(end, language), language);
+      const details = [raftConclusionStrings[language].why(end.observed.committed.length)];
+      return { ...summary, details, statusOf: writeStatuses(end, summary.leader, language) };
+    },
+  });
+}
+
+function leadershipIn({ world }: End, language: Language): Leadership {
+  const strings = raftConclusionStrings[language];
+  const stateOf = (node: NodeId): ServerState => memoryOf(world.nodes[node])!;
+  return {
+    leads: (node) => (stateOf(node).role === 'leader' ? stateOf(node).currentTerm : null),
+    follows: (node, leader) => stateOf(node).leaderId === leader,
+    membersOf: (leader) => Object.keys(stateOf(leader).leading?.peers ?? {}),
+    isSeeking: (node) => ['candidate', 'preCandidate'].includes(stateOf(node).role),
+    describeSeeking: (nodes, isCutOff) =>
+      (nodes.every((node) => stateOf(node).role === 'candidate') ? strings.raisesTerm : strings.asksInVain)(
+        nodes,
+        isCutOff,
+      ),
+    epochText: raftStoryStrings[language].term,
+  };
+}
+
+/** Every position at which each operation has been in a log. A retried operation can have several. */
+function positionsIn({ moments, world: { packets } }: End): ReadonlyMap<OpId | null, readonly Position[]> {
+  const positions = new Map<OpId, readonly Position[]>();
+  const add = (entry: Entry): void => {
+    const op = operationIn(entry);
+    if (op !== null) positions.set(op, [...(positions.get(op) ?? []), entry]);
+  };
+  for (const [seq, { node, world }] of moments.entries()) {
+    const [log, before] = [world, moments[seq - 1]?.world].map((one) => latestOf(one?.nodes[node ?? ''])?.log);
+    if (log === undefined || log === before) continue;
+    const kept = log.entries.findLastIndex(
+      ({ index, term }) => before !== undefined && entryAt(before, index)?.term === term,
+    );
+    log.entries.slice(kept + 1).forEach(add);
+  }
+  for (const { message } of packets) if (message.type === 'AppendEntries') message.entries.forEach(add);
+  return positions;
+}
+
+/** Terms never fall along a log, so an entry also conflicts with an earlier one of a higher term. */
+function conflictWith({ index, term }: Position, observed: RaftObserved): CommittedEntry | null {
+  const { length } = observed.committed;
+  const entry = length === 0 ? null : committedAt(observed, Math.min(index, length));
+  return entry !== null && (index <= length ? entry.term !== term : entry.term > term) ? entry : null;
+}
+
+function writeStatuses(end: End, leader: NodeId | null, language: Language): Summary['statusOf'] {
+  const [strings, shared] = [raftConclusionStrings[language], serverConclusionStrings[language]];
+  const { world, scenario, observed, moments } = end;
+  const positions = positionsIn(end);
+  const applied = moments.flatMap((moment) => claimed(moment, 'applies'));
+  const executions = new Map(
+    applied.filter(({ executed }) => executed).map((one) => [`${one.client}.${one.seq}`, one]),
+  );
+  const lastApplied = new Map(applied.map(({ index, client, seq }) => [index, `${client}.${seq}`]));
+  const isSound = end.isPredictable && keepsRules(scenario, 'noop-at-start');
+  return ({ op }) => {
+    const [copies, execution] = [positions.get(op) ?? [], executions.get(op)];
+    const servers = scenario.servers.filter((node) => {
+      const log = latestOf(world.nodes[node])?.log;
+      if (log === undefined) return false;
+      return (
+        log.base >= (execution?.index ?? Infinity) ||
+        copies.some(({ index }) => operationIn(entryAt(log, index)) === op)
+      );
+    });
+    if (execution !== undefined) {
+      const { index, term } = execution;
+      const isLeaderWithout =
+        leader !== null &&
+        !servers.includes(leader) &&
+        memoryOf(world.nodes[leader])!.currentTerm >= (committedAt(observed, index)?.commitTerm ?? term);
+      if (servers.length === 0 || isLeaderWithout || lastApplied.get(index) !== op)
+        return { fate: 'unknown', servers, say: shared.contradicted };
+      const author = observed.leaders[term];
+      const hasSurvived = isSound && author !== undefined && (committedAt(observed, index)?.by ?? author) !== author;
+      return {
+        fate: 'committed',
+        servers,
+        say: hasSurvived ? (writes) => shared.survived(writes, author) : shared.committed,
+      };
+    }
+    if (copies.length === 0) return null;
+    if (copies.some(({ index }) => lastApplied.get(index) === op))
+      return { fate: 'lost', servers, say: strings.skipped };
+    const conflicts = copies.map((copy) => conflictWith(copy, observed));
+    if (conflicts.includes(null))
+      return { fate: 'open', servers, say: (writes) => shared.uncommitted(writes, servers) };
+    if (!isSound && servers.length > 0) return { fate: 'unknown', servers, say: shared.unknown };
+    return { fate: 'lost', servers, say: (writes) => strings.displaced(writes, conflicts.at(-1)!.by) };
+  };
+}

@@ -1,0 +1,167 @@
+/** How a run of the ring turned out: whether the replicas of the user's key agree, and which servers have each write. */
+import { defineConcluder, type Concluder, type EndOfRun, type Suggestion, type Summary } from '#model/conclusion.ts';
+import type { Language } from '#model/language.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { contactsOf, runningAmong } from '#model/reach.ts';
+import type { Prediction } from '#model/story.ts';
+import { commandText } from '#model/strings/en-phrases.ts';
+import { isWrite, keyOf } from '#protocols/ring/node/commands.ts';
+import { mergedItem, operationOf } from '#protocols/ring/node/items.ts';
+import { memberInTransit, statusOf } from '#protocols/ring/node/membership.ts';
+import type { ClaimParams } from '#protocols/ring/node/notes.ts';
+import type { Durable, Message, State } from '#protocols/ring/node/state.ts';
+import { knownItem } from '#protocols/ring/node/store.ts';
+import { ringConclusionStrings } from '#protocols/ring/strings/en-conclusion.ts';
+import { ringStoryStrings } from '#protocols/ring/strings/en-story.ts';
+import { holders, idsOn, versionNamed } from '#protocols/ring/verify/causal-history.ts';
+import type { RingObserved } from '#protocols/ring/verify/observer.ts';
+import { disksIn, memoryOf } from '#protocols/ring/verify/records.ts';
+import { idsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
+import { describeStopped, sentenceAbout } from '#protocols/shared/kit/story/conclusion.ts';
+import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
+import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
+import { describeChange, type RingExpectation } from './outlook.ts';
+import { situationOf, type Situation } from './situation.ts';
+
+type End = EndOfRun<State, Message, Durable, RingObserved>;
+type Nodes = readonly NodeId[];
+
+const claimed = claimsOf<ClaimParams>();
+
+export function ringConcluder(language: Language): Concluder {
+  return defineConcluder<State, Message, Durable, RingObserved>({
+    progressOf: ({ disk }) => disk,
+    nameOf: (command, text) => (isWrite(command) ? commandText(text) : null),
+    summarise: (end) => ({
+      ...summarise(end, language),
+      details: [],
+      leader: null,
+      statusOf: writeStatuses(end, language),
+    }),
+  });
+}
+
+function summarise(end: End, language: Language): Pick<Summary, 'headline' | 'stuck' | 'suggestions'> {
+  const [strings, shared] = [ringConclusionStrings[language], serverConclusionStrings[language]];
+  const { world, scenario, observed } = end;
+  const situation = situationOf(world, scenario, observed.latestKey);
+  const stopped = describeStopped(end, language);
+  if (situation === null || situation.replicas.length === 0)
+    return { headline: stopped.length > 0 ? stopped : [strings.noRing], stuck: [], suggestions: [] };
+  const { env, disks, key, replicas, members } = situation;
+  const items = [...disks.values()].flatMap((disk) => knownItem({ env, disk }, key) ?? []);
+  const newest = idsOf(items.reduce<Item | null>((all, item) => mergedItem(env, all, item), null)).map(operationOf);
+  const current = replicas.filter((node) =>
+    newest.every((op) => disks.has(node) && idsOn(disks.get(node)!, key, false).map(operationOf).includes(op)),
+  );
+  const behind = replicas.filter((node) => !current.includes(node));
+  const reach = (node: NodeId): number => contactsOf(world, node, members).length;
+  const cutOff = members.filter((node) => (reach(node) === 1 ? members.length > 1 : 2 * reach(node) < members.length));
+  const obstacle = (end.outlook as readonly Prediction<RingExpectation>[]).find(
+    ({ expects }) => expects?.kind === 'no-writes',
+  );
+  return {
+    headline: [
+      ...describeMembers(end, situation, language),
+      newest.length === 0
+        ? strings.noValue(key)
+        : behind.length === 0
+          ? strings.upToDate(key, replicas)
+          : strings.behind(key, current, behind),
+      ...stopped,
+      ...sentenceAbout(cutOff, shared.cutOff),
+      ...(obstacle === undefined ? [] : [obstacle.text]),
+    ],
+    stuck: cutOff,
+    suggestions: suggestionsFor(end, situation, behind, language),
+  };
+}
+
+function describeMembers(
+  { moments, scenario: { servers } }: End,
+  situation: Situation,
+  language: Language,
+): readonly string[] {
+  const strings = ringConclusionStrings[language];
+  const moving = memberInTransit(situation.ring);
+  if (moving !== null) return [describeChange(moving, situation, ringStoryStrings[language])];
+  const start = moments.find(({ node, world }) => memoryOf(world.nodes[node ?? '']) !== null);
+  const first = memoryOf(start?.world.nodes[start.node!])?.disk.ring ?? situation.ring;
+  const before = servers.filter((node) => statusOf(first, node) === 'normal');
+  const now = servers.filter((node) => statusOf(situation.ring, node) === 'normal');
+  return [
+    ...sentenceAbout(
+      now.filter((node) => !before.includes(node)),
+      strings.joined,
+    ),
+    ...sentenceAbout(
+      before.filter((node) => !now.includes(node)),
+      strings.left,
+    ),
+  ];
+}
+
+/** A fault in an idle ring shows nothing, so it branches from the key's last write, or else its last read. */
+function suggestionsFor(
+  { moments, world }: End,
+  { key, replicas, members }: Situation,
+  behind: Nodes,
+  language: Language,
+): readonly Suggestion[] {
+  const { questions } = ringConclusionStrings[language];
+  const requests = moments.flatMap(({ effects, world: { seq } }) =>
+    effects.flatMap((effect) =>
+      effect.type === 'invoke' && keyOf(effect.command) === key ? [{ at: seq, writes: isWrite(effect.command) }] : [],
+    ),
+  );
+  const request = requests.findLast(({ writes }) => writes) ?? requests.at(-1);
+  const [stale] = key === 'x' ? runningAmong(world, behind) : [];
+  const [first, second] = runningAmong(world, replicas);
+  const suggestions: Suggestion[] = [];
+  if (stale !== undefined)
+    suggestions.push({ kind: 'read', node: stale, question: serverConclusionStrings[language].questions.read });
+  if (request !== undefined && first !== undefined)
+    suggestions.push({ kind: 'crash', node: first, at: request.at, question: questions.crash });
+  if (request?.writes === true && second !== undefined)
+    suggestions.push({ kind: 'isolate', node: second, at: request.at, question: questions.isolate });
+  return [...suggestions, ...members.map((node): Suggestion => ({ kind: 'write', node, question: questions.write }))];
+}
+
+function itemsIn(message: Message): readonly (Item | null)[] {
+  if ('items' in message) return message.items.map(([, item]) => item);
+  return 'item' in message ? [message.item] : [];
+}
+
+function writeStatuses({ world, scenario, moments, observed }: End, language: Language): Summary['statusOf'] {
+  const strings = ringConclusionStrings[language];
+  const disks = [...disksIn(world)];
+  const versions = new Map(
+    moments.flatMap((moment) => claimed(moment, 'writes').map(({ op, id }) => [op, id] as const)),
+  );
+  const states = scenario.servers.flatMap((node) => memoryOf(world.nodes[node]) ?? []);
+  const carried = [
+    ...world.packets.flatMap(({ message }) => itemsIn(message)),
+    ...states.flatMap(({ requests }) => Object.values(requests).map(({ item }) => item)),
+  ];
+  const inTransit = new Set([
+    ...carried.flatMap((item) => idsOf(item).map(operationOf)),
+    ...states.flatMap(({ forwarded = {} }) => Object.keys(forwarded)),
+  ]);
+  return ({ op, command }) => {
+    const key = keyOf(command)!;
+    const holding = (withHints: boolean): Nodes =>
+      disks.flatMap(([node, disk]) => (idsOn(disk, key, withHints).map(operationOf).includes(op) ? [node] : []));
+    const [servers, owners] = [holding(true), holding(false)];
+    const hinted = servers.filter((node) => !owners.includes(node));
+    if (servers.length > 0) return { fate: 'stored', servers, say: (writes) => strings.stored(writes, owners, hinted) };
+    const version = versionNamed(observed, key, versions.get(op) ?? '');
+    if (version !== undefined && holders(observed, disks, version, true).length > 0)
+      return { fate: 'overwritten', servers, say: strings.overwritten };
+    if (inTransit.has(op)) return { fate: 'open', servers, say: strings.inTransit };
+    if (!versions.has(op)) return null;
+    // The observer forgets old versions, and a deletion without a tombstone leaves no trace.
+    if (version === undefined || scenario.off.includes('tombstones'))
+      return { fate: 'unknown', servers, say: serverConclusionStrings[language].unknown };
+    return { fate: 'lost', servers, say: strings.lost };
+  };
+}

@@ -1,0 +1,36 @@
+/** The English conclusion of a replicated log, and the sentences about servers that every conclusion uses. */
+import { defineStrings } from '#model/language.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { does, nodeList, writesDo } from '#model/strings/en-phrases.ts';
+
+type Nodes = readonly NodeId[];
+type Writes = readonly string[];
+
+const en = {
+  down: (nodes: Nodes) => `${does(nodes, 'is', 'are')} down.`,
+  paused: (nodes: Nodes) => `${does(nodes, 'is', 'are')} paused.`,
+  cutOff: (nodes: Nodes) => `${does(nodes, 'is', 'are')} cut off.`,
+  noLeader: 'No running server is the leader.',
+  /** `epoch` includes its word: 'term 2'. */
+  leads: (leader: NodeId, epoch: string, followers: Nodes) =>
+    `${leader} leads ${epoch}${followers.length === 0 ? '' : `, and ${does(followers, 'follows', 'follow')} it`}.`,
+  strandedLeader: (node: NodeId) => `${node} still acts as a leader, but is cut off and cannot commit.`,
+  rivalLeader: (node: NodeId, epoch: string) => `${node} also acts as a leader, in ${epoch}.`,
+  outOfTouch: (nodes: Nodes, leader: NodeId) => `${does(nodes, 'is', 'are')} cut off from ${leader}.`,
+  committed: (writes: Writes) => `${writesDo(writes)} committed`,
+  survived: (writes: Writes, leader: NodeId) =>
+    `${writesDo(writes, 'survived its', 'survived their')} leader, ${leader}, and ${writes.length === 1 ? 'is' : 'are'} committed`,
+  uncommitted: (writes: Writes, holders: Nodes) =>
+    `${writesDo(writes)} still open: not committed, ${holders.length === 0 ? 'and in no log at present' : `but in the ${holders.length === 1 ? 'log' : 'logs'} of ${nodeList(holders)}`}`,
+  contradicted: (writes: Writes) =>
+    `${writesDo(writes, 'was', 'were')} committed but then went missing, so the lab cannot tell the outcome`,
+  unknown: (writes: Writes) => `${writesDo(writes, 'has', 'have')} an outcome that the lab cannot determine`,
+  questions: {
+    read: 'Will it return an old value?',
+    write: 'Can it commit?',
+    isolate: 'Will there be two leaders?',
+    crash: 'Can another server take over?',
+  },
+};
+
+export const serverConclusionStrings = defineStrings('server-conclusion', en);

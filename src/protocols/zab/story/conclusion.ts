@@ -1,0 +1,122 @@
+/** How a ZAB run turned out. A proposal is lost once a later epoch starts broadcasting without it. */
+import { defineConcluder, type Concluder, type EndOfRun, type Summary } from '#model/conclusion.ts';
+import type { Language } from '#model/language.ts';
+import type { NodeId, OpId } from '#model/protocol.ts';
+import { commandText } from '#model/strings/en-phrases.ts';
+import { mutates } from '#protocols/shared/client/node/key-value.ts';
+import { summariseLeadership, type Leadership } from '#protocols/shared/kit/story/conclusion.ts';
+import { keepsRules } from '#protocols/shared/kit/story/conditions.ts';
+import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
+import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
+import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
+import { lastLogged, txnAt } from '#protocols/zab/node/history.ts';
+import type { ClaimParams } from '#protocols/zab/node/notes.ts';
+import type { Durable, Message, ServerState, State } from '#protocols/zab/node/state.ts';
+import type { Txn } from '#protocols/zab/node/txn.ts';
+import { epochOf, type Zxid } from '#protocols/zab/node/zxid.ts';
+import { zabConclusionStrings } from '#protocols/zab/strings/en-conclusion.ts';
+import { zabStoryStrings } from '#protocols/zab/strings/en-story.ts';
+import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
+
+type End = EndOfRun<State, Message, Durable, ZabObserved>;
+
+const claimed = claimsOf<ClaimParams>();
+const operationIn = (txn: Txn | null): OpId | null =>
+  txn === null || txn.kind === 'session' ? null : `${txn.client}.${txn.seq}`;
+
+export function zabConcluder(language: Language): Concluder {
+  return defineConcluder<State, Message, Durable, ZabObserved>({
+    progressOf: (state) => [lastLogged(state), state.synced, state.lastCommitted, state.phase === 'BROADCAST'],
+    nameOf: (command, text) => (mutates(command) ? commandText(text) : null),
+    summarise(end) {
+      const summary = summariseLeadership(end, leadershipIn(end, language), language);
+      return {
+        ...summary,
+        details: [zabConclusionStrings[language].why],
+        statusOf: writeStatuses(end, summary.leader, language),
+      };
+    },
+  });
+}
+
+function leadershipIn({ world, scenario }: End, language: Language): Leadership {
+  const strings = zabConclusionStrings[language];
+  const stateOf = (node: NodeId): ServerState => memoryOf(world.nodes[node])!;
+  const hearsDifferentVotes = (node: NodeId): boolean => {
+    const votes = Object.values(stateOf(node).electing?.outofelection ?? {});
+    return (
+      new Set(
+        votes.map(({ leader, zxid, peerEpoch, electionEpoch }) => [leader, zxid, peerEpoch, electionEpoch].join()),
+      ).size > 1
+    );
+  };
+  return {
+    leads: (node) =>
+      stateOf(node).role === 'LEADING' && stateOf(node).phase === 'BROADCAST' ? stateOf(node).currentEpoch : null,
+    follows: (node, leader) => stateOf(node).following?.leader === leader,
+    membersOf: () => scenario.servers,
+    isSeeking: (node) => stateOf(node).phase !== 'BROADCAST',
+    describeSeeking(nodes, isCutOff) {
+      if (nodes.some((node) => stateOf(node).role !== 'LOOKING')) return strings.notServing(nodes, isCutOff);
+      return !isCutOff && nodes.every(hearsDifferentVotes)
+        ? strings.votesDiffer(nodes)
+        : strings.looking(nodes, isCutOff);
+    },
+    epochText: zabStoryStrings[language].epoch,
+  };
+}
+
+/** The zxids under which each operation was proposed. A leader may crash after sending a proposal and before logging it. */
+function proposalsIn({ moments }: End): ReadonlyMap<OpId, readonly Zxid[]> {
+  const proposals = new Map<OpId, readonly Zxid[]>();
+  for (const moment of moments) {
+    const log = latestOf(moment.world.nodes[moment.node ?? ''])?.log;
+    const logged = claimed(moment, 'proposes').flatMap(({ zxid }) => (log && txnAt(log, zxid)) ?? []);
+    const sent = moment.effects.flatMap((effect) =>
+      effect.type === 'send' && effect.message.type === 'PROPOSAL' ? [effect.message.txn] : [],
+    );
+    for (const txn of [...logged, ...sent]) {
+      const op = operationIn(txn);
+      if (op !== null) proposals.set(op, [...(proposals.get(op) ?? []), txn.zxid]);
+    }
+  }
+  return proposals;
+}
+
+function writeStatuses(end: End, leader: NodeId | null, language: Language): Summary['statusOf'] {
+  const [strings, shared] = [zabConclusionStrings[language], serverConclusionStrings[language]];
+  const { world, scenario, observed, moments } = end;
+  const proposals = proposalsIn(end);
+  const deliveries = moments.flatMap((moment) =>
+    claimed(moment, 'delivers').map(
+      ({ client, seq, zxid }) => [`${client}.${seq}`, { zxid, by: moment.node }] as const,
+    ),
+  );
+  const firstDeliveries = new Map<OpId, (typeof deliveries)[number][1]>(deliveries.toReversed());
+  const epochs = Object.keys(observed.commits).map(Number);
+  const isSound = end.isPredictable && keepsRules(scenario);
+  return ({ op }) => {
+    const [zxids, delivery] = [proposals.get(op) ?? [], firstDeliveries.get(op)];
+    const servers = scenario.servers.filter((node) => {
+      const log = latestOf(world.nodes[node])?.log;
+      if (log === undefined) return false;
+      return log.base >= (delivery?.zxid ?? Infinity) || zxids.some((zxid) => operationIn(txnAt(log, zxid)) === op);
+    });
+    if (delivery !== undefined) {
+      const isMissing = leader === null ? servers.length === 0 : !servers.includes(leader);
+      if (!isSound && isMissing) return { fate: 'unknown', servers, say: shared.contradicted };
+      const author = observed.leaders[epochOf(delivery.zxid)];
+      const hasSurvived = isSound && author !== undefined && author !== delivery.by;
+      return {
+        fate: 'committed',
+        servers,
+        say: hasSurvived ? (writes) => shared.survived(writes, author) : shared.committed,
+      };
+    }
+    if (zxids.length === 0) return null;
+    const later = epochs.find((epoch) => zxids.every((zxid) => epochOf(zxid) < epoch));
+    if (later === undefined) return { fate: 'open', servers, say: (writes) => shared.uncommitted(writes, servers) };
+    if (!isSound && servers.length > 0) return { fate: 'unknown', servers, say: shared.unknown };
+    return { fate: 'lost', servers, say: (writes) => strings.leftOut(writes, later) };
+  };
+}

@@ -1,0 +1,28 @@
+import { translate } from '#model/translation.ts';
+import type { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
+import { nodeList, shortList } from '#translations/zh-Hans/zh-phrases.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
+
+export const table = translate<typeof serverConclusionStrings>('server-conclusion', {
+  down: (nodes) => zh`${nodeList(nodes)} 已宕机。`,
+  paused: (nodes) => zh`${nodeList(nodes)} 已暂停。`,
+  cutOff: (nodes) => zh`${nodeList(nodes)} 已被隔离。`,
+  noLeader: '运行中的节点里没有 Leader。',
+  leads: (leader, epoch, followers) =>
+    zh`${leader} 是 ${epoch} 的 Leader${followers.length === 0 ? '' : zh`，${nodeList(followers)} 跟随它`}。`,
+  strandedLeader: (node) => zh`${node} 仍以为自己是 Leader，但已被隔离，无法提交。`,
+  rivalLeader: (node, epoch) => zh`${node} 也以为自己是 Leader，处于 ${epoch}。`,
+  outOfTouch: (nodes, leader) => zh`${nodeList(nodes)} 与 ${leader} 之间不通。`,
+  committed: (writes) => zh`${shortList(writes)} 已提交`,
+  survived: (writes, leader) => zh`${shortList(writes)} 在 Leader ${leader} 被取代后保留了下来，现已提交`,
+  uncommitted: (writes, holders) =>
+    zh`${shortList(writes)} 尚无定论：还未提交，${holders.length === 0 ? '目前也不在任何日志中' : zh`但在 ${nodeList(holders)} 的日志中`}`,
+  contradicted: (writes) => zh`${shortList(writes)} 提交后又出现缺失，实验室无法判断结果`,
+  unknown: (writes) => zh`实验室无法判断 ${shortList(writes)} 的结果`,
+  questions: {
+    read: '会读到旧值吗？',
+    write: '能提交吗？',
+    isolate: '会出现两个 Leader 吗？',
+    crash: '其他节点能接替吗？',
+  },
+});
