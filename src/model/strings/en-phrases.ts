@@ -64,7 +64,10 @@ export function shortList(items: readonly string[]): string {
 export const ifCurrent = (isCurrent: boolean | undefined): string =>
   isCurrent ? ' The value happens to be current.' : '';
 
+export const MOST_NAMED_WRITES = 8;
+
 /** Begins a sentence with writes and the verb that agrees with them. Keys and values keep their case. */
 export function writesDo(writes: readonly string[], one = 'is', many = 'are'): string {
-  return `${shortList(writes).replace(/^the (?!=)/, 'The ')} ${writes.length === 1 ? one : many}`;
+  const list = writes.length > MOST_NAMED_WRITES ? shortList(writes) : joinList(writes);
+  return `${list.replace(/^the (?!=)/, 'The ')} ${writes.length === 1 ? one : many}`;
 }

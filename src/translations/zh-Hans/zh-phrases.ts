@@ -1,6 +1,6 @@
 /** Phrases that all protocols share, so that nodes and values are written the same way. */
 import type { NodeId } from '#model/protocol.ts';
-import { assignmentsIn, inOrder, keyReadBy } from '#model/strings/en-phrases.ts';
+import { assignmentsIn, MOST_NAMED_WRITES, inOrder, keyReadBy } from '#model/strings/en-phrases.ts';
 import { joinList, zh } from './zh-text.ts';
 
 export { commandText, keyReadBy } from '#model/strings/en-phrases.ts';
@@ -29,6 +29,10 @@ export function requestText(command: string): string {
 /** Of more than three items, only the first two are named. */
 export function shortList(items: readonly string[]): string {
   return joinList(items.length > 3 ? [...items.slice(0, 2), `另外 ${items.length - 2} 项`] : items);
+}
+
+export function writeList(writes: readonly string[]): string {
+  return writes.length > MOST_NAMED_WRITES ? shortList(writes) : joinList(writes);
 }
 
 export const ifCurrent = (isCurrent: boolean | undefined): string => (isCurrent ? '读到的值恰好是最新的。' : '');

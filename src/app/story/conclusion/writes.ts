@@ -26,7 +26,7 @@ interface Request {
 
 const SUCCESSES: ReadonlySet<Fate> = new Set(['committed', 'stored', 'overwritten']);
 /** A line has room for this many sentences. The writes of earlier ones are only counted. */
-const MOST_SENTENCES = 3;
+const MOST_SENTENCES = 4;
 
 /** The operation whose request a packet carries, either from its client or forwarded by a server. */
 function requestIn({ message }: Packet): OpId | null {

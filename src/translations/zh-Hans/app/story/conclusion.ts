@@ -1,7 +1,7 @@
 import type { conclusionStrings } from '#app/story/strings/en-conclusion.ts';
 import { formatNumber } from '#base/english.ts';
 import { translate } from '#model/translation.ts';
-import { nodeList, requestText, shortList } from '#translations/zh-Hans/zh-phrases.ts';
+import { nodeList, requestText, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
 
 const OUTCOMES = { ok: '成功', fail: '失败', unknown: '结果未知', waiting: '还没有结果' };
@@ -18,10 +18,10 @@ const FATES = {
 
 export const table = translate<typeof conclusionStrings>('conclusion', {
   name: '结论',
-  neverReceived: (writes) => zh`没有节点收到过 ${shortList(writes)}`,
-  neverAccepted: (writes) => zh`没有节点接受过 ${shortList(writes)}`,
-  inFlight: (writes, to) => zh`${shortList(writes)} 尚无定论，因为请求仍可能到达 ${to}`,
-  mayBeRetried: (writes) => zh`${shortList(writes)} 尚无定论，可能还会重发`,
+  neverReceived: (writes) => zh`没有节点收到过 ${writeList(writes)}`,
+  neverAccepted: (writes) => zh`没有节点接受过 ${writeList(writes)}`,
+  inFlight: (writes, to) => zh`${writeList(writes)} 尚无定论，因为请求仍可能到达 ${to}`,
+  mayBeRetried: (writes) => zh`${writeList(writes)} 尚无定论，可能还会重发`,
   knowledge: {
     knows: (start, clients) => zh`${start}，${nodeList(clients)} 已经知道。`,
     acknowledged: (start, clients) => zh`${start}（已向 ${nodeList(clients)} 确认）。`,

@@ -1,6 +1,6 @@
 import { translate } from '#model/translation.ts';
 import type { paxosConclusionStrings } from '#protocols/paxos/strings/en-conclusion.ts';
-import { nodeList, shortList } from '#translations/zh-Hans/zh-phrases.ts';
+import { nodeList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { joinList, zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof paxosConclusionStrings>('paxos-conclusion', {
@@ -11,10 +11,10 @@ export const table = translate<typeof paxosConclusionStrings>('paxos-conclusion'
   severalChosen: (values) => zh`选定了不止一个值：${joinList(values)}。`,
   duel: (nodes) => zh`${nodeList(nodes)} 不断重试，互相抢占。`,
   trying: (nodes) => zh`${nodeList(nodes)} 一直在尝试。`,
-  won: (writes) => zh`${shortList(writes)} 胜出`,
-  lost: (writes, value) => zh`${shortList(writes)} 输给了 ${value}`,
+  won: (writes) => zh`${writeList(writes)} 胜出`,
+  lost: (writes, value) => zh`${writeList(writes)} 输给了 ${value}`,
   open: (writes, voters) =>
-    zh`${shortList(writes)} 尚无定论${voters.length === 0 ? '' : zh`，${nodeList(voters)} 已接受`}`,
+    zh`${writeList(writes)} 尚无定论${voters.length === 0 ? '' : zh`，${nodeList(voters)} 已接受`}`,
   whyChosen: (voters, value, ballot) => zh`${nodeList(voters)} 在编号 ${ballot} 中接受了 ${value}。`,
   whyNot: '还没有哪个编号的提案得到 Quorum 的接受。',
   questions: { rival: '哪个值胜出？', crash: '还能选定值吗？', endDuel: '抢占会结束吗？', propose: '会返回什么？' },

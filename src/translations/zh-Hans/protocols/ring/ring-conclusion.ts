@@ -1,6 +1,6 @@
 import { translate } from '#model/translation.ts';
 import type { ringConclusionStrings } from '#protocols/ring/strings/en-conclusion.ts';
-import { nodeList, shortList } from '#translations/zh-Hans/zh-phrases.ts';
+import { nodeList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof ringConclusionStrings>('ring-conclusion', {
@@ -15,9 +15,9 @@ export const table = translate<typeof ringConclusionStrings>('ring-conclusion', 
       ? zh`${key} 的副本都不是最新的。`
       : zh`${key} 在 ${nodeList(current)} 上是最新的，在 ${nodeList(behind)} 上不是。`,
   stored: (writes, owners, hinted) =>
-    zh`${shortList(writes)} ${[...(owners.length === 0 ? [] : [zh`保存在 ${nodeList(owners)} 上`]), ...(hinted.length === 0 ? [] : [zh`暂存在 ${nodeList(hinted)} 上`])].join('，并')}`,
-  overwritten: (writes) => zh`${shortList(writes)} 已被覆盖`,
-  inTransit: (writes) => zh`${shortList(writes)} 尚无定论：还未落盘，但仍在传递`,
-  lost: (writes) => zh`${shortList(writes)} 已丢失，因为没有节点保存副本`,
+    zh`${writeList(writes)} ${[...(owners.length === 0 ? [] : [zh`保存在 ${nodeList(owners)} 上`]), ...(hinted.length === 0 ? [] : [zh`暂存在 ${nodeList(hinted)} 上`])].join('，并')}`,
+  overwritten: (writes) => zh`${writeList(writes)} 已被覆盖`,
+  inTransit: (writes) => zh`${writeList(writes)} 尚无定论：还未落盘，但仍在传递`,
+  lost: (writes) => zh`${writeList(writes)} 已丢失，因为没有节点保存副本`,
   questions: { crash: '请求还能成功吗？', isolate: '副本会存到哪里？', write: '哪些节点会保存它？' },
 });

@@ -1,6 +1,6 @@
 import { translate } from '#model/translation.ts';
 import type { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
-import { nodeList, shortList } from '#translations/zh-Hans/zh-phrases.ts';
+import { nodeList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof serverConclusionStrings>('server-conclusion', {
@@ -13,12 +13,12 @@ export const table = translate<typeof serverConclusionStrings>('server-conclusio
   strandedLeader: (node) => zh`${node} 仍以为自己是 Leader，但已被隔离，无法提交。`,
   rivalLeader: (node, epoch) => zh`${node} 也以为自己是 Leader，处于 ${epoch}。`,
   outOfTouch: (nodes, leader) => zh`${nodeList(nodes)} 与 ${leader} 之间不通。`,
-  committed: (writes) => zh`${shortList(writes)} 已提交`,
-  survived: (writes, leader) => zh`${shortList(writes)} 在 Leader ${leader} 被取代后保留了下来，现已提交`,
+  committed: (writes) => zh`${writeList(writes)} 已提交`,
+  survived: (writes, leader) => zh`${writeList(writes)} 在 Leader ${leader} 被取代后保留了下来，现已提交`,
   uncommitted: (writes, holders) =>
-    zh`${shortList(writes)} 尚无定论：还未提交，${holders.length === 0 ? '目前也不在任何日志中' : zh`但在 ${nodeList(holders)} 的日志中`}`,
-  contradicted: (writes) => zh`${shortList(writes)} 提交后又出现缺失，实验室无法判断结果`,
-  unknown: (writes) => zh`实验室无法判断 ${shortList(writes)} 的结果`,
+    zh`${writeList(writes)} 尚无定论：还未提交，${holders.length === 0 ? '目前也不在任何日志中' : zh`但在 ${nodeList(holders)} 的日志中`}`,
+  contradicted: (writes) => zh`${writeList(writes)} 提交后又出现缺失，实验室无法判断结果`,
+  unknown: (writes) => zh`实验室无法判断 ${writeList(writes)} 的结果`,
   questions: {
     read: '会读到旧值吗？',
     write: '能提交吗？',
