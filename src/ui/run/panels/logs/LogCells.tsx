@@ -11,6 +11,7 @@ import { cellStyle } from '#ui/run/panels/kinds/parts/cell-style.ts';
 import cells from '#ui/run/panels/kinds/parts/cells.module.css';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import type { Mark } from './columns.ts';
+import type { Emphasis } from './emphasis.ts';
 import styles from './LogGrid.module.css';
 
 interface Place {
@@ -26,11 +27,11 @@ interface Place {
 interface EntryProps extends Place {
   readonly epoch: number;
   readonly corner: string;
-  readonly label: string;
+  /** Null in a compact grid, where the corner's text fills the cell. */
+  readonly label: string | null;
   readonly text: string;
   readonly state: LogCell['state'];
-  /** It became final in this round. */
-  readonly fresh: boolean;
+  readonly emphasis: Emphasis | undefined;
   readonly decision: string | undefined;
   readonly down: boolean;
 }
@@ -48,7 +49,7 @@ export const Entry = memo(function Entry({
   label,
   text,
   state,
-  fresh,
+  emphasis,
   decision,
   down,
 }: EntryProps) {
@@ -64,14 +65,15 @@ export const Entry = memo(function Entry({
       data-cell={`${row}:${index}`}
       data-decision={decision}
       data-state={state}
-      data-fresh={fresh || undefined}
+      data-fresh={emphasis === 'committed' || undefined}
+      data-appended={emphasis === 'appended' || undefined}
       data-down={down || undefined}
       data-compared={compared || undefined}
       tabIndex={active ? 0 : -1}
-      style={{ left, ...cellStyle(epoch, label) }}
+      style={{ left, ...cellStyle(epoch, label ?? corner) }}
     >
-      <span className={cells.corner}>{corner}</span>
-      <span className={cells.text}>{label}</span>
+      {label !== null && <span className={cells.corner}>{corner}</span>}
+      <span className={cells.text}>{label ?? corner}</span>
     </div>
   );
 });
@@ -96,7 +98,7 @@ export const Empty = memo(function Empty({ row, node, index, left, active, compa
       tabIndex={active ? 0 : -1}
       style={incoming === undefined ? { left } : { left, ...cellStyle(incoming, onItsWay) }}
     >
-      {incoming !== undefined && onItsWay}
+      {incoming !== undefined && <span>{onItsWay}</span>}
     </div>
   );
 });

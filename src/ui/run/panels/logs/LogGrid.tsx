@@ -5,20 +5,22 @@
 import { Fragment, useRef, useState, type CSSProperties } from 'react';
 import { capitalise } from '#base/english.ts';
 import { withFullStop } from '#base/prose.ts';
-import type { LogPanel, LogRow } from '#model/panels.ts';
+import type { LogCell, LogPanel, LogRow } from '#model/panels.ts';
 import { useNow } from '#ui/run/now.ts';
 import { RowName } from '#ui/run/panels/kinds/parts/RowName.tsx';
 import { bySide } from '#ui/run/sides.ts';
 import { Tear } from '#ui/run/panels/kinds/parts/Tear.tsx';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import { usePanelBeforeRound } from '#ui/run/panels/use-panels.ts';
+import { useRound } from '#ui/run/use-round.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
 import { useTip } from '#ui/shared/tips/use-tip.ts';
 import { useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
-import { cellAt, cellWidth, columnsOf, isNewlyFinal, marksOn, placeOf, visibleRange } from './columns.ts';
+import { cellAt, cellWidth, columnsOf, compactCellWidth, marksOn, placeOf, visibleRange } from './columns.ts';
 import type { Columns, IndexRange } from './columns.ts';
+import { emphasise, type Emphasis } from './emphasis.ts';
 import { Empty, Entry, Marks, SnapshotBox } from './LogCells.tsx';
 import { LogKey, LogLegend } from './LogLegend.tsx';
 import frame from './scrolling-grid.module.css';
@@ -50,7 +52,9 @@ function useColumns(scroller: React.RefObject<HTMLDivElement | null>, { panel: {
   const header = isLow ? LOW_HEADER_PX : HEADER_PX;
   const room = Math.max(0, (size?.width ?? 0) - header);
   const spare = explained || !isMain ? 1 : 0;
-  const cell = cellWidth(room, columnsOf(rows, 0, spare).count);
+  const needed = columnsOf(rows, 0, spare);
+  const compact = compactCellWidth(room, rows, needed);
+  const cell = compact ?? cellWidth(room, needed.count);
   const columns = columnsOf(rows, Math.floor(room / cell), spare);
   const width = columns.count * cell;
   const [total, setTotal] = useState(width);
@@ -59,17 +63,19 @@ function useColumns(scroller: React.RefObject<HTMLDivElement | null>, { panel: {
   // The spare pixels keep a whole number of cells visible beside the row headers, even when scrolled to the end.
   const style = { width: header + width + (room % cell), '--header': `${header}px`, '--cell': `${cell}px` };
   const stretch = visibleRange(columns, sight.scrolled(width), room, cell);
-  return { isLow, cell, columns, width, sight, stretch, style: style as CSSProperties };
+  return { isLow, isCompact: compact !== null, cell, columns, width, sight, stretch, style: style as CSSProperties };
 }
 
-export function LogGrid({ panel, explained, isMain }: Props) {
+export function LogGrid(props: Props) {
+  const { panel, explained, isMain } = props;
   const { logs } = useStrings(panelStrings);
   const { rows, quorum, comparison } = panel;
   const before = usePanelBeforeRound(panel, isMain);
   const sides = bySide(rows, useNow().world.links);
   const scroller = useRef<HTMLDivElement>(null);
-  const { isLow, cell, columns, width, sight, stretch, style } = useColumns(scroller, { panel, explained, isMain });
+  const { isLow, isCompact, cell, columns, width, sight, stretch, style } = useColumns(scroller, props);
   const leftOf = (index: number) => placeOf(index, columns) * cell;
+  const emphasised = emphasise(rows, before?.rows ?? [], indices(stretch), useRound().current?.round.text ?? '');
   const tip = useTip();
   const { cursor, onKeyDown } = useGridCursor(
     { first: { row: 0, column: columns.base + 1 }, last: { row: rows.length - 1, column: columns.last } },
@@ -83,13 +89,14 @@ export function LogGrid({ panel, explained, isMain }: Props) {
       <div
         ref={scroller}
         className={`${frame.scroller} ${styles.scroller}`}
-        style={{ maxHeight: INDICES_PX + rows.length * cell * TALLEST_ROW }}
+        style={{ maxHeight: INDICES_PX + rows.length * Math.max(cell, TWO_LINES_PX) * TALLEST_ROW }}
         onScroll={() => {
           tip.hide();
           sight.onScroll();
         }}
         role="grid"
         data-facts
+        data-compact={isCompact || undefined}
         data-low={isLow || undefined}
         aria-label={logs.grid(panel.title)}
         aria-description={logs.help}
@@ -104,8 +111,7 @@ export function LogGrid({ panel, explained, isMain }: Props) {
             <Fragment key={row.node}>
               {isTorn && <Tear />}
               <Row
-                {...{ row, rows, number, stretch, leftOf, detailed }}
-                before={before?.rows.find(({ node }) => node === row.node)}
+                {...{ row, rows, number, stretch, leftOf, detailed, emphasised, isCompact }}
                 active={activeRow === number ? Math.max(stretch.from, Math.min(cursor.column, stretch.to)) : null}
                 compared={comparison?.node === row.node ? comparison.index : null}
               />
@@ -117,7 +123,7 @@ export function LogGrid({ panel, explained, isMain }: Props) {
         </div>
       </div>
       <ToNewest window={sight} total={width} top={0} />
-      {detailed ? <Details panel={panel} empty={columns.last === 0} /> : <Foot panel={panel} />}
+      {detailed ? <Details panel={panel} empty={columns.last === 0} /> : <Foot {...{ panel, isCompact }} />}
       {explained && <LogLegend rows={rows} marksRound={isMain} />}
       <LaterTip tip={tip} />
     </div>
@@ -131,12 +137,12 @@ function Quorum({ allowed, left }: { readonly allowed: boolean; readonly left: n
 }
 
 /** The short legend, and the reason why an entry was refused or cannot be committed yet. */
-function Foot({ panel: { rows, quorum, comparison } }: Pick<Props, 'panel'>) {
+function Foot({ panel: { rows, quorum, comparison }, isCompact }: Pick<Props, 'panel'> & Pick<RowProps, 'isCompact'>) {
   const remark = comparison?.text ?? (quorum?.allowed === false ? quorum.text : null);
   return (
     <div className={styles.foot}>
       {remark !== null && <p className={styles.remark}>{withFullStop(capitalise(remark))}</p>}
-      <LogKey rows={rows} />
+      <LogKey rows={rows} isCompact={isCompact} />
     </div>
   );
 }
@@ -206,8 +212,8 @@ function Header({
 
 interface RowProps {
   readonly row: LogRow;
-  /** The same row before the current round. */
-  readonly before: LogRow | undefined;
+  readonly emphasised: ReadonlyMap<LogCell, Emphasis>;
+  readonly isCompact: boolean;
   readonly rows: readonly LogRow[];
   readonly number: number;
   readonly stretch: IndexRange;
@@ -217,7 +223,7 @@ interface RowProps {
   readonly detailed: boolean;
 }
 
-function Row({ row, before, rows, number, stretch, leftOf, active, compared, detailed }: RowProps) {
+function Row({ row, emphasised, isCompact, rows, number, stretch, leftOf, active, compared, detailed }: RowProps) {
   const { logs, epochOf } = useStrings(panelStrings);
   const protocolStrings = useProtocolStrings();
   const { node, tone, epoch, snapshot, incoming } = row;
@@ -260,10 +266,10 @@ function Row({ row, before, rows, number, stretch, leftOf, active, compared, det
                 {...place}
                 epoch={cell.epoch}
                 corner={cell.corner ?? protocolStrings.epochText(cell.epoch)}
-                label={cell.label}
+                label={isCompact ? null : cell.label}
                 text={cell.text}
                 state={cell.state}
-                fresh={isNewlyFinal(cell, row, before)}
+                emphasis={emphasised.get(cell)}
                 decision={cell.decision}
                 down={down}
               />

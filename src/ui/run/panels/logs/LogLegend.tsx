@@ -11,9 +11,11 @@ import styles from './LogGrid.module.css';
 
 const STATES: readonly string[] = ['local', 'unsynced', 'committed', 'applied', 'doomed'];
 
-export function LogKey({ rows }: { readonly rows: readonly LogRow[] }) {
+export function LogKey({ rows, isCompact }: { readonly rows: readonly LogRow[]; readonly isCompact: boolean }) {
   const { key } = useStrings(panelStrings).logs;
   const { epoch } = useProtocolStrings();
+  const newest = rows.flatMap((row) => row.cells.slice(-1));
+  const showsEpochs = isCompact && newest.every(({ corner }) => corner === undefined);
   const oldest = rows.find((row) => row.cells.length > 0)?.cells[0]?.epoch ?? 1;
   return (
     <p className={styles.key} style={sampleColour([oldest])}>
@@ -26,7 +28,12 @@ export function LogKey({ rows }: { readonly rows: readonly LogRow[] }) {
       <span>
         <Sample mark="local" rows={rows} /> {key.open}
       </span>
-      <span>{key.colour(epoch)}</span>
+      {newest.some(({ state }) => state === 'unsynced') && (
+        <span>
+          <Sample mark="unsynced" rows={rows} /> {key.unsynced}
+        </span>
+      )}
+      <span>{showsEpochs ? key.number(epoch) : key.colour(epoch)}</span>
     </p>
   );
 }

@@ -1,6 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import type { LogRow } from '#model/panels.ts';
-import { cellAt, cellWidth, columnsOf, isNewlyFinal, visibleRange, marksOn, placeOf } from './columns.ts';
+import {
+  cellAt,
+  cellWidth,
+  columnsOf,
+  compactCellWidth,
+  isNewlyFinal,
+  visibleRange,
+  marksOn,
+  placeOf,
+} from './columns.ts';
 
 function row(node: string, from: number, to: number, marks: LogRow['marks'] = []): LogRow {
   return {
@@ -90,4 +99,11 @@ test('an entry is newly final only if its running server did not know that it wa
   expect(fresh(committedTo(3), row('n1', 3, 3))).toEqual([3]);
   expect(fresh({ ...committedTo(2), tone: 'down' }, committedTo(1))).toEqual([]);
   expect(fresh(committedTo(2))).toEqual([]);
+});
+
+test('a log whose commands do not fit shows only terms, and shrinks until its indices would not fit', () => {
+  const widthOf = (log: LogRow): number | null => compactCellWidth(400, [log], columnsOf([log], 0, 0));
+  expect([6, 7, 12, 50, 5_000].map((length) => widthOf(row('n1', 1, length)))).toEqual([null, 52, 33, 22, 34]);
+  const log = row('n1', 1, 12);
+  expect(widthOf({ ...log, cells: log.cells.map((cell) => ({ ...cell, epoch: 0 })) })).toBeNull();
 });

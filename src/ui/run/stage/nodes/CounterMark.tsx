@@ -58,7 +58,7 @@ function Row({ tally: { nodes, need, of, pending = [] }, have, top, form, string
       {fontSize > 0 && (
         <g fontSize={fontSize}>
           <text className={styles.have} x={padding} y={padding + 0.5 * fontSize}>
-            {have}
+            {nodes.length === 0 && pending.length > 0 ? strings.counter.syncing(pending.length) : have}
           </text>
           <text className={styles.need} x={width - padding} y={padding + 0.5 * fontSize}>
             {isEnough ? strings.counter.enough : strings.counter.needed(need)}

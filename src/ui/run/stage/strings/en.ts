@@ -50,6 +50,8 @@ const en = {
       ack: (count: number) => quantity(count, 'ack'),
       reply: (count: number) => quantity(count, 'reply', 'replies'),
     } satisfies Record<Counter['unit'], (count: number) => string>,
+    /** Replaces “0 copies” while the only copy is still being written to disk. */
+    syncing: (count: number) => `${count} syncing`,
     amongOld: (have: string) => `${have} (old)`,
     amongNew: (have: string) => `${have} (new)`,
     needed: (count: number) => `${count} needed`,

@@ -41,6 +41,7 @@ export const table = translate<typeof stageStrings>('stage', {
       ack: (count) => zh`${count} 个确认`,
       reply: (count) => zh`${count} 个响应`,
     },
+    syncing: (count) => zh`${count} 个落盘中`,
     amongOld: (have) => `${have}（旧）`,
     amongNew: (have) => `${have}（新）`,
     needed: (count) => zh`需要 ${count}`,
