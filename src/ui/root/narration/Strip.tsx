@@ -1,8 +1,11 @@
 /** A row of named segments that is clicked or dragged. Faults are marks between them. */
 import { Bandage, Scissors, ShieldAlert, Zap, type LucideIcon } from 'lucide-react';
-import type { PointerEvent } from 'react';
+import { useRef, useState, type PointerEvent } from 'react';
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import type { Round } from '#model/story.ts';
+import { useSize } from '#ui/shared/hooks/use-size.ts';
+import { useLabState } from '#ui/shared/use-lab.ts';
+import { labelSegments } from './strip-labels.ts';
 import styles from './Strip.module.css';
 
 export interface Segment extends Partial<Pick<Round, 'kind' | 'action'>> {
@@ -30,10 +33,15 @@ function iconOf({ kind, action }: Segment): LucideIcon | null {
   return action === 'partition' || action === 'cut' ? Scissors : Zap;
 }
 
-/** A segment has no room for the remark in “NEWLEADER (synchronisation)”, but it has for that in “Prepare (1a)”. */
-const LONG_REMARK = / \([^)]{8,}\)$|（[^）]{4,}）$/;
+const FONT_PX = { normal: 12, presenting: 16 } as const;
 
 export function Strip({ label, segments, current, valueText, unknown = 0, isSteps, onChoose, onDrag }: Props) {
+  const strip = useRef<HTMLDivElement>(null);
+  const fontSize = useLabState(({ presenting }) => (presenting ? FONT_PX.presenting : FONT_PX.normal));
+  // The names stay as they are during a drag, so that the segments do not move under the pointer.
+  const [held, setHeld] = useState<number | null>(null);
+  const names = segments.map(({ name }) => name);
+  const labels = labelSegments(names, held ?? current, (useSize(strip)?.width ?? 0) / fontSize);
   const chooseAt = ({ currentTarget, clientX }: PointerEvent<HTMLElement>): void => {
     const marks = [...currentTarget.querySelectorAll('[data-reached]')];
     const index = marks.findLastIndex((mark) => mark.getBoundingClientRect().left <= clientX);
@@ -41,16 +49,22 @@ export function Strip({ label, segments, current, valueText, unknown = 0, isStep
   };
   return (
     <div
+      ref={strip}
       className={styles.strip}
+      style={{ fontSize }}
       data-part="rounds"
       data-steps={isSteps || undefined}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
+        setHeld(current);
         onDrag?.(true);
         chooseAt(event);
       }}
       onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && chooseAt(event)}
-      onLostPointerCapture={() => onDrag?.(false)}
+      onLostPointerCapture={() => {
+        setHeld(null);
+        onDrag?.(false);
+      }}
     >
       <input
         type="range"
@@ -63,6 +77,7 @@ export function Strip({ label, segments, current, valueText, unknown = 0, isStep
       />
       {segments.map((segment, index) => {
         const Icon = iconOf(segment);
+        const { chapter, name } = labels[index]!;
         return (
           <div
             key={index}
@@ -73,8 +88,9 @@ export function Strip({ label, segments, current, valueText, unknown = 0, isStep
             data-reached={index <= current}
             data-current={index === current}
           >
+            {chapter !== '' && <b>{chapter}</b>}
             <i>{Icon !== null && <Icon size={12} />}</i>
-            <span>{segment.name.replace(LONG_REMARK, '')}</span>
+            <span>{name}</span>
           </div>
         );
       })}
