@@ -3,7 +3,7 @@ import { raftSubjectStrings } from './strings/subject.ts';
 
 export const subject: SubjectDescription = {
   strings: raftSubjectStrings,
-  picture: 'leader-crash',
+  picture: 'new-leader',
   groups: {
     basics: ['replication', 'snapshot'],
     failures: ['figure-7', 'figure-8', 'different-members'],

@@ -18,26 +18,6 @@ export function Crown({ x = 0, y = 0, size }: At) {
   );
 }
 
-export function Cross({ x = 0, y = 0, size }: At) {
-  const s = size * 0.42;
-  return (
-    <g className={styles.badge} transform={`translate(${x} ${y})`}>
-      <circle r={size} />
-      <path className={styles.bad} d={`M${-s} ${-s}L${s} ${s}M${s} ${-s}L${-s} ${s}`} />
-    </g>
-  );
-}
-
-export function PauseBars({ x = 0, y = 0, size }: At) {
-  const s = size * 0.42;
-  return (
-    <g className={styles.badge} transform={`translate(${x} ${y})`}>
-      <circle r={size} />
-      <path d={`M${-s * 0.7} ${-s}V${s}M${s * 0.7} ${-s}V${s}`} />
-    </g>
-  );
-}
-
 /** A sheet of paper with a folded corner, within the circle of a server. */
 export function Sheet({ radius }: { readonly radius: number }) {
   const [x, y, fold] = [radius * 0.85, radius * 0.9, radius * 0.35];

@@ -16,11 +16,13 @@ import { useReducedMotion } from '#ui/run/stage/motion.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
 import { columnsOf, placesFor, SIZE, type Places } from './places.ts';
 import styles from './picture.module.css';
-import { Client, Message, Server, Wires } from './marks.tsx';
+import { Client, Message, Routes, Server, Wires } from './marks.tsx';
 import { shareFrames } from './turns.ts';
 
 /** The maximum number of messages that fit in a small picture. */
 const SEEN = 40;
+/** With more messages than this, their labels would cover each other. */
+const MAX_LABELS = 4;
 
 function layoutOf(plugin: ProtocolPlugin, preset: ScenarioPreset, view: ProtocolPlugin['views']['en']) {
   const { servers, clients } = preset.scenario;
@@ -29,8 +31,9 @@ function layoutOf(plugin: ProtocolPlugin, preset: ScenarioPreset, view: Protocol
   const independent = !servers.some((a) => servers.some((b) => links.has(linkId(a, b))));
   const system = view.system?.(preset.scenario, last, last);
   const columns = system ? columnsOf(system) : view.cluster?.(plugin.observer.initial(preset.scenario)).columns;
+  // As on the stage, only layers have wires.
   // A monitor pings every node, and those lines would hide the path of a request.
-  const wires = new Set(links);
+  const wires = new Set(columns === undefined ? [] : links);
   for (const id of system ? servers : []) {
     wires.delete(linkId(id, system!.monitor.id));
     wires.delete(linkId(system!.monitor.id, id));
@@ -57,6 +60,8 @@ export const Picture = memo(function Picture({
   const frame = useRef<SVGSVGElement>(null);
   const [marks] = useState(() => new Map<string, SVGGElement>());
   const { world, observed, packets, runs } = useCluster(thumbnail, { paused, frame, places, marks });
+  const spoken = packets.filter((packet) => !packet.reset && !lookOfMessage(view, packet).kind.startsWith('heartbeat'));
+  const labelled = links.size === 0 && spoken.length <= MAX_LABELS ? spoken : [];
   return (
     <svg
       ref={frame}
@@ -67,11 +72,13 @@ export const Picture = memo(function Picture({
       data-runs={runs}
     >
       <Wires places={places} links={links} />
+      {links.size === 0 && <Routes lanes={spoken.map(({ from, to }) => places.lane(from, to))} />}
       {packets.map((packet) => (
         <Message
           key={packet.id}
           id={packet.id}
           look={lookOfMessage(view, packet)}
+          text={labelled.includes(packet) ? stageView?.message(packet.message)?.text : undefined}
           fromServer={servers.includes(packet.from)}
           marks={marks}
         />
@@ -153,10 +160,9 @@ function put(packets: readonly Packet[], places: Places, time: Millis, marks: Re
   for (const { id, from, to, sent, due } of packets) {
     const mark = marks.get(id);
     if (mark === undefined) continue;
-    const { x, y } = along(
-      places.lane(from, to),
-      due <= sent ? 1 : Math.max(0, Math.min(1, (time - sent) / (due - sent))),
-    );
+    const progress = due <= sent ? 1 : Math.max(0, Math.min(1, (time - sent) / (due - sent)));
+    // A label keeps to the middle of its lane, clear of the nodes.
+    const { x, y } = along(places.lane(from, to), 'labelled' in mark.dataset ? 0.3 + 0.4 * progress : progress);
     mark.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
   }
 }

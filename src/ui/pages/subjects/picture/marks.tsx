@@ -5,12 +5,13 @@ import type { MessageView, NodeView } from '#model/view.ts';
 import type { ShownValue } from '#model/stage-view.ts';
 import type { LinkId } from '#model/ids.ts';
 import { linkId, type NodeRecord } from '#model/world.ts';
-import { Cylinder, Crown, Cross, Padlock, PauseBars, Sheet } from '#ui/run/stage/glyphs.tsx';
-import type { Place } from '#ui/run/stage/geometry/lane.ts';
+import { Cylinder, Crown, FaultMark, Padlock, Sheet } from '#ui/run/stage/glyphs.tsx';
+import type { Lane, Place } from '#ui/run/stage/geometry/lane.ts';
+import { textWidth } from '#ui/run/stage/geometry/text-width.ts';
 import { paletteColour } from '#ui/shared/theme/epochs.ts';
 import { epochColour } from '#ui/shared/theme/epochs.ts';
 import styles from './picture.module.css';
-import type { Places } from './places.ts';
+import { LARGE_RADIUS, type Places } from './places.ts';
 
 /** Servers smaller than this are too close together for a label under each. */
 const MIN_RADIUS_WITH_ROLE = 16;
@@ -39,6 +40,13 @@ export const Wires = memo(function Wires({
   return <path className={styles.wires} d={lines.join('')} />;
 });
 
+/** The paths of the messages in flight. */
+export function Routes({ lanes }: { readonly lanes: readonly Lane[] }) {
+  return (
+    <path className={styles.wires} d={lanes.map(({ from, to }) => `M${from.x} ${from.y}L${to.x} ${to.y}`).join('')} />
+  );
+}
+
 export const Server = memo(function Server({
   place: { id, x, y, halfWidth: radius },
   record,
@@ -52,6 +60,7 @@ export const Server = memo(function Server({
   readonly value: ShownValue | undefined;
 }) {
   const down = record.status === 'down';
+  const hasRoleInside = radius >= LARGE_RADIUS && look.shape !== 'database' && /^\w{1,9}$/.test(look.role);
   return (
     <g
       className={styles.server}
@@ -69,13 +78,22 @@ export const Server = memo(function Server({
       ) : (
         <circle r={radius} />
       )}
-      <text y={look.shape === 'database' ? 8 : 4}>{id}</text>
+      <text y={look.shape === 'database' ? 8 : hasRoleInside ? -2 : 4}>{id}</text>
+      {hasRoleInside && (
+        <text className={styles.inside} y={10}>
+          {look.role}
+        </text>
+      )}
       {radius >= MIN_RADIUS_WITH_ROLE && (
-        <Caption role={look.role} value={look.store === true ? undefined : value} radius={radius} />
+        <Caption
+          role={hasRoleInside ? '' : look.role}
+          value={look.store === true ? undefined : value}
+          radius={radius}
+        />
       )}
       {look.tone === 'leading' && !down && <Crown y={-radius - 6} size={6} />}
-      {down && record.boots > 0 && <Cross x={radius * 0.75} y={-radius * 0.75} size={6} />}
-      {record.status === 'paused' && <PauseBars x={radius * 0.75} y={-radius * 0.75} size={6} />}
+      {down && record.boots > 0 && <FaultMark kind="crashed" x={radius * 0.75} y={-radius * 0.75} size={8} />}
+      {record.status === 'paused' && <FaultMark kind="paused" x={radius * 0.75} y={-radius * 0.75} size={8} />}
     </g>
   );
 });
@@ -136,11 +154,14 @@ export const Client = memo(function Client({
 export const Message = memo(function Message({
   id,
   look,
+  text,
   fromServer,
   marks,
 }: {
   readonly id: string;
   readonly look: MessageView;
+  /** Without it, the message is a dot. */
+  readonly text: string | undefined;
   readonly fromServer: boolean;
   readonly marks: Map<string, SVGGElement>;
 }) {
@@ -158,8 +179,11 @@ export const Message = memo(function Message({
       className={styles.message}
       style={{ color: client ? 'var(--ink-soft)' : epochColour(look.epoch) }}
       data-hollow={hollow}
+      data-labelled={text === undefined ? undefined : true}
     >
-      {client || look.kind === 'snapshot' ? (
+      {text !== undefined ? (
+        <Pill text={text} />
+      ) : client || look.kind === 'snapshot' ? (
         <rect x={-size} y={-size} width={2 * size} height={2 * size} rx={2} />
       ) : (
         <circle r={size} />
@@ -167,3 +191,14 @@ export const Message = memo(function Message({
     </g>
   );
 });
+
+function Pill({ text }: { readonly text: string }) {
+  const fontSize = HAS_CHINESE.test(text) ? 14 : 10.5;
+  const width = textWidth(text, fontSize) + 12;
+  return (
+    <>
+      <rect x={-width / 2} y={-10} width={width} height={20} rx={10} />
+      <text fontSize={fontSize}>{text}</text>
+    </>
+  );
+}

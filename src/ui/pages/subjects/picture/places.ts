@@ -7,6 +7,9 @@ import { laneBetween, type Lane, type Place } from '#ui/run/stage/geometry/lane.
 /** The size of the picture in SVG units. */
 export const SIZE = { width: 420, height: 210 } as const;
 
+/** Three servers are large enough to have their role inside, as on the stage. */
+export const LARGE_RADIUS = 28;
+
 const CLIENT = { x: 46, halfWidth: 18, halfHeight: 13 } as const;
 
 export interface Places {
@@ -50,7 +53,8 @@ export function placesFor(
   const servers = allServers.filter((id) => id !== between);
   const count = servers.length;
   const isFan = independent && count === FAN.length;
-  const radius = count <= 5 && !isFan ? 19 : count <= 7 ? 16 : 13;
+  const isTriangle = allServers.length === 3 && store === undefined && columns === undefined;
+  const radius = isTriangle ? LARGE_RADIUS : count <= 5 && !isFan ? 19 : count <= 7 ? 16 : 13;
   const left = clients.length === 0 ? 0 : 2 * CLIENT.x;
   // A triangle extends further above its centre than below it.
   const centre = { x: left + (SIZE.width - left) / 2, y: SIZE.height / 2 + (count === 3 ? 16 : 0) };
