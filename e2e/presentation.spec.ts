@@ -3,16 +3,16 @@ import type { Page } from '@playwright/test';
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';
 
-/** Visible texts that are drawn smaller than 24 px. */
+/** Visible texts that are drawn smaller than 24 px. The stage, the picture and the strip keep their small print. */
 function smallTexts(page: Page): Promise<readonly string[]> {
   return page.locator('#root *').evaluateAll((elements) =>
     elements.flatMap((element) => {
+      if (element.closest('svg[role=group], section:has([data-fitted]), [data-part=rounds]') !== null) return [];
       const own = [...element.childNodes].flatMap((node) => (node instanceof Text ? [node.data] : []));
       const text = element instanceof HTMLSelectElement ? element.value : own.join('').trim();
       const { width } = element.getBoundingClientRect();
       if (text === '' || width <= 1 || !element.checkVisibility({ visibilityProperty: true })) return [];
-      const drawn =
-        element instanceof SVGTextElement ? element.getScreenCTM()!.a : width / (element as HTMLElement).offsetWidth;
+      const drawn = width / (element as HTMLElement).offsetWidth;
       const size = (Math.round(drawn * 5) / 5) * parseFloat(getComputedStyle(element).fontSize);
       return size > 0 && size < 24 ? [`${text}: ${size}`] : [];
     }),
@@ -73,5 +73,26 @@ test('a long subject name is shown in full, and the bar stays on one line', asyn
   await expect(name).toBeInViewport({ ratio: 1 });
   expect(await name.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
   expect((await lab.controls.boundingBox())!.height).toBeLessThan(70);
+  await expect(lab.controls.getByRole('button').last()).toBeInViewport({ ratio: 1 });
+});
+
+test('a presentation has the words of the normal stage, in larger type', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await lab.open('#/paxos/duelling-proposers');
+  await expect(lab.sentence).toBeVisible();
+  for (let round = 1; round <= 5; round++) await lab.goOn();
+  const words = lab.cluster.locator('text');
+  const heightOfValue = async (): Promise<number> => (await words.getByText('propose tea').boundingBox())!.height;
+  await expect(words.getByText('Promise', { exact: true }).first()).toBeVisible();
+  const [normal, height] = [await words.allTextContents(), await heightOfValue()];
+  await page.keyboard.press('z');
+  await expect.poll(heightOfValue).toBeGreaterThan(1.1 * height);
+  await expect.poll(() => words.allTextContents()).toEqual(expect.arrayContaining(normal));
+});
+
+test('the ring’s bar fits on a projector of 1024 × 768', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await lab.open('?present#/ring/clockwise-write');
+  await expect(lab.controls.getByRole('button', { name: 'Add a server' })).toBeVisible();
   await expect(lab.controls.getByRole('button').last()).toBeInViewport({ ratio: 1 });
 });

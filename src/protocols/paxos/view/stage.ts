@@ -7,6 +7,7 @@ import type { SharedStageStrings } from '#protocols/shared/kit/strings/stage.ts'
 import { diskOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { defineStageView, labelFor, orPlaceholder } from '#protocols/shared/kit/view/stage.ts';
 import { isPaxosCommand } from '#protocols/paxos/node/commands.ts';
+import { leads } from '#protocols/paxos/node/leader.ts';
 import { rolesOf } from '#protocols/paxos/node/roles.ts';
 import type { Durable, Message, ServerState, State } from '#protocols/paxos/node/state.ts';
 import { paxosStageStrings } from '#protocols/paxos/strings/stage.ts';
@@ -47,8 +48,8 @@ function shown(say: (value: string) => string, value: string | null, state: Show
 function summaryOf(state: ServerState, strings: Strings): NodeSummary {
   const { roles, env, phase, value, vVal, chosen, promised, ballot } = state;
   const { proposer, acceptor, learner } = rolesOf(roles, env.self);
-  const proposes = phase !== 'idle' && phase !== 'done';
-  // A server with several roles is named after the one that it is playing.
+  const proposes = (phase !== 'idle' && phase !== 'done') || ballot > 0 || leads(state);
+  // A server with several roles is a proposer once it has started a ballot, as in the table of acceptors.
   const role = proposes ? 'proposer' : acceptor ? 'acceptor' : proposer ? 'proposer' : learner ? 'learner' : null;
   const isAsking = phase === 'prepare' || phase === 'accept';
   const promise = acceptor && promised > 0 ? strings.promised(ballotLabel(promised)) : '';

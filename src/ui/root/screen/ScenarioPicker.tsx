@@ -41,6 +41,7 @@ export function ScenarioPicker() {
     const chosen = plugin.scenarios.find((other) => other.id === id);
     if (chosen !== undefined) void beginScenario(lab, plugin, chosen);
   };
+  const isCore = Object.hasOwn(core, plugin.protocol.name);
   return (
     <Select.Root
       items={[
@@ -58,7 +59,9 @@ export function ScenarioPicker() {
           if (event.key.length === 1 && event.key !== ' ') event.preventBaseUIHandler();
         }}
       >
-        <span className={styles.kind}>{Object.hasOwn(core, plugin.protocol.name) ? kind : protocolStrings.name}</span>
+        <span className={styles.kind} data-generic={isCore || undefined}>
+          {isCore ? kind : protocolStrings.name}
+        </span>
         {isSecret ? strings.hiddenScenario : <Select.Value className={styles.value} data-name />}
         {isChanged && <span className={styles.changed}>{strings.changed}</span>}
         <ChevronDown size={14} aria-hidden />

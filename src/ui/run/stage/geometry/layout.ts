@@ -52,6 +52,7 @@ export interface Layout extends Room, Placement {
   readonly formation?: string;
 }
 
+export const AUDIENCE_TYPE: Type = { main: 18, small: 13.5, min: 10.5, isLarge: true };
 const LARGE_TYPE: Type = { main: 16, small: 12.5, min: 10.5, isLarge: true };
 export const SMALL_TYPE: Type = { main: 13, small: 11, min: 9.5, isLarge: false };
 
@@ -59,13 +60,13 @@ export const SMALL_TYPE: Type = { main: 13, small: 11, min: 9.5, isLarge: false 
 const TITLE_PX = 44;
 /** A larger stage shows this one magnified. */
 const FULL_SIZE = { width: 864, height: 572 } as const;
-const AUDIENCE = { fontPx: 24.1, minScale: 1.8, minWidth: 600, minHeight: 340 } as const;
+/** A presentation magnifies the smallest stage that has room for all roles, message names and counters. */
+const AUDIENCE = { width: 700, height: 450, minScale: 0.85 } as const;
 
 export function roomOf({ width, height }: Size, forAudience: boolean): Room {
-  const isMagnified = forAudience && width >= AUDIENCE.minWidth && height >= AUDIENCE.minHeight;
-  const fitting = Math.min(width / FULL_SIZE.width, height / FULL_SIZE.height);
-  const scale = isMagnified ? Math.max(AUDIENCE.minScale, Math.floor(8 * fitting) / 5) : Math.max(1, fitting);
-  const min = AUDIENCE.fontPx / scale;
+  const scaleFor = (size: Size): number => Math.min(width / size.width, height / size.height);
+  const isMagnified = forAudience && scaleFor(AUDIENCE) >= AUDIENCE.minScale;
+  const scale = isMagnified ? scaleFor(AUDIENCE) : Math.max(1, scaleFor(FULL_SIZE));
   const isLarge = width >= 700 && height >= 460;
   const hasHint = height >= 320 && !forAudience;
   return {
@@ -74,11 +75,7 @@ export function roomOf({ width, height }: Size, forAudience: boolean): Room {
     scale,
     top: TITLE_PX / scale,
     bottom: (height - (hasHint ? (isLarge ? 32 : 26) : 4)) / scale,
-    type: isMagnified
-      ? { main: Math.max(min, SMALL_TYPE.main), small: Math.max(min, SMALL_TYPE.small), min, isLarge: false }
-      : isLarge
-        ? LARGE_TYPE
-        : SMALL_TYPE,
+    type: isMagnified ? AUDIENCE_TYPE : isLarge ? LARGE_TYPE : SMALL_TYPE,
     hasHint,
   };
 }

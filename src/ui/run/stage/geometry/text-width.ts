@@ -47,3 +47,11 @@ export function fitText(whole: string, width: number, maxFontSize: number, minFo
   const text = fitting >= minFontSize ? whole : cutToWidth(whole, fontSize, width);
   return { text, fontSize, width: textWidth(text, fontSize) };
 }
+
+/** Smaller Chinese characters are hard to read. */
+const MIN_CHINESE_SIZE = 11;
+
+/** Whether fitting has left a text whole and large enough to read. */
+export function isLegible({ text, fontSize }: FittedText, whole: string): boolean {
+  return text === whole && (fontSize >= MIN_CHINESE_SIZE || !isUnspaced(text));
+}

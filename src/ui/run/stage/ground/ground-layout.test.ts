@@ -90,6 +90,11 @@ test('five servers with two clients are centred, and get their own grounds at ev
   }
 });
 
+test('three servers on a low phone have room for the tag “promised 1:n1”', () => {
+  const plan: Plan = { cast: castOf(3, 2), shape: 'circle', hasValues: false };
+  expect(layoutWhole(roomOf({ width: 366, height: 220 }, false), plan).tagWidth).toBeGreaterThanOrEqual(96);
+});
+
 test('a client belongs to the only side that it reaches, to none if it reaches two, and else to its own', () => {
   const links = {
     ...cutBetween([

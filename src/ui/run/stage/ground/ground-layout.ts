@@ -7,7 +7,14 @@ import { LIMITS } from '#model/world.ts';
 import { bodyOf, isFree, outlineOf, slotBeside, tagBoxOf, type Slot } from '#ui/run/stage/geometry/free-space.ts';
 import type { Box } from '#ui/run/stage/geometry/labels.ts';
 import type { Place } from '#ui/run/stage/geometry/lane.ts';
-import { areaOf, placementOf, rowHeightOf, SMALL_TYPE, tearReachOf } from '#ui/run/stage/geometry/layout.ts';
+import {
+  areaOf,
+  AUDIENCE_TYPE,
+  placementOf,
+  rowHeightOf,
+  SMALL_TYPE,
+  tearReachOf,
+} from '#ui/run/stage/geometry/layout.ts';
 import type { Ground, Layout, Room, Type } from '#ui/run/stage/geometry/layout.ts';
 import { distance } from '#ui/run/stage/geometry/route.ts';
 import type { Groups } from '#ui/run/stage/links/groups.ts';
@@ -84,6 +91,7 @@ function marksOf({ width, height }: Room, type: Type, { cast, shape, hasValues }
     card: isCrowded
       ? { width: 3.4 * type.main, height: type.main + 10 }
       : { width: letters * type.main, height: type.main + 2 * type.small + (type.isLarge ? 28 : 16) },
+    spread: type === AUDIENCE_TYPE ? 1.4 : 1,
     slot: hasValues ? slotSizeOf(type, factor) : null,
   };
 }

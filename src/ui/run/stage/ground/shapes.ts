@@ -15,6 +15,8 @@ export interface Marks {
   readonly crown: number;
   readonly card: Size;
   readonly slot: Size | null;
+  /** Widens a ring, to make room for larger labels between its servers. */
+  readonly spread: number;
 }
 
 /** The nodes on one ground. */
@@ -34,6 +36,8 @@ export const SHAPES: Record<Shape, (ground: Box, party: Party, marks: Marks) => 
 };
 
 const GAP = 6;
+/** A ring of a few small servers keeps away from the stage's edges, so that their tags are as wide as with this radius. */
+const TAGGED = { radius: 30, servers: 5 } as const;
 
 const server = (id: NodeId, point: Point, { radius }: Marks): Place => ({
   id,
@@ -78,6 +82,15 @@ function circles(ground: Box, { servers, clients, resource, outer }: Party, mark
   const guests = resource === null ? clients : [...clients, resource];
   const [band, belowBand] = cardsAbove(ground, guests, marks.card);
   const column = marks.card.width + marks.radius / 2;
+  const margin =
+    outer === 'both' && marks.slot === null && servers.length <= TAGGED.servers
+      ? Math.max(0, TAGGED.radius - marks.radius)
+      : 0;
+  const inset = (area: Box): Box => ({
+    ...area,
+    left: Math.max(area.left, ground.left + margin),
+    right: Math.min(area.right, ground.right - margin),
+  });
   const besides = (outer === 'both' ? (['both', 'left'] as const) : [outer]).map((side) => ({
     side,
     area: {
@@ -89,7 +102,7 @@ function circles(ground: Box, { servers, clients, resource, outer }: Party, mark
   if (servers.length === 0)
     return [band.map((one) => ({ ...one, y: one.y + Math.max(0, ground.bottom - belowBand.top) / 2 }))];
   return (marks.slot === null ? [false] : [true, false]).flatMap((hasSlotsBelow) => {
-    const ring = (area: Box): Candidate => onEllipse(area, servers, marks, hasSlotsBelow);
+    const ring = (area: Box): Candidate => onEllipse(inset(area), servers, marks, hasSlotsBelow);
     const whole = ring(ground);
     if (guests.length === 0) return [whole];
     return [
@@ -141,7 +154,10 @@ function onEllipse(area: Box, ids: readonly NodeId[], marks: Marks, hasSlotsBelo
   const top = area.top + crown + radius;
   const bottom = area.bottom - radius - tagReachOf(radius) - (hasSlotsBelow ? slot!.height + 4 : 0);
   const room = { width: Math.max(0, widthOf(area) - 2 * beside), height: Math.max(0, bottom - top) };
-  const width = Math.min(room.width, Math.max((length > 3 ? 1.55 : 1.25) * room.height, 200 + 50 * length));
+  const width = Math.min(
+    room.width,
+    marks.spread * Math.max((length > 3 ? 1.55 : 1.25) * room.height, 200 + 50 * length),
+  );
   const height = Math.min(room.height, length === 2 ? 300 : Math.max(1.25 * width, 45 * length));
   const turn = length === 2 && room.width > 1.5 * room.height ? -Math.PI / 2 : 0;
   const angles = ids.map((_, i) => turn - Math.PI / 2 + (2 * Math.PI * i) / length);

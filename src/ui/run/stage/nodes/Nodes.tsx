@@ -93,8 +93,10 @@ function Server({ figure, type, longest }: Props) {
   const timer = waits && look.timer !== null && look.timer in record.timers ? look.timer : null;
   const fontSize = Math.min(radius, Math.max(type.min + 1.5, radius / 2));
   const name = fitText(look.label ?? id, 2 * radius - 4, fontSize, Math.min(fontSize, type.min));
-  const top = (role === null ? 0 : -0.19 * radius) + (look.shape === 'database' ? 0.12 * radius : 0);
+  const middle = (role === null ? 0 : -0.19 * radius) + (look.shape === 'database' ? 0.12 * radius : 0);
   const reach = tagReachOf(radius);
+  // The name of a small server moves up, out of the way of its tag.
+  const top = tag === null ? middle : Math.min(middle, radius - reach - name.fontSize / 2);
   return (
     <>
       <circle className={stage.hit} r={radius + 2} />

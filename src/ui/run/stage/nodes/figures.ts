@@ -11,7 +11,7 @@ import { lookOfNode } from '#ui/run/looks.ts';
 import type { Now } from '#ui/run/now.ts';
 import type { Place } from '#ui/run/stage/geometry/lane.ts';
 import type { Layout } from '#ui/run/stage/geometry/layout.ts';
-import { fitText, type FittedText } from '#ui/run/stage/geometry/text-width.ts';
+import { fitText, isLegible, type FittedText } from '#ui/run/stage/geometry/text-width.ts';
 import { epochName, hasNotStarted, serverName, stateName } from '#ui/run/stage/names.ts';
 import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 import { epochColour, paletteColour } from '#ui/shared/theme/epochs.ts';
@@ -95,16 +95,20 @@ function serverFigure(place: Place, viewpoint: Viewpoint): Figure {
   const detail = isDown ? '' : (summary.detail ?? (hasEpoch ? epochName(protocolStrings, look)! : ''));
   // A small server's look still shows whether it leads, follows or has crashed, so its detail matters more.
   const isEvident = status !== '' || (detail !== '' && ['leading', 'following', 'seeking'].includes(look.tone));
-  const asTag = (text: string) => fitText(text, layout.tagWidth - 12, radius >= 42 ? 13 : 11, min);
-  const isCut = detail === '' && layout.tagWidth > 0 && asTag(role).text !== role;
+  const asTag = (text: string) => fitText(text, layout.tagWidth - 12, radius >= 42 ? Math.max(13, small) : 11, min);
+  const isCut = detail === '' && layout.tagWidth > 0 && !isLegible(asTag(role), role);
   const texts = [detail, hasRole || isEvident || isCut ? '' : role].filter(Boolean);
   const tag = layout.tagWidth === 0 ? undefined : texts.shift();
+  // Without room for “promised 1:n1”, the ballot alone says more than “prom…”.
+  const epoch = hasEpoch ? protocolStrings.epochText(look.epoch!) : '';
+  const shorten = (text: string): string =>
+    text.endsWith(` ${epoch}`) && !isLegible(asTag(text), text) ? epoch : text;
   const values = stageView.hasValuesInPicture ? [] : summary.values.filter(({ state }) => state !== 'none');
   return {
     ...known,
     ...beside(id, values, [...troublesOf(record, strings), ...texts, summary.note ?? ''], viewpoint),
     role: hasRole ? inside : null,
-    tag: tag === undefined ? null : asTag(tag),
+    tag: tag === undefined ? null : asTag(shorten(tag)),
     card: null,
     isIdle: false,
   };

@@ -196,8 +196,9 @@ export class Diagram {
     const { viewport: stored, follow } = this.lab.timeline.getState();
     const run = state.branches[0]!.scenario;
     let viewport: Viewport = stored.extent === layout.extent ? stored : { ...stored, extent: layout.extent };
-    // A diagram that has just opened shows what led to the current time, and not an empty new page.
-    if (this.shown.run !== run) viewport = following(viewport, state.time, true);
+    const isPushedOut = state.time <= timeAt(stored, stored.extent) && state.time > timeAt(viewport, viewport.extent);
+    // A diagram that has just opened or narrowed shows what led to the current time, and not an empty new page.
+    if (this.shown.run !== run || isPushedOut) viewport = following(viewport, state.time, true);
     else if (follow && this.shown.time !== state.time) viewport = following(viewport, state.time, !this.still(state));
     viewport = clamped(viewport, endTime(this.lab), state.branch.origin?.world.now);
     this.shown = { ...this.shown, time: state.time, run };

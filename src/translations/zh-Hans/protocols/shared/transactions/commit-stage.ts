@@ -8,7 +8,7 @@ export const table = translate<typeof commitStageStrings>('commit-stage', {
   earlierOpen: '较早的事务未结束',
   orders: DECISIONS,
   undecided: '尚未决定',
-  undecidedOnDisk: '磁盘上没有决定',
+  undecidedOnDisk: '磁盘上无决定',
   idle: '没有事务',
   votedYes: '已投赞成票',
   waitsForLock: '正在等锁',
