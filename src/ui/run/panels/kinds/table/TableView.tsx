@@ -11,6 +11,11 @@ import styles from './TableView.module.css';
 
 /** A table with more columns than this scrolls instead of narrowing them. */
 const MANY = 7;
+/** A Chinese text with at most this many characters stays on one line. */
+const LABEL_LENGTH = 6;
+
+const isLabel = (cell: string | TableCell): boolean =>
+  (typeof cell === 'string' ? cell : cell.text).length <= LABEL_LENGTH;
 
 export function TableView({ panel: { title, columns, rows, empty } }: { readonly panel: TablePanel }) {
   if (rows.length === 0) return <Empty text={empty} />;
@@ -35,7 +40,7 @@ export function TableView({ panel: { title, columns, rows, empty } }: { readonly
                     <Cell cell={cell} />
                   </th>
                 ) : (
-                  <td key={index}>
+                  <td key={index} data-short={isLabel(cell) || undefined}>
                     <Cell cell={cell} />
                   </td>
                 ),
