@@ -69,10 +69,12 @@ async function begin(): Promise<void> {
   });
   const { hash } = location;
   const { branch } = lab.store.getState();
+  // Only a history entry whose run has been on screen has a state.
+  const isOwn = history.state !== null;
   const opened =
     !lab.store.getState().hasRun ||
     (hash !== '' &&
-      (await (await lab.fetched('', import('#app/address/address.ts')))?.openFragment(lab, plugins, hash)));
+      (await (await lab.fetched('', import('#app/address/address.ts')))?.openFragment(lab, plugins, hash, isOwn)));
   // The placement lesson is a link that opens a page instead of a run.
   if (lab.store.getState().page !== null && lab.store.getState().branch === branch)
     lab.screen.store.setState({ hasRun: false });

@@ -24,6 +24,7 @@ export const PLAN: readonly (readonly [line: string, about: string])[] = [
   ['5s lossy n1-n2 20%', planLines.lossy],
   ['6s latency 5-40ms', planLines.latency],
   ['7s drop n1>n2#3', planLines.drop],
+  ['8s skip faults', planLines.skip],
 ];
 
 /** An example scenario file. A test checks that it loads. */

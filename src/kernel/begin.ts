@@ -16,8 +16,7 @@ import { envOf, newRecord } from './initial-world.ts';
 import { changedNode, changedWorld, draftOfRecord, draftOfWorld, withRecord, type Draft } from './copies.ts';
 import { copyCuts, withLinks, cutLinks } from './network.ts';
 import { linksBetween, linksWithin } from './partitions.ts';
-import { refusal } from './permits.ts';
-import { resolveLine } from './plan.ts';
+import { advancePlan, withDueRequests } from './plan.ts';
 import { withoutTimer } from './timers.ts';
 
 /** A request to a host. Each step has at most one, and only one is in progress at a time. */
@@ -74,13 +73,7 @@ function carryOutPlan<S, M, D>(
   world: World<S, M, D>,
   next: Draft<World<S, M, D>>,
 ): OwnEffect<S, M, D> {
-  assert(world.planned < scenario.plan.length || world.restOfLine !== undefined, 'the plan has no more lines');
-  if (world.restOfLine === undefined) next.planned += 1;
-  const choices = world.restOfLine ?? resolveLine(protocol, scenario, world, scenario.plan[world.planned]![1]);
-  if (choices.length > 1) next.restOfLine = choices.slice(1);
-  else delete next.restOfLine;
-  const actual = choices[0]!;
-  const refused = refusal(scenario, world, actual, protocol);
+  const [actual, refused] = advancePlan(protocol, scenario, world, next);
   return refused === null ? carryOut(protocol, scenario, next, actual) : { ...withoutCall(actual, next), refused };
 }
 
@@ -149,7 +142,7 @@ function carryOut<S, M, D>(
     case 'pause':
       return withoutCall(choice, changedNode(world, choice.node, { status: 'paused' }));
     case 'resume':
-      return withoutCall(choice, changedNode(world, choice.node, { status: 'up' }));
+      return withoutCall(choice, withDueRequests(protocol, changedNode(world, choice.node, { status: 'up' })));
     case 'clock':
       return withoutCall(
         choice,
@@ -179,6 +172,8 @@ function carryOut<S, M, D>(
     case 'duplication':
     case 'reorder':
       return alterNetwork(world, choice);
+    case 'skip':
+      return withoutCall(choice, changedWorld(world, { skipsFaults: true }));
     case 'plan':
       throw new Error('a line of a plan cannot carry out the plan');
   }

@@ -16,7 +16,7 @@ export function draftOfWorld<S, M, D>(world: World<S, M, D>, seq: number, now: M
 }
 
 function plainCopy<S, M, D>(
-  { prng, nodes, packets, links, network, planned, backups, restOfLine }: World<S, M, D>,
+  { prng, nodes, packets, links, network, planned, backups, restOfLine, postponed, skipsFaults }: World<S, M, D>,
   seq: number,
   now: Millis,
 ): Draft<World<S, M, D>> {
@@ -25,6 +25,8 @@ function plainCopy<S, M, D>(
       ? { seq, now, prng, nodes, packets, links, network, planned }
       : { seq, now, prng, nodes, packets, links, network, planned, backups };
   if (restOfLine !== undefined) copy.restOfLine = restOfLine;
+  if (postponed !== undefined) copy.postponed = postponed;
+  if (skipsFaults) copy.skipsFaults = true;
   return copy;
 }
 

@@ -92,7 +92,10 @@ export function refusal(
     case 'partition':
       return refuseGroups(world, choice.groups);
     case 'plan':
-      return world.planned < scenario.plan.length || world.restOfLine !== undefined ? null : { kind: 'no-plan-line' };
+      return world.planned < scenario.plan.length || world.restOfLine !== undefined || world.postponed?.due != null
+        ? null
+        : { kind: 'no-plan-line' };
+    case 'skip':
     case 'heal':
     case 'latency':
     case 'loss':

@@ -1,9 +1,13 @@
-/** Resolves the names that a plan can use besides those of nodes: aliases such as `leader`, zones and lists. */
+/** Steps through a plan, and resolves the names that it can use besides those of nodes: aliases such as `leader`, zones and lists. */
+import { assert } from '#base/assert.ts';
 import { namesSeveralNodes, nodesOf, renameNodes } from '#model/choice-nodes.ts';
-import { parseAlias, zoneIn, type Choice } from '#model/choice.ts';
+import { LEADER, parseAlias, zoneIn, type Choice } from '#model/choice.ts';
+import { isSkippable, postponedUntil, waitsForLeader } from '#model/detours.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
+import type { Refusal } from '#model/refusal.ts';
 import type { Scenario } from '#model/trace.ts';
 import { endsOf, linkId, type World } from '#model/world.ts';
+import { changedWorld, type Draft } from './copies.ts';
 import { completeSettings, envOf } from './initial-world.ts';
 import { refusal } from './permits.ts';
 
@@ -16,6 +20,12 @@ export function leaderOf<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M
     if (epoch !== null && epoch > highest) [leader, highest] = [id, epoch];
   }
   return leader;
+}
+
+/** Makes the postponed requests due if there is a leader again. */
+export function withDueRequests<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M, D>): World<S, M, D> {
+  if (world.postponed === undefined || leaderOf(protocol, world) === null) return world;
+  return changedWorld(world, { postponed: { ...world.postponed, due: world.now } });
 }
 
 function resolve<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M, D>, id: NodeId): NodeId {
@@ -111,4 +121,43 @@ function withoutOverlaps(groups: readonly (readonly NodeId[])[]): readonly (read
   return groups
     .map((group) => [...new Set(group)].filter((id) => bySize.find((other) => other.includes(id)) === group))
     .filter((group) => group.length > 0);
+}
+
+/** Returns the plan's next choice and why it is not carried out, if it is not. It records the plan's progress in `next`. */
+export function advancePlan<S, M, D>(
+  protocol: Protocol<S, M, D>,
+  scenario: Scenario,
+  world: World<S, M, D>,
+  next: Draft<World<S, M, D>>,
+): readonly [Choice, Refusal | null] {
+  const line = takeLine(protocol, scenario, world, next);
+  const waits = line.type === 'request' && waitsForLeader(scenario, world, line);
+  const actual = waits ? { ...line, to: leaderOf(protocol, world) ?? LEADER } : line;
+  const refused: Refusal | null =
+    world.skipsFaults && isSkippable(line) ? { kind: 'skipped' } : refusal(scenario, world, actual, protocol);
+  if (waits && refused?.kind === 'no-leader') {
+    next.postponed = { requests: [...(next.postponed?.requests ?? []), actual], due: null };
+    return [actual, { kind: 'postponed' }];
+  }
+  return [actual, refused];
+}
+
+function takeLine<S, M, D>(
+  protocol: Protocol<S, M, D>,
+  scenario: Scenario,
+  world: World<S, M, D>,
+  next: Draft<World<S, M, D>>,
+): Choice {
+  if (world.restOfLine === undefined && postponedUntil(scenario, world) !== null) {
+    const [first, ...requests] = world.postponed!.requests;
+    if (requests.length > 0) next.postponed = { requests, due: next.now };
+    else delete next.postponed;
+    return first!;
+  }
+  assert(world.planned < scenario.plan.length || world.restOfLine !== undefined, 'the plan has no more lines');
+  if (world.restOfLine === undefined) next.planned += 1;
+  const choices = world.restOfLine ?? resolveLine(protocol, scenario, world, scenario.plan[world.planned]![1]);
+  if (choices.length > 1) next.restOfLine = choices.slice(1);
+  else delete next.restOfLine;
+  return choices[0]!;
 }

@@ -3,6 +3,7 @@
  * virtual time, or to null if nothing can happen.
  */
 import type { Choice } from '#model/choice.ts';
+import { postponedUntil } from '#model/detours.ts';
 import type { Millis, NodeId, Protocol } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import type { NodeRecord, Packet, World } from '#model/world.ts';
@@ -102,6 +103,8 @@ function firstToAct({ nodes, now }: World, known: NextTimer[], limit: Millis): N
 
 function nextPlanLine(scenario: Scenario, world: World): Next | null {
   if (world.restOfLine !== undefined) return [world.now, { type: 'plan' }];
+  const due = postponedUntil(scenario, world);
+  if (due !== null) return [due, { type: 'plan' }];
   const line = scenario.plan[world.planned];
   return line === undefined ? null : [line[0], { type: 'plan' }];
 }

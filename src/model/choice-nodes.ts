@@ -57,6 +57,7 @@ export const NODE_FIELDS: { readonly [T in Choice['type']]: Each<Extract<keyof C
   lossy: ['links'],
   partition: ['groups'],
   heal: [],
+  skip: [],
   latency: [],
   loss: [],
   duplication: [],

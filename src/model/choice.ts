@@ -58,6 +58,8 @@ export type Choice =
   | { readonly type: 'client'; readonly node: NodeId; readonly to: NodeId }
   /** A line that an attached program wrote. It is a choice, so that a replay needs no program. */
   | { readonly type: 'say'; readonly node: NodeId; readonly text: string }
+  /** From now on, only the requests of the scenario's plan are carried out. */
+  | { readonly type: 'skip' }
   /** Runs the next line of the scenario's plan. The resulting moment records that line's choice. */
   | { readonly type: 'plan' };
 
@@ -110,6 +112,7 @@ export const CATEGORY: { readonly [T in Choice['type']]: 'step' | 'request' | 'f
   mend: 'repair',
   releaseLink: 'repair',
   heal: 'repair',
+  skip: 'repair',
   crash: 'fault',
   backup: 'fault',
   pause: 'fault',

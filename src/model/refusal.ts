@@ -21,6 +21,8 @@ export type Refusal =
   | { readonly kind: 'not-a-client'; readonly node: NodeId }
   | { readonly kind: 'not-a-server'; readonly node: NodeId }
   | { readonly kind: 'fixed-clients' }
+  | { readonly kind: 'postponed' }
+  | { readonly kind: 'skipped' }
   | { readonly kind: 'client-limit'; readonly limit: number }
   | { readonly kind: 'own-disk' }
   | { readonly kind: 'no-backup'; readonly node: NodeId }

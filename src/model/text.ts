@@ -48,6 +48,8 @@ export function print(choice: Choice): string {
       return `lossy ${links(choice.links)} ${choice.loss === null ? 'off' : percent(choice.loss)}`;
     case 'partition':
       return `partition ${choice.groups.map((group) => group.join()).join(' | ')}`;
+    case 'skip':
+      return 'skip faults';
     case 'heal':
     case 'plan':
       return choice.type;
@@ -228,6 +230,10 @@ const VERBS: { readonly [verb in Verb]: Read } = {
   partition: (words) => partition(words.join(' ')),
   heal: () => ({ type: 'heal' }),
   plan: () => ({ type: 'plan' }),
+  skip: ([what]) => {
+    if (what !== 'faults') throw wrong((text) => text.notSkippable);
+    return { type: 'skip' };
+  },
   latency: (words) => ({ type: 'latency', latency: parseRange(words[0]) }),
   loss: (words) => ({ type: 'loss', probability: parsePercent(words[0]) }),
   duplication: (words) => ({ type: 'duplication', probability: parsePercent(words[0]) }),

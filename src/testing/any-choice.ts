@@ -47,6 +47,7 @@ const KINDS: { readonly [T in Choice['type']]: Arbitrary<Rest<T>> } = {
   lossy: fc.record({ links, loss: fc.option(probability) }),
   partition: fc.record({ groups }),
   heal: fc.constant({}),
+  skip: fc.constant({}),
   latency: fc.record({ latency }),
   loss: fc.record({ probability }),
   duplication: fc.record({ probability }),

@@ -130,8 +130,16 @@ async function openRun(lab: Lab, plugins: readonly PluginSource[], text: string)
     await (await pairs()).openSecondRun(lab, plugins, 'file', text);
 }
 
-/** Opens a link's fragment. Returns false if no run was opened; any error has then been shown. */
-export async function openFragment(lab: Lab, plugins: readonly PluginSource[], link: string): Promise<boolean> {
+/**
+ * Opens a link's fragment. Returns false if no run was opened; any error has then been shown. `isOwn` means that the user
+ * returns to the run, by reloading the page or through the browser's history.
+ */
+export async function openFragment(
+  lab: Lab,
+  plugins: readonly PluginSource[],
+  link: string,
+  isOwn = false,
+): Promise<boolean> {
   const { language, rest: fragment } = splitLanguage(link);
   if (language !== null) lab.screen.showLanguage(language);
   const { comingLanguage } = lab.screen;
@@ -142,7 +150,7 @@ export async function openFragment(lab: Lab, plugins: readonly PluginSource[], l
   if (code !== null) return (await import('./code-address.ts')).openCodeAddress(lab, code);
   const parameters = new URLSearchParams(fragment.slice(1));
   const isOpened = await openRunLink(lab, plugins, fragment);
-  if (isOpened && lab.store.getState().page === null) await showScreenOfLink(lab, parameters);
+  if (isOpened && lab.store.getState().page === null) await showScreenOfLink(lab, parameters, isOwn);
   return isOpened;
 }
 

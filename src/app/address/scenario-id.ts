@@ -1,5 +1,6 @@
 /** Finds the built-in scenario that a link contains, so that the picker can show its name. */
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Setting } from '#model/protocol.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
 
@@ -11,12 +12,15 @@ export function scenarioIdOf(plugin: ProtocolPlugin, shared: Scenario): string |
     JSON.stringify([seed, plan, servers, off.filter((id) => !corrections.includes(id)), disks]);
   const wanted = text(shared);
   const candidates = plugin.scenarios.filter(({ scenario }) => text(scenario) === wanted);
-  const distance = ({ scenario }: ScenarioPreset): number => countDifferences(plugin, scenario, shared);
-  return candidates.toSorted((a, b) => distance(a) - distance(b))[0]?.id ?? null;
+  const { settings } = plugin.protocol;
+  const original = settings.filter(({ later }) => later === undefined);
+  const compare = (by: readonly Setting[], a: ScenarioPreset, b: ScenarioPreset): number =>
+    countDifferences(by, a.scenario, shared) - countDifferences(by, b.scenario, shared);
+  return candidates.toSorted((a, b) => compare(original, a, b) || compare(settings, a, b))[0]?.id ?? null;
 }
 
-function countDifferences({ protocol }: ProtocolPlugin, a: Scenario, b: Scenario): number {
-  const settings = protocol.settings.map(({ key, value }) => [a.config[key] ?? value, b.config[key] ?? value]);
+function countDifferences(compared: readonly Setting[], a: Scenario, b: Scenario): number {
+  const settings = compared.map(({ key, value }) => [a.config[key] ?? value, b.config[key] ?? value]);
   const pairs = [...settings, [a.network, b.network], [a.clients, b.clients], [a.off, b.off]];
   return pairs.filter(([one, other]) => JSON.stringify(one) !== JSON.stringify(other)).length;
 }

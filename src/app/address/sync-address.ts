@@ -201,12 +201,13 @@ class Follower {
   private async openAddress(): Promise<void> {
     const { lab, plugins } = this;
     const { hash } = location;
+    const isOwn = history.state !== null;
     this.written = hash;
     history.replaceState(VISITED, '');
     this.opening += 1;
     try {
       if (hash === '') await this.openFirstScenario();
-      else this.unread = !(await openFragment(lab, plugins, hash));
+      else this.unread = !(await openFragment(lab, plugins, hash, isOwn));
     } finally {
       this.opening -= 1;
       ({ scenario: this.scenario } = lab.store.getState().branch);

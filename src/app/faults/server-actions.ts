@@ -5,6 +5,7 @@ import { refusal } from '#kernel/permits.ts';
 import type { ActionKind, ActionRequest } from '#model/actions.ts';
 import type { Choice } from '#model/choice.ts';
 import { freeClientNames } from '#model/clients.ts';
+import { linesAhead } from '#model/detours.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isLinkOpen, runningAmong } from '#model/reach.ts';
@@ -84,7 +85,8 @@ function chooseSender(branch: Branch, seq: number, { to, preferred = [] }: Actio
   const idle = running.filter((id) => dueOf(id) === undefined);
   const near = idle.filter((id) => isConnected(branch, seq, id, to));
   // The plan's own request would have to wait behind the user's.
-  const planned = scenario.plan.slice(world.planned).flatMap(([, one]) => (one.type === 'request' ? [one.node] : []));
+  const ahead = [...(world.postponed?.requests ?? []), ...linesAhead(scenario, world)];
+  const planned = ahead.flatMap((one) => (one.type === 'request' ? [one.node] : []));
   const first = (kind: Sender['kind'], [client]: readonly NodeId[]): Sender | null =>
     client === undefined ? null : { client, kind };
   const unplanned = near.filter((id) => !planned.includes(id));

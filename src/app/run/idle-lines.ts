@@ -19,6 +19,7 @@ export function reasonWithoutEffect({ choice, refused, losses, world }: Moment, 
   const isIdle =
     choice.type !== 'request' &&
     choice.type !== 'backup' &&
+    choice.type !== 'skip' &&
     losses.length === 0 &&
     world.packets === was.packets &&
     (['nodes', 'links', 'network'] as const).every(
@@ -31,6 +32,7 @@ export function reasonWithoutEffect({ choice, refused, losses, world }: Moment, 
 export function idleLine({ plan }: Pick<Scenario, 'plan'>, moment: Moment, was: World): IdleLine | null {
   if (!wasPlanned(moment.world, was)) return null;
   const why = reasonWithoutEffect(moment, was);
+  if (why?.kind === 'postponed' || why?.kind === 'skipped') return null;
   const [at, choice] = plan[moment.world.planned - 1]!;
   return why === null ? null : { seq: moment.world.seq, line: `${at}ms ${print(choice)}`, why };
 }

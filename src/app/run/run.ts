@@ -283,6 +283,12 @@ export class Run {
     this.travel(this.future, this.past);
   }
 
+  /** Lets the user undo these choices of a replayed run. */
+  restoreUndo(actions: Trace['script']): void {
+    this.past = actions.map(([cursor, time]) => ({ ...this.waypoint(), length: cursor + 1, cursor, time }));
+    this.store.setState({ undoable: this.past.length });
+  }
+
   private travel(from: Waypoint[], to: Waypoint[]): void {
     const target = from.pop();
     if (target === undefined) return;

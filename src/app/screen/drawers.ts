@@ -28,16 +28,19 @@ export const CLOSED: Drawers = { timeline: false, tab: null, picture: null, item
 /** Everything that a link says about the screen, apart from the run. */
 export interface ScreenPlace extends Omit<Drawers, 'item'> {
   readonly node: NodeId | null;
+  /** The selected message: the event that sent it, and its position among that event's messages. */
+  readonly message?: readonly [seq: number, index: number];
   /** The virtual time on screen, if it is later than that of the event. */
   readonly time: number | null;
 }
 
 /** The picture comes last, because its id may contain dots. */
-export function printScreenPlace({ timeline, tab, node, time, picture }: ScreenPlace): string {
+export function printScreenPlace({ timeline, tab, node, message, time, picture }: ScreenPlace): string {
   const parts = [
     timeline ? 'timeline' : null,
     tab,
     node,
+    message === undefined ? null : `message-${message.join('-')}`,
     time === null ? null : `at-${time}`,
     picture === null ? null : `picture-${encodeURIComponent(picture)}`,
   ];
@@ -49,11 +52,13 @@ export function parseScreenPlace(text: string, nodes: readonly NodeId[]): Screen
   const [, head = '', picture = null] = /^(.*?)(?:(?:^|\.)picture-(.+))?$/s.exec(text)!;
   const words = head.split('.');
   const time = words.find((word) => /^at-\d{1,12}$/.test(word));
+  const message = /(?:^|\.)message-(\d{1,9})-(\d{1,9})(?:\.|$)/.exec(head);
   return {
     timeline: words.includes('timeline'),
     tab: SIDE_TABS.find((tab) => words.includes(tab)) ?? null,
     node: nodes.find((node) => words.includes(node)) ?? null,
     time: time === undefined ? null : Number(time.slice('at-'.length)),
+    ...(message === null ? {} : { message: [Number(message[1]), Number(message[2])] as const }),
     picture,
   };
 }

@@ -19,7 +19,8 @@ export function unknownSettings({ settings }: Protocol, format: number): { reado
 
 /** The oldest format that knows the choice. */
 function formatOfChoice(choice: Choice): number {
-  return choice.type === 'client' || (choice.type === 'request' && /^vote\s+no$/.test(choice.command)) ? 6 : 1;
+  if (choice.type === 'request') return /^vote\s+no$/.test(choice.command) ? 6 : 1;
+  return choice.type === 'client' || choice.type === 'skip' ? 6 : 1;
 }
 
 /** The oldest format that can express the scenario's settings and rules. */

@@ -20,7 +20,7 @@ export interface Fault {
 }
 
 export function wordFaults(voice: Voice, faults: readonly Fault[]): Wording {
-  const told = faults.map((fault) => tell(voice, fault));
+  const told = faults.map((fault) => tellFault(voice, fault));
   const last = faults.at(-1)!;
   const outlook = outlookIn(voice, last.moment.world, last.checkState);
   return {
@@ -32,7 +32,10 @@ export function wordFaults(voice: Voice, faults: readonly Fault[]): Wording {
   };
 }
 
-function tell(voice: Voice, { moment, was, farewell }: Fault): readonly [name: string, text: string] {
+export function tellFault(
+  voice: Voice,
+  { moment, was, farewell }: Omit<Fault, 'checkState'>,
+): readonly [name: string, text: string] {
   const { plugin, language, roundTable, strings } = voice;
   const choice = moment.choice!;
   const node = moment.node ?? ('node' in choice ? choice.node : '');

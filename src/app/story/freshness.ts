@@ -73,7 +73,8 @@ export class Freshness {
     return this.attempts.get(`${node} ${note}`) ?? 0;
   }
 
-  private accept(beat: Beat, { effects, world }: Moment): Beat {
+  /** Records a beat that is narrated. */
+  accept(beat: Beat, { effects, world }: Moment): Beat {
     const { node, note, line } = beat;
     // A node that repeats its step for a further peer has not moved on.
     if (line.weight !== 'detail' && !this.told.has(`${node} ${beat.key}`)) this.movedOn.set(node, world.seq);

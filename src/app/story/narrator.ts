@@ -5,16 +5,19 @@
  * - a beat that was caused by a message sent during this round;
  * - a step of a different kind;
  * - a silence longer than the network's greatest latency;
- * - a fault or a repair, which is a round of its own.
+ * - a fault, a repair or an action of the user, which is a round of its own.
  *
  * It also ends at a violation. Events without a beat belong to the round that follows them. No rule waits for messages in
  * flight, so a message behind a cut cannot keep a round open.
  */
+import { continuesRequest, mayPrecedeRequest } from '#app/run/user-actions.ts';
 import { joinSentences } from '#base/prose.ts';
 import { CATEGORY } from '#model/choice.ts';
+import type { PacketId } from '#model/ids.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Chapter, Round } from '#model/story.ts';
 import { wasPlanned, type Moment, type World } from '#model/world.ts';
+import { packetsToFollow, wordAction } from './action-text.ts';
 import { beatOf, isReply, isStep, type Beat, type Pending, type Recorded } from './beats.ts';
 import { wordFaults, type Fault } from './fault-text.ts';
 import { Freshness } from './freshness.ts';
@@ -47,6 +50,13 @@ export class Narrator {
   private chapters: readonly Chapter[];
   private chapter: Chapter | undefined;
   private finished: Round[] = [];
+  private isDetour = false;
+  /** Whether the plan has disturbed a detour in the open round. */
+  private isScripted = false;
+  /** The messages in flight that the user has sent or interfered with. Their arrival is always told. */
+  private followed: readonly PacketId[] = [];
+  /** The previous event, if it was manual and may share its round with the user's request. */
+  private prelude: Moment | null = null;
 
   constructor(voice: Voice, chapters: readonly Chapter[]) {
     this.voice = voice;
@@ -64,15 +74,44 @@ export class Narrator {
   /** Reads the next event, and returns the rounds that are now known to be finished. */
   read(moment: Moment, was: World, findings: Findings): readonly Round[] {
     if (this.finished.length > 0) this.finished = [];
-    if (findings.isManual) {
-      // The user acted on what the screen showed, so the rounds up to here must not change any more.
-      this.close();
-      this.chapters = [];
-    }
-    this.take(moment, was, findings);
-    if (findings.failure !== null) this.closeAtFailure(moment.world, findings.failure);
-    else if (findings.isManual && this.faults.length > 0) this.close();
+    const { isManual, failure } = findings;
+    const [{ scenario }, { prelude }, { world }, choice] = [this.voice, this, moment, moment.choice!];
+    const continues =
+      isManual && prelude?.world.now === world.now && continuesRequest(scenario, prelude.choice!, choice);
+    // The user acted on what the screen showed, so the rounds up to here must not change any more.
+    if ((isManual || prelude !== null) && !continues) this.close();
+    if (isManual) this.noteAction(moment, was);
+    this.prelude = isManual && mayPrecedeRequest(scenario, choice) ? moment : null;
+    const isAwaited = this.isAwaited(moment, isManual);
+    this.take(moment, was, findings, isAwaited);
+    const isTold = this.faults.at(-1)?.moment === moment || this.beats.at(-1)?.seq === world.seq;
+    if (isTold && this.isDetour && choice.type !== 'request' && wasPlanned(world, was)) this.isScripted = true;
+    const action = isAwaited && !isTold ? this.wordUntold(moment, was, continues) : null;
+    if (failure !== null) this.closeAtFailure(world, failure, action ?? this.wording());
+    else if (action !== null) this.finish(world, action);
+    else if (isManual && this.prelude === null) this.close();
     return this.finished;
+  }
+
+  private noteAction(moment: Moment, was: World): void {
+    const inFlight = this.followed.filter((id) => was.packets.some((packet) => packet.id === id));
+    this.followed = [...inFlight, ...packetsToFollow(moment, was)];
+    this.chapters = [];
+    this.isDetour = true;
+  }
+
+  /** Whether a step must be told even if it is routine or the node ignores it. */
+  private isAwaited({ choice, refused }: Moment, isManual: boolean): boolean {
+    if (refused !== null) return refused.kind === 'postponed';
+    if (choice!.type === 'deliver') return isManual || this.followed.includes(choice!.packet);
+    return isManual && (choice!.type === 'fire' || choice!.type === 'request');
+  }
+
+  /** An event without a beat gets a round of its own, unless it `continues` the action that the open round tells. */
+  private wordUntold(moment: Moment, was: World, continues: boolean): Wording {
+    if (!continues) this.close();
+    const [before, action] = [this.wording(), wordAction(this.voice, moment, was)];
+    return before === null ? action : { ...action, text: joinSentences([before.text, action.text]) };
   }
 
   /** The round that is still open, as it would read if the run ended here. */
@@ -98,7 +137,7 @@ export class Narrator {
     };
   }
 
-  private take(moment: Moment, was: World, findings: Findings): void {
+  private take(moment: Moment, was: World, findings: Findings, isAwaited: boolean): void {
     const { checkState } = findings;
     const { world, node } = moment;
     const choice = moment.choice!;
@@ -119,8 +158,12 @@ export class Narrator {
       const farewell = hasExited ? beatOf(this.voice, moment, was, this.pending, findings) : null;
       return this.addFault({ moment, was, farewell, checkState });
     }
-    if (choice.type === 'request') this.freshness.noteRequest();
-    const beat = this.freshness.filter(this.beatIn(moment, was, findings), moment, this.beats);
+    if (choice.type === 'request' || findings.isManual) this.freshness.noteRequest();
+    const found = this.beatIn(moment, was, findings);
+    const beat =
+      isAwaited && found !== null
+        ? this.freshness.accept({ ...found, line: { ...found.line, isEssential: true } }, moment)
+        : this.freshness.filter(found, moment, this.beats);
     if (beat !== null) this.addBeat(beat);
   }
 
@@ -156,8 +199,10 @@ export class Narrator {
   }
 
   private wording(): Wording | null {
-    if (this.faults.length > 0) return wordFaults(this.voice, this.faults);
-    return this.beats.length > 0 ? wordBeats(this.voice, this.beats) : null;
+    const { voice, faults, beats } = this;
+    if (faults.length === 0 && beats.length === 0) return null;
+    const wording = faults.length > 0 ? wordFaults(voice, faults) : wordBeats(voice, beats);
+    return this.isScripted ? { ...wording, name: voice.strings.names.scripted(wording.name) } : wording;
   }
 
   private roundUpTo({ seq, now }: World, wording: Wording): Round {
@@ -178,8 +223,11 @@ export class Narrator {
     if (last !== undefined) this.finish(last, this.wording()!);
   }
 
-  private closeAtFailure(world: World, { kind, text }: NonNullable<Findings['failure']>): void {
-    const wording = this.wording();
+  private closeAtFailure(
+    world: World,
+    { kind, text }: NonNullable<Findings['failure']>,
+    wording: Wording | null,
+  ): void {
     // After a fault, the outlook says more precisely what is no longer guaranteed, unless it can predict nothing.
     if (kind === 'failure' && wording?.outlook !== undefined && isPredictable(this.faults.at(-1)!.checkState))
       return this.finish(world, { ...wording, details: [text] });
@@ -194,5 +242,6 @@ export class Narrator {
     this.chapter = this.chapterAt(world.now);
     this.beats = [];
     this.faults = [];
+    this.isScripted = false;
   }
 }

@@ -238,7 +238,7 @@ test('after the user’s own fault, chapters no longer name or hide rounds', asy
   await lab.choose(parse('crash n4'));
   const { branch } = lab.store.getState();
   const names = (await readingOf(branch, 'en')).slice(branch, 1, 15, 1_000).map(({ name }) => name);
-  expect(names).toContain('RequestVote');
+  expect(names).toContain('RequestVote (scripted)');
   expect(names.filter((name) => name.startsWith('('))).toEqual([]);
 });
 

@@ -10,6 +10,7 @@ import type { Millis } from '#model/protocol.ts';
 import type { Ending, Round } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';
+import { tellChoice } from './action-text.ts';
 import { chaptersOf } from './chapters.ts';
 import { findingsAt } from './findings.ts';
 import { Narrator } from './narrator.ts';
@@ -124,6 +125,11 @@ export class Reading {
   /** What is still possible at event `seq` if there are no further faults, or '' if nothing can be said. */
   outlook(branch: Branch, seq: number): string {
     return outlookIn(this.voice, branch.moments[seq]!.world, branch.checkStates[seq]!);
+  }
+
+  /** The sentence for the choice of event `seq`, without its consequences. */
+  action({ moments }: Branch, seq: number): string {
+    return tellChoice(this.voice, moments[seq]!, moments[seq - 1]!.world).text;
   }
 
   /** Every round of a branch that will not be extended. The last one is narrated as far as the branch goes. */

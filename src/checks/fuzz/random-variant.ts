@@ -127,6 +127,7 @@ const WAYS: { readonly [T in Choice['type']]: readonly Way[] } = {
   backup: [],
   client: [],
   plan: [],
+  skip: [],
   say: [],
 };
 const ALL_WAYS = Object.values(WAYS).flat();

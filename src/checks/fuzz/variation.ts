@@ -167,6 +167,7 @@ export const FAULTS: { readonly [T in Choice['type']]: (draw: VariationDraft) =>
   backup: none,
   client: none,
   plan: none,
+  skip: none,
   say: none,
 };
 

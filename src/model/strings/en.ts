@@ -25,6 +25,8 @@ const refusals: { readonly [K in Refusal['kind']]: (refusal: Extract<Refusal, { 
     `${packet} travels on a connection, so it cannot be duplicated and its loss is always reported`,
   'not-a-client': ({ node }) => `${node} is not a client`,
   'not-a-server': ({ node }) => `${node} is not a server`,
+  postponed: () => 'the request waits for the next leader',
+  skipped: () => 'the plan’s faults are being skipped',
   'fixed-clients': () => 'this protocol cannot add or move clients during a run',
   'client-limit': ({ limit }) => `a run has at most ${limit} clients, and an added one must be named c1 to c${limit}`,
   'own-disk': () => 'attached programs manage their own files',
@@ -67,6 +69,7 @@ export const en = {
     missing: { node: 'a node is missing', timer: 'a timer is missing', link: 'a link is missing' },
     noCommand: ({ client }: ExampleNodes) =>
       `a request needs a client and a command; write request ${client} followed by the command`,
+    notSkippable: 'only the plan’s faults can be skipped; write skip faults',
     noPlace: ({ servers }: ExampleNodes) => `a client needs a name and a server; write client c2 at ${servers[0]}`,
     oneGroup: ({ servers }: ExampleNodes) => {
       const middle = Math.floor(servers.length / 2);

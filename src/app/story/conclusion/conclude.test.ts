@@ -54,7 +54,7 @@ test.each([
   [STALE_WRITE, 'lost', 'has committed a conflicting entry'],
   ['700ms crash n1 / 700ms crash n2 / 710ms request c1>n3 put x 1', 'open', 'in the log of n3'],
   ['700ms pause n3 / 710ms request c1>n3 put x 1', 'open', 'the request can still reach n3'],
-  ['700ms crash n3 / 710ms request c1>n3 put x 1', 'never-received', 'never received'],
+  ['700ms request c1>n3 put x 1 / 705ms crash n3', 'never-received', 'never received'],
 ])('after %s, the unacknowledged write is %s', async (plan, fate, phrase) => {
   const { writes, lines } = await conclude(raft, 'election-and-write', plan);
   expect(writes).toMatchObject([{ op: 'c1.1', command: 'put x 1', told: 'unknown', fate }]);

@@ -75,11 +75,30 @@ const en = {
     error: 'Crash',
     violation: 'Violation',
     failure: 'Not guaranteed',
+    timeout: 'Timeout',
+    scripted: (name: string) => `${name} (scripted)`,
     ofTimer: capitalise,
     inChapter: (label: string, name: string) => `${label} ${name}`,
   },
   faults,
   joinFaults,
+  actions: {
+    fires: (node: NodeId, timer: string) => `${node}’s timer “${timer}” fires.`,
+    receives: (node: NodeId, type: string, from: NodeId) => `${node} receives ${type} from ${from}.`,
+    disconnected: (node: NodeId, peer: NodeId) => `${node} loses its connection to ${peer}.`,
+    undelivered: (type: string, from: NodeId, to: NodeId, isDown: boolean) =>
+      `The ${type} message from ${from} does not reach ${to}${isDown ? ', which is down' : ''}.`,
+    postpones: (client: NodeId, command: string) =>
+      `${client}’s ${requestText(command)} waits until there is a leader.`,
+    registers: (client: NodeId, command: string, to: NodeId) =>
+      `${client} asks ${to} for a session, which it needs for its ${requestText(command)}.`,
+    queues: (client: NodeId, command: string) =>
+      `${client} queues its ${requestText(command)} behind an earlier request.`,
+    isGiven: (node: NodeId, command: string) => `${node} is given the command “${command}”.`,
+    sends: (type: string, to: readonly NodeId[]) => `It sends ${type} to ${nodeList(to)}.`,
+    sendsNothing: 'It sends no message.',
+    noEffect: 'This has no effect.',
+  },
   shutsDown: (node: NodeId) => `${node} shuts down.`,
   threw: (node: NodeId, error: string) => asSentence(`${node} crashes with an error: ${error}`),
   violated: (property: string, what: string) => `The property “${property}” is violated. ${what}`,

@@ -1,4 +1,5 @@
 /** Raft's settings, with defaults from the dissertation and from well-known implementations. */
+import { WAIT_FOR_LEADER } from '#model/detours.ts';
 import type { Setting } from '#model/protocol.ts';
 import { CLIENT_SETTINGS } from '#protocols/shared/client/node/settings.ts';
 import { READ_MODES } from '#protocols/shared/client/node/key-value.ts';
@@ -30,6 +31,7 @@ export const RAFT_SETTINGS = [
   { key: 'voters', kind: 'text', value: '' },
   { key: 'learners', kind: 'text', value: '' },
   ...CLIENT_SETTINGS,
+  WAIT_FOR_LEADER,
 ] as const satisfies readonly Setting[];
 
 export type RaftSetting = (typeof RAFT_SETTINGS)[number]['key'];

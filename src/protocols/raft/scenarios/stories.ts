@@ -17,6 +17,7 @@ const CALM = {
     retryAfter: 3_000,
     giveUpAfter: 60_000,
     diskLatency: 10,
+    waitForLeader: true,
   },
 } as const;
 

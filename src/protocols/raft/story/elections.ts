@@ -2,6 +2,7 @@
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
 import { isQuorum } from '#protocols/raft/node/configuration.ts';
+import type { ServerDurable } from '#protocols/raft/node/state.ts';
 import type { RaftStoryStrings } from '#protocols/raft/strings/en-story.ts';
 import { discardedWrites, isJoint, tallyOf, type RaftLines, type RaftScene } from './scene.ts';
 
@@ -9,6 +10,23 @@ import { discardedWrites, isJoint, tallyOf, type RaftLines, type RaftScene } fro
 function isHopeless(candidate: NodeId, { world, scenario, state }: RaftScene): boolean {
   const contacts = contactsOf(world, candidate, scenario.servers);
   return !isQuorum(state.env, state.config, (node) => contacts.includes(node));
+}
+
+/** The candidates of a term, if the votes cast so far leave no majority for any server. Otherwise it is empty. */
+function splitAmong(term: number, { world, scenario, state }: RaftScene): readonly NodeId[] {
+  if (scenario.off.some((rule) => rule !== 'noop-at-start')) return [];
+  const diskOf = (id: NodeId): ServerDurable | null => world.nodes[id]!.durable as ServerDurable | null;
+  const mayVoteFor = (candidate: NodeId, voter: NodeId): boolean => {
+    const durable = diskOf(voter);
+    if (durable === null || durable.currentTerm < term) return world.nodes[voter]!.status !== 'down';
+    return durable.currentTerm > term || (durable.votedFor ?? candidate) === candidate;
+  };
+  const rivals = scenario.servers.filter((id) => {
+    const durable = diskOf(id);
+    return durable?.currentTerm === term && durable.votedFor === id;
+  });
+  const canWin = (id: NodeId): boolean => isQuorum(state.env, state.config, (voter) => mayVoteFor(id, voter));
+  return rivals.length > 1 && !scenario.servers.some(canWin) ? rivals : [];
 }
 
 /** The part that all responses to a candidate share. */
@@ -82,11 +100,21 @@ export function voteLines(strings: RaftStoryStrings): RaftLines {
       say: ({ candidate, term }, { nodes }) => strings.votes(nodes, candidate, term),
       why: (_, { scenario }) => (scenario.off.every((rule) => rule === 'noop-at-start') ? strings.whyVotes : undefined),
     },
-    'vote-refused-already-voted': {
-      ...vote,
-      same: ({ candidate, term, votedFor }, { node }) => [candidate, term, votedFor === node ? null : votedFor],
-      say: ({ candidate, term, votedFor }, { nodes, node }) =>
-        strings.alreadyVoted(nodes, candidate, term, votedFor === node ? null : votedFor),
+    'vote-refused-already-voted': ({ term }, scene) => {
+      const rivals = splitAmong(term, scene);
+      if (rivals.length > 0)
+        return {
+          ...vote,
+          name: names.splitVote,
+          same: () => term,
+          say: (_, { nodes }) => strings.splitVote(nodes, rivals, term),
+        };
+      return {
+        ...vote,
+        same: ({ candidate, votedFor }, { node }) => [candidate, term, votedFor === node ? null : votedFor],
+        say: ({ candidate, votedFor }, { nodes, node }) =>
+          strings.alreadyVoted(nodes, candidate, term, votedFor === node ? null : votedFor),
+      };
     },
     'vote-refused-log-behind': {
       ...vote,

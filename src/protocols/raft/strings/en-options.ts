@@ -122,6 +122,8 @@ export const englishOptions = {
     How long a leader’s fsync takes. Followers sync instantly before they reply; with that rule off, they take at least this long. 0: instant.`,
       strictFsync: `Strict fsync
       On: an fsync covers only what was written before it began, so later writes wait for the next one. Off: it covers them too, as in older saved runs.`,
+      waitForLeader: `Planned requests wait for a leader
+      On: a planned request to the leader or to a crashed server goes to the leader as soon as there is one. Off: it is sent as written, or skipped if it needs a leader and there is none.`,
       sessionLimit: `Sessions
         How many client sessions are kept. Beyond that, the least recently used one is evicted.`,
       voters: `Initial voters

@@ -58,6 +58,7 @@ const en = {
     preVoteReply: 'PreVote reply',
     requestVote: 'RequestVote',
     vote: 'Vote',
+    splitVote: 'Split vote',
     counting: 'Counting votes',
     elected: 'Leader elected',
     lost: 'Election lost',
@@ -109,6 +110,8 @@ const en = {
   /** `votedFor` is null if each of them voted for itself. */
   alreadyVoted: (nodes: Nodes, candidate: NodeId, term: number, votedFor: NodeId | null) =>
     `${does(nodes, 'refuses', 'refuse')} ${candidate}, having voted for ${votedFor ?? (nodes.length > 1 ? 'themselves' : 'itself')} in term ${term}.`,
+  splitVote: (nodes: Nodes, rivals: Nodes, term: number) =>
+    `${does(nodes, 'refuses', 'refuse')} to vote twice. Term ${term} has a split vote between ${nodeList(rivals)}, and no candidate has a majority.`,
   logBehind: (nodes: Nodes, candidate: NodeId) =>
     `${does(nodes, 'refuses', 'refuse')} to vote for ${candidate}, whose log is less up to date.`,
   whyLogBehind: (candidate: NodeId, index: number, term: number) =>

@@ -1,4 +1,5 @@
 /** ZAB's settings. They are ZooKeeper's own, with ticks a tenth as long to keep runs short. */
+import { WAIT_FOR_LEADER } from '#model/detours.ts';
 import type { Env, NodeId, Setting } from '#model/protocol.ts';
 import type { ReadMode } from '#protocols/shared/client/node/key-value.ts';
 import { TIMEOUT_SETTINGS } from '#protocols/shared/client/node/settings.ts';
@@ -36,6 +37,7 @@ export const ZAB_SETTINGS = [
   { key: 'sessions', kind: 'switch', value: false, later: { since: 2, before: true } },
   { key: 'clientConnections', kind: 'switch', value: true, later: { since: 2, before: false } },
   ...TIMEOUT_SETTINGS,
+  WAIT_FOR_LEADER,
 ] as const satisfies readonly Setting[];
 
 export type ZabSetting = (typeof ZAB_SETTINGS)[number]['key'];

@@ -3,7 +3,12 @@ import { DEFAULT_NETWORK } from '#model/trace.ts';
 import type { ZabSpec } from './for-rules.ts';
 
 /** With this seed, n3 knows that it has won before a follower connects, so no connection is refused. */
-const CALM = { isStory: true, seed: 5, network: { ...DEFAULT_NETWORK, latency: [10, 14] } } as const;
+const CALM = {
+  isStory: true,
+  seed: 5,
+  network: { ...DEFAULT_NETWORK, latency: [10, 14] },
+  config: { waitForLeader: true },
+} as const;
 
 export const STORY_SPECS = {
   'epoch-and-write': { ...CALM, plan: '400ms request c1>n3 put x 1', until: 500 },

@@ -98,6 +98,8 @@ export const englishSettings = {
       On: an fsync covers only what was written before it began, so later writes wait for the next one. Off: it covers them too, as in older saved runs.`,
     counterLimit: `Counter limit
       How many transactions an epoch can have. ZooKeeper: 4294967295, the most that 32 bits hold (Leader.java, propose).`,
+    waitForLeader: `Planned requests wait for a leader
+      On: a planned request to the leader or to a crashed server goes to the leader as soon as there is one. Off: it is sent as written, or skipped if it needs a leader and there is none.`,
     sessionLimit: `Sessions
       How many client sessions are remembered. When there are more, the least recently used one is deleted.`,
   }),

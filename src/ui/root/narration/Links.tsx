@@ -1,12 +1,13 @@
 /** The small controls in the narration's first row. */
-import { CornerUpLeft } from 'lucide-react';
+import { CornerUpLeft, ZapOff } from 'lucide-react';
 import { useStore } from 'zustand';
 import { arrivalOf } from '#app/address/screen-place.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
+import { momentOf } from '#app/state.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { withLabel } from '#base/prose.ts';
-import { print } from '#model/text.ts';
+import { isSkippable, linesAhead } from '#model/detours.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useReading } from '#ui/run/use-round.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -68,6 +69,28 @@ export function BackToStory() {
   );
 }
 
+function canSkipFaults(lab: Lab): boolean {
+  const state = lab.store.getState();
+  return hasLeftStory(lab) && linesAhead(state.branch.scenario, momentOf(state).world).some(isSkippable);
+}
+
+/** Offered during a detour, while the scenario's plan has further faults. */
+export function SkipFaults() {
+  const lab = useLab();
+  const { skipFaults } = useStrings(narrationStrings);
+  if (!useLead(canSkipFaults)) return null;
+  return (
+    <button
+      type="button"
+      className={`${controls.link} ${styles.link} ${styles.end} ${styles.skip}`}
+      onClick={() => void lab.choose({ type: 'skip' })}
+    >
+      <ZapOff size={14} aria-hidden />
+      {skipFaults}
+    </button>
+  );
+}
+
 const MOST_CHANGES = 3;
 
 /** Says what the sender of a link did, until the receiver moves on. */
@@ -78,13 +101,11 @@ export function SharedRun() {
   const { branch, moment, cursor } = useNow();
   const isOwn = useLabState(({ plugin }) => plugin.protocol.attached === undefined);
   if (arrival !== moment || reading === null || !isOwn) return null;
-  const done = branch.script.filter(([after]) => after < cursor);
+  const done = branch.script.filter(([after, , { type }]) => after < cursor && type !== 'client');
   if (done.length === 0) return null;
-  const changes = done.slice(-MOST_CHANGES).map(([after, at, choice]) => {
-    const { round } = reading.latest(branch, after + 1) ?? {};
-    const isTold = round?.kind === 'fault' && round.to === after + 1;
-    return strings.sharedChange(isTold ? round.text : strings.planLine(print(choice)), at);
-  });
+  const changes = done
+    .slice(-MOST_CHANGES)
+    .map(([after, at]) => strings.sharedChange(reading.action(branch, after + 1), at));
   return (
     <p className={styles.shared} data-line="shared">
       <b>{withLabel(strings.sharedRun, '')}</b>

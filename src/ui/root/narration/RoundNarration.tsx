@@ -10,7 +10,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
 import { LineLink } from '#ui/run/LineLink.tsx';
 import { isAutomatic } from './lead-actions.ts';
-import { BackToStory, SharedRun, Why } from './Links.tsx';
+import { BackToStory, SharedRun, SkipFaults, Why } from './Links.tsx';
 import styles from './narration.module.css';
 import { SecondLine, useFailure } from './SecondLine.tsx';
 import { Sentence } from './Sentence.tsx';
@@ -54,6 +54,7 @@ export function RoundNarration() {
             {chapter}
           </span>
         )}
+        <SkipFaults />
         <BackToStory />
       </div>
       <div className={styles.text} aria-live={isPlaying ? 'off' : 'polite'}>

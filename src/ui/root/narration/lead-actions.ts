@@ -4,6 +4,7 @@ import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { isConcluded, nextRound, previousRound, roundTargetOf } from '#app/rounds/step-round.ts';
+import { endOfStart } from '#app/story/stops.ts';
 import { lessonStepOf } from '#ui/pages/lesson/lesson-step.ts';
 import { captionerOf, playerOf } from './use-lead.ts';
 
@@ -45,7 +46,8 @@ export function goForward(lab: Lab, isAnimated: boolean): void {
 
 export function canGoBack(lab: Lab): boolean {
   const player = captionerOf(lab);
-  return player === null ? lab.store.getState().time > 0 : player.earlier !== undefined;
+  const { time, branch, cursor } = lab.store.getState();
+  return player === null ? time > 0 || cursor > endOfStart(branch) : player.earlier !== undefined;
 }
 
 export function goBack(lab: Lab): void {

@@ -43,7 +43,7 @@ export function Drawing({ scene, round, isAsking, showsIdleClients, ...cursor }:
   const symbols = useLinkSymbols(scene);
   const mayHide = !showsIdleClients && stageView.shape !== 'rows' && layout.grounds !== undefined;
   const isNeeded = (id: string): boolean =>
-    sides.some((side) => side.includes(id) && !cast.servers.some((server) => side.includes(server))) ||
+    (sides.length > 1 && sides.some((side) => side.includes(id))) ||
     symbols.some(({ pair }) => pair.includes(id)) ||
     flights.some(({ packet }) => packet.from === id || packet.to === id);
   const hidden = useStable(

@@ -1,6 +1,7 @@
 /** The clients' part of an outlook. A healthy cluster does not help a request that goes to an unreachable server. */
-import { CATEGORY } from '#model/choice.ts';
+import { CATEGORY, LEADER } from '#model/choice.ts';
 import { clientsIn } from '#model/clients.ts';
+import { linesAhead, waitsForLeader } from '#model/detours.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
@@ -50,11 +51,13 @@ function awaitedServer(world: World, { current, waits, server, env }: ClientStat
 }
 
 /** Where the client will send its further requests, up to the plan's next fault or repair. Null means that it is not known. */
-function nextServers(world: World, { plan }: Scenario, state: ClientState): readonly (NodeId | null)[] {
-  const rest = plan.slice(world.planned).map(([, choice]) => choice);
+function nextServers(world: World, scenario: Scenario, state: ClientState): readonly (NodeId | null)[] {
+  const rest = linesAhead(scenario, world);
   const end = rest.findIndex(({ type }) => CATEGORY[type] === 'fault' || CATEGORY[type] === 'repair');
   const planned = (end < 0 ? rest : rest.slice(0, end)).flatMap((choice) =>
-    choice.type === 'request' && choice.node === state.env.self ? [choice.to ?? null] : [],
+    choice.type === 'request' && choice.node === state.env.self
+      ? [waitsForLeader(scenario, world, choice) ? LEADER : (choice.to ?? null)]
+      : [],
   );
   const retry = state.current !== null && state.current.attempts > 0 && state.waits === 'pause' ? [state.server] : [];
   const servers = [...retry, ...state.queue.map(({ to }) => to), ...planned];

@@ -138,6 +138,7 @@ const USUAL: { readonly [T in Choice['type']]: readonly FaultName[] } = {
   heal: [],
   request: [],
   plan: [],
+  skip: [],
   say: [],
   // These need a packet id, which is not known in advance.
   deliver: [],

@@ -153,6 +153,7 @@ function ofChoice(choice: Choice, cluster: Cluster, { world }: LockMoment): read
     case 'releaseLink':
     case 'mend':
     case 'heal':
+    case 'skip':
     case 'duplicate':
     case 'duplication':
     case 'reorder':

@@ -50,6 +50,7 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
     preVoteReply: 'PreVote 响应',
     requestVote: 'RequestVote',
     vote: '投票',
+    splitVote: '选票瓜分',
     counting: '计票',
     elected: '选出 Leader',
     lost: '落选',
@@ -84,6 +85,8 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
   whyVotes: '每个节点在一个任期内只投一票，而且只投给日志至少和自己一样新的 Candidate。',
   alreadyVoted: (nodes, candidate, term, votedFor) =>
     zh`${nodeList(nodes)} 在任期 ${term} 已经投票给 ${votedFor ?? '自己'}，所以拒绝了 ${candidate}。`,
+  splitVote: (nodes, rivals, term) =>
+    zh`${nodeList(nodes)} 拒绝再次投票。任期 ${term} 的选票被 ${nodeList(rivals)} 瓜分，谁都没有得到多数票。`,
   logBehind: (nodes, candidate) => zh`${candidate} 的日志不够新，${nodeList(nodes)} 拒绝投票给它。`,
   whyLogBehind: (candidate, index, term) =>
     index === 0

@@ -15,13 +15,13 @@ const en = {
   why: 'Why?',
   conclusion: 'Conclusion',
   backToStory: 'Back to the story',
+  skipFaults: 'Skip the scripted faults',
   sharedRun: 'Shared run',
-  /** `what` is a round's text, of which the first sentence is kept, or a line of a plan in quotation marks. */
+  /** Only the first sentence of `what` is kept. */
   sharedChange: (what: string, at: Millis) =>
-    `${what.replace(/\.( .*)?$/, '').replace(/^(The|An?) /, (word) => word.toLowerCase())} at ${time(at)}`,
+    `${what.replace(/\.( .*)?$/, '').replace(/^(The|An?|Messages|Connections) /, (word) => word.toLowerCase())} at ${time(at)}`,
   sharedChanges: (changes: readonly string[], earlier: number) =>
     `${earlier === 0 ? '' : `after ${earlier} earlier ${earlier === 1 ? 'action' : 'actions'}, `}${changes.join('; ')}.`,
-  planLine: (line: string) => `“${line}”`,
   down: (nodes: readonly NodeId[]) => `${does(nodes, 'is', 'are')} down.`,
   paused: (nodes: readonly NodeId[]) => `${does(nodes, 'is', 'are')} paused.`,
   cut: 'Some links are cut or held.',

@@ -23,7 +23,7 @@ export const why = {
   planned: 'planned by the scenario',
   refusedPlan: (reason: Refusal): ChoiceDescription => ({
     title: 'A line of the plan could not be applied',
-    text: `${explainRefusal(reason, 'en')}. The run continues without it.`,
+    text: `${explainRefusal(reason, 'en')}.${reason.kind === 'postponed' ? '' : ' The run continues without it.'}`,
   }),
   torn: (node: NodeId, effects: number) =>
     `${node} crashed in the middle of this step, after ${effects === 1 ? 'its first effect' : `${effects} of its effects`}. The remaining effects never happened.`,

@@ -16,11 +16,11 @@ export const table = translate<typeof narrationStrings>('narration', {
   why: '为什么？',
   conclusion: '结论',
   backToStory: '回到故事',
+  skipFaults: '跳过脚本中的故障',
   sharedRun: '分享的运行',
   sharedChange: (what, at) => zh`${time(at)} 时，${what.replace(/。.*$/, '')}`,
   sharedChanges: (changes, earlier) =>
     zh`${earlier === 0 ? '' : zh`此前还有 ${earlier} 次操作；`}${changes.join('；')}。`,
-  planLine: (line) => `“${line}”`,
   down: (nodes) => zh`${nodeList(nodes)} 已宕机。`,
   paused: (nodes) => zh`${nodeList(nodes)} 已暂停。`,
   cut: '部分链路已切断，或链路上的消息被扣留。',

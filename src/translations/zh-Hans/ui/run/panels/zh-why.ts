@@ -14,7 +14,7 @@ export const why = {
   planned: '来自场景的计划',
   refusedPlan: (reason) => ({
     title: '计划中有一行无法执行',
-    text: `${explainRefusal(reason, CHINESE)}。跳过这一行，继续运行。`,
+    text: `${explainRefusal(reason, CHINESE)}。${reason.kind === 'postponed' ? '' : '跳过这一行，继续运行。'}`,
   }),
   torn: (node, effects) =>
     zh`${node} 在执行这一步的中途崩溃，只完成了${effects === 1 ? '第一个动作' : zh`其中 ${effects} 个动作`}，其余动作都没有发生。`,

@@ -1,0 +1,97 @@
+/** Words for what the user did and for what came of it, where the protocol's round table has nothing to say. */
+import { viewOf } from '#app/plugins/plugin-view.ts';
+import { canonical } from '#base/fingerprint.ts';
+import { joinSentences } from '#base/prose.ts';
+import type { ChoiceOf } from '#model/choice.ts';
+import type { PacketId } from '#model/ids.ts';
+import { timerText } from '#model/protocol-strings.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { reaches } from '#model/reach.ts';
+import type { Moment, World } from '#model/world.ts';
+import type { Wording } from './beat-text.ts';
+import { CLIENT_SENDS } from './common-lines.ts';
+import { tellFault } from './fault-text.ts';
+import type { Voice } from './voice.ts';
+
+interface Told {
+  readonly name: string;
+  readonly text: string;
+  /** The text already says what the node does. */
+  readonly isComplete?: boolean;
+}
+
+/** The messages whose arrival the user is waiting for after this action. */
+export function packetsToFollow({ choice, world }: Moment, was: World): readonly PacketId[] {
+  if (choice!.type === 'hold' || choice!.type === 'release' || choice!.type === 'delay') return [choice!.packet];
+  if (choice!.type !== 'request' && choice!.type !== 'duplicate') return [];
+  const known = new Set(was.packets.map(({ id }) => id));
+  const added = world.packets.map(({ id }) => id).filter((id) => !known.has(id));
+  // The responses to a broadcast are told together, by the round table.
+  return added.length === 1 ? added : [];
+}
+
+/** Tells an event's choice without its consequences. */
+export function tellChoice(voice: Voice, moment: Moment, was: World): Told {
+  const { plugin, language, strings } = voice;
+  const { names, actions } = strings;
+  const choice = moment.choice!;
+  if (choice.type === 'request') return tellRequest(voice, choice, moment, was);
+  if (choice.type === 'fire' && choice.cut === undefined)
+    return { name: names.timeout, text: actions.fires(choice.node, timerText(plugin.strings[language], choice.timer)) };
+  if (choice.type === 'deliver' && choice.cut === undefined) {
+    const { from, to, message, reset } = was.packets.find(({ id }) => id === choice.packet)!;
+    const name = reset ? names.connectionLost : viewOf(plugin, language).message(message).type;
+    if (moment.losses.some(({ packet }) => packet.id === choice.packet))
+      return { name, text: actions.undelivered(name, from, to, was.nodes[to]!.status === 'down'), isComplete: true };
+    return { name, text: reset ? actions.disconnected(to, from) : actions.receives(to, name, from) };
+  }
+  const [name, text] = tellFault(voice, { moment, was, farewell: null });
+  return { name, text };
+}
+
+function tellRequest(voice: Voice, { node, command }: ChoiceOf<'request'>, moment: Moment, was: World): Told {
+  const { plugin, language, strings } = voice;
+  const { effects, world, refused } = moment;
+  const name = strings.names.request;
+  const complete = (text: string): Told => ({ name, text, isComplete: true });
+  if (refused?.kind === 'postponed') return complete(strings.actions.postpones(node, command));
+  for (const effect of effects) {
+    if (effect.type !== 'note' || (effect.note !== CLIENT_SENDS && effect.note !== 'client-registers')) continue;
+    const to = effect.with['to'] as NodeId;
+    if (effect.note !== CLIENT_SENDS) return complete(strings.actions.registers(node, command, to));
+    const { status } = world.nodes[to]!;
+    const obstacle = status === 'up' ? 'cut' : status;
+    return complete(strings.sends(node, command, to, false, reaches(world, node, to) ? null : obstacle));
+  }
+  const queued = ({ nodes }: World): number => viewOf(plugin, language).node(nodes[node]!, node).queue?.length ?? 0;
+  if (queued(world) > queued(was)) return complete(strings.actions.queues(node, command));
+  return { name, text: strings.actions.isGiven(node, command) };
+}
+
+/** Tells an event's choice and the node's reaction, from its note if it left one and otherwise from its messages. */
+export function wordAction(voice: Voice, moment: Moment, was: World): Wording {
+  const { plugin, language, scenario, strings } = voice;
+  const { name, text, isComplete = false } = tellChoice(voice, moment, was);
+  const { node, effects } = moment;
+  if (isComplete || node === null) return { kind: 'protocol', name, text };
+  const notes = effects.filter((effect) => effect.type === 'note');
+  const note = notes.findLast((one) => !plugin.notes[one.note]?.minor) ?? notes.at(-1);
+  const explained = note && plugin.strings[language].notes[note.note]?.(note.with, node, scenario.off);
+  if (explained === undefined)
+    return { kind: 'protocol', name, text: joinSentences([text, ...reactionIn(voice, node, moment, was)]) };
+  const title = strings.noteTitle(explained.title);
+  const details = explained.text === '' ? {} : { details: [explained.text] };
+  return { kind: 'protocol', name, text: joinSentences([text, title]), ...details };
+}
+
+function reactionIn({ plugin, language, strings }: Voice, node: NodeId, moment: Moment, was: World): readonly string[] {
+  const sent = new Map<string, readonly NodeId[]>();
+  for (const effect of moment.effects) {
+    if (effect.type !== 'send') continue;
+    const { type } = viewOf(plugin, language).message(effect.message);
+    sent.set(type, [...(sent.get(type) ?? []), effect.to]);
+  }
+  if (sent.size > 0) return [...sent].map(([type, to]) => strings.actions.sends(type, to));
+  const isSame = canonical(moment.world.nodes[node]!.state) === canonical(was.nodes[node]!.state);
+  return [isSame && moment.effects.length === 0 ? strings.actions.noEffect : strings.actions.sendsNothing];
+}
