@@ -18,7 +18,6 @@ test('the original branch is kept, and can be reopened and compared', async ({ l
 
   await lab.fromMenu('menuitem', 'Compare with');
   await page.getByRole('dialog', { name: 'Compare with' }).getByRole('button', { name: 'Compare' }).click();
-  await lab.plays();
   await expect(page.getByRole('region', { name: 'Comparison' })).toContainText(`in B: ${leader} crashed`);
   await page.getByRole('button', { name: 'First difference' }).click();
   await expect(lab.root).not.toHaveAttribute('data-status', 'playing');

@@ -7,6 +7,8 @@ const TIMEOUT = { timeout: 10_000 };
 test('Play elects a leader and commits a command', { tag: '@smoke' }, async ({ lab, page }) => {
   const start = performance.now();
   await lab.open();
+  await lab.controls.getByRole('button', { name: 'Speed: 1×' }).click();
+  await page.getByRole('menuitemradio', { name: 'Continuous' }).click();
   await lab.play();
   await expect(lab.leader).toBeVisible(TIMEOUT);
   await expect(lab.entry(/x = 1, committed/).first()).toBeVisible(TIMEOUT);

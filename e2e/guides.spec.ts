@@ -30,6 +30,7 @@ test('Next and Back jump between captions, by button, key and slider', async ({ 
   const why = page.getByRole('button', { name: 'Why?' });
   await why.press('Enter');
   await expect(why).toHaveAttribute('aria-expanded', 'true');
+  await page.getByRole('note', { name: 'Why?' }).getByRole('button', { name: 'Show in the Timeline' }).click();
   await expect(lab.why).toBeVisible();
   expect(await findingsLightAndDark(lab, 'main')).toEqual([]);
 });

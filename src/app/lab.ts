@@ -105,6 +105,7 @@ export class Lab {
   }
   setSpeed(speed: number): void {
     this.screen.store.setState({ speed });
+    if (this.screen.playRate.getState() !== 'continuous') this.screen.playRate.setState(null, true);
   }
 
   /** Moves one event forward or back. */

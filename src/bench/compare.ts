@@ -86,9 +86,9 @@ async function untilBothRun(page: Page): Promise<number> {
     };
     const state = () => window.lab.store.getState();
     button.click();
-    await until(
-      () => document.querySelectorAll('[data-run] svg[role=group]').length === 2 && state().status === 'playing',
-    );
+    await until(() => document.querySelectorAll('[data-run] svg[role=group]').length === 2);
+    await window.lab.screen.queue(async () => {});
+    window.lab.play();
     const { time } = state();
     await until(() => state().time > time);
     return performance.now() - start;

@@ -24,7 +24,7 @@ export interface Round {
   };
   /** After a fault, what is still possible. */
   readonly outlook?: string;
-  /** Further sentences, which the page shows under *Why?*. */
+  /** Further sentences, which the page shows in the Timeline. */
   readonly details?: readonly string[];
   /** In a built-in story, the title of the part that begins with this round. */
   readonly chapter?: string;

@@ -98,9 +98,31 @@ export interface Chapter {
   readonly tells?: readonly string[];
 }
 
+/** A cell of the main picture. `column` is a log index or a table's column, or else a zxid or a key. */
+export interface CellPlace {
+  readonly node: NodeId;
+  readonly column: number | string;
+}
+
+/** What Why? adds to the explanation of a note. */
+export interface Reason {
+  /** Why the protocol takes this step. It replaces the round's details, and is empty if the note says it all. */
+  readonly rule?: string;
+  /** The cells that the explanation speaks of. */
+  readonly cells?: readonly CellPlace[];
+}
+
+export type Reasons<N> = { readonly [K in keyof N]?: (params: N[K], node: NodeId) => Reason };
+
+export function cellsAt(nodes: readonly NodeId[], ...columns: readonly CellPlace['column'][]): readonly CellPlace[] {
+  return nodes.flatMap((node) => columns.map((column) => ({ node, column })));
+}
+
 export interface RoundTable<N = AnyNotes, S = unknown, M = unknown, D = unknown> {
   /** The heaviest note of an event counts, and the first of equally heavy ones. */
   readonly lines: { readonly [K in keyof N]?: Entry<N[K], Scene<N, S, M, D>> };
+  /** A caption is explained by the first note of its event that is listed here. */
+  readonly reasons?: Reasons<N>;
   /** Replaces the usual sentence for the end of a client's operation. Returning `undefined` keeps it. */
   readonly reply?: (reply: Reply, scene: Scene<N, S, M, D>) => Line<Reply, Scene<N, S, M, D>> | null | undefined;
   /** Why a request fails, as a clause, by the code in the server's response. */

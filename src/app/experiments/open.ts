@@ -4,6 +4,7 @@ import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Shared } from '#app/share/shared.ts';
 import { traceUntil } from '#model/trace.ts';
+import { playOrWait } from '#app/compare/play-or-wait.ts';
 import type { Cell } from './suite.ts';
 
 function sharedOf({ scenario, length }: Cell, position: number, about: string): Shared {
@@ -25,5 +26,5 @@ export async function openCells(lab: Lab, first: Cell, second: Cell, about: stri
     await comparison.show([0, 0], 0);
   };
   await lab.screen.act(lab.run, task, undefined);
-  lab.play();
+  await playOrWait(lab);
 }

@@ -115,7 +115,9 @@ export class GuidePlayer extends GuideBase {
     const { say, hint, question, answer, manual } = this.store.getState();
     const asks = question !== null && answer === null; // A question waits indefinitely.
     const next = rest[0] === undefined ? null : this.series[rest[0].index]!;
-    this.restFor(byItself && !this.walk.reduced && !manual && !asks ? pauseTime(say, hint, next) : null);
+    const rate = this.lab.screen.playRate.getState();
+    const pause = pauseTime(say, hint, next) / (typeof rate === 'number' ? rate : 1);
+    this.restFor(byItself && !this.walk.reduced && !manual && !asks ? pause : null);
     this.aim();
     if (rankOf(this.progress) < this.wanted && !asks) this.timer = setTimeout(() => this.rush());
     else this.wanted = 0;

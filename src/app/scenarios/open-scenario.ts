@@ -82,12 +82,17 @@ async function hasGuide(lab: Lab, plugin: ProtocolPlugin, { id, violates }: Scen
 }
 
 /** Runs the events that start the nodes, so that the reader does not begin with a cluster that is down. */
-function startNodes({ run, screen }: Lab): Promise<void> {
+export function startNodes({ run, screen }: Lab): Promise<void> {
   const task = async (): Promise<void> => {
     const { branch } = run.store.getState();
-    const isBoot = (next: Next | null): boolean =>
-      next?.[0] === 0 && next[1].type === 'restart' && branch.moments.at(-1)!.world.nodes[next[1].node]!.boots === 0;
-    while (isBoot(upcoming(branch))) await run.step();
+    const bootsNext = (seq: number): boolean => {
+      const known = branch.moments[seq + 1];
+      const next: Next | null = known === undefined ? upcoming(branch) : [known.world.now, known.choice!];
+      return (
+        next?.[0] === 0 && next[1].type === 'restart' && branch.moments[seq]!.world.nodes[next[1].node]!.boots === 0
+      );
+    };
+    while (bootsNext(run.store.getState().cursor)) await run.step();
   };
   return screen.act(run, task, undefined, false);
 }

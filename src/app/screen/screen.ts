@@ -30,7 +30,7 @@ import { appStrings } from '#app/strings/en.ts';
  * In virtual ms per real ms. At this speed, a 15 ms message is in flight for a quarter of a second, and the first
  * election takes two seconds.
  */
-const DEFAULT_SPEED = 1 / 15;
+export const DEFAULT_SPEED = 1 / 15;
 /** How much faster time passes while no message is in flight. */
 const QUIET = 10;
 /** The longest frame that counts, in real ms, so that time does not jump when a background tab wakes up. */
@@ -38,10 +38,18 @@ const LONGEST_FRAME_MS = 100;
 /** The speed at which playback outruns the workers, in virtual ms per real ms. */
 const RUSHING = 2;
 
+/** Play goes round by round at a multiple of the reading speed, or continuously at the screen's `speed`. */
+export const PLAY_RATES = [0.5, 1, 2, 'continuous'] as const;
+export type PlayRate = (typeof PLAY_RATES)[number];
+
 /** Lets a guide control how far each frame advances and where the run stops. */
 export interface FramePace {
   frame(time: Millis, elapsed: number, world: World): { readonly until: Millis; readonly rushing: boolean };
   stops(branch: Branch, seq: number): boolean;
+  /** Asked before each frame. While it is true, the run stands still although it counts as playing. */
+  holds?(elapsed: number): Promise<boolean>;
+  /** If defined, this is called at a stop or after the last event, and playback does not pause there. */
+  arrive?(): void;
 }
 
 interface PaceOfFrame {
@@ -54,6 +62,10 @@ interface PaceOfFrame {
 export class Screen {
   readonly store: StoreApi<ScreenState>;
   readonly drawers: StoreApi<Drawers>;
+  /** The rate that the user has chosen for Play, if any. */
+  readonly playRate = createStore<PlayRate | null>(() => null);
+  /** True while playback stands still for the reader. */
+  readonly holding = createStore<boolean>(() => false);
   /** Resolves when the requested language is on screen or has failed to load. Null if none is loading. */
   comingLanguage: Promise<void> | null = null;
   private runs: readonly Run[] = [];
@@ -62,8 +74,8 @@ export class Screen {
   private lastFrame: number | null = null;
   private frameRequest: number | null = null;
   private pace: FramePace | null = null;
-  /** Replaces `pace` until playback next pauses. */
-  private passingPace: FramePace | null = null;
+  /** Replaces `pace` until playback next pauses. Read-only for callers. */
+  passingPace: FramePace | null = null;
 
   constructor(change: Partial<ScreenState>) {
     this.store = createStore<ScreenState>(() => ({
@@ -181,6 +193,16 @@ export class Screen {
     this.send('play');
   }
 
+  /** Pauses, and returns a function that goes on in the same way. A single round that was playing stays paused. */
+  suspend(): () => void {
+    const [pace, wasPlaying] = [this.passingPace, this.store.getState().mode === 'playing'];
+    this.send('pause');
+    return () => {
+      if (wasPlaying && pace === null) this.send('play');
+      else if (pace?.arrive !== undefined) this.playAt(pace);
+    };
+  }
+
   /** Recovers from an internal error by continuing from the last good moment. */
   recover(): void {
     this.store.setState({ problem: null });
@@ -221,6 +243,8 @@ export class Screen {
     const { runs } = this;
     const time = sharedTime(runs);
     const pace = this.passingPace ?? this.pace;
+    this.holding.setState(pace?.holds !== undefined && (await pace.holds(elapsed)), true);
+    if (this.holding.getState()) return 'advanced';
     const { until, rushing, stops } = pace === null ? this.ownPace(time, elapsed) : this.guided(pace, time, elapsed);
     const outcomes = await Promise.all(
       runs.map((run) => {
@@ -232,7 +256,10 @@ export class Screen {
     if (stopped.length > 0) await this.align(sharedTime(stopped));
     else if (outcomes.includes('stuck')) await this.align(sharedTime(runs));
     const ends = (['stopped', 'limit'] as const).find((outcome) => outcomes.includes(outcome));
-    return this.note(ends ?? (outcomes.includes('advanced') ? 'advanced' : 'stuck'));
+    const outcome = this.note(ends ?? (outcomes.includes('advanced') ? 'advanced' : 'stuck'));
+    if (pace?.arrive === undefined || outcome === 'advanced' || outcome === 'limit') return outcome;
+    pace.arrive();
+    return 'advanced';
   }
 
   /** The pace given by the speed setting. Idle time passes faster, but never skips past the next event. */

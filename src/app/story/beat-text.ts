@@ -49,6 +49,12 @@ export function wordBeats(voice: Voice, beats: readonly Beat[]): Wording {
   };
 }
 
+/** The last of the beats that share the round's main sentence. */
+export function mainBeatOf(beats: readonly Beat[]): Beat {
+  const ranked = beats.toSorted((a, b) => RANK[b.line.weight] - RANK[a.line.weight]);
+  return beats.findLast(({ key }) => key === ranked[0]!.key)!;
+}
+
 /** A response or a count is left out if the round also has what it led to. A count yields to any result. */
 function isOvertaken({ line, owner, seq }: Beat, beats: readonly Beat[]): boolean {
   if (line.weight !== 'detail') return false;

@@ -38,6 +38,9 @@ function areRivals(a: Beat, b: Beat): boolean {
   return (isStep(a) && isStep(b)) || a.line.retry === true || b.line.retry === true;
 }
 
+/** The beats that each round was made from. They are kept apart, because rounds are plain data that gets exported. */
+export const beatsOfRounds = new WeakMap<Round, readonly Beat[]>();
+
 export class Narrator {
   private readonly voice: Voice;
   /** The last event of the last finished round. */
@@ -206,11 +209,16 @@ export class Narrator {
   }
 
   private roundUpTo({ seq, now }: World, wording: Wording): Round {
-    const round = { from: this.told + 1, to: seq, at: now, ...wording };
-    const chapter = this.chapterAt(now);
+    const round = this.inChapter({ from: this.told + 1, to: seq, at: now, ...wording });
+    beatsOfRounds.set(round, this.beats);
+    return round;
+  }
+
+  private inChapter(round: Round): Round {
+    const chapter = this.chapterAt(round.at);
     if (chapter === undefined) return round;
     const { label } = chapter;
-    const name = label === undefined ? wording.name : this.voice.strings.names.inChapter(label, wording.name);
+    const name = label === undefined ? round.name : this.voice.strings.names.inChapter(label, round.name);
     return chapter === this.chapter ? { ...round, name } : { ...round, name, chapter: chapter.title };
   }
 

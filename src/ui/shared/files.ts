@@ -10,6 +10,7 @@ import { beginScenario } from '#app/scenarios/open-scenario.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { sentenceIn, TextError } from '#model/sentence.ts';
 import { shortName } from '#model/own-name.ts';
+import { playOrWait } from '#app/compare/play-or-wait.ts';
 import { followerOf } from './hooks/use-live.ts';
 import { plugins } from './loading/plugins.ts';
 
@@ -111,7 +112,7 @@ export function restartScenario(lab: Lab): void {
       openLesson(lab, plugins(), guide.lesson, { hideWhy: guide.lesson.hideWhy }),
     );
   const comparison = comparisonOf(lab).getState();
-  if (comparison !== null) return void comparison.restart().then(() => lab.play());
+  if (comparison !== null) return void comparison.restart().then(() => playOrWait(lab));
   const { plugin, branch, scenarioId: id } = lab.store.getState();
   const { origin, scenario } = branch;
   if (origin !== undefined)
@@ -119,7 +120,7 @@ export function restartScenario(lab: Lab): void {
       openSecond(lab, plugin, { scenario, duration: origin.duration }, origin.world.now),
     );
   const preset = plugin.scenarios.find((other) => other.id === id);
-  if (preset === undefined) return void lab.open(plugin, branch.scenario, id).then(() => lab.play());
+  if (preset === undefined) return void lab.open(plugin, branch.scenario, id).then(() => playOrWait(lab));
   // Use the preset's plan, because a guide discards the rest of the plan when it is the user's turn to act.
   void beginScenario(lab, plugin, { ...preset, scenario: { ...branch.scenario, plan: preset.scenario.plan } });
 }

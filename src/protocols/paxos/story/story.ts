@@ -8,11 +8,13 @@ import { learnerLines, promiseLines, voteLines } from './acceptors.ts';
 import { paxosChapters } from './chapters.ts';
 import { describeLoss } from './lost-data.ts';
 import { paxosOutlook } from './outlook.ts';
+import { paxosReasons } from './reasons.ts';
 import { acceptLines, leaderLines, prepareLines, retryLines } from './proposers.ts';
 
 export const paxosRoundTable = inEachLanguage((language) => {
   const strings = paxosStoryStrings[language];
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
+    reasons: paxosReasons(language),
     lines: {
       ...prepareLines(strings),
       ...promiseLines(strings),

@@ -9,12 +9,14 @@ import { raftChapters } from './chapters.ts';
 import { leaderLines, preVoteLines, voteLines } from './elections.ts';
 import { describeLoss } from './lost-data.ts';
 import { raftOutlook } from './outlook.ts';
+import { raftReasons } from './reasons.ts';
 import { refusalLines } from './refusals.ts';
 import { appendLines, commitLines, readLines } from './replication.ts';
 
 export const raftRoundTable = inEachLanguage((language) => {
   const strings = raftStoryStrings[language];
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
+    reasons: raftReasons(language),
     lines: {
       ...preVoteLines(strings),
       ...voteLines(strings),

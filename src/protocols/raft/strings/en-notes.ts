@@ -156,7 +156,7 @@ export const englishNotes = noteTexts<NoteParams, RaftRule>({
     ${
       !logsMatch(off)
         ? `It acknowledges entries up to ${matchIndex}. A rule that compares its log with the leader’s is off, so they may differ.`
-        : `${prevLogIndex === 0 ? 'They start at the beginning of the log.' : `Its entry ${prevLogIndex} has the same term as the leader’s, so the logs are equal up to that point.`} Now its log equals the leader’s up to entry ${matchIndex}.`
+        : `${prevLogIndex === 0 ? `${count === 1 ? 'It goes' : 'They start'} at the beginning of the log.` : `Its entry ${prevLogIndex} has the same term as the leader’s, so the logs are equal up to that point.`} Now its log equals the leader’s up to entry ${matchIndex}.`
     }`,
   'append-refused-old-term': (
     { from, term, currentTerm },

@@ -11,6 +11,7 @@ import { failureReasonStrings } from '#protocols/shared/client/strings/en-refusa
 import { antiEntropyLines, hintLines, replicaLines } from './copies.ts';
 import { adminReply, joinLines, leaveLines } from './membership.ts';
 import { ringOutlook } from './outlook.ts';
+import { ringReasons } from './reasons.ts';
 import { readLines, timeoutLines } from './reads.ts';
 import { requestLines, writeQuorumLines } from './writes.ts';
 
@@ -23,6 +24,7 @@ const accesses: AccessesOf = (command, result) =>
 export const ringRoundTable = inEachLanguage((language) => {
   const strings = ringStoryStrings[language];
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
+    reasons: ringReasons(language),
     lines: {
       ...requestLines(strings),
       ...writeQuorumLines(strings),

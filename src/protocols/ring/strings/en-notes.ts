@@ -147,7 +147,7 @@ It has not heard from ${itOrThem(nodes)} for some time.`,
   'change-refused': ({ node: other, why }, node) => `${node} refuses to change the ring
     ${other} ${REFUSALS[why] ?? why}.`,
   streams: ({ to, arcs, keys }, node) => `${node} sends ${quantity(arcs, 'range')} to ${to}
-    They contain ${quantity(keys, 'key')}.`,
+    ${arcs === 1 ? 'It contains' : 'They contain'} ${quantity(keys, 'key')}.`,
   'stream-arrived': ({ from, keys, arrived, of }, node) => `${node} has received range ${arrived} of ${of}
     It came from ${from} and contains ${quantity(keys, 'key')}.`,
   serves: ({ arcs }, node) => `${node} has joined the ring

@@ -12,6 +12,7 @@ import { twoPhaseStoryStrings } from '#protocols/two-phase/strings/en-story.ts';
 import { twoPhaseChapters } from './chapters.ts';
 import { collectingLines, decisionLines, inquiryLines } from './coordinator.ts';
 import { twoPhaseOutlook } from './outlook.ts';
+import { twoPhaseReasons } from './reasons.ts';
 import { outcomeLines, terminationLines, votingLines } from './participants.ts';
 import { paxosCommitLines } from './paxos-commit.ts';
 
@@ -19,6 +20,7 @@ export const twoPhaseRoundTable = inEachLanguage((language) => {
   const strings = twoPhaseStoryStrings[language];
   const shared = transactionStoryStrings[language];
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
+    reasons: twoPhaseReasons(language),
     lines: {
       ...collectingLines(strings),
       ...participantLines(shared),

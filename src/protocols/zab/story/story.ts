@@ -10,11 +10,13 @@ import { zabChapters } from './chapters.ts';
 import { electionLines, givingUpLines } from './election.ts';
 import { describeLoss } from './lost-data.ts';
 import { zabOutlook } from './outlook.ts';
+import { zabReasons } from './reasons.ts';
 import { discoveryLines, synchronisationLines } from './recovery.ts';
 
 export const zabRoundTable = inEachLanguage((language) => {
   const strings = zabStoryStrings[language];
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
+    reasons: zabReasons(language),
     lines: {
       ...electionLines(strings),
       ...givingUpLines(strings),

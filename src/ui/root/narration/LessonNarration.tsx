@@ -45,7 +45,7 @@ export function LessonNarration({ player }: { readonly player: LessonPlayer }) {
             <LessonSentence player={player} step={step} />
             <SecondLine failure={step === 'run' ? failure : null} outlook={hasStrayed ? 'always' : 'never'} />
           </div>
-          <div className={styles.actions}>
+          <div className={styles.actions} data-actions>
             <LessonActions key={step} player={player} step={step} />
           </div>
         </div>

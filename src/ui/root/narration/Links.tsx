@@ -1,5 +1,5 @@
 /** The small controls in the narration's first row. */
-import { CornerUpLeft, ZapOff } from 'lucide-react';
+import { ChevronDown, CornerUpLeft, ZapOff } from 'lucide-react';
 import { useStore } from 'zustand';
 import { arrivalOf } from '#app/address/screen-place.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
@@ -12,25 +12,33 @@ import { useNow } from '#ui/run/now.ts';
 import { useReading } from '#ui/run/use-round.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { whyOf } from '#app/rounds/why-state.ts';
+import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import styles from './narration.module.css';
 import { narrationStrings } from './strings/en.ts';
 import { isAsking, playerOf, useLead } from './use-lead.ts';
 
-/** Opens the Timeline drawer, which explains the event on screen. */
+const WhyAnswer = lazyPart(async () => (await import('./WhyAnswer.tsx')).WhyAnswer);
+
+/** Shows the reason for the sentence on screen, and stays open while the reader steps. */
 export function Why() {
-  const lab = useLab();
+  const state = whyOf(useLab());
   const { why } = useStrings(narrationStrings);
-  const isOpen = useStore(lab.screen.drawers, ({ timeline }) => timeline);
+  const isOpen = useStore(state, (one) => one.isOpen);
   if (useLead(isAsking)) return null;
   return (
-    <button
-      type="button"
-      className={`${controls.link} ${styles.link}`}
-      aria-expanded={isOpen}
-      onClick={() => lab.screen.drawers.setState({ timeline: !isOpen })}
-    >
-      {why}
-    </button>
+    <>
+      <button
+        type="button"
+        className={`${controls.link} ${styles.link} ${styles.why}`}
+        aria-expanded={isOpen}
+        onClick={() => state.setState({ isOpen: !isOpen })}
+      >
+        {why}
+        <ChevronDown size="0.9em" aria-hidden />
+      </button>
+      <LazyPart>{isOpen && <WhyAnswer />}</LazyPart>
+    </>
   );
 }
 

@@ -73,7 +73,7 @@ function GuideNarration({ player }: { readonly player: GuidePlayer }) {
           <GuideSentence player={player} state={state} />
           <SecondLine failure={isStated ? null : failure} outlook={hasStrayed ? 'always' : 'never'} />
         </div>
-        <div className={styles.actions}>
+        <div className={styles.actions} data-actions>
           <GuideActions player={player} state={state} />
         </div>
       </div>

@@ -5,7 +5,9 @@ import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { isConcluded, nextRound, previousRound, roundTargetOf } from '#app/rounds/step-round.ts';
 import { endOfStart } from '#app/story/stops.ts';
+import { isPlayingRounds, playRounds } from '#app/rounds/play-rounds.ts';
 import { lessonStepOf } from '#ui/pages/lesson/lesson-step.ts';
+import type { PlayRate } from '#app/screen/screen.ts';
 import { captionerOf, playerOf } from './use-lead.ts';
 
 /**
@@ -60,13 +62,30 @@ export function isAutomatic(lab: Lab): boolean {
   const player = captionerOf(lab);
   const { phase, manual } = player?.store.getState() ?? {};
   if (phase === 'going' || phase === 'standing') return manual === false;
+  if (isPlayingRounds(lab)) return true;
   return lab.store.getState().status === 'playing' && roundTargetOf(activeLab(lab)).getState() === null;
 }
 
-export function togglePlay(lab: Lab): void {
+export function togglePlay(lab: Lab, isAnimated = true): void {
   const { phase, manual } = playerOf(lab)?.store.getState() ?? {};
   const wasAutomatic = isAutomatic(lab);
   if ((phase === 'going' || phase === 'standing') && manual !== wasAutomatic) return playerOf(lab)!.toggle();
   lab.pause();
-  if (!wasAutomatic) lab.play();
+  if (wasAutomatic) return;
+  if (isLedByRounds(lab)) playRounds(lab, isAnimated);
+  else lab.play();
+}
+
+/** The rate applies at once if the run is playing. */
+export function choosePlayRate(lab: Lab, rate: PlayRate, isAnimated: boolean): void {
+  lab.screen.playRate.setState(rate, true);
+  if (isAutomatic(lab) && !isPlayingRounds(lab) && isLedByRounds(lab)) playRounds(lab, isAnimated);
+}
+
+/** False while a guide or a lesson shows its own text during playback. */
+function isLedByRounds(lab: Lab): boolean {
+  const player = playerOf(lab);
+  if (player === null) return guideOf(lab).getState() !== 'coming';
+  const { phase } = player.store.getState();
+  return phase === 'elsewhere' || (phase === 'ended' && !isLessonPlayer(player));
 }

@@ -47,7 +47,15 @@ export function useLead<T>(select: (lab: Lab) => T): T {
   const guide = useStore(guideOf(lab));
   const subscribe = useCallback(
     (notify: () => void) => {
-      const stores = [lab.store, lab.storyEnd, roundTargetOf(lab), ...(isGuidePlayer(guide) ? [guide.store] : [])];
+      const { drawers, playRate } = lab.screen;
+      const stores = [
+        lab.store,
+        lab.storyEnd,
+        drawers,
+        playRate,
+        roundTargetOf(lab),
+        ...(isGuidePlayer(guide) ? [guide.store] : []),
+      ];
       const ends = stores.map((store) => store.subscribe(notify));
       return () => ends.forEach((end) => end());
     },

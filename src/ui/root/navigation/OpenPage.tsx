@@ -91,9 +91,9 @@ function Notice() {
 
 /** Pauses the run. Returns a function that resumes it, unless another run has been opened. */
 function pauseRun(lab: Lab): () => void {
-  const { status, branch } = lab.store.getState();
-  lab.pause();
+  const { branch } = lab.store.getState();
+  const resume = lab.screen.suspend();
   return () => {
-    if (status === 'playing' && lab.store.getState().branch === branch) lab.play();
+    if (lab.store.getState().branch === branch) resume();
   };
 }

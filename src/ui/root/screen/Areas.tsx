@@ -24,7 +24,7 @@ export function StageArea({ isTitled = true }: { readonly isTitled?: boolean }) 
   // A phone shows the card as a bottom sheet, and its header has no room for the language switch.
   const isPhone = useMedia('(width < 700px)');
   return (
-    <div className={styles.stage}>
+    <div className={styles.stage} data-stage-area>
       {isTitled && (
         <div className={styles.stageTitle}>
           <LazyPart>{attached ? <Subject /> : <ScenarioPicker />}</LazyPart>

@@ -28,6 +28,7 @@ import { IconButton } from '#ui/shared/theme/IconButton.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './bar.module.css';
 import { DrawerButtons } from './DrawerButtons.tsx';
+import { PlayRateMenu } from './PlayRateMenu.tsx';
 import type { Results } from './use-screen-keys.ts';
 
 export function Bar({ results }: { readonly results: Results }) {
@@ -88,10 +89,11 @@ function Stepping() {
         {label}
         <ArrowRight size={16} aria-hidden />
       </button>
-      <button type="button" className={`${controls.plain} ${styles.play}`} onClick={() => togglePlay(lab)}>
+      <button type="button" className={`${controls.plain} ${styles.play}`} onClick={() => togglePlay(lab, isAnimated)}>
         <PlayIcon size={16} aria-hidden />
         <span className={styles.label}>{isPlaying ? strings.pause : strings.play}</span>
       </button>
+      <PlayRateMenu />
     </div>
   );
 }

@@ -31,7 +31,7 @@ export function useScreenKeys(): { readonly keys: OwnKeys; readonly results: Res
   const { keys, toggle } = useMemo(() => {
     const toggleResults = (): void => setShown((was) => !was);
     const forward = (): void => goForward(lab, isAnimated);
-    const own = keysOf(lab, forward);
+    const own = keysOf(lab, forward, isAnimated);
     return {
       keys: presenting ? [...own, ...presenterKeys(lab, forward, toggleResults, setShown)] : own,
       toggle: toggleResults,
@@ -41,7 +41,7 @@ export function useScreenKeys(): { readonly keys: OwnKeys; readonly results: Res
 }
 
 /** Left and Right step by round or caption, and by event while the Timeline is open. */
-function keysOf(lab: Lab, forward: () => void): OwnKeys {
+function keysOf(lab: Lab, forward: () => void, isAnimated: boolean): OwnKeys {
   const byEvent = (): boolean => lab.screen.drawers.getState().timeline && !isAsking(lab);
   const byCaption = (): boolean => captionerOf(lab) !== null && !byEvent();
   return [
@@ -49,7 +49,7 @@ function keysOf(lab: Lab, forward: () => void): OwnKeys {
     { keys: ['ArrowLeft'], run: () => (byEvent() ? lab.step(-1) : goBack(lab)) },
     { keys: ['PageDown'], run: () => (byCaption() ? forward() : lab.landmark(1)) },
     { keys: ['PageUp'], run: () => (byCaption() ? goBack(lab) : lab.landmark(-1)) },
-    { keys: ['Space', 'k'], run: () => togglePlay(lab) },
+    { keys: ['Space', 'k'], run: () => togglePlay(lab, isAnimated) },
   ];
 }
 

@@ -11,6 +11,7 @@ import dialogs from '#ui/shared/dialog/dialogs.module.css';
 import { rerun } from '#ui/run/panels/rules/rerun.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { playOrWait } from '#app/compare/play-or-wait.ts';
 import styles from './compare.module.css';
 import { BranchChoice, ExampleChoice, ProtocolChoice, RuleChoice, SettingChoice, type Candidate } from './Choices.tsx';
 import { compareStrings } from './strings/en.ts';
@@ -37,7 +38,7 @@ export function CompareDialog({ rule }: { readonly rule: RuleId | undefined }) {
     setStarted(true);
     if ('plugin' in candidate) await compareWith(lab, candidate);
     else await openReadyMadePair(lab, lab.store.getState().plugin, candidate);
-    lab.play();
+    await playOrWait(lab);
   };
   const replace = (): void => {
     if (candidate !== null && 'scenario' in candidate) void rerun(lab, candidate.scenario);

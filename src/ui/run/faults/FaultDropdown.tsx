@@ -22,7 +22,7 @@ interface Props {
 
 export function FaultDropdown({ className, label, chevron = false, onPoint, isActive, children }: Props) {
   const lab = useLab();
-  const wasPlaying = useRef(false);
+  const resume = useRef<() => void>(undefined);
   const onOpenChange = (open: boolean, details: Menu.Root.ChangeEventDetails): void => {
     // A click that a key or a screen reader causes has a count of 0.
     const { event } = details;
@@ -30,11 +30,8 @@ export function FaultDropdown({ className, label, chevron = false, onPoint, isAc
       details.cancel();
       return;
     }
-    const { status, dialog } = lab.store.getState();
-    if (open) {
-      wasPlaying.current = status === 'playing';
-      lab.pause();
-    } else if (wasPlaying.current && dialog === null) lab.play();
+    if (open) resume.current = lab.screen.suspend();
+    else if (lab.store.getState().dialog === null) resume.current?.();
   };
   return (
     <Menu.Root onOpenChange={onOpenChange}>

@@ -10,6 +10,7 @@ import { epochColour } from '#ui/shared/theme/epochs.ts';
 import { cellStyle } from '#ui/run/panels/kinds/parts/cell-style.ts';
 import cells from '#ui/run/panels/kinds/parts/cells.module.css';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
+import { useExplained } from '#ui/run/use-explained.ts';
 import type { Mark } from './columns.ts';
 import type { Emphasis } from './emphasis.ts';
 import styles from './LogGrid.module.css';
@@ -53,6 +54,7 @@ export const Entry = memo(function Entry({
   decision,
   down,
 }: EntryProps) {
+  const explained = useExplained(node);
   const strings = useStrings(panelStrings);
   const { entry, states, compared: comparedWord } = strings.logs;
   const name = entry(node, valueInPageNotation(text), states[state]);
@@ -63,6 +65,7 @@ export const Entry = memo(function Entry({
       aria-label={compared ? joinPhrases([name, comparedWord]) : name}
       className={`${cells.cell} ${styles.place}`}
       data-cell={`${row}:${index}`}
+      data-explained={explained(index) ?? explained(corner)}
       data-decision={decision}
       data-state={state}
       data-fresh={emphasis === 'committed' || undefined}

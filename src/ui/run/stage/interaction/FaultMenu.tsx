@@ -24,7 +24,7 @@ interface Props {
 
 export function FaultMenu({ target, render, className, onOpenChange, children }: Props) {
   const lab = useLab();
-  const wasPlaying = useRef(false);
+  const resume = useRef<() => void>(undefined);
   // Tracks presses since the menu opened, because releasing a long press looks like a press outside the menu.
   const pressed = useRef(false);
   useEffect(() => {
@@ -38,9 +38,8 @@ export function FaultMenu({ target, render, className, onOpenChange, children }:
     if (!open && details.reason === 'outside-press' && !pressed.current) return details.cancel();
     if (open) {
       pressed.current = false;
-      wasPlaying.current = lab.store.getState().status === 'playing';
-      lab.pause();
-    } else if (wasPlaying.current) lab.play();
+      resume.current = lab.screen.suspend();
+    } else resume.current?.();
     onOpenChange?.(open);
   };
   return (

@@ -3,6 +3,7 @@
  * for a label are dots. React renders them once per event, and they are moved directly in between.
  */
 import { useRef, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
 import type { Millis } from '#model/protocol.ts';
 import type { Now } from '#ui/run/now.ts';
 import type { Cursor } from '#ui/run/stage/arrangement.ts';
@@ -16,7 +17,7 @@ import stage from '#ui/run/stage/stage.module.css';
 import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 import type { Size } from '#ui/shared/drawing/size.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
-import { useLabState } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState } from '#ui/shared/use-lab.ts';
 import { fractionAt, fractionWithoutMotion, opacityAt, type Flight } from './flight.ts';
 import styles from './messages.module.css';
 import { MAX_MARKS, pillsOf, type Pill, type PillContext } from './pills.ts';
@@ -43,7 +44,8 @@ interface Props extends Cursor {
 export function Messages({ flights, now, context, obstacles, tears, selected, tabbable, children }: Props) {
   const { layout, view, strings } = context;
   const isReduced = useReducedMotion();
-  const isPlaying = useLabState(({ status }) => status === 'playing');
+  const isHolding = useStore(useLab().screen.holding);
+  const isPlaying = useLabState(({ status }) => status === 'playing') && !isHolding;
   const [seating] = useState(() => new Seating());
   const fraction = isReduced ? fractionWithoutMotion : fractionAt;
   const pills = pillsOf(flights.slice(0, MAX_MARKS), context, obstacles);

@@ -8,6 +8,7 @@ import { explainRefusal } from '#model/strings/strings.ts';
 import { FaultDropdown } from '#ui/run/faults/FaultDropdown.tsx';
 import styles from '#ui/run/faults/faults.module.css';
 import { useLab } from '#ui/shared/use-lab.ts';
+import { playRateOf } from '#app/rounds/play-rate.ts';
 
 interface Props {
   readonly className: string | undefined;
@@ -39,9 +40,9 @@ function Item({ action }: { readonly action: PanelAction }) {
   );
 }
 
-/** The effects of an action take time, so the run plays afterwards. */
+/** The effects of an action take time, so the run plays afterwards unless the user is reading it by round. */
 async function perform(lab: Lab, { choices }: PanelAction): Promise<void> {
   // The choices are queued together, so that no time passes between them.
   const applied = await Promise.all(choices.map((choice) => lab.choose(choice)));
-  if (applied.every(Boolean)) lab.play();
+  if (applied.every(Boolean) && playRateOf(lab) === 'continuous') lab.play();
 }

@@ -4,6 +4,7 @@ import type { NodeId } from '#model/protocol.ts';
 import type { HeldKey, RingSeat, RingWalk } from '#model/server-ring.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
+import { useExplained } from '#ui/run/use-explained.ts';
 import { ownerStyle } from './owner-style.ts';
 import styles from './rows.module.css';
 import { ringStrings } from './strings/en.ts';
@@ -44,6 +45,7 @@ interface RowProps {
 }
 
 function Row({ seat: { node, isDown, keys, copies }, position, walk, children }: RowProps) {
+  const explained = useExplained(node);
   const strings = useStrings(ringStrings);
   const place = walk?.stops.findIndex((one) => one.node === node) ?? -1;
   const stop = walk?.stops[place];
@@ -61,12 +63,12 @@ function Row({ seat: { node, isDown, keys, copies }, position, walk, children }:
         {isDown && <small>{strings.down}</small>}
       </span>
       <span className={styles.cells}>
-        <Held keys={others(keys)} most={MOST_CELLS} className={styles.cell} />
+        <Held node={node} keys={others(keys)} most={MOST_CELLS} className={styles.cell} />
         {stop === undefined && keys.length + copies.length === 0 && <small>{strings.noKeys}</small>}
       </span>
       <span className={styles.copies}>
         {others(copies).length > 0 && `${strings.copiesOf} `}
-        <Held keys={others(copies)} most={MOST_COPIES} className={styles.copy} />
+        <Held node={node} keys={others(copies)} most={MOST_COPIES} className={styles.copy} />
       </span>
       {stop !== undefined && (
         <>
@@ -76,7 +78,12 @@ function Row({ seat: { node, isDown, keys, copies }, position, walk, children }:
           <span className={styles.reason} data-fallback={stop.isFallback || undefined}>
             {stop.reason}
           </span>
-          <span className={`${styles.cell} ${styles.value}`} data-state={stop.value.state} title={stop.value.text}>
+          <span
+            className={`${styles.cell} ${styles.value}`}
+            data-state={stop.value.state}
+            data-explained={explained(walk!.key)}
+            title={stop.value.text}
+          >
             {stop.value.text}
           </span>
         </>
@@ -86,13 +93,15 @@ function Row({ seat: { node, isDown, keys, copies }, position, walk, children }:
 }
 
 interface HeldProps {
+  readonly node: NodeId;
   readonly keys: readonly HeldKey[];
   readonly most: number;
   readonly className: string | undefined;
 }
 
 /** If not all keys fit, those that are not simply stored come first. */
-function Held({ keys, most, className }: HeldProps) {
+function Held({ node, keys, most, className }: HeldProps) {
+  const explained = useExplained(node);
   const strings = useStrings(ringStrings);
   const isStored = ({ state }: HeldKey) => Number(state === 'stored');
   const shown = keys.length <= most ? keys : keys.toSorted((a, b) => isStored(a) - isStored(b)).slice(0, most - 1);
@@ -101,7 +110,13 @@ function Held({ keys, most, className }: HeldProps) {
       {shown.map(({ key, state, home }) => {
         const text = home === undefined ? key : strings.hint(key, home);
         return (
-          <span key={text} className={className} data-state={state} title={strings.held(text, strings.states[state])}>
+          <span
+            key={text}
+            className={className}
+            data-state={state}
+            data-explained={explained(key)}
+            title={strings.held(text, strings.states[state])}
+          >
             {text}
             <span className={controls.hidden}> {state !== 'stored' && `(${strings.states[state]}) `}</span>
           </span>

@@ -16,6 +16,7 @@ import { useSize } from '#ui/shared/hooks/use-size.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
 import { useTip } from '#ui/shared/tips/use-tip.ts';
+import { useExplained } from '#ui/run/use-explained.ts';
 import styles from './Tiles.module.css';
 
 /** A row with less height than this has only one line. */
@@ -89,6 +90,7 @@ interface RowProps {
 }
 
 function Row({ row, before, columns, number, active }: RowProps) {
+  const explained = useExplained(row.node);
   const { tone = 'idle', epoch = null, role = '' } = row.server ?? {};
   return (
     <div className={styles.row} role="row">
@@ -114,6 +116,7 @@ function Row({ row, before, columns, number, active }: RowProps) {
             data-state={tile?.state}
             data-fresh={(tile?.state === 'learned' && tone !== 'down' && hasChanged) || undefined}
             data-down={tone === 'down' || undefined}
+            data-explained={explained(column)}
             data-decision={tile?.decision}
           >
             {tile?.corner !== undefined && <span className={cells.corner}>{tile.corner}</span>}

@@ -1,0 +1,70 @@
+/** The answer to Why?, in the place of the second line. */
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
+import { whyOf } from '#app/rounds/why-state.ts';
+import { explainEvent, explainRound, type Answer } from '#app/rounds/why.ts';
+import { inPageNotation } from '#ui/run/notation.ts';
+import { useNow } from '#ui/run/now.ts';
+import { useReading, useRound } from '#ui/run/use-round.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { isAutomatic } from './lead-actions.ts';
+import { placeAnswer } from './place-answer.ts';
+import { Sentence } from './Sentence.tsx';
+import { narrationStrings } from './strings/en.ts';
+import { captionerOf, useLead } from './use-lead.ts';
+import styles from './WhyAnswer.module.css';
+
+export function WhyAnswer() {
+  const lab = useLab();
+  const { why, showInTimeline } = useStrings(narrationStrings);
+  const answer = useAnswer();
+  const isPlaying = useLead(isAutomatic);
+  const hasTimeline = useStore(lab.screen.drawers, ({ timeline }) => timeline);
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    whyOf(lab).setState({ answer });
+    return () => whyOf(lab).setState({ answer: null });
+  }, [lab, answer]);
+  useLayoutEffect(() => (box.current === null ? undefined : placeAnswer(box.current)));
+  const firstLine = answer?.lines[0];
+  useLayoutEffect(() => {
+    if (firstLine !== undefined) box.current!.scrollTop = 0;
+  }, [firstLine]);
+  if (answer === null || answer.lines.length === 0) return null;
+  return (
+    <div
+      ref={box}
+      className={styles.answer}
+      role="note"
+      tabIndex={0}
+      aria-label={why}
+      aria-live={isPlaying ? 'off' : 'polite'}
+    >
+      {answer.lines.map((line, index) => (
+        <p key={index}>
+          <Sentence text={inPageNotation(line)} />{' '}
+        </p>
+      ))}
+      {!hasTimeline && (
+        <button type="button" className={controls.link} onClick={() => lab.screen.drawers.setState({ timeline: true })}>
+          {showInTimeline}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function useAnswer(): Answer | null {
+  const voice = useReading()?.voice;
+  const round = useRound().current?.round;
+  const { branch } = useNow();
+  const caption = useLead((lab) => captionerOf(lab)?.caption.moment.world.seq);
+  // Some answers need the event itself, which a round that is still playing has not reached.
+  const known = Math.min(caption ?? round?.to ?? 0, branch.moments.length - 1);
+  return useMemo(() => {
+    if (voice === undefined) return null;
+    if (caption !== undefined || round === undefined) return explainEvent(voice, branch, known);
+    return explainRound(voice, branch, round);
+  }, [voice, branch, round, caption, known]);
+}

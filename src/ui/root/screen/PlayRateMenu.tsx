@@ -1,0 +1,45 @@
+/** The menu beside Play: how long it rests on each round, or whether it plays continuously. */
+import { Menu } from '@base-ui/react/menu';
+import { Check, ChevronDown, FastForward } from 'lucide-react';
+import { canPlayByRound, playRateOf } from '#app/rounds/play-rate.ts';
+import { PLAY_RATES, type PlayRate } from '#app/screen/screen.ts';
+import { withLabel } from '#base/prose.ts';
+import { choosePlayRate } from '#ui/root/narration/lead-actions.ts';
+import { narrationStrings } from '#ui/root/narration/strings/en.ts';
+import { useLead } from '#ui/root/narration/use-lead.ts';
+import { useReducedMotion } from '#ui/run/stage/motion.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './bar.module.css';
+
+export function PlayRateMenu() {
+  const lab = useLab();
+  const strings = useStrings(narrationStrings);
+  const isAnimated = !useReducedMotion();
+  const rate = useLead(playRateOf);
+  if (!useLead(canPlayByRound)) return null;
+  const nameOf = (one: PlayRate): string => (one === 'continuous' ? strings.continuous : `${one === 0.5 ? '½' : one}×`);
+  const label = withLabel(strings.speed, nameOf(rate));
+  return (
+    <Menu.Root>
+      <Menu.Trigger className={`${controls.plain} ${styles.rate}`} aria-label={label} title={label}>
+        {rate === 'continuous' ? <FastForward size={15} aria-hidden /> : nameOf(rate)}
+        <ChevronDown size={13} aria-hidden />
+      </Menu.Trigger>
+      <Menu.Portal>
+        <Menu.Positioner side="top" sideOffset={4} style={{ zIndex: 30 }}>
+          <Menu.Popup className={controls.popup}>
+            <Menu.RadioGroup value={rate} onValueChange={(one: PlayRate) => choosePlayRate(lab, one, isAnimated)}>
+              {PLAY_RATES.map((one) => (
+                <Menu.RadioItem key={one} value={one} className={controls.item} closeOnClick>
+                  <Check size={14} visibility={one === rate ? undefined : 'hidden'} aria-hidden />
+                  {nameOf(one)}
+                </Menu.RadioItem>
+              ))}
+            </Menu.RadioGroup>
+          </Menu.Popup>
+        </Menu.Positioner>
+      </Menu.Portal>
+    </Menu.Root>
+  );
+}
