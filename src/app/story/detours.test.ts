@@ -77,6 +77,13 @@ describe('an action', () => {
     ]);
   });
 
+  test('is told when it reaches the leader, however many others arrive in the same round', async () => {
+    const lab = await open(raft, FIRST, 900);
+    for (let count = 0; count < 4; count++) await click(lab, 'n3', 'write');
+    const told = (await textsOf(lab, 930)).join(' ');
+    for (const value of [2, 3, 4, 5]) expect(told).toContain(`n3 appends x = ${value}`);
+  });
+
   test('of several choices is one round', async () => {
     const lab = await open(twoPhase, 'all-or-nothing', 1_000);
     const { length } = await textsOf(lab);

@@ -106,3 +106,9 @@ test('another subject says what its client was told, and that its server is paus
     { kind: 'clients', text: 'c1’s request “lock x” got no result so far. c1 last contacted n1, which is paused.' },
   ]);
 });
+
+test('a planned write that never finds a leader is accounted for', async () => {
+  const plan = '550ms crash n2,n3 / 600ms request c1>leader put x 1';
+  const { lines } = await conclude(raft, 'election-and-write', plan);
+  expect(lines).toEqual([{ kind: 'open', text: 'c1’s write x = 1 waits until there is a leader.' }]);
+});

@@ -9,6 +9,7 @@ import { joinSentences } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import type { Concluder, Conclusion, Suggestion } from '#model/conclusion.ts';
 import type { Ending } from '#model/story.ts';
+import type { World } from '#model/world.ts';
 import { clientLines } from './clients.ts';
 import { settledEvent } from './settle.ts';
 import { accountForWrites } from './writes.ts';
@@ -61,7 +62,7 @@ function conclude(voice: Voice, concluder: Concluder | null, branch: Branch, eve
     name,
     text,
     event,
-    lines: [...lines, ...failures.lines],
+    lines: [...lines, ...postponedLines(voice, world), ...failures.lines],
     details: [...details, ...outlook.map((one) => one.text).filter((sentence) => !text.includes(sentence))],
     leader,
     stuck,
@@ -69,6 +70,15 @@ function conclude(voice: Voice, concluder: Concluder | null, branch: Branch, eve
     failed: failures.failed,
   };
   return { conclusion, suggestions };
+}
+
+/** A request that has never been sent is not in the clients' history. */
+function postponedLines({ strings }: Voice, { postponed }: World): Conclusion['lines'] {
+  if (postponed?.due !== null) return [];
+  const texts = postponed.requests.flatMap((one) =>
+    one.type === 'request' ? [strings.actions.postpones(one.node, one.command)] : [],
+  );
+  return [{ kind: 'open', text: joinSentences(texts) }];
 }
 
 function failuresAt({ language }: Voice, branch: Branch, seq: number): Pick<Conclusion, 'lines' | 'failed'> {
