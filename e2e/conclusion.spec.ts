@@ -20,5 +20,5 @@ test('a story ends with a conclusion, and one click starts an experiment or the 
   await conclude(lab);
   await expect(lab.sentence).toContainText('n3 still acts as a leader');
   await lab.narration.getByRole('button', { name: 'Next story' }).click();
-  await expect(page).toHaveURL(/new-leader/);
+  await expect.poll(() => page.evaluate(() => window.lab.store.getState().scenarioId)).toBe('new-leader');
 });
