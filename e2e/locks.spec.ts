@@ -89,6 +89,6 @@ test('the table of services is computed in the page, a cell opens its run and a 
   await page.getByRole('combobox', { name: 'Compare', exact: true }).selectOption('Redis lock');
   await table.getByRole('button', { name: 'Side by side: Redis lock and Redlock. The lock is free' }).click();
   await expect(page.getByRole('button', { name: /^client c1, / })).toHaveCount(2);
-  await lab.play();
+  await lab.playButton.click();
   await expect(page.getByRole('button', { name: /^client c1, .*thinks it holds x/ })).toHaveCount(2);
 });

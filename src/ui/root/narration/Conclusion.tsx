@@ -33,7 +33,7 @@ import { plugins } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import own from './Conclusion.module.css';
-import { BackToStory } from './Links.tsx';
+import { BackToStory, WhyButton } from './Links.tsx';
 import styles from './narration.module.css';
 import { Sentence } from './Sentence.tsx';
 import { narrationStrings } from './strings/en.ts';
@@ -85,16 +85,7 @@ export function Conclusion({ loading, ending }: Props) {
       <div className={own.result}>
         <div className={styles.head}>
           <h2>{name}</h2>
-          {details.length > 0 && (
-            <button
-              type="button"
-              className={`${controls.link} ${styles.link}`}
-              aria-expanded={isExplained}
-              onClick={() => setExplained(!isExplained)}
-            >
-              {strings.why}
-            </button>
-          )}
+          {details.length > 0 && <WhyButton isOpen={isExplained} onToggle={setExplained} />}
           <LineLink message={error ?? null} />
           <BackToStory />
         </div>

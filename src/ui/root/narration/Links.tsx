@@ -20,23 +20,35 @@ import { isAsking, playerOf, useLead } from './use-lead.ts';
 
 const WhyAnswer = lazyPart(async () => (await import('./WhyAnswer.tsx')).WhyAnswer);
 
+export function WhyButton({
+  isOpen,
+  onToggle,
+}: {
+  readonly isOpen: boolean;
+  readonly onToggle: (isOpen: boolean) => void;
+}) {
+  const { why } = useStrings(narrationStrings);
+  return (
+    <button
+      type="button"
+      className={`${controls.link} ${styles.link} ${styles.why}`}
+      aria-expanded={isOpen}
+      onClick={() => onToggle(!isOpen)}
+    >
+      {why}
+      <ChevronDown size="0.9em" aria-hidden />
+    </button>
+  );
+}
+
 /** Shows the reason for the sentence on screen, and stays open while the reader steps. */
 export function Why() {
   const state = whyOf(useLab());
-  const { why } = useStrings(narrationStrings);
   const isOpen = useStore(state, (one) => one.isOpen);
   if (useLead(isAsking)) return null;
   return (
     <>
-      <button
-        type="button"
-        className={`${controls.link} ${styles.link} ${styles.why}`}
-        aria-expanded={isOpen}
-        onClick={() => state.setState({ isOpen: !isOpen })}
-      >
-        {why}
-        <ChevronDown size="0.9em" aria-hidden />
-      </button>
+      <WhyButton isOpen={isOpen} onToggle={(open) => state.setState({ isOpen: open })} />
       <LazyPart>{isOpen && <WhyAnswer />}</LazyPart>
     </>
   );
