@@ -1,7 +1,6 @@
 /** How a run turned out. A subject's `Concluder` reads the state, and `app/story/conclusion` adds what the clients know. */
 import type { ActionKind } from './actions.ts';
 import type { NodeId, OpId, Outcome, Plain } from './protocol.ts';
-import type { Ending, Prediction } from './story.ts';
 import type { Scenario } from './trace.ts';
 import type { Moment, World } from './world.ts';
 
@@ -14,7 +13,8 @@ export interface EndOfRun<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly moments: readonly Moment<S, M, D>[];
   readonly world: World<S, M, D>;
   readonly observed: G;
-  readonly outlook: readonly Prediction[];
+  /** The predictions for `world`. */
+  readonly outlook: readonly { readonly text: string; readonly expects: unknown }[];
   /** False after a disk was replaced or another assumption of the protocol was broken. */
   readonly isPredictable: boolean;
 }
@@ -84,7 +84,10 @@ export interface ConclusionLine {
   readonly text: string;
 }
 
-export interface Conclusion extends Pick<Ending, 'name' | 'text'>, Pick<Summary, 'details' | 'leader' | 'stuck'> {
+export interface Conclusion extends Pick<Summary, 'details' | 'leader' | 'stuck'> {
+  readonly name: string;
+  /** The headline. */
+  readonly text: string;
   /** The event that it describes. */
   readonly event: number;
   readonly lines: readonly ConclusionLine[];

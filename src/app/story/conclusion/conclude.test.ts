@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { parse, parsePlan } from '#model/text.ts';
+import { parsePlan } from '#model/text.ts';
 import type { Conclusion } from '#model/conclusion.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import etcdLock from '#protocols/etcd-lock/index.ts';

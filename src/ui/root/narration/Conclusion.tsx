@@ -35,9 +35,11 @@ import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import own from './Conclusion.module.css';
 import { BackToStory, WhyButton } from './Links.tsx';
 import styles from './narration.module.css';
+import { placeAnswer } from './place-answer.ts';
 import { Sentence } from './Sentence.tsx';
 import { narrationStrings } from './strings/en.ts';
 import { playerOf, useLead } from './use-lead.ts';
+import answers from './WhyAnswer.module.css';
 
 const LINE_ICONS: Record<ConclusionLine['kind'], LucideIcon> = {
   succeeded: Check,
@@ -70,7 +72,6 @@ export function Conclusion({ loading, ending }: Props) {
   const conclusions = use(loading);
   const { branch, cursor, world } = useNow();
   const concluded = useMemo(() => conclusions.at(branch, cursor, ending), [conclusions, branch, cursor, ending]);
-  const [isExplained, setExplained] = useState(false);
   // A live region announces only what is added after it has appeared.
   const hasAppeared = useDeferredValue(true, false);
   const { name, text, lines, details } = concluded.conclusion;
@@ -85,7 +86,7 @@ export function Conclusion({ loading, ending }: Props) {
       <div className={own.result}>
         <div className={styles.head}>
           <h2>{name}</h2>
-          {details.length > 0 && <WhyButton isOpen={isExplained} onToggle={setExplained} />}
+          {details.length > 0 && <Reasons text={joinSentences(details)} />}
           <LineLink message={error ?? null} />
           <BackToStory />
         </div>
@@ -94,16 +95,30 @@ export function Conclusion({ loading, ending }: Props) {
             <p data-line="say" data-length={displayWidth(text) > WIDEST_HEADLINE ? 'long' : 'medium'}>
               <Sentence text={text} />
             </p>
-            {isExplained ? (
-              <p data-line="hint">{joinSentences(details)}</p>
-            ) : (
-              lines.map((line) => <Line key={line.kind} {...line} />)
-            )}
+            {lines.map((line) => (
+              <Line key={line.kind} {...line} />
+            ))}
           </div>
         </div>
       </div>
       <NextSteps concluded={concluded} />
     </section>
+  );
+}
+
+/** It starts closed even if Why? was open during the rounds, because it covers the lines about the writes. */
+function Reasons({ text }: { readonly text: string }) {
+  const { why } = useStrings(narrationStrings);
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <WhyButton isOpen={isOpen} onToggle={setOpen} />
+      {isOpen && (
+        <div ref={(box) => placeAnswer(box!)} className={answers.answer} role="note" tabIndex={0} aria-label={why}>
+          <Sentence text={text} />
+        </div>
+      )}
+    </>
   );
 }
 

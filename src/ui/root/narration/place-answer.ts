@@ -41,7 +41,8 @@ function layOut(answer: HTMLElement, narration: Element, stage: Element): void {
   const hasActions = narration.querySelector('[data-actions] button, [data-line=summary]') !== null;
   if (sentence !== undefined && sentence.height > 0 && !hasActions) {
     const { left, bottom: top } = sentence;
-    const width = room.width - 2 * (left - room.left);
+    const hasExperiments = narration.querySelector('[data-part=experiments]') !== null;
+    const width = hasExperiments ? sentence.width : room.width - 2 * (left - room.left);
     if (['lines', 'paragraph'].some((layout) => put(layout, left, top, width).bottom <= room.bottom + 1)) return;
     const end = nearest(narration, '[data-part=rounds]')?.getBoundingClientRect().bottom || room.bottom;
     if (end - top >= MIN_SCROLLING_HEIGHT_PX) return void put('tall', left, top, width, `${end - top}px`);

@@ -19,9 +19,10 @@ export function usePanels(): readonly Panel[] {
 export function usePanelBeforeRound<P extends Panel>({ id, type }: P, wanted: boolean): P | undefined {
   const view = useView();
   const { branch, cursor } = useNow();
-  const round = useRound().current?.round;
-  // Past the end of a round, the next one is in progress.
-  const seq = round === undefined ? -1 : cursor > round.to ? round.to : round.from - 1;
+  const { current, ending } = useRound();
+  const round = current?.round;
+  // Nothing is new at the conclusion. Past the end of a round, the next one is in progress.
+  const seq = ending !== null ? cursor : round === undefined ? -1 : cursor > round.to ? round.to : round.from - 1;
   const [moment, checkState] = wanted ? [branch.moments[seq], branch.checkStates[seq]] : [];
   const panels = useMemo(
     () => (moment === undefined || checkState === undefined ? [] : view.panels(moment, checkState.observed)),

@@ -75,7 +75,13 @@ export function LogGrid(props: Props) {
   const scroller = useRef<HTMLDivElement>(null);
   const { isLow, isCompact, cell, columns, width, sight, stretch, style } = useColumns(scroller, props);
   const leftOf = (index: number) => placeOf(index, columns) * cell;
-  const emphasised = emphasise(rows, before?.rows ?? [], indices(stretch), useRound().current?.round.text ?? '');
+  const { current, ending } = useRound();
+  const emphasised = emphasise(
+    rows,
+    before?.rows ?? [],
+    indices(stretch),
+    ending === null ? (current?.round.text ?? '') : '',
+  );
   const tip = useTip();
   const { cursor, onKeyDown } = useGridCursor(
     { first: { row: 0, column: columns.base + 1 }, last: { row: rows.length - 1, column: columns.last } },
