@@ -143,7 +143,13 @@ function Quorum({ allowed, left }: { readonly allowed: boolean; readonly left: n
 }
 
 /** The short legend, and the reason why an entry was refused or cannot be committed yet. */
-function Foot({ panel: { rows, quorum, comparison }, isCompact }: Pick<Props, 'panel'> & Pick<RowProps, 'isCompact'>) {
+function Foot({
+  panel: { rows, quorum, comparison },
+  isCompact,
+}: {
+  readonly panel: LogPanel;
+  readonly isCompact: boolean;
+}) {
   const remark = comparison?.text ?? (quorum?.allowed === false ? quorum.text : null);
   return (
     <div className={styles.foot}>
