@@ -69,12 +69,7 @@ async function begin(): Promise<void> {
   });
   const { hash } = location;
   const { branch } = lab.store.getState();
-  // Only a history entry whose run has been on screen has a state.
-  const isOwn = history.state !== null;
-  const opened =
-    !lab.store.getState().hasRun ||
-    (hash !== '' &&
-      (await (await lab.fetched('', import('#app/address/address.ts')))?.openFragment(lab, plugins, hash, isOwn)));
+  const opened = !lab.store.getState().hasRun || (hash !== '' && (await openAddress(lab, plugins, hash)));
   // The placement lesson is a link that opens a page instead of a run.
   if (lab.store.getState().page !== null && lab.store.getState().branch === branch)
     lab.screen.store.setState({ hasRun: false });
@@ -94,6 +89,12 @@ async function begin(): Promise<void> {
   const address = location.hash !== hash ? 'typed' : opened || hash === '' ? 'opened' : 'failed';
   syncAddress(lab, plugins, routes, { address, since: begun });
   if (query.has('file') && !embedded) (await import('#app/editor/served-file.ts')).followServedFile(lab);
+}
+
+async function openAddress(lab: Lab, plugins: typeof released, hash: string): Promise<boolean | undefined> {
+  // Only a history entry whose run has been on screen has a state.
+  const isOwn = history.state !== null;
+  return (await lab.fetched('', import('#app/address/address.ts')))?.openFragment(lab, plugins, hash, isOwn);
 }
 
 /** Connects to the embedding page, if it has given its origin. */

@@ -92,9 +92,7 @@ export function refusal(
     case 'partition':
       return refuseGroups(world, choice.groups);
     case 'plan':
-      return world.planned < scenario.plan.length || world.restOfLine !== undefined || world.postponed?.due != null
-        ? null
-        : { kind: 'no-plan-line' };
+      return refusePlan(scenario, world);
     case 'skip':
     case 'heal':
     case 'latency':
@@ -103,6 +101,10 @@ export function refusal(
     case 'reorder':
       return null;
   }
+}
+
+function refusePlan({ plan }: Scenario, { planned, restOfLine, postponed }: World): Refusal | null {
+  return planned < plan.length || restOfLine !== undefined || postponed?.due != null ? null : { kind: 'no-plan-line' };
 }
 
 function refuseDelivery(world: World, packet: Packet): Refusal | null {

@@ -276,12 +276,7 @@ function client([id, at, server]: readonly string[]): Choice {
 }
 
 function partition(text: string): Choice {
-  const groups = text.split('|').map((group) =>
-    group
-      .split(',')
-      .map((id) => id.trim())
-      .filter((id) => id !== ''),
-  );
+  const groups = text.split('|').map((group) => group.split(',').flatMap((id) => id.trim() || []));
   if (groups.length < 2 || groups.some((group) => group.length === 0)) {
     throw wrong((text, examples) => text.oneGroup(examples));
   }

@@ -135,6 +135,7 @@ describe('an action', () => {
         const { to, text } = (await roundsOf(lab)).at(-1)!;
         expect([print(choice), to]).toEqual([print(choice), world.seq + 1]);
         expect(text).not.toMatch(/^$|undefined|NaN/);
+        if (name === 'two-phase') expect(text).not.toContain('c1.1');
         lab.undo();
       }
     },

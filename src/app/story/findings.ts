@@ -12,8 +12,9 @@ import type { Voice } from './voice.ts';
 export function findingsAt(voice: Voice, branch: Branch, index: number, isManual: boolean): Findings {
   const checkState = branch.checkStates[index]!;
   const found = violationAt(voice, branch, index) ?? failureAt(voice, branch, index);
-  const failure = found && { ...found, text: nameOperations(found.text, branch, index, voice.language) };
-  return { failure, checkState, isManual, history: branch.histories[index]! };
+  const inWords = (text: string): string => nameOperations(text, branch, index, voice.language);
+  const failure = found && { ...found, text: inWords(found.text) };
+  return { failure, checkState, isManual, inWords, history: branch.histories[index]! };
 }
 
 function violationAt({ plugin, language, strings }: Voice, branch: Branch, index: number): Findings['failure'] {

@@ -30,6 +30,8 @@ export interface Findings extends Recorded {
   /** The properties that first failed at this event, in words. */
   readonly failure: { readonly kind: 'violation' | 'failure'; readonly text: string } | null;
   readonly isManual: boolean;
+  /** Replaces the ids of operations in a text by words. */
+  readonly inWords: (text: string) => string;
 }
 
 /** Two steps get a round each. A reply to a client may share one, except with an unrelated retry. */
@@ -91,7 +93,7 @@ export class Narrator {
     if (isTold && this.isDetour && choice.type !== 'request' && wasPlanned(world, was)) this.isScripted = true;
     const action = isAwaited && !isTold ? this.wordUntold(moment, was, continues) : null;
     if (failure !== null) this.closeAtFailure(world, failure, action ?? this.wording());
-    else if (action !== null) this.finish(world, action);
+    else if (action !== null) this.finish(world, { ...action, text: findings.inWords(action.text) });
     else if (isManual && this.prelude === null) this.close();
     return this.finished;
   }
