@@ -29,6 +29,8 @@ export async function labInFakePage(hash = '', storage = new Map<string, string>
   vi.stubGlobal('location', { hash });
   // No frame is ever drawn, so a run that plays stays at its event.
   vi.stubGlobal('requestAnimationFrame', () => 0);
+  // The store exists once per page, and test files share their modules.
+  placementLesson.setState(null, true);
   const first = await plugins[0]!.load();
   const lab = await idleLab(first, first.scenarios[0]!.scenario);
   onTestFinished(async () => {
