@@ -57,6 +57,8 @@ test('delaying one message with the mouse loses a value, and the saved run opens
   await lab.selected.getByRole('button', { name: 'Deliver now' }).click();
   await expect(held).toHaveCount(1);
   await button(page, 'Finish').click();
+  await expect(lab.sentence).toContainText('“Nothing is lost” is violated');
+  await lab.openTab('Timeline');
   const card = page.locator('[data-part=why]');
   await expect(card).toContainText('Violated: Nothing is lost');
   await expect(card).toContainText(/n0>n2#\d+.*overtaken by n0>n2#\d+/);
@@ -102,6 +104,7 @@ test('two pages show the same run, a reload keeps the position, and acting in th
     await expect(state(page)).toHaveText('Stopped');
     await page.keyboard.press('Home');
     await lab.rests(0);
+    await lab.openTab('Timeline');
     // All ten nodes start before anything else happens.
     for (let seq = 1; seq <= 10; seq++) await button(page, 'Next event').click();
     await lab.rests(10);

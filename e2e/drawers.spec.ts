@@ -56,7 +56,8 @@ const MENUS = {
     /^Tour of the lab/,
   ],
   'More faults': [/^Pause n1/, /^Partition the cluster/, /^Network: latency and loss/, /^Redo/],
-  'More subjects': [/^About Raft/, /^Multi-Paxos/, /^9$/],
+  'More subjects': [/^About Raft/, /^Multi-Paxos/],
+  '5 servers': [/^9/],
   Branches: [/original run/, /^Compare with/, /^Rename/],
 };
 

@@ -5,7 +5,6 @@ import { elsewhere, expect, test, type Lab } from './lab.ts';
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 async function openStory(lab: Lab, story: string): Promise<void> {
-  await lab.prefer({ guides: true, view: 'guided' });
   await lab.open(`#/${story}`);
   await lab.settles();
 }
