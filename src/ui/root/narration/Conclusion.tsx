@@ -90,7 +90,7 @@ export function Conclusion({ loading, ending }: Props) {
           <LineLink message={error ?? null} />
           <BackToStory />
         </div>
-        <div className={styles.text} aria-live="polite">
+        <div className={styles.text} aria-live="polite" tabIndex={0}>
           <div key={String(hasAppeared)}>
             <p data-line="say" data-length={displayWidth(text) > WIDEST_HEADLINE ? 'long' : 'medium'}>
               <Sentence text={text} />
