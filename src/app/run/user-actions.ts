@@ -3,23 +3,34 @@ import { CATEGORY, type Choice } from '#model/choice.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 
 /** Whether a server's card may make this choice before it sends a request: `vote no`, giving up, or placing a client. */
-export function mayPrecedeRequest({ servers }: Scenario, choice: Choice): boolean {
+function mayPrecedeRequest({ servers }: Scenario, choice: Choice): boolean {
   if (choice.type === 'request') return servers.includes(choice.node);
   return choice.type === 'client' || (choice.type === 'fire' && choice.timer === 'deadline');
 }
 
 /** Whether `next` belongs to the request that `previous` prepared, given that it follows at once. */
-export function continuesRequest(scenario: Scenario, previous: Choice, next: Choice): boolean {
+function continuesRequest(scenario: Scenario, previous: Choice, next: Choice): boolean {
   if (!mayPrecedeRequest(scenario, previous)) return false;
   return next.type === 'request' ? !scenario.servers.includes(next.node) : mayPrecedeRequest(scenario, next);
 }
 
-/** The first choice of each action. Repairs at the same time count as one press of Heal. */
+const isRepair = ({ type }: Choice): boolean => CATEGORY[type] === 'repair' && type !== 'skip';
+
+/** Whether further choices of the same click may follow this one. */
+export function mayContinue(scenario: Scenario, choice: Choice): boolean {
+  return isRepair(choice) || mayPrecedeRequest(scenario, choice);
+}
+
+/** Whether `next`, which follows at once, belongs to the same click. Repairs count as one press of Heal. */
+export function continuesAction(scenario: Scenario, previous: Choice, next: Choice): boolean {
+  return continuesRequest(scenario, previous, next) || (isRepair(previous) && isRepair(next));
+}
+
+/** The first choice of each action. */
 export function startsOfActions(scenario: Scenario, script: readonly Scripted[]): readonly Scripted[] {
-  const isRepair = ({ type }: Choice): boolean => CATEGORY[type] === 'repair' && type !== 'skip';
   return script.filter(([seq, at, choice], index) => {
     const previous = script[index - 1];
     if (previous?.[0] !== seq - 1 || previous[1] !== at) return true;
-    return !continuesRequest(scenario, previous[2], choice) && !(isRepair(previous[2]) && isRepair(choice));
+    return !continuesAction(scenario, previous[2], choice);
   });
 }

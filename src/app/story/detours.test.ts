@@ -68,6 +68,20 @@ function inFormat5({ protocol, rules }: ProtocolPlugin, scenario: Scenario): Sce
 }
 
 describe('an action', () => {
+  test('that restarts two servers tells of both in one round', async () => {
+    const lab = await open(raft, FIRST, 900);
+    await act(lab, 'crash n1', 'crash n2');
+    await lab.chooseAll([parse('restart n1'), parse('restart n2')]);
+    expect((await textsOf(lab)).slice(-2)).toEqual(['n2 crashes.', 'n1 and n2 restart with what they had on disk.']);
+  });
+
+  test('does not hide the votes that choose a value', async () => {
+    const lab = await open(await load('paxos'), 'choosing-a-value', 126);
+    await act(lab, 'crash n1');
+    await click(lab, 'n3', 'propose');
+    expect((await textsOf(lab, 200)).join(' ')).toContain('accept tea in ballot 1:n1');
+  });
+
   test('is told at once, also if it has to wait', async () => {
     const lab = await open(raft, FIRST, 900);
     await act(lab, 'request c1>n3 put x 2', 'request c1>n3 put x 3');

@@ -10,7 +10,7 @@
  * It also ends at a violation. Events without a beat belong to the round that follows them. No rule waits for messages in
  * flight, so a message behind a cut cannot keep a round open.
  */
-import { continuesRequest, mayPrecedeRequest } from '#app/run/user-actions.ts';
+import { continuesAction, mayContinue } from '#app/run/user-actions.ts';
 import { joinSentences } from '#base/prose.ts';
 import { CATEGORY } from '#model/choice.ts';
 import type { PacketId } from '#model/ids.ts';
@@ -60,7 +60,7 @@ export class Narrator {
   private isScripted = false;
   /** The messages in flight that the user has sent or interfered with. Their arrival is always told. */
   private followed: readonly PacketId[] = [];
-  /** The previous event, if it was manual and may share its round with the user's request. */
+  /** The previous event, if it was manual and may share its round with the rest of the same click. */
   private prelude: Moment | null = null;
 
   constructor(voice: Voice, chapters: readonly Chapter[]) {
@@ -82,11 +82,11 @@ export class Narrator {
     const { isManual, failure } = findings;
     const [{ scenario }, { prelude }, { world }, choice] = [this.voice, this, moment, moment.choice!];
     const continues =
-      isManual && prelude?.world.now === world.now && continuesRequest(scenario, prelude.choice!, choice);
+      isManual && prelude?.world.now === world.now && continuesAction(scenario, prelude.choice!, choice);
     // The user acted on what the screen showed, so the rounds up to here must not change any more.
     if ((isManual || prelude !== null) && !continues) this.close();
     if (isManual) this.noteAction(moment, was);
-    this.prelude = isManual && mayPrecedeRequest(scenario, choice) ? moment : null;
+    this.prelude = isManual && mayContinue(scenario, choice) ? moment : null;
     const isAwaited = this.isAwaited(moment, isManual);
     this.take(moment, was, findings, isAwaited);
     const isTold = this.faults.at(-1)?.moment === moment || this.beats.at(-1)?.seq === world.seq;
@@ -150,8 +150,8 @@ export class Narrator {
     const isFault = CATEGORY[choice.type] === 'fault' || CATEGORY[choice.type] === 'repair';
     const isDown = node !== null && world.nodes[node]!.status === 'down';
     if (choice.type === 'restart' && was.nodes[choice.node]!.boots === 0 && !isDown) return;
-    // Lines of a plan that run at the same time are one round.
-    const isSameFault = isFault && wasPlanned(world, was) && world.now === was.now;
+    // Lines of a plan that run at the same time are one round, and so are the repairs of one click.
+    const isSameFault = isFault && (findings.isManual || wasPlanned(world, was)) && world.now === was.now;
     if (this.faults.length > 0 && !isSameFault) this.close();
     if (isDown) this.pending = this.pending.filter(({ client }) => client !== node);
     if (isFault) return this.addFault({ moment, was, farewell: null, checkState });

@@ -112,3 +112,11 @@ test('a planned write that never finds a leader is accounted for', async () => {
   const { lines } = await conclude(raft, 'election-and-write', plan);
   expect(lines).toEqual([{ kind: 'open', text: 'c1’s write x = 1 waits until there is a leader.' }]);
 });
+
+test.each([
+  ['125ms request n3 vote no', 'The transaction is aborted, and n3 voted no.'],
+  ['125ms crash n1', 'The transaction is aborted. n1 is down.'],
+])('after %s, only participants that were asked have voted', async (line, text) => {
+  const plan = `100ms request c1>n1 put x 1; put y 2; put z 3 / ${line}`;
+  expect(await conclude(twoPhase, 'all-or-nothing', plan)).toMatchObject({ text });
+});

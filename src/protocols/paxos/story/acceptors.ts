@@ -63,6 +63,7 @@ export function voteLines(strings: PaxosStoryStrings): PaxosLines {
   return {
     accepted: {
       ...vote,
+      isEssential: true,
       say: (proposal, { nodes, world, state: { roles } }) =>
         strings.accepts(nodes, proposal, hasQuorum(world, roles, proposal), usesMajorities(roles)),
       why: (_, { state }) => strings.whyAccepts(usesMajorities(state.roles)),

@@ -76,6 +76,13 @@ function resultOf({ outcomes }: Transaction): Decision | 'open' | 'mixed' {
   return outcomes.size > 1 ? 'mixed' : ([...outcomes][0] ?? 'open');
 }
 
+function refusesPrepare(moment: End['moments'][number], tid: TransactionId): boolean {
+  return (
+    moment.packet?.message.type === 'PREPARE' &&
+    claimed(moment, 'votes').some((one) => one.tid === tid && one.vote === 'no')
+  );
+}
+
 function summarise(end: End, language: Language): Summary {
   const strings = twoPhaseConclusionStrings[language];
   const { world, scenario, observed } = end;
@@ -83,6 +90,10 @@ function summarise(end: End, language: Language): Summary {
   const last = transactions.at(-1);
   const known = observed.transactions.findLast(({ tid }) => tid === last?.tid);
   const voting = (vote: Vote): Nodes => known?.participants.filter((node) => known.votes[node]?.vote === vote) ?? [];
+  // The observer also records a No for a participant that aborts alone, without having been asked.
+  const refusers = voting('no').filter((node) =>
+    end.moments.some((moment) => moment.node === node && refusesPrepare(moment, last!.tid)),
+  );
   const running = runningAmong(world, scenario.servers);
   const serversThat = (find: typeof blockedIn): Nodes =>
     running.filter((node) => {
@@ -90,10 +101,11 @@ function summarise(end: End, language: Language): Summary {
       return Object.keys(participating).some((tid) => find(world, env, tid).includes(node));
     });
   const [blocked, stuck] = [serversThat(blockedIn), serversThat(inDoubtAbout)];
+  const voters = last === undefined || running.includes(last.coordinator) ? running : [];
   const describe = (one: Transaction): string =>
     strings.headlines[resultOf(one)](
       transactions.length === 1,
-      resultOf(one) === 'commit' ? [...one.appliedBy] : voting('no'),
+      resultOf(one) === 'commit' ? [...one.appliedBy] : refusers,
     );
   return {
     headline: [
@@ -111,7 +123,7 @@ function summarise(end: End, language: Language): Summary {
     suggestions: [
       ...(known === undefined ? [] : suggestionsFor(end, known, last!.began, language)),
       ...running.map((node): Suggestion => ({ kind: 'transact', node, question: strings.questions.transact })),
-      ...running.map((node): Suggestion => ({ kind: 'voteNo', node, question: strings.questions.voteNo })),
+      ...voters.map((node): Suggestion => ({ kind: 'voteNo', node, question: strings.questions.voteNo })),
     ],
     statusOf: writeStatuses(end, transactions, language),
   };
