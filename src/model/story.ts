@@ -98,7 +98,7 @@ export interface Chapter {
   readonly tells?: readonly string[];
 }
 
-/** A cell of the main picture. `column` is a log index or a table's column, or else a zxid or a key. */
+/** A cell of the main picture. `column` is a log index or a table's column, or else a zxid, a key or a `spanColumn`. */
 export interface CellPlace {
   readonly node: NodeId;
   readonly column: number | string;
@@ -113,6 +113,9 @@ export interface Reason {
 }
 
 export type Reasons<N> = { readonly [K in keyof N]?: (params: N[K], node: NodeId) => Reason };
+
+/** Names a lane's latest span of this kind in the panel with this id. */
+export const spanColumn = (panel: string, kind: string): string => `${panel} ${kind}`;
 
 export function cellsAt(nodes: readonly NodeId[], ...columns: readonly CellPlace['column'][]): readonly CellPlace[] {
   return nodes.flatMap((node) => columns.map((column) => ({ node, column })));

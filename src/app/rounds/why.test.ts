@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import { extend, firstBranch } from '#app/run/branch.ts';
 import { countWords } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import { spanColumn } from '#model/story.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
@@ -56,4 +58,15 @@ test('an event that refuses a vote is explained by the ends of both logs', { tag
   const { lines, cells } = explainEvent(voice, branch, world.seq);
   expect(lines[0]).toContain(`n1’s log ends at entry 3 of term 4, and ${node}’s log ends at entry 3 of term 5.`);
   expect(cells).toEqual(['n1', node].map((one) => ({ node: one, column: 3 })));
+});
+
+test('a decision to commit outlines the yes votes and the decision in the lanes', async () => {
+  const { rounds, branch, voice } = await open(twoPhase, 'all-or-nothing');
+  const round = rounds.find(({ name }) => name === 'Commit (phase 2)')!;
+  const { moments, checkStates } = branch;
+  const panels = viewOf(branch.plugin, 'en').panels(moments[round.to]!, checkStates[round.to]!.observed, moments);
+  const { id, lanes } = panels.find((panel) => panel.type === 'lanes')!;
+  const latest = lanes.map(({ node, spans }) => ({ node, column: spanColumn(id, spans.at(-1)!.kind) }));
+  expect(latest).toHaveLength(4);
+  expect(new Set(explainRound(voice, branch, round).cells)).toEqual(new Set(latest));
 });

@@ -22,6 +22,16 @@ test.each(['all-or-nothing', 'participant-crashes', 'blocked-participants'])(
   },
 );
 
+test('Paxos Commit commits because every yes was chosen, and not for lack of a no', async () => {
+  const { rounds, moments } = await tellScenario(twoPhase, 'paxos-commit');
+  const { node, world } = moments.find(({ effects }) =>
+    effects.some((one) => one.type === 'note' && one.note === 'takeover-decides'),
+  )!;
+  expect(rounds.find(({ to }) => to >= world.seq)!.text).toContain(
+    `A majority of the acceptors has accepted every participant’s yes, so ${node} decides to commit`,
+  );
+});
+
 /** Captures the client, if the sentence names one. */
 const WHOSE = String.raw`(?: (?:on |of )?(?:the|(c\d)’s(?: earlier)?) transaction)?`;
 const KEYS = '((?:[w-z](?:, | and ))*[w-z])';

@@ -5,8 +5,10 @@
 import { Lock as Padlock } from 'lucide-react';
 import type { Millis } from '#model/protocol.ts';
 import type { Lane, LaneMark, Span } from '#model/panels.ts';
+import { spanColumn } from '#model/story.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
+import { useExplained } from '#ui/run/use-explained.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { LaneGlyph } from './LaneGlyph.tsx';
 import styles from './Lanes.module.css';
@@ -16,6 +18,7 @@ import { clearOf, labelIn, LARGE_LETTER_PX, lengthOf, LOCK, markLabels, spread, 
 export type Scale = (time: Millis | null) => number;
 
 interface Props {
+  readonly panelId: string;
   readonly lane: Lane;
   readonly number: number;
   readonly place: LaneLayout;
@@ -31,19 +34,10 @@ interface Props {
   readonly line: number | null;
 }
 
-export function LaneMarks({
-  lane: { node, role, spans, locks, marks },
-  number,
-  place,
-  top,
-  to,
-  x,
-  width,
-  before,
-  active,
-  line,
-}: Props) {
+export function LaneMarks({ panelId, lane, number, place, top, to, x, width, before, active, line }: Props) {
+  const { node, role, spans, locks, marks } = lane;
   const { lanes: strings } = useStrings(kindStrings);
+  const explained = useExplained(node);
   const places = spread(
     marks.map(({ at }) => x(at)),
     width,
@@ -65,6 +59,10 @@ export function LaneMarks({
           y={place.bar}
           height={place.barHeight}
           fresh={span.kind === 'committed' && before?.spans.every(({ kind }) => kind !== 'committed') === true}
+          explained={
+            span === spans.findLast(({ kind }) => kind === span.kind) &&
+            explained(spanColumn(panelId, span.kind)) === true
+          }
           line={line}
           stop={stop(index)}
         />
@@ -111,6 +109,8 @@ interface StretchProps {
   readonly height: number;
   /** It became final in this round. */
   readonly fresh: boolean;
+  /** The open answer to Why? speaks of it. */
+  readonly explained: boolean;
   readonly line: number | null;
   readonly stop: Stop;
 }
@@ -118,7 +118,7 @@ interface StretchProps {
 /** A bar this high has large text, if its label fits. */
 const TALL_BAR_PX = 34;
 
-function Stretch({ node, span, to, x, y, height, fresh, line, stop }: StretchProps) {
+function Stretch({ node, span, to, x, y, height, fresh, explained, line, stop }: StretchProps) {
   const { from, to: until, kind, label, text } = span;
   const { lanes: strings } = useStrings(kindStrings);
   const { duration } = useStrings(measureStrings);
@@ -143,6 +143,7 @@ function Stretch({ node, span, to, x, y, height, fresh, line, stop }: StretchPro
       <rect
         className={styles.span}
         data-kind={kind}
+        data-explained={explained || undefined}
         data-fresh={fresh || undefined}
         {...{ x: left + 2, y: y + 1, width, height: height - 2, rx: Math.min(8, height / 4, width / 2) }}
       />

@@ -146,6 +146,7 @@ function Chart({ panel, before, head, places, width, detailed }: ChartProps) {
         {lanes.map((lane, index) => (
           <LaneMarks
             key={lane.node}
+            panelId={panel.id}
             lane={lane}
             number={index}
             place={places[index]!}
