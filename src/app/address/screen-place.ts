@@ -45,6 +45,7 @@ export function screenPlaceOf(lab: Lab): string {
     node: selection?.type === 'node' ? selection.node : null,
     ...selectedMessage(state),
     time: time > momentOf(state).world.now ? time : null,
+    isConcluded: lab.storyEnd.getState() === momentOf(state),
   });
 }
 
@@ -65,7 +66,7 @@ export async function showScreenOfLink(lab: Lab, parameters: URLSearchParams, is
     if (isBare) screen.drawers.setState({ timeline: true });
     return;
   }
-  const { node, message, time, ...drawers } = parseScreenPlace(text, Object.keys(world.nodes));
+  const { node, message, time, isConcluded, ...drawers } = parseScreenPlace(text, Object.keys(world.nodes));
   screen.drawers.setState({ ...CLOSED, ...drawers });
   if (node !== null) lab.select({ type: 'node', node });
   const packet = message && packetsSentAt(state.branch, message[0])[message[1]];
@@ -73,4 +74,13 @@ export async function showScreenOfLink(lab: Lab, parameters: URLSearchParams, is
   // In a comparison, `t` and the second run's own event already fix the time.
   if (time !== null && time > world.now && time < run.nextEvent() && lab.paired === null)
     await screen.act(run, () => run.reach(time), 'stuck', false);
+  if (isConcluded) await screen.act(run, () => showConclusion(lab), undefined, false);
+}
+
+/** Does nothing if another round follows, because a link can be edited or cut short. */
+async function showConclusion(lab: Lab): Promise<void> {
+  const { readingOf } = await import('#app/story/stops.ts');
+  const { branch, cursor, language } = lab.store.getState();
+  const reading = await readingOf(branch, language);
+  if (reading.after(branch, cursor) === null) lab.storyEnd.setState(branch.moments[cursor]!, true);
 }

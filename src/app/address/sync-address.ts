@@ -48,6 +48,7 @@ export function syncAddress(
   const leave = followGuide(lab, () => follower.led());
   const leavePair = followComparison(lab, () => follower.led());
   const leaveDrawers = lab.screen.drawers.subscribe(() => follower.led());
+  const leaveConclusion = lab.storyEnd.subscribe(() => follower.led());
   const onHash = (): void => follower.arrived();
   window.addEventListener('popstate', onHash);
   window.addEventListener('hashchange', onHash);
@@ -59,6 +60,7 @@ export function syncAddress(
     leave();
     leavePair();
     leaveDrawers();
+    leaveConclusion();
     follower.rest();
     window.removeEventListener('popstate', onHash);
     window.removeEventListener('hashchange', onHash);
@@ -144,7 +146,7 @@ class Follower {
     if ((rests && moved) || opened) this.soon();
   }
 
-  /** A guide or a comparison has started, moved or ended, or a drawer was opened or closed. */
+  /** A guide or a comparison has started, moved or ended, or a drawer or the conclusion was opened or closed. */
   led(): void {
     const { status, progress } = this.lab.store.getState();
     if (status !== 'playing' && progress === null) this.soon();

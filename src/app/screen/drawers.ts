@@ -32,16 +32,18 @@ export interface ScreenPlace extends Omit<Drawers, 'item'> {
   readonly message?: readonly [seq: number, index: number];
   /** The virtual time on screen, if it is later than that of the event. */
   readonly time: number | null;
+  readonly isConcluded?: boolean;
 }
 
 /** The picture comes last, because its id may contain dots. */
-export function printScreenPlace({ timeline, tab, node, message, time, picture }: ScreenPlace): string {
+export function printScreenPlace({ timeline, tab, node, message, time, isConcluded, picture }: ScreenPlace): string {
   const parts = [
     timeline ? 'timeline' : null,
     tab,
     node,
     message === undefined ? null : `message-${message.join('-')}`,
     time === null ? null : `at-${time}`,
+    isConcluded ? 'conclusion' : null,
     picture === null ? null : `picture-${encodeURIComponent(picture)}`,
   ];
   return parts.filter((part) => part !== null).join('.') || 'none';
@@ -59,6 +61,7 @@ export function parseScreenPlace(text: string, nodes: readonly NodeId[]): Screen
     node: nodes.find((node) => words.includes(node)) ?? null,
     time: time === undefined ? null : Number(time.slice('at-'.length)),
     ...(message === null ? {} : { message: [Number(message[1]), Number(message[2])] as const }),
+    ...(words.includes('conclusion') && { isConcluded: true }),
     picture,
   };
 }

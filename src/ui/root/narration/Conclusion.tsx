@@ -33,7 +33,7 @@ import { plugins } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import own from './Conclusion.module.css';
-import { BackToStory, WhyButton } from './Links.tsx';
+import { BackToStory, SharedRun, WhyButton } from './Links.tsx';
 import styles from './narration.module.css';
 import { placeAnswer } from './place-answer.ts';
 import { Sentence } from './Sentence.tsx';
@@ -92,6 +92,7 @@ export function Conclusion({ loading, ending }: Props) {
         </div>
         <div className={styles.text} aria-live="polite" tabIndex={0}>
           <div key={String(hasAppeared)}>
+            <SharedRun />
             <p data-line="say" data-length={displayWidth(text) > WIDEST_HEADLINE ? 'long' : 'medium'}>
               <Sentence text={text} />
             </p>
