@@ -18,10 +18,12 @@ const ROLES = {
 
 const stateOf = ({ nodes }: World, node: NodeId) => nodes[node]!.state as ServerState | null;
 
-/** A log that begins after a snapshot has lost its positions, so it is placed after the transaction that it follows. */
+const ZXID_ORDER = new Intl.Collator('en', { numeric: true });
+
+/** A log is placed after the transactions in its snapshot, whose zxid may be the start of an epoch. */
 const appliedBy = foldStates(NOTHING_APPLIED, (known, { log, lastCommitted }: ServerState) =>
   withApplied(known, [
-    ...known.entries.slice(0, known.entries.indexOf(zxidText(log.base)) + 1),
+    ...known.entries.filter((entry) => ZXID_ORDER.compare(entry, zxidText(log.base)) <= 0),
     ...log.txns.filter(({ zxid }) => zxid <= lastCommitted).map(({ zxid }) => zxidText(zxid)),
   ]),
 );
