@@ -64,7 +64,8 @@ export function begin<S, M, D>(
   const next = draftOfWorld(world, world.seq + 1, at > world.now ? at : world.now);
   const own =
     choice.type === 'plan' ? carryOutPlan(protocol, scenario, world, next) : carryOut(protocol, scenario, next, choice);
-  return breakSeparated(protocol.connections ?? null, world, own);
+  const begun = breakSeparated(protocol.connections ?? null, world, own);
+  return world.postponed === undefined ? begun : { ...begun, world: withDueRequests(protocol, begun.world) };
 }
 
 function carryOutPlan<S, M, D>(
@@ -142,7 +143,7 @@ function carryOut<S, M, D>(
     case 'pause':
       return withoutCall(choice, changedNode(world, choice.node, { status: 'paused' }));
     case 'resume':
-      return withoutCall(choice, withDueRequests(protocol, changedNode(world, choice.node, { status: 'up' })));
+      return withoutCall(choice, changedNode(world, choice.node, { status: 'up' }));
     case 'clock':
       return withoutCall(
         choice,

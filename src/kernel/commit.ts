@@ -21,9 +21,6 @@ export type NodeAnswer<S = unknown, M = unknown, D = unknown> =
 
 const NOTHING: readonly Effect<never, never>[] = [];
 
-/** The message delays that a new leader gets to synchronise its followers before postponed requests are sent. */
-const SETTLING_DELAYS = 4;
-
 export function commit<S, M, D>(begun: BegunStep<S, M, D>, answer: NodeAnswer<S, M, D> | null): Moment<S, M, D> {
   const { choice, call, packet, losses, refused, world } = begun;
   const node = call?.node ?? null;
@@ -116,8 +113,6 @@ function perform<S, M, D>(
     }
   }
   const next = draftOfWorld(world, world.seq, world.now);
-  if (world.postponed !== undefined && effects.some((one) => one.type === 'fact' && one.fact.type === 'leads'))
-    next.postponed = { ...world.postponed, due: world.now + SETTLING_DELAYS * world.network.latency[1] };
   next.prng = wire.prng;
   next.nodes = withRecord(world.nodes, id, record);
   if (wire.out.length > 0) addPackets(next, wire.out);

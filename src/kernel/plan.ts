@@ -2,7 +2,7 @@
 import { assert } from '#base/assert.ts';
 import { namesSeveralNodes, nodesOf, renameNodes } from '#model/choice-nodes.ts';
 import { LEADER, parseAlias, zoneIn, type Choice } from '#model/choice.ts';
-import { isSkippable, postponedUntil, waitsForLeader } from '#model/detours.ts';
+import { canServe, isSkippable, postponedUntil, waitsForLeader } from '#model/detours.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -22,10 +22,26 @@ export function leaderOf<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M
   return leader;
 }
 
-/** Makes the postponed requests due if there is a leader again. */
+/** The leader, if it can serve this request now. */
+function leaderFor<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M, D>, line: Choice): NodeId | null {
+  const leader = leaderOf(protocol, world);
+  return leader !== null && line.type === 'request' && canServe(protocol, world, leader, line.node) ? leader : null;
+}
+
+/** The position of the first postponed request that the leader can serve, or -1. */
+function firstServable<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M, D>): number {
+  return world.postponed!.requests.findIndex((line) => leaderFor(protocol, world, line) !== null);
+}
+
+/** The message delays before postponed requests are sent, in which an outdated leader may be replaced. */
+const SETTLING_DELAYS = 4;
+
+/** Makes the postponed requests due if the leader can serve one of them. */
 export function withDueRequests<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M, D>): World<S, M, D> {
-  if (world.postponed === undefined || leaderOf(protocol, world) === null) return world;
-  return changedWorld(world, { postponed: { ...world.postponed, due: world.now } });
+  if (world.postponed?.due !== null || firstServable(protocol, world) < 0) return world;
+  return changedWorld(world, {
+    postponed: { ...world.postponed, due: world.now + SETTLING_DELAYS * world.network.latency[1] },
+  });
 }
 
 function resolve<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M, D>, id: NodeId): NodeId {
@@ -131,12 +147,14 @@ export function advancePlan<S, M, D>(
   next: Draft<World<S, M, D>>,
 ): readonly [Choice, Refusal | null] {
   const line = takeLine(protocol, scenario, world, next);
-  const waits = line.type === 'request' && waitsForLeader(scenario, world, line);
-  const actual = waits ? { ...line, to: leaderOf(protocol, world) ?? LEADER } : line;
+  const waits = line.type === 'request' && waitsForLeader(scenario, world, line, protocol);
+  const actual = waits ? { ...line, to: leaderFor(protocol, world, line) ?? LEADER } : line;
   const refused: Refusal | null =
     world.skipsFaults && isSkippable(line) ? { kind: 'skipped' } : refusal(scenario, world, actual, protocol);
   if (waits && refused?.kind === 'no-leader') {
-    next.postponed = { requests: [...(next.postponed?.requests ?? []), actual], due: null };
+    const waiting = world.postponed?.requests ?? [];
+    // A request that is postponed again keeps its place.
+    next.postponed = { requests: waiting.includes(line) ? waiting : [...waiting, actual], due: null };
     return [actual, { kind: 'postponed' }];
   }
   return [actual, refused];
@@ -149,10 +167,11 @@ function takeLine<S, M, D>(
   next: Draft<World<S, M, D>>,
 ): Choice {
   if (world.restOfLine === undefined && postponedUntil(scenario, world) !== null) {
-    const [first, ...requests] = world.postponed!.requests;
+    const index = Math.max(0, firstServable(protocol, world));
+    const requests = world.postponed!.requests.toSpliced(index, 1);
     if (requests.length > 0) next.postponed = { requests, due: next.now };
     else delete next.postponed;
-    return first!;
+    return world.postponed!.requests[index]!;
   }
   assert(world.planned < scenario.plan.length || world.restOfLine !== undefined, 'the plan has no more lines');
   if (world.restOfLine === undefined) next.planned += 1;

@@ -1,10 +1,11 @@
 /** How a plan adapts when the run does not go as its author expected. */
 import { CATEGORY, LEADER, type Choice } from './choice.ts';
-import type { Millis, Setting } from './protocol.ts';
+import type { Millis, NodeId, Protocol, Setting } from './protocol.ts';
+import { isLinkOpen, reaches } from './reach.ts';
 import type { Scenario } from './trace.ts';
 import type { World } from './world.ts';
 
-/** The kernel applies this setting. A protocol that offers it must report the fact `leads`. */
+/** The kernel applies this setting. */
 export const WAIT_FOR_LEADER = {
   key: 'waitForLeader',
   kind: 'switch',
@@ -12,10 +13,19 @@ export const WAIT_FOR_LEADER = {
   later: { since: 6, before: false },
 } as const satisfies Setting;
 
+type Service = Pick<Protocol, 'serves'>;
+
+/** Whether the server would handle a request that the client sent now, and could respond to it. */
+export function canServe(protocol: Service, world: World, server: NodeId, client: NodeId): boolean {
+  if (!reaches(world, client, server) || !isLinkOpen(world, server, client)) return false;
+  const { state } = world.nodes[server]!;
+  return state !== null && protocol.serves?.(state) !== false;
+}
+
 /** Whether a line of the plan is a request that goes to the leader, and waits for one if necessary. */
-export function waitsForLeader({ config }: Scenario, { nodes }: World, line: Choice): boolean {
+export function waitsForLeader({ config }: Scenario, world: World, line: Choice, protocol: Service = {}): boolean {
   if (config[WAIT_FOR_LEADER.key] !== true || line.type !== 'request' || line.to === undefined) return false;
-  return line.to === LEADER || nodes[line.to]?.status === 'down';
+  return line.to === LEADER || (line.to in world.nodes && !canServe(protocol, world, line.to, line.node));
 }
 
 /** Whether `skip faults` cancels this line. Repairs and forced timeouts make no sense without their faults. */
@@ -31,5 +41,9 @@ export function linesAhead({ plan }: Scenario, { planned, skipsFaults }: World):
 /** When the first postponed request is due, or null if none is due before the plan's next line. */
 export function postponedUntil({ plan }: Scenario, { postponed, planned }: World): Millis | null {
   const due = postponed?.due ?? null;
-  return due !== null && due <= (plan[planned]?.[0] ?? Infinity) ? due : null;
+  if (due === null) return null;
+  const next = plan[planned];
+  if (next === undefined || due <= next[0]) return due;
+  // A later request must not overtake it.
+  return next[1].type === 'request' ? next[0] : null;
 }

@@ -136,6 +136,8 @@ export interface Protocol<S = unknown, M = unknown, D = unknown> {
   step(state: S, input: Input<M>): Step<S, M, D>;
   /** The epoch in which this node considers itself leader, or null. It determines what `leader` means in a plan. */
   leads(state: S): number | null;
+  /** False while this server turns all clients away. Planned requests can wait for that to end (`waitForLeader`). */
+  serves?(state: S): boolean;
   /** The shard that a node belongs to, if any. Plans can then say `leader:s2`, `follower:s2` and so on. */
   readonly shardOf?: (node: NodeId) => string | null;
   /** Where the nodes are, given the complete settings. Plans can then say `zone:z2`. */

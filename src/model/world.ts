@@ -99,7 +99,7 @@ export interface World<S = unknown, M = unknown, D = unknown> {
   readonly planned: number;
   /** The remaining choices of a plan line that names several nodes. Absent at all other times. */
   readonly restOfLine?: readonly Choice[];
-  /** Requests of the plan that found no leader. `due` is null until there is one. Absent if there are none. */
+  /** Requests of the plan that found no leader to serve them. `due` is null until there is one. Absent if there are none. */
   readonly postponed?: { readonly requests: readonly Choice[]; readonly due: Millis | null };
   /** Present after the choice `skip faults`. */
   readonly skipsFaults?: true;

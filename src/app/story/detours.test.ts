@@ -4,6 +4,7 @@ import { linkTo, openFragment } from '#app/address/address.ts';
 import { arrivalOf } from '#app/address/screen-place.ts';
 import { serverActions } from '#app/faults/server-actions.ts';
 import type { Lab } from '#app/lab.ts';
+import { isConcluded, nextRound, previousRound } from '#app/rounds/step-round.ts';
 import { idleLinesAt } from '#app/run/idle-lines.ts';
 import { unknownSettings } from '#app/share/format.ts';
 import { momentOf } from '#app/state.ts';
@@ -163,10 +164,32 @@ describe('a story’s request', () => {
   ])('waits for the next leader in %s', async (id, time, plugin) => {
     const lab = await open(plugin, id, time);
     await act(lab, 'crash n3');
-    expect(await textsOf(lab, time + 60)).toContain('c1’s write x = 1 waits until there is a leader.');
+    expect(await textsOf(lab, time + 60)).toContain('c1’s write x = 1 waits for a leader that can serve it.');
     const { branch, cursor } = lab.store.getState();
     expect(idleLinesAt(branch, cursor)).toEqual([]);
     expect((await textsOf(await reopen(lab), 2_500)).join(' ')).toContain('c1 learns that its write x = 1 succeeded.');
+  });
+
+  sweep([
+    [FIRST, 550, 'partition n3 | n1,n2,c1', raft],
+    ['epoch-and-write', 380, 'partition n3 | n1,n2,c1', zab],
+    ['epoch-and-write', 380, 'pause n3', zab],
+    ...[60, 100, 120, 140, 160, 240, 260].map((time) => ['epoch-and-write', time, 'crash n3', zab] as const),
+    ...[30, 45, 60].map((ms) => ['epoch-and-write', 200, `latency ${ms}ms`, zab] as const),
+  ] as const)('succeeds in %s after %i ms and %s', async (id, time, line, plugin) => {
+    const lab = await open(plugin, id, time);
+    await act(lab, line);
+    expect((await textsOf(lab, 4_000)).join(' ')).toContain('x = 1 succeeded');
+  });
+
+  test('keeps its place until its client is reconnected', async () => {
+    const lab = await open(raft, 'new-leader', 550);
+    await act(lab, 'partition c1 | n1,n2,n3');
+    await goTo(lab, 2_100);
+    await act(lab, 'fire n3 election');
+    await goTo(lab, 2_400);
+    await act(lab, 'heal');
+    expect((await textsOf(lab, 2_800)).join(' ')).toMatch(/x = 1 succeeded.*y = 2 succeeded/);
   });
 
   test('is sent when a paused leader resumes', async () => {
@@ -217,6 +240,25 @@ describe('a script’s faults', () => {
 });
 
 describe('a link', () => {
+  test.each([
+    [FIRST, raft],
+    ['all-or-nothing', twoPhase],
+  ])('opens at the conclusion of %s only if it was copied there', async (id, plugin) => {
+    const lab = await open(plugin, id, 1);
+    await act(lab, 'crash n2');
+    while (!isConcluded(lab)) await nextRound(lab, { isAnimated: false });
+    expect(isConcluded(await reopen(lab))).toBe(true);
+    expect(isConcluded(await reopen(lab, true))).toBe(true);
+    await previousRound(lab);
+    expect(isConcluded(await reopen(lab))).toBe(false);
+  });
+
+  test('cannot conclude a run that has more rounds', async () => {
+    const lab = await open(raft, FIRST, 550);
+    await openFragment(lab, plugins, `#${(await linkTo(lab)).fragment}.conclusion`);
+    expect(isConcluded(lab)).toBe(false);
+  });
+
   test('keeps the selected message, and tells the actions in words', async () => {
     const lab = await open(raft, FIRST, 1);
     await act(lab, 'fire n3 election', 'deliver n3>n1#1');

@@ -25,7 +25,7 @@ const refusals: { readonly [K in Refusal['kind']]: (refusal: Extract<Refusal, { 
     `${packet} travels on a connection, so it cannot be duplicated and its loss is always reported`,
   'not-a-client': ({ node }) => `${node} is not a client`,
   'not-a-server': ({ node }) => `${node} is not a server`,
-  postponed: () => 'the request waits for the next leader',
+  postponed: () => 'the request waits for a leader that can serve it',
   skipped: () => 'the plan’s faults are being skipped',
   'fixed-clients': () => 'this protocol cannot add or move clients during a run',
   'client-limit': ({ limit }) => `a run has at most ${limit} clients, and an added one must be named c1 to c${limit}`,

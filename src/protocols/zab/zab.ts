@@ -21,6 +21,7 @@ export const zab: Protocol<State, Message, Durable> = protocolOf({
     leads: ({ role, phase, currentEpoch }) => (role === 'LEADING' && phase !== 'DISCOVERY' ? currentEpoch : null),
   },
   client: zabClients(commandReader(zabCommands)),
+  serves: (state) => state.kind === 'server' && state.phase === 'BROADCAST',
   connections: {
     channel(message, { env }) {
       if (message.type === 'Notification') return 'queue';

@@ -53,7 +53,7 @@ test.each([
   ['600ms request c1>n3 put x 1 / 616ms crash n3', 'committed', 'x = 1 survived its leader, n3'],
   [STALE_WRITE, 'lost', 'has committed a conflicting entry'],
   ['700ms crash n1 / 700ms crash n2 / 710ms request c1>n3 put x 1', 'open', 'in the log of n3'],
-  ['700ms pause n3 / 710ms request c1>n3 put x 1', 'open', 'the request can still reach n3'],
+  ['700ms request c1>n3 put x 1 / 705ms pause n3', 'open', 'the request can still reach n3'],
   ['700ms request c1>n3 put x 1 / 705ms crash n3', 'never-received', 'never received'],
 ])('after %s, the unacknowledged write is %s', async (plan, fate, phrase) => {
   const { writes, lines } = await conclude(raft, 'election-and-write', plan);
@@ -110,7 +110,7 @@ test('another subject says what its client was told, and that its server is paus
 test('a planned write that never finds a leader is accounted for', async () => {
   const plan = '550ms crash n2,n3 / 600ms request c1>leader put x 1';
   const { lines } = await conclude(raft, 'election-and-write', plan);
-  expect(lines).toEqual([{ kind: 'open', text: 'c1’s write x = 1 waits until there is a leader.' }]);
+  expect(lines).toEqual([{ kind: 'open', text: 'c1’s write x = 1 waits for a leader that can serve it.' }]);
 });
 
 test.each([

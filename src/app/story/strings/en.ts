@@ -89,7 +89,7 @@ const en = {
     undelivered: (type: string, from: NodeId, to: NodeId, isDown: boolean) =>
       `The ${type} message from ${from} does not reach ${to}${isDown ? ', which is down' : ''}.`,
     postpones: (client: NodeId, command: string) =>
-      `${client}’s ${requestText(command)} waits until there is a leader.`,
+      `${client}’s ${requestText(command)} waits for a leader that can serve it.`,
     registers: (client: NodeId, command: string, to: NodeId) =>
       `${client} asks ${to} for a session, which it needs for its ${requestText(command)}.`,
     queues: (client: NodeId, command: string) =>

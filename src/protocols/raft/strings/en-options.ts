@@ -123,7 +123,7 @@ export const englishOptions = {
       strictFsync: `Strict fsync
       On: an fsync covers only what was written before it began, so later writes wait for the next one. Off: it covers them too, as in older saved runs.`,
       waitForLeader: `Planned requests wait for a leader
-      On: a planned request to the leader or to a crashed server goes to the leader as soon as there is one. Off: it is sent as written, or skipped if it needs a leader and there is none.`,
+      On: a planned request to the leader or to an unavailable server waits for a leader that is reachable and ready. Off: it is sent as written, or skipped if it needs a leader and there is none.`,
       sessionLimit: `Sessions
         How many client sessions are kept. Beyond that, the least recently used one is evicted.`,
       voters: `Initial voters

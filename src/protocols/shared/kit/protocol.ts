@@ -16,6 +16,7 @@ interface Parts<S, SD, C, CD, M, W> extends Pick<
   /** See `Protocol.format`. */
   format(disk: Plain, env: Env): SD;
   readonly connections?: Connections<S | C, M>;
+  readonly serves?: (state: S | C) => boolean;
   readonly operates?: (command: string) => boolean;
   /** Formats an error about a setting. The server names the problem, and `strings` supply the message. */
   readonly inputError?: (say: (strings: W, language: Language) => string) => TextError;

@@ -86,6 +86,16 @@ describe('if n3 cannot hear n1, then n1 and n2 are a connected majority that ele
   });
 });
 
+test('no leader is promised if a constant latency can stall the election', async () => {
+  const base = threeServers('600ms cut n2-n3\n3500ms pause n3', { syncLimit: 20 });
+  const { rounds, moments } = await tell(zab, { ...base, network: { ...base.network, latency: [10, 10] } }, 60_000);
+  const { nodes } = moments.at(-1)!.world;
+  for (const node of ['n1', 'n2']) expect(nodes[node]!.state).toMatchObject({ role: 'LOOKING' });
+  expect(rounds.find(({ name }) => name === 'Pause')!.outlook).toBe(
+    'n1 and n2 can each reach a majority, but with a constant latency the election can stall, so a new leader is not guaranteed.',
+  );
+});
+
 test('a leader that was replaced during a pause will step down', async () => {
   const scenario = threeServers('600ms pause n3\n2500ms resume n3');
   expect((await tell(zab, scenario, 2_500)).rounds.find(({ name }) => name === 'Resume')!.outlook).toContain(

@@ -99,7 +99,7 @@ export const englishSettings = {
     counterLimit: `Counter limit
       How many transactions an epoch can have. ZooKeeper: 4294967295, the most that 32 bits hold (Leader.java, propose).`,
     waitForLeader: `Planned requests wait for a leader
-      On: a planned request to the leader or to a crashed server goes to the leader as soon as there is one. Off: it is sent as written, or skipped if it needs a leader and there is none.`,
+      On: a planned request to the leader or to an unavailable server waits for a leader that is reachable and ready. Off: it is sent as written, or skipped if it needs a leader and there is none.`,
     sessionLimit: `Sessions
       How many client sessions are remembered. When there are more, the least recently used one is deleted.`,
   }),

@@ -49,6 +49,7 @@ const en = {
     cuts: 'some links are not working',
     network: 'messages are lost or delayed',
     timeouts: 'the timeouts are too short for this network',
+    lockstep: 'with a constant latency the election can stall',
     clocks: (nodes: Nodes) =>
       `${nodes.length === 1 ? `${nodes[0]}’s clock runs` : `the clocks of ${nodeList(nodes)} run`} at the wrong speed`,
   },

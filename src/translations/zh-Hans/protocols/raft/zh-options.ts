@@ -122,7 +122,7 @@ export const chineseOptions = {
       strictFsync: `严格 fsync
         开启：fsync 只涵盖开始之前写入的数据，之后的写入要等下一次。关闭：之后的写入也涵盖在内，与旧版本保存的运行记录一致。`,
       waitForLeader: `计划中的请求等待 Leader
-      开启：计划中发给 Leader 或已崩溃节点的请求，一有 Leader 就发给它。关闭：请求按原样发送；需要 Leader 却没有 Leader 时跳过。`,
+      开启：计划中发给 Leader 或不可用节点的请求，等到有可达且就绪的 Leader 再发给它。关闭：请求按原样发送；需要 Leader 却没有 Leader 时跳过。`,
       sessionLimit: `会话数
         保留多少个客户端会话。超出后，淘汰最久没有使用的会话。`,
       voters: `初始投票成员

@@ -97,7 +97,7 @@ export const chineseSettings = {
     counterLimit: `计数器上限
       一个 epoch 最多能有多少个事务。ZooKeeper：4294967295，即 32 位能表示的最大值（Leader.java，propose）。`,
     waitForLeader: `计划中的请求等待 Leader
-      开启：计划中发给 Leader 或已崩溃节点的请求，一有 Leader 就发给它。关闭：请求按原样发送；需要 Leader 却没有 Leader 时跳过。`,
+      开启：计划中发给 Leader 或不可用节点的请求，等到有可达且就绪的 Leader 再发给它。关闭：请求按原样发送；需要 Leader 却没有 Leader 时跳过。`,
     sessionLimit: `会话数
       最多记住多少个客户端会话。超出后，删除最久未使用的会话。`,
   }),

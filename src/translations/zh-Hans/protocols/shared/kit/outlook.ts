@@ -34,6 +34,7 @@ export const table = translate<typeof outlookStrings>('outlook', {
     cuts: '部分链路不通',
     network: '消息会丢失或延迟',
     timeouts: '超时时间对当前网络来说太短',
+    lockstep: '延迟恒定时选举可能停滞',
     clocks: (nodes) => zh`${nodeList(nodes)} 的时钟速度不准`,
   },
   noElection: (able, leader) => zh`${nodeList(able)} 仍能收到 ${leader} 的心跳，不会发起选举，因此新的写入无法提交。`,
