@@ -166,7 +166,7 @@ function takeLine<S, M, D>(
   world: World<S, M, D>,
   next: Draft<World<S, M, D>>,
 ): Choice {
-  if (world.restOfLine === undefined && postponedUntil(scenario, world) !== null) {
+  if (world.restOfLine === undefined && postponedUntil(scenario, withDueRequests(protocol, world)) !== null) {
     const index = Math.max(0, firstServable(protocol, world));
     const requests = world.postponed!.requests.toSpliced(index, 1);
     if (requests.length > 0) next.postponed = { requests, due: next.now };

@@ -192,6 +192,12 @@ describe('a story’s request', () => {
     expect((await textsOf(lab, 2_800)).join(' ')).toMatch(/x = 1 succeeded.*y = 2 succeeded/);
   });
 
+  test('is not overtaken by the next one', async () => {
+    const lab = await open(zab, 'surviving-proposal', 6);
+    await act(lab, 'crash n2', 'skip faults');
+    expect((await textsOf(lab, 800)).join(' ')).toMatch(/x = 1 waits.*x = 1 succeeded.*x = 2 succeeded/);
+  });
+
   test('is sent when a paused leader resumes', async () => {
     const lab = await open(raft, FIRST, 550);
     await act(lab, 'pause n3');
