@@ -80,10 +80,12 @@ export class GuidePlayer extends GuideBase {
     if (this.waits && !waited) this.lab.pause();
   }
 
-  /** True if the run starts with a question and waits for the answer because motion is reduced. */
+  /** True if the run starts with a question and waits for the answer. */
   protected get waits(): boolean {
     const { question, answer, step } = this.store.getState();
-    return this.walk.reduced && question !== null && answer === null && step === 0;
+    return (
+      (this.walk.reduced || this.options.opensPaused === true) && question !== null && answer === null && step === 0
+    );
   }
 
   // Reacting to the run

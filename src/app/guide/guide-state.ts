@@ -5,6 +5,8 @@ import type { Forecast } from './look-ahead.ts';
 export interface GuideOptions {
   /** If set, captions advance by themselves, and the run keeps playing while a task waits for the user. */
   readonly goesOn: boolean;
+  /** If set, a guide that opens with a question waits for the answer before it plays. */
+  readonly opensPaused?: boolean;
   /** Plays the events before the first stop too. By default the guide starts at that stop. */
   readonly showsSetUp?: boolean;
   /** When the scenario ends, in virtual ms. */

@@ -25,7 +25,8 @@ export async function startGuide(
   const { plugin, scenarioId: id } = lab.store.getState();
   const preset = plugin.scenarios.find((other) => other.id === id);
   if (preset === undefined) return null;
-  return lead(lab, (language) => guideFor(plugin, preset, language), { goesOn, until: preset.until }, said);
+  const options = { goesOn, opensPaused: !goesOn, until: preset.until };
+  return lead(lab, (language) => guideFor(plugin, preset, language), options, said);
 }
 
 /**
