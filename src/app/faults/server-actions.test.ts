@@ -35,7 +35,7 @@ import ring from '#protocols/ring/index.ts';
 import skeleton from '#protocols/skeleton/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { routeRequest, serverActions } from './server-actions.ts';
+import { routeCommand, serverActions } from './server-actions.ts';
 
 const worldOf = ({ moments }: Branch): World => moments.at(-1)!.world;
 const traceOf = ({ scenario, script, moments }: Branch): Trace => ({
@@ -118,6 +118,7 @@ describe('the client of an action', () => {
     const leader = leaderOf(raft.protocol, worldOf(branch))!;
     cutOff(branch, leader);
     const { seq } = worldOf(branch);
+    expect(routeCommand(branch, seq, leader, 'put y 1')!.sender.client).toBe('c1');
     expect(act(branch, leader, 'write')[0]).toBe(`client c1 at ${leader}`);
     expect(act(branch, leader, 'write')[0]).toBe('fire c1 deadline');
     expect(requestsAt(wait(branch, 60), leader, seq)).toBe(2);
@@ -274,10 +275,7 @@ test.each(STORIES)(
           const offered = serverActions(branch, now, to).find(({ kind }) =>
             ['write', 'propose', 'transact'].includes(kind),
           );
-          choose(
-            branch,
-            ...(offered ?? routeRequest(branch, now, { to, command: plugin.commands.examples[0]! })!).choices,
-          );
+          choose(branch, ...(offered ?? routeCommand(branch, now, to, plugin.commands.examples[0]!)!).choices);
         }
         wait(branch, world.network.latency[1]);
         expect(requestsAt(branch, to, seq), `${to} at event ${seq}`).toBe(3);

@@ -57,12 +57,21 @@ function usedIn({ plugin, scenario, script, histories }: Branch, seq: number): s
   ].join('\n');
 }
 
+interface RoutedRequest {
+  readonly sender: Sender;
+  readonly choices: readonly Choice[];
+}
+
+/** Routes a typed command. It may be a write, so it prefers the same clients as the server's own offer to write. */
+export function routeCommand(branch: Branch, seq: number, to: NodeId, command: string): RoutedRequest | null {
+  const { plugin, scenario, moments } = branch;
+  const offers = plugin.actions?.offers(to, { scenario, world: moments[seq]!.world, used: '' });
+  const preferred = offers?.find(({ kind }) => kind === 'write')?.request?.preferred ?? [];
+  return routeRequest(branch, seq, { to, command, preferred });
+}
+
 /** The choices that send a request to a server at once. Returns null if no client is running and none can be added. */
-export function routeRequest(
-  branch: Branch,
-  seq: number,
-  request: ActionRequest,
-): { readonly sender: Sender; readonly choices: readonly Choice[] } | null {
+function routeRequest(branch: Branch, seq: number, request: ActionRequest): RoutedRequest | null {
   const sender = chooseSender(branch, seq, request);
   if (sender === null) return null;
   const [{ client: node, kind }, { to, command }] = [sender, request];

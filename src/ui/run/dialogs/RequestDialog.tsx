@@ -1,6 +1,6 @@
 /** The dialog for sending a command from any client to any server. */
 import { useState } from 'react';
-import { routeRequest } from '#app/faults/server-actions.ts';
+import { routeCommand } from '#app/faults/server-actions.ts';
 import { typedCommand } from '#app/faults/typed-command.ts';
 import { clientsOf, isAttached } from '#app/run/branch.ts';
 import { momentOf, type Dialog } from '#app/state.ts';
@@ -34,7 +34,7 @@ export function RequestDialog({ client: first, to: preset, anyClient }: Extract<
   const command = typedCommand(commands, typed);
   // A workload belongs to its client, so it is never given to another one.
   const isRouted = chosen === null && to !== '' && !command.startsWith('workload');
-  const routed = isRouted ? routeRequest(branch, cursor, { to, command }) : null;
+  const routed = isRouted ? routeCommand(branch, cursor, to, command) : null;
   const { client, kind } = routed?.sender ?? { client: chosen ?? first, kind: 'idle' as const };
   const reading = command === typed.trim() ? undefined : strings.sentAs(command);
   const wrong = commandError(command, (text) => commands.parse(text), language);
