@@ -22,8 +22,6 @@ async function expectUsable(lab: Lab, selector: string, ...inner: readonly Locat
 
 test('the search suggests questions, and opens a scenario with its guide', async ({ lab, page }) => {
   await lab.open('#/tools');
-  await lab.fromSettings('menuitemcheckbox', 'Show scenario guides');
-  await lab.press('Escape');
   await lab.site.getByRole('button', { name: 'Search' }).click();
   await expect(page.getByRole('option').first()).toContainText('leader is partitioned');
   await ask(lab, '2PC coordinator dies', 'scenario:two-phase/coordinator-crash');
