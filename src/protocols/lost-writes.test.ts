@@ -1,4 +1,7 @@
-/** The three subjects that can lose an acknowledged write share one definition of that. */
+/**
+ * The three subjects that can lose an acknowledged write share one definition of that.
+ * @module-tag slow
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';

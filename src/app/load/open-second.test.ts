@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test, vi } from 'vitest';
 import { linkTo, openFileText, openFragment, sharedRun } from '#app/address/address.ts';
 import { exportNames, exportRun } from '#app/exports/export-run.ts';
@@ -45,21 +46,17 @@ sweep([2_000, 0, 1_000])('the second that starts at %i ms ends in the next check
   expect(second.checkStates.at(-1)!.observed).toEqual(next.checkStates[0]!.observed);
 });
 
-test(
-  'the first second comes from its own run, not from the one that was measured before it',
-  { tags: 'slow' },
-  async () => {
-    const isDone = () => [...measurements.getState().measure.values()].every(({ status }) => status === 'done');
-    measureOnly('measure', store, [{ ...smallStoreTest(), duration: 200, warmUp: 0 }]);
-    await vi.waitFor(() => expect(isDone()).toBe(true), { timeout: 20_000 });
-    measureOnly('measure', balancer, [spec]);
-    await vi.waitFor(() => expect(isDone()).toBe(true), { timeout: 20_000 });
-    expect(branchOf(await labAt(300)).moments[0]!.world.nodes).not.toHaveProperty('monitor');
-    measureOnly('measure', balancer, []);
-  },
-);
+test('the first second comes from its own run, not from the one that was measured before it', async () => {
+  const isDone = () => [...measurements.getState().measure.values()].every(({ status }) => status === 'done');
+  measureOnly('measure', store, [{ ...smallStoreTest(), duration: 200, warmUp: 0 }]);
+  await vi.waitFor(() => expect(isDone()).toBe(true), { timeout: 20_000 });
+  measureOnly('measure', balancer, [spec]);
+  await vi.waitFor(() => expect(isDone()).toBe(true), { timeout: 20_000 });
+  expect(branchOf(await labAt(300)).moments[0]!.world.nodes).not.toHaveProperty('monitor');
+  measureOnly('measure', balancer, []);
+});
 
-test('the second in which a leader of the store crashes ends in the next checkpoint', { tags: 'slow' }, async () => {
+test('the second in which a leader of the store crashes ends in the next checkpoint', async () => {
   const run = smallStoreTest();
   const [second, next] = [branchOf(await labAt(2_300, store, run)), branchOf(await labAt(3_000, store, run))];
   expect(second.moments.some(({ choice }) => choice?.type === 'crash')).toBe(true);
@@ -87,7 +84,7 @@ test('a link to a second with a fault opens in a new lab, and also replays from 
   expect(whole.moments.at(-1)!.world).toEqual(inWholeRun(branchOf(lab).moments.at(-1)!.world, branchOf(lab).origin!));
 });
 
-test('a saved second opens as the whole run, unless that is too long for a file', { tags: 'slow' }, async () => {
+test('a saved second opens as the whole run, unless that is too long for a file', async () => {
   const [lab, other] = [await labAt(1_500), newLab()];
   expect(fileProblem(lab)).toBeNull();
   await openFileText(other, sources, writeFile(balancer, sharedRun(lab)), 'run.lab.json');
@@ -117,19 +114,15 @@ test('a property that failed before the second is violated in it', async () => {
     });
 });
 
-test(
-  'a second reports no failure for requests that began before it, on screen or in any export',
-  { tags: 'slow' },
-  async () => {
-    const branch = branchOf(await labAt(3_000));
-    expect(outcomeAt(branch, branch.moments.length - 1, 'en').state).toBe('holds');
-    for (const format of exportNames(sources, 'balancer')) {
-      const file = await exportRun(sources, branch, format, 'en');
-      expect(file!.lacks[0]).toContain('The file begins at 3 s.');
-      expect(file!.text).not.toMatch(/BROKEN|is violated/);
-    }
-  },
-);
+test('a second reports no failure for requests that began before it, on screen or in any export', async () => {
+  const branch = branchOf(await labAt(3_000));
+  expect(outcomeAt(branch, branch.moments.length - 1, 'en').state).toBe('holds');
+  for (const format of exportNames(sources, 'balancer')) {
+    const file = await exportRun(sources, branch, format, 'en');
+    expect(file!.lacks[0]).toContain('The file begins at 3 s.');
+    expect(file!.text).not.toMatch(/BROKEN|is violated/);
+  }
+});
 
 test('a fault cannot be moved to before the second', async () => {
   const lab = await labAt(2_000);

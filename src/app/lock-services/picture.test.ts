@@ -1,4 +1,7 @@
-/** Tests how the lock chart shows readers, uncertain holders and watches, on the services that have them. */
+/**
+ * Tests how the lock chart shows readers, uncertain holders and watches, on the services that have them.
+ * @module-tag slow
+ */
 import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import type { LockPanel } from '#model/panels.ts';
@@ -38,19 +41,15 @@ test.each(['zookeeper-lock', 'chubby'])('%s: concurrent readers are not shown as
   ]);
 });
 
-test(
-  'the summary names a paused reader and does not blame another reader for the end of its grant',
-  { tags: 'slow' },
-  async () => {
-    const at = (time: number) => pictureOf('zookeeper-lock', time, [...READERS, '800ms pause c1']);
-    expect(sentenceOf(await at(1_000))).toBe(
-      'warn: c1 is paused and still thinks it holds x as a reader and c2 thinks it holds x as a reader until T; the service has granted it to c1 and c2. Waiting: c3.',
-    );
-    expect(sentenceOf(await at(2_400))).toBe(
-      'bad: c1 is paused and still thinks it holds x as a reader; c1’s grant expired at T and the service granted it to c2 at T. Waiting: c3.',
-    );
-  },
-);
+test('the summary names a paused reader and does not blame another reader for the end of its grant', async () => {
+  const at = (time: number) => pictureOf('zookeeper-lock', time, [...READERS, '800ms pause c1']);
+  expect(sentenceOf(await at(1_000))).toBe(
+    'warn: c1 is paused and still thinks it holds x as a reader and c2 thinks it holds x as a reader until T; the service has granted it to c1 and c2. Waiting: c3.',
+  );
+  expect(sentenceOf(await at(2_400))).toBe(
+    'bad: c1 is paused and still thinks it holds x as a reader; c1’s grant expired at T and the service granted it to c2 at T. Waiting: c3.',
+  );
+});
 
 test('a service without shared locks does not call its holder a reader', async () => {
   expect(sentenceOf(await pictureOf('row-lock', 800, READERS))).toBe(
@@ -75,7 +74,7 @@ test.each(['zookeeper-lock', 'chubby'])(
   },
 );
 
-test('an unsure client alongside another holder is shown as a warning, not a conflict', { tags: 'slow' }, async () => {
+test('an unsure client alongside another holder is shown as a warning, not a conflict', async () => {
   const plan = ['500ms request c1 lock x', '650ms cut c1-n1,c1-n2,c1-n3', '700ms request c2 lock x'];
   const granted = (await pictureOf('zookeeper-lock', 2_400, plan)).lanes[1]!.rows[0]!.bars[0]!.from;
   const picture = await pictureOf('zookeeper-lock', granted, plan);

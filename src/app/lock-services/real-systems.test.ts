@@ -1,6 +1,7 @@
 /**
  * Schedules whose outcomes are known from the real systems: Consul 1.7, etcd 3.4 and Redis 8. Each is assembled as the
  * command line would, so these tests also pin the default settings.
+ * @module-tag slow
  */
 import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
@@ -87,21 +88,17 @@ describe('Consul', () => {
 describe('etcd', () => {
   const AT_TWO_SERVERS = '500ms request c1>n1 lock x; 700ms request c2>n3 lock x';
 
-  test(
-    'a holder whose server hangs loses its lock, unless it uses transport keep-alives',
-    { tags: 'slow' },
-    async () => {
-      const plan = `${AT_TWO_SERVERS}; 1500ms pause n1`;
-      const { at, violated } = await played('etcd-lock', plan, {}, 4_000);
-      expect([at('c1', 'lost-lock'), at('c2', 'has-lock'), violated]).toEqual([
-        expect.any(Number),
-        expect.any(Number),
-        [],
-      ]);
-      const detected = await played('etcd-lock', plan, { settings: { dialKeepAlive: true } }, 4_000);
-      expect([detected.at('c1', 'lost-lock'), detected.at('c2', 'has-lock')]).toEqual([undefined, undefined]);
-    },
-  );
+  test('a holder whose server hangs loses its lock, unless it uses transport keep-alives', async () => {
+    const plan = `${AT_TWO_SERVERS}; 1500ms pause n1`;
+    const { at, violated } = await played('etcd-lock', plan, {}, 4_000);
+    expect([at('c1', 'lost-lock'), at('c2', 'has-lock'), violated]).toEqual([
+      expect.any(Number),
+      expect.any(Number),
+      [],
+    ]);
+    const detected = await played('etcd-lock', plan, { settings: { dialKeepAlive: true } }, 4_000);
+    expect([detected.at('c1', 'lost-lock'), detected.at('c2', 'has-lock')]).toEqual([undefined, undefined]);
+  });
 
   test.each([
     ['crash n1', 4],
@@ -112,21 +109,17 @@ describe('etcd', () => {
     expect([at('c1', 'lost-lock'), at('c2', 'has-lock')]).toEqual([undefined, undefined]);
   });
 
-  test(
-    'a partitioned holder may notice either before or after the next client gets the lock',
-    { tags: 'slow' },
-    async () => {
-      const isLate: boolean[] = [];
-      for (const cut of [1_200, 1_550, 1_900, 2_250]) {
-        const { at, violated } = await played('etcd-lock', `${HELD}; ${cut}ms partition c1 | n1,n2,n3`, {}, 4_000);
-        expect(violated).toEqual([]);
-        isLate.push(at('c1', 'lost-lock')! > at('c2', 'has-lock')!);
-      }
-      expect(new Set(isLate)).toEqual(new Set([false, true]));
-    },
-  );
+  test('a partitioned holder may notice either before or after the next client gets the lock', async () => {
+    const isLate: boolean[] = [];
+    for (const cut of [1_200, 1_550, 1_900, 2_250]) {
+      const { at, violated } = await played('etcd-lock', `${HELD}; ${cut}ms partition c1 | n1,n2,n3`, {}, 4_000);
+      expect(violated).toEqual([]);
+      isLate.push(at('c1', 'lost-lock')! > at('c2', 'has-lock')!);
+    }
+    expect(new Set(isLate)).toEqual(new Set([false, true]));
+  });
 
-  test('an application that does not watch its session loses an update', { tags: 'slow' }, async () => {
+  test('an application that does not watch its session loses an update', async () => {
     const plan = '500ms request c1 cycle x; 700ms request c2 cycle x; 800ms partition c1 | n1,n2,n3';
     const violatedWithout = async (...rules: readonly string[]) =>
       (await played('etcd-lock', plan, { settings: { work: 3_000 }, off: ['fence-writes', 'fence-reads', ...rules] }))

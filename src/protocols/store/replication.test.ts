@@ -1,4 +1,7 @@
-/** How long replication takes: disks, distances, reads that bypass the log, and transfers of the leadership. */
+/**
+ * How long replication takes: disks, distances, reads that bypass the log, and transfers of the leadership.
+ * @module-tag slow
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { assembleNew } from '#app/share/start-problem.ts';
@@ -77,7 +80,7 @@ describe('durable writes', () => {
   });
 });
 
-describe('distant copies', { tags: 'slow' }, () => {
+describe('distant copies', () => {
   const slowLinks = '0s slow s1a-s1b,s1a-s1c,s1b-s1c 35ms';
 
   test.each(DURABLE)('%s needs one round trip', (replication) => {
@@ -157,11 +160,11 @@ describe('reads that bypass the log', () => {
     return measureStore(storeScenario(config, plan), 2_000);
   }
 
-  test.each(['read-index', 'lease'])('%s returns nothing stale from a deposed leader', { tags: 'slow' }, (readFrom) => {
+  test.each(['read-index', 'lease'])('%s returns nothing stale from a deposed leader', (readFrom) => {
     expect(failuresOf(runWithDeposedLeader(readFrom, ''))).toEqual({});
   });
 
-  test('a slow clock makes a lease, but not ReadIndex, return stale values', { tags: 'slow' }, () => {
+  test('a slow clock makes a lease, but not ReadIndex, return stale values', () => {
     const plan = '800 clock s1a rate 0.05';
     expect(failuresOf(runWithDeposedLeader('read-index', plan))).toEqual({});
     const run = runWithDeposedLeader('lease', plan);
@@ -217,7 +220,7 @@ describe('a command without effect says why', () => {
     ]);
   });
 
-  test('a transfer to a crashed copy times out, and the calls that waited are served', { tags: 'slow' }, () => {
+  test('a transfer to a crashed copy times out, and the calls that waited are served', () => {
     const plan = '400 request leader:s1 transfer s1a\n590 crash s1b\n600 request s1a transfer s1b';
     const run = measureStore(instant({ rate: 100 }, plan), 1_000);
     expect(run.marks.findLast(({ kind }) => kind === 'ignored')).toMatchObject({

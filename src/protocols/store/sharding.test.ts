@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { assembleNew } from '#app/share/start-problem.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -42,14 +43,14 @@ sweep(SHARDINGS)('with %s sharding, keys move to a new shard under load and no a
   expect(keysAt(24, 's1a') + keysAt(24, 's2a') + keysAt(24, 's3a')).toBe(40);
 });
 
-test('a shard that does not wait for its new keys serves stale reads', { tags: 'slow' }, () => {
+test('a shard that does not wait for its new keys serves stale reads', () => {
   const scenario = storeScenario(GROWING, `1100ms slow monitor>leader:s2 150ms\n${ADD}`);
   expect(failuresOf(measureStore(scenario, 1_800))).toEqual({});
   const careless = measureStore({ ...scenario, off: ['wait-for-moved-keys'] }, 1_800);
   expect(failuresOf(careless)['NoStaleReads']).toBe('violated');
 });
 
-test('an asynchronous primary does not lose a handover in a failover', { tags: 'slow' }, () => {
+test('an asynchronous primary does not lose a handover in a failover', () => {
   const config = { ...GROWING, replication: 'primary-async', replicationLag: 500 };
   const plan = `${ADD}\n1300ms crash leader:s1 lose 9\n1300ms crash leader:s3 lose 9`;
   const run = measureStore(storeScenario(config, plan), 3_000);
@@ -75,7 +76,7 @@ sweep(['raft', 'multi-paxos', 'zab', 'primary-sync'])(
   },
 );
 
-test('a directory evens out the load of hot keys', { tags: 'slow' }, () => {
+test('a directory evens out the load of hot keys', () => {
   const spread = (plan: string) => {
     const run = measureStore(storeScenario({ sharding: 'directory', shards: 4, rate: 1_000, keys: 50 }, plan), 6_000);
     const served = ['s1', 's2', 's3', 's4'].map((shard) => sumOf(run, shard, 'served', 3_000));

@@ -1,4 +1,7 @@
-/** Tests elections, revocable locks, session passwords and event ordering, including their failure cases. */
+/**
+ * Tests elections, revocable locks, session passwords and event ordering, including their failure cases.
+ * @module-tag slow
+ */
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { answersTo, presetOf, notesIn, replayScenario } from '#testing/scenario-run.ts';
@@ -24,20 +27,16 @@ describe('elections', () => {
     expect(answers(run('leader-unaware'), 'c3')[1]).toBe('leader x → c2');
   });
 
-  test(
-    'a crashed candidate may be reported as the leader only if it had learned of its election',
-    { tags: 'slow' },
-    () => {
-      const plan = (at: number) =>
-        `500 request c1 elect x; 600 request c2 elect x; ${at} crash c2; 900 request c1 unlock x; 1300 request c3 leader x`;
-      const off = ['acknowledge-election'];
-      expect([planned(plan(850), { off }).violated, planned(plan(1_200), { off }).violated]).toEqual([
-        ['LeaderKnows'],
-        [],
-      ]);
-      expect([answers(planned(plan(850)), 'c3'), planned(plan(850)).violated]).toEqual([['leader x → nobody'], []]);
-    },
-  );
+  test('a crashed candidate may be reported as the leader only if it had learned of its election', () => {
+    const plan = (at: number) =>
+      `500 request c1 elect x; 600 request c2 elect x; ${at} crash c2; 900 request c1 unlock x; 1300 request c3 leader x`;
+    const off = ['acknowledge-election'];
+    expect([planned(plan(850), { off }).violated, planned(plan(1_200), { off }).violated]).toEqual([
+      ['LeaderKnows'],
+      [],
+    ]);
+    expect([answers(planned(plan(850)), 'c3'), planned(plan(850)).violated]).toEqual([['leader x → nobody'], []]);
+  });
 
   test('a watch on a missing leader node fires when the node is created', () => {
     const played = run('leader-awaited');
@@ -111,7 +110,7 @@ describe('revocable locks', () => {
     expect(grants(run('revocation-needs-consent', { config: {} }))).toEqual(['c1 holds']);
   });
 
-  test('revoke asks all readers to unlock, but no waiters, and no client if the lock is free', { tags: 'slow' }, () => {
+  test('revoke asks all readers to unlock, but no waiters, and no client if the lock is free', () => {
     const readers = '500 request c1 rlock x; 550 request c2 rlock x; 800 request c3 revoke x; 1500 request c3 revoke x';
     expect(answers(planned(readers, REVOCABLE), 'c3')).toEqual(['revoke x → c1 c2', 'revoke x → nobody']);
     const waiter = '500 request c1 lock x; 600 request c2 lock x; 800 request c3 revoke x';
@@ -128,15 +127,11 @@ describe('revocable locks', () => {
     expect(grants(planned(plan, REVOCABLE))).toEqual(['c1 released']);
   });
 
-  test(
-    'a revocation during a reconnection is read afterwards, unless watches are not restored',
-    { tags: 'slow' },
-    () => {
-      const plan = '500 request c1 lock x; 800 request c3 revoke x; 830 reset c1-n1';
-      expect(grants(planned(plan, REVOCABLE))).toEqual(['c1 released']);
-      expect(planned(plan, { ...REVOCABLE, off: ['watches-again'] }).violated).toEqual(['RevocationArrives']);
-    },
-  );
+  test('a revocation during a reconnection is read afterwards, unless watches are not restored', () => {
+    const plan = '500 request c1 lock x; 800 request c3 revoke x; 830 reset c1-n1';
+    expect(grants(planned(plan, REVOCABLE))).toEqual(['c1 released']);
+    expect(planned(plan, { ...REVOCABLE, off: ['watches-again'] }).violated).toEqual(['RevocationArrives']);
+  });
 
   test('the late response to an abandoned revocation does not affect the next operation', () => {
     const plan = '500 hold n1>c1; 510 request c1 revoke x; 520 request c1 lock x; 830 release n1>c1';
@@ -170,7 +165,7 @@ describe('versions', () => {
 });
 
 describe('sessions', () => {
-  test('a requested timeout is clamped to between 2 and 20 ticks', { tags: 'slow' }, () => {
+  test('a requested timeout is clamped to between 2 and 20 ticks', () => {
     const played = run('own-timeouts');
     expect(['c1', 'c2'].map((client) => answers(played, client)[0])).toEqual([
       'new-session 100ms → 400',
@@ -187,15 +182,11 @@ describe('sessions', () => {
     expect([ended.with.timeout, ended.at - notes(played, 'takes-over-sessions').at(-1)!.at]).toEqual([2_000, 2_200]);
   });
 
-  test(
-    'a client cannot resume another client’s session, but without passwords it keeps that session and its lock alive',
-    { tags: 'slow' },
-    () => {
-      const [refused, taken] = [run('session-needs-password'), run('session-taken-over')];
-      expect([answers(refused, 'c2'), grants(refused)]).toEqual([['use-session 2 → fail'], ['c1 expired', 'c3 holds']]);
-      expect([answers(taken, 'c2'), grants(taken)]).toEqual([['use-session 2 → null'], ['c1 holds']]);
-    },
-  );
+  test('a client cannot resume another client’s session, but without passwords it keeps that session and its lock alive', () => {
+    const [refused, taken] = [run('session-needs-password'), run('session-taken-over')];
+    expect([answers(refused, 'c2'), grants(refused)]).toEqual([['use-session 2 → fail'], ['c1 expired', 'c3 holds']]);
+    expect([answers(taken, 'c2'), grants(taken)]).toEqual([['use-session 2 → null'], ['c1 holds']]);
+  });
 
   test('a client’s session password works on every server', () => {
     const played = planned('500 request c1 lock x; 700 request c1>n3 use-session 2');
@@ -235,13 +226,9 @@ describe('events and responses', () => {
     );
   });
 
-  test(
-    'an event that arrives before its watch is registered leaves the first client in line waiting',
-    { tags: 'slow' },
-    () => {
-      const asleep = run('event-overtakes-answer');
-      expect([notes(asleep, 'early-event').length, answers(asleep, 'c2')]).toEqual([1, ['lock x → …']]);
-      expect(notes(run('event-overtakes-answer', { off: [] }), 'first-in-line')).toHaveLength(2);
-    },
-  );
+  test('an event that arrives before its watch is registered leaves the first client in line waiting', () => {
+    const asleep = run('event-overtakes-answer');
+    expect([notes(asleep, 'early-event').length, answers(asleep, 'c2')]).toEqual([1, ['lock x → …']]);
+    expect(notes(run('event-overtakes-answer', { off: [] }), 'first-in-line')).toHaveLength(2);
+  });
 });

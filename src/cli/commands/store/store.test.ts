@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { openFragment } from '#app/address/address.ts';
@@ -76,66 +77,50 @@ test('the JSON has the figures at its top level, is repeatable, and equals the l
   expect((await run(`${link} --json`)).out).toBe(out);
 });
 
-test(
-  'error responses count as unknown, so that the four outcomes add up, also in the CSV',
-  { tags: 'slow' },
-  async () => {
-    const line = `${SMALL} --plan routers.txt --set responseTimeout=100`;
-    const { begun, ok, refused, unknown, open, errorResponses, failed } = await json(line);
-    expect([begun, refused, unknown, failed]).toEqual([ok + refused + unknown + open, 0, errorResponses, undefined]);
-    expect(errorResponses).toBeGreaterThan(0);
-    const [heads, ...rows] = (await run(`${line} --csv`)).out
-      .trimEnd()
-      .split('\n')
-      .map((row) => row.split(','));
-    const total = (head: string) => rows.reduce((sum, row) => sum + Number(row[heads!.indexOf(head)]), 0);
-    expect([rows.length, total('ok'), total('unknown')]).toEqual([10, ok, unknown]);
-  },
-);
+test('error responses count as unknown, so that the four outcomes add up, also in the CSV', async () => {
+  const line = `${SMALL} --plan routers.txt --set responseTimeout=100`;
+  const { begun, ok, refused, unknown, open, errorResponses, failed } = await json(line);
+  expect([begun, refused, unknown, failed]).toEqual([ok + refused + unknown + open, 0, errorResponses, undefined]);
+  expect(errorResponses).toBeGreaterThan(0);
+  const [heads, ...rows] = (await run(`${line} --csv`)).out
+    .trimEnd()
+    .split('\n')
+    .map((row) => row.split(','));
+  const total = (head: string) => rows.reduce((sum, row) => sum + Number(row[heads!.indexOf(head)]), 0);
+  expect([rows.length, total('ok'), total('unknown')]).toEqual([10, ok, unknown]);
+});
 
-test(
-  'requests that an outage holds up at the end of the run count as errors for --expect',
-  { tags: 'slow' },
-  async () => {
-    const line = '--rate 50 --for 2s --set shards=1 --set copies=1 --plan outage.txt --expect';
-    const files = { 'outage.txt': '1s pause s1a' };
-    const codeOf = async (condition: string) => (await run(`${line} ${condition}`, files)).code;
-    expect([await codeOf('errors<1%'), await codeOf('ok>99%'), await codeOf('unknown=0')]).toEqual([1, 1, 0]);
-  },
-);
+test('requests that an outage holds up at the end of the run count as errors for --expect', async () => {
+  const line = '--rate 50 --for 2s --set shards=1 --set copies=1 --plan outage.txt --expect';
+  const files = { 'outage.txt': '1s pause s1a' };
+  const codeOf = async (condition: string) => (await run(`${line} ${condition}`, files)).code;
+  expect([await codeOf('errors<1%'), await codeOf('ok>99%'), await codeOf('unknown=0')]).toEqual([1, 1, 0]);
+});
 
-test(
-  'a run in which nothing succeeds has no latency, and meets no expectation that needs a figure',
-  { tags: 'slow' },
-  async () => {
-    const line = '--users 2 --think 0 --for 500ms --plan down.txt';
-    expect(await json(line)).toMatchObject({ ok: 0, throughput: 0, latency: null });
-    const { code, out, err } = await run(`${line} --expect p99<100ms --expect wrongAnswers=0`);
-    expect([code, err]).toEqual([1, '']);
-    expect(out).toMatch(/^MISSED +p99<100ms: got no figure\nMISSED +wrongAnswers=0: got no figure$/m);
-    expect(out).not.toMatch(/NaN|undefined|null/);
-  },
-);
+test('a run in which nothing succeeds has no latency, and meets no expectation that needs a figure', async () => {
+  const line = '--users 2 --think 0 --for 500ms --plan down.txt';
+  expect(await json(line)).toMatchObject({ ok: 0, throughput: 0, latency: null });
+  const { code, out, err } = await run(`${line} --expect p99<100ms --expect wrongAnswers=0`);
+  expect([code, err]).toEqual([1, '']);
+  expect(out).toMatch(/^MISSED +p99<100ms: got no figure\nMISSED +wrongAnswers=0: got no figure$/m);
+  expect(out).not.toMatch(/NaN|undefined|null/);
+});
 
-test(
-  'the text counts wrong answers by kind, and its link opens the first one in the page',
-  { tags: 'slow' },
-  async () => {
-    const { code, out } = await run(STALE);
-    const {
-      wrongAnswers,
-      firstWrongAnswers: [first],
-      failureLink,
-    } = await json(STALE);
-    expect(code).toBe(0);
-    expect(out).toContain('closed loop, 5 users, think time 10 ms; 1 s including a warm-up of 500 ms; seed 7');
-    expect(out).toContain(`${wrongAnswers} wrong answers: ${wrongAnswers} stale reads`);
-    expect(out).toMatch(/^FAILED +NoStaleReads[^]*^note +Service times are settings/m);
-    expect(out).toContain(failureLink);
-    const { world, effects } = await openInPage(failureLink);
-    expect([world.now, effects.some(({ type }) => type === 'reply')]).toEqual([first.at, true]);
-  },
-);
+test('the text counts wrong answers by kind, and its link opens the first one in the page', async () => {
+  const { code, out } = await run(STALE);
+  const {
+    wrongAnswers,
+    firstWrongAnswers: [first],
+    failureLink,
+  } = await json(STALE);
+  expect(code).toBe(0);
+  expect(out).toContain('closed loop, 5 users, think time 10 ms; 1 s including a warm-up of 500 ms; seed 7');
+  expect(out).toContain(`${wrongAnswers} wrong answers: ${wrongAnswers} stale reads`);
+  expect(out).toMatch(/^FAILED +NoStaleReads[^]*^note +Service times are settings/m);
+  expect(out).toContain(failureLink);
+  const { world, effects } = await openInPage(failureLink);
+  expect([world.now, effects.some(({ type }) => type === 'reply')]).toEqual([first.at, true]);
+});
 
 async function openInPage(link: string) {
   const { scenario } = setupFor(plugin, {});
@@ -144,7 +129,7 @@ async function openInPage(link: string) {
   return momentOf(page.store.getState());
 }
 
-test('--link opens the run just after what happened at that time', { tags: 'slow' }, async () => {
+test('--link opens the run just after what happened at that time', async () => {
   const { out } = await run(`${SMALL} --for 2s --plan crash.txt --link 600ms`);
   const { world } = await openInPage(out.trim());
   expect([world.now, Object.values(world.nodes).filter(({ state }) => state === null).length]).toEqual([600, 1]);
@@ -167,7 +152,7 @@ test('the printed link repeats the run, even if the run ends before a line of it
   expect(await json(first.link)).toEqual(first);
 });
 
-test('a saved scenario file gives the same run, and options override it', { tags: 'slow' }, async () => {
+test('a saved scenario file gives the same run, and options override it', async () => {
   const files = { ...FILES };
   const { out } = await run(`${SMALL} --set Replication=ZAB --plan crash.txt --save mine --json`, files);
   expect((await run('mine --for 1s --json', files)).out).toBe(out);
@@ -231,7 +216,7 @@ test('--list names the designs and the experiments', async () => {
 const SWEEP = '--for 600ms --sweep rate=20..40:20 --sweep shards=1,2 --seeds 2';
 
 describe('a sweep', () => {
-  test('measures every combination and seed, as single runs and the library do', { tags: 'slow' }, async () => {
+  test('measures every combination and seed, as single runs and the library do', async () => {
     const { points, runs } = await json(SWEEP);
     expect(points.map(({ values }: { values: object }) => Object.values(values).join())).toEqual([
       '20,1',
@@ -247,7 +232,7 @@ describe('a sweep', () => {
     ]);
   });
 
-  test('that names only readFrom leaves out the reads that the log does not have', { tags: 'slow' }, async () => {
+  test('that names only readFrom leaves out the reads that the log does not have', async () => {
     const valuesOf = async (more: string) =>
       (await json(`--for 100ms --set shards=1 --sweep readFrom ${more}`)).points.map(({ values }: { values: object }) =>
         Object.values(values).join(' '),
@@ -269,17 +254,17 @@ describe('a sweep', () => {
     expect(Object.keys(runs[1].nodes)).not.toContain('s2a');
   });
 
-  test('names the runs that miss an expectation', { tags: 'slow' }, async () => {
+  test('names the runs that miss an expectation', async () => {
     const { code, out } = await run('--for 1s --set shards=1 --sweep rate=5,80 --expect throughput>30');
     expect([code, out]).toEqual([1, expect.stringMatching(/^MISSED +throughput>30: got [\d.]+\/s \(rate=5\)$/m)]);
   });
 
-  test('prints the same with threads as without', { tags: 'slow' }, async () => {
+  test('prints the same with threads as without', async () => {
     expect(await run(`${SWEEP} --workers 2 --json`)).toEqual(await run(`${SWEEP} --json`));
   });
 });
 
-test('the checklist exits with 1 if a test fails, and says why', { tags: 'slow' }, async () => {
+test('the checklist exits with 1 if a test fails, and says why', async () => {
   expect((await run(`${SMALL} --checklist`)).code).toBe(0);
   const { code, out } = await run(`${SMALL} --checklist --set shards=1`);
   expect(code).toBe(1);
@@ -297,13 +282,13 @@ describe('--shard and --merge', () => {
   test.each([
     ['--for 500ms --set copies=1 --sweep shards=1..3 --expect p99<1ms', ['', '--json', '--csv']],
     ['--for 500ms --set copies=1 --checklist', ['--json']],
-  ])('give the unsplit output of %s', { tags: 'slow' }, async (line, formats) => {
+  ])('give the unsplit output of %s', async (line, formats) => {
     const files = { a: await partOf(line, '1/2'), b: JSON.stringify(JSON.parse(await partOf(line, '2/2')), null, 2) };
     for (const format of formats)
       expect(await run(`--merge b a ${format}`, files)).toEqual(await run(`${line} ${format}`));
   });
 
-  test('refuse parts that are missing, repeated, mismatched or damaged', { tags: 'slow' }, async () => {
+  test('refuse parts that are missing, repeated, mismatched or damaged', async () => {
     const line = '--for 100ms --seeds 3';
     const [a, b] = [await partOf(line, '1/3'), await partOf(line, '2/3')];
     const files = {

@@ -1,4 +1,7 @@
-/** What a load test counts, and the causes that it gives. */
+/**
+ * What a load test counts, and the causes that it gives.
+ * @module-tag slow
+ */
 import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { readConfig } from '#balancing/config/read.ts';

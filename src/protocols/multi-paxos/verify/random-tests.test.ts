@@ -1,4 +1,7 @@
-/** Checks that all properties hold under random faults in every variant, and that the runs make useful progress. */
+/**
+ * Checks that all properties hold under random faults in every variant, and that the runs make useful progress.
+ * @module-tag slow
+ */
 import {
   consecutiveSeeds,
   expectCompleteNotes,
@@ -28,7 +31,7 @@ sweep(SEEDS)('seed %i violates no property and no node throws', (seed) => {
   checkSeed(seed);
 });
 
-test('most random tests make progress', { tags: 'slow' }, () => {
+test('most random tests make progress', () => {
   // The `basic` variant has no elections.
   expectReached(SEEDS.map(checkSeed), { Elected: 0.7, Decided: 0.8, Answered: 0.8 });
 });
@@ -37,7 +40,7 @@ test.each(VARIANTS)('the same scenario leads to the same world: %s', (variant) =
   expectDeterministic(multiPaxos, [randomPaxos(3, [], [variant]), randomPaxos(6, [], [variant])], 400);
 });
 
-test('every note in a random test has a complete text', { tags: 'slow' }, () => {
+test('every note in a random test has a complete text', () => {
   const tests = consecutiveSeeds(10).map((seed) => randomPaxos(seed));
   const { all, names } = expectCompleteNotes(multiPaxos, tests, 3_000);
   expect(all.find(({ text }) => text.includes('  '))).toBeUndefined();

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Checkpoints } from '#checks/measure/checkpoints.ts';
@@ -200,7 +201,7 @@ sweep(SERVICES.slice(0, 6).map((one) => [one] as const))('a healthy store with %
   expect(measureStore(scenario, 2_500, 1_500).latencyParts).toMatchObject({ retry: 0 });
 });
 
-test('a run that resumes from a checkpoint has the same parts', { tags: 'slow' }, () => {
+test('a run that resumes from a checkpoint has the same parts', () => {
   const scenario = storeScenario({ shards: 1, rate: 1_000, serviceTime: 0.5, diskLatency: 5, startAfter: 800 });
   const checkpoints = new Checkpoints();
   const whole = measuredRun(storePlugin, scenario, { until: 1_200, checkpoints });

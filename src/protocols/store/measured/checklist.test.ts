@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import type { ChecklistRun } from '#model/design-review.ts';
 import type { Report } from '#model/load.ts';
@@ -151,7 +152,7 @@ describe('a run that shows nothing never passes', () => {
     expect(resultOf('latency', {}, alter)).toMatch(new RegExp(`^failed.*${reason}`));
   });
 
-  test('if the design is too slow to serve anything', { tags: 'slow' }, () => {
+  test('if the design is too slow to serve anything', () => {
     const dead = {
       serviceTime: 60_000,
       serviceDistribution: 'constant',
@@ -164,7 +165,7 @@ describe('a run that shows nothing never passes', () => {
   });
 });
 
-test('a test that passes mentions the wrong answers that the design allows', { tags: 'slow' }, () => {
+test('a test that passes mentions the wrong answers that the design allows', () => {
   expect(resultOf('latency', { readFrom: 'any', keys: 1 })).toMatch(
     /^passed.*\d+ stale reads, which this design allows\.$/,
   );
@@ -177,23 +178,17 @@ test('the tests use the highest load of the plan, and none of its faults', () =>
   });
 });
 
-test(
-  'the tests keep the network of the plan, also after they have changed a link, and name the lines left out',
-  { tags: 'slow' },
-  () => {
-    const plan = '0s slow r1-s1a 9ms\n2s crash r1';
-    const item = itemOf('concurrent-updates', { ...UPDATES, plan });
-    const lines = item.notApplicable === null ? printPlan(item.runs[0]!.scenario.plan).trim().split('\n') : [];
-    expect(lines).toEqual(
-      [/^0m?s slow r1-s1a 9ms/, /400ms$/, /off$/, /slow r1-s1a 9ms/].map((line): unknown =>
-        expect.stringMatching(line),
-      ),
-    );
-    expect(resultOf('latency', { plan })).toMatch(/ The tests leave out the plan’s line “2s crash r1”\.$/);
-  },
-);
+test('the tests keep the network of the plan, also after they have changed a link, and name the lines left out', () => {
+  const plan = '0s slow r1-s1a 9ms\n2s crash r1';
+  const item = itemOf('concurrent-updates', { ...UPDATES, plan });
+  const lines = item.notApplicable === null ? printPlan(item.runs[0]!.scenario.plan).trim().split('\n') : [];
+  expect(lines).toEqual(
+    [/^0m?s slow r1-s1a 9ms/, /400ms$/, /off$/, /slow r1-s1a 9ms/].map((line): unknown => expect.stringMatching(line)),
+  );
+  expect(resultOf('latency', { plan })).toMatch(/ The tests leave out the plan’s line “2s crash r1”\.$/);
+});
 
-test('a failed test opens the run that failed', { tags: 'slow' }, () => {
+test('a failed test opens the run that failed', () => {
   const item = itemOf('add-shard', {
     off: 'wait-for-moved-keys',
     keys: 10_000,

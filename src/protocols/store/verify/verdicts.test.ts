@@ -1,4 +1,7 @@
-/** Checks the verdicts on real runs, with and without planted faults. */
+/**
+ * Checks the verdicts on real runs, with and without planted faults.
+ * @module-tag slow
+ */
 import { describe, expect, test } from 'vitest';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Effect } from '#model/protocol.ts';
@@ -21,7 +24,7 @@ const stateOf = ({ properties }: MeasuredRun, property: string) =>
   properties.find(({ name }) => name === property)!.state;
 
 describe('runs', () => {
-  test('every property of a consensus store holds or does not apply', { tags: 'slow' }, () => {
+  test('every property of a consensus store holds or does not apply', () => {
     const run = measureStore(storeScenario(BUSY, CRASH), 2_000);
     expect(run.wrongAnswers).toEqual({ total: 0, byProperty: {}, listed: [], missingWrites: 0 });
     const others = run.properties.filter(({ state }) => state !== 'holds');
@@ -35,7 +38,7 @@ describe('runs', () => {
     expect(run.properties.map(({ name }) => name)).toContain('LeaderCompleteness');
   });
 
-  test('an asynchronous primary loses writes in a crash, which it does not guarantee to keep', { tags: 'slow' }, () => {
+  test('an asynchronous primary loses writes in a crash, which it does not guarantee to keep', () => {
     const run = measureStore(
       storeScenario({ ...BUSY, replication: 'primary-async', replicationLag: 300 }, CRASH),
       2_000,
@@ -48,26 +51,22 @@ describe('runs', () => {
     expect(listed[0]).toMatchObject({ at: promoted, property: 'AcknowledgedWritesSurvive' });
   });
 
-  test('reads from a copy that is 30 ms behind are stale, which the settings do not rule out', { tags: 'slow' }, () => {
+  test('reads from a copy that is 30 ms behind are stale, which the settings do not rule out', () => {
     const scenario = storeScenario({ ...BUSY, readFrom: 'any' }, '500ms slow leader:s1>s1a,leader:s1>s1b 30ms');
     const run = measureStore(scenario, 1_500);
     expect(failuresOf(run)).toEqual({ NoStaleReads: 'failed-not-guaranteed' });
     expect(run.wrongAnswers!.byProperty['NoStaleReads']).toBeGreaterThan(5);
   });
 
-  test(
-    'a synchronous primary keeps every write through a promotion, also when the old one comes back',
-    { tags: 'slow' },
-    () => {
-      const plan = '500ms partition leader:s1 | s1b,s1c,monitor\n1600ms heal';
-      const run = measureStore(storeScenario({ ...BUSY, replication: 'primary-sync' }, plan), 2_200);
-      expect(run.marks.findLast(({ kind }) => kind === 'leader')).not.toMatchObject({ node: 's1a' });
-      expect(failuresOf(run)).toEqual({});
-      expect(stateOf(run, 'AcknowledgedWritesSurvive')).toBe('holds');
-    },
-  );
+  test('a synchronous primary keeps every write through a promotion, also when the old one comes back', () => {
+    const plan = '500ms partition leader:s1 | s1b,s1c,monitor\n1600ms heal';
+    const run = measureStore(storeScenario({ ...BUSY, replication: 'primary-sync' }, plan), 2_200);
+    expect(run.marks.findLast(({ kind }) => kind === 'leader')).not.toMatchObject({ node: 's1a' });
+    expect(failuresOf(run)).toEqual({});
+    expect(stateOf(run, 'AcknowledgedWritesSurvive')).toBe('holds');
+  });
 
-  test('a property that only reads findings finds nothing while the observer is quiet', { tags: 'slow' }, () => {
+  test('a property that only reads findings finds nothing while the observer is quiet', () => {
     const scenario = storeScenario({ ...BUSY, replication: 'primary-async', replicationLag: 300 }, CRASH);
     const { observer, properties } = pluginFor(plugin as ProtocolPlugin, scenario);
     const readers = properties.filter(({ readsFindings }) => readsFindings === true);
@@ -103,13 +102,13 @@ describe('runs', () => {
     expect(run.wrongAnswers!.byProperty).toEqual({ NoLostUpdates: 1 });
   });
 
-  test('a router keeps nothing on its disk, so erasing it excuses no failure', { tags: 'slow' }, () => {
+  test('a router keeps nothing on its disk, so erasing it excuses no failure', () => {
     const plan = `100ms crash r2\n200ms restart r2 empty\n${LOST_REPLIES}`;
     const run = measureStore({ ...storeScenario(BUSY, plan), off: ['apply-once'] }, 2_200);
     expect(failuresOf(run)).toEqual({ ValidResponses: 'violated' });
   });
 
-  test('keys that have moved are not lost when the monitor forgets the move', { tags: 'slow' }, () => {
+  test('keys that have moved are not lost when the monitor forgets the move', () => {
     const plan = '700ms request monitor add-shards 1\n1s crash monitor\n1s restart monitor empty\n1s crash leader:s1';
     const run = measureStore(storeScenario({ ...BUSY, keys: 20 }, plan), 1_600);
     expect(run.marks.findLast(({ kind }) => kind === 'leader')!.at).toBeGreaterThan(1_000);
@@ -118,7 +117,6 @@ describe('runs', () => {
 
   test.each([1, 2, 3, 4])(
     'with the default lag, the crash of an asynchronous primary loses writes (seed %i)',
-    { tags: 'slow' },
     (seed) => {
       const scenario = storeScenario({ ...BUSY, replication: 'primary-async' }, '2s crash leader:s1', seed);
       expect(measureStore(scenario, 3_000).wrongAnswers!.byProperty['AcknowledgedWritesSurvive']).toBeGreaterThan(0);
@@ -199,19 +197,15 @@ describe('restores and deletions', () => {
     expect(run.wrongAnswers!.listed.map(({ params }) => params['id'])).toEqual(['c1.2']);
   });
 
-  test(
-    'with skewed clocks, a restore can keep a write and undo an earlier one in another shard',
-    { tags: 'slow' },
-    () => {
-      const skew = ['s1a', 's1b', 's1c'].map((node) => `0ms clock ${node} jump 5s`).join('\n');
-      const plan = script('post /k1', 'post /k2', 'post /k3', 'post /k4', 'post /k1', 'post /k2', 'restore to 1090ms');
-      const run = measureStore(storeScenario({ shards: 2, backup: 'continuous' }, `${skew}\n${plan}`), 1_400);
-      expect(run.properties.find(({ name }) => name === 'RestoredStateExisted')).toMatchObject({
-        state: 'failed-not-guaranteed',
-        exemption: { kind: 'skewed-clocks' },
-      });
-    },
-  );
+  test('with skewed clocks, a restore can keep a write and undo an earlier one in another shard', () => {
+    const skew = ['s1a', 's1b', 's1c'].map((node) => `0ms clock ${node} jump 5s`).join('\n');
+    const plan = script('post /k1', 'post /k2', 'post /k3', 'post /k4', 'post /k1', 'post /k2', 'restore to 1090ms');
+    const run = measureStore(storeScenario({ shards: 2, backup: 'continuous' }, `${skew}\n${plan}`), 1_400);
+    expect(run.properties.find(({ name }) => name === 'RestoredStateExisted')).toMatchObject({
+      state: 'failed-not-guaranteed',
+      exemption: { kind: 'skewed-clocks' },
+    });
+  });
 });
 
 /** The store with a fault planted in the effects of one node. */
@@ -267,22 +261,18 @@ describe('planted faults', () => {
     expect(failures).toEqual({ FilesReadBackIntact: 'violated' });
   });
 
-  test(
-    'a monitor that drops the keys that it moves violates AcknowledgedWritesSurvive, although nobody reads them',
-    { tags: 'slow' },
-    () => {
-      const config = { shards: 1, rate: 50, workload: 'custom', writes: 100 };
-      const failures = failuresWith(storeScenario(config, '1s request monitor add-shards 1'), 'monitor', (effect) => {
-        const call = effect.type === 'send' ? (effect.message as Call) : null;
-        if (call?.type !== 'Call' || call.command.op !== 'install') return effect;
-        const command = { ...call.command, parcel: { ...call.command.parcel, entries: [] } };
-        return { ...effect, message: { ...call, command } } as AnyEffect;
-      });
-      expect(failures).toEqual({ AcknowledgedWritesSurvive: 'violated' });
-    },
-  );
+  test('a monitor that drops the keys that it moves violates AcknowledgedWritesSurvive, although nobody reads them', () => {
+    const config = { shards: 1, rate: 50, workload: 'custom', writes: 100 };
+    const failures = failuresWith(storeScenario(config, '1s request monitor add-shards 1'), 'monitor', (effect) => {
+      const call = effect.type === 'send' ? (effect.message as Call) : null;
+      if (call?.type !== 'Call' || call.command.op !== 'install') return effect;
+      const command = { ...call.command, parcel: { ...call.command.parcel, entries: [] } };
+      return { ...effect, message: { ...call, command } } as AnyEffect;
+    });
+    expect(failures).toEqual({ AcknowledgedWritesSurvive: 'violated' });
+  });
 
-  test('a Raft leader without earlier writes violates AcknowledgedWritesSurvive', { tags: 'slow' }, () => {
+  test('a Raft leader without earlier writes violates AcknowledgedWritesSurvive', () => {
     const scenario = storeScenario({ shards: 1, rate: 20 }, CRASH);
     const failures = failuresWith(scenario, 's1', changeClaim('takes-over', { history: {} }));
     expect(failures).toEqual({ AcknowledgedWritesSurvive: 'violated' });

@@ -1,4 +1,7 @@
-/** All properties hold under the faults that each variant tolerates, and the runs make progress. */
+/**
+ * All properties hold under the faults that each variant tolerates, and the runs make progress.
+ * @module-tag slow
+ */
 import {
   consecutiveSeeds,
   expectCompleteNotes,
@@ -26,7 +29,7 @@ sweep(VARIANTS)('%s: no property is violated, nothing throws, and most runs make
   if (variant !== 'naive') expectReached(results, { Terminated: 0.6 });
 });
 
-test('every transaction is decided after the faults end', { tags: 'slow' }, () => {
+test('every transaction is decided after the faults end', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 1_000_000 }),
@@ -50,7 +53,7 @@ test('the same scenario leads to the same world', () => {
   );
 });
 
-test('every note has a complete text', { tags: 'slow' }, () => {
+test('every note has a complete text', () => {
   const tests = [
     ...consecutiveSeeds(12).map((seed) => randomThreePhase(seed)),
     randomThreePhase(5, ['yes-durable']),

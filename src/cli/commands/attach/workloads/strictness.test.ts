@@ -1,4 +1,7 @@
-/** Programs with the mistakes that Maelstrom catches, and programs whose replies never arrive. */
+/**
+ * Programs with the mistakes that Maelstrom catches, and programs whose replies never arrive.
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { nemesisOf } from '#cli/commands/attach/faults/random.ts';
 import type { Plain } from '#model/protocol.ts';
@@ -65,7 +68,7 @@ describe.for(['broadcast', 'g-set'])('%s', (workload) => {
   });
 });
 
-describe('a counter in seq-kv', { tags: 'slow' }, () => {
+describe('a counter in seq-kv', () => {
   const flags = '-w g-counter --rate 50 --time-limit 0.5 --settle 0.2 --nemesis none';
 
   test.for(['plain-read', 'cas-to-itself', 'same-write'] as const)('can read a stale sum: %s', async (mistake) => {
@@ -77,38 +80,34 @@ describe('a counter in seq-kv', { tags: 'slow' }, () => {
   });
 });
 
-test.for(['2n', '1n'])(
-  'lin-kv catches stale reads from a partitioned server, with %s clients',
-  { tags: 'slow' },
-  async (clients) => {
-    const deposed = serverOf((server) => {
-      const copy = new Map<Plain | undefined, Plain | undefined>();
-      let heard = Infinity;
-      const tell = (body: Fields) => server.others.forEach((other) => server.send(other, body));
-      const isCutOff = () => server.id === 'n0' && performance.now() - heard > 500;
-      const pass = async (body: Fields) => {
-        const { in_reply_to: _, ...reply } = await server.call('lin-kv', body);
+test.for(['2n', '1n'])('lin-kv catches stale reads from a partitioned server, with %s clients', async (clients) => {
+  const deposed = serverOf((server) => {
+    const copy = new Map<Plain | undefined, Plain | undefined>();
+    let heard = Infinity;
+    const tell = (body: Fields) => server.others.forEach((other) => server.send(other, body));
+    const isCutOff = () => server.id === 'n0' && performance.now() - heard > 500;
+    const pass = async (body: Fields) => {
+      const { in_reply_to: _, ...reply } = await server.call('lin-kv', body);
+      return reply;
+    };
+    const change = async (body: Fields) => (isCutOff() ? undefined : pass(body));
+    server.every(200, () => tell({ type: 'beat' }));
+    return {
+      beat: () => void (heard = performance.now()),
+      write: change,
+      cas: change,
+      async read(body: Fields) {
+        if (isCutOff()) return { value: copy.get(body['key']) ?? null };
+        const reply = await pass(body);
+        copy.set(body['key'], reply['value']);
         return reply;
-      };
-      const change = async (body: Fields) => (isCutOff() ? undefined : pass(body));
-      server.every(200, () => tell({ type: 'beat' }));
-      return {
-        beat: () => void (heard = performance.now()),
-        write: change,
-        cas: change,
-        async read(body: Fields) {
-          if (isCutOff()) return { value: copy.get(body['key']) ?? null };
-          const reply = await pass(body);
-          copy.set(body['key'], reply['value']);
-          return reply;
-        },
-      };
-    });
-    const flags = `-w lin-kv --concurrency ${clients} --rate 30 --time-limit 6 --nemesis none`;
-    const failures = await countFailures(5, deposed, flags, 'partition n0 | n1,n2 at 500ms for 5s');
-    expect(failures).toBeGreaterThanOrEqual(clients === '2n' ? 5 : 3);
-  },
-);
+      },
+    };
+  });
+  const flags = `-w lin-kv --concurrency ${clients} --rate 30 --time-limit 6 --nemesis none`;
+  const failures = await countFailures(5, deposed, flags, 'partition n0 | n1,n2 at 500ms for 5s');
+  expect(failures).toBeGreaterThanOrEqual(clients === '2n' ? 5 : 3);
+});
 
 test('a run with requested outages has one of each kind, even without client requests', async () => {
   for (const rate of [0, 2]) {

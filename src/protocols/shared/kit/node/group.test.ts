@@ -1,6 +1,7 @@
 /**
  * Runs the same bank application on Raft, Multi-Paxos and ZAB with crashes, torn steps, lost writes, pauses and
  * snapshots.
+ * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
 import { canonical } from '#base/fingerprint.ts';
@@ -116,7 +117,7 @@ const PLAYED = LOGS.map((log) => ({
   }),
 }));
 
-describe.each(PLAYED)('a bank on $name', { tags: 'slow' }, ({ group, runs, installs }) => {
+describe.each(PLAYED)('a bank on $name', ({ group, runs, installs }) => {
   test('the runs include leader changes, restarts, snapshot transfers, events and rejected commands', () => {
     const moments = runs.flatMap((run) => run());
     const applied = moments.flatMap(appliedIn);
@@ -213,39 +214,35 @@ describe.each(PLAYED)('a bank on $name', { tags: 'slow' }, ({ group, runs, insta
   });
 });
 
-test(
-  'no new Multi-Paxos leader is elected during a lease, and the lease expires without replies',
-  { tags: 'slow' },
-  () => {
-    const { group } = LOGS[1]!;
-    const protocol = bankOn(group) as Protocol;
-    const scenario: Scenario = {
-      protocol: 'bank',
-      servers: SERVERS,
-      clients: [],
-      config: {},
-      off: [],
-      seed: 1,
-      network: DEFAULT_NETWORK,
-      plan: [
-        [1, { type: 'fire', node: 'n1', timer: 'election' }],
-        [500, { type: 'pause', node: 'n1' }],
-      ],
-      disks: {},
-    };
-    const holders: string[] = [];
-    for (const { world } of replay(protocol, { version: 1, scenario, script: [], length: 800 }) as BankMoment[]) {
-      const logs = SERVERS.flatMap((id) => (world.nodes[id]!.state === null ? [] : [world.nodes[id]!.state.log]));
-      const holder = logs.find((log) => group.holdsLease!(log, world.now));
-      const { leader = null, epoch = Infinity } = holder === undefined ? {} : group.status(holder);
-      expect(
-        logs.map((log) => group.status(log)).filter((other) => other.role === 'leader' && other.epoch > epoch),
-      ).toEqual([]);
-      if (holders.at(-1) !== (leader ?? 'nobody')) holders.push(leader ?? 'nobody');
-    }
-    expect(holders).toEqual(['nobody', 'n1', 'nobody', expect.stringMatching(/^n[23]$/)]);
-  },
-);
+test('no new Multi-Paxos leader is elected during a lease, and the lease expires without replies', () => {
+  const { group } = LOGS[1]!;
+  const protocol = bankOn(group) as Protocol;
+  const scenario: Scenario = {
+    protocol: 'bank',
+    servers: SERVERS,
+    clients: [],
+    config: {},
+    off: [],
+    seed: 1,
+    network: DEFAULT_NETWORK,
+    plan: [
+      [1, { type: 'fire', node: 'n1', timer: 'election' }],
+      [500, { type: 'pause', node: 'n1' }],
+    ],
+    disks: {},
+  };
+  const holders: string[] = [];
+  for (const { world } of replay(protocol, { version: 1, scenario, script: [], length: 800 }) as BankMoment[]) {
+    const logs = SERVERS.flatMap((id) => (world.nodes[id]!.state === null ? [] : [world.nodes[id]!.state.log]));
+    const holder = logs.find((log) => group.holdsLease!(log, world.now));
+    const { leader = null, epoch = Infinity } = holder === undefined ? {} : group.status(holder);
+    expect(
+      logs.map((log) => group.status(log)).filter((other) => other.role === 'leader' && other.epoch > epoch),
+    ).toEqual([]);
+    if (holders.at(-1) !== (leader ?? 'nobody')) holders.push(leader ?? 'nobody');
+  }
+  expect(holders).toEqual(['nobody', 'n1', 'nobody', expect.stringMatching(/^n[23]$/)]);
+});
 
 const projection = projectionOf<BankState<unknown>, BankMessage<unknown>, BankDisk<unknown>, unknown, unknown, unknown>(
   {
@@ -278,7 +275,7 @@ describe.each(PLAYED)(
         }),
       );
 
-    test('its properties hold, and are violated if servers lose their disks', { tags: 'slow' }, () => {
+    test('its properties hold, and are violated if servers lose their disks', () => {
       expect(runs.flatMap((run) => violationsIn(run()))).toEqual([]);
       const plan = SERVERS.flatMap((node) => [
         [1_000, { type: 'crash', node }] as const,
@@ -303,7 +300,7 @@ describe.each(PLAYED)(
       expect(Object.keys(strings.settings).toSorted()).toEqual(group.settings.map(({ key }) => key).toSorted());
     });
 
-    test('nodes, messages and logs show the commands of the bank', { tags: 'slow' }, () => {
+    test('nodes, messages and logs show the commands of the bank', () => {
       const shown: unknown[] = [];
       const [labels, tones, decisions, decided] = [new Set(), new Set(), new Set(), new Set()];
       for (const [whole, , observed] of observedIn(runs[0]!())) {

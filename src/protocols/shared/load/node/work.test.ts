@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { apply } from '#kernel/kernel.ts';
