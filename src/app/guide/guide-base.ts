@@ -113,6 +113,14 @@ export abstract class GuideBase {
     );
   }
 
+  /** Skips most of the way to the first stop, so that an opening question shows running nodes and their timers. */
+  protected approach(): void {
+    if (this.target === null || !this.options.opensPaused) return;
+    const [{ run, screen }, time] = [this.lab, Math.floor(this.target.at * 0.8)];
+    const isAtStart = (): boolean => this.branch.moments[0] === this.beginning && run.store.getState().cursor === 0;
+    void screen.act(run, () => (isAtStart() ? run.reach(time) : null), null, false);
+  }
+
   protected aim(): void {
     const { target, progress, guide, options } = this;
     const isSetUp = progress.task < 0 && progress.next === 0 && guide.question?.before !== 0;

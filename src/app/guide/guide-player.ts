@@ -45,7 +45,7 @@ export class GuidePlayer extends GuideBase {
 
   begin(): void {
     this.show(shownAtBeginning(this.guide, this.lab.store.getState()));
-    this.look(() => this.waits || this.lab.play());
+    this.look(() => (this.waits ? this.approach() : this.lab.play()));
   }
 
   /** Restores an earlier position. The guide continues once the user does something. */
