@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { repairsOf } from '#app/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
-import { nextRound, showRound } from '#app/rounds/step-round.ts';
+import { nextRound, previousRound, showRound } from '#app/rounds/step-round.ts';
 import { momentOf } from '#app/state.ts';
 import { Draws } from '#testing/fault-schedules.ts';
 import { idleLab } from '#testing/idle-lab.ts';
@@ -10,13 +10,17 @@ import { singleClicks } from './cases.ts';
 import { playStory, STORIES } from './inspect.ts';
 import { act, heal, type Leg } from './visit.ts';
 
-async function expectSameRounds(lab: Lab, { stops, branch }: Leg): Promise<void> {
+async function expectSameRounds(lab: Lab, { stops, branch, story }: Leg): Promise<void> {
   const cursors: number[] = [];
   while (cursors.at(-1) !== lab.store.getState().cursor) {
     cursors.push(lab.store.getState().cursor);
     await nextRound(lab, { isAnimated: false });
   }
-  expect(cursors).toEqual(stops);
+  const settled = story.conclusions.settle(branch, stops.at(-1)!);
+  expect(cursors).toEqual([...new Set([...stops, settled])]);
+  expect(momentOf(lab.store.getState()).world).toEqual(branch.moments[settled]!.world);
+  // A visit heals at the last round, which is one press before the conclusion.
+  await previousRound(lab);
   expect(momentOf(lab.store.getState()).world).toEqual(branch.moments[stops.at(-1)!]!.world);
 }
 
