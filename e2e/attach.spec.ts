@@ -100,6 +100,7 @@ test('two pages show the same run, a reload keeps the position, and acting in th
   await elsewhere(browser, async (other) => {
     await withoutCaching(other.page);
     await open(other.page);
+    await other.openTab('Timeline');
     await other.controls.getByRole('button', { name: 'Pause' }).click();
     await expect(state(page)).toHaveText('Stopped');
     await page.keyboard.press('Home');
