@@ -26,7 +26,7 @@ export function packetsToFollow({ choice, world }: Moment, was: World): readonly
   if (choice!.type !== 'request' && choice!.type !== 'duplicate') return [];
   const known = new Set(was.packets.map(({ id }) => id));
   const added = world.packets.map(({ id }) => id).filter((id) => !known.has(id));
-  // The responses to a broadcast are told together, by the round table.
+  // The responses to a broadcast are shown together, by the round table.
   return added.length === 1 ? added : [];
 }
 

@@ -32,7 +32,7 @@ const valueIn = (command: Plain): Value | null =>
 
 export function paxosConcluder(language: Language): Concluder {
   return defineConcluder<State, Message, Durable, PaxosObserved>({
-    // In a duel, a minority's votes can change for ever.
+    // In a duel, a minority's votes can change forever.
     progressOf: ({ chosen, vVal }) => [chosen?.value, vVal !== null],
     nameOf(command) {
       const value = valueIn(command);
