@@ -11,13 +11,14 @@ import { buildId } from './src/setup/build-id.mjs';
 import { hosting } from './src/setup/hosting.mjs';
 import { reportLoadSizes } from './src/setup/load-sizes.mjs';
 import { isScreenChunk, nodeWorkerChunks, screenChunks } from './src/setup/screens.mjs';
+import { stampSite } from './src/setup/site-stamp.mjs';
 import { assetHeaders } from './src/tools/site/asset-headers.ts';
 import { offlineManifest } from './src/tools/site/offline-manifest.ts';
 import { serviceWorker } from './src/tools/site/service-worker.ts';
 import { checkWorkerEntries } from './src/tools/site/worker-entries.ts';
 import { chunkFileName, separateTranslations, translationChunks } from './src/tools/translations/chunks.ts';
 import { translatedImports } from './src/tools/translations/plugin.ts';
-import { webPageTemplate } from './src/tools/web-page/template.ts';
+import { webPageTemplate } from './src/tools/web-page/plugin.ts';
 
 const policy = [
   "default-src 'none'",
@@ -107,7 +108,7 @@ const inNode: UserConfig = {
   },
 };
 
-const site = (offline: ReturnType<typeof offlineManifest>): UserConfig => ({
+const site = (id: string, offline: ReturnType<typeof offlineManifest>): UserConfig => ({
   base: './',
   plugins: [
     react(),
@@ -121,6 +122,7 @@ const site = (offline: ReturnType<typeof offlineManifest>): UserConfig => ({
     serviceWorker(),
     assetHeaders(),
     webPageTemplate(),
+    stampSite(id),
   ],
   // Bundling QuickJS for the development server would separate its script from its WebAssembly file.
   optimizeDeps: { exclude: [QUICKJS] },
@@ -174,7 +176,7 @@ const site = (offline: ReturnType<typeof offlineManifest>): UserConfig => ({
 export default defineConfig(({ command, isSsrBuild }) => {
   const build = command === 'build' ? buildId() : 'dev';
   return {
-    ...(isSsrBuild === true ? inNode : site(offlineManifest(build))),
+    ...(isSsrBuild === true ? inNode : site(build, offlineManifest(build))),
     define: { __BUILD_ID__: JSON.stringify(build) },
   };
 });

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, test } from '@playwright/test';
+import { TOP_LEVEL_INPUTS } from '#setup/build-id.mjs';
 import { root } from '#setup/dependencies.mjs';
 
 // The tests run in order, because they share the installation.
@@ -222,7 +223,7 @@ test('the package can be installed from a Git repository', async () => {
   test.slow(); // npm installs twice: in a clone, and then from it.
   // Include the build output so that `prepare` finds it up to date. The build tools would need a registry.
   const repository = join(folder, 'repository');
-  for (const name of ['src', 'public', 'docs', 'dist', 'lib', 'index.html', 'vite.config.ts', 'package-lock.json'])
+  for (const name of ['src', 'public', 'docs', 'dist', 'lib', ...TOP_LEVEL_INPUTS])
     cpSync(join(root, name), join(repository, name), {
       recursive: true,
       filter: (path) => !/testdata|\.test\.tsx?$/.test(path),

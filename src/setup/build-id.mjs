@@ -4,6 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './dependencies.mjs';
 
+export const TOP_LEVEL_INPUTS = ['package-lock.json', 'vite.config.ts', 'tsconfig.base.json', 'index.html', 'LICENSE'];
+
 /** A hash of everything that the page and the programs are built from, and of the lock file. */
 export function buildId() {
   const hash = createHash('sha256');
@@ -17,7 +19,7 @@ export function buildId() {
       )
       .map((name) => `${folder}/${name.replaceAll('\\', '/')}`),
   );
-  for (const name of ['package-lock.json', 'vite.config.ts', 'index.html', ...files.toSorted()])
+  for (const name of [...TOP_LEVEL_INPUTS, ...files.toSorted()])
     hash.update(name).update(readFileSync(join(root, name)));
   return hash.digest('hex').slice(0, 12);
 }

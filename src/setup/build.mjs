@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { buildId } from './build-id.mjs';
 import { ensureDependencies, root } from './dependencies.mjs';
 import { checkLoadSizes, readLoadReport } from './load-sizes.mjs';
+import { readSiteStamp } from './site-stamp.mjs';
 import { tool } from './tool.mjs';
 
 const builtFrom = join(root, 'lib/build-id');
@@ -49,9 +50,10 @@ export async function build() {
 
 /** Whether `dist` and `lib` were built from the current sources. */
 export function isBuilt() {
-  return (
-    existsSync(join(root, 'dist/index.html')) && existsSync(builtFrom) && readFileSync(builtFrom, 'utf8') === buildId()
-  );
+  const id = buildId();
+  // `npm start` may have ended before it packed the saved page's template.
+  const hasSite = readSiteStamp()?.id === id && existsSync(join(root, 'dist/web-page.txt'));
+  return hasSite && existsSync(builtFrom) && readFileSync(builtFrom, 'utf8') === id;
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {

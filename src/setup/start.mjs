@@ -1,15 +1,25 @@
-// `npm start` installs missing dependencies, builds the site, serves it and prints the address. Arguments go to the
-// server (`npm start -- --port 8080 --host`).
+// `npm start` installs missing dependencies, builds the site if it is out of date, serves it and prints the address.
+// Arguments go to the server (`npm start -- --port 8080 --host`).
+import { buildId } from './build-id.mjs';
 import { ensureDependencies } from './dependencies.mjs';
 import { parsePublicUrl } from './public-url.mjs';
+import { readSiteStamp } from './site-stamp.mjs';
 import { tool } from './tool.mjs';
 
-try {
-  parsePublicUrl(process.env['LAB_PUBLIC_URL']); // Reports a mistake in one line, before the build.
-  ensureDependencies();
+/** @param {string | null} publicUrl @returns {Promise<boolean>} whether there is a current build */
+async function ensureSite(publicUrl) {
+  const stamp = readSiteStamp();
+  if (stamp?.id === buildId() && stamp.publicUrl === publicUrl) return true;
   console.log('Building Consensus Lab …');
-  const built = await tool('vite', ['build', '--logLevel', 'warn']);
-  const served = built.ok && (await tool('vite', ['preview', ...process.argv.slice(2)])).ok;
+  // The server packs the saved page's template after it has printed its address (tools/web-page/plugin.ts).
+  const { ok } = await tool('vite', ['build', '--logLevel', 'warn'], { env: { LAB_DEFER_TEMPLATE: '1' } });
+  return ok;
+}
+
+try {
+  const publicUrl = parsePublicUrl(process.env['LAB_PUBLIC_URL']);
+  ensureDependencies();
+  const served = (await ensureSite(publicUrl)) && (await tool('vite', ['preview', ...process.argv.slice(2)])).ok;
   process.exitCode = served ? 0 : 1;
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);

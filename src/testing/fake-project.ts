@@ -5,6 +5,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, write
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
+import { TOP_LEVEL_INPUTS } from '#setup/build-id.mjs';
 import { root } from '#setup/dependencies.mjs';
 
 const TOOLS = {
@@ -26,24 +27,31 @@ const fs = require('node:fs');
 const [name, args] = [require('node:path').basename(__filename, '.cjs'), process.argv.slice(2).join(' ')];
 const fails = process.env.FAIL === name;
 fs.appendFileSync('calls', name + ' ' + args + '\\n');
+if (process.env.LAB_CASES === 'all') fs.appendFileSync('all-cases', name + '\\n');
 if (process.env.NODE_ENV) throw new Error('inherited NODE_ENV');
 if (process.env.HANG === name) {
   import('../../src/setup/failures.mjs').then(({ reportFailure }) => reportFailure('a test', [{ message: 'its error' }]));
   const stuck = "for (const s of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(s, () => {});" +
     "require('fs').appendFileSync('pids', process.ppid + ' ' + process.pid + ' '); setTimeout(() => {}, 60000)";
   require('node:child_process').spawn(process.execPath, ['-e', stuck], { detached: true, stdio: 'ignore' });
-} else if (name === 'vite') {
-  for (const folder of ['dist/assets', 'lib']) fs.mkdirSync(folder, { recursive: true });
-  fs.writeFileSync('dist/index.html', '');
+} else if (name === 'vite' && args.includes('--ssr')) {
+  fs.mkdirSync('lib', { recursive: true });
+} else if (name === 'vite' && args.startsWith('build')) {
+  fs.rmSync('dist', { recursive: true, force: true });
+  fs.mkdirSync('dist');
+  if (!process.env.LAB_DEFER_TEMPLATE) fs.writeFileSync('dist/web-page.txt', '');
+  const id = require('../../src/setup/build-id.mjs').buildId();
+  if (!fails) require('../../src/setup/site-stamp.mjs').stampSite(id).writeBundle({});
   const size = (screen) => ({ kilobytes: screen === process.env.LARGE ? Number(process.env.KB) : 100, translations: {} });
   const report = Object.fromEntries(['intro', 'run', 'drawers'].map((screen) => [screen, size(screen)]));
   fs.writeFileSync('dist/load-sizes.json', JSON.stringify(report));
 } else if (name === 'vitest') {
-  const assertionResults = ['passed', 'passed', 'skipped'].map((status) => ({ status, tags: args.includes('=slow') ? ['slow'] : [] }));
+  const assertionResults = ['passed', 'passed', 'skipped'].map((status) => ({ status, duration: 100, tags: args.includes('=slow') ? ['slow'] : [] }));
   fs.writeFileSync(args.split(/--outputFile.json=| --shard/)[1], JSON.stringify({ testResults: [{ name: 'a', assertionResults }] }));
 } else if (name === 'playwright') {
   const stats = { expected: 5, unexpected: 0, flaky: 0, skipped: 0 };
-  fs.writeFileSync(process.env.PLAYWRIGHT_JSON_OUTPUT_FILE, JSON.stringify({ stats }));
+  const suites = [{ file: 'slow.spec.ts', specs: [{ tests: [{ results: [{ duration: 2500 }] }] }] }];
+  fs.writeFileSync(process.env.PLAYWRIGHT_JSON_OUTPUT_FILE, JSON.stringify({ stats, suites }));
 }
 if (name !== 'vite' && name !== 'tsc') console.log('details from ' + name);
 process.exitCode = fails ? 1 : 0;
@@ -58,6 +66,7 @@ export function createProject(): string {
   };
   for (const path of ['src/setup', 'package.json', '.ci'])
     cpSync(join(root, path), join(folder, path), { recursive: true });
+  for (const path of [...TOP_LEVEL_INPUTS, 'public/icon', 'docs/README.md']) write(path, '');
   for (const path of ['package-lock.json', 'node_modules/.package-lock.json']) write(path, '{"packages":{}}');
   write('src/protocols/index.ts', '');
   write('e2e/quick.spec.ts', '@smoke');
@@ -65,7 +74,6 @@ export function createProject(): string {
   // With these programs and a Chinese font, .ci/run installs nothing.
   for (const name of ['go', 'python3', 'firefox', 'WebKitWebDriver', 'Xvfb']) write(`bin/${name}`, '');
   write('bin/fc-list', '#!/bin/sh\necho Noto Sans CJK SC');
-  for (const path of ['vite.config.ts', 'index.html', 'public/icon', 'docs/README.md']) write(path, '');
   for (const [name, packageName] of Object.entries(TOOLS)) {
     write(`node_modules/${packageName}/package.json`, JSON.stringify({ bin: `${name}.cjs` }));
     write(`node_modules/${packageName}/${name}.cjs`, FAKE_TOOL);

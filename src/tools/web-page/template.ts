@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
-import { brotliCompressSync, constants } from 'node:zlib';
+import { promisify } from 'node:util';
+import { brotliCompress, constants } from 'node:zlib';
 import { build } from 'esbuild';
-import type { Plugin } from 'vite';
 import { RUN_META, TEMPLATE_FILE, wrapLines } from '#app/share/web-page.ts';
 import { linkChunks } from './link-chunks.ts';
 
@@ -14,22 +14,11 @@ const MAX_BYTES = 5_000_000;
 /** The workers repeat much of the page's code, which a window of 16 MB finds and gzip does not. */
 const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 7, [constants.BROTLI_PARAM_LGWIN]: 24 } };
 
-export function webPageTemplate(): Plugin {
-  return {
-    name: 'web-page-template',
-    async writeBundle({ dir = 'dist' }, bundle) {
-      const isLeftOut = (id: string): boolean =>
-        /\.md(\?|$)|\/manual-sections\.ts$|\/live-page\.tsx$/.test(id) ||
-        (id.includes('/src/ui/pages/') &&
-          this.getModuleInfo(id)?.dynamicImporters.every((from) => from.endsWith('src/ui/root/routes.ts')) === true);
-      const leftOut = Object.values(bundle)
-        .filter((file) => file.type === 'chunk' && isLeftOut(file.facadeModuleId ?? ''))
-        .map(({ fileName }) => basename(fileName));
-      const html = await createTemplate(dir, new Set(leftOut));
-      if (html.length > MAX_BYTES) this.error(`A saved page has ${html.length} bytes, and the limit is ${MAX_BYTES}`);
-      writeFileSync(join(dir, TEMPLATE_FILE), html);
-    },
-  };
+/** `leftOut` names the chunks that the template does not contain. */
+export async function writeTemplate(site: string, leftOut: readonly string[]): Promise<void> {
+  const html = await createTemplate(site, new Set(leftOut));
+  if (html.length > MAX_BYTES) throw new Error(`A saved page has ${html.length} bytes, and the limit is ${MAX_BYTES}`);
+  writeFileSync(join(site, TEMPLATE_FILE), html);
 }
 
 /** The result is ASCII in short lines, so that a change of encoding or line endings does not damage it. */
@@ -45,6 +34,7 @@ async function createTemplate(site: string, leftOut: ReadonlySet<string>): Promi
   const decoderLicence = readFileSync(join(decoder, '../../LICENSE-MIT.txt'), 'utf8');
   files['licenses.md'] = [read('LICENSE.txt'), read('licenses.md'), '## brotli-dec-wasm', decoderLicence].join('\n\n');
   const loader = await bundleLoader();
+  const archive = await promisify(brotliCompress)(JSON.stringify(files), BROTLI);
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -63,7 +53,7 @@ ${/<style>.*?<\/style>/s.exec(index)![0]}
 <noscript>This saved run needs JavaScript. Download the file and open it in a browser.</noscript></div>
 <script type="text/plain" id="decoder">${wrapLines(readFileSync(decoder, 'base64'))}</script>
 <!-- The lab and its licences, as JSON compressed with Brotli. -->
-<script type="text/plain" id="archive">${wrapLines(brotliCompressSync(JSON.stringify(files), BROTLI).toString('base64'))}</script>
+<script type="text/plain" id="archive">${wrapLines(archive.toString('base64'))}</script>
 </body>
 </html>
 `;
