@@ -57,6 +57,41 @@ describe.skipIf(process.platform === 'win32')('the test runner (skipped on Windo
     expect(read('calls')).toContain('playwright test e2e/quick.spec.ts --grep @smoke');
   });
 
+  test('each test stage lists its most expensive files, and .ci/run samples and prints its time', async () => {
+    const { ended, read } = start('.ci/run');
+    const { output } = await ended;
+    expect(output.match(/unit tests .*\n +0\.3 s {2}a$/gm)).toHaveLength(3);
+    expect(output).toMatch(/end-to-end tests .*\n +2\.5 s {2}e2e\/slow\.spec\.ts$/m);
+    expect(output).toMatch(/^Total time: \d+ min \d+ s$/m);
+    expect(read('all-cases')).toBe('');
+  });
+
+  test('test:full runs the static checks and every case of both tiers, in shards', async () => {
+    const { ended, read } = start('npm run test:full', { LAB_SHARD: '2/4' });
+    expect(await ended).toMatchObject({ code: 0, lastLine: '9 passed, 0 failed, 2 skipped' });
+    expect(read('all-cases')).toMatch(/oxlint\n[^]*vitest\nvitest\nplaywright\n$/);
+    expect(read('calls').match(/ --shard=2\/4$/gm)).toHaveLength(3);
+    expect(read('calls')).not.toMatch(/--tags-filter|--grep/);
+  });
+
+  test.each([
+    ['./src/setup/', /^vitest run --project=unit (src\/setup\/\S+ )+--reporter.*\n$/],
+    ['e2e/slow.spec.ts', /^((vite|tsc) .*\n)+playwright test e2e\/slow\.spec\.ts --reporter.*\n$/],
+  ])('test:full %s runs only the stages for that path', async (path, calls) => {
+    const { ended, read } = start(`npm run test:full ${path}`);
+    expect((await ended).code).toBe(0);
+    expect(read('calls')).toMatch(calls);
+  });
+
+  test.each([
+    ['e2e src/set', {}, "There are no tests in 'src/set'"],
+    ['e2e', { LAB_SHARD: '1/2' }, 'Unset it, or give no path'],
+  ])('test:full %s with %j is refused before any work is done', async (paths, env, message) => {
+    const { ended, read } = start(`npm run test:full ${paths}`, env);
+    expect(await ended).toMatchObject({ code: 2, errors: expect.stringContaining(message) });
+    expect(read('calls')).toBe('');
+  });
+
   test('a failure is printed while its stage is still running', async () => {
     const { pid, ended, printed, read } = start('npm run test:slow', { HANG: 'vitest' });
     await vi.waitFor(() => expect(printed()).toContain('FAIL  a test\n      its error'), WAIT);

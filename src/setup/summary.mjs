@@ -1,4 +1,5 @@
 // The output of a test run: one line per stage, the full output of a stage that fails, and the totals as the last line.
+import { formatSlowestFiles } from './file-times.mjs';
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} Counts */
 /**
@@ -8,6 +9,7 @@
  * @property {string} stderr Always printed, so that warnings are not hidden.
  * @property {boolean} [skipped] The stage could not run, and counts as one skipped test. The note gives the reason.
  * @property {Counts} [counts] Present if the stage runs tests.
+ * @property {import('./file-times.mjs').FileTime[]} [times] The most expensive files are listed below the stage's line.
  * @property {string} [note] Appended to the stage's line.
  */
 
@@ -42,6 +44,7 @@ export class Summary {
     const status = skipped ? 'skip' : ok ? 'ok  ' : 'FAIL';
     const columns = [status, name.padEnd(20), seconds.padStart(5), counts && formatCounts(counts), note];
     console.log(columns.filter(Boolean).join('  '));
+    for (const line of formatSlowestFiles(outcome.times ?? [])) console.log(line);
     for (const text of ok ? [stderr] : [stdout, stderr]) if (text.trim() !== '') console.log(text.trimEnd());
     this.#totals.passed += counts?.passed ?? 0;
     this.#totals.skipped += counts?.skipped ?? 0;

@@ -1,8 +1,9 @@
 // Divides the unit tests into two tiers. A test is in the slow tier if it has the Vitest tag `slow`, and in the quick
 // tier otherwise. Tags alone decide the tier; the lists of files only avoid importing files that have nothing to run.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { root } from './dependencies.mjs';
+import { listTestFiles } from './test-files.mjs';
 
 /** @typedef {'quick' | 'slow'} Tier */
 /** @typedef {{ fullName: string, status: string, tags: string[], duration?: number | null }} TestResult */
@@ -22,17 +23,12 @@ function mayHaveTestsOf(tier, source) {
 
 /** The test files that a tier does not need to import, relative to the root. @param {Tier} tier */
 export function filesOutsideTier(tier) {
-  return readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.test\.tsx?$/.test(name))
-    .map((name) => `src/${name.replaceAll('\\', '/')}`)
-    .filter((path) => !mayHaveTestsOf(tier, readFileSync(join(root, path), 'utf8')));
+  return listTestFiles('src').filter((path) => !mayHaveTestsOf(tier, readFileSync(join(root, path), 'utf8')));
 }
 
 /** The files with smoke tests. Playwright compiles every file that it is given, and some others import all protocols. */
 export function smokeFiles() {
-  return readdirSync(join(root, 'e2e'), { recursive: true, encoding: 'utf8' })
-    .map((name) => `e2e/${name.replaceAll('\\', '/')}`)
-    .filter((path) => path.endsWith('.spec.ts') && readFileSync(join(root, path), 'utf8').includes('@smoke'));
+  return listTestFiles('e2e').filter((path) => readFileSync(join(root, path), 'utf8').includes('@smoke'));
 }
 
 /** The arguments that make Vitest or Playwright run part of a tier. @param {string | undefined} shard such as `2/4` */
