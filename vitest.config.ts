@@ -49,11 +49,27 @@ const uncachedGlobs: Plugin = {
   },
 };
 
+/**
+ * Vitest calls a getter at every use of an import. The simulation has no import cycles and no `export let`, so it can
+ * read each import once. `vi.spyOn` on a module does not see the calls from these folders.
+ */
+const constantImports: Plugin = {
+  name: 'constant-imports',
+  enforce: 'post',
+  transform(code, id) {
+    if (!/\/src\/(base|checks|kernel|model|placement|protocols)\/[^?]*(?<!\.test)\.ts$/.test(id)) return null;
+    let count = 0;
+    const bind = (_: string, names: string, source: string): string =>
+      `import * as $${++count} from ${source}; const {${names.replaceAll(' as ', ': ')}} = $${count};`;
+    return { code: code.replace(/^import \{(.+)\} from ("[#.].*\.ts");$/gm, bind), map: null };
+  },
+};
+
 export default defineConfig({
   test: {
     projects: [
       {
-        plugins: [buildId, uncachedGlobs, manual()],
+        plugins: [buildId, constantImports, uncachedGlobs, manual()],
         cacheDir: 'node_modules/.cache/vitest-unit',
         test: {
           ...sharedOptions,
@@ -98,6 +114,7 @@ export default defineConfig({
         test: {
           ...sharedOptions,
           name: 'browser',
+          env: { LAB_CASES: process.env['LAB_CASES'] ?? '' },
           include: ['src/**/*.browser.test.ts'],
           maxWorkers: 2, // These tests spend much of their time waiting for frames and workers.
           browser: {
