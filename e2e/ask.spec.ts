@@ -1,7 +1,9 @@
 /** Asking "Can this still happen?" by clicking, and playing and sharing the answer. */
 import type { Locator } from '@playwright/test';
+import { sample } from '#testing/sample.ts';
 import { expect } from './expect.ts';
 import { test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const FIGURE_7 = ['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'];
 
@@ -14,10 +16,12 @@ async function stepUntil(lab: Lab, what: Locator): Promise<void> {
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
-for (const [language, invitation, back, ...results] of [
+const LANGUAGES = [
   ['en', 'Can x = 2 still be lost?', 'Back to the question', /term 2 is now lost/, /term 2 is now committed/],
   ['zh-Hans', 'x = 2 还可能丢失吗？', '回到问题', /条目 2.*丢失/, /条目 2.*提交/],
-] as const)
+] as const;
+
+for (const [language, invitation, back, ...results] of sample('Figure 8', LANGUAGES, { oneIn: 4 }))
   test(`Figure 8 (c) leads to both endings, whose links show the same screen (${language})`, async ({ lab, page }) => {
     await lab.open(`#/raft/figure-8-panels?lang=${language}`);
     await stepUntil(lab, page.getByRole('button', { name: invitation }));
@@ -39,6 +43,7 @@ for (const [language, invitation, back, ...results] of [
   });
 
 test('a pasted Figure 7 answers for cells and servers, and its Show me can be shared', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openRun({ length: 6, open: 'none' });
   await page.getByRole('gridcell').first().click();
   await page.getByLabel('n1 at the start').evaluate(

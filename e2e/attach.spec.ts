@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { attachProcess, type AttachProcess } from '#testing/attach/attach-process.ts';
 import { findings } from './axe.ts';
 import { elsewhere, expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.setTimeout(120_000);
 
@@ -94,6 +95,7 @@ test('two pages show the same run, a reload keeps the position, and acting in th
   page,
   browser,
 }) => {
+  skipUnlessSampled();
   await withoutCaching(page);
   await open(page);
   await broadcast(page, 1);

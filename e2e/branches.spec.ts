@@ -1,5 +1,6 @@
 // Acting in the past keeps the original future as a named branch.
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test('the original branch is kept, and can be reopened and compared', async ({ lab, page }) => {
   await lab.openRun({ length: 200, at: 150 });
@@ -28,6 +29,7 @@ test('the original branch is kept, and can be reopened and compared', async ({ l
 });
 
 test('a branch can be renamed', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openRun({ length: 200, at: 150 });
   await lab.node('n2').press('p');
   await lab.rests(151);
@@ -58,6 +60,7 @@ test('a branch can be renamed', async ({ lab, page }) => {
 });
 
 test('undo removes the branch, and redo restores it', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openRun({ length: 200, at: 150 });
   await lab.node('n2').press('c');
   await lab.rests(151);
@@ -71,6 +74,7 @@ test('undo removes the branch, and redo restores it', async ({ lab, page }) => {
 });
 
 test('moving an action in time by drag, by key or by typing a time creates a branch', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openRun({ length: 90, plan: '200ms crash n2' });
   const branches = page.getByRole('button', { name: 'Branches' });
   const flag = page.getByRole('toolbar', { name: 'Actions in this run' }).getByRole('button', { name: 'crash n2' });

@@ -4,15 +4,11 @@ import { addressOfSubject } from '#app/load/load-address.ts';
 import { describeSubjects } from '#app/subjects/subjects.ts';
 import type { Language } from '#model/language.ts';
 import { plugins } from '#protocols/index.ts';
+import { sample } from '#testing/sample.ts';
 import { routes } from '#ui/root/routes.ts';
 import { expect, test } from './lab.ts';
 import { hasChineseFont, NO_CHINESE_FONT, textProblems } from './text-problems.ts';
-
-const SIZES = [
-  { width: 1440, height: 900 },
-  { width: 1100, height: 700 },
-  { width: 390, height: 844 },
-] as const;
+import { SIZES } from './window-sizes.ts';
 
 /** What a page shows once it has computed its results. */
 const RESULTS: Readonly<Record<string, string>> = {
@@ -54,7 +50,7 @@ for (const [group, addresses] of Object.entries(GROUPS))
     test.skip(!(await hasChineseFont(page)), NO_CHINESE_FONT);
     test.setTimeout(180_000);
     await lab.prefer({ language: 'zh-Hans' as Language });
-    for (const [index, address] of addresses.entries()) {
+    for (const [index, address] of sample('Chinese pages', addresses, { oneIn: 8 }).entries()) {
       // The previous page stays on screen until this one has loaded.
       const title = await page.title();
       await page.goto(`./${address}`);

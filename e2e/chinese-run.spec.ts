@@ -4,18 +4,16 @@ import { test as fresh, type Page } from '@playwright/test';
 import { plugins } from '#protocols/index.ts';
 import { root } from '#setup/dependencies.mjs';
 import { readLoadReport } from '#setup/load-sizes.mjs';
+import { sample } from '#testing/sample.ts';
 import { CHINESE } from '#translations/zh-Hans/zh-text.ts';
 import { hiddenPixels } from './hidden-pixels.ts';
 import { expect, linkTo, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 import { showRun } from './show-run.ts';
 import { labelProblems } from './stage-labels.ts';
 import { hasChineseFont, NO_CHINESE_FONT, textProblems } from './text-problems.ts';
+import { SIZES } from './window-sizes.ts';
 
-const SIZES = [
-  { width: 1440, height: 900 },
-  { width: 1100, height: 700 },
-  { width: 390, height: 844 },
-] as const;
 const STORIES = (await Promise.all(plugins.map(({ load }) => load()))).flatMap(({ protocol, scenarios }) =>
   scenarios.filter(({ isStory }) => isStory).map(({ id }) => `${protocol.name}/${id}`),
 );
@@ -59,7 +57,9 @@ test.describe('with a Chinese font', () => {
     await lab.prefer({ language: CHINESE });
     await lab.open(await linkTo({ length: 1, open: 'none' }));
     await expect(lab.root).toHaveAttribute('lang', 'zh-Hans');
-    for (const scenario of STORIES) {
+    const stories = sample('Chinese stories', STORIES, { oneIn: 20, groups: (story) => story.split('/', 1) });
+
+    for (const scenario of stories) {
       await showRun(page, `#/${scenario}`);
       for (let round = 1; round <= ROUNDS && (await lab.canGoOn()); round++) await lab.goOn();
       for (const size of SIZES) {
@@ -99,6 +99,7 @@ const countedFor = (screen: 'intro' | 'run'): readonly string[] =>
     .toSorted();
 
 fresh('an English reader downloads none of the translation', async ({ page }) => {
+  skipUnlessSampled();
   const fetched = watchTranslation(page);
   await visit(page, '');
   await page.goto('./favicon.svg');

@@ -2,6 +2,7 @@
 import { COURSE } from '#app/course/course.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test('by keyboard: a claim’s address leads to its glossary terms, its run, the Why card and back', async ({
   lab,
@@ -44,6 +45,7 @@ test.describe('on a phone, with reduced motion', () => {
     lab,
     page,
   }) => {
+    skipUnlessSampled();
     await lab.open('#learn?claim=<b>none');
     await expect(page.getByRole('alert')).toContainText('“<b>none”, which does not exist');
     await page.getByText('every acceptor has to accept').tap();
@@ -58,6 +60,7 @@ test.describe('on a phone, with reduced motion', () => {
   });
 
   test('a lesson that is due for review is shown as a question, which the run answers', async ({ lab, page }) => {
+    skipUnlessSampled();
     const progress = {
       format: 'consensus-lab progress 1',
       lessons: { [COURSE[0]!.id]: [0, 0, 0] },

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { findings } from './axe.ts';
 import { elsewhere, expect, linkTo, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const run = ({ page }: Lab, letter: string) => page.getByRole('region', { name: `Run ${letter}` });
 const node = (lab: Lab, letter: string, id: string) => run(lab, letter).locator(lab.node(id));
@@ -18,6 +19,7 @@ test('by keyboard: a rule’s switch offers a comparison, and the changed run ca
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await lab.openAt(150);
   await lab.drawerButton('Checks').press('Enter');
   await page.getByRole('button', { name: 'Rules and settings' }).press('Enter');
@@ -66,6 +68,7 @@ test('keys and dialogs act on the active run, or on both when locked, and the ad
   page,
   browser,
 }) => {
+  skipUnlessSampled();
   await openPair(lab);
   await expect(page.getByRole('slider', { name: 'Position in the run' })).toHaveCount(2);
   await expect(page.getByRole('slider', { name: 'Rounds' })).toHaveCount(1);
@@ -89,6 +92,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('swiping switches between the two stages', async ({ lab, page }) => {
+    skipUnlessSampled();
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPair(lab, 'none');
     await page.getByRole('button', { name: 'Next difference' }).tap();

@@ -1,6 +1,7 @@
 // Tests the header, the drawers and the menus of the run screen.
 import { plugins } from '#protocols/index.ts';
 import { expect, linkTo, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const CORE = { raft: 'Raft', paxos: 'Paxos', zab: 'ZAB', 'two-phase': 'Two-phase commit', ring: 'Hash ring' };
 
@@ -20,6 +21,7 @@ test('each of the five core subjects is one click away, and opens with its first
 });
 
 test('the Timeline keeps the event and is remembered, and a link without “open” opens it', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openRun({ length: 60, open: 'none' });
   await expect(lab.timeline).toHaveCount(0);
   await lab.drawerButton('Timeline').click();
@@ -81,6 +83,7 @@ test('with the drawers open, every command is a button or an item of one menu', 
 });
 
 test('the State tab lists what an event changed, and the explanation is a sentence', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openRun({ length: 300, at: 0 });
   await page.evaluate(() => {
     const { moments } = window.lab.store.getState().branch;

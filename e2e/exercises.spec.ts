@@ -1,10 +1,12 @@
 /** Tests challenges and exercises. Runs are stepped or use reduced motion, so no test waits for playback. */
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 test('a challenge is won by keyboard alone, and the list remembers it', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#challenge=first-leader');
   const bar = page.getByRole('region', { name: 'Challenge 1' });
   await expect(bar).toContainText('Actions: 0');

@@ -1,6 +1,7 @@
 // Builds the classic experiments by clicking. Each action takes two clicks: the server, and a button on its card.
 import type { Locator } from '@playwright/test';
 import { elsewhere, expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -23,6 +24,7 @@ async function goOnUntil(lab: Lab, what: Locator | RegExp): Promise<void> {
 }
 
 test('three timeouts split the vote', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openStory(lab, 'raft/election-and-write');
   for (const id of ['n1', 'n2', 'n3']) await act(lab, lab.node(id), 'Time out now');
   await expect(page.getByRole('button', { name: /^node n\d, candidate, term 1/ })).toHaveCount(3);
@@ -70,6 +72,7 @@ test('a no vote aborts the transaction', async ({ lab }) => {
 });
 
 test('a crashed server is removed from the ring, and a resized ring opens paused', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openStory(lab, 'ring/clockwise-write');
   await act(lab, lab.node('n3'), 'Crash');
   await act(lab, lab.node('n3'), 'Remove from the cluster');

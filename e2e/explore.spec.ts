@@ -4,6 +4,7 @@ import { expect, test, type Lab } from './lab.ts';
 import { plugins } from '#protocols/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const { properties, rules } = raft.strings.en;
 
@@ -49,6 +50,7 @@ test('model checking tries all schedules within small bounds, and the result sta
 });
 
 test('two-phase commit is searched with two coordinators', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openSearch(lab);
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('two-phase');
   await page.getByRole('combobox', { name: 'Settings' }).selectOption('Other coordinators: n2');
@@ -79,6 +81,7 @@ test('a bound can be retyped, and the search cannot start until all bounds are v
 });
 
 test('a small state space is drawn and can be navigated by keyboard', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openSearch(lab);
   await page.getByLabel('Client commands, in order').fill('');
   await page.getByLabel('Timeouts').fill('1');
@@ -122,6 +125,7 @@ test('the liveness check either reports that every run ends or offers an endless
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await openSearch(lab);
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('paxos');
   await page.getByRole('spinbutton', { name: 'Servers' }).fill('2');
@@ -167,6 +171,7 @@ test('with a rule off, the search finds the shortest run that violates a propert
 });
 
 test('random tests can be paused, and keep running in the background until they are stopped', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open();
   await lab.settles();
   await lab.press('e');
@@ -197,6 +202,7 @@ test('Rules opens on the current subject, filters rules, shows a violation and s
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await lab.prefer({ guides: false });
   await lab.open();
   await lab.settles();

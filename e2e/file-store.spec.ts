@@ -1,7 +1,9 @@
 // Tests the file store's main picture.
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test('a second version is uploaded, and is read back after a rack is destroyed', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/tools/pipeline');
   await page.getByRole('link', { name: 'See a file store run on a cluster' }).click();
   await expect(page.getByRole('link', { name: 'Try your own files' })).toHaveAttribute('href', '#/tools/pipeline');

@@ -1,5 +1,6 @@
 // Tests what a visitor who has turned guides off sees before doing anything.
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 /** The goal is three seconds. The timeout allows for a busy machine, and the measured time is in the report. */
 const TIMEOUT = { timeout: 10_000 };
@@ -21,6 +22,7 @@ test('Play elects a leader and commits a command', { tag: '@smoke' }, async ({ l
 });
 
 test('with guides off, the run plays automatically and can be paused', async ({ lab }) => {
+  skipUnlessSampled();
   await lab.prefer({ guides: false });
   await lab.open();
   await expect.poll(() => lab.seq()).toBeGreaterThan(30);

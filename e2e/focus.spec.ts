@@ -1,5 +1,7 @@
 // Tests that keyboard users never lose the focus, and that the focus and the selection agree.
+import { sample } from '#testing/sample.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const focused = (lab: Lab) => lab.page.locator(':focus');
 
@@ -38,11 +40,13 @@ async function goThrough(lab: Lab): Promise<void> {
 test.describe('by keyboard alone', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-  for (const [protocol, scenario, sentence] of [
+  const GUIDES = [
     ['Raft', 'raft/first-election', 'Each ring is a timer'],
     ['Two-phase commit', 'two-phase/one-transaction', 'updates x on n2'],
     ['ZAB', 'zab/one-write', 'look for a leader'],
-  ] as const) {
+  ] as const;
+
+  for (const [protocol, scenario, sentence] of sample('guides by keyboard', GUIDES, { oneIn: 4 })) {
     test(`a guide of ${protocol} is read to its end, and the focus is never lost`, async ({ lab }) => {
       await lab.open(`#/${scenario}`);
       await expect(lab.guide).toContainText(sentence);
@@ -86,6 +90,7 @@ async function means(lab: Lab, id: string): Promise<void> {
 test('the card, the highlight, the focus and the shortcuts refer to the same server, by key and by mouse', async ({
   lab,
 }) => {
+  skipUnlessSampled();
   await lab.openAt(150);
   await lab.press('2');
   await means(lab, 'n2');
@@ -155,6 +160,7 @@ test('an action closes the card, and returns the focus to the server', async ({ 
 });
 
 test('closing a dialog restores the focus', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(150);
   for (const key of ['Shift+?', 'n', 'Control+k']) {
     await lab.press(key);

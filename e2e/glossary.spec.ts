@@ -3,6 +3,7 @@ import primaryBackup from '#protocols/primary-backup/index.ts';
 import type { Locator, Page } from '@playwright/test';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const MEANING = 'A numbered period with at most one leader.';
 const tip = (page: Page) => page.getByText(MEANING);
@@ -35,6 +36,7 @@ test('a label shows its definition on hover and by keyboard, and still works as 
 });
 
 test('a picture’s title shows its definition on hover', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(150);
   await lab.openPicture('Terms');
   await lab.pictureTitle.hover();
@@ -57,6 +59,7 @@ test('a picture’s title shows its definition if the pointer arrived before the
 });
 
 test('the stage, timeline and grid show definitions, and can still be clicked and dragged', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(150);
   const word = await middleOf(lab.node('n2').getByText(/^term \d+$/), 0.3);
   await page.mouse.move(...word);
@@ -82,6 +85,7 @@ test('the stage, timeline and grid show definitions, and can still be clicked an
 });
 
 test('the status line shows definitions on hover, and by keyboard in its popover', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openRun({ length: 150, open: 'state' });
   const verdict = page.getByText(/The system behaves like a single server/);
   await lab.strip.getByText('linearizable').hover();
@@ -99,6 +103,7 @@ test('the status line shows definitions on hover, and by keyboard in its popover
 });
 
 test('the glossary lists the protocol’s terms and the general terms', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(20);
   await lab.press('Shift+?');
   await page.getByRole('button', { name: 'Glossary' }).click();
@@ -112,6 +117,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('tapping a term on the stage, in a label or in the status line shows its definition', async ({ lab, page }) => {
+    skipUnlessSampled();
     await lab.openRun({ length: 150, open: 'none' });
     await page.touchscreen.tap(...(await middleOf(lab.node('n2').getByText(/^term \d+$/), 0.3)));
     await expect(tip(page)).toContainText(/^term: /);

@@ -2,6 +2,7 @@
 import raft from '#protocols/raft/index.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 // With reduced motion, Next shows the next caption at once, however slow the machine is.
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -22,6 +23,7 @@ async function stepTo(lab: Lab, text: string): Promise<void> {
 const openFigure8 = (lab: Lab): Promise<void> => openGuide(lab, '#/raft/figure-8-broken', 'n1 is the leader in term 4');
 
 test('Next round and Back jump between captions, by button, key and slider', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openGuide(lab, '#/two-phase/one-transaction', 'updates x on n2');
   const place = async () => [await lab.sentence.textContent(), await lab.seq()] as const;
   const first = await place();
@@ -97,6 +99,7 @@ test('a rule on the Rules page shows where it is missing, what fails, and the sa
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   const { rules, properties } = raft.strings.en;
   await lab.open('#/tools/safeguards/raft');
   await page.getByRole('button', { name: `Watch it fail without “${rules['vote-once']!.title}”` }).click();

@@ -6,6 +6,7 @@ import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 /** Opens the first `length` events of a scenario, paused at `position`, with the Timeline and Clients open. */
 async function openScenario(
@@ -51,6 +52,7 @@ test('the verdict follows the current event, and mouse and keyboard navigate to 
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await openTwice(lab, 250);
   await expect(verdict(page)).toContainText('Linearizable so far (2 operations)');
   await verdict(page).getByRole('button', { name: 'Linearizability will be violated at event 289' }).click();
@@ -75,6 +77,7 @@ test('the verdict follows the current event, and mouse and keyboard navigate to 
 });
 
 test('a valid order of the operations is drawn on request', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openTwice(lab, 288);
   const order = page.getByRole('button', { name: 'Show an order that explains the operations (O)' });
   await expect(order).toHaveAttribute('aria-pressed', 'false');
@@ -85,6 +88,7 @@ test('a valid order of the operations is drawn on request', async ({ lab, page }
 });
 
 test('a protocol with a weaker guarantee is checked against that guarantee', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openScenario(lab, zab, 'stale-read', 110);
   await expect(lab.strip.getByRole('button', { name: 'not linearizable, not guaranteed' })).toBeVisible();
   await expect(verdict(page)).toContainText('Linearizability is not guaranteed here.');
@@ -155,6 +159,7 @@ test('a dropped history is checked, and mouse and keyboard navigate to the first
 });
 
 test('an error in a history is reported, and the history is kept', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openStale(lab, page);
   const view = page.getByRole('main', { name: 'Check a history' });
   await view.getByRole('combobox', { name: 'Model' }).selectOption('Lock');
@@ -189,6 +194,7 @@ test('a field that the model does not use is settled with a button', async ({ la
 });
 
 test('the verdict on a run is accessible in light and dark', async ({ lab, page }) => {
+  skipUnlessSampled();
   await page.setViewportSize({ width: 1280, height: 3_000 }); // Axe ignores labels that are scrolled out of sight.
   await openTwice(lab, 289);
   await lab.press('v');
@@ -197,6 +203,7 @@ test('the verdict on a run is accessible in light and dark', async ({ lab, page 
 });
 
 test('the history view is accessible in light and dark', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openStale(lab, page);
   expect(await findingsLightAndDark(lab, 'main')).toEqual([]);
 });
@@ -205,6 +212,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('the verdict, picture and list fit on the screen', async ({ lab, page }) => {
+    skipUnlessSampled();
     await openStale(lab, page);
     const view = page.getByRole('main', { name: 'Check a history' });
     await expect(view.getByRole('img', { name: /^82 operations by 4 processes/ })).toBeVisible();

@@ -1,5 +1,7 @@
 // Tests keyboard operation, disabling single-key shortcuts, and reduced motion.
+import { sample } from '#testing/sample.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test('the keyboard alone can reach the stage, move around it, and crash and restart a node', async ({ lab, page }) => {
   await lab.openAt(150);
@@ -24,6 +26,7 @@ test('the keyboard alone can reach the stage, move around it, and crash and rest
 });
 
 test('a digit selects a node, ? opens the help, and Escape closes it', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(150);
   await lab.press('3');
   await expect(lab.selected).toContainText('Node n3');
@@ -39,6 +42,7 @@ test('a digit selects a node, ? opens the help, and Escape closes it', async ({ 
 });
 
 test('the search runs commands, acts on nodes and opens scenarios', async ({ lab }) => {
+  skipUnlessSampled();
   await lab.openAt(150);
   await lab.command('n2: Crash');
   await expect(lab.node('n2')).toHaveAccessibleName(/, down/);
@@ -50,6 +54,7 @@ test('the search runs commands, acts on nodes and opens scenarios', async ({ lab
 });
 
 test('switching off single-key shortcuts leaves buttons and key combinations working', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(150);
   await lab.fromSettings('menuitemcheckbox', 'Single-key shortcuts');
   await lab.press('Escape');
@@ -110,7 +115,7 @@ const CLICKS: readonly (readonly [what: string, click: (lab: Lab) => Promise<voi
   ],
 ];
 
-for (const [what, click] of CLICKS) {
+for (const [what, click] of sample('clicks', CLICKS, { oneIn: 4 })) {
   test(`after a click on ${what}, Space still plays and pauses and other shortcuts work`, async ({ lab, page }) => {
     await lab.prefer({ guides: false });
     await lab.openAt(150);

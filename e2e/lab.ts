@@ -4,9 +4,9 @@
  */
 import { test as base, type Browser, type Locator, type Page } from '@playwright/test';
 import type { Preferences } from '#app/state.ts';
+import { linkTo, type Run } from '#testing/run-links.ts';
 import { borrow } from './browsers.ts';
 import { expect } from './expect.ts';
-import { linkTo, type Run } from './runs.ts';
 import { ScreenParts, type Drawer } from './screen-parts.ts';
 
 interface Point {
@@ -394,4 +394,4 @@ export async function elsewhere(browser: Browser, visit: (lab: Lab) => Promise<v
 }
 
 export { expect } from './expect.ts';
-export { linkTo, type Run } from './runs.ts';
+export { linkTo, type Run } from '#testing/run-links.ts';

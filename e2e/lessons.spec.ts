@@ -5,6 +5,7 @@
 import { COURSE } from '#app/course/course.ts';
 import { findings, findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -56,6 +57,7 @@ test('a lesson can be completed by keyboard alone, from the list to its explanat
 });
 
 test('the placement lesson can be completed, and its progress exported, reset and imported', async ({ lab, page }) => {
+  skipUnlessSampled();
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
   await lab.open('#lesson=adding-a-node');
   await press('Ring 20%, mod N 80%');
@@ -143,6 +145,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('a server is chosen on the stage, and a teacher’s link hides the explanation', async ({ lab, page }) => {
+    skipUnlessSampled();
     const bar = page.locator(BAR);
     const tap = async (name: string, then: string): Promise<void> => {
       await lab.controls.getByRole('button', { name, exact: true }).tap();

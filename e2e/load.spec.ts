@@ -7,6 +7,7 @@ import balancer from '#protocols/balancer/index.ts';
 import { reportOf, smallLoadTest } from '#testing/load-tests.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { elsewhere, expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const plugins = [{ name: 'balancer', load: async () => balancer }];
 const spec = smallLoadTest({ settings: { serviceDistribution: 'exponential' } });
@@ -41,6 +42,7 @@ test('a spike opens as a run, whose link works elsewhere, and Back shows the sam
   page,
   browser,
 }) => {
+  skipUnlessSampled();
   await lab.open(await addressOf(spec));
   await expect(checksum(page)).toBeVisible();
   const { width } = (await charts(page).boundingBox())!;
@@ -84,6 +86,7 @@ test('a pasted file runs with a fault that was added by clicking, and the addres
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await lab.open(await addressOf(smallLoadTest({ plan: [] })));
   await button(page, 'Pin').click();
   await button(page, 'Paste an nginx or HAProxy file').click();

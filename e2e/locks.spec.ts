@@ -5,6 +5,7 @@ import chubby from '#protocols/chubby/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 // With reduced motion, each sentence of a guide waits for the user.
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -54,6 +55,7 @@ test('while a question is open the bars stay, and what would answer it is hidden
 });
 
 test('Chubby’s KeepAlives are drawn, and two masters differ in more than colour', async ({ lab, page }) => {
+  skipUnlessSampled();
   const { scenario } = presetNamed(chubby, 'two-masters')!;
   const trace = { version: 1, scenario, script: [], length: 480 } as const;
   await lab.open(`#${(await encodeLink(chubby, { trace, position: trace.length, checksum: null })).fragment}`);
@@ -76,6 +78,7 @@ test('the table of services is computed in the page, a cell opens its run and a 
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await lab.open('#locks');
   const table = page.getByRole('table', { name: 'The same faults on every service' });
   await expect(table).toHaveAttribute('aria-busy', 'false', { timeout: 45_000 });

@@ -1,5 +1,6 @@
 // Tests holding, releasing, dropping, duplicating and delaying a message, by mouse, by key and from menus.
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 /** Steps until the leader has sent something, and returns the name of the first message. */
 async function sent(lab: Lab): Promise<string> {
@@ -12,6 +13,7 @@ async function sent(lab: Lab): Promise<string> {
 const named = (lab: Lab, name: string) => lab.page.getByRole('button', { name, exact: true });
 
 test('by mouse: a held message stays in flight, and arrives when it is released', async ({ lab }) => {
+  skipUnlessSampled();
   const name = await sent(lab);
   await named(lab, name).locator('circle').first().click();
   const actions = lab.selected.getByRole('group', { name: /^Message / });
@@ -50,6 +52,7 @@ test('by key: H holds and releases a message, and Delete drops it', async ({ lab
 });
 
 test('a right click and Shift+F10 open the same menu', async ({ lab, page }) => {
+  skipUnlessSampled();
   const name = await sent(lab);
   const items = page.getByRole('menu').getByRole('menuitem');
   await lab.rightClick(named(lab, name));
@@ -69,6 +72,7 @@ test('a right click and Shift+F10 open the same menu', async ({ lab, page }) => 
 });
 
 test('a message can be delayed', async ({ lab, page }) => {
+  skipUnlessSampled();
   const name = await sent(lab);
   await lab.rightClick(named(lab, name));
   await page.getByRole('menuitem', { name: /^Deliver later/ }).click();

@@ -1,5 +1,6 @@
 // Addresses, the browser's history and the navigation bar.
 import { expect, linkTo, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test(
   'a visit that begins on a page starts no run, and Back retraces every step',
@@ -48,6 +49,7 @@ test('Back returns to the same place in a long page, and the same link restarts 
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await lab.open('#/raft');
   await page
     .getByRole('region', { name: 'Scenarios' })
@@ -94,6 +96,7 @@ test('an unknown page and an unknown scenario are reported', async ({ lab, page 
 });
 
 test('search opens on top of a page by key and by its field, and closing it keeps the page', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/tools');
   await lab.press('Control+k');
   const field = page.getByRole('dialog').getByRole('combobox');
@@ -109,6 +112,7 @@ test('search opens on top of a page by key and by its field, and closing it keep
 });
 
 test('a run can be opened from the navigation bar by keyboard', async ({ lab, page }) => {
+  skipUnlessSampled();
   const tabTo = async (name: string): Promise<void> => {
     const link = page.getByRole('link', { name, exact: true }).first();
     for (let i = 0; i < 40 && !(await link.evaluate((element) => element === document.activeElement)); i++)
@@ -147,6 +151,7 @@ test('a presentation has no navigation bar', async ({ lab, page }) => {
 });
 
 test('an address that is typed during the introduction opens', async ({ lab, page }) => {
+  skipUnlessSampled();
   for (const [address, title] of [
     ['#learn', 'Learn · Consensus Lab'],
     ['#/zab/leader-crash', /· ZAB · Consensus Lab$/],

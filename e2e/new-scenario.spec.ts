@@ -2,33 +2,34 @@
 import { formSettings } from '#model/presets.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
+import { sample } from '#testing/sample.ts';
 import { expect, test } from './lab.ts';
+import { testOnSharedPages } from './shared-pages.ts';
 
-for (const sizes of [
-  [1, 2, 3, 4],
-  [5, 6, 7],
-  [8, 9],
-]) {
-  test(`clusters of ${sizes.join(', ')} nodes elect a leader`, async ({ lab, page }) => {
+const SIZES = sample('cluster sizes', [1, 2, 3, 4, 5, 6, 7, 8, 9], { oneIn: 9 });
+
+testOnSharedPages('a new cluster elects a leader', {
+  cases: SIZES.map((servers) => ({ name: `size ${servers}`, servers })),
+  async prepare(lab) {
+    const { page } = lab;
     await lab.open();
     await lab.settles();
     await lab.openTab('Timeline');
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('2×');
-    for (const servers of sizes) {
-      await test.step(`${servers} nodes`, async () => {
-        await lab.command('New scenario');
-        await page.getByRole('spinbutton', { name: 'Servers' }).fill(String(servers));
-        await lab.press('Enter');
-        await expect(lab.node(`n${servers}`)).toBeVisible();
-        await expect(lab.node(`n${servers + 1}`)).toHaveCount(0);
-        await expect(lab.root).toHaveAttribute('data-workers', String(servers + 2));
-        await lab.playFromStart();
-        await expect(lab.leader).toBeVisible();
-        await page.evaluate(() => window.lab.pause()); // A fast run would slow down the next dialog.
-      });
-    }
-  });
-}
+  },
+  async check(lab, { servers }) {
+    const { page } = lab;
+    await lab.command('New scenario');
+    await page.getByRole('spinbutton', { name: 'Servers' }).fill(String(servers));
+    await lab.press('Enter');
+    await expect(lab.node(`n${servers}`)).toBeVisible();
+    await expect(lab.node(`n${servers + 1}`)).toHaveCount(0);
+    await expect(lab.root).toHaveAttribute('data-workers', String(servers + 2));
+    await lab.playFromStart();
+    await expect(lab.leader).toBeVisible();
+    await page.evaluate(() => window.lab.pause()); // A fast run would slow down the next dialog.
+  },
+});
 
 test('an invalid scenario cannot start, and the dialog explains why', async ({ lab, page }) => {
   await lab.openAt(60);
@@ -65,7 +66,10 @@ test('every protocol can be chosen, with its own settings and rules', async ({ l
   await lab.openRun({ length: 60, plan: '' });
   await lab.press('n');
   const dialog = page.getByRole('dialog', { name: 'New scenario' });
-  for (const { name, load } of plugins.toReversed()) {
+  for (const { name, load } of sample('forms', plugins.toReversed(), {
+    oneIn: 5,
+    always: (one) => one.name === 'raft',
+  })) {
     const plugin = await load();
     await dialog.getByRole('combobox', { name: 'Protocol' }).selectOption(name);
     await expect(dialog.getByRole('button', { name: 'Start' })).toBeEnabled();

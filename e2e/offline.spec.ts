@@ -9,10 +9,12 @@ import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import { root } from '#setup/dependencies.mjs';
 import { readLoadReport } from '#setup/load-sizes.mjs';
+import { sample } from '#testing/sample.ts';
 import { assetHeaders } from '#tools/site/asset-headers.ts';
 import { slowAnimationLoops } from './frame-rate.ts';
 import { expect, Lab } from './lab.ts';
 import { cachedSite, OwnSite, uncachedSite } from './own-site.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 /** Resolves to this machine (playwright.config.ts), but is not a secure origin. */
 const CLASSROOM = 'lab.test';
@@ -57,43 +59,47 @@ async function partitionAndOpenDrawers(lab: Lab): Promise<void> {
   await expect(lab.page.getByRole('alert')).toHaveCount(0);
 }
 
-for (const subjects of [
-  ['paxos', 'raft'],
-  ['zab', 'two-phase', 'ring'],
-])
-  test(`on plain HTTP, ${subjects.join(', ')} and their workers outlive the server of npm start`, async ({
-    lab,
-    page,
-  }) => {
-    const server = await preview({
-      root,
-      configFile: false,
-      plugins: [assetHeaders()],
-      preview: { host: '127.0.0.1', port: 0, allowedHosts: [CLASSROOM] },
-    });
-    try {
-      const { port } = server.httpServer.address() as AddressInfo;
-      expect((await fetch(`http://127.0.0.1:${port}/assets/gone.js`)).status).toBe(404);
-      await page.goto(`http://${CLASSROOM}:${port}/${RAFT}`);
-      await prefetched(page, 'tab');
-    } finally {
-      await server.close();
-    }
-    for (const subject of subjects) {
-      await openSubject(lab, subject);
-      await lab.steps();
-      await crashAndRestart(lab);
-      await partitionAndOpenDrawers(lab);
-      await expect(lab.root).toHaveAttribute('data-host', 'workers');
-    }
-    expect([...lab.errors]).toEqual([]);
+// The page starts with Raft, so only the others show that subjects are prefetched. It returns to Raft last.
+const subjects = sample('offline subjects', ['paxos', 'zab', 'two-phase', 'ring', 'raft'], {
+  oneIn: 10,
+  groups: (name) => (name === 'raft' ? [] : ['prefetched']),
+});
+
+test(`on plain HTTP, ${subjects.join(', ')} and their workers outlive the server of npm start`, async ({
+  lab,
+  page,
+}) => {
+  test.slow(); // The full list has five subjects.
+  const server = await preview({
+    root,
+    configFile: false,
+    plugins: [assetHeaders()],
+    preview: { host: '127.0.0.1', port: 0, allowedHosts: [CLASSROOM] },
   });
+  try {
+    const { port } = server.httpServer.address() as AddressInfo;
+    expect((await fetch(`http://127.0.0.1:${port}/assets/gone.js`)).status).toBe(404);
+    await page.goto(`http://${CLASSROOM}:${port}/${RAFT}`);
+    await prefetched(page, 'tab');
+  } finally {
+    await server.close();
+  }
+  for (const subject of subjects) {
+    await openSubject(lab, subject);
+    await lab.steps();
+    await crashAndRestart(lab);
+    await partitionAndOpenDrawers(lab);
+    await expect(lab.root).toHaveAttribute('data-host', 'workers');
+  }
+  expect([...lab.errors]).toEqual([]);
+});
 
 test('on plain HTTP without caching, the page outlives its server and the nodes move to the main thread', async ({
   lab,
   page,
   site,
 }) => {
+  skipUnlessSampled();
   site.answer = uncachedSite();
   await page.goto(site.address(CLASSROOM) + RAFT);
   await prefetched(page, 'tab');
@@ -146,6 +152,7 @@ test('after a redeploy, the old tab keeps working and offers its run in the new 
   site,
   context,
 }) => {
+  skipUnlessSampled();
   site.answer = uncachedSite();
   await page.goto(site.address() + RAFT);
   await prefetched(page, 'reload');
@@ -172,6 +179,7 @@ test('after a redeploy, the old tab keeps working and offers its run in the new 
 });
 
 test('a drawer that failed to load appears, with its styles, when the server is back', async ({ lab, page, site }) => {
+  skipUnlessSampled();
   await saveData(page);
   await page.goto(site.address() + RAFT);
   await lab.steps();
@@ -206,6 +214,7 @@ test('the introduction reports that the lab could not be loaded, and can be left
 });
 
 test('an embed, a live page and a served file register no service worker', async ({ page, site, context }) => {
+  skipUnlessSampled();
   await (await context.newPage()).goto(`${site.address()}?embed=1`);
   await (await context.newPage()).goto(`${site.address()}?live`);
   await page.goto(`${site.address()}?file=mine.ts`);

@@ -1,6 +1,8 @@
 // Tests the introduction. Each test has a new browser context, so nothing is stored yet.
 import { test as base, type Locator, type Page } from '@playwright/test';
+import { sample } from '#testing/sample.ts';
 import { expect, linkTo } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const test = base.extend<{ visit: (address?: string) => Promise<void> }>({
   visit: async ({ page }, provide) => {
@@ -121,6 +123,7 @@ test('Escape opens the lab with the same run at the same time', async ({ page, v
 });
 
 test('rapid key presses reach the end of the introduction and open the tour', async ({ page, visit }) => {
+  skipUnlessSampled();
   await visit();
   await expect(question(page)).toBeVisible();
   const end = page.getByRole('button', { name: 'Take a tour of the controls' });
@@ -138,6 +141,7 @@ test('rapid key presses reach the end of the introduction and open the tour', as
 });
 
 test('a core subject is one click from the introduction, and leaving focuses Next round', async ({ page, visit }) => {
+  skipUnlessSampled();
   const nextRound = page.getByRole('button', { name: 'Next round' });
   await visit();
   const core = page.getByRole('group', { name: 'Step through a protocol' }).getByRole('button');
@@ -154,6 +158,7 @@ test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
   test('with Tab and Enter, the focus is always on the next button to press', async ({ page, visit }) => {
+    skipUnlessSampled();
     await visit();
     await expect(question(page)).toBeVisible();
     for (const _stop of ['raft', 'paxos', 'zab', 'two-phase', 'ring', 'search', 'language', 'skip', 'n1'])
@@ -182,6 +187,7 @@ test.describe('with reduced motion', () => {
     test.use({ hasTouch: true });
 
     test('once the question is answered, terms show definitions on hover, focus and touch', async ({ page, visit }) => {
+      skipUnlessSampled();
       const [leader, votes] = [
         page.getByText(/^leader: The server that puts client commands in order/),
         page.getByText(/^votes: A server votes for only one/),
@@ -239,12 +245,14 @@ test.describe('with reduced motion', () => {
   });
 });
 
-for (const [width, height] of [
+const WINDOWS = [
   [1440, 900],
   [1100, 700],
   [390, 844],
   [720, 450], // 1440 × 900 at 200% zoom.
-] as const) {
+] as const;
+
+for (const [width, height] of sample('introduction windows', WINDOWS, { oneIn: 4 })) {
   test(`at ${width} x ${height} nothing overlaps and the caption keeps its height`, async ({ page, visit }) => {
     await page.setViewportSize({ width, height });
     await visit();

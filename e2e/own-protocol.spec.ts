@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test';
 import { counterSource } from '#testing/counter-source.ts';
 import { findings, findingsLightAndDark } from './axe.ts';
 import { expect, Lab, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const DRAWER = 'section[aria-label="Code editor"]';
 /** The files of CodeMirror, of sucrase and of QuickJS have these texts. */
@@ -85,6 +86,7 @@ test('the editor loads on demand, keeps its keys to itself, and its text survive
 });
 
 test('errors lead to their line, stuck code is stopped, and a failed test opens its run', async ({ lab, page }) => {
+  skipUnlessSampled();
   await dropAndRun(lab, counterSource());
   await goTo(page, 200);
   const [problem, marked] = [page.locator(DRAWER).getByRole('alert'), page.locator('.cm-lintRange-error')];
@@ -213,6 +215,7 @@ test('model checking and random tests find a violation, and no attribute has the
 });
 
 test('the code follows the rounds, but not while the user is typing or the text differs', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/examples/raft');
   await button(page, 'Code').click();
   const marked = page.locator('.cm-ran');

@@ -8,6 +8,8 @@ import { createInterface } from 'node:readline';
 import { expect, test } from '@playwright/test';
 import { TOP_LEVEL_INPUTS } from '#setup/build-id.mjs';
 import { root } from '#setup/dependencies.mjs';
+import { sample } from '#testing/sample.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 // The tests run in order, because they share the installation.
 test.describe.configure({ mode: 'default' });
@@ -123,6 +125,11 @@ test('the library’s examples run and type-check against the package', async ()
   for (const [at, code] of examples.entries()) {
     writeFileSync(join(project, `example-${at}.mjs`), code);
     writeFileSync(join(project, `example-${at}.mts`), code);
+  }
+  for (const [at, code] of sample('library examples', [...examples.entries()], {
+    oneIn: 3,
+    name: ([, text]) => text,
+  })) {
     expect(await ended(process.execPath, [`example-${at}.mjs`], project), code).toEqual({ code: 0, out: '', err: '' });
   }
   writeFileSync(join(project, 'wrong.mts'), "import { run } from 'consensus-lab';\nrun('raft', { server: 3 });\n");
@@ -153,6 +160,7 @@ test('the installed fuzz and explore commands can use worker threads', async () 
 });
 
 test('the installed package writes, type-checks and tests a user’s protocol', async () => {
+  skipUnlessSampled();
   expect(await lab('new', 'mine.mts', '--from', 'primary-backup')).toMatchObject({ code: 0, err: '' });
   const compiler = join(root, 'node_modules/typescript/bin/tsc');
   const settings = ['--noEmit', '--strict', '--module', 'nodenext', '--target', 'es2023'];
@@ -220,6 +228,7 @@ test('a port that is in use is reported', async () => {
 });
 
 test('the package can be installed from a Git repository', async () => {
+  skipUnlessSampled();
   test.slow(); // npm installs twice: in a clone, and then from it.
   // Include the build output so that `prepare` finds it up to date. The build tools would need a registry.
   const repository = join(folder, 'repository');

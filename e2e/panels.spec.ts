@@ -2,8 +2,10 @@
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '#app/share/codec.ts';
 import { plugins } from '#protocols/index.ts';
+import { sample } from '#testing/sample.ts';
 import { expectNotScrolling, findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const loaded = await Promise.all(plugins.map(({ load }) => load()));
 
@@ -52,7 +54,8 @@ const leftOut = [
     .slice(1)
     .map(({ name }) => name),
 ];
-for (const { protocol, strings } of loaded.filter(({ protocol: { name } }) => !leftOut.includes(name))) {
+const tested = loaded.filter(({ protocol }) => !leftOut.includes(protocol.name));
+for (const { protocol, strings } of sample('panels', tested, { oneIn: 20, name: (one) => one.protocol.name })) {
   test(`${strings.en.name}: every panel is accessible in light and dark`, async ({ lab, page }) => {
     await page.setViewportSize({ width: 1200, height: LONG_PANELS.includes(protocol.name) ? 6_000 : 2_500 });
     await openScenario(lab, protocol.name, protocol.name === 'zookeeper-lock' ? 300 : 120, FULLER[protocol.name]);
@@ -81,6 +84,7 @@ test('arrow keys move through the votes, and the focused one shows the same deta
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await openScenario(lab, 'paxos', 96, 'three-wishes');
   await lab.openPicture('Votes by ballot');
   // A cell that is focused right after a click counts as clicked, and leaves the keys to the run.
@@ -166,6 +170,7 @@ test('legends use the colours of their picture in every term', async ({ lab }) =
 });
 
 test('stopping the leader from its menu transfers leadership and shuts it down', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openScenario(lab, 'raft', 120, 'replication');
   await lab.rightClick(lab.node('n1'));
   await page.getByRole('menuitem', { name: 'Operator command: stop' }).click();

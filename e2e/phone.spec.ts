@@ -1,5 +1,6 @@
 // Tests the phone layout and touch input.
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -130,6 +131,7 @@ test('a long press opens the menu, and a touch gesture draws a partition', async
 });
 
 test('menus and dialogs stay on the screen', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openRun({ length: 150, open: 'none' });
   for (const name of ['New scenario…', 'Partition the cluster…', 'Help and shortcuts']) {
     if (name.startsWith('Partition')) {

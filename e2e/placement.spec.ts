@@ -3,6 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { geometryOf, RING_WIDTH } from '#ui/pages/placement/geometry.ts';
 import { findings, findingsLightAndDark } from './axe.ts';
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const view = (page: Page): Locator => page.getByRole('main', { name: 'Placement lab' });
 const pane = (page: Page, name: string): Locator => view(page).getByRole('region', { name, exact: true });
@@ -68,6 +69,7 @@ test('clicking a bar selects its node, which can be reweighted, failed, restored
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await lab.open('#placement');
   const canvas = ring(page).getByRole('img').first();
   await expect(canvas).toHaveAccessibleName(/5 nodes/);
@@ -93,6 +95,7 @@ test('clicking a bar selects its node, which can be reweighted, failed, restored
 });
 
 test('a key can be traced through every step to its replicas', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#placement');
   const follow = view(page).getByRole('region', { name: 'Follow a key' });
   await follow.getByRole('textbox', { name: 'Key' }).fill('user:42');
@@ -134,6 +137,7 @@ test('the address holds the whole state, and a damaged address is reported witho
 });
 
 test('every scheme can be chosen, and a ring whose code fails shows an error', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#placement');
   const scheme = view(page).getByRole('combobox', { name: 'Scheme' });
   await view(page).getByRole('combobox', { name: 'Compare with' }).selectOption('Nothing');
@@ -147,6 +151,7 @@ test('every scheme can be chosen, and a ring whose code fails shows an error', a
 });
 
 test('a node can be selected and failed by keyboard alone', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#placement');
   await nodes(page).first().focus();
   await lab.press('ArrowDown', 'ArrowDown');
@@ -158,6 +163,7 @@ test('a node can be selected and failed by keyboard alone', async ({ lab, page }
 });
 
 test('the placement lab is accessible in light and dark', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#placement');
   await add(page);
   await nodes(page).nth(1).click();
@@ -170,6 +176,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('the picture comes first, and nothing is wider than the screen', async ({ lab, page }) => {
+    skipUnlessSampled();
     await lab.open('#placement');
     await expect(ring(page).getByRole('img').first()).toBeInViewport();
     await add(page);

@@ -1,7 +1,9 @@
 // Tests that nothing in the header or the bar overlaps, and that the layout does not shift while a run plays.
 import type { Locator } from '@playwright/test';
+import { sample } from '#testing/sample.ts';
 import { savedIn } from '#testing/saved-runs/saved.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const runs = new Map(savedIn('scenarios.txt').map(({ name, source }) => [name, source]));
 
@@ -39,6 +41,7 @@ test('the header, the bar and the Timeline’s tools fit at every width, even wi
   lab,
   page,
 }) => {
+  skipUnlessSampled();
   await openSaved(lab, 'two-phase/coordinator-crash', 60);
   for (const branch of [2, 3]) {
     await lab.press(',', ',');
@@ -57,11 +60,13 @@ test('the header, the bar and the Timeline’s tools fit at every width, even wi
   await expect(page.getByRole('dialog')).toBeVisible();
 });
 
-for (const [name, from, to] of [
+const PLAYED = [
   ['raft/figure-8', 60, 140],
   ['zab/leader-crash', 60, 260],
   ['two-phase/coordinator-crash', 14, 83],
-] as const)
+] as const;
+
+for (const [name, from, to] of sample('steady panels', PLAYED, { oneIn: 4 }))
   test(`${name} plays, and no panel moves`, async ({ lab, page }) => {
     await openSaved(lab, name, from);
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('1×');
@@ -126,7 +131,7 @@ const DECISIONS: readonly (readonly [run: string, at: number, picture: string, w
   ['two-phase/coordinator-crash', 60, 'Transactions', /decides to commit/],
 ];
 
-for (const [run, at, picture, why] of DECISIONS)
+for (const [run, at, picture, why] of sample('decisions', DECISIONS, { oneIn: 4 }))
   test(`${run}: a decided item links to the event that decided it`, async ({ lab }) => {
     await openSaved(lab, run, at);
     await lab.openPicture(picture);

@@ -1,5 +1,6 @@
 // Tests Play and Why? as a reader of a story uses them.
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test('Play goes round by round, at the speed that is chosen beside it', async ({ lab, page }) => {
   await lab.open('#/raft/election-and-write');
@@ -14,6 +15,7 @@ test('Play goes round by round, at the speed that is chosen beside it', async ({
 });
 
 test('Why? moves nothing, stays open while stepping and outlines its cells', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/raft/election-and-write');
   await expect(lab.sentence).toHaveText('An election and a write');
   for (let round = 0; round < 4; round++) await lab.goOn();

@@ -1,6 +1,7 @@
 // Tests that the lab stops at a violation caused by a disabled rule, names the property and explains why.
 import raft from '#protocols/raft/index.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const { properties, scenarios } = raft.strings.en;
 
@@ -44,6 +45,7 @@ test('Figure 8 with its rule off stops at the expected violation and names the p
 });
 
 test('the same run with the rule on violates no property', async ({ lab, page }) => {
+  skipUnlessSampled();
   await figure8(lab);
   const until = Number(await lab.root.getAttribute('data-now'));
   await lab.openRules();

@@ -4,7 +4,9 @@
  */
 import { encodeLink } from '#app/share/codec.ts';
 import { plugins } from '#protocols/index.ts';
+import { sample } from '#testing/sample.ts';
 import { elsewhere, expect, Lab, literal, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 interface Row {
   /** A scenario's id. */
@@ -66,10 +68,14 @@ test('each row names a protocol and one of its scenarios', () => {
     expect(loaded.find(({ protocol }) => protocol.name === name)?.scenarios.map(({ id }) => id)).toContain(scenario);
 });
 
-for (const { protocol, scenarios, strings } of loaded) {
+const tested = loaded.filter(({ protocol: { name } }) => name in ROWS || !lockServices.includes(name));
+
+for (const { protocol, scenarios, strings } of sample('whole runs', tested, {
+  oneIn: 5,
+  name: (one) => one.protocol.name,
+})) {
   const { name } = strings.en;
   const row = ROWS[protocol.name];
-  if (row === undefined && lockServices.includes(protocol.name)) continue;
   const preset = scenarios.find(({ id }) => id === row?.scenario) ?? scenarios[0]!;
 
   test(`${name}: opens by address, runs to the end in workers, shows its panel and replays from a link`, async ({
@@ -121,6 +127,7 @@ async function state(lab: Lab): Promise<unknown> {
 }
 
 test('the protocol menu offers the other protocols', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open();
   await lab.settles();
   const protocol = moreSubjects(lab);

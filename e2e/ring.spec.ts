@@ -2,6 +2,7 @@
 import type { Locator } from '@playwright/test';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const listed = (lab: Lab, name: string): Locator => lab.cluster.getByRole('list', { name }).getByRole('listitem');
 const addButton = (lab: Lab): Locator => lab.faults.getByRole('button', { name: /^Add/ });
@@ -84,6 +85,7 @@ test('a write walks to its numbered replicas, and the arc of a crashed server is
 });
 
 test('if every server is a member, one can leave from its card and be added again', async ({ lab }) => {
+  skipUnlessSampled();
   await openStory(lab, 'put-and-get', false);
   await expect(addButton(lab)).toHaveAttribute('title', /^Every server is already a member/);
   await lab.node('n1').click();

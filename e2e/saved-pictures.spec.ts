@@ -5,6 +5,7 @@ import jsQR from 'jsqr';
 import { CHINESE } from '#translations/zh-Hans/zh-text.ts';
 import { findings } from './axe.ts';
 import { expect, linkTo, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 import { hasChineseFont, NO_CHINESE_FONT } from './text-problems.ts';
 
 const CAPTION = '</text><b>n1 & "n2"</b> 领导者';
@@ -94,6 +95,7 @@ test('by keyboard: SVG, PNG and GIF show the run, its caption and its link', asy
 });
 
 test('a Chinese picture names its language, and wraps a caption without spaces to fit', async ({ lab, page }) => {
+  skipUnlessSampled();
   test.skip(!(await hasChineseFont(page)), NO_CHINESE_FONT);
   const caption = '少数派联系不上多数节点，所以无法提交任何日志条目。'.repeat(5);
   await lab.prefer({ language: CHINESE });
@@ -143,6 +145,7 @@ test.describe('on a phone, with reduced motion', () => {
     lab,
     page,
   }) => {
+    skipUnlessSampled();
     await lab.open('#/learn/teachers');
     await page.getByRole('button', { name: 'Worksheet' }).tap();
     const sheet = page.getByRole('dialog', { name: 'Worksheet' });

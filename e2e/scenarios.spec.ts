@@ -1,6 +1,8 @@
 // Plays every Raft scenario to its end at maximum speed, and checks its outcome and that the page logs no errors.
 import raft from '#protocols/raft/index.ts';
+import { sample } from '#testing/sample.ts';
 import { expect, test } from './lab.ts';
+import { testOnSharedPages } from './shared-pages.ts';
 
 const {
   scenarios,
@@ -12,10 +14,15 @@ test.beforeEach(async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, 'Worker'));
 });
 
-const PARTS = [0, 1, 2, 3];
+const presets = sample('Raft scenarios', scenarios, {
+  oneIn: 16,
+  groups: ({ violates }) => [violates === null ? 'holds' : 'violated'],
+});
 
-for (const part of PARTS) {
-  test(`every scenario has its expected outcome, part ${part + 1}`, async ({ lab, page }) => {
+testOnSharedPages('scenarios have their expected outcome', {
+  cases: presets.map((preset) => ({ name: preset.id, preset })),
+  async prepare(lab) {
+    const { page } = lab;
     await lab.prefer({ guides: false });
     await lab.open();
     await lab.settles();
@@ -25,25 +32,24 @@ for (const part of PARTS) {
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('Maximum');
     await lab.closeDrawers();
     await lab.openTab('Checks');
-    for (const preset of scenarios.filter((_, index) => index % PARTS.length === part)) {
-      await test.step(preset.id, async () => {
-        await lab.choose(en.scenarios[preset.id]!.title);
-        await expect(lab.picker).toContainText(en.scenarios[preset.id]!.title);
-        // Pause from inside the page. At maximum speed, thousands of further events would pass before a click lands.
-        await page.waitForFunction(
-          ({ id, until }) => {
-            const { scenarioId, time, status } = window.lab.store.getState();
-            if (scenarioId !== id || time < until || status !== 'playing') return false;
-            window.lab.pause();
-            return true;
-          },
-          { id: preset.id, until: preset.until },
-        );
-        await expect(page.locator('html:not([data-status=playing])')).toBeVisible();
-        const name = preset.violates === null ? null : en.properties[preset.violates]!.title;
-        if (name === null) await expect(lab.violated).toHaveCount(0);
-        else await expect(lab.violated.getByRole('heading', { name })).toHaveCount(1);
-      });
-    }
-  });
-}
+  },
+  async check(lab, { preset }) {
+    const { page } = lab;
+    await lab.choose(en.scenarios[preset.id]!.title);
+    await expect(lab.picker).toContainText(en.scenarios[preset.id]!.title);
+    // Pause from inside the page. At maximum speed, thousands of further events would pass before a click lands.
+    await page.waitForFunction(
+      ({ id, until }) => {
+        const { scenarioId, time, status } = window.lab.store.getState();
+        if (scenarioId !== id || time < until || status !== 'playing') return false;
+        window.lab.pause();
+        return true;
+      },
+      { id: preset.id, until: preset.until },
+    );
+    await expect(page.locator('html:not([data-status=playing])')).toBeVisible();
+    const name = preset.violates === null ? null : en.properties[preset.violates]!.title;
+    if (name === null) await expect(lab.violated).toHaveCount(0);
+    else await expect(lab.violated.getByRole('heading', { name })).toHaveCount(1);
+  },
+});

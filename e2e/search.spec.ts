@@ -2,6 +2,7 @@
 import type { Locator } from '@playwright/test';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 async function ask({ page }: Lab, question: string, id: string): Promise<void> {
   await page.getByRole('combobox', { name: 'Search' }).fill(question);
@@ -33,6 +34,7 @@ test('the search suggests questions, and opens a scenario with its guide', async
 });
 
 test('the search opens a placement scheme and a term of the glossary', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/tools');
   await lab.press('Control+k');
   await ask(lab, 'envoy maglev', 'scheme:maglev-envoy');
@@ -57,6 +59,7 @@ test('a myth is marked in front of its claim, and the comparison of Raft and Pax
 });
 
 test('the search opens during the introduction, and closing it keeps the introduction', async ({ lab, page }) => {
+  skipUnlessSampled();
   const skip = page.getByRole('button', { name: /^Skip/ });
   await page.goto('./?opening');
   await expect(skip).toBeVisible();
@@ -73,6 +76,7 @@ test('the search opens during the introduction, and closing it keeps the introdu
 });
 
 test('the manual has an index, pages with sections, and pictures', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/docs/nothing');
   await expect(lab.titled('Page not found')).toContainText('no page named “nothing”');
   await page.locator('a[href="#/docs/reference/commands"]').click();
@@ -89,6 +93,7 @@ test('the manual has an index, pages with sections, and pictures', async ({ lab,
 });
 
 test('a pasted history is checked, and an error keeps the text and selects the line', async ({ lab, page }) => {
+  skipUnlessSampled();
   const lines = ['{:process 0 :type :invoke :f :write :value 1}', '{:process 0 :type :strange :f :write :value 1}'];
   const box = page.getByRole('textbox', { name: 'Paste a history' });
   await lab.open('#history');
@@ -130,6 +135,7 @@ test('the address of a folded page of the manual opens its section', async ({ pa
 });
 
 test('the Chinese search answers a question, and only it downloads the Chinese vocabulary', async ({ lab, page }) => {
+  skipUnlessSampled();
   const scripts: Promise<string>[] = [];
   page.on('response', (response) => response.url().endsWith('.js') && void scripts.push(response.text()));
   const hasVocabulary = async () => (await Promise.all(scripts)).some((script) => script.includes('二阶段提交'));

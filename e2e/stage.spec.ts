@@ -1,69 +1,14 @@
-// Measures the stage on the real page: in every subject, with nine servers, and with partitions.
-import type { Page } from '@playwright/test';
-import { plugins } from '#protocols/index.ts';
-import { firstScenariosOf } from './default-runs.ts';
-import { expect, linkTo, test, type Lab } from './lab.ts';
+// Tests the stage with nine servers, and its cards and links. first-screens.spec.ts measures it in every subject.
+import { sample } from '#testing/sample.ts';
+import { expect, linkTo, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 import { showRun } from './show-run.ts';
-import { labelProblems, sidesOn } from './stage-labels.ts';
+import { expectClearStage, expectTorn, partition } from './stage-checks.ts';
+import { SIZES } from './window-sizes.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const SIZES = [
-  { width: 1440, height: 900 },
-  { width: 1100, height: 700 },
-  { width: 390, height: 844 },
-] as const;
 const ROUNDS = 4;
-
-const presets = (await Promise.all(plugins.map(({ load }) => load()))).flatMap(firstScenariosOf);
-
-/** A failure does not end the test, so that one run reports every subject. */
-async function expectClearStage(lab: Lab, when: string): Promise<void> {
-  await expect(lab.page.locator('html:not([data-loading]) main svg[role=group]')).toBeVisible();
-  expect.soft(await labelProblems(lab.page), when).toEqual([]);
-}
-
-async function partition(page: Page, groups: readonly (readonly string[])[]): Promise<void> {
-  await page.evaluate((sides) => window.lab.choose({ type: 'partition', groups: sides }), groups);
-  await expect(page.locator('[data-tears]')).toBeAttached();
-}
-
-/** A clean partition draws no cut link. Its sides are on their own grounds, or the smaller one is inside moats. */
-async function expectTorn(page: Page, groups: readonly (readonly string[])[], when: string): Promise<void> {
-  expect.soft(await page.locator('[data-cut=true][data-shown=true]').count(), when).toBe(0);
-  const sorted = (sides: typeof groups): string[] => sides.map((side) => side.toSorted().join()).sort();
-  const moats = await page
-    .locator('[data-moat]')
-    .evaluateAll((all) => all.map((one) => one.getAttribute('data-moat')!));
-  if (moats.length > 0) expect.soft(sorted(groups), when).toContain(moats.toSorted().join());
-  else expect.soft(sorted(await sidesOn(page)), when).toEqual(sorted(groups));
-}
-
-for (const size of SIZES) {
-  test(`at ${size.width} px, no label covers anything in any subject, whole or torn`, async ({ lab, page }) => {
-    test.setTimeout(600_000);
-    await page.setViewportSize(size);
-    await lab.openRun({ length: 1, open: 'none' });
-    for (const { id, scenario } of presets) {
-      const name = `${scenario.protocol}/${id}`;
-      await showRun(page, `#/${name}`);
-      for (let round = 1; round <= ROUNDS && (await lab.canGoOn()); round++) {
-        await lab.goOn();
-        await expectClearStage(lab, `${name}, round ${round}`);
-      }
-      for (const part of [lab.cluster, lab.sentence, lab.next]) await expect(part).toBeInViewport({ ratio: 0.99 });
-      const { servers, clients } = scenario;
-      const groups = [
-        [servers[0]!, ...clients.slice(0, 1)],
-        [...servers.slice(1), ...clients.slice(1)],
-      ];
-      await partition(page, groups);
-      await expectTorn(page, groups, name);
-      if (await lab.canGoOn()) await lab.goOn();
-      await expectClearStage(lab, `${name}, torn`);
-    }
-  });
-}
 
 test('nine servers fit in three groups, and equal messages share a label', async ({ lab, page }) => {
   test.setTimeout(180_000);
@@ -71,7 +16,7 @@ test('nine servers fit in three groups, and equal messages share a label', async
   const groups = [['c1', 'n1', 'n2', 'n3'], ['n4'], ['c2', ...servers.slice(4)]];
   await lab.open();
   await lab.settles();
-  for (const size of SIZES) {
+  for (const size of sample('nine servers', SIZES, { oneIn: 6, name: ({ width }) => String(width) })) {
     await page.setViewportSize(size);
     await showRun(page, await linkTo({ servers, clients: ['c1', 'c2'], seed: size.width, length: 1, open: 'none' }));
     await lab.goOn();
@@ -89,6 +34,7 @@ test('nine servers fit in three groups, and equal messages share a label', async
 });
 
 test('a click pauses and opens a card, which covers no node and closes after an action', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openRun({ length: 150, open: 'none' });
   await page.evaluate(() => window.lab.play());
   await lab.plays();

@@ -1,12 +1,16 @@
 /** Editing the start in the picture. */
+import { sample } from '#testing/sample.ts';
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const FIGURE_7 = ['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'];
 
-for (const viewport of [
+const WINDOWS = [
   { width: 1366, height: 650 },
   { width: 390, height: 664 },
-])
+];
+
+for (const viewport of sample('editor windows', WINDOWS, { oneIn: 4, name: ({ width }) => String(width) }))
   test.describe(`at ${viewport.width} px`, () => {
     test.use({ viewport, hasTouch: viewport.width < 500 });
     test('Figure 7 takes a click and a paste, and an impossible entry is explained', async ({ lab }) => {
@@ -49,6 +53,7 @@ for (const [protocol, row] of [
   ['zab', '1.1 1.2'],
 ] as const)
   test(`${protocol}: a typed row restarts the run, and Undo restores it`, async ({ lab }) => {
+    skipUnlessSampled();
     const { page } = lab;
     await lab.openRun({ length: 6, open: 'none' });
     await page

@@ -6,6 +6,7 @@ import store from '#protocols/store/index.ts';
 import { reportOf, smallStoreTest } from '#testing/load-tests.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const spec = smallStoreTest();
 const addressOf = async (run: RunSpec, page = 'store'): Promise<string> =>
@@ -42,6 +43,7 @@ test('a link gives the same checksum as Node, and a spike names its cause and op
 });
 
 test('a node is crashed with the keyboard, and the address replays the run', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open(await addressOf(smallStoreTest({ plan: [] })));
   await expect(checksum(page)).toBeAttached();
   await page.getByRole('slider', { name: 'Time in the picture' }).fill('1500');
@@ -58,6 +60,7 @@ test('a node is crashed with the keyboard, and the address replays the run', asy
 });
 
 test('an impossible design is refused, and a risky one leads to a run with wrong answers', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open(await addressOf(spec));
   await select(page, 'Locks').selectOption('fenced');
   await expect(page.getByRole('alert')).toContainText('ycsb-f');
@@ -81,6 +84,7 @@ test('an impossible design is refused, and a risky one leads to a run with wrong
 });
 
 test('a check runs, opens, and loses its result when the design changes', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open(await addressOf(spec));
   const line = region(page, 'Checklist').getByRole('listitem').first();
   await line.getByRole('button', { name: /^Run:/ }).click();
@@ -96,6 +100,7 @@ test('a check runs, opens, and loses its result when the design changes', async 
 });
 
 test('a click takes a zone down and brings it back, here and in an opened second', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open(await addressOf(smallStoreTest({ plan: [] })));
   await select(page, 'Placement').selectOption('Three zones');
   await expect(checksum(page)).toBeAttached();
@@ -119,6 +124,7 @@ test('a click takes a zone down and brings it back, here and in an opened second
 });
 
 test('the latency chart stays in view with 12 shards and a comparison, and its parts add up', async ({ lab, page }) => {
+  skipUnlessSampled();
   await page.setViewportSize({ width: 1100, height: 700 });
   await lab.open(await addressOf({ ...smallStoreTest({ settings: { shards: 12 } }), duration: 3_000 }));
   await expect(checksum(page)).toBeAttached();
@@ -145,6 +151,7 @@ test('a fault that is scheduled for a role says when it has no effect', async ({
 });
 
 test('a phone shows the page in four tabs', async ({ lab, page }) => {
+  skipUnlessSampled();
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open(await addressOf(spec));
   await expect(region(page, 'Live picture')).toContainText(/p99 \d+ ms · 0 errors\/s/);

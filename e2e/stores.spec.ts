@@ -4,6 +4,7 @@ import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { plugins } from '#protocols/index.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 /** Opens a scenario, paused at the given virtual time in ms. */
 async function openScenario(lab: Lab, protocol: string, id: string, until: number): Promise<void> {
@@ -45,6 +46,7 @@ test('both sides of a partition accept writes, which remain siblings after heali
 });
 
 test('while a shard moves, each shard is served by one group at a time and no write is lost', async ({ lab, page }) => {
+  skipUnlessSampled();
   await openScenario(lab, 'sharded', 'second-join', 690);
   await expect(items(lab, /^shard \d: g1, /)).toHaveCount(10);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('1×');
@@ -58,6 +60,7 @@ test('while a shard moves, each shard is served by one group at a time and no wr
 });
 
 test('clicking a group’s row selects its leader', async ({ lab }) => {
+  skipUnlessSampled();
   await openScenario(lab, 'sharded', 'second-join', 1_400);
   await lab.picture.getByRole('button', { name: /^g2, leader n6/ }).click();
   await expect(lab.node('n6')).toHaveAttribute('aria-pressed', 'true');

@@ -6,10 +6,15 @@ import { coreSubjectStrings } from '#app/subjects/strings/core.ts';
 import { describeSubjects } from '#app/subjects/subjects.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
+import { sample } from '#testing/sample.ts';
 import { findings, findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
-const subjects = await describeSubjects(plugins);
+const subjects = sample('subject pages', await describeSubjects(plugins), {
+  oneIn: 8,
+  groups: ({ family }) => [family],
+});
 
 const PAGES = [
   ...['', 'redlock', 'raft', 'key-placement', 'tools', 'tools/command-line', 'tools/safeguards/redlock', 'docs'],
@@ -43,6 +48,7 @@ test.describe('with reduced motion', () => {
     lab,
     page,
   }) => {
+    skipUnlessSampled();
     await lab.open('#/');
     for (const [name, { title }] of Object.entries(coreSubjectStrings.en)) {
       const card = lab.home.getByRole('button', { name: title, exact: true });
@@ -65,6 +71,7 @@ test.describe('with reduced motion', () => {
   });
 
   test('the short course numbers its own lessons', async ({ lab, page }) => {
+    skipUnlessSampled();
     await lab.open('#/learn');
     await page.getByRole('link', { name: /^Figure 8/ }).click();
     await expect(page.getByRole('heading', { name: /^Lesson 6 of 10 · Figure 8/ })).toBeVisible();
@@ -101,6 +108,7 @@ test.describe('with reduced motion', () => {
   });
 
   test('every tool is two clicks from the home page', async ({ lab, page }) => {
+    skipUnlessSampled();
     await lab.open('#/');
     const pages = ['Check a history', 'Open a log or trace', 'Command line and attach', 'Find violations', 'Rules'];
     for (const title of [...pages, 'Compare lock services']) {
@@ -123,7 +131,7 @@ test.describe('with reduced motion', () => {
 
   test('each common question opens the run or the tool that answers it', async ({ lab, page }) => {
     await lab.open('#/');
-    for (const { address } of COMMON_QUESTIONS) {
+    for (const { address } of sample('questions', COMMON_QUESTIONS, { oneIn: 4, name: (one) => one.address })) {
       await page.getByRole('region', { name: 'Start with a question' }).locator(`a[href="${address}"]`).click();
       if (address.includes('placement'))
         await expect(page.getByRole('group', { name: 'Moved' }).first()).toContainText('%');
@@ -139,17 +147,16 @@ test.describe('with reduced motion', () => {
     }
   });
 
-  for (const paths of [PAGES.slice(0, 6), PAGES.slice(6)])
-    test(`axe finds nothing in light and dark on #/${paths.join(', #/')}`, async ({ lab }) => {
-      await lab.open('#/no-such-page');
-      await expect(lab.titled('Page not found')).toBeVisible();
-      for (const path of paths) {
-        await show(lab, path);
-        expect(await findingsLightAndDark(lab, 'body'), path).toEqual([]);
-      }
-      await lab.fromSettings('menuitemradio', 'Reduced');
-      expect(await findingsLightAndDark(lab, '[role=menu]')).toEqual([]);
-    });
+  test('axe finds nothing on the pages in light and dark', async ({ lab }) => {
+    await lab.open('#/no-such-page');
+    await expect(lab.titled('Page not found')).toBeVisible();
+    for (const path of sample('accessible pages', PAGES, { oneIn: 6 })) {
+      await show(lab, path);
+      expect(await findingsLightAndDark(lab, 'body'), path).toEqual([]);
+    }
+    await lab.fromSettings('menuitemradio', 'Reduced');
+    expect(await findingsLightAndDark(lab, '[role=menu]')).toEqual([]);
+  });
 });
 
 test('a subject shows six scenarios, stories first, and Start opens the first', async ({ lab, page }) => {
@@ -165,6 +172,7 @@ test('a subject shows six scenarios, stories first, and Start opens the first', 
 });
 
 test('the menu of scenarios is short until All scenarios is chosen', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/raft/election-and-write');
   await lab.settles();
   const options = page.getByRole('option');
@@ -195,6 +203,7 @@ test('the menu of scenarios is short until All scenarios is chosen', async ({ la
 });
 
 test('the lock services share one entry in the menu of subjects', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(20);
   await page.getByRole('button', { name: /^More subjects/ }).click();
   await page.getByRole('menuitem', { name: 'Lock services' }).click();
@@ -204,6 +213,7 @@ test('the lock services share one entry in the menu of subjects', async ({ lab, 
 });
 
 test('the live picture runs until it is paused or scrolled out of sight', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.open('#/raft');
   const picture = page.getByRole('figure').getByRole('img');
   await expect(picture).toHaveAttribute('data-runs', 'true');
@@ -230,6 +240,7 @@ test.describe('on a phone', () => {
     lab,
     page,
   }) => {
+    skipUnlessSampled();
     await lab.open('#/');
     await expect(lab.site.locator('a, button')).toHaveText(['Consensus Lab', /^Search/, '中文', '']);
     expect(await findings(lab)).toEqual([]);

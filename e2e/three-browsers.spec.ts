@@ -1,5 +1,6 @@
 /** In each browser, a user steps, crashes a server, draws a partition and copies the link, which another browser opens. */
 import { expect, test, type Page } from '@playwright/test';
+import { sample } from '#testing/sample.ts';
 import { findOthers, type OtherBrowser, type Point } from './other-browsers.ts';
 
 function drive(page: Page): OtherBrowser {
@@ -78,11 +79,17 @@ async function checkRendering(browser: OtherBrowser): Promise<void> {
 const started: OtherBrowser[] = [];
 test.afterEach(() => Promise.all(started.splice(0).map((browser) => browser.close())));
 
-for (const [from, to, scenario] of [
+const HANDOVERS = [
   ['Chromium', 'WebKit', 'zab/epoch-and-write'],
   ['Firefox', 'Chromium', 'raft/election-and-write'],
   ['WebKit', 'Firefox', 'ring/clockwise-write'],
-] as const)
+] as const;
+
+// The run that WebKit makes includes the regression tests of its rendering.
+for (const [from, to, scenario] of sample('handovers', HANDOVERS, {
+  oneIn: 6,
+  always: ([sender]) => sender === 'WebKit',
+}))
   test(`a run with a crash and a partition made in ${from} opens in ${to}`, async ({ page, baseURL }) => {
     const others = findOthers().filter(({ name }) => name === from || name === to);
     for (const { name, launch, needs } of others)

@@ -1,6 +1,7 @@
 // Tests the tour by mouse, by touch and by keyboard, and that it can be skipped.
 import type { Locator } from '@playwright/test';
 import { expect, test, type Lab } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 /** The start of what each step says once its task is done. */
 const DONE = [
@@ -63,6 +64,7 @@ test('the tour can be completed with the mouse on the real controls', async ({ l
 });
 
 test('with the keyboard, Show me performs every step and the focus stays on the next button', async ({ lab, page }) => {
+  skipUnlessSampled();
   // A button that has just replaced another ignores an immediate press.
   const press = async (focused: Locator): Promise<void> => {
     await expect(focused).toBeFocused();
@@ -80,6 +82,7 @@ test('with the keyboard, Show me performs every step and the focus stays on the 
 });
 
 test('Skip ends the tour and keeps the run', async ({ lab }) => {
+  skipUnlessSampled();
   await button(lab, 'Show me').click();
   await button(lab, 'Next').click();
   const seq = await lab.seq();
@@ -90,6 +93,7 @@ test('Skip ends the tour and keeps the run', async ({ lab }) => {
 });
 
 test('opening another subject ends the tour', async ({ lab, page }) => {
+  skipUnlessSampled();
   await page.getByRole('button', { name: 'Hash ring', exact: true }).click();
   await expect(lab.root).toHaveAttribute('data-protocol', 'ring');
   await expect(lab.guide).toHaveCount(0);
@@ -100,6 +104,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('the tour can be completed by touch', async ({ lab, page }) => {
+    skipUnlessSampled();
     const show = (): Promise<void> => button(lab, 'Show me').tap();
     const crash = async (): Promise<void> => {
       await expect(lab.guide).toContainText('Tap a server');

@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { findings, findingsLightAndDark } from './axe.ts';
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 const LOG = `wakes
 alice {"alice":1}
@@ -74,6 +75,7 @@ test('a log can be drawn, searched, collapsed and navigated by key, and the run 
 });
 
 test('clicking an event shows its details', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(10);
   await lab.drop('talk.log', LOG);
   const box = (await view(page).getByRole('img').boundingBox())!;
@@ -85,6 +87,7 @@ test('clicking an event shows its details', async ({ lab, page }) => {
 });
 
 test('an unknown log format prompts for a regular expression, and errors in it are reported', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(10);
   await lab.drop('odd.log', 'INFO alice {"alice":1} begins\nINFO bob {"alice":1,"bob":1} hears\n');
   const expression = view(page).getByRole('textbox', { name: 'Expression for an event' });
@@ -128,6 +131,7 @@ test('a slow regular expression times out, and the page stays responsive', async
 });
 
 test('a step of a state trace shows the whole state and what changed', async ({ lab, page }) => {
+  skipUnlessSampled();
   await lab.openAt(10);
   const state = (a: string, b: string): object => ({
     role: {
@@ -171,6 +175,7 @@ test('without workers a file is parsed on the main thread, and its own expressio
 });
 
 test('the ShiViz export comes with the regular expression that ShiViz needs', async ({ lab, page, context }) => {
+  skipUnlessSampled();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await lab.openAt(10);
   await lab.openShare();
@@ -216,6 +221,7 @@ test('without a file, the page explains how to start', async ({ lab, page }) => 
 const BIG = '../shared/histories/traces/shiviz/tsviz_shared_var_4_threads.log';
 
 test('a log of 5,000 events loads completely and can be panned', async ({ lab, page }) => {
+  skipUnlessSampled();
   test.skip(!existsSync(BIG), 'no ../shared here');
   await lab.openAt(10);
   await lab.drop('threads.log', readFileSync(BIG, 'utf8'));
@@ -239,6 +245,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('lanes are vertical, and nothing is wider than the screen', async ({ lab, page }) => {
+    skipUnlessSampled();
     await lab.open('#trace');
     await lab.drop('talk.log', LOG);
     await expect(view(page)).toContainText('7 events on 2 lanes');

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { ownCode } from '#model/own-name.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -44,6 +45,7 @@ test('a student fails and passes the first step, and takes a solution to skip on
 });
 
 test('the last step leads to Find violations, with the code in the editor', async ({ lab, page }) => {
+  skipUnlessSampled();
   await page.addInitScript(() => {
     const progress = { lessons: {}, challenges: {}, reviews: {}, steps: { 'raft-4': [1, 2] } };
     localStorage.setItem('consensus-lab.progress', JSON.stringify({ format: 'consensus-lab progress 1', ...progress }));
@@ -58,6 +60,7 @@ test('the last step leads to Find violations, with the code in the editor', asyn
 });
 
 test('the home page loads no example, and one opens from it ready to step', async ({ lab, page }) => {
+  skipUnlessSampled();
   const scripts: Promise<string>[] = [];
   page.on('response', (response) => {
     if (/\.(js|wasm)$/.test(response.url())) scripts.push(response.text().catch(() => ''));

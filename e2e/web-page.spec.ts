@@ -6,8 +6,10 @@ import { expect, test, type Page } from '@playwright/test';
 import { encodeLink } from '#app/share/codec.ts';
 import { TEMPLATE_FILE, writeWebPage } from '#app/share/web-page.ts';
 import { plugins } from '#protocols/index.ts';
+import { sample } from '#testing/sample.ts';
 import { Lab } from './lab.ts';
 import { findOthers } from './other-browsers.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -76,7 +78,7 @@ test('every subject runs in a saved page', async ({ page }) => {
   test.slow();
   const problems = watchProblems(page);
   const address = writePage(await fragmentFor(plugins[0]!));
-  for (const source of plugins) {
+  for (const source of sample('saved subjects', plugins, { oneIn: 6 })) {
     await page.goto(address + (await fragmentFor(source)));
     await expect(page.locator(`html[data-protocol="${source.name}"][data-seq="12"]`)).toBeVisible();
   }
@@ -115,6 +117,7 @@ test('a comparison’s file keeps both runs in a page', async ({ page }) => {
 
 for (const { name, launch, needs } of findOthers())
   test(`${name}: a saved page opens, and crashes a server that runs in a worker`, async () => {
+    skipUnlessSampled();
     test.skip(launch === null, `${name} is not here: it takes ${needs}`);
     const browser = await launch!();
     const state = () => browser.evaluate('({ ...document.documentElement.dataset })');

@@ -42,7 +42,7 @@ function unexplainedIn(text: string, defined: readonly string[] = []): readonly 
   );
 }
 
-/** These kinds cite their sources only with the legend, as e2e/first-pictures.spec.ts checks. */
+/** These kinds cite their sources only with the legend, as e2e/first-screens.spec.ts checks. */
 const withoutSources = (panel: Panel | undefined) =>
   panel?.type === 'matrix' || panel?.type === 'lanes'
     ? { ...panel, lines: panel.lines.map(({ text }) => text) }
