@@ -1,17 +1,13 @@
 /** Collects all text that a page shows: text nodes, accessible names, tooltips and text drawn on canvases. */
-import { textsGiven, textOutsideMarks } from './pseudo-language.ts';
-import { isUntranslated } from './untranslated.ts';
+import { SeenTexts } from './seen-texts.ts';
 
 const ATTRIBUTES = ['alt', 'aria-description', 'aria-label', 'aria-valuetext', 'placeholder', 'title'];
 
-export class PageTexts {
-  /** The current screen, for the test's report. */
-  place = '';
-  /** Text found outside the translation marks, and where. */
-  private readonly found = new Map<string, { readonly place: string; readonly how: string; readonly rest: string }>();
+export class PageTexts extends SeenTexts {
   private readonly observer = new MutationObserver((changes) => this.changed(changes));
 
   constructor() {
+    super();
     this.observer.observe(document.body, {
       attributeFilter: ATTRIBUTES,
       characterData: true,
@@ -27,28 +23,15 @@ export class PageTexts {
     };
   }
 
-  /** `how` is the element or attribute that holds the text, or 'line' for a line of an export or part of a sentence. */
-  see(text: string, how: string): void {
-    const rest = textOutsideMarks(text);
-    if (rest !== '') this.found.set(`${how} ${rest}`, { place: this.place, how, rest });
-  }
-
   /** Reads the text of an SVG image, which is not in the DOM. Its link is skipped, because it is split across lines. */
   seePicture({ src }: HTMLImageElement): void {
     const svg = new DOMParser().parseFromString(decodeURIComponent(src.slice(src.indexOf(',') + 1)), 'image/svg+xml');
     for (const { textContent } of svg.querySelectorAll('text:not(a *), title')) this.see(textContent, 'line');
   }
 
-  /** Returns the text seen since the last call that is in no string table, including phrases passed into sentences. */
-  untranslated(): readonly string[] {
+  override untranslated(): readonly string[] {
     this.changed(this.observer.takeRecords());
-    for (const text of textsGiven) if (text.includes(' ') && !text.startsWith('{')) this.see(text, 'line');
-    const all = [...this.found.values()]
-      .filter(({ how, rest }) => !isUntranslated(rest, how))
-      .map(({ place, how, rest }) => `${place}, ${how}: ${rest}`);
-    this.found.clear();
-    textsGiven.clear();
-    return all;
+    return super.untranslated();
   }
 
   private changed(changes: readonly MutationRecord[]): void {

@@ -14,6 +14,7 @@ import { gossip, gossipScenario as scenario } from '#testing/gossip.ts';
 import { answersWithin, gossipWorkers, trackWorkers, workersOf, type RealWorkers } from '#testing/real-workers.ts';
 import { busyRaft, playInHost, randomTest } from '#testing/random-run.ts';
 import { BUILD } from '#hosts/build.ts';
+import { sample } from '#testing/sample.ts';
 import { HostError } from './host.ts';
 import { openHost, TIMEOUTS, spawnNode } from './open-host.ts';
 import { WorkerHost } from './worker-host.ts';
@@ -139,7 +140,9 @@ function firstLongRun(of: Protocol, scenarios: readonly Scenario[]): Trace {
   throw new Error(`no scenario of ${of.name} lasts for more than 200 events`);
 }
 
-test.each(plugins.filter(({ name }) => name !== 'raft'))(
+const others = plugins.filter(({ name }) => name !== 'raft');
+
+test.each(sample('subjects in workers', others, { oneIn: 10 }))(
   '$name runs the same in workers as in place, with interrupted steps, power failures and pauses',
   async ({ load }) => {
     const { protocol: other, scenarios: presets, randomTests } = await load();

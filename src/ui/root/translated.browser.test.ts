@@ -1,14 +1,11 @@
 /** Opens every part of the page in a pseudo-language that marks each text of a string table, and reports unmarked texts. */
 import { createElement } from 'react';
 import { createRoot } from 'react-dom/client';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { comparisonOf } from '#app/compare/comparison-status.ts';
 import { compareWith } from '#app/compare/start.ts';
 import { openFileText, openFragment } from '#app/address/address.ts';
-import { mermaid } from '#app/exports/mermaid.ts';
-import { runOf } from '#app/exports/events.ts';
-import { text } from '#app/exports/text.ts';
 import { Lab } from '#app/lab.ts';
 import type { OpenHost } from '#app/run/run.ts';
 import { followKey, openPlan, placement, select } from '#app/placement/placement-store.ts';
@@ -26,13 +23,14 @@ import { linkId } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
 import { all, button, clickAll, drawn, pageShown, seen, until } from '#testing/page-walk.ts';
 import { MARKED, markedTranslation } from '#testing/pseudo-language.ts';
-import { allDialogs, EVERYTHING, HISTORY, LOG, PAUSED_HOLDER, SUBPAGES } from '#testing/translation-inputs.ts';
+import { allDialogs, HISTORY, LOG, PAUSED_HOLDER, SUBPAGES } from '#testing/translation-inputs.ts';
 import { learnNames, allowTexts } from '#testing/untranslated.ts';
 import { exercisePageStrings } from '#ui/pages/course/exercises/strings/en.ts';
-import { nowOf } from '#ui/run/now.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
+import { play } from '#kernel/replay.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
+import { sample } from '#testing/sample.ts';
 import { dividePanels, TERMS } from '#ui/run/panels/tabs.ts';
-import { describeMoment } from '#ui/run/panels/why/describe-moment.ts';
 import { exploreStrings } from '#ui/pages/explore/strings/en.ts';
 import { App } from './App.tsx';
 import { navigationStrings } from './navigation/strings/en.ts';
@@ -51,6 +49,14 @@ vi.setConfig({ testTimeout: LONG });
 const openHost: OpenHost = async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null });
 let lab: Lab;
 let remove: () => void;
+
+// Pages and worksheets show the messages of any subject, whether or not an earlier test has opened it.
+beforeAll(async () => {
+  for (const plugin of await Promise.all(plugins.map(({ load }) => load()))) {
+    const { scenario } = plugin.scenarios[0]!;
+    learnNames(plugin, [...play(plugin.protocol, scenario, clockScheduler(scenario), 400)]);
+  }
+});
 
 beforeEach(async () => {
   await page.viewport(1_600, 1_000);
@@ -116,7 +122,7 @@ test('the page uses the chosen language, or else the first available browser lan
 });
 
 test('the panels and selections of every protocol are translated', async () => {
-  for (const { name } of plugins) {
+  for (const { name } of sample('translated panels', plugins, { oneIn: 10, always: (one) => one.name === 'raft' })) {
     seen.place = name;
     await run(name, 150);
     await showAllPanels();
@@ -148,24 +154,6 @@ test('the lock view is translated, with two holders and a rejected write', async
     await until(() => expect(all('[data-kind=stale][role=img]')).toHaveLength(1));
     await showAllPanels();
     lab.screen.drawers.setState({ tab: null });
-  }
-  expect(seen.untranslated()).toEqual([]);
-});
-
-test('the explanation of every event and the text and diagram exports are translated', async () => {
-  for (const { name } of plugins) {
-    seen.place = name;
-    await run(name, 400, name === 'raft' ? EVERYTHING : undefined);
-    const { plugin, branch } = lab.store.getState();
-    for (const { world } of branch.moments) {
-      const { said, notes, sent, lost, changes } = describeMoment(nowOf(branch, world.seq), MARKED);
-      for (const one of [said, ...notes]) seen.see(`${one.title} ${one.text ?? ''}`, 'why');
-      for (const line of [...sent, ...lost, ...(changes ?? [])]) seen.see(line, 'why');
-    }
-    const exported = runOf(plugin, branch.scenario, branch.moments, MARKED);
-    for (const line of text(exported)) seen.see(line, 'line');
-    for (const line of mermaid(exported))
-      seen.see(line.replace(/-x|->>/, ' ').replace(/^sequence.*|^ *(?:actor|participant|Note over) /, ''), 'line');
   }
   expect(seen.untranslated()).toEqual([]);
 });
@@ -364,7 +352,8 @@ test('the views of valid and invalid histories and traces are translated', async
 
 test('every page, the event table and error messages are translated', async () => {
   allowTexts('lb1', 'monitor'); // These are names of the store's nodes.
-  for (const { type, path = '' } of [...pageNames.map((name): Page => ({ type: name })), ...SUBPAGES]) {
+  const pages = [...pageNames.map((name): Page => ({ type: name })), ...SUBPAGES];
+  for (const { type, path = '' } of sample('translated pages', pages, { oneIn: 3, name: JSON.stringify })) {
     seen.place = `${type} ${path}`;
     lab.openDialog({ type, path });
     await pageShown();

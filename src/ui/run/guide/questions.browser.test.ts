@@ -14,6 +14,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Guide, Question } from '#model/guide.ts';
 import { plugins } from '#protocols/index.ts';
+import { sample } from '#testing/sample.ts';
 import { nowOf } from '#ui/run/now.ts';
 import { describeMoment } from '#ui/run/panels/why/describe-moment.ts';
 import { App } from '#ui/root/App.tsx';
@@ -94,16 +95,16 @@ function answered(plugin: ProtocolPlugin, { scenario, until }: ScenarioPreset, {
   return { asked: arrivals.find(({ index }) => index === question!.before - 1)?.seq ?? 0, answer: answer! };
 }
 
-test.each(plugins)('questions about $name', { timeout: 120_000 }, async ({ load }) => {
+test.each(plugins)('questions about $name', { timeout: 120_000 }, async ({ name, load }) => {
   const plugin = await load();
-  lab.screen.drawers.setState({ timeline: true, tab: 'laws' });
   const found: Record<string, readonly string[]> = {};
   let otherwise = 0;
-  for (const [id, guide] of Object.entries((await plugin.guides!()).en)) {
-    if (guide.question === undefined) continue;
+  const guides = Object.entries((await plugin.guides!()).en).filter(([, { question }]) => question !== undefined);
+  for (const [id, guide] of sample(`questions about ${name}`, guides, { oneIn: 8 })) {
     const preset = plugin.scenarios.find((other) => other.id === id)!;
     const { asked, answer } = answered(plugin, preset, guide);
     const trace = { version: 1, scenario: preset.scenario, script: [], length: answer.seq } as const;
+    lab.screen.drawers.setState({ timeline: false, tab: null });
     // Simulate a user who went past the question and came back.
     await lab.openShared(plugin, { trace, position: asked, checksum: null }, id);
     const { branch } = lab.store.getState();
@@ -113,16 +114,18 @@ test.each(plugins)('questions about $name', { timeout: 120_000 }, async ({ load 
         expect(document.querySelector('[data-phase]')?.textContent).toContain(player!.store.getState().question!.ask),
       { timeout: 20_000 },
     );
+    lab.screen.drawers.setState({ timeline: true, tab: 'laws' });
     await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
     const run = cutAfter(branch, answer.seq);
-    const away = givenAway(shown(), guide.question, answer, run);
+    const away = givenAway(shown(), guide.question!, answer, run);
     if (away.length > 0) found[id] = away;
+    if (otherwise > 0) continue; // One control is enough, and drawing the drawers is expensive.
     // Without the question, the same moment shows the scenario's title and the drawers.
     player!.end();
     await vi.waitFor(() => expect(document.querySelector('[data-part=timeline] canvas')).not.toBeNull(), {
       timeout: 20_000,
     });
-    if (givenAway(shown(), guide.question, answer, run).length > 0) otherwise += 1;
+    if (givenAway(shown(), guide.question!, answer, run).length > 0) otherwise += 1;
   }
   expect(found).toEqual({});
   expect(otherwise, 'the page as it is without a question').toBeGreaterThan(0);

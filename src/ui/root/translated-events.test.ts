@@ -1,0 +1,60 @@
+/**
+ * Explains and exports runs in the pseudo-language of translated.browser.test.ts, and reports unmarked texts.
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { runOf } from '#app/exports/events.ts';
+import { mermaid } from '#app/exports/mermaid.ts';
+import { text } from '#app/exports/text.ts';
+import { extend, firstBranch } from '#app/run/branch.ts';
+import { play } from '#kernel/replay.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
+import { addLanguage } from '#model/language.ts';
+import { parsePlan } from '#model/text.ts';
+import { plugins } from '#protocols/index.ts';
+import { MARKED, markedTranslation, textsGiven } from '#testing/pseudo-language.ts';
+import { SeenTexts } from '#testing/seen-texts.ts';
+import { EVERYTHING } from '#testing/translation-inputs.ts';
+import { learnNames } from '#testing/untranslated.ts';
+import { nowOf } from '#ui/run/now.ts';
+import { describeMoment } from '#ui/run/panels/why/describe-moment.ts';
+
+const EVENTS = 400;
+
+addLanguage(MARKED, markedTranslation);
+
+beforeEach(() => {
+  textsGiven.clear(); // Test files share their modules.
+  vi.stubGlobal('location', { origin: 'https://lab.example' });
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+test('the explanation of every event and the text and diagram exports are translated', async () => {
+  const seen = new SeenTexts();
+  for (const { name, load } of plugins) {
+    seen.place = name;
+    const plugin = await load();
+    const { scenario: first } = plugin.scenarios[0]!;
+    const scenario = name === 'raft' ? { ...first, plan: parsePlan(EVERYTHING) } : first;
+    const branch = firstBranch(plugin, scenario);
+    for (const moment of play(plugin.protocol, scenario, clockScheduler(scenario), EVENTS))
+      if (moment.choice !== null) extend(branch, moment);
+    learnNames(plugin, branch.moments);
+    for (const { world } of branch.moments) {
+      const { said, notes, sent, lost, changes } = describeMoment(nowOf(branch, world.seq), MARKED);
+      for (const one of [said, ...notes]) seen.see(`${one.title} ${one.text ?? ''}`, 'why');
+      for (const line of [...sent, ...lost, ...(changes ?? [])]) seen.see(line, 'why');
+    }
+    const exported = runOf(plugin, scenario, branch.moments, MARKED);
+    for (const line of text(exported)) seen.see(line, 'line');
+    for (const line of mermaid(exported))
+      seen.see(line.replace(/-x|->>/, ' ').replace(/^sequence.*|^ *(?:actor|participant|Note over) /, ''), 'line');
+  }
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('a text from outside the string tables is reported', () => {
+  const seen = new SeenTexts();
+  seen.see('⟦n1 crashes⟧ without a warning', 'why');
+  expect(seen.untranslated()).toEqual([expect.stringContaining('without a warning')]);
+});
