@@ -5,6 +5,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import { plugins } from '#protocols/index.ts';
 import type { World } from '#model/world.ts';
 import { expect, test } from 'vitest';
+import { sample } from '#testing/sample.ts';
 
 test('properties report nothing at the moments for which they are skipped', { tags: 'slow' }, async () => {
   const spared: { [news in ChangeKind]: number } = { facts: 0, disks: 0, states: 0, moments: 0 };
@@ -12,7 +13,8 @@ test('properties report nothing at the moments for which they are skipped', { ta
   for (const { load } of plugins) {
     const { observer: memory, properties, scenarios, protocol } = await load();
     // Use scenarios with violations, so that the properties have something to report.
-    for (const { scenario, until } of scenarios.filter(({ violates }) => violates !== null)) {
+    const violating = scenarios.filter(({ violates }) => violates !== null);
+    for (const { scenario, until } of sample(`skipped in ${protocol.name}`, violating, { oneIn: 4 })) {
       let observed = memory.initial(scenario);
       let was: World | null = null;
       // A violated property is not checked again.

@@ -13,6 +13,7 @@ import { completeSettings } from '#kernel/initial-world.ts';
 import { CATEGORY } from '#model/choice.ts';
 import { parsePlan } from '#model/text.ts';
 import { BUILT_LAB, LAB, LAB_FROM_SOURCES } from '#testing/lab-program.ts';
+import { sample } from '#testing/sample.ts';
 import { sweep } from '#testing/sweep.ts';
 import type { RunDocument } from './documents.ts';
 import { FILE, PLAN } from './topics.ts';
@@ -142,7 +143,9 @@ sweep(plugins)('every scenario of $name round-trips through a link and a file', 
   }
 });
 
-test.each(['explore', 'fuzz'])('in a checkout, %s accepts a draft', { tags: 'slow', timeout: BUSY }, (command) => {
+const SEARCHES = sample('drafts', ['explore', 'fuzz'], { oneIn: 10 });
+
+test.each(SEARCHES)('in a checkout, %s accepts a draft', { tags: 'slow', timeout: BUSY }, (command) => {
   const { status, stdout, stderr } = spawnedIn(process.env, command, 'skeleton', '--off', 'deliver-once', '--json');
   expect([status, stdout], stderr).toEqual([1, expect.stringContaining('NoDuplication')]);
 });

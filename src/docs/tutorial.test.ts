@@ -10,6 +10,7 @@ import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { lab } from '#cli/lab.ts';
 import { root } from '#setup/dependencies.mjs';
+import { sample } from '#testing/sample.ts';
 
 const LANGUAGES = [
   { name: 'python', file: 'server.py', tool: ['python3', '--version'], program: ['python3', 'server.py'] },
@@ -51,12 +52,19 @@ test.concurrent.for(LANGUAGES)(
   { timeout: 300_000 },
   async ({ name, file, tool, program }, context) => {
     context.skip(spawnSync(tool[0], [tool[1]]).status !== 0, `${tool[0]} is not installed`);
+    const sampled = sample(`tutorial in ${name}`, steps.flatMap(commandsOf), {
+      oneIn: 7,
+      name: ({ words }) => words.join(' '),
+      groups: ({ passes }) => [passes ? 'passes' : 'fails'],
+    });
     const follow = async (step: string, index: number) => {
+      const commands = commandsOf(step).filter(({ words }) => sampled.some((one) => one.words.join() === words.join()));
+      if (commands.length === 0) return;
       const place = join(folder, `${name}-${index}`);
       mkdirSync(place);
       writeFileSync(join(place, file), source(name, index + 1));
       if (name === 'go') await promisify(execFile)('go', ['build', file], { cwd: place });
-      for (const { words, passes } of commandsOf(step)) {
+      for (const { words, passes } of commands) {
         let said = '';
         const write = (text: string) => void (said += text);
         const environment = { plugins: [], folder: place, write, log: write, read: () => '', save: () => undefined };

@@ -13,6 +13,7 @@ import type { PropertyState } from '#model/property.ts';
 import { plugins } from '#protocols/index.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
 import { playedBranch } from '#testing/played-branch.ts';
+import { sample } from '#testing/sample.ts';
 import { RunRecord } from './record.ts';
 
 const FAILED: readonly PropertyState[] = ['violated', 'failed-not-guaranteed'];
@@ -68,8 +69,13 @@ function unreported(branch: Branch): readonly string[] {
 
 const all = await Promise.all(plugins.map(async ({ name, load }) => [name, await load()] as const));
 
-describe.each(all.filter(([, { scenarios }]) => scenarios.length > 0))('%s', (_name, plugin) => {
-  test.each(plugin.scenarios.map(({ id }) => id))('%s', (id) => {
+describe.each(all.filter(([, { scenarios }]) => scenarios.length > 0))('%s', (subject, plugin) => {
+  const presets = sample(`verdicts of ${subject}`, plugin.scenarios, {
+    oneIn: 5,
+    groups: ({ violates }) => [violates === null ? 'holds' : 'violated'],
+  });
+
+  test.each(presets.map(({ id }) => id))('%s', (id) => {
     const branch = playedBranch(plugin, id);
     expect(unreported(branch)).toEqual([]);
 

@@ -20,6 +20,7 @@ import {
   withUndoneFault,
   type TimedRun,
 } from '#testing/fault-replays.ts';
+import { sample, samplePairs } from '#testing/sample.ts';
 import { sweep } from '#testing/sweep.ts';
 import { plugins } from './index.ts';
 
@@ -56,7 +57,11 @@ const planOf = ({ scenario }: TimedRun): string =>
 
 const subjects = plugins.map(({ name, load }) => [name, load] as const);
 
-sweep(subjects)('%s: a fault that loses nothing excuses nothing', async (_name, load) => {
+const names = plugins.map(({ name }) => name);
+const isSampled = samplePairs('causes', names, ['undone fault', 'random fault', 'data loss'], 10);
+const subjectsFor = (check: Parameters<typeof isSampled>[1]) => subjects.filter(([name]) => isSampled(name, check));
+
+sweep(subjectsFor('undone fault'))('%s: a fault that loses nothing excuses nothing', async (_name, load) => {
   const plugin = await load();
   forFailingRuns(plugin, (run, failsAt, seed) => {
     const { faulty, plain } = withUndoneFault(run, failsAt, seed);
@@ -74,13 +79,16 @@ sweep(subjects)('%s: a fault that loses nothing excuses nothing', async (_name, 
   });
 });
 
-sweep(subjects)('%s: a failure that remains without a fault is not excused by it', async (_name, load) => {
-  const plugin = await load();
-  forFailingRuns(plugin, (run, failsAt, seed) => {
-    const faulty = withRandomFault(run, failsAt, seed);
-    expect(falseExcuses(plugin, faulty).map(describeFailure), planOf(faulty)).toEqual([]);
-  });
-});
+sweep(subjectsFor('random fault'))(
+  '%s: a failure that remains without a fault is not excused by it',
+  async (_name, load) => {
+    const plugin = await load();
+    forFailingRuns(plugin, (run, failsAt, seed) => {
+      const faulty = withRandomFault(run, failsAt, seed);
+      expect(falseExcuses(plugin, faulty).map(describeFailure), planOf(faulty)).toEqual([]);
+    });
+  },
+);
 
 const SLOW = { tags: 'slow' } as const;
 
@@ -108,7 +116,9 @@ async function runsWithoutRule(plugin: ProtocolPlugin, count: number) {
   return runs;
 }
 
-test.each(subjects)('%s: a loss of data does not excuse a violation that happens anyway', SLOW, async (_name, load) => {
+const losing = subjectsFor('data loss');
+
+test.each(losing)('%s: a loss of data does not excuse a violation that happens anyway', SLOW, async (_name, load) => {
   const plugin = await load();
   // With all rules on, nothing but the run's state shows that the disk is a bystander.
   const intact = plugin.scenarios.filter(({ violates, scenario }) => violates !== null && scenario.off.length === 0);
@@ -143,7 +153,9 @@ function valuesOf(setting: Setting): readonly Plain[] {
   return setting.kind === 'switch' ? [true, false] : setting.kind === 'choice' ? setting.options : [];
 }
 
-test.each(exempting)('%s: a setting does not excuse a violation that happens without it', SLOW, async (name, load) => {
+const bySetting = sample('excusing settings', exempting, { oneIn: 4 });
+
+test.each(bySetting)('%s: a setting does not excuse a violation that happens without it', SLOW, async (name, load) => {
   const plugin = await load();
   const count = RUNS_WITH_OWN_EXEMPTIONS[name]!;
   const cases = (await runsWithoutRule(plugin, Math.min(20, Math.ceil(count / 6)))).flatMap((run) =>
@@ -162,7 +174,9 @@ test.each(exempting)('%s: a setting does not excuse a violation that happens wit
   }
 });
 
-test.each(exempting)('%s: a setting does not excuse what a switched-off rule causes', SLOW, async (name, load) => {
+const byRule = sample('excused rules', exempting, { oneIn: 4 });
+
+test.each(byRule)('%s: a setting does not excuse what a switched-off rule causes', SLOW, async (name, load) => {
   const plugin = await load();
   const runs = plugin.scenarios.flatMap((preset) => plugin.rules.map(({ id }) => withChange(preset, { off: [id] })));
   for (const run of someOf(runs, RUNS_WITH_OWN_EXEMPTIONS[name]!))

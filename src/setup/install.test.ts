@@ -7,6 +7,7 @@ import { cpSync, readFileSync, renameSync, rmSync, symlinkSync, truncateSync, wr
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createProject, start } from '#testing/fake-project.ts';
+import { sample } from '#testing/sample.ts';
 import { root } from './dependencies.mjs';
 
 const FAKE_NPM = '#!/bin/sh\necho npm "$@" >>calls; rm -rf node_modules; cp -R registry node_modules';
@@ -24,7 +25,12 @@ function createFreshClone(): string {
 describe.skipIf(process.platform === 'win32')('dependencies (skipped on Windows)', () => {
   const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
-  test.each(Object.keys(scripts))('the script %s refuses a wrong Node, and otherwise installs first', async (name) => {
+  const names = sample('scripts', Object.keys(scripts), {
+    oneIn: 5,
+    always: (name) => ['start', 'test'].includes(name),
+  });
+
+  test.each(names)('the script %s refuses a wrong Node, and otherwise installs first', async (name) => {
     const folder = createFreshClone();
     writeFileSync(join(folder, 'script'), `${scripts[name]} ${name === 'pictures' ? 'keep' : ''}`);
     writeFileSync(join(folder, 'old.cjs'), "Object.defineProperty(process.versions, 'node', { value: '22.11.0' })");

@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { createProject, start } from '#testing/fake-project.ts';
+import { sample } from '#testing/sample.ts';
 import { findProcess } from './process-tree.mjs';
 
 const WAIT = { timeout: 20_000, interval: 20 };
@@ -121,7 +122,7 @@ describe.skipIf(process.platform === 'win32')('the test runner (skipped on Windo
   });
 
   // A terminal sends Ctrl-C to the whole process group; `kill` sends its signal to one process.
-  test.each([
+  const STOPS = [
     ['npm test', 'SIGTERM', 'process', 'vitest'],
     ['npm test', 'SIGHUP', 'process', 'vitest'],
     ['npm test', 'SIGINT', 'group', 'vitest'],
@@ -131,7 +132,15 @@ describe.skipIf(process.platform === 'win32')('the test runner (skipped on Windo
     ['.ci/run', 'SIGTERM', 'process', 'vitest'],
     ['.ci/run', 'SIGHUP', 'process', 'vitest'],
     ['.ci/run', 'SIGINT', 'group', 'vitest'],
-  ])('%s ends with all its descendants on %s to the %s', async (command, signal, target, hangingTool) => {
+  ] as const;
+
+  test.each(
+    sample('signals', STOPS, {
+      oneIn: 9,
+      name: (row) => row.join(' '),
+      groups: ([, signal, target]) => [signal, target],
+    }),
+  )('%s ends with all its descendants on %s to the %s', async (command, signal, target, hangingTool) => {
     const { pid, ended, read } = start(command, { HANG: hangingTool });
     await vi.waitFor(() => expect(read('pids')).not.toBe(''), WAIT);
     const pids = read('pids').trim().split(' ').map(Number);

@@ -10,6 +10,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Moment } from '#model/world.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
 import { expect, test } from 'vitest';
+import { isInSample, sample } from './sample.ts';
 import { answersTo, expectVerdict, replayScenario, type ScenarioRun } from './scenario-run.ts';
 import { sweep } from './sweep.ts';
 
@@ -62,16 +63,18 @@ export function testLockService(plugin: ProtocolPlugin): void {
     expect(unguarded.map(({ id }) => id)).toEqual([]);
   });
 
-  test('the first random tests violate nothing, and locks change hands', { tags: 'slow' }, async () => {
-    const fuzzer = new Fuzzer(plugin, await plugin.randomTests(), { off: [], from: 1, step: 1 });
-    fuzzer.last = 5;
-    expect(fuzzer.advance(Infinity)?.verdict).toBeUndefined();
-    expect([...fuzzer.fired]).toEqual(expect.arrayContaining(['HandedOver', 'NoLostUpdate', 'BeliefInside']));
-  });
+  // checks/fuzz/fuzz.test.ts always gives every service a random test.
+  if (isInSample('random locks', plugin.protocol.name, 4))
+    test('the first random tests violate nothing, and locks change hands', { tags: 'slow' }, async () => {
+      const fuzzer = new Fuzzer(plugin, await plugin.randomTests(), { off: [], from: 1, step: 1 });
+      fuzzer.last = 5;
+      expect(fuzzer.advance(Infinity)?.verdict).toBeUndefined();
+      expect([...fuzzer.fired]).toEqual(expect.arrayContaining(['HandedOver', 'NoLostUpdate', 'BeliefInside']));
+    });
 
   test('every event of a random test has an explanation and a picture', { tags: 'slow' }, async () => {
     const randomTests = await plugin.randomTests();
-    for (const seed of [1, 2, 5]) {
+    for (const seed of sample(`events of ${plugin.protocol.name}`, [1, 2, 5], { oneIn: 6 })) {
       const randomTest = randomTests(seed, []);
       let checkState = initialCheckState(plugin, randomTest.scenario);
       let before: Moment | null = null;

@@ -13,6 +13,7 @@ import { denialsOf, happensAfter } from '#testing/ask/denials.ts';
 import { randomStates } from '#testing/ask/random-states.ts';
 import { LANGUAGES } from '#testing/languages.ts';
 import { playedBranch } from '#testing/played-branch.ts';
+import { sample } from '#testing/sample.ts';
 import { branchToAsk, loadAsker } from './answer.ts';
 import { Inquiry, phraseText } from './inquiry.ts';
 import { shownIn } from './witness-link.ts';
@@ -28,7 +29,8 @@ describe.each([raft, paxos, zab, twoPhase].map((plugin) => [plugin.protocol.name
     describe.each(stories)('every question about %s gets an answer that fits the cell’s status', async (id) => {
       const branch = playedBranch(plugin, id);
       const { rounds } = await tellRun(plugin, traceUntil(branch.scenario, [], branch.moments.length - 1), 'en');
-      test.each(rounds.map(({ to }) => to))('after the round that ends at event %i', async (to) => {
+      const ends = rounds.map(({ to }) => to);
+      test.each(sample(id, ends, { oneIn: 3 }))('after the round that ends at event %i', async (to) => {
         const asker = (await loadAsker(branch, to))!;
         const { inquiry } = asker;
         for (const typed of inquiry.list()) {

@@ -4,6 +4,7 @@ import { firstBranch } from '#app/run/branch.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { idleLab } from '#testing/idle-lab.ts';
+import { sample } from '#testing/sample.ts';
 import { sweep } from '#testing/sweep.ts';
 import { comparisonOf } from './comparison-status.ts';
 import { differences } from './differences.ts';
@@ -32,10 +33,11 @@ test('a ready-made pair opens with the rule on in A and off in B', async () => {
   expect(branches.map(({ scenario }) => scenario.off.includes('noop-at-start'))).toEqual([true, true]);
 });
 
-sweep(plugins)('the two runs of every ready-made pair of $name differ', async ({ load }) => {
+sweep(plugins)('the two runs of every ready-made pair of $name differ', async ({ name, load }) => {
   const plugin = await load();
   expect(readyMadePairs(plugin)).not.toEqual([]);
-  for (const { preset, withRule } of readyMadePairs(plugin)) {
+  const pairs = sample(`pairs of ${name}`, readyMadePairs(plugin), { oneIn: 5, name: ({ preset }) => preset.id });
+  for (const { preset, withRule } of pairs) {
     const pair = [firstBranch(plugin, withRule), firstBranch(plugin, preset.scenario)] as const;
     expect((await differences(pair, preset.until, 'en').next()).done, preset.id).toBe(false);
   }

@@ -13,6 +13,7 @@ import { lookAhead } from '#app/guide/look-ahead.ts';
 import { playGuidedRun } from '#app/guide/plain-run.ts';
 import { advance, solvedRun, STOP_TIMEOUT_MS, stopsAhead } from '#app/guide/solved.ts';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
+import { sample } from '#testing/sample.ts';
 import { alternativeOf } from './alternative.ts';
 import { COURSE } from './course.ts';
 import { isRunOf, reachesEnd } from './lesson-run.ts';
@@ -59,9 +60,14 @@ test.each(LANGUAGES)('no explanation in %s has more than 60 words, or 75 in a tr
   expect(Object.values(courseStrings[language].lessons).filter(({ why }) => wordsIn(why) > most)).toEqual([]);
 });
 
-describe.each(lessons)('$id', (lesson) => {
+const sampled = sample('lessons', lessons, {
+  oneIn: 5,
+  groups: ({ scenario }) => [scenario.protocol],
+});
+
+describe.each(sampled)('$id', (lesson) => {
   const { plugin, scenario, guide, until } = lesson;
-  const { question, stops, tasks } = guide;
+  const { question, tasks } = guide;
   const played = (trace: Trace, end = Infinity) =>
     runToEnd(playGuidedRun({ plugin, trace, until: end, violates: null }));
 
@@ -101,18 +107,19 @@ describe.each(lessons)('$id', (lesson) => {
         expect(trueOptions(lesson, other.scenario, other.guide, { ...question, before: 0 })).toContain(option);
     }
   });
+});
 
-  test('its captions are short and refer to rules by their titles', () => {
-    const said = [
-      ...stops,
-      ...tasks.flatMap((task) => task.stops),
-      ...question.options.flatMap(({ rightWith }) => rightWith ?? []),
-    ];
-    const texts = [question.ask, ...tasks.map(({ ask }) => ask), ...said.map(({ say }) => say)];
-    expect(texts.filter((text) => wordsIn(text) > 20)).toEqual([]);
-    const titles = Object.values(plugin.strings.en.rules).map(({ title }) => title);
-    for (const [, quoted] of texts.join().matchAll(/(?:Switch o\w+|rule) “(.*?)”/g)) expect(titles).toContain(quoted);
-  });
+test.each(lessons)('the captions of $id are short and refer to rules by their titles', ({ plugin, guide }) => {
+  const { question, stops, tasks } = guide;
+  const said = [
+    ...stops,
+    ...tasks.flatMap((task) => task.stops),
+    ...question.options.flatMap(({ rightWith }) => rightWith ?? []),
+  ];
+  const texts = [question.ask, ...tasks.map(({ ask }) => ask), ...said.map(({ say }) => say)];
+  expect(texts.filter((text) => wordsIn(text) > 20)).toEqual([]);
+  const titles = Object.values(plugin.strings.en.rules).map(({ title }) => title);
+  for (const [, quoted] of texts.join().matchAll(/(?:Switch o\w+|rule) “(.*?)”/g)) expect(titles).toContain(quoted);
 });
 
 function transcribeLesson(lesson: (typeof lessons)[number]) {

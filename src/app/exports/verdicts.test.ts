@@ -16,6 +16,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
+import { sample } from '#testing/sample.ts';
 import { sweep } from '#testing/sweep.ts';
 import { runOf, type Run } from './events.ts';
 import { formats, lacksOf } from './formats.ts';
@@ -50,7 +51,7 @@ sweep(plugins)('$name', async ({ load }) => {
     ({ violates, scenario }, at) =>
       at < 2 || violates === 'linearizability' || violates === 'NoLostUpdate' || Object.keys(scenario.disks).length > 0,
   );
-  for (const { scenario, until } of [...told, randomTest]) {
+  for (const { scenario, until } of [...sample(`exports of ${plugin.protocol.name}`, told, { oneIn: 4 }), randomTest]) {
     const run = runUntil(plugin, scenario, until);
     if (run.plugin.spec === null) {
       expect(lacksOf('edn', run)).toEqual([expect.stringContaining('does not specify')]);

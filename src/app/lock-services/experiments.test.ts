@@ -6,6 +6,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
+import { sample } from '#testing/sample.ts';
 import { DEBATE } from './debate.ts';
 import {
   EXPERIMENT_IDS,
@@ -100,7 +101,13 @@ const guarded = services.flatMap((plugin) =>
   ),
 );
 
-sweep(guarded)('with its rules on, %s violates no property in the experiment %s', (_name, id, plugin) => {
+const sampled = sample('lock experiments', guarded, {
+  oneIn: 6,
+  name: ([name, id]) => `${name} ${id}`,
+  groups: ([name, id]) => [name, id],
+});
+
+sweep(sampled)('with its rules on, %s violates no property in the experiment %s', (_name, id, plugin) => {
   const scenario = scenarioOf(plugin, EXPERIMENTS[id]);
   expect(scenario.off).toEqual([]);
   const run = new Run(plugin, { scenario, until: EXPERIMENTS[id].until }, clockScheduler(scenario));

@@ -5,6 +5,7 @@ import { runToEnd } from '#base/run-to-end.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#protocols/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';
+import { sample } from '#testing/sample.ts';
 import { sweep } from '#testing/sweep.ts';
 import { EXPERIMENT_IDS, EXPERIMENTS, protocolOf, SYSTEMS, type ExperimentId } from './experiments.ts';
 import { replicationSuite } from './suite.ts';
@@ -82,21 +83,20 @@ sweep(EXPERIMENT_IDS)('the results of %s are as expected', (id) => {
 });
 
 describe('the run of each cell', { tags: 'slow' }, () => {
-  test.each(EXPERIMENT_IDS)(
-    '%s: follows its plan, violates nothing, and reports the loss that the cell shows',
-    (id) => {
-      for (const [i, { plugin, scenario, seq, severity }] of cellsOf(id).entries()) {
-        const branch = playedBranch(plugin, plugin.scenarios[0]!.id, { ...scenario, until: EXPERIMENTS[id].until });
-        const { state } = outcomeAt(branch, seq, 'en');
-        const isLoss = severity === 'bad' && id !== 'mistaken-delete';
-        expect(
-          branch.moments.flatMap(({ refused }) => refused ?? []),
-          SYSTEMS[i],
-        ).toEqual([]);
-        expect(isLoss ? ['failed-not-guaranteed'] : ['holds', 'failed-not-guaranteed'], SYSTEMS[i]).toContain(state);
-      }
-    },
-  );
+  const sampled = sample('replication experiments', EXPERIMENT_IDS, { oneIn: 4 });
+
+  test.each(sampled)('%s: follows its plan, violates nothing, and reports the loss that the cell shows', (id) => {
+    for (const [i, { plugin, scenario, seq, severity }] of cellsOf(id).entries()) {
+      const branch = playedBranch(plugin, plugin.scenarios[0]!.id, { ...scenario, until: EXPERIMENTS[id].until });
+      const { state } = outcomeAt(branch, seq, 'en');
+      const isLoss = severity === 'bad' && id !== 'mistaken-delete';
+      expect(
+        branch.moments.flatMap(({ refused }) => refused ?? []),
+        SYSTEMS[i],
+      ).toEqual([]);
+      expect(isLoss ? ['failed-not-guaranteed'] : ['holds', 'failed-not-guaranteed'], SYSTEMS[i]).toContain(state);
+    }
+  });
 });
 
 test('catches a planted fault: a server that forgets its disk loses the write in a restart', () => {

@@ -8,6 +8,7 @@ import { lookAhead } from '#app/guide/look-ahead.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
+import { sample } from '#testing/sample.ts';
 import { sweep } from '#testing/sweep.ts';
 import { drawQuestion, type DrawnQuestion, type QuestionSource } from './draw.ts';
 import { lessonQuestion } from './lesson-question.ts';
@@ -34,7 +35,9 @@ function played({ plugin, scenario, until, guide: { stops, question, end } }: Dr
   return come[0]!.comes;
 }
 
-sweep(COURSE)('$id: with another seed exactly one option comes true', async (lesson) => {
+const LESSONS = sample('review questions', COURSE, { oneIn: 4 });
+
+sweep(LESSONS)('$id: with another seed exactly one option comes true', async (lesson) => {
   expect(played((await lessonQuestion(plugins, lesson, 1_000 + lesson.number, 'en'))!)).not.toBe('');
 });
 

@@ -15,6 +15,7 @@ import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { idleLab, settled } from '#testing/idle-lab.ts';
 import { pressesOf, pressOn } from '#testing/presses.ts';
+import { sample } from '#testing/sample.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { playRounds } from './play-rounds.ts';
 import { answerQuestion, nextRound, previousRound, showCaption } from './step-round.ts';
@@ -66,7 +67,9 @@ const WRITTEN = await Promise.all(
   }),
 );
 
-test.each(WRITTEN.flat())('the guide $name $id shows every caption', SLOW, async ({ plugin, id, guide }) => {
+const SAMPLED = sample('captions', WRITTEN.flat(), { oneIn: 6, groups: ({ name }) => [name] });
+
+test.each(SAMPLED)('the guide $name $id shows every caption', SLOW, async ({ plugin, id, guide }) => {
   const { lab } = await guided(id, plugin);
   const captions = (await pressUntil(lab, 'ended')).filter(({ phase }) => phase !== 'going');
   expect(captions.length).toBeGreaterThanOrEqual(stepsOf(guide).length);

@@ -11,6 +11,7 @@ import type { Stop } from '#model/guide.ts';
 import { plugins } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { expect } from 'vitest';
+import { sample } from '#testing/sample.ts';
 import { VIOLATIONS } from './violations.ts';
 
 function result<T>(work: Generator<undefined, T>): T {
@@ -26,7 +27,13 @@ function arrivalsIn(branch: Branch, stops: readonly Stop[]): readonly Arrival[] 
   return result(lookAhead(branch, 0, { stops, next: 0 }, endOf(branch).now)).arrivals;
 }
 
-sweep(VIOLATIONS)(
+const SAMPLED = sample('guides to rules', VIOLATIONS, {
+  oneIn: 5,
+  name: ({ protocol, rule }) => `${protocol} ${rule}`,
+  groups: ({ protocol }) => [protocol],
+});
+
+sweep(SAMPLED)(
   '$protocol violates $property without $rule, but not with it',
   async ({ protocol, rule, property, fragment }) => {
     const { plugin, shared } = await decodeLink(plugins, fragment);

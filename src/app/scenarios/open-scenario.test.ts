@@ -6,6 +6,7 @@ import { savedIn } from '#testing/saved-runs/saved.ts';
 import { sweep } from '#testing/sweep.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Lab } from '#app/lab.ts';
+import { sample } from '#testing/sample.ts';
 import { openScenario } from './open-scenario.ts';
 
 beforeEach(() => vi.stubGlobal('requestAnimationFrame', () => 0));
@@ -32,8 +33,9 @@ sweep(cases)('%s/%s opens its scenario', async (protocol, name, plugin) => {
     plugin.scenarios[0]!.scenario,
     {},
   );
-  // Generating a guide plays the scenario, so that is done only under its current name.
-  lab.setPreferences({ guides: plugin.scenarios.some(({ id }) => id === name) });
+  // Generating a guide plays the scenario, so that is done only for a sample, and under the current name.
+  const guided = sample(`guides of ${protocol}`, plugin.scenarios, { oneIn: 6 });
+  lab.setPreferences({ guides: guided.some(({ id }) => id === name) });
   await openScenario(lab, plugins, protocol, name);
   const { scenarioId, branch } = lab.store.getState();
   lab.dispose();

@@ -3,6 +3,7 @@ import { replay } from '#kernel/replay.ts';
 import { parsePlan, printPlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
+import { sample } from '#testing/sample.ts';
 import { derivedNodes, resized } from './resize.ts';
 
 const { scenario } = raft.scenarios[0]!;
@@ -34,7 +35,7 @@ test('resizing drops what refers to removed servers and keeps the rest', () => {
 test('every scenario of every protocol runs on any number of servers', { tags: 'slow' }, async () => {
   for (const { load } of plugins) {
     const plugin = await load();
-    for (const preset of plugin.scenarios) {
+    for (const preset of sample(`resizing ${plugin.protocol.name}`, plugin.scenarios, { oneIn: 4 })) {
       for (const servers of [1, 4, 9]) {
         const other = resized(plugin, preset.scenario, servers);
         const isDerived = derivedNodes(plugin, other.config).includes('servers');

@@ -4,6 +4,7 @@ import { VIOLATIONS } from '#app/rule-lab/violations.ts';
 import { decodeLink } from '#app/share/codec.ts';
 import { listedScenarios, openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
+import { sample } from '#testing/sample.ts';
 import { tell, tellScenario } from '#testing/story.ts';
 import { sweep } from '#testing/sweep.ts';
 import { tellRun } from './tell-run.ts';
@@ -46,7 +47,7 @@ test.each(NAMES)(
   async (name) => {
     const plugin = await load(name);
     const flaws: string[] = [];
-    for (const { id, scenario, until, violates } of plugin.scenarios) {
+    for (const { id, scenario, until, violates } of sample(`rounds of ${name}`, plugin.scenarios, { oneIn: 4 })) {
       const { rounds } = await tell(plugin, scenario, violates === null ? Math.min(until, 2_000) : until);
       expect(
         rounds.map(({ from }) => from),

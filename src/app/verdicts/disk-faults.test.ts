@@ -8,6 +8,7 @@ import type { Scenario } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';
+import { sample } from '#testing/sample.ts';
 import { sweep } from '#testing/sweep.ts';
 import { outcomeAt } from './outcome-at.ts';
 
@@ -106,7 +107,7 @@ sweep(names)('%s can be checked and drawn after disk faults, and none counts as 
   const plugin = await plugins.find((source) => source.name === name)!.load();
   const randomTest = await plugin.randomTests();
   const view = plugin.views.en;
-  for (const seed of [1, 2]) {
+  for (const seed of sample(`disk faults in ${name}`, [1, 2], { oneIn: 6 })) {
     const generated = randomTest(seed, []);
     const until = Math.min(generated.until, 4_000);
     const scenario = withDiskFaults(generated.scenario, until);

@@ -10,6 +10,7 @@ import { raftTests } from '#protocols/raft/verify/random-tests.ts';
 import { gossipPlugin, gossipTests } from '#testing/gossip-plugin.ts';
 import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
+import { sample } from '#testing/sample.ts';
 import { Fuzzer, isDueToRules, runOf, type FoundViolation } from './fuzzer.ts';
 import { Run, NODE_THREW, type Outcome, type RunOptions } from './run.ts';
 import { withTornSteps } from './torn.ts';
@@ -171,7 +172,9 @@ sweep(plugins)('with all rules on, the fuzzer plays the random tests of $name un
   expect(runOf(plugin, randomTests, 7, []).scenario).toEqual(randomTests(7, []).scenario);
 });
 
-sweep(plugins.flatMap((source) => [2_001, 2_002, 2_003, 2_004].map((seed) => [source.name, seed, source] as const)))(
+const seedsOf = (subject: string) => sample(`fuzzing ${subject}`, [2_001, 2_002, 2_003, 2_004], { oneIn: 8 });
+
+sweep(plugins.flatMap((source) => seedsOf(source.name).map((seed) => [source.name, seed, source] as const)))(
   'with all rules on, %s violates no property or guarantee with seed %i',
   async (_name, seed, { load }) => {
     expect((await whole(await load(), seed)).violation).toBeNull();

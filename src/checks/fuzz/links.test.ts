@@ -1,6 +1,6 @@
 /**
  * Tests that a link reproduces any run that random tests generate or find. To use more seeds:
- * `LAB_SEEDS=500 npx vitest run --project unit src/checks/fuzz/links.test.ts`.
+ * `LAB_SEEDS=500 npm run test:full src/checks/fuzz/links.test.ts`.
  */
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
@@ -10,6 +10,7 @@ import type { RandomTests } from '#model/random-test.ts';
 import type { Scripted, Trace } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import { describe, expect, test } from 'vitest';
+import { sample } from '#testing/sample.ts';
 import { Fuzzer } from './fuzzer.ts';
 import { randomVariant } from './random-variant.ts';
 import { Shrink } from './shrink.ts';
@@ -38,8 +39,8 @@ async function expectSameFromLink(plugin: ProtocolPlugin, trace: Trace, name: st
   expect({ loadError, trace: shared?.trace }, name).toEqual({ loadError: null, trace: same });
 }
 
-describe.each(plugins)('$name', ({ load }) => {
-  test.each(Object.keys(GENERATORS))(
+describe.each(plugins)('$name', ({ name, load }) => {
+  test.each(sample(`links of ${name}`, Object.keys(GENERATORS), { oneIn: 6 }))(
     '%s, with interrupted steps',
     { tags: 'slow', timeout: TIMEOUT },
     async (generator) => {

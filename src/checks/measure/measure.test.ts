@@ -11,6 +11,7 @@ import { LOAD_LIMITS, type Report } from '#model/load.ts';
 import type { Scenario } from '#model/trace.ts';
 import { loadedScenario, loadedServer } from '#testing/loaded-server.ts';
 import { measuredRun } from '#testing/measured-run.ts';
+import { sample } from '#testing/sample.ts';
 import { Checkpoints, openCheckpoint, seeking } from './checkpoints.ts';
 import { measureProblem } from './limits.ts';
 import { measuring } from './measure.ts';
@@ -147,16 +148,18 @@ describe('agreement with theory', () => {
   // At 80 % load the mean of n requests has a relative standard error of 9 / √n, which is 0.8 % for these four hours.
   describe('M/M/1 at 80 % load with 10 ms of work', { tags: 'slow' }, () => {
     const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
+    const sampled = sample('M/M/1', SEEDS, { oneIn: 100 });
     const config = { rate: 80, serviceTime: 10, serviceDistribution: 'exponential' };
     const reports: Report[] = [];
     const halfHour = (seed: number) =>
       (reports[seed] ??= runToEnd(measuring(loadedServer, loadedScenario(config, '', { seed }), { until: 1_800_000 })));
 
-    test.each(SEEDS)('is stable for half an hour with seed %i', (seed) => {
+    test.each(sampled)('is stable for half an hour with seed %i', (seed) => {
       expect(halfHour(seed)).toMatchObject({ stopped: null, unknown: 0, backlog: { growing: false } });
     });
 
-    test('has a mean and a p99 within 5 % of theory over all these runs', () => {
+    // Fewer runs vary too much for this tolerance.
+    test.runIf(sampled.length === SEEDS.length)('has a mean and a p99 within 5 % of theory (only in test:full)', () => {
       const { mean, p99 } = summarise(mergeHistograms(SEEDS.map((seed) => halfHour(seed).histogram)))!;
       expect(Math.abs(mean / 50 - 1)).toBeLessThan(0.05);
       expect(Math.abs(p99 / (50 * Math.log(100)) - 1)).toBeLessThan(0.05);

@@ -4,6 +4,7 @@ import { MODEL_SIZES } from '#checks/explore/models/models.ts';
 import { NO_BOUNDS } from '#checks/explore/search.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#protocols/index.ts';
+import { sample } from '#testing/sample.ts';
 import { explorerInPlace } from './in-place.ts';
 import { Exploration } from './pool.ts';
 import { openSubject } from './subject.ts';
@@ -45,7 +46,7 @@ async function violatedAlike(subject: Subject, options: Partial<ExploreOptions> 
 }
 
 describe('workers that partition the states report the same traces as one worker', () => {
-  test.each([
+  const RULES = [
     ['raft', 'count-own-term-votes', 'ElectionSafety'],
     ['raft', 'removed-leader-not-counted', 'CommittedOnQuorum'],
     ['paxos', 'separate-ballot-variables', 'MsgInv'],
@@ -55,9 +56,15 @@ describe('workers that partition the states report the same traces as one worker
     ['three-phase', 'unanimous', 'AC2'],
     ['ring', 'read-quorum', 'Fresh'],
     ['sharded', 'install-before-serve', 'ServedByOne'],
-  ])('%s without %s', { tags: 'slow' }, async (protocol, rule, property) => {
-    expect(await violatedAlike(without(protocol, rule))).toEqual([property]);
-  });
+  ] as const;
+
+  test.each(sample('partitioned searches', RULES, { oneIn: 4, name: (row) => row.join(' ') }))(
+    '%s without %s',
+    { tags: 'slow' },
+    async (protocol, rule, property) => {
+      expect(await violatedAlike(without(protocol, rule))).toEqual([property]);
+    },
+  );
 
   test('when they join later', async () => {
     expect(await violatedAlike(without('two-phase', 'force-prepared-record'), { opening: 40 })).toEqual(['WAL']);

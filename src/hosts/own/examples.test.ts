@@ -5,6 +5,7 @@ import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { NODE_THREW } from '#checks/properties.ts';
 import { verify } from '#checks/verify/verify.ts';
 import type { OwnPlugin, Tests } from '#model/own-tests.ts';
+import { sample } from '#testing/sample.ts';
 import { EXAMPLE_IDS, exampleSource } from './examples.ts';
 import { loadOwnPlugin } from './load.ts';
 
@@ -58,10 +59,13 @@ describe.each(examples)('the example $id', ({ source }) => {
     expect(failuresOf(plugin, { ...trapsOf(plugin), random: { random: PASSING_RUNS } })).toEqual([]);
   });
 
-  test.each(rules)('violates a property without the rule %s', async (rule) => {
-    const plugin = await loadOwnPlugin(source.replaceAll(`node.enabled('${rule}')`, 'false'));
-    const property = failuresOf(plugin, trapsOf(plugin))[0]?.property ?? firstViolation(plugin);
-    expect(property).toBeOneOf(['linearizability', ...plugin.properties.map(({ name }) => name)]);
-    expect(property).not.toBeOneOf([NODE_THREW, 'NoFlood']);
-  });
+  test.each(sample('rules of examples', rules, { oneIn: 5 }))(
+    'violates a property without the rule %s',
+    async (rule) => {
+      const plugin = await loadOwnPlugin(source.replaceAll(`node.enabled('${rule}')`, 'false'));
+      const property = failuresOf(plugin, trapsOf(plugin))[0]?.property ?? firstViolation(plugin);
+      expect(property).toBeOneOf(['linearizability', ...plugin.properties.map(({ name }) => name)]);
+      expect(property).not.toBeOneOf([NODE_THREW, 'NoFlood']);
+    },
+  );
 });

@@ -12,6 +12,7 @@ import otherRaft from '#protocols/own/track/testdata/other-raft.ts?raw';
 import { nativePlugin } from '#testing/native-plugin.ts';
 import { KNOWN_MISTAKES, UNFORESEEN_MISTAKES } from '#testing/raft-mistakes.ts';
 import { CORRECT_VARIATIONS } from '#testing/raft-variations.ts';
+import { sample } from '#testing/sample.ts';
 import { sweep } from '#testing/sweep.ts';
 import { loadOwnPlugin } from './load.ts';
 import { STARTING_CODE, trackTests } from './track.ts';
@@ -104,31 +105,42 @@ test.each(TRACK_STEPS.slice(1))(
   },
 );
 
-test.each([
+const RAFTS = [
   ['the solution', solution],
   ['a Raft that is written differently', otherRaft],
-])('%s passes the whole track', SLOW, (_, source) => {
-  expect(firstFailure(nativePlugin(source), trackTests('raft-4', 'en'))).toBeNull();
-});
+] as const;
 
-test.each(CORRECT_VARIATIONS)('a Raft that $name passes', SLOW, ({ source }) => {
-  expect(firstFailure(nativePlugin(source), SHORT_TRACK)).toBeNull();
-});
-
-test.each([{ name: 'is the solution', source: solution }, ...CORRECT_VARIATIONS])(
-  'no step of a Raft that $name is blamed',
+test.each(sample('whole track', RAFTS, { oneIn: 10, always: ([, source]) => source === solution }))(
+  '%s passes the whole track',
   SLOW,
-  ({ source }) => {
-    const plugin = nativePlugin(source);
-    for (const [title, one] of Object.entries(trackTests('raft-4', 'en'))) {
-      const { scenario, until } = 'random' in one ? plugin.randomRuns(one, true)(1, []) : plugin.setUp(one, true);
-      const moments = [...play(plugin.protocol, scenario, clockSchedulerUntil(scenario, until), 1_000)];
-      expect(diagnose(plugin, scenario, moments, mayStall).deviation, title).toBeNull();
-    }
+  (_, source) => {
+    expect(firstFailure(nativePlugin(source), trackTests('raft-4', 'en'))).toBeNull();
   },
 );
 
-sweep(KNOWN_MISTAKES)('a directed test of $step finds that $name', ({ step, source, cause }) => {
+test.each(sample('correct Rafts', CORRECT_VARIATIONS, { oneIn: 12 }))(
+  'a Raft that $name passes',
+  SLOW,
+  ({ source }) => {
+    expect(firstFailure(nativePlugin(source), SHORT_TRACK)).toBeNull();
+  },
+);
+
+test.each([
+  { name: 'is the solution', source: solution },
+  ...sample('blameless Rafts', CORRECT_VARIATIONS, { oneIn: 4 }),
+])('no step of a Raft that $name is blamed', SLOW, ({ source }) => {
+  const plugin = nativePlugin(source);
+  for (const [title, one] of Object.entries(trackTests('raft-4', 'en'))) {
+    const { scenario, until } = 'random' in one ? plugin.randomRuns(one, true)(1, []) : plugin.setUp(one, true);
+    const moments = [...play(plugin.protocol, scenario, clockSchedulerUntil(scenario, until), 1_000)];
+    expect(diagnose(plugin, scenario, moments, mayStall).deviation, title).toBeNull();
+  }
+});
+
+const MISTAKES = sample('known mistakes', KNOWN_MISTAKES, { oneIn: 3, groups: ({ step }) => [step] });
+
+sweep(MISTAKES)('a directed test of $step finds that $name', ({ step, source, cause }) => {
   const result = firstFailure(nativePlugin(source), directed(testsAddedBy(step)));
   expect(result).not.toBeNull();
   expect(causeOf(result) ?? null).toBe(cause);
@@ -186,7 +198,9 @@ test.for([
   expect([result === null, causeOf(result)]).toEqual([cause === undefined, cause]);
 });
 
-test.each(UNFORESEEN_MISTAKES)('only random runs find that $name', SLOW, ({ step, source, cause }) => {
+const RARE_MISTAKES = sample('unforeseen mistakes', UNFORESEEN_MISTAKES, { oneIn: 5 });
+
+test.each(RARE_MISTAKES)('only random runs find that $name', SLOW, ({ step, source, cause }) => {
   const tests = select(trackTests(step, 'en'), (one) => !('random' in one) || one.elections === true);
   const result = firstFailure(nativePlugin(source), tests);
   expect([result?.title, causeOf(result)]).toEqual(['Random changes of leader', cause]);

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { built } from '#placement/build.ts';
 import { balanceOf, disruptionOf } from '#placement/measures.ts';
 import { member, type Member, type Placement, type Settings } from '#placement/placement.ts';
+import { sample } from '#testing/sample.ts';
 import { RingPlacement } from './ring-placement.ts';
 import { schemeNamed } from './schemes.ts';
 
@@ -50,29 +51,34 @@ test('in a table of 65,537, the largest share is about 29.7 % above the mean on 
   expect(deviation(balanceOf({ members, owners: byScore }).maxOverMean - 1, 0.495)).toBeLessThan(0.5);
 });
 
-test.each([
+const BOUNDS = [
   { epsilon: 0.1, probes: 2.46, moved: 0.191 },
   { epsilon: 0.25, probes: 1.87, moved: 0.153 },
   { epsilon: 0.5, probes: 1.43, moved: 0.092 },
   { epsilon: 1, probes: 1.15, moved: 0.045 },
-])('bounded loads with ε = $epsilon take $probes probes, and a leave moves $moved of the other keys', (expected) => {
-  const runs = names(40, 'ring ').map((ring) => {
-    const [all, keys] = [nodes(20, `${ring} node-`), names(2000, `${ring} key-`)];
-    const assign = (members: readonly Member[]) => {
-      const placement = place('bounded', members, { epsilon: expected.epsilon, points: 1 });
-      return { placement, members, owners: placement.assign(keys) };
-    };
-    const before = assign(all);
-    const survivors = before.owners.filter((owner) => owner > 0).length;
-    return {
-      // A binary search of 20 virtual nodes takes 5 comparisons. Each further probe skips a full member.
-      probes: before.placement.probes(keys) - 5 + 1,
-      moved: disruptionOf(before, assign(all.slice(1))).fromSurvivors / survivors,
-    };
-  });
-  expect(deviation(meanOf(runs.map(({ probes }) => probes)), expected.probes)).toBeLessThan(0.1);
-  expect(deviation(meanOf(runs.map(({ moved }) => moved)), expected.moved)).toBeLessThan(0.35);
-});
+] as const;
+
+test.each(sample('bounded loads', BOUNDS, { oneIn: 4, name: ({ epsilon }) => String(epsilon) }))(
+  'bounded loads with ε = $epsilon take $probes probes, and a leave moves $moved of the other keys',
+  (expected) => {
+    const runs = names(40, 'ring ').map((ring) => {
+      const [all, keys] = [nodes(20, `${ring} node-`), names(2000, `${ring} key-`)];
+      const assign = (members: readonly Member[]) => {
+        const placement = place('bounded', members, { epsilon: expected.epsilon, points: 1 });
+        return { placement, members, owners: placement.assign(keys) };
+      };
+      const before = assign(all);
+      const survivors = before.owners.filter((owner) => owner > 0).length;
+      return {
+        // A binary search of 20 virtual nodes takes 5 comparisons. Each further probe skips a full member.
+        probes: before.placement.probes(keys) - 5 + 1,
+        moved: disruptionOf(before, assign(all.slice(1))).fromSurvivors / survivors,
+      };
+    });
+    expect(deviation(meanOf(runs.map(({ probes }) => probes)), expected.probes)).toBeLessThan(0.1);
+    expect(deviation(meanOf(runs.map(({ moved }) => moved)), expected.moved)).toBeLessThan(0.35);
+  },
+);
 
 // As in figure 8 of Dynamo (SOSP 2007), the third strategy is the best.
 test.each([

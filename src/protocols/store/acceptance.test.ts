@@ -6,6 +6,8 @@
 import { describe, expect, test } from 'vitest';
 import { loadedScenario, loadedServer } from '#testing/loaded-server.ts';
 import { countBetween, measuredRun } from '#testing/measured-run.ts';
+import { consecutiveSeeds } from '#testing/random-checks.ts';
+import { sample } from '#testing/sample.ts';
 import { failuresOf, measureStore } from '#testing/store-run.ts';
 import { initialLayout, ownerOf } from './node/layout.ts';
 import { storeScenario } from './scenarios/scenarios.ts';
@@ -32,10 +34,12 @@ const SLOW = { serviceTime: 4 };
 
 // A store is full when its busiest shard is. Among six shards, the hot key k1 (13 %) happens to have only cold
 // neighbours with hash sharding, which therefore gains more than the other schemes.
-test.each([
+const GAINS = [
   ['hash', 1.84],
   ['consistent-hash', 1.48],
-])(
+] as const;
+
+test.each(sample('sharding schemes', GAINS, { oneIn: 10 }))(
   'with %s sharding, six shards carry %d times the load of three, as their busiest shares predict',
   (sharding, gain) => {
     const [three, six] = [3, 6].map((shards) => {
@@ -54,24 +58,32 @@ describe('with a p99 of at most 130 ms, six shards carry 1.7 to 2 times the load
   const p99 = (shards: number, rate: number) =>
     measureStore(storeScenario({ ...SLOW, shards, rate, startAfter: 500 }), 8_000, 1_000).latency!.p99;
 
-  test.each([
+  const CAPACITIES = [
     [3, 600, 650],
     [6, 1_100, 1_200],
-  ])('%i shards carry between %i and %i requests per second', (shards, less, more) => {
-    expect(p99(shards, less)).toBeLessThanOrEqual(130);
-    expect(p99(shards, more)).toBeGreaterThan(130);
-  });
+  ] as const;
+
+  test.each(sample('capacities', CAPACITIES, { oneIn: 10 }))(
+    '%i shards carry between %i and %i requests per second',
+    (shards, less, more) => {
+      expect(p99(shards, less)).toBeLessThanOrEqual(130);
+      expect(p99(shards, more)).toBeGreaterThan(130);
+    },
+  );
 });
 
-test.each(['raft', 'multi-paxos', 'zab', 'primary-sync'])('%s gives no wrong answer in 20 seeds', (replication) => {
-  const config = { replication, shards: 1, rate: 60, keys: 3, clientTimeout: 500, clientRetries: 2 };
-  for (let seed = 1; seed <= 20; seed++) {
-    const plan = `${800 + seed}ms crash leader:s1 lose 5\n${900 + 50 * seed}ms restart crashed:s1`;
-    const run = measureStore(storeScenario(config, plan, seed), 2_500);
-    expect(failuresOf(run), `seed ${seed}`).toEqual({});
-    expect(countBetween(run, 'ok', 2_000, 2_500), `seed ${seed}`).toBeGreaterThan(10);
-  }
-});
+test.each(['raft', 'multi-paxos', 'zab', 'primary-sync'])(
+  '%s gives no wrong answer when a leader crashes',
+  (replication) => {
+    const config = { replication, shards: 1, rate: 60, keys: 3, clientTimeout: 500, clientRetries: 2 };
+    for (const seed of sample(`crashes with ${replication}`, consecutiveSeeds(20), { oneIn: 5 })) {
+      const plan = `${800 + seed}ms crash leader:s1 lose 5\n${900 + 50 * seed}ms restart crashed:s1`;
+      const run = measureStore(storeScenario(config, plan, seed), 2_500);
+      expect(failuresOf(run), `seed ${seed}`).toEqual({});
+      expect(countBetween(run, 'ok', 2_000, 2_500), `seed ${seed}`).toBeGreaterThan(10);
+    }
+  },
+);
 
 test('routers that are paused for 5 s cause no election', () => {
   const plan = ['r1', 'r2', 'r3'].map((router) => `1s pause ${router}\n6s resume ${router}`).join('\n');

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { ALGORITHMS } from '#balancing/pool.ts';
 import type { Scenario } from '#model/trace.ts';
 import { countBetween } from '#testing/measured-run.ts';
+import { sample } from '#testing/sample.ts';
 import { failuresOf, measureStore } from '#testing/store-run.ts';
 import { MAX_COPIES, MAX_SHARDS, REPLICATIONS } from './node/settings.ts';
 import { storeScenario } from './scenarios/scenarios.ts';
@@ -17,10 +18,13 @@ function expectToServe(config: Scenario['config'], plan = ''): void {
   expect(Object.values(failuresOf(run))).not.toContain('violated');
 }
 
-test.each(REPLICATIONS)('%s works with any number of copies, and with the most shards', (replication) => {
-  for (let copies = replication.startsWith('primary') ? 2 : 1; copies <= MAX_COPIES; copies++)
-    expectToServe({ replication, copies, shards: copies === MAX_COPIES ? MAX_SHARDS : 1 });
-});
+test.each(sample('copies', REPLICATIONS, { oneIn: 4 }))(
+  '%s works with any number of copies, and with the most shards',
+  (replication) => {
+    for (let copies = replication.startsWith('primary') ? 2 : 1; copies <= MAX_COPIES; copies++)
+      expectToServe({ replication, copies, shards: copies === MAX_COPIES ? MAX_SHARDS : 1 });
+  },
+);
 
 test.each(['hash', 'consistent-hash', 'range', 'directory'])(
   '%s sharding moves the keys of any workload',

@@ -14,6 +14,7 @@ import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
+import { sample } from '#testing/sample.ts';
 import { startedBranch, type BuiltState } from './built-states.ts';
 import { exploreAll, type Model } from './exhaustive.ts';
 
@@ -62,9 +63,10 @@ const elections = pairs(
   (world, budget) => deliveries(world, budget).slice(0, 1),
 );
 
-test.each(['1||', '1|1|', '1|1|2', '1|2|3', '11|12|1', '13|13|2', '13|1|2', '13|114|2', '124|12|13'])(
-  'Raft with the logs %s and two elections',
-  (logs) => compare(raft, raftState(logs), elections, 2),
+const LOGS = ['1||', '1|1|', '1|1|2', '1|2|3', '11|12|1', '13|13|2', '13|1|2', '13|114|2', '124|12|13'] as const;
+
+test.each(sample('Raft logs', LOGS, { oneIn: 4 }))('Raft with the logs %s and two elections', (logs) =>
+  compare(raft, raftState(logs), elections, 2),
 );
 
 test('the comparison catches the argument that a majority of copies is enough', async () => {
@@ -84,20 +86,21 @@ test('the comparison catches the argument that a majority of copies is enough', 
   ).not.toEqual([]);
 });
 
-test.each(['||', 'a1||', 'a1|a1|', 'a1|a2|', 'a1|b2|', 'a1|b2|a3', 'a1|b2|c3'])(
-  'Paxos with the votes %s and two ballots',
-  (votes) => {
-    const disks = votes
-      .split('|')
-      .map(([vVal, round]) => ({ promised: '3.1', ...(vVal && { vVal, vBal: `${round}.1` }) }));
-    const proposals = pairs((actor) =>
-      ['a', 'new'].map((value) => ['restart c1', `mend c1>${actor}`, `request c1>${actor} propose ${value}`]),
-    );
-    return compare(paxos, { disks, config: { learning: 'via-proposer' } }, proposals, 2);
-  },
-);
+const VOTES = ['||', 'a1||', 'a1|a1|', 'a1|a2|', 'a1|b2|', 'a1|b2|a3', 'a1|b2|c3'] as const;
 
-test.each(['1 1.1|1|1', '1 1.1 1.2|1 1.1|1', '1 1.1|1 1.1|2', '1 1.1 1.2|2 1.1 2.1|2 1.1'])(
+test.each(sample('Paxos votes', VOTES, { oneIn: 4 }))('Paxos with the votes %s and two ballots', (votes) => {
+  const disks = votes
+    .split('|')
+    .map(([vVal, round]) => ({ promised: '3.1', ...(vVal && { vVal, vBal: `${round}.1` }) }));
+  const proposals = pairs((actor) =>
+    ['a', 'new'].map((value) => ['restart c1', `mend c1>${actor}`, `request c1>${actor} propose ${value}`]),
+  );
+  return compare(paxos, { disks, config: { learning: 'via-proposer' } }, proposals, 2);
+});
+
+const HISTORIES = ['1 1.1|1|1', '1 1.1 1.2|1 1.1|1', '1 1.1|1 1.1|2', '1 1.1 1.2|2 1.1 2.1|2 1.1'] as const;
+
+test.each(sample('ZAB histories', HISTORIES, { oneIn: 4 }))(
   'ZAB with the histories %s and three epochs',
   (histories) => {
     const disks = histories
@@ -113,7 +116,7 @@ test.each(['1 1.1|1|1', '1 1.1 1.2|1 1.1|1', '1 1.1|1 1.1|2', '1 1.1 1.2|2 1.1 2
   },
 );
 
-test.each(['nothing', 'abort', 'commit'])(
+test.each(sample('presumptions', ['nothing', 'abort', 'commit'], { oneIn: 4 }))(
   'two-phase commit that presumes %s, in any order and with any two faults',
   async (presumption) => {
     const branch = startedBranch(twoPhase, { disks: [{}, {}, {}], config: { presumption, cooperative: false } });

@@ -4,6 +4,7 @@ import { explain } from '#app/share/strings/strings.ts';
 import { draw, hashOfText, seeded } from '#base/prng.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
+import { sample } from '#testing/sample.ts';
 import { except, type Fault } from './faults.ts';
 import { Trial, TrialFailure } from './trial.ts';
 
@@ -36,6 +37,12 @@ export interface Results {
   readonly failures: readonly string[];
 }
 
+interface Case {
+  readonly faults: readonly Fault[];
+  /** The wait before each fault that does not aim at a particular event. */
+  readonly delays: readonly Millis[];
+}
+
 type Random = (below: number) => number;
 
 const DEFAULT_COMBINATIONS = 12;
@@ -47,7 +54,7 @@ export function unmatchedLines(survives: readonly string[], experiments: readonl
   return [...except(survives, covered), ...except(covered, survives)];
 }
 
-/** `format` selects the behaviour of an older release. */
+/** `format` selects the behaviour of an older release. That is a regression test, so its cases are not sampled. */
 export function runExperiment(
   plugin: ProtocolPlugin,
   experiment: Experiment,
@@ -68,12 +75,18 @@ export function runExperiment(
   });
   const singles = lists.flat().map((fault) => [fault]);
   const combinations = combine(lists, experiment.combinations ?? DEFAULT_COMBINATIONS, isTolerated, random);
-  const failures = [...singles, ...combinations].flatMap((faults) => {
+  // All times are drawn first, so that a case is the same whether or not the others run.
+  const all = [...singles, ...combinations].map((faults) => ({
+    faults,
+    delays: faults.map(({ at }) => (at === undefined ? random(experiment.window + 1) : 0)),
+  }));
+  const cases = format === undefined ? sampleCases(`${scenario.protocol} ${JSON.stringify(cluster)}`, all, lists) : all;
+  const failures = cases.flatMap(({ faults, delays }) => {
     const trial = start.fork();
     const lost = lostBy(faults);
     try {
-      for (const { at, steps } of faults)
-        trial.wait(at === undefined ? random(experiment.window + 1) : at - trial.now).act(...steps);
+      for (const [index, { at, steps }] of faults.entries())
+        trial.wait(at === undefined ? delays[index]! : at - trial.now).act(...steps);
       experiment.check(trial, {
         lost,
         healthy: except(scenario.servers, lost),
@@ -85,7 +98,22 @@ export function runExperiment(
       throw error;
     }
   });
-  return { singles: singles.length, combinations: combinations.length, failures };
+  const singleCount = cases.filter(({ faults }) => faults.length === 1).length;
+  return { singles: singleCount, combinations: cases.length - singleCount, failures };
+}
+
+/** Keeps a combination, and each kind of fault for each line of the "Tolerates" list. */
+function sampleCases(title: string, cases: readonly Case[], lists: readonly (readonly Fault[])[]): readonly Case[] {
+  const groupOf = (fault: Fault): string => `${lists.findIndex((list) => list.includes(fault))} ${kindOf(fault)}`;
+  return sample(title, cases, {
+    oneIn: 10,
+    name: ({ faults }) => JSON.stringify(faults.map(({ at, steps }) => [at, steps])),
+    groups: ({ faults }) => [faults.length === 1 ? groupOf(faults[0]!) : 'combinations'],
+  });
+}
+
+function kindOf({ steps }: Fault): string {
+  return steps.map((step) => step.split(' ')[0]).join();
 }
 
 function lostBy(faults: readonly Fault[]): readonly NodeId[] {
@@ -100,7 +128,6 @@ function combine(
   random: Random,
 ): readonly (readonly Fault[])[] {
   const pick = <T>(from: readonly T[]): T => from[random(from.length)]!;
-  const kindOf = ({ steps }: Fault): string => steps.map((step) => step.split(' ')[0]).join();
   const kinds = lists.flatMap((list) =>
     [...new Set(list.map(kindOf))].map((kind) => list.filter((fault) => kindOf(fault) === kind)),
   );

@@ -66,7 +66,9 @@ describe.each([
   const plants = Object.entries(PLANTS).filter(([name]) => !absent.includes(name));
   test.each(plants)('the check of the %s catches a planted fault', async (name, plant) => {
     const clicks = singleClicks(await playStory(protocol, id));
-    expect(clicks.some((click) => inspect(click, planting(plant)).some(({ check }) => check === name))).toBe(true);
+    // A client has no request in progress during the first rounds, so the search for this fault starts at the end.
+    const ordered = name === 'clients' ? clicks.toReversed() : clicks;
+    expect(ordered.some((click) => inspect(click, planting(plant)).some(({ check }) => check === name))).toBe(true);
   });
 });
 

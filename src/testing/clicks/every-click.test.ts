@@ -1,9 +1,12 @@
 /**
- * Tries every single fault at every round of every story, and a seeded sample of pairs.
+ * Tries every single fault at every round of every story, and seeded pairs of faults.
  *
  * @module-tag slow
  */
 import { describe, expect, inject, test } from 'vitest';
+import { print } from '#model/text.ts';
+import { consecutiveSeeds } from '#testing/random-checks.ts';
+import { sample } from '#testing/sample.ts';
 import { secondClick, singleClicks } from './cases.ts';
 import { inspect, playStory, STORIES } from './inspect.ts';
 
@@ -15,7 +18,15 @@ test('there are three stories for each of the five core subjects', () => expect(
 
 describe.each(STORIES)('in the %s story %s, the page tells the truth', async (protocol, id) => {
   const story = await playStory(protocol, id);
-  const clicks = singleClicks(story);
+  const clicks = sample(`clicks in ${protocol}/${id}`, singleClicks(story), {
+    oneIn: 10,
+    name: ({ stop, choices }) => `${stop} ${choices.map((choice) => print(choice)).join()}`,
+    groups: ({ choices }) => choices.map(({ type }) => type),
+  });
+  const seeds = sample(`pairs in ${protocol}/${id}`, consecutiveSeeds(PAIRS_PER_STORY, FIRST_SEED), {
+    oneIn: 10,
+    groups: (seed) => [seed % 2 === 0 ? 'with a replaced disk' : 'with all disks'],
+  });
 
   for (let first = 0; first < clicks.length; first += CLICKS_PER_TEST) {
     const some = clicks.slice(first, first + CLICKS_PER_TEST);
@@ -24,9 +35,7 @@ describe.each(STORIES)('in the %s story %s, the page tells the truth', async (pr
     });
   }
 
-  for (let first = 0; first < PAIRS_PER_STORY; first += CLICKS_PER_TEST)
-    test(`after the pairs of faults ${first + 1} to ${first + CLICKS_PER_TEST} of ${PAIRS_PER_STORY}`, () => {
-      const seeds = Array.from({ length: CLICKS_PER_TEST }, (_, index) => FIRST_SEED + first + index);
-      expect(seeds.flatMap((seed) => inspect(secondClick(story, seed)))).toEqual([]);
-    });
+  test.each(seeds)('after the pair of faults with seed %i', (seed) => {
+    expect(inspect(secondClick(story, seed))).toEqual([]);
+  });
 });

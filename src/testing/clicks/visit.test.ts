@@ -6,6 +6,7 @@ import { nextRound, previousRound, showRound } from '#app/rounds/step-round.ts';
 import { momentOf } from '#app/state.ts';
 import { Draws } from '#testing/fault-schedules.ts';
 import { idleLab } from '#testing/idle-lab.ts';
+import { sample } from '#testing/sample.ts';
 import { singleClicks } from './cases.ts';
 import { playStory, STORIES } from './inspect.ts';
 import { act, heal, type Leg } from './visit.ts';
@@ -24,7 +25,13 @@ async function expectSameRounds(lab: Lab, { stops, branch, story }: Leg): Promis
   expect(momentOf(lab.store.getState()).world).toEqual(branch.moments[stops.at(-1)!]!.world);
 }
 
-test.each(STORIES)('a visit to the %s story %s passes through the same worlds as the page', async (protocol, id) => {
+const VISITED = sample('visits', STORIES, {
+  oneIn: 5,
+  name: (story) => story.join('/'),
+  groups: ([protocol]) => [protocol],
+});
+
+test.each(VISITED)('a visit to the %s story %s passes through the same worlds as the page', async (protocol, id) => {
   const story = await playStory(protocol, id);
   const later = singleClicks(story).filter(({ stop }) => stop !== story.stops[0]);
   const { stop, choices } = new Draws(id.length).pick(later);

@@ -12,6 +12,7 @@ import { plugins } from '#protocols/index.ts';
 import starter from '#protocols/own/track/files/starter.ts?raw';
 import { commandLine } from '#testing/command-line.ts';
 import { ownFile } from '#testing/own-files.ts';
+import { samplePairs } from '#testing/sample.ts';
 
 beforeEach(() => {
   vi.spyOn(threads, 'workerThread').mockImplementation(verifierInPlace);
@@ -35,37 +36,37 @@ request(node, request) { node.send('n1', { type: 'Take', request }); },
 scenarios: { Two: { plan: '100ms request c1 take\\n300ms request c2 take' } },`);
 }
 
-describe.each([
+const COMMANDS = [
   'run a.ts --scenario two',
   'verify a.ts --workers 1',
   'fuzz a.ts --seeds 20 --workers 1',
   'explore a.ts',
-])('%s', (command) => {
-  test.each([
-    [
-      'an exception in the second request',
-      tickets("if (node.state.n > 1) throw new Error('boom');"),
-      1,
-      /boom \(line 5/,
-    ],
-    ['an exception at the start', tickets('', "faults: [], start() { throw new Error('boom'); },"), 1, /boom \(line 7/],
-    [
-      'an exception in a timer',
-      tickets("node.setTimer('t', 5);", "faults: [], timers: { t() { throw new Error('boom'); } },"),
-      1,
-      /boom \(line 7/,
-    ],
-    ['an endless recursion', tickets('const f = () => f() + 1; f();'), 1, /endless recursion\? \(line 5/],
-    ['a state that is not JSON', tickets('node.state.data = new Set();'), 1, /state\.data is a Set/],
-    ['a missing comma', tickets("node.send('n2', { type: 'Unused' n: 1 });"), 2, /a\.ts:5:34: Syntax error.*","/],
-    ['a plain await', tickets('await 1;'), 2, /a\.ts:5:1: Handlers cannot be async/],
-    ['a promise', tickets('Promise.resolve().then(() => {});'), 0, /a\.ts:5:1: warning: Handlers cannot be async/],
-    ['a misspelt field', tickets('node.state.N = 1;'), 0, /a\.ts:5:1: warning: initialState has no field N/],
-    ['a misspelt method', tickets('node.presist();'), 1, /node\.presist is not a function \(line 5, column 1\)/],
-    ['an endless loop', tickets('for (;;);'), 1, /endless loop/],
-    ['a wrong result', tickets('node.state.n = 1;'), 1, /lineariz/i],
-    ['a violated property', tickets('', 'faults: [], properties: { Small: ({ n1 }) => !n1 || n1.n < 2 },'), 1, /Small/],
-  ])('reports %s', async (_, source, code, message) => {
+];
+const MISTAKES = [
+  ['an exception in the second request', tickets("if (node.state.n > 1) throw new Error('boom');"), 1, /boom \(line 5/],
+  ['an exception at the start', tickets('', "faults: [], start() { throw new Error('boom'); },"), 1, /boom \(line 7/],
+  [
+    'an exception in a timer',
+    tickets("node.setTimer('t', 5);", "faults: [], timers: { t() { throw new Error('boom'); } },"),
+    1,
+    /boom \(line 7/,
+  ],
+  ['an endless recursion', tickets('const f = () => f() + 1; f();'), 1, /endless recursion\? \(line 5/],
+  ['a state that is not JSON', tickets('node.state.data = new Set();'), 1, /state\.data is a Set/],
+  ['a missing comma', tickets("node.send('n2', { type: 'Unused' n: 1 });"), 2, /a\.ts:5:34: Syntax error.*","/],
+  ['a plain await', tickets('await 1;'), 2, /a\.ts:5:1: Handlers cannot be async/],
+  ['a promise', tickets('Promise.resolve().then(() => {});'), 0, /a\.ts:5:1: warning: Handlers cannot be async/],
+  ['a misspelt field', tickets('node.state.N = 1;'), 0, /a\.ts:5:1: warning: initialState has no field N/],
+  ['a misspelt method', tickets('node.presist();'), 1, /node\.presist is not a function \(line 5, column 1\)/],
+  ['an endless loop', tickets('for (;;);'), 1, /endless loop/],
+  ['a wrong result', tickets('node.state.n = 1;'), 1, /lineariz/i],
+  ['a violated property', tickets('', 'faults: [], properties: { Small: ({ n1 }) => !n1 || n1.n < 2 },'), 1, /Small/],
+] as const;
+const names = MISTAKES.map(([name]) => name);
+const isSampled = samplePairs('reported mistakes', COMMANDS, names, 8);
+
+describe.each(COMMANDS)('%s', (command) => {
+  test.each(MISTAKES.filter(([name]) => isSampled(command, name)))('reports %s', async (_, source, code, message) => {
     const result = await lab(command, source);
     expect(result.out + result.err).toMatch(message);
     expect(result.code).toBe(code);

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import raft from '#protocols/own/examples/raft.ts?raw';
 import starter from '#protocols/own/track/files/starter.ts?raw';
+import { sample } from '#testing/sample.ts';
 import { findParseError } from './compile.ts';
 import { maskText } from './mask.ts';
 import { explainSyntaxError } from './syntax-error.ts';
@@ -22,7 +23,7 @@ describe.each([
   ['the starter', starter],
   ['the example Raft', raft],
 ])('in %s', { tags: 'slow' }, (_, source) => {
-  test.each([
+  const MISTAKES = [
     ['a stray operator', /(?<=\S)(?= *$)/, ' %%'],
     ['a missing comma', /,/, ''],
     ['a missing colon', /:/, ''],
@@ -35,21 +36,26 @@ describe.each([
     ['an extra (', /\(/, '(('],
     ['an extra {', /\{/, '{{'],
     ['an extra }', /\}/, '}}'],
-  ])('%s is reported on its line', (_name, pattern, replacement) => {
-    const [lines, masked] = [source.split('\n'), maskText(source).split('\n')];
-    const reports = lines.flatMap((text, i) => {
-      const match = pattern.exec(masked[i]!);
-      if (match === null) return [];
-      const damaged = text.slice(0, match.index) + replacement + text.slice(match.index + match[0].length);
-      const file = lines.with(i, damaged).join('\n');
-      if (findParseError(file) === null) return [];
-      const { line, message } = explainSyntaxError(file);
-      // A bracket that began its line belongs after the previous token just as well.
-      const isLeading = replacement === '' && text.slice(0, match.index).trim() === '';
-      const previous = masked.slice(0, i).findLastIndex((one) => one.trim() !== '') + 1;
-      return [line === i + 1 || (isLeading && line === previous) ? null : `${i + 1}: ${damaged}: ${message}`];
-    });
-    expect(reports.length).toBeGreaterThan(0);
-    expect(reports.filter((report) => report !== null)).toEqual([]);
-  });
+  ] as const;
+
+  test.each(sample('syntax errors', MISTAKES, { oneIn: 3 }))(
+    '%s is reported on its line',
+    (_name, pattern, replacement) => {
+      const [lines, masked] = [source.split('\n'), maskText(source).split('\n')];
+      const reports = lines.flatMap((text, i) => {
+        const match = pattern.exec(masked[i]!);
+        if (match === null) return [];
+        const damaged = text.slice(0, match.index) + replacement + text.slice(match.index + match[0].length);
+        const file = lines.with(i, damaged).join('\n');
+        if (findParseError(file) === null) return [];
+        const { line, message } = explainSyntaxError(file);
+        // A bracket that began its line belongs after the previous token just as well.
+        const isLeading = replacement === '' && text.slice(0, match.index).trim() === '';
+        const previous = masked.slice(0, i).findLastIndex((one) => one.trim() !== '') + 1;
+        return [line === i + 1 || (isLeading && line === previous) ? null : `${i + 1}: ${damaged}: ${message}`];
+      });
+      expect(reports.length).toBeGreaterThan(0);
+      expect(reports.filter((report) => report !== null)).toEqual([]);
+    },
+  );
 });

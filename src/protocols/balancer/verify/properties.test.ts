@@ -8,6 +8,7 @@ import { BalancerRun, balancerScenario, runBalancer } from '#testing/balancer-ru
 import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
 import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
+import { sample } from '#testing/sample.ts';
 import type { BalancerRule } from './properties.ts';
 import { balancerTests } from './random-tests.ts';
 
@@ -64,7 +65,9 @@ test('a planted fault is caught: the balancer sends every response twice', () =>
   expect(run.violated).toEqual(['BalancerRespondsOnce']);
 });
 
-sweep([1, 9, 17, 25, 33, 41, 49, 57])('no property is violated in eight random tests from seed %i', (first) => {
+const FIRST_SEEDS = sample('random balancers', [1, 9, 17, 25, 33, 41, 49, 57], { oneIn: 4 });
+
+sweep(FIRST_SEEDS)('no property is violated in eight random tests from seed %i', (first) => {
   for (let seed = first; seed < first + 8; seed += 1) {
     const randomTest = balancerTests(seed, []);
     const { violated, world } = runAndCheck(plugin, randomTest.scenario, randomTest.until, withTornSteps(randomTest));

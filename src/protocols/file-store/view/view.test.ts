@@ -4,6 +4,7 @@ import { print } from '#model/text.ts';
 import plugin from '#protocols/file-store/index.ts';
 import { runFiles } from '#testing/file-store-run.ts';
 import { playedBranch } from '#testing/played-branch.ts';
+import { sample } from '#testing/sample.ts';
 import { sweep } from '#testing/sweep.ts';
 import { chunkLabel } from './contents.ts';
 
@@ -24,7 +25,9 @@ function click(actions: readonly PanelAction[], label: string): string {
   return choices.map((choice) => `300ms ${print(choice)}`).join('\n');
 }
 
-sweep(plugin.scenarios)('every node, message and panel of $id has its texts', async ({ id }) => {
+const PRESETS = sample('file store views', plugin.scenarios, { oneIn: 4 });
+
+sweep(PRESETS)('every node, message and panel of $id has its texts', async ({ id }) => {
   const stageView = (await plugin.stageView!()).en;
   const { moments, checkStates } = playedBranch(plugin, id);
   const shown = moments.map((moment, seq) => {

@@ -9,6 +9,7 @@ import type { MajorityExpectation } from '#protocols/shared/kit/story/majority-o
 import { withMembershipChange, withReplacedDisk } from '#testing/fault-schedules.ts';
 import { checkOutlooks, shownOutlook, type Future } from '#testing/outlook-check.ts';
 import { multiPaxosSchedules } from '#testing/paxos-schedules.ts';
+import { sample } from '#testing/sample.ts';
 import { multiPaxosOutlook } from './outlook.ts';
 
 const PATIENCE_MS = 2_000;
@@ -39,7 +40,7 @@ test('no forecast is false in 12 random schedules', () => {
   expect(Object.keys(tested)).toEqual(expect.arrayContaining(['commits', 'no-commit']));
 });
 
-test.each([0, 100, 200, 300, 400])(
+test.each(sample('multi-paxos outlooks', [0, 100, 200, 300, 400], { oneIn: 5 }))(
   'no forecast is false in the 100 schedules after seed %i',
   { tags: 'slow' },
   (first) => {

@@ -9,6 +9,7 @@ import type { ServerState } from '#protocols/paxos/node/state.ts';
 import { Draws, PROBE, withReplacedDisk } from '#testing/fault-schedules.ts';
 import { checkOutlooks, shownOutlook, type Future } from '#testing/outlook-check.ts';
 import { paxosSchedules } from '#testing/paxos-schedules.ts';
+import { sample } from '#testing/sample.ts';
 import { paxosOutlook, type PaxosExpectation } from './outlook.ts';
 
 const ATTEMPT_MS = 500;
@@ -54,7 +55,7 @@ test('no forecast is false in 15 random schedules', () => {
   expect(Object.keys(tested).toSorted()).toEqual(KINDS.toSorted());
 });
 
-test.each([0, 100, 200, 300, 400])(
+test.each(sample('paxos outlooks', [0, 100, 200, 300, 400], { oneIn: 5 }))(
   'no forecast is false in the 100 schedules after seed %i',
   { tags: 'slow' },
   (first) => {

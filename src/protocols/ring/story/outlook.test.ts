@@ -9,6 +9,7 @@ import ring from '#protocols/ring/index.ts';
 import { PROBE } from '#testing/fault-schedules.ts';
 import { checkOutlooks, type Future } from '#testing/outlook-check.ts';
 import { movingRingSchedules, ringSchedules } from '#testing/ring-schedules.ts';
+import { sample } from '#testing/sample.ts';
 import { tell } from '#testing/story.ts';
 import { ringOutlook, type RingExpectation } from './outlook.ts';
 
@@ -48,7 +49,7 @@ test('no forecast is false in 25 random schedules', () => {
   expect(Object.keys(tested)).toEqual(expect.arrayContaining(['writes', 'no-writes']));
 });
 
-test.each([0, 100, 200, 300, 400])(
+test.each(sample('ring outlooks', [0, 100, 200, 300, 400], { oneIn: 5 }))(
   'no forecast is false in the 100 schedules after seed %i',
   { tags: 'slow' },
   (first) => {

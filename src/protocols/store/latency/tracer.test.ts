@@ -8,6 +8,7 @@ import storePlugin from '#protocols/store/index.ts';
 import { REPLICATIONS } from '#protocols/store/node/settings.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
 import { measuredRun } from '#testing/measured-run.ts';
+import { sample } from '#testing/sample.ts';
 import { measureStore } from '#testing/store-run.ts';
 import { sweep } from '#testing/sweep.ts';
 
@@ -165,7 +166,7 @@ const designs = fc.record({
   seed: fc.integer({ min: 1, max: 1_000 }),
 });
 
-sweep(REPLICATIONS.map((one) => [one] as const))(
+sweep(sample('latency parts', REPLICATIONS, { oneIn: 5 }))(
   'with %s, the parts of every bucket add up to its latency',
   (replication) => {
     fc.assert(

@@ -7,6 +7,7 @@ import type { Scenario } from '#model/trace.ts';
 import storePlugin from '#protocols/store/index.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
 import { measuredRun } from '#testing/measured-run.ts';
+import { sample } from '#testing/sample.ts';
 import { sweep } from '#testing/sweep.ts';
 import { storeChecklist } from './checklist.ts';
 
@@ -112,7 +113,9 @@ const CASES: readonly (readonly [id: string, passing: Changes, failing: Changes,
   ['restore', { backup: 'continuous' }, { backup: 'snapshots' }, /lost acknowledged write/],
 ];
 
-sweep(CASES.map((one) => [...one] as const))('%s passes with %j and fails with %j', (id, passing, failing, why) => {
+const SAMPLED = sample('checklist', CASES, { oneIn: 5 });
+
+sweep(SAMPLED)('%s passes with %j and fails with %j', (id, passing, failing, why) => {
   expect(resultOf(id, passing)).toMatch(/^passed/);
   const result = resultOf(id, failing);
   expect(result).toMatch(/^failed/);

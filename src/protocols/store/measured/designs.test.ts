@@ -6,6 +6,7 @@ import type { Scenario } from '#model/trace.ts';
 import storePlugin from '#protocols/store/index.ts';
 import { REPLICATIONS } from '#protocols/store/node/settings.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
+import { sample } from '#testing/sample.ts';
 import { measureStore, playStore } from '#testing/store-run.ts';
 import { storeChecklist } from './checklist.ts';
 import { STORE_DESIGNS } from './designs.ts';
@@ -41,7 +42,9 @@ describe('ready-made designs', () => {
         for (const { scenario } of item.runs) expect(loadErrorsOf(scenario), item.id).toEqual([]);
   });
 
-  test.each(STORE_DESIGNS.slice(1))('$id carries its load', { tags: 'slow' }, ({ settings }) => {
+  const designs = sample('designs', STORE_DESIGNS.slice(1), { oneIn: 5 });
+
+  test.each(designs)('$id carries its load', { tags: 'slow' }, ({ settings }) => {
     const run = measureStore(storeScenario(settings), 4_000, 2_500);
     expect(run.throughput).toBeGreaterThan(900);
     expect(run.latency!.p99).toBeLessThan(100);

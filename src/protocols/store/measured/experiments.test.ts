@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { mergeHistograms, summarise } from '#model/histogram.ts';
 import { LATENCY_PARTS, meanParts, type LatencyParts } from '#model/latency-parts.ts';
 import { countBetween, type MeasuredRun } from '#testing/measured-run.ts';
+import { sample } from '#testing/sample.ts';
 import { measureStore, notesNamed, playStore } from '#testing/store-run.ts';
 import { storeBottleneck } from './bottleneck.ts';
 import { STORE_EXPERIMENTS, type ExperimentId } from './experiments.ts';
@@ -165,7 +166,9 @@ const PHENOMENA: { readonly [id in Exclude<ExperimentId, 'standard'>]: (...runs:
   },
 };
 
-test.each(Object.entries(PHENOMENA))('%s shows its effect without violating a guarantee', (id, check) => {
+const CASES = sample('store experiments', Object.entries(PHENOMENA), { oneIn: 8 });
+
+test.each(CASES)('%s shows its effect without violating a guarantee', (id, check) => {
   const { scenario, variants = [], until, warmUp } = experimentNamed(id);
   const runs = [scenario, ...variants.map((variant) => variant.scenario)].map((one) =>
     measureStore(one, until, warmUp),

@@ -16,6 +16,7 @@ import type { Scenario } from '#model/trace.ts';
 import plugin from '#protocols/store/index.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
 import { measuredRun } from '#testing/measured-run.ts';
+import { sample } from '#testing/sample.ts';
 import { failuresOf, measureStore, playStore } from '#testing/store-run.ts';
 import { sweep } from '#testing/sweep.ts';
 import { storeTests } from './random-tests.ts';
@@ -84,7 +85,7 @@ test('the command line, a measured run and an opened second give the same verdic
   expect(statesIn(resultsAt(branch, branch.moments.length - 1))).toEqual(states.properties);
 });
 
-test.each([1, 6, 11, 16, 21, 26])(
+test.each(sample('random stores', [1, 6, 11, 16, 21, 26], { oneIn: 6 }))(
   'no property is violated in five random tests from seed %i',
   { tags: 'slow' },
   (from) => {
@@ -95,7 +96,7 @@ test.each([1, 6, 11, 16, 21, 26])(
   },
 );
 
-test.each([101, 105, 109])(
+test.each(sample('folds', [101, 105, 109], { oneIn: 6 }))(
   'the fold misses nothing that the linearizability checker finds, from seed %i',
   { tags: 'slow' },
   (from) => {

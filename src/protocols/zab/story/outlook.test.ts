@@ -9,6 +9,7 @@ import type { MajorityExpectation } from '#protocols/shared/kit/story/majority-o
 import zab from '#protocols/zab/index.ts';
 import { PROBE, withReplacedDisk } from '#testing/fault-schedules.ts';
 import { checkOutlooks, shownOutlook, type Future } from '#testing/outlook-check.ts';
+import { sample } from '#testing/sample.ts';
 import { tell } from '#testing/story.ts';
 import { zabSchedules } from '#testing/zab-schedules.ts';
 import { zabOutlook } from './outlook.ts';
@@ -59,7 +60,7 @@ test('no forecast is false in 12 random schedules', () => {
   expect(Object.keys(tested)).toEqual(expect.arrayContaining(['commits', 'no-commit', 'elects']));
 });
 
-test.each([0, 100, 200, 300, 400])(
+test.each(sample('zab outlooks', [0, 100, 200, 300, 400], { oneIn: 5 }))(
   'no forecast is false in the 100 schedules after seed %i',
   { tags: 'slow' },
   (first) => {

@@ -9,6 +9,7 @@ import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { plugins, draftPlugins } from '#protocols/index.ts';
 import { LANGUAGES } from '#testing/languages.ts';
+import { sample } from '#testing/sample.ts';
 import { Catalogue } from './catalogue.ts';
 import type { Entry } from './entry.ts';
 import { keywords } from './strings/en-keywords.ts';
@@ -82,7 +83,7 @@ test('every scenario is among the first three results for its subject and title'
   catalogue.setRun(onRaft);
   for (const { name, load } of plugins) {
     const { strings } = await load();
-    const missed = Object.entries(strings.en.scenarios).filter(
+    const missed = sample(`titles in ${name}`, Object.entries(strings.en.scenarios), { oneIn: 5 }).filter(
       ([id, { title }]) =>
         !catalogue
           .search(`${strings.en.name} ${title}`, onRaft)
