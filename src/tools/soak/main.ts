@@ -1,0 +1,42 @@
+/** The entry point of `npm run soak`; see CONTRIBUTING.md. */
+import { randomInt } from 'node:crypto';
+import { parseArgs } from 'node:util';
+import { plugins } from '#protocols/index.ts';
+import { soakSubject } from './soak.ts';
+
+const USAGE = 'Usage: npm run soak -- [SUBJECT…] [--minutes M] [--from SEED]';
+
+function readProcessorMinutes(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 60e6;
+}
+
+async function soak(): Promise<number> {
+  const { values, positionals } = parseArgs({
+    options: { minutes: { type: 'string', default: '5' }, from: { type: 'string' } },
+    allowPositionals: true,
+  });
+  const minutes = Number(values.minutes);
+  // The tests use small seeds, and `fuzz` accepts up to nine digits.
+  const from = Number(values.from ?? randomInt(1_000_000, 900_000_000));
+  if (!(minutes > 0)) throw new Error('--minutes must be a positive number.');
+  if (!Number.isInteger(from) || from < 1) throw new Error('--from must be a whole number from 1.');
+  const names = plugins.map(({ name }) => name);
+  const unknown = positionals.find((name) => !names.includes(name));
+  if (unknown !== undefined) throw new Error(`There is no subject "${unknown}". Choose from ${names.join(', ')}.`);
+
+  let failures = 0;
+  for (const source of plugins.filter(({ name }) => positionals.length === 0 || positionals.includes(name))) {
+    const plugin = await source.load();
+    const end = readProcessorMinutes() + minutes;
+    failures += await soakSubject(plugin, from, () => readProcessorMinutes() < end, console.log);
+  }
+  return failures;
+}
+
+try {
+  process.exitCode = (await soak()) === 0 ? 0 : 1;
+} catch (error) {
+  console.error(`${error instanceof Error ? error.message : String(error)}\n${USAGE}`);
+  process.exitCode = 2;
+}
