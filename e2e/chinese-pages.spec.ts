@@ -1,7 +1,7 @@
 // Tests that every page fits in Chinese. The run screen is tested in chinese-run.spec.ts.
 import type { Page } from '@playwright/test';
-import { addressOfSubject } from '#app/load/load-address.ts';
-import { describeSubjects } from '#app/subjects/subjects.ts';
+import { addressOfSubject } from '#app/tool-pages/load/load-address.ts';
+import { describeSubjects } from '#app/site/subjects/subjects.ts';
 import type { Language } from '#model/language.ts';
 import { plugins } from '#protocols/index.ts';
 import { sample } from '#testing/sample.ts';

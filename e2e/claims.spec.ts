@@ -1,5 +1,5 @@
 // Tests myths and reviews, by keyboard and by touch with reduced motion.
-import { COURSE } from '#app/course/course.ts';
+import { COURSE } from '#app/learn/course/course.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';

@@ -1,5 +1,5 @@
 // A damaged link still opens the lab, which reports the problem and recovers as much as it can.
-// app/address/damaged-links.test.ts has the other kinds of damage.
+// app/site/address/damaged-links.test.ts has the other kinds of damage.
 import { expect, linkTo, test, type Run } from './lab.ts';
 
 const RUN: Run = { length: 150 };

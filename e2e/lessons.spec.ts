@@ -2,7 +2,7 @@
  * Tests lessons by keyboard and by touch. With reduced motion each press jumps to the next stop, so nothing depends on
  * timing.
  */
-import { COURSE } from '#app/course/course.ts';
+import { COURSE } from '#app/learn/course/course.ts';
 import { findings, findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';

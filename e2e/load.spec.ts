@@ -1,8 +1,8 @@
 // Tests the load test page, and opening one of its seconds as a run.
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { decodeLoadTest, encodeLoadTest } from '#app/load/load-link.ts';
-import type { RunSpec } from '#app/load/load-test.ts';
+import { decodeLoadTest, encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
+import type { RunSpec } from '#app/tool-pages/load/load-test.ts';
 import balancer from '#protocols/balancer/index.ts';
 import { reportOf, smallLoadTest } from '#testing/load-tests.ts';
 import { findingsLightAndDark } from './axe.ts';

@@ -1,6 +1,6 @@
 /** Tests the page and a link to each protocol and a load test in Firefox and WebKit, if they are installed. */
 import { expect, test } from '@playwright/test';
-import { encodeLoadTest } from '#app/load/load-link.ts';
+import { encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
 import { encodeLink } from '#app/share/codec.ts';
 import balancer from '#protocols/balancer/index.ts';
 import { plugins } from '#protocols/index.ts';

@@ -1,7 +1,7 @@
-// Tests the store's page. `src/app/load/store-page.test.ts` tests its state in more detail.
+// Tests the store's page. `src/app/tool-pages/load/store-page.test.ts` tests its state in more detail.
 import type { Locator, Page } from '@playwright/test';
-import { decodeLoadTest, encodeLoadTest } from '#app/load/load-link.ts';
-import { specsOf, type LoadTest, type RunSpec } from '#app/load/load-test.ts';
+import { decodeLoadTest, encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
+import { specsOf, type LoadTest, type RunSpec } from '#app/tool-pages/load/load-test.ts';
 import store from '#protocols/store/index.ts';
 import { reportOf, smallStoreTest } from '#testing/load-tests.ts';
 import { findingsLightAndDark } from './axe.ts';

@@ -1,9 +1,9 @@
 // The home page, the pages of the subjects, and the pages under Learn and Tools.
 import type { Locator } from '@playwright/test';
-import { addressOfSubject } from '#app/load/load-address.ts';
-import { COMMON_QUESTIONS } from '#app/subjects/questions.ts';
-import { coreSubjectStrings } from '#app/subjects/strings/core.ts';
-import { describeSubjects } from '#app/subjects/subjects.ts';
+import { addressOfSubject } from '#app/tool-pages/load/load-address.ts';
+import { COMMON_QUESTIONS } from '#app/site/subjects/questions.ts';
+import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
+import { describeSubjects } from '#app/site/subjects/subjects.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import { sample } from '#testing/sample.ts';

@@ -21,8 +21,8 @@ const PLACES = {
   'protocols/shared/kit/verify/faults.ts': 'whether it is tried in random tests',
   'checks/fuzz/random-variant.ts': 'whether it is tried among dozens of others',
   'checks/fuzz/variation.ts': 'whether it is tried in varied lessons',
-  'app/choices/strings/en.ts': 'what the page says of it',
-  'app/story/strings/en-faults.ts': 'how a round tells it',
+  'app/play/choices/strings/en.ts': 'what the page says of it',
+  'app/narration/rounds/strings/en-faults.ts': 'how a round tells it',
 };
 
 const tree = mkdtempSync(join(tmpdir(), 'choices-'));

@@ -1,5 +1,5 @@
 /**
- * Checks the structure of `app` and `ui` that the linter cannot see: the folders inside a layer (such as `app/guide`
+ * Checks the structure of `app` and `ui` that the linter cannot see: the folders inside a layer (such as `app/learn/guide`
  * or `ui/run/stage`) do not import each other in a cycle, and every file of `ui` belongs to a layer.
  */
 import { readdirSync, readFileSync } from 'node:fs';
@@ -16,8 +16,11 @@ function readSources(folder: 'app' | 'ui'): Sources {
   return Object.fromEntries(paths.map((path) => [path, readFileSync(join(import.meta.dirname, path), 'utf8')]));
 }
 
+/** The folders of `app` that only group features. Groups may import each other, but their features form no cycle. */
+const GROUP = /^(ui|app\/(narration|play|learn|own|tool-pages|site))\//;
+
 /** A file that lies directly in `app` or in a layer of `ui` counts as a feature of its own. */
-const featureOf = (path: string): string => path.split('/', path.startsWith('ui/') ? 3 : 2).join('/');
+const featureOf = (path: string): string => path.split('/', GROUP.test(path) ? 3 : 2).join('/');
 
 /** The other features that each feature imports, including type imports and dynamic imports. */
 function findDependencies(sources: Sources): ReadonlyMap<string, ReadonlySet<string>> {
@@ -56,7 +59,7 @@ test('ui contains only its four layers', () => {
 });
 
 test.each([
-  ['app', 'app/guide', 'app/run'],
+  ['app', 'app/learn/guide', 'app/run'],
   ['ui', 'ui/run/stage', 'ui/run/faults'],
 ] as const)('the folders of %s do not form a cycle', (folder, importer, imported) => {
   const sources = readSources(folder);

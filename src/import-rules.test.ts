@@ -88,7 +88,7 @@ for (const [index, layer] of uiLayers.entries())
 const appLayers = [
   ['strings/own.ts', 'plugins/own.ts', 'share/own.ts'],
   ['run/own.ts'],
-  ['verdicts/own.ts', 'story/own.ts'],
+  ['narration/verdicts/own.ts', 'narration/rounds/own.ts'],
   ['state.ts', 'screen/own.ts'],
   ['lab.ts'],
   ['feature/own.ts'],

@@ -4,12 +4,12 @@
  */
 import { createRoot, type Root } from 'react-dom/client';
 import { Lab } from '#app/lab.ts';
-import { followLinkLanguage, loadFirstLanguage } from '#app/address/link-language.ts';
-import { followPastedLinks, repairFirstAddress } from '#app/address/incoming-links.ts';
-import { isFirstVisit } from '#app/address/opening.ts';
-import { ownSourceOfPage } from '#app/editor/page-source.ts';
-import { prefetchSoon, reportFailedDownloads } from '#app/offline/start.ts';
-import { beginScenario, defaultScenario } from '#app/scenarios/open-scenario.ts';
+import { followLinkLanguage, loadFirstLanguage } from '#app/site/address/link-language.ts';
+import { followPastedLinks, repairFirstAddress } from '#app/site/address/incoming-links.ts';
+import { isFirstVisit } from '#app/site/address/opening.ts';
+import { ownSourceOfPage } from '#app/own/editor/page-source.ts';
+import { prefetchSoon, reportFailedDownloads } from '#app/site/offline/start.ts';
+import { beginScenario, defaultScenario } from '#app/play/scenarios/open-scenario.ts';
 import { provideTranslations } from '#app/screen/languages.ts';
 import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
 import { isDownloadError } from '#app/screen/problem.ts';
@@ -75,7 +75,7 @@ async function begin(): Promise<void> {
     return firstVisit(lab, plugins, root).then(reveal);
   }
   await showApp(lab, plugins, root, reveal);
-  if (query.has('file') && !embedded) (await import('#app/editor/served-file.ts')).followServedFile(lab);
+  if (query.has('file') && !embedded) (await import('#app/own/editor/served-file.ts')).followServedFile(lab);
 }
 
 /** Opens the page or the run that the address names, and calls `reveal` when there is something to see. */
@@ -114,7 +114,7 @@ async function showApp(lab: Lab, plugins: typeof released, root: Root, reveal: (
   if (embedded) await hearPage(lab, plugins);
   else keepPreferences(lab.store);
   const [{ syncAddress }, { routes }] = await Promise.all([
-    import('#app/address/sync-address.ts'),
+    import('#app/site/address/sync-address.ts'),
     import('#ui/root/routes.ts'),
   ]);
   const address = location.hash !== hash ? 'typed' : opened || hash === '' ? 'opened' : 'failed';
@@ -124,7 +124,7 @@ async function showApp(lab: Lab, plugins: typeof released, root: Root, reveal: (
 /** The plugin that the address names. If there is none or it cannot be loaded, the lab starts with the first plugin. */
 async function loadFirstPlugin(): Promise<ProtocolPlugin> {
   if (location.hash === '') return released[0]!.load();
-  const { subjectInAddress } = await import('#app/address/subject-in-address.ts');
+  const { subjectInAddress } = await import('#app/site/address/subject-in-address.ts');
   const source = await subjectInAddress(released, location.hash);
   return (await source?.load().catch(() => null)) ?? released[0]!.load();
 }
@@ -136,13 +136,14 @@ function removeLoadingScreen(): void {
 async function openAddress(lab: Lab, plugins: typeof released, hash: string): Promise<boolean | undefined> {
   // Only a history entry whose run has been on screen has a state.
   const isOwn = history.state !== null;
-  return (await lab.fetched('', import('#app/address/address.ts')))?.openFragment(lab, plugins, hash, isOwn);
+  return (await lab.fetched('', import('#app/site/address/address.ts')))?.openFragment(lab, plugins, hash, isOwn);
 }
 
 /** Connects to the embedding page, if it has given its origin. */
 async function hearPage(lab: Lab, plugins: typeof released): Promise<void> {
   const origin = new URLSearchParams(location.search).get('origin');
-  if (origin !== null) (await import('#app/address/embedding.ts')).connectPage(lab, plugins, window.parent, origin);
+  if (origin !== null)
+    (await import('#app/site/address/embedding.ts')).connectPage(lab, plugins, window.parent, origin);
 }
 
 begin().catch((error: unknown) => {

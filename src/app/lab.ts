@@ -120,7 +120,7 @@ export class Lab {
   /** Moves to the end of the next or previous round of the story. If no round follows, it sets `storyEnd`. */
   storyRound(direction: Direction): void {
     this.go(async () => {
-      const { readingOf, stopsOf } = await import('#app/story/stops.ts');
+      const { readingOf, stopsOf } = await import('#app/narration/rounds/stops.ts');
       const { branch, cursor } = (this.paired?.active() ?? this.run).store.getState();
       const reading = await readingOf(branch, this.store.getState().language);
       const hasEnded = direction === 1 && reading.after(branch, cursor) === null;
@@ -134,7 +134,7 @@ export class Lab {
    * `storyRound`, but scripts count on these stops.
    */
   round(direction: Direction): void {
-    this.leap(direction, async () => (await import('#app/run/rounds.ts')).rounds);
+    this.leap(direction, async () => (await import('#app/run/message-waves.ts')).messageWaves);
   }
 
   /** Moves to the next or previous key event. */

@@ -1,5 +1,5 @@
 /** How many questions about random states of five servers get an answer, and at what cost. `LAB_ASK_SEED` picks other states. */
-import { loadAsker } from '#app/ask/answer.ts';
+import { loadAsker } from '#app/play/ask/answer.ts';
 import { ASKED_PROTOCOLS, randomStates } from '#testing/ask/random-states.ts';
 import { loadProtocol } from './cluster.ts';
 import { figure, median, medianOf, type Result } from './figures.ts';

@@ -1,5 +1,5 @@
 /** How much simulated time random tests cover with every check on, and how many disabled rules the lab detects. */
-import { VIOLATIONS } from '#app/rule-lab/violations.ts';
+import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { workerThread } from '#library/thread.ts';
 import { loadAllProtocols } from './cluster.ts';
 import { figure, type Figure } from './figures.ts';

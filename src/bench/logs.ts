@@ -1,5 +1,5 @@
 /** How the cost of reading a log or trace grows when the input is ten times as large. */
-import { fileKindOf } from '#app/files/files.ts';
+import { fileKindOf } from '#app/site/files/files.ts';
 import { readTrace } from '#checks/traces/read.ts';
 import type { TraceFile } from '#checks/traces/trace-file.ts';
 import { figure, medianOf, type Figure } from './figures.ts';

@@ -1,7 +1,7 @@
 /** What it costs to tell a busy Raft run in rounds, compared with simulating and checking it. */
 import { extend, firstBranch, forked, type Branch } from '#app/run/branch.ts';
-import { Reading } from '#app/story/reading.ts';
-import { loadVoice } from '#app/story/voice.ts';
+import { Reading } from '#app/narration/rounds/reading.ts';
+import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { apply } from '#kernel/kernel.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';

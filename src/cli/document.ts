@@ -1,7 +1,7 @@
 /** Reports a run, either as a JSON document or as a few lines of text. */
 import { violationText } from '#app/plugins/property-strings.ts';
-import { transcriptOf } from '#app/story/transcript.ts';
-import { nameRecordedOperations } from '#app/verdicts/operation-names.ts';
+import { transcriptOf } from '#app/narration/rounds/transcript.ts';
+import { nameRecordedOperations } from '#app/narration/verdicts/operation-names.ts';
 import type { RunRecord } from '#library/record.ts';
 import type { RoundsResult } from '#library/types.ts';
 import { isOwnName, shortName } from '#model/own-name.ts';

@@ -3,7 +3,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { fileKindOf } from '#app/files/files.ts';
+import { fileKindOf } from '#app/site/files/files.ts';
 import { decodeLink, packJson } from '#app/share/codec.ts';
 import { readFile } from '#app/share/file.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';

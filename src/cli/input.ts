@@ -1,5 +1,5 @@
 /** Reads links and files that are given as arguments, and rejects bad ones with a one-line message. */
-import { fileKindOf, isConfigFile } from '#app/files/files.ts';
+import { fileKindOf, isConfigFile } from '#app/site/files/files.ts';
 import { decodeLink } from '#app/share/codec.ts';
 import { readFile } from '#app/share/file.ts';
 import type { Opened } from '#app/share/shared.ts';
@@ -16,7 +16,7 @@ import { BadInput, type Context } from './command.ts';
 import { fileProblem, textOf } from './file-text.ts';
 import { isCodeFile } from './own-file.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
-import { startWarning } from '#app/start/warning.ts';
+import { startWarning } from '#app/play/start/warning.ts';
 
 export { fileProblem, textOf };
 

@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
-import { admitFile, textOfFile } from '#app/files/file-text.ts';
+import { admitFile, textOfFile } from '#app/site/files/file-text.ts';
 import { enableWatchdog } from '#hosts/own/watchdog.ts';
 import { draftPlugins, plugins } from '#protocols/index.ts';
 import { EXIT, type Environment } from './command.ts';

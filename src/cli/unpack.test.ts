@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { readUnpacked } from '#app/files/compression.ts';
-import { textOfFile } from '#app/files/file-text.ts';
-import { collectLogs } from '#app/files/log-files.ts';
+import { readUnpacked } from '#app/site/files/compression.ts';
+import { textOfFile } from '#app/site/files/file-text.ts';
+import { collectLogs } from '#app/site/files/log-files.ts';
 import { serial } from '#testing/histories.ts';
 import { LAB } from '#testing/lab-program.ts';
 import { textOf } from './file-text.ts';

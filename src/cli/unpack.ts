@@ -1,7 +1,7 @@
 /** Unpacks gzipped input for the command line, which reads files synchronously. */
 import { gunzipSync } from 'node:zlib';
-import { packedFormatOf, requireUnpacked, UnpackError } from '#app/files/compression.ts';
-import { LARGEST_FILE } from '#app/files/file-text.ts';
+import { packedFormatOf, requireUnpacked, UnpackError } from '#app/site/files/compression.ts';
+import { LARGEST_FILE } from '#app/site/files/file-text.ts';
 
 /** Returns other bytes as they are. Throws a TextError as soon as the result exceeds `largest` bytes. */
 export function unpack(bytes: Uint8Array, largest = LARGEST_FILE): Uint8Array {

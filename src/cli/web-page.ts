@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { secondRunInFile } from '#app/compare/pair-file.ts';
-import { joinPair } from '#app/compare/pair-link.ts';
+import { secondRunInFile } from '#app/play/compare/pair-file.ts';
+import { joinPair } from '#app/play/compare/pair-link.ts';
 import { encodeLink } from '#app/share/codec.ts';
 import { repairLink } from '#app/share/link-repair.ts';
 import { fitsInWebPage } from '#app/share/web-page-limit.ts';

@@ -1,7 +1,7 @@
 /** Runs the suites of experiments, and generates the pages that compare lock services and replicated systems. */
-import type { Suite } from '#app/experiments/suite.ts';
-import { lockSuite } from '#app/lock-services/suite.ts';
-import { replicationSuite } from '#app/replication/suite.ts';
+import type { Suite } from '#app/tool-pages/experiments/suite.ts';
+import { lockSuite } from '#app/tool-pages/lock-services/suite.ts';
+import { replicationSuite } from '#app/tool-pages/replication/suite.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { plugins } from '#protocols/index.ts';

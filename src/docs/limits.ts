@@ -1,7 +1,7 @@
 /** Generates the page on limits from the constants in the code. */
-import { MAX_LENGTH as ITF_LENGTH } from '#app/exports/itf.ts';
-import { MAX_LENGTH as MERMAID_LENGTH } from '#app/exports/mermaid-text.ts';
-import { LARGEST_FILE } from '#app/files/file-text.ts';
+import { MAX_LENGTH as ITF_LENGTH } from '#app/site/exports/itf.ts';
+import { MAX_LENGTH as MERMAID_LENGTH } from '#app/site/exports/mermaid-text.ts';
+import { LARGEST_FILE } from '#app/site/files/file-text.ts';
 import { MAX_STORED_MB } from '#app/run/stored-size.ts';
 import { FILE_LIMIT } from '#app/share/file.ts';
 import { LINK_LIMITS } from '#app/share/codec.ts';

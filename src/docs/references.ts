@@ -1,5 +1,5 @@
 /** Generates the bibliography page, and the links from citations to it. */
-import { partsOf, REFERENCES, type Reference } from '#app/references/references.ts';
+import { partsOf, REFERENCES, type Reference } from '#app/site/references/references.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { referenceStrings } from '#ui/shared/references/strings/en.ts';
 import { anchorOf, page } from './markdown.ts';

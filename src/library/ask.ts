@@ -1,11 +1,11 @@
 /** Answers questions about the event at which a saved run opens, for the command line and the library. */
-import { branchToAsk, loadAsker, type Answer } from '#app/ask/answer.ts';
-import { phraseText, type Inquiry } from '#app/ask/inquiry.ts';
-import { askStrings } from '#app/ask/strings/en.ts';
-import { questionInLink, shownIn, witnessLink } from '#app/ask/witness-link.ts';
+import { branchToAsk, loadAsker, type Answer } from '#app/play/ask/answer.ts';
+import { phraseText, type Inquiry } from '#app/play/ask/inquiry.ts';
+import { askStrings } from '#app/play/ask/strings/en.ts';
+import { questionInLink, shownIn, witnessLink } from '#app/play/ask/witness-link.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
 import type { Shared } from '#app/share/shared.ts';
-import type { ToldRun } from '#app/story/tell-run.ts';
+import type { ToldRun } from '#app/narration/rounds/tell-run.ts';
 import { joinSentences } from '#base/prose.ts';
 import { shortName } from '#model/own-name.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

@@ -1,7 +1,7 @@
 /** Runs random tests with faults, and shrinks the violations that they find. */
 import { splitLines } from '#base/lines.ts';
-import { readShape } from '#app/explore/shape.ts';
-import { notGuaranteedText } from '#app/verdicts/outcome.ts';
+import { readShape } from '#app/tool-pages/explore/shape.ts';
+import { notGuaranteedText } from '#app/narration/verdicts/outcome.ts';
 import type { FoundViolation } from '#checks/fuzz/fuzzer.ts';
 import { Run, NODE_THREW } from '#checks/fuzz/run.ts';
 import { Shrink } from '#checks/fuzz/shrink.ts';

@@ -6,7 +6,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { Branch } from '#app/run/branch.ts';
-import { outcomeAt } from '#app/verdicts/outcome-at.ts';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { lostWrites } from '#checks/lost-writes.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { PropertyState } from '#model/property.ts';

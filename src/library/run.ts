@@ -6,7 +6,7 @@ import { replaying } from '#app/share/replaying.ts';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import type { Shared } from '#app/share/shared.ts';
 import { assembleNew } from '#app/share/start-problem.ts';
-import { tellRun } from '#app/story/tell-run.ts';
+import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import { splitLines } from '#base/lines.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';

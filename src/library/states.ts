@@ -1,5 +1,5 @@
 /** The states of properties as the library and JSON documents report them. */
-import { describeOutcome, failureText, reasonText } from '#app/verdicts/outcome.ts';
+import { describeOutcome, failureText, reasonText } from '#app/narration/verdicts/outcome.ts';
 import type { PropertyResult } from '#checks/property-states.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';

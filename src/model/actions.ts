@@ -1,4 +1,4 @@
-/** What a user can ask of one server with a single click. `app/faults/server-actions.ts` turns an offer into choices. */
+/** What a user can ask of one server with a single click. `app/play/faults/server-actions.ts` turns an offer into choices. */
 import type { NodeId } from './protocol.ts';
 import type { Refusal } from './refusal.ts';
 import type { Scenario } from './trace.ts';

@@ -1,11 +1,11 @@
-/** How a run turned out. A subject's `Concluder` reads the state, and `app/story/conclusion` adds what the clients know. */
+/** How a run turned out. A subject's `Concluder` reads the state, and `app/narration/rounds/conclusion` adds what the clients know. */
 import type { ActionKind } from './actions.ts';
 import type { NodeId, OpId, Outcome, Plain } from './protocol.ts';
 import type { Scenario } from './trace.ts';
 import type { Moment, World } from './world.ts';
 
 /** `docs/rounds.md` defines these. The ring commits nothing, so its writes are `stored` or `overwritten` instead. */
-export type Fate = 'committed' | 'stored' | 'overwritten' | 'lost' | 'open' | 'never-received' | 'unknown';
+export type WriteFate = 'committed' | 'stored' | 'overwritten' | 'lost' | 'open' | 'never-received' | 'unknown';
 
 export interface EndOfRun<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly scenario: Scenario;
@@ -29,7 +29,7 @@ export interface Write {
 
 /** What the servers have done with one write. */
 export interface WriteStatus {
-  readonly fate: Fate;
+  readonly fate: WriteFate;
   /** The servers that have it. */
   readonly servers: readonly NodeId[];
   /** A sentence without its full stop. Writes with the same wording share one. */

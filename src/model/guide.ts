@@ -1,6 +1,6 @@
 /**
  * A guide leads a reader through a scenario: it adds captions, a question and tasks to its rounds. This file defines
- * the assembled form, in one language. `guide-script.ts` builds it, `checks/goals` evaluates its goals, and `app/guide`
+ * the assembled form, in one language. `guide-script.ts` builds it, `checks/goals` evaluates its goals, and `app/learn/guide`
  * plays it.
  *
  * `ui/root/narration` shows a guide on the run screen, and `ui/root/opening` as the introduction.

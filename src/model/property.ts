@@ -8,7 +8,7 @@ export type PropertyState = 'holds' | 'violated' | 'failed-not-guaranteed' | 'no
 
 /** A fault or a setting that a guarantee does not cover. */
 export type Exemption = {
-  /** Its text is in `ProtocolStrings.conditions`, or in `app/verdicts/strings` if several protocols use it. */
+  /** Its text is in `ProtocolStrings.conditions`, or in `app/narration/verdicts/strings` if several protocols use it. */
   readonly kind: string;
   readonly node: NodeId | null;
   /** When the fault happened; null for a setting, or if the time is not known. */

@@ -5,7 +5,7 @@ import type { Scenario } from './trace.ts';
 /** The most entries in one server's initial log. */
 export const MAX_INITIAL_ENTRIES = 1_000_000;
 
-/** The parameters of each reason why no run can produce a start. The texts are in `app/start/strings`. */
+/** The parameters of each reason why no run can produce a start. The texts are in `app/play/start/strings`. */
 export interface StartReasons {
   logMatching: [one: NodeId, other: NodeId, index: number, term: number, differing: number];
   twoCommands: [one: NodeId, other: NodeId, entry: string];

@@ -1,6 +1,6 @@
 /**
  * A round table holds the sentences that tell a protocol's runs. It is keyed by note, because one type of message can mean
- * several things: Raft's AppendEntries is a heartbeat, a write or a repair. `app/story` cuts the rounds.
+ * several things: Raft's AppendEntries is a heartbeat, a write or a repair. `app/narration/rounds` cuts the rounds.
  */
 import type { AccessesOf } from './accesses.ts';
 import type { Concluder } from './conclusion.ts';
@@ -107,7 +107,7 @@ export interface Chapter {
  * The event that a scenario exists to show. In a list, it is the last one, and the others lead up to it. Each is the first
  * event after the previous one that meets its goal.
  */
-export type KeyEvent = Goal | readonly Goal[];
+export type MainEvent = Goal | readonly Goal[];
 
 /** A cell of the main picture. `column` is a log index or a table's column, or else a zxid, a key or a `spanColumn`. */
 export interface CellPlace {
@@ -167,7 +167,7 @@ export interface RoundTable<N = AnyNotes, S = unknown, M = unknown, D = unknown>
   /** By the name of the scenario. They are narrated until the user changes the run. */
   readonly chapters?: { readonly [scenario: string]: readonly Chapter[] };
   /** By the name of the scenario. Until the user changes the run, they are narrated even if they repeat an earlier event. */
-  readonly keyEvents?: { readonly [scenario: string]: KeyEvent };
+  readonly mainEvents?: { readonly [scenario: string]: MainEvent };
 }
 
 /** Erases a table's type parameters. */
@@ -199,7 +199,7 @@ export interface Round {
   /** The title of the chapter that begins with this round. */
   readonly chapter?: string;
   readonly invitation?: Chapter['invitation'];
-  /** Set if it holds the scenario's key event, or an event that leads up to it. */
+  /** Set if it holds the scenario's main event, or an event that leads up to it. */
   readonly key?: 'event' | 'lead-up';
 }
 

@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import { root } from './dependencies.mjs';
 
 const FIRST_PLUGIN = 'protocols/raft/index.ts';
-const FIRST_GUIDE = ['app/guide/start.ts', 'protocols/raft/scenarios/guides-intro.ts'];
+const FIRST_GUIDE = ['app/learn/guide/start.ts', 'protocols/raft/scenarios/guides-intro.ts'];
 
 const RUN_SCREEN = [
   FIRST_PLUGIN,
   ...FIRST_GUIDE,
-  'app/address/address.ts',
-  'app/address/subject-in-address.ts',
-  'app/address/sync-address.ts',
+  'app/site/address/address.ts',
+  'app/site/address/subject-in-address.ts',
+  'app/site/address/sync-address.ts',
   'app/share/codec.ts',
   'protocols/raft/story/story.ts',
   'protocols/raft/strings/glossary.ts',

@@ -1,8 +1,8 @@
 /** A browser without pages, for tests of the code editor: its storage, its tabs, and workers that run in this process. */
 import { vi } from 'vitest';
-import { editorOf } from '#app/editor/editor.ts';
-import { ownSourceOfPage } from '#app/editor/page-source.ts';
-import { runCode } from '#app/editor/run-code.ts';
+import { editorOf } from '#app/own/editor/editor.ts';
+import { ownSourceOfPage } from '#app/own/editor/page-source.ts';
+import { runCode } from '#app/own/editor/run-code.ts';
 import type { Lab } from '#app/lab.ts';
 import type { CodeAnswer } from '#app/state.ts';
 import { handleRequest } from '#hosts/own/verify-loop.ts';

@@ -1,5 +1,5 @@
 /** Small load tests of the balancer and the store, for the tests of their pages. */
-import type { RunSpec } from '#app/load/load-test.ts';
+import type { RunSpec } from '#app/tool-pages/load/load-test.ts';
 import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import type { Report } from '#model/load.ts';
 import balancer from '#protocols/balancer/index.ts';

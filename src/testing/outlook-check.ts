@@ -2,8 +2,8 @@
  * Tests outlooks against what really happens. After each fault of a schedule, the world is copied, the rest of the plan
  * is dropped, and the copy runs on with other random numbers.
  */
-import { predictionsIn } from '#app/story/outlook.ts';
-import { loadVoice } from '#app/story/voice.ts';
+import { predictionsIn } from '#app/narration/rounds/outlook.ts';
+import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
 import { play } from '#kernel/replay.ts';

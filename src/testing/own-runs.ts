@@ -1,5 +1,5 @@
 /** Plays and tells the scenarios of a user's protocol. */
-import { tellRun } from '#app/story/tell-run.ts';
+import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import type { Language } from '#model/language.ts';
 import type { OwnPlugin } from '#model/own-tests.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';

@@ -1,12 +1,12 @@
 /** Steps through a built-in scenario with the page's own Next round, and records what each press shows. */
-import { playerOf } from '#app/guide/guide-status.ts';
+import { playerOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { foldingOf } from '#app/rounds/folding.ts';
-import { foldBefore } from '#app/rounds/presses.ts';
-import { roundAt, runWithStop } from '#app/rounds/round-at.ts';
-import { isConcluded, nextRound } from '#app/rounds/step-round.ts';
-import { beginScenario } from '#app/scenarios/open-scenario.ts';
-import { readingOf } from '#app/story/stops.ts';
+import { foldingOf } from '#app/play/stepping/folding.ts';
+import { foldBefore } from '#app/play/stepping/presses.ts';
+import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
+import { isConcluded, nextRound } from '#app/play/stepping/step-round.ts';
+import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
+import { readingOf } from '#app/narration/rounds/stops.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Round } from '#model/story.ts';
 import { idleLab } from './idle-lab.ts';

@@ -2,12 +2,12 @@
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { violationText } from '#app/plugins/property-strings.ts';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
-import { loadConclusions } from '#app/story/conclusion/conclude.ts';
-import { Reading } from '#app/story/reading.ts';
-import { loadVoice } from '#app/story/voice.ts';
-import { nameOperations } from '#app/verdicts/operation-names.ts';
-import { outcomeAt } from '#app/verdicts/outcome-at.ts';
-import { failureText, reasonText } from '#app/verdicts/outcome.ts';
+import { loadConclusions } from '#app/narration/rounds/conclusion/conclude.ts';
+import { Reading } from '#app/narration/rounds/reading.ts';
+import { loadVoice } from '#app/narration/rounds/voice.ts';
+import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
+import { failureText, reasonText } from '#app/narration/verdicts/outcome.ts';
 import { joinSentences } from '#base/prose.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';

@@ -1,11 +1,11 @@
 /** The English words that the run screen shows, from the functions that its components call. */
-import { playerOf } from '#app/guide/guide-status.ts';
+import { playerOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
-import { roundAt, runWithStop } from '#app/rounds/round-at.ts';
-import { readingOf } from '#app/story/stops.ts';
-import { nameOperations } from '#app/verdicts/operation-names.ts';
-import { outcomeAt } from '#app/verdicts/outcome-at.ts';
+import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
+import { readingOf } from '#app/narration/rounds/stops.ts';
+import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { mainPanelOf } from '#model/main-panel.ts';
 import type { Panel } from '#model/panels.ts';
 

@@ -1,6 +1,6 @@
 /** Tells runs in rounds, for the tests of stories. */
-import { tellRun, type ToldRun } from '#app/story/tell-run.ts';
-import { transcriptOf } from '#app/story/transcript.ts';
+import { tellRun, type ToldRun } from '#app/narration/rounds/tell-run.ts';
+import { transcriptOf } from '#app/narration/rounds/transcript.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

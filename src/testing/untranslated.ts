@@ -1,6 +1,6 @@
 /** Recognises text that is the same in every language and therefore is in no string table. */
-import { EXAMPLES } from '#app/placement/examples.ts';
-import { partsOf, REFERENCES } from '#app/references/references.ts';
+import { EXAMPLES } from '#app/tool-pages/placement/examples.ts';
+import { partsOf, REFERENCES } from '#app/site/references/references.ts';
 import { parseGoal } from '#checks/goals/syntax/parse.ts';
 import { COLLECTED_LOG_EXPRESSIONS, KNOWN_EXPRESSIONS } from '#checks/traces/expressions.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

@@ -9,15 +9,15 @@
  */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import type { KnownViolation } from '#app/rule-lab/violation.ts';
-import { VIOLATIONS } from '#app/rule-lab/violations.ts';
+import type { KnownViolation } from '#app/tool-pages/rule-lab/violation.ts';
+import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { startWorker, type BackgroundWorker } from '#hosts/background-worker.ts';
 import { plugins } from '#protocols/index.ts';
 import type { RuleTask } from './rule-worker.ts';
 import { workerThread } from '#library/thread.ts';
 import { violationsFile } from './violations-file.ts';
 
-const FILE = new URL('../app/rule-lab/violations.json', import.meta.url);
+const FILE = new URL('../app/tool-pages/rule-lab/violations.json', import.meta.url);
 
 const recheck = process.argv.includes('recheck');
 

@@ -1,5 +1,5 @@
 /** A worker thread of `npm run rules`. For each rule, it finds violations and shrinks them. */
-import type { KnownViolation } from '#app/rule-lab/violation.ts';
+import type { KnownViolation } from '#app/tool-pages/rule-lab/violation.ts';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { searchViolation } from '#checks/explore/plugin/find.ts';
 import { Fuzzer, isDueToRules } from '#checks/fuzz/fuzzer.ts';

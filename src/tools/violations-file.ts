@@ -1,5 +1,5 @@
 /** Formats the Rules page's table as JSON with one row per line, so that a changed row is one line in a diff. */
-import type { KnownViolation } from '#app/rule-lab/violation.ts';
+import type { KnownViolation } from '#app/tool-pages/rule-lab/violation.ts';
 
 /** The fields in the order in which they are written. The long link comes last. */
 const FIELDS = [

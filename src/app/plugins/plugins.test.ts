@@ -4,7 +4,7 @@ import type { PluginSource } from '#model/plugin.ts';
 import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { pluginNamed } from './plugins.ts';
-import { openScenario } from '#app/scenarios/open-scenario.ts';
+import { openScenario } from '#app/play/scenarios/open-scenario.ts';
 import { Lab } from '#app/lab.ts';
 import { readFile, writeFile } from '#app/share/file.ts';
 import { explain } from '#app/share/strings/strings.ts';

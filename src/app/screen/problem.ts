@@ -14,7 +14,7 @@ export function isDownloadError(error: unknown): boolean {
   );
 }
 
-/** The browser's own message is of no use to a reader. The page finds the cause instead (`app/offline/server-status.ts`). */
+/** The browser's own message is of no use to a reader. The page finds the cause instead (`app/site/offline/server-status.ts`). */
 function markDownloadError(problem: Problem, language: Language): Problem {
   if (!isDownloadError(problem.detail)) return problem;
   return { ...problem, detail: appStrings[language].problems.download, isDownloadError: true };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fileKindOf } from '#app/files/files.ts';
+import { fileKindOf } from '#app/site/files/files.ts';
 import { findLink } from './link-repair.ts';
 import { linkInWebPage, RUN_META, writeWebPage } from './web-page.ts';
 

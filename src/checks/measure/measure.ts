@@ -4,7 +4,7 @@
  *
  * Queues and service times exist only in the nodes (`withWork` in `protocols/shared/load`), and a checkpoint is a
  * reference to an immutable world. The page works with any plugin that has `measurable`, and takes its form from
- * `loadForm`. It keeps measurements by what they measure (`app/load`), so an unchanged run is never measured again. The
+ * `loadForm`. It keeps measurements by what they measure (`app/tool-pages/load`), so an unchanged run is never measured again. The
  * library sets up sweeps and checklists but leaves the measuring to its caller, so threads, `--shard` and the library
  * give the same results.
  */

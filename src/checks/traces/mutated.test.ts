@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
-import { foreignFormats } from '#app/exports/foreign.ts';
-import { fileKindOf } from '#app/files/files.ts';
-import { traceStrings } from '#app/traces/strings/en.ts';
+import { foreignFormats } from '#app/site/exports/foreign.ts';
+import { fileKindOf } from '#app/site/files/files.ts';
+import { traceStrings } from '#app/tool-pages/traces/strings/en.ts';
 import { mutatedJson, mutatedText } from '#testing/mutations.ts';
 import { readTrace } from './read.ts';
 

@@ -9,7 +9,7 @@ import { TRACE_LIMITS } from './limits.ts';
 import { readTrace } from './read.ts';
 import { newTimes } from './shiviz.ts';
 import type { Execution, ForeignTrace, State } from './trace.ts';
-import { traceStrings } from '#app/traces/strings/en.ts';
+import { traceStrings } from '#app/tool-pages/traces/strings/en.ts';
 
 const SHARED = '../shared/histories/traces';
 

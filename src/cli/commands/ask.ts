@@ -1,5 +1,5 @@
 /** `ask`: answers "Can this still happen?" about the event at which a link or file opens. */
-import { askStrings } from '#app/ask/strings/en.ts';
+import { askStrings } from '#app/play/ask/strings/en.ts';
 import type { AskAnswer } from '#library/ask-types.ts';
 import { askAbout } from '#library/ask.ts';
 import { BadInput, defineCommand, EXIT } from '#cli/command.ts';

@@ -1,6 +1,6 @@
 /** `check`: checks the consistency of a history from Jepsen or another tool, or of a saved run. */
-import { clientsOfRun, runOf, valueText } from '#app/exports/events.ts';
-import { isRun } from '#app/files/files.ts';
+import { clientsOfRun, runOf, valueText } from '#app/site/exports/events.ts';
+import { isRun } from '#app/site/files/files.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { formatNumber } from '#base/english.ts';

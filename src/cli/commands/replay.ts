@@ -3,7 +3,7 @@ import { encodeLink } from '#app/share/codec.ts';
 import { replaying } from '#app/share/replaying.ts';
 import { signature } from '#app/share/signature.ts';
 import { explain } from '#app/share/strings/strings.ts';
-import { tellRun } from '#app/story/tell-run.ts';
+import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import { withResult } from '#library/ask.ts';
 import { badInputOf } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';

@@ -5,7 +5,7 @@ import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import type { Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
 import { startProblem } from '#app/share/start-problem.ts';
-import { tellRun } from '#app/story/tell-run.ts';
+import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import { matchName } from '#base/names.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';

@@ -1,5 +1,5 @@
 /** Measures one run, an experiment with its variants, or a sweep, and prints the result. */
-import { encodeLoadTest } from '#app/load/load-link.ts';
+import { encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
 import { bucketsCsv, sweepCsv } from '#checks/measure/export.ts';
 import { measureProblem } from '#checks/measure/limits.ts';
 import { pointOf } from '#checks/measure/sweep.ts';

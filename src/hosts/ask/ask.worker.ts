@@ -1,6 +1,6 @@
-/** The entry point of the worker that searches for witnesses. It imports `app/ask`, which ranks them by their rounds. */
-import { branchToAsk, loadAsker, type Answer } from '#app/ask/answer.ts';
-import type { SearchJob } from '#app/ask/search-job.ts';
+/** The entry point of the worker that searches for witnesses. It imports `app/play/ask`, which ranks them by their rounds. */
+import { branchToAsk, loadAsker, type Answer } from '#app/play/ask/answer.ts';
+import type { SearchJob } from '#app/play/ask/search-job.ts';
 
 async function search({ trace, questions }: SearchJob): Promise<readonly Answer[]> {
   const { plugins } = await import('#protocols/index.ts');

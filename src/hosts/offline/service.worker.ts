@@ -1,5 +1,5 @@
 /**
- * The service worker, with which a reload works offline. The page fills its cache (`app/offline`), because only the page
+ * The service worker, with which a reload works offline. The page fills its cache (`app/site/offline`), because only the page
  * knows the reader's language and when the network is idle. The worker is the same for every build, and never reloads a tab.
  */
 import { registerRoute } from 'workbox-routing';

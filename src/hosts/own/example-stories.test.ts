@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
-import { transcriptOf } from '#app/story/transcript.ts';
+import { transcriptOf } from '#app/narration/rounds/transcript.ts';
 import { examplePhrases } from '#protocols/own/strings/examples.ts';
 import { LANGUAGES } from '#testing/languages.ts';
 import { tellOwnRun } from '#testing/own-runs.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { DEFAULT_SETTINGS, settingsOf } from '#app/pipeline/experiments.ts';
+import { DEFAULT_SETTINGS, settingsOf } from '#app/tool-pages/pipeline/experiments.ts';
 import { firstDifference } from '#chunking/bytes.ts';
 import { chunkSizeFor, PIPELINE_LIMITS, type PipelineSettings, type StageName } from '#chunking/pipeline.ts';
 import { MD5_COLLISION, sampleBytes, sampleLog } from '#chunking/samples.ts';

@@ -1,8 +1,8 @@
 /** The scenarios, the states of the properties, the rules, the commands and the picture of multi-primary replication. */
 import { describe, expect, test } from 'vitest';
-import { runOf } from '#app/exports/events.ts';
-import { formats } from '#app/exports/formats.ts';
-import { outcomeAt } from '#app/verdicts/outcome-at.ts';
+import { runOf } from '#app/site/exports/events.ts';
+import { formats } from '#app/site/exports/formats.ts';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { searchViolation, setupFor } from '#checks/explore/plugin/find.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { modelFor } from '#checks/histories/model-for.ts';

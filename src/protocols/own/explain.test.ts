@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { handlersIn } from '#app/editor/handlers-run.ts';
+import { handlersIn } from '#app/own/editor/handlers-run.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
 import { ownFile } from '#testing/own-files.ts';
 import { tellOwnRun } from '#testing/own-runs.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { tellRun } from '#app/story/tell-run.ts';
+import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';

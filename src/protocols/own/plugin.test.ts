@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { tellRun } from '#app/story/tell-run.ts';
+import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';

@@ -1,6 +1,6 @@
 /** An operator's procedures, from the plan to the verdict. `testdata/*_runbooks.tsv` has their results on real servers. */
 import { describe, expect, test } from 'vitest';
-import { outcomeAt } from '#app/verdicts/outcome-at.ts';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';

@@ -1,7 +1,7 @@
 /**
  * Runs the shared lock service tests on Redlock, and checks its scenarios against their descriptions and its timing.
  */
-import { varied } from '#app/guide/variation.ts';
+import { varied } from '#app/learn/guide/variation.ts';
 import { searchViolation } from '#checks/explore/plugin/find.ts';
 import { parsePlan } from '#model/text.ts';
 import type { KeyNotes, LibraryNotes } from '#protocols/shared/redis/node/notes.ts';

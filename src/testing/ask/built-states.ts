@@ -1,6 +1,6 @@
 /** Builds a state piece by piece, so that a test can differ from a "No" in just the one thing that a clause looks at. */
-import { branchToAsk } from '#app/ask/answer.ts';
-import { Inquiry } from '#app/ask/inquiry.ts';
+import { branchToAsk } from '#app/play/ask/answer.ts';
+import { Inquiry } from '#app/play/ask/inquiry.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

@@ -1,5 +1,5 @@
 /** Compares the answer "No" with what happens later. */
-import type { Inquiry } from '#app/ask/inquiry.ts';
+import type { Inquiry } from '#app/play/ask/inquiry.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Question } from '#model/question.ts';
 

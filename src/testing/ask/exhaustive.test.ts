@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { loadAsker } from '#app/ask/answer.ts';
+import { loadAsker } from '#app/play/ask/answer.ts';
 import { extend } from '#app/run/branch.ts';
 import { apply } from '#kernel/kernel.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

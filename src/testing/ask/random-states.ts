@@ -1,5 +1,5 @@
 /** Random runs that know nothing of the search, and the states in them that have open questions. */
-import { Inquiry } from '#app/ask/inquiry.ts';
+import { Inquiry } from '#app/play/ask/inquiry.ts';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { Rng } from '#base/rng.ts';
 import { apply } from '#kernel/kernel.ts';

@@ -1,10 +1,10 @@
 /** Connects pages to a session without HTTP, on fake timers. It uses the real connection code and the real feed. */
 import { Writable } from 'node:stream';
 import { onTestFinished, vi } from 'vitest';
-import { Connection, type Fetch } from '#app/attach/live/connection.ts';
-import type { Follower } from '#app/attach/live/follower.ts';
-import { openLive } from '#app/attach/live/open-live.ts';
-import { ANSWERED_HEADER } from '#app/attach/live/wire.ts';
+import { Connection, type Fetch } from '#app/tool-pages/attach/live/connection.ts';
+import type { Follower } from '#app/tool-pages/attach/live/follower.ts';
+import { openLive } from '#app/tool-pages/attach/live/open-live.ts';
+import { ANSWERED_HEADER } from '#app/tool-pages/attach/live/wire.ts';
 import { Feed } from '#cli/commands/attach/page/feed.ts';
 import type { Session } from '#cli/commands/attach/session.ts';
 import { attachedSource } from '#protocols/index.ts';

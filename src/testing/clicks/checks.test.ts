@@ -4,9 +4,9 @@
  * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
-import { Inquiry } from '#app/ask/inquiry.ts';
-import { predictionsIn } from '#app/story/outlook.ts';
-import type { RunOutcome } from '#app/verdicts/outcome.ts';
+import { Inquiry } from '#app/play/ask/inquiry.ts';
+import { predictionsIn } from '#app/narration/rounds/outlook.ts';
+import type { RunOutcome } from '#app/narration/verdicts/outcome.ts';
 import { parse } from '#model/text.ts';
 import { singleClicks } from './cases.ts';
 import type { CheckName } from './checks.ts';

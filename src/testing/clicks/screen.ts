@@ -1,10 +1,10 @@
 /** What the page shows at one stop, from the functions that its components call. Checks compare it with the `Evidence`. */
-import { fateOf, type Fate } from '#app/ask/fate.ts';
-import { Inquiry } from '#app/ask/inquiry.ts';
+import { fateOf, type CellFate } from '#app/play/ask/fate.ts';
+import { Inquiry } from '#app/play/ask/inquiry.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
-import { predictionsIn } from '#app/story/outlook.ts';
-import { outcomeAt } from '#app/verdicts/outcome-at.ts';
-import type { RunOutcome } from '#app/verdicts/outcome.ts';
+import { predictionsIn } from '#app/narration/rounds/outlook.ts';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
+import type { RunOutcome } from '#app/narration/verdicts/outcome.ts';
 import type { Conclusion } from '#model/conclusion.ts';
 import { mainPanelOf } from '#model/main-panel.ts';
 import type { Panel } from '#model/panels.ts';
@@ -20,9 +20,9 @@ export interface Badge extends NodeSummary, Pick<NodeView, 'tone' | 'epoch'> {
 }
 
 /** What the picture says about a cell whose own server does not know its outcome. */
-export interface CellFate {
+export interface ShownFate {
   readonly subject: string;
-  readonly fate: Fate;
+  readonly fate: CellFate;
 }
 
 export interface Screen {
@@ -31,7 +31,7 @@ export interface Screen {
   readonly picture: Panel;
   /** The questions to which the answer is "No". */
   readonly denials: readonly Denial[];
-  readonly fates: readonly CellFate[];
+  readonly fates: readonly ShownFate[];
   readonly badges: readonly Badge[];
   /** What the next press shows, if no round follows. */
   readonly conclusion: Conclusion | null;
@@ -42,7 +42,7 @@ function conclusionAfter({ story: { conclusions }, branch }: Leg, stop: number):
   return conclusions.at(branch, event, { name: '', text: '' }).conclusion;
 }
 
-function fatesIn(picture: Panel, inquiry: Inquiry | null): readonly CellFate[] {
+function fatesIn(picture: Panel, inquiry: Inquiry | null): readonly ShownFate[] {
   const entries = picture.type === 'logs' ? picture.rows.flatMap(({ cells }) => cells) : [];
   const tiles = picture.type === 'table' ? picture.rows.flatMap(({ cells }) => cells) : [];
   return [...entries, ...tiles.flatMap((cell) => (typeof cell === 'string' ? [] : (cell.tile ?? [])))].flatMap(

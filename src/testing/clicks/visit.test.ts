@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { repairsOf } from '#app/faults/faults.ts';
+import { repairsOf } from '#app/play/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
-import { nextRound, previousRound, showRound } from '#app/rounds/step-round.ts';
+import { nextRound, previousRound, showRound } from '#app/play/stepping/step-round.ts';
 import { momentOf } from '#app/state.ts';
 import { Draws } from '#testing/fault-schedules.ts';
 import { idleLab } from '#testing/idle-lab.ts';

@@ -1,11 +1,11 @@
 /** A user's visit to a story. It drives the page's branch and narrator directly, because a whole lab per click is too slow. */
-import { repairsOf } from '#app/faults/faults.ts';
+import { repairsOf } from '#app/play/faults/faults.ts';
 import { restingTime } from '#app/run/resting-time.ts';
 import { cutAfter, extend, firstBranch, type Branch } from '#app/run/branch.ts';
-import { loadConclusions, type Conclusions } from '#app/story/conclusion/conclude.ts';
-import { Reading } from '#app/story/reading.ts';
-import { endOfStart } from '#app/story/stops.ts';
-import { loadVoice, type Voice } from '#app/story/voice.ts';
+import { loadConclusions, type Conclusions } from '#app/narration/rounds/conclusion/conclude.ts';
+import { Reading } from '#app/narration/rounds/reading.ts';
+import { endOfStart } from '#app/narration/rounds/stops.ts';
+import { loadVoice, type Voice } from '#app/narration/rounds/voice.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';

@@ -1,7 +1,7 @@
 /** Every address in `testdata/code-addresses.txt` still opens its file and scenario, without a question. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { openFragment } from '#app/address/address.ts';
-import { editorOf } from '#app/editor/editor.ts';
+import { openFragment } from '#app/site/address/address.ts';
+import { editorOf } from '#app/own/editor/editor.ts';
 import { answerQuestions, closeBrowser, openTab, stubBrowser } from '#testing/editor-tabs.ts';
 import { sweep } from '#testing/sweep.ts';
 import { textOf } from './saved.ts';

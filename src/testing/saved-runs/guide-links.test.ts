@@ -1,6 +1,6 @@
 /** Every link in `testdata/guide-links.txt` still opens its guide or lesson at the same event, answer and task. */
 import { describe, expect, vi } from 'vitest';
-import { openFragment } from '#app/address/address.ts';
+import { openFragment } from '#app/site/address/address.ts';
 import { sweep } from '#testing/sweep.ts';
 import { blocksOfKind, parseBlocks } from './fields.ts';
 import { describePosition } from './guide-position.ts';

@@ -1,7 +1,7 @@
 /** What a link into a guide or a lesson means, without the wording of its captions or the state of its playback. */
-import { isLessonPlayer } from '#app/course/lesson-status.ts';
-import { placementLesson } from '#app/course/placement-status.ts';
-import { guideOf, isGuidePlayer } from '#app/guide/guide-status.ts';
+import { isLessonPlayer } from '#app/learn/course/lesson-status.ts';
+import { placementLesson } from '#app/learn/course/placement-status.ts';
+import { guideOf, isGuidePlayer } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { signature } from '#app/share/signature.ts';
 

@@ -1,6 +1,6 @@
 /** Describes the load test in a link as text, for its digest. */
-import { decodeLoadTest } from '#app/load/load-link.ts';
-import { specsOf } from '#app/load/load-test.ts';
+import { decodeLoadTest } from '#app/tool-pages/load/load-link.ts';
+import { specsOf } from '#app/tool-pages/load/load-test.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import { plugins } from '#protocols/index.ts';

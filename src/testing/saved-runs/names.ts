@@ -1,10 +1,10 @@
 /** Collects the names that appear in links, files, plans, flags and JSON. */
-import { CLAIM_IDS, runsOf } from '#app/claims/claims.ts';
-import { COURSE } from '#app/course/course.ts';
-import { EXAMPLE_NAMES } from '#app/examples/examples.ts';
-import { CHALLENGES } from '#app/exercises/challenges.ts';
-import { EXPERIMENTS, SAMPLES } from '#app/pipeline/experiments.ts';
-import { EXAMPLE_IDS } from '#app/placement/examples.ts';
+import { CLAIM_IDS, runsOf } from '#app/learn/claims/claims.ts';
+import { COURSE } from '#app/learn/course/course.ts';
+import { EXAMPLE_NAMES } from '#app/own/examples/examples.ts';
+import { CHALLENGES } from '#app/learn/exercises/challenges.ts';
+import { EXPERIMENTS, SAMPLES } from '#app/tool-pages/pipeline/experiments.ts';
+import { EXAMPLE_IDS } from '#app/tool-pages/placement/examples.ts';
 import { MODEL_NAMES as REFERENCE_MODELS } from '#checks/explore/models/models.ts';
 import { FAULT_KINDS } from '#checks/fuzz/shape.ts';
 import { PROMISES } from '#checks/histories/question.ts';

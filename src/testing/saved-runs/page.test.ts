@@ -1,9 +1,9 @@
 /** `window.lab`, the embedding messages and the addresses of views are still as `testdata/page.txt` lists them. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import * as address from '#app/address/address.ts';
-import { connectPage } from '#app/address/embedding.ts';
-import { syncAddress } from '#app/address/sync-address.ts';
-import { decodePipelineQuery } from '#app/pipeline/pipeline-address.ts';
+import * as address from '#app/site/address/address.ts';
+import { connectPage } from '#app/site/address/embedding.ts';
+import { syncAddress } from '#app/site/address/sync-address.ts';
+import { decodePipelineQuery } from '#app/tool-pages/pipeline/pipeline-address.ts';
 import { settled } from '#testing/idle-lab.ts';
 import { routes } from '#ui/root/routes.ts';
 import { claimInAddress } from '#ui/shared/claim-address.ts';

@@ -1,12 +1,12 @@
 /** A lab with just enough of a browser around it to open links and files in Node. */
 import { onTestFinished, vi } from 'vitest';
-import { sharedRun } from '#app/address/address.ts';
-import { fileOfPair } from '#app/compare/address.ts';
-import { comparisonOf } from '#app/compare/comparison-status.ts';
-import { isLessonPlayer } from '#app/course/lesson-status.ts';
-import { placementLesson, placementLessonLink } from '#app/course/placement-status.ts';
-import { isExercisePlayer } from '#app/exercises/exercise-status.ts';
-import { guideOf } from '#app/guide/guide-status.ts';
+import { sharedRun } from '#app/site/address/address.ts';
+import { fileOfPair } from '#app/play/compare/address.ts';
+import { comparisonOf } from '#app/play/compare/comparison-status.ts';
+import { isLessonPlayer } from '#app/learn/course/lesson-status.ts';
+import { placementLesson, placementLessonLink } from '#app/learn/course/placement-status.ts';
+import { isExercisePlayer } from '#app/learn/exercises/exercise-status.ts';
+import { guideOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { writeFile } from '#app/share/file.ts';
 import { signature } from '#app/share/signature.ts';

@@ -1,8 +1,8 @@
 /** Code that a release stored in the browser, in a link or in a file still opens in the editor and runs. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { openFileText, openFragment } from '#app/address/address.ts';
-import { editorOf } from '#app/editor/editor.ts';
-import { savedFiles } from '#app/editor/saved-files.ts';
+import { openFileText, openFragment } from '#app/site/address/address.ts';
+import { editorOf } from '#app/own/editor/editor.ts';
+import { savedFiles } from '#app/own/editor/saved-files.ts';
 import { ownCode } from '#model/own-name.ts';
 import { answerQuestions, closeBrowser, openTab, stubBrowser } from '#testing/editor-tabs.ts';
 import { describePosition } from './guide-position.ts';

@@ -1,5 +1,5 @@
 /** Saved runs still open and replay identically. See README.md. */
-import { decodePlan, type LinkedPlan } from '#app/placement/plan-link.ts';
+import { decodePlan, type LinkedPlan } from '#app/tool-pages/placement/plan-link.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

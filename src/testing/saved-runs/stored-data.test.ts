@@ -1,10 +1,10 @@
 /** Links, files, exported progress and browser storage that a release wrote still open with their whole content. */
 import { expect, onTestFinished, test } from 'vitest';
-import { linkTo, openFileText, openFragment } from '#app/address/address.ts';
-import { progressOf } from '#app/course/progress.ts';
-import { isFirstVisit, rememberVisit } from '#app/address/opening.ts';
+import { linkTo, openFileText, openFragment } from '#app/site/address/address.ts';
+import { progressOf } from '#app/learn/course/progress.ts';
+import { isFirstVisit, rememberVisit } from '#app/site/address/opening.ts';
 import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
-import { reviewsOf } from '#app/review/schedule.ts';
+import { reviewsOf } from '#app/learn/review/schedule.ts';
 import { describeScreen, labInFakePage, savedFile, SOURCES } from './page.ts';
 import { textOf } from './saved.ts';
 

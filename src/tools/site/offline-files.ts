@@ -27,7 +27,7 @@ const ON_DEMAND = [
   /\/src\/translations\//, // They are listed per language.
   /\/src\/(hosts|protocols)\/own\//,
   /\/src\/hosts\/(fuzz|measure)\//,
-  /\/src\/(app|checks|ui\/run)\/(editor|track|traces|histories)\//,
+  /\/src\/(app\/[^/]+|checks|ui\/run)\/(editor|track|traces|histories)\//,
   /\/src\/ui\/pages\/(docs|course\/worksheet)\//,
   /\/(EditorDrawer|live-page)\.tsx$/,
 ];

@@ -1,4 +1,4 @@
-/** The Vite plugins that write the list of files which the page prefetches (`app/offline/prefetch.ts`). */
+/** The Vite plugins that write the list of files which the page prefetches (`app/site/offline/prefetch.ts`). */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { operationStrings, type NamedOperation } from '#app/verdicts/strings/en-operations.ts';
+import { operationStrings, type NamedOperation } from '#app/narration/verdicts/strings/en-operations.ts';
 import { translation } from './index.ts';
 import outdated from './outdated.json';
 

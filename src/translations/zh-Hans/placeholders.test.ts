@@ -1,7 +1,7 @@
 /** Guides and lessons name nodes with placeholders such as `{node}`, which a translation must keep. */
 import { expect, test } from 'vitest';
-import { courseGuideStrings } from '#app/course/strings/en-guides.ts';
-import { courseStrings } from '#app/course/strings/en.ts';
+import { courseGuideStrings } from '#app/learn/course/strings/en-guides.ts';
+import { courseStrings } from '#app/learn/course/strings/en.ts';
 import type { Localized } from '#model/language.ts';
 import { plugins } from '#protocols/index.ts';
 import '#testing/languages.ts';

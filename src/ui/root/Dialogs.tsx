@@ -1,7 +1,7 @@
 /** Renders the open dialog, if any. It is loaded on first use, to keep it out of the first load. */
 import { lazyPart } from '#ui/shared/loading/lazy.tsx';
-import { activeLab } from '#app/compare/comparison-status.ts';
-import { loadTestStrings } from '#app/load/strings/en.ts';
+import { activeLab } from '#app/play/compare/comparison-status.ts';
+import { loadTestStrings } from '#app/tool-pages/load/strings/en.ts';
 import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
 import { CompareDialog } from '#ui/run/compare/CompareDialog.tsx';
 import { References } from '#ui/shared/references/References.tsx';

@@ -1,11 +1,11 @@
 /** Shows the introduction, which is the first scenario on its own. Then opens the same run, the tour or another run. */
 import type { Root } from 'react-dom/client';
-import { guideOf } from '#app/guide/guide-status.ts';
-import { IntroPlayer } from '#app/guide/intro-player.ts';
-import { startGuide } from '#app/guide/start.ts';
+import { guideOf } from '#app/learn/guide/guide-status.ts';
+import { IntroPlayer } from '#app/learn/guide/intro-player.ts';
+import { startGuide } from '#app/learn/guide/start.ts';
 import type { Lab } from '#app/lab.ts';
-import { rememberUnfinishedVisit, rememberVisit } from '#app/address/opening.ts';
-import { retryStyleSheets } from '#app/offline/start.ts';
+import { rememberUnfinishedVisit, rememberVisit } from '#app/site/address/opening.ts';
+import { retryStyleSheets } from '#app/site/offline/start.ts';
 import { keepPreferences } from '#app/screen/preferences.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { openNext } from '#ui/run/guide/open-next.ts';
@@ -35,7 +35,7 @@ export async function firstVisit(lab: Lab, plugins: readonly PluginSource[], roo
     retryStyleSheets();
     const [{ App }, { syncAddress }, { routes }, tour] = await Promise.all([
       import('./App.tsx'),
-      import('#app/address/sync-address.ts'),
+      import('#app/site/address/sync-address.ts'),
       import('./routes.ts'),
       to === 'tour' ? import('./opening/tour.ts') : null,
     ]);

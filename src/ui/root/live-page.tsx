@@ -1,10 +1,10 @@
 /** The `?live` page, which shows the run of the `consensus-lab attach` process that serves it. */
 import { createRoot } from 'react-dom/client';
-import { followLinkLanguage, loadFirstLanguage } from '#app/address/link-language.ts';
-import { Connection } from '#app/attach/live/connection.ts';
-import type { Follower } from '#app/attach/live/follower.ts';
-import { openLive } from '#app/attach/live/open-live.ts';
-import { placeOf, returnTo, type Place } from '#app/attach/live/place.ts';
+import { followLinkLanguage, loadFirstLanguage } from '#app/site/address/link-language.ts';
+import { Connection } from '#app/tool-pages/attach/live/connection.ts';
+import type { Follower } from '#app/tool-pages/attach/live/follower.ts';
+import { openLive } from '#app/tool-pages/attach/live/open-live.ts';
+import { placeOf, returnTo, type Place } from '#app/tool-pages/attach/live/place.ts';
 import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { mountPartsImmediately } from '#ui/shared/loading/lazy.tsx';

@@ -3,7 +3,7 @@
  * `docs/add-a-page.md`. The table is not part of the first load.
  */
 import type { ComponentType } from 'react';
-import { parsePageAddress, type PagePath } from '#app/address/site-address.ts';
+import { parsePageAddress, type PagePath } from '#app/site/address/site-address.ts';
 import type { Lab } from '#app/lab.ts';
 import type { PageName } from '#app/state.ts';
 import type { Localized } from '#model/language.ts';

@@ -3,9 +3,9 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { runOf } from '#app/exports/events.ts';
-import { mermaid } from '#app/exports/mermaid.ts';
-import { text } from '#app/exports/text.ts';
+import { runOf } from '#app/site/exports/events.ts';
+import { mermaid } from '#app/site/exports/mermaid.ts';
+import { text } from '#app/site/exports/text.ts';
 import { extend, firstBranch } from '#app/run/branch.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';

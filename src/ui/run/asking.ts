@@ -1,8 +1,8 @@
 /** The state of the card that answers "Can this still happen?", and the arguments that pictures draw with. */
 import { useEffect, useMemo, useState } from 'react';
 import { createStore, useStore, type StoreApi } from 'zustand';
-import type { Inquiry } from '#app/ask/inquiry.ts';
-import { hasQuestions, loadInquire, type Inquire } from '#app/ask/load-inquiry.ts';
+import type { Inquiry } from '#app/play/ask/inquiry.ts';
+import { hasQuestions, loadInquire, type Inquire } from '#app/play/ask/load-inquiry.ts';
 import type { Lab } from '#app/lab.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { useLab } from '#ui/shared/use-lab.ts';

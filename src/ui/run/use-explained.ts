@@ -1,6 +1,6 @@
 /** Lets a picture outline the cells that the open answer to Why? speaks of. */
 import { useStore } from 'zustand';
-import { whyOf } from '#app/rounds/why-state.ts';
+import { whyOf } from '#app/play/stepping/why-state.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { CellPlace } from '#model/story.ts';
 import { useLab } from '#ui/shared/use-lab.ts';

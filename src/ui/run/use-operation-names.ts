@@ -1,4 +1,4 @@
-import { nameOperations } from '#app/verdicts/operation-names.ts';
+import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
 import { useNow } from './now.ts';
 

@@ -1,13 +1,13 @@
 /** The round on screen, and the end of the story once the user has reached it. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { endOfWitness } from '#app/ask/shown-witness.ts';
-import { guideOf } from '#app/guide/guide-status.ts';
-import { roundAt, runWithStop } from '#app/rounds/round-at.ts';
-import { roundTargetOf } from '#app/rounds/step-round.ts';
+import { endOfWitness } from '#app/play/ask/shown-witness.ts';
+import { guideOf } from '#app/learn/guide/guide-status.ts';
+import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
+import { roundTargetOf } from '#app/play/stepping/step-round.ts';
 import { waitUntil } from '#app/screen/wait-until.ts';
-import type { Reading } from '#app/story/reading.ts';
-import { readingOf } from '#app/story/stops.ts';
+import type { Reading } from '#app/narration/rounds/reading.ts';
+import { readingOf } from '#app/narration/rounds/stops.ts';
 import type { Ending, Round } from '#model/story.ts';
 import { useLab, useLabState } from '#ui/shared/use-lab.ts';
 import { useNow } from './now.ts';

@@ -1,7 +1,7 @@
 /** Turns what the user dropped or chose, including folders, into a list of files. */
-import { readUnpacked } from '#app/files/compression.ts';
-import { lenientTextOfFile } from '#app/files/file-text.ts';
-import { comparePaths, type ChosenFile } from '#app/files/log-files.ts';
+import { readUnpacked } from '#app/site/files/compression.ts';
+import { lenientTextOfFile } from '#app/site/files/file-text.ts';
+import { comparePaths, type ChosenFile } from '#app/site/files/log-files.ts';
 
 function chosenFile(file: File, pathInFolder = file.webkitRelativePath): ChosenFile {
   return {

@@ -1,5 +1,5 @@
 /** The address of a myth's card, such as `#/learn/misconceptions?claim=all-acceptors`. */
-import type { ClaimId } from '#app/claims/claims.ts';
+import type { ClaimId } from '#app/learn/claims/claims.ts';
 import type { Lab } from '#app/lab.ts';
 
 export const claimAddress = (id: ClaimId): string => `#/learn/misconceptions?claim=${id}`;

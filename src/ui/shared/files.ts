@@ -1,16 +1,16 @@
 /** Saves runs as files, and opens files that the user chooses or drops. */
-import { openFileText, sharedRun } from '#app/address/address.ts';
-import { comparisonOf } from '#app/compare/comparison-status.ts';
+import { openFileText, sharedRun } from '#app/site/address/address.ts';
+import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { admitFile, textOfFile } from '#app/files/file-text.ts';
-import { isLessonPlayer } from '#app/course/lesson-status.ts';
-import { guideOf } from '#app/guide/guide-status.ts';
-import { fileProblem } from '#app/load/refuse-in-second.ts';
-import { beginScenario } from '#app/scenarios/open-scenario.ts';
+import { admitFile, textOfFile } from '#app/site/files/file-text.ts';
+import { isLessonPlayer } from '#app/learn/course/lesson-status.ts';
+import { guideOf } from '#app/learn/guide/guide-status.ts';
+import { fileProblem } from '#app/tool-pages/load/refuse-in-second.ts';
+import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { sentenceIn, TextError } from '#model/sentence.ts';
 import { shortName } from '#model/own-name.ts';
-import { playOrWait } from '#app/compare/play-or-wait.ts';
+import { playOrWait } from '#app/play/compare/play-or-wait.ts';
 import { followerOf } from './hooks/use-live.ts';
 import { plugins } from './loading/plugins.ts';
 
@@ -30,7 +30,7 @@ export async function saveFile(lab: Lab): Promise<void> {
           `${shortName(branch.scenario.protocol)}-${branch.moments.length - 1}-events`,
         ]
       : [
-          (await import('#app/compare/address.ts')).fileOfPair(comparison),
+          (await import('#app/play/compare/address.ts')).fileOfPair(comparison),
           comparison.branches.map(({ scenario }) => shortName(scenario.protocol)).join('-vs-'),
         ];
   download(text, `${name}.lab.json`, 'application/json');
@@ -74,16 +74,16 @@ export async function openFiles(
   if (first === undefined) return;
   if (lab.store.getState().live !== undefined) return followerOf(lab).run.open();
   try {
-    const { collectLogs, textOfFileOrLog } = await import('#app/files/log-files.ts');
+    const { collectLogs, textOfFileOrLog } = await import('#app/site/files/log-files.ts');
     if (files.length === 1 && first.webkitRelativePath === '' && entries[0]?.isDirectory !== true) {
       if (CODE_FILE.test(first.name)) return await openCode(lab, first);
-      if (await (await import('#app/files/open-config.ts')).openIfConfig(lab, first)) return;
-      const { readUnpacked } = await import('#app/files/compression.ts');
+      if (await (await import('#app/site/files/open-config.ts')).openIfConfig(lab, first)) return;
+      const { readUnpacked } = await import('#app/site/files/compression.ts');
       return await openFileText(lab, plugins(), textOfFileOrLog(await readUnpacked(first)), first.name);
     }
     const { expandFolders } = await import('./chosen-files.ts');
     const logs = await collectLogs(await expandFolders(files, entries));
-    await (await import('#app/traces/trace-store.ts')).showTrace(lab, logs.files, logs.notes);
+    await (await import('#app/tool-pages/traces/trace-store.ts')).showTrace(lab, logs.files, logs.notes);
   } catch (error) {
     // A DOMException means that the browser could not read a file.
     if (!(error instanceof TextError || error instanceof DOMException)) throw error;
@@ -101,14 +101,14 @@ const LARGEST_CODE_FILE = 1_000_000;
 async function openCode(lab: Lab, file: File): Promise<void> {
   admitFile(file.size, LARGEST_CODE_FILE);
   const text = textOfFile(new Uint8Array(await file.arrayBuffer()));
-  (await import('#app/editor/open.ts')).openCodeFile(lab, file.name, text);
+  (await import('#app/own/editor/open.ts')).openCodeFile(lab, file.name, text);
 }
 
 /** Restarts the current scenario without the user's actions. */
 export function restartScenario(lab: Lab): void {
   const guide = guideOf(lab).getState();
   if (isLessonPlayer(guide))
-    return void import('#app/course/open.ts').then(({ openLesson }) =>
+    return void import('#app/learn/course/open.ts').then(({ openLesson }) =>
       openLesson(lab, plugins(), guide.lesson, { hideWhy: guide.lesson.hideWhy }),
     );
   const comparison = comparisonOf(lab).getState();
@@ -116,7 +116,7 @@ export function restartScenario(lab: Lab): void {
   const { plugin, branch, scenarioId: id } = lab.store.getState();
   const { origin, scenario } = branch;
   if (origin !== undefined)
-    return void import('#app/load/open-second.ts').then(({ openSecond }) =>
+    return void import('#app/tool-pages/load/open-second.ts').then(({ openSecond }) =>
       openSecond(lab, plugin, { scenario, duration: origin.duration }, origin.world.now),
     );
   const preset = plugin.scenarios.find((other) => other.id === id);

@@ -8,7 +8,7 @@ import type { Moment } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';
 import { cutAfter, extend, firstBranch, violatedAt, type Branch } from '#app/run/branch.ts';
 import { assemble } from '#app/share/scenario.ts';
-import { orderAt, verdictAt } from '#app/verdicts/verdict.ts';
+import { orderAt, verdictAt } from '#app/narration/verdicts/verdict.ts';
 import { WholeRunChecker } from './whole-run-checker.ts';
 
 /**

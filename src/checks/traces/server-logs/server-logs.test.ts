@@ -1,6 +1,6 @@
 /** Logs in the formats of real servers and collectors. The lines are made up, in the layout of each logger. */
 import { describe, expect, test } from 'vitest';
-import { traceStrings } from '#app/traces/strings/en.ts';
+import { traceStrings } from '#app/tool-pages/traces/strings/en.ts';
 import { readTrace } from '#checks/traces/read.ts';
 import type { TraceInput } from '#checks/traces/trace-file.ts';
 import { traceKind } from '#checks/traces/trace-kind.ts';

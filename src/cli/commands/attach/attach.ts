@@ -9,7 +9,7 @@
  * Clients (`workloads/`) and faults (`faults/`) listen to the run and make ordinary choices. The workload selects a
  * variant of the plugin, with its properties and commands. `session.ts`, `terminal.ts` and `page/` serve interactive
  * runs, and `test-runs/` and `report/` unattended ones. The page replays the session's choices on its own kernel, and
- * sends each click back as a plan line (`app/attach/live`).
+ * sends each click back as a plan line (`app/tool-pages/attach/live`).
  */
 import type { Command } from '#cli/command.ts';
 import { ATTACH_FLAGS } from './flags.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { formats } from '#app/exports/formats.ts';
+import { formats } from '#app/site/exports/formats.ts';
 import type { Context } from '#cli/command.ts';
 import { lab } from '#cli/lab.ts';
 import { replay } from '#library/index.ts';

@@ -1,5 +1,5 @@
 /** Opens a pool from a configuration file, and reports its servers and first picks. */
-import { lenientTextOfFile } from '#app/files/file-text.ts';
+import { lenientTextOfFile } from '#app/site/files/file-text.ts';
 import { parseIpAddress } from '#balancing/address.ts';
 import { firstPicks, isRandom } from '#balancing/config/first-picks.ts';
 import { ConfigError, type Notice, type ParsedPool } from '#balancing/config/parsed.ts';

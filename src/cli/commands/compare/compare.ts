@@ -1,12 +1,12 @@
 /** `compare`: two runs under the same faults, their differences, and one table of both. */
 import { latestAt, type Branch } from '#app/run/branch.ts';
-import { computeUntil, differences, type Difference } from '#app/compare/differences.ts';
-import { encodePair } from '#app/compare/pair-link.ts';
-import { LETTERS, mapPair, SIDES, type Pair } from '#app/compare/pair.ts';
-import { summaryAt, type Position, type Summary } from '#app/compare/summary.ts';
-import { tableOf } from '#app/compare/table.ts';
-import { runTitles } from '#app/compare/titles.ts';
-import { comparisonStrings } from '#app/compare/strings/en.ts';
+import { computeUntil, differences, type Difference } from '#app/play/compare/differences.ts';
+import { encodePair } from '#app/play/compare/pair-link.ts';
+import { LETTERS, mapPair, SIDES, type Pair } from '#app/play/compare/pair.ts';
+import { summaryAt, type Position, type Summary } from '#app/play/compare/summary.ts';
+import { tableOf } from '#app/play/compare/table.ts';
+import { runTitles } from '#app/play/compare/titles.ts';
+import { comparisonStrings } from '#app/play/compare/strings/en.ts';
 import { time } from '#cli/arguments.ts';
 import { defineCommand, EXIT, table, writeJson, type Context } from '#cli/command.ts';
 import { unguaranteedLines } from '#cli/state-lines.ts';

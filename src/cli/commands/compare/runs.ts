@@ -1,12 +1,12 @@
 /** Builds the two runs from the arguments of `compare`. */
 import { firstBranch, type Branch } from '#app/run/branch.ts';
-import type { Setup } from '#app/compare/counterpart.ts';
-import { forProtocol } from '#app/compare/other-protocol.ts';
+import type { Setup } from '#app/play/compare/counterpart.ts';
+import { forProtocol } from '#app/play/compare/other-protocol.ts';
 import { startProblem } from '#app/share/start-problem.ts';
-import { secondRunInFile } from '#app/compare/pair-file.ts';
-import { secondRunIn } from '#app/compare/pair-link.ts';
-import { LETTERS, type Pair } from '#app/compare/pair.ts';
-import { comparisonStrings } from '#app/compare/strings/en.ts';
+import { secondRunInFile } from '#app/play/compare/pair-file.ts';
+import { secondRunIn } from '#app/play/compare/pair-link.ts';
+import { LETTERS, type Pair } from '#app/play/compare/pair.ts';
+import { comparisonStrings } from '#app/play/compare/strings/en.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { chosenSettings } from '#app/share/scenario.ts';
 import { rulesIn, settingsIn } from '#cli/arguments.ts';

@@ -1,5 +1,5 @@
 /** The flags that shape random tests: --faults, --every, --set and --plan. */
-import { readShape } from '#app/explore/shape.ts';
+import { readShape } from '#app/tool-pages/explore/shape.ts';
 import { matchName } from '#base/names.ts';
 import { FAULT_KINDS, type FaultKind, type Shape } from '#checks/fuzz/shape.ts';
 import { throwFirstLoadError, withSuggestion } from '#library/input.ts';

@@ -1,7 +1,7 @@
 /** Splits a fuzz job among independent machines. Each runs its own seeds, and their documents are merged afterwards. */
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
-import { outcomeStrings } from '#app/verdicts/strings/en.ts';
+import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { sumUnguaranteed } from '#checks/search-states.ts';
 import { play } from '#kernel/replay.ts';

@@ -1,13 +1,13 @@
 /** Assignments, and how a submitted link is graded against one. */
-import { COURSE } from '#app/course/course.ts';
-import { lessonWithRun, reachesEnd } from '#app/course/lesson-run.ts';
-import { placementKey } from '#app/course/placement-lesson.ts';
-import { answerKey, prepareLesson } from '#app/course/prepare.ts';
-import { watchAttempt } from '#app/exercises/attempt.ts';
-import { traceOf, type Exercise } from '#app/exercises/exercise.ts';
-import { answerIn, branchIn, exerciseIn, parametersOf } from '#app/exercises/link.ts';
-import { exerciseStrings } from '#app/exercises/strings/en.ts';
-import { parsePlace } from '#app/guide/place.ts';
+import { COURSE } from '#app/learn/course/course.ts';
+import { lessonWithRun, reachesEnd } from '#app/learn/course/lesson-run.ts';
+import { placementKey } from '#app/learn/course/placement-lesson.ts';
+import { answerKey, prepareLesson } from '#app/learn/course/prepare.ts';
+import { watchAttempt } from '#app/learn/exercises/attempt.ts';
+import { traceOf, type Exercise } from '#app/learn/exercises/exercise.ts';
+import { answerIn, branchIn, exerciseIn, parametersOf } from '#app/learn/exercises/link.ts';
+import { exerciseStrings } from '#app/learn/exercises/strings/en.ts';
+import { parsePlace } from '#app/learn/guide/place.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { nearestName } from '#base/names.ts';
 import { BadInput } from '#cli/command.ts';

@@ -2,7 +2,7 @@
  * `grade`: replays the links that students handed in. An unreadable link becomes a row of the result and does not stop
  * grading.
  */
-import { parametersOf } from '#app/exercises/link.ts';
+import { parametersOf } from '#app/learn/exercises/link.ts';
 import { singleArgument } from '#cli/arguments.ts';
 import { BadInput, defineCommand, EXIT, table, writeJson, type Context } from '#cli/command.ts';
 import { JSON_FLAG } from '#cli/flags.ts';

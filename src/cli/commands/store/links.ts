@@ -1,5 +1,5 @@
 /** Links that open a measured run, or one moment of it, in the page. */
-import { encodeLoadTest } from '#app/load/load-link.ts';
+import { encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
 import { seeking } from '#checks/measure/checkpoints.ts';
 import type { Context } from '#cli/command.ts';
 import { measureEnglish as strings } from '#cli/strings/en-measure.ts';

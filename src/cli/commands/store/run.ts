@@ -1,5 +1,5 @@
 /** Checks the flags of `store`, and measures what they ask for. */
-import { fileKindOf } from '#app/files/files.ts';
+import { fileKindOf } from '#app/site/files/files.ts';
 import { writeFile } from '#app/share/file.ts';
 import { bucketsCsv } from '#checks/measure/export.ts';
 import { time } from '#cli/arguments.ts';

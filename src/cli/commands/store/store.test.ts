@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
-import { openFragment } from '#app/address/address.ts';
+import { openFragment } from '#app/site/address/address.ts';
 import { Lab } from '#app/lab.ts';
 import { momentOf } from '#app/state.ts';
 import { lab } from '#cli/lab.ts';

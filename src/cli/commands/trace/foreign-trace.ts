@@ -1,9 +1,9 @@
 /** Prints traces that other programs have written, using the same readers as the page. */
 import { join } from 'node:path';
-import { eventObjects, foreignFormats } from '#app/exports/foreign.ts';
-import { lenientTextOfFile } from '#app/files/file-text.ts';
-import { collectLogs, comparePaths, type ChosenFile, type Logs } from '#app/files/log-files.ts';
-import { traceStrings } from '#app/traces/strings/en.ts';
+import { eventObjects, foreignFormats } from '#app/site/exports/foreign.ts';
+import { lenientTextOfFile } from '#app/site/files/file-text.ts';
+import { collectLogs, comparePaths, type ChosenFile, type Logs } from '#app/site/files/log-files.ts';
+import { traceStrings } from '#app/tool-pages/traces/strings/en.ts';
 import { matchName } from '#base/names.ts';
 import { EXECUTION_DELIMITER } from '#checks/traces/expressions.ts';
 import { readTrace, withNotes } from '#checks/traces/read.ts';

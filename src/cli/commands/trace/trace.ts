@@ -1,9 +1,9 @@
 /** `trace`: exports the events of a run in various formats, and converts traces from other tools. */
-import { runOf, type Format, type Run } from '#app/exports/events.ts';
-import { formatNamed, formatNames, formats, lacksOf } from '#app/exports/formats.ts';
-import { eventObject } from '#app/exports/ndjson.ts';
-import { fileKindOf } from '#app/files/files.ts';
-import { textOfFileOrLog } from '#app/files/log-files.ts';
+import { runOf, type Format, type Run } from '#app/site/exports/events.ts';
+import { formatNamed, formatNames, formats, lacksOf } from '#app/site/exports/formats.ts';
+import { eventObject } from '#app/site/exports/ndjson.ts';
+import { fileKindOf } from '#app/site/files/files.ts';
+import { textOfFileOrLog } from '#app/site/files/log-files.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { matchName } from '#base/names.ts';

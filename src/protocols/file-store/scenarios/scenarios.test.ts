@@ -1,6 +1,6 @@
 /** Each scenario shows what its texts say, and its cure works. */
 import { expect, test } from 'vitest';
-import { varied } from '#app/guide/variation.ts';
+import { varied } from '#app/learn/guide/variation.ts';
 import { MD5_COLLISION } from '#chunking/samples.ts';
 import type { ChunksPanel } from '#model/chunks-panel.ts';
 import { printPlan } from '#model/text.ts';

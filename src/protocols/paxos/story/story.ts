@@ -6,7 +6,7 @@ import type { Durable, Message, ServerState } from '#protocols/paxos/node/state.
 import { paxosStoryStrings } from '#protocols/paxos/strings/en-story.ts';
 import { learnerLines, promiseLines, voteLines } from './acceptors.ts';
 import { paxosChapters } from './chapters.ts';
-import { PAXOS_KEY_EVENTS } from './key-events.ts';
+import { PAXOS_MAIN_EVENTS } from './main-events.ts';
 import { describeLoss } from './lost-data.ts';
 import { paxosOutlook } from './outlook.ts';
 import { paxosReasons } from './reasons.ts';
@@ -40,6 +40,6 @@ export const paxosRoundTable = inEachLanguage((language) => {
     concluder: async () => (await import('./conclusion.ts')).paxosConcluder(language),
     outlook: (world, scenario) => paxosOutlook(world, scenario, language),
     chapters: paxosChapters(strings),
-    keyEvents: PAXOS_KEY_EVENTS,
+    mainEvents: PAXOS_MAIN_EVENTS,
   });
 });

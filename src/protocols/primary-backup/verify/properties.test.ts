@@ -1,6 +1,6 @@
 /** What each configuration guarantees, and that each property catches a fault. */
 import { describe, expect, test } from 'vitest';
-import { outcomeAt } from '#app/verdicts/outcome-at.ts';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Protocol } from '#model/protocol.ts';

@@ -7,7 +7,7 @@ import { raftStoryStrings } from '#protocols/raft/strings/en-story.ts';
 import { failureReasonStrings } from '#protocols/shared/client/strings/en-refusals.ts';
 import { raftChapters } from './chapters.ts';
 import { leaderLines, preVoteLines, voteLines } from './elections.ts';
-import { RAFT_KEY_EVENTS } from './key-events.ts';
+import { RAFT_MAIN_EVENTS } from './main-events.ts';
 import { describeLoss } from './lost-data.ts';
 import { raftOutlook } from './outlook.ts';
 import { raftReasons } from './reasons.ts';
@@ -44,6 +44,6 @@ export const raftRoundTable = inEachLanguage((language) => {
       'read-round-began',
       'read-confirmed',
     ],
-    keyEvents: RAFT_KEY_EVENTS,
+    mainEvents: RAFT_MAIN_EVENTS,
   });
 });

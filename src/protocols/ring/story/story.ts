@@ -9,7 +9,7 @@ import { ringStoryStrings } from '#protocols/ring/strings/en-story.ts';
 import type { RingObserved } from '#protocols/ring/verify/observer.ts';
 import { failureReasonStrings } from '#protocols/shared/client/strings/en-refusals.ts';
 import { antiEntropyLines, hintLines, replicaLines } from './copies.ts';
-import { RING_KEY_EVENTS } from './key-events.ts';
+import { RING_MAIN_EVENTS } from './main-events.ts';
 import { adminReply, joinLines, leaveLines } from './membership.ts';
 import { ringOutlook } from './outlook.ts';
 import { ringReasons } from './reasons.ts';
@@ -44,6 +44,6 @@ export const ringRoundTable = inEachLanguage((language) => {
     outlook: (world, scenario, observed) =>
       ringOutlook(world, scenario, language, (observed as RingObserved).latestKey),
     routine: ['hint-delivered'],
-    keyEvents: RING_KEY_EVENTS,
+    mainEvents: RING_MAIN_EVENTS,
   });
 });

@@ -1,7 +1,7 @@
 /** Each scenario shows what its description and its guide say, including the figures in the captions. */
 import { expect, test } from 'vitest';
-import { varied } from '#app/guide/variation.ts';
-import { outcomeAt } from '#app/verdicts/outcome-at.ts';
+import { varied } from '#app/learn/guide/variation.ts';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { pluginFor } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import store from '#protocols/store/index.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { extend, firstBranch } from '#app/run/branch.ts';
 import { createOrigin } from '#app/share/origin.ts';
-import { resultsAt } from '#app/verdicts/outcome-at.ts';
+import { resultsAt } from '#app/narration/verdicts/outcome-at.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { searchViolation } from '#checks/explore/plugin/find.ts';
 import { Fuzzer, runOf } from '#checks/fuzz/fuzzer.ts';

@@ -11,7 +11,7 @@ import type { Durable, Message, ServerState } from '#protocols/two-phase/node/st
 import { twoPhaseStoryStrings } from '#protocols/two-phase/strings/en-story.ts';
 import { twoPhaseChapters } from './chapters.ts';
 import { collectingLines, completionLines, decisionLines, inquiryLines } from './coordinator.ts';
-import { TWO_PHASE_KEY_EVENTS } from './key-events.ts';
+import { TWO_PHASE_MAIN_EVENTS } from './main-events.ts';
 import { describeRecovery, withDeadlocks } from './locks.ts';
 import { twoPhaseOutlook } from './outlook.ts';
 import { twoPhaseReasons } from './reasons.ts';
@@ -52,6 +52,6 @@ export const twoPhaseRoundTable = inEachLanguage((language) => {
     outlook: (world, scenario) => twoPhaseOutlook(world, scenario, language),
     chapters: twoPhaseChapters(strings),
     routine: ['redirected', 'work-done', 'ack-counted'],
-    keyEvents: TWO_PHASE_KEY_EVENTS,
+    mainEvents: TWO_PHASE_MAIN_EVENTS,
   });
 });

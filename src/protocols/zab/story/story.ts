@@ -8,7 +8,7 @@ import { zab } from '#protocols/zab/zab.ts';
 import { broadcastLines, brokenBroadcastLines, readLines } from './broadcast.ts';
 import { zabChapters } from './chapters.ts';
 import { electionLines, givingUpLines } from './election.ts';
-import { ZAB_KEY_EVENTS } from './key-events.ts';
+import { ZAB_MAIN_EVENTS } from './main-events.ts';
 import { describeLoss } from './lost-data.ts';
 import { zabOutlook } from './outlook.ts';
 import { zabReasons } from './reasons.ts';
@@ -54,6 +54,6 @@ export const zabRoundTable = inEachLanguage((language) => {
       'learner-up-to-date',
       'read-local',
     ],
-    keyEvents: ZAB_KEY_EVENTS,
+    mainEvents: ZAB_MAIN_EVENTS,
   });
 });

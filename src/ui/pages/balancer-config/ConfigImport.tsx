@@ -2,8 +2,8 @@
 import { FileUp } from 'lucide-react';
 import { useDeferredValue, useEffect, useId, useMemo, useRef, type DragEvent } from 'react';
 import { useStore } from 'zustand';
-import { configDraftOf, setConfigText } from '#app/files/config-draft.ts';
-import { lenientTextOfFile } from '#app/files/file-text.ts';
+import { configDraftOf, setConfigText } from '#app/site/files/config-draft.ts';
+import { lenientTextOfFile } from '#app/site/files/file-text.ts';
 import type { Lab } from '#app/lab.ts';
 import { configLines, productOf } from '#balancing/config/detect.ts';
 import { ConfigError } from '#balancing/config/parsed.ts';

@@ -1,7 +1,7 @@
 /** What was read from a configuration, and the button that hands it over. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { configDraftOf } from '#app/files/config-draft.ts';
+import { configDraftOf } from '#app/site/files/config-draft.ts';
 import type { ParsedConfig } from '#balancing/config/read.ts';
 import type { Pool } from '#balancing/pool.ts';
 import { balancerSettings } from '#balancing/settings.ts';

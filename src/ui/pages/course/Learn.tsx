@@ -1,6 +1,6 @@
 /** The pages under `#/learn`. */
 import { ListChecks, MonitorPlay, PencilLine, Play } from 'lucide-react';
-import { COURSE } from '#app/course/course.ts';
+import { COURSE } from '#app/learn/course/course.ts';
 import { openRunDialog } from '#ui/pages/tools/open-run-dialog.ts';
 import { toolsStrings } from '#ui/pages/tools/strings/en.ts';
 import { Card } from '#ui/shared/page/Card.tsx';

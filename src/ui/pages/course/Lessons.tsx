@@ -2,10 +2,10 @@
 import { CircleCheck, Play } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { useStore } from 'zustand';
-import { COURSE, PARTS, SHORT_COURSE, type Lesson, type PartId } from '#app/course/course.ts';
-import { openLesson } from '#app/course/open.ts';
-import { progressOf } from '#app/course/progress.ts';
-import { courseStrings } from '#app/course/strings/en.ts';
+import { COURSE, PARTS, SHORT_COURSE, type Lesson, type PartId } from '#app/learn/course/course.ts';
+import { openLesson } from '#app/learn/course/open.ts';
+import { progressOf } from '#app/learn/course/progress.ts';
+import { courseStrings } from '#app/learn/course/strings/en.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import content from '#ui/shared/page/content.module.css';
 import { Section } from '#ui/shared/page/Section.tsx';

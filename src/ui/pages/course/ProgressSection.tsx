@@ -1,7 +1,7 @@
 /** Lets the user export, import or delete their progress. */
 import { useRef, useState } from 'react';
-import { progressOf } from '#app/course/progress.ts';
-import { admitFile, textOfFile } from '#app/files/file-text.ts';
+import { progressOf } from '#app/learn/course/progress.ts';
+import { admitFile, textOfFile } from '#app/site/files/file-text.ts';
 import { sentenceIn, TextError } from '#model/sentence.ts';
 import { download } from '#ui/shared/files.ts';
 import { Section } from '#ui/shared/page/Section.tsx';

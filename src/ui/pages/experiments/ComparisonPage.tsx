@@ -1,6 +1,6 @@
 /** The layout of a page that compares systems: its main conclusions, the table of experiments, and anything further. */
 import type { ReactNode } from 'react';
-import type { Suite } from '#app/experiments/suite.ts';
+import type { Suite } from '#app/tool-pages/experiments/suite.ts';
 import type { KnownPlugins } from '#ui/shared/loading/plugins.ts';
 import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -4,9 +4,9 @@
  */
 import { CircleX, Columns2, TriangleAlert } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
-import { openCell, openCells } from '#app/experiments/open.ts';
-import type { Cell, Suite } from '#app/experiments/suite.ts';
-import { workInSlices } from '#app/guide/in-slices.ts';
+import { openCell, openCells } from '#app/tool-pages/experiments/open.ts';
+import type { Cell, Suite } from '#app/tool-pages/experiments/suite.ts';
+import { workInSlices } from '#app/learn/guide/in-slices.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -3,7 +3,7 @@
  * sorted by frequency. The page draws little until then, because tasks take much longer when workers occupy every core.
  */
 import { memo, useDeferredValue } from 'react';
-import type { Job } from '#app/explore/job.ts';
+import type { Job } from '#app/tool-pages/explore/job.ts';
 import { countedNotes, type ProtocolPlugin } from '#model/plugin.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './explore.module.css';

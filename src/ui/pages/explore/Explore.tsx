@@ -1,7 +1,7 @@
 /** The Find violations page, with the search form on one side and the progress and results on the other. */
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { exploration } from '#app/explore/explore.ts';
+import { exploration } from '#app/tool-pages/explore/explore.ts';
 import { pluginForSearch } from '#model/plugin.ts';
 import { isOwnName } from '#model/own-name.ts';
 import { usePluginsWithOwn, type LoadedPlugin } from '#ui/shared/loading/plugins.ts';

@@ -1,8 +1,8 @@
 /** The model checking options: the cluster, the client commands, the bounds and the search order. */
 import { useId } from 'react';
-import { symmetricNodes } from '#app/explore/fits.ts';
-import { ORDERS } from '#app/explore/job.ts';
-import { exploration, setupOf, type ExploreDraft } from '#app/explore/explore.ts';
+import { symmetricNodes } from '#app/tool-pages/explore/fits.ts';
+import { ORDERS } from '#app/tool-pages/explore/job.ts';
+import { exploration, setupOf, type ExploreDraft } from '#app/tool-pages/explore/explore.ts';
 import { joinPhrases, withLabel } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Bounds, Setup } from '#model/search-config.ts';

@@ -2,9 +2,9 @@
 import { ChevronDown, Radar } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { exploration, setupOf, shapeOf, type ExploreDraft } from '#app/explore/explore.ts';
-import { budgetsFit } from '#app/explore/fits.ts';
-import type { SearchRequest } from '#app/explore/job.ts';
+import { exploration, setupOf, shapeOf, type ExploreDraft } from '#app/tool-pages/explore/explore.ts';
+import { budgetsFit } from '#app/tool-pages/explore/fits.ts';
+import type { SearchRequest } from '#app/tool-pages/explore/job.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';

@@ -1,8 +1,8 @@
 /** Shows the violated property and the run that violates it. */
 import { CircleX, Link2, LogIn, Play } from 'lucide-react';
-import type { Finding, Job } from '#app/explore/job.ts';
+import type { Finding, Job } from '#app/tool-pages/explore/job.ts';
 import { propertyTitle, violationText } from '#app/plugins/property-strings.ts';
-import { linkOf, openAtEnd, watchFinding } from '#app/explore/watch.ts';
+import { linkOf, openAtEnd, watchFinding } from '#app/tool-pages/explore/watch.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -3,10 +3,10 @@
  * watch.
  */
 import { Infinity as Endlessly, Play } from 'lucide-react';
-import type { Job } from '#app/explore/job.ts';
+import type { Job } from '#app/tool-pages/explore/job.ts';
 import { propertyTitle } from '#app/plugins/property-strings.ts';
-import { exploration } from '#app/explore/explore.ts';
-import { watchFinding } from '#app/explore/watch.ts';
+import { exploration } from '#app/tool-pages/explore/explore.ts';
+import { watchFinding } from '#app/tool-pages/explore/watch.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -1,14 +1,14 @@
 /**
  * Shows a search's progress: its statistics, its result so far, which properties hold and which rules were exercised.
  */
-import { jobResults } from '#app/explore/job-results.ts';
-import { describeOutcome } from '#app/verdicts/outcome.ts';
+import { jobResults } from '#app/tool-pages/explore/job-results.ts';
+import { describeOutcome } from '#app/narration/verdicts/outcome.ts';
 import { ChevronDown, Pause, Play, Share2, Square } from 'lucide-react';
 import { useDeferredValue } from 'react';
-import { DRAWABLE } from '#app/explore/graph.ts';
-import type { Job } from '#app/explore/job.ts';
-import { symmetricNodes } from '#app/explore/fits.ts';
-import { exploration } from '#app/explore/explore.ts';
+import { DRAWABLE } from '#app/tool-pages/explore/graph.ts';
+import type { Job } from '#app/tool-pages/explore/job.ts';
+import { symmetricNodes } from '#app/tool-pages/explore/fits.ts';
+import { exploration } from '#app/tool-pages/explore/explore.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -1,9 +1,9 @@
 /** Lists the protocol's properties: whether each is violated, and whether each expected situation has been seen. */
 import { CircleDashed, TimerOff } from 'lucide-react';
 import { memo } from 'react';
-import { isTried, type Job } from '#app/explore/job.ts';
-import { jobResults } from '#app/explore/job-results.ts';
-import { outcomeStrings } from '#app/verdicts/strings/en.ts';
+import { isTried, type Job } from '#app/tool-pages/explore/job.ts';
+import { jobResults } from '#app/tool-pages/explore/job-results.ts';
+import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Property } from '#model/property.ts';
 import { PropertyIcon, type IconState } from '#ui/run/panels/properties/PropertyIcon.tsx';

@@ -3,7 +3,7 @@
  */
 import { ChevronDown, X } from 'lucide-react';
 import { useId } from 'react';
-import { exploration, type ExploreDraft, type FaultKind, type ShapeDraft } from '#app/explore/explore.ts';
+import { exploration, type ExploreDraft, type FaultKind, type ShapeDraft } from '#app/tool-pages/explore/explore.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { SettingField } from '#ui/run/dialogs/scenario/ScenarioFields.tsx';
 import controls from '#ui/shared/theme/controls.module.css';

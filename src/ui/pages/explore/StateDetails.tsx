@@ -1,5 +1,5 @@
 /** Describes one state of the graph, with a button for each step that is possible from it. */
-import { linesOf, stepOf, type StateGraph } from '#app/explore/graph.ts';
+import { linesOf, stepOf, type StateGraph } from '#app/tool-pages/explore/graph.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

@@ -3,7 +3,7 @@
  * details.
  */
 import { useMemo, useState, type KeyboardEvent } from 'react';
-import type { StateGraph as Graph } from '#app/explore/graph.ts';
+import type { StateGraph as Graph } from '#app/tool-pages/explore/graph.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { ZoomButtons } from '#ui/shared/drawing/ZoomButtons.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';

@@ -1,4 +1,4 @@
-import { exploration, type ExploreDraft } from '#app/explore/explore.ts';
+import { exploration, type ExploreDraft } from '#app/tool-pages/explore/explore.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { CountField } from './CountField.tsx';
 import { exploreStrings } from './strings/en.ts';

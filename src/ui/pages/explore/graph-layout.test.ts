@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { StateGraph } from '#app/explore/graph.ts';
+import type { StateGraph } from '#app/tool-pages/explore/graph.ts';
 import { COLUMN, layoutGraph, ROW } from './graph-layout.ts';
 
 const state = (depth: number) => ({ depth, state: null, violated: false });

@@ -3,7 +3,7 @@
  * mean position of their predecessors (Sugiyama, Tagawa, Toda 1981, "Methods for visual understanding of hierarchical
  * system structures").
  */
-import type { StateGraph } from '#app/explore/graph.ts';
+import type { StateGraph } from '#app/tool-pages/explore/graph.ts';
 
 export interface GraphLayout {
   /** The position of each state, in pixels. */

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { page } from 'vitest/browser';
 import type { Lab } from '#app/lab.ts';
-import { exploration } from '#app/explore/explore.ts';
+import { exploration } from '#app/tool-pages/explore/explore.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { plugins } from '#protocols/index.ts';
 import { labOnPage } from '#ui/root/lab-on-page.ts';

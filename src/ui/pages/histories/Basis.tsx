@@ -1,6 +1,6 @@
 /** Shows what the verdict is based on: the choice of model, the assumptions and the operations that were not checked. */
-import { checkAgain } from '#app/histories/history-store.ts';
-import type { HistoryQuestion, OpenedHistory } from '#app/histories/open-history.ts';
+import { checkAgain } from '#app/tool-pages/histories/history-store.ts';
+import type { HistoryQuestion, OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 import { sentenceIn, type Sentence } from '#model/sentence.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

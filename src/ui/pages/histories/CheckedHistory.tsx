@@ -3,8 +3,8 @@
  */
 import { useDeferredValue, useEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { useStore } from 'zustand';
-import { historyOf } from '#app/histories/history-store.ts';
-import type { OpenedHistory } from '#app/histories/open-history.ts';
+import { historyOf } from '#app/tool-pages/histories/history-store.ts';
+import type { OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 import diagram from '#ui/shared/page/diagram.module.css';
 import { useLab } from '#ui/shared/use-lab.ts';
 import { Anomalies } from './anomalies/Anomalies.tsx';

@@ -1,7 +1,7 @@
 /** Describes the selected operation, or shows the chart's legend if there is none. */
 import diagram from '#ui/shared/page/diagram.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
-import type { OpenedHistory } from '#app/histories/open-history.ts';
+import type { OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 import { operationText, valueText } from './operation-text.ts';
 import { textOf, type ChartModel } from './chart/chart-model.ts';
 import styles from './histories.module.css';

@@ -2,8 +2,8 @@
 import { ClipboardPaste, FileUp } from 'lucide-react';
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { closeHistory, historyOf, showHistory } from '#app/histories/history-store.ts';
-import { HISTORY_SAMPLES } from '#app/histories/samples.ts';
+import { closeHistory, historyOf, showHistory } from '#app/tool-pages/histories/history-store.ts';
+import { HISTORY_SAMPLES } from '#app/tool-pages/histories/samples.ts';
 import { spaceAfter } from '#base/prose.ts';
 import { openFile } from '#ui/shared/files.ts';
 import { TextEntry } from '#ui/shared/page/TextEntry.tsx';

@@ -1,8 +1,8 @@
 /** The toolbar, for choosing what to check and how to display the history. */
 import { LocateFixed, Route, Search } from 'lucide-react';
 import { useId, type RefObject } from 'react';
-import { checkAgain } from '#app/histories/history-store.ts';
-import type { OpenedHistory } from '#app/histories/open-history.ts';
+import { checkAgain } from '#app/tool-pages/histories/history-store.ts';
+import type { OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 import { ZoomButtons } from '#ui/shared/drawing/ZoomButtons.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import diagram from '#ui/shared/page/diagram.module.css';

@@ -1,8 +1,13 @@
 /** Shows the verdict, what it means, and which other guarantees can be checked. */
 import { CircleHelp, CircleX, ShieldCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { checkAgain, stopChecking, weakerVerdicts, type HistoryState } from '#app/histories/history-store.ts';
-import type { OpenedHistory } from '#app/histories/open-history.ts';
+import {
+  checkAgain,
+  stopChecking,
+  weakerVerdicts,
+  type HistoryState,
+} from '#app/tool-pages/histories/history-store.ts';
+import type { OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 import { joinSentences, withLabel } from '#base/prose.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { Citation } from '#ui/shared/references/Citation.tsx';

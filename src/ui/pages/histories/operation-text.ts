@@ -3,7 +3,7 @@
  * 2`.
  */
 import type { Plain } from '#model/protocol.ts';
-import type { OpenedHistory } from '#app/histories/open-history.ts';
+import type { OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 
 const LONGEST = 60;
 

@@ -1,5 +1,5 @@
 /** The verdict texts for a consistency level, whether it applies to operations or to transactions. */
-import type { Consistency, InvariantName, OpenedHistory } from '#app/histories/open-history.ts';
+import type { Consistency, InvariantName, OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 import type { HistoryStrings, VerdictStrings } from './strings/en.ts';
 
 type Promised = OpenedHistory['consistency'];

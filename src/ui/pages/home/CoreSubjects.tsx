@@ -1,7 +1,7 @@
 /** The five core subjects. Each card opens the subject's first story. */
 import type { ReactNode } from 'react';
-import { openScenario } from '#app/scenarios/open-scenario.ts';
-import { coreSubjectStrings, type CoreSubject } from '#app/subjects/strings/core.ts';
+import { openScenario } from '#app/play/scenarios/open-scenario.ts';
+import { coreSubjectStrings, type CoreSubject } from '#app/site/subjects/strings/core.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { Card } from '#ui/shared/page/Card.tsx';
 import content from '#ui/shared/page/content.module.css';

@@ -1,9 +1,9 @@
 /** The home page: the five core subjects, the editor's examples, common questions, and every subject by family. */
 import { ArrowRight, Play } from 'lucide-react';
-import { addressOfSubject, STORE } from '#app/load/load-address.ts';
-import { COMMON_QUESTIONS } from '#app/subjects/questions.ts';
-import { subjectStrings } from '#app/subjects/strings/en.ts';
-import { groupByFamily, type FamilyMembers } from '#app/subjects/subjects.ts';
+import { addressOfSubject, STORE } from '#app/tool-pages/load/load-address.ts';
+import { COMMON_QUESTIONS } from '#app/site/subjects/questions.ts';
+import { subjectStrings } from '#app/site/subjects/strings/en.ts';
+import { groupByFamily, type FamilyMembers } from '#app/site/subjects/subjects.ts';
 import type { Language } from '#model/language.ts';
 import type { Family, Subject } from '#model/subject.ts';
 import { FAMILY_COMPARISONS } from '#ui/pages/subjects/family-comparisons.ts';

@@ -1,7 +1,7 @@
 /** Links to the editor, the track and the examples. They are plain addresses, so the home page loads none of their code. */
 import { Code } from 'lucide-react';
-import { addressOfExampleCode, EXAMPLE_NAMES } from '#app/examples/examples.ts';
-import { exampleStrings } from '#app/examples/strings/en.ts';
+import { addressOfExampleCode, EXAMPLE_NAMES } from '#app/own/examples/examples.ts';
+import { exampleStrings } from '#app/own/examples/strings/en.ts';
 import content from '#ui/shared/page/content.module.css';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';

@@ -2,9 +2,9 @@
 import { X } from 'lucide-react';
 import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { useStore } from 'zustand';
-import { COURSE, SHORT_COURSE, type Lesson } from '#app/course/course.ts';
-import { openLesson } from '#app/course/open.ts';
-import { courseStrings } from '#app/course/strings/en.ts';
+import { COURSE, SHORT_COURSE, type Lesson } from '#app/learn/course/course.ts';
+import { openLesson } from '#app/learn/course/open.ts';
+import { courseStrings } from '#app/learn/course/strings/en.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { focusOn, reachedByPointer } from '#ui/shared/keyboard/reached.ts';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -1,8 +1,8 @@
 /** The parts of the run screen that only lessons have. */
 import { useEffect, useState, type HTMLAttributes } from 'react';
-import type { LessonPlayer } from '#app/course/lesson-player.ts';
-import { beginsAnew } from '#app/course/lesson-run.ts';
-import { openAlternative, openLesson } from '#app/course/open.ts';
+import type { LessonPlayer } from '#app/learn/course/lesson-player.ts';
+import { beginsAnew } from '#app/learn/course/lesson-run.ts';
+import { openAlternative, openLesson } from '#app/learn/course/open.ts';
 import { keyOf } from '#ui/run/stage/interaction/stops.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { useLab } from '#ui/shared/use-lab.ts';

@@ -1,8 +1,8 @@
 /** The result of a lesson: the correct option, the explanation and what to do next. */
 import { Check, X } from 'lucide-react';
 import { useId, type MouseEvent } from 'react';
-import type { AnsweredQuestion } from '#app/course/prepare.ts';
-import { courseStrings } from '#app/course/strings/en.ts';
+import type { AnsweredQuestion } from '#app/learn/course/prepare.ts';
+import { courseStrings } from '#app/learn/course/strings/en.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';

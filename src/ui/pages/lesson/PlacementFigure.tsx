@@ -1,9 +1,9 @@
 /** The picture of the placement lesson: the same few keys on a hash ring, and placed with hash mod N. */
 import { useRef } from 'react';
 import { useStore } from 'zustand';
-import { lessonFigureOf } from '#app/course/placement-figure.ts';
-import { courseStrings } from '#app/course/strings/en.ts';
-import { placement } from '#app/placement/placement-store.ts';
+import { lessonFigureOf } from '#app/learn/course/placement-figure.ts';
+import { courseStrings } from '#app/learn/course/strings/en.ts';
+import { placement } from '#app/tool-pages/placement/placement-store.ts';
 import { placementStrings } from '#placement/strings/strings.ts';
 import { dialOf } from '#ui/run/stage/ring/dial.ts';
 import { KeyRows } from '#ui/run/panels/kinds/ring/KeyRows.tsx';

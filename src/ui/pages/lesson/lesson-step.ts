@@ -1,4 +1,4 @@
-import type { LessonPlayer } from '#app/course/lesson-player.ts';
+import type { LessonPlayer } from '#app/learn/course/lesson-player.ts';
 
 export type LessonStep = 'before' | 'run' | 'question' | 'task' | 'elsewhere' | 'result';
 

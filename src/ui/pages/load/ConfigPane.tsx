@@ -1,9 +1,9 @@
 /** Takes the place of the results while the user pastes a balancer's configuration file. */
 import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { configDraftOf } from '#app/files/config-draft.ts';
-import { withConfigFile } from '#app/load/config-file.ts';
-import { loadPage, openTest } from '#app/load/load-store.ts';
+import { configDraftOf } from '#app/site/files/config-draft.ts';
+import { withConfigFile } from '#app/tool-pages/load/config-file.ts';
+import { loadPage, openTest } from '#app/tool-pages/load/load-store.ts';
 import { ConfigImport } from '#ui/pages/balancer-config/ConfigImport.tsx';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';

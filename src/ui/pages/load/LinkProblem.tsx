@@ -1,6 +1,6 @@
 /** Says why the test in the address could not be opened. */
 import { useStore } from 'zustand';
-import { loadPage } from '#app/load/load-store.ts';
+import { loadPage } from '#app/tool-pages/load/load-store.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import page from '#ui/shared/page/page.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -1,7 +1,7 @@
 /** The load test: a form on the left, and the results of measuring it on the right. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { configDraftOf } from '#app/files/config-draft.ts';
+import { configDraftOf } from '#app/site/files/config-draft.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -16,7 +16,8 @@ export function LoadTestButton({
     ({ plugin, branch, embedded }) => plugin.measurable !== undefined && branch.origin === undefined && !embedded,
   );
   if (!isOffered) return null;
-  const open = async () => (await import('#app/load/show-load-test.ts')).showLoadTest(lab, { withActions: true });
+  const open = async () =>
+    (await import('#app/tool-pages/load/show-load-test.ts')).showLoadTest(lab, { withActions: true });
   return (
     <button type="button" className={className} onClick={() => void open()} aria-label={title} title={title}>
       <Gauge size={14} aria-hidden />

@@ -2,9 +2,9 @@
 import { ArrowLeft, ChevronLeft, ChevronRight } from 'lucide-react';
 import { useStore } from 'zustand';
 import { violationText } from '#app/plugins/property-strings.ts';
-import { showLoadTest } from '#app/load/show-load-test.ts';
-import { followed, followRequest, showLead, type Followed } from '#app/load/follow-request.ts';
-import { openSecond } from '#app/load/open-second.ts';
+import { showLoadTest } from '#app/tool-pages/load/show-load-test.ts';
+import { followed, followRequest, showLead, type Followed } from '#app/tool-pages/load/follow-request.ts';
+import { openSecond } from '#app/tool-pages/load/open-second.ts';
 import type { Origin } from '#app/share/origin.ts';
 import type { LabState } from '#app/state.ts';
 import { CHECKPOINT_MS } from '#model/load.ts';

@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { LoadPageName } from '#app/load/load-address.ts';
+import type { LoadPageName } from '#app/tool-pages/load/load-address.ts';
 import type { Lab } from '#app/lab.ts';
-import { loadPage, openQuery, openTest, pageOfTest, type LoadState } from '#app/load/load-store.ts';
-import { testOfExperiment } from '#app/load/load-test.ts';
+import { loadPage, openQuery, openTest, pageOfTest, type LoadState } from '#app/tool-pages/load/load-store.ts';
+import { testOfExperiment } from '#app/tool-pages/load/load-test.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { useLab } from '#ui/shared/use-lab.ts';

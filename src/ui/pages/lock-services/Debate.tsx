@@ -1,9 +1,9 @@
 /** The debate about Redlock. For each question it shows both positions and the relevant runs. */
 import { Play } from 'lucide-react';
 import { useId } from 'react';
-import { DEBATE, QUESTIONS } from '#app/lock-services/debate.ts';
-import { lockServiceStrings } from '#app/lock-services/strings/en.ts';
-import { beginScenario } from '#app/scenarios/open-scenario.ts';
+import { DEBATE, QUESTIONS } from '#app/tool-pages/lock-services/debate.ts';
+import { lockServiceStrings } from '#app/tool-pages/lock-services/strings/en.ts';
+import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import shared from '#ui/pages/experiments/experiments.module.css';
 import { Citation } from '#ui/shared/references/Citation.tsx';

@@ -1,7 +1,7 @@
 /**
  * The `#locks` page, which compares all lock services under the same faults and summarises the debate about Redlock.
  */
-import { lockSuite } from '#app/lock-services/suite.ts';
+import { lockSuite } from '#app/tool-pages/lock-services/suite.ts';
 import { ComparisonPage } from '#ui/pages/experiments/ComparisonPage.tsx';
 import { usePlugins } from '#ui/shared/loading/plugins.ts';
 import type { PageProps } from '#ui/shared/page/ViewFrame.tsx';

@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import { useId, useState } from 'react';
 import { useStore } from 'zustand';
-import { editCopy, ORIGINALS, pipeline, removeFile } from '#app/pipeline/pipeline-store.ts';
+import { editCopy, ORIGINALS, pipeline, removeFile } from '#app/tool-pages/pipeline/pipeline-store.ts';
 import { PIPELINE_LIMITS, type IndexedChunk } from '#chunking/pipeline.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';

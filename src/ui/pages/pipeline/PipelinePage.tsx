@@ -2,8 +2,8 @@
 import { ArrowRight, FilePlus } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { EXPERIMENTS } from '#app/pipeline/experiments.ts';
-import { encodePipelineQuery } from '#app/pipeline/pipeline-address.ts';
+import { EXPERIMENTS } from '#app/tool-pages/pipeline/experiments.ts';
+import { encodePipelineQuery } from '#app/tool-pages/pipeline/pipeline-address.ts';
 import {
   addFiles,
   openExperiment,
@@ -11,7 +11,7 @@ import {
   pipeline,
   watchPipeline,
   type Refusal,
-} from '#app/pipeline/pipeline-store.ts';
+} from '#app/tool-pages/pipeline/pipeline-store.ts';
 import { PIPELINE_LIMITS } from '#chunking/pipeline.ts';
 import content from '#ui/shared/page/content.module.css';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';

@@ -2,7 +2,7 @@
 import { CircleCheck, CircleX, Download, Server, ServerOff } from 'lucide-react';
 import { useId } from 'react';
 import { useStore } from 'zustand';
-import { pipeline, toggleServer } from '#app/pipeline/pipeline-store.ts';
+import { pipeline, toggleServer } from '#app/tool-pages/pipeline/pipeline-store.ts';
 import { joinSentences, spaceAfter } from '#base/prose.ts';
 import { REDUNDANCY } from '#chunking/pipeline.ts';
 import { download } from '#ui/shared/files.ts';

@@ -2,7 +2,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { useStore } from 'zustand';
-import { changeSettings, chooseSource, moveStage, pipeline } from '#app/pipeline/pipeline-store.ts';
+import { changeSettings, chooseSource, moveStage, pipeline } from '#app/tool-pages/pipeline/pipeline-store.ts';
 import {
   allowedChunkSizes,
   CHUNK_SIZES,

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { pipeline, type PageJob } from '#app/pipeline/pipeline-store.ts';
+import { pipeline, type PageJob } from '#app/tool-pages/pipeline/pipeline-store.ts';
 import type { PipelineResult } from '#chunking/pipeline.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { pipelineStrings } from './strings/en.ts';

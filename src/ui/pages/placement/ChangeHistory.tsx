@@ -2,7 +2,13 @@
 import { ChevronLeft, ChevronRight, Plus } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { restartWith, goToChange, applyChanges, highlightMoved, placement } from '#app/placement/placement-store.ts';
+import {
+  restartWith,
+  goToChange,
+  applyChanges,
+  highlightMoved,
+  placement,
+} from '#app/tool-pages/placement/placement-store.ts';
 import { newMembers, membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/plan.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';

@@ -1,7 +1,7 @@
 /** The chart of one scheme, with a tooltip that shows the load of the node under the pointer. */
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { useStore } from 'zustand';
-import { placement, select } from '#app/placement/placement-store.ts';
+import { placement, select } from '#app/tool-pages/placement/placement-store.ts';
 import { rosterOf } from '#placement/lab/plan.ts';
 import type { Answer, PlacementStats } from '#placement/lab/stats.ts';
 import { useReducedMotion } from '#ui/run/stage/motion.ts';

@@ -1,7 +1,7 @@
 /** Lets the user choose generated keys or paste their own. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { changePlan, placement } from '#app/placement/placement-store.ts';
+import { changePlan, placement } from '#app/tool-pages/placement/placement-store.ts';
 import type { KeyPlan } from '#placement/lab/keys.ts';
 import { PLAN_LIMITS } from '#placement/lab/plan.ts';
 import controls from '#ui/shared/theme/controls.module.css';

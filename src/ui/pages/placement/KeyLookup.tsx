@@ -1,7 +1,7 @@
 /** Shows how each scheme on screen looks up one key: every step, the owner and the replicas. */
 import { X } from 'lucide-react';
 import { useStore } from 'zustand';
-import { followKey, placement } from '#app/placement/placement-store.ts';
+import { followKey, placement } from '#app/tool-pages/placement/placement-store.ts';
 import { rosterOf } from '#placement/lab/plan.ts';
 import type { Followed } from '#placement/lab/stats.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';

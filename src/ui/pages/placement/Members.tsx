@@ -2,7 +2,7 @@
 import { Plus } from 'lucide-react';
 import { useId, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { restartWith, applyChanges, placement, select } from '#app/placement/placement-store.ts';
+import { restartWith, applyChanges, placement, select } from '#app/tool-pages/placement/placement-store.ts';
 import { newMembers, membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/plan.ts';
 import { member, type Member } from '#placement/placement.ts';
 import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';

@@ -5,10 +5,10 @@
 import { Check, Link2 } from 'lucide-react';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { placementLesson, placementLessonLink } from '#app/course/placement-status.ts';
-import { placementLink, followPlacement } from '#app/placement/placement-address.ts';
-import { startPlacementStats, openPlan, placement } from '#app/placement/placement-store.ts';
-import { EXAMPLES } from '#app/placement/examples.ts';
+import { placementLesson, placementLessonLink } from '#app/learn/course/placement-status.ts';
+import { placementLink, followPlacement } from '#app/tool-pages/placement/placement-address.ts';
+import { startPlacementStats, openPlan, placement } from '#app/tool-pages/placement/placement-store.ts';
+import { EXAMPLES } from '#app/tool-pages/placement/examples.ts';
 import { spaceAfter } from '#base/prose.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';

@@ -1,6 +1,6 @@
 /** The placement form: one or two schemes with their settings, the keys and the replicas. */
 import { useStore } from 'zustand';
-import { changePlan, placement, setPane } from '#app/placement/placement-store.ts';
+import { changePlan, placement, setPane } from '#app/tool-pages/placement/placement-store.ts';
 import { PLAN_LIMITS, type Plan } from '#placement/lab/plan.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import page from '#ui/shared/page/page.module.css';

@@ -1,7 +1,7 @@
 /** The selected node and its actions, shown above the charts. */
 import { Minus, Plus } from 'lucide-react';
 import { useStore } from 'zustand';
-import { applyChanges, placement, select } from '#app/placement/placement-store.ts';
+import { applyChanges, placement, select } from '#app/tool-pages/placement/placement-store.ts';
 import { membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/plan.ts';
 import type { Member } from '#placement/placement.ts';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -1,5 +1,5 @@
 /** The page that compares the presets of primary-backup replication, multi-primary and Raft under the same faults. */
-import { replicationSuite } from '#app/replication/suite.ts';
+import { replicationSuite } from '#app/tool-pages/replication/suite.ts';
 import { ComparisonPage } from '#ui/pages/experiments/ComparisonPage.tsx';
 import { usePlugins } from '#ui/shared/loading/plugins.ts';
 import type { PageProps } from '#ui/shared/page/ViewFrame.tsx';

@@ -1,8 +1,8 @@
 /** The rules of one subject or of all: what each is for, what is violated without it, and a run that shows it. */
 import { useDeferredValue, useState } from 'react';
-import { VIOLATIONS } from '#app/rule-lab/violations.ts';
-import { subjectStrings } from '#app/subjects/strings/en.ts';
-import { groupByFamily, KEY_PLACEMENT } from '#app/subjects/subjects.ts';
+import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
+import { subjectStrings } from '#app/site/subjects/strings/en.ts';
+import { groupByFamily, KEY_PLACEMENT } from '#app/site/subjects/subjects.ts';
 import { usePlugins, type LoadedPlugin } from '#ui/shared/loading/plugins.ts';
 import { useSubjects } from '#ui/shared/loading/subjects.ts';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';

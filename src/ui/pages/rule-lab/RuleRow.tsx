@@ -1,9 +1,9 @@
 /** One rule, the property that is violated without it, and the buttons that show or find such a run. */
 import { Play, Radar } from 'lucide-react';
 import { useId } from 'react';
-import { exploration } from '#app/explore/explore.ts';
+import { exploration } from '#app/tool-pages/explore/explore.ts';
 import type { Lab } from '#app/lab.ts';
-import { watchViolation } from '#app/rule-lab/watch.ts';
+import { watchViolation } from '#app/tool-pages/rule-lab/watch.ts';
 import { joinPhrases, joinSentences } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { Citation } from '#ui/shared/references/Citation.tsx';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { KnownViolation } from '#app/rule-lab/violation.ts';
+import type { KnownViolation } from '#app/tool-pages/rule-lab/violation.ts';
 import raft from '#protocols/raft/index.ts';
 import { matches, rowsOf } from './rows.ts';
 

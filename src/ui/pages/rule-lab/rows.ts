@@ -1,6 +1,6 @@
 /** What a row of the Rules page shows. */
 import { propertyTitle } from '#app/plugins/property-strings.ts';
-import type { KnownViolation } from '#app/rule-lab/violation.ts';
+import type { KnownViolation } from '#app/tool-pages/rule-lab/violation.ts';
 import { filterWords, foldForFilter } from '#base/filter-words.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';

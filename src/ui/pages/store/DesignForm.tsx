@@ -2,10 +2,17 @@
 import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { addressOfSubject } from '#app/load/load-address.ts';
-import { designOf, variantNameOf, withComparedDesign, withDesign } from '#app/load/designs.ts';
-import { loadPage, runTest } from '#app/load/load-store.ts';
-import { MAX_RUNS, specsOf, titleOf, withPinnedRun, type LoadTest, type TestProblem } from '#app/load/load-test.ts';
+import { addressOfSubject } from '#app/tool-pages/load/load-address.ts';
+import { designOf, variantNameOf, withComparedDesign, withDesign } from '#app/tool-pages/load/designs.ts';
+import { loadPage, runTest } from '#app/tool-pages/load/load-store.ts';
+import {
+  MAX_RUNS,
+  specsOf,
+  titleOf,
+  withPinnedRun,
+  type LoadTest,
+  type TestProblem,
+} from '#app/tool-pages/load/load-test.ts';
 import type { DesignWarning } from '#model/design-review.ts';
 import { sentenceIn, type Sentence } from '#model/sentence.ts';
 import { ExperimentPicker, Form } from '#ui/pages/load/form/Form.tsx';

@@ -2,8 +2,8 @@
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
-import { addressOfSubject, STORE } from '#app/load/load-address.ts';
-import { openTest } from '#app/load/load-store.ts';
+import { addressOfSubject, STORE } from '#app/tool-pages/load/load-address.ts';
+import { openTest } from '#app/tool-pages/load/load-store.ts';
 import { Actions } from '#ui/pages/load/Actions.tsx';
 import { LinkProblem } from '#ui/pages/load/LinkProblem.tsx';
 import { Segments } from '#ui/pages/load/Segments.tsx';

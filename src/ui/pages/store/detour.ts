@@ -1,9 +1,9 @@
 /** A visit to a run that a warning, the checklist or the sweep refers to, from which the user can return to their design. */
 import { createStore } from 'zustand/vanilla';
 import type { Lab } from '#app/lab.ts';
-import { encodeLoadTest } from '#app/load/load-link.ts';
-import { loadPage, openTest, pageOfTest } from '#app/load/load-store.ts';
-import { testOfRun, type LoadTest } from '#app/load/load-test.ts';
+import { encodeLoadTest } from '#app/tool-pages/load/load-link.ts';
+import { loadPage, openTest, pageOfTest } from '#app/tool-pages/load/load-store.ts';
+import { testOfRun, type LoadTest } from '#app/tool-pages/load/load-test.ts';
 import type { ChecklistRun } from '#model/design-review.ts';
 import { openExperiment } from '#ui/pages/load/use-load-test.ts';
 

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { KEY_PLACEMENT } from '#app/subjects/subjects.ts';
+import { KEY_PLACEMENT } from '#app/site/subjects/subjects.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { LivePicture } from './picture/LivePicture.tsx';
 import { RingPicture } from './picture/RingPicture.tsx';

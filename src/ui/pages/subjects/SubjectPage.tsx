@@ -1,6 +1,6 @@
 /** The page of the subject that the address names, such as `#/raft` or `#/subjects/raft`. */
 import { useMemo } from 'react';
-import { KEY_PLACEMENT } from '#app/subjects/subjects.ts';
+import { KEY_PLACEMENT } from '#app/site/subjects/subjects.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Subject } from '#model/subject.ts';
 import { lazyPart } from '#ui/shared/loading/lazy.tsx';

@@ -1,9 +1,9 @@
 /** The layout that the pages of all subjects share. Sections without content are left out. */
 import { ArrowRight, Check, ChevronRight, Gauge, Play, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { addressOfSubject, STORE } from '#app/load/load-address.ts';
-import type { Reference } from '#app/references/references.ts';
-import { subjectStrings } from '#app/subjects/strings/en.ts';
+import { addressOfSubject, STORE } from '#app/tool-pages/load/load-address.ts';
+import type { Reference } from '#app/site/references/references.ts';
+import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import type { Subject } from '#model/subject.ts';
 import { claimCardStrings } from '#ui/pages/course/claims/strings/en.ts';
 import { homeRouteStrings } from './strings/home-route.ts';

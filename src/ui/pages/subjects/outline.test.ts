@@ -1,10 +1,10 @@
 /** The descriptions of the subjects agree with their plugins, and a new subject gets a complete page. */
 import { expect, test } from 'vitest';
-import { addressOfSubject } from '#app/load/load-address.ts';
-import { parsePageAddress, parseScenarioAddress } from '#app/address/site-address.ts';
-import { Thumbnail } from '#app/scenarios/thumbnail.ts';
-import { COMMON_QUESTIONS } from '#app/subjects/questions.ts';
-import { describeSubjects, groupByFamily, KEY_PLACEMENT } from '#app/subjects/subjects.ts';
+import { addressOfSubject } from '#app/tool-pages/load/load-address.ts';
+import { parsePageAddress, parseScenarioAddress } from '#app/site/address/site-address.ts';
+import { Thumbnail } from '#app/play/scenarios/thumbnail.ts';
+import { COMMON_QUESTIONS } from '#app/site/subjects/questions.ts';
+import { describeSubjects, groupByFamily, KEY_PLACEMENT } from '#app/site/subjects/subjects.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { draftPlugins, plugins } from '#protocols/index.ts';
 import { routes } from '#ui/root/routes.ts';

@@ -1,13 +1,13 @@
 /** What the page of a subject lists. It is derived from the subject's description and its plugin. */
-import { addressOfScenario } from '#app/address/site-address.ts';
-import { CLAIM_IDS, runsOf } from '#app/claims/claims.ts';
-import { claimStrings } from '#app/claims/strings/en.ts';
-import { COURSE } from '#app/course/course.ts';
-import { courseStrings } from '#app/course/strings/en.ts';
-import { CHALLENGES } from '#app/exercises/challenges.ts';
-import { exerciseStrings } from '#app/exercises/strings/en.ts';
-import { partsOf, type Reference } from '#app/references/references.ts';
-import { KEY_PLACEMENT } from '#app/subjects/subjects.ts';
+import { addressOfScenario } from '#app/site/address/site-address.ts';
+import { CLAIM_IDS, runsOf } from '#app/learn/claims/claims.ts';
+import { claimStrings } from '#app/learn/claims/strings/en.ts';
+import { COURSE } from '#app/learn/course/course.ts';
+import { courseStrings } from '#app/learn/course/strings/en.ts';
+import { CHALLENGES } from '#app/learn/exercises/challenges.ts';
+import { exerciseStrings } from '#app/learn/exercises/strings/en.ts';
+import { partsOf, type Reference } from '#app/site/references/references.ts';
+import { KEY_PLACEMENT } from '#app/site/subjects/subjects.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario, presetNamed } from '#model/scenario-preset.ts';

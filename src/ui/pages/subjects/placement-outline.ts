@@ -1,6 +1,6 @@
 /** The outline of key placement, whose scenarios are the examples of the placement lab. */
-import { EXAMPLE_IDS, type ExampleId } from '#app/placement/examples.ts';
-import { addressOfExample } from '#app/placement/example-address.ts';
+import { EXAMPLE_IDS, type ExampleId } from '#app/tool-pages/placement/examples.ts';
+import { addressOfExample } from '#app/tool-pages/placement/example-address.ts';
 import type { Language } from '#model/language.ts';
 import { SCENARIO_GROUPS, type ScenarioGroup } from '#model/subject.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';

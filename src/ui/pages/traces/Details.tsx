@@ -3,7 +3,7 @@
  * show.
  */
 import { Fragment } from 'react';
-import { MISSING_FEATURES, type Execution, type TraceFormat } from '#app/traces/trace.ts';
+import { MISSING_FEATURES, type Execution, type TraceFormat } from '#app/tool-pages/traces/trace.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import page from '#ui/shared/page/page.module.css';

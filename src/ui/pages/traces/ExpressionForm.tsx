@@ -1,6 +1,6 @@
 /** The form that asks the user how to parse a log. */
 import { useState } from 'react';
-import { COLLECTED_LOG_EXPRESSIONS, KNOWN_EXPRESSIONS, type Expressions } from '#app/traces/trace.ts';
+import { COLLECTED_LOG_EXPRESSIONS, KNOWN_EXPRESSIONS, type Expressions } from '#app/tool-pages/traces/trace.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import page from '#ui/shared/page/page.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';

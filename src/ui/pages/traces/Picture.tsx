@@ -1,6 +1,6 @@
 /** The diagram's canvas, with an event slider and a tooltip. */
 import { useEffect, useImperativeHandle, useRef, useState, type KeyboardEvent, type Ref } from 'react';
-import type { Execution } from '#app/traces/trace.ts';
+import type { Execution } from '#app/tool-pages/traces/trace.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import diagram from '#ui/shared/page/diagram.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';

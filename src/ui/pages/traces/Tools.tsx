@@ -1,7 +1,7 @@
 /** The toolbar above the diagram, for choosing an execution, searching, collapsing and zooming. */
 import { ChevronDown, ChevronUp, Regex, Search, UnfoldHorizontal } from 'lucide-react';
 import type { RefObject } from 'react';
-import type { ForeignTrace } from '#app/traces/trace.ts';
+import type { ForeignTrace } from '#app/tool-pages/traces/trace.ts';
 import { ZoomButtons } from '#ui/shared/drawing/ZoomButtons.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';

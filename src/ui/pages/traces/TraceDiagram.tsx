@@ -1,7 +1,7 @@
 /** Shows a parsed trace: its diagram, the search, and the details of the selected event. */
 import { useCallback, useMemo, useRef, useState } from 'react';
-import { traceStrings } from '#app/traces/strings/en.ts';
-import type { Execution, ForeignTrace, TraceNote } from '#app/traces/trace.ts';
+import { traceStrings } from '#app/tool-pages/traces/strings/en.ts';
+import type { Execution, ForeignTrace, TraceNote } from '#app/tool-pages/traces/trace.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import page from '#ui/shared/page/page.module.css';
 import diagram from '#ui/shared/page/diagram.module.css';

@@ -2,9 +2,9 @@
 import { ClipboardPaste, FileText, FolderOpen } from 'lucide-react';
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { TRACE_SAMPLES } from '#app/traces/samples.ts';
-import { closeTrace, readAgain, showTrace, traceOf } from '#app/traces/trace-store.ts';
-import { traceStrings } from '#app/traces/strings/en.ts';
+import { TRACE_SAMPLES } from '#app/tool-pages/traces/samples.ts';
+import { closeTrace, readAgain, showTrace, traceOf } from '#app/tool-pages/traces/trace-store.ts';
+import { traceStrings } from '#app/tool-pages/traces/strings/en.ts';
 import { openFile, openFolder } from '#ui/shared/files.ts';
 import { TextEntry } from '#ui/shared/page/TextEntry.tsx';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';

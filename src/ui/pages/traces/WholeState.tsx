@@ -1,6 +1,6 @@
 /** Shows the state after an event and highlights the changes. Unchanged parts are collapsed. */
 import { useMemo } from 'react';
-import type { Execution } from '#app/traces/trace.ts';
+import type { Execution } from '#app/tool-pages/traces/trace.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { partsOf, type Part } from './changes.ts';

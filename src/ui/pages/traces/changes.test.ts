@@ -1,6 +1,6 @@
 /** Tests the comparison of a state with the previous one. */
 import { expect, test } from 'vitest';
-import type { State } from '#app/traces/trace.ts';
+import type { State } from '#app/tool-pages/traces/trace.ts';
 import { partsOf, type Part } from './changes.ts';
 
 const leaf = (text: string) => ({ text, fields: null });

@@ -1,5 +1,5 @@
 /** Compares a state with the previous one, down to the fields of maps and records. */
-import type { State } from '#app/traces/trace.ts';
+import type { State } from '#app/tool-pages/traces/trace.ts';
 
 export interface Part {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** Tests collapsing, searching and keyboard navigation in a trace. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Execution } from '#app/traces/trace.ts';
+import type { Execution } from '#app/tool-pages/traces/trace.ts';
 import { readTrace } from '#checks/traces/read.ts';
 import { folded, type Fold } from './fold.ts';
 import { labelOf } from './paint-trace.ts';

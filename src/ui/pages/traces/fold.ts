@@ -2,7 +2,7 @@
  * Turns a trace's events into marks. Consecutive local events, which neither send nor receive, can be collapsed into
  * one mark.
  */
-import type { Arrow, Execution } from '#app/traces/trace.ts';
+import type { Arrow, Execution } from '#app/tool-pages/traces/trace.ts';
 
 export interface Mark {
   readonly lane: number;

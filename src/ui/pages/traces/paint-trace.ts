@@ -2,7 +2,7 @@
  * Paints one frame of a trace: lanes, arrows, events and their labels. Each lane has a colour, and events that do not
  * match the search are faded.
  */
-import type { Execution } from '#app/traces/trace.ts';
+import type { Execution } from '#app/tool-pages/traces/trace.ts';
 import type { PaneLayout } from '#ui/shared/drawing/pane-layout.ts';
 import { paletteColour } from '#ui/shared/theme/epochs.ts';
 import { laneAt, type Layout } from '#ui/shared/drawing/layout.ts';

@@ -1,5 +1,5 @@
 /** Searches a trace for words and `field:value` terms, all of which must match. */
-import type { Execution, TraceEvent } from '#app/traces/trace.ts';
+import type { Execution, TraceEvent } from '#app/tool-pages/traces/trace.ts';
 import { foldForFilter } from '#base/filter-words.ts';
 
 /** Returns null if the query is empty. */

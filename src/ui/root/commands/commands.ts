@@ -1,10 +1,10 @@
 /**
  * The table of commands. The main menu, the shortcuts, the search, the help and the reference page on keys derive from it;
- * see `docs/add-a-page.md`. Actions on a selected node, link or message are defined in `#app/faults/faults.ts`.
+ * see `docs/add-a-page.md`. Actions on a selected node, link or message are defined in `#app/play/faults/faults.ts`.
  */
 import { isAttached } from '#app/run/branch.ts';
-import { activeLab, comparisonOf } from '#app/compare/comparison-status.ts';
-import { canHeal, requestOf } from '#app/faults/faults.ts';
+import { activeLab, comparisonOf } from '#app/play/compare/comparison-status.ts';
+import { canHeal, requestOf } from '#app/play/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
 import { isRecording, momentOf, type Dialog, type LabState, type PageName } from '#app/state.ts';
 import { goToFirstWrong, hasWrong } from '#ui/run/panels/clients/first-wrong.ts';
@@ -15,7 +15,7 @@ import { routes, type Route } from '#ui/root/routes.ts';
 import { defineCommand, labelFrom, MENU_SECTIONS, type Command, type Context } from '#ui/shared/command.ts';
 import { commandStrings } from './strings/en.ts';
 import { timeCommands } from './time-commands.ts';
-import { editedRowOf } from '#app/start/editing.ts';
+import { editedRowOf } from '#app/play/start/editing.ts';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
 
 const onTimeline =
@@ -91,7 +91,7 @@ const table = [
     id: 'code',
     menu: 'run',
     unavailableIn: ['embedded', 'live'],
-    run: (lab) => void import('#app/editor/open.ts').then(({ openOwnCode }) => openOwnCode(lab)),
+    run: (lab) => void import('#app/own/editor/open.ts').then(({ openOwnCode }) => openOwnCode(lab)),
   }),
   command({ id: 'share', keys: ['$mod+Shift+s'], menu: 'output', run: showDialog({ type: 'share' }) }),
   command({ id: 'save', keys: ['$mod+s'], run: onFiles('saveFile') }),

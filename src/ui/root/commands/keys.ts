@@ -6,7 +6,7 @@
  */
 import { useEffect, useRef, type RefObject } from 'react';
 import { createKeybindingsHandler } from 'tinykeys';
-import { activeLab } from '#app/compare/comparison-status.ts';
+import { activeLab } from '#app/play/compare/comparison-status.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';

@@ -1,7 +1,7 @@
 /** Copies the link to the moment on screen with one click. If the run is too long for a link, the Share dialog says so. */
 import { Check, Link2 } from 'lucide-react';
 import type { MouseEvent } from 'react';
-import { linkTo } from '#app/address/address.ts';
+import { linkTo } from '#app/site/address/address.ts';
 import type { Lab } from '#app/lab.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { useCopy } from '#ui/shared/copy/use-copy.tsx';

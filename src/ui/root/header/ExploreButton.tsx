@@ -1,7 +1,7 @@
 /** A button that appears while a search for violations is running, and returns to it. */
 import { Radar } from 'lucide-react';
 import { useStore } from 'zustand';
-import { exploration } from '#app/explore/explore.ts';
+import { exploration } from '#app/tool-pages/explore/explore.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';

@@ -1,10 +1,10 @@
 /** The menu of all subjects. */
 import { Menu } from '@base-ui/react/menu';
 import { Check, ChevronDown, ChevronRight } from 'lucide-react';
-import { addressOfSubject } from '#app/load/load-address.ts';
+import { addressOfSubject } from '#app/tool-pages/load/load-address.ts';
 import { isAttached } from '#app/run/branch.ts';
-import { openScenario } from '#app/scenarios/open-scenario.ts';
-import { subjectStrings } from '#app/subjects/strings/en.ts';
+import { openScenario } from '#app/play/scenarios/open-scenario.ts';
+import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import { withLabel } from '#base/prose.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { FAMILIES } from '#model/subject.ts';

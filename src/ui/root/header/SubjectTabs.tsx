@@ -1,6 +1,6 @@
 /** The five core subjects, one click apart, and the menu of all the others. */
-import { openScenario } from '#app/scenarios/open-scenario.ts';
-import { coreSubjectStrings } from '#app/subjects/strings/core.ts';
+import { openScenario } from '#app/play/scenarios/open-scenario.ts';
+import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';

@@ -14,14 +14,14 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import { use, useDeferredValue, useMemo, useState, type MouseEvent, type ReactNode } from 'react';
-import { guideOf, playerOf } from '#app/guide/guide-status.ts';
+import { guideOf, playerOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { experimentsAfter, startExperiment, type Experiment } from '#app/rounds/experiments.ts';
-import { nextStory } from '#app/rounds/next-story.ts';
-import { openScenario } from '#app/scenarios/open-scenario.ts';
+import { experimentsAfter, startExperiment, type Experiment } from '#app/play/stepping/experiments.ts';
+import { nextStory } from '#app/play/stepping/next-story.ts';
+import { openScenario } from '#app/play/scenarios/open-scenario.ts';
 import { isRecording } from '#app/state.ts';
-import type { Concluded, Conclusions } from '#app/story/conclusion/conclude.ts';
-import { conclusionStrings } from '#app/story/strings/en-conclusion.ts';
+import type { Concluded, Conclusions } from '#app/narration/rounds/conclusion/conclude.ts';
+import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
 import { displayWidth } from '#base/display-width.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { ConclusionLine } from '#model/conclusion.ts';

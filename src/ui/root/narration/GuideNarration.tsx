@@ -2,7 +2,7 @@
 import { ArrowRight, X } from 'lucide-react';
 import { useDeferredValue } from 'react';
 import { useStore } from 'zustand';
-import type { GuidePlayer } from '#app/guide/guide-player.ts';
+import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
 import { canOpen, openNext } from '#ui/run/guide/open-next.ts';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';
 import { verdictOf } from '#ui/run/guide/verdict.ts';

@@ -1,6 +1,6 @@
 /** The narration of a lesson: its rounds with their captions, and then its result. */
 import { useStore } from 'zustand';
-import type { LessonPlayer } from '#app/course/lesson-player.ts';
+import type { LessonPlayer } from '#app/learn/course/lesson-player.ts';
 import { lessonStepOf } from '#ui/pages/lesson/lesson-step.ts';
 import { LessonButtons, LessonHead, useLessonHeading, useStepFocus } from '#ui/pages/lesson/LessonFrame.tsx';
 import { LessonEnd, useNamedNodes } from '#ui/pages/lesson/LessonParts.tsx';

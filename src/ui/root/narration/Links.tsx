@@ -1,9 +1,9 @@
 /** The small controls in the narration's first row. */
 import { ChevronDown, CornerUpLeft, ZapOff } from 'lucide-react';
 import { useStore } from 'zustand';
-import { arrivalOf } from '#app/address/screen-place.ts';
-import { witnessIn } from '#app/ask/shown-witness.ts';
-import { guideOf, playerOf } from '#app/guide/guide-status.ts';
+import { arrivalOf } from '#app/site/address/screen-place.ts';
+import { witnessIn } from '#app/play/ask/shown-witness.ts';
+import { guideOf, playerOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { momentOf } from '#app/state.ts';
 import { appStrings } from '#app/strings/en.ts';
@@ -15,7 +15,7 @@ import { useNow } from '#ui/run/now.ts';
 import { useReading } from '#ui/run/use-round.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
-import { whyOf } from '#app/rounds/why-state.ts';
+import { whyOf } from '#app/play/stepping/why-state.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import styles from './narration.module.css';
 import { narrationStrings } from './strings/en.ts';

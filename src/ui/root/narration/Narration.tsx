@@ -1,8 +1,8 @@
 /** The text under the stage: the round, with what a guide or a lesson adds to it. */
 import { useStore } from 'zustand';
-import { witnessIn } from '#app/ask/shown-witness.ts';
-import { isLessonPlayer } from '#app/course/lesson-status.ts';
-import { guideOf, isGuidePlayer } from '#app/guide/guide-status.ts';
+import { witnessIn } from '#app/play/ask/shown-witness.ts';
+import { isLessonPlayer } from '#app/learn/course/lesson-status.ts';
+import { guideOf, isGuidePlayer } from '#app/learn/guide/guide-status.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLab } from '#ui/shared/use-lab.ts';
 import styles from './narration.module.css';

@@ -1,6 +1,6 @@
 /** The name and the sentence of the round on screen, and what follows from it. */
 import { useMemo, type ComponentProps, type HTMLAttributes, type ReactNode } from 'react';
-import { conclusionsOf } from '#app/story/stops.ts';
+import { conclusionsOf } from '#app/narration/rounds/stops.ts';
 import { displayWidth } from '#base/display-width.ts';
 import type { Round } from '#model/story.ts';
 import { useNow } from '#ui/run/now.ts';

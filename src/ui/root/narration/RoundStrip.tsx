@@ -1,8 +1,8 @@
 /** The strip under the narration: twelve rounds or folds around the current one. */
 import { useDeferredValue, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { playerOf } from '#app/guide/guide-status.ts';
-import { roundTargetOf, showCaption, showRound } from '#app/rounds/step-round.ts';
+import { playerOf } from '#app/learn/guide/guide-status.ts';
+import { roundTargetOf, showCaption, showRound } from '#app/play/stepping/step-round.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useReading, useRound } from '#ui/run/use-round.ts';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';

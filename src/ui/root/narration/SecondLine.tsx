@@ -1,11 +1,11 @@
 /** The line under the sentence: a failed property, or else what is still possible while something is broken. */
 import { Bandage, Scissors, ShieldAlert, Zap } from 'lucide-react';
 import { useMemo } from 'react';
-import { repairsOf } from '#app/faults/faults.ts';
+import { repairsOf } from '#app/play/faults/faults.ts';
 import { isRecording } from '#app/state.ts';
-import { nameOperations } from '#app/verdicts/operation-names.ts';
-import { outcomeAt } from '#app/verdicts/outcome-at.ts';
-import type { RunOutcome } from '#app/verdicts/outcome.ts';
+import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
+import type { RunOutcome } from '#app/narration/verdicts/outcome.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';

@@ -1,8 +1,8 @@
 /** Names the folded rounds before the one on screen. A click opens them. */
 import { UnfoldHorizontal } from 'lucide-react';
-import { foldingOf } from '#app/rounds/folding.ts';
-import { foldBefore } from '#app/rounds/presses.ts';
-import { showRound } from '#app/rounds/step-round.ts';
+import { foldingOf } from '#app/play/stepping/folding.ts';
+import { foldBefore } from '#app/play/stepping/presses.ts';
+import { showRound } from '#app/play/stepping/step-round.ts';
 import { useReading, useRound } from '#ui/run/use-round.ts';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './narration.module.css';

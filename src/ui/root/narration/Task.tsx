@@ -1,8 +1,8 @@
 /** The reader's turn. A crash, restart or pause is done on the stage, and any other action has a button. */
 import { ArrowRight, Eye } from 'lucide-react';
 import { useStore } from 'zustand';
-import type { GuidePlayer } from '#app/guide/guide-player.ts';
-import { withNames } from '#app/guide/names.ts';
+import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
+import { withNames } from '#app/learn/guide/names.ts';
 import { faultStrings } from '#ui/run/faults/strings/en.ts';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -1,9 +1,9 @@
 /** The answer to Why?, in the place of the second line. */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { playerOf } from '#app/guide/guide-status.ts';
-import { whyOf } from '#app/rounds/why-state.ts';
-import { explainEvent, explainRound, type Answer } from '#app/rounds/why.ts';
+import { playerOf } from '#app/learn/guide/guide-status.ts';
+import { whyOf } from '#app/play/stepping/why-state.ts';
+import { explainEvent, explainRound, type WhyAnswer as Answer } from '#app/play/stepping/why.ts';
 import { inPageNotation } from '#ui/run/notation.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useReading, useRound } from '#ui/run/use-round.ts';

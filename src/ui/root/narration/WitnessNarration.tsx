@@ -2,12 +2,12 @@
 import { ArrowRight, CircleHelp, CornerUpLeft } from 'lucide-react';
 import { useDeferredValue } from 'react';
 import { useStore } from 'zustand';
-import { phraseText } from '#app/ask/inquiry.ts';
-import { witnessIn, type ShownWitness } from '#app/ask/shown-witness.ts';
-import { askStrings } from '#app/ask/strings/en.ts';
+import { phraseText } from '#app/play/ask/inquiry.ts';
+import { witnessIn, type ShownWitness } from '#app/play/ask/shown-witness.ts';
+import { askStrings } from '#app/play/ask/strings/en.ts';
 import type { Lab } from '#app/lab.ts';
-import { isConcluded, nextRound, roundTargetOf } from '#app/rounds/step-round.ts';
-import { backToQuestion, dropQuestion } from '#app/show-me/show-me.ts';
+import { isConcluded, nextRound, roundTargetOf } from '#app/play/stepping/step-round.ts';
+import { backToQuestion, dropQuestion } from '#app/play/show-me/show-me.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Phrase } from '#model/question.ts';
 import { cardStrings } from '#ui/run/ask/strings/en.ts';

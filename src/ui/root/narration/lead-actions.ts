@@ -1,12 +1,12 @@
 /** What Next round, Back and Play do, for the bar and for the keys. */
-import { activeLab } from '#app/compare/comparison-status.ts';
-import { guideOf, playerOf } from '#app/guide/guide-status.ts';
+import { activeLab } from '#app/play/compare/comparison-status.ts';
+import { guideOf, playerOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { isConcluded, nextRound, previousRound, roundTargetOf } from '#app/rounds/step-round.ts';
-import { endOfStart } from '#app/story/stops.ts';
-import { isPlayingRounds, playRounds } from '#app/rounds/play-rounds.ts';
+import { isConcluded, nextRound, previousRound, roundTargetOf } from '#app/play/stepping/step-round.ts';
+import { endOfStart } from '#app/narration/rounds/stops.ts';
+import { isPlayingRounds, playRounds } from '#app/play/stepping/play-rounds.ts';
 import type { PlayRate } from '#app/screen/screen.ts';
-import { invalidStarts } from '#app/start/editing.ts';
+import { invalidStarts } from '#app/play/start/editing.ts';
 
 /** False while a guide is loading, while it is the reader's turn, while the edited start is invalid, and at the conclusion. */
 export function canGoForward(lab: Lab): boolean {

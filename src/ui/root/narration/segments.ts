@@ -1,11 +1,11 @@
 /** The segments of the strip: rounds, folds, and a guide's captions between them. */
-import { playerOf } from '#app/guide/guide-status.ts';
-import { rankOf, stepsOf, type Rank } from '#app/guide/steps.ts';
+import { playerOf } from '#app/learn/guide/guide-status.ts';
+import { rankOf, stepsOf, type Rank } from '#app/learn/guide/steps.ts';
 import type { Lab } from '#app/lab.ts';
-import { foldingOf } from '#app/rounds/folding.ts';
-import { groupRounds } from '#app/rounds/presses.ts';
-import { roundAt, runWithStop } from '#app/rounds/round-at.ts';
-import type { Reading } from '#app/story/reading.ts';
+import { foldingOf } from '#app/play/stepping/folding.ts';
+import { groupRounds } from '#app/play/stepping/presses.ts';
+import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
+import type { Reading } from '#app/narration/rounds/reading.ts';
 import type { Round } from '#model/story.ts';
 import { narrationStrings } from './strings/en.ts';
 import type { Segment } from './Strip.tsx';

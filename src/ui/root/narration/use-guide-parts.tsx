@@ -1,7 +1,7 @@
 /** The caption, the question and the task that a guide or a lesson adds to the round on screen. */
 import { useStore } from 'zustand';
-import type { GuidePlayer } from '#app/guide/guide-player.ts';
-import { answerQuestion, roundTargetOf } from '#app/rounds/step-round.ts';
+import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
+import { answerQuestion, roundTargetOf } from '#app/play/stepping/step-round.ts';
 import { joinSentences } from '#base/prose.ts';
 import { Choices } from '#ui/run/guide/Choices.tsx';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';

@@ -1,11 +1,11 @@
 /** Subscribes to what leads the reader through the run: its rounds, and a guide if it has one. */
 import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
-import { guideOf, isGuidePlayer, playerOf } from '#app/guide/guide-status.ts';
+import { guideOf, isGuidePlayer, playerOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { roundTargetOf } from '#app/rounds/step-round.ts';
+import { roundTargetOf } from '#app/play/stepping/step-round.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
-import { invalidStarts } from '#app/start/editing.ts';
+import { invalidStarts } from '#app/play/start/editing.ts';
 
 /** True while a question is open. Whatever could give away its answer is then left out. */
 export function isAsking(lab: Lab): boolean {

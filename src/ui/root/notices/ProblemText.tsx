@@ -1,6 +1,6 @@
 /** The text of a problem. After a failed download, it says what the server's state is and what the user can do. */
 import { useStore } from 'zustand';
-import { linkTo } from '#app/address/address.ts';
+import { linkTo } from '#app/site/address/address.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Problem } from '#app/state.ts';
 import { spaceAfter } from '#base/prose.ts';

@@ -1,7 +1,7 @@
 /** Says why no run can produce the initial disks of the scenario on screen. */
 import { X } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { startWarning } from '#app/start/warning.ts';
+import { startWarning } from '#app/play/start/warning.ts';
 import { errorSentence, sentenceIn, type Sentence } from '#model/sentence.ts';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';

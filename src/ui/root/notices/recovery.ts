@@ -1,8 +1,8 @@
 /** After a failed download, watches the server and loads the missing parts of the page when it is back. */
 import { createStore } from 'zustand/vanilla';
 import type { Lab } from '#app/lab.ts';
-import { checkServer, type ServerStatus } from '#app/offline/server-status.ts';
-import { retryStyleSheets } from '#app/offline/start.ts';
+import { checkServer, type ServerStatus } from '#app/site/offline/server-status.ts';
+import { retryStyleSheets } from '#app/site/offline/start.ts';
 import { retryFailedParts } from '#ui/shared/loading/lazy.tsx';
 
 const CHECK_EVERY_MS = 2_000;

@@ -4,7 +4,7 @@
  */
 import { useRef } from 'react';
 import { useStore } from 'zustand';
-import type { IntroPlayer } from '#app/guide/intro-player.ts';
+import type { IntroPlayer } from '#app/learn/guide/intro-player.ts';
 import { joinSentences } from '#base/prose.ts';
 import { Steps } from '#ui/run/guide/Steps.tsx';
 import { verdictOf } from '#ui/run/guide/verdict.ts';

@@ -1,8 +1,8 @@
 /** The introduction for first-time visitors. They can skip to the lab at any time. */
 import { useCallback, useEffect, useRef, useState, type RefObject } from 'react';
 import { useStore } from 'zustand';
-import type { IntroPlayer } from '#app/guide/intro-player.ts';
-import { coreSubjectStrings } from '#app/subjects/strings/core.ts';
+import type { IntroPlayer } from '#app/learn/guide/intro-player.ts';
+import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
 import { LanguageSwitch } from '#ui/root/navigation/LanguageSwitch.tsx';
 import { LaterWordTips } from '#ui/shared/glossary/LaterWordTips.tsx';
 import { useReducedMotion } from '#ui/run/stage/motion.ts';

@@ -3,7 +3,7 @@
  */
 import { useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { IntroPlayer } from '#app/guide/intro-player.ts';
+import type { IntroPlayer } from '#app/learn/guide/intro-player.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { momentOf, type LabState } from '#app/state.ts';
 import type { LogCell, LogRow } from '#model/panels.ts';

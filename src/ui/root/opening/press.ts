@@ -1,4 +1,4 @@
-import type { IntroPlayer } from '#app/guide/intro-player.ts';
+import type { IntroPlayer } from '#app/learn/guide/intro-player.ts';
 import type { NodeId } from '#model/protocol.ts';
 
 /** Handles a press on a server, which either answers the question or performs the task's action on it. */

@@ -1,5 +1,5 @@
 /** The steps of the tour. Each is one task on the run screen, which the tour can also perform for the user. */
-import { nodeFaults, repairsOf, type FaultId } from '#app/faults/faults.ts';
+import { nodeFaults, repairsOf, type FaultId } from '#app/play/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
 import { momentOf } from '#app/state.ts';
 import type { Choice } from '#model/choice.ts';

@@ -3,10 +3,10 @@
  * user can end the tour at any time.
  */
 import { createStore } from 'zustand/vanilla';
-import { EMPTY_DISPLAY, type GuideState } from '#app/guide/guide-state.ts';
-import { guideOf, type GuideControls } from '#app/guide/guide-status.ts';
+import { EMPTY_DISPLAY, type GuideState } from '#app/learn/guide/guide-state.ts';
+import { guideOf, type GuideControls } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { beginScenario, fetchPlugin } from '#app/scenarios/open-scenario.ts';
+import { beginScenario, fetchPlugin } from '#app/play/scenarios/open-scenario.ts';
 import { CLOSED } from '#app/screen/drawers.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';

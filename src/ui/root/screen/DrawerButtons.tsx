@@ -3,7 +3,7 @@ import { Braces, ChartNoAxesGantt, Code, PanelBottomOpen, ShieldAlert, ShieldChe
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { SideTab } from '#app/screen/drawers.ts';
-import { outcomeAt } from '#app/verdicts/outcome-at.ts';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { isOwnName } from '#model/own-name.ts';
 import { isAsking, useLead } from '#ui/root/narration/use-lead.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';

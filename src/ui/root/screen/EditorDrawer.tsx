@@ -1,7 +1,7 @@
 /** The side drawer for the user's own protocol. On a phone, it is a sheet above the bar. */
 import { useStore } from 'zustand';
-import { editorOf } from '#app/editor/editor.ts';
-import { TRACK_DOCUMENT } from '#app/track/track.ts';
+import { editorOf } from '#app/own/editor/editor.ts';
+import { TRACK_DOCUMENT } from '#app/learn/track/track.ts';
 import { trackStrings } from '#ui/pages/course/track/strings/en.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { CodeDrawer } from '#ui/run/editor/CodeDrawer.tsx';

@@ -1,7 +1,7 @@
 /** Two runs in two columns. On a phone, the user swipes between them or uses the A/B switch. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { LETTERS, SIDES, type Side } from '#app/compare/pair.ts';
+import { LETTERS, SIDES, type Side } from '#app/play/compare/pair.ts';
 import { RoundNarration } from '#ui/root/narration/RoundNarration.tsx';
 import compare from '#ui/run/compare/compare.module.css';
 import { ComparisonBar } from '#ui/run/compare/ComparisonBar.tsx';

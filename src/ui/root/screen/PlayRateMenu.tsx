@@ -1,7 +1,7 @@
 /** The menu beside Play: how long it rests on each round, or whether it plays continuously. */
 import { Menu } from '@base-ui/react/menu';
 import { Check, ChevronDown, FastForward } from 'lucide-react';
-import { canPlayByRound, playRateOf } from '#app/rounds/play-rate.ts';
+import { canPlayByRound, playRateOf } from '#app/play/stepping/play-rate.ts';
 import { PLAY_RATES, type PlayRate } from '#app/screen/screen.ts';
 import { withLabel } from '#base/prose.ts';
 import { choosePlayRate } from '#ui/root/narration/lead-actions.ts';

@@ -2,9 +2,9 @@
 import { Menu } from '@base-ui/react/menu';
 import { ChevronDown, Server } from 'lucide-react';
 import { viewOf } from '#app/plugins/plugin-view.ts';
-import { foundersOf, withClusterSize } from '#app/scenarios/cluster-size.ts';
-import { openPaused } from '#app/scenarios/open-scenario.ts';
-import { derivedNodes } from '#app/scenarios/resize.ts';
+import { foundersOf, withClusterSize } from '#app/play/scenarios/cluster-size.ts';
+import { openPaused } from '#app/play/scenarios/open-scenario.ts';
+import { derivedNodes } from '#app/play/scenarios/resize.ts';
 import type { LabState } from '#app/state.ts';
 import { LIMITS } from '#model/world.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';

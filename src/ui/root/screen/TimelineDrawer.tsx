@@ -1,6 +1,6 @@
 /** The drawer for experts: stepping by event, the explanation of the event, and the space-time diagram. */
 import { X } from 'lucide-react';
-import { SIDES } from '#app/compare/pair.ts';
+import { SIDES } from '#app/play/compare/pair.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { ActiveRun } from '#ui/run/compare/ActiveRun.tsx';
 import { Explanation } from '#ui/run/panels/why/Explanation.tsx';

@@ -1,7 +1,7 @@
 /** The keys whose meaning depends on the screen, and whether a presentation shows its results. */
 import { useEffect, useMemo, useState } from 'react';
-import { comparisonOf } from '#app/compare/comparison-status.ts';
-import { playerOf } from '#app/guide/guide-status.ts';
+import { comparisonOf } from '#app/play/compare/comparison-status.ts';
+import { playerOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import type { OwnKeys } from '#ui/root/commands/keys.ts';
 import { goBack, goForward, togglePlay } from '#ui/root/narration/lead-actions.ts';

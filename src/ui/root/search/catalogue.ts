@@ -3,8 +3,8 @@
  * parts first, and stays for the rest of the visit.
  */
 import { createStore } from 'zustand/vanilla';
-import { SearchIndex } from '#app/search/search-index.ts';
-import { asTyped, hasSeveralWords, hasWord, isPhrasedAs } from '#app/search/typed-text.ts';
+import { SearchIndex } from '#app/site/search/search-index.ts';
+import { asTyped, hasSeveralWords, hasWord, isPhrasedAs } from '#app/site/search/typed-text.ts';
 import type { LabState } from '#app/state.ts';
 import type { Language } from '#model/language.ts';
 import type { PluginSource } from '#model/plugin.ts';
@@ -66,7 +66,7 @@ export class Catalogue {
     const listed = plugins.filter(({ unlisted }) => !unlisted);
     const { language } = this;
     const site = () => import('./site-entries.ts');
-    const subjects = import('#app/subjects/subjects.ts').then(({ describeSubjects }) => describeSubjects(listed));
+    const subjects = import('#app/site/subjects/subjects.ts').then(({ describeSubjects }) => describeSubjects(listed));
     const protocol = async ({ load, describe }: PluginSource) => {
       const [plugin, description] = [await load(), await describe?.()];
       return withEnglishNames(language, (one) => protocolEntries(plugin, one, description));

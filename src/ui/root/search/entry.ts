@@ -1,5 +1,5 @@
 import type { Lab } from '#app/lab.ts';
-import type { Searchable } from '#app/search/search-index.ts';
+import type { Searchable } from '#app/site/search/search-index.ts';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import type { Kind } from './strings/en.ts';
 import { vocabularies } from './vocabulary.ts';

@@ -1,8 +1,8 @@
 /** The entries of one protocol: its scenarios, rules, properties and settings. */
-import { addressOfLoadTest, loadPageOf } from '#app/load/load-address.ts';
-import { comparisonOf } from '#app/compare/comparison-status.ts';
+import { addressOfLoadTest, loadPageOf } from '#app/tool-pages/load/load-address.ts';
+import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { beginScenario } from '#app/scenarios/open-scenario.ts';
+import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';

@@ -1,7 +1,7 @@
 /** The entries that depend on what is on screen. They are rebuilt each time the search opens. */
-import { activeLab } from '#app/compare/comparison-status.ts';
-import { nodeFaults } from '#app/faults/faults.ts';
-import type { TypedLine } from '#app/faults/typed-line.ts';
+import { activeLab } from '#app/play/compare/comparison-status.ts';
+import { nodeFaults } from '#app/play/faults/faults.ts';
+import type { TypedLine } from '#app/play/faults/typed-line.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { clientsOf, isAttached } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';

@@ -1,7 +1,7 @@
 /** Tests that search results open, even in another protocol, and that a typed plan line is executed. */
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { openScenario } from '#app/scenarios/open-scenario.ts';
+import { openScenario } from '#app/play/scenarios/open-scenario.ts';
 import type { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { plugins } from '#protocols/index.ts';

@@ -1,12 +1,12 @@
 /** The questions on a card, each with its answer and, for a "Yes", the way to see it happen. */
 import { Play } from 'lucide-react';
 import { useEffect } from 'react';
-import type { Answer } from '#app/ask/answer.ts';
-import { phraseText, type Inquiry } from '#app/ask/inquiry.ts';
-import { askStrings } from '#app/ask/strings/en.ts';
-import { witnessLink } from '#app/ask/witness-link.ts';
+import type { Answer } from '#app/play/ask/answer.ts';
+import { phraseText, type Inquiry } from '#app/play/ask/inquiry.ts';
+import { askStrings } from '#app/play/ask/strings/en.ts';
+import { witnessLink } from '#app/play/ask/witness-link.ts';
 import type { Lab } from '#app/lab.ts';
-import { countPresses, showMe } from '#app/show-me/show-me.ts';
+import { countPresses, showMe } from '#app/play/show-me/show-me.ts';
 import { isUnspaced, joinSentences } from '#base/prose.ts';
 import type { Phrase } from '#model/question.ts';
 import { askingOf, type Asked } from '#ui/run/asking.ts';

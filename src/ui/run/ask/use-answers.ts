@@ -1,8 +1,8 @@
 /** Answers from the past and from arguments are shown at once, and the others when the search has finished. */
 import { useEffect, useMemo, useState } from 'react';
-import type { Answer } from '#app/ask/answer.ts';
-import type { Inquiry } from '#app/ask/inquiry.ts';
-import { startSearching, type Search } from '#app/ask/search-job.ts';
+import type { Answer } from '#app/play/ask/answer.ts';
+import type { Inquiry } from '#app/play/ask/inquiry.ts';
+import { startSearching, type Search } from '#app/play/ask/search-job.ts';
 import { TextError } from '#model/sentence.ts';
 import type { Asked } from '#ui/run/asking.ts';
 

@@ -1,6 +1,6 @@
 /** The bar above a run of attached programs. It shows whether they are running and offers the matching controls. */
 import { useLayoutEffect } from 'react';
-import { showInRealTime } from '#app/attach/live/real-time.ts';
+import { showInRealTime } from '#app/tool-pages/attach/live/real-time.ts';
 import { isRecording } from '#app/state.ts';
 import { lazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

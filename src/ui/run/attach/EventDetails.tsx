@@ -1,8 +1,8 @@
 /** The extra details that an event's card shows for attached programs. */
 import { useMemo } from 'react';
-import { valueTrail } from '#app/attach/value-trail.ts';
+import { valueTrail } from '#app/tool-pages/attach/value-trail.ts';
 import type { Branch } from '#app/run/branch.ts';
-import { choiceText } from '#app/choices/choice-text.ts';
+import { choiceText } from '#app/play/choices/choice-text.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './attached.module.css';

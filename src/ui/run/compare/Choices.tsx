@@ -1,13 +1,13 @@
 /** The fields of the Compare dialog for each kind of second run. */
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import type { Branch } from '#app/run/branch.ts';
-import type { Setup } from '#app/compare/counterpart.ts';
-import { forProtocol } from '#app/compare/other-protocol.ts';
+import type { Setup } from '#app/play/compare/counterpart.ts';
+import { forProtocol } from '#app/play/compare/other-protocol.ts';
 import { startProblem } from '#app/share/start-problem.ts';
-import { LETTERS } from '#app/compare/pair.ts';
-import { comparisonStrings } from '#app/compare/strings/en.ts';
-import { findRulesThatMatter, readyMadePairs, type ReadyMadePair } from '#app/compare/suggestions.ts';
-import { workInSlices } from '#app/guide/in-slices.ts';
+import { LETTERS } from '#app/play/compare/pair.ts';
+import { comparisonStrings } from '#app/play/compare/strings/en.ts';
+import { findRulesThatMatter, readyMadePairs, type ReadyMadePair } from '#app/play/compare/suggestions.ts';
+import { workInSlices } from '#app/learn/guide/in-slices.ts';
 import { chosenSettings } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';

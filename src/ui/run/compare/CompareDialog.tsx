@@ -2,16 +2,16 @@
  * The dialog in which the user chooses how the second run differs. A rule's switch opens it with that rule selected.
  */
 import { useState } from 'react';
-import { comparisonOf } from '#app/compare/comparison-status.ts';
-import { compareWith } from '#app/compare/start.ts';
-import { openReadyMadePair } from '#app/compare/suggestions.ts';
+import { comparisonOf } from '#app/play/compare/comparison-status.ts';
+import { compareWith } from '#app/play/compare/start.ts';
+import { openReadyMadePair } from '#app/play/compare/suggestions.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
 import dialogs from '#ui/shared/dialog/dialogs.module.css';
 import { rerun } from '#ui/run/panels/rules/rerun.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
-import { playOrWait } from '#app/compare/play-or-wait.ts';
+import { playOrWait } from '#app/play/compare/play-or-wait.ts';
 import styles from './compare.module.css';
 import { BranchChoice, ExampleChoice, ProtocolChoice, RuleChoice, SettingChoice, type Candidate } from './Choices.tsx';
 import { compareStrings } from './strings/en.ts';

@@ -4,7 +4,7 @@
  */
 import { ChevronFirst, ChevronRight, Lock, LockOpen, X } from 'lucide-react';
 import { useStore } from 'zustand';
-import { comparisonStrings } from '#app/compare/strings/en.ts';
+import { comparisonStrings } from '#app/play/compare/strings/en.ts';
 import { joinSentences } from '#base/prose.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';

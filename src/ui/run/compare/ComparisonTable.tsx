@@ -1,8 +1,8 @@
 /** A table of both runs' verdicts, costs, results and node differences at the current time. */
-import { nodeDifferences } from '#app/compare/node-differences.ts';
-import { LETTERS, mapPair, SIDES } from '#app/compare/pair.ts';
-import { summaryAt } from '#app/compare/summary.ts';
-import { tableOf, type Row, type Section } from '#app/compare/table.ts';
+import { nodeDifferences } from '#app/play/compare/node-differences.ts';
+import { LETTERS, mapPair, SIDES } from '#app/play/compare/pair.ts';
+import { summaryAt } from '#app/play/compare/summary.ts';
+import { tableOf, type Row, type Section } from '#app/play/compare/table.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';

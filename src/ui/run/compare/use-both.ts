@@ -3,9 +3,9 @@
  */
 import { useEffect, useState } from 'react';
 import { latestAt } from '#app/run/branch.ts';
-import type { Comparison } from '#app/compare/comparison.ts';
-import { mapPair, type Pair } from '#app/compare/pair.ts';
-import type { Position } from '#app/compare/summary.ts';
+import type { Comparison } from '#app/play/compare/comparison.ts';
+import { mapPair, type Pair } from '#app/play/compare/pair.ts';
+import type { Position } from '#app/play/compare/summary.ts';
 import type { Millis } from '#model/protocol.ts';
 
 /** The interval between updates during playback, in real milliseconds. */

@@ -1,7 +1,7 @@
 /** The dialog for sending a command from any client to any server. */
 import { useState } from 'react';
-import { routeCommand } from '#app/faults/server-actions.ts';
-import { typedCommand } from '#app/faults/typed-command.ts';
+import { routeCommand } from '#app/play/faults/server-actions.ts';
+import { typedCommand } from '#app/play/faults/typed-command.ts';
 import { clientsOf, isAttached } from '#app/run/branch.ts';
 import { momentOf, type Dialog } from '#app/state.ts';
 import { toHalfWidth } from '#base/half-width.ts';

@@ -1,7 +1,7 @@
 /** Shows the code of a link or a file, and asks whether to run it. */
 import { EditorView } from '@codemirror/view';
 import { useCallback } from 'react';
-import { editorStrings } from '#app/editor/strings/en.ts';
+import { editorStrings } from '#app/own/editor/strings/en.ts';
 import type { Dialog } from '#app/state.ts';
 import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -2,12 +2,12 @@
 import { Menu } from '@base-ui/react/menu';
 import { Check, ChevronDown, FileCode } from 'lucide-react';
 import { useStore } from 'zustand';
-import type { Editor } from '#app/editor/editor.ts';
-import { openExample, openSavedFile } from '#app/editor/open.ts';
-import { savedFiles } from '#app/editor/saved-files.ts';
-import { editorStrings } from '#app/editor/strings/en.ts';
-import { EXAMPLE_NAMES } from '#app/examples/examples.ts';
-import { exampleStrings } from '#app/examples/strings/en.ts';
+import type { Editor } from '#app/own/editor/editor.ts';
+import { openExample, openSavedFile } from '#app/own/editor/open.ts';
+import { savedFiles } from '#app/own/editor/saved-files.ts';
+import { editorStrings } from '#app/own/editor/strings/en.ts';
+import { EXAMPLE_NAMES } from '#app/own/examples/examples.ts';
+import { exampleStrings } from '#app/own/examples/strings/en.ts';
 import { download, openFile } from '#ui/shared/files.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -2,9 +2,9 @@
 import { ArrowRight, Circle, CircleCheck, CircleX, FlaskConical, LoaderCircle, Square } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Editor, TestRun } from '#app/editor/editor.ts';
-import { editorStrings } from '#app/editor/strings/en.ts';
-import { describePass, openFailure, runTests, stopTests, suiteOf } from '#app/editor/tests.ts';
+import type { Editor, TestRun } from '#app/own/editor/editor.ts';
+import { editorStrings } from '#app/own/editor/strings/en.ts';
+import { describePass, openFailure, runTests, stopTests, suiteOf } from '#app/own/editor/tests.ts';
 import { spaceAfter } from '#base/prose.ts';
 import { lineIn } from '#model/own-name.ts';
 import { showLine } from '#ui/run/LineLink.tsx';

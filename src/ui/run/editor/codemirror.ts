@@ -15,7 +15,7 @@ import {
   lineNumbers,
   tooltips,
 } from '@codemirror/view';
-import { editorStrings } from '#app/editor/strings/en.ts';
+import { editorStrings } from '#app/own/editor/strings/en.ts';
 import type { Language } from '#model/language.ts';
 import { completeApi } from './complete.ts';
 import { hangingIndent, highlighting, theme } from './look.ts';

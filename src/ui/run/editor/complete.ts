@@ -2,7 +2,7 @@
 import type { CompletionSource } from '@codemirror/autocomplete';
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
 import type { EditorState } from '@codemirror/state';
-import { suggestionsFor } from '#app/editor/completions.ts';
+import { suggestionsFor } from '#app/own/editor/completions.ts';
 import type { Language } from '#model/language.ts';
 import { firstIn, isDefinition, keyOf, type SyntaxNode } from './syntax.ts';
 

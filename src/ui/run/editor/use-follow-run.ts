@@ -2,9 +2,9 @@
 import type { EditorView } from '@codemirror/view';
 import { useEffect, useRef, type RefObject } from 'react';
 import { useStore } from 'zustand';
-import type { Editor } from '#app/editor/editor.ts';
-import { handlersAt, handlersIn } from '#app/editor/handlers-run.ts';
-import { endOfStart } from '#app/story/stops.ts';
+import type { Editor } from '#app/own/editor/editor.ts';
+import { handlersAt, handlersIn } from '#app/own/editor/handlers-run.ts';
+import { endOfStart } from '#app/narration/rounds/stops.ts';
 import { ownCode } from '#model/own-name.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useRound } from '#ui/run/use-round.ts';

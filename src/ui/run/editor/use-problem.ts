@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
-import { translateCodeError } from '#app/editor/code-error-text.ts';
-import { toFailure, type Editor, type Failure } from '#app/editor/editor.ts';
-import { editorStrings } from '#app/editor/strings/en.ts';
+import { translateCodeError } from '#app/own/editor/code-error-text.ts';
+import { toFailure, type Editor, type Failure } from '#app/own/editor/editor.ts';
+import { editorStrings } from '#app/own/editor/strings/en.ts';
 import { momentOf } from '#app/state.ts';
 import { ownCode } from '#model/own-name.ts';
 import { isOwnPlugin } from '#model/own-tests.ts';

@@ -2,7 +2,7 @@
 import { Menu } from '@base-ui/react/menu';
 import { Bandage, Ellipsis, Plus, Scissors, Send, Undo2, Zap, type LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { nextToJoin, nodeFaults, packetFaults, repairsOf, requestOf, type FaultId } from '#app/faults/faults.ts';
+import { nextToJoin, nodeFaults, packetFaults, repairsOf, requestOf, type FaultId } from '#app/play/faults/faults.ts';
 import { isAttached } from '#app/run/branch.ts';
 import { isRecording, momentOf } from '#app/state.ts';
 import { explainRefusal } from '#model/strings/strings.ts';

@@ -20,8 +20,8 @@ import {
   Zap,
 } from 'lucide-react';
 import type { ComponentType, ReactNode } from 'react';
-import { hasQuestions } from '#app/ask/load-inquiry.ts';
-import type { Fault, FaultId } from '#app/faults/faults.ts';
+import { hasQuestions } from '#app/play/ask/load-inquiry.ts';
+import type { Fault, FaultId } from '#app/play/faults/faults.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { askAbout } from '#ui/run/asking.ts';

@@ -2,7 +2,7 @@
 import { Menu } from '@base-ui/react/menu';
 import { ChevronDown } from 'lucide-react';
 import { useRef, type ReactNode } from 'react';
-import type { Fault } from '#app/faults/faults.ts';
+import type { Fault } from '#app/play/faults/faults.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './faults.module.css';

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { nodeFaults } from '#app/faults/faults.ts';
+import { nodeFaults } from '#app/play/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 import { perform } from './perform.ts';

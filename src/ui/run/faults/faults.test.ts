@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Lab } from '#app/lab.ts';
-import { nextToJoin } from '#app/faults/faults.ts';
+import { nextToJoin } from '#app/play/faults/faults.ts';
 import { momentOf } from '#app/state.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import plugin from '#protocols/raft/index.ts';

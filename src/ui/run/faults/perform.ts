@@ -1,5 +1,5 @@
 /** Applies a fault by recording a choice in the run, or opens a dialog if the fault needs more input. */
-import type { Fault } from '#app/faults/faults.ts';
+import type { Fault } from '#app/play/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
 import { followerOf } from '#ui/shared/hooks/use-live.ts';
 

@@ -1,5 +1,5 @@
 /** The targets of faults and the faults available for each. Menus, buttons and shortcuts all use this module. */
-import { clusterFaults, linkFaults, nodeFaults, packetFaults, type Fault } from '#app/faults/faults.ts';
+import { clusterFaults, linkFaults, nodeFaults, packetFaults, type Fault } from '#app/play/faults/faults.ts';
 import { momentOf, type LabState, type Selection } from '#app/state.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { NodeId } from '#model/protocol.ts';

@@ -1,5 +1,5 @@
 /** The faults that are available for a target at the current event. */
-import type { Fault } from '#app/faults/faults.ts';
+import type { Fault } from '#app/play/faults/faults.ts';
 import { momentOf } from '#app/state.ts';
 import { useLab, useLabState } from '#ui/shared/use-lab.ts';
 import { faultsOf, type FaultTarget } from './target.ts';

@@ -1,7 +1,7 @@
 /** The bar of the tour, above the run screen. */
 import { X } from 'lucide-react';
 import { useStore } from 'zustand';
-import type { GuideControls } from '#app/guide/guide-status.ts';
+import type { GuideControls } from '#app/learn/guide/guide-status.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';

@@ -1,5 +1,5 @@
 /** Shows one mark per sentence and task of a guide. Marks that have been reached are filled. */
-import type { GuideControls } from '#app/guide/guide-status.ts';
+import type { GuideControls } from '#app/learn/guide/guide-status.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './Steps.module.css';
 import { guideStrings } from './strings/en.ts';

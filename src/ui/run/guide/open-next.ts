@@ -1,6 +1,6 @@
 /** Opens the scenario, protocol or page that a guide suggests when it ends. */
 import type { Lab } from '#app/lab.ts';
-import { openScenario } from '#app/scenarios/open-scenario.ts';
+import { openScenario } from '#app/play/scenarios/open-scenario.ts';
 import type { PageName } from '#app/state.ts';
 import { shortName } from '#model/own-name.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
@@ -13,7 +13,7 @@ export function canOpen({ opens }: { readonly opens: string }): boolean {
 
 /** `opens` is a value such as `raft/figure-8`, `zab`, `#rules` or `review` (the next question of a review round). */
 export function openNext(lab: Lab, opens: string): void {
-  if (opens === 'review') return void import('#app/review/round.ts').then(({ askNext }) => askNext(lab));
+  if (opens === 'review') return void import('#app/learn/review/series.ts').then(({ askNext }) => askNext(lab));
   // `guides.test.ts` checks that every guide names a page that exists.
   const [page = '', query] = opens.slice(1).split('?');
   if (opens.startsWith('#')) return lab.openDialog({ type: page as PageName, ...(query !== undefined && { query }) });

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
-import type { GuidePlayer } from '#app/guide/guide-player.ts';
-import { answerQuestion } from '#app/rounds/step-round.ts';
+import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
+import { answerQuestion } from '#app/play/stepping/step-round.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 
 /** Selecting a server, with the pointer or by its number, chooses the option with the same name. */

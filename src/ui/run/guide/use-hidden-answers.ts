@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { GuideState } from '#app/guide/guide-state.ts';
+import type { GuideState } from '#app/learn/guide/guide-state.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
 
 /** While a question is open, shows what happened but hides all conclusions (see the end of GuideBar.module.css). */

@@ -1,4 +1,4 @@
-import type { GuideState } from '#app/guide/guide-state.ts';
+import type { GuideState } from '#app/learn/guide/guide-state.ts';
 import type { Guide } from '#model/guide.ts';
 import type { GuideStrings } from './strings/en.ts';
 

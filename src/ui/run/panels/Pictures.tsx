@@ -1,7 +1,7 @@
 /** The subject's pictures, of which one is shown beside the stage. Its title is the menu of the others. */
 import { useEffect, useRef, useState, type RefObject, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
-import { hasQuestions } from '#app/ask/load-inquiry.ts';
+import { hasQuestions } from '#app/play/ask/load-inquiry.ts';
 import { askAbout } from '#ui/run/asking.ts';
 import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';

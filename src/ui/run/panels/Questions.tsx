@@ -1,7 +1,7 @@
 /** The line that says that a picture's cells can be asked about, and the card that a click opens. */
 import { useEffect, type RefObject } from 'react';
 import { useStore } from 'zustand';
-import { hasQuestions } from '#app/ask/load-inquiry.ts';
+import { hasQuestions } from '#app/play/ask/load-inquiry.ts';
 import { askingOf } from '#ui/run/asking.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';

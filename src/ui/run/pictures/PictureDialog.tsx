@@ -1,6 +1,6 @@
 /** The dialog that saves the current run as an SVG, a PNG or an animated GIF, with a preview. */
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { linkTo } from '#app/address/address.ts';
+import { linkTo } from '#app/site/address/address.ts';
 import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
 import dialogs from '#ui/shared/dialog/dialogs.module.css';
 import { pageAddress } from '#ui/shared/page-address.ts';

@@ -1,7 +1,7 @@
 /** Draws the servers' logs for a saved picture, with one row per server. */
-import { marksToExplain } from '#app/ask/fate.ts';
-import type { Inquiry } from '#app/ask/inquiry.ts';
-import { hasQuestions, loadInquire } from '#app/ask/load-inquiry.ts';
+import { marksToExplain } from '#app/play/ask/fate.ts';
+import type { Inquiry } from '#app/play/ask/inquiry.ts';
+import { hasQuestions, loadInquire } from '#app/play/ask/load-inquiry.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
 import { hasOpenQuestion } from '#ui/run/open-question.ts';

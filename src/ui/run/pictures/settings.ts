@@ -1,7 +1,7 @@
 /** The settings of the picture dialog, their defaults, and the picture options that result from them. */
-import { activeLab, comparisonOf } from '#app/compare/comparison-status.ts';
-import { mapPair } from '#app/compare/pair.ts';
-import { runTitles } from '#app/compare/titles.ts';
+import { activeLab, comparisonOf } from '#app/play/compare/comparison-status.ts';
+import { mapPair } from '#app/play/compare/pair.ts';
+import { runTitles } from '#app/play/compare/titles.ts';
 import type { Lab } from '#app/lab.ts';
 import { endTime } from '#ui/run/timeline/commands.ts';
 import type { PictureOptions } from './draw.ts';

@@ -1,6 +1,6 @@
 /** The outcome of the run at the event on screen, in one line. */
 import { CircleHelp, CircleMinus, CircleX, ShieldCheck, TriangleAlert } from 'lucide-react';
-import type { RunOutcome } from '#app/verdicts/outcome.ts';
+import type { RunOutcome } from '#app/narration/verdicts/outcome.ts';
 import { useOutcome } from '#ui/run/panels/properties/property-status.ts';
 import styles from './Outcome.module.css';
 

@@ -1,7 +1,7 @@
 /** The contents of the status bar's popover, which are complete at any screen width. */
 import { isAttached, keepsHistory } from '#app/run/branch.ts';
 import { idleLinesAt } from '#app/run/idle-lines.ts';
-import { outcomeStrings } from '#app/verdicts/strings/en.ts';
+import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import { withLabel } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';

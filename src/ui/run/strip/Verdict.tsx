@@ -1,5 +1,5 @@
 /** The verdict on the client history, with a link to the first wrong operation. */
-import { verdictAt } from '#app/verdicts/verdict.ts';
+import { verdictAt } from '#app/narration/verdicts/verdict.ts';
 import { goToFirstWrong } from '#ui/run/panels/clients/first-wrong.ts';
 import type { Now } from '#ui/run/now.ts';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';

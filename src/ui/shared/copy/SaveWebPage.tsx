@@ -1,6 +1,6 @@
 /** The button that downloads the moment on screen, together with the lab, as one HTML file. */
 import { useState } from 'react';
-import { linkTo } from '#app/address/address.ts';
+import { linkTo } from '#app/site/address/address.ts';
 import type { Lab } from '#app/lab.ts';
 import { fitsInWebPage } from '#app/share/web-page-limit.ts';
 import { linkInWebPage, TEMPLATE_FILE, writeWebPage } from '#app/share/web-page.ts';

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
-import { comparisonOf } from '#app/compare/comparison-status.ts';
-import type { Comparison } from '#app/compare/comparison.ts';
+import { comparisonOf } from '#app/play/compare/comparison-status.ts';
+import type { Comparison } from '#app/play/compare/comparison.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 
 export interface ComparisonProps {

@@ -1,7 +1,7 @@
 /** Only for components that are mounted while the page follows a live run. */
-import type { Follower } from '#app/attach/live/follower.ts';
+import type { Follower } from '#app/tool-pages/attach/live/follower.ts';
 import type { LiveState } from '#app/run/live-state.ts';
-import type { RemoteRun } from '#app/attach/live/remote-run.ts';
+import type { RemoteRun } from '#app/tool-pages/attach/live/remote-run.ts';
 import type { Lab } from '#app/lab.ts';
 import { useLab, useLabState } from '#ui/shared/use-lab.ts';
 

@@ -1,6 +1,6 @@
 /** The descriptions of all subjects, which are fetched once. */
 import { useEffect, useState } from 'react';
-import { describeSubjects } from '#app/subjects/subjects.ts';
+import { describeSubjects } from '#app/site/subjects/subjects.ts';
 import type { Subject } from '#model/subject.ts';
 import { plugins } from './plugins.ts';
 

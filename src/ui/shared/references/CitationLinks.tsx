@@ -1,6 +1,6 @@
 /** The links in a citation. This is a separate file because it imports the list of all works. */
 import { useState } from 'react';
-import { partsOf, type Reference } from '#app/references/references.ts';
+import { partsOf, type Reference } from '#app/site/references/references.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './references.module.css';

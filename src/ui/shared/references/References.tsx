@@ -2,7 +2,7 @@
  * The full references of all works that the lab cites. The one that was clicked is highlighted and scrolled into view.
  */
 import { useEffect, useRef } from 'react';
-import { REFERENCES, type Reference } from '#app/references/references.ts';
+import { REFERENCES, type Reference } from '#app/site/references/references.ts';
 import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './references.module.css';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { typeWord } from '#app/attach/live/wire.ts';
+import { typeWord } from '#app/tool-pages/attach/live/wire.ts';
 import { inPlaceSetup } from '#testing/attach/in-place.ts';
 import { numberedBroadcast } from '#testing/attach/numbered-broadcast.ts';
 import { choicesAfter, commands, startedSession } from '#testing/attach/session.ts';

@@ -1,5 +1,5 @@
 /** Gives each message of a run its name (see `fault.ts`). */
-import { typeWord } from '#app/attach/live/wire.ts';
+import { typeWord } from '#app/tool-pages/attach/live/wire.ts';
 import type { PacketId } from '#model/ids.ts';
 import { linkId, type Moment, type Packet } from '#model/world.ts';
 import type { Message } from '#protocols/attached/node/state.ts';

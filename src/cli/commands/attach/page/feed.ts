@@ -2,7 +2,7 @@
  * Streams a session to the open pages. Each page reads the log at its own pace, so nothing is buffered for a slow one.
  */
 import type { Writable } from 'node:stream';
-import type { Update } from '#app/attach/live/wire.ts';
+import type { Update } from '#app/tool-pages/attach/live/wire.ts';
 import type { LiveStatus } from '#app/run/live-state.ts';
 import { printFault } from '#cli/commands/attach/faults/fault.ts';
 import type { Session } from '#cli/commands/attach/session.ts';

@@ -1,5 +1,5 @@
 /** An append-only log of all runs in a session. Events that a rerun repeats are not logged again. */
-import type { Entry } from '#app/attach/live/wire.ts';
+import type { Entry } from '#app/tool-pages/attach/live/wire.ts';
 import { print } from '#model/text.ts';
 import type { LiveRun } from '#cli/commands/attach/live/live-run.ts';
 import type { Session } from '#cli/commands/attach/session.ts';

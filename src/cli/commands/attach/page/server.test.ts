@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import { LONGEST_COMMAND, type Update } from '#app/attach/live/wire.ts';
+import { LONGEST_COMMAND, type Update } from '#app/tool-pages/attach/live/wire.ts';
 import { Session } from '#cli/commands/attach/session.ts';
 import type { Context } from '#cli/command.ts';
 import { inPlaceSetup } from '#testing/attach/in-place.ts';

@@ -4,7 +4,7 @@
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
-import { ANSWERED_HEADER, LONGEST_COMMAND } from '#app/attach/live/wire.ts';
+import { ANSWERED_HEADER, LONGEST_COMMAND } from '#app/tool-pages/attach/live/wire.ts';
 import type { Flags } from '#cli/commands/attach/flags.ts';
 import type { Session } from '#cli/commands/attach/session.ts';
 import type { Context } from '#cli/command.ts';

@@ -1,8 +1,8 @@
 /** The result of a run of attached programs. */
-import { valueTrail } from '#app/attach/value-trail.ts';
+import { valueTrail } from '#app/tool-pages/attach/value-trail.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { propertyTitle, violationText } from '#app/plugins/property-strings.ts';
-import { untriedAt } from '#app/verdicts/outcome-at.ts';
+import { untriedAt } from '#app/narration/verdicts/outcome-at.ts';
 import { propertyResults } from '#checks/property-states.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { items } from '#base/sequence.ts';

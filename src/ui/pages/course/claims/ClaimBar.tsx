@@ -5,7 +5,7 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import type { Scenario } from '#model/trace.ts';
-import { claimStrings } from '#app/claims/strings/en.ts';
+import { claimStrings } from '#app/learn/claims/strings/en.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

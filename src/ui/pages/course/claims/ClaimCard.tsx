@@ -1,8 +1,8 @@
 /** A myth's card, which expands to show its runs and what is actually true. */
 import { Link } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { CLAIMS, type ClaimId } from '#app/claims/claims.ts';
-import { claimStrings } from '#app/claims/strings/en.ts';
+import { CLAIMS, type ClaimId } from '#app/learn/claims/claims.ts';
+import { claimStrings } from '#app/learn/claims/strings/en.ts';
 import { pluginNamed } from '#app/plugins/plugins.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';

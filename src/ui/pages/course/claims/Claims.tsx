@@ -1,7 +1,7 @@
 /** The list of myths on the Myths page. */
 import { useEffect, useState } from 'react';
-import { TOPICS } from '#app/claims/claim.ts';
-import { CLAIM_IDS, CLAIMS } from '#app/claims/claims.ts';
+import { TOPICS } from '#app/learn/claims/claim.ts';
+import { CLAIM_IDS, CLAIMS } from '#app/learn/claims/claims.ts';
 import learn from '#ui/pages/course/learn.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { claimInAddress } from '#ui/shared/claim-address.ts';

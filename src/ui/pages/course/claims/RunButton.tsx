@@ -1,11 +1,11 @@
 import { Play } from 'lucide-react';
 import { useState } from 'react';
-import type { RunEvidence } from '#app/claims/claim.ts';
-import { runsOf, type ClaimId } from '#app/claims/claims.ts';
-import { planOf, playEvidence } from '#app/claims/evidence.ts';
-import { claimStrings } from '#app/claims/strings/en.ts';
-import { guideOf } from '#app/guide/guide-status.ts';
-import { resultInSlices } from '#app/guide/in-slices.ts';
+import type { RunEvidence } from '#app/learn/claims/claim.ts';
+import { runsOf, type ClaimId } from '#app/learn/claims/claims.ts';
+import { planOf, playEvidence } from '#app/learn/claims/evidence.ts';
+import { claimStrings } from '#app/learn/claims/strings/en.ts';
+import { guideOf } from '#app/learn/guide/guide-status.ts';
+import { resultInSlices } from '#app/learn/guide/in-slices.ts';
 import type { Lab } from '#app/lab.ts';
 import { traceUntil } from '#model/trace.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
@@ -22,7 +22,7 @@ import { claimCardStrings } from './strings/en.ts';
 async function openClaimRun(lab: Lab, id: ClaimId, run: string): Promise<void> {
   const [, evidence] = runsOf(id).find(([name]) => name === run)!;
   if ('protocol' in evidence) return openRun(lab, id, run, evidence);
-  const { openPlan } = await import('#app/placement/placement-store.ts');
+  const { openPlan } = await import('#app/tool-pages/placement/placement-store.ts');
   openPlan(planOf(evidence));
   lab.openDialog({ type: 'placement' });
 }

@@ -1,4 +1,4 @@
-import type { ClaimId } from '#app/claims/claims.ts';
+import type { ClaimId } from '#app/learn/claims/claims.ts';
 import type { Scenario } from '#model/trace.ts';
 
 export interface ShownClaim {

@@ -1,9 +1,9 @@
 /** Lists all challenges and marks the finished ones. Each is a link, so that a teacher can copy it. */
 import { CircleCheck } from 'lucide-react';
 import { useStore } from 'zustand';
-import { progressOf } from '#app/course/progress.ts';
-import { CHALLENGES, type Challenge } from '#app/exercises/challenges.ts';
-import { exerciseStrings } from '#app/exercises/strings/en.ts';
+import { progressOf } from '#app/learn/course/progress.ts';
+import { CHALLENGES, type Challenge } from '#app/learn/exercises/challenges.ts';
+import { exerciseStrings } from '#app/learn/exercises/strings/en.ts';
 import learn from '#ui/pages/course/learn.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './exercises.module.css';

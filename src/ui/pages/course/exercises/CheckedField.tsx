@@ -1,6 +1,6 @@
 /** A text field of the exercise form, with the result of checking it against the run. */
 import { useId } from 'react';
-import type { Remark } from '#app/exercises/check-form.ts';
+import type { Remark } from '#app/learn/exercises/check-form.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import dialog from '#ui/shared/dialog/dialogs.module.css';

@@ -2,9 +2,9 @@
 import { CircleCheck, X } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { ExercisePlayer, ExerciseState } from '#app/exercises/exercise-player.ts';
-import type { Exercise } from '#app/exercises/exercise.ts';
-import { exerciseStrings } from '#app/exercises/strings/en.ts';
+import type { ExercisePlayer, ExerciseState } from '#app/learn/exercises/exercise-player.ts';
+import type { Exercise } from '#app/learn/exercises/exercise.ts';
+import { exerciseStrings } from '#app/learn/exercises/strings/en.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
 import { parsePlan, printPlan } from '#model/text.ts';

@@ -1,7 +1,7 @@
 /** The buttons for each stage of an exercise. */
-import { CHALLENGES } from '#app/exercises/challenges.ts';
-import type { ExercisePlayer, ExerciseState } from '#app/exercises/exercise-player.ts';
-import { openExercise } from '#app/exercises/open.ts';
+import { CHALLENGES } from '#app/learn/exercises/challenges.ts';
+import type { ExercisePlayer, ExerciseState } from '#app/learn/exercises/exercise-player.ts';
+import { openExercise } from '#app/learn/exercises/open.ts';
 import type { Lab } from '#app/lab.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -5,10 +5,10 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { cutAfter } from '#app/run/branch.ts';
-import { checkForm } from '#app/exercises/check-form.ts';
-import { draftOf, possibleStarts, trimmed, type StartKind } from '#app/exercises/draft.ts';
-import { FORM_LIMITS } from '#app/exercises/exercise.ts';
-import { listOutcomes } from '#app/exercises/outcomes.ts';
+import { checkForm } from '#app/learn/exercises/check-form.ts';
+import { draftOf, possibleStarts, trimmed, type StartKind } from '#app/learn/exercises/draft.ts';
+import { FORM_LIMITS } from '#app/learn/exercises/exercise.ts';
+import { listOutcomes } from '#app/learn/exercises/outcomes.ts';
 import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
 import dialog from '#ui/shared/dialog/dialogs.module.css';
 import controls from '#ui/shared/theme/controls.module.css';

@@ -1,9 +1,9 @@
 /** Shows the link to the exercise as currently written, or what is still missing. */
 import { useEffect, useState } from 'react';
 import type { Branch } from '#app/run/branch.ts';
-import type { CheckedForm } from '#app/exercises/check-form.ts';
-import type { ExerciseForm } from '#app/exercises/exercise.ts';
-import { encodeExercise } from '#app/exercises/link.ts';
+import type { CheckedForm } from '#app/learn/exercises/check-form.ts';
+import type { ExerciseForm } from '#app/learn/exercises/exercise.ts';
+import { encodeExercise } from '#app/learn/exercises/link.ts';
 import { LINK_LIMITS } from '#app/share/codec.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { sentenceIn } from '#model/sentence.ts';

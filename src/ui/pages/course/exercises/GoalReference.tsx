@@ -1,7 +1,7 @@
 /** A short reference for the goal language, with the names that occur in this run. */
 import { useMemo } from 'react';
 import type { Branch } from '#app/run/branch.ts';
-import { OTHERWISE, untouchedRun } from '#app/exercises/exercise.ts';
+import { OTHERWISE, untouchedRun } from '#app/learn/exercises/exercise.ts';
 import { items } from '#base/sequence.ts';
 import dialog from '#ui/shared/dialog/dialogs.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';

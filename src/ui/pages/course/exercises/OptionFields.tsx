@@ -1,8 +1,8 @@
 /** The options of an exercise's question. */
-import type { Remark } from '#app/exercises/check-form.ts';
-import { BLANK_OPTION } from '#app/exercises/draft.ts';
-import { FORM_LIMITS, type Option } from '#app/exercises/exercise.ts';
-import type { Outcome } from '#app/exercises/outcomes.ts';
+import type { Remark } from '#app/learn/exercises/check-form.ts';
+import { BLANK_OPTION } from '#app/learn/exercises/draft.ts';
+import { FORM_LIMITS, type Option } from '#app/learn/exercises/exercise.ts';
+import type { Outcome } from '#app/learn/exercises/outcomes.ts';
 import dialog from '#ui/shared/dialog/dialogs.module.css';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';

@@ -1,8 +1,8 @@
 /** A condition of an exercise. It is chosen from a list, or typed in the goal language under "Advanced". */
 import { useId, useState } from 'react';
-import type { Remark } from '#app/exercises/check-form.ts';
-import { OTHERWISE } from '#app/exercises/exercise.ts';
-import type { Outcome } from '#app/exercises/outcomes.ts';
+import type { Remark } from '#app/learn/exercises/check-form.ts';
+import { OTHERWISE } from '#app/learn/exercises/exercise.ts';
+import type { Outcome } from '#app/learn/exercises/outcomes.ts';
 import dialog from '#ui/shared/dialog/dialogs.module.css';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';

@@ -1,9 +1,9 @@
 /** The Review section of the Learn page. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { progressOf } from '#app/course/progress.ts';
-import { askAboutLessons, askAboutScenario } from '#app/review/round.ts';
-import { dueLessons, reviewsOf, ROUND } from '#app/review/schedule.ts';
+import { progressOf } from '#app/learn/course/progress.ts';
+import { askAboutLessons, askAboutScenario } from '#app/learn/review/series.ts';
+import { dueLessons, reviewsOf, ROUND } from '#app/learn/review/schedule.ts';
 import learn from '#ui/pages/course/learn.module.css';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { Section } from '#ui/shared/page/Section.tsx';

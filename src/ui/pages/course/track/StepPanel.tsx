@@ -2,11 +2,11 @@
 import { ArrowRight, Check, CircleCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { progressOf } from '#app/course/progress.ts';
-import { editorOf } from '#app/editor/editor.ts';
-import { assignTests, findViolations, firstTodo, takeStartingCode } from '#app/track/open.ts';
-import { stepStrings } from '#app/track/strings/en.ts';
-import { hasPassed, latestStep, numberOf, RAFT_PAPER } from '#app/track/track.ts';
+import { progressOf } from '#app/learn/course/progress.ts';
+import { editorOf } from '#app/own/editor/editor.ts';
+import { assignTests, findViolations, firstTodo, takeStartingCode } from '#app/learn/track/open.ts';
+import { stepStrings } from '#app/learn/track/strings/en.ts';
+import { hasPassed, latestStep, numberOf, RAFT_PAPER } from '#app/learn/track/track.ts';
 import { TRACK_STEPS, type TrackStep } from '#model/track.ts';
 import { showLine } from '#ui/run/LineLink.tsx';
 import content from '#ui/shared/page/content.module.css';

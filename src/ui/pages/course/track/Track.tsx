@@ -1,9 +1,9 @@
 /** The overview of "Build Raft yourself". No step is locked. */
 import { BookOpen, CircleCheck, GraduationCap, Play } from 'lucide-react';
 import { useStore } from 'zustand';
-import { progressOf } from '#app/course/progress.ts';
-import { stepStrings } from '#app/track/strings/en.ts';
-import { addressOfStep, hasPassed, latestStep, nextStep, RAFT_PAPER } from '#app/track/track.ts';
+import { progressOf } from '#app/learn/course/progress.ts';
+import { stepStrings } from '#app/learn/track/strings/en.ts';
+import { addressOfStep, hasPassed, latestStep, nextStep, RAFT_PAPER } from '#app/learn/track/track.ts';
 import { TRACK_STEPS } from '#model/track.ts';
 import learn from '#ui/pages/course/learn.module.css';
 import { Card } from '#ui/shared/page/Card.tsx';

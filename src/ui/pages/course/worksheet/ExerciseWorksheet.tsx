@@ -2,7 +2,7 @@
  * The worksheet for an exercise. It is built from the exercise's link, so the printout matches what the QR code opens.
  */
 import { useMemo } from 'react';
-import { exerciseIn } from '#app/exercises/link.ts';
+import { exerciseIn } from '#app/learn/exercises/link.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
 import { exerciseSheet } from './sheet.ts';

@@ -1,7 +1,7 @@
 /** The worksheet for one lesson, one part of the course or the whole course. */
 import { useMemo, useState } from 'react';
-import { COURSE, PARTS, type Lesson } from '#app/course/course.ts';
-import { courseStrings } from '#app/course/strings/en.ts';
+import { COURSE, PARTS, type Lesson } from '#app/learn/course/course.ts';
+import { courseStrings } from '#app/learn/course/strings/en.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -1,10 +1,10 @@
 /** The content of the worksheet for one lesson or exercise. Answers are not stored but computed by playing the run. */
 import { cutAfter, firstBranch, type Branch } from '#app/run/branch.ts';
-import type { Lesson } from '#app/course/course.ts';
-import { answerKey, prepareLesson, type AnsweredQuestion } from '#app/course/prepare.ts';
-import { courseStrings } from '#app/course/strings/en.ts';
-import { untouchedRun, type Exercise } from '#app/exercises/exercise.ts';
-import { playOn } from '#app/exercises/play-on.ts';
+import type { Lesson } from '#app/learn/course/course.ts';
+import { answerKey, prepareLesson, type AnsweredQuestion } from '#app/learn/course/prepare.ts';
+import { courseStrings } from '#app/learn/course/strings/en.ts';
+import { untouchedRun, type Exercise } from '#app/learn/exercises/exercise.ts';
+import { playOn } from '#app/learn/exercises/play-on.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Plan } from '#placement/lab/plan.ts';
@@ -38,7 +38,7 @@ export async function lessonSheet(
     fragment: `lesson=${lesson.id}`,
   };
   if (lesson.opens === null) {
-    const { LESSON_PLAN, placementKey } = await import('#app/course/placement-lesson.ts');
+    const { LESSON_PLAN, placementKey } = await import('#app/learn/course/placement-lesson.ts');
     return { ...texts, ...placementKey(language), asked: null, answered: null, plan: LESSON_PLAN };
   }
   const prepared = await prepareLesson(plugins, lesson, language);

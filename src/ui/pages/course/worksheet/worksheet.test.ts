@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { COURSE, lessonNamed } from '#app/course/course.ts';
+import { COURSE, lessonNamed } from '#app/learn/course/course.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
-import { challengeNamed, encodeExercise, exerciseIn } from '#app/exercises/link.ts';
+import { challengeNamed, encodeExercise, exerciseIn } from '#app/learn/exercises/link.ts';
 import { plugins } from '#protocols/index.ts';
 import { logsAmong } from '#ui/run/panels/logs/log-table.ts';
 import { escaped, markdownOf } from './markdown.ts';

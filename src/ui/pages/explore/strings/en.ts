@@ -1,6 +1,6 @@
 import { formatNumber, groupedQuantity } from '#base/english.ts';
-import type { FaultKind } from '#app/explore/explore.ts';
-import type { Job, Order, SearchRequest } from '#app/explore/job.ts';
+import type { FaultKind } from '#app/tool-pages/explore/explore.ts';
+import type { Job, Order, SearchRequest } from '#app/tool-pages/explore/job.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Bounds } from '#model/search-config.ts';
 import { MOST_CASES, permutations, units } from '#ui/pages/explore/figures.ts';

@@ -1,7 +1,7 @@
 /** Lists the anomalies in a transaction history with their explanations. Each transaction links to its operation. */
 import { useId, useMemo } from 'react';
-import { anomaliesOf, type ExplainedAnomaly } from '#app/histories/anomalies.ts';
-import type { OpenedHistory } from '#app/histories/open-history.ts';
+import { anomaliesOf, type ExplainedAnomaly } from '#app/tool-pages/histories/anomalies.ts';
+import type { OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from '#ui/pages/histories/histories.module.css';
 import { historyStrings } from '#ui/pages/histories/strings/en.ts';

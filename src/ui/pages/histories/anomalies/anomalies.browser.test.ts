@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import { createStore } from 'zustand/vanilla';
 import type { Lab } from '#app/lab.ts';
-import { openHistory } from '#app/histories/open-history.ts';
+import { openHistory } from '#app/tool-pages/histories/open-history.ts';
 import { LabContext } from '#ui/shared/use-lab.ts';
 import { Anomalies } from './Anomalies.tsx';
 

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { openHistory, type OpenedHistory } from '#app/histories/open-history.ts';
+import { openHistory, type OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 import { scrolledTo } from '#ui/shared/drawing/pane-layout.ts';
 import { chartLayout, rowAt } from './chart-layout.ts';
 import { chartOf, hasTimes, keysOf, textOf } from './chart-model.ts';

@@ -3,8 +3,8 @@
  * for the order.
  */
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { HistoryState } from '#app/histories/history-store.ts';
-import type { OpenedHistory } from '#app/histories/open-history.ts';
+import type { HistoryState } from '#app/tool-pages/histories/history-store.ts';
+import type { OpenedHistory } from '#app/tool-pages/histories/open-history.ts';
 import { operationText, type CheckedOperation } from '#ui/pages/histories/operation-text.ts';
 import { pointsOf } from '#ui/shared/drawing/order-line.ts';
 

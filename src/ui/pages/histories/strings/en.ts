@@ -5,7 +5,7 @@ import type {
   HistoryProgress,
   InvariantName,
   OpenedHistory,
-} from '#app/histories/open-history.ts';
+} from '#app/tool-pages/histories/open-history.ts';
 import { defineStrings } from '#model/language.ts';
 
 /** The verdicts for one consistency guarantee. */

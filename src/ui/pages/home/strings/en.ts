@@ -1,4 +1,4 @@
-import type { CoreSubject } from '#app/subjects/strings/core.ts';
+import type { CoreSubject } from '#app/site/subjects/strings/core.ts';
 import { defineStrings } from '#model/language.ts';
 
 const en = {

@@ -2,11 +2,11 @@
 import { Plus, X } from 'lucide-react';
 import { useState, type SubmitEvent } from 'react';
 import { useStore } from 'zustand';
-import { describeChoice, withFault } from '#app/load/fault-plan.ts';
+import { describeChoice, withFault } from '#app/tool-pages/load/fault-plan.ts';
 import { withRemark } from '#base/prose.ts';
 import { readPlanned } from '#model/text.ts';
-import { changeSetup, loadPage } from '#app/load/load-store.ts';
-import { parseSeconds, type LoadTest } from '#app/load/load-test.ts';
+import { changeSetup, loadPage } from '#app/tool-pages/load/load-store.ts';
+import { parseSeconds, type LoadTest } from '#app/tool-pages/load/load-test.ts';
 import type { LoadForm } from '#model/load-form.ts';
 import type { Scenario } from '#model/trace.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';

@@ -1,8 +1,8 @@
 /** The settings of a load test. Every change is measured as soon as it is entered. */
 import { FileCode } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
-import { configDraftOf } from '#app/files/config-draft.ts';
-import { changeSetup, runTest } from '#app/load/load-store.ts';
+import { configDraftOf } from '#app/site/files/config-draft.ts';
+import { changeSetup, runTest } from '#app/tool-pages/load/load-store.ts';
 import {
   formValues,
   isCopy,
@@ -10,7 +10,7 @@ import {
   titleOf,
   type LoadTest,
   type TestProblem,
-} from '#app/load/load-test.ts';
+} from '#app/tool-pages/load/load-test.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { withoutFullStop } from '#base/prose.ts';
 import type { SettingGroup } from '#model/load-form.ts';

@@ -1,8 +1,8 @@
 /** Latency against throughput: a sweep of the selected system, with the curve of queueing theory behind it. */
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { measurements, measureOnly, type Measurement } from '#app/load/measurements.ts';
-import { curveOf } from '#app/load/results.ts';
+import { measurements, measureOnly, type Measurement } from '#app/tool-pages/load/measurements.ts';
+import { curveOf } from '#app/tool-pages/load/results.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { SweepPoint } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

@@ -1,9 +1,9 @@
 /** The summary, the runs side by side, and the charts of the selected run. */
 import { useStore } from 'zustand';
-import { loadPage, selectedRun, type ShownRun } from '#app/load/load-store.ts';
-import { isUnchangedExperiment, type LoadTest } from '#app/load/load-test.ts';
-import { isRunning, measurements } from '#app/load/measurements.ts';
-import { openSecond } from '#app/load/open-second.ts';
+import { loadPage, selectedRun, type ShownRun } from '#app/tool-pages/load/load-store.ts';
+import { isUnchangedExperiment, type LoadTest } from '#app/tool-pages/load/load-test.ts';
+import { isRunning, measurements } from '#app/tool-pages/load/measurements.ts';
+import { openSecond } from '#app/tool-pages/load/open-second.ts';
 import type { Millis } from '#model/protocol.ts';
 import { NotModelled } from '#ui/pages/balancer-config/NotModelled.tsx';
 import { ExperimentPicker } from '#ui/pages/load/form/Form.tsx';

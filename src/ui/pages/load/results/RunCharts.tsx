@@ -1,10 +1,10 @@
 /** The charts of the selected run, or of all runs together. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { timeToOpen } from '#app/load/columns.ts';
-import { loadPage, selectedRun, type ShownRun } from '#app/load/load-store.ts';
-import type { LoadTest } from '#app/load/load-test.ts';
-import { measurements } from '#app/load/measurements.ts';
+import { timeToOpen } from '#app/tool-pages/load/columns.ts';
+import { loadPage, selectedRun, type ShownRun } from '#app/tool-pages/load/load-store.ts';
+import type { LoadTest } from '#app/tool-pages/load/load-test.ts';
+import { measurements } from '#app/tool-pages/load/measurements.ts';
 import type { Millis } from '#model/protocol.ts';
 import { Segments } from '#ui/pages/load/Segments.tsx';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';

@@ -1,8 +1,8 @@
 /** The headline figures of one run, with its errors beside its latency, and its verdict. */
 import type { ReactNode } from 'react';
-import { isRunning, type Measurement } from '#app/load/measurements.ts';
-import { warningsOf, wrongCountsOf } from '#app/load/results.ts';
-import { describeOutcome } from '#app/verdicts/outcome.ts';
+import { isRunning, type Measurement } from '#app/tool-pages/load/measurements.ts';
+import { warningsOf, wrongCountsOf } from '#app/tool-pages/load/results.ts';
+import { describeOutcome } from '#app/narration/verdicts/outcome.ts';
 import { joinSentences } from '#base/prose.ts';
 import { BUCKET_MS } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

@@ -1,5 +1,5 @@
 /** The card with the responses by status, the balancer's retries, and what went wrong at each server. */
-import { describeTraffic } from '#app/load/results.ts';
+import { describeTraffic } from '#app/tool-pages/load/results.ts';
 import type { Traffic } from '#model/traffic.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';

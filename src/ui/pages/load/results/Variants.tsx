@@ -2,9 +2,9 @@
 import { area, max, scaleLinear } from 'd3';
 import { Trash2 } from 'lucide-react';
 import { useStore } from 'zustand';
-import { columnWidth, type Column } from '#app/load/columns.ts';
-import { designOf, variantNameOf } from '#app/load/designs.ts';
-import { loadPage, runTest, type ShownRun } from '#app/load/load-store.ts';
+import { columnWidth, type Column } from '#app/tool-pages/load/columns.ts';
+import { designOf, variantNameOf } from '#app/tool-pages/load/designs.ts';
+import { loadPage, runTest, type ShownRun } from '#app/tool-pages/load/load-store.ts';
 import {
   changesBetween,
   isPinned,
@@ -12,12 +12,12 @@ import {
   titleOf,
   withChanges,
   type LoadTest,
-} from '#app/load/load-test.ts';
-import { measurements } from '#app/load/measurements.ts';
-import { wrongCountsOf } from '#app/load/results.ts';
-import { wrongAnswersBefore } from '#app/load/second-summary.ts';
-import { describeOutcome } from '#app/verdicts/outcome.ts';
-import { outcomeStrings } from '#app/verdicts/strings/en.ts';
+} from '#app/tool-pages/load/load-test.ts';
+import { measurements } from '#app/tool-pages/load/measurements.ts';
+import { wrongCountsOf } from '#app/tool-pages/load/results.ts';
+import { wrongAnswersBefore } from '#app/tool-pages/load/second-summary.ts';
+import { describeOutcome } from '#app/narration/verdicts/outcome.ts';
+import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import { withLabel } from '#base/prose.ts';
 import { percentile } from '#model/histogram.ts';
 import type { Language } from '#model/language.ts';

@@ -1,9 +1,9 @@
 /** The cards with the totals of each server and the state of each property. */
 import { sum } from 'd3';
 import { propertyTitle } from '#app/plugins/property-strings.ts';
-import { describeLoad } from '#app/load/results.ts';
-import { failureText, reasonText } from '#app/verdicts/outcome.ts';
-import { outcomeStrings } from '#app/verdicts/strings/en.ts';
+import { describeLoad } from '#app/tool-pages/load/results.ts';
+import { failureText, reasonText } from '#app/narration/verdicts/outcome.ts';
+import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { LoadForm } from '#model/load-form.ts';
 import type { Report } from '#model/load.ts';

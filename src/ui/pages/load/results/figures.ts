@@ -1,7 +1,7 @@
 /** The headline figures of a measurement. While it runs, they cover what has been measured so far. */
 import { sum } from 'd3';
-import { columnWidth, errorsIn } from '#app/load/columns.ts';
-import type { Measurement } from '#app/load/measurements.ts';
+import { columnWidth, errorsIn } from '#app/tool-pages/load/columns.ts';
+import type { Measurement } from '#app/tool-pages/load/measurements.ts';
 import { mergeHistograms, summarise } from '#model/histogram.ts';
 import { BUCKET_MS, type LatencySummary } from '#model/load.ts';
 import { columnsIn } from './time-charts.ts';

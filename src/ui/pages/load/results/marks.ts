@@ -1,7 +1,7 @@
 /** The events of a measured run that its charts mark. */
 import { group } from 'd3';
-import { describeChoice } from '#app/load/fault-plan.ts';
-import type { Measurement } from '#app/load/measurements.ts';
+import { describeChoice } from '#app/tool-pages/load/fault-plan.ts';
+import type { Measurement } from '#app/tool-pages/load/measurements.ts';
 import { propertyTitle } from '#app/plugins/property-strings.ts';
 import { joinSentences, withFullStop } from '#base/prose.ts';
 import type { TimeMark } from '#model/charts.ts';

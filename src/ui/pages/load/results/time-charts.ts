@@ -1,8 +1,8 @@
 /** Builds the data of the charts from measurements. */
-import { columnsOf, columnWidth, type Column } from '#app/load/columns.ts';
-import { isRunning, type Measurement } from '#app/load/measurements.ts';
-import { partNames, wrongCountsOf } from '#app/load/results.ts';
-import { wrongAnswersBefore } from '#app/load/second-summary.ts';
+import { columnsOf, columnWidth, type Column } from '#app/tool-pages/load/columns.ts';
+import { isRunning, type Measurement } from '#app/tool-pages/load/measurements.ts';
+import { partNames, wrongCountsOf } from '#app/tool-pages/load/results.ts';
+import { wrongAnswersBefore } from '#app/tool-pages/load/second-summary.ts';
 import type { Chart, Series, StackChart, TimeCharts } from '#model/charts.ts';
 import { percentile } from '#model/histogram.ts';
 import type { Language } from '#model/language.ts';

@@ -1,5 +1,5 @@
 import { formatNumber, groupedQuantity } from '#base/english.ts';
-import type { ExampleId } from '#app/placement/examples.ts';
+import type { ExampleId } from '#app/tool-pages/placement/examples.ts';
 import { defineStrings } from '#model/language.ts';
 import type { KeyPlan } from '#placement/lab/keys.ts';
 import type { Change, Plan } from '#placement/lab/plan.ts';

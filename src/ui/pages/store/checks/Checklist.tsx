@@ -2,8 +2,8 @@
 import { Check, Circle, CircleX, Clock, Minus, Play, TriangleAlert } from 'lucide-react';
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import type { LoadTest } from '#app/load/load-test.ts';
-import { cancelTrials, runsOf, runTrials, statusOf, trials, type CheckStatus } from '#app/load/trials.ts';
+import type { LoadTest } from '#app/tool-pages/load/load-test.ts';
+import { cancelTrials, runsOf, runTrials, statusOf, trials, type CheckStatus } from '#app/tool-pages/load/trials.ts';
 import { CHECKLIST_KINDS } from '#model/design-review.ts';
 import type { ChecklistItem } from '#model/load.ts';
 import { sentenceIn } from '#model/sentence.ts';

@@ -1,12 +1,12 @@
 /** The bottleneck and the properties of the selected run, and the checklist and the sweep of the design. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { followRequest } from '#app/load/follow-request.ts';
-import { loadPage, selectedRun } from '#app/load/load-store.ts';
-import { specsOf, type LoadTest } from '#app/load/load-test.ts';
-import { measurements } from '#app/load/measurements.ts';
-import { openSecond } from '#app/load/open-second.ts';
-import { keepTrialsOf, runTrials, sweepRuns } from '#app/load/trials.ts';
+import { followRequest } from '#app/tool-pages/load/follow-request.ts';
+import { loadPage, selectedRun } from '#app/tool-pages/load/load-store.ts';
+import { specsOf, type LoadTest } from '#app/tool-pages/load/load-test.ts';
+import { measurements } from '#app/tool-pages/load/measurements.ts';
+import { openSecond } from '#app/tool-pages/load/open-second.ts';
+import { keepTrialsOf, runTrials, sweepRuns } from '#app/tool-pages/load/trials.ts';
 import type { Millis } from '#model/protocol.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { Checks } from '#ui/pages/load/results/details.tsx';

@@ -1,9 +1,9 @@
 /** Latency against throughput, with one curve for each design that is being compared. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { errorsIn } from '#app/load/columns.ts';
-import type { LoadTest } from '#app/load/load-test.ts';
-import { cancelTrials, isPending, runTrials, sweepRuns, trialOf, trials } from '#app/load/trials.ts';
+import { errorsIn } from '#app/tool-pages/load/columns.ts';
+import type { LoadTest } from '#app/tool-pages/load/load-test.ts';
+import { cancelTrials, isPending, runTrials, sweepRuns, trialOf, trials } from '#app/tool-pages/load/trials.ts';
 import type { ChecklistRun } from '#model/design-review.ts';
 import type { Report } from '#model/load.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -2,10 +2,10 @@
 import { ChevronDown, ChevronUp, Pause, Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { errorsIn } from '#app/load/columns.ts';
-import { loadPage } from '#app/load/load-store.ts';
-import { isRunning, type Measurement } from '#app/load/measurements.ts';
-import { act, advance, lastAction, play, playhead, showTime, undoAction } from '#app/load/playhead.ts';
+import { errorsIn } from '#app/tool-pages/load/columns.ts';
+import { loadPage } from '#app/tool-pages/load/load-store.ts';
+import { isRunning, type Measurement } from '#app/tool-pages/load/measurements.ts';
+import { act, advance, lastAction, play, playhead, showTime, undoAction } from '#app/tool-pages/load/playhead.ts';
 import { joinSentences } from '#base/prose.ts';
 import { mergeHistograms, percentile } from '#model/histogram.ts';
 import type { LiveAction } from '#model/live-picture.ts';

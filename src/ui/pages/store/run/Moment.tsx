@@ -1,9 +1,9 @@
 /** Says what happened in the second that the picture shows, and opens that second message by message. */
 import { useStore } from 'zustand';
-import { followRequest } from '#app/load/follow-request.ts';
-import { isRunning, type Measurement } from '#app/load/measurements.ts';
-import { playhead, showTime } from '#app/load/playhead.ts';
-import { slowestTime, summariseSecond, type SecondSummary } from '#app/load/second-summary.ts';
+import { followRequest } from '#app/tool-pages/load/follow-request.ts';
+import { isRunning, type Measurement } from '#app/tool-pages/load/measurements.ts';
+import { playhead, showTime } from '#app/tool-pages/load/playhead.ts';
+import { slowestTime, summariseSecond, type SecondSummary } from '#app/tool-pages/load/second-summary.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { TimeMark } from '#model/charts.ts';
 import type { Language } from '#model/language.ts';

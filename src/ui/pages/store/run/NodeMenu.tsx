@@ -1,7 +1,7 @@
 /** An invisible button over a node of the picture. It opens the node's state and the faults that it can be given. */
 import { Menu } from '@base-ui/react/menu';
 import { useRef } from 'react';
-import { playhead, showTime, type Playhead } from '#app/load/playhead.ts';
+import { playhead, showTime, type Playhead } from '#app/tool-pages/load/playhead.ts';
 import type { LiveAction, PictureNode } from '#model/live-picture.ts';
 import type { Millis } from '#model/protocol.ts';
 import { storePageStrings } from '#ui/pages/store/strings/en.ts';

@@ -1,10 +1,10 @@
 /** The selected run: its live picture, what happened at the time that it shows, and its figures and charts. */
 import { useMemo, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { loadPage, selectedRun, type ShownRun } from '#app/load/load-store.ts';
-import { isUnchangedExperiment, type LoadTest } from '#app/load/load-test.ts';
-import { isRunning, measurements } from '#app/load/measurements.ts';
-import { playhead, shownTime, showTime } from '#app/load/playhead.ts';
+import { loadPage, selectedRun, type ShownRun } from '#app/tool-pages/load/load-store.ts';
+import { isUnchangedExperiment, type LoadTest } from '#app/tool-pages/load/load-test.ts';
+import { isRunning, measurements } from '#app/tool-pages/load/measurements.ts';
+import { playhead, shownTime, showTime } from '#app/tool-pages/load/playhead.ts';
 import { BUCKET_MS } from '#model/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import results from '#ui/pages/load/results/results.module.css';

@@ -1,9 +1,9 @@
 /** The wrong answers of a run, by kind. Each opens on its request. */
 import { useState } from 'react';
 import { violationText } from '#app/plugins/property-strings.ts';
-import type { Measurement } from '#app/load/measurements.ts';
-import { followRequest } from '#app/load/follow-request.ts';
-import { wrongCountsOf } from '#app/load/results.ts';
+import type { Measurement } from '#app/tool-pages/load/measurements.ts';
+import { followRequest } from '#app/tool-pages/load/follow-request.ts';
+import { wrongCountsOf } from '#app/tool-pages/load/results.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { Segments } from '#ui/pages/load/Segments.tsx';
 import styles from '#ui/pages/store/store.module.css';

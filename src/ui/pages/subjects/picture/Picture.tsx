@@ -3,7 +3,7 @@
  * event, and messages are animated outside React. The picture pauses when it is off screen or should not move.
  */
 import { memo, useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
-import { surveyScenario, Thumbnail } from '#app/scenarios/thumbnail.ts';
+import { surveyScenario, Thumbnail } from '#app/play/scenarios/thumbnail.ts';
 import type { StageView } from '#model/stage-view.ts';
 import type { Localized } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

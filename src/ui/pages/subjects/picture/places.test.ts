@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { surveyScenario } from '#app/scenarios/thumbnail.ts';
+import { surveyScenario } from '#app/play/scenarios/thumbnail.ts';
 import { LIMITS } from '#model/world.ts';
 import store from '#protocols/store/index.ts';
 import type { Place } from '#ui/run/stage/geometry/lane.ts';

@@ -1,5 +1,5 @@
 import { formatNumber, groupedQuantity } from '#base/english.ts';
-import type { MissingFeature, TraceFormat } from '#app/traces/trace.ts';
+import type { MissingFeature, TraceFormat } from '#app/tool-pages/traces/trace.ts';
 import { defineStrings } from '#model/language.ts';
 
 const en = {

@@ -3,7 +3,7 @@
  */
 import { useState } from 'react';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
-import { shapesOf } from '#app/faults/shapes.ts';
+import { shapesOf } from '#app/play/faults/shapes.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

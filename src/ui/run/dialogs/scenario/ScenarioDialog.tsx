@@ -3,8 +3,8 @@
  * typed, in the same way as files and command-line arguments. Choosing another protocol loads the defaults of its first
  * scenario.
  */
-import { openPaused } from '#app/scenarios/open-scenario.ts';
-import { derivedNodes } from '#app/scenarios/resize.ts';
+import { openPaused } from '#app/play/scenarios/open-scenario.ts';
+import { derivedNodes } from '#app/play/scenarios/resize.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { withLabel } from '#base/prose.ts';
 import { LIMITS } from '#model/world.ts';
@@ -20,7 +20,7 @@ import { PlanField } from './PlanField.tsx';
 import { RuleFields, SettingFields } from './ScenarioFields.tsx';
 import { useTypedScenario, type Shared } from './use-typed-scenario.ts';
 import { dialogStrings } from '#ui/run/dialogs/strings/en.ts';
-import { editedRowOf } from '#app/start/editing.ts';
+import { editedRowOf } from '#app/play/start/editing.ts';
 import { completeStart } from '#app/share/complete-start.ts';
 
 /** `given` is a plan loaded from a file. The current run stays on screen until the new one starts. */

@@ -1,7 +1,7 @@
 /** Exports the run in the formats that other programs read. */
 import { useEffect, useState } from 'react';
-import { LETTERS, type Side } from '#app/compare/pair.ts';
-import { runTitles } from '#app/compare/titles.ts';
+import { LETTERS, type Side } from '#app/play/compare/pair.ts';
+import { runTitles } from '#app/play/compare/titles.ts';
 import type { Lab } from '#app/lab.ts';
 import { joinSentences } from '#base/prose.ts';
 import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
@@ -14,7 +14,7 @@ import styles from '#ui/shared/dialog/dialogs.module.css';
 import { dialogStrings } from '#ui/run/dialogs/strings/en.ts';
 import { useCopy } from '#ui/shared/copy/use-copy.tsx';
 
-const exporting = () => import('#app/exports/export-run.ts');
+const exporting = () => import('#app/site/exports/export-run.ts');
 
 /** No format can hold two runs, so in a comparison the user chooses one. */
 export function ExportField() {

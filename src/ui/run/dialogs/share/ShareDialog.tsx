@@ -1,8 +1,8 @@
 /** The dialog that offers a link to the current moment, or a file if the run is too long for a link. */
 import { useEffect, useState } from 'react';
-import { linkTo } from '#app/address/address.ts';
+import { linkTo } from '#app/site/address/address.ts';
 import { isAttached } from '#app/run/branch.ts';
-import { exerciseOn } from '#app/exercises/exercise-status.ts';
+import { exerciseOn } from '#app/learn/exercises/exercise-status.ts';
 import type { Link } from '#app/share/codec.ts';
 import { attachedStrings } from '#ui/run/attach/strings/en.ts';
 import { pageAddress, SERVED } from '#ui/shared/page-address.ts';

@@ -1,4 +1,4 @@
-import type { FaultId } from '#app/faults/faults.ts';
+import type { FaultId } from '#app/play/faults/faults.ts';
 import { defineStrings } from '#model/language.ts';
 
 /** `names` holds the nodes concerned: sender and receiver for a link, server and command for an operator's command. */

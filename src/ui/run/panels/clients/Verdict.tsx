@@ -2,8 +2,8 @@
 import { CircleHelp, CircleX, Route, ShieldCheck, TriangleAlert } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { Branch } from '#app/run/branch.ts';
-import { convergenceAt, lostAt, MOST_WAYS, verdictAt, type Verdict as Known } from '#app/verdicts/verdict.ts';
-import { outcomeStrings } from '#app/verdicts/strings/en.ts';
+import { convergenceAt, lostAt, MOST_WAYS, verdictAt, type Verdict as Known } from '#app/narration/verdicts/verdict.ts';
+import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import { useOutcome } from '#ui/run/panels/properties/property-status.ts';
 import type { OpId } from '#model/protocol.ts';
 import controls from '#ui/shared/theme/controls.module.css';

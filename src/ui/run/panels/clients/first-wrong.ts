@@ -1,7 +1,7 @@
 /** Selects the first operation that no order explains, and goes to the event at which it returned. */
 import type { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
-import { verdictAt } from '#app/verdicts/verdict.ts';
+import { verdictAt } from '#app/narration/verdicts/verdict.ts';
 
 /** Returns true if the run has a wrong operation so far. */
 export function hasWrong({ branch }: LabState): boolean {

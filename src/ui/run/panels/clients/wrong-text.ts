@@ -1,5 +1,5 @@
 /** Describes what the first wrong operation returned, and what it should have returned. */
-import type { WrongOperation } from '#app/verdicts/verdict.ts';
+import type { WrongOperation } from '#app/narration/verdicts/verdict.ts';
 import { resultText } from '#model/result.ts';
 import type { VerdictStrings } from '#ui/run/panels/strings/en-tabs.ts';
 

@@ -2,7 +2,7 @@
  * The contents of a row of the log grid: entries, empty cells, the snapshot box and the leaders' match and next marks.
  */
 import { memo } from 'react';
-import type { Fate } from '#app/ask/fate.ts';
+import type { CellFate } from '#app/play/ask/fate.ts';
 import { joinPhrases } from '#base/prose.ts';
 import type { LogCell, LogRow } from '#model/panels.ts';
 import { valueInPageNotation } from '#ui/run/notation.ts';
@@ -34,7 +34,7 @@ interface EntryProps extends Place {
   readonly text: string;
   readonly state: LogCell['state'];
   readonly subject: string | undefined;
-  readonly fate: Fate | undefined;
+  readonly fate: CellFate | undefined;
   readonly emphasis: Emphasis | undefined;
   readonly decision: string | undefined;
   readonly down: boolean;

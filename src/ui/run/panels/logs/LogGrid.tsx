@@ -3,7 +3,7 @@
  * The grid is one tab stop with arrow-key navigation, and every cell has a full accessible name.
  */
 import { Fragment, useRef, useState, type CSSProperties } from 'react';
-import { fateOf } from '#app/ask/fate.ts';
+import { fateOf } from '#app/play/ask/fate.ts';
 import { capitalise } from '#base/english.ts';
 import { withFullStop } from '#base/prose.ts';
 import type { LogCell, LogPanel, LogRow } from '#model/panels.ts';

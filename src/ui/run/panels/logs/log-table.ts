@@ -1,6 +1,6 @@
 /** The newest entries of all logs as plain rows, for places where scrolling and tooltips are not available. */
-import { fateOf, type Fate } from '#app/ask/fate.ts';
-import type { Inquiry } from '#app/ask/inquiry.ts';
+import { fateOf, type CellFate } from '#app/play/ask/fate.ts';
+import type { Inquiry } from '#app/play/ask/inquiry.ts';
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { LogCell, LogPanel, Panel } from '#model/panels.ts';
 import { cellAt, columnsOf } from './columns.ts';
@@ -10,7 +10,7 @@ export interface LogEntry extends Pick<LogCell, 'epoch' | 'label'> {
   /** The state as the node itself knows it. Entries that will be overwritten are deliberately not marked. */
   readonly state: 'unsynced' | 'local' | 'committed';
   /** Present only if the table was made with the protocol's arguments. */
-  readonly fate?: Fate;
+  readonly fate?: CellFate;
 }
 
 export interface LogRows {

@@ -1,5 +1,5 @@
 /** Lists every property with its state at the current event, the details of any violation and a link to it. */
-import { outcomeStrings } from '#app/verdicts/strings/en.ts';
+import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import type { Property } from '#model/property.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -1,8 +1,8 @@
 /** The state of every property at the event on screen, with its texts: what the Properties tab and the status bar show. */
 import { propertyTitle } from '#app/plugins/property-strings.ts';
-import { nameOperations } from '#app/verdicts/operation-names.ts';
-import { outcomeAt } from '#app/verdicts/outcome-at.ts';
-import { failureText, reasonText, type RunOutcome } from '#app/verdicts/outcome.ts';
+import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
+import { failureText, reasonText, type RunOutcome } from '#app/narration/verdicts/outcome.ts';
 import type { Property } from '#model/property.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';

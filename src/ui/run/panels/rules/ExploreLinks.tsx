@@ -1,6 +1,6 @@
 /** Links from the current run to the tools that check many runs. */
 import { Radar, TableProperties } from 'lucide-react';
-import { exploration } from '#app/explore/explore.ts';
+import { exploration } from '#app/tool-pages/explore/explore.ts';
 import { isOwnName } from '#model/own-name.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';

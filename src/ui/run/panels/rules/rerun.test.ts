@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { lostAt } from '#app/verdicts/verdict.ts';
+import { lostAt } from '#app/narration/verdicts/verdict.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { Setting } from '#model/protocol.ts';
 import primaryBackup from '#protocols/primary-backup/index.ts';

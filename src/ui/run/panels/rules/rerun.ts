@@ -3,9 +3,9 @@
  * the first violation, because that is what the user wants to see.
  */
 import { firstViolation } from '#app/run/branch.ts';
-import { comparisonOf } from '#app/compare/comparison-status.ts';
+import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { refuseInSecond } from '#app/load/refuse-in-second.ts';
+import { refuseInSecond } from '#app/tool-pages/load/refuse-in-second.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -41,10 +41,14 @@ export async function rerun(lab: Lab, change: Partial<Scenario>, keepsTime = fal
   if (refuseInSecond(lab)) return;
   const comparison = comparisonOf(lab).getState();
   if (comparison !== null)
-    return (await import('#app/compare/start.ts')).changeRun(comparison, comparison.labs[0] === lab ? 0 : 1, change);
+    return (await import('#app/play/compare/start.ts')).changeRun(
+      comparison,
+      comparison.labs[0] === lab ? 0 : 1,
+      change,
+    );
   // Another product sends other messages, so the user's actions must be matched by time instead of by event number.
   if (keepsTime || (plugin.presets !== undefined && change.config !== undefined))
-    return (await import('#app/compare/start.ts')).changeSingleRun(lab, change);
+    return (await import('#app/play/compare/start.ts')).changeSingleRun(lab, change);
   const trace = lab.trace();
   const shared = {
     trace: { ...trace, scenario: { ...trace.scenario, ...change } },

@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { ExercisePlayer, showStart } from '#app/exercises/exercise-player.ts';
-import { challengeNamed } from '#app/exercises/link.ts';
-import { guideOf } from '#app/guide/guide-status.ts';
-import { placeIn } from '#app/guide/place.ts';
-import { startGuide } from '#app/guide/start.ts';
+import { ExercisePlayer, showStart } from '#app/learn/exercises/exercise-player.ts';
+import { challengeNamed } from '#app/learn/exercises/link.ts';
+import { guideOf } from '#app/learn/guide/guide-status.ts';
+import { placeIn } from '#app/learn/guide/place.ts';
+import { startGuide } from '#app/learn/guide/start.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';

@@ -2,9 +2,9 @@
  * Handles a rule's switch. It offers a comparison, unless a task asks for the switch or two runs are already being
  * compared.
  */
-import { comparisonOf } from '#app/compare/comparison-status.ts';
-import type { OfferedAction } from '#app/guide/guide-state.ts';
-import { guideOf, type GuideControls } from '#app/guide/guide-status.ts';
+import { comparisonOf } from '#app/play/compare/comparison-status.ts';
+import type { OfferedAction } from '#app/learn/guide/guide-state.ts';
+import { guideOf, type GuideControls } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { rerun, withRuleToggled } from './rerun.ts';

@@ -3,7 +3,7 @@ import { withLabel } from '#base/prose.ts';
 import type { OpId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
-import { verdictAt } from '#app/verdicts/verdict.ts';
+import { verdictAt } from '#app/narration/verdicts/verdict.ts';
 import { OperationEvents } from '#ui/run/panels/clients/OperationEvents.tsx';
 import { operationOf } from '#ui/run/panels/clients/operations.ts';
 import { wrongText } from '#ui/run/panels/clients/wrong-text.ts';

@@ -5,7 +5,7 @@ import { endOf } from '#ui/run/timeline/causes.ts';
 import type { Now } from '#ui/run/now.ts';
 import type { LossReason } from '#ui/run/panels/strings/en-why.ts';
 
-export type Fate =
+export type PacketFate =
   | { readonly type: 'future' }
   | { readonly type: 'flying' }
   | { readonly type: 'arrived'; readonly seq: number }
@@ -24,7 +24,7 @@ export function packetOf({ branch, world }: Now, id: PacketId, seq: number): Pac
   );
 }
 
-export function fateOf({ branch, cursor, world }: Now, { id, seq }: Packet): Fate {
+export function fateOf({ branch, cursor, world }: Now, { id, seq }: Packet): PacketFate {
   if (cursor < seq) return { type: 'future' };
   if (world.packets.some((packet) => packet.id === id)) return { type: 'flying' };
   const end = endOf(branch.moments, id, seq, cursor + 1);

@@ -1,6 +1,6 @@
 /** The line below the rows: how to type them, or what is wrong with them. */
-import type { RowProblem, StartContext } from '#app/start/draft.ts';
-import { startStrings } from '#app/start/strings/en.ts';
+import type { RowProblem, StartContext } from '#app/play/start/draft.ts';
+import { startStrings } from '#app/play/start/strings/en.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { LIMITS } from '#model/world.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -1,7 +1,7 @@
 /** A row's server, its power button and its term, promise or epochs. */
 import { Power } from 'lucide-react';
-import { withField, type Row } from '#app/start/draft.ts';
-import { startStrings } from '#app/start/strings/en.ts';
+import { withField, type Row } from '#app/play/start/draft.ts';
+import { startStrings } from '#app/play/start/strings/en.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { DiskFields, StartModel } from '#model/start.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';

@@ -8,7 +8,7 @@ import {
   type MouseEvent,
   type SyntheticEvent,
 } from 'react';
-import type { Token } from '#app/start/row-text.ts';
+import type { Token } from '#app/play/start/row-text.ts';
 import styles from './StartEditor.module.css';
 
 interface Props extends ComponentProps<'input'> {

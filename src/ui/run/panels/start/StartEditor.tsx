@@ -1,8 +1,8 @@
 /** Edits the servers' initial logs, votes or histories in place of the picture. */
 import { useEffect, useRef, useState, type CSSProperties } from 'react';
-import { MAX_TYPED_ENTRIES, type StartContext } from '#app/start/draft.ts';
-import { readRow } from '#app/start/row-text.ts';
-import { startStrings } from '#app/start/strings/en.ts';
+import { MAX_TYPED_ENTRIES, type StartContext } from '#app/play/start/draft.ts';
+import { readRow } from '#app/play/start/row-text.ts';
+import { startStrings } from '#app/play/start/strings/en.ts';
 import type { DiskFields } from '#model/start.ts';
 import { epochInk } from '#ui/shared/theme/epochs.ts';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';

@@ -1,9 +1,9 @@
 /** The rows being edited. Applying them restarts the run, and leaving the start closes the editor. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { startNodes } from '#app/scenarios/open-scenario.ts';
-import { readRows, rowsOf, type Row, type StartContext } from '#app/start/draft.ts';
-import { editedRowOf, invalidStarts } from '#app/start/editing.ts';
-import { endOfStart } from '#app/story/stops.ts';
+import { startNodes } from '#app/play/scenarios/open-scenario.ts';
+import { readRows, rowsOf, type Row, type StartContext } from '#app/play/start/draft.ts';
+import { editedRowOf, invalidStarts } from '#app/play/start/editing.ts';
+import { endOfStart } from '#app/narration/rounds/stops.ts';
 import type { Scenario } from '#model/trace.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 

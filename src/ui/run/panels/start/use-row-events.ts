@@ -1,7 +1,7 @@
 /** What typing, pasting and the keys do in the editor's rows. */
 import { useState, type ClipboardEvent, type KeyboardEvent, type RefObject } from 'react';
-import { rowOf } from '#app/start/draft.ts';
-import { splitRows } from '#app/start/row-text.ts';
+import { rowOf } from '#app/play/start/draft.ts';
+import { splitRows } from '#app/play/start/row-text.ts';
 import type { StartModel } from '#model/start.ts';
 import { LIMITS } from '#model/world.ts';
 import type { useDraft } from './use-draft.ts';

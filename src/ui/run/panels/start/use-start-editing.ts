@@ -1,6 +1,6 @@
 /** Opens and closes the editor of the start. Everything else in this folder is loaded on demand. */
 import { useStore } from 'zustand';
-import { editedRowOf } from '#app/start/editing.ts';
+import { editedRowOf } from '#app/play/start/editing.ts';
 import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
 import { useLab, useLabState } from '#ui/shared/use-lab.ts';
 

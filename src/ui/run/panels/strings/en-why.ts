@@ -1,6 +1,6 @@
 /** The English text of the Why card. */
 import { joinList } from '#base/english.ts';
-import type { ChoiceDescription } from '#app/choices/strings/en.ts';
+import type { ChoiceDescription } from '#app/play/choices/strings/en.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { NodeId, Outcome } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';

@@ -1,7 +1,7 @@
 /** On the Why card: the common claims that the event on screen contradicts. Each links to its explanation. */
 import { useMemo } from 'react';
-import { claimsContradictedAt } from '#app/claims/contradictions.ts';
-import { claimStrings } from '#app/claims/strings/en.ts';
+import { claimsContradictedAt } from '#app/learn/claims/contradictions.ts';
+import { claimStrings } from '#app/learn/claims/strings/en.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { claimAddress, showClaimCard } from '#ui/shared/claim-address.ts';

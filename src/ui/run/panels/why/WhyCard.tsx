@@ -4,7 +4,7 @@
 import { ArrowLeftToLine, ArrowRightToLine, CircleX } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { isAttached } from '#app/run/branch.ts';
-import { promiseStrings, verdictAt } from '#app/verdicts/verdict.ts';
+import { promiseStrings, verdictAt } from '#app/narration/verdicts/verdict.ts';
 import { joinSentences } from '#base/prose.ts';
 import { operationsIn, ToOperations } from '#ui/run/panels/clients/ToOperations.tsx';
 import { wrongText } from '#ui/run/panels/clients/wrong-text.ts';

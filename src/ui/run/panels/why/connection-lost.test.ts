@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { inEachLanguage } from '#model/language.ts';
 import { extend, firstBranch } from '#app/run/branch.ts';
-import { runOf } from '#app/exports/events.ts';
-import { text } from '#app/exports/text.ts';
+import { runOf } from '#app/site/exports/events.ts';
+import { text } from '#app/site/exports/text.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';

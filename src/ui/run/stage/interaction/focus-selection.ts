@@ -2,7 +2,7 @@
  * Keeps the focus and the selection in sync. If the focus is on the stage, it moves to the selected element, and
  * closing a card returns the focus to the card's subject.
  */
-import { activeLab } from '#app/compare/comparison-status.ts';
+import { activeLab } from '#app/play/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Selection } from '#app/state.ts';
 import { endsOf, linkId } from '#model/world.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readingOf } from '#app/story/stops.ts';
+import { readingOf } from '#app/narration/rounds/stops.ts';
 import type { StageView } from '#model/stage-view.ts';
 import raft from '#protocols/raft/index.ts';
 import { raftStageView } from '#protocols/raft/view/stage.ts';

@@ -1,5 +1,5 @@
 /** What the stage shows in and beside each node at the current event. */
-import { resultStateAt } from '#app/verdicts/client-result.ts';
+import { resultStateAt } from '#app/narration/verdicts/client-result.ts';
 import { joinPhrases } from '#base/prose.ts';
 import type { StageView, NodeSummary } from '#model/stage-view.ts';
 import type { CommandLanguage } from '#model/spec.ts';

@@ -2,7 +2,7 @@
 import { withRemark } from '#base/prose.ts';
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { Millis } from '#model/protocol.ts';
-import { lostAt } from '#app/verdicts/verdict.ts';
+import { lostAt } from '#app/narration/verdicts/verdict.ts';
 import { laneAt, laneUnder } from '#ui/shared/drawing/layout.ts';
 import { arrowsIn, type Drawn } from './paint-arrows.ts';
 import { barsIn, textOf } from './paint-bars.ts';

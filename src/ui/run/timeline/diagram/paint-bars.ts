@@ -3,8 +3,8 @@
  * fades out towards the current time. One with an unknown outcome is hatched and fades out after its client gave up.
  */
 import type { Branch } from '#app/run/branch.ts';
-import { resultStateAt, wrongResultState } from '#app/verdicts/client-result.ts';
-import { lostAt } from '#app/verdicts/verdict.ts';
+import { resultStateAt, wrongResultState } from '#app/narration/verdicts/client-result.ts';
+import { lostAt } from '#app/narration/verdicts/verdict.ts';
 import type { PropertyState } from '#model/property.ts';
 import { resultText } from '#model/result.ts';
 import { fading, hatch } from '#ui/shared/drawing/strokes.ts';

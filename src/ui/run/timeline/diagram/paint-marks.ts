@@ -2,7 +2,7 @@
 import { laneAt, rowsFor, ROW, type RowRequest } from '#ui/shared/drawing/layout.ts';
 import type { Scene } from './scene.ts';
 import { lastAt } from '#ui/run/timeline/tracks/spans.ts';
-import { segmentAt, type KeyEvent } from '#ui/run/timeline/tracks/tracks.ts';
+import { segmentAt, type LabelledPoint } from '#ui/run/timeline/tracks/tracks.ts';
 import { alongOf, widthOf, windowOf, write } from '#ui/shared/drawing/sheet.ts';
 import { paintTicks } from '#ui/shared/drawing/ticks.ts';
 import { tornLanes } from '#ui/run/timeline/tracks/tears.ts';
@@ -176,7 +176,7 @@ export function paintLeaderNames(scene: Scene, taken: (readonly [number, number]
   if (layout.rows === 0) return;
   const leads = inWindow(scene, tracks.leads, 120);
   if (leads.length > 60) return;
-  const text = (lead: KeyEvent): string => (scene.leaderLabel ?? strings.elected)(tracks.lanes[lead.lane]!.id);
+  const text = (lead: LabelledPoint): string => (scene.leaderLabel ?? strings.elected)(tracks.lanes[lead.lane]!.id);
   const wanted = leads.map((lead) => labelAt(scene, alongOf(scene, lead.at), widthOf(scene, text(lead)) + 10));
   rowsFor(wanted, taken).forEach((row, index) => {
     const lead = leads[index]!;

@@ -1,7 +1,7 @@
 /** Builds the scene that the painters need for one frame, on the page or in a saved picture. */
 import { guaranteeOf } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
-import { promiseStrings } from '#app/verdicts/verdict.ts';
+import { promiseStrings } from '#app/narration/verdicts/verdict.ts';
 import type { Scene } from './scene.ts';
 import type { Tracks } from '#ui/run/timeline/tracks/tracks.ts';
 import { epochColour } from '#ui/shared/theme/epochs.ts';

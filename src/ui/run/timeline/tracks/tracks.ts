@@ -61,7 +61,7 @@ export interface Bar {
 }
 
 /** An election or a decision that is labelled on the diagram. */
-export interface KeyEvent extends Point {
+export interface LabelledPoint extends Point {
   readonly lane: number;
   readonly kind: 'leads' | 'decides';
   /** The leader's epoch, or the slot that was decided. */
@@ -86,8 +86,8 @@ export interface Tracks {
   readonly bands: Spans<Band>;
   readonly troubles: Spans<ServerFault>;
   readonly flags: Flag[];
-  readonly leads: KeyEvent[];
-  readonly decisions: KeyEvent[];
+  readonly leads: LabelledPoint[];
+  readonly decisions: LabelledPoint[];
   readonly violations: Violation[];
   readonly density: Density;
   readonly open: {

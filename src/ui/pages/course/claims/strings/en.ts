@@ -1,4 +1,4 @@
-import type { Topic } from '#app/claims/claim.ts';
+import type { Topic } from '#app/learn/claims/claim.ts';
 import { defineStrings } from '#model/language.ts';
 
 const en = {

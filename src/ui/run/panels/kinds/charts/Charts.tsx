@@ -14,7 +14,7 @@ export function Charts({ panel }: { readonly panel: Data }) {
     const { plugin, branch } = lab.store.getState();
     const { origin, scenario } = branch;
     if (origin === undefined || at >= origin.world.now) return lab.seek(latestAt(branch, at), at);
-    const { openSecond } = await import('#app/load/open-second.ts');
+    const { openSecond } = await import('#app/tool-pages/load/open-second.ts');
     await openSecond(lab, plugin, { scenario, duration: origin.duration }, at);
   };
   return <TimeCharts data={panel} plotHeight={PLOT_HEIGHT_PX} action={{ label: goTo, open: (at) => void open(at) }} />;

@@ -8,7 +8,7 @@ import { explainRefusal } from '#model/strings/strings.ts';
 import { FaultDropdown } from '#ui/run/faults/FaultDropdown.tsx';
 import styles from '#ui/run/faults/faults.module.css';
 import { useLab } from '#ui/shared/use-lab.ts';
-import { playRateOf } from '#app/rounds/play-rate.ts';
+import { playRateOf } from '#app/play/stepping/play-rate.ts';
 
 interface Props {
   readonly className: string | undefined;

@@ -1,7 +1,7 @@
 /** Which cells of a picture cannot be lost or are lost, and the legend for them. */
-import { isUndecided, marksToExplain, type AskedCell } from '#app/ask/fate.ts';
-import type { Inquiry } from '#app/ask/inquiry.ts';
-import { hasQuestions } from '#app/ask/load-inquiry.ts';
+import { isUndecided, marksToExplain, type AskedCell } from '#app/play/ask/fate.ts';
+import type { Inquiry } from '#app/play/ask/inquiry.ts';
+import { hasQuestions } from '#app/play/ask/load-inquiry.ts';
 import { useInquiry } from '#ui/run/asking.ts';
 import { useNow } from '#ui/run/now.ts';
 import styles from './cells.module.css';

@@ -1,9 +1,9 @@
 /** Runs the ring's scenario again, to the same round, with another number of copies. */
 import { useStore } from 'zustand';
-import { guideOf } from '#app/guide/guide-status.ts';
+import { guideOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { showRound } from '#app/rounds/step-round.ts';
-import { readingOf } from '#app/story/stops.ts';
+import { showRound } from '#app/play/stepping/step-round.ts';
+import { readingOf } from '#app/narration/rounds/stops.ts';
 import type { CopiesOption } from '#model/server-ring.ts';
 import { rerun } from '#ui/run/panels/rules/rerun.ts';
 import { useRound } from '#ui/run/use-round.ts';

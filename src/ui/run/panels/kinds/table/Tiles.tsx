@@ -1,7 +1,7 @@
 /** A table that is drawn as a picture, with one row per server and the same cells as a log. */
 import { Fragment, useRef, type CSSProperties } from 'react';
-import { fateOf } from '#app/ask/fate.ts';
-import { hasQuestions } from '#app/ask/load-inquiry.ts';
+import { fateOf } from '#app/play/ask/fate.ts';
+import { hasQuestions } from '#app/play/ask/load-inquiry.ts';
 import { joinPhrases, withLabel } from '#base/prose.ts';
 import type { Conclusion, TableCell, TablePanel, TableRow } from '#model/panels.ts';
 import { useNow } from '#ui/run/now.ts';

@@ -1,0 +1,115 @@
+/**
+ * The guide player for lessons. It waits for the user to begin, records progress, and requires every stop to be
+ * reached.
+ */
+import type { Guide } from '#model/guide.ts';
+import type { Scenario } from '#model/trace.ts';
+import { shownAtTask } from '#app/learn/guide/guide-display.ts';
+import { GuidePlayer } from '#app/learn/guide/guide-player.ts';
+import type { GuideState } from '#app/learn/guide/guide-state.ts';
+import { guideOf } from '#app/learn/guide/guide-status.ts';
+import type { Arrival } from '#app/learn/guide/look-ahead.ts';
+import { placeOf } from '#app/learn/guide/place.ts';
+import type { Resumed } from '#app/learn/guide/resume.ts';
+import { asOfFormatOf } from '#app/share/format.ts';
+import { isVariation, varied } from '#app/learn/guide/variation.ts';
+import type { Lab } from '#app/lab.ts';
+import { rulesAndSettings } from './lesson-run.ts';
+import type { AnswerKey, PreparedLesson } from './prepare.ts';
+import { recordProgress } from './progress.ts';
+
+export interface OpenLesson extends PreparedLesson {
+  readonly key: AnswerKey;
+  /** Set by a teacher's link to hide the explanation. */
+  readonly hideWhy: boolean;
+}
+
+export class LessonPlayer extends GuidePlayer {
+  lesson: OpenLesson;
+  /** True if this player shows the run in which a wrong option is right. */
+  readonly isAlternative: boolean;
+
+  constructor(lab: Lab, lesson: OpenLesson, guide: Guide = lesson.guide) {
+    const guided = guideOf(lab);
+    super(lab, guide, {
+      showsSetUp: guide !== lesson.guide,
+      until: lesson.until,
+      ended: () => {
+        if (guided.getState() === this) guided.setState('closed', true);
+      },
+    });
+    this.lesson = lesson;
+    this.isAlternative = guide !== lesson.guide;
+    if (!this.isAlternative) this.store.subscribe((state, before) => this.record(state, before));
+  }
+
+  /** The part of the URL that follows the run. */
+  get address(): string {
+    const { id, hideWhy } = this.lesson;
+    const place = this.isAlternative ? null : placeOf({ scenarioId: id }, this.standing);
+    return place === null ? '' : `&lesson=${place}${hideWhy ? '&hide=why' : ''}`;
+  }
+
+  /** The lesson with the correct answer for the user's own run, which their actions may have changed. */
+  get played(): OpenLesson {
+    const { lesson } = this;
+    return { ...lesson, key: { ...lesson.key, right: this.progress.truth?.option ?? lesson.key.right } };
+  }
+
+  /** Before the lesson begins, skips to just before the last planned action that leads to its first stop. */
+  protected override async skipSetUp(first: Arrival): Promise<void> {
+    const { run, store } = this.lab;
+    const until = Math.max(0, (this.branch.scenario.plan.findLast(([at]) => at <= first.at)?.[0] ?? 0) - 1);
+    const options = { stop: (_: unknown, seq: number) => seq >= first.seq - 1, rushing: true };
+    // On a slow machine, a slice can end between two events that happen at the same time.
+    const isBehind = (): boolean => store.getState().time < until || run.nextEvent() <= until;
+    while ((await run.advance(until, options)) === 'advanced' && isBehind());
+  }
+
+  /** A link from before the first stop shows the lesson's aim. */
+  override resume(resumed: Resumed): void {
+    if (resumed.marks.length === 1 && resumed.place.task < 0 && this.branch.script.length === 0)
+      this.openedAt = this.cursor;
+    super.resume(resumed);
+  }
+
+  /** The explanation covers the whole run, so all remaining stops must be reachable. */
+  protected override notice(): void {
+    const allCome = (): boolean => this.ahead!.length >= this.series.length - this.progress.next;
+    if (allCome()) return super.notice();
+    // The user's action may itself be the next stop, for example a manually fired election timeout.
+    const { cursor } = this.lab.store.getState();
+    this.look(() => (allCome() ? this.arrive(cursor) : this.astray()), Math.max(0, cursor - 1));
+  }
+
+  /** Skips any remaining stops, because `back` could not return to the lesson from them. */
+  protected override astray(): void {
+    this.ahead = [];
+    super.astray();
+  }
+
+  /**
+   * A task that asks for different rules or settings can also be solved with the normal controls, one change at a time.
+   */
+  protected override replaced(before: Scenario): void {
+    const state = this.lab.store.getState();
+    const { scenario } = state.branch;
+    const { phase, task } = this.standing;
+    const solution = this.guide.tasks[task]?.solution ?? '';
+    if (phase !== 'task' || !isVariation(solution) || scenario.plan !== before.plan) return this.end();
+    this.show(shownAtTask(this.guide, state, task));
+    this.offer();
+    const solved = asOfFormatOf(state.plugin, scenario, varied(this.lesson.scenario, solution));
+    const [wanted, made] = [solved, scenario].map((one) => rulesAndSettings(state.plugin, one));
+    // Wait until the control has finished updating the run.
+    if (made === wanted && /^(rule|set) /.test(solution)) setTimeout(() => void this.showHow());
+  }
+
+  /** Continuing past the question counts as an answer. Opening a link to someone else's result is not recorded. */
+  private record(state: GuideState, before: GuideState): void {
+    const { id } = this.lesson;
+    const goesOn = state.step > before.step || (state.step === before.step && state.phase === 'going');
+    if (this.isAsking(before) && goesOn) recordProgress(this.lab)?.answered(id, state.answer);
+    if (state.phase === 'ended' && before.phase !== 'ended' && before.step > 0) recordProgress(this.lab)?.ended(id);
+  }
+}

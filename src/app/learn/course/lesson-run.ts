@@ -1,0 +1,56 @@
+/** Checks how a run from a link relates to a lesson. */
+import { runToEnd } from '#base/run-to-end.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Task } from '#model/guide.ts';
+import { print } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { asOfFormatOf } from '#app/share/format.ts';
+import { lookAhead } from '#app/learn/guide/look-ahead.ts';
+import { isVariation, varied } from '#app/learn/guide/variation.ts';
+import { prepareWithPlugin, type PreparedLesson } from './prepare.ts';
+
+/** Whether the scenario is the lesson's own, or one that a task of the lesson starts. */
+export function isRunOf(lesson: PreparedLesson, scenario: Scenario): boolean {
+  return [undefined, ...lesson.guide.tasks.filter(beginsAnew)].some((task) => isBegunBy(lesson, task, scenario));
+}
+
+/** The lesson with the run that a link contains: its plain run, or its original one. Null if the link has neither. */
+export async function lessonWithRun(lesson: PreparedLesson, scenario: Scenario): Promise<PreparedLesson | null> {
+  if (isRunOf(lesson, scenario)) return lesson;
+  const original = await prepareWithPlugin(lesson.plugin, { ...lesson, plain: undefined }, lesson.language);
+  return isRunOf(original, scenario) ? original : null;
+}
+
+/** Whether this is the lesson's final run and has passed all of its stops. */
+export function reachesEnd(lesson: PreparedLesson, branch: Branch): boolean {
+  const { guide } = lesson;
+  const last = guide.tasks.findLastIndex(beginsAnew);
+  if (!isBegunBy(lesson, guide.tasks[last], branch.scenario)) return false;
+  const stops = [guide, ...guide.tasks].slice(last + 1).flatMap((part) => part.stops);
+  const { now, seq: length } = branch.moments.at(-1)!.world;
+  const { arrivals } = runToEnd(lookAhead(branch, 0, { stops, next: 0 }, now));
+  return arrivals.some(({ index, seq }) => index === stops.length - 1 && seq <= length);
+}
+
+export function beginsAnew({ solution }: Task): boolean {
+  return isVariation(solution);
+}
+
+/** Returns the rules and settings as a comparable string, with defaults filled in. */
+export function rulesAndSettings({ protocol }: ProtocolPlugin, { config, off }: Scenario): string {
+  return JSON.stringify([protocol.settings.map(({ key, value }) => config[key] ?? value), off.toSorted()]);
+}
+
+/** The scenario's plan may be shorter, because a task drops the remaining lines. */
+function isBegunBy({ plugin, scenario: own }: PreparedLesson, task: Task | undefined, scenario: Scenario): boolean {
+  const text = (one: Scenario): string => {
+    const { protocol, seed, servers, clients, disks, stopped, network, plan } = one;
+    return JSON.stringify([
+      [protocol, seed, servers, clients, disks, stopped, rulesAndSettings(plugin, one)],
+      [network.latency, network.loss, network.duplicate, network.reorder],
+      plan.slice(0, scenario.plan.length).map(([at, choice]) => [at, print(choice)]),
+    ]);
+  };
+  return text(scenario) === text(asOfFormatOf(plugin, scenario, task === undefined ? own : varied(own, task.solution)));
+}

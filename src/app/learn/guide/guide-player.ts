@@ -1,0 +1,349 @@
+/**
+ * Follows a run with a guide: it knows the upcoming stops, and the caption, question or task for the moment on screen.
+ * It has no playback of its own. `app/play/stepping` moves the run, and the user can act or seek at any time.
+ *
+ * Lessons (`app/learn/course`) extend this player, so that one layout serves desktops, phones and presentations. They have no
+ * letter shortcuts, because the letters already have other meanings. A review question (`app/learn/review`) is a generated
+ * guide with one question, and a myth (`app/learn/claims`) opens its runs at one event.
+ */
+import type { Guide } from '#model/guide.ts';
+import { print } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
+import type { Lab } from '#app/lab.ts';
+import { bootNodes } from '#app/run/boot-nodes.ts';
+import { restingTime } from '#app/run/resting-time.ts';
+import type { LabState } from '#app/state.ts';
+import { appStrings } from '#app/strings/en.ts';
+import { GuideBase } from './guide-base.ts';
+import {
+  INITIAL_PROGRESS,
+  EMPTY_DISPLAY,
+  type GuideDisplay,
+  type GuideOptions,
+  type GuideState,
+  type OfferedAction,
+} from './guide-state.ts';
+import type { Arrival } from './look-ahead.ts';
+import { progressAt, returnTo, type GuideSnapshot } from './guide-snapshots.ts';
+import { withNames } from './names.ts';
+import { isDone, isIntended, offersOf } from './offers.ts';
+import { performAction, type GuidedTrace } from './perform.ts';
+import type { GuidePosition } from './place.ts';
+import type { Resumed } from './resume.ts';
+import { shownAtBeginning, shownAtStop, shownAtTask, stepOfTask } from './guide-display.ts';
+import { rankOf, type Rank } from './steps.ts';
+import { isVariation } from './variation.ts';
+
+export class GuidePlayer extends GuideBase {
+  /** The event to which the guide skipped before its first stop. Its opening text is shown there too. */
+  openedAt = 0;
+  /** The run as it was opened. */
+  private begun: GuidedTrace;
+  /** The event before the first action of this task. */
+  private since = 0;
+  private readonly nextCaption = (): number | undefined => this.target?.seq;
+  private readonly stopListening: () => void;
+
+  constructor(lab: Lab, guide: Guide, options: GuideOptions) {
+    super(lab, guide, options);
+    this.begun = { trace: lab.trace(), until: options.until };
+    this.stopListening = lab.store.subscribe((state, before) => this.changed(state, before));
+    lab.screen.nextCaption = this.nextCaption;
+  }
+
+  begin(): Promise<void> {
+    const { run, screen, store } = this.lab;
+    this.show(shownAtBeginning(this.guide, store.getState()));
+    this.look(() => undefined);
+    const task = async (): Promise<void> => {
+      await this.ready();
+      if (this.branch.moments[0] !== this.beginning || this.cursor > 0) return;
+      const showsSetUp = this.options.showsSetUp === true || this.guide.isGenerated === true;
+      await (showsSetUp || this.target === null ? bootNodes(run, this.target?.seq) : this.skipSetUp(this.target));
+      if (this.rank === 0) this.openedAt = this.cursor;
+      this.store.setState({}); // Subscribers read `openedAt`.
+    };
+    return screen.act(run, task, undefined, false);
+  }
+
+  /** Goes to the first stop. An opening question stops short of it, so that it shows running nodes and their timers. */
+  protected async skipSetUp({ seq, at }: Arrival): Promise<void> {
+    const { run } = this.lab;
+    if (this.guide.question?.before === 0) return void (await run.reach(Math.floor(at * 0.8)));
+    await run.leap(1, {
+      mostEvents: seq,
+      after: ({ moments }) => (seq < moments.length ? seq : null),
+      before: () => seq,
+    });
+    const rest = restingTime(this.branch, this.cursor);
+    if (rest > at) await run.reach(rest);
+  }
+
+  /** Restores an earlier position. The guide continues once the user does something. */
+  resume({ marks, place: { answer, from }, trace }: Resumed): void {
+    for (const mark of marks) this.marks.add(mark, this.branch);
+    this.since = from ?? 0;
+    this.begun = { ...this.begun, trace };
+    this.store.setState({ answer });
+    this.settle();
+  }
+
+  /** The position that `placeOf` writes to the URL. */
+  get standing(): GuidePosition {
+    const state = this.store.getState();
+    const left = state.phase === 'elsewhere' ? this.caption.moment.world.seq : null;
+    return { ...state, ...this.progress, stops: this.series, since: this.since, left };
+  }
+
+  end(): void {
+    this.stopLooking();
+    this.stopListening();
+    if (this.lab.screen.nextCaption === this.nextCaption) this.lab.screen.nextCaption = null;
+    this.options.ended();
+  }
+
+  // What is on screen
+
+  get rank(): Rank {
+    return rankOf(this.progress);
+  }
+
+  /** The caption on screen, or the last one before the moment on screen. */
+  get caption(): GuideSnapshot {
+    return this.marks.at(this.branch, this.cursor);
+  }
+
+  /** A caption at the very start stays while the nodes boot. */
+  get isAtCaption(): boolean {
+    const { cursor, branch } = this;
+    const { seq } = this.caption.moment.world;
+    if (this.store.getState().phase === 'elsewhere' || this.hasStrayed) return false;
+    if (seq === cursor || (this.rank === 0 && cursor === this.openedAt)) return true;
+    return seq === 0 && branch.moments.every(({ choice }, i) => i === 0 || i > cursor || choice!.type === 'restart');
+  }
+
+  /** The caption for the event on screen, or for the next stop while its round is playing. */
+  captionAt(seq: number): GuideDisplay | null {
+    if (seq === this.cursor) return this.isAtCaption ? this.store.getState() : null;
+    return seq === this.target?.seq ? this.shownAt(this.target, seq) : null;
+  }
+
+  /** True if the question is on screen. Its answer can be changed until the run goes on. */
+  isAsking({ phase, step, question, answer }: GuideState = this.store.getState()): boolean {
+    if (question === null || step !== this.guide.question?.before) return false;
+    return phase === 'standing' || (phase === 'going' && step === 0 && answer === null);
+  }
+
+  /** True at a task that the reader has not begun, and at the summary. Next round has nothing to do there. */
+  get waits(): boolean {
+    const { phase } = this.store.getState();
+    return (phase === 'task' || phase === 'ended') && this.isAtCaption;
+  }
+
+  /** True if the user has changed the run since the last caption. */
+  get hasStrayed(): boolean {
+    return this.hasActedBetween(this.caption.moment.world.seq, this.cursor);
+  }
+
+  /** The choices of a counterexample are manual too, but they are not the user's. */
+  hasActedBetween(from: number, to: number): boolean {
+    const given = this.begun.trace.script;
+    return this.branch.script.some(
+      ([after, , choice]) =>
+        after >= from && after < to && !given.some(([seq, , other]) => seq === after && print(other) === print(choice)),
+    );
+  }
+
+  // Reacting to the run
+
+  private changed(state: LabState, before: LabState): void {
+    if (this.acting) return;
+    if (state.branch.moments[0] !== this.beginning) return this.replaced(before.branch.scenario);
+    const travelled = state.cursor < before.cursor || state.branch !== before.branch || state.length < before.length;
+    if (travelled || state.branch.script.length !== this.known) return this.settle();
+    this.advanced(state, before);
+  }
+
+  /** Called for every change that keeps to the same line of history. */
+  protected advanced({ branch, cursor, status }: LabState, before: LabState): void {
+    const playsOn = status === 'playing' && before.status !== 'playing' && this.lab.screen.passingPace === null;
+    if (playsOn && !this.turn()) this.leave();
+    if (cursor === before.cursor) return;
+    // The reader has gone back, and now passes the action that solved the task.
+    if (this.store.getState().phase === 'task' && this.marks.at(branch, before.cursor) !== this.caption) this.settle();
+    else this.catchUp();
+  }
+
+  private catchUp(): void {
+    while (this.target !== null && this.target.seq <= this.cursor) this.arrive();
+    if (!this.isAtCaption) this.leave();
+  }
+
+  /** Called when another run replaces the one with this scenario. */
+  protected replaced(_before: Scenario): void {
+    this.end();
+  }
+
+  private shownAt(arrival: Arrival, cursor: number): GuideDisplay {
+    const { question } = this.marks.upTo(this.rank).at(-1)!.shown;
+    const branch = cursor > this.cursor ? arrival.branch : this.branch;
+    return shownAtStop(this.guide, { branch, cursor }, arrival, this.progress, { ...this.store.getState(), question });
+  }
+
+  /** Shows the next stop. One that was passed during a task's actions is shown after them. */
+  protected arrive(seq = Math.max(this.target!.seq, this.marks.upTo(this.rank).at(-1)!.moment.world.seq)): void {
+    const [arrival, ...rest] = this.ahead! as readonly [Arrival, ...Arrival[]];
+    const shown = this.shownAt(arrival, seq);
+    this.ahead = rest;
+    this.progress = { ...this.progress, next: arrival.index + 1 };
+    this.show(shown, seq);
+  }
+
+  /** Called when the moment on screen changes because of undo, seeking or a user action. */
+  protected settle(): void {
+    this.stopLooking();
+    const { branch, cursor } = this.lab.store.getState();
+    this.known = branch.script.length;
+    const mark = this.marks.at(branch, cursor);
+    const left = mark.shown.phase === 'standing' && mark.moment.world.seq !== cursor;
+    this.progress = progressAt(mark, cursor);
+    this.store.setState({ ...mark.shown, phase: left ? 'going' : mark.shown.phase, stands: null, offers: [] });
+    if (mark.shown.phase === 'task') this.tried(mark);
+    else if (mark.shown.phase !== 'ended') {
+      // Undo can also jump forward, past stops that have not been shown.
+      const from = this.hasStrayed ? cursor : Math.min(cursor, mark.moment.world.seq);
+      this.look(() => {
+        if (this.cursor > from) this.catchUp();
+        this.notice();
+      }, from);
+    }
+  }
+
+  /** Handles the case where no stop is ahead, because all captions were shown or the user's actions changed the run. */
+  protected notice(): void {
+    if (this.target !== null) return;
+    if (this.series.slice(this.progress.next).some(({ maybe }) => maybe !== true)) this.astray();
+    else this.store.setState({ phase: 'standing' });
+  }
+
+  protected astray(): void {
+    this.store.setState({ phase: 'elsewhere' });
+  }
+
+  /** Handles an action taken during a task without its buttons. It counts if it leads to the same stops. */
+  private tried({ moment, progress }: GuideSnapshot): void {
+    this.offer();
+    const { cursor } = this.lab.store.getState();
+    const [, , choice] = this.branch.script.findLast(([seq]) => seq >= moment.world.seq && seq < cursor) ?? [];
+    if (choice === undefined) return;
+    this.progress = { ...progress, acted: true, on: 'node' in choice ? choice.node : null };
+    this.since = moment.world.seq;
+    this.look(() => {
+      const last = this.series.findLastIndex(({ maybe }) => maybe !== true);
+      if (this.ahead!.some(({ index }) => index === last)) return this.done();
+      this.progress = progress;
+      this.ahead = null;
+    });
+  }
+
+  // User actions
+
+  /** Shows what comes next if that needs no further event: a task, the summary or a late stop. Returns false otherwise. */
+  turn(): boolean {
+    const { phase } = this.store.getState();
+    if ((phase !== 'going' && phase !== 'standing') || this.ahead === null) return false;
+    if (this.target === null ? this.hasStrayed : this.target.seq > this.cursor) return false;
+    if (this.target === null) this.giveTask(this.progress.task + 1);
+    else this.arrive();
+    return true;
+  }
+
+  /** Called when the run moves on from a caption. This closes its question. */
+  leave(): void {
+    if (this.store.getState().phase === 'standing') this.store.setState({ phase: 'going' });
+  }
+
+  /** Returns to an earlier caption, and undoes what was done since. */
+  async restore(mark: GuideSnapshot): Promise<void> {
+    if (this.acting) return;
+    this.stopLooking();
+    await this.change(() => returnTo(this.lab, mark));
+    this.marks.rewind(mark, this.branch);
+    this.settle();
+  }
+
+  answer(option: number): void {
+    this.store.setState({ answer: option });
+  }
+
+  /** Performs one of the offered actions. */
+  async act(offer: OfferedAction): Promise<void> {
+    if (this.acting || this.progress.acted) return; // A second click on the same button.
+    const { action, node } = offer;
+    const { does } = this.task.actions[action]!;
+    const right = isIntended(this.task, offer, this.lab.store.getState());
+    if (this.progress.done.length === 0) this.since = this.lab.store.getState().cursor;
+    const other = right ? undefined : this.task.other;
+    await this.change(() =>
+      performAction(this.lab, withNames(does, this.lab.store.getState(), { on: node }), this.begun),
+    );
+    const { on, done, missed } = this.progress;
+    const acts = right ? [...done, action] : done;
+    this.progress = { ...this.progress, on: node ?? on, done: acts, missed: missed || !right };
+    if (isVariation(does)) this.since = 0;
+    if (isDone(this.task, this.progress, this.lab.store.getState())) {
+      this.progress = { ...this.progress, acted: true };
+      this.store.setState({ offers: [] }); // Looking ahead can take several frames.
+      return this.look(() => this.done(), this.since);
+    }
+    const { ask, hint = '' } = this.task;
+    this.store.setState({ say: this.filled(ask, null), hint: this.filled(other ?? hint, node) });
+    this.offer();
+  }
+
+  /** Performs the task for users who would rather watch. */
+  async showHow(): Promise<void> {
+    while (this.store.getState().phase === 'task' && !this.acting && !this.progress.acted) {
+      const { offers } = this.store.getState();
+      const wanted = offers.find((offer) => isIntended(this.task, offer, this.lab.store.getState()));
+      if (wanted === undefined) return;
+      await this.act(wanted);
+    }
+  }
+
+  /** Continues from the last caption in a new branch, so that the user's experiment is kept. */
+  back(): void {
+    const { language } = this.lab.store.getState();
+    // This ignores a second click on the same button.
+    if (this.acting || !(this.hasStrayed || this.store.getState().phase === 'elsewhere')) return;
+    const { moment } = this.caption;
+    void this.change(() => this.lab.branchAt(moment, appStrings[language].continued)).then(() => this.settle());
+  }
+
+  /** Called when the task is done. Shows its result, or says that it had none. */
+  protected done(): void {
+    const { now = '', never } = this.task;
+    const step = stepOfTask(this.guide, this.progress.task);
+    this.show({ ...EMPTY_DISPLAY, say: this.filled(now, null), step });
+    if (this.target !== null) return;
+    if (never === undefined) this.astray();
+    else this.show({ ...EMPTY_DISPLAY, phase: 'standing', say: this.filled(never, null), step });
+  }
+
+  /** The run must be at rest. */
+  protected giveTask(index: number): void {
+    const isTask = index < this.guide.tasks.length;
+    this.stopLooking();
+    this.progress = { ...INITIAL_PROGRESS, task: index, truth: this.progress.truth };
+    this.acting = true;
+    if (isTask) this.lab.run.dropPlan();
+    this.acting = false;
+    this.show(shownAtTask(this.guide, this.lab.store.getState(), index));
+    if (isTask) this.offer();
+  }
+
+  /** Updates the task's buttons for the moment on screen. */
+  protected offer(): void {
+    this.store.setState({ offers: offersOf(this.task, this.progress, this.lab.store.getState()) });
+  }
+}

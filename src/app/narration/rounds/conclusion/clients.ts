@@ -1,0 +1,65 @@
+/** What each client was told, for the subjects that do not account for their writes. */
+import { conclusionStrings, type ToldRequest } from '#app/narration/rounds/strings/en-conclusion.ts';
+import type { Voice } from '#app/narration/rounds/voice.ts';
+import { joinSentences } from '#base/prose.ts';
+import type { Operation } from '#checks/history.ts';
+import type { ConclusionLine } from '#model/conclusion.ts';
+import { isLinkOpen } from '#model/reach.ts';
+import { resultText } from '#model/result.ts';
+import { assignmentsIn } from '#model/strings/en-phrases.ts';
+import type { Moment } from '#model/world.ts';
+
+/** A client's requests are counted if there are more than this. */
+const MOST_NAMED_REQUESTS = 2;
+const LONGEST_RESULT = 24;
+
+export function countEach<T>(values: readonly T[]): readonly (readonly [T, number])[] {
+  return [...new Set(values)].map((value) => [value, values.filter((other) => other === value).length]);
+}
+
+/** False once the operation has returned, or its client has forgotten it in a crash. */
+export function isAwaited({ client, invoked, returned }: Operation, moments: readonly Moment[]): boolean {
+  const { status, boots } = moments.at(-1)!.world.nodes[client]!;
+  return returned === null && status !== 'down' && boots === moments[invoked.seq]!.world.nodes[client]!.boots;
+}
+
+export function clientLines(
+  voice: Voice,
+  operations: readonly Operation[],
+  moments: readonly Moment[],
+): readonly ConclusionLine[] {
+  const strings = conclusionStrings[voice.language];
+  const clients = [...new Set(operations.map(({ client }) => client))].toSorted();
+  const sentences = clients.flatMap((client) => {
+    const own = operations.filter((one) => one.client === client);
+    const requests = own.map((operation) => toldRequest(voice, operation, moments));
+    const told =
+      own.length > MOST_NAMED_REQUESTS
+        ? strings.counted(client, own.length, countEach(requests.map(({ outcome }) => outcome)))
+        : strings.told(client, requests);
+    const last = own.at(-1)!;
+    return [told, ...(last.returned?.outcome === 'ok' ? [] : obstacleOf(voice, last, moments))];
+  });
+  return sentences.length === 0 ? [] : [{ kind: 'clients', text: joinSentences(sentences) }];
+}
+
+function toldRequest({ plugin }: Voice, operation: Operation, moments: readonly Moment[]): ToldRequest {
+  const { returned } = operation;
+  const command = plugin.commands.print(operation.command);
+  const outcome = returned?.outcome ?? (isAwaited(operation, moments) ? 'waiting' : 'unknown');
+  const result = returned?.outcome === 'ok' && assignmentsIn(command) === null ? resultText(returned.result) : '';
+  return { command, outcome, result: result.length > LONGEST_RESULT ? '' : result };
+}
+
+/** Says so if the client's latest message went to a server that cannot respond. */
+function obstacleOf({ language }: Voice, { client }: Operation, moments: readonly Moment[]): readonly string[] {
+  const { world } = moments.at(-1)!;
+  const sending = moments.findLast(
+    ({ node, effects }) => node === client && effects.some(({ type }) => type === 'send'),
+  );
+  const [to, ...others] = new Set(sending?.effects.flatMap((effect) => (effect.type === 'send' ? [effect.to] : [])));
+  const status = world.nodes[to ?? '']?.status;
+  if (to === undefined || status === undefined || others.length > 0) return [];
+  if (status === 'up' && isLinkOpen(world, client, to)) return [];
+  return [conclusionStrings[language].lastAsked(client, to, status === 'up' ? 'cut' : status)];
+}

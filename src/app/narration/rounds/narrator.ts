@@ -1,0 +1,289 @@
+/**
+ * Cuts a run into rounds. A round is what happens in one message delay, so it never holds a message together with the
+ * reaction to it. It ends at its last beat as soon as one of these follows:
+ *
+ * - a beat that was caused by a message sent during this round;
+ * - a step of a different kind;
+ * - a silence longer than the network's greatest latency;
+ * - a fault, a repair or an action of the user, which is a round of its own.
+ *
+ * It also ends at a violation. Events without a beat belong to the round that follows them. No rule waits for messages in
+ * flight, so a message behind a cut cannot keep a round open.
+ */
+import { continuesAction, mayContinue } from '#app/run/user-actions.ts';
+import { joinSentences } from '#base/prose.ts';
+import { CATEGORY, type Choice } from '#model/choice.ts';
+import type { PacketId } from '#model/ids.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { Chapter, Round } from '#model/story.ts';
+import { wasPlanned, type Moment, type World } from '#model/world.ts';
+import { packetsToFollow, wordAction } from './action-text.ts';
+import { willSucceed } from './attempts.ts';
+import { beatOf, isReply, isStep, type Beat, type Pending, type Recorded } from './beats.ts';
+import { wordFaults, type Fault } from './fault-text.ts';
+import { Freshness } from './freshness.ts';
+import { wordBeats, type Wording } from './beat-text.ts';
+import type { Outline } from './outline.ts';
+import { isPredictable } from './outlook.ts';
+import type { Voice } from './voice.ts';
+
+/** What the checkers and the script know about an event. */
+export interface Findings extends Recorded {
+  /** The properties that first failed at this event, in words. */
+  readonly failure: {
+    readonly kind: 'violation' | 'failure';
+    readonly text: string;
+    /** Replaces `text` after a sentence that has already pointed out the stale read. */
+    readonly afterStaleRead?: string;
+  } | null;
+  readonly isManual: boolean;
+  /** Replaces the ids of operations in a text by words. */
+  readonly inWords: (text: string) => string;
+}
+
+const isFaultOrRepair = ({ type }: Choice): boolean => CATEGORY[type] === 'fault' || CATEGORY[type] === 'repair';
+
+/** Two steps get a round each. A reply to a client may share one, except with an unrelated retry. */
+function areRivals(a: Beat, b: Beat): boolean {
+  if (a.note === b.note || a.line.weight === 'detail' || b.line.weight === 'detail') return false;
+  return (isStep(a) && isStep(b)) || a.line.retry === true || b.line.retry === true;
+}
+
+/** The beats that each round was made from. They are kept apart, because rounds are plain data that gets exported. */
+export const beatsOfRounds = new WeakMap<Round, readonly Beat[]>();
+
+export class Narrator {
+  private readonly voice: Voice;
+  /** The last event of the last finished round. */
+  private told = 0;
+  private beats: readonly Beat[] = [];
+  private faults: readonly Fault[] = [];
+  private freshness = new Freshness();
+  private pending: Pending = [];
+  /** Empty once the user has changed the run. */
+  private chapters: readonly Chapter[];
+  private chapter: Chapter | undefined;
+  /** The goals of the main event that are still to come. Empty once the user has changed the run. */
+  private goals: Outline['goals'];
+  /** The events that met the other goals. */
+  private marks: readonly { readonly seq: number; readonly key: NonNullable<Round['key']> }[] = [];
+  private finished: Round[] = [];
+  private isDetour = false;
+  /** Whether the plan has disturbed a detour in the open round. */
+  private isScripted = false;
+  /** The messages in flight that the user has sent or interfered with. Their arrival is always told. */
+  private followed: readonly PacketId[] = [];
+  /** The previous event, if it was manual and may share its round with the rest of the same click. */
+  private prelude: Moment | null = null;
+
+  constructor(voice: Voice, { chapters, goals }: Outline) {
+    this.voice = voice;
+    this.chapters = chapters;
+    this.goals = goals;
+  }
+
+  /** Returns a narrator that continues from the same event, independently of this one. */
+  copy(): Narrator {
+    return Object.assign(new Narrator(this.voice, { chapters: this.chapters, goals: this.goals }), this, {
+      freshness: this.freshness.copy(),
+      finished: [],
+    });
+  }
+
+  /** Reads the next event, and returns the rounds that are now known to be finished. */
+  read(moment: Moment, was: World, findings: Findings): readonly Round[] {
+    if (this.finished.length > 0) this.finished = [];
+    const { isManual, failure } = findings;
+    const [{ scenario }, { prelude }, { world }, choice] = [this.voice, this, moment, moment.choice!];
+    // The witness of an answer begins with `skip plan`. Its simultaneous faults and repairs are one round.
+    const isStaged = world.skipsFaults === 'all' && choice.type !== 'skip' && isFaultOrRepair(choice);
+    const continues =
+      isManual && prelude?.world.now === world.now && (isStaged || continuesAction(scenario, prelude.choice!, choice));
+    // The user acted on what the screen showed, so the rounds up to here must not change any more.
+    if ((isManual || prelude !== null) && !continues) this.close();
+    if (isManual) this.noteAction(moment, was);
+    this.markMainEvent(moment, was, findings);
+    this.prelude = isManual && (isStaged || mayContinue(scenario, choice)) ? moment : null;
+    const isAwaited = this.isAwaited(moment, isManual);
+    this.take(moment, was, findings, isAwaited);
+    const isTold = this.faults.at(-1)?.moment === moment || this.beats.at(-1)?.seq === world.seq;
+    if (isTold && this.isDetour && choice.type !== 'request' && wasPlanned(world, was)) this.isScripted = true;
+    const action = isAwaited && !isTold ? this.wordUntold(moment, was, continues) : null;
+    if (failure !== null) this.closeAtFailure(world, failure, action ?? this.wording());
+    else if (action !== null) this.finish(world, { ...action, text: findings.inWords(action.text) });
+    else if (isManual && this.prelude === null) this.close();
+    return this.finished;
+  }
+
+  private markMainEvent(moment: Moment, was: World, { checkState }: Findings): void {
+    if (this.goals[0]?.({ moment, was, checkState }) !== true) return;
+    this.goals = this.goals.slice(1);
+    this.marks = [...this.marks, { seq: moment.world.seq, key: this.goals.length === 0 ? 'event' : 'lead-up' }];
+  }
+
+  private noteAction(moment: Moment, was: World): void {
+    const inFlight = this.followed.filter((id) => was.packets.some((packet) => packet.id === id));
+    this.followed = [...inFlight, ...packetsToFollow(moment, was)];
+    this.chapters = [];
+    this.goals = [];
+    this.isDetour = true;
+  }
+
+  /** Whether a step must be told even if it is routine or the node ignores it. */
+  private isAwaited({ choice, refused }: Moment, isManual: boolean): boolean {
+    if (refused !== null) return refused.kind === 'postponed';
+    if (choice!.type === 'deliver') return isManual || this.followed.includes(choice!.packet);
+    return isManual && (choice!.type === 'fire' || choice!.type === 'request');
+  }
+
+  /** An event without a beat gets a round of its own, unless it `continues` the action that the open round tells. */
+  private wordUntold(moment: Moment, was: World, continues: boolean): Wording {
+    if (!continues) this.close();
+    const [before, action] = [this.wording(), wordAction(this.voice, moment, was)];
+    return before === null ? action : { ...action, text: joinSentences([before.text, action.text]) };
+  }
+
+  /** The round that is still open, as it would read if the run ended here. */
+  open(): Round | null {
+    const last = this.faults.at(-1)?.moment.world ?? this.beats.at(-1)?.scene.world;
+    return last === undefined ? null : this.roundUpTo(last, this.wording()!);
+  }
+
+  /** The first event of the open round's beats, or null if no round is open. */
+  get openSince(): number | null {
+    return this.faults[0]?.moment.world.seq ?? this.beats[0]?.seq ?? null;
+  }
+
+  /**
+   * The nodes that are getting nowhere: the servers that keep retrying, and the clients that have been waiting for a
+   * response since event `seq` or earlier. Under load, some later request is always in progress.
+   */
+  stalledSince(seq: number): { readonly servers: readonly NodeId[]; readonly clients: readonly NodeId[] } {
+    const { servers } = this.voice.scenario;
+    return {
+      servers: servers.filter((node) => this.freshness.retrying.has(node)),
+      clients: this.pending.flatMap(({ client, began }) => (began <= seq ? [client] : [])),
+    };
+  }
+
+  private take(moment: Moment, was: World, findings: Findings, isAwaited: boolean): void {
+    const { checkState } = findings;
+    const { world, node } = moment;
+    const choice = moment.choice!;
+    if (moment.refused !== null || choice.type === 'client' || (choice.type === 'skip' && choice.all)) return;
+    const isFault = isFaultOrRepair(choice);
+    const isDown = node !== null && world.nodes[node]!.status === 'down';
+    if (choice.type === 'restart' && was.nodes[choice.node]!.boots === 0 && !isDown) return;
+    // Lines of a plan that run at the same time are one round, and so are the repairs of one click.
+    const isSameFault = isFault && (findings.isManual || wasPlanned(world, was)) && world.now === was.now;
+    if (this.faults.length > 0 && !isSameFault) this.close();
+    if (isDown) this.pending = this.pending.filter(({ client }) => client !== node);
+    if (isFault) return this.addFault({ moment, was, farewell: null, checkState });
+    const latest = this.beats.at(-1);
+    if (latest !== undefined && world.now - latest.scene.world.now > world.network.latency[1]) this.close();
+    if (node === null || was.nodes[node]!.status === 'down') return;
+    if (isDown) {
+      const hasExited = moment.effects.some(({ type }) => type === 'exit');
+      const farewell = hasExited ? beatOf(this.voice, moment, was, this.pending, findings) : null;
+      return this.addFault({ moment, was, farewell, checkState });
+    }
+    if (choice.type === 'request' || findings.isManual) this.freshness.noteRequest();
+    const found = this.beatIn(moment, was, findings);
+    const beat = this.select(found, moment, findings, isAwaited);
+    if (beat !== null) this.addBeat(beat);
+  }
+
+  /** Returns the beat if it is narrated. */
+  private select(beat: Beat | null, moment: Moment, { failure }: Findings, isAwaited: boolean): Beat | null {
+    const { freshness, voice } = this;
+    // A retry does not cause the failure of a liveness property. It is only the first event after the deadline.
+    const isDecisive = failure === null ? this.marks.at(-1)?.seq === moment.world.seq : beat?.line.retry !== true;
+    if (beat !== null && isDecisive) return freshness.accept({ ...beat, isDecisive }, moment);
+    if (beat !== null && isAwaited)
+      return freshness.accept({ ...beat, line: { ...beat.line, isEssential: true } }, moment);
+    return freshness.filter(beat, moment, this.beats, (retry) => willSucceed(voice, retry));
+  }
+
+  private beatIn(moment: Moment, was: World, recorded: Recorded): Beat | null {
+    const { commands } = this.voice.plugin;
+    for (const effect of moment.effects)
+      if (effect.type === 'invoke')
+        this.pending = [
+          ...this.pending,
+          { op: effect.op, client: moment.node!, command: commands.print(effect.command), began: moment.world.seq },
+        ];
+    const beat = beatOf(this.voice, moment, was, this.pending, recorded);
+    for (const effect of moment.effects)
+      if (effect.type === 'reply') this.pending = this.pending.filter(({ op }) => op !== effect.op);
+    if (beat === null || isReply(beat)) return beat;
+    return this.chapterAt(moment.world.now)?.tells?.includes(beat.note) === false ? null : beat;
+  }
+
+  private addBeat(beat: Beat): void {
+    const { packet } = beat.scene.moment;
+    const isReaction = packet !== null && packet.seq >= (this.beats[0]?.seq ?? Infinity);
+    // Without a story, the weights are guesses, so what a node does next on its own stays in its round.
+    const isSequel = (other: Beat): boolean =>
+      this.voice.roundTable === null && packet === null && other.node === beat.node;
+    if (isReaction || this.beats.some((other) => areRivals(beat, other) && !isSequel(other))) this.close();
+    this.beats = [...this.beats, beat];
+  }
+
+  private addFault(fault: Fault): void {
+    if (this.beats.length > 0) this.close();
+    this.faults = [...this.faults, fault];
+    this.freshness.noteFault();
+  }
+
+  private wording(): Wording | null {
+    const { voice, faults, beats } = this;
+    if (faults.length === 0 && beats.length === 0) return null;
+    const wording = faults.length > 0 ? wordFaults(voice, faults) : wordBeats(voice, beats);
+    return this.isScripted ? { ...wording, name: voice.strings.names.scripted(wording.name) } : wording;
+  }
+
+  private roundUpTo({ seq, now }: World, wording: Wording): Round {
+    const key = this.marks.findLast((mark) => mark.seq > this.told && mark.seq <= seq)?.key;
+    const round = this.inChapter({ from: this.told + 1, to: seq, at: now, ...wording, ...(key && { key }) });
+    beatsOfRounds.set(round, this.beats);
+    return round;
+  }
+
+  private inChapter(round: Round): Round {
+    const chapter = this.chapterAt(round.at);
+    if (chapter === undefined) return round;
+    const { label, invitation } = chapter;
+    const name = label === undefined ? round.name : this.voice.strings.names.inChapter(label, round.name);
+    const named = { ...round, name, ...(invitation && { invitation }) };
+    return chapter === this.chapter ? named : { ...named, chapter: chapter.title };
+  }
+
+  private chapterAt(now: number): Chapter | undefined {
+    return this.chapters.findLast(({ at }) => at <= now);
+  }
+
+  private close(): void {
+    const last = this.faults.at(-1)?.moment.world ?? this.beats.at(-1)?.scene.world;
+    if (last !== undefined) this.finish(last, this.wording()!);
+  }
+
+  private closeAtFailure(world: World, failure: NonNullable<Findings['failure']>, wording: Wording | null): void {
+    const { kind, afterStaleRead = failure.text } = failure;
+    const text = this.beats.some((beat) => beat.seq === world.seq && isReply(beat)) ? afterStaleRead : failure.text;
+    // After a fault, the outlook says more precisely what is no longer guaranteed, unless it can predict nothing.
+    if (kind === 'failure' && wording?.outlook !== undefined && isPredictable(this.faults.at(-1)!.checkState))
+      return this.finish(world, { ...wording, details: [text] });
+    const { text: before, outlook: _, ...rest } = wording ?? { text: '' };
+    const name = this.voice.strings.names[kind];
+    this.finish(world, { ...rest, kind, name, text: joinSentences([before, text]).trim(), verdict: text });
+  }
+
+  private finish(world: World, wording: Wording): void {
+    this.finished.push(this.roundUpTo(world, wording));
+    this.told = world.seq;
+    this.chapter = this.chapterAt(world.now);
+    this.beats = [];
+    this.faults = [];
+    this.isScripted = false;
+  }
+}

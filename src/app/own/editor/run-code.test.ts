@@ -1,0 +1,212 @@
+/**
+ * Tests Run, the Tests tab and the ways to open the editor, with real sandboxes.
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { linkTo, openFragment } from '#app/site/address/address.ts';
+import { exportNames, exportRun } from '#app/site/exports/export-run.ts';
+import type { Lab } from '#app/lab.ts';
+import { encodeLink } from '#app/share/codec.ts';
+import { momentOf } from '#app/state.ts';
+import { ownCode } from '#model/own-name.ts';
+import { parse } from '#model/text.ts';
+import { closeBrowser, openTab, stubBrowser, typeAndRun } from '#testing/editor-tabs.ts';
+import { counterSource } from '#testing/counter-source.ts';
+import { goTo, settled } from '#testing/idle-lab.ts';
+import { editorOf } from './editor.ts';
+import { openDocument, openExample, openOwnCode } from './open.ts';
+import { savedFiles } from './saved-files.ts';
+import { followServedFile } from './served-file.ts';
+import { openFailure, runTests } from './tests.ts';
+
+beforeEach(() => void stubBrowser());
+afterEach(closeBrowser);
+
+const sourceOn = (lab: Lab): string | null => ownCode(lab.store.getState().plugin.protocol.name);
+
+function countsOn(lab: Lab): readonly unknown[] {
+  const state = lab.store.getState();
+  const { nodes } = momentOf(state).world;
+  return state.branch.scenario.servers.map((id) => {
+    const server = nodes[id]!.state as { readonly json: string } | null;
+    return server && (JSON.parse(server.json) as { readonly count: unknown }).count;
+  });
+}
+
+async function labAt(time: number, source = counterSource()): Promise<Lab> {
+  const { lab } = await openTab();
+  expect(await typeAndRun(lab, source)).toBe(true);
+  await goTo(lab, time);
+  return lab;
+}
+
+test('Run repeats the plan and the user’s actions with the new code, and stays at the same time', async () => {
+  const lab = await labAt(200);
+  await lab.choose(parse('crash n3'));
+  await goTo(lab, 400);
+  await goTo(lab, 250);
+  expect(countsOn(lab)).toEqual([1, 1, null]);
+  await typeAndRun(lab, counterSource('node.state.count += 10;'));
+  expect([lab.store.getState().time, countsOn(lab)]).toEqual([250, [10, 10, null]]);
+  await goTo(lab, 400);
+  expect(countsOn(lab)).toEqual([20, 20, null]);
+});
+
+test('Run follows an edit of the scenario’s plan', async () => {
+  const lab = await labAt(400);
+  await typeAndRun(lab, counterSource().replace('300ms request c2>n1 put x 1', '300ms crash n2'));
+  expect(countsOn(lab)).toEqual([1, null, 1]);
+});
+
+test('Run names the actions that the new code cannot repeat', async () => {
+  const lab = await labAt(200);
+  await lab.choose(parse('crash n3'));
+  await typeAndRun(lab, counterSource(undefined, 'servers: 2,'));
+  expect([countsOn(lab), editorOf(lab).store.getState().leftOut]).toEqual([[1, 1], ['200ms crash n3']]);
+});
+
+test.each([
+  ['a syntax error', counterSource('node.state.count += ;'), /^Syntax error/, 8],
+  ['an empty file', '', /empty/, null],
+  ['another import', `import fs from 'node:fs';\nfs.x;\n${counterSource()}`, /consensus-lab/, 1],
+  ['a misspelled field', counterSource(undefined, 'timer: {},'), /timer/, 11],
+  ['an invalid plan', counterSource().replace('100ms request', '100ms reqest'), /reqest/, 4],
+])('after %s, the text is saved and the last good run stays', async (_, source, reason, line) => {
+  const lab = await labAt(200);
+  const { branch } = lab.store.getState();
+  expect(await typeAndRun(lab, source)).toBe(false);
+  expect(editorOf(lab).store.getState().failure).toEqual({
+    source,
+    reason: expect.stringMatching(reason),
+    line,
+    column: line === null ? null : expect.any(Number),
+  });
+  expect(lab.store.getState().branch).toBe(branch);
+  expect(savedFiles()).toMatchObject([{ text: source, ran: counterSource() }]);
+});
+
+test('Run reports an exception that the run on screen has not reached yet', async () => {
+  const lab = await labAt(0, counterSource('node.state.missing.field = 1;'));
+  expect(countsOn(lab)).toEqual([0, 0, 0]);
+  expect(editorOf(lab).store.getState().failure).toMatchObject({
+    line: 8,
+    reason: expect.stringContaining('field'),
+    crash: { node: 'n1' },
+  });
+});
+
+test('if the new code floods the network, Run shows where that happens', async () => {
+  const lab = await labAt(2_000);
+  expect(await typeAndRun(lab, counterSource("node.send(node.others, { type: 'Add' });"))).toBe(true);
+  const { branch, cursor } = lab.store.getState();
+  expect(branch.checkStates[cursor]!.violated).toMatchObject([{ property: 'NoFlood', seq: cursor }]);
+});
+
+test('a later visit runs the version that ran last, and shows the unfinished one', async () => {
+  editorOf(await labAt(0)).edit('while (true) {');
+  const { lab } = await openTab();
+  await openOwnCode(lab);
+  expect([sourceOn(lab), editorOf(lab).document.text]).toEqual([counterSource(), 'while (true) {']);
+});
+
+test('a reload finds the saved file that the run’s code came from', async () => {
+  const first = await labAt(200);
+  editorOf(first).edit('unfinished');
+  const { lab, plugins } = await openTab();
+  await openFragment(lab, plugins, `#${(await linkTo(first)).fragment}`);
+  expect(editorOf(lab).document).toMatchObject({ id: editorOf(first).document.id, text: 'unfinished' });
+});
+
+test('an example, and starting a named document again, keep the earlier text', async () => {
+  const { lab } = await openTab();
+  const document = { id: 'course', fileName: 'course.ts', initial: counterSource() };
+  await openDocument(lab, document);
+  editorOf(lab).edit('my work');
+  await openExample(lab, 'broadcast');
+  await openDocument(lab, document);
+  expect(editorOf(lab).document.text).toBe('my work');
+  await openDocument(lab, { ...document, replace: true });
+  expect(savedFiles().map(({ id, text }) => [id === 'course', text])).toEqual(
+    expect.arrayContaining([
+      [true, counterSource()],
+      [false, 'my work'],
+    ]),
+  );
+});
+
+test('a failed test opens at its violation, and Run then repeats it with the corrected code', async () => {
+  const property = 'properties: { Small: (servers) => Object.values(servers).every(({ count }) => count < 15) },';
+  const lab = await labAt(0, counterSource('node.state.count += 10;', property));
+  const editor = editorOf(lab);
+  const onDone = vi.fn();
+  const tests = { Quiet: { plan: '' }, Busy: { plan: '10ms request c1>n1 put x 1\n20ms request c2>n1 put x 1' } };
+  editor.setSuite({ documentId: editor.document.id!, title: 'Suite', tests, onDone });
+  await runTests(editor);
+  const { source, results, messages, status } = editor.store.getState().tests!;
+  expect([status, messages, onDone.mock.calls]).toEqual(['done', [null, expect.stringMatching(/^Small/)], [[results]]]);
+  await openFailure(editor, source, results[1]!.failure!.trace!);
+  const { branch, cursor, time } = lab.store.getState();
+  expect(branch.checkStates[cursor]!.violated).toMatchObject([{ property: 'Small', seq: cursor }]);
+  await typeAndRun(lab, source.replace('+= 10', '+= 1'));
+  expect(lab.store.getState()).toMatchObject({ cursor, time });
+  expect(lab.store.getState().branch.checkStates[cursor]!.violated).toEqual([]);
+});
+
+test('a served file runs after every save, and a problem with it is shown until the next one', async () => {
+  const { lab } = await openTab();
+  const server = new EventTarget();
+  const send = (update: object): boolean =>
+    server.dispatchEvent(new MessageEvent('message', { data: JSON.stringify({ name: 'c.ts', ...update }) }));
+  const save = async (text: string): Promise<void> => {
+    send({ text });
+    await vi.waitFor(
+      () => expect([sourceOn(lab), editorOf(lab).store.getState().isRunning]).toEqual([text, false]),
+      20_000,
+    );
+  };
+  followServedFile(lab, server);
+  await save(counterSource());
+  await goTo(lab, 200);
+  editorOf(lab).edit('typed in the page');
+  send({ problem: 'c.ts was deleted.' });
+  expect(lab.store.getState().problem?.detail).toBe('c.ts was deleted.');
+  await save(counterSource('node.state.count += 2;'));
+  expect([countsOn(lab), lab.store.getState().problem]).toEqual([[2, 2, 2], null]);
+  expect(savedFiles()).toMatchObject([{ text: 'typed in the page' }]);
+});
+
+test('no export has the source in its name or its text', async () => {
+  const { branch } = (await labAt(400)).store.getState();
+  for (const format of exportNames([], branch.scenario.protocol)) {
+    const { name, text } = (await exportRun([], branch, format, 'en'))!;
+    expect(name).toMatch(/^own-[0-9a-f]{8}-\d+-events\./);
+    expect(text).not.toContain('initialState');
+  }
+});
+
+test('a run stops once its states take up 100 MB, and so does its link', async () => {
+  const { lab, plugins } = await openTab();
+  await typeAndRun(lab, counterSource());
+  // Large states are slow in the sandbox, so they are added outside it.
+  const { plugin, branch } = lab.store.getState();
+  const ballast = 'x'.repeat(25_000_000);
+  const step: typeof plugin.protocol.step = (...input) => {
+    const [state, effects] = plugin.protocol.step(...input);
+    return [{ ...(state as object), ballast }, effects];
+  };
+  const heavy = { ...plugin, protocol: { ...plugin.protocol, step } };
+  await goTo(lab, 500);
+  const trace = lab.trace();
+  await lab.open(heavy, branch.scenario, null);
+  for (let seq = 0; seq < trace.length; seq++) lab.step(1);
+  await settled(lab);
+  const { problem, cursor } = lab.store.getState();
+  expect(problem).toMatchObject({ kind: 'limit', detail: expect.stringContaining('100 MB') });
+  expect(cursor).toBeLessThan(trace.length);
+  const { fragment } = await encodeLink(plugin, { trace, position: trace.length, checksum: null });
+  await openFragment(lab, [{ ...plugins[1]!, load: async () => heavy }], `#${fragment}`);
+  expect(lab.store.getState()).toMatchObject({
+    cursor,
+    problem: { kind: 'link', detail: expect.stringContaining('100 MB') },
+  });
+});

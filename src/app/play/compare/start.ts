@@ -1,0 +1,103 @@
+/** Starts a comparison from the user's selection, or restarts it with a change. */
+import type { Branch } from '#app/run/branch.ts';
+import { guideOf } from '#app/learn/guide/guide-status.ts';
+import { Lab } from '#app/lab.ts';
+import type { Shared } from '#app/share/shared.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Scenario, Trace } from '#model/trace.ts';
+import { carryOver } from './carry-over.ts';
+import { comparisonOf } from './comparison-status.ts';
+import { Comparison } from './comparison.ts';
+import type { Setup } from './counterpart.ts';
+import { differences } from './differences.ts';
+import { LETTERS, type Side } from './pair.ts';
+import { comparisonStrings } from './strings/en.ts';
+
+/** Opens a second run next to the lab's run, replacing any existing one. Call only from the screen's queue. */
+export async function openBeside(
+  lab: Lab,
+  plugin: ProtocolPlugin,
+  shared: Shared,
+): Promise<{ readonly comparison: Comparison; readonly loadError: LoadError | null }> {
+  const status = comparisonOf(lab);
+  const guide = guideOf(lab).getState();
+  if (typeof guide === 'object') guide?.end(); // A guide can only pace a single run.
+  guideOf(lab).setState('closed', true);
+  status.getState()?.end();
+  const second = new Lab(lab.run.openHost, plugin, shared.trace.scenario, {}, lab.screen);
+  const loadError = await second.run.openShared(plugin, shared, null);
+  const comparison = new Comparison([lab, second], () => status.setState(null, true));
+  status.setState(comparison, true);
+  return { comparison, loadError };
+}
+
+/**
+ * Compares the run on screen with one of its branches, or with the same choices in another setup. If the first
+ * difference is in the past, both runs rewind to just before it. Runs of different protocols start from the beginning.
+ */
+export function compareWith(lab: Lab, other: Setup | Branch): Promise<void> {
+  const task = async (): Promise<void> => {
+    const { branch, cursor, time, language } = lab.store.getState();
+    const { trace, leftOut } =
+      'moments' in other ? { trace: traceOf(other), leftOut: [] } : await carryOver(branch, other);
+    const { comparison } = await openBeside(lab, other.plugin, atStart(trace));
+    // Only the past is searched here, so that playback does not wait for the full search.
+    const past = await differences(comparison.branches, time, language).next();
+    void comparison.findFirst();
+    const first = past.done === true ? Infinity : Math.max(...past.value.events);
+    const common = other.plugin === branch.plugin ? first - 1 : 0;
+    const seq = Math.min(cursor, common);
+    await comparison.show([seq, seq], branch.moments[seq]!.world.now);
+    reportLeftOut(lab, 1, leftOut);
+  };
+  return lab.screen.act(lab.run, task, undefined);
+}
+
+/** Changes the rules or settings of one of the two runs, keeping the time on screen. */
+export function changeRun(comparison: Comparison, side: Side, change: Partial<Scenario>): Promise<void> {
+  const [lab] = comparison.labs;
+  const task = async (): Promise<void> => {
+    const { time } = lab.store.getState();
+    const branch = comparison.branches[side];
+    const { run } = comparison.labs[side];
+    const { trace, leftOut } = await carryOver(branch, { ...branch, scenario: { ...branch.scenario, ...change } });
+    await comparison.replacing(() => run.openShared(branch.plugin, atStart(trace), null));
+    await run.reach(time);
+    reportLeftOut(lab, side, leftOut);
+  };
+  return lab.screen.act(lab.run, task, undefined);
+}
+
+/**
+ * Changes the settings of a single run, keeping the time on screen and the times of the user's actions. Use it for changes
+ * after which the run has different events.
+ */
+export function changeSingleRun(lab: Lab, change: Partial<Scenario>): Promise<void> {
+  const task = async (): Promise<void> => {
+    const { branch, time, about } = lab.store.getState();
+    const { trace, leftOut } = await carryOver(branch, { ...branch, scenario: { ...branch.scenario, ...change } });
+    await lab.run.openShared(branch.plugin, { ...atStart(trace), about }, null);
+    await lab.run.reach(time);
+    reportLeftOut(lab, null, leftOut);
+  };
+  return lab.screen.act(lab.run, task, undefined);
+}
+
+function traceOf({ scenario, script, moments }: Branch): Trace {
+  return { version: 1, scenario, script, length: moments.length - 1 };
+}
+
+function atStart(trace: Trace): Shared {
+  return { trace, position: 0, checksum: null };
+}
+
+function reportLeftOut(lab: Lab, side: Side | null, lines: readonly string[]): void {
+  const { problems } = comparisonStrings[lab.store.getState().language];
+  if (lines.length > 0)
+    lab.showProblem({
+      kind: 'choice',
+      title: problems.notAll,
+      detail: problems.leftOut(side === null ? null : LETTERS[side], lines),
+    });
+}

@@ -1,0 +1,236 @@
+/**
+ * The actions that a user can apply to a node, a link, a message or the cluster. Menus, shortcuts, the inspector and
+ * the palette are all built from these lists. An action with `dialog` opens a dialog, and `refused` says why it is
+ * currently unavailable.
+ */
+import { isolate } from '#kernel/partitions.ts';
+import type { ActionKind } from '#model/actions.ts';
+import type { Choice } from '#model/choice.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { Refusal } from '#model/refusal.ts';
+import type { LinkId } from '#model/ids.ts';
+import { endsOf, linkId, type Packet, type World } from '#model/world.ts';
+import { clientsOf, isAttached } from '#app/run/branch.ts';
+import { typeWord } from '#app/tool-pages/attach/live/wire.ts';
+import type { Dialog, LabState } from '#app/state.ts';
+import { isRecording, momentOf, refusalOf } from '#app/state.ts';
+import { serverActions, type ServerAction } from './server-actions.ts';
+
+export type FaultId =
+  | 'crash'
+  | 'powerFailure'
+  | 'restart'
+  | 'restartEmpty'
+  | 'restartFromBackup'
+  | 'backup'
+  | 'pause'
+  | 'resume'
+  | 'isolate'
+  | 'rejoin'
+  | 'fire'
+  | 'clock'
+  | 'request'
+  | ActionKind
+  | 'operate'
+  | 'command'
+  | 'deliver'
+  | 'hold'
+  | 'release'
+  | 'holdType'
+  | 'releaseType'
+  | 'drop'
+  | 'duplicate'
+  | 'delay'
+  | 'cutBoth'
+  | 'cutOne'
+  | 'cutOther'
+  | 'mend'
+  | 'reset'
+  | 'holdLink'
+  | 'releaseLink'
+  | 'tuneLink'
+  | 'heal'
+  | 'partition'
+  | 'network';
+
+export interface Fault {
+  readonly id: FaultId;
+  /** The shortcut key, which applies to the selected item. */
+  readonly key: string | null;
+  /** `command` is sent to `consensus-lab attach` in a live run. */
+  readonly does:
+    | { readonly choice: Choice }
+    | { readonly dialog: Dialog }
+    | { readonly command: string }
+    | { readonly action: ServerAction };
+  readonly refused: Refusal | null;
+}
+
+/** Returns a factory for faults that apply a choice, checked against the world on screen. */
+function acting(state: LabState): (id: FaultId, key: string | null, choice: Choice) => Fault {
+  return (id, key, choice) => ({ id, key, does: { choice }, refused: refusalOf(state, choice) });
+}
+
+function asking(state: LabState, id: FaultId, key: string | null, dialog: Dialog): Fault {
+  return { id, key, does: { dialog }, refused: isRecording(state) ? { kind: 'recording' } : null };
+}
+
+/** Lists the faults available for a node. */
+export function nodeFaults(state: LabState, node: NodeId): readonly Fault[] {
+  const { world } = momentOf(state);
+  const { plugin } = state.branch;
+  const record = world.nodes[node];
+  if (record === undefined) return [];
+  const everybody = Object.keys(world.nodes);
+  const cuts = everybody
+    .flatMap((id) => [linkId(node, id), linkId(id, node)])
+    .filter((link) => world.links[link]?.cut === true);
+  const act = acting(state);
+  const { timer, acts = [] } = plugin.views[state.language].node(record, node);
+  const actions = serverActions(state.branch, state.cursor, node).map((action): Fault => ({
+    id: action.kind,
+    key: null,
+    does: { action },
+    refused: action.refused,
+  }));
+  const membership = actions.filter(({ id }) => id === 'join' || id === 'remove');
+  const faults = actions.filter((action) => !membership.includes(action));
+  if (record.status === 'down') faults.push(act('restart', 'r', { type: 'restart', node }));
+  else {
+    const lose = record.unsynced.length;
+    faults.push(act('crash', 'c', { type: 'crash', node }));
+    if (lose > 0) faults.push(act('powerFailure', 'u', { type: 'crash', node, lose }));
+    if (record.status === 'paused') faults.push(act('resume', 'p', { type: 'resume', node }));
+    else faults.push(act('pause', 'p', { type: 'pause', node }));
+    if (timer !== null && record.timers[timer] !== undefined)
+      faults.push(act('fire', 't', { type: 'fire', node, timer }));
+    const asks = state.branch.scenario.servers.includes(node) ? 'operate' : 'command';
+    for (const command of acts) faults.push(act(asks, null, { type: 'request', node, command }));
+  }
+  if (cuts.length > 0) faults.push(act('rejoin', 'i', { type: 'mend', links: cuts }));
+  else if (everybody.length > 1) faults.push(act('isolate', 'i', isolate(everybody, node)));
+  faults.push(...membership);
+  if (!isAttached(state)) faults.push(asking(state, 'clock', null, { type: 'clock', node }));
+  return [...faults, ...diskFaults(state, node), requestFault(state, node)];
+}
+
+/** The next server that can join, or why there is none. Null if the subject cannot add servers. */
+export function nextToJoin(state: LabState): { readonly node: NodeId } | 'changing' | 'full' | 'down' | null {
+  const { nodes } = momentOf(state).world;
+  const view = state.branch.plugin.views[state.language];
+  const { servers } = state.branch.scenario;
+  const membershipOf = (id: NodeId) => view.node(nodes[id]!, id).membership;
+  if (membershipOf(servers[0]!) === undefined) return null;
+  if (servers.some((id) => membershipOf(id) === 'changing')) return 'changing';
+  const node = servers.find((id) => membershipOf(id) === 'spare' && nodes[id]!.status !== 'down');
+  if (node !== undefined) return { node };
+  return servers.some((id) => nodes[id]!.status === 'down') ? 'down' : 'full';
+}
+
+function diskFaults(state: LabState, node: NodeId): readonly Fault[] {
+  if (isAttached(state) || !state.branch.scenario.servers.includes(node)) return [];
+  const act = acting(state);
+  if (momentOf(state).world.nodes[node]!.status !== 'down') return [act('backup', null, { type: 'backup', node })];
+  return [
+    act('restartEmpty', null, { type: 'restart', node, disk: 'empty' }),
+    act('restartFromBackup', null, { type: 'restart', node, disk: 'backup' }),
+  ];
+}
+
+function requestFault(state: LabState, node: NodeId): Fault {
+  const dialog = requestOf(state, node);
+  const fault = asking(state, 'request', 'q', dialog);
+  return dialog.client === '' ? { ...fault, refused: { kind: 'no-client' } } : fault;
+}
+
+/**
+ * Returns the request dialog for a client, or for a server using the first idle client. `node` is null if nothing is
+ * selected.
+ */
+export function requestOf(state: LabState, node: NodeId | null): Extract<Dialog, { readonly type: 'request' }> {
+  const { branch, language } = state;
+  const clients = clientsOf(branch, state.cursor);
+  if (node !== null && clients.includes(node)) return { type: 'request', client: node, to: null };
+  const { nodes } = momentOf(state).world;
+  const view = branch.plugin.views[language];
+  const idle = clients.find((id) => nodes[id]!.status === 'up' && view.node(nodes[id]!, id).tone !== 'blocked');
+  return {
+    type: 'request',
+    client: idle ?? clients[0] ?? '',
+    to: node,
+    ...(branch.plugin.actions && { anyClient: true }),
+  };
+}
+
+export function packetFaults(state: LabState, packet: Packet): readonly Fault[] {
+  const act = acting(state);
+  return [
+    act('deliver', 'Enter', { type: 'deliver', packet: packet.id }),
+    packet.held
+      ? act('release', 'h', { type: 'release', packet: packet.id })
+      : act('hold', 'h', { type: 'hold', packet: packet.id }),
+    ...typeFaults(state, packet),
+    asking(state, 'delay', null, { type: 'delay', packet: packet.id }),
+    act('duplicate', null, { type: 'duplicate', packet: packet.id }),
+    act('drop', 'Delete', { type: 'drop', packet: packet.id }),
+  ];
+}
+
+/**
+ * Programs resend unacknowledged messages, so holding a single message rarely has an effect. These faults apply to a
+ * whole message type.
+ */
+function typeFaults({ live }: LabState, { from, to, message }: Packet): readonly Fault[] {
+  if (live === undefined) return [];
+  const name = `${linkId(from, to)} ${typeWord((message as { readonly type: string }).type)}`;
+  const isHeld = live.standing.includes(`hold ${name}`);
+  const command = `${isHeld ? 'release' : 'hold'} ${name}`;
+  return [{ id: isHeld ? 'releaseType' : 'holdType', key: 't', does: { command }, refused: null }];
+}
+
+export function linkFaults(state: LabState, link: LinkId): readonly Fault[] {
+  const { world } = momentOf(state);
+  const [a, b] = endsOf(link);
+  const [there, back] = [linkId(a, b), linkId(b, a)];
+  const both = [there, back];
+  const act = acting(state);
+  const is = (id: LinkId, what: 'cut' | 'held') => world.links[id]?.[what] === true;
+  return [
+    ...(both.every((id) => is(id, 'cut')) ? [] : [act('cutBoth', 'x', { type: 'cut', links: both })]),
+    ...(is(there, 'cut') ? [] : [act('cutOne', 'f', { type: 'cut', links: [there] })]),
+    ...(is(back, 'cut') ? [] : [act('cutOther', 'b', { type: 'cut', links: [back] })]),
+    ...(both.some((id) => is(id, 'cut')) ? [act('mend', 'x', { type: 'mend', links: both })] : []),
+    both.some((id) => is(id, 'held'))
+      ? act('releaseLink', 'h', { type: 'releaseLink', links: both })
+      : act('holdLink', 'h', { type: 'holdLink', links: both }),
+    ...(isAttached(state) ? [] : [act('reset', 'z', { type: 'reset', links: both })]),
+    asking(state, 'tuneLink', null, { type: 'link', link }),
+  ];
+}
+
+export function clusterFaults(state: LabState): readonly Fault[] {
+  const { world } = momentOf(state);
+  return [
+    asking(state, 'partition', null, { type: 'partition' }),
+    {
+      id: 'heal',
+      key: null,
+      does: { choice: { type: 'heal' } },
+      refused: canHeal(world) ? refusalOf(state, { type: 'heal' }) : { kind: 'nothing-to-heal' },
+    },
+    asking(state, 'network', null, { type: 'network' }),
+  ];
+}
+
+/** Whether healing would change anything. */
+export function canHeal(world: World): boolean {
+  return Object.values(world.links).some((link) => link.cut || link.held);
+}
+
+/** What the Heal button does: it restarts crashed nodes, resumes paused ones and restores the links. */
+export function repairsOf(world: World): readonly Choice[] {
+  const nodes = Object.entries(world.nodes).flatMap(([node, { status, boots }]): Choice[] =>
+    status === 'up' || boots === 0 ? [] : [{ type: status === 'paused' ? 'resume' : 'restart', node }],
+  );
+  return canHeal(world) ? [...nodes, { type: 'heal' }] : nodes;
+}

@@ -1,0 +1,101 @@
+/** Loads a protocol by name and plays one of its scenarios. */
+import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
+import { openingScenario, presetNamed, type ScenarioPreset } from '#model/scenario-preset.ts';
+import { pluginNamed } from '#app/plugins/plugins.ts';
+import { bootNodes } from '#app/run/boot-nodes.ts';
+import { guideOf } from '#app/learn/guide/guide-status.ts';
+import type { Lab } from '#app/lab.ts';
+import { appStrings } from '#app/strings/en.ts';
+import { shortName } from '#model/own-name.ts';
+import type { Scenario } from '#model/trace.ts';
+
+/** Plays a scenario, by default the one with which its subject opens. The screen does not change until the code has loaded. */
+export async function openScenario(
+  lab: Lab,
+  plugins: readonly PluginSource[],
+  name: string,
+  scenarioId?: string,
+): Promise<void> {
+  const plugin = await fetchPlugin(lab, plugins, name);
+  if (typeof plugin === 'object')
+    await beginScenario(lab, plugin, presetNamed(plugin, scenarioId ?? '') ?? openingScenario(plugin));
+}
+
+/** `superseded`: the user asked for something else in the meantime. `failed`: the reason is on screen. */
+export async function fetchPlugin(
+  lab: Lab,
+  plugins: readonly PluginSource[],
+  name: string,
+): Promise<ProtocolPlugin | 'superseded' | 'failed'> {
+  const plugin = await lab.fetched(shortName(name), pluginNamed(plugins, name));
+  if (plugin === null) return 'superseded';
+  if (!('kind' in plugin)) return plugin;
+  const { language } = lab.store.getState();
+  // The strings may fail to load too. In that case, show the raw reason.
+  const detail = await import('#app/share/strings/strings.ts').then(
+    ({ explain }) => explain(plugin, language),
+    () => ('why' in plugin ? String(plugin.why) : plugin.kind),
+  );
+  const { problems, sentence } = appStrings[language];
+  lab.showProblem({ kind: 'exhibit', title: problems.plugin, detail: sentence(detail) });
+  return 'failed';
+}
+
+/**
+ * Starts a scenario. It waits for the reader, with its guide if it has one, and simply plays if guides are turned off.
+ * The page's initial run waits for the screen through `shown`.
+ */
+export async function beginScenario(
+  lab: Lab,
+  plugin: ProtocolPlugin,
+  preset: ScenarioPreset,
+  shown?: Promise<void>,
+): Promise<void> {
+  const { embedded, preferences } = lab.store.getState();
+  const waits = !embedded && preferences.guides;
+  const mayHaveGuide = waits && preset.isStory !== true;
+  guideOf(lab).setState(mayHaveGuide ? 'coming' : null, true);
+  latest.set(lab, preset);
+  await lab.open(plugin, preset.scenario, preset.id);
+  const { branch } = lab.store.getState();
+  await shown;
+  const stays = (): boolean => lab.store.getState().branch === branch;
+  if (stays() && !waits) return lab.play();
+  const isGuided = mayHaveGuide && (await hasGuide(lab, plugin, preset));
+  const player = isGuided && stays() ? await (await import('#app/learn/guide/start.ts')).startGuide(lab) : null;
+  // If something else was opened in the meantime and has no guide, release the space reserved for one.
+  if (player === null && mayHaveGuide && latest.get(lab) === preset) guideOf(lab).setState(null, true);
+  if (!isGuided && stays()) await startNodes(lab);
+}
+
+/** Opens a scenario of the user's own, paused and with its nodes running. */
+export async function openPaused(lab: Lab, plugin: ProtocolPlugin, scenario: Scenario): Promise<void> {
+  lab.pause();
+  await lab.open(plugin, scenario, null);
+  await startNodes(lab);
+}
+
+/** A generated guide is worth having only if a rule is off and that leads to a violation. */
+async function hasGuide(
+  lab: Lab,
+  plugin: ProtocolPlugin,
+  { id, violates, scenario }: ScenarioPreset,
+): Promise<boolean> {
+  return (
+    (violates !== null && scenario.off.length > 0) ||
+    (await plugin.guides?.(id))?.[lab.store.getState().language][id] !== undefined
+  );
+}
+
+export function startNodes({ run, screen }: Lab): Promise<void> {
+  return screen.act(run, () => bootNodes(run), undefined, false);
+}
+
+/** The scenario that is shown when the address names none. A run that simply plays needs more to show than a story has. */
+export function defaultScenario(lab: Lab, plugin: ProtocolPlugin): ScenarioPreset {
+  const { embedded, preferences } = lab.store.getState();
+  return preferences.guides && !embedded ? openingScenario(plugin) : plugin.scenarios[0]!;
+}
+
+/** The most recently requested scenario. */
+const latest = new WeakMap<Lab, ScenarioPreset>();

@@ -1,0 +1,66 @@
+/** @module-tag slow */
+import { expect, test } from 'vitest';
+import type { Lab } from '#app/lab.ts';
+import { momentOf } from '#app/state.ts';
+import type { Concluded } from '#app/narration/rounds/conclusion/conclude.ts';
+import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
+import paxos from '#protocols/paxos/index.ts';
+import raft from '#protocols/raft/index.ts';
+import ring from '#protocols/ring/index.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
+import zab from '#protocols/zab/index.ts';
+import { idleLab } from '#testing/idle-lab.ts';
+import { presetOf } from '#testing/scenario-run.ts';
+import { experimentsAfter, startExperiment } from './experiments.ts';
+import { nextStory } from './next-story.ts';
+import { isConcluded, nextRound, previousRound } from './step-round.ts';
+
+async function finish(lab: Lab): Promise<Concluded> {
+  for (let presses = 0; presses < 60 && !isConcluded(lab); presses++) await nextRound(lab, { isAnimated: false });
+  const { branch, cursor } = lab.store.getState();
+  const reading = await readingOf(branch, 'en');
+  return (await conclusionsOf(reading)).at(branch, cursor, reading.ending(branch, cursor)!);
+}
+
+test.each([
+  ['election-and-write', 'Isolate n3', /n3 still acts as a leader/, raft],
+  ['epoch-and-write', 'Crash n3', /leads epoch 2/, zab],
+  ['choosing-a-value', 'Go back and propose cake on n5', /The value cake is chosen/, paxos],
+  ['all-or-nothing', 'Go back and make n4 vote no', /aborted, and n4 voted no/, twoPhase],
+  ['all-or-nothing', 'Go back and crash n1', /n2, n3 and n4 are blocked/, twoPhase],
+  ['clockwise-write', 'Go back and crash n3', /but not on n3/, ring],
+])('after %s, “%s” leads to a new conclusion with two experiments', async (id, label, headline, plugin) => {
+  const lab = await idleLab(plugin, presetOf(plugin, id).scenario);
+  const offered = (concluded: Concluded) => experimentsAfter(lab.store.getState().branch, concluded, 'en');
+  const experiments = offered(await finish(lab));
+  expect(experiments.map((one) => one.label)).toContain(label);
+  await startExperiment(
+    lab,
+    experiments.find((one) => one.label === label)!,
+  );
+  const concluded = await finish(lab);
+  expect(concluded.conclusion.text).toMatch(headline);
+  expect(offered(concluded)).toHaveLength(2);
+});
+
+test('the last press settles the picture, a further one does nothing, and Back shows the last round', async () => {
+  const lab = await idleLab(raft, presetOf(raft, 'election-and-write').scenario);
+  await finish(lab);
+  await lab.choose({ type: 'crash', node: 'n3' });
+  const { event } = (await finish(lab)).conclusion;
+  await nextRound(lab, { isAnimated: false });
+  const committed = { state: { commitIndex: 3 } };
+  expect(momentOf(lab.store.getState()).world).toMatchObject({
+    seq: event,
+    packets: [],
+    nodes: { n1: committed, n2: committed },
+  });
+  await previousRound(lab);
+  const { branch, cursor } = lab.store.getState();
+  expect([cursor, isConcluded(lab)]).toEqual([(await readingOf(branch, 'en')).whole(branch).at(-1)!.to, false]);
+});
+
+test('the next story follows in order, and then the next subject', () => {
+  expect(nextStory(raft, 'election-and-write')).toEqual({ subject: 'raft', scenarioId: 'new-leader' });
+  expect(nextStory(raft, 'figure-8-panels')).toEqual({ subject: 'paxos' });
+});

@@ -1,0 +1,68 @@
+/** Decides which rounds of the run on screen are folded. */
+import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
+import { playerOf } from '#app/learn/guide/guide-status.ts';
+import type { Lab } from '#app/lab.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { isScenarioOf } from '#app/narration/rounds/outline.ts';
+import type { Reading } from '#app/narration/rounds/reading.ts';
+import { isOwnName } from '#model/own-name.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { Round } from '#model/story.ts';
+import type { Moment } from '#model/world.ts';
+import type { Folding } from './presses.ts';
+import { endsFold, isRoutine } from './routine.ts';
+
+/** The virtual time up to which routine rounds are folded, by a run's initial moment. */
+const foldedUntil = new WeakMap<Moment, Millis>();
+
+export function foldingOf(lab: Lab, reading: Reading): Folding {
+  const { branch } = lab.store.getState();
+  const canFold = lab.paired === null && !isOwnName(branch.scenario.protocol);
+  const player = playerOf(lab);
+  const stops = player === null ? [] : stopsOf(player, branch);
+  if (!canFold) return { reading, branch, stops, isFolded: () => false };
+  if (player === null)
+    return { reading, branch, stops, isFolded: foldRoutine(reading, branch, endOfFolds(lab, reading)) };
+  const { to: end, at } = stops.at(-1) ?? { to: 0, at: 0 };
+  const isRoutineFolded = foldRoutine(reading, branch, at);
+  const isFolded: Folding['isFolded'] = (round, next) => {
+    const { moment, shown, progress } = player.marks.at(branch, round.to - 1);
+    if (round.to > end || shown.phase === 'task' || shown.phase === 'ended') return false;
+    if (round.key !== undefined || player.hasActedBetween(moment.world.seq, round.to)) return false;
+    if (player.guide.isGenerated === true && progress.task < 0) return isRoutineFolded(round, next);
+    // The first caption of a run describes the faults that have set it up.
+    const isSetUp = progress.next === 0 && moment.world.now === 0 && player.options.showsSetUp !== true;
+    return round.kind === 'protocol' || (round.kind === 'fault' && isSetUp);
+  };
+  return { reading, branch, stops, isFolded };
+}
+
+/** The captions that have been shown on this branch, and the next one. */
+function stopsOf({ marks, openedAt, target }: GuidePlayer, branch: Branch): Folding['stops'] {
+  const shown = marks
+    .on(branch)
+    .map(({ moment, shown: { step } }) => (step === 0 && branch.moments[openedAt]) || moment);
+  return [
+    ...shown.map(({ world }) => ({ to: world.seq, at: world.now })),
+    ...(target === null ? [] : [{ to: target.seq, at: target.at }]),
+  ].sort((a, b) => a.to - b.to);
+}
+
+/** Several routine rounds in a row become one press, which ends at the last of them. */
+function foldRoutine(reading: Reading, branch: Branch, until: Millis): Folding['isFolded'] {
+  const detour = branch.script[0]?.[0] ?? Infinity;
+  const isKnown = (round: Round | null): boolean =>
+    round !== null && round.at <= until && round.to <= detour && isRoutine(reading, branch, round);
+  return (round, next) => isKnown(round) && !endsFold(reading, round) && isKnown(next());
+}
+
+function endOfFolds(lab: Lab, { voice }: Reading): Millis {
+  const { branch, scenarioId } = lab.store.getState();
+  const first = branch.moments[0]!;
+  if (!foldedUntil.has(first)) {
+    const preset = voice.plugin.scenarios.find(({ id }) => id === scenarioId);
+    const isFolded = preset !== undefined && preset.isStory !== true && isScenarioOf(voice, preset);
+    foldedUntil.set(first, isFolded ? preset.until : -1);
+  }
+  return foldedUntil.get(first)!;
+}

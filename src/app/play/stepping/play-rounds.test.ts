@@ -1,0 +1,119 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { playOrWait } from '#app/play/compare/play-or-wait.ts';
+import { readingTime } from '#app/learn/guide/pace.ts';
+import type { Lab } from '#app/lab.ts';
+import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
+import { momentOf } from '#app/state.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { openingScenario } from '#model/scenario-preset.ts';
+import { parse } from '#model/text.ts';
+import raft from '#protocols/raft/index.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
+import { idleLab, settled } from '#testing/idle-lab.ts';
+import { tellScenario } from '#testing/story.ts';
+import { sweep } from '#testing/sweep.ts';
+import { playRateOf } from './play-rate.ts';
+import { isPlayingRounds, playRounds } from './play-rounds.ts';
+import { nextRound } from './step-round.ts';
+
+const FRAME_MS = 100;
+let now = 0;
+let requests: ((time: number) => void)[] = [];
+
+beforeEach(() => {
+  requests = [];
+  vi.stubGlobal('requestAnimationFrame', (draw: (time: number) => void) => requests.push(draw));
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+async function story(plugin: ProtocolPlugin = raft): Promise<Lab> {
+  const preset = openingScenario(plugin);
+  const lab = await idleLab(plugin, preset.scenario);
+  await beginScenario(lab, plugin, preset);
+  return lab;
+}
+
+/** Draws frames until playback stops or the time is up. Returns how long each event was on screen. */
+async function watch(lab: Lab, mostMs = 200_000): Promise<ReadonlyMap<number, number>> {
+  const shown = new Map<number, number>();
+  for (let spent = 0; spent < mostMs && lab.store.getState().status === 'playing'; spent += FRAME_MS) {
+    now += FRAME_MS;
+    for (const draw of requests.splice(0)) draw(now);
+    await settled(lab);
+    await settled(lab); // The last frame queues the step to the ending.
+    const { cursor } = lab.store.getState();
+    shown.set(cursor, (shown.get(cursor) ?? 0) + FRAME_MS);
+  }
+  return shown;
+}
+
+sweep([
+  { plugin: twoPhase, rate: 2, isAnimated: true },
+  { plugin: raft, rate: 1, isAnimated: true },
+  { plugin: twoPhase, rate: 0.5, isAnimated: false },
+] as const)('Play at rate $rate rests on every round and stops at the end', async ({ plugin, rate, isAnimated }) => {
+  const lab = await story(plugin);
+  lab.screen.playRate.setState(rate, true);
+  playRounds(lab, isAnimated);
+  const shown = await watch(lab);
+  for (const { to, text } of (await tellScenario(plugin, openingScenario(plugin).id)).rounds) {
+    expect(shown.get(to)).toBeGreaterThanOrEqual(readingTime(text) / rate);
+    expect(shown.get(to)).toBeLessThan((readingTime(text) + 1_800) / rate);
+  }
+  expect(lab.store.getState().status).not.toBe('playing');
+  expect(lab.storyEnd.getState()).toBe(momentOf(lab.store.getState()));
+});
+
+test('ten words get at least three seconds', () => {
+  expect(readingTime('n1 and n2 vote for n3 in the first term.')).toBeGreaterThanOrEqual(3_000);
+});
+
+test('at the end of the story, Play lets time run on, also after a pause', { tags: 'slow' }, async () => {
+  const lab = await story();
+  while (lab.storyEnd.getState() === null) await nextRound(lab, { isAnimated: false });
+  for (const _ of [1, 2]) {
+    playRounds(lab, true);
+    expect((await watch(lab, 3_000)).size).toBeGreaterThan(3);
+    expect(lab.store.getState().status).toBe('playing');
+    lab.pause();
+  }
+});
+
+test('a fault from a menu gets its reading time, and Play then goes on by round', async () => {
+  const lab = await story();
+  playRounds(lab, true);
+  await watch(lab, 2_000);
+  const resume = lab.screen.suspend();
+  await lab.choose(parse('crash n1'));
+  const { cursor } = lab.store.getState();
+  resume();
+  expect((await watch(lab, 12_000)).get(cursor)).toBeGreaterThan(2_000);
+  expect(lab.store.getState().cursor).toBeGreaterThan(cursor);
+  expect(isPlayingRounds(lab)).toBe(true);
+});
+
+test('a menu that interrupts Next round does not start playback when it closes', async () => {
+  const lab = await story();
+  await nextRound(lab, { isAnimated: true });
+  lab.screen.suspend()();
+  expect(lab.store.getState().status).toBe('paused');
+});
+
+test('setting a speed makes playback continuous', async () => {
+  const lab = await story();
+  playRounds(lab, true);
+  lab.setSpeed(1);
+  await watch(lab, 1_500);
+  expect(lab.store.getState().time).toBeGreaterThan(0);
+  expect([isPlayingRounds(lab), lab.store.getState().status]).toEqual([false, 'playing']);
+});
+
+test.each([
+  [true, 1, 'paused'],
+  [false, 'continuous', 'playing'],
+])('with guides set to %s, the rate is %s and a restarted run is %s', async (guides, rate, status) => {
+  const lab = await story();
+  lab.setPreferences({ guides });
+  await playOrWait(lab);
+  expect([playRateOf(lab), lab.store.getState().status]).toEqual([rate, status]);
+});

@@ -1,0 +1,121 @@
+/** Play for readers: it plays a round, rests until its sentence can have been read, and stops where the story ends. */
+import { playerOf } from '#app/learn/guide/guide-status.ts';
+import { readingTime } from '#app/learn/guide/pace.ts';
+import type { Lab } from '#app/lab.ts';
+import type { Branch } from '#app/run/branch.ts';
+import type { FramePace } from '#app/screen/screen.ts';
+import type { Reading } from '#app/narration/rounds/reading.ts';
+import { readingOf } from '#app/narration/rounds/stops.ts';
+import { joinSentences } from '#base/prose.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { Round } from '#model/story.ts';
+import { foldingOf } from './folding.ts';
+import { playRateOf } from './play-rate.ts';
+import { pressAfter } from './presses.ts';
+import { roundAt, runWithStop } from './round-at.ts';
+import { RoundPace } from './round-pace.ts';
+import { isConcluded, nextRound, roundTargetOf } from './step-round.ts';
+import { whyOf } from './why-state.ts';
+
+/** Plays at the chosen rate. At the end of the story there is nothing left to read, so time simply runs on. */
+export function playRounds(lab: Lab, isAnimated: boolean): void {
+  const rate = playRateOf(lab);
+  if (rate === 'continuous' || isConcluded(lab)) return lab.play();
+  lab.screen.playRate.setState(rate, true); // Opening the Timeline no longer changes it.
+  lab.screen.playAt(new ReadingPace(lab, isAnimated));
+}
+
+export function isPlayingRounds({ screen }: Lab): boolean {
+  return screen.passingPace instanceof ReadingPace;
+}
+
+class ReadingPace implements FramePace {
+  private readonly lab: Lab;
+  private readonly isAnimated: boolean;
+  private reading: Reading | null = null;
+  /** The branch and the number of the user's actions in the previous frame. */
+  private seen: readonly [Branch, number] | null = null;
+  /** The event whose sentence is on screen. Null at first, because the user has read that one before pressing Play. */
+  private shown: number | null = null;
+  /** Null while the round rests. */
+  private motion: RoundPace | null = null;
+  private restedMs = 0;
+  private rate = 1;
+
+  constructor(lab: Lab, isAnimated: boolean) {
+    this.lab = lab;
+    this.isAnimated = isAnimated;
+  }
+
+  async holds(elapsed: number): Promise<boolean> {
+    const { lab } = this;
+    const { branch, cursor, language } = lab.store.getState();
+    this.reading ??= await readingOf(branch, language);
+    await playerOf(lab)?.ready();
+    if (lab.screen.passingPace !== this || playerOf(lab)?.acting === true) return true;
+    const rate = playRateOf(lab);
+    if (rate === 'continuous') this.runOn();
+    else {
+      this.rate = rate;
+      const hasActed = this.seen !== null && (this.seen[0] !== branch || this.seen[1] !== branch.script.length);
+      this.seen = [branch, branch.script.length];
+      if (hasActed) this.show(cursor, null);
+      if (this.motion === null) this.rest(this.reading, elapsed * rate);
+    }
+    if (lab.screen.passingPace !== this) return true;
+    const to = this.shown ?? -1;
+    roundTargetOf(lab).setState(to >= cursor ? to : null, true);
+    return this.motion === null;
+  }
+
+  frame(time: Millis, elapsed: number): ReturnType<FramePace['frame']> {
+    return this.motion!.frame(time, this.isAnimated ? elapsed * this.rate : Infinity);
+  }
+
+  stops(branch: Branch, seq: number): boolean {
+    return this.motion?.stops(branch, seq) ?? false;
+  }
+
+  arrive(): void {
+    this.motion = null;
+  }
+
+  private rest(reading: Reading, elapsed: number): void {
+    const { lab, shown, isAnimated } = this;
+    const { branch, cursor, time, preferences } = lab.store.getState();
+    const player = playerOf(lab);
+    if (shown !== null) {
+      const round = roundAt(reading, branch, shown, runWithStop(lab, branch, shown))?.round;
+      if (round?.kind === 'violation' && preferences.stopAtViolation) return lab.pause();
+      if (player !== null && (player.waits || player.isAsking())) return lab.pause();
+      this.restedMs += elapsed;
+      if (this.restedMs < readingTime(this.textOf(round, shown))) return;
+    }
+    if (player?.turn() === true) return this.show(cursor, null);
+    player?.leave();
+    const next = pressAfter(foldingOf(lab, reading), cursor);
+    if (next !== null) return this.show(next.to, new RoundPace(branch, time, next.to, next.at, () => this.arrive()));
+    const isPastEnd = shown === null && cursor > (reading.latest(branch, cursor)?.round.to ?? 0);
+    if (isPastEnd || player?.waits === true) return this.runOn();
+    lab.pause();
+    void nextRound(lab, { isAnimated });
+  }
+
+  private textOf(round: Round | undefined, seq: number): string {
+    const { chapter = '', text = '', outlook = '' } = round ?? {};
+    const { say, hint } = playerOf(this.lab)?.captionAt(seq) ?? {};
+    const { answer } = whyOf(this.lab).getState();
+    return joinSentences([chapter, say || text, ...(answer?.lines ?? [hint ?? outlook])]).trim();
+  }
+
+  private show(seq: number, motion: RoundPace | null): void {
+    this.shown = seq;
+    this.motion = motion;
+    this.restedMs = 0;
+  }
+
+  private runOn(): void {
+    this.lab.pause();
+    this.lab.play();
+  }
+}

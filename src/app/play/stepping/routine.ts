@@ -1,0 +1,65 @@
+/** Recognises the rounds that a reader has seen before: earlier in the run, or in the subject's first story. */
+import { firstBranch, type Branch } from '#app/run/branch.ts';
+import { mainBeatOf } from '#app/narration/rounds/beat-text.ts';
+import { beatsOfRounds } from '#app/narration/rounds/narrator.ts';
+import { Reading } from '#app/narration/rounds/reading.ts';
+import type { Voice } from '#app/narration/rounds/voice.ts';
+import type { Round } from '#model/story.ts';
+
+/** Enough for any subject's first story. */
+const STORY_EVENTS = 200;
+
+interface Seen {
+  /** The last event of the first round of each kind, or 0 if the first story has one. */
+  readonly first: Map<string, number>;
+  firstFault: number;
+  /** The rounds up to this event have been read. */
+  upTo: number;
+}
+
+const seenIn = new WeakMap<Reading, Seen>();
+
+/** The round must precede the user's actions, because all branches of a run share what has been seen. */
+export function isRoutine(reading: Reading, branch: Branch, round: Round): boolean {
+  if (round.kind !== 'protocol' || round.key === 'event' || round.chapter !== undefined) return false;
+  const seen = seenIn.get(reading) ?? { first: kindsInFirstStory(reading.voice), firstFault: Infinity, upTo: 0 };
+  seenIn.set(reading, seen);
+  while (seen.upTo < round.to) {
+    const next = reading.after(branch, seen.upTo) ?? round;
+    if (!seen.first.has(kindOf(next))) seen.first.set(kindOf(next), next.to);
+    if (next.kind === 'fault') seen.firstFault = Math.min(seen.firstFault, next.to);
+    seen.upTo = next.to;
+  }
+  return (seen.first.get(kindOf(round)) ?? Infinity) < round.to || isListed(reading.voice, round);
+}
+
+function isListed({ roundTable }: Voice, round: Round): boolean {
+  const beats = beatsOfRounds.get(round) ?? [];
+  return beats.length > 0 && roundTable?.routine?.includes(mainBeatOf(beats).note) === true;
+}
+
+/** True for a routine round that the story needs: it leads up to the main event, or elects a leader after a fault. */
+export function endsFold(reading: Reading, round: Round): boolean {
+  return round.key !== undefined || (seenIn.get(reading)!.firstFault < round.to && electsLeader(round));
+}
+
+/** The name alone would not tell a refused vote from a granted one, or a failed request from a successful one. */
+function kindOf(round: Round): string {
+  const beats = beatsOfRounds.get(round) ?? [];
+  if (beats.length === 0) return round.name;
+  const { line, note, params } = mainBeatOf(beats);
+  return JSON.stringify([line.name, note, params['outcome']]);
+}
+
+function electsLeader(round: Round): boolean {
+  const effects = (beatsOfRounds.get(round) ?? []).flatMap(({ scene }) => scene.moment.effects);
+  return effects.some((effect) => effect.type === 'fact' && effect.fact.type === 'leads');
+}
+
+function kindsInFirstStory(voice: Voice): Map<string, number> {
+  const scenario = voice.plugin.scenarios.find(({ isStory }) => isStory)?.scenario;
+  if (scenario === undefined) return new Map();
+  const branch = firstBranch(voice.plugin, scenario);
+  const reading = new Reading({ ...voice, plugin: branch.plugin, scenario, staleReads: null }, branch.moments[0]!);
+  return new Map(reading.slice(branch, 0, Infinity, STORY_EVENTS).map((round) => [kindOf(round), 0]));
+}

@@ -1,0 +1,247 @@
+/** Converts the run on screen to and from links and files, and reports any problems with them. */
+import { witnessIn } from '#app/play/ask/shown-witness.ts';
+import { beginScenario, fetchPlugin } from '#app/play/scenarios/open-scenario.ts';
+import { joinSentences } from '#base/prose.ts';
+import type { PluginSource } from '#model/plugin.ts';
+import { isExercisePlayer } from '#app/learn/exercises/exercise-status.ts';
+import { comparisonOf } from '#app/play/compare/comparison-status.ts';
+import { isLessonPlayer } from '#app/learn/course/lesson-status.ts';
+import { guideOf } from '#app/learn/guide/guide-status.ts';
+import { placeIn, placeOf, type GuidePlace } from '#app/learn/guide/place.ts';
+import type { Lab } from '#app/lab.ts';
+import { inWholeRun, renumberTrace } from '#app/share/origin.ts';
+import type { Link } from '#app/share/codec.ts';
+import { fixesOmittedFrom } from '#app/share/old-format.ts';
+import type { Opened, Shared } from '#app/share/shared.ts';
+import { signature } from '#app/share/signature.ts';
+import { appStrings } from '#app/strings/en.ts';
+import { presetNamed } from '#model/scenario-preset.ts';
+import { repairLink } from '#app/share/link-repair.ts';
+import { linkInWebPage } from '#app/share/web-page.ts';
+import { splitLanguage } from './link-language.ts';
+import { screenPlaceOf, showScreenOfLink } from './screen-place.ts';
+import { scenarioIdOf } from './scenario-id.ts';
+import { parseCodeAddress, parseScenarioAddress, type ScenarioAddress } from './site-address.ts';
+import { reportUnreadParts } from './unread-parts.ts';
+
+/** How much of an unknown name an error message repeats. */
+const MAX_NAME_LENGTH = 60;
+
+/**
+ * Opens the scenario that an address such as `#/raft/figure-8` names. Returns false if the scenario cannot be opened.
+ * The reason is then on screen.
+ */
+async function openScenarioAddress(
+  lab: Lab,
+  plugins: readonly PluginSource[],
+  { protocol, scenario, guided }: ScenarioAddress,
+): Promise<boolean> {
+  const plugin = await fetchPlugin(lab, plugins, protocol);
+  if (plugin === 'superseded' || plugin === 'failed') return plugin === 'superseded';
+  const preset = presetNamed(plugin, scenario);
+  if (preset === undefined) {
+    lab.showProblem((language) => {
+      const { problems } = appStrings[language];
+      const detail = problems.unknownScenario(plugin.strings[language].name, scenario.slice(0, MAX_NAME_LENGTH));
+      return { kind: 'link', title: problems.link, detail };
+    });
+    return false;
+  }
+  if (guided) await beginScenario(lab, plugin, preset);
+  else {
+    await lab.open(plugin, preset.scenario, preset.id);
+    lab.screen.drawers.setState({ timeline: true });
+    guideOf(lab).setState(null, true);
+    lab.play();
+  }
+  return true;
+}
+
+/** Loaded lazily, because the first render does not need the link codec or its error messages. */
+const codec = () => import('#app/share/codec.ts');
+const pairs = () => import('#app/play/compare/address.ts');
+const loadShareStrings = () => import('#app/share/strings/strings.ts');
+
+/** Returns the current branch and position in the form that links and files store. */
+export function sharedRun(lab: Lab): Shared {
+  const { branch, cursor, about } = lab.store.getState();
+  const { origin, moments } = branch;
+  const { world } = moments.at(-1)!;
+  const earlier = origin?.checkpoint.seq ?? 0;
+  return {
+    trace: renumberTrace(lab.trace(), earlier),
+    position: earlier + cursor,
+    checksum: signature(origin === undefined ? world : inWholeRun(world, origin)),
+    ...(about === '' ? {} : { about }),
+  };
+}
+
+/** The link to the run and to the screen that shows it. */
+export async function linkTo(lab: Lab): Promise<Link> {
+  const open = screenPlaceOf(lab);
+  const link = await linkToRun(lab);
+  return { ...link, fragment: `${link.fragment}&open=${open}` };
+}
+
+async function linkToRun(lab: Lab): Promise<Link> {
+  const comparison = comparisonOf(lab).getState();
+  if (comparison !== null) return (await pairs()).linkToPair(comparison);
+  const { encodeLink } = await codec();
+  const guide = guideOf(lab).getState();
+  const standing = typeof guide === 'object' ? guide?.standing : undefined;
+  const place = standing === undefined ? null : placeOf(lab.store.getState(), standing);
+  const {
+    plugin,
+    branch: { origin },
+  } = lab.store.getState();
+  const link = await encodeLink(plugin, sharedRun(lab));
+  if (origin !== undefined)
+    return { ...link, fragment: `${link.fragment}&from=${origin.world.now}&for=${origin.duration}` };
+  const ask = witnessIn(lab.store.getState().branch)?.question;
+  if (ask !== undefined) return { ...link, fragment: `${link.fragment}&${new URLSearchParams({ ask })}` };
+  if (isExercisePlayer(guide)) return { ...link, fragment: `${link.fragment}&${guide.address}` };
+  if (isLessonPlayer(guide)) return { ...link, fragment: link.fragment + guide.address };
+  return place === null ? link : { ...link, fragment: `${link.fragment}&g=${place}` };
+}
+
+/**
+ * Opens a dropped or selected file, which is either a run or another program's file. Every problem is reported. If
+ * nothing can be recovered, the current run stays as it is.
+ */
+export async function openFileText(
+  lab: Lab,
+  plugins: readonly PluginSource[],
+  text: string,
+  name: string,
+): Promise<void> {
+  const link = linkInWebPage(text);
+  if (link?.startsWith('#s=') === true) return void (await openFragment(lab, plugins, link));
+  const { fileKindOf } = await import('#app/site/files/files.ts');
+  switch (fileKindOf(text)) {
+    case 'run':
+    case null:
+      return openRun(lab, plugins, text);
+    case 'plan':
+      return lab.openDialog({ type: 'scenario', plan: text.replace(/\r\n?/g, '\n').trim() });
+    case 'history':
+      return (await import('#app/tool-pages/histories/history-store.ts')).showHistory(lab, text, name);
+    case 'trace':
+    case 'log':
+      return (await import('#app/tool-pages/traces/trace-store.ts')).showTrace(lab, [{ path: name, text }]);
+  }
+}
+
+async function openRun(lab: Lab, plugins: readonly PluginSource[], text: string): Promise<void> {
+  const { readFile } = await import('#app/share/file.ts');
+  const opened = await lab.fetched('', readFile(plugins, text));
+  if (opened !== null && (await openWhatCanBe(lab, opened, 'file')) && text.includes('"comparison"'))
+    await (await pairs()).openSecondRun(lab, plugins, 'file', text);
+}
+
+/**
+ * Opens a link's fragment. Returns false if no run was opened; any error has then been shown. `isOwn` means that the user
+ * returns to the run, by reloading the page or through the browser's history.
+ */
+export async function openFragment(
+  lab: Lab,
+  plugins: readonly PluginSource[],
+  link: string,
+  isOwn = false,
+): Promise<boolean> {
+  const { language, rest: fragment } = splitLanguage(repairLink(link));
+  if (language !== null) lab.screen.showLanguage(language);
+  const { comingLanguage } = lab.screen;
+  if (comingLanguage !== null && (await lab.fetched('', comingLanguage)) === null) return true;
+  const { branch } = lab.store.getState();
+  const isOpened = await openRepaired(lab, plugins, fragment, isOwn);
+  // A link that was superseded counts as opened, but the run on screen is not its own.
+  if (!isOpened || lab.store.getState().branch !== branch) reportUnreadParts(lab, fragment);
+  return isOpened;
+}
+
+async function openRepaired(
+  lab: Lab,
+  plugins: readonly PluginSource[],
+  fragment: string,
+  isOwn: boolean,
+): Promise<boolean> {
+  const scenario = parseScenarioAddress(fragment, plugins);
+  if (scenario !== null) return openScenarioAddress(lab, plugins, scenario);
+  const code = parseCodeAddress(fragment);
+  if (code !== null) return (await import('./code-address.ts')).openCodeAddress(lab, code);
+  const parameters = new URLSearchParams(fragment.slice(1));
+  const isOpened = await openRunLink(lab, plugins, fragment);
+  if (isOpened && lab.store.getState().page === null) await showScreenOfLink(lab, parameters, isOwn);
+  return isOpened;
+}
+
+async function openRunLink(lab: Lab, plugins: readonly PluginSource[], fragment: string): Promise<boolean> {
+  const parameters = new URLSearchParams(fragment.slice(1));
+  if (parameters.has('challenge') || parameters.has('exercise')) {
+    const { openExercise } = await import('#app/learn/exercises/open.ts');
+    const run = new URLSearchParams([...parameters].filter(([key]) => key === 's' || key === 't'));
+    return openExercise(lab, plugins, fragment, () => openRunLink(lab, plugins, `#${run}`));
+  }
+  if (parameters.has('lesson')) {
+    const { openLessonLink } = await import('#app/learn/course/open.ts');
+    return openLessonLink(lab, plugins, parameters, (run) => openRunLink(lab, plugins, run));
+  }
+  if (!parameters.has('s')) return false;
+  if (parameters.has('from'))
+    return (await import('#app/tool-pages/load/open-second.ts')).openSecondLink(lab, plugins, fragment);
+  const { decodeLink } = await codec();
+  const opened = await lab.fetched('', decodeLink(plugins, fragment));
+  if (opened === null) return true;
+  const shown = await openWhatCanBe(lab, opened, 'link', parameters.get('g'));
+  const [question, { branch }] = [parameters.get('ask'), lab.store.getState()];
+  if (shown && question !== null)
+    await (await import('#app/play/ask/mark-witness.ts')).showQuestionOfLink(lab, branch, question);
+  if (shown && parameters.has('b')) await (await pairs()).openSecondRun(lab, plugins, 'link', fragment);
+  return shown;
+}
+
+/** Opens as much of the run as can be recovered, and resumes its guide if the link has a position in one. */
+async function openWhatCanBe(
+  lab: Lab,
+  opened: Opened,
+  kind: 'link' | 'file',
+  led: string | null = null,
+): Promise<boolean> {
+  const { explain, shareStrings } = await loadShareStrings();
+  type Kept = (typeof shareStrings.en)['kept'];
+  const report = (loadError: NonNullable<Opened['loadError']>, rest: (kept: Kept) => string): void =>
+    lab.showProblem((language) => {
+      const { problems, sentence } = appStrings[language];
+      const detail = joinSentences([sentence(explain(loadError, language)), rest(shareStrings[language].kept)]);
+      return { kind, title: problems[kind], detail };
+    });
+  if (opened.plugin === null) {
+    report(opened.loadError, (kept) => kept.nothing);
+    return false;
+  }
+  const { plugin, shared } = opened;
+  if (opened.omittedFixes !== undefined) fixesOmittedFrom.set(shared.trace.scenario, opened.omittedFixes);
+  const guide = guideOf(lab).getState();
+  if (isExercisePlayer(guide)) guide.end();
+  const place = placeIn(plugin, shared.trace.scenario, led);
+  const scenarioId = place?.scenarioId ?? scenarioIdOf(plugin, shared.trace.scenario);
+  const { embedded, preferences } = lab.store.getState();
+  // The run opens without its guide if guides are turned off or the lab is embedded.
+  const isGuided = place !== null && !embedded && preferences.guides;
+  if (isGuided) guideOf(lab).setState('coming', true);
+  const loadError = (await lab.openShared(plugin, shared, scenarioId)) ?? opened.loadError;
+  const { length } = lab.store.getState();
+  if (loadError !== null)
+    report(loadError, (kept) =>
+      loadError.kind === 'differs' ? kept.whole : length > 1 ? kept.upTo(length - 1) : kept.scenario,
+    );
+  if (isGuided) await leadOn(lab, loadError === null ? place : null);
+  return true;
+}
+
+/** Resumes the guide at `place`. If `place` is null, the run continues without a guide. */
+async function leadOn(lab: Lab, place: GuidePlace | null): Promise<void> {
+  const { branch } = lab.store.getState();
+  const player = place && (await (await import('#app/learn/guide/start.ts')).startGuide(lab, place));
+  if (player === null && lab.store.getState().branch === branch) guideOf(lab).setState(null, true);
+}

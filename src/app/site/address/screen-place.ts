@@ -1,0 +1,88 @@
+/** The part of a link that describes the screen, so that the receiver sees what the sender saw. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { endOfWitness } from '#app/play/ask/shown-witness.ts';
+import type { Lab } from '#app/lab.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { startsOfActions } from '#app/run/user-actions.ts';
+import { CLOSED, parseScreenPlace, printScreenPlace, type ScreenPlace } from '#app/screen/drawers.ts';
+import { momentOf, type LabState } from '#app/state.ts';
+import type { PacketId } from '#model/ids.ts';
+import type { Moment } from '#model/world.ts';
+
+const arrivals = new WeakMap<Lab, StoreApi<Moment | null>>();
+
+/** The moment at which the last link opened. While it is on screen, the page says what the sender did. */
+export function arrivalOf(lab: Lab): StoreApi<Moment | null> {
+  const arrival = arrivals.get(lab) ?? createStore<Moment | null>(() => null);
+  arrivals.set(lab, arrival);
+  return arrival;
+}
+
+/** The messages that event `seq` sent, including those that were lost at once, followed by later duplicates of them. */
+function packetsSentAt({ moments }: Branch, seq: number): readonly PacketId[] {
+  const ids = new Set<PacketId>();
+  for (let index = seq; index < moments.length; index++) {
+    const { world, losses, choice } = moments[index]!;
+    if (index > seq && choice!.type !== 'duplicate') continue;
+    for (const packet of [...world.packets, ...losses.map((loss) => loss.packet)])
+      if (packet.seq === seq) ids.add(packet.id);
+  }
+  return [...ids];
+}
+
+function selectedMessage({ branch, selection }: LabState): Pick<ScreenPlace, 'message'> {
+  if (selection?.type !== 'packet' || selection.seq < 0) return {};
+  const index = packetsSentAt(branch, selection.seq).indexOf(selection.packet);
+  return index < 0 ? {} : { message: [selection.seq, index] };
+}
+
+/** The value of `open=`. */
+export function screenPlaceOf(lab: Lab): string {
+  const state = lab.store.getState();
+  const { selection } = state;
+  const time = Math.floor(state.time);
+  return printScreenPlace({
+    ...lab.screen.drawers.getState(),
+    node: selection?.type === 'node' ? selection.node : null,
+    ...selectedMessage(state),
+    time: time > momentOf(state).world.now ? time : null,
+    isConcluded: lab.storyEnd.getState() === momentOf(state),
+  });
+}
+
+/** A link without `open=` opens the Timeline, unless it leads into a guide, a lesson or a witness, or is embedded or presented. */
+export async function showScreenOfLink(lab: Lab, parameters: URLSearchParams, isOwn: boolean): Promise<void> {
+  const { run, screen } = lab;
+  const state = lab.store.getState();
+  const { world } = momentOf(state);
+  const { scenario, script } = state.branch;
+  const text = parameters.get('open');
+  arrivalOf(lab).setState(isOwn || parameters.has('ask') ? null : momentOf(state), true);
+  // An exercise, a lesson or a witness makes some choices itself, and two compared runs are undone together.
+  const isFreePlay = !['exercise', 'challenge', 'lesson', 'ask', 'b'].some((key) => parameters.has(key));
+  if (isOwn && isFreePlay)
+    await screen.act(run, () => run.restoreUndo(startsOfActions(scenario, script)), undefined, false);
+  if (text === null) {
+    const isBare = !['g', 'lesson', 'ask'].some((key) => parameters.has(key)) && !state.embedded && !state.presenting;
+    if (isBare) screen.drawers.setState({ timeline: true });
+    return;
+  }
+  const { node, message, time, isConcluded, ...drawers } = parseScreenPlace(text, Object.keys(world.nodes));
+  screen.drawers.setState({ ...CLOSED, ...drawers });
+  if (node !== null) lab.select({ type: 'node', node });
+  const packet = message && packetsSentAt(state.branch, message[0])[message[1]];
+  if (packet !== undefined) lab.select({ type: 'packet', packet, seq: message![0] });
+  // In a comparison, `t` and the second run's own event already fix the time.
+  if (time !== null && time > world.now && time < run.nextEvent() && lab.paired === null)
+    await screen.act(run, () => run.reach(time), 'stuck', false);
+  if (isConcluded) await screen.act(run, () => showConclusion(lab), undefined, false);
+}
+
+/** Does nothing if another round follows, because a link can be edited or cut short. */
+async function showConclusion(lab: Lab): Promise<void> {
+  const { readingOf } = await import('#app/narration/rounds/stops.ts');
+  const { branch, cursor, language } = lab.store.getState();
+  const reading = await readingOf(branch, language);
+  if (endOfWitness(branch) === cursor || reading.after(branch, cursor) === null)
+    lab.storyEnd.setState(branch.moments[cursor]!, true);
+}

@@ -1,0 +1,251 @@
+/**
+ * Keeps the address bar and the lab in sync. The address is written while the lab is paused, and read when the user
+ * goes back or forward, follows a link or types an address. Opening another run or a page adds an entry to the
+ * browser's history; every other change replaces the current entry. It is not written during playback, because browsers
+ * limit how often it may change.
+ */
+import type { PluginSource } from '#model/plugin.ts';
+import type { Scenario } from '#model/trace.ts';
+import { linkTo, openFragment } from './address.ts';
+import { comparisonOf } from '#app/play/compare/comparison-status.ts';
+import { guideOf, type GuideStatus } from '#app/learn/guide/guide-status.ts';
+import type { Lab } from '#app/lab.ts';
+import { beginScenario, defaultScenario, fetchPlugin } from '#app/play/scenarios/open-scenario.ts';
+import type { LabState, Page } from '#app/state.ts';
+import { repairAddress } from './repair-address.ts';
+import { reportUnreadParts } from './unread-parts.ts';
+import { addressOfPage, parsePageAddress, type PagePath } from './site-address.ts';
+
+/**
+ * How long the lab must be idle before the address is written, in real ms. Browsers throttle frequent updates, which
+ * also slow down rendering.
+ */
+const PACE_MS = 400;
+
+/** The state of a history entry whose run has been on screen. Going back to it resumes that run; a new link restarts it. */
+const VISITED = { visited: true };
+
+interface Beginning {
+  /**
+   * - `opened`: the address names what is on screen.
+   * - `failed`: it names something that could not be opened. It stays one step back, so that it can be tried again.
+   * - `typed`: it has changed and has not been read yet.
+   * - `outdated`: the run on screen should be written to a new history entry now.
+   */
+  readonly address: 'opened' | 'failed' | 'typed' | 'outdated';
+  /** The lab's state when its run began. The user may have acted while this module was loading. */
+  readonly since?: LabState;
+}
+
+/** Starts syncing and returns a function that stops it. */
+export function syncAddress(
+  lab: Lab,
+  plugins: readonly PluginSource[],
+  pages: readonly PagePath[],
+  { address, since = lab.store.getState() }: Beginning = { address: 'opened' },
+): () => void {
+  const follower = new Follower(lab, plugins, pages, since.branch.scenario, address);
+  follower.changed(lab.store.getState(), since);
+  const stop = lab.store.subscribe((state, before) => follower.changed(state, before));
+  const leave = followGuide(lab, () => follower.led());
+  const leavePair = followComparison(lab, () => follower.led());
+  const leaveDrawers = lab.screen.drawers.subscribe(() => follower.led());
+  const leaveConclusion = lab.storyEnd.subscribe(() => follower.led());
+  const onHash = (): void => follower.arrived();
+  window.addEventListener('popstate', onHash);
+  window.addEventListener('hashchange', onHash);
+  if (address === 'typed' || follower.pageInAddress() !== null) onHash();
+  else history.replaceState(VISITED, '');
+  if (address === 'outdated') void follower.write(true);
+  return () => {
+    stop();
+    leave();
+    leavePair();
+    leaveDrawers();
+    leaveConclusion();
+    follower.rest();
+    window.removeEventListener('popstate', onHash);
+    window.removeEventListener('hashchange', onHash);
+  };
+}
+
+/** Calls `call` whenever the active guide or its state changes. Returns a function that unsubscribes. */
+function followGuide(lab: Lab, call: () => void): () => void {
+  const guided = guideOf(lab);
+  const listen = (guide: GuideStatus) => (typeof guide === 'object' ? guide?.store.subscribe(call) : undefined);
+  let leave = listen(guided.getState());
+  const stop = guided.subscribe((guide) => {
+    leave?.();
+    leave = listen(guide);
+    call();
+  });
+  return () => {
+    stop();
+    leave?.();
+  };
+}
+
+/**
+ * Calls `call` when a comparison starts, ends or changes, or its second run changes. Returns a function that
+ * unsubscribes.
+ */
+function followComparison(lab: Lab, call: () => void): () => void {
+  const status = comparisonOf(lab);
+  const listen = () => [status.getState(), status.getState()?.labs[1]].map((part) => part?.store.subscribe(call));
+  let ends = listen();
+  const stop = status.subscribe(() => {
+    ends.forEach((end) => end?.());
+    ends = listen();
+    call();
+  });
+  return () => [stop, ...ends].forEach((end) => end?.());
+}
+
+class Follower {
+  private readonly lab: Lab;
+  private readonly plugins: readonly PluginSource[];
+  private readonly pages: readonly PagePath[];
+  private timer: ReturnType<typeof setTimeout> | null = null;
+  /** The address of the current run, or null if it has none yet. */
+  private written: string | null;
+  private scenario: Scenario;
+  /** The number of addresses being opened. The address is not rewritten until their runs have loaded. */
+  private opening = 0;
+  /** True if the address could not be opened. It stays one step back in the history, so that it can be retried. */
+  private unread: boolean;
+
+  constructor(
+    lab: Lab,
+    plugins: readonly PluginSource[],
+    pages: readonly PagePath[],
+    scenario: Scenario,
+    address: Beginning['address'],
+  ) {
+    this.lab = lab;
+    this.plugins = plugins;
+    this.pages = pages;
+    this.scenario = scenario;
+    const namesPage = this.pageInAddress() !== null;
+    this.unread = address === 'failed' && !namesPage;
+    this.written = address === 'typed' || namesPage ? null : location.hash;
+  }
+
+  changed(state: LabState, before: LabState): void {
+    if (state.page !== before.page) {
+      if (state.page !== null) this.showPage(state.page);
+      else if (!state.hasRun) void this.openFirstScenario();
+      else if (this.pageInAddress() === null) this.soon();
+      else void this.write(true);
+    }
+    const rests = state.status !== 'playing' && state.progress === null;
+    const moved =
+      state.cursor !== before.cursor ||
+      state.branch !== before.branch ||
+      state.length !== before.length ||
+      state.selection !== before.selection ||
+      state.status !== before.status;
+    const opened = state.branch.scenario !== before.branch.scenario;
+    if ((rests && moved) || opened) this.soon();
+  }
+
+  /** A guide or a comparison has started, moved or ended, or a drawer or the conclusion was opened or closed. */
+  led(): void {
+    const { status, progress } = this.lab.store.getState();
+    if (status !== 'playing' && progress === null) this.soon();
+  }
+
+  /** The address has changed. Browsers report most changes twice. */
+  arrived(): void {
+    if (repairAddress()) return;
+    const { lab } = this;
+    const page = this.pageInAddress();
+    if (page !== null) {
+      // A run that is still loading must not replace the page when it arrives.
+      lab.screen.store.setState({ fetching: null });
+      if (this.opening > 0) this.written = null;
+      const { embedded, page: shown, problem } = lab.store.getState();
+      if (embedded) return;
+      if (!this.isInAddress(shown)) {
+        if (problem?.kind === 'link' || problem?.kind === 'file') lab.showProblem(null);
+        lab.openDialog(page);
+      }
+      reportUnreadParts(lab, location.hash);
+      return;
+    }
+    if (location.hash !== this.written || history.state === null) void this.openAddress();
+    else if (this.opening === 0) lab.closePage();
+  }
+
+  rest(): void {
+    if (this.timer !== null) clearTimeout(this.timer);
+    this.timer = null;
+  }
+
+  pageInAddress(): Page | null {
+    return parsePageAddress(location.hash, this.pages, this.plugins);
+  }
+
+  /** Writes the address of the run. A new history entry is added if `push` is set or the scenario has changed. */
+  async write(push = false): Promise<void> {
+    this.timer = null;
+    if (this.lab.store.getState().page !== null) return;
+    if (this.opening > 0) return this.soon();
+    const { fragment, size } = await linkTo(this.lab);
+    // While the link was compressed, the run may have moved on or the reader may have gone elsewhere.
+    if (this.opening > 0 || (!push && this.timer !== null)) return this.soon();
+    const state = this.lab.store.getState();
+    const other = state.branch.scenario !== this.scenario;
+    if (state.page !== null || (!push && (size === 'too-long' || (state.status === 'playing' && !other)))) return;
+    const hash = size === 'too-long' ? '' : `#${fragment}`;
+    ({ scenario: this.scenario } = state.branch);
+    if (hash === location.hash) return;
+    this.written = hash;
+    const isNew = push || other || this.unread || this.pageInAddress() !== null;
+    history[isNew ? 'pushState' : 'replaceState'](VISITED, '', hash || '#');
+    this.unread = false;
+  }
+
+  /** An open page stays on screen until the run has loaded. */
+  private async openAddress(): Promise<void> {
+    const { lab, plugins } = this;
+    const { hash } = location;
+    const isOwn = history.state !== null;
+    this.written = hash;
+    history.replaceState(VISITED, '');
+    this.opening += 1;
+    try {
+      if (hash === '') await this.openFirstScenario();
+      else this.unread = !(await openFragment(lab, plugins, hash, isOwn));
+    } finally {
+      this.opening -= 1;
+      ({ scenario: this.scenario } = lab.store.getState().branch);
+    }
+  }
+
+  /** Opens the scenario that is shown when the URL has no fragment. */
+  private async openFirstScenario(): Promise<void> {
+    this.unread = false;
+    const { lab, plugins } = this;
+    const plugin = await fetchPlugin(lab, plugins, plugins[0]!.name);
+    if (typeof plugin === 'object') await beginScenario(lab, plugin, defaultScenario(lab, plugin));
+  }
+
+  private showPage(page: Page): void {
+    if (this.isInAddress(page)) return;
+    // A link that opens a page, such as that of the placement lesson, must not leave an entry that Back would stop at.
+    const isRedirect = this.opening > 0;
+    if (isRedirect) this.written = null;
+    history[isRedirect ? 'replaceState' : 'pushState'](null, '', addressOfPage(page, this.pages));
+  }
+
+  /** A page has several addresses, such as `#learn` and `#/learn`. */
+  private isInAddress(page: Page | null): boolean {
+    const named = this.pageInAddress();
+    return page !== null && named !== null && addressOfPage(page, this.pages) === addressOfPage(named, this.pages);
+  }
+
+  private soon(): void {
+    this.rest();
+    this.timer = setTimeout(() => void this.write(), PACE_MS);
+  }
+}

@@ -1,0 +1,97 @@
+/**
+ * Downloads the run screen, the core subjects and the subject on screen in the background, in the reader's language, so
+ * that they survive the loss of the network and a redeploy. The build lists their files (`tools/site/offline-manifest.ts`).
+ * When all are kept, the root element has `data-offline`.
+ */
+import type { Lab } from '#app/lab.ts';
+import { waitUntil } from '#app/screen/wait-until.ts';
+import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
+import { BUILD } from '#hosts/build.ts';
+import { MANIFEST_FILE, type Manifest } from '#hosts/offline/site.ts';
+import { FIXED_LANGUAGE } from '#model/language.ts';
+import { openLastingStorage, openTabStorage, type FileStorage } from './storage.ts';
+
+/** Browsers open six HTTP/1 connections per server, so this leaves two for what the user asks for. */
+const PARALLEL_DOWNLOADS = 4;
+const BUSY_PAUSE_MS = 200;
+const RETRY_MS = 10_000;
+
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => void setTimeout(resolve, ms));
+
+/** Maps the index of each wanted file to whether the page loads it, as opposed to a worker. The most urgent come first. */
+export function wantedFiles(manifest: Manifest, subject: string, language: string): Map<number, boolean> {
+  const names = [subject, ...Object.keys(coreSubjectStrings[FIXED_LANGUAGE])];
+  const parts = [manifest.screen, ...names.flatMap((name) => manifest.subjects[name] ?? [])];
+  const ofPage = new Set(parts.flatMap(({ page, translations }) => [...page, ...(translations[language] ?? [])]));
+  const all = [...ofPage, ...parts.flatMap(({ workers }) => workers)];
+  return new Map(all.map((file) => [file, ofPage.has(file)]));
+}
+
+/** Runs for as long as the page is open, unless the site has another version by now. */
+export async function prefetch(lab: Lab, usesServiceWorker: boolean): Promise<void> {
+  const manifest = await retry(fetchManifest);
+  if (manifest === null) return;
+  const urls = manifest.files.map((file) => new URL(file, location.href).href);
+  const storage = usesServiceWorker ? await openLastingStorage().catch(openTabStorage) : openTabStorage();
+  const kept = new Set<number>();
+  const { dataset } = document.documentElement;
+  for (;;) {
+    const { plugin, language } = lab.store.getState();
+    const wanted = wantedFiles(manifest, plugin.protocol.name, language);
+    // The service worker has not seen what was loaded before it started, such as the editor or a page of the manual.
+    if (storage.survives === 'reload')
+      for (const { name } of performance.getEntriesByType('resource'))
+        if (urls.includes(name)) wanted.set(urls.indexOf(name), true);
+    const missing = [...wanted].filter(([file]) => !kept.has(file));
+    if (missing.length > 0) {
+      delete dataset['offline'];
+      const queue = missing.map(([file, isForPage]) => [urls[file]!, isForPage] as const);
+      if (!(await keepAll(lab, storage, queue))) return;
+      await retry(async () => storage.finish?.(urls));
+      for (const [file] of missing) kept.add(file);
+      dataset['offline'] = storage.survives;
+    }
+    await waitUntil(lab.store, (state) => state.plugin !== plugin || state.language !== language);
+  }
+}
+
+/** Returns null if the server does not have this build, and rejects if it cannot be reached. */
+async function fetchManifest(): Promise<Manifest | null> {
+  const response = await fetch(MANIFEST_FILE, { cache: 'no-cache', priority: 'low' });
+  if (response.status >= 500) throw new Error(response.statusText);
+  const text = await response.text();
+  return text.includes(`"build":"${BUILD}"`) ? (JSON.parse(text) as Manifest) : null;
+}
+
+/** Waits out a loss of the network. Returns false if a file is gone from the server or the browser's storage is full. */
+async function keepAll(
+  lab: Lab,
+  storage: FileStorage,
+  queue: (readonly [url: string, isForPage: boolean])[],
+): Promise<boolean> {
+  const isBusy = (): boolean =>
+    lab.store.getState().fetching !== null || document.documentElement.hasAttribute('data-loading');
+  const work = async (): Promise<void> => {
+    while (queue.length > 0) {
+      const [url, isForPage] = queue.shift()!;
+      while (isBusy()) await sleep(BUSY_PAUSE_MS);
+      await retry(() => storage.keep(url, isForPage), isTemporary);
+    }
+  };
+  const results = await Promise.allSettled(Array.from({ length: PARALLEL_DOWNLOADS }, work));
+  return results.every(({ status }) => status === 'fulfilled');
+}
+
+const isTemporary = (error: unknown): boolean =>
+  !(error instanceof DOMException && ['NotFoundError', 'QuotaExceededError'].includes(error.name));
+
+async function retry<T>(task: () => Promise<T>, isWorthIt: (error: unknown) => boolean = () => true): Promise<T> {
+  for (;;) {
+    try {
+      return await task();
+    } catch (error) {
+      if (!isWorthIt(error)) throw error;
+      await sleep(RETRY_MS);
+    }
+  }
+}

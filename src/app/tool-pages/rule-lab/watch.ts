@@ -1,0 +1,15 @@
+/** Plays a known violation from the start of its run. */
+import type { PluginSource } from '#model/plugin.ts';
+import { openFragment } from '#app/site/address/address.ts';
+import type { Lab } from '#app/lab.ts';
+import { guideThrough } from '#app/tool-pages/explore/watch.ts';
+import type { KnownViolation } from './violation.ts';
+
+/** Opens the run with a guide. Returns false, after showing an error, if it could not be opened. */
+export function watchViolation(
+  lab: Lab,
+  plugins: readonly PluginSource[],
+  { fragment, property }: Pick<KnownViolation, 'fragment' | 'property'>,
+): Promise<boolean> {
+  return guideThrough(lab, property, () => openFragment(lab, plugins, `#${fragment.replace(/&t=\d+$/, '&t=0')}`));
+}

@@ -1,0 +1,43 @@
+import type { Change } from '#app/learn/guide/strings/en.ts';
+import type { plainStrings } from '#app/learn/guide/strings/en.ts';
+import { translate } from '#model/translation.ts';
+import { timerText } from '#translations/zh-Hans/app/zh-timers.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
+
+const shown = (value: string): string => (value === '' ? '空值' : value);
+
+function change(one: Change): string {
+  switch (one.kind) {
+    case 'forces':
+      return zh`${one.node} 会先把这些数据刷盘`;
+    case 'sends':
+      return zh`${one.node} 还会向 ${one.to} 发送 ${one.message}`;
+    case 'sets':
+      return zh`${one.node} 会重置${timerText(one.timer)}`;
+    case 'leaves':
+      return zh`${one.node} 不会重置${timerText(one.timer)}`;
+    case 'says':
+      return zh`发给 ${one.to} 的 ${one.message} 中，“${one.field}”是 ${shown(one.value)}，而不是 ${shown(one.was)}`;
+    case 'keeps':
+      return zh`${one.node} ${one.on === 'disk' ? '磁盘上' : ''}的“${one.field}”是 ${shown(one.value)}，而不是 ${shown(one.was)}`;
+  }
+}
+
+export const table = translate<typeof plainStrings>('plain', {
+  sentence: (title) => (/[。？.?!]$/.test(title) ? title : `${title}。`),
+  idle: (node) => zh`${node} 在这里什么也没做。`,
+  ruleOff: (rule) => `规则“${rule}”已关闭。`,
+  wouldSay: (title) => `如果开启此规则：${title}。`,
+  wouldNot: '如果开启此规则，就不会发生这种情况。',
+  without: (title) => `关闭此规则后：${title}。`,
+  wouldChange: (one) => `如果开启此规则，${change(one)}。`,
+  otherwise: '如果开启此规则，这一步的处理方式会不同。',
+  broken: (property) => `这违反了性质“${property}”。`,
+  tryRule: '开启这条规则，再看一遍。',
+  ruleOn: '开启规则',
+  now: '规则已开启，下面从头重放同一次运行。',
+  holds: (property) => `这一次，“${property}”成立。`,
+  heldWithRule: (property) => `开启规则后，“${property}”成立。`,
+  failedWithout: (rule, violation) => `关闭规则“${rule}”时，违反了该性质。${violation}`,
+  allRules: '查看规则',
+});

@@ -1,0 +1,58 @@
+import type { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
+import { formatNumber } from '#base/english.ts';
+import { translate } from '#model/translation.ts';
+import { nodeList, requestText, writeList } from '#translations/zh-Hans/zh-phrases.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
+
+const OUTCOMES = { ok: '成功', fail: '失败', unknown: '结果未知', waiting: '还没有结果' };
+const OBSTACLES = { down: '已宕机', paused: '已暂停', cut: '不可达' };
+const FATES = {
+  committed: '已提交',
+  stored: '已保存',
+  overwritten: '已被覆盖',
+  lost: '已丢失',
+  open: '尚无定论',
+  'never-received': '未被接收',
+  unknown: '结果未知',
+};
+
+export const table = translate<typeof conclusionStrings>('conclusion', {
+  name: '结论',
+  neverReceived: (writes) => zh`没有节点收到过 ${writeList(writes)}`,
+  neverAccepted: (writes) => zh`没有节点接受过 ${writeList(writes)}`,
+  inFlight: (writes, to) => zh`${writeList(writes)} 尚无定论，因为请求仍可能到达 ${to}`,
+  mayBeRetried: (writes) => zh`${writeList(writes)} 尚无定论，可能还会重发`,
+  knowledge: {
+    knows: (start, clients) => zh`${start}，${nodeList(clients)} 已经知道。`,
+    acknowledged: (start, clients) => zh`${start}（已向 ${nodeList(clients)} 确认）。`,
+    failed: (start, clients) => zh`${start}。${nodeList(clients)} 看到请求失败。`,
+    unaware: (start, clients) => zh`${start}。${nodeList(clients)} 没有得到结果。`,
+    waiting: (start, clients) => zh`${start}。${nodeList(clients)} 仍在等待。`,
+  },
+  otherWrites: (counts) =>
+    zh`其他写入：${counts.map(([fate, count]) => zh`${formatNumber(count)} 次${FATES[fate]}`).join('，')}。`,
+  told: (client, requests) =>
+    zh`${client}：${requests.map(({ command, outcome, result }) => zh`${requestText(command)} ${result === '' ? OUTCOMES[outcome] : zh`返回 ${result}`}`).join('，')}。`,
+  counted: (client, total, counts) =>
+    counts.length === 1
+      ? zh`${client} 的 ${formatNumber(total)} 个请求全部${OUTCOMES[counts[0]![0]]}。`
+      : zh`${client} 的 ${formatNumber(total)} 个请求中，${counts.map(([outcome, count]) => zh`${formatNumber(count)} 个${OUTCOMES[outcome]}`).join('，')}。`,
+  lastAsked: (client, server, obstacle) => zh`${client} 最后联系的是 ${server}，该节点${OBSTACLES[obstacle]}。`,
+  tryThis: '试一试',
+  nextStory: '下一个故事',
+  label: (action, goesBack) => (goesBack ? zh`回到之前，${action}` : action),
+  actions: {
+    heal: '恢复网络',
+    repair: '全部恢复',
+    restart: (nodes) => zh`重启 ${nodeList(nodes)}`,
+    resume: (nodes) => zh`让 ${nodeList(nodes)} 继续`,
+    crash: (node) => zh`让 ${node} 崩溃`,
+    isolate: (node) => zh`隔离 ${node}`,
+    write: (node, write) => zh`向 ${node} 写入 ${write}`,
+    read: (node, key) => zh`从 ${node} 读取 ${key}`,
+    propose: (node, value) => zh`让 ${node} 提议 ${value}`,
+    transact: (node) => zh`在 ${node} 上发起事务`,
+    voteNo: (node) => zh`让 ${node} 投反对票`,
+  },
+  afterRepair: { lost: '哪些写入会保留？', open: '写入能成功吗？', other: '集群能恢复吗？' },
+});

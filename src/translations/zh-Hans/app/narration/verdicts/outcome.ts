@@ -1,0 +1,50 @@
+import type { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
+import { formatNumber } from '#base/english.ts';
+import { translate } from '#model/translation.ts';
+import { joinList, zh } from '#translations/zh-Hans/zh-text.ts';
+
+const rulesOff = (rules: readonly string[]): string => `保护此性质的规则${joinList(rules.map((rule) => `“${rule}”`))}`;
+
+export const table = translate<typeof outcomeStrings>('outcome', {
+  states: {
+    holds: '成立',
+    violated: '已违反',
+    'failed-not-guaranteed': '未满足（本就不保证）',
+    'not-applicable': '不适用',
+    'not-checked': '未检查',
+  },
+  holding: (count) => (count === 0 ? '还没有检查任何性质。' : zh`${formatNumber(count)} 条性质成立。`),
+  violated: (title, violation) => `违反了性质“${title}”。${violation}`,
+  failed: (title) => `未满足“${title}”。`,
+  undecided: (title) => `没有发现问题，但“${title}”尚未检查。`,
+  notGuaranteed: (system, guarantee, condition) => zh`${condition}，${system} 不保证 ${guarantee ?? '这一点'}。`,
+  presumed: '实验室无法确认问题就是该故障造成的，但在能解释这个问题的故障中，它是最近的一次。',
+  alsoOff: (rules) => `${rulesOff(rules)}也已关闭。`,
+  suspected: (condition, rules) =>
+    zh`${rulesOff(rules)}已关闭。这个问题${condition}也可能出现，或许要两个条件同时具备才会发生。`,
+  only: {
+    sequential: (system) => zh`${system} 只保证顺序一致性。`,
+    convergent: (system) => zh`${system} 只保证最终一致性。`,
+  },
+  notApplicable: (condition) => `${condition}，此性质不适用。`,
+  unchecked: {
+    'no-case': '还没有出现适用此性质的情况。',
+    undecided: '检查器无法根据这段操作历史得出结论。',
+    timed: '此性质与时间有关，而模型检查器不模拟时间。',
+  },
+  lostWrite: (op) => zh`写请求 ${op} 已得到确认，但没有任何节点保存着它的值。`,
+  failures: {
+    linearizability: { what: '客户端得到的结果不满足线性一致性。', guarantee: '线性一致性' },
+    durability: { what: '有已确认的写入丢失了。', guarantee: '持久性' },
+    'non-blocking': { what: '有参与者阻塞了。', guarantee: '能继续推进' },
+  },
+  conditions: {
+    settings: () => '在当前设置下',
+    'empty-disk': (node) => zh`在 ${node ?? '节点'} 清空磁盘并重启之后`,
+    'older-disk': (node) => zh`在 ${node ?? '节点'} 用较旧的磁盘备份重启之后`,
+    'impossible-start': () => '在初始状态不可能出现时',
+    'different-members': () => '在各节点的初始成员配置不一致时',
+    'no-sessions': () => '在没有客户端会话时',
+    'rules-off': () => '在有规则关闭时',
+  },
+});

@@ -1,0 +1,93 @@
+import type { editorStrings } from '#app/own/editor/strings/en.ts';
+import { formatNumber } from '#base/english.ts';
+import { translate } from '#model/translation.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
+
+export const table = translate<typeof editorStrings>('editor', {
+  title: '代码编辑器',
+  tabs: { code: '代码', tests: '测试' },
+  close: '关闭编辑器',
+  enlarge: '放大编辑器',
+  shrink: '同时显示运行画面',
+  run: '运行',
+  runHint: (keys) => `运行代码并重放当前计划（${keys}）`,
+  codeOf: (fileName) => zh`${fileName} 的代码`,
+  edited: '打开你的版本',
+  reference: 'API 参考',
+  menu: {
+    label: (fileName) => `文件与示例：${fileName}`,
+    examples: '示例',
+    saved: '保存在此浏览器中',
+    open: '打开文件…',
+    download: '下载文件',
+    delete: '从此浏览器中删除',
+  },
+  places: {
+    storage: '已保存',
+    memory: '未保存',
+    example: '示例',
+    elsewhere: '未修改',
+    disk: '随磁盘文件更新',
+    deleted: '已删除',
+  },
+  status: {
+    running: '正在试运行代码…',
+    current: '图中运行的就是这份代码。',
+    edited: '图中运行的是之前的版本。点击“运行”即可更新。',
+    notRun: '这份代码没有运行，图中显示的是另一个协议。点击“运行”即可启动。',
+    notStored: '此浏览器不会保存这个文件。关闭页面前请先下载。',
+    leftOut: (lines) =>
+      zh`有 ${lines.length} 个动作无法在新代码上重放：${lines.slice(0, 3).join('；')}${lines.length > 3 ? '；…' : '。'}`,
+  },
+  problem: {
+    failed: '代码无法运行。',
+    crashed: (node) => zh`${node} 崩溃了：`,
+    crashedInTrial: (node, at) => zh`试运行时，${node} 在 ${formatNumber(at)} ms 后崩溃了：`,
+    position: (line, column) => `第 ${line} 行 ${column} 列`,
+    warning: (count) => (count === 1 ? '警告：' : `警告（共 ${count} 条）：`),
+    line: (line) => zh`第 ${line} 行`,
+  },
+  tests: {
+    own: '文件自带的测试',
+    run: '运行测试',
+    stop: '停止',
+    intro:
+      '测试会先运行文件中的每个场景，再执行带故障注入的随机测试。测试未通过时，可以打开对应的运行，直接定位到出错的位置。',
+    suiteIntro: '测试未通过时会给出提示，还可以打开对应的运行，直接定位到出错的位置。',
+    starting: '正在加载代码…',
+    progress: (done, all) => zh`正在运行第 ${Math.min(all, done + 1)} 个测试，共 ${all} 个…`,
+    passed: (all) => (all === 1 ? '测试通过。' : zh`${all} 个测试全部通过。`),
+    failed: (failed, all) => zh`${formatNumber(all)} 个测试中有 ${failed} 个未通过。`,
+    stopped: (done, failed) => zh`已停止。运行了 ${formatNumber(done)} 个测试，其中 ${failed} 个未通过。`,
+    outdated: '运行这些测试之后，代码又有改动。',
+    states: { passed: '通过', failed: '未通过', running: '运行中', waiting: '未运行' },
+    runs: (runs) => zh`已运行 ${formatNumber(runs)} 次`,
+    hint: '提示：',
+    open: '打开运行',
+  },
+  consent: {
+    title: '要运行这份代码吗？',
+    text: '这次运行自带协议代码。你同意后，代码会在沙箱中运行，无法访问网络、你的文件和本页面。但它仍可能拖慢这个标签页，而且各节点报告什么内容都由它决定。',
+    interrupted: '这份代码运行期间，曾有标签页关闭或失去响应。这可能是代码造成的，所以这次没有自动运行。',
+    code: '将要运行的代码',
+    edit: '只编辑，不运行',
+  },
+  served: {
+    title: '无法重新加载文件。',
+    lost: '与“consensus-lab serve”的连接已断开。重新执行这条命令后，页面才能继续随你的修改更新。',
+  },
+  phrases: {
+    Find: '查找',
+    Replace: '替换',
+    next: '下一个',
+    previous: '上一个',
+    all: '全部',
+    'match case': '区分大小写',
+    regexp: '正则表达式',
+    'by word': '全词匹配',
+    replace: '替换',
+    'replace all': '全部替换',
+    close: '关闭',
+    Completions: '补全建议',
+  },
+});
