@@ -3,14 +3,16 @@ import solution from '#protocols/own/track/files/solution.ts?raw';
 
 export type Edit = readonly [from: string, to: string];
 
-/** In an edit, a space matches any white space, so that formatting the solution does not affect it. */
-export function editSolution(edits: readonly Edit[]): string {
+/** In an edit, a space matches any white space, so that formatting the source does not affect it. */
+export function editSource(source: string, edits: readonly Edit[]): string {
   return edits.reduce((text, [from, to]) => {
     const pattern = new RegExp(from.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll(' ', '\\s+'), 'g');
-    if (text.match(pattern)?.length !== 1) throw new Error(`“${from}” must occur once in the solution`);
+    if (text.match(pattern)?.length !== 1) throw new Error(`“${from}” must occur once in the source`);
     return text.replace(pattern, to);
-  }, solution);
+  }, source);
 }
+
+export const editSolution = (edits: readonly Edit[]): string => editSource(solution, edits);
 
 const ON_REQUEST_VOTE = 'RequestVote(node, { term, lastLogIndex, lastLogTerm }, from) {';
 const ON_CURRENT_RESPONSE = "'leader' || term !== state.currentTerm) return;";

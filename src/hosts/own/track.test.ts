@@ -1,5 +1,4 @@
 /** The track's tests accept correct Rafts and reject mistaken ones. Each check stops at the first failure. */
-import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { describeDiagnosis, diagnose, mayBeUnsafe, mayStall } from '#checks/verify/raft/diagnose.ts';
 import { verify } from '#checks/verify/verify.ts';
@@ -10,6 +9,7 @@ import { TRACK_STEPS, type TrackStep } from '#model/track.ts';
 import solution from '#protocols/own/track/files/solution.ts?raw';
 import otherRaft from '#protocols/own/track/testdata/other-raft.ts?raw';
 import { nativePlugin } from '#testing/native-plugin.ts';
+import { PLAIN_RAFTS } from '#testing/plain-rafts.ts';
 import { KNOWN_MISTAKES, UNFORESEEN_MISTAKES } from '#testing/raft-mistakes.ts';
 import { CORRECT_VARIATIONS } from '#testing/raft-variations.ts';
 import { sample } from '#testing/sample.ts';
@@ -84,7 +84,7 @@ test(
   },
 );
 
-test('the starter code passes only the tests of step 1 that forbid something', SLOW, () => {
+test('the starter code passes only the tests of step 1 that forbid something', () => {
   const results = [...verify(nativePlugin(STARTING_CODE['raft-1']), trackTests('raft-1', 'en'))];
   const hints = results.flatMap(({ failure }) => (failure === null ? [] : describeDiagnosis(failure.diagnosis!, 'en')));
   expect(hints).toEqual(Array(12).fill('In this run, no server sent a message to another one.'));
@@ -162,7 +162,7 @@ test('a mistake with timers is not offered as the cause of a safety violation', 
   expect(['noTimer', 'votedTwice'].filter(mayBeUnsafe)).toEqual(['votedTwice']);
 });
 
-test('a wrong read is named with its value', SLOW, () => {
+test('a wrong read is named with its value', () => {
   const { failure } = firstFailure(nativePlugin(sourceOf('the leader serves reads locally')), testsAddedBy('raft-2'))!;
   expect(failure!.params).toMatchObject({ client: 'c2', command: 'get x', result: '"1"' });
 });
@@ -180,22 +180,9 @@ test.each([
   expect(firstFailure(nativePlugin(source), tests)).not.toBeNull();
 });
 
-const REPORTED = new URL('../../../../shared/findings/own-protocols/', import.meta.url);
-
-test.for([
-  ['raft-sticky', undefined],
-  ['raft-pre-vote', undefined],
-  ['wrong-redirects-pending', 'redirectedPending'],
-  ['wrong-even-median', 'tooFewCopies'],
-  ['wrong-late-timer-reset', 'heartbeatWithoutRestart'],
-  ['wrong-stale-timer-reset', 'restartForOldLeader'],
-  ['wrong-candidate-stays', 'stayedCandidate'],
-  ['wrong-commit-past-match', 'committedUnmatched'],
-  ['wrong-early-read-index', 'readTooEarly'],
-])('%s.ts gets the diagnosis %s', SLOW, ([name, cause], { skip }) => {
-  skip(!existsSync(REPORTED), '../shared is missing');
-  const result = firstFailure(nativePlugin(readFileSync(new URL(`${name}.ts`, REPORTED), 'utf8')), SHORT_TRACK);
-  expect([result === null, causeOf(result)]).toEqual([cause === undefined, cause]);
+test.each(PLAIN_RAFTS)('a Raft that $name gets the diagnosis $cause', SLOW, ({ source, cause }) => {
+  const result = firstFailure(nativePlugin(source), SHORT_TRACK);
+  expect(result && causeOf(result)).toBe(cause);
 });
 
 const RARE_MISTAKES = sample('unforeseen mistakes', UNFORESEEN_MISTAKES, { oneIn: 5 });
