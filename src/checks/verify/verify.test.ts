@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { failureText } from '#app/plugins/test-failure.ts';
 import { verifierInPlace } from '#hosts/own/in-place.ts';
@@ -77,13 +76,13 @@ test.each([
     ping("node.send(node.others, { type: 'Ping' });"),
     /^NoFlood: The network is full, .* is Ping\./,
   ],
-  [
-    'a timer without a delay',
-    ownFile("start(node) { node.setTimer('go', 0); }, timers: { go(node) { node.setTimer('go', 0); } },"),
-    /^NoFlood: There were 10001 events in 0 ms\./,
-  ],
 ])('a protocol with %s fails with an explanation', async (_, source, text) => {
   expect(await outcomeOf(source, { plan: '' })).toMatch(text);
+});
+
+test('a timer without a delay is reported as a flood', { tags: 'slow' }, async () => {
+  const source = ownFile("start(node) { node.setTimer('go', 0); }, timers: { go(node) { node.setTimer('go', 0); } },");
+  expect(await outcomeOf(source, { plan: '' })).toMatch(/^NoFlood: There were 10001 events in 0 ms\./);
 });
 
 test('a run with too many events fails instead of passing unfinished', async () => {

@@ -1,7 +1,4 @@
-/**
- * The commands with a user's protocol. `library/own.test.ts` and `e2e/package.spec.ts` use real threads.
- * @module-tag slow
- */
+/** The commands with a user's protocol. `library/own.test.ts` and `e2e/package.spec.ts` use real threads. */
 import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { get, type IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -61,19 +58,23 @@ test('new writes an example, and never overwrites a file', async () => {
   expect((await lab('new other.ts --from raff')).err).toContain('did you mean raft?');
 });
 
-test('verify plays a file’s scenarios and random runs, and checks its top-level variables', async () => {
-  const { code, out } = await shell({ 'idle.ts': ownFile("faults: [], scenarios: { Idle: { plan: '' } },") }).lab(
-    'verify idle.ts',
-  );
-  expect([code, out]).toEqual([
-    0,
-    'pass  Idle\npass  100 random runs\npass  All state is in node.state\n\n3 passed, 0 failed.\n' +
-      'No client sent a request.\nChecked: NoFlood.\nNever exercised: Agreement.\n' +
-      'Not checked: linearizability (needs application.execute), ElectionSafety (needs leads), Progress (needs recoversWithin).\n',
-  ]);
-});
+test(
+  'verify plays a file’s scenarios and random runs, and checks its top-level variables',
+  { tags: 'slow' },
+  async () => {
+    const { code, out } = await shell({ 'idle.ts': ownFile("faults: [], scenarios: { Idle: { plan: '' } },") }).lab(
+      'verify idle.ts',
+    );
+    expect([code, out]).toEqual([
+      0,
+      'pass  Idle\npass  100 random runs\npass  All state is in node.state\n\n3 passed, 0 failed.\n' +
+        'No client sent a request.\nChecked: NoFlood.\nNever exercised: Agreement.\n' +
+        'Not checked: linearizability (needs application.execute), ElectionSafety (needs leads), Progress (needs recoversWithin).\n',
+    ]);
+  },
+);
 
-test('the starter code fails the first step of the track', async () => {
+test('the starter code fails the first step of the track', { tags: 'slow' }, async () => {
   const { lab } = shell();
   expect((await lab('new raft.ts --from raft-starter')).out).toContain('verify raft.ts --tests raft-1');
   expect(await lab('verify raft.ts --tests raft-1')).toMatchObject({
@@ -97,7 +98,7 @@ test('verify --tests FILE --json names each violated property, with a link that 
   expect(JSON.parse((await lab(`shrink ${document.tests[0].link} --json`)).out).law).toBe('linearizability');
 });
 
-test('verify gives the same results in several threads as in one', async () => {
+test('verify gives the same results in several threads as in one', { tags: 'slow' }, async () => {
   const tests = `export default { Random: { random: 12 }, Idle: { plan: '' }, Stale: { plan: ${JSON.stringify(STALE_READ)} } };`;
   const { lab } = shell({ 'tests.ts': tests });
   const one = await lab('verify copies.js --tests tests.ts --json');
@@ -105,26 +106,30 @@ test('verify gives the same results in several threads as in one', async () => {
   expect(await lab('verify copies.js --tests tests.ts --json --workers 3')).toEqual(one);
 });
 
-test('an exercise on a user’s protocol is graded, and a run of edited code does not pass', async () => {
-  const [plugin, edited] = [await loadOwnPlugin(STORE), await loadOwnPlugin(`${STORE}// edited`)];
-  const start = (of: OwnPlugin) => playOn(firstBranch(of, of.setUp({ plan: '' }, false).scenario), 0);
-  const exercise = await encodeExercise({ ...BLANK_FORM, title: 'Write', goal: 'c1.1 = ok' }, start(plugin), null);
-  const row = async (of: OwnPlugin, plan: string) =>
-    `${await linkOf(of, traceOf(playOn(playManually(start(of), parsePlan(plan)), 500)))}&${exercise}`;
-  const write = '100ms request c1 put x 1';
-  const links = [await row(plugin, write), await row(plugin, '100ms crash n2'), await row(edited, write)].join('\n');
-  const { out, err } = await shell({ 'links.txt': links, 'mine.txt': `#${exercise}` }).lab(
-    'grade links.txt --exercise mine.txt --json',
-  );
-  expect(JSON.parse(out).submissions, err).toMatchObject([
-    { result: 'passed' },
-    { result: 'failed' },
-    { result: 'changed' },
-  ]);
-  expect(out).not.toContain('marker');
-});
+test(
+  'an exercise on a user’s protocol is graded, and a run of edited code does not pass',
+  { tags: 'slow' },
+  async () => {
+    const [plugin, edited] = [await loadOwnPlugin(STORE), await loadOwnPlugin(`${STORE}// edited`)];
+    const start = (of: OwnPlugin) => playOn(firstBranch(of, of.setUp({ plan: '' }, false).scenario), 0);
+    const exercise = await encodeExercise({ ...BLANK_FORM, title: 'Write', goal: 'c1.1 = ok' }, start(plugin), null);
+    const row = async (of: OwnPlugin, plan: string) =>
+      `${await linkOf(of, traceOf(playOn(playManually(start(of), parsePlan(plan)), 500)))}&${exercise}`;
+    const write = '100ms request c1 put x 1';
+    const links = [await row(plugin, write), await row(plugin, '100ms crash n2'), await row(edited, write)].join('\n');
+    const { out, err } = await shell({ 'links.txt': links, 'mine.txt': `#${exercise}` }).lab(
+      'grade links.txt --exercise mine.txt --json',
+    );
+    expect(JSON.parse(out).submissions, err).toMatchObject([
+      { result: 'passed' },
+      { result: 'failed' },
+      { result: 'changed' },
+    ]);
+    expect(out).not.toContain('marker');
+  },
+);
 
-test('run ends a flood, and reports an endless loop, with a message and exit code 1', async () => {
+test('run ends a flood, and reports an endless loop, with a message and exit code 1', { tags: 'slow' }, async () => {
   const ping = "node.send(node.others, { type: 'Ping' });";
   const file = (code: string) => ownFile(`start(node) { ${ping} }, messages: { Ping(node) { ${code} } },`);
   const { lab } = shell({ 'flood.ts': file(ping), 'loop.ts': file('while (true);') });
@@ -182,7 +187,7 @@ test.each([
   ['rules store.ts --json', 0],
   ['scenarios store.ts', 0],
   ['settings store.ts', 0],
-])('%s prints the short name and never the source', async (line, exit) => {
+])('%s prints the short name and never the source', { tags: 'slow' }, async (line, exit) => {
   const { lab } = shell();
   await lab('run store.ts --scenario stale-read --save run.json');
   const { code, out, err } = await lab(line);
@@ -190,7 +195,7 @@ test.each([
   expect(out + err).not.toContain('marker');
 });
 
-test('shards of a file’s random tests are merged without the file', async () => {
+test('shards of a file’s random tests are merged without the file', { tags: 'slow' }, async () => {
   const { files, lab } = shell();
   for (const shard of [1, 2])
     files[`${shard}.json`] = (await lab(`fuzz store.ts --seeds 4 --shard ${shard}/2 --workers 1 --json`)).out;
@@ -218,31 +223,35 @@ describe('a file', () => {
   ])('in %s is refused with the cause', (_, bytes, cause) => expect(() => read(bytes)).toThrow(cause));
 });
 
-test('serve sends the file on connecting, after it is replaced, and says when it is gone', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'lab-serve-'));
-  const [file, draft] = [join(folder, 'a.ts'), join(folder, 'draft')];
-  writeFileSync(file, 'first');
-  const context = { folder, plugins: [], read: (path: string) => readFileSync(join(folder, path), 'utf8') };
-  const watched = watchCode(context as unknown as Context, 'a.ts', (_, response) => answerText(response, 404));
-  const server = await listen(watched.listener, 0);
-  onTestFinished(() => {
-    watched.stop();
-    server.close().closeAllConnections();
-    rmSync(folder, { recursive: true });
-  });
-  const connect = (headers = {}) =>
-    new Promise<IncomingMessage>((resolve) => get(`${addressOf(server)}own-file`, { headers }, resolve));
-  expect((await connect({ host: 'lab.example' })).statusCode).toBe(403);
-  const stream = await connect();
-  const events: unknown[] = [];
-  createInterface(stream)
-    .on('error', () => {})
-    .on('line', (line) => line !== '' && events.push(JSON.parse(line.slice('data: '.length))));
-  const latest = () => expect.poll(() => events.at(-1), { timeout: 10_000 });
-  await latest().toEqual({ name: 'a.ts', text: 'first' });
-  writeFileSync(draft, 'second\r\n');
-  renameSync(draft, file);
-  await latest().toEqual({ name: 'a.ts', text: 'second\n' });
-  rmSync(file);
-  await latest().toEqual({ name: 'a.ts', problem: expect.stringMatching(/^a\.ts: /) });
-});
+test(
+  'serve sends the file on connecting, after it is replaced, and says when it is gone',
+  { tags: 'slow' },
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'lab-serve-'));
+    const [file, draft] = [join(folder, 'a.ts'), join(folder, 'draft')];
+    writeFileSync(file, 'first');
+    const context = { folder, plugins: [], read: (path: string) => readFileSync(join(folder, path), 'utf8') };
+    const watched = watchCode(context as unknown as Context, 'a.ts', (_, response) => answerText(response, 404));
+    const server = await listen(watched.listener, 0);
+    onTestFinished(() => {
+      watched.stop();
+      server.close().closeAllConnections();
+      rmSync(folder, { recursive: true });
+    });
+    const connect = (headers = {}) =>
+      new Promise<IncomingMessage>((resolve) => get(`${addressOf(server)}own-file`, { headers }, resolve));
+    expect((await connect({ host: 'lab.example' })).statusCode).toBe(403);
+    const stream = await connect();
+    const events: unknown[] = [];
+    createInterface(stream)
+      .on('error', () => {})
+      .on('line', (line) => line !== '' && events.push(JSON.parse(line.slice('data: '.length))));
+    const latest = () => expect.poll(() => events.at(-1), { timeout: 10_000 });
+    await latest().toEqual({ name: 'a.ts', text: 'first' });
+    writeFileSync(draft, 'second\r\n');
+    renameSync(draft, file);
+    await latest().toEqual({ name: 'a.ts', text: 'second\n' });
+    rmSync(file);
+    await latest().toEqual({ name: 'a.ts', problem: expect.stringMatching(/^a\.ts: /) });
+  },
+);
