@@ -7,7 +7,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { items } from '#base/sequence.ts';
+import type { LiveRun } from '#cli/commands/attach/live/live-run.ts';
+import * as clients from '#cli/commands/attach/workloads/clients.ts';
 import { lab } from '#cli/lab.ts';
 import { root } from '#setup/dependencies.mjs';
 import { sample } from '#testing/sample.ts';
@@ -42,6 +45,27 @@ const PATIENCE = {
   pass: ['--timeout', '60s', '--settle', '60s'],
   fail: ['--timeout', '60s', '--time-limit', '6s', '--settle', '100ms', '--no-shrink'],
 };
+
+/** A request whose server has restarted since will get no response, so its client need not wait out the long timeout. */
+function expireLostRequests(live: LiveRun): void {
+  const { histories, moments } = live.branch;
+  for (const { op, client, invoked, returned } of items(histories.at(-1)!.operations)) {
+    if (returned !== null) continue;
+    const { effects, world } = moments[invoked.seq]!;
+    const { to } = effects.find((effect) => effect.type === 'send')!;
+    if (live.world.nodes[to]!.boots > world.nodes[to]!.boots)
+      live.act({ type: 'fire', node: client, timer: `timeout:${op}` });
+  }
+}
+
+beforeAll(() => {
+  const { finishWorkload } = clients;
+  const spy = vi.spyOn(clients, 'finishWorkload').mockImplementation((live, ...rest) => {
+    expireLostRequests(live);
+    return finishWorkload(live, ...rest);
+  });
+  return () => spy.mockRestore();
+});
 
 test('each of the four steps has a command', () => {
   expect(steps.map((step) => commandsOf(step).length)).toEqual([1, 2, 2, 2]);
