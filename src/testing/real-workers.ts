@@ -3,6 +3,8 @@
 export interface RealWorkers {
   readonly spawn: () => Worker;
   readonly all: readonly Worker[];
+  /** The workers on which `terminate` has not been called. Silence would prove nothing, because a loop is silent too. */
+  readonly running: ReadonlySet<Worker>;
 }
 
 export function gossipWorkers(): RealWorkers {
@@ -18,19 +20,24 @@ export function workersOf(text: string): RealWorkers {
 
 export function trackWorkers(start: () => Worker): RealWorkers {
   const all: Worker[] = [];
+  const running = new Set<Worker>();
   const spawn = () => {
     const worker = start();
+    worker.terminate = () => {
+      running.delete(worker);
+      Worker.prototype.terminate.call(worker);
+    };
+    running.add(worker);
     all.push(worker);
     return worker;
   };
-  return { spawn, all };
+  return { spawn, all, running };
 }
 
-/** Whether the worker responds within the given real time in milliseconds. Replaces its message handler. */
-export function answersWithin(worker: Worker, within: number): Promise<boolean> {
+/** Resolves when the worker responds. Replaces its message handler. */
+export function greet(worker: Worker): Promise<unknown> {
   return new Promise((resolve) => {
-    worker.onmessage = () => resolve(true);
+    worker.onmessage = ({ data }) => resolve(data);
     worker.postMessage({ type: 'hello', build: '', protocol: '' });
-    setTimeout(() => resolve(false), within);
   });
 }

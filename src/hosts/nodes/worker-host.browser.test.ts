@@ -11,7 +11,7 @@ import { plugins } from '#protocols/index.ts';
 import { raft } from '#protocols/raft/raft.ts';
 import { difference } from '#testing/difference.ts';
 import { gossip, gossipScenario as scenario } from '#testing/gossip.ts';
-import { answersWithin, gossipWorkers, trackWorkers, workersOf, type RealWorkers } from '#testing/real-workers.ts';
+import { gossipWorkers, greet, trackWorkers, workersOf, type RealWorkers } from '#testing/real-workers.ts';
 import { busyRaft, playInHost, randomTest } from '#testing/random-run.ts';
 import { BUILD } from '#hosts/build.ts';
 import { sample } from '#testing/sample.ts';
@@ -21,8 +21,6 @@ import { WorkerHost } from './worker-host.ts';
 
 const protocol = gossip as Protocol;
 const opened: WorkerHost[] = [];
-/** Long enough for a running worker to answer, most of the time; waited for in full when it has been terminated. */
-const A_MOMENT = 100;
 
 function hostOf(workers: RealWorkers, timeouts = TIMEOUTS): WorkerHost {
   const host = new WorkerHost({ spawn: workers.spawn, protocol: 'gossip', build: BUILD, timeouts });
@@ -52,13 +50,13 @@ describe('real workers', () => {
     const workers = gossipWorkers();
     const host = hostOf(workers);
     let world = await act(host, initialWorld(protocol, scenario), { type: 'restart', node: 'n1' });
-    const [first] = workers.all;
+    expect(workers.running.size).toBe(1);
     world = await act(host, world, { type: 'crash', node: 'n1' });
-    expect([host.living(), await answersWithin(first!, A_MOMENT)]).toEqual([[], false]);
+    expect([host.living(), workers.all.length, workers.running.size]).toEqual([[], 1, 0]);
     await act(host, world, { type: 'restart', node: 'n1' });
     expect(host.living()).toEqual(['n1']);
     expect(workers.all).toHaveLength(2);
-    expect(await answersWithin(workers.all[1]!, TIMEOUTS.answer)).toBe(true);
+    expect(await greet(workers.all[1]!)).toHaveProperty('type');
   });
 
   test('are terminated when their code throws, and report the error', async () => {
@@ -67,7 +65,7 @@ describe('real workers', () => {
     let world = await act(host, initialWorld(protocol, scenario), { type: 'restart', node: 'c1' });
     world = await act(host, world, { type: 'request', node: 'c1', command: 'throw' });
     expect(world.nodes['c1']).toMatchObject({ status: 'down', error: 'told to throw' });
-    expect([host.living(), await answersWithin(workers.all[0]!, A_MOMENT)]).toEqual([[], false]);
+    expect([host.living(), workers.all.length, workers.running.size]).toEqual([[], 1, 0]);
   });
 
   test('do not hang the page in an infinite loop', async () => {
@@ -76,7 +74,7 @@ describe('real workers', () => {
     const world = await act(host, initialWorld(protocol, scenario), { type: 'restart', node: 'c1' });
     const endless = act(host, world, { type: 'request', node: 'c1', command: 'spin' });
     await expect(endless).rejects.toMatchObject({ kind: 'timeout', node: 'c1' });
-    expect([host.living(), await answersWithin(workers.all[0]!, A_MOMENT)]).toEqual([[], false]);
+    expect([host.living(), workers.all.length, workers.running.size]).toEqual([[], 1, 0]);
   });
 
   test.each<[string, HostError['kind'], RegExp, RealWorkers, number?]>([
@@ -109,7 +107,7 @@ describe('real workers', () => {
       .catch((reason: unknown) => reason);
     expect(error).toBeInstanceOf(HostError);
     expect(error).toMatchObject({ kind, node: 'n1', message: expect.stringMatching(message) });
-    expect([host.living(), await answersWithin(workers.all[0]!, A_MOMENT)]).toEqual([[], false]);
+    expect([host.living(), workers.all.length, workers.running.size]).toEqual([[], 1, 0]);
   });
 });
 
@@ -128,7 +126,7 @@ test('run a random test of Raft with the same moments as the in-place host', asy
   expect(checksum(moments.at(-1)!.world)).toBe(checksum(expected.at(-1)!.world));
   expect(host.living().length).toBeGreaterThan(3);
   host.dispose();
-  expect(await answersWithin(workers.all.at(-1)!, A_MOMENT)).toBe(false);
+  expect(workers.running.size).toBe(0);
 }, 60_000);
 
 /** The first random test on one of these scenarios that lasts for more than 200 events. */
@@ -164,7 +162,7 @@ describe('openHost', () => {
     const { host, fallback } = await openHost(protocol, 3, workers.spawn);
     expect([host.kind, fallback, workers.all.length]).toEqual(['workers', null, 3]);
     host.dispose();
-    expect(await answersWithin(workers.all[2]!, A_MOMENT)).toBe(false);
+    expect(workers.running.size).toBe(0);
   });
 
   test('falls back to the in-place host if workers fail, and gives the reason', async () => {

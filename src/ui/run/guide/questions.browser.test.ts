@@ -98,7 +98,7 @@ function answered(plugin: ProtocolPlugin, { scenario, until }: ScenarioPreset, {
 test.each(plugins)('questions about $name', { timeout: 120_000 }, async ({ name, load }) => {
   const plugin = await load();
   const found: Record<string, readonly string[]> = {};
-  let otherwise = 0;
+  let hasControl = false;
   const guides = Object.entries((await plugin.guides!()).en).filter(([, { question }]) => question !== undefined);
   for (const [id, guide] of sample(`questions about ${name}`, guides, { oneIn: 8 })) {
     const preset = plugin.scenarios.find((other) => other.id === id)!;
@@ -119,15 +119,23 @@ test.each(plugins)('questions about $name', { timeout: 120_000 }, async ({ name,
     const run = cutAfter(branch, answer.seq);
     const away = givenAway(shown(), guide.question!, answer, run);
     if (away.length > 0) found[id] = away;
-    if (otherwise > 0) continue; // One control is enough, and drawing the drawers is expensive.
+    if (hasControl) continue; // One control is enough, and drawing the drawers is expensive.
     // Without the question, the same moment shows the scenario's title and the drawers.
     player!.end();
     await vi.waitFor(() => expect(document.querySelector('[data-part=timeline] canvas')).not.toBeNull(), {
       timeout: 20_000,
     });
-    if (givenAway(shown(), guide.question!, answer, run).length > 0) otherwise += 1;
+    expect(givenAway(shown(), guide.question!, answer, run)).toEqual(
+      expect.arrayContaining([run.plugin.strings.en.scenarios[id]!.title, 'canvas']),
+    );
+    const planted = {
+      ...guide.question!,
+      options: guide.question!.options.map((one, i) => ({ ...one, say: `Option ${i}` })),
+    };
+    expect(givenAway(`It is option ${answer.option}.`, planted, answer, run)).toEqual([`Option ${answer.option}`]);
+    hasControl = true;
   }
   expect(found).toEqual({});
-  expect(otherwise, 'the page as it is without a question').toBeGreaterThan(0);
+  expect(hasControl, 'the page as it is without a question').toBe(true);
   expect(guideOf(lab).getState()).not.toBeNull();
 });
