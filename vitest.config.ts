@@ -31,6 +31,7 @@ if (!/^-?\d{1,10}$/.test(seedText))
 const sharedOptions = {
   testTimeout: 30_000,
   hookTimeout: 30_000,
+  expect: { poll: { timeout: 30_000 } },
   setupFiles: ['src/testing/property-seed.ts'],
   provide: { propertySeed: Number(seedText) },
 };

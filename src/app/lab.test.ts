@@ -1,10 +1,11 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { HostError, type Host } from '#hosts/nodes/host.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { replay } from '#kernel/replay.ts';
 import type { Choice } from '#model/choice.ts';
 import { parse, print } from '#model/text.ts';
 import plugin from '#protocols/raft/index.ts';
+import { eventually } from '#testing/eventually.ts';
 import { Lab } from './lab.ts';
 import { keyEvents } from './run/key-events.ts';
 import type { OpenHost } from './run/run.ts';
@@ -25,7 +26,7 @@ async function labAt(events: number, openHost: OpenHost = inPlace): Promise<Lab>
 }
 
 async function settled(lab: Lab, check: () => void): Promise<void> {
-  await vi.waitFor(check, { timeout: 5_000, interval: 1 });
+  await eventually(check);
   expect(lab.store.getState().status).not.toBe('broken');
 }
 

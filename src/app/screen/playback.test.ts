@@ -5,6 +5,7 @@ import type { Host } from '#hosts/nodes/host.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import plugin from '#protocols/raft/index.ts';
 import { Lab } from '#app/lab.ts';
+import { eventually } from '#testing/eventually.ts';
 import { playback } from './playback.ts';
 import type { Mode } from '#app/state.ts';
 import type { Outcome } from '#app/run/advance.ts';
@@ -111,18 +112,15 @@ test.each([
   const { lab, tick, ticks, answers, cursor } = await slowLab();
   lab.play();
   tick();
-  await vi.waitFor(() => expect(answers).toHaveLength(1));
+  await eventually(() => expect(answers).toHaveLength(1));
   press(lab);
   expect(ticks, 'one clock').toHaveLength(1);
   // From now on, nodes respond immediately and the clock keeps running.
-  await vi.waitFor(
-    () => {
-      tick();
-      answers.splice(0).forEach((answer) => answer());
-      expect(cursor()).toBeGreaterThan(10);
-    },
-    { interval: 1 },
-  );
+  await eventually(() => {
+    tick();
+    answers.splice(0).forEach((answer) => answer());
+    expect(cursor()).toBeGreaterThan(10);
+  });
   expect(lab.store.getState().status).toBe('playing');
   lab.dispose();
 });
@@ -131,20 +129,17 @@ test('a failed frame is reported, and the lab recovers at the last good moment',
   const { lab, tick, answers, cursor } = await slowLab();
   lab.play();
   tick();
-  await vi.waitFor(() => expect(answers).toHaveLength(1));
+  await eventually(() => expect(answers).toHaveLength(1));
   answers.pop()!(new Error('out of order'));
-  await vi.waitFor(() =>
+  await eventually(() =>
     expect(lab.store.getState()).toMatchObject({ status: 'broken', problem: { detail: 'out of order' } }),
   );
   lab.recover();
   lab.play();
-  await vi.waitFor(
-    () => {
-      tick();
-      answers.splice(0).forEach((answer) => answer());
-      expect(cursor()).toBeGreaterThan(3);
-    },
-    { interval: 1 },
-  );
+  await eventually(() => {
+    tick();
+    answers.splice(0).forEach((answer) => answer());
+    expect(cursor()).toBeGreaterThan(3);
+  });
   lab.dispose();
 });

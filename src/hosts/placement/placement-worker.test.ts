@@ -1,7 +1,8 @@
 /** The latest request is always answered, by a worker or, without one, on the main thread. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { newMembers, type Plan } from '#placement/lab/plan.ts';
 import { StatsCalculator, type Answer, type Question } from '#placement/lab/stats.ts';
+import { eventually } from '#testing/eventually.ts';
 import { startPlacementWorker } from './placement-worker.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 
@@ -62,9 +63,9 @@ test('the main thread takes over from a failed worker without losing a request',
   );
   runner.run(question('a'));
   worker.fail();
-  await vi.waitFor(() => expect(heard.map((answer) => answer.question.follow)).toEqual(['a']));
+  await eventually(() => expect(heard.map((answer) => answer.question.follow)).toEqual(['a']));
   runner.run(question('b'));
-  await vi.waitFor(() => expect(heard).toHaveLength(2));
+  await eventually(() => expect(heard).toHaveLength(2));
   expect(heard[1]!.paneStats).toEqual(
     new StatsCalculator(() => 0)
       .computeStats(question('b'))
@@ -81,7 +82,7 @@ test('the main thread computes the result where workers are not allowed', async 
       throw new Error('SecurityError');
     },
   ).run(question('a'));
-  await vi.waitFor(() => expect(heard).toHaveLength(1));
+  await eventually(() => expect(heard).toHaveLength(1));
 });
 
 test('no response is delivered after closing', () => {
@@ -109,5 +110,5 @@ test('a request that fails on the main thread is reported, and the one behind it
   worker.fail();
   runner.run({ ...question('a'), plan: null as never });
   runner.run(question('b'));
-  await vi.waitFor(() => expect(heard).toEqual(['failed', 'b']));
+  await eventually(() => expect(heard).toEqual(['failed', 'b']));
 });

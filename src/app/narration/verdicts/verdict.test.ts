@@ -6,6 +6,7 @@ import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { zabTests } from '#protocols/zab/verify/random-tests.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
+import { eventually } from '#testing/eventually.ts';
 import { scenarioBranch } from '#testing/scenario-branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { firstViolation, violatedAt, type Branch } from '#app/run/branch.ts';
@@ -135,10 +136,7 @@ test('playback also stops when a guarantee weaker than linearizability is violat
     setTimeout(() => frame(performance.now()), 1),
   );
   lab.play();
-  await vi.waitFor(() => expect(lab.store.getState()).toMatchObject({ status: 'violated', cursor: violated }), {
-    timeout: 5_000,
-    interval: 1,
-  });
+  await eventually(() => expect(lab.store.getState()).toMatchObject({ status: 'violated', cursor: violated }));
   vi.unstubAllGlobals();
 });
 

@@ -9,6 +9,7 @@ import raft from '#protocols/raft/index.ts';
 import { cutAfter, extend, firstBranch, violatedAt, type Branch } from '#app/run/branch.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { orderAt, verdictAt } from '#app/narration/verdicts/verdict.ts';
+import { eventually } from '#testing/eventually.ts';
 import { WholeRunChecker } from './whole-run-checker.ts';
 
 /**
@@ -55,7 +56,7 @@ test('when the incremental checker gives up, the whole run is checked and gets a
   const told = vi.fn();
   const whole = new WholeRunChecker(told, makeChecker().check);
   whole.follow(branch);
-  await vi.waitFor(() => expect(told).toHaveBeenCalledOnce());
+  await eventually(() => expect(told).toHaveBeenCalledOnce());
   whole.stop();
   const { state, returned, violated } = verdictAt(branch, 900);
   expect({ state, violated }).toEqual({ state: 'holds', violated: null });
@@ -76,11 +77,11 @@ test('a growing run is checked again after a client gets another response', asyn
   const told = vi.fn();
   const whole = new WholeRunChecker(told, check);
   whole.follow(branch);
-  await vi.waitFor(() => expect(told).toHaveBeenCalledTimes(1));
+  await eventually(() => expect(told).toHaveBeenCalledTimes(1));
   for (const moment of run.moments.slice(901)) extend(branch, moment);
   expect(verdictAt(branch, 1_000).state).toBe('asking');
   whole.follow(branch);
-  await vi.waitFor(() => expect(told).toHaveBeenCalledTimes(2));
+  await eventually(() => expect(told).toHaveBeenCalledTimes(2));
   whole.stop();
   expect(verdictAt(branch, 1_000).state).toBe('holds');
   expect(asked[1]!.events.length).toBeGreaterThan(asked[0]!.events.length);
@@ -106,7 +107,7 @@ test('a later wrong result is detected, and the violation is recorded at its eve
   expect(wrong).toBeGreaterThan(400);
   const whole = new WholeRunChecker(() => {}, makeChecker().check);
   whole.follow(branch);
-  await vi.waitFor(() => expect(verdictAt(branch, 1_000).state).toBe('wrong'));
+  await eventually(() => expect(verdictAt(branch, 1_000).state).toBe('wrong'));
   whole.stop();
   expect(verdictAt(branch, 1_000)).toMatchObject({ violated: wrong, wrong: { seq: wrong, result: 'never written' } });
   expect([wrong - 1, wrong].map((seq) => violatedAt(branch, seq))).toEqual([false, true]);

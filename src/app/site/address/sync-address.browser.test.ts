@@ -1,7 +1,8 @@
 /** The address bar matches the screen, even if the user acts before the syncing code has loaded. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { plugins } from '#protocols/index.ts';
+import { eventually } from '#testing/eventually.ts';
 import { syncAddress } from './sync-address.ts';
 import { Lab } from '#app/lab.ts';
 
@@ -14,10 +15,10 @@ test('actions taken before syncing starts appear in the address', async () => {
   await lab.open(plugin, scenario, id);
   const since = lab.store.getState();
   lab.step(1);
-  await vi.waitFor(() => expect(lab.store.getState().cursor).toBe(1));
+  await eventually(() => expect(lab.store.getState().cursor).toBe(1));
   const before = location.href;
   const stop = syncAddress(lab, plugins, [], { address: 'opened', since });
-  await vi.waitFor(() => expect(new URLSearchParams(location.hash.slice(1)).get('t')).toBe('1'), { timeout: 20_000 });
+  await eventually(() => expect(new URLSearchParams(location.hash.slice(1)).get('t')).toBe('1'));
   stop();
   history.replaceState(null, '', before);
   lab.dispose();

@@ -2,9 +2,10 @@
  * The load test's form, link and measurements, with the main thread in place of the worker.
  * @module-tag slow
  */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { parsePlan } from '#model/text.ts';
 import balancer from '#protocols/balancer/index.ts';
+import { eventually } from '#testing/eventually.ts';
 import { reportOf, smallLoadTest } from '#testing/load-tests.ts';
 import { columnsOf, timeToOpen } from './columns.ts';
 import { withConfigFile } from './config-file.ts';
@@ -21,7 +22,7 @@ const form = balancer.loadForm!.en;
 
 async function finished() {
   const shown = () => loadPage.getState().measured!.runs.map(({ key }) => measurements.getState().measure.get(key)!);
-  await vi.waitFor(() => expect(shown().some(isRunning)).toBe(false), { timeout: 5_000, interval: 5 });
+  await eventually(() => expect(shown().some(isRunning)).toBe(false));
   return shown();
 }
 
@@ -78,9 +79,7 @@ test.each(['experiment=nothing', 'subject=raft', 'for=1000&s=1.xyz'])(
 
 test('a stopped run keeps its buckets and gets a report of them', async () => {
   openTest({ ...small, duration: '3000' });
-  await vi.waitFor(() => expect([...measurements.getState().measure.values()][0]!.items.length).toBeGreaterThan(0), {
-    timeout: 5_000,
-  });
+  await eventually(() => expect([...measurements.getState().measure.values()][0]!.items.length).toBeGreaterThan(0));
   stopMeasuring();
   const [{ status, items, result }] = (await finished()) as [Awaited<ReturnType<typeof finished>>[number]];
   expect([status, result!.stopped, result!.duration]).toEqual(['stopped', 'cancelled', items.length * 100]);

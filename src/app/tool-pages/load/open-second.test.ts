@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { linkTo, openFileText, openFragment, sharedRun } from '#app/site/address/address.ts';
 import { exportNames, exportRun } from '#app/site/exports/export-run.ts';
 import { Lab } from '#app/lab.ts';
@@ -18,6 +18,7 @@ import { parse } from '#model/text.ts';
 import { LIMITS } from '#model/world.ts';
 import balancer from '#protocols/balancer/index.ts';
 import store from '#protocols/store/index.ts';
+import { eventually } from '#testing/eventually.ts';
 import { smallLoadTest, smallStoreTest } from '#testing/load-tests.ts';
 import { sweep } from '#testing/sweep.ts';
 import { measurements, measureOnly } from './measurements.ts';
@@ -34,7 +35,7 @@ async function labAt(time: number, plugin: ProtocolPlugin = balancer, run = spec
   const lab = newLab();
   await openSecond(lab, plugin, run, time);
   expect(lab.store.getState().problem).toBeNull();
-  await vi.waitFor(() => expect(lab.store.getState().time).toBe(time), { interval: 1 });
+  await eventually(() => expect(lab.store.getState().time).toBe(time));
   return lab;
 }
 
@@ -49,9 +50,9 @@ sweep([2_000, 0, 1_000])('the second that starts at %i ms ends in the next check
 test('the first second comes from its own run, not from the one that was measured before it', async () => {
   const isDone = () => [...measurements.getState().measure.values()].every(({ status }) => status === 'done');
   measureOnly('measure', store, [{ ...smallStoreTest(), duration: 200, warmUp: 0 }]);
-  await vi.waitFor(() => expect(isDone()).toBe(true), { timeout: 20_000 });
+  await eventually(() => expect(isDone()).toBe(true));
   measureOnly('measure', balancer, [spec]);
-  await vi.waitFor(() => expect(isDone()).toBe(true), { timeout: 20_000 });
+  await eventually(() => expect(isDone()).toBe(true));
   expect(branchOf(await labAt(300)).moments[0]!.world.nodes).not.toHaveProperty('monitor');
   measureOnly('measure', balancer, []);
 });

@@ -7,6 +7,7 @@ import { startGuide } from '#app/learn/guide/start.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
+import { eventually } from '#testing/eventually.ts';
 import { goTo, idleLab } from '#testing/idle-lab.ts';
 import { switchRule } from './switch-rule.ts';
 
@@ -41,7 +42,7 @@ test('a switch completes a task that asks for it', async () => {
   await lab.open(raft, scenario, id);
   await goTo(lab, until);
   const player = (await startGuide(lab, placeIn(raft, scenario, `${id}.task-0`)))!;
-  await vi.waitFor(() => expect(player.store.getState().offers).toHaveLength(1), 10_000);
+  await eventually(() => expect(player.store.getState().offers).toHaveLength(1));
   await switchRule(lab, RULE);
   expect(lab.store.getState().dialog).toBe(null);
   expect(lab.store.getState().branch.scenario.off).not.toContain(RULE);
