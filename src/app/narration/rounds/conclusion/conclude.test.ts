@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { parsePlan } from '#model/text.ts';
 import type { Conclusion } from '#model/conclusion.ts';
@@ -61,7 +60,7 @@ test.each([
   expect(lines[0]!.text).toContain(phrase);
 });
 
-test('a write whose entry is lost stays open while its client will retry it', async () => {
+test('a write whose entry is lost stays open while its client will retry it', { tags: 'slow' }, async () => {
   const plan = `${STALE_WRITE} / 1600ms pause c1`;
   const fateAfter = async (more: string): Promise<string> =>
     (
@@ -100,7 +99,7 @@ test.each([
   expect(ending.failed).toContain('linearizability');
 });
 
-test('another subject says what its client was told, and that its server is paused', async () => {
+test('another subject says what its client was told, and that its server is paused', { tags: 'slow' }, async () => {
   const { lines } = await conclude(etcdLock, 'two-clients', '50ms pause n1 / 3s request c1 lock x', 4_000);
   expect(lines).toEqual([
     { kind: 'clients', text: 'c1’s request “lock x” got no result so far. c1 last contacted n1, which is paused.' },
