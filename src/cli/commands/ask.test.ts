@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import type { AskResult } from '#library/ask-types.ts';
 import * as library from '#library/index.ts';
@@ -55,7 +54,7 @@ describe('ask', () => {
     ['the built-in scenario', 'raft --scenario figure-7 --until 0ms'],
     ['a file of format 5 with only the logs', scenario('raft', FIGURE_7_LOGS)],
     ['a file of format 6 with only the logs', scenario('raft', FIGURE_7_LOGS, { consensusLab: 6 })],
-  ])('answers everything about Figure 7, given %s', async (_, source) => {
+  ])('answers everything about Figure 7, given %s', { tags: 'slow' }, async (_, source) => {
     const all = await answers(source);
     expect(withAnswer(all, 'unknown')).toBe('');
     expect(withAnswer(all, 'yes', 'leader')).toBe('n1 n2 n4 n5');

@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import raft from '#protocols/raft/index.ts';
