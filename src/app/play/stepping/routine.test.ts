@@ -1,0 +1,17 @@
+import { test } from 'vitest';
+import { readingOf } from '#app/narration/rounds/stops.ts';
+import { plugins } from '#protocols/index.ts';
+import { goldenAsync, playVariation } from '#testing/golden-runs.ts';
+import { endsFold, isRoutine } from './routine.ts';
+
+test('the routine rounds, and those that end a fold, are as recorded', () =>
+  goldenAsync(new URL('testdata/routine.txt', import.meta.url), async (command) => {
+    const [subject, run] = command.split(': ');
+    const branch = playVariation(await plugins.find(({ name }) => name === subject)!.load(), run!);
+    const reading = await readingOf(branch, 'en');
+    const lines = reading.whole(branch).map((round) => {
+      if (!isRoutine(reading, branch, round)) return round.name;
+      return `  ${endsFold(reading, round) ? 'ends a fold' : 'routine'}: ${round.name}`;
+    });
+    return lines.join('\n');
+  }));
