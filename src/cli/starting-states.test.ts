@@ -1,8 +1,4 @@
-/**
- * Scenario files with initial disks and stopped servers.
- *
- * @module-tag slow
- */
+/** Scenario files with initial disks and stopped servers. */
 import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
@@ -50,14 +46,20 @@ test('contradictory logs are not blamed on Raft', async () => {
 
 const IN_TURN = ['0ms crash n2,n3,n4,n5', '1s restart n2', '2s restart n3', '3s restart n4', '4s restart n5'];
 
-test('five ZAB servers that start in turn elect n3, also from the saved file and the link', async () => {
-  const surroundings = { plugins, files: { plan: IN_TURN.join('\n') } };
-  const { out } = await commandLine('run zab --plan plan --save r.json', surroundings);
-  for (const source of ['r.json', /#s=\S+/.exec(out)![0]])
-    expect((await commandLine(['replay', source, '--rounds'], surroundings)).out).toContain('n3 has a quorum of votes');
-});
+test(
+  'five ZAB servers that start in turn elect n3, also from the saved file and the link',
+  { tags: 'slow' },
+  async () => {
+    const surroundings = { plugins, files: { plan: IN_TURN.join('\n') } };
+    const { out } = await commandLine('run zab --plan plan --save r.json', surroundings);
+    for (const source of ['r.json', /#s=\S+/.exec(out)![0]])
+      expect((await commandLine(['replay', source, '--rounds'], surroundings)).out).toContain(
+        'n3 has a quorum of votes',
+      );
+  },
+);
 
-test('in an older file, servers still vote before a crash at 0 ms', async () => {
+test('in an older file, servers still vote before a crash at 0 ms', { tags: 'slow' }, async () => {
   const { out } = await run({ consensusLab: 5, protocol: 'zab', servers: 5, seed: 7, plan: IN_TURN }, '--rounds');
   expect(out).toContain('n4 has a quorum of votes');
   expect(out).toMatch(/n1 switches its vote to n5/);

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { assemble } from '#app/share/scenario.ts';
+import type { DiskFields } from '#model/start.ts';
+import { parsePlan } from '#model/text.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { readRows, rowOf, rowsOf, withField } from './draft.ts';
+import { readRows, rowOf, rowsOf, withField, type Row } from './draft.ts';
 import { splitRows } from './row-text.ts';
 import { startWarning } from './warning.ts';
 
@@ -71,4 +73,51 @@ test.each([
   const { scenario, problem } = readRows(context, rows.with(1, withField(rows[1]!, context.model.fields[0]!, epoch)));
   expect([context.problem, problem]).toEqual([null, null]);
   expect(readRows(context, rowsOf({ ...context, scenario })).scenario).toEqual(scenario);
+});
+
+test.each([
+  [' １２ ', { promised: 12 }],
+  ['2:n1', { promised: '2:n1' }],
+  ['–', { promised: null }],
+  [' ', {}],
+])('typing %j into a field gives %j, and keeps the other fields', (typed, fields) => {
+  const row = { ...rowOf(''), fields: { promised: 1, round: 1 } };
+  expect(withField(row, 'promised', typed).fields).toEqual({ round: 1, ...fields });
+});
+
+test('the longest row is accepted, and its term still follows later edits', async () => {
+  const context = await paste('raft', '1 '.repeat(1000));
+  expect([context.problem, rowsOf(context)[0]!.fields]).toEqual([null, {}]);
+});
+
+test('a ballot without a value is invalid, which is not a contradiction', async () => {
+  const { problem } = await paste('paxos', '1:n1');
+  expect(problem).toMatchObject({
+    isContradiction: false,
+    text: { en: expect.stringContaining('“1:n1” is not a vote') },
+  });
+});
+
+test('over several edits, typed values stay and filled-in ones follow', async () => {
+  const context = await paste('raft', '1 2\n1\n1');
+  let scenario = { ...context.scenario, plan: parsePlan('1s crash n1') };
+  const edit = (change: (rows: readonly Row[]) => readonly Row[]) => {
+    ({ scenario } = readRows({ ...context, scenario }, change(rowsOf({ ...context, scenario }))));
+    return [scenario.servers.map((id) => (scenario.disks[id] as DiskFields)['currentTerm']), scenario.stopped];
+  };
+  expect(edit((rows) => rows.with(1, withField(rows[1]!, 'currentTerm', '1')))).toEqual([[2, 1, 2], undefined]);
+  expect(scenario.plan).toEqual([]);
+  expect(edit((rows) => rows.with(2, { ...rows[2]!, isStopped: true }))).toEqual([[2, 1, 2], ['n3']]);
+  expect(edit((rows) => [...rows, rowOf('1 3')])).toEqual([[3, 1, 3, 3], ['n3']]);
+  expect(edit((rows) => rows.toSpliced(1, 1))).toEqual([[3, 3, 3], ['n2']]);
+  expect(edit((rows) => rows.slice(0, 1))).toEqual([[2], undefined]);
+});
+
+test.each([
+  [{ n1: { log: [1] }, n2: { log: [1] } }, /^none$/],
+  [{ n1: { log: [1] } }, /^Raft cannot produce .* The cause is an omitted value\./],
+  [{ n1: { log: [2] }, n2: { currentTerm: 1 }, n3: { currentTerm: 1 } }, /is lower on n2 and n3\.$/],
+])('the warning about %j matches %s', async (disks, warning) => {
+  const { scenario } = assemble(raft, { servers: 3, disks }, 5);
+  expect((await startWarning(raft, scenario))?.en ?? 'none').toMatch(warning);
 });
