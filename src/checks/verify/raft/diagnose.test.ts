@@ -1,0 +1,35 @@
+/** `hosts/own/track.test.ts` runs whole steps. Here each mistake gets only the test that finds it, which is cheap. */
+import { describe, expect, test } from 'vitest';
+import { verify } from '#checks/verify/verify.ts';
+import { trackTests } from '#hosts/own/track.ts';
+import type { Diagnosis } from '#model/own-tests.ts';
+import { golden } from '#testing/datadriven.ts';
+import { nativePlugin } from '#testing/native-plugin.ts';
+import { KNOWN_MISTAKES } from '#testing/raft-mistakes.ts';
+import { describeDiagnosis } from './diagnose.ts';
+
+const tests = trackTests('raft-4', 'en');
+
+test.each(['elections', 'logs'])('the hints for mistakes with %s are as recorded', (topic) =>
+  golden(new URL(`testdata/${topic}.txt`, import.meta.url), (command) => {
+    const [name, title] = command.split(' | ');
+    const { source, cause } = KNOWN_MISTAKES.find((mistake) => mistake.name === name)!;
+    const [result] = verify(nativePlugin(source), { one: tests[title!]! }, { graded: true });
+    const diagnosis = result!.failure?.diagnosis;
+    expect(diagnosis?.deviation?.text[0], name).toBe(cause);
+    return describeDiagnosis(diagnosis!, 'en');
+  }),
+);
+
+describe('without a known cause', () => {
+  const blank: Diagnosis = { deviation: null, leaders: [['n2', 3]], isSilent: false, applied: null };
+
+  test.each<[Partial<Diagnosis>, RegExp]>([
+    [{ leaders: [] }, /no server became leader\. The lab cannot tell/],
+    [{}, /only n2 became leader, in term 3\. The lab cannot tell/],
+    [{ applied: 0 }, /No server applied an entry/],
+    [{ applied: 7 }, /any server applied was 7/],
+  ])('the hint describes a run with %j', (fields, hint) => {
+    expect(describeDiagnosis({ ...blank, ...fields }, 'en')).toMatch(hint);
+  });
+});
