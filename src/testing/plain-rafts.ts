@@ -1,5 +1,5 @@
 /** Two correct Rafts and seven mistaken ones, as edits to a Raft that is not derived from the track's solution. */
-import plainRaft from '#protocols/own/track/testdata/plain-raft.ts?raw';
+import plainRaft from '#protocols/own/track/testdata/plain-raft.txt?raw';
 import { editSource, type Edit } from './raft-variations.ts';
 
 interface PlainRaft {
