@@ -87,7 +87,7 @@ export function observeClaims(observed: ZabObserved, moment: ZabMoment, was: Zab
   const next: Draft<ZabObserved> = { ...observed, deliveries: NO_DELIVERIES };
   // A single server may deliver transactions in the same step in which it starts.
   const disk = choice?.type === 'restart' ? writtenOf(was.nodes[node]) : null;
-  if (disk !== null) deliveredUpTo(next, node, deliveredBy(disk.snapshot));
+  if (disk !== null) observeStart(next, node, deliveredBy(disk.snapshot));
   for (const effect of effects) {
     if (effect.type === 'fact') {
       const { fact } = effect;
@@ -108,6 +108,13 @@ export function observeClaims(observed: ZabObserved, moment: ZabMoment, was: Zab
     deliveredUpTo(next, node, here);
   }
   return shallowEqual(observed, next) ? observed : next;
+}
+
+/** The snapshot with which a server first starts comes from the scenario. Any later one was taken during the run. */
+function observeStart(observed: Draft<ZabObserved>, node: NodeId, snapshot: Zxid): void {
+  const isFirstStart = observed.places[node] === undefined;
+  if (isFirstStart && observed.committed.length === 0) observed.given = Math.max(observed.given, snapshot);
+  deliveredUpTo(observed, node, snapshot);
 }
 
 function deliveredUpTo(observed: Draft<ZabObserved>, node: NodeId, last: Zxid): void {

@@ -175,7 +175,9 @@ function positionsOf(world: ZabWorld, observed: ZabObserved) {
     });
   const first = at(observed.committed, 0)?.zxid ?? null;
   const offset =
-    first === null || observed.given === NO_ZXID ? 0 : (placeIn(first) ?? counterOf(observed.given) + 1) - 1;
+    first === null || observed.given === NO_ZXID
+      ? 0
+      : (placeIn(first) ?? counterOf(Math.min(first, observed.given + 1))) - 1;
   /** How many transactions come before this log. */
   const base = (log: Log) => {
     if (log.base === NO_ZXID) return 0;
