@@ -86,11 +86,16 @@ export function checkSettings(env: Env): void {
 const LEAST_ELECTION_TIMEOUT_MS = 30;
 
 /** A candidate needs a round trip for its votes, and each vote is synced first. A ZAB leader must then synchronise its followers. */
-function checkElectionTimeout(config: StoreConfig): void {
-  const { electionTimeout, copies, diskLatency, replication } = config;
-  if (electionTimeout === 0 || hasPrimaries(config)) return;
+export function electionTimes(config: StoreConfig): Record<'least' | 'delay' | 'fsync', number> {
+  const { copies, diskLatency, replication } = config;
   const [delay, fsync] = copies > 1 ? [delayBetweenZones(config), diskLatency] : [0, 0];
-  const least = LEAST_ELECTION_TIMEOUT_MS + (replication === 'zab' ? 4 : 2) * (delay + fsync);
+  return { least: LEAST_ELECTION_TIMEOUT_MS + (replication === 'zab' ? 4 : 2) * (delay + fsync), delay, fsync };
+}
+
+function checkElectionTimeout(config: StoreConfig): void {
+  const { electionTimeout } = config;
+  if (electionTimeout === 0 || hasPrimaries(config)) return;
+  const { least, delay, fsync } = electionTimes(config);
   if (electionTimeout < least) throw settingError('electionTimeoutTooShort', electionTimeout, least, delay, fsync);
 }
 

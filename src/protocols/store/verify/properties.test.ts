@@ -110,6 +110,12 @@ test.each(sample('folds', [101, 105, 109], { oneIn: 6 }))(
   },
 );
 
+test('random tests draw only settings that the store accepts', () => {
+  const { scenario } = storeTests(77_310_290, []);
+  expect(scenario.config['electionTimeout']).toBe(138);
+  expect(settingsError(plugin, scenario)).toBeNull();
+});
+
 test('random tests take the size of the store from the settings that the user has fixed', () => {
   const { scenario } = runOf(plugin, storeTests, 1, [], { settings: { shards: 6, copies: 1, locks: 'fenced' } });
   expect(scenario.servers).toContain('s6a');

@@ -8,7 +8,7 @@ import type { Planned, Scenario } from '#model/trace.ts';
 import { withFaults, type FaultName } from '#protocols/shared/kit/verify/faults.ts';
 import { roughNetwork, someClients } from '#protocols/shared/kit/verify/random-tests.ts';
 import { hasPrimaries, REPLICATIONS, storeConfig, withDefaults } from '#protocols/store/node/settings.ts';
-import { shardName, topologyOf } from '#protocols/store/node/topology.ts';
+import { electionTimes, shardName, topologyOf } from '#protocols/store/node/topology.ts';
 
 type Config = Scenario['config'];
 
@@ -68,13 +68,16 @@ function withPlacement(rng: Rng, config: Config, fixed: Config): Config {
   );
   const { zones = 1, readFrom, ...others } = Object.fromEntries(drawn) as Config;
   const { copies, routers, replication } = storeConfig({ config: withDefaults(config) });
-  return {
+  const placed = {
     ...config,
     ...others,
     zones: Math.min(Number(zones), Math.max(copies, routers)),
     ...(replication === 'raft' && readFrom !== undefined && { readFrom }),
     ...Object.fromEntries(Object.entries(fixed).filter(([key]) => key in PLACEMENT_OPTIONS)),
   };
+  if (!('electionTimeout' in others) || 'electionTimeout' in fixed) return placed;
+  const full = storeConfig({ config: withDefaults(placed) });
+  return { ...placed, electionTimeout: Math.max(full.electionTimeout, electionTimes(full).least) };
 }
 
 /** Slow disks, transfers and the loss of a zone. */
