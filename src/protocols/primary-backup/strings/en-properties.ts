@@ -25,6 +25,7 @@ export const REASONS: { readonly [reason in Exclude<Reason, `${string}-disk`>]: 
   errant: 'because a diverged MySQL server follows the primary and keeps its errant transactions',
   'rewind-failed': 'when a checkpoint has removed the log that a rewind needs',
   'replica-read': 'for reads from a replica',
+  'diverged-read': 'when a replica’s log has diverged, because a read waits only for a position in the log',
   'visible-early': 'because other clients can read a write before a replica has it',
   'visible-unconfirmed':
     'because a restart, a promotion or a lost connection reveals writes that no replica has confirmed',

@@ -24,6 +24,7 @@ export type Reason =
   | 'rewind-failed'
   | 'clock-fault'
   | 'replica-read'
+  | 'diverged-read'
   | 'visible-early'
   | 'visible-unconfirmed'
   | 'majority-read'

@@ -136,6 +136,16 @@ test('a diverged server that does not catch up is reported, with the reason', ()
   expect(failures('split-brain', later)['ReplicasCatchUp']).toBe('diverged');
 });
 
+test('read-your-writes is not guaranteed at a replica whose log has diverged past the write', () => {
+  const config = { readFrom: 'replica', readYourWrites: true };
+  const diverge = '10ms partition n1,n3 | n2; 20ms request n2 promote; 40ms request n2 rewind n3';
+  const plan = planOf(`${diverge}; 100ms request c1>n1 put x 1; 300ms request c1>n2 get x`);
+  expect(failures('stale-replica', { servers: servers(3), config, plan, until: 500 })).toEqual({
+    ReadYourWrites: 'diverged-read',
+    linearizability: 'settings',
+  });
+});
+
 test('only majority writes with linearizable reads guarantee linearizability', () => {
   const guarantee = (config: Scenario['config']) => plugin.guarantee({ ...plugin.scenarios[0]!.scenario, config });
   expect(guarantee({ preset: 'mongodb-majority', readConcern: 'linearizable' })).toBe('linearizable');

@@ -9,7 +9,14 @@ import { firstViolation, propertiesFromTable, propertyMakers } from '#protocols/
 import type { PropertyParamsOf } from '#protocols/shared/kit/verify/properties.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { errantKeys } from '#protocols/primary-backup/node/errant.ts';
-import { branchAt, entriesBetween, isInSpans, locate } from '#protocols/primary-backup/node/log.ts';
+import {
+  branchAt,
+  entriesBetween,
+  EPOCH_STAMP,
+  isInSpans,
+  locate,
+  stampOf,
+} from '#protocols/primary-backup/node/log.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import { SOURCES } from '#protocols/primary-backup/node/notes.ts';
 import { productOf, valuesOf } from '#protocols/primary-backup/node/settings.ts';
@@ -139,7 +146,8 @@ function staleAcknowledgement(moment: ClusterMoment, _was: unknown, observed: Ob
   });
 }
 
-function missedOwnWrite(moment: ClusterMoment, _was: unknown, { own, current, writes, firstLoss, off }: Observed) {
+function missedOwnWrite(moment: ClusterMoment, _was: unknown, observed: Observed) {
+  const { own, current, writes, firstLoss, off, risks } = observed;
   const state = memoryOf(moment.world.nodes[moment.node ?? '']);
   return firstViolation(claimed(moment, 'read'), ({ op, index, also, concern }) => {
     const write = own[ownKey(op, commandOf(moment.world, op))];
@@ -159,8 +167,13 @@ function missedOwnWrite(moment: ClusterMoment, _was: unknown, { own, current, wr
             ? null
             : 'replica-read';
     const lost = writes.lost.find((one) => one.op === write.op);
+    // A replica compares only positions, and a diverged log can pass the write's position without containing it.
+    // Majority reads rule that out, unless the operator has bypassed the election.
+    const hasPassed = place === null && stampOf(state.log, index) >= write.epoch * EPOCH_STAMP + write.index;
+    const isDiverged = role === 'replica' && hasPassed && (concern !== 'majority' || risks.operator);
+    const diverged: Reason | null = isDiverged && lost === undefined ? 'diverged-read' : null;
     // A later promotion may have brought back a write that this server has missed.
-    const reason = stale ?? lost?.reason ?? (off.length === 0 ? firstLoss : null);
+    const reason = stale ?? lost?.reason ?? (off.length === 0 ? (firstLoss ?? diverged) : null);
     const fault = stale === null ? (lost?.fault ?? null) : null;
     return { node: env.self, client: clientOf(op), command: keyValueText(write.command), reason, fault };
   });

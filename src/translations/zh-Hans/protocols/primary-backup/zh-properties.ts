@@ -25,6 +25,7 @@ export const REASONS: { readonly [reason: string]: string } = {
   errant: '在已分叉的 MySQL 节点带着游离事务继续跟随主节点的情况下',
   'rewind-failed': '在检查点清理了回退所需的日志之后',
   'replica-read': '在读请求发往从节点时',
+  'diverged-read': '在从节点的日志已分叉、而读请求只等待日志位置时',
   'visible-early': '在写入还没到达从节点就对其他客户端可见的情况下',
   'visible-unconfirmed': '在重启、提升或断连暴露了还没有从节点确认的写入时',
   'majority-read': '在使用 majority 读时（它读不到尚未复制到多数派的写入）',
