@@ -49,6 +49,10 @@ sweep(protocolsOf(savedIn('format-5.txt')))('runs of %s in format 5', async (pro
   await replayAll(of(protocol, savedIn('format-5.txt')));
 });
 
+sweep(protocolsOf(savedIn('format-6.txt')))('runs of %s that release 1.3.0 saved', async (protocol) => {
+  await replayAll(of(protocol, savedIn('format-6.txt')));
+});
+
 sweep(protocolsOf(savedIn('code.txt')))('links that contain the code of the example %s', async (example) => {
   await replayAll(of(example, savedIn('code.txt')));
 });
