@@ -1,5 +1,6 @@
 /** Scenario files with initial disks and stopped servers. */
 import { expect, test } from 'vitest';
+import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 import { FILE } from './topics.ts';
@@ -7,7 +8,7 @@ import { FILE } from './topics.ts';
 const logs = (...all: unknown[][]) => Object.fromEntries(all.map((log, at) => [`n${at + 1}`, { log }]));
 
 function run(fields: object, flags = '') {
-  const file = { consensusLab: 6, protocol: 'raft', servers: 3, seed: 1, ...fields };
+  const file = { consensusLab: NEWEST_FORMAT, protocol: 'raft', servers: 3, seed: 1, ...fields };
   return commandLine(`run ${file.protocol} --scenario s.json --until 6s ${flags}`, {
     plugins,
     files: { 's.json': JSON.stringify(file) },
@@ -30,6 +31,15 @@ test.each([
   ],
 ])('a file with %s passes without a warning', async (_, fields) => {
   for (const seed of [1, 2, 3]) expect(await run({ ...fields, seed })).toMatchObject({ code: 0, err: '' });
+});
+
+test('a committed write that reaches a ZAB server in an initial snapshot is not called discarded', async () => {
+  const purged = { log: ['1.1', '1.2', '1.3', '1.4'], snapshot: '1.3', base: '1.3' };
+  const disks = { n1: { log: ['1.1'] }, n2: purged, n3: purged };
+  const { code, out } = await run({ protocol: 'zab', disks, stopped: ['n1'], plan: ['1s restart n1'] }, '--rounds');
+  expect(code).toBe(0);
+  expect(out).toContain('SNAP');
+  expect(out).not.toMatch(/discard/);
 });
 
 test('an older file keeps its run, and the warning names the omitted value', async () => {

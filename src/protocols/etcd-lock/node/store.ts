@@ -39,7 +39,7 @@ const application: Application<Store, Event> = {
   },
 };
 
-export const etcdLog = onRaft(application);
+export const etcdLog = onRaft(application, { strictPreVote: false });
 
 export function commandText(plain: Plain): string {
   const command = plain as Command;

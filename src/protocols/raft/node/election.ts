@@ -23,6 +23,14 @@ export function usesPreVotes(env: Env): boolean {
   return booleanSetting(env, 'preVote') && ruleOn(env, 'pre-vote');
 }
 
+/**
+ * Whether servers take a live leader into account. §9.6 makes that part of pre-vote, whereas etcd does it only with
+ * check-quorum.
+ */
+export function heedsLeader(env: Env): boolean {
+  return booleanSetting(env, 'checkQuorum') || (usesPreVotes(env) && booleanSetting(env, 'strictPreVote'));
+}
+
 /** §9.6: asks for pre-votes before raising the term, so that a server that cannot win does not disrupt the cluster. */
 export function startPreVote(turn: ServerTurn): void {
   becomeCandidate(turn, 'preCandidate');
@@ -64,7 +72,7 @@ function campaignParams({ config, env, log }: ServerState) {
 }
 
 /**
- * §4.2.3: a server ignores vote requests if it is the leader or has heard from one within the minimum election timeout.
+ * §4.2.3: a leader counts as alive if it is this server, or was heard within the minimum election timeout.
  * Returns that leader and the time since its last message, or null if the server knows of no live leader.
  */
 function leaderAlive({
@@ -72,7 +80,7 @@ function leaderAlive({
   clock,
 }: ServerTurn): { readonly leader: NodeId | null; readonly silence: number } | null {
   const { role, env, leaderId, heardAt } = state;
-  if (!booleanSetting(env, 'checkQuorum') || !ruleOn(env, 'stickiness')) return null;
+  if (!heedsLeader(env) || !ruleOn(env, 'stickiness')) return null;
   if (role === 'leader') return { leader: env.self, silence: 0 };
   const silence = heardAt === null ? Infinity : clock - heardAt;
   return silence < numberSetting(env, 'electionTimeout') ? { leader: leaderId, silence } : null;
@@ -84,6 +92,7 @@ function leaderAlive({
 export function dropsVoteRequest(turn: ServerTurn, candidate: NodeId, message: MessageOf<'RequestVote'>): boolean {
   const { term, force } = message;
   const { currentTerm, leaderId, env } = turn.state;
+  if (!booleanSetting(env, 'checkQuorum')) return false;
   // Another message may already have raised the term while the leader of an earlier term is still alive.
   const entered = term === currentTerm && leaderId === null && ruleOn(env, 'stickiness-across-terms');
   const alive = !force && (term > currentTerm || entered) ? leaderAlive(turn) : null;
@@ -224,7 +233,7 @@ export function followLeader(turn: ServerTurn, leader: NodeId, counts = true): v
   }
   state.leaderId = leader;
   if (!counts) return;
-  if (booleanSetting(env, 'checkQuorum')) state.heardAt = turn.clock;
+  if (heedsLeader(env)) state.heardAt = turn.clock;
   resetElectionTimer(turn);
 }
 

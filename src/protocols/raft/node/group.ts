@@ -26,24 +26,28 @@ export const RAFT_GROUP = groupSettings(RAFT_SETTINGS, [
   'electionTimeout',
   'heartbeat',
   'preVote',
+  'strictPreVote',
   'checkQuorum',
   'snapshotEvery',
   'diskLatency',
   'strictFsync',
 ]);
 
-/**
- * `off` lets an embedder disable rules that are newer than its saved runs (`CORRECTIONS`). For `piggybackCommits`, see
- * `announcesCommits`.
- */
+/** Values that the embedder's users cannot change. For `piggybackCommits`, see `announcesCommits`. */
+export interface FixedSettings {
+  readonly piggybackCommits?: true;
+  readonly strictPreVote?: false;
+}
+
+/** `off` lets an embedder disable rules that are newer than its saved runs (`CORRECTIONS`). */
 export function raftGroup<S extends object, E>(
   application: Application<S, E>,
   off: readonly RuleId[] = [],
-  fixed: { readonly piggybackCommits?: true } = {},
+  fixed: FixedSettings = {},
 ): Group<RaftState, RaftMessage, RaftDisk, S, E> {
   return groupOf<ServerState, RaftMessage, RaftDisk, S, E>(
     {
-      ...RAFT_GROUP,
+      settings: RAFT_GROUP.settings.filter(({ key }) => !(key in fixed)),
       config: { ...RAFT_GROUP.config, ...fixed },
       off,
       boot: bootServer,

@@ -9,6 +9,7 @@ export const RAFT_SETTINGS = [
   { key: 'electionTimeout', kind: 'number', value: 150, min: 10, max: 60_000, unit: 'ms' },
   { key: 'heartbeat', kind: 'number', value: 50, min: 1, max: 60_000, unit: 'ms' },
   { key: 'preVote', kind: 'switch', value: true },
+  { key: 'strictPreVote', kind: 'switch', value: true, later: { since: 7, before: false } },
   { key: 'checkQuorum', kind: 'switch', value: true },
   { key: 'reads', kind: 'choice', value: 'read-index', options: READ_MODES },
   { key: 'followers', kind: 'choice', value: 'redirect', options: ['redirect', 'forward'] },

@@ -83,8 +83,8 @@ export interface ServerState extends ServerDurable {
   readonly config: Configuration;
   readonly configIndex: number;
   /**
-   * The local time of the last message from a leader. A restart also sets it, because there may have been one just
-   * before the crash. Null if check-quorum is off.
+   * The local time of the last message from a leader. With check-quorum, a restart also sets it, because there may have
+   * been one just before the crash. Null unless `heedsLeader`.
    */
   readonly heardAt: Millis | null;
   /** The servers that granted and refused their votes, while this server is a candidate or pre-candidate. */

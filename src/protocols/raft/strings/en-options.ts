@@ -39,7 +39,7 @@ export const englishOptions = {
     'check-quorum': `Leaders check for a majority
       A leader that does not hear from a majority steps down. Without this rule, an isolated leader never steps down, and its clients keep waiting.`,
     stickiness: `Ignore vote requests while a leader is alive
-      A server that has recently heard from a leader ignores vote requests. Without this rule, one server that does not hear the leader can depose it, and leases are not safe.`,
+      A server that has recently heard from a leader refuses pre-votes and, with check-quorum, ignores vote requests. Without this rule, one server that does not hear the leader can depose it, and leases are not safe.`,
     'stickiness-across-terms': `Ignore vote requests in a newer term, too
       A server that has recently heard from a leader ignores vote requests even if another message has raised its term. Without this rule, a new leader can be elected during the old leader’s lease.`,
     'refused-append-counts': `Rejected entries reset the election timer
@@ -102,6 +102,8 @@ export const englishOptions = {
         How often a leader sends heartbeats. It should be much shorter than the election timeout.`,
       preVote: `Pre-vote
         A server asks whether it could win an election before it starts a new term.`,
+      strictPreVote: `Strict pre-vote
+        On: a server that has heard from a leader within T refuses pre-votes, as in §9.6 of the Raft dissertation. Off: it does so only with check-quorum, as in etcd.`,
       checkQuorum: `Check-quorum
         A leader that does not hear from a majority within T steps down, and a server that has heard from a leader within T ignores vote requests.`,
       reads: `Reads

@@ -13,7 +13,7 @@ import { learnRing } from './join-leave.ts';
 import { allReplicasOf, positionOf } from './routes.ts';
 import { ruleOn } from './rules.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { numberSetting, quorumOf, booleanSetting } from './settings.ts';
+import { numberSetting, quorumOf, booleanSetting, reassignsFallbacks } from './settings.ts';
 import type { IncomingWrite, MessageOf, Request, RingRequest } from './state.ts';
 import { mergeIntoStore, mergeIntoHints, knownItem, suspect } from './store.ts';
 import { makeVersion, reuseVersion } from './versions.ts';
@@ -157,8 +157,9 @@ function settle(turn: ServerTurn, op: OpId): void {
   const item = kind === 'put' ? request.item : heard.reduce(together, null);
   const needs = quorumOf(env, kind);
   const { natural, future } = turn.replicas(key);
-  // After several timeouts, two servers may stand in for the same replica. With failover, both copies count.
-  const copies = booleanSetting(env, 'failover') ? counted : [...new Set(counted)];
+  // Hinted handoff merges the copies for one replica, so they count once. Runs of format 6 count them all.
+  const countsAll = booleanSetting(env, 'failover') && !booleanSetting(env, 'distinctCopies');
+  const copies = countsAll ? counted : [...new Set(counted)];
   const has = (list: readonly NodeId[]) =>
     list.length >= needs && copies.filter((node) => list.includes(node)).length >= needs;
   const enough =
@@ -245,9 +246,11 @@ export function onAnswer(turn: ServerTurn, from: NodeId, message: MessageOf<'Put
   }
   const request = turn.state.requests[op];
   const [kind, item] = message.type === 'PutOk' ? (['put', null] as const) : (['get', message.item] as const);
-  if (request?.kind !== kind || from in request.heard) return turn.note('late-answer', { op, from });
-  const heard = { ...request, heard: withKey(request.heard, from, item) };
+  const wasReassigned = 'home' in message && message.home !== request?.asked[from];
+  if (request?.kind !== kind || from in request.heard || wasReassigned) return turn.note('late-answer', { op, from });
+  const heard = reassignSurplus(turn, { ...request, heard: withKey(request.heard, from, item) }, from);
   turn.open(heard);
+  if (!(from in heard.heard)) return settle(turn, op);
   const home = request.asked[from] ?? null;
   const counted = countedFor(turn, heard);
   const quorum = { count: counted.length, needs: quorumOf(turn.env, kind) };
@@ -255,6 +258,31 @@ export function onAnswer(turn: ServerTurn, from: NodeId, message: MessageOf<'Put
   else if (counted.includes(home ?? from)) turn.note('ack-counted', { op, from, home, ...quorum });
   else turn.note('ack-not-counted', { op, from, home });
   settle(turn, op);
+}
+
+/**
+ * If `from` has confirmed a second copy for the same replica, one of the two is on a fallback server and adds nothing.
+ * That server is asked to stand in for a replica that has no copy yet.
+ */
+function reassignSurplus(turn: ServerTurn, request: Request, from: NodeId): Request {
+  const { op, key, kind, item, answered, asked, heard } = request;
+  if (kind !== 'put' || answered || !reassignsFallbacks(turn.env)) return request;
+  const previous = asked[from] ?? from;
+  const other = Object.keys(heard).find((node) => node !== from && (asked[node] ?? node) === previous);
+  if (other === undefined) return request;
+  const covered = placesOf(request, Object.keys(heard));
+  const vacant = ownersOf(turn, key, kind).filter((node) => !covered.includes(node) && asked[node] == null);
+  const home = vacant.find((node) => turn.state.suspects.includes(node)) ?? vacant[0];
+  if (home === undefined) return request;
+  const node = from === previous ? other : from;
+  turn.note('fallback-reassigned', { op, key, node, previous, home });
+  const next = { ...request, asked: withKey(asked, node, home) };
+  if (node === turn.self) {
+    if (item !== null) mergeIntoHints(turn, home, key, item);
+    return next;
+  }
+  sendTo(turn, request, node, home);
+  return { ...next, heard: withoutKey(heard, node) };
 }
 
 /** After the timeout, servers that have not replied are treated as unreachable. */

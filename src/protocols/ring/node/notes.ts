@@ -38,6 +38,7 @@ export const RING_NOTES = {
   'forgets-key': at<About>('Demers et al. 1987 §2', 'tombstones'),
   'asks-for-copies': at<Asked>('Dynamo §4.5', 'write-quorum'),
   'stands-in': notable(at<About & { node: NodeId; home: NodeId }>('Dynamo §4.6')),
+  'fallback-reassigned': notable(at<About & { node: NodeId; previous: NodeId; home: NodeId }>('Dynamo §4.6')),
   'keeps-hint': notable(at<Hint & { counts: boolean }>('Cassandra, hinted handoff', 'hints-do-not-count')),
   'ack-counted': at<Op & { from: NodeId; home: NodeId | null; count: number; needs: number }>(
     'Dynamo §4.5',

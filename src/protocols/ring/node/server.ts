@@ -10,7 +10,7 @@ import { digestOf } from './items.ts';
 import { foundingRing, type Membership } from './membership.ts';
 import * as moving from './join-leave.ts';
 import { ServerTurn } from './server-turn.ts';
-import { numberSetting, positionsIn, racksIn } from './settings.ts';
+import { numberSetting, positionsIn, racksIn, reassignsFallbacks } from './settings.ts';
 import type { Message, MessageOf, RingRequest, Route, ServerDurable, ServerState, TimerKind } from './state.ts';
 import { mergeIntoStore, mergeIntoHints, deliverHints, markReachable, knownItem, onHintDelivered } from './store.ts';
 
@@ -122,7 +122,8 @@ function onCopy(turn: ServerTurn, from: NodeId, { op, key, item, home, version }
     turn.note('keeps-for', { key, from, home });
     mergeIntoHints(turn, home, key, item);
   }
-  turn.send(from, { type: 'PutOk', op, ...newerRing(turn, version) });
+  const hint = home !== null && reassignsFallbacks(turn.env) && { home };
+  turn.send(from, { type: 'PutOk', op, ...hint, ...newerRing(turn, version) });
 }
 
 function onRequest(turn: ServerTurn, request: RingRequest, route: Route, via: NodeId | null): void {

@@ -31,6 +31,7 @@ export const RING_SETTINGS = [
   { key: 'racks', kind: 'text', value: '' },
   { key: 'smartClients', kind: 'switch', value: false },
   { key: 'failover', kind: 'switch', value: true, later: { since: 6, before: false } },
+  { key: 'distinctCopies', kind: 'switch', value: true, later: { since: 7, before: false } },
   { key: 'readRepair', kind: 'switch', value: true },
   { key: 'syncEvery', kind: 'number', value: 400, min: 0, max: 600_000, unit: 'ms' },
   { key: 'gossipEvery', kind: 'number', value: 300, min: 10, max: 600_000, unit: 'ms' },
@@ -51,6 +52,11 @@ export function conflicts({ config }: Pick<Env, 'config'>): Conflicts {
 /** The quorum size for a write or a read. */
 export function quorumOf(env: Pick<Env, 'config'>, kind: 'put' | 'get'): number {
   return numberSetting(env, kind === 'put' ? 'writeQuorum' : 'readQuorum');
+}
+
+/** Without failover, a second copy for the same replica is simply not counted. */
+export function reassignsFallbacks(env: Pick<Env, 'config'>): boolean {
+  return booleanSetting(env, 'sloppy') && booleanSetting(env, 'failover') && booleanSetting(env, 'distinctCopies');
 }
 
 /** How long a server waits after forwarding a write. A coordinator reports back at its own timeout at the latest. */

@@ -129,7 +129,8 @@ type Messages = {
   ForwardOk: { op: OpId; done: boolean };
   /** If `home` is set, the copy is a hint for that server. A null `item` deletes the key. */
   Put: { op: OpId; key: string; item: Item | null; home: NodeId | null; version: number };
-  PutOk: { op: OpId; ring?: Membership };
+  /** If fallback servers can be reassigned, `home` says for which replica the copy was stored. */
+  PutOk: { op: OpId; home?: NodeId; ring?: Membership };
   Get: { op: OpId; key: string; version: number };
   GetOk: { op: OpId; item: Item | null; ring?: Membership };
   Repair: { key: string; item: Item };

@@ -162,6 +162,11 @@ export function writeQuorumLines(strings: RingStoryStrings): RingLines {
         strings.hasCopies(scene.node, writeOf(scene, op, requestOf(scene, op)!.key), heardOf(op, scene), needs),
       quorum: ({ op }, scene) => tallyOf(heardOf(op, scene), 'put', scene),
     },
+    'fallback-reassigned': {
+      name: names.reassigned,
+      weight: 'step',
+      say: ({ node, previous, home }) => strings.reassigned(node, previous, home),
+    },
     'write-done': done(false),
     'write-done-early': done(true),
     'gives-up': {

@@ -53,6 +53,8 @@ export const englishNotes = noteTexts<NoteParams, RingRule>({
   'stands-in': ({ op, key, node: other, home }, _node, off) => `${other} stores ${key} for ${home}
     ${home} is not responding, so the copy of ${op} goes to ${other}, with a hint that it belongs to ${home} (sloppy quorum).
     ${allOn(off, 'hinted-handoff') ? `When ${home} is back, ${other} delivers it.` : ''}`,
+  'fallback-reassigned': ({ op, node: other, previous, home }) => `${other} now stands in for ${home}
+    Two copies of ${op} belong to ${previous}. They count once, because hinted handoff merges them. No copy for ${home} has been confirmed yet.`,
   'keeps-hint': ({ key, home, counts }, node) => `${node} keeps a hint for ${home}
     ${home} has not acknowledged ${key}. ${counts ? 'The hint counts as a copy, because the rule against it is off.' : 'The hint does not count towards W, because reads would not find it here.'}`,
   'ack-counted': ({ op, from, home, count, needs }, node) => `${node} counts ${from}’s copy

@@ -88,6 +88,8 @@ const requests = {
   standIn: (nodes: Nodes, homes: Nodes) => `${does(nodes, 'stands', 'stand')} in for ${nodeList(homes)}.`,
   needsCopies: (need: number) => `It needs ${copies(need)}.`,
   whySiblings: 'A write replaces only the versions that its client has read. Any others are kept as siblings.',
+  reassigned: (node: NodeId, previous: NodeId, home: NodeId) =>
+    `Two copies for ${previous} count only once, so ${node} now stands in for ${home}.`,
   hasCopies: (node: NodeId, write: Write, nodes: Nodes, need: number) =>
     `${node} has confirmations of ${written(write)} from ${withSelf(nodes, node)}, but needs W = ${need}.`,
   acknowledges: (node: NodeId, write: Write, nodes: Nodes, need: number) =>
@@ -267,6 +269,7 @@ const en = {
   names: {
     preferenceList: 'Preference list',
     failover: 'Failover',
+    reassigned: 'Fallback reassigned',
     discarded: 'Last writer wins',
     dropped: 'Request dropped',
     write: 'Write',

@@ -71,7 +71,9 @@ How long a client waits for a response. It then retries a read on another server
     smartClients: `Clients know the ring
       On: clients send requests directly to the first server of the key’s preference list. Off: they ask any server, which forwards writes if necessary.`,
     failover: `Write failover
-      On: a server that forwards a write timestamps it, and tries the next healthy server after twice the coordinator timeout. Every fallback server’s copy counts towards W. Off: a write is forwarded only once, and only one copy counts per replica.`,
+      On: a server that forwards a write timestamps it, and tries the next healthy server after twice the coordinator timeout. Off: a write is forwarded only once.`,
+    distinctCopies: `Count each replica once
+      Applies with write failover. On: a replica and its fallback servers count once towards W, and a spare fallback server stands in for another replica. Off: they all count, as in older saved runs, so a write can be acknowledged with fewer than W copies.`,
     readRepair: `Read repair
       After a read, servers with a stale copy receive the current one.`,
     syncEvery: `Anti-entropy interval

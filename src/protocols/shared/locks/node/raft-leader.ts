@@ -5,15 +5,22 @@
 import type { Application } from '#model/application.ts';
 import type { NodeId, Plain, Params } from '#model/protocol.ts';
 import type { Applied } from '#protocols/shared/kit/node/group.ts';
-import { isConfirmed, raftGroup, withRound, withStore, type RaftState } from '#protocols/raft/node/group.ts';
+import {
+  isConfirmed,
+  raftGroup,
+  withRound,
+  withStore,
+  type FixedSettings,
+  type RaftState,
+} from '#protocols/raft/node/group.ts';
 import { changed, type LockChange } from './claims.ts';
 import { answerTo, forwards, type Forwarding, type Origin } from './forwarding.ts';
 import type { CallNotes, Called, NotLeader } from './leader-client.ts';
 import type { OperatorNotes } from './notes.ts';
 import type { Log, ReplicaTurn } from './replicated.ts';
 
-export function onRaft<S extends object, E>(application: Application<S, E>): Log<S, E> {
-  return raftGroup(application) as unknown as Log<S, E>;
+export function onRaft<S extends object, E>(application: Application<S, E>, fixed?: FixedSettings): Log<S, E> {
+  return raftGroup(application, [], fixed) as unknown as Log<S, E>;
 }
 
 /** `failed` means that one of the session's health checks failed. */

@@ -38,7 +38,7 @@ export const chineseOptions = {
     'check-quorum': `Leader 检查多数派是否可达
       Leader 收不到多数派的消息就退位。关闭此规则后，被隔离的 Leader 永远不会退位，它的客户端只能一直等待。`,
     stickiness: `Leader 存活时忽略投票请求
-      节点如果最近收到过 Leader 的消息，就忽略投票请求。关闭此规则后，只要有一个节点收不到 Leader 的消息，就可能迫使 Leader 退位，租约也不再安全。`,
+      节点如果最近收到过 Leader 的消息，就拒绝预投票；开启 CheckQuorum 时还会忽略投票请求。关闭此规则后，只要有一个节点收不到 Leader 的消息，就可能迫使 Leader 退位，租约也不再安全。`,
     'stickiness-across-terms': `任期增大后仍忽略投票请求
       节点如果最近收到过 Leader 的消息，即使任期已因别的消息而增大，也仍然忽略投票请求。关闭此规则后，旧 Leader 的租约还没过期，就可能选出新 Leader。`,
     'refused-append-counts': `拒绝条目时也重置选举定时器
@@ -101,6 +101,8 @@ export const chineseOptions = {
         Leader 每隔多久发送一次心跳。应远小于选举超时。`,
       preVote: `预投票
         节点开始新任期之前，先询问自己能否赢得选举。`,
+      strictPreVote: `严格预投票
+        开启：节点在 T 内收到过 Leader 的消息就拒绝预投票，与 Raft 博士论文 §9.6 一致。关闭：只在开启 CheckQuorum 时才拒绝，与 etcd 一致。`,
       checkQuorum: `CheckQuorum
         Leader 在 T 内没有收到多数派的消息就退位；节点在 T 内收到过 Leader 的消息就忽略投票请求。`,
       reads: `读取方式

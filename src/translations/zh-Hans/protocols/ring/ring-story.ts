@@ -36,6 +36,7 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
   names: {
     preferenceList: '首选列表',
     failover: '故障转移',
+    reassigned: '改派替补',
     discarded: '最后写入胜出',
     dropped: '丢弃请求',
     write: '写入',
@@ -98,6 +99,7 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
   standIn: (nodes, homes) => zh`${nodeList(nodes)} 代替 ${nodeList(homes)}。`,
   needsCopies: (need) => zh`这次写入需要 ${copies(need)}。`,
   whySiblings: '写入只取代该客户端读到过的版本，其余版本都作为并存版本保留。',
+  reassigned: (node, previous, home) => zh`属于 ${previous} 的两个副本只计一次，所以 ${node} 改为代替 ${home}。`,
   hasCopies: (node, write, nodes, need) =>
     zh`${node} 已得到 ${withSelf(nodes, node)} 的确认，但 ${written(write)} 需要 W = ${need} 个确认。`,
   acknowledges: (node, write, nodes, need) =>

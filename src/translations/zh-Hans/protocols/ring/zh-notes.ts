@@ -54,6 +54,8 @@ export const chineseNotes = noteTexts<NoteParams, RingRule>({
   'stands-in': ({ op, key, node: other, home }, _node, off) => zh`${other} 代 ${home} 暂存 ${key}
     ${home} 没有响应，所以 ${op} 的副本改发给 ${other}，并注明它属于 ${home}（宽松 Quorum）。
     ${allOn(off, 'hinted-handoff') ? zh`${home} 恢复后，${other} 会把副本交还给它。` : ''}`,
+  'fallback-reassigned': ({ op, node: other, previous, home }) => zh`${other} 改为代替 ${home}
+    ${op} 有两个副本都属于 ${previous}。暂存写入交还后两者会合并，所以只计一次。属于 ${home} 的副本还没有得到确认。`,
   'keeps-hint': ({ key, home, counts }, node) => zh`${node} 代 ${home} 暂存写入
     ${home} 还没有确认 ${key}。${counts ? '“暂存写入不计入 W”规则已关闭，所以暂存写入也算作一个副本。' : '暂存写入不计入 W，因为读取不会在这里找到它。'}`,
   'ack-counted': ({ op, from, home, count, needs }, node) => zh`${node} 计入 ${from} 的副本
