@@ -19,7 +19,7 @@ async function soak(): Promise<number> {
   const minutes = Number(values.minutes);
   // The tests use small seeds, and `fuzz` accepts up to nine digits.
   const from = Number(values.from ?? randomInt(1_000_000, 900_000_000));
-  if (!(minutes > 0)) throw new Error('--minutes must be a positive number.');
+  if (!(minutes >= 0)) throw new Error('--minutes must be a positive number, or 0 for a single run.');
   if (!Number.isInteger(from) || from < 1) throw new Error('--from must be a whole number from 1.');
   const names = plugins.map(({ name }) => name);
   const unknown = positionals.find((name) => !names.includes(name));

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import type { Protocol } from '#model/protocol.ts';
+import type { RandomTests } from '#model/random-test.ts';
+import { parsePlan } from '#model/text.ts';
+import ring from '#protocols/ring/index.ts';
+import { presetOf } from '#testing/scenario-run.ts';
+import { soakSubject } from './soak.ts';
+
+const { scenario } = presetOf(ring, 'clockwise-write');
+const plan = parsePlan('10ms request c1>n3 put x 1');
+const oneWrite: RandomTests = (seed) => ({ scenario: { ...scenario, seed, plan }, until: 100, tears: 0 });
+
+/** Soaks the seeds 7 and 8. */
+async function soak(tests: RandomTests, protocol: Protocol = ring.protocol) {
+  const lines: string[] = [];
+  let runs = 0;
+  const plugin = { ...ring, protocol, randomTests: async () => tests };
+  const failures = await soakSubject(
+    plugin,
+    7,
+    () => ++runs < 2,
+    (line) => lines.push(line),
+  );
+  return { failures, lines };
+}
+
+test('a correct protocol gets only a summary', async () => {
+  expect(await soak(oneWrite)).toEqual({
+    failures: 0,
+    lines: [expect.stringMatching(/^ring: 2 runs from seed 7, [1-9]\d+ events, 0 failed$/)],
+  });
+});
+
+test('a planted fault is reported with a command for every seed that finds it', async () => {
+  const hasty: Protocol = {
+    ...ring.protocol,
+    boot: (env, disk, clock) => ring.protocol.boot({ ...env, off: ['write-quorum'] }, disk, clock),
+  };
+  expect(await soak(oneWrite, hasty)).toEqual({
+    failures: 2,
+    lines: [
+      'ring: WriteQuorum\n  npm run lab -- fuzz ring --from 7 --seeds 1',
+      'ring: WriteQuorum\n  npm run lab -- fuzz ring --from 8 --seeds 1',
+      expect.stringMatching(/2 failed$/),
+    ],
+  });
+});
+
+test('a scenario that the protocol rejects is a failure', async () => {
+  const rejected = { ...oneWrite(8, []), scenario: { ...scenario, config: { members: 'n9' }, disks: { n1: {} } } };
+  const { failures, lines } = await soak((seed) => (seed === 8 ? rejected : oneWrite(seed, [])));
+  expect(failures).toBe(1);
+  expect(lines[0]).toMatch(/rejected .*n9.*\n {2}npm run soak -- ring --from 8 --minutes 0$/);
+});
+
+test('a generator that throws is a failure', async () => {
+  const { failures, lines } = await soak(() => {
+    throw new Error('no cluster');
+  });
+  expect(failures).toBe(2);
+  expect(lines[0]).toContain('no cluster');
+});
