@@ -44,14 +44,23 @@ export function withDueRequests<S, M, D>(protocol: Protocol<S, M, D>, world: Wor
   });
 }
 
-function resolve<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M, D>, id: NodeId): NodeId {
-  const alias = parseAlias(id);
+/** A node that is itself called `follower`, `crashed` or `paused` keeps its name. */
+function resolve<S, M, D>(
+  protocol: Protocol<S, M, D>,
+  { servers }: Scenario,
+  world: World<S, M, D>,
+  id: NodeId,
+): NodeId {
+  const alias = id in world.nodes ? null : parseAlias(id);
   if (alias === null) return id;
-  if (alias.shard === null) return leaderOf(protocol, world) ?? id;
-  const members = Object.entries(world.nodes).filter(([node]) => protocol.shardOf?.(node) === alias.shard);
+  const members = Object.entries(world.nodes).filter(
+    ([node]) => alias.shard === null || protocol.shardOf?.(node) === alias.shard,
+  );
   if (alias.role === 'leader') return leaderOf(protocol, { ...world, nodes: Object.fromEntries(members) }) ?? id;
-  if (alias.role === 'follower')
-    return members.find(([, { status, state }]) => status === 'up' && protocol.leads(state!) === null)?.[0] ?? id;
+  if (alias.role === 'follower') {
+    const replicas = members.filter(([node]) => servers.includes(node) && protocol.shardOf?.(node) !== null);
+    return replicas.find(([, { status, state }]) => status === 'up' && protocol.leads(state!) === null)?.[0] ?? id;
+  }
   const wanted = alias.role === 'crashed' ? 'down' : 'paused';
   return members.find(([, { status }]) => status === wanted)?.[0] ?? id;
 }
@@ -60,10 +69,15 @@ function resolve<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M, D>, id
  * Replaces `leader` and the other aliases wherever the choice names a node. An alias stays if there is no such node.
  * Packet ids are never changed, because their numbers belong to one particular sender.
  */
-export function withLeaderName<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M, D>, choice: Choice): Choice {
+export function withLeaderName<S, M, D>(
+  protocol: Protocol<S, M, D>,
+  scenario: Scenario,
+  world: World<S, M, D>,
+  choice: Choice,
+): Choice {
   if ('packet' in choice) return choice;
   return nodesOf(choice).reduce<Choice>((named, alias) => {
-    const node = resolve(protocol, world, alias);
+    const node = resolve(protocol, scenario, world, alias);
     return node === alias ? named : renameNodes(leaving(named, alias, node), (id) => (id === alias ? node : id));
   }, choice);
 }
@@ -107,7 +121,7 @@ export function resolveLine<S, M, D>(
   world: World<S, M, D>,
   line: Choice,
 ): readonly Choice[] {
-  const named = (choice: Choice) => withLeaderName(protocol, world, choice);
+  const named = (choice: Choice) => withLeaderName(protocol, scenario, world, choice);
   if (!namesSeveralNodes(line)) return [named(line)];
   const zones = zonesOf(protocol, scenario);
   const membersOf = (id: NodeId) => zones.get(zoneIn(id) ?? '') ?? [id];
@@ -115,7 +129,7 @@ export function resolveLine<S, M, D>(
     return [named({ ...line, groups: withoutOverlaps(line.groups.map((group) => group.flatMap(membersOf))) })];
   if ('links' in line) {
     const links = line.links.flatMap((link) => {
-      const [senders, receivers] = endsOf(link).map((id) => membersOf(resolve(protocol, world, id)));
+      const [senders, receivers] = endsOf(link).map((id) => membersOf(resolve(protocol, scenario, world, id)));
       return senders!.flatMap((from) => receivers!.filter((to) => to !== from).map((to) => linkId(from, to)));
     });
     return [links.length === 0 ? line : { ...line, links: [...new Set(links)] }];
@@ -126,7 +140,7 @@ export function resolveLine<S, M, D>(
     (line.type !== 'request' || takesOperation(protocol as Protocol, scenario, node, line.command));
   const nodes = line.node.split(',').flatMap((id) => {
     const able = zoneIn(id) === null ? [] : membersOf(id).filter(canTake);
-    return able.length > 0 ? able : [resolve(protocol, world, id)];
+    return able.length > 0 ? able : [resolve(protocol, scenario, world, id)];
   });
   return [...new Set(nodes)].map((node) => named({ ...line, node }));
 }

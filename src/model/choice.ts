@@ -73,19 +73,18 @@ export type ChoiceOf<T extends Choice['type'], C = Choice> = C extends { readonl
 /** In a plan, this name refers to the running leader with the highest epoch when the line runs. */
 export const LEADER = 'leader';
 
-const SHARD_ROLES = [LEADER, 'follower', 'crashed', 'paused'] as const;
+const ALIAS_ROLES = [LEADER, 'follower', 'crashed', 'paused'] as const;
 
 /**
- * A name that a plan resolves when its line runs: `leader`, or `leader:s2`, `follower:s2`, `crashed:s2` and `paused:s2`
- * for the leader of one shard and its first node in each of the other states. Returns null for any other name.
+ * A name that a plan resolves when its line runs: `leader`, or `follower`, `crashed` and `paused` for the first node in
+ * that state. A suffix, as in `leader:s2`, restricts it to one shard. Returns null for any other name.
  */
 export function parseAlias(
   id: NodeId,
-): { readonly role: (typeof SHARD_ROLES)[number]; readonly shard: string | null } | null {
-  if (id === LEADER) return { role: LEADER, shard: null };
-  const [name, shard, extra] = id.split(':');
-  const role = SHARD_ROLES.find((one) => one === name);
-  return role !== undefined && shard !== undefined && extra === undefined ? { role, shard } : null;
+): { readonly role: (typeof ALIAS_ROLES)[number]; readonly shard: string | null } | null {
+  const [name, shard = null, extra] = id.split(':');
+  const role = ALIAS_ROLES.find((one) => one === name);
+  return role !== undefined && extra === undefined ? { role, shard } : null;
 }
 
 const ZONE_PREFIX = 'zone:';

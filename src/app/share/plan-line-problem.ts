@@ -23,7 +23,7 @@ export function planLineProblem(plugin: ProtocolPlugin, scenario: Scenario, choi
   const named = nodesOf(choice);
   const problem = nameProblem(plugin, scenario, named);
   if (problem !== null) return problem;
-  const hasAlias = named.some((id) => parseAlias(id) !== null);
+  const hasAlias = named.some((id) => parseAlias(id) !== null && !scenario.servers.includes(id));
   if (choice.type === 'partition' && !hasAlias && new Set(named).size < named.length)
     return detailed((strings) => strings.twoGroups);
   if (choice.type === 'fire' || choice.type === 'say' || choice.type === 'request') {

@@ -1,3 +1,4 @@
+import { parseAlias } from '#model/choice.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { NodeRecord } from '#model/world.ts';
 
@@ -14,6 +15,7 @@ const refusals: { readonly [K in Refusal['kind']]: (refusal: Extract<Refusal, { 
   'no-node': ({ node }) => {
     const [role, shard] = node.split(':');
     if (role === 'zone') return `there is no node in zone ${shard} that this could apply to`;
+    if (parseAlias(node)?.shard === null) return `there is no ${role} node`;
     return shard === undefined ? `there is no node ${node}` : `shard ${shard} has no ${role} node`;
   },
   'no-leader': () => 'there is no leader',

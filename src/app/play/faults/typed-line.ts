@@ -39,7 +39,8 @@ function readLine(state: LabState, line: string, timed: boolean): TypedLine | st
     if (choice.type === 'plan') return null;
     const why = refused(state, choice);
     // A node's state at a later time is not known yet.
-    if (why !== null && (at === null || why.kind === 'no-node')) return explainRefusal(why, state.language);
+    if (why !== null && (at === null || (why.kind === 'no-node' && parseAlias(why.node)?.shard !== null)))
+      return explainRefusal(why, state.language);
     return { at, choice };
   } catch (error) {
     if (error instanceof TextError)

@@ -81,7 +81,12 @@ async function obey(lab: Lab, plugins: readonly PluginSource[], request: Request
       return lab[request.type](request.direction);
     case 'choose': {
       const state = lab.store.getState();
-      const choice = withLeaderName(state.plugin.protocol, momentOf(state).world, parse(request.line));
+      const choice = withLeaderName(
+        state.plugin.protocol,
+        state.branch.scenario,
+        momentOf(state).world,
+        parse(request.line),
+      );
       if (!(await lab.choose(choice))) throw new Error(lab.store.getState().problem?.detail ?? request.line);
     }
   }

@@ -1,6 +1,7 @@
 /** A live run that the user controls from the page or the terminal, with its clients, faults and commands. */
 import { IsolationChecker } from '#app/run/checkers/isolation-checker.ts';
 import { violatesAt } from '#app/run/branch.ts';
+import { withLeaderName } from '#kernel/plan.ts';
 import { readText } from '#library/input.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
@@ -134,7 +135,7 @@ export class Session {
 
   /** `whole` is the line with its original spaces, which are significant in a request. */
   private act(line: string, whole: string): void {
-    const { scenario, plugin } = this.live.branch;
+    const { scenario, plugin, moments } = this.live.branch;
     const fault = parseFault(line.replace(/^release /, 'hold '), scenario);
     if (fault?.kind === 'hold' && line.startsWith('release')) return this.injector.release(fault.on);
     if (fault !== null) return this.injector.add(fault);
@@ -142,8 +143,9 @@ export class Session {
     const impossible = whyImpossible(choice);
     if (impossible !== null) throw new BadInput(impossible);
     if (choice.type === 'request') readText(() => plugin.commands.parse(choice.command));
+    const named = withLeaderName(plugin.protocol, scenario, moments.at(-1)!.world, choice);
     // Print and parse the choice, so that it is exactly what a saved run will contain.
-    const refusal = this.live.act(parse(print(choice)));
+    const refusal = this.live.act(parse(print(named)));
     if (refusal !== null) throw new BadInput(explainRefusal(refusal, LANGUAGE));
   }
 
@@ -184,7 +186,7 @@ export class Session {
 /** Explains why a choice that the kernel supports cannot be applied to a real process. Returns null if it can. */
 function whyImpossible(choice: Choice): string | null {
   if (choice.type === 'say' || choice.type === 'plan') return strings.notManual(choice.type);
-  if (nodesOf(choice).includes(LEADER)) return strings.noLeader;
+  if (nodesOf(choice).some((id) => id === LEADER || id === 'follower')) return strings.noLeader;
   if ((choice.type === 'clock' || choice.type === 'fire') && isProgram(choice.node)) return strings.ownClock;
   const isTorn = ('cut' in choice && choice.cut !== undefined) || ('lose' in choice && choice.lose !== undefined);
   return isTorn ? strings.ownDisk : null;

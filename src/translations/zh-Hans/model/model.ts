@@ -1,3 +1,4 @@
+import { parseAlias } from '#model/choice.ts';
 import type { modelStrings } from '#model/strings/strings.ts';
 import { translate } from '#model/translation.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
@@ -10,6 +11,7 @@ export const table = translate<typeof modelStrings>('model', {
     'no-node': ({ node }) => {
       const [role, shard] = node.split(':');
       if (role === 'zone') return zh`可用区 ${shard} 中没有适用于该动作的节点`;
+      if (parseAlias(node)?.shard === null) return zh`当前没有 ${role} 节点`;
       return shard === undefined ? zh`节点 ${node} 不存在` : zh`分片 ${shard} 没有 ${role} 节点`;
     },
     'no-leader': () => '当前没有 Leader',
