@@ -166,7 +166,7 @@ test('replay exits with 1 and warns on stderr if the run diverges', async () => 
 test('run prints a short text report without --json', async () => {
   const { out } = await call(CALM);
   expect(out).toMatch(/^Gossip: 3 servers, 1 client, seed 7; \d+ events in \d+ ms\nleaders +none\ndecided +/);
-  expect(out).toMatch(/\nproperties +all 1 hold\nlink +#s=\d\./);
+  expect(out).toMatch(/\nproperties +all 1 hold\nhint +add --rounds .*\nlink +#s=\d\./);
 });
 
 test('listings and help are available as text and as JSON', async () => {
@@ -212,7 +212,10 @@ test.each([
   ['walk', `consensus-lab: unknown command 'walk'; use one of: ${COMMAND_NAMES}`],
   ['run', 'consensus-lab run: no protocol was given; use one of: gossip'],
   ['run rafft', "consensus-lab run: there is no protocol 'rafft'; use one of: gossip"],
-  ['run gossip twice', "consensus-lab run: unexpected argument 'twice'; run takes only a protocol"],
+  [
+    'run gossip quiet twice',
+    "consensus-lab run: unexpected argument 'twice'; name one protocol and one scenario, and put quotes around a value with spaces",
+  ],
   ['run gossip --fast', /^consensus-lab run: unknown option '--fast'; use one of: --scenario, --servers, .*, --json$/],
   ['run gossip --seed', 'consensus-lab run: --seed needs a value'],
   ['run gossip --seed x', "consensus-lab run: --seed: 'x' is not a whole number"],

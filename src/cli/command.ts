@@ -2,12 +2,13 @@
 import { pluginNamed } from '#app/plugins/plugins.ts';
 import { matchName } from '#base/names.ts';
 import { BadInput } from '#library/bad-input.ts';
-import { badInputOf, withSuggestion } from '#library/input.ts';
+import { badInputOf, strings, withSuggestion } from '#library/input.ts';
 import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
 import type { FileReader } from './file-text.ts';
 import { dashWarnings, parseFlags, type FlagTable, type ParsedArgs } from './flags.ts';
 import { isCodeFile, pluginInFile } from './own-file.ts';
 import { cli } from './strings/strings.ts';
+import { matchProtocol, suggestCommand } from './synonyms.ts';
 
 /** Throwing BadInput ends the program with exit code 2. */
 export { BadInput };
@@ -24,6 +25,8 @@ export interface Environment extends FileReader {
   readonly cores?: number;
   /** The value of LAB_PUBLIC_URL. */
   readonly publicUrl?: string | undefined;
+  /** What the user types to start the command line, for examples. */
+  readonly program?: string | undefined;
   /** Writes text to stdout. */
   write(text: string): void;
   /** Writes a line to stderr. */
@@ -70,10 +73,16 @@ export function defineCommand<const Table extends FlagTable>(definition: Command
 }
 
 /** Matches the name of a command in any letter case. Throws BadInput. */
-export function commandName(known: readonly string[], typed: string): string {
+export async function commandName({ plugins }: Context, known: readonly string[], typed: string): Promise<string> {
   const name = matchName(typed, known);
-  if (!known.includes(name)) throw new BadInput(withSuggestion(cli.wrong.unknownCommand(typed, known), typed, known));
-  return name;
+  if (known.includes(name)) return name;
+  const text = cli.wrong.unknownCommand(typed, known);
+  const { name: protocol } = await matchProtocol(plugins, typed);
+  if (protocol !== undefined) throw new BadInput(cli.wrong.protocolAsCommand(typed, protocol));
+  const meant = suggestCommand(typed);
+  throw new BadInput(
+    meant === undefined ? withSuggestion(text, typed, known) : `${text}; ${strings.didYouMean(meant)}`,
+  );
 }
 
 /** The protocols that lists and messages offer. An unlisted one, such as a draft, can still be named. */
@@ -91,7 +100,12 @@ export async function pluginOf(
   const known = listedProtocols(context);
   const found = await pluginNamed(context.plugins, matchName(name, known));
   if (!('kind' in found)) return found;
-  throw badInputOf(found.kind === 'unknown-protocol' ? { ...found, known: [...known, ...others] } : found);
+  if (found.kind !== 'unknown-protocol') throw badInputOf(found);
+  const { name: meant, related } = await matchProtocol(context.plugins, name);
+  if (related.length > 0) throw new BadInput(cli.wrong.relatedProtocols(name, related));
+  if (meant === undefined) throw badInputOf({ ...found, known: [...known, ...others] });
+  context.warn(cli.wrong.readAs(name, meant));
+  return pluginOf(context, meant);
 }
 
 /** Loads the named plugin, or all listed plugins if there is no name. */

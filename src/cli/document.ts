@@ -107,6 +107,7 @@ function summary(plugin: ProtocolPlugin, scenario: Scenario, document: RunDocume
     ...operations
       .filter(({ op }) => document.lostWrites.includes(op))
       .map(({ op, command }) => headed('lost', strings.lostWrite(op, command, record.whyLost(op)))),
+    ...(document.rounds === undefined ? [headed('hint', strings.roundsHint)] : []),
     headed('link', link),
   ]
     .map((line) => `${line}\n`)

@@ -34,3 +34,16 @@ export function fileProblem(error: unknown, absent: string): string {
   if (code === 'EISDIR') return cli.wrong.directory;
   return code === 'EACCES' || code === 'EPERM' ? cli.wrong.notAllowed : message.replace(/\s+/g, ' ');
 }
+
+/** Whether the word names no file, so that it can be read as something else. */
+export function isMissing(context: FileReader, path: string): boolean {
+  if (path === '-') return false;
+  try {
+    context.read(path);
+    return false;
+  } catch (error) {
+    return ['ENOENT', 'ENOTDIR', 'EISDIR', 'ENAMETOOLONG', 'EINVAL'].includes(
+      (error as { readonly code: string }).code,
+    );
+  }
+}

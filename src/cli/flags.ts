@@ -2,8 +2,10 @@
 import { parseArgs } from 'node:util';
 import { matchName } from '#base/names.ts';
 import { BadInput } from '#library/bad-input.ts';
-import { withSuggestion } from '#library/input.ts';
+import { strings, withSuggestion } from '#library/input.ts';
+import { isInlinePlan, PLAN_VALUE } from './inline-plan.ts';
 import { cli } from './strings/strings.ts';
+import { suggestFlag } from './synonyms.ts';
 
 export interface Flag {
   /** The help text. By convention, the default value comes last, as `(default: 5)`. */
@@ -110,10 +112,7 @@ function normalize(argv: readonly string[], table: FlagTable): string[] {
     }
     const [typed = '', inline] = arg.split(/=(.*)/s);
     const name = findFlag(typed, table);
-    if (name === undefined) {
-      const known = Object.keys(table).map((other) => `--${other}`);
-      throw new BadInput(withSuggestion(cli.wrong.unknownOption(typed, known), typed, known));
-    }
+    if (name === undefined) refuseFlag(typed, Object.keys(table));
     const flag = `--${name}`;
     if (table[name]!.value === undefined) {
       if (inline !== undefined) throw new BadInput(cli.wrong.needlessValue(flag, inline));
@@ -124,9 +123,26 @@ function normalize(argv: readonly string[], table: FlagTable): string[] {
     const value = inline ?? argv[at];
     if (value === undefined || (inline === undefined && value.startsWith('--')))
       throw new BadInput(cli.wrong.noValue(flag));
-    args.push(`${flag}=${value}`);
+    const earlier = args.findLast((one) => one.startsWith(`${flag}=`))?.slice(flag.length + 1);
+    const isPlan = table[name]!.value === PLAN_VALUE;
+    args.push(`${flag}=${isPlan && earlier !== undefined ? joinPlans(flag, earlier, value) : value}`);
   }
   return args;
+}
+
+/** The lines of a repeated flag add up. Of several files the last one counts, as with any other flag. */
+function joinPlans(flag: string, earlier: string, later: string): string {
+  if (isInlinePlan(earlier) !== isInlinePlan(later)) throw new BadInput(cli.wrong.fileAndLines(flag));
+  return isInlinePlan(later) ? `${earlier}\n${later}` : later;
+}
+
+function refuseFlag(typed: string, names: readonly string[]): never {
+  const known = names.map((name) => `--${name}`);
+  const text = cli.wrong.unknownOption(typed, known);
+  const meant = suggestFlag(typed, names);
+  throw new BadInput(
+    meant === undefined ? withSuggestion(text, typed, known) : `${text}; ${strings.didYouMean(`--${meant}`)}`,
+  );
 }
 
 /** The rows of a command's help, such as `--plan FILE` with its description. */

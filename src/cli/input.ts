@@ -13,7 +13,9 @@ import { attachedSource } from '#protocols/index.ts';
 import { findUnreadParts } from '#app/share/link-parts.ts';
 import { findLink, repairLink } from '#app/share/link-repair.ts';
 import { BadInput, type Context } from './command.ts';
-import { fileProblem, textOf } from './file-text.ts';
+import { fileProblem, isMissing, textOf } from './file-text.ts';
+import { isInlinePlan, locatePlanLine, splitInlinePlan } from './inline-plan.ts';
+import { playScenario, presetAt } from './presets.ts';
 import { isCodeFile } from './own-file.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
 import { startWarning } from '#app/play/start/warning.ts';
@@ -66,6 +68,13 @@ export async function openScenario(context: Context, word: string): Promise<Whol
 }
 
 async function readScenario(context: Context, word: string): Promise<Whole> {
+  const builtIn = await presetAt(context, word);
+  if (builtIn !== undefined) {
+    const { plugin, preset } = builtIn;
+    const shared = playScenario(plugin, preset.scenario, preset.until);
+    return { plugin, shared: { ...shared, position: 0 }, loadError: null };
+  }
+  if (isLink(word) && /^#\/[^=]*$/.test(repairLink(word))) throw refused(word, cli.wrong.pageAddress);
   if (!isLink(word) && isCodeFile(word)) throw new BadInput(cli.own.notARun(word));
   const text = isLink(word) ? null : textOf(context, word);
   const plugins = sourcesOfRuns(context);
@@ -113,14 +122,19 @@ function refused(word: string, why: string): BadInput {
   return new BadInput(`${isLink(word) ? cli.wrong.theLink : word}: ${why}`);
 }
 
-/** Returns the lines of a plan file, which may be empty. */
-export function planIn(context: Context, path: string): readonly string[] {
+function readPlanFile(context: Context, path: string): readonly string[] {
   const text = textOf(context, path);
   if (text.trim() !== '') refuseOtherKinds(path, text, 'plan');
-  const lines = splitLines(text);
+  return splitLines(text);
+}
+
+/** Returns the lines of a plan, which may be empty. `value` is the name of a file, or else the plan itself. */
+export function planIn(context: Context, value: string): readonly string[] {
+  const lines =
+    isInlinePlan(value) && isMissing(context, value) ? splitInlinePlan(value) : readPlanFile(context, value);
   for (const [index, line] of lines.entries()) {
     const reading = readingWithoutExtraWords(line);
-    if (reading !== null) context.warn(`${path}:${index + 1}: ${cli.wrong.extraWords(reading)}`);
+    if (reading !== null) context.warn(`${locatePlanLine(value, index + 1)}: ${cli.wrong.extraWords(reading)}`);
   }
   return lines;
 }

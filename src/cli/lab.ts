@@ -5,7 +5,7 @@ import { BadInput, commandName, EXIT, type Command, type Context, type Environme
 import { readPublicUrl, withPublicLinks } from './public-links.ts';
 import { cli } from './strings/strings.ts';
 
-/** All commands, in the order in which the help lists them. Loading only the one that runs shortens the start. */
+/** All commands, in the order of the reference. Loading only the one that runs shortens the start. */
 const LOADERS: { readonly [name: string]: () => Promise<Command> } = {
   run: async () => (await import('./commands/run.ts')).run,
   replay: async () => (await import('./commands/replay.ts')).replay,
@@ -61,7 +61,7 @@ export async function lab(args: readonly string[], surroundings: Environment): P
       context.write(`${version()}\n`);
       return EXIT.ok;
     }
-    const command = await LOADERS[commandName(NAMES, first)]!();
+    const command = await LOADERS[await commandName(context, NAMES, first)]!();
     name = ` ${command.name}`;
     const own = rest.includes('--') ? rest.slice(0, rest.indexOf('--')) : rest;
     return own.includes('--help') || own.includes('-h')

@@ -65,6 +65,7 @@ const surroundings: Environment = {
     ? [...plugins, ...draftPlugins().map((draft) => ({ ...draft, unlisted: true as const }))]
     : plugins,
   folder,
+  program: process.env['npm_lifecycle_event'] === 'lab' ? 'npm run --silent lab --' : undefined,
   publicUrl: process.env['LAB_PUBLIC_URL'],
   cores: availableParallelism(),
   write: (text) => {

@@ -1,29 +1,62 @@
-/** `ask`: answers "Can this still happen?" about the event at which a link or file opens. */
+/** `ask`: answers "Can this still happen?" about the event at which a link or file opens, or about the end of a new run. */
 import { askStrings } from '#app/play/ask/strings/en.ts';
 import type { AskAnswer } from '#library/ask-types.ts';
 import { askAbout } from '#library/ask.ts';
-import { BadInput, defineCommand, EXIT } from '#cli/command.ts';
-import { JSON_FLAG } from '#cli/flags.ts';
-import { openScenario, warnOfOldFormat } from '#cli/input.ts';
+import { BadInput, defineCommand, EXIT, type Context } from '#cli/command.ts';
+import { isMissing } from '#cli/file-text.ts';
+import { hideFlags, JSON_FLAG, type FlagValues } from '#cli/flags.ts';
+import { openScenario, warnOfOldFormat, type Whole } from '#cli/input.ts';
+import { playScenario } from '#cli/presets.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
+import { isFileOrLink, SETUP_FLAGS, setUpRun } from './run.ts';
 
 export const ask = defineCommand({
   name: 'ask',
-  positionals: '<link|file|-> [QUESTION]…',
+  positionals: '<link|file|protocol|-> [QUESTION]…',
   about: 'Says whether something can still happen, such as "lost 2@3" or "leader n2", and shows how or says why not.',
-  flags: { json: JSON_FLAG },
-  async run({ flags, positionals: [source, ...questions] }, context) {
-    if (source === undefined) throw new BadInput(cli.ask.noSource);
-    const opened = await openScenario(context, source);
+  flags: {
+    ...hideFlags(SETUP_FLAGS),
+    scenario: {
+      ...SETUP_FLAGS.scenario,
+      about:
+        'works as in run, as do --servers, --clients, --seed, --events, --plan, --off, --set, --latency, --loss, --duplication and --reorder',
+    },
+    until: {
+      ...SETUP_FLAGS.until,
+      about: 'asks about this virtual time (default: where the link or file opens, or the end of a protocol’s run)',
+    },
+    json: JSON_FLAG,
+  },
+  async run({ flags: { json, ...setup }, positionals }, context) {
+    // With --scenario the protocol is optional, and its name has no spaces.
+    const hasSource = setup.scenario === undefined || positionals[0]?.includes(' ') === false;
+    const questions = positionals.slice(hasSource ? 1 : 0);
+    const opened = await openState(context, setup, hasSource ? positionals[0] : undefined);
     const result = await askAbout(opened.plugin, opened.shared, questions);
     warnOfOldFormat(context, opened);
     const { answers, now } = result;
+    if (opened.link === undefined && opened.file === undefined) context.warn(cli.ask.moment(now));
     const lines =
       answers.length === 0 ? [cli.ask.nothing(now)] : answers.flatMap((one) => linesOf(one, questions.length > 0));
-    context.write(`${flags.json === true ? JSON.stringify(result, null, 2) : lines.join('\n')}\n`);
+    context.write(`${json === true ? JSON.stringify(result, null, 2) : lines.join('\n')}\n`);
     return answers.some(({ answer }) => answer === 'unknown') ? EXIT.undecided : EXIT.ok;
   },
 });
+
+async function openState(
+  context: Context,
+  flags: FlagValues<typeof SETUP_FLAGS>,
+  source: string | undefined,
+): Promise<Whole> {
+  if (source === undefined && flags.scenario === undefined) throw new BadInput(cli.ask.noSource);
+  const isSaved = source !== undefined && (isFileOrLink(source) || !isMissing(context, source));
+  if (isSaved && Object.keys(flags).length === 0) return openScenario(context, source);
+  const { plugin, scenario, end } = await setUpRun(context, flags, source === undefined ? [] : [source]);
+  // A flag such as --servers must not move the question away from the state that the file describes.
+  const staysAtStart = isSaved && (flags.until ?? flags.events ?? flags.plan) === undefined;
+  const [until, events] = staysAtStart ? [0, 0] : end;
+  return { plugin, shared: playScenario(plugin, scenario, until, events), loadError: null };
+}
 
 function linesOf({ question, text, answer, reason, witness }: AskAnswer, showsRounds: boolean): readonly string[] {
   const verdict = `${text} ${askStrings[LANGUAGE][answer]}`;

@@ -37,7 +37,8 @@ export function helpCommand(commands: () => readonly Command[]): Command {
       }
       const all = commands();
       const names = all.map((command) => command.name);
-      const chosen = (name === undefined ? all : [all[names.indexOf(commandName(names, name))]!]).map(describeCommand);
+      const wanted = name === undefined ? names : [await commandName(context, names, name)];
+      const chosen = all.filter((command) => wanted.includes(command.name)).map(describeCommand);
       if (flags.json === true) writeJson(context, { commands: chosen });
       else context.write(name === undefined ? overview(chosen, context) : detail(chosen[0]!));
       return EXIT.ok;
@@ -50,10 +51,21 @@ function describeCommand({ name, positionals, otherUsage, about, flags }: Comman
   return { name, usage: parts.flat().join(' '), about, options: describeFlags(flags) };
 }
 
+/** Each command gets the first sentence of its description. One that no group names goes in the last group. */
 function overview(commands: readonly CommandHelp[], context: Context): string {
+  const { title, start, examples, groups } = cli.help;
+  const { program = 'npx consensus-lab' } = context;
+  const width = Math.max(...commands.map(({ name }) => name.length));
+  const sections = groups.map(({ heading }) => [`\n${heading}\n`]);
+  for (const { name, about } of commands) {
+    const group = groups.findIndex(({ names }) => names.includes(name));
+    sections.at(group)!.push(`  ${name.padEnd(width)}  ${about.split(/(?<=\.) /)[0]}\n`);
+  }
   return [
-    `${cli.help.title}\n\n`,
-    table(commands.map(({ name, about }) => [`  ${name}`, about])),
+    `${start}\n`,
+    ...examples.map((example) => `  ${program} ${example}\n`),
+    `\n${title}\n`,
+    ...sections.flat(),
     `\n${cli.help.more(listedProtocols(context))}\n`,
     `${cli.help.exitCodes}\n`,
   ].join('');

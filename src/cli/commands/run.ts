@@ -6,23 +6,26 @@ import type { Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
 import { startProblem } from '#app/share/start-problem.ts';
 import { tellRun } from '#app/narration/rounds/tell-run.ts';
-import { matchName } from '#base/names.ts';
+import { nearestName } from '#base/names.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
-import { badInputOf, withSuggestion } from '#library/input.ts';
+import { badInputOf } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
 import { DEFAULT_UNTIL, endAfterPlan, partsOf, usualParts } from '#library/run.ts';
 import { shortName } from '#model/own-name.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { presetNamed, presetUnderName } from '#model/scenario-preset.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { splitList, rulesIn, settingsIn, time, warnOfSettings, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, defineCommand, listedProtocols, pluginOf, pluginsOf, EXIT, type Context } from '#cli/command.ts';
 import { JSON_FLAG, OFF_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
+import { locatePlanLine, PLAN_VALUE } from '#cli/inline-plan.ts';
 import { printReport } from '#cli/document.ts';
-import { fileProblem, openScenario, planIn, warnOfOldFormat } from '#cli/input.ts';
+import { fileProblem, isLink, openScenario, planIn, warnOfOldFormat } from '#cli/input.ts';
+import { isCodeFile } from '#cli/own-file.ts';
+import { findPreset, presetAt, refuseScenario, type FoundPreset } from '#cli/presets.ts';
+import { matchProtocol } from '#cli/synonyms.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { withStoppedServers } from '#app/share/stopped.ts';
 
@@ -60,7 +63,8 @@ export const NETWORK_FLAGS = {
 
 export const ROUNDS_FLAG = { about: 'also tells the run round by round, as the page does' } as const;
 
-export const RUN_FLAGS = {
+/** The flags that decide what happens in a run. `ask` takes them too. */
+export const SETUP_FLAGS = {
   scenario: {
     value: 'NAME|FILE',
     about: 'starts from a built-in scenario (see: scenarios) or a file; other options override its values',
@@ -75,14 +79,18 @@ export const RUN_FLAGS = {
   },
   events: { value: 'N', usage: 'alternative', about: 'stops after this many events instead' },
   plan: {
-    value: 'FILE',
+    value: PLAN_VALUE,
     usage: 'optional',
     about:
-      'a file of timed actions, one per line, like 1200ms partition n1,n2 | n3,n4,n5 (- for stdin; see: help plan)',
+      'timed actions, like "1s crash leader; 2s restart crashed", or a file with one per line (- for stdin; see: help plan)',
   },
   off: OFF_FLAG,
   set: SET_FLAG,
   ...NETWORK_FLAGS,
+} as const satisfies FlagTable;
+
+export const RUN_FLAGS = {
+  ...SETUP_FLAGS,
   save: { value: 'FILE', about: 'also saves the run to a file' },
   html: { value: 'FILE', about: 'also saves the run as one web page, which opens without the lab or a network' },
   rounds: ROUNDS_FLAG,
@@ -94,19 +102,31 @@ type Flags = FlagValues<typeof RUN_FLAGS>;
 export const run = defineCommand({
   name: 'run',
   positionals: '<protocol>',
+  otherUsage: '[<protocol>] <scenario, file or link>',
   about: 'Runs a cluster and prints the result.',
   flags: RUN_FLAGS,
   async run({ flags, positionals }, context) {
-    const base = await baseOf(context, flags, positionals);
-    const { plugin } = base;
-    const scenario = scenarioOf(context, flags, base);
-    const problem = startProblem({ plugin, scenario });
-    if (problem !== null) throw new BadInput(problem[LANGUAGE]);
+    const { plugin, scenario, end } = await setUpRun(context, flags, positionals);
     if (flags.save === '-' && flags.json === true) throw new BadInput(cli.wrong.saveAndJson);
     if (flags.save === '-' && flags.rounds === true) throw new BadInput(cli.wrong.saveAndRounds);
-    return runAndReport(context, flags, plugin, scenario, endOf(context, flags, endAfterPlan(scenario, base.until)));
+    return runAndReport(context, flags, plugin, scenario, end);
   },
 });
+
+interface RunSetup {
+  readonly plugin: ProtocolPlugin;
+  readonly scenario: Scenario;
+  readonly end: readonly [until: Millis, events: number];
+}
+
+export async function setUpRun(context: Context, flags: Flags, positionals: readonly string[]): Promise<RunSetup> {
+  const base = await baseOf(context, flags, positionals);
+  const { plugin } = base;
+  const scenario = scenarioOf(context, flags, base);
+  const problem = startProblem({ plugin, scenario });
+  if (problem !== null) throw new BadInput(problem[LANGUAGE]);
+  return { plugin, scenario, end: endOf(context, flags, endAfterPlan(scenario, base.until)) };
+}
 
 /** The scenario that the flags modify: the default one, a preset, or one from a file. */
 interface Base {
@@ -116,42 +136,48 @@ interface Base {
 }
 
 export async function baseOf(context: Context, flags: Flags, positionals: readonly string[]): Promise<Base> {
-  const [protocol, extra] = positionals;
-  if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, 'run'));
-  const { scenario: typed } = flags;
-  if (typed === undefined) {
-    if (protocol === undefined) throw new BadInput(cli.wrong.noProtocol(listedProtocols(context)));
-    const plugin = await pluginOf(context, protocol);
-    return { plugin, parts: usualParts(plugin), until: DEFAULT_UNTIL };
+  const extra = positionals[flags.scenario === undefined ? 2 : 1];
+  if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchForRun(extra));
+  const [first, scenario = flags.scenario] = positionals;
+  if (scenario !== undefined) return baseNamed(context, scenario, first);
+  if (first === undefined) throw new BadInput(cli.wrong.noProtocol(listedProtocols(context)));
+  if (!isCodeFile(first)) {
+    if (isFileOrLink(first)) return baseNamed(context, first);
+    const { name } = await matchProtocol(context.plugins, first);
+    // Looking for a scenario loads every protocol, which a misspelt protocol should not wait for.
+    const isProtocol = name !== undefined || nearestName(first, listedProtocols(context)) !== null;
+    const found = isProtocol ? undefined : findPreset(await pluginsOf(context, undefined), first);
+    if (found !== undefined) return baseOfPreset(found);
   }
-  const plugins = await pluginsOf(context, protocol);
-  const known = plugins.flatMap(({ scenarios }) => scenarios.flatMap(({ id, also = [] }) => [id, ...also]));
-  const name = matchName(typed, [...new Set(known)]);
-  const named = plugins.flatMap((plugin) => {
-    const preset = presetNamed(plugin, name);
-    return preset === undefined ? [] : [{ plugin, preset: presetUnderName(preset, name) }];
-  });
-  if (named.length > 1)
-    throw new BadInput(
-      cli.wrong.severalScenarios(
-        name,
-        named.map(({ preset }) => preset.scenario.protocol),
-      ),
-    );
-  const [only] = named;
-  if (only !== undefined)
-    return { plugin: only.plugin, parts: partsOf(only.preset.scenario), until: only.preset.until };
-  if (!/[./\\]|^-$/.test(name)) {
-    const offered = plugins.flatMap(({ scenarios }) => scenarios.map(({ id }) => id));
-    throw new BadInput(withSuggestion(cli.wrong.unknownScenario(name, offered), name, offered));
-  }
+  const plugin = await pluginOf(context, first);
+  return { plugin, parts: usualParts(plugin), until: DEFAULT_UNTIL };
+}
+
+export function isFileOrLink(word: string): boolean {
+  return isLink(word) || /[./\\]|^-$/.test(word);
+}
+
+function baseOfPreset({ plugin, preset }: FoundPreset): Base {
+  return { plugin, parts: partsOf(preset.scenario), until: preset.until };
+}
+
+async function baseNamed(context: Context, name: string, protocol?: string): Promise<Base> {
+  const plugins = protocol === undefined && isFileOrLink(name) ? [] : await pluginsOf(context, protocol);
+  const found = findPreset(plugins, name) ?? (await presetAt(context, name));
+  if (found === undefined && !isFileOrLink(name)) refuseScenario(plugins, name);
+  const base = found === undefined ? await baseInFile(context, name) : baseOfPreset(found);
+  const its = base.plugin.protocol.name;
+  if (protocol !== undefined && its !== plugins[0]!.protocol.name)
+    throw new BadInput(cli.wrong.otherProtocol(name, shortName(its), protocol));
+  return base;
+}
+
+async function baseInFile(context: Context, name: string): Promise<Base> {
   const opened = await openScenario(context, name);
-  const { plugin, shared } = opened;
-  const { scenario } = shared.trace;
-  if (protocol !== undefined && scenario.protocol !== plugins[0]!.protocol.name)
-    throw new BadInput(cli.wrong.otherProtocol(name, shortName(scenario.protocol), protocol));
+  const { scenario, script } = opened.shared.trace;
   warnOfOldFormat(context, opened);
-  return { plugin, parts: partsOf(scenario), until: DEFAULT_UNTIL };
+  if (script.length > 0) context.warn(cli.wrong.scriptLeftOut(script.length));
+  return { plugin: opened.plugin, parts: partsOf(scenario), until: DEFAULT_UNTIL };
 }
 
 export function scenarioOf(context: Context, flags: Flags, { plugin, parts: base }: Omit<Base, 'until'>): Scenario {
@@ -176,7 +202,7 @@ export function scenarioOf(context: Context, flags: Flags, { plugin, parts: base
     plan: plan ?? base.plan,
   });
   if (loadError?.kind === 'bad-plan' && flags.plan !== undefined)
-    throw new BadInput(`${flags.plan}:${loadError.line}: ${loadError.detail[LANGUAGE]}`);
+    throw new BadInput(`${locatePlanLine(flags.plan, loadError.line)}: ${loadError.detail[LANGUAGE]}`);
   if (loadError !== undefined) throw badInputOf(loadError);
   warnOfSettings(context, plugin.protocol.settings, flags.set);
   if (flags.servers !== undefined && plugin.protocol.nodes?.(scenario.config).servers !== undefined)

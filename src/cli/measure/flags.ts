@@ -1,5 +1,6 @@
 /** The flags of a measured run. Commands spread them into their own, and load `run.ts` only when they measure. */
 import { JSON_FLAG, OFF_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
+import { PLAN_VALUE } from '#cli/inline-plan.ts';
 
 const LOAD_FLAGS = {
   rate: {
@@ -41,8 +42,8 @@ const LOAD_FLAGS = {
     about: 'measures several rates, given as 50,80,120 or 50..150:25 (default: 10% to 110% of the servers’ capacity)',
   },
   plan: {
-    value: 'FILE',
-    about: 'a file of timed faults and load commands, like 5s request s1 slowdown 3 (- for stdin; see: help plan)',
+    value: PLAN_VALUE,
+    about: 'timed faults and load commands, like 5s request s1 slowdown 3 (- for stdin; see: help plan)',
   },
   set: SET_FLAG,
   off: { value: OFF_FLAG.value, repeatable: true, about: OFF_FLAG.about },

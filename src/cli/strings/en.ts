@@ -40,6 +40,20 @@ export const en = {
   earlierScenarioName: (opens: string) => `A former name of ${opens}, with all rules on.`,
   help: {
     title: 'Usage: consensus-lab COMMAND [OPTIONS]',
+    start: 'Watch an election and a write, crash a leader, or find out what a rule prevents:',
+    examples: [
+      'run raft --scenario election-and-write --rounds',
+      'run raft --plan "1s crash leader; 2s restart crashed" --until 3s --rounds',
+      'explore raft --off vote-once',
+    ],
+    groups: [
+      { heading: 'Run a protocol', names: ['run', 'replay', 'ask', 'compare', 'scenarios', 'rules', 'settings'] },
+      { heading: 'Find bugs', names: ['explore', 'fuzz', 'shrink'] },
+      { heading: 'Read logs and histories', names: ['trace', 'check'] },
+      { heading: 'Test your own code', names: ['new', 'verify', 'attach', 'test', 'node'] },
+      { heading: 'Measure storage and load', names: ['store', 'balance', 'place', 'move', 'schemes', 'dedup'] },
+      { heading: 'Other commands', names: ['serve', 'grade', 'help'] },
+    ],
     more: (protocols: readonly string[]) =>
       `Protocols: ${protocols.join(', ')}.\nA .ts file with your own protocol works in place of a name (see: help new).\nMore help: consensus-lab help COMMAND, help plan, help file, help nodes, help document. Version: consensus-lab --version.`,
     exitCodes:
@@ -68,9 +82,9 @@ export const en = {
     planNotes: [
       'A plan has one event per line: a time (1200ms or 2s) followed by an action. Empty lines are ignored, and a # at the',
       'start of a line or after a space begins a comment. `leader` means whichever node is the leader then: 2s crash leader.',
-      'In the whole store, each shard has its own: `leader:s2` is the leader of shard s2, and `crashed:s2` and `paused:s2` are',
-      'the first of its nodes that is down or paused: 20s crash leader:s2, and later 40s restart crashed:s2.',
-      '`follower:s2` is the first of its running nodes that does not lead, and `zone:z2` means all nodes of that zone.',
+      '`follower` is the first running server that does not lead, and `crashed` and `paused` are the first node that is down',
+      'or paused. In the whole store, add the shard, as in `leader:s2` or `crashed:s2`; `zone:z2` means all nodes of that zone.',
+      '--plan takes a file, or the lines themselves: --plan "1s crash leader; 2s restart crashed".',
       'An action on a node also takes a list, and then runs once per node: 2s crash n1,n2.',
       'Without --until, a run whose plan goes past its usual end continues for 5s after the last line.',
       '`cut N` after restart, fire or deliver crashes the node in the middle of that step, after N effects.',
@@ -130,6 +144,16 @@ export const en = {
     noCommand: (known: readonly string[]) => `no command was given; use one of: ${known.join(', ')}`,
     unknownCommand: (name: string, known: readonly string[]) =>
       `unknown command '${name}'; use one of: ${known.join(', ')}`,
+    protocolAsCommand: (typed: string, name: string) =>
+      `'${typed}' is a protocol, not a command; try: run ${name} --rounds, scenarios ${name}, rules ${name} or settings ${name}`,
+    relatedProtocols: (typed: string, names: readonly string[]) =>
+      `there is no protocol '${typed}'; the lab covers that topic in: ${names.join(', ')} (see: scenarios ${names[0]})`,
+    readAs: (typed: string, name: string) => `'${typed}' is read as the protocol ${name}`,
+    fileAndLines: (flag: string) => `${flag} takes either a file or lines, not both; add the lines to the file`,
+    pageAddress:
+      'this is neither a run nor a built-in scenario such as #/raft/figure-7; open the run in the page and use Share',
+    scriptLeftOut: (actions: number) =>
+      `only the scenario of this run is used, without its ${count(actions, 'manual action')}; use replay for the run itself`,
     unknownOption: (name: string, known: readonly string[]) =>
       `unknown option '${name}'; use one of: ${known.join(', ')}`,
     noValue: (flag: string) => `${flag} needs a value`,
@@ -146,6 +170,8 @@ export const en = {
     missing: (what: string) => `${what} is missing`,
     tooMuch: (word: string, what: string) => `unexpected argument '${word}'; only ${what} is expected`,
     tooMuchFor: (word: string, command: string) => `unexpected argument '${word}'; ${command} takes only a protocol`,
+    tooMuchForRun: (word: string) =>
+      `unexpected argument '${word}'; name one protocol and one scenario, and put quotes around a value with spaces`,
     aProtocol: 'a protocol',
     noStore: (protocol: string) => `${protocol} has no key-value store that Maelstrom could use`,
     noFile: 'no such file',
@@ -209,8 +235,10 @@ export const en = {
       clients: 'clients',
       lost: 'LOST',
       idle: 'no effect',
+      hint: 'hint',
       link: 'link',
     },
+    roundsHint: 'add --rounds to read what happened, round by round',
     none: 'none',
     nothing: 'nothing',
     messages: (sent: number, delivered: number, lost: number, forcedWrites: number) =>

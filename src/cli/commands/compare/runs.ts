@@ -13,7 +13,7 @@ import { rulesIn, settingsIn } from '#cli/arguments.ts';
 import { BadInput, pluginOf, type Context } from '#cli/command.ts';
 import { hideFlags, JSON_FLAG, OFF_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { requireLoaded, isLink, openRun, openScenario, textOf, type Whole, sourcesOfRuns } from '#cli/input.ts';
-import { baseOf, CLUSTER_FLAGS, NETWORK_FLAGS, RUN_FLAGS, scenarioOf } from '#cli/commands/run.ts';
+import { baseOf, CLUSTER_FLAGS, isFileOrLink, NETWORK_FLAGS, RUN_FLAGS, scenarioOf } from '#cli/commands/run.ts';
 import { isCodeFile } from '#cli/own-file.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
@@ -44,7 +44,7 @@ export const COMPARE_FLAGS = {
   'b-off': { ...OFF_FLAG, about: 'switches a rule off in B only' },
   'b-on': { value: 'RULE', repeatable: true, about: 'switches on in B a rule that is off in A' },
   'b-set': { ...SET_FLAG, about: 'changes a setting in B only' },
-  'b-plan': { value: 'FILE', about: 'uses a different plan for B' },
+  'b-plan': { value: RUN_FLAGS.plan.value, about: 'uses a different plan for B' },
   until: { value: 'TIME', about: RUN_FLAGS.until.about },
   json: JSON_FLAG,
 } as const satisfies FlagTable;
@@ -64,7 +64,7 @@ const { problems } = comparisonStrings[LANGUAGE];
 export function runsOf(context: Context, flags: Flags, positionals: readonly string[]): Promise<Runs> {
   const [first, second, extra] = positionals;
   if (extra !== undefined) throw new BadInput(cli.compare.thirdArgument(extra));
-  return first !== undefined && !isCodeFile(first) && (isLink(first) || /[./\\]|^-$/.test(first))
+  return first !== undefined && !isCodeFile(first) && isFileOrLink(first)
     ? savedRuns(context, flags, first, second)
     : newRuns(context, flags, first, second);
 }

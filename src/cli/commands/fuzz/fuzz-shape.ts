@@ -8,6 +8,7 @@ import { printPlan } from '#model/text.ts';
 import { splitList, settingsIn, time, warnOfSettings } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
+import { locatePlanLine, PLAN_VALUE } from '#cli/inline-plan.ts';
 import { planIn } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
@@ -21,7 +22,7 @@ export const SHAPE_FLAGS = {
   every: { value: 'TIME', usage: 'optional', about: 'the average time between faults, for example 200ms' },
   set: { ...SET_FLAG, about: 'pins a setting that would otherwise vary by seed (see: settings); repeatable' },
   plan: {
-    value: 'FILE',
+    value: PLAN_VALUE,
     usage: 'optional',
     about: 'a plan that starts every run (see: help plan); random faults and requests begin after it',
   },
@@ -41,7 +42,7 @@ export async function shapeOf(context: Context, plugin: ProtocolPlugin, flags: F
   });
   const [loadError] = loadErrors;
   if (loadError?.kind === 'bad-plan')
-    throw new BadInput(`${flags.plan}:${loadError.line}: ${loadError.detail[LANGUAGE]}`);
+    throw new BadInput(`${locatePlanLine(flags.plan!, loadError.line)}: ${loadError.detail[LANGUAGE]}`);
   throwFirstLoadError(loadErrors);
   warnOfSettings(context, plugin.protocol.settings, flags.set);
   return shape;

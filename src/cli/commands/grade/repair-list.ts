@@ -1,11 +1,15 @@
 import { undoMarkup, undoRedirects } from '#app/share/link-repair.ts';
 import { joinLink } from '#app/share/link-wrapping.ts';
 
+/** A line that opens or closes a Markdown code block. */
+const FENCE = /^[^\S\n]*(?:`{3,}|~{3,}) ?[\w-]*[^\S\n]*$/gm;
+
 /** Undoes escaping and quoting, and joins each wrapped link on its first line. The other rows keep their line numbers. */
 export function repairList(list: string): string {
   const text = undoRedirects(undoMarkup(list))
     .replace(/%(?:23|26|3D)/gi, decodeURIComponent)
-    .replace(/^>[> ]*/gm, '');
+    .replace(/^>[> ]*/gm, '')
+    .replace(FENCE, '');
   let [repaired, position, removedBreaks] = ['', 0, ''];
   const copyUpTo = (end: number): void => {
     const between = text.slice(position, end);

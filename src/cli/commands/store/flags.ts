@@ -1,6 +1,7 @@
 /** The flags of `store`. */
 import { CLUSTER_FLAGS, NETWORK_FLAGS } from '#cli/commands/run.ts';
 import { JSON_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
+import { PLAN_VALUE } from '#cli/inline-plan.ts';
 import { MEASURE_FLAGS as SHARED } from '#cli/measure/flags.ts';
 
 export const STORE_FLAGS = {
@@ -17,9 +18,9 @@ export const STORE_FLAGS = {
     about: 'changes a setting, such as replication=zab or shards=6 (see: settings store); repeatable',
   },
   plan: {
-    value: 'FILE',
+    value: PLAN_VALUE,
     usage: 'optional',
-    about: 'a file of timed faults and commands, like 20s crash leader:s1 (- for stdin; see: help plan)',
+    about: 'timed faults and commands, like 20s crash leader:s1 (- for stdin; see: help plan)',
   },
   seed: CLUSTER_FLAGS.seed,
   off: SHARED.off,

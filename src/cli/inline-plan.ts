@@ -1,0 +1,21 @@
+/** A plan that is typed in place of a file's name, as in `--plan "1s crash leader; 3s restart crashed"`. */
+import { isVerb } from '#model/text.ts';
+
+/** The placeholder of every flag that takes a plan. */
+export const PLAN_VALUE = 'FILE|LINES';
+
+/** A line that lacks its time counts too, so that the error is about the time and not about a missing file. */
+export function isInlinePlan(value: string): boolean {
+  const words = value.trim().split(/\s+/);
+  return words.length > 1 && !/\.(?:txt|plan)$/i.test(value) && (/^\d/.test(words[0]!) || words.some(isVerb));
+}
+
+/** Commands and lists of nodes contain semicolons and commas too, so these end a line only before a time. */
+export function splitInlinePlan(value: string): readonly string[] {
+  return value.split(/;?\r?\n|;\s*$|(?:[;,]|\\n)\s*(?=[\d.]+m?s\s+[a-z])/i);
+}
+
+/** The start of a message about one line of a plan. */
+export function locatePlanLine(value: string, line: number): string {
+  return isInlinePlan(value) ? `'${splitInlinePlan(value)[line - 1]?.trim() ?? value}'` : `${value}:${line}`;
+}
