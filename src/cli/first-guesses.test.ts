@@ -35,6 +35,7 @@ test.each([
   [`${SHORT} --plan "400ms crash n1,n2, 600ms restart n1"`, `${SHORT} --plan p.txt`],
   [`${SHORT} --plan "400ms crash n1,n2" --plan "600ms restart n1"`, `${SHORT} --plan p.txt`],
   [`${SHORT} --plan "1s heal"`, `${SHORT} --plan p.txt`],
+  ['trace raft/election-and-write', 'trace #/raft/election-and-write'],
   ['ask s.json --servers 3 "lost 2@2"', 'ask s.json "lost 2@2"'],
   ['ask #/raft/figure-7 "lost 1@1"', 'ask --scenario figure-7 --events 0 "lost 1@1"'],
 ])('%s does the same as %s', async (guess, documented) => {
@@ -60,6 +61,8 @@ test.each([
   ['run raft --nodes 3', 'did you mean --servers?'],
   ['run cassandra', 'the lab covers that topic in: ring'],
   ['raft', 'try: run raft --rounds'],
+  ['replay raft', 'run raft --save'],
+  ['run raft --plan "1s crash leader; restart crashed"', "'restart' is not a time"],
   ['logs', 'did you mean trace?'],
   ['replay #/raft/figure7', 'did you mean figure-7?'],
   ['replay #/tools/trace', 'neither a run nor a built-in scenario'],

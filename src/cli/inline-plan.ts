@@ -10,9 +10,10 @@ export function isInlinePlan(value: string): boolean {
   return words.length > 1 && !/\.(?:txt|plan)$/i.test(value) && (/^\d/.test(words[0]!) || words.some(isVerb));
 }
 
-/** Commands and lists of nodes contain semicolons and commas too, so these end a line only before a time. */
+/** Commands and lists of nodes contain semicolons and commas too, so these end a line only before a time or an action. */
 export function splitInlinePlan(value: string): readonly string[] {
-  return value.split(/;?\r?\n|;\s*$|(?:[;,]|\\n)\s*(?=[\d.]+m?s\s+[a-z])/i);
+  const separated = value.replace(/;\s*(\w+)/g, (whole, word: string) => (isVerb(word) ? `\n${word}` : whole));
+  return separated.split(/;?\r?\n|;\s*$|(?:[;,]|\\n)\s*(?=[\d.]+m?s\s+[a-z])/i);
 }
 
 /** The start of a message about one line of a plan. */

@@ -75,6 +75,8 @@ async function readScenario(context: Context, word: string): Promise<Whole> {
     return { plugin, shared: { ...shared, position: 0 }, loadError: null };
   }
   if (isLink(word) && /^#\/[^=]*$/.test(repairLink(word))) throw refused(word, cli.wrong.pageAddress);
+  if (context.plugins.some(({ name }) => name === word) && isMissing(context, word))
+    throw new BadInput(cli.wrong.protocolAsRun(word));
   if (!isLink(word) && isCodeFile(word)) throw new BadInput(cli.own.notARun(word));
   const text = isLink(word) ? null : textOf(context, word);
   const plugins = sourcesOfRuns(context);

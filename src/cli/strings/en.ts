@@ -146,6 +146,8 @@ export const en = {
       `unknown command '${name}'; use one of: ${known.join(', ')}`,
     protocolAsCommand: (typed: string, name: string) =>
       `'${typed}' is a protocol, not a command; try: run ${name} --rounds, scenarios ${name}, rules ${name} or settings ${name}`,
+    protocolAsRun: (name: string) =>
+      `${name} is a protocol, not a saved run; create one with: run ${name} --save run.json`,
     relatedProtocols: (typed: string, names: readonly string[]) =>
       `there is no protocol '${typed}'; the lab covers that topic in: ${names.join(', ')} (see: scenarios ${names[0]})`,
     readAs: (typed: string, name: string) => `'${typed}' is read as the protocol ${name}`,
@@ -192,6 +194,8 @@ export const en = {
       `'${typed}' is not read as an option, because it begins with a typographic dash; write ${flag}`,
     noExpression: (why: string) =>
       `${why}; describe its line format, for example: --expression '(?<host>\\S+) (?<event>.*)'`,
+    noRoles:
+      'no line reports a role in the way that etcd, ZooKeeper or HashiCorp’s Raft do at the level INFO; omit --format to see all lines',
     linkAmongLogs: 'only logs can be merged; a link must be the only argument',
     extraWords: (reading: string) =>
       `this line is read as '${reading}', and the rest of it is ignored; write one action per line, and put # before a comment`,
