@@ -260,3 +260,17 @@ test.describe('on a phone', () => {
     expect(await findings(lab, 'main')).toEqual([]);
   });
 });
+
+test('the elections in etcd’s logs are listed, and each links to its line', async ({ lab, page }) => {
+  await lab.open('#trace');
+  await lab.drop('all.log', readFileSync('src/checks/traces/leaders/testdata/etcd-3.4.23.txt', 'utf8'));
+  const leaders = view(page).getByRole('region', { name: 'Leaders' });
+  await expect(leaders).toContainText('The logs show 5 elections.');
+  await expect(view(page)).not.toContainText('not by time');
+  await leaders.getByRole('listitem').filter({ hasText: 'n2 became leader in term 4.' }).getByRole('button').click();
+  await expect(view(page).getByRole('slider', { name: 'Event' })).toHaveAttribute(
+    'aria-valuetext',
+    /^n2: \w+ became leader at term 4$/,
+  );
+  expect(await findings(lab, 'main')).toEqual([]);
+});

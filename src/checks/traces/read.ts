@@ -8,6 +8,7 @@ import {
   type Expressions,
 } from './expressions.ts';
 import { readItf } from './itf.ts';
+import { findLeadership } from './leaders/leadership.ts';
 import { TRACE_LIMITS } from './limits.ts';
 import { matchEvents, type LoggedExecution, type Matches } from './logged.ts';
 import { offerHostColumn } from './server-logs/host-column.ts';
@@ -77,8 +78,18 @@ export function readTrace(input: TraceInput, expressions: Expressions | null): R
     return { wrong: { kind: 'too-long', limit: TRACE_LIMITS.text }, expressions: null };
   if (written.length === 0) return { wrong: { kind: 'no-logs' }, expressions: null };
   const files = written.map(({ path, text }) => ({ path, text: normalizeText(text) }));
-  const reading = readFiles(files, expressions);
+  const reading = withLeadership(readFiles(files, expressions));
   return files.some(({ text }) => text.includes('\ufffd')) ? withNotes(reading, [{ kind: 'not-utf8' }]) : reading;
+}
+
+function withLeadership(reading: Reading): Reading {
+  if ('wrong' in reading || reading.trace.format !== 'log') return reading;
+  const unassigned = reading.trace.notes?.find((note) => note.kind === 'joined-logs')?.rest ?? null;
+  const executions = reading.trace.executions.map((execution) => {
+    const leadership = findLeadership(execution, unassigned);
+    return leadership === null ? execution : { ...execution, leadership };
+  });
+  return { ...reading, trace: { ...reading.trace, executions } };
 }
 
 /** Adds notes to a reading that succeeded. */

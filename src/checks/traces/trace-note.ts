@@ -4,6 +4,8 @@ export type TraceNote =
   | { readonly kind: 'same-names'; readonly name: string }
   | { readonly kind: 'host-field'; readonly field: string }
   | { readonly kind: 'host-column'; readonly hosts: readonly string[] }
+  /** `rest` is the lane of the lines whose server is unknown, if there are any. */
+  | { readonly kind: 'joined-logs'; readonly hosts: readonly string[]; readonly rest: string | null }
   /** All lines were given to one server, but `expression` would take `names` for the servers. */
   | { readonly kind: 'possible-hosts'; readonly names: readonly string[]; readonly expression: string }
   | { readonly kind: 'by-time' }

@@ -24,7 +24,70 @@ export interface Execution {
   readonly states: readonly State[];
   /** If present, the trace loops back to this logical time after its last state. */
   readonly loop?: number;
+  /** Present if a log's timestamps can be drawn on an axis. */
+  readonly clock?: LogClock;
+  readonly leadership?: Leadership;
 }
+
+export interface LogClock {
+  /** For each event, the milliseconds since the origin. They never decrease. */
+  readonly times: readonly number[];
+  /** For each event, whether its timestamp has only whole seconds. */
+  readonly isCoarse: readonly boolean[];
+  /** Formatted as a Unix time in UTC, this gives the time in the logs' zone. */
+  readonly originMs: number;
+  /** That zone, or null if no timestamp has one. */
+  readonly offsetMinutes: number | null;
+  readonly hasDate: boolean;
+}
+
+export type LoggedSystem = 'etcd' | 'hashicorp' | 'zookeeper';
+export type LoggedRole = 'leader' | 'follower' | 'candidate' | 'pre-candidate' | 'looking' | 'observer';
+
+/** What the servers logged about their roles. Positions are indices of events, and a null `to` means the end of the logs. */
+export interface Leadership {
+  readonly system: LoggedSystem;
+  /** Systems whose lines are in the logs too, and were not interpreted. */
+  readonly otherSystems: readonly LoggedSystem[];
+  /** What the statements call the server of each lane. */
+  readonly servers: readonly string[];
+  readonly bands: readonly RoleBand[];
+  readonly statements: readonly LeaderStatement[];
+}
+
+export interface RoleBand {
+  readonly lane: number;
+  readonly role: LoggedRole;
+  readonly term: number | null;
+  readonly from: number;
+  /** After this event the process was silent, or the others had given up on it as their leader. */
+  readonly confirmed: number;
+  readonly to: number | null;
+}
+
+export interface Election {
+  /** `reported` means that only a follower's line shows it. */
+  readonly kind: 'elected' | 'reported' | 'no-quorum';
+  readonly event: number;
+  readonly leader: string | null;
+  readonly term: number | null;
+}
+
+export interface LeaderGap {
+  readonly kind: 'gap';
+  readonly event: number;
+  readonly to: number | null;
+  /** What the writer of `event` did. */
+  readonly cause: 'gave-up' | 'stepped-down' | 'restarted' | 'stopped';
+  /** The leader's last line before another server gave up on it. */
+  readonly lastLine: number | null;
+}
+
+export type LeaderStatement =
+  | Election
+  | LeaderGap
+  | { readonly kind: 'skew'; readonly event: number; readonly to: number }
+  | { readonly kind: 'same-term'; readonly event: number; readonly to: number; readonly term: number };
 
 export type State = readonly (readonly [variable: string, value: Value])[];
 

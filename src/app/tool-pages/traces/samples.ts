@@ -1,13 +1,13 @@
 /** Small made-up logs, for users who have none at hand. */
 export const TRACE_SAMPLES = {
-  serverLog: `n1  | 2024-05-01T10:00:00.000Z INFO leading in term 1
-n2  | 2024-05-01T10:00:00.004Z INFO following n1 in term 1
-n3  | 2024-05-01T10:00:00.005Z INFO following n1 in term 1
+  serverLog: `n1  | 2024-05-01T10:00:00.000Z INFO 1 became leader at term 1
+n2  | 2024-05-01T10:00:00.004Z INFO 2 elected leader 1 at term 1
+n3  | 2024-05-01T10:00:00.005Z INFO 3 elected leader 1 at term 1
 n1  | 2024-05-01T10:00:00.120Z ERROR disk is full, shutting down
-n2  | 2024-05-01T10:00:00.310Z WARN no heartbeat from n1, starting an election
-n3  | 2024-05-01T10:00:00.330Z INFO voted for n2 in term 2
-n2  | 2024-05-01T10:00:00.350Z INFO leading in term 2
-n3  | 2024-05-01T10:00:00.370Z INFO following n2 in term 2`,
+n2  | 2024-05-01T10:00:00.310Z INFO 2 became candidate at term 2
+n3  | 2024-05-01T10:00:00.330Z INFO 3 became follower at term 2
+n2  | 2024-05-01T10:00:00.350Z INFO 2 became leader at term 2
+n3  | 2024-05-01T10:00:00.370Z INFO 3 elected leader 2 at term 2`,
   vectorClocks: `send put x = 1
 client {"client":1}
 receive put x = 1

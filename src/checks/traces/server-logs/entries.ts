@@ -5,6 +5,7 @@ import { TraceError } from '#checks/traces/trace-error.ts';
 import { findCollector, type CollectedLine } from './collectors.ts';
 import { findHostColumn } from './host-column.ts';
 import { couldBeginEvent, isContinuation, isCrash, isGoFrame, parseMessage, type Message } from './messages.ts';
+import { splitSections } from './sections.ts';
 
 export interface Entry {
   readonly line: number;
@@ -39,9 +40,8 @@ interface Line extends Omit<Entry, 'continuation'> {
 const DELIMITER = new RegExp(EXECUTION_DELIMITER);
 const COMPOSE_EXIT = /^(\S+) (exited with code \d+.*)$/;
 
-/** Throws TraceError if there are too many lines or events. */
+/** Throws TraceError if there are too many events. */
 export function parseLog(texts: readonly string[]): ParsedLog {
-  if (texts.length > TRACE_LIMITS.lines) throw new TraceError({ kind: 'too-many-lines', limit: TRACE_LIMITS.lines });
   const { lines, unmatched, streams, hasCollector } = assignLines(texts);
   const entries: Entry[] = [];
   for (const { stream, ...line } of lines) {
@@ -125,8 +125,10 @@ const SAMPLE_LINES = 300;
 
 /** Whether the beginning of a text looks like a server's log. */
 export function looksLikeServerLog(text: string): boolean {
-  const { entries, isRecognized } = parseLog(text.split('\n', SAMPLE_LINES));
-  return isRecognized || findHostColumn(titlesOf(entries)) !== null;
+  return splitSections(text.split('\n', SAMPLE_LINES)).some(({ texts }) => {
+    const { entries, isRecognized } = parseLog(texts);
+    return isRecognized || findHostColumn(titlesOf(entries)) !== null;
+  });
 }
 
 export function titlesOf(entries: readonly Entry[]): readonly string[] {

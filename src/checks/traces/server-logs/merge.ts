@@ -1,7 +1,7 @@
 /** Merges the logs of several servers by timestamp. Each server's lines keep the order that they have in their file. */
-import type { Execution, TraceEvent } from '#checks/traces/trace.ts';
+import type { Execution, LogClock, TraceEvent } from '#checks/traces/trace.ts';
 import type { TraceNote } from '#checks/traces/trace-note.ts';
-import { secondsOf, type Timestamp } from './timestamps.ts';
+import { secondsOf, UNIX_EPOCH_SECONDS, type Timestamp } from './timestamps.ts';
 
 export interface LogEvent extends Pick<TraceEvent, 'title' | 'fields' | 'line'> {
   readonly host: string;
@@ -31,7 +31,7 @@ export function mergeEvents(
 ): { readonly execution: Execution; readonly notes: readonly TraceNote[] } {
   const lanes = [...new Set(events.map(({ host }) => host))];
   const laneOf = new Map(lanes.map((host, lane) => [host, lane]));
-  const { ordered, notes } = orderByTime(events);
+  const { ordered, notes, clock } = orderByTime(events);
   const placed = ordered.map(({ host, title, fields, line }, at) => ({
     lane: laneOf.get(host)!,
     at,
@@ -39,34 +39,71 @@ export function mergeEvents(
     fields,
     line,
   }));
-  return { execution: { name, lanes, events: placed, arrows: [], states: [] }, notes };
+  return { execution: { name, lanes, events: placed, arrows: [], states: [], ...(clock && { clock }) }, notes };
 }
 
-function orderByTime(events: readonly LogEvent[]): { ordered: readonly LogEvent[]; notes: readonly TraceNote[] } {
+interface Order {
+  readonly ordered: readonly LogEvent[];
+  readonly notes: readonly TraceNote[];
+  readonly clock?: LogClock;
+}
+
+/** If more of the lines than this have a timestamp that goes back, a time axis would misplace too many. */
+const MOST_DISPLACED_SHARE = 0.25;
+
+function orderByTime(events: readonly LogEvent[]): Order {
   const streams = new Map<string, LogEvent[]>();
   for (const event of events) {
     const key = `${event.file} ${event.host}`;
     if (!streams.has(key)) streams.set(key, []);
     streams.get(key)!.push(event);
   }
-  if (streams.size < 2) return { ordered: events, notes: [] };
   const times = events.flatMap(({ time }) => time ?? []);
-  if (times.length === 0) return { ordered: events, notes: [{ kind: 'no-time' }] };
+  if (times.length === 0) return { ordered: events, notes: streams.size < 2 ? [] : [{ kind: 'no-time' }] };
   const { assumptions, notes } = assumptionsFor(times);
   const instants = new Map<LogEvent, Instant>();
   const untimed = new Set<string>();
+  let displaced = 0;
   for (const stream of streams.values()) {
     if (stream.every(({ time }) => time === null)) untimed.add(stream[0]!.host);
     else {
       const back = placeStream(stream, assumptions, instants);
-      if (back !== null) notes.push({ kind: 'clock-back', host: back.host, line: back.line });
+      displaced += back.length;
+      if (back[0] !== undefined) notes.push({ kind: 'clock-back', host: back[0].host, line: back[0].line });
     }
   }
   if (untimed.size > 0) notes.push({ kind: 'hosts-without-time', hosts: [...untimed] });
   if (hasAmbiguousSecond(instants)) notes.push({ kind: 'whole-seconds' });
   placeUntimed(events, instants);
   const timed = events.map((event) => ({ event, instant: instants.get(event)! }));
-  return { ordered: timed.sort((a, b) => compare(a.instant, b.instant)).map(({ event }) => event), notes };
+  const ordered = timed.sort((a, b) => compare(a.instant, b.instant)).map(({ event }) => event);
+  const hasAxis =
+    2 * times.length >= events.length &&
+    displaced <= MOST_DISPLACED_SHARE * times.length &&
+    !times.some((time) => time.isCounter);
+  return {
+    ordered,
+    notes: streams.size < 2 ? notes.filter(({ kind }) => kind === 'clock-back') : notes,
+    ...(hasAxis && { clock: buildClock(ordered, instants, assumptions) }),
+  };
+}
+
+function buildClock(
+  ordered: readonly LogEvent[],
+  instants: ReadonlyMap<LogEvent, Instant>,
+  { offsetMinutes }: Assumptions,
+): LogClock {
+  const known = ordered.map((event) => instants.get(event)!).filter((instant) => instant !== NEVER);
+  const first = known[0]!;
+  const fractionMs = Math.floor(first.nanos / 1e6);
+  const since = ({ seconds, nanos }: Instant): number => 1_000 * (seconds - first.seconds) + nanos / 1e6 - fractionMs;
+  return {
+    times: ordered.map((_, index) => since(known[index] ?? known.at(-1)!)),
+    isCoarse: ordered.map(({ time }) => time?.isWholeSecond ?? true),
+    originMs: 1_000 * (first.seconds - UNIX_EPOCH_SECONDS + 60 * offsetMinutes) + fractionMs,
+    offsetMinutes: ordered.some(({ time }) => time?.offsetMinutes != null) ? offsetMinutes : null,
+    hasDate: ordered.some(({ time }) => time?.month != null),
+  };
 }
 
 function hasAmbiguousSecond(instants: ReadonlyMap<LogEvent, Instant>): boolean {
@@ -94,14 +131,14 @@ function assumptionsFor(times: readonly Timestamp[]): { assumptions: Assumptions
 }
 
 /**
- * Gives every event of one server an instant, such that the instants never decrease. Returns the first event whose
- * timestamp goes back by more than a second, if any.
+ * Gives every event of one server an instant, such that the instants never decrease. Returns the events whose
+ * timestamp goes back by more than a second.
  */
 function placeStream(
   stream: readonly LogEvent[],
   { offsetMinutes, near }: Assumptions,
   instants: Map<LogEvent, Instant>,
-): LogEvent | null {
+): readonly LogEvent[] {
   const main = mainClock(stream);
   let previous = near;
   const own = stream.map((event): Instant | null => {
@@ -119,11 +156,11 @@ function placeStream(
     else if (compare(instant, next) > 0) own[index] = next;
   }
   let latest = own.find((instant) => instant !== null)!;
-  let back: LogEvent | null = null;
+  const back: LogEvent[] = [];
   for (const [index, event] of stream.entries()) {
     const instant = own[index] ?? latest;
     if (compare(instant, latest) > 0) latest = instant;
-    else if (instant.seconds < latest.seconds - 1 && clockOf(event) === main) back ??= event;
+    else if (instant.seconds < latest.seconds - 1 && clockOf(event) === main) back.push(event);
     instants.set(event, latest);
   }
   return back;

@@ -49,7 +49,9 @@ function parseRecord(line: string): Message | null {
   const fields = line.startsWith('{') && line.endsWith('}') ? jsonFields(line) : logfmtFields(line);
   if (fields === null) return null;
   const values = new Map(fields);
-  const timeKey = TIME_KEYS.find((key) => values.has(key) && parseTimestamp(values.get(key)!) !== null);
+  // In HashiCorp's records, `time` is a duration in nanoseconds that can look like a Unix time.
+  const timeKeys = values.has('@message') ? ['@timestamp', ...TIME_KEYS] : TIME_KEYS;
+  const timeKey = timeKeys.find((key) => values.has(key) && parseTimestamp(values.get(key)!) !== null);
   const messageKey = MESSAGE_KEYS.find((key) => values.has(key));
   if (timeKey === undefined && messageKey === undefined) return null;
   return {

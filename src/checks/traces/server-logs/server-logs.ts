@@ -9,6 +9,8 @@ import { findHostColumn } from './host-column.ts';
 import { hostsOfPaths } from './host-names.ts';
 import { mergeEvents, type LogEvent } from './merge.ts';
 import type { Field } from './messages.ts';
+import { splitSections } from './sections.ts';
+import { findWriters } from './writers.ts';
 
 /** Fields that may name the server in a log that several servers wrote to. */
 const HOST_FIELDS = ['_HOSTNAME', 'hostname', 'host', 'node', 'node_id', 'nodeId', 'server', 'pod', 'myid'];
@@ -24,8 +26,8 @@ export interface ServerLogs {
 /** Throws TraceError. */
 export function readServerLogs(files: readonly TraceFile[]): ServerLogs {
   const logs = parseLogs(files);
-  const { hostOf, notes: hostNotes } = chooseHosts(files, logs);
-  const pathOf = (file: number): string => (files.length === 1 ? '' : files[file]!.path);
+  const { hostOf, notes: hostNotes } = chooseHosts(logs);
+  const pathOf = (file: number): string => (files.length === 1 ? '' : logs[file]!.path);
   const byExecution = new Map<string, LogEvent[]>();
   let continued = 0;
   for (const [file, { entries }] of logs.entries()) {
@@ -52,14 +54,41 @@ export function readServerLogs(files: readonly TraceFile[]): ServerLogs {
   };
 }
 
-function parseLogs(files: readonly TraceFile[]): readonly ParsedLog[] {
+/** A file, or one server's section of it. */
+interface Log extends ParsedLog {
+  readonly path: string;
+  /** What names its server: the path, or the name of the section. */
+  readonly label: string;
+}
+
+function parseLogs(files: readonly TraceFile[]): readonly Log[] {
   let events = 0;
-  return files.map(({ text }) => {
+  return files.flatMap(({ path, text }) => {
     // A crash can leave a run of zero bytes in a log.
-    const log = parseLog(text.replaceAll('\0', '').split('\n', TRACE_LIMITS.lines + 1));
-    events += log.entries.length;
-    if (events > TRACE_LIMITS.events) throw new TraceError({ kind: 'too-many', limit: TRACE_LIMITS.events });
-    return log;
+    const all = text.replaceAll('\0', '').split('\n', TRACE_LIMITS.lines + 1);
+    if (all.length > TRACE_LIMITS.lines) throw new TraceError({ kind: 'too-many-lines', limit: TRACE_LIMITS.lines });
+    const sections = splitSections(all);
+    const logs: Log[] = [];
+    let remarks: readonly number[] = [];
+    for (const { name, texts, lines } of sections) {
+      const { entries, unmatched, isRecognized } = parseLog(texts);
+      events += entries.length;
+      if (events > TRACE_LIMITS.events) throw new TraceError({ kind: 'too-many', limit: TRACE_LIMITS.events });
+      // Text outside the sections, such as the command that printed them, is not a server's.
+      if (name === null && sections.length > 1 && !isRecognized) remarks = lines;
+      else
+        logs.push({
+          path,
+          label: name === null ? path : files.length === 1 ? name : `${path}/${name}`,
+          isRecognized,
+          entries:
+            sections.length === 1 && name === null
+              ? entries
+              : entries.map((entry) => ({ ...entry, line: lines[entry.line - 1]! })),
+          unmatched: unmatched.map((line) => lines[line - 1]!),
+        });
+    }
+    return logs.map((log, index) => (index === 0 ? { ...log, unmatched: [...remarks, ...log.unmatched] } : log));
   });
 }
 
@@ -68,18 +97,30 @@ interface Hosts {
   readonly notes: readonly TraceNote[];
 }
 
-function chooseHosts(files: readonly TraceFile[], logs: readonly ParsedLog[]): Hosts {
+function chooseHosts(logs: readonly Log[]): Hosts {
   const entries = logs.flatMap((log) => log.entries);
   const named = new Set(entries.map(({ collected }) => collected.host));
-  const { hosts, notes } = hostsOfPaths(files.map(({ path }) => path));
-  const field = files.length === 1 && named.has(null) ? findHostField(entries) : undefined;
+  const { hosts, notes } = hostsOfPaths(logs.map(({ label }) => label));
+  const lookUp = (column: readonly (string | null)[]): Hosts['hostOf'] => {
+    const byEntry = new Map(entries.map((entry, at) => [entry, column[at]]));
+    return (entry) => byEntry.get(entry) ?? hosts[0]!;
+  };
+  const field = logs.length === 1 && named.has(null) ? findHostField(entries) : undefined;
+  const column = logs.length === 1 && named.size === 1 && named.has(null) ? findHostColumn(titlesOf(entries)) : null;
+  // ZooKeeper leaves `myid` empty while it starts.
+  const needsWriters = field === undefined || (field === 'myid' && entries.some((entry) => !valueOf(entry, field)));
+  const writers =
+    logs.length === 1 && named.size === 1 && column === null && needsWriters ? findWriters(entries) : null;
+  if (writers !== null) {
+    const found = [...new Set(writers.flatMap((host) => host ?? []))];
+    const rest = writers.includes(null) ? hosts[0]! : null;
+    return { hostOf: lookUp(writers), notes: [{ kind: 'joined-logs', hosts: found, rest }] };
+  }
   if (field !== undefined)
     return { hostOf: (entry) => valueOf(entry, field) ?? hosts[0]!, notes: [{ kind: 'host-field', field }] };
-  const column = files.length === 1 && named.size === 1 && named.has(null) ? findHostColumn(titlesOf(entries)) : null;
   if (column !== null) {
-    const byEntry = new Map(entries.map((entry, at) => [entry, column[at]]));
     const found = [...new Set(column.flatMap((host) => host ?? []))];
-    return { hostOf: (entry) => byEntry.get(entry) ?? hosts[0]!, notes: [{ kind: 'host-column', hosts: found }] };
+    return { hostOf: lookUp(column), notes: [{ kind: 'host-column', hosts: found }] };
   }
   // Several machines may all call themselves `localhost`.
   if (named.size === 1 && new Set(hosts).size > 1) return { hostOf: (_, file) => hosts[file]!, notes };

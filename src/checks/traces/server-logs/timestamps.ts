@@ -16,6 +16,8 @@ export interface Timestamp {
   readonly offsetMinutes: number | null;
   /** The name of its zone, if that does not determine the offset. */
   readonly unreadZone?: string;
+  /** Set for a number whose unit is unknown. */
+  readonly isCounter?: true;
 }
 
 /** A timestamp at the start of a line, and the line without it. */
@@ -81,7 +83,7 @@ export function parseCounter(text: string): Timestamp | null {
   if (whole === undefined) return null;
   // A double cannot hold nanoseconds since 1970, so the last nine digits are kept apart.
   const nanos = Number(`${whole.slice(-9)}.${fraction}`);
-  return { ...unixTime(text, whole.slice(0, -9), undefined), nanos, isWholeSecond: false };
+  return { ...unixTime(text, whole.slice(0, -9), undefined), nanos, isWholeSecond: false, isCounter: true };
 }
 
 function unixTime(text: string, seconds: string, fraction: string | undefined): Timestamp {
@@ -180,6 +182,9 @@ export function secondsOf(time: Timestamp, assumedOffsetMinutes: number, near: n
   if (time.month === null) return guess + DAY_SECONDS * Math.round((near - guess) / DAY_SECONDS);
   return inYear(ANY_YEAR + Math.round((near - guess) / YEAR_SECONDS));
 }
+
+/** What `secondsOf` returns for the start of 1970. */
+export const UNIX_EPOCH_SECONDS = daysBefore(1970, 1, 1) * DAY_SECONDS;
 
 /** Counts years from March, so that a leap day is the last day of its year. */
 function daysBefore(year: number, month: number, day: number): number {

@@ -12,6 +12,9 @@ import { withSuggestion } from '#library/input.ts';
 import { BadInput, EXIT, writeJson, type Context } from '#cli/command.ts';
 import { filesInFolder, isLink, textOf } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
+import { leadershipDocument, printLeaders } from './leaders.ts';
+
+const FORMATS: typeof foreignFormats = { ...foreignFormats, leaders: printLeaders };
 
 interface PrintOptions {
   readonly format?: string | undefined;
@@ -36,11 +39,13 @@ export function logsAt(context: Context, paths: readonly string[]): Promise<Logs
 
 /** `subject` is the prefix of error messages: the only argument, or empty if there are several. */
 export function printForeignTrace(context: Context, subject: string, logs: Logs, options: PrintOptions): number {
-  const known = Object.keys(foreignFormats);
+  const known = Object.keys(FORMATS);
   const name = matchName(options.format ?? 'text', known);
-  const format = foreignFormats[name];
+  const format = FORMATS[name];
   if (format === undefined) throw new BadInput(withSuggestion(cli.wrong.notOfForeign(name, known), name, known));
   const trace = traceIn(subject, logs, options.expression);
+  const hasLeaders = trace.executions.some(({ leadership }) => leadership !== undefined);
+  if (name === 'leaders' && !hasLeaders) throw new BadInput(cli.wrong.noRoles);
   const notes = [...new Set(trace.notes?.map(traceStrings[LANGUAGE].note))];
   if (options.json !== true) for (const line of format(trace, LANGUAGE)) context.write(`${line}\n`);
   else if (options.format === undefined || name === 'ndjson')
@@ -51,10 +56,13 @@ export function printForeignTrace(context: Context, subject: string, logs: Logs,
         name: execution.name,
         nodes: execution.lanes,
         ...(execution.loop === undefined ? {} : { loop: execution.loop }),
+        ...(execution.leadership && { leadership: leadershipDocument(execution, execution.leadership) }),
         events: eventObjects(execution),
       })),
     });
   else writeJson(context, { source: trace.format, format: name, text: [...format(trace, LANGUAGE)].join('\n') });
+  if (hasLeaders && name === 'text' && options.json !== true)
+    context.write(`\n${[...printLeaders(trace)].join('\n')}\n`);
   for (const note of notes) context.warn(note);
   return EXIT.ok;
 }

@@ -107,3 +107,24 @@ test('trace warns about the parts of a run that a format cannot represent', asyn
   const { out } = await on('trace run.json --json');
   expect(out).toBe(`${JSON.stringify(JSON.parse(out), null, 2)}\n`);
 });
+
+test('the leaders of a log are printed after its lines, on their own, or as JSON', async () => {
+  const files = {
+    'n1.log': '12:00:00.000 a1 became leader at term 2\n12:00:05.000 a1 became follower at term 2\n',
+    'n2.log': '12:00:06.500 b2 became leader at term 3\n',
+  };
+  const trace = async (flags: string) => (await commandLine(`trace n1.log n2.log ${flags}`, { files })).out;
+  const leaders = await trace('--format leaders');
+  expect(leaders).toContain('Roles that n2 logged\n  12:00:06.500  leader, term 3 (n2.log:1)\n');
+  expect(leaders).toContain('12:00:05.000  No leader is known for 1.5 s: n1 stopped leading. (n1.log:2, n2.log:1)');
+  expect((await trace('')).slice(-leaders.length)).toBe(leaders);
+  expect(JSON.parse(await trace('--json')).executions[0].leadership.statements).toMatchObject([
+    { kind: 'elected', leader: 'n1', term: 2, events: [1] },
+    { kind: 'gap', ms: 1_500, events: [2, 3] },
+    { kind: 'elected', leader: 'n2', term: 3, events: [3] },
+  ]);
+  expect(await call('trace talk.log --format leaders')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('no line reports a role'),
+  });
+});

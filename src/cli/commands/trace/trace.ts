@@ -18,6 +18,7 @@ import { singleArgument } from '#cli/arguments.ts';
 import { BadInput, defineCommand, EXIT, writeJson, writeJsonList, type Context } from '#cli/command.ts';
 import { logsAt, printForeignTrace } from './foreign-trace.ts';
 import { filesInFolder, isLink, openRun, textOf } from '#cli/input.ts';
+import { presetAt } from '#cli/presets.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
 const NAMES = Object.keys(formats);
@@ -27,13 +28,13 @@ export const trace = defineCommand({
   positionals: '<link|file>',
   otherUsage: '<log or folder>…',
   about:
-    'Prints every event of a run with its choice, effects and notes. Also converts traces and logs from other programs (ShiViz, etcd, ITF, TLC, server logs) to text, ndjson or mermaid. Multiple logs, or the logs in a folder, are merged by timestamp.',
+    'Prints every event of a run, or shows who led and when in logs of etcd, ZooKeeper or Consul. Also converts traces and logs from other programs (ShiViz, etcd, ITF, TLC, server logs) to text, ndjson or mermaid. Multiple logs, or the logs in a folder, are merged by timestamp.',
   flags: {
     format: {
       value: 'NAME',
       usage: 'optional',
       example: NAMES.join('|'),
-      about: `the output format (default: text): ${NAMES.join(', ')}, or a protocol-specific one, such as etcd-raft for raft`,
+      about: `the output format (default: text): ${NAMES.join(', ')}, or a protocol-specific one, such as etcd-raft for raft; for server logs, leaders prints only the roles and elections`,
     },
     expression: {
       value: 'REGEX',
@@ -48,10 +49,11 @@ export const trace = defineCommand({
     const word = singleArgument(positionals, cli.wrong.runOrFile);
     if (!isLink(word) && filesInFolder(context, word) !== null)
       return printForeignTrace(context, word, await logsAt(context, [word]), flags);
-    const text = isLink(word) ? null : textOf(context, word, textOfFileOrLog);
+    const text =
+      isLink(word) || (await presetAt(context, word)) !== undefined ? null : textOf(context, word, textOfFileOrLog);
     if (text !== null && (flags.expression !== undefined || isForeign(text)))
       return printForeignTrace(context, word, { files: [{ path: word, text }], notes: [] }, flags);
-    const { plugin, shared } = await openRun({ ...context, read: () => text ?? '' }, word);
+    const { plugin, shared } = await openRun(text === null ? context : { ...context, read: () => text }, word);
     const { scenario } = shared.trace;
     const [name, format] = await formatOf(context, shortName(scenario.protocol), flags.format ?? 'text');
     const { moments, loadError } = replayWithMoments(plugin, shared);

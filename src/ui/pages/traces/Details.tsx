@@ -113,14 +113,23 @@ function Links({
   );
 }
 
-export function MissingFeatures({ format }: { readonly format: TraceFormat }) {
+export function MissingFeatures({
+  format,
+  execution,
+}: {
+  readonly format: TraceFormat;
+  readonly execution: Execution;
+}) {
+  const lacks = MISSING_FEATURES[format].filter(
+    (lack) => !(lack === 'time' && execution.clock) && !(lack === 'states' && execution.leadership),
+  );
   const strings = useStrings(traceViewStrings).lacks;
   const narrow = useMedia('(width < 700px)');
   return (
     <details className={styles.lacks} open={!narrow}>
       <summary>{strings.title}</summary>
       <ul>
-        {MISSING_FEATURES[format].map((lack) => (
+        {lacks.map((lack) => (
           <li key={lack}>{strings[lack]}</li>
         ))}
       </ul>

@@ -3,7 +3,7 @@ import { useEffect, useImperativeHandle, useRef, useState, type KeyboardEvent, t
 import type { Execution } from '#app/tool-pages/traces/trace.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import diagram from '#ui/shared/page/diagram.module.css';
-import { useStrings } from '#ui/shared/use-lab.ts';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { TraceChart, type Hover } from './chart.ts';
 import type { Fold } from './fold.ts';
 import styles from './traces.module.css';
@@ -30,6 +30,8 @@ export interface PictureProps {
 export function Picture(props: PictureProps) {
   const { handle, execution, fold, selected, found, select } = props;
   const strings = useStrings(traceViewStrings);
+  const language = useLabState((state) => state.language);
+  const isTimed = execution.clock !== undefined;
   const root = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const walker = useRef<HTMLDivElement>(null);
@@ -45,11 +47,14 @@ export function Picture(props: PictureProps) {
       chosen.current(event);
       walker.current?.focus({ preventScroll: true });
     };
-    const made = new TraceChart({ root: root.current!, canvas: canvas.current! }, { choose, hover: setHover });
+    const made = new TraceChart({ root: root.current!, canvas: canvas.current! }, { choose, hover: setHover }, isTimed);
     chart.current = made;
     return () => made.dispose();
-  }, []);
-  useEffect(() => chart.current?.show({ execution, fold, selected: mark, found }), [execution, fold, mark, found]);
+  }, [isTimed]);
+  useEffect(
+    () => chart.current?.show({ execution, fold, selected: mark, found, language }),
+    [execution, fold, mark, found, language],
+  );
   useImperativeHandle(
     handle,
     () => ({

@@ -1,5 +1,6 @@
 /** Shows a parsed trace: its diagram, the search, and the details of the selected event. */
 import { useCallback, useMemo, useRef, useState } from 'react';
+import { zoneText } from '#app/tool-pages/traces/note-format.ts';
 import { traceStrings } from '#app/tool-pages/traces/strings/en.ts';
 import type { Execution, ForeignTrace, TraceNote } from '#app/tool-pages/traces/trace.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
@@ -8,6 +9,7 @@ import diagram from '#ui/shared/page/diagram.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { Details, MissingFeatures } from './Details.tsx';
 import { folded, type Fold } from './fold.ts';
+import { BandLegend, Leaders } from './Leaders.tsx';
 import { Picture, type PictureHandle } from './Picture.tsx';
 import { matching } from './search.ts';
 import { Tools } from './Tools.tsx';
@@ -52,6 +54,7 @@ export function TraceDiagram({ name, trace, notes, ask }: Props) {
   const picture = useRef<PictureHandle>(null);
   const search = useRef<HTMLInputElement>(null);
   const execution = trace.executions[number]!;
+  const { leadership } = execution;
   const fold = useMemo(() => folded(execution, folds, open), [execution, folds, open]);
   const found = useMemo(() => matching(execution, query), [execution, query]);
   const reveal = useCallback((event: number) => {
@@ -102,9 +105,10 @@ export function TraceDiagram({ name, trace, notes, ask }: Props) {
           apart={unfold}
         />
         <div className={`${diagram.side} ${styles.side}`}>
+          {leadership && <Leaders execution={execution} leadership={leadership} selected={selected} reveal={reveal} />}
           <Details execution={execution} fold={fold} selected={selected} reveal={reveal} apart={unfold} />
           <Assumptions notes={notes} />
-          <MissingFeatures format={trace.format} />
+          <MissingFeatures format={trace.format} execution={execution} />
         </div>
       </div>
     </div>
@@ -114,7 +118,7 @@ export function TraceDiagram({ name, trace, notes, ask }: Props) {
 function About({
   name,
   format,
-  execution: { events, lanes, arrows, loop },
+  execution: { events, lanes, arrows, loop, clock, leadership },
 }: Pick<ForeignTrace, 'format'> & { readonly name: string; readonly execution: Execution }) {
   const strings = useStrings(traceViewStrings);
   return (
@@ -125,6 +129,8 @@ function About({
         {strings.size(events.length, lanes.length, arrows.length)}
         {loop !== undefined && ` ${strings.loop(loop)}`}
       </p>
+      {clock?.offsetMinutes != null && <p className={styles.label}>· {strings.zone(zoneText(clock.offsetMinutes))}</p>}
+      {clock && leadership && <BandLegend />}
     </div>
   );
 }

@@ -1,5 +1,6 @@
 /** Controls a trace's diagram: what it shows, the viewport, and what is under the pointer. */
-import { Pane, type PaneParts } from '#ui/shared/drawing/pane.ts';
+import { formatEventTime } from '#app/tool-pages/traces/leader-text.ts';
+import { Pane, type PaneHooks, type PaneParts } from '#ui/shared/drawing/pane.ts';
 import { layoutTrace, markAt, paintTrace, type TraceLayout, type TraceScene } from './paint-trace.ts';
 
 export interface Hover {
@@ -24,21 +25,29 @@ const MOST_LINES = 5;
 const SCALE = { least: 0.002, readable: 16, roomy: 46, most: 400 } as const;
 const AIR = 24;
 
+const STEP_SCALE: PaneHooks<TraceLayout>['scale'] = {
+  ...SCALE,
+  first: (extent, end) => Math.max(SCALE.readable, Math.min(SCALE.roomy, (extent - 2 * AIR) / Math.max(1, end))),
+};
+/** In pixels per millisecond. A log opens whole, with room for the labels of its last line. */
+const TIME_SCALE: PaneHooks<TraceLayout>['scale'] = {
+  least: 1e-10,
+  most: 400,
+  first: (extent, end) => (0.88 * extent - AIR) / Math.max(1, end),
+};
+
 export class TraceChart {
   private readonly pane: Pane<TraceLayout>;
   private scene: TraceScene | null = null;
 
-  constructor(parts: PaneParts, { choose, hover }: ChartHooks) {
+  constructor(parts: PaneParts, { choose, hover }: ChartHooks, isTimed: boolean) {
     const narrow = matchMedia('(width < 700px)');
     this.pane = new Pane(parts, {
       name: 'trace',
       air: AIR,
-      scale: {
-        ...SCALE,
-        first: (extent, end) => Math.max(SCALE.readable, Math.min(SCALE.roomy, (extent - 2 * AIR) / Math.max(1, end))),
-      },
+      scale: isTimed ? TIME_SCALE : STEP_SCALE,
       layout: (width, height, scrolled, measure) =>
-        layoutTrace(width, height, scrolled, this.scene?.fold.short ?? [], narrow.matches, measure),
+        layoutTrace(width, height, scrolled, this.scene?.fold.short ?? [], narrow.matches, measure, isTimed),
       paint: (sheet) => {
         if (this.scene !== null) paintTrace(sheet, this.scene);
       },
@@ -87,7 +96,8 @@ export class TraceChart {
     if (this.scene === null) return;
     const { marks, markOf } = this.scene.fold;
     const { at, lane } = marks[markOf[event]!]!;
-    this.pane.reveal(at, lane, () => SCALE.readable / 2);
+    const least = this.scene.execution.clock === undefined ? SCALE.readable / 2 : 0;
+    this.pane.reveal(at, lane, () => least);
   }
 
   zoom(factor: number): void {
@@ -101,5 +111,6 @@ export class TraceChart {
 function linesOf({ execution, fold }: TraceScene, mark: number): readonly string[] {
   const { lane, events } = fold.marks[mark]!;
   const titles = events.slice(0, MOST_LINES).map((event) => execution.events[event]!.title.slice(0, 160));
-  return [fold.lanes[lane]!, ...titles, ...(events.length > MOST_LINES ? ['…'] : [])];
+  const heading = `${fold.lanes[lane]} ${formatEventTime(execution, events[0]!)}`.trimEnd();
+  return [heading, ...titles, ...(events.length > MOST_LINES ? ['…'] : [])];
 }

@@ -6,7 +6,7 @@ import type { Arrow, Execution } from '#app/tool-pages/traces/trace.ts';
 
 export interface Mark {
   readonly lane: number;
-  /** The position along the lane. A collapsed trace needs fewer positions. */
+  /** The position along the lane, in steps or a log's milliseconds. A collapsed trace needs fewer positions. */
   readonly at: number;
   /** Indices of events, at least one. */
   readonly events: readonly number[];
@@ -32,7 +32,7 @@ export interface Fold {
 const LEAST = 3;
 
 /** `open` contains the first event of each group that the user has expanded. */
-export function folded({ lanes, events, arrows }: Execution, fold: boolean, open: ReadonlySet<number>): Fold {
+export function folded({ lanes, events, arrows, clock }: Execution, fold: boolean, open: ReadonlySet<number>): Fold {
   const busy = new Uint8Array(events.length);
   for (const { from, to } of arrows) busy[from] = busy[to] = 1;
   const onLane = lanes.map((): number[] => []);
@@ -43,7 +43,7 @@ export function folded({ lanes, events, arrows }: Execution, fold: boolean, open
   const between = arrows.map(({ from, to }): Arrow => ({ from: markOf[from]!, to: markOf[to]! }));
   const marks = groups.map((group): Mark => ({
     lane: events[group[0]!]!.lane,
-    at: events[group[0]!]!.at,
+    at: clock?.times[group[0]!] ?? events[group[0]!]!.at,
     events: group,
   }));
   const shown = fold ? packed(marks, between, lanes.length) : marks;

@@ -3,6 +3,7 @@
  * match the search are faded.
  */
 import type { Execution } from '#app/tool-pages/traces/trace.ts';
+import type { Language } from '#model/language.ts';
 import type { PaneLayout } from '#ui/shared/drawing/pane-layout.ts';
 import { paletteColour } from '#ui/shared/theme/epochs.ts';
 import { laneAt, type Layout } from '#ui/shared/drawing/layout.ts';
@@ -18,10 +19,12 @@ import {
 import { paintTicks } from '#ui/shared/drawing/ticks.ts';
 import { distanceTo, fillHead, strokeAll, type Line } from '#ui/shared/drawing/lines.ts';
 import type { Fold, Mark } from './fold.ts';
+import { bandAt, paintLeadership, paintTimeAxis } from './paint-time.ts';
 
 export interface TraceScene {
   readonly execution: Execution;
   readonly fold: Fold;
+  readonly language: Language;
   /** The index of the selected mark. */
   readonly selected: number | null;
   /** The indices of the matching events, or null if the query is empty. */
@@ -45,8 +48,10 @@ export function layoutTrace(
   lanes: readonly string[],
   vertical: boolean,
   measure: (text: string) => number,
+  isTimed = false,
 ): TraceLayout {
-  const room = vertical ? width - 44 : height - 26;
+  const uprightRuler = isTimed ? 62 : 38;
+  const room = vertical ? width - uprightRuler - 6 : height - 26;
   const pitch = vertical
     ? Math.max(PITCH.leastUpright, room / lanes.length)
     : Math.max(PITCH.least, Math.min(PITCH.most, room / lanes.length));
@@ -64,8 +69,8 @@ export function layoutTrace(
         height,
         start: names,
         extent: Math.max(1, height - names),
-        ruler: 38,
-        lanes: 44 - scrolled,
+        ruler: uprightRuler,
+        lanes: uprightRuler + 6 - scrolled,
         pitch,
         foot: width,
         rows: 0,
@@ -89,12 +94,13 @@ export function paintTrace(sheet: Sheet, scene: TraceScene): void {
   const { ctx, layout } = sheet;
   paintBackground(sheet);
   rotateCanvas(sheet);
-  // The ticks count steps, because the diagram has no time axis.
-  paintTicks(sheet, (at) => at >= 0 && at <= scene.fold.end && Number.isInteger(at), String);
+  if (scene.execution.clock !== undefined) paintTimeAxis(sheet, scene.execution.clock);
+  else paintTicks(sheet, (at) => at >= 0 && at <= scene.fold.end && Number.isInteger(at), String);
   ctx.save();
   ctx.beginPath();
   ctx.rect(layout.start, layout.ruler, layout.extent, layout.foot - layout.ruler);
   ctx.clip();
+  paintLeadership(sheet, scene.execution, scene.language);
   paintLines(sheet, scene);
   paintArrows(sheet, scene);
   scene.fold.onLane.forEach((_, lane) => paintMarks(sheet, scene, lane));
@@ -191,7 +197,9 @@ function paintMarks(sheet: Sheet, scene: TraceScene, lane: number): void {
   if (across < layout.ruler - layout.pitch || across > layout.foot + layout.pitch) return;
   const [begin, end] = windowOf(sheet, 12);
   const own = fold.onLane[lane]!;
-  const far = viewport.scale < CLOSE_PX;
+  const far = scene.execution.clock === undefined && viewport.scale < CLOSE_PX;
+  // On a time axis, thousands of marks can share a few pixels. A faded mark must not hide a match.
+  const painted = { dim: -Infinity, bright: -Infinity };
   for (let place = firstFrom(fold, own, begin); place < own.length; place++) {
     const mark = fold.marks[own[place]!]!;
     if (mark.at > end) break;
@@ -204,7 +212,10 @@ function paintMarks(sheet: Sheet, scene: TraceScene, lane: number): void {
       ctx.fillRect(Math.round(along), Math.round(across) - half, Math.max(1, Math.floor(viewport.scale)), 2 * half);
       continue;
     }
-    paintMark(sheet, mark, along, across);
+    if (along - Math.max(painted.bright, dim ? painted.dim : -Infinity) >= CLOSE_PX - 1) {
+      paintMark(sheet, mark, along, across);
+      painted[dim ? 'dim' : 'bright'] = along;
+    }
     const next = fold.marks[own[place + 1] ?? -1];
     writeTitle(sheet, scene, mark, along, across, next === undefined ? Infinity : alongOf(sheet, next.at));
   }
@@ -329,13 +340,15 @@ function middleCut(sheet: Sheet, name: string, room: number): string {
 /** Returns the mark under a point, or the mark at the nearer end of an arrow under it, or null. */
 export function markAt(
   sheet: Sheet,
-  { fold }: TraceScene,
+  { fold, execution }: TraceScene,
   along: number,
   across: number,
   reach: number,
 ): number | null {
   const { layout } = sheet;
   if (along < layout.start || across < layout.ruler) return null;
+  const band = bandAt(sheet, execution, along, across);
+  if (band !== null) return fold.markOf[band]!;
   let [best, closest]: [number | null, number] = [null, reach + 6];
   const [begin, end] = windowOf(sheet, 16);
   for (const [lane, own] of fold.onLane.entries()) {

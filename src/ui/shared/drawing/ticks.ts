@@ -7,12 +7,13 @@ export function paintTicks(
   sheet: Sheet,
   shows: (at: number) => boolean,
   textOf: (at: number, step: number) => string,
+  positions?: readonly number[],
 ): void {
   const { ctx, layout, palette } = sheet;
   const [from, to] = windowOf(sheet);
-  const ticks = scaleLinear([from, to], [0, layout.extent])
-    .ticks(layout.extent / (layout.vertical ? 64 : 104))
-    .filter(shows);
+  const ticks = (
+    positions ?? scaleLinear([from, to], [0, layout.extent]).ticks(layout.extent / (layout.vertical ? 64 : 104))
+  ).filter(shows);
   const step = (ticks[1] ?? 1) - (ticks[0] ?? 0);
   ctx.strokeStyle = palette('var(--line)');
   ctx.lineWidth = 1;

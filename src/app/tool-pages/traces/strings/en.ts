@@ -73,13 +73,15 @@ function problemText(wrong: TraceProblem): string {
 function noteText(note: TraceNote): string {
   switch (note.kind) {
     case 'hosts-from-paths':
-      return `Server names were taken from the paths: ${list(note.hosts.map(([host, path]) => (path === '' ? host : `${host} (${path})`)))}`;
+      return `Server names were taken from the ${note.hosts.every(([host, path]) => host === path) ? 'headings or file names' : 'paths'}: ${list(note.hosts.map(([host, path]) => (path === '' || path === host ? host : `${host} (${path})`)))}`;
     case 'same-names':
       return `Several files are called ${note.name}, so they were numbered; open the folder that contains them to use the folder names instead`;
     case 'host-field':
       return `Server names were taken from the field '${note.field}'`;
     case 'host-column':
       return `Server names were taken from the start of each message: ${list(note.hosts)}`;
+    case 'joined-logs':
+      return `The text was split into servers by the ids in its lines and where its timestamps start again: ${list(note.hosts)}${note.rest === null ? '' : `. Lines whose server is unknown are under ${note.rest}`}`;
     case 'possible-hosts':
       return `All lines were given to one server. If ${list(note.names)} are servers, use the expression ${note.expression}`;
     case 'by-time':

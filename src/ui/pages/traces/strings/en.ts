@@ -38,6 +38,7 @@ const en = {
     `${groupedQuantity(events, 'event')} on ${groupedQuantity(lanes, 'lane')}${arrows === 0 ? '' : `, ${groupedQuantity(arrows, 'arrow')}`}`,
   /** Shown for a trace that loops. */
   loop: (state: number) => `After the last state, the trace loops back to state ${state} and repeats forever.`,
+  zone: (zone: string) => `Times are in ${zone}`,
   execution: 'Execution',
   unnamed: (number: number) => `number ${number}`,
   search: 'Search for words or field:value. All terms must match.',
@@ -77,7 +78,7 @@ const en = {
     title: 'What this trace cannot show',
     replay: 'It cannot be replayed or changed, because the lab does not have the code that produced it.',
     laws: 'No properties are checked, and events are not explained.',
-    time: 'It records the order of events but not their times, so distances on the diagram mean nothing.',
+    time: 'Events are drawn in order and not by time, so distances on the diagram mean nothing.',
     states: 'It does not record the nodes’ state in memory or on disk.',
     losses: 'Messages that never arrived are not shown.',
     messages: 'It does not record messages between nodes, so there are no arrows.',

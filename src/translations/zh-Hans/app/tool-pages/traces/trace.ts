@@ -73,13 +73,15 @@ function problemText(wrong: TraceProblem): string {
 function noteText(note: TraceNote): string {
   switch (note.kind) {
     case 'hosts-from-paths':
-      return `节点名取自路径：${list(note.hosts.map(([host, path]) => (path === '' ? host : `${host}（${path}）`)))}`;
+      return `节点名取自${note.hosts.every(([host, path]) => host === path) ? '标题或文件名' : '路径'}：${list(note.hosts.map(([host, path]) => (path === '' || path === host ? host : `${host}（${path}）`)))}`;
     case 'same-names':
       return zh`有多个文件都叫 ${note.name}，已给它们编号；打开它们所在的文件夹，就可以改用文件夹名`;
     case 'host-field':
       return `节点名取自字段“${note.field}”`;
     case 'host-column':
       return `节点名取自每条消息的开头：${list(note.hosts)}`;
+    case 'joined-logs':
+      return `已按各行中的 ID 和时间戳重新开始的位置把文本分给各节点：${list(note.hosts)}${note.rest === null ? '' : zh`。无法确定节点的行归在 ${note.rest} 下`}`;
     case 'possible-hosts':
       return zh`所有行都归到了同一个节点。如果 ${list(note.names)} 是节点，请使用表达式 ${note.expression}`;
     case 'by-time':

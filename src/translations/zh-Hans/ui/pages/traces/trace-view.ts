@@ -34,6 +34,7 @@ export const table = translate<typeof traceViewStrings>('traceView', {
   size: (events, lanes, arrows) =>
     zh`${formatNumber(lanes)} 条泳道，${formatNumber(events)} 个事件${arrows === 0 ? '' : zh`，${formatNumber(arrows)} 个箭头`}`,
   loop: (state) => zh`最后一个状态之后，轨迹回到状态 ${state}，无限循环。`,
+  zone: (zone) => zh`时区为 ${zone}`,
   execution: '执行',
   unnamed: (number) => zh`第 ${number} 次`,
   search: '搜索关键词或“字段:值”，所有条件都必须匹配。',
@@ -66,7 +67,7 @@ export const table = translate<typeof traceViewStrings>('traceView', {
     title: '这段轨迹无法展示的内容',
     replay: '实验室没有生成这段轨迹的代码，所以无法重放或修改。',
     laws: '不检查任何性质，也不解释事件。',
-    time: '轨迹只记录了事件的顺序，没有记录时间，所以图中的距离没有意义。',
+    time: '事件按顺序而不是按时间排列，所以图中的距离没有意义。',
     states: '轨迹没有记录节点在内存中和磁盘上的状态。',
     losses: '未送达的消息不会显示。',
     messages: '轨迹没有记录节点之间的消息，所以没有箭头。',

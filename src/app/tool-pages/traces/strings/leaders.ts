@@ -1,0 +1,52 @@
+import { groupedQuantity } from '#base/english.ts';
+import type { LeaderGap, LoggedRole, LoggedSystem } from '#checks/traces/trace.ts';
+import { defineStrings } from '#model/language.ts';
+
+const en = {
+  title: 'Leaders',
+  systems: { etcd: 'etcd', zookeeper: 'ZooKeeper', hashicorp: 'HashiCorp’s Raft' } satisfies Record<
+    LoggedSystem,
+    string
+  >,
+  roles: {
+    leader: 'leader',
+    follower: 'follower',
+    candidate: 'candidate',
+    'pre-candidate': 'pre-candidate',
+    looking: 'looking',
+    observer: 'observer',
+  } satisfies Record<LoggedRole, string>,
+  term: (system: LoggedSystem, term: number) => `${system === 'zookeeper' ? 'epoch' : 'term'} ${term}`,
+  band: (role: string, term: string) => `${role}, ${term}`,
+  line: (line: number) => `line ${line}`,
+  about: (duration: string) => `about ${duration}`,
+  aMoment: 'a second or less',
+  headline: (elections: number, longest: string | null) =>
+    `The logs show ${elections === 0 ? 'no successful election' : groupedQuantity(elections, 'election')}.${longest === null ? '' : ` The longest period without a known leader lasted ${longest}.`}`,
+  elected: (leader: string, term: string | null) => `${leader} became leader${term === null ? '' : ` in ${term}`}.`,
+  noQuorum: (leader: string) => `${leader} was elected, but did not log that a quorum had joined it.`,
+  reported: (server: string, leader: string | null, term: string | null) =>
+    `${server} followed ${leader ?? 'a leader'}${term === null ? '' : ` in ${term}`}. No matching line of that leader was found.`,
+  gap: (duration: string, isOpen: boolean, cause: string, silence: string | null) =>
+    `No leader is known for ${duration}${isOpen ? ', until the logs end' : ''}: ${cause}.${silence === null ? '' : ` ${silence}`}`,
+  causes: {
+    'gave-up': (server: string) => `${server} entered an election`,
+    'stepped-down': (server: string) => `${server} stopped leading`,
+    restarted: (server: string) => `${server} restarted`,
+    stopped: (server: string) => `${server} shut down`,
+  } satisfies Record<LeaderGap['cause'], unknown>,
+  silence: (leader: string, duration: string) => `${leader} had logged nothing for ${duration}.`,
+  skew: (server: string, leader: string, duration: string) =>
+    `The clocks differ, so the periods are unreliable: ${server} followed ${leader} ${duration} before ${leader} logged its election.`,
+  sameTerm: (term: string) =>
+    `Two elections were won in ${term}. These logs may be from several clusters, or from one that was rebuilt.`,
+  caveat:
+    'An outage can begin before any server logs it. A silent server may be idle, paused or down, and the servers’ clocks may differ.',
+  noTimes: 'Only elections are listed, because the timestamps are missing or out of order.',
+  onlySystem: (system: string) => `These logs are from several systems, and only the roles in ${system} are shown.`,
+  rolesOf: (server: string) => `Roles that ${server} logged`,
+  legend: { leader: 'leader', candidate: 'candidate', unconfirmed: 'silent or replaced', gap: 'no known leader' },
+  more: (count: number) => `Show more (${count} left)`,
+};
+
+export const leaderStrings = defineStrings('logLeaders', en);
