@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { firstBranch, type Branch } from '#app/run/branch.ts';
 import { lessonNamed } from '#app/learn/course/course.ts';
 import { answerKey, prepareLesson } from '#app/learn/course/prepare.ts';
-import { BLANK_FORM } from '#app/learn/exercises/draft.ts';
+import { BLANK_FORM } from '#app/learn/open/exercise-draft.ts';
 import { traceOf } from '#app/learn/exercises/exercise.ts';
 import { challengeNamed, encodeExercise } from '#app/learn/exercises/link.ts';
 import { playManually, playOn } from '#app/learn/exercises/play-on.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { BLANK_FORM } from '#app/learn/exercises/draft.ts';
+import { BLANK_FORM } from '#app/learn/open/exercise-draft.ts';
 import { traceOf } from '#app/learn/exercises/exercise.ts';
 import { encodeExercise } from '#app/learn/exercises/link.ts';
 import { playManually, playOn } from '#app/learn/exercises/play-on.ts';

@@ -6,7 +6,7 @@ import { wholeNumber } from '#cli/arguments.ts';
 import { checkCombinations, commandOf, type Flags } from '#cli/commands/attach/flags.ts';
 import { requireWritable } from '#cli/commands/attach/save.ts';
 import { setupOf } from '#cli/commands/attach/setup.ts';
-import type { TestFlags } from '#cli/commands/attach/test.ts';
+import type { TestFlags } from '#cli/commands/attach/test-flags.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { fileProblem } from '#cli/input.ts';
 import { cli } from '#cli/strings/strings.ts';
