@@ -1,6 +1,6 @@
 /**
  * Cuts a run into rounds. A round is what happens in one message delay, so it never holds a message together with the
- * reaction to it. It ends at its last beat as soon as one of these follows:
+ * reaction to it. A beat is an event that gets a sentence. A round ends at its last beat as soon as one of these follows:
  *
  * - a beat that was caused by a message sent during this round;
  * - a step of a different kind;
@@ -15,7 +15,7 @@ import { joinSentences } from '#base/prose.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import type { PacketId } from '#model/ids.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Chapter, Round } from '#model/story.ts';
+import type { Round } from '#model/story.ts';
 import { wasPlanned, type Moment, type World } from '#model/world.ts';
 import { packetsToFollow, wordAction } from './action-text.ts';
 import { willSucceed } from './attempts.ts';
@@ -23,7 +23,7 @@ import { beatOf, isReply, isStep, type Beat, type Pending, type Recorded } from 
 import { wordFaults, type Fault } from './fault-text.ts';
 import { Freshness } from './freshness.ts';
 import { wordBeats, type Wording } from './beat-text.ts';
-import type { Outline } from './outline.ts';
+import type { OutlineTracker } from './outline.ts';
 import { isPredictable } from './outlook.ts';
 import type { Voice } from './voice.ts';
 
@@ -60,13 +60,7 @@ export class Narrator {
   private faults: readonly Fault[] = [];
   private freshness = new Freshness();
   private pending: Pending = [];
-  /** Empty once the user has changed the run. */
-  private chapters: readonly Chapter[];
-  private chapter: Chapter | undefined;
-  /** The goals of the main event that are still to come. Empty once the user has changed the run. */
-  private goals: Outline['goals'];
-  /** The events that met the other goals. */
-  private marks: readonly { readonly seq: number; readonly key: NonNullable<Round['key']> }[] = [];
+  private readonly outline: OutlineTracker;
   private finished: Round[] = [];
   private isDetour = false;
   /** Whether the plan has disturbed a detour in the open round. */
@@ -76,15 +70,15 @@ export class Narrator {
   /** The previous event, if it was manual and may share its round with the rest of the same click. */
   private prelude: Moment | null = null;
 
-  constructor(voice: Voice, { chapters, goals }: Outline) {
+  constructor(voice: Voice, outline: OutlineTracker) {
     this.voice = voice;
-    this.chapters = chapters;
-    this.goals = goals;
+    this.outline = outline;
   }
 
   /** Returns a narrator that continues from the same event, independently of this one. */
   copy(): Narrator {
-    return Object.assign(new Narrator(this.voice, { chapters: this.chapters, goals: this.goals }), this, {
+    return Object.assign(new Narrator(this.voice, this.outline), this, {
+      outline: this.outline.copy(),
       freshness: this.freshness.copy(),
       finished: [],
     });
@@ -94,7 +88,10 @@ export class Narrator {
   read(moment: Moment, was: World, findings: Findings): readonly Round[] {
     if (this.finished.length > 0) this.finished = [];
     const { isManual, failure } = findings;
-    const [{ scenario }, { prelude }, { world }, choice] = [this.voice, this, moment, moment.choice!];
+    const { scenario } = this.voice;
+    const { prelude } = this;
+    const { world } = moment;
+    const choice = moment.choice!;
     // The witness of an answer begins with `skip plan`. Its simultaneous faults and repairs are one round.
     const isStaged = world.skipsFaults === 'all' && choice.type !== 'skip' && isFaultOrRepair(choice);
     const continues =
@@ -102,7 +99,7 @@ export class Narrator {
     // The user acted on what the screen showed, so the rounds up to here must not change any more.
     if ((isManual || prelude !== null) && !continues) this.close();
     if (isManual) this.noteAction(moment, was);
-    this.markMainEvent(moment, was, findings);
+    this.outline.read({ moment, was, checkState: findings.checkState });
     this.prelude = isManual && (isStaged || mayContinue(scenario, choice)) ? moment : null;
     const isAwaited = this.isAwaited(moment, isManual);
     this.take(moment, was, findings, isAwaited);
@@ -115,17 +112,10 @@ export class Narrator {
     return this.finished;
   }
 
-  private markMainEvent(moment: Moment, was: World, { checkState }: Findings): void {
-    if (this.goals[0]?.({ moment, was, checkState }) !== true) return;
-    this.goals = this.goals.slice(1);
-    this.marks = [...this.marks, { seq: moment.world.seq, key: this.goals.length === 0 ? 'event' : 'lead-up' }];
-  }
-
   private noteAction(moment: Moment, was: World): void {
     const inFlight = this.followed.filter((id) => was.packets.some((packet) => packet.id === id));
     this.followed = [...inFlight, ...packetsToFollow(moment, was)];
-    this.chapters = [];
-    this.goals = [];
+    this.outline.abandon();
     this.isDetour = true;
   }
 
@@ -139,7 +129,8 @@ export class Narrator {
   /** An event without a beat gets a round of its own, unless it `continues` the action that the open round tells. */
   private wordUntold(moment: Moment, was: World, continues: boolean): Wording {
     if (!continues) this.close();
-    const [before, action] = [this.wording(), wordAction(this.voice, moment, was)];
+    const before = this.wording();
+    const action = wordAction(this.voice, moment, was);
     return before === null ? action : { ...action, text: joinSentences([before.text, action.text]) };
   }
 
@@ -197,7 +188,7 @@ export class Narrator {
   private select(beat: Beat | null, moment: Moment, { failure }: Findings, isAwaited: boolean): Beat | null {
     const { freshness, voice } = this;
     // A retry does not cause the failure of a liveness property. It is only the first event after the deadline.
-    const isDecisive = failure === null ? this.marks.at(-1)?.seq === moment.world.seq : beat?.line.retry !== true;
+    const isDecisive = failure === null ? this.outline.hasMarked(moment.world.seq) : beat?.line.retry !== true;
     if (beat !== null && isDecisive) return freshness.accept({ ...beat, isDecisive }, moment);
     if (beat !== null && isAwaited)
       return freshness.accept({ ...beat, line: { ...beat.line, isEssential: true } }, moment);
@@ -216,7 +207,7 @@ export class Narrator {
     for (const effect of moment.effects)
       if (effect.type === 'reply') this.pending = this.pending.filter(({ op }) => op !== effect.op);
     if (beat === null || isReply(beat)) return beat;
-    return this.chapterAt(moment.world.now)?.tells?.includes(beat.note) === false ? null : beat;
+    return this.outline.chapterAt(moment.world.now)?.tells?.includes(beat.note) === false ? null : beat;
   }
 
   private addBeat(beat: Beat): void {
@@ -243,23 +234,9 @@ export class Narrator {
   }
 
   private roundUpTo({ seq, now }: World, wording: Wording): Round {
-    const key = this.marks.findLast((mark) => mark.seq > this.told && mark.seq <= seq)?.key;
-    const round = this.inChapter({ from: this.told + 1, to: seq, at: now, ...wording, ...(key && { key }) });
+    const round = this.outline.annotate({ from: this.told + 1, to: seq, at: now, ...wording }, this.voice);
     beatsOfRounds.set(round, this.beats);
     return round;
-  }
-
-  private inChapter(round: Round): Round {
-    const chapter = this.chapterAt(round.at);
-    if (chapter === undefined) return round;
-    const { label, invitation } = chapter;
-    const name = label === undefined ? round.name : this.voice.strings.names.inChapter(label, round.name);
-    const named = { ...round, name, ...(invitation && { invitation }) };
-    return chapter === this.chapter ? named : { ...named, chapter: chapter.title };
-  }
-
-  private chapterAt(now: number): Chapter | undefined {
-    return this.chapters.findLast(({ at }) => at <= now);
   }
 
   private close(): void {
@@ -281,7 +258,7 @@ export class Narrator {
   private finish(world: World, wording: Wording): void {
     this.finished.push(this.roundUpTo(world, wording));
     this.told = world.seq;
-    this.chapter = this.chapterAt(world.now);
+    this.outline.finishRound(world.now);
     this.beats = [];
     this.faults = [];
     this.isScripted = false;

@@ -3,12 +3,10 @@
  * recognised by value.
  */
 import { unknownSettings } from '#app/share/format.ts';
-import { canonical } from '#base/fingerprint.ts';
+import { findDifference } from '#app/share/scenario-difference.ts';
 import { goalTest, type GoalTest } from '#checks/goals/goals.ts';
-import { completeSettings } from '#kernel/initial-world.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
-import type { Chapter } from '#model/story.ts';
-import { printPlan } from '#model/text.ts';
+import type { Chapter, Round } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Voice } from './voice.ts';
 
@@ -27,19 +25,66 @@ export function isScenarioOf({ plugin, scenario }: Voice, preset: ScenarioPreset
   if (preset.scenario.plan.length !== scenario.plan.length) return false;
   const laterSettings = unknownSettings(plugin.protocol, STORIES_FORMAT);
   const laterRules = plugin.rules.filter(({ since = 1 }) => since > STORIES_FORMAT).map(({ id }) => id);
-  const identify = ({ servers, clients, seed, network, disks, stopped, config, off, plan }: Scenario): string =>
-    canonical([
-      servers,
-      clients,
-      seed,
-      network,
-      disks,
-      stopped,
-      { ...completeSettings(plugin.protocol, config), ...laterSettings },
-      off.filter((id) => !laterRules.includes(id)).toSorted(),
-      printPlan(plan),
-    ]);
-  return identify(preset.scenario) === identify(scenario);
+  const withoutFixes = (one: Scenario): Scenario => ({
+    ...one,
+    config: { ...one.config, ...laterSettings },
+    off: one.off.filter((id) => !laterRules.includes(id)),
+  });
+  return findDifference(plugin.protocol, withoutFixes(preset.scenario), withoutFixes(scenario)) === null;
+}
+
+/** Follows a run through its outline. */
+export class OutlineTracker {
+  /** The chapters, and the goals that are still to come. */
+  private outline: Outline;
+  /** The chapter of the last finished round. */
+  private chapter: Chapter | undefined;
+  /** The events that have met a goal. */
+  private marks: readonly { readonly seq: number; readonly key: NonNullable<Round['key']> }[] = [];
+
+  constructor(outline: Outline) {
+    this.outline = outline;
+  }
+
+  copy(): OutlineTracker {
+    return Object.assign(new OutlineTracker(this.outline), this);
+  }
+
+  /** The outline no longer applies once the user has changed the run. */
+  abandon(): void {
+    this.outline = NO_OUTLINE;
+  }
+
+  read(event: Parameters<GoalTest>[0]): void {
+    if (this.outline.goals[0]?.(event) !== true) return;
+    const goals = this.outline.goals.slice(1);
+    this.outline = { ...this.outline, goals };
+    this.marks = [...this.marks, { seq: event.moment.world.seq, key: goals.length === 0 ? 'event' : 'lead-up' }];
+  }
+
+  hasMarked(seq: number): boolean {
+    return this.marks.at(-1)?.seq === seq;
+  }
+
+  chapterAt(now: number): Chapter | undefined {
+    return this.outline.chapters.findLast(({ at }) => at <= now);
+  }
+
+  /** Adds the round's chapter, and whether it holds the main event. */
+  annotate(plain: Round, { strings }: Voice): Round {
+    const key = this.marks.findLast(({ seq }) => seq >= plain.from && seq <= plain.to)?.key;
+    const round = { ...plain, ...(key && { key }) };
+    const chapter = this.chapterAt(round.at);
+    if (chapter === undefined) return round;
+    const { label, invitation } = chapter;
+    const name = label === undefined ? round.name : strings.names.inChapter(label, round.name);
+    const named = { ...round, name, ...(invitation && { invitation }) };
+    return chapter === this.chapter ? named : { ...named, chapter: chapter.title };
+  }
+
+  finishRound(now: number): void {
+    this.chapter = this.chapterAt(now);
+  }
 }
 
 export function outlineOf(voice: Voice): Outline {

@@ -13,7 +13,7 @@ import { LIMITS, type Moment, type World } from '#model/world.ts';
 import { tellChoice } from './action-text.ts';
 import { findingsAt } from './findings.ts';
 import { Narrator } from './narrator.ts';
-import { outlineOf } from './outline.ts';
+import { outlineOf, OutlineTracker } from './outline.ts';
 import { outlookIn } from './outlook.ts';
 import type { Voice } from './voice.ts';
 
@@ -73,7 +73,7 @@ export class Reading {
   constructor(voice: Voice, first: Moment) {
     this.voice = voice;
     this.moments = [first];
-    this.position = { seq: 0, rounds: 0, narrator: new Narrator(voice, outlineOf(voice)) };
+    this.position = { seq: 0, rounds: 0, narrator: new Narrator(voice, new OutlineTracker(outlineOf(voice))) };
     this.checkpoints = [copyOf(this.position)];
   }
 
@@ -148,7 +148,9 @@ export class Reading {
   /** The rounds that `longer` adds to `branch`. The reading stays where it is, so that many futures can be compared. */
   added(branch: Branch, longer: Branch): readonly Round[] {
     this.readBranch(branch, () => false);
-    const [narrator, { seq: end }, { moments, script }] = [this.position.narrator.copy(), this.position, longer];
+    const narrator = this.position.narrator.copy();
+    const { seq: end } = this.position;
+    const { moments, script } = longer;
     const manual = new Set(script.map(([after]) => after + 1));
     const rounds: Round[] = [];
     for (let seq = end + 1; seq < moments.length; seq++)
@@ -224,7 +226,8 @@ export class Reading {
     const head = branch.moments.at(-1)!;
     if (this.future?.head !== head || this.future.scenario !== scenario) {
       const narrator = this.position.narrator.copy();
-      const [tip, quietSince] = [tipOf(branch), head.world.seq];
+      const tip = tipOf(branch);
+      const quietSince = head.world.seq;
       this.future = { head, scenario, narrator, rounds: [], tip, quietSince, isOver: isAttached(branch) };
     }
     const { future } = this;

@@ -33,7 +33,8 @@ export async function tellRun(plugin: ProtocolPlugin, trace: Trace, language: La
   return {
     rounds,
     get ending() {
-      const [told, last] = [rounds.at(-1)?.to ?? 0, moments.length - 1];
+      const told = rounds.at(-1)?.to ?? 0;
+      const last = moments.length - 1;
       const found = reading.ending(branch, told) ?? cutShort;
       // Under load, requests go on without rounds, so a subject without a settled picture concludes at its last event.
       const isSettling = found.isCutShort !== true && voice.roundTable?.concluder !== undefined;

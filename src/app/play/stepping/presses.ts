@@ -62,7 +62,8 @@ export function pressBefore(folding: Folding, seq: number): number {
 export function groupRounds(folding: Folding, rounds: readonly Round[], seq: number): readonly (Round | Round[])[] {
   const groups: (Round | Round[])[] = [];
   for (const [index, round] of rounds.entries()) {
-    const [last, stop] = [groups.at(-1), stopUpTo(folding, round.to)];
+    const last = groups.at(-1);
+    const stop = stopUpTo(folding, round.to);
     if (stop === round.to) continue;
     // Nothing more is simulated for a round that is still to come.
     const isFolded = round.to <= seq ? hides(folding, round) : folding.isFolded(round, () => rounds[index + 1] ?? null);
@@ -71,7 +72,8 @@ export function groupRounds(folding: Folding, rounds: readonly Round[], seq: num
     else groups.push([round]);
   }
   // A fold that may go on beyond the known rounds is left out, because its count would be wrong.
-  const [fold, end] = [groups.at(-2), rounds.at(-1)!];
+  const fold = groups.at(-2);
+  const end = rounds.at(-1)!;
   if (
     Array.isArray(fold) &&
     fold[0]!.to > seq &&

@@ -1,4 +1,5 @@
 /** Finds the built-in scenario that a link contains, so that the picker can show its name. */
+import { findDifference } from '#app/share/scenario-difference.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Setting } from '#model/protocol.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
@@ -8,10 +9,14 @@ import type { Scenario } from '#model/trace.ts';
 export function scenarioIdOf(plugin: ProtocolPlugin, shared: Scenario): string | null {
   // Ignore later fixes, so that links saved before them still match.
   const corrections = plugin.rules.filter(({ since }) => since !== undefined).map(({ id }) => id);
-  const text = ({ seed, plan, servers, off, disks, stopped }: Scenario): string =>
-    JSON.stringify([seed, plan, servers, off.filter((id) => !corrections.includes(id)), disks, stopped]);
-  const wanted = text(shared);
-  const candidates = plugin.scenarios.filter(({ scenario }) => text(scenario) === wanted);
+  const withoutFixes = (one: Scenario): Scenario => ({
+    ...one,
+    off: one.off.filter((id) => !corrections.includes(id)),
+  });
+  const ignored = ['clients', 'network', 'config'] as const;
+  const candidates = plugin.scenarios.filter(
+    ({ scenario }) => findDifference(plugin.protocol, withoutFixes(scenario), withoutFixes(shared), ignored) === null,
+  );
   const { settings } = plugin.protocol;
   const original = settings.filter(({ later }) => later === undefined);
   const compare = (by: readonly Setting[], a: ScenarioPreset, b: ScenarioPreset): number =>

@@ -37,7 +37,8 @@ export async function loadConclusions(voice: Voice): Promise<Conclusions> {
 
 function conclude(voice: Voice, concluder: Concluder | null, branch: Branch, event: number, ending: Ending): Concluded {
   const moments = branch.moments.slice(0, event + 1);
-  const [{ world }, checkState] = [moments[event]!, branch.checkStates[event]!];
+  const { world } = moments[event]!;
+  const checkState = branch.checkStates[event]!;
   const operations = items(branch.histories[event]!.operations);
   const outlook = predictionsIn(voice, world, checkState);
   const summary = concluder?.summarise({

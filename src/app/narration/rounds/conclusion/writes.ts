@@ -55,11 +55,9 @@ export function accountForWrites(
     const command = plugin.commands.print(operation.command);
     const name = concluder.nameOf(operation.command, command);
     if (name === null) return [];
-    const [told, hasReachedServer, isWaiting] = [
-      returned?.outcome ?? null,
-      received.has(op),
-      isAwaited(operation, moments),
-    ];
+    const told = returned?.outcome ?? null;
+    const hasReachedServer = received.has(op);
+    const isWaiting = isAwaited(operation, moments);
     const found: WriteStatus = statusOf({ op, command: operation.command, told, hasReachedServer }) ?? {
       fate: 'never-received',
       servers: [],
