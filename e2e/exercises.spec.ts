@@ -71,6 +71,8 @@ test.describe('on a phone', () => {
     await page.goto(await link.inputValue());
     const bar = page.getByRole('region', { name: 'Exercise' });
     await expect(bar).toContainText('Who will <b>lead</b>?');
+    await expect(page.locator('[data-next]')).toBeDisabled();
+    await expect(lab.root).toHaveAttribute('data-question');
     await bar.getByRole('button', { name: 'Another' }).tap();
     await expect(bar).toContainText('The run shows: The fourth');
     await bar.getByRole('button', { name: 'Hand in' }).tap();

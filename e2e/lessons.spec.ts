@@ -134,7 +134,7 @@ test.describe('in a short window', () => {
     await expect(lab.timeline).toHaveCount(0);
     await expect(lab.cluster).toBeInViewport({ ratio: 1 });
     const height = await heightOfStage();
-    await bar.getByRole('button', { name: 'Skip' }).click();
+    await bar.getByRole('button', { name: 'Skip lesson' }).click();
     await expect(bar).toContainText('Lesson 12');
     await expect(lab.why).toBeVisible();
     await expect.poll(heightOfStage).toBeLessThan(height);

@@ -9,7 +9,6 @@ import { followPastedLinks, repairFirstAddress } from '#app/site/address/incomin
 import { isFirstVisit } from '#app/site/address/opening.ts';
 import { ownSourceOfPage } from '#app/own/editor/page-source.ts';
 import { prefetchSoon, reportFailedDownloads } from '#app/site/offline/start.ts';
-import { beginScenario, defaultScenario } from '#app/play/scenarios/open-scenario.ts';
 import { provideTranslations } from '#app/screen/languages.ts';
 import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
 import { isDownloadError } from '#app/screen/problem.ts';
@@ -84,7 +83,10 @@ async function showApp(lab: Lab, plugins: typeof released, root: Root, reveal: (
   // A visit that begins on a page starts no run. Addresses of runs have parameters, and do not wait for the routes.
   if (!embedded && /^#[^=?]+(\?|$)/.test(location.hash)) (await import('#ui/root/routes.ts')).beginOnPage(lab, plugins);
   if (lab.store.getState().page !== null) await import('#ui/root/navigation/OpenPage.tsx'); // It reports a page's errors.
-  const { App } = await app();
+  const [{ App }, { beginScenario, defaultScenario }] = await Promise.all([
+    app(),
+    import('#app/play/scenarios/open-scenario.ts'),
+  ]);
   const whole = new Promise<void>((come) => {
     root.render(
       <LabContext value={lab}>

@@ -117,7 +117,7 @@ export class Lab {
     });
   }
 
-  /** Moves to the end of the next or previous round of the story. If no round follows, it sets `storyEnd`. */
+  /** Moves to the end of the next or previous round, whatever the mode. If no round follows, it sets `storyEnd`. */
   storyRound(direction: Direction): void {
     this.go(async () => {
       const { readingOf, stopsOf } = await import('#app/narration/rounds/stops.ts');
@@ -129,10 +129,7 @@ export class Lab {
     });
   }
 
-  /**
-   * Moves forward until all messages now in flight have arrived, or back to the previous such point. The page uses
-   * `storyRound`, but scripts count on these stops.
-   */
+  /** Moves forward until all messages now in flight have arrived, or back to the previous such point. */
   round(direction: Direction): void {
     this.leap(direction, async () => (await import('#app/run/message-waves.ts')).messageWaves);
   }
@@ -244,8 +241,13 @@ export class Lab {
   }
 
   /** Replays a run and shows it at the shared position. Returns an error if it could not be replayed completely. */
-  openShared(plugin: ProtocolPlugin, shared: Shared, scenarioId: string | null): Promise<LoadError | null> {
-    return this.screen.act(this.run, () => this.run.openShared(plugin, shared, scenarioId), null);
+  openShared(
+    plugin: ProtocolPlugin,
+    shared: Shared,
+    scenarioId: string | null,
+    canUndo = false,
+  ): Promise<LoadError | null> {
+    return this.screen.act(this.run, () => this.run.openShared(plugin, shared, scenarioId, canUndo), null);
   }
 
   /**

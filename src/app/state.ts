@@ -9,9 +9,9 @@ import type { RunState } from '#app/run/run-state.ts';
 
 export { isRecording, momentOf, refusalOf, type RunState, type Selection } from '#app/run/run-state.ts';
 
-export type Mode = 'paused' | 'playing' | 'broken';
+export type PlaybackMode = 'paused' | 'playing' | 'broken';
 
-export type Status = Mode | RunState['rest'];
+export type Status = PlaybackMode | RunState['rest'];
 
 /** An error to show to the user. `detail` is displayed unchanged. */
 export interface Problem {
@@ -121,7 +121,7 @@ export interface Preferences {
 
 /** The state that all runs on a screen share: the clock, dialogs and preferences. */
 export interface ScreenState {
-  readonly mode: Mode;
+  readonly mode: PlaybackMode;
   /** Virtual ms per real ms during playback. Infinity means as fast as possible. */
   readonly speed: number;
   /** The open dialog, or else the open page. The name is part of the public interface of `window.lab`. */

@@ -2,6 +2,7 @@
  * A plugin is everything that a folder under `protocols/` exports: a protocol with its views, properties, rules,
  * scenarios and strings. The rest of the lab works with any plugin.
  */
+import type { Founders } from '#model/start.ts';
 import type { Actions } from './actions.ts';
 import type { DiskModel } from './cause.ts';
 import type { Guides } from './guide.ts';
@@ -80,6 +81,8 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly roundTable?: () => Promise<Localized<RoundTable>>;
   /** Loads what the lab needs to answer "Can this still happen?". */
   readonly questions?: () => Promise<Questioner>;
+  /** Present if the settings can list the first members. The other servers are then spare. */
+  readonly founders?: Founders;
   /** Loads what completes, checks and edits the initial disks. */
   readonly startModel?: () => Promise<StartModel>;
   /** Loads explanations of the terms in the plugin's headings and labels. */

@@ -55,3 +55,10 @@ export interface StartModel {
   /** The epoch that gives a cell its colour, or 0 if the id is not valid. */
   epochOf(id: string, cluster: Pick<Env, 'servers'>): number;
 }
+
+export interface Founders {
+  /** Empty if the settings leave the members and their places to the defaults. */
+  listedIn(scenario: Scenario): readonly NodeId[];
+  /** The settings that make the first `size` of these servers the members. */
+  resize(config: Scenario['config'], servers: readonly NodeId[], size: number): Scenario['config'];
+}

@@ -5,11 +5,13 @@ import { join } from 'node:path';
 import { root } from './dependencies.mjs';
 
 const FIRST_PLUGIN = 'protocols/raft/index.ts';
-const FIRST_GUIDE = ['app/learn/guide/start.ts', 'protocols/raft/scenarios/guides-intro.ts'];
+const FIRST_GUIDE = 'protocols/raft/scenarios/guides-intro.ts';
 
 const RUN_SCREEN = [
   FIRST_PLUGIN,
-  ...FIRST_GUIDE,
+  FIRST_GUIDE,
+  'app/learn/open/guide.ts',
+  'app/play/scenarios/open-scenario.ts',
   'app/site/address/address.ts',
   'app/site/address/subject-in-address.ts',
   'app/site/address/sync-address.ts',
@@ -24,6 +26,7 @@ const RUN_SCREEN = [
   'ui/root/header/RunHeader.tsx',
   'ui/root/notices/ScenarioLine.tsx',
   'ui/root/screen/RunScreen.tsx',
+  'ui/run/guide/open-next.ts',
   'ui/shared/glossary/strings/en.ts',
 ];
 
@@ -58,7 +61,7 @@ const PICTURES = [
  * `e2e/smoke.spec.ts` fails if a screen fetches a script that this table does not account for.
  */
 export const SCREENS = {
-  intro: [FIRST_PLUGIN, ...FIRST_GUIDE, 'ui/root/first-visit.tsx'],
+  intro: [FIRST_PLUGIN, FIRST_GUIDE, 'ui/root/first-visit.tsx'],
   frame: FRAME,
   run: RUN_SCREEN,
   drawers: [...RUN_SCREEN, ...DRAWERS],

@@ -1,12 +1,12 @@
 /** Steps through a built-in scenario with the page's own Next round, and records what each press shows. */
-import { playerOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { foldingOf } from '#app/play/stepping/folding.ts';
 import { foldBefore } from '#app/play/stepping/presses.ts';
 import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
-import { isConcluded, nextRound } from '#app/play/stepping/step-round.ts';
+import { nextRound } from '#app/play/stepping/step-round.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Round } from '#model/story.ts';
 import { idleLab } from './idle-lab.ts';
@@ -32,18 +32,18 @@ export async function pressesOf(
   const preset = presetOf(plugin, id);
   const lab = await idleLab(plugin, preset.scenario);
   await beginScenario(lab, plugin, preset);
-  const player = playerOf(lab);
+  const player = controllerOf(lab).guide;
   const reading = await readingOf(lab.store.getState().branch, 'en');
   const presses: Press[] = [];
   for (let isShown = (player?.rank ?? 0) > 0; presses.length === 0 || !isLast(presses.at(-1)!); isShown = false) {
-    if (!isShown) await nextRound(lab, { isAnimated: false });
+    if (!isShown) await nextRound(controllerOf(lab), { isAnimated: false });
     const { branch, cursor, problem } = lab.store.getState();
     if (problem !== null) throw new Error(problem.detail);
-    if (isConcluded(lab) || (player?.waits ?? branch.moments[cursor]!.world.now > preset.until)) break;
-    const round = roundAt(reading, branch, cursor, runWithStop(lab, branch, cursor))?.round;
+    if (controllerOf(lab).isConcluded || (player?.waits ?? branch.moments[cursor]!.world.now > preset.until)) break;
+    const round = roundAt(reading, branch, cursor, runWithStop(controllerOf(lab), branch, cursor))?.round;
     if (round === undefined) continue;
     const text = player?.captionAt(cursor)?.say || round.text;
-    presses.push({ round, text, folded: foldBefore(foldingOf(lab, reading), cursor) });
+    presses.push({ round, text, folded: foldBefore(foldingOf(controllerOf(lab), reading), cursor) });
   }
   lab.dispose();
   return presses;
@@ -51,8 +51,10 @@ export async function pressesOf(
 
 /** Presses Next round, or Show me at a guide's task. */
 export async function pressOn(lab: Lab): Promise<void> {
-  const player = playerOf(lab);
+  const player = controllerOf(lab).guide;
   await player?.ready();
-  await (player?.store.getState().phase === 'task' ? player.showHow() : nextRound(lab, { isAnimated: false }));
+  await (player?.store.getState().phase === 'task'
+    ? player.showHow()
+    : nextRound(controllerOf(lab), { isAnimated: false }));
   await player?.ready();
 }

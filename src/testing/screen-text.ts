@@ -1,11 +1,11 @@
 /** The English words that the run screen shows, from the functions that its components call. */
-import { playerOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
 import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { mainPanelOf } from '#model/main-panel.ts';
 import type { Panel } from '#model/panels.ts';
 
@@ -13,13 +13,13 @@ import type { Panel } from '#model/panels.ts';
 export async function screenTextSince(lab: Lab, from: number): Promise<string> {
   const { branch, cursor, plugin } = lab.store.getState();
   const [view, stage, reading] = [viewOf(plugin, 'en'), (await plugin.stageView!()).en, await readingOf(branch, 'en')];
-  const caption = playerOf(lab)?.captionAt(cursor);
+  const caption = controllerOf(lab).guide?.captionAt(cursor);
   const { state, text } = outcomeAt(branch, cursor, 'en');
   const hasFailed = state === 'violated' || state === 'failed-not-guaranteed';
   const events = branch.moments.slice(Math.min(from, cursor), cursor + 1).map((moment) => {
     const { seq, nodes, packets } = moment.world;
     const { observed } = branch.checkStates[seq]!;
-    const round = roundAt(reading, branch, seq, runWithStop(lab, branch, seq))?.round;
+    const round = roundAt(reading, branch, seq, runWithStop(controllerOf(lab), branch, seq))?.round;
     return [
       [round?.name, round?.text],
       branch.scenario.servers.map((id) => [view.node(nodes[id]!, id).role, stage.server(nodes[id]!, id, observed)]),

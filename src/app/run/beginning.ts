@@ -3,6 +3,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { firstBranch, propertyViolatedBy } from './branch.ts';
 import type { RunState } from './run-state.ts';
+import { NO_WAYPOINTS } from './waypoint.ts';
 
 export function beginning(plugin: ProtocolPlugin, scenario: Scenario, scenarioId: string | null): RunState {
   const branch = firstBranch(plugin, scenario);
@@ -20,6 +21,7 @@ export function beginning(plugin: ProtocolPlugin, scenario: Scenario, scenarioId
     rest: 'paused',
     checkRevision: 0,
     selection: null,
+    waypoints: NO_WAYPOINTS,
     undoable: 0,
     redoable: 0,
     host: { kind: 'in-place', reason: null, living: [] },

@@ -4,7 +4,7 @@ import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { startGuide } from '#app/learn/guide/start.ts';
+import { startGuide } from '#app/learn/open/guide.ts';
 import { Lab } from '#app/lab.ts';
 
 let ticks: FrameRequestCallback[] = [];

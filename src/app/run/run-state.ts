@@ -23,6 +23,12 @@ export type Selection =
   | { readonly type: 'operation'; readonly op: OpId }
   | null;
 
+/** A position for undo and redo. Restoring it truncates the branches to their earlier lengths. */
+export type Waypoint = Pick<
+  RunState,
+  'branches' | 'branch' | 'length' | 'cursor' | 'time' | 'scenarioId' | 'about' | 'property'
+>;
+
 /** One run: its branches and its current position. */
 export interface RunState {
   readonly plugin: ProtocolPlugin;
@@ -53,6 +59,8 @@ export interface RunState {
   /** Incremented whenever a background check updates the columns of earlier moments. */
   readonly checkRevision: number;
   readonly selection: Selection;
+  /** Where Undo and Redo go. The nearest comes last. */
+  readonly waypoints: Readonly<Record<'past' | 'future', readonly Waypoint[]>>;
   readonly undoable: number;
   readonly redoable: number;
   readonly host: {

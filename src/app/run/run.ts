@@ -19,11 +19,9 @@ import { FAST_SLICE_MS, SLICE_MS, WITHOUT_STOP, type Advance, type Outcome } fro
 import { beginning } from './beginning.ts';
 import {
   extend,
-  firstBranch,
   forked,
   nextBranchId,
   latestAt,
-  propertyViolatedBy,
   LOOK_AHEAD,
   restingStatus,
   stepFrom,
@@ -36,9 +34,9 @@ import { Nodes } from './nodes.ts';
 import { checkGuarantee, needsCheck } from './checkers/guarantee.ts';
 import type { Shared } from '#app/share/shared.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
-import { refusalOf, type RunEvents, type RunState, type Selection } from './run-state.ts';
+import { refusalOf, type RunEvents, type RunState, type Selection, type Waypoint } from './run-state.ts';
 import { isFull } from './stored-size.ts';
-import { changeTo, waypointOf, type Named, type Waypoint } from './waypoint.ts';
+import { changeTo, NO_WAYPOINTS, waypointOf } from './waypoint.ts';
 import { WholeRun } from './checkers/whole-run.ts';
 
 /**
@@ -52,8 +50,7 @@ export class Run {
   readonly openHost: OpenHost;
   private readonly events: RunEvents;
   private readonly nodes: Nodes;
-  private past: Waypoint[] = [];
-  private future: Waypoint[] = [];
+  private waypoints = NO_WAYPOINTS;
   private disposed = false;
   private readonly whole = new WholeRun();
 
@@ -273,35 +270,33 @@ export class Run {
   }
 
   undo(): void {
-    this.travel(this.past, this.future);
+    this.travel('past', 'future');
   }
 
   redo(): void {
-    this.travel(this.future, this.past);
+    this.travel('future', 'past');
   }
 
   /** Lets the user undo these choices of a replayed run. */
   restoreUndo(actions: Trace['script']): void {
-    this.past = actions.map(([cursor, time]) => ({
-      ...waypointOf(this.store.getState()),
-      length: cursor + 1,
-      cursor,
-      time,
-    }));
-    this.store.setState({ undoable: this.past.length });
+    const here = waypointOf(this.store.getState());
+    const past = actions.map(([cursor, time]) => ({ ...here, length: cursor + 1, cursor, time }));
+    this.waypoints = { past, future: [] };
+    this.store.setState({ waypoints: this.waypoints, undoable: past.length });
   }
 
-  private travel(from: Waypoint[], to: Waypoint[]): void {
-    const target = from.pop();
+  private travel(from: 'past' | 'future', to: 'past' | 'future'): void {
+    const { waypoints } = this;
+    const now = this.store.getState();
+    const target = waypoints[from].at(-1);
     if (target === undefined) return;
-    to.push(waypointOf(this.store.getState()));
-    this.show(target.cursor, target.time, 'advanced', changeTo(target, this.store.getState()));
+    this.waypoints = { ...waypoints, [from]: waypoints[from].slice(0, -1), [to]: [...waypoints[to], waypointOf(now)] };
+    this.show(target.cursor, target.time, 'advanced', changeTo(target, now));
   }
 
   /** Saves an undo point before the next action. */
   protected remember(): void {
-    this.past.push(waypointOf(this.store.getState()));
-    this.future = [];
+    this.waypoints = { past: [...this.waypoints.past, waypointOf(this.store.getState())], future: [] };
   }
 
   // Opening other runs
@@ -310,25 +305,32 @@ export class Run {
   open(plugin: ProtocolPlugin, scenario: Scenario, scenarioId: string | null): Promise<void> {
     const now = this.store.getState();
     const about = scenario === now.branch.scenario ? now.about : '';
-    return this.replace(firstBranch(plugin, scenario), 0, {
-      scenarioId,
-      about,
-      property: propertyViolatedBy(plugin, scenarioId),
-    });
+    return this.restore({ ...beginning(plugin, scenario, scenarioId), about });
   }
 
   /** Starts the same protocol from another state. Unlike `open`, this can be undone. */
   restartFrom(scenario: Scenario): Promise<void> {
-    const branch = firstBranch(this.store.getState().plugin, scenario);
-    const past = [...this.past, waypointOf(this.store.getState())];
-    return this.replace(branch, 0, { scenarioId: null, about: '', property: null }, past);
+    this.remember();
+    return this.restore({ ...beginning(this.store.getState().plugin, scenario, null), waypoints: this.waypoints });
   }
 
-  /** Replays a run and shows it at the shared position. Returns an error if it could not be replayed completely. */
-  async openShared(plugin: ProtocolPlugin, shared: Shared, scenarioId: string | null): Promise<LoadError | null> {
+  /**
+   * Replays a run and shows it at the shared position. Returns an error if it could not be replayed completely. With
+   * `canUndo`, Undo returns to the run on screen, provided that it has the same protocol.
+   */
+  async openShared(
+    plugin: ProtocolPlugin,
+    shared: Shared,
+    scenarioId: string | null,
+    canUndo = false,
+  ): Promise<LoadError | null> {
     const { position, about = '' } = shared;
     const { branch, loadError } = await this.built(plugin, shared);
-    await this.replace(branch, Math.min(position, branch.moments.length - 1), { scenarioId, about, property: null });
+    if (canUndo && plugin === this.store.getState().plugin) this.remember();
+    else this.waypoints = NO_WAYPOINTS;
+    const cursor = Math.min(position, branch.moments.length - 1);
+    const place = { branch, branches: [branch], cursor, time: branch.moments[cursor]!.world.now };
+    await this.restore({ ...place, scenarioId, about, property: null, waypoints: this.waypoints });
     return loadError;
   }
 
@@ -343,19 +345,13 @@ export class Run {
   }
 
   /** Replaces the run and its undo history. The new run gets its own nodes before any event runs. */
-  private async replace(branch: Branch, cursor: number, named: Named, past: Waypoint[] = []): Promise<void> {
+  async restore(run: Omit<Waypoint, 'length'> & Pick<RunState, 'waypoints'>): Promise<void> {
+    const { branches, branch, scenarioId, about, property } = run;
     const { plugin, scenario } = branch;
     const before = this.store.getState().branches[0]!.scenario;
-    this.past = past;
-    this.future = [];
-    this.show(cursor, branch.moments[cursor]!.world.now, 'advanced', {
-      plugin,
-      ...named,
-      branches: [branch],
-      branch,
-      branchId: branch.id,
-      selection: null,
-    });
+    this.waypoints = run.waypoints;
+    const change = { plugin, scenarioId, about, property, branches, branch, branchId: branch.id, selection: null };
+    this.show(run.cursor, run.time, 'advanced', change);
     this.events.replaced(before);
     const { host, fallback } = await this.openHost(plugin.protocol, scenario.servers.length + scenario.clients.length);
     if (this.disposed) return host.dispose();
@@ -388,8 +384,9 @@ export class Run {
       time,
       length: branch.moments.length,
       rest: restingStatus(branch, cursor, outcome === 'stuck'),
-      undoable: this.past.length,
-      redoable: this.future.length,
+      waypoints: this.waypoints,
+      undoable: this.waypoints.past.length,
+      redoable: this.waypoints.future.length,
       host: living.join() === host.living.join() ? host : { ...host, living },
     });
     this.whole.follow(this.store);

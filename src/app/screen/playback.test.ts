@@ -7,7 +7,7 @@ import plugin from '#protocols/raft/index.ts';
 import { Lab } from '#app/lab.ts';
 import { eventually } from '#testing/eventually.ts';
 import { playback } from './playback.ts';
-import type { Mode } from '#app/state.ts';
+import type { PlaybackMode } from '#app/state.ts';
 import type { Outcome } from '#app/run/advance.ts';
 
 afterEach(() => vi.unstubAllGlobals());
@@ -20,7 +20,7 @@ function sequences(length: number): Input[][] {
 }
 
 /** A fake screen whose frames finish when the test says so. */
-const session = { mode: 'paused' as Mode, frames: 0, answer: null as ((outcome: Outcome) => void) | null };
+const session = { mode: 'paused' as PlaybackMode, frames: 0, answer: null as ((outcome: Outcome) => void) | null };
 
 const chart = playback.provide({
   actors: {

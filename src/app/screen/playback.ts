@@ -5,7 +5,7 @@
  */
 import { assign, fromPromise, raise, setup, stateIn } from 'xstate';
 import type { Outcome } from '#app/run/advance.ts';
-import type { Mode } from '#app/state.ts';
+import type { PlaybackMode } from '#app/state.ts';
 
 export type PlaybackEvent =
   | { type: 'play' }
@@ -25,7 +25,7 @@ export const playback = setup({
   actors: { advance: fromPromise<Outcome, number>(() => Promise.reject(new Error('provided by the screen'))) },
   actions: {
     setOutdated: assign({ outdated: (_, outdated: boolean) => outdated }),
-    entered: (_, _mode: Mode) => {
+    entered: (_, _mode: PlaybackMode) => {
       throw new Error('provided by the screen');
     },
     failed: (_, _parameters: { readonly error: unknown }) => {

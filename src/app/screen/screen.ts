@@ -19,7 +19,7 @@ import {
   type Preferences,
   type Problem,
   type ScreenState,
-  type Mode,
+  type PlaybackMode,
 } from '#app/state.ts';
 import type { Outcome } from '#app/run/advance.ts';
 import type { Run } from '#app/run/run.ts';
@@ -301,7 +301,7 @@ export class Screen {
     });
   }
 
-  private entered(mode: Mode): void {
+  private entered(mode: PlaybackMode): void {
     if (mode !== 'playing') this.passingPace = null;
     if (mode === 'playing') {
       this.lastFrame = null;

@@ -33,6 +33,7 @@ export const LINK_PARTS: ReadonlyMap<string, PartKind> = new Map(
     challenge: 'name',
     exercise: 'packed',
     answer: NUMBER,
+    part: /^(?:result|task)$/,
     // Load tests and the store
     experiment: 'name',
     subject: 'name',

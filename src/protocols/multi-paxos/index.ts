@@ -4,6 +4,7 @@ import { definePlugin } from '#model/plugin.ts';
 import { clientNotes } from '#protocols/shared/client/verify/notes.ts';
 import { storeGuarantee } from '#protocols/shared/client/verify/guarantee.ts';
 import { spec } from '#protocols/shared/client/node/key-value.ts';
+import { splitList } from '#protocols/shared/kit/node/settings.ts';
 import { timersOf } from '#protocols/shared/kit/view/timers.ts';
 import { sameInitialMembers } from '#protocols/shared/kit/verify/membership.ts';
 import { stringsAndViews } from '#protocols/shared/kit/strings/protocol-strings.ts';
@@ -37,6 +38,10 @@ export default definePlugin({
   rules: MULTI_PAXOS_RULES,
   spec,
   commands: multiPaxosCommands,
+  founders: {
+    listedIn: ({ config }) => splitList(config['members']),
+    resize: (config, servers, size) => ({ ...config, members: servers.slice(0, size).join(' ') }),
+  },
   // A preempted proposer retries in another slot, so without sessions a command may be executed twice even on a perfect
   // network.
   guarantee: (scenario) => (scenario.config['sessions'] === false ? null : storeGuarantee(scenario, 'linearizable')),

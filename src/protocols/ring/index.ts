@@ -20,6 +20,7 @@ import { ring } from './ring.ts';
 import { RING_RULES } from './verify/rules.ts';
 import { ringSearch } from './verify/search.ts';
 import { TIMERS } from './node/state.ts';
+import { ringFounders } from './scenarios/founders.ts';
 import { ringView } from './view/view.ts';
 import { ringStrings } from './strings/en.ts';
 
@@ -34,6 +35,7 @@ export default definePlugin({
   spec: ringSpec,
   commands: ringCommands,
   actions: ringActions,
+  founders: ringFounders,
   // What a get may return depends on what its client has seen, which the properties check.
   guarantee: () => 'convergent',
   randomTests: async () => (await import('./verify/random-tests.ts')).ringTests,

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { repairsOf } from '#app/play/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { nextRound, previousRound, showRound } from '#app/play/stepping/step-round.ts';
 import { momentOf } from '#app/state.ts';
 import { Draws } from '#testing/fault-schedules.ts';
@@ -15,13 +16,13 @@ async function expectSameRounds(lab: Lab, { stops, branch, story }: Leg): Promis
   const cursors: number[] = [];
   while (cursors.at(-1) !== lab.store.getState().cursor) {
     cursors.push(lab.store.getState().cursor);
-    await nextRound(lab, { isAnimated: false });
+    await nextRound(controllerOf(lab), { isAnimated: false });
   }
   const settled = story.conclusions.settle(branch, stops.at(-1)!);
   expect(cursors).toEqual([...new Set([...stops, settled])]);
   expect(momentOf(lab.store.getState()).world).toEqual(branch.moments[settled]!.world);
   // A visit heals at the last round, which is one press before the conclusion.
-  await previousRound(lab);
+  await previousRound(controllerOf(lab));
   expect(momentOf(lab.store.getState()).world).toEqual(branch.moments[stops.at(-1)!]!.world);
 }
 
@@ -36,7 +37,7 @@ test.each(VISITED)('a visit to the %s story %s passes through the same worlds as
   const later = singleClicks(story).filter(({ stop }) => stop !== story.stops[0]);
   const { stop, choices } = new Draws(id.length).pick(later);
   const lab = await idleLab(story.branch.plugin, story.branch.scenario);
-  await showRound(lab, stop);
+  await showRound(controllerOf(lab), stop);
   await lab.chooseAll(choices);
   const broken = act(story, stop, choices);
   await expectSameRounds(lab, broken);

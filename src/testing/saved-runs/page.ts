@@ -3,11 +3,9 @@ import { onTestFinished, vi } from 'vitest';
 import { sharedRun } from '#app/site/address/address.ts';
 import { fileOfPair } from '#app/play/compare/address.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
-import { isLessonPlayer } from '#app/learn/course/lesson-status.ts';
 import { placementLesson, placementLessonLink } from '#app/learn/course/placement-status.ts';
-import { isExercisePlayer } from '#app/learn/exercises/exercise-status.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { writeFile } from '#app/share/file.ts';
 import { signature } from '#app/share/signature.ts';
 import { attachedSource, plugins } from '#protocols/index.ts';
@@ -79,13 +77,16 @@ function describeRun(lab: Lab): object {
 function describeGuide(lab: Lab): object | null {
   const placement = placementLesson.getState();
   if (placement !== null) return { address: placementLessonLink(placement), step: placement.step };
-  const guide = guideOf(lab).getState();
-  if (typeof guide !== 'object' || guide === null) return null;
-  const { answer, phase } = guide.store.getState();
-  if (isLessonPlayer(guide)) return { answer, phase, address: guide.address, rightOption: guide.lesson.key.right };
-  if (!isExercisePlayer(guide)) return { answer, phase };
+  const { activity } = controllerOf(lab);
+  if (!('player' in activity)) return null;
+  if (activity.kind !== 'exercise') {
+    const { answer, phase } = activity.player.store.getState();
+    if (activity.kind !== 'lesson') return { answer, phase };
+    return { answer, phase, address: activity.player.address, rightOption: activity.player.lesson.key.right };
+  }
+  const guide = activity.player;
   const { title, question, options, task, goal, hint, best, key, challenge } = guide.exercise;
-  const { part, reached, actions, changed } = guide.state.getState();
+  const { answer, part, reached, actions, changed } = guide.store.getState();
   // The text of a challenge belongs to the lab and may be reworded. The text of an exercise is stored in its link.
   const content = challenge === null ? { title, question, options, task, hint } : { challenge: challenge.id };
   return { answer, ...content, goal, best, rightOption: key?.option ?? null, part, reached, actions, changed };

@@ -1,14 +1,11 @@
 /** Shows the introduction, which is the first scenario on its own. Then opens the same run, the tour or another run. */
 import type { Root } from 'react-dom/client';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
-import { IntroPlayer } from '#app/learn/guide/intro-player.ts';
-import { startGuide } from '#app/learn/guide/start.ts';
+import { startIntro } from '#app/learn/open/intro.ts';
 import type { Lab } from '#app/lab.ts';
 import { rememberUnfinishedVisit, rememberVisit } from '#app/site/address/opening.ts';
 import { retryStyleSheets } from '#app/site/offline/start.ts';
 import { keepPreferences } from '#app/screen/preferences.ts';
 import type { PluginSource } from '#model/plugin.ts';
-import { openNext } from '#ui/run/guide/open-next.ts';
 import { lazyPart } from '#ui/shared/loading/lazy.tsx';
 import { LabContext } from '#ui/shared/use-lab.ts';
 import { Opening } from './opening/Opening.tsx';
@@ -18,7 +15,7 @@ const Search = lazyPart(async () => (await import('./search/Search.tsx')).Search
 export async function firstVisit(lab: Lab, plugins: readonly PluginSource[], root: Root): Promise<void> {
   const { plugin, branch, scenarioId } = lab.store.getState();
   await lab.open(plugin, branch.scenario, scenarioId);
-  const player = (await startGuide(lab, null, IntroPlayer)) as IntroPlayer | null;
+  const player = await startIntro(lab);
   keepPreferences(lab.store);
   const stopWatching = lab.store.subscribe(({ preferences }, before) => {
     if (preferences !== before.preferences) rememberUnfinishedVisit();
@@ -27,16 +24,16 @@ export async function firstVisit(lab: Lab, plugins: readonly PluginSource[], roo
     window.removeEventListener('hashchange', onAddress);
     stopWatching();
     rememberVisit();
-    player?.end();
-    if (to === null) guideOf(lab).setState(null, true); // Users who skip the introduction still see the scenario's description.
+    player.end();
     lab.pause();
     // An earlier attempt to leave may have failed without a network.
     if (lab.store.getState().problem?.isDownloadError) lab.showProblem(null);
     retryStyleSheets();
-    const [{ App }, { syncAddress }, { routes }, tour] = await Promise.all([
+    const [{ App }, { syncAddress }, { routes }, { openNext }, tour] = await Promise.all([
       import('./App.tsx'),
       import('#app/site/address/sync-address.ts'),
       import('./routes.ts'),
+      import('#ui/run/guide/open-next.ts'),
       to === 'tour' ? import('./opening/tour.ts') : null,
     ]);
     await tour?.openTour(lab);
@@ -49,7 +46,7 @@ export async function firstVisit(lab: Lab, plugins: readonly PluginSource[], roo
     if (to !== null && tour === null) openNext(lab, to);
   };
   const onAddress = (): void => void leave(null);
-  if (player === null || location.hash !== '') return leave(null);
+  if (location.hash !== '') return leave(null);
   window.addEventListener('hashchange', onAddress);
   root.render(
     <LabContext value={lab}>

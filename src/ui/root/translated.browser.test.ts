@@ -10,8 +10,8 @@ import { Lab } from '#app/lab.ts';
 import type { OpenHost } from '#app/run/run.ts';
 import { followKey, openPlan, placement, select } from '#app/tool-pages/placement/placement-store.ts';
 import { lessonNamed } from '#app/learn/course/course.ts';
-import { openLesson } from '#app/learn/course/open.ts';
-import { guideOf, type GuideControls } from '#app/learn/guide/guide-status.ts';
+import { openLesson } from '#app/learn/open/lesson.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { EXAMPLES } from '#app/tool-pages/placement/examples.ts';
 import { exploration } from '#app/tool-pages/explore/explore.ts';
 import { loadLanguage, provideTranslations } from '#app/screen/languages.ts';
@@ -274,7 +274,7 @@ test('the list of lessons and a lesson’s question are translated', async () =>
   await openLesson(lab, plugins, lessonNamed('no-vote')!, { atQuestion: true });
   await until(() => expect(document.querySelector('[data-step=question]')).not.toBeNull());
   await drawn();
-  (guideOf(lab).getState() as GuideControls).end();
+  controllerOf(lab).guide!.end();
   expect(seen.untranslated()).toEqual([]);
 });
 
@@ -316,7 +316,7 @@ test('a link to a lesson may name a language; an unknown one is ignored', async 
   ]) {
     await openFragment(lab, plugins, `#lesson=no-vote&lang=${asked}`);
     expect(lab.store.getState()).toMatchObject({ language: used, problem: null, preferences: { language: null } });
-    const { guide } = guideOf(lab).getState() as GuideControls;
+    const { guide } = controllerOf(lab).guide!;
     expect(guide.question!.ask.startsWith('⟦')).toBe(used === MARKED);
   }
 });

@@ -7,7 +7,7 @@ import type { Lab } from '#app/lab.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 import { useNow } from './now.ts';
-import { useOpenQuestion } from './open-question.ts';
+import { useOpenQuestion } from './use-controller.ts';
 
 export interface Asked {
   /** The second word of the questions: an entry, a value, a transaction or a server. */

@@ -2,15 +2,14 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { endOfWitness } from '#app/play/ask/shown-witness.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
-import { roundTargetOf } from '#app/play/stepping/step-round.ts';
 import { waitUntil } from '#app/screen/wait-until.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import type { Ending, Round } from '#model/story.ts';
 import { useLab, useLabState } from '#ui/shared/use-lab.ts';
 import { useNow } from './now.ts';
+import { useControl } from './use-controller.ts';
 
 export interface RoundOnScreen {
   /** The round that Next round is playing, or else the last one that has ended. Null before the first. */
@@ -40,13 +39,11 @@ export function useReading(): Reading | null {
 }
 
 export function useRound(): RoundOnScreen {
-  const lab = useLab();
   const reading = useReading();
-  const [end, target] = [useStore(lab.storyEnd), useStore(roundTargetOf(lab))];
+  const end = useStore(useLab().storyEnd);
   const { branch, cursor } = useNow();
-  const seq = target ?? cursor;
-  useStore(guideOf(lab));
-  const run = runWithStop(lab, branch, seq);
+  const seq = useControl(({ roundTarget }) => roundTarget) ?? cursor;
+  const run = useControl((controller) => runWithStop(controller, branch, seq));
   return useMemo(() => {
     if (reading === null) return { current: null, ending: null };
     // A witness ends although further rounds could follow, and its narration has its own text for that.

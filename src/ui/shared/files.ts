@@ -3,14 +3,13 @@ import { openFileText, sharedRun } from '#app/site/address/address.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { admitFile, textOfFile } from '#app/site/files/file-text.ts';
-import { isLessonPlayer } from '#app/learn/course/lesson-status.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import { fileProblem } from '#app/tool-pages/load/refuse-in-second.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { sentenceIn, TextError } from '#model/sentence.ts';
 import { shortName } from '#model/own-name.ts';
 import { playOrWait } from '#app/play/compare/play-or-wait.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { followerOf } from './hooks/use-live.ts';
 import { plugins } from './loading/plugins.ts';
 
@@ -106,10 +105,11 @@ async function openCode(lab: Lab, file: File): Promise<void> {
 
 /** Restarts the current scenario without the user's actions. */
 export function restartScenario(lab: Lab): void {
-  const guide = guideOf(lab).getState();
-  if (isLessonPlayer(guide))
-    return void import('#app/learn/course/open.ts').then(({ openLesson }) =>
-      openLesson(lab, plugins(), guide.lesson, { hideWhy: guide.lesson.hideWhy }),
+  const { activity } = controllerOf(lab);
+  if (activity.kind === 'exercise') return void activity.player.restart();
+  if (activity.kind === 'lesson')
+    return void import('#app/learn/open/lesson.ts').then(({ openLesson }) =>
+      openLesson(lab, plugins(), activity.player.lesson, { hideWhy: activity.player.lesson.hideWhy }),
     );
   const comparison = comparisonOf(lab).getState();
   if (comparison !== null) return void comparison.restart().then(() => playOrWait(lab));

@@ -1,12 +1,11 @@
 /** Changes the language while a guide, a lesson, a challenge, a review question or a problem is on screen. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { openFragment } from '#app/site/address/address.ts';
-import { exerciseOn } from '#app/learn/exercises/exercise-status.ts';
 import { translatorBetween } from '#app/learn/guide/translate-captions.ts';
 import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
 import { askAboutLessons } from '#app/learn/review/series.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { watchViolation } from '#app/tool-pages/rule-lab/watch.ts';
 import { provideTranslations } from '#app/screen/languages.ts';
@@ -23,7 +22,7 @@ import type { LessonPlayer } from './lesson-player.ts';
 
 const PATIENCE = { timeout: 20_000, interval: 5 };
 let lab: Lab;
-const player = () => guideOf(lab).getState() as GuidePlayer;
+const player = () => controllerOf(lab).guide as GuidePlayer;
 
 beforeEach(() => {
   vi.stubGlobal('requestAnimationFrame', (tick: FrameRequestCallback) => setTimeout(() => tick(performance.now())));
@@ -87,7 +86,7 @@ test('the title and the options of a lesson change their language', async () => 
 
 test('a challenge and the problem with a link change their language', async () => {
   await openFragment(lab, plugins, '#challenge=first-leader&s=1.AAAA');
-  const texts = () => [exerciseOn(lab)!.task, lab.store.getState().problem!.title];
+  const texts = () => [controllerOf(lab).exercise!.exercise.task, lab.store.getState().problem!.title];
   const english = texts();
   lab.setPreferences({ language: MARKED });
   await lab.screen.comingLanguage;

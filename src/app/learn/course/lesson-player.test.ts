@@ -6,14 +6,14 @@ import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
 import type { GuideState } from '#app/learn/guide/guide-state.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
 import type { ScreenState } from '#app/state.ts';
 import { pressOn } from '#testing/presses.ts';
 import { sweep } from '#testing/sweep.ts';
 import type { LessonPlayer } from './lesson-player.ts';
 import { reachesEnd } from './lesson-run.ts';
-import { openAlternative } from './open.ts';
+import { openAlternative } from '#app/learn/open/lesson.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { progressOf } from './progress.ts';
 
 const turn = () => new Promise((resolve) => setTimeout(resolve));
@@ -40,7 +40,7 @@ async function opened(fragment: string, screen: Partial<ScreenState> = {}) {
   return { lab, player: playerOf(lab) };
 }
 
-const playerOf = (lab: Lab) => guideOf(lab).getState() as LessonPlayer;
+const playerOf = (lab: Lab) => controllerOf(lab).guide as LessonPlayer;
 const actsByBranch = (lab: Lab) =>
   lab.store.getState().branches.map(({ script }) => script.map(([, , choice]) => print(choice)));
 
@@ -166,7 +166,10 @@ test('the alternative run for a wrong answer returns to the result', async () =>
   await goTo(player, 'ended');
   await openAlternative(lab, player, 0);
   await goTo(playerOf(lab), 'standing');
-  expect(playerOf(lab).store.getState()).toMatchObject({ answer: 0, say: expect.stringContaining('all clocks agree') });
+  expect(playerOf(lab).store.getState()).toMatchObject({
+    answer: 0,
+    say: expect.stringContaining('all clocks agree'),
+  });
   await goTo(playerOf(lab), 'ended');
 });
 

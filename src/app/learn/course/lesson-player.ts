@@ -3,18 +3,17 @@
  * reached.
  */
 import type { Guide } from '#model/guide.ts';
-import type { Scenario } from '#model/trace.ts';
 import { shownAtTask } from '#app/learn/guide/guide-display.ts';
 import { GuidePlayer } from '#app/learn/guide/guide-player.ts';
-import type { GuideState } from '#app/learn/guide/guide-state.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
+import type { GuideOptions, GuideState } from '#app/learn/guide/guide-state.ts';
 import type { Arrival } from '#app/learn/guide/look-ahead.ts';
 import { placeOf } from '#app/learn/guide/place.ts';
 import type { Resumed } from '#app/learn/guide/resume.ts';
 import { asOfFormatOf } from '#app/share/format.ts';
 import { isVariation, varied } from '#app/learn/guide/variation.ts';
 import type { Lab } from '#app/lab.ts';
-import { rulesAndSettings } from './lesson-run.ts';
+import { findDifference } from '#app/share/scenario-difference.ts';
+import type { LabState } from '#app/state.ts';
 import type { AnswerKey, PreparedLesson } from './prepare.ts';
 import { recordProgress } from './progress.ts';
 
@@ -29,22 +28,18 @@ export class LessonPlayer extends GuidePlayer {
   /** True if this player shows the run in which a wrong option is right. */
   readonly isAlternative: boolean;
 
-  constructor(lab: Lab, lesson: OpenLesson, guide: Guide = lesson.guide) {
-    const guided = guideOf(lab);
-    super(lab, guide, {
-      showsSetUp: guide !== lesson.guide,
-      until: lesson.until,
-      ended: () => {
-        if (guided.getState() === this) guided.setState('closed', true);
-      },
-    });
+  constructor(lab: Lab, lesson: OpenLesson, guide: Guide, ended: GuideOptions['ended']) {
+    super(lab, guide, { showsSetUp: guide !== lesson.guide, until: lesson.until, ended });
     this.lesson = lesson;
     this.isAlternative = guide !== lesson.guide;
     if (!this.isAlternative) this.store.subscribe((state, before) => this.record(state, before));
   }
 
-  /** The part of the URL that follows the run. */
-  get address(): string {
+  get isFinished(): boolean {
+    return this.isAlternative || this.store.getState().phase === 'ended';
+  }
+
+  override get address(): string {
     const { id, hideWhy } = this.lesson;
     const place = this.isAlternative ? null : placeOf({ scenarioId: id }, this.standing);
     return place === null ? '' : `&lesson=${place}${hideWhy ? '&hide=why' : ''}`;
@@ -91,18 +86,19 @@ export class LessonPlayer extends GuidePlayer {
   /**
    * A task that asks for different rules or settings can also be solved with the normal controls, one change at a time.
    */
-  protected override replaced(before: Scenario): void {
+  protected override replaced(before: LabState): void {
     const state = this.lab.store.getState();
     const { scenario } = state.branch;
     const { phase, task } = this.standing;
     const solution = this.guide.tasks[task]?.solution ?? '';
-    if (phase !== 'task' || !isVariation(solution) || scenario.plan !== before.plan) return this.end();
+    if (phase !== 'task' || !isVariation(solution) || scenario.plan !== before.branch.scenario.plan)
+      return this.end(before);
     this.show(shownAtTask(this.guide, state, task));
     this.offer();
     const solved = asOfFormatOf(state.plugin, scenario, varied(this.lesson.scenario, solution));
-    const [wanted, made] = [solved, scenario].map((one) => rulesAndSettings(state.plugin, one));
+    const isSolved = findDifference(state.plugin.protocol, solved, scenario, ['plan', 'network']) === null;
     // Wait until the control has finished updating the run.
-    if (made === wanted && /^(rule|set) /.test(solution)) setTimeout(() => void this.showHow());
+    if (isSolved && /^(rule|set) /.test(solution)) setTimeout(() => void this.showHow());
   }
 
   /** Continuing past the question counts as an answer. Opening a link to someone else's result is not recorded. */

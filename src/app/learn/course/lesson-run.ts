@@ -1,13 +1,12 @@
 /** Checks how a run from a link relates to a lesson. */
 import { runToEnd } from '#base/run-to-end.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Task } from '#model/guide.ts';
-import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { asOfFormatOf } from '#app/share/format.ts';
 import { lookAhead } from '#app/learn/guide/look-ahead.ts';
 import { isVariation, varied } from '#app/learn/guide/variation.ts';
+import { findDifference } from '#app/share/scenario-difference.ts';
 import { prepareWithPlugin, type PreparedLesson } from './prepare.ts';
 
 /** Whether the scenario is the lesson's own, or one that a task of the lesson starts. */
@@ -37,20 +36,12 @@ export function beginsAnew({ solution }: Task): boolean {
   return isVariation(solution);
 }
 
-/** Returns the rules and settings as a comparable string, with defaults filled in. */
-export function rulesAndSettings({ protocol }: ProtocolPlugin, { config, off }: Scenario): string {
-  return JSON.stringify([protocol.settings.map(({ key, value }) => config[key] ?? value), off.toSorted()]);
-}
-
 /** The scenario's plan may be shorter, because a task drops the remaining lines. */
 function isBegunBy({ plugin, scenario: own }: PreparedLesson, task: Task | undefined, scenario: Scenario): boolean {
-  const text = (one: Scenario): string => {
-    const { protocol, seed, servers, clients, disks, stopped, network, plan } = one;
-    return JSON.stringify([
-      [protocol, seed, servers, clients, disks, stopped, rulesAndSettings(plugin, one)],
-      [network.latency, network.loss, network.duplicate, network.reorder],
-      plan.slice(0, scenario.plan.length).map(([at, choice]) => [at, print(choice)]),
-    ]);
-  };
-  return text(scenario) === text(asOfFormatOf(plugin, scenario, task === undefined ? own : varied(own, task.solution)));
+  const begun = asOfFormatOf(plugin, scenario, task === undefined ? own : varied(own, task.solution));
+  const { latency, loss, duplicate, reorder } = begun.network;
+  // The network's other fields follow from the format.
+  const network = { ...scenario.network, latency, loss, duplicate, reorder };
+  const plan = begun.plan.slice(0, scenario.plan.length);
+  return findDifference(plugin.protocol, scenario, { ...begun, network, plan }) === null;
 }

@@ -4,7 +4,6 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { playerOf } from '#app/learn/guide/guide-status.ts';
 import { playGuidedRun } from '#app/learn/guide/plain-run.ts';
 import { solvedRun } from '#app/learn/guide/solved.ts';
 import type { Lab } from '#app/lab.ts';
@@ -21,7 +20,8 @@ import { screenTextSince } from '#testing/screen-text.ts';
 import { lessonNamed, SHORT_COURSE, type Lesson } from './course.ts';
 import type { LessonPlayer } from './lesson-player.ts';
 import { lessonWithRun } from './lesson-run.ts';
-import { openAlternative, openLesson } from './open.ts';
+import { openAlternative, openLesson } from '#app/learn/open/lesson.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { answerKey, prepareLesson } from './prepare.ts';
 
 const LESSONS = SHORT_COURSE.filter(({ opens }) => opens !== null);
@@ -64,7 +64,7 @@ const unexplainedIn = (screens: readonly string[]): readonly string[] =>
 
 /** The text of each press until the guide ends. A task that offered no button would leave the reader stuck. */
 async function pressThrough(lab: Lab): Promise<readonly string[]> {
-  const { store } = playerOf(lab)!;
+  const { store } = controllerOf(lab).guide!;
   const screens = [await screenTextSince(lab, 0)];
   while (store.getState().phase !== 'ended') {
     expect(screens.length).toBeLessThan(MOST_PRESSES);
@@ -80,7 +80,7 @@ async function pressThrough(lab: Lab): Promise<readonly string[]> {
 async function take(lesson: Lesson): Promise<readonly string[]> {
   const lab = await idleLab(raft, raft.scenarios[0]!.scenario);
   await openLesson(lab, plugins, lesson);
-  const player = playerOf(lab) as LessonPlayer;
+  const player = controllerOf(lab).guide as LessonPlayer;
   const screens = [...(await pressThrough(lab)), player.lesson.why];
   for (const [option, { rightWith }] of player.lesson.guide.question.options.entries()) {
     if (rightWith === undefined) continue;

@@ -1,137 +1,125 @@
-/** Runs an exercise or a challenge: asks the question, plays the run to show the answer, and watches for the goal. */
+/** Follows a run with an exercise or a challenge: it asks the question, and watches for its answer and for the goal. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Branch } from '#app/run/branch.ts';
 import { recordProgress } from '#app/learn/course/progress.ts';
-import { INITIAL_STATE, type GuideState } from '#app/learn/guide/guide-state.ts';
-import { guideOf, type GuideControls } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
+import type { GuideOptions } from '#app/learn/guide/guide-state.ts';
+import type { LabState } from '#app/state.ts';
+import type { Moment } from '#model/world.ts';
 import { watchAttempt, type Standing } from './attempt.ts';
-import { lastSeq, OTHERWISE, traceOf, type Exercise } from './exercise.ts';
+import { lastSeq, traceOf, untouchedRun, type Exercise } from './exercise.ts';
+import { answerIn, parametersOf } from './link.ts';
 import { changeableNames } from './start-change.ts';
 import { exerciseStrings } from './strings/en.ts';
 
 export interface ExerciseState extends Standing {
   /** `watching` means that the run is playing up to the answer. */
   readonly part: 'question' | 'watching' | 'result' | 'task';
+  readonly answer: number | null;
   readonly help: 'none' | 'hint' | 'solution';
 }
 
 /** The number of actions after which the user is told that a challenge has no solution. */
 const FUTILE_ACTIONS = 5;
 
-export class ExercisePlayer implements GuideControls {
+export class ExercisePlayer {
   exercise: Exercise;
-  readonly guide = { stops: [], tasks: [], end: { saw: [], next: [] } };
-  /** The question and its answer, in the form that all guides use. */
-  readonly store: StoreApi<GuideState>;
-  readonly state: StoreApi<ExerciseState>;
+  readonly store: StoreApi<ExerciseState>;
   private readonly lab: Lab;
+  private readonly ended: GuideOptions['ended'];
   private readonly attempts = new WeakMap<Branch, ReturnType<typeof watchAttempt>>();
-  private subscriptions: readonly (() => void)[] = [];
-  private reduced = false;
+  private stopListening: (() => void) | undefined;
 
-  /** `answer` is a previously given answer, if any. */
-  constructor(lab: Lab, exercise: Exercise, answer: number | null) {
+  /** `link` holds the student's answer and position, if any. */
+  constructor(lab: Lab, exercise: Exercise, link: string, ended: GuideOptions['ended']) {
     this.lab = lab;
     this.exercise = exercise;
-    const { key, goal, question: ask, options } = exercise;
-    const question = key === null ? null : { ask, options: options.map(({ say }) => say) };
-    const answered = goal === '' ? 'result' : 'task';
-    this.store = createStore<GuideState>(() => ({ ...INITIAL_STATE, phase: 'standing', question, answer }));
+    this.ended = ended;
+    const answer = answerIn(link, exercise);
+    const named = parametersOf(link).get('part');
+    const isAtResult = named === 'result' && exercise.key !== null;
+    const part = isAtResult ? 'result' : this.usualPart(answer !== null || named !== null);
     // A solution from a link is shown, but does not count as this user's progress.
-    this.state = createStore<ExerciseState>(() => ({
-      ...this.check(),
-      part: key !== null && answer === null ? 'question' : answered,
-      help: 'none',
-    }));
+    this.store = createStore<ExerciseState>(() => ({ ...this.check(), part, answer, help: 'none' }));
   }
 
-  /** Becomes the guide for the run on screen. */
-  begin(): void {
-    const { lab } = this;
-    guideOf(lab).setState(this, true);
-    this.subscriptions = [
-      lab.store.subscribe(({ language }, before) => (language === before.language ? this.follow() : this.translate())),
-      guideOf(lab).subscribe(() => this.end()),
-    ];
+  /** The part at which a link opens if it names none. */
+  private usualPart(isAnswered: boolean): ExerciseState['part'] {
+    const { key, goal } = this.exercise;
+    return key !== null && !isAnswered ? 'question' : goal === '' ? 'result' : 'task';
+  }
+
+  attach(): void {
+    this.store.setState(this.check());
+    this.stopListening = this.lab.store.subscribe((_, before) => this.follow(before));
+  }
+
+  end(replaced?: LabState): void {
+    this.stopListening?.();
+    this.ended(replaced);
   }
 
   /** Only challenges have translations. An exercise stays in the words of its author. */
-  private translate(): void {
+  translate(): void {
     const { challenge } = this.exercise;
     const { challenges } = exerciseStrings[this.lab.store.getState().language];
     if (challenge !== null) this.exercise = { ...this.exercise, ...challenges[challenge.id] };
   }
 
+  /** The part of the URL that follows the run. A skipped question stays skipped after a reload. */
   get address(): string {
-    const { answer } = this.store.getState();
-    return answer === null ? this.exercise.address : `${this.exercise.address}&answer=${answer}`;
+    const { answer, part: current } = this.store.getState();
+    const part = current === 'watching' ? 'result' : current;
+    const isUsual = part === 'question' || part === this.usualPart(answer !== null);
+    return `&${this.exercise.address}${answer === null ? '' : `&answer=${answer}`}${isUsual ? '' : `&part=${part}`}`;
+  }
+
+  /** An exercise is never finished, because the lab cannot tell whether it was handed in. */
+  get isFinished(): boolean {
+    return this.exercise.challenge !== null && this.store.getState().reached !== null;
+  }
+
+  isAsking(): boolean {
+    return this.store.getState().part === 'question';
+  }
+
+  /** True if the next round could give away the answer. The student may replay what led up to the question. */
+  get waits(): boolean {
+    return this.isAsking() && this.lab.store.getState().cursor >= lastSeq(this.exercise.start);
+  }
+
+  /** The event at which Next round stops: that of the open question, or the one that answers it. */
+  get stop(): Moment | null {
+    const { start, key } = this.exercise;
+    const { part, changed, actions } = this.store.getState();
+    if (part === 'question') return start.moments.at(-1)!;
+    return part === 'task' || changed !== null || actions > 0 ? null : untouchedRun(start).moments[key!.seq]!;
   }
 
   asksForSwitch(rule: string): boolean {
     return changeableNames(this.exercise).includes(rule);
   }
 
-  setReduced(reduced: boolean): void {
-    this.reduced = reduced;
-  }
-
   answer(option: number): void {
-    if (this.state.getState().part !== 'question') return;
-    this.store.setState({ answer: option });
-    if (!this.lab.store.getState().presenting) this.goOn();
+    if (this.isAsking()) this.store.setState({ answer: option });
   }
 
-  goOn(): void {
-    const { part } = this.state.getState();
-    if (part === 'task') this.lab.toggle();
-    else if (part !== 'result') void this.showAnswer(part === 'watching' || this.reduced);
-    else if (this.exercise.goal !== '') this.back();
+  /** Closes the question for good. It is about the unmodified run, regardless of what the student has tried since. */
+  async leave(): Promise<void> {
+    if (this.isAsking()) await this.restart('watching');
   }
 
-  /** Starts the task again. */
-  back(): void {
-    this.state.setState({ part: 'task' });
-    void showStart(this.lab, this.exercise);
+  /** Returns to the start of the exercise. Undo brings back an attempt at the task. */
+  async restart(part = this.store.getState().part): Promise<void> {
+    const canUndo = this.store.getState().part === 'task';
+    this.store.setState({ part });
+    await showStart(this.lab, this.exercise, canUndo);
   }
 
   /** Shows the hint on the first call and the solution on the second. */
-  showHow(): Promise<void> {
-    this.state.setState(({ help }) => ({ help: help === 'none' ? 'hint' : 'solution' }));
-    return Promise.resolve();
-  }
-
-  /** Does nothing, because finding the action is the exercise. */
-  act(): Promise<void> {
-    return Promise.resolve();
-  }
-
-  /** Ends a challenge that has no solution by opening the model checker. */
-  async explore(): Promise<void> {
-    const { exploration } = await import('#app/tool-pages/explore/explore.ts');
-    exploration.turnTo(this.exercise.start.scenario.protocol);
-    exploration.change({ kind: 'explore' });
-    this.record();
-    this.lab.pause();
-    this.lab.openDialog({ type: 'search' });
-  }
-
-  end(): void {
-    for (const stop of this.subscriptions) stop();
-    if (guideOf(this.lab).getState() === this) guideOf(this.lab).setState('closed', true);
-  }
-
-  /** The question is about the unmodified run, regardless of what the user has tried since. */
-  private async showAnswer(skipping: boolean): Promise<void> {
-    const { start, key, options } = this.exercise;
-    // If no option comes true, skip ahead, because watching the whole run would take minutes.
-    const atOnce = skipping || options[key!.option]!.comes === OTHERWISE;
-    const position = atOnce ? key!.seq : lastSeq(start);
-    await this.lab.openShared(start.plugin, { trace: traceOf(start, key!.seq), position, checksum: null }, null);
-    if (guideOf(this.lab).getState() !== this || this.state.getState().part === 'task') return;
-    this.state.setState({ part: atOnce ? 'result' : 'watching' });
-    if (!atOnce) this.lab.play();
+  showHelp(): void {
+    this.store.setState(({ help }) => ({ help: help === 'none' ? 'hint' : 'solution' }));
   }
 
   private check(): Standing {
@@ -141,33 +129,28 @@ export class ExercisePlayer implements GuideControls {
     return attempt(cursor);
   }
 
-  private follow(): void {
+  private follow(before: LabState): void {
     const { key, challenge } = this.exercise;
-    const was = this.state.getState();
+    const was = this.store.getState();
     const now = { ...was, ...this.check() };
-    if (now.changed === 'cluster') return this.end();
-    const isUntouched = now.changed === null && now.actions === 0;
-    const isAnswered = now.part === 'watching' && isUntouched && this.lab.store.getState().cursor >= key!.seq;
-    if (isAnswered) now.part = 'result';
+    if (now.changed === 'cluster') return this.end(before);
+    const isTouched = now.changed !== null || now.actions > 0;
+    if (now.part === 'watching' && (isTouched || this.lab.store.getState().cursor >= key!.seq)) now.part = 'result';
     if (challenge?.solution === null && now.actions >= FUTILE_ACTIONS) now.help = 'solution';
     if (shallow(was, now)) return;
-    this.state.setState(now);
-    if (isAnswered) this.stopAt(key!.seq);
+    this.store.setState(now);
     if (now.part !== 'task' || now.reached === null || now.reached === was.reached) return;
     this.record();
-    this.stopAt(now.reached);
+    if (this.lab.store.getState().status === 'playing') this.lab.seek(now.reached);
   }
 
-  private stopAt(seq: number): void {
-    if (this.lab.store.getState().status === 'playing') this.lab.seek(seq);
-  }
-
-  private record(): void {
+  record(): void {
     const { challenge } = this.exercise;
-    if (challenge !== null) recordProgress(this.lab)?.won(challenge.id, this.state.getState().actions);
+    if (challenge !== null) recordProgress(this.lab)?.won(challenge.id, this.store.getState().actions);
   }
 }
 
-export async function showStart(lab: Lab, { start }: Exercise): Promise<void> {
-  await lab.openShared(start.plugin, { trace: traceOf(start), position: lastSeq(start), checksum: null }, null);
+export async function showStart(lab: Lab, { start }: Exercise, canUndo = false): Promise<void> {
+  const shared = { trace: traceOf(start), position: lastSeq(start), checksum: null };
+  await lab.openShared(start.plugin, shared, null, canUndo);
 }

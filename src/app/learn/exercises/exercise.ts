@@ -1,5 +1,5 @@
 /**
- * * An exercise is a starting run plus a question about what happens next, a goal to reach, or both. Challenges are
+ * An exercise is a starting run plus a question about what happens next, a goal to reach, or both. Challenges are
  * built-in exercises. `checks/goals` evaluates the goal as a branch grows, and `attempt.ts` grades the branch.
  *
  * A student's link holds the whole exercise and its starting run, so that starting over always works. A link holds only

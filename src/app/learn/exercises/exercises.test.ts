@@ -3,15 +3,15 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
 import { cutAfter } from '#app/run/branch.ts';
 import { progressOf } from '#app/learn/course/progress.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { exploration } from '#app/tool-pages/explore/explore.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import { checkForm } from './check-form.ts';
-import { BLANK_FORM, BLANK_OPTION } from './draft.ts';
-import type { ExercisePlayer } from './exercise-player.ts';
+import { BLANK_FORM, BLANK_OPTION } from '#app/learn/open/exercise-draft.ts';
+import { explore } from '#ui/root/narration/exercise-buttons.ts';
 import { lastSeq, type ExerciseForm } from './exercise.ts';
 import { challengeNamed, encodeExercise } from './link.ts';
 import { playManually, playOn } from './play-on.ts';
@@ -40,8 +40,8 @@ async function opened(fragment: string) {
     { speed: 1 },
   );
   await openFragment(lab, plugins, `#${fragment}`);
-  const player = guideOf(lab).getState() as ExercisePlayer;
-  return { lab, player, state: () => player.state.getState() };
+  const player = controllerOf(lab).exercise!;
+  return { lab, player, state: () => player.store.getState() };
 }
 
 /** Drains the screen's queue and renders frames until the lab stops playing. */
@@ -83,13 +83,13 @@ test('the answer comes from the run, and the teacher’s solution is the best kn
 test('a student’s link records the answer and the solution', { tags: 'slow' }, async () => {
   const { lab, player, state } = await opened(LINK);
   expect([player.exercise.title, state().part]).toEqual([FORM.title, 'question']);
-  player.answer(0);
+  await controllerOf(lab).answer(0);
   await rest(lab);
   expect([state().part, lab.store.getState().cursor]).toEqual(['result', player.exercise.key!.seq]);
   player.answer(1);
-  player.goOn();
+  await player.restart('task');
   await lab.choose(parse('pause n1'));
-  player.goOn();
+  lab.play();
   await rest(lab);
   expect(state()).toMatchObject({ part: 'task', actions: 1, reached: lab.store.getState().cursor });
   const teacher = await opened((await linkTo(lab)).fragment);
@@ -117,20 +117,20 @@ test('changing the start invalidates an attempt, starting over resets it, and op
   expect(state().changed).toBe('past');
   await lab.open(start.plugin, { ...start.scenario, off: ['vote-once'] }, null);
   expect(state().changed).toBe('rules');
-  player.back();
+  await player.restart();
   await rest(lab);
   expect(state()).toMatchObject({ changed: null, actions: 0 });
   await lab.open(start.plugin, { ...start.scenario, seed: 9 }, null);
-  expect(guideOf(lab).getState()).toBe('closed');
+  expect(controllerOf(lab).activity.kind).toBe('free');
 });
 
 test('in a presentation, the answer is not revealed until the teacher continues', async () => {
-  const { lab, player, state } = await opened(LINK);
+  const { lab, state } = await opened(LINK);
   lab.screen.store.setState({ presenting: true });
-  player.answer(1);
+  await controllerOf(lab).answer(1);
   await rest(lab);
   expect(state().part).toBe('question');
-  player.goOn();
+  await controllerOf(lab).next();
   await rest(lab);
   expect(state().part).toBe('result');
 });
@@ -147,7 +147,7 @@ test('the challenge without a solution opens the model checker', async () => {
   for (const action of ['pause n1', 'crash n2', 'restart n2', 'cut n2-n3', 'resume n1'])
     await lab.choose(parse(action));
   expect(state()).toMatchObject({ reached: null, help: 'solution' });
-  await player.explore();
+  await explore(lab, player);
   expect(lab.store.getState().dialog).toEqual({ type: 'search' });
   expect(exploration.store.getState().draft).toMatchObject({ protocol: 'raft', kind: 'explore', off: [] });
 });

@@ -25,3 +25,13 @@ sweep(plugins)('every outcome listed for $name is a valid goal, and some occur',
   for (const { goal } of outcomes) expect(() => checkGoal(goal, start), goal).not.toThrow();
   expect(outcomes.some(({ goal }) => reachedUntouched(goal, start) !== null)).toBe(true);
 });
+
+test('a write is lost only if its value leaves every disk', () => {
+  const start = playOn(firstBranch(raft, presetNamed(raft, 'minority-leader')!.scenario), 0);
+  const losses = listOutcomes(start, start, 'en').filter(({ text }) => text.includes('is lost'));
+  expect(losses.map(({ text, goal }) => [text.split(':')[0], reachedUntouched(goal, start) !== null])).toEqual([
+    ['x = 1 is lost', false],
+    ['x = 2 is lost', true],
+    ['x = 3 is lost', false],
+  ]);
+});

@@ -7,6 +7,7 @@ import { reachedAt } from '#checks/goals/evaluate.ts';
 import type { Goal } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Plain } from '#model/protocol.ts';
+import { commandText } from '#model/strings/en-phrases.ts';
 import { lastSeq, untouchedRun } from './exercise.ts';
 import { exerciseStrings } from './strings/en.ts';
 
@@ -44,6 +45,7 @@ export function listOutcomes(start: Branch, whole: Branch, language: Language): 
   return [
     ...inGroup('leaders', hasLeaders ? leaders : []),
     ...inGroup('requests', requestOutcomes(start, runs, language)),
+    ...inGroup('requests', lostWrites(start, runs, language)),
     ...inGroup('events', notableEvents(from, runs, language)),
     ...inGroup('properties', properties),
     ...inGroup('servers', servers),
@@ -73,6 +75,22 @@ function requestOutcomes(start: Branch, runs: readonly Branch[], language: Langu
       [`${op} = fail`, strings.fails(request)],
       [`${op} = unknown`, strings.unknown(request)],
     ];
+  });
+}
+
+/** A write is lost once its client has stopped trying and its value has left every disk. The value must identify it. */
+function lostWrites(start: Branch, runs: readonly Branch[], language: Language): readonly Entry[] {
+  const { lost } = exerciseStrings[language].outcomes;
+  return runs.flatMap((run) => {
+    const operations = items(run.histories.at(-1)!.operations);
+    return operations.slice(-MAX_OPERATIONS).flatMap(({ op, command }): Entry[] => {
+      const value = writtenValue(command);
+      if (!isShort(value) || operations.some((other) => other.op !== op && writtenValue(other.command) === value))
+        return [];
+      if (reachedAt(`stored ${value} on 1`, run, lastSeq(start)) === null) return [];
+      const goal = `stored ${value} on 1 then stored ${value} on 0 and not ${op} open`;
+      return [[goal, lost(commandText(start.plugin.commands.print(command)))]];
+    });
   });
 }
 

@@ -1,8 +1,7 @@
 /** Checks whether a student's scenario still matches the exercise. */
 import { asOfFormatOf } from '#app/share/format.ts';
-import { canonical } from '#base/fingerprint.ts';
+import { findDifference } from '#app/share/scenario-difference.ts';
 import { conditionsOf, parseGoal } from '#checks/goals/syntax/parse.ts';
-import { completeSettings } from '#kernel/initial-world.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Exercise } from './exercise.ts';
@@ -19,26 +18,13 @@ export function scenarioChange(exercise: Exercise, scenario: Scenario): StartCha
   const { plugin } = exercise.start;
   const given = asOfFormatOf(plugin, scenario, exercise.start.scenario);
   const free = changeableNames(exercise);
-  const differs = (part: (of: Scenario) => unknown) => canonical(part(given)) !== canonical(part(scenario));
-  if (
-    differs(({ protocol, servers, clients, seed, network, disks, stopped }) => [
-      protocol,
-      servers,
-      clients,
-      seed,
-      network,
-      disks,
-      stopped,
-    ])
-  )
-    return 'cluster';
-  if (differs(({ off }) => off.filter((rule) => !free.includes(rule)).sort())) return 'rules';
-  if (
-    differs(({ config }) =>
-      Object.entries(completeSettings(plugin.protocol, config)).filter(([key]) => !free.includes(key)),
-    )
-  )
-    return 'settings';
+  const fixed = (one: Scenario): Scenario => ({
+    ...one,
+    off: one.off.filter((rule) => !free.includes(rule)),
+    config: Object.fromEntries(Object.entries(one.config).filter(([key]) => !free.includes(key))),
+  });
+  const field = findDifference(plugin.protocol, fixed(given), fixed(scenario), ['plan']);
+  if (field !== null) return field === 'off' ? 'rules' : field === 'config' ? 'settings' : 'cluster';
   return scenario.plan.length - addedLines(given, scenario).size < given.plan.length ? 'plan' : null;
 }
 

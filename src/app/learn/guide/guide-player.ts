@@ -8,7 +8,6 @@
  */
 import type { Guide } from '#model/guide.ts';
 import { print } from '#model/text.ts';
-import type { Scenario } from '#model/trace.ts';
 import type { Lab } from '#app/lab.ts';
 import { bootNodes } from '#app/run/boot-nodes.ts';
 import { restingTime } from '#app/run/resting-time.ts';
@@ -28,7 +27,7 @@ import { progressAt, returnTo, type GuideSnapshot } from './guide-snapshots.ts';
 import { withNames } from './names.ts';
 import { isDone, isIntended, offersOf } from './offers.ts';
 import { performAction, type GuidedTrace } from './perform.ts';
-import type { GuidePosition } from './place.ts';
+import { placeOf, type GuidePosition } from './place.ts';
 import type { Resumed } from './resume.ts';
 import { shownAtBeginning, shownAtStop, shownAtTask, stepOfTask } from './guide-display.ts';
 import { rankOf, type Rank } from './steps.ts';
@@ -42,13 +41,18 @@ export class GuidePlayer extends GuideBase {
   /** The event before the first action of this task. */
   private since = 0;
   private readonly nextCaption = (): number | undefined => this.target?.seq;
-  private readonly stopListening: () => void;
+  private stopListening: (() => void) | undefined;
 
   constructor(lab: Lab, guide: Guide, options: GuideOptions) {
     super(lab, guide, options);
     this.begun = { trace: lab.trace(), until: options.until };
-    this.stopListening = lab.store.subscribe((state, before) => this.changed(state, before));
-    lab.screen.nextCaption = this.nextCaption;
+  }
+
+  /** Follows the run on screen until `end`. A guide that has ended can be attached to its run again. */
+  attach(): void {
+    this.beginning = this.branch.moments[0]!;
+    this.stopListening = this.lab.store.subscribe((state, before) => this.changed(state, before));
+    this.lab.screen.nextCaption = this.nextCaption;
   }
 
   begin(): Promise<void> {
@@ -91,15 +95,23 @@ export class GuidePlayer extends GuideBase {
   /** The position that `placeOf` writes to the URL. */
   get standing(): GuidePosition {
     const state = this.store.getState();
-    const left = state.phase === 'elsewhere' ? this.caption.moment.world.seq : null;
-    return { ...state, ...this.progress, stops: this.series, since: this.since, left };
+    const { seq } = this.caption.moment.world;
+    const left = state.phase === 'elsewhere' ? seq : null;
+    const given = (state.phase === 'task' || state.phase === 'ended') && seq < this.cursor ? seq : null;
+    return { ...state, ...this.progress, since: this.since, left, given };
   }
 
-  end(): void {
+  /** The part of the URL that follows the run. */
+  get address(): string {
+    const place = placeOf(this.lab.store.getState(), this.standing);
+    return place === null ? '' : `&g=${place}`;
+  }
+
+  end(replaced?: LabState): void {
     this.stopLooking();
-    this.stopListening();
+    this.stopListening?.();
     if (this.lab.screen.nextCaption === this.nextCaption) this.lab.screen.nextCaption = null;
-    this.options.ended();
+    this.options.ended(replaced);
   }
 
   // What is on screen
@@ -158,7 +170,7 @@ export class GuidePlayer extends GuideBase {
 
   private changed(state: LabState, before: LabState): void {
     if (this.acting) return;
-    if (state.branch.moments[0] !== this.beginning) return this.replaced(before.branch.scenario);
+    if (state.branch.moments[0] !== this.beginning) return this.replaced(before);
     const travelled = state.cursor < before.cursor || state.branch !== before.branch || state.length < before.length;
     if (travelled || state.branch.script.length !== this.known) return this.settle();
     this.advanced(state, before);
@@ -179,9 +191,9 @@ export class GuidePlayer extends GuideBase {
     if (!this.isAtCaption) this.leave();
   }
 
-  /** Called when another run replaces the one with this scenario. */
-  protected replaced(_before: Scenario): void {
-    this.end();
+  /** Called when another run replaces the one in `before`. */
+  protected replaced(before: LabState): void {
+    this.end(before);
   }
 
   private shownAt(arrival: Arrival, cursor: number): GuideDisplay {
@@ -200,7 +212,7 @@ export class GuidePlayer extends GuideBase {
   }
 
   /** Called when the moment on screen changes because of undo, seeking or a user action. */
-  protected settle(): void {
+  settle(): void {
     this.stopLooking();
     const { branch, cursor } = this.lab.store.getState();
     this.known = branch.script.length;

@@ -1,4 +1,5 @@
 /** What a guide shows, and its progress. */
+import type { LabState } from '#app/state.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Forecast } from './look-ahead.ts';
 
@@ -7,8 +8,8 @@ export interface GuideOptions {
   readonly showsSetUp?: boolean;
   /** When the scenario ends, in virtual ms. */
   readonly until: Millis;
-  /** Called when the guide ends. The run continues without it. */
-  readonly ended: () => void;
+  /** Called when the guide ends. `replaced` is its run, if the cause is that another one was opened. */
+  readonly ended: (replaced?: LabState) => void;
 }
 
 /** An action that the user can take now. `node` is its target. */

@@ -5,8 +5,8 @@ import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import raft from '#protocols/raft/index.ts';
 import { parse } from '#model/text.ts';
 import { Lab } from '#app/lab.ts';
-import { IntroPlayer } from './intro-player.ts';
-import { startGuide } from './start.ts';
+import type { IntroPlayer } from './intro-player.ts';
+import { startIntro } from '#app/learn/open/intro.ts';
 
 const FRAME = 50;
 let ticks: FrameRequestCallback[] = [];
@@ -26,7 +26,7 @@ async function introduction() {
   const { id, scenario } = raft.scenarios.find((other) => other.id === 'first-election')!;
   const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), raft, scenario, {});
   await lab.open(raft, scenario, id);
-  const player = (await startGuide(lab, null, IntroPlayer)) as IntroPlayer;
+  const player = await startIntro(lab);
   return { lab, player };
 }
 

@@ -139,7 +139,7 @@ export class IntroPlayer extends GuidePlayer {
     super.show({ ...shown, say: shown.say || this.store.getState().say }, seq);
   }
 
-  protected override settle(): void {
+  override settle(): void {
     clearTimeout(this.timer);
     this.late = null;
     this.walk.jumps = false;

@@ -7,8 +7,8 @@ import { pressOn } from '#testing/presses.ts';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
 import { Lab } from '#app/lab.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { GuidePlayer } from './guide-player.ts';
-import { guideOf } from './guide-status.ts';
 import { parsePlace, printPlace } from './place.ts';
 
 let ticks: FrameRequestCallback[] = [];
@@ -37,9 +37,9 @@ function freshLab(guides = true): Lab {
 }
 
 function playerOf(lab: Lab): GuidePlayer {
-  const guide = guideOf(lab).getState();
-  if (guide === null || typeof guide !== 'object') throw new Error(`no guide is active: ${guide}`);
-  return guide as GuidePlayer;
+  const guide = controllerOf(lab).guide;
+  if (guide === null) throw new Error('no guide is active');
+  return guide;
 }
 
 /** What the reader sees of the guide and the run. */
@@ -102,7 +102,7 @@ test(
     const foreign = ['', 'no-such-scenario', 'first-election', '%E0%A4%A'];
     const from = async (place: string, guides = true) => {
       const other = await opened(`${run}&g=${place}`, guides);
-      const guide = guideOf(other).getState();
+      const guide = controllerOf(other).guide;
       const problem = place === damaged ? { kind: 'link' } : null;
       expect(other.store.getState(), place).toMatchObject({ problem, cursor: lab.store.getState().cursor });
       return guide === null ? null : playerOf(other).store.getState();
@@ -126,7 +126,7 @@ test('a link without a position opens the run without a guide', async () => {
   );
   const { fragment } = await linkTo(lab);
   const other = await opened(fragment.split('&g=')[0]!);
-  expect(guideOf(other).getState()).toBeNull();
+  expect(controllerOf(other).guide).toBeNull();
 });
 
 test('a position survives printing and parsing', () => {
@@ -138,7 +138,8 @@ test('a position survives printing and parsing', () => {
     on: 'n3',
     done: [0, 1],
     left: 50,
+    given: 44,
   };
-  expect(printPlace(place)).toBe('first-election.answer-2.task-1.from-45.on-n3.done-0.done-1.left-50');
+  expect(printPlace(place)).toBe('first-election.answer-2.task-1.from-45.on-n3.done-0.done-1.left-50.given-44');
   expect(parsePlace(printPlace(place))).toEqual(place);
 });

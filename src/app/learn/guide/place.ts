@@ -1,8 +1,7 @@
 /** A guide's position as stored in a URL, for example `figure-8-broken.answer-1.task-0.from-45.on-n3`. */
+import { findDifference } from '#app/share/scenario-difference.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Stop } from '#model/guide.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { RunState } from '#app/state.ts';
 import type { GuideState, Progress } from './guide-state.ts';
@@ -19,9 +18,11 @@ export interface GuidePlace {
   readonly done: readonly number[];
   /** After a detour, the event of the last caption that was shown. Otherwise null. */
   readonly left: number | null;
+  /** The event at which the open task was set, if the user has moved on since. Otherwise null. */
+  readonly given: number | null;
 }
 
-export function printPlace({ scenarioId, answer, task, from, on, done, left }: GuidePlace): string {
+export function printPlace({ scenarioId, answer, task, from, on, done, left, given }: GuidePlace): string {
   return [
     scenarioId,
     ...(answer === null ? [] : [`answer-${answer}`]),
@@ -30,23 +31,22 @@ export function printPlace({ scenarioId, answer, task, from, on, done, left }: G
     ...(on === null ? [] : [`on-${on}`]),
     ...done.map((action) => `done-${action}`),
     ...(left === null ? [] : [`left-${left}`]),
+    ...(given === null ? [] : [`given-${given}`]),
   ].join('.');
 }
 
 /** A guide player's current position. */
-export interface GuidePosition extends Pick<GuideState, 'phase' | 'answer'>, Progress {
-  /** The stops of the current part. */
-  readonly stops: readonly Stop[];
+export interface GuidePosition
+  extends Pick<GuideState, 'phase' | 'answer'>, Pick<GuidePlace, 'left' | 'given'>, Progress {
   /** The event before the first action of the task. */
   readonly since: number;
-  readonly left: GuidePlace['left'];
 }
 
 /** Returns null if the run is not that of a built-in scenario. */
 export function placeOf({ scenarioId }: Pick<RunState, 'scenarioId'>, standing: GuidePosition): string | null {
-  const { answer, task, acted, since, on, done, left } = standing;
+  const { acted, since, done } = standing;
   if (scenarioId === null) return null;
-  return printPlace({ scenarioId, answer, task, from: acted ? since : null, on, done: acted ? [] : done, left });
+  return printPlace({ ...standing, scenarioId, from: acted ? since : null, done: acted ? [] : done });
 }
 
 /** Ignores unknown parts, and the `stop-N` of older links. */
@@ -62,27 +62,24 @@ export function parsePlace(text: string): GuidePlace {
   const [task = -1] = numbers('task');
   const [from = null] = task < 0 ? [] : numbers('from');
   const [on = null] = said('on');
-  return { scenarioId, answer, task, from, on, done: numbers('done'), left: numbers('left')[0] ?? null };
+  const [left = null] = numbers('left');
+  const [given = null] = numbers('given');
+  return { scenarioId, answer, task, from, on, done: numbers('done'), left, given };
 }
 
 /**
  * Returns the position if the run belongs to its scenario, allowing for a task that dropped the plan or switched a
  * rule.
  */
-export function placeIn({ scenarios }: ProtocolPlugin, scenario: Scenario, text: string | null): GuidePlace | null {
+export function placeIn(
+  { protocol, scenarios }: ProtocolPlugin,
+  scenario: Scenario,
+  text: string | null,
+): GuidePlace | null {
   if (text === null) return null;
   const place = parsePlace(text);
   const preset = scenarios.find(({ id }) => id === place.scenarioId);
   if (preset === undefined) return null;
-  const textOf = ({ seed, servers, clients, disks, stopped, plan }: Scenario, lines: number): string =>
-    JSON.stringify([
-      seed,
-      servers,
-      clients,
-      disks,
-      stopped,
-      plan.slice(0, lines).map(([at, choice]) => [at, print(choice)]),
-    ]);
-  const { length } = scenario.plan;
-  return textOf(scenario, length) === textOf(preset.scenario, length) ? place : null;
+  const begun = { ...preset.scenario, plan: preset.scenario.plan.slice(0, scenario.plan.length) };
+  return findDifference(protocol, scenario, begun, ['network', 'off', 'config']) === null ? place : null;
 }

@@ -48,7 +48,7 @@ async function marksBefore(
   until: Millis,
 ): Promise<readonly GuideSnapshot[]> {
   const { task, from } = place;
-  const last = Math.min(place.left ?? Infinity, here.cursor);
+  const last = Math.min(place.left ?? place.given ?? Infinity, here.cursor);
   const { arrivals, answer: truth } = await ahead(guide, here, 0, INITIAL_PROGRESS, until);
   const led = marksOf(guide, here, { ...INITIAL_PROGRESS, truth }, place, shownAtBeginning(guide, at(here, 0)));
   // The first captions are not true of a run that a task has restarted with changes.
@@ -59,7 +59,7 @@ async function marksBefore(
   if (task < 0) return stops;
   const progress: Progress = { ...INITIAL_PROGRESS, truth, task, on: place.on, done: place.done, acted: from !== null };
   if (from === null)
-    return [...stops, { ...markAt(here, here.cursor), progress, shown: shownAtTask(guide, here, task) }];
+    return [...stops, { ...markAt(here, last), progress, shown: shownAtTask(guide, at(here, last), task) }];
   const { arrivals: results } = await ahead(guide, here, from, progress, until);
   const end = Math.min(last, results[0]?.seq ?? last);
   const solved = Math.max(from, (here.branch.script.findLast(([after]) => after < end)?.[0] ?? -1) + 1);

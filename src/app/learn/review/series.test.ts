@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { COURSE } from '#app/learn/course/course.ts';
 import { progressOf } from '#app/learn/course/progress.ts';
-import { guideOf, type GuideControls } from '#app/learn/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { plugins } from '#protocols/index.ts';
 import ring from '#protocols/ring/index.ts';
@@ -10,7 +10,7 @@ import { askAboutLessons, askAboutScenario, askNext } from './series.ts';
 
 const lesson = COURSE[0]!;
 let lab: Lab;
-const player = () => guideOf(lab).getState() as GuideControls;
+const player = () => controllerOf(lab).guide!;
 
 beforeEach(() => {
   vi.stubGlobal('requestAnimationFrame', () => 0);

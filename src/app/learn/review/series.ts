@@ -1,10 +1,10 @@
 /** A series of review questions, each played by the guide player. */
 import type { Lesson } from '#app/learn/course/course.ts';
 import { recordProgress } from '#app/learn/course/progress.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import { resultInSlices } from '#app/learn/guide/in-slices.ts';
-import { lead } from '#app/learn/guide/start.ts';
+import { lead } from '#app/learn/open/guide.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Guide } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { PluginSource } from '#model/plugin.ts';
@@ -20,7 +20,7 @@ interface Item {
 }
 
 /** The remaining questions for each lab. */
-const rounds = new WeakMap<Lab, readonly Item[]>();
+const remaining = new WeakMap<Lab, readonly Item[]>();
 
 /** The gap between the starting seeds of two questions, so that skipping seeds does not give both the same one. */
 const SEED_STEP = 10;
@@ -31,7 +31,7 @@ export function askAboutLessons(
   lessons: readonly Lesson[],
   seed: number,
 ): Promise<void> {
-  rounds.set(
+  remaining.set(
     lab,
     lessons.slice(0, ROUND).map((lesson, i) => ({
       lesson,
@@ -46,7 +46,7 @@ export function askAboutScenario(lab: Lab, seed: number): Promise<void> {
   const { plugin, branches } = lab.store.getState();
   const { scenario } = branches[0]!;
   const source = { plugin, scenario, until: endOf(scenario), preferred: [] };
-  rounds.set(
+  remaining.set(
     lab,
     Array.from({ length: ROUND }, (_, i) => ({
       draw: (language) => resultInSlices(drawQuestion(source, seed + i * SEED_STEP, language)),
@@ -57,7 +57,7 @@ export function askAboutScenario(lab: Lab, seed: number): Promise<void> {
 
 /** If there is no question to ask, that is reported and the run on screen stays. */
 export async function askNext(lab: Lab): Promise<void> {
-  const [item, ...rest] = rounds.get(lab) ?? [];
+  const [item, ...rest] = remaining.get(lab) ?? [];
   if (item === undefined) return;
   const drawnIn = lab.store.getState().language;
   const strings = reviewStrings[drawnIn];
@@ -72,14 +72,15 @@ export async function askNext(lab: Lab): Promise<void> {
   if ('detail' in drawn) {
     return lab.showProblem({ kind: 'exhibit', ...drawn });
   }
-  rounds.set(lab, rest);
+  remaining.set(lab, rest);
   const { plugin, scenario, until } = drawn;
-  guideOf(lab).setState('coming', true);
-  await lab.open(plugin, scenario, null);
   // The same seed draws the same question in every language.
   const make = async (language: Language): Promise<Guide> =>
     framed((language === drawnIn ? drawn : (await item.draw(language))!).guide, rest.length, language);
-  const player = await lead(lab, make, { showsSetUp: true, until });
+  const player = await controllerOf(lab).whileLoading(async () => {
+    await lab.open(plugin, scenario, null);
+    return lead(lab, make, { showsSetUp: true, until });
+  });
   player?.store.subscribe(({ answer }, before) => {
     if (answer !== before.answer && item.lesson !== undefined) record(lab, item.lesson);
   });

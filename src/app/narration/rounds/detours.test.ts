@@ -4,7 +4,8 @@ import { linkTo, openFragment } from '#app/site/address/address.ts';
 import { arrivalOf } from '#app/site/address/screen-place.ts';
 import { serverActions } from '#app/play/faults/server-actions.ts';
 import type { Lab } from '#app/lab.ts';
-import { isConcluded, nextRound, previousRound } from '#app/play/stepping/step-round.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import { nextRound, previousRound } from '#app/play/stepping/step-round.ts';
 import { idleLinesAt } from '#app/run/idle-lines.ts';
 import { unknownSettings } from '#app/share/format.ts';
 import { momentOf } from '#app/state.ts';
@@ -252,17 +253,17 @@ describe('a link', () => {
   ])('opens at the conclusion of %s only if it was copied there', async (id, plugin) => {
     const lab = await open(plugin, id, 1);
     await act(lab, 'crash n2');
-    while (!isConcluded(lab)) await nextRound(lab, { isAnimated: false });
-    expect(isConcluded(await reopen(lab))).toBe(true);
-    expect(isConcluded(await reopen(lab, true))).toBe(true);
-    await previousRound(lab);
-    expect(isConcluded(await reopen(lab))).toBe(false);
+    while (!controllerOf(lab).isConcluded) await nextRound(controllerOf(lab), { isAnimated: false });
+    expect(controllerOf(await reopen(lab)).isConcluded).toBe(true);
+    expect(controllerOf(await reopen(lab, true)).isConcluded).toBe(true);
+    await previousRound(controllerOf(lab));
+    expect(controllerOf(await reopen(lab)).isConcluded).toBe(false);
   });
 
   test('cannot conclude a run that has more rounds', async () => {
     const lab = await open(raft, FIRST, 550);
     await openFragment(lab, plugins, `#${(await linkTo(lab)).fragment}.conclusion`);
-    expect(isConcluded(lab)).toBe(false);
+    expect(controllerOf(lab).isConcluded).toBe(false);
   });
 
   test('keeps the selected message, and tells the actions in words', async () => {

@@ -7,10 +7,10 @@ import { linkTo, openFileText, openFragment, sharedRun } from '#app/site/address
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { forProtocol } from '#app/play/compare/other-protocol.ts';
 import { compareWith } from '#app/play/compare/start.ts';
-import { BLANK_FORM } from '#app/learn/exercises/draft.ts';
-import { exerciseOn } from '#app/learn/exercises/exercise-status.ts';
+import { BLANK_FORM } from '#app/learn/open/exercise-draft.ts';
 import { encodeExercise } from '#app/learn/exercises/link.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { writeFile } from '#app/share/file.ts';
 import { ownCode } from '#model/own-name.ts';
 import {
@@ -89,7 +89,7 @@ describe.each(Object.keys(WAYS))('the code in %s', (way) => {
     await open(tab);
     expect([asked.length, sourcesOn(tab.lab).at(-1), tab.lab.store.getState().problem]).toEqual([1, SOURCE, null]);
     expect(workerRequests.at(-1)).toMatchObject({ type: 'try', source: SOURCE, trace: { version: 1 } });
-    expect(exerciseOn(tab.lab)?.title ?? null).toBe(way.includes('exercise') ? 'Crash' : null);
+    expect(controllerOf(tab.lab).exercise?.exercise.title ?? null).toBe(way.includes('exercise') ? 'Crash' : null);
   });
 });
 

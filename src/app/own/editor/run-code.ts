@@ -5,10 +5,10 @@
 import { carryOver } from '#app/play/compare/carry-over.ts';
 import { isSameChoice } from '#app/play/compare/counterpart.ts';
 import type { Translated } from '#app/play/compare/other-protocol.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { firstViolation, latestAt, type Branch } from '#app/run/branch.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { LabState } from '#app/state.ts';
 import { tryInWorker, warmVerifier, type TrialOptions } from '#hosts/own/verifier.ts';
 import { ownCode } from '#model/own-name.ts';
@@ -88,7 +88,7 @@ async function carryOverSafely(source: string, branch: Branch, setup: Translated
 function showReplay(lab: Lab, { plugin }: Translated, trace: Trace, before: LabState): Promise<void> {
   const { run, screen } = lab;
   const { cursor, time, scenarioId } = before;
-  guideOf(lab).setState(null, true);
+  controllerOf(lab).enter();
   const task = async (): Promise<void> => {
     await run.openShared(plugin, { trace, position: cursor, checksum: null }, scenarioId);
     const { branch } = run.store.getState();

@@ -1,5 +1,5 @@
 /** The editor's Tests tab: runs the tests in a worker, and opens the run of one that failed. */
-import { guideOf } from '#app/learn/guide/guide-status.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { failureText, hintText } from '#app/plugins/test-failure.ts';
 import { getOwn } from '#base/own.ts';
 import { describeCoverage, summariseCoverage } from '#checks/verify/coverage.ts';
@@ -104,7 +104,7 @@ export async function openFailure(editor: Editor, source: string, trace: Trace):
   const { lab } = editor;
   const plugin = await loadTrusted(lab, source);
   editor.markRun(source);
-  guideOf(lab).setState(null, true);
+  controllerOf(lab).enter();
   editor.store.setState({ isLarge: false });
   // A test may be one of the file's scenarios. Run then follows edits of its plan.
   const textOf = ({ plan, off, servers }: Scenario): string => JSON.stringify([plan, off, servers]);

@@ -6,6 +6,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Branch } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
@@ -92,7 +93,12 @@ export class Comparison {
     );
     for (const side of SIDES) labs[side].paired = this.runs.controlsOf(side);
     const timelines = mapPair(labs, ({ timeline }) => timeline);
-    this.ends = [...labs.map((lab) => this.watch(lab)), joinTimelines(timelines), ended];
+    this.ends = [
+      ...labs.map((lab) => this.watch(lab)),
+      joinTimelines(timelines),
+      controllerOf(labs[0]).store.subscribe(({ activity }) => 'player' in activity && this.end()),
+      ended,
+    ];
   }
 
   get branches(): Pair<Branch> {
@@ -160,7 +166,7 @@ export class Comparison {
       if (side === 0) return;
       // If B is one of A's branches, switch to that branch so that the others are kept.
       const own = a.store.getState().branches.find((other) => isSameRun(other, branch));
-      if (own === undefined) await a.run.openShared(plugin, { trace, position: cursor, checksum: null }, null);
+      if (own === undefined) await a.run.openShared(plugin, { trace, position: cursor, checksum: null }, null, true);
       else a.run.openBranch(own.id);
       if (a.store.getState().time !== time) await a.run.reach(time);
     });
@@ -204,9 +210,12 @@ export class Comparison {
   }
 
   private watch(lab: Lab): () => void {
+    // The first moments of the runs that this side has shown. Undo returns to them after a change of rules.
+    const compared = new WeakSet([lab.store.getState().branches[0]!.moments[0]!]);
     return lab.store.subscribe((state, before) => {
-      const replaced = state.branches[0]!.moments[0] !== before.branches[0]!.moments[0];
-      if (replaced && lab === this.labs[0] && !this.isReplacing) this.end();
+      const first = state.branches[0]!.moments[0]!;
+      if (this.isReplacing) compared.add(first);
+      if (lab === this.labs[0] && !compared.has(first)) this.end();
       else if (state.branch !== before.branch || state.undoable !== before.undoable) this.searchAgain();
       else if (state.language !== before.language) this.searchAgain();
     });

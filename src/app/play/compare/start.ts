@@ -1,7 +1,7 @@
 /** Starts a comparison from the user's selection, or restarts it with a change. */
 import type { Branch } from '#app/run/branch.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Shared } from '#app/share/shared.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -21,9 +21,7 @@ export async function openBeside(
   shared: Shared,
 ): Promise<{ readonly comparison: Comparison; readonly loadError: LoadError | null }> {
   const status = comparisonOf(lab);
-  const guide = guideOf(lab).getState();
-  if (typeof guide === 'object') guide?.end(); // A guide can only pace a single run.
-  guideOf(lab).setState('closed', true);
+  controllerOf(lab).interrupt();
   status.getState()?.end();
   const second = new Lab(lab.run.openHost, plugin, shared.trace.scenario, {}, lab.screen);
   const loadError = await second.run.openShared(plugin, shared, null);
@@ -62,7 +60,7 @@ export function changeRun(comparison: Comparison, side: Side, change: Partial<Sc
     const branch = comparison.branches[side];
     const { run } = comparison.labs[side];
     const { trace, leftOut } = await carryOver(branch, { ...branch, scenario: { ...branch.scenario, ...change } });
-    await comparison.replacing(() => run.openShared(branch.plugin, atStart(trace), null));
+    await comparison.replacing(() => run.openShared(branch.plugin, atStart(trace), null, true));
     await run.reach(time);
     reportLeftOut(lab, side, leftOut);
   };
@@ -77,7 +75,7 @@ export function changeSingleRun(lab: Lab, change: Partial<Scenario>): Promise<vo
   const task = async (): Promise<void> => {
     const { branch, time, about } = lab.store.getState();
     const { trace, leftOut } = await carryOver(branch, { ...branch, scenario: { ...branch.scenario, ...change } });
-    await lab.run.openShared(branch.plugin, { ...atStart(trace), about }, null);
+    await lab.run.openShared(branch.plugin, { ...atStart(trace), about }, null, true);
     await lab.run.reach(time);
     reportLeftOut(lab, null, leftOut);
   };

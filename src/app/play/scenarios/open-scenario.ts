@@ -3,8 +3,8 @@ import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
 import { openingScenario, presetNamed, type ScenarioPreset } from '#model/scenario-preset.ts';
 import { pluginNamed } from '#app/plugins/plugins.ts';
 import { bootNodes } from '#app/run/boot-nodes.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { shortName } from '#model/own-name.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -54,18 +54,17 @@ export async function beginScenario(
   const { embedded, preferences } = lab.store.getState();
   const waits = !embedded && preferences.guides;
   const mayHaveGuide = waits && preset.isStory !== true;
-  guideOf(lab).setState(mayHaveGuide ? 'coming' : null, true);
-  latest.set(lab, preset);
-  await lab.open(plugin, preset.scenario, preset.id);
-  const { branch } = lab.store.getState();
-  await shown;
-  const stays = (): boolean => lab.store.getState().branch === branch;
-  if (stays() && !waits) return lab.play();
-  const isGuided = mayHaveGuide && (await hasGuide(lab, plugin, preset));
-  const player = isGuided && stays() ? await (await import('#app/learn/guide/start.ts')).startGuide(lab) : null;
-  // If something else was opened in the meantime and has no guide, release the space reserved for one.
-  if (player === null && mayHaveGuide && latest.get(lab) === preset) guideOf(lab).setState(null, true);
-  if (!isGuided && stays()) await startNodes(lab);
+  const open = async (): Promise<void> => {
+    await lab.open(plugin, preset.scenario, preset.id);
+    const { branch } = lab.store.getState();
+    await shown;
+    const isGuided = mayHaveGuide && (await hasGuide(lab, plugin, preset));
+    if (lab.store.getState().branch !== branch) return;
+    if (!waits) lab.play();
+    else await (isGuided ? (await import('#app/learn/open/guide.ts')).startGuide(lab) : startNodes(lab));
+  };
+  controllerOf(lab).enter();
+  await (mayHaveGuide ? controllerOf(lab).whileLoading(open) : open());
 }
 
 /** Opens a scenario of the user's own, paused and with its nodes running. */
@@ -96,6 +95,3 @@ export function defaultScenario(lab: Lab, plugin: ProtocolPlugin): ScenarioPrese
   const { embedded, preferences } = lab.store.getState();
   return preferences.guides && !embedded ? openingScenario(plugin) : plugin.scenarios[0]!;
 }
-
-/** The most recently requested scenario. */
-const latest = new WeakMap<Lab, ScenarioPreset>();

@@ -4,10 +4,10 @@ import { linkTo, openFragment } from '#app/site/address/address.ts';
 import { loadInquire } from '#app/play/ask/load-inquiry.ts';
 import { startSearching } from '#app/play/ask/search-job.ts';
 import { endOfWitness, witnessIn } from '#app/play/ask/shown-witness.ts';
-import { playerOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { isConcluded, nextRound, previousRound } from '#app/play/stepping/step-round.ts';
+import { nextRound, previousRound } from '#app/play/stepping/step-round.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { signature } from '#app/share/signature.ts';
 import { momentOf } from '#app/state.ts';
 import { plugins } from '#protocols/index.ts';
@@ -18,7 +18,7 @@ import { backToQuestion, countPresses, dropQuestion, showMe } from './show-me.ts
 const search = startSearching(() => {
   throw new Error('workers are forbidden');
 });
-const press = (lab: Lab): Promise<void> => nextRound(lab, { isAnimated: false });
+const press = (lab: Lab): Promise<void> => nextRound(controllerOf(lab), { isAnimated: false });
 
 async function open(protocol: string, id: string, presses: number): Promise<Lab> {
   const plugin = await plugins.find(({ name }) => name === protocol)!.load();
@@ -37,13 +37,13 @@ async function inquire(lab: Lab) {
 async function show(lab: Lab, question: string) {
   const inquiry = await inquire(lab);
   const [answer] = await search(inquiry.branch, inquiry.seq, [question]);
-  await showMe(lab, plugins, inquiry, answer!);
+  await showMe(lab, inquiry, answer!);
   return answer!.witness;
 }
 
 async function countRounds(lab: Lab): Promise<number> {
   let presses = 0;
-  for (; !isConcluded(lab) && presses < 100; presses++) await press(lab);
+  for (; !controllerOf(lab).isConcluded && presses < 100; presses++) await press(lab);
   return presses - 1;
 }
 
@@ -81,8 +81,8 @@ test('a link keeps the question, the scenario and the result, and leads back to 
   await openFragment(receiver, plugins, `#${fragment}`);
   expect(receiver.store.getState()).toMatchObject({ scenarioId: 'figure-8-panels', problem: null });
   expect((await linkTo(receiver)).fragment).toBe(fragment);
-  await previousRound(receiver);
-  expect([isConcluded(receiver), receiver.store.getState().cursor]).toEqual([false, trace.length]);
+  await previousRound(controllerOf(receiver));
+  expect([controllerOf(receiver).isConcluded, receiver.store.getState().cursor]).toEqual([false, trace.length]);
   await backToQuestion(receiver);
   expect(receiver.trace()).toMatchObject({ script: [], length: position });
 
@@ -113,10 +113,10 @@ test('a witness can be changed, asked about again, and played past its result', 
 
 test('a guide makes way for a witness, and resumes where it was', async () => {
   const lab = await open('raft', 'leader-crash', 0);
-  const { standing } = playerOf(lab)!;
+  const { standing } = controllerOf(lab).guide!;
   await show(lab, 'leader n2');
-  expect(playerOf(lab)).toBeNull();
+  expect(controllerOf(lab).guide).toBeNull();
   await backToQuestion(lab);
-  await playerOf(lab)!.ready();
-  expect(playerOf(lab)!.standing).toMatchObject({ phase: standing.phase, next: standing.next });
+  await controllerOf(lab).guide!.ready();
+  expect(controllerOf(lab).guide!.standing).toMatchObject({ phase: standing.phase, next: standing.next });
 });

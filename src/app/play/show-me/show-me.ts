@@ -1,17 +1,15 @@
 /** Opens a witness as a branch of the run on screen, and leaves it again. */
-import { linkTo, openFragment } from '#app/site/address/address.ts';
 import type { Answer, Witness } from '#app/play/ask/answer.ts';
 import { phraseText, type Inquiry } from '#app/play/ask/inquiry.ts';
 import { markWitness } from '#app/play/ask/mark-witness.ts';
 import { shownWitnesses, startOfWitness, witnessIn } from '#app/play/ask/shown-witness.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { extend, forked, nextBranchId } from '#app/run/branch.ts';
 import { checkGuarantee, needsCheck } from '#app/run/checkers/guarantee.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';
-import type { PluginSource } from '#model/plugin.ts';
 
 /** The deciding event gets a round of its own if it is not narrated otherwise. */
 export function countPresses({ rounds, trace }: Witness): number {
@@ -21,13 +19,12 @@ export function countPresses({ rounds, trace }: Witness): number {
 /** Does nothing if the event that was asked about is no longer on screen, as after a second click. */
 export function showMe(
   lab: Lab,
-  plugins: readonly PluginSource[],
   { questioner, branch: asked, seq }: Inquiry,
   { question, text, witness }: Answer,
 ): Promise<void> {
   const task = async (): Promise<void> => {
     const { branch: parent, branches, cursor, language } = lab.store.getState();
-    if (witness === null || parent !== asked || cursor !== seq) return;
+    if (witness === null || parent !== asked || cursor !== seq || controllerOf(lab).secrecy !== null) return;
     const { plugin, scenario } = parent;
     const { script, length } = witness.trace;
     const name = phraseText(questioner, text, language);
@@ -37,29 +34,26 @@ export function showMe(
       if (moment.choice !== null) extend(branch, moment);
       if (needsCheck(branch)) await checkGuarantee(branch);
     }
-    markWitness(questioner, branch, question, await leaveRun(lab, plugins));
-    lab.storyEnd.setState(null, true);
+    markWitness(questioner, branch, question, leaveRun(lab));
+    controllerOf(lab).setConcluded(false);
     lab.run.enter(branch);
     lab.run.seek(witness.position);
   };
   return lab.screen.act(lab.run, task, undefined);
 }
 
-/** Returns the way back. A guide's captions would not fit the witness, so the guide ends, and its link resumes it. */
-async function leaveRun(lab: Lab, plugins: readonly PluginSource[]): Promise<() => Promise<unknown>> {
-  const guide = guideOf(lab).getState();
-  if (typeof guide === 'object' && guide !== null) {
-    const { fragment } = await linkTo(lab);
-    guide.end();
-    return () => openFragment(lab, plugins, `#${fragment}`, true);
-  }
-  const { branchId, cursor, time } = lab.store.getState();
-  const [{ run, screen, storyEnd }, end] = [lab, lab.storyEnd.getState()];
+/** Returns the way back. In free play, the witness stays in the list of branches. */
+function leaveRun(lab: Lab): () => Promise<unknown> {
+  const { run, screen } = lab;
+  const controller = controllerOf(lab);
+  const left = controller.interrupt();
+  if (left.activity.kind !== 'free') return () => controller.returnTo(left);
+  const { branchId, cursor, time } = left.run;
   const task = async (): Promise<void> => {
     run.openBranch(branchId);
     run.seek(cursor);
     if (time < run.nextEvent()) await run.reach(time);
-    storyEnd.setState(end, true);
+    controller.setConcluded(left.isConcluded);
   };
   return () => screen.act(run, task, undefined);
 }
@@ -77,5 +71,5 @@ export async function backToQuestion(lab: Lab): Promise<void> {
 export function dropQuestion(lab: Lab): void {
   const start = startOfWitness(lab.store.getState().branch);
   if (start !== undefined) shownWitnesses.delete(start);
-  lab.storyEnd.setState(null, true);
+  controllerOf(lab).setConcluded(false);
 }

@@ -1,5 +1,5 @@
 /** The rows that the user types, and the scenario or the problem that they give. */
-import { resized } from '#app/play/scenarios/resize.ts';
+import { resized } from './resize.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';

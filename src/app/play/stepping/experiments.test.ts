@@ -11,12 +11,14 @@ import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { presetOf } from '#testing/scenario-run.ts';
+import { controllerOf } from './controller.ts';
 import { experimentsAfter, startExperiment } from './experiments.ts';
 import { nextStory } from './next-story.ts';
-import { isConcluded, nextRound, previousRound } from './step-round.ts';
+import { nextRound, previousRound } from './step-round.ts';
 
 async function finish(lab: Lab): Promise<Concluded> {
-  for (let presses = 0; presses < 60 && !isConcluded(lab); presses++) await nextRound(lab, { isAnimated: false });
+  for (let presses = 0; presses < 60 && !controllerOf(lab).isConcluded; presses++)
+    await nextRound(controllerOf(lab), { isAnimated: false });
   const { branch, cursor } = lab.store.getState();
   const reading = await readingOf(branch, 'en');
   return (await conclusionsOf(reading)).at(branch, cursor, reading.ending(branch, cursor)!);
@@ -48,16 +50,19 @@ test('the last press settles the picture, a further one does nothing, and Back s
   await finish(lab);
   await lab.choose({ type: 'crash', node: 'n3' });
   const { event } = (await finish(lab)).conclusion;
-  await nextRound(lab, { isAnimated: false });
+  await nextRound(controllerOf(lab), { isAnimated: false });
   const committed = { state: { commitIndex: 3 } };
   expect(momentOf(lab.store.getState()).world).toMatchObject({
     seq: event,
     packets: [],
     nodes: { n1: committed, n2: committed },
   });
-  await previousRound(lab);
+  await previousRound(controllerOf(lab));
   const { branch, cursor } = lab.store.getState();
-  expect([cursor, isConcluded(lab)]).toEqual([(await readingOf(branch, 'en')).whole(branch).at(-1)!.to, false]);
+  expect([cursor, controllerOf(lab).isConcluded]).toEqual([
+    (await readingOf(branch, 'en')).whole(branch).at(-1)!.to,
+    false,
+  ]);
 });
 
 test('the next story follows in order, and then the next subject', () => {

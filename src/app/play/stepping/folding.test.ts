@@ -9,6 +9,7 @@ import { idleLab } from '#testing/idle-lab.ts';
 import { pressesOf } from '#testing/presses.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { tellScenario } from '#testing/story.ts';
+import { controllerOf } from './controller.ts';
 import { nextRound, previousRound, showRound } from './step-round.ts';
 
 const { id, scenario } = presetOf(raft, 'lease-pause');
@@ -24,7 +25,7 @@ async function opened(run = scenario, scenarioId: string | null = id): Promise<L
 async function press(lab: Lab, times: number, step = nextRound): Promise<readonly number[]> {
   const events: number[] = [];
   while (events.length < times) {
-    await step(lab, { isAnimated: false });
+    await step(controllerOf(lab), { isAnimated: false });
     events.push(lab.store.getState().cursor);
   }
   return events;
@@ -48,7 +49,7 @@ test('Back retraces the presses', async () => {
 test('a fold that is entered, also through a link, is stepped round by round', async () => {
   const { folded, round } = presses.find((one) => one.folded.length > 2)!;
   const [sender, receiver] = [await opened(), await opened()];
-  await showRound(sender, folded[0]!.to);
+  await showRound(controllerOf(sender), folded[0]!.to);
   await openFragment(receiver, plugins, `#${(await linkTo(sender)).fragment}`);
   for (const lab of [sender, receiver])
     expect(await press(lab, folded.length)).toEqual([...folded.slice(1), round].map(({ to }) => to));

@@ -1,7 +1,7 @@
 /** Decides which rounds of the run on screen are folded. */
 import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
-import { playerOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
+import type { ExercisePlayer } from '#app/learn/exercises/exercise-player.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { isScenarioOf } from '#app/narration/rounds/outline.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
@@ -9,16 +9,17 @@ import { isOwnName } from '#model/own-name.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Round } from '#model/story.ts';
 import type { Moment } from '#model/world.ts';
+import type { Modes } from './modes.ts';
 import type { Folding } from './presses.ts';
 import { endsFold, isRoutine } from './routine.ts';
 
 /** The virtual time up to which routine rounds are folded, by a run's initial moment. */
 const foldedUntil = new WeakMap<Moment, Millis>();
 
-export function foldingOf(lab: Lab, reading: Reading): Folding {
+export function foldingOf({ lab, guide: player, exercise }: Modes, reading: Reading): Folding {
   const { branch } = lab.store.getState();
   const canFold = lab.paired === null && !isOwnName(branch.scenario.protocol);
-  const player = playerOf(lab);
+  if (exercise !== null) return { reading, branch, ...foldExercise(exercise) };
   const stops = player === null ? [] : stopsOf(player, branch);
   if (!canFold) return { reading, branch, stops, isFolded: () => false };
   if (player === null)
@@ -35,6 +36,13 @@ export function foldingOf(lab: Lab, reading: Reading): Folding {
     return round.kind === 'protocol' || (round.kind === 'fault' && isSetUp);
   };
   return { reading, branch, stops, isFolded };
+}
+
+/** As in a lesson, one press leads from the question to the event that answers it. */
+function foldExercise({ stop, exercise }: ExercisePlayer): Pick<Folding, 'stops' | 'isFolded'> {
+  if (stop === null) return { stops: [], isFolded: () => false };
+  const { seq, now } = stop.world;
+  return { stops: [{ to: seq, at: now }], isFolded: ({ to }) => to >= exercise.start.moments.length && to < seq };
 }
 
 /** The captions that have been shown on this branch, and the next one. */

@@ -1,7 +1,6 @@
 /** Next round, Back, Play and the strip in a run with a guide. */
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { guideOf, playerOf } from '#app/learn/guide/guide-status.ts';
 import { stepsOf } from '#app/learn/guide/steps.ts';
 import type { Lab } from '#app/lab.ts';
 import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
@@ -17,8 +16,9 @@ import { idleLab, settled } from '#testing/idle-lab.ts';
 import { pressesOf, pressOn } from '#testing/presses.ts';
 import { sample } from '#testing/sample.ts';
 import { presetOf } from '#testing/scenario-run.ts';
+import { controllerOf } from './controller.ts';
 import { playRounds } from './play-rounds.ts';
-import { answerQuestion, nextRound, previousRound, showCaption } from './step-round.ts';
+import { nextRound, previousRound, showCaption } from './step-round.ts';
 
 const AT_ONCE = { isAnimated: false };
 const SLOW = { tags: 'slow' } as const;
@@ -33,13 +33,13 @@ async function guided(id: string, plugin: ProtocolPlugin = raft) {
   const preset = presetOf(plugin, id);
   const lab = await idleLab(plugin, preset.scenario);
   await beginScenario(lab, plugin, preset);
-  return { lab, player: playerOf(lab)! };
+  return { lab, player: controllerOf(lab).guide! };
 }
 
 function seen(lab: Lab) {
   const { branch, cursor } = lab.store.getState();
-  const { say = '', hint = '' } = playerOf(lab)!.captionAt(cursor) ?? {};
-  const { phase, offers } = playerOf(lab)!.store.getState();
+  const { say = '', hint = '' } = controllerOf(lab).guide!.captionAt(cursor) ?? {};
+  const { phase, offers } = controllerOf(lab).guide!.store.getState();
   return { say, hint, phase, offers: offers.length, cursor, off: branch.scenario.off };
 }
 
@@ -57,7 +57,7 @@ async function pressUntil(lab: Lab, phase: string): Promise<ReturnType<typeof se
 async function atRest(lab: Lab): Promise<void> {
   await vi.waitUntil(() => lab.store.getState().status !== 'playing', { interval: 1, timeout: 20_000 });
   await settled(lab);
-  await playerOf(lab)?.ready();
+  await controllerOf(lab).guide?.ready();
 }
 
 const WRITTEN = await Promise.all(
@@ -96,7 +96,7 @@ test.each(['cut-off-leader', 'figure-8-broken', 'lease-pause'])(
     const { lab } = await guided(id);
     const screens = await pressUntil(lab, 'ended');
     for (const screen of screens.slice(0, -1).toReversed()) {
-      await previousRound(lab);
+      await previousRound(controllerOf(lab));
       expect(seen(lab)).toEqual(screen);
     }
     expect(await pressUntil(lab, 'ended')).toEqual(screens);
@@ -107,15 +107,15 @@ test('an opening question waits with running nodes, and its answer goes on to th
   const { lab, player } = await guided('first-election');
   expect(momentOf(lab.store.getState()).world.nodes['n3']).toMatchObject({ status: 'up', state: { role: 'follower' } });
   expect([player.isAsking(), lab.store.getState().status]).toEqual([true, 'paused']);
-  await answerQuestion(lab, 0, AT_ONCE);
+  await controllerOf(lab).answer(0);
   expect(player.store.getState()).toMatchObject({ step: 1, answer: 0, right: 2 });
 });
 
 test('Next round skips a question, but not with a press that came before the question did', async () => {
   const { lab, player } = await guided('figure-8-broken');
-  await Promise.all([1, 2].map(() => nextRound(lab, { isAnimated: true })));
+  await Promise.all([1, 2].map(() => nextRound(controllerOf(lab), { isAnimated: true })));
   expect(player.isAsking()).toBe(true);
-  await nextRound(lab, AT_ONCE);
+  await nextRound(controllerOf(lab), AT_ONCE);
   expect([player.isAsking(), player.store.getState().answer]).toEqual([false, null]);
 });
 
@@ -124,7 +124,7 @@ test('Play pauses at the question, at the task and at the end', SLOW, async () =
   const pauses = [];
   for (const _ of [1, 2, 3]) {
     await player.showHow();
-    playRounds(lab, true);
+    playRounds(controllerOf(lab), true);
     await atRest(lab);
     pauses.push(player.isAsking() ? 'question' : seen(lab).phase);
   }
@@ -142,7 +142,7 @@ test('the strip goes back to any caption, and forward as far as a question or a 
   const { lab, player } = await guided('figure-8-broken');
   const steps = stepsOf(player.guide);
   const goTo = async (index: number) => {
-    await showCaption(lab, steps.at(index)!.rank);
+    await showCaption(controllerOf(lab), steps.at(index)!.rank);
     return steps.find(({ rank }) => rank === player.rank);
   };
   expect(await goTo(4)).toMatchObject({ kind: 'question' });
@@ -178,7 +178,8 @@ test('a detour is shown round by round, and the reader can go back to the story'
 
 test('repeated presses of Show me and Next round do each action once', SLOW, async () => {
   const { lab, player } = await guided('first-election');
-  while (seen(lab).phase !== 'ended') await Promise.all([player.showHow(), player.showHow(), nextRound(lab, AT_ONCE)]);
+  while (seen(lab).phase !== 'ended')
+    await Promise.all([player.showHow(), player.showHow(), nextRound(controllerOf(lab), AT_ONCE)]);
   const requests = lab.trace().script.flatMap(([, , choice]) => (choice.type === 'request' ? print(choice) : []));
   expect(requests).toEqual([expect.stringMatching(/put y 1$/), expect.stringMatching(/put y 2$/)]);
 });
@@ -186,13 +187,13 @@ test('repeated presses of Show me and Next round do each action once', SLOW, asy
 test('the end stays reachable however the reader moves through a guide', SLOW, async () => {
   const moves: Record<string, (lab: Lab) => unknown> = {
     on: pressOn,
-    animated: (lab) => nextRound(lab, { isAnimated: true }),
-    back: previousRound,
+    animated: (lab) => nextRound(controllerOf(lab), { isAnimated: true }),
+    back: (lab) => controllerOf(lab).back(),
     event: (lab) => lab.step(1),
     earlier: (lab) => lab.step(-1),
     start: (lab) => lab.seek(0),
     newest: (lab) => lab.seek(Infinity),
-    strip: (lab) => showCaption(lab, Infinity),
+    strip: (lab) => showCaption(controllerOf(lab), Infinity),
     undo: (lab) => lab.undo(),
   };
   const names = fc.array(fc.constantFrom('on', 'on', 'strip', ...Object.keys(moves)), { minLength: 8, maxLength: 25 });
@@ -212,7 +213,7 @@ test('the end stays reachable however the reader moves through a guide', SLOW, a
 test('opening another run ends the guide', async () => {
   const { lab } = await guided('first-election');
   await lab.open(raft, raft.scenarios[1]!.scenario, null);
-  expect([guideOf(lab).getState(), lab.screen.nextCaption]).toEqual(['closed', null]);
+  expect([controllerOf(lab).mode.kind, lab.screen.nextCaption]).toEqual(['free', null]);
 });
 
 const voteOnce = VIOLATIONS.find(({ protocol, rule }) => protocol === 'raft' && rule === 'vote-once')!;
@@ -242,6 +243,6 @@ test('with guides turned off, a known violation just plays', async () => {
   lab.setPreferences({ guides: false });
   await watchViolation(lab, plugins, voteOnce);
   await atRest(lab);
-  expect(guideOf(lab).getState()).toBeNull();
+  expect(controllerOf(lab).activity.kind).toBe('free');
   expect(lab.store.getState()).toMatchObject({ status: 'violated', cursor: voteOnce.events });
 });

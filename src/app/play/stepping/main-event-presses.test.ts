@@ -4,7 +4,6 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { playerOf } from '#app/learn/guide/guide-status.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { goalTest } from '#checks/goals/goals.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -12,6 +11,7 @@ import { plugins } from '#protocols/index.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { pressesOf, pressOn } from '#testing/presses.ts';
 import { presetOf } from '#testing/scenario-run.ts';
+import { controllerOf } from './controller.ts';
 
 const CORE = ['raft', 'paxos', 'zab', 'two-phase', 'ring'];
 const USUAL_PRESSES = 12;
@@ -48,7 +48,7 @@ async function arriveByTask(plugin: ProtocolPlugin, id: string): Promise<Arrival
       cursor,
     } = lab.store.getState();
     if (isMainEvent({ moment: moments[cursor]!, was: moments[cursor - 1]!.world, checkState: checkStates[cursor]! }))
-      arrival = { id, presses, caption: playerOf(lab)!.captionAt(cursor)!.say };
+      arrival = { id, presses, caption: controllerOf(lab).guide!.captionAt(cursor)!.say };
   }
   lab.dispose();
   return arrival ?? { id, presses: Infinity, caption: null };

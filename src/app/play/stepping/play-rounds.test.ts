@@ -12,6 +12,7 @@ import twoPhase from '#protocols/two-phase/index.ts';
 import { idleLab, settled } from '#testing/idle-lab.ts';
 import { tellScenario } from '#testing/story.ts';
 import { sweep } from '#testing/sweep.ts';
+import { controllerOf } from './controller.ts';
 import { playRateOf } from './play-rate.ts';
 import { isPlayingRounds, playRounds } from './play-rounds.ts';
 import { nextRound } from './step-round.ts';
@@ -54,7 +55,7 @@ sweep([
 ] as const)('Play at rate $rate rests on every round and stops at the end', async ({ plugin, rate, isAnimated }) => {
   const lab = await story(plugin);
   lab.screen.playRate.setState(rate, true);
-  playRounds(lab, isAnimated);
+  playRounds(controllerOf(lab), isAnimated);
   const shown = await watch(lab);
   for (const { to, text } of (await tellScenario(plugin, openingScenario(plugin).id)).rounds) {
     expect(shown.get(to)).toBeGreaterThanOrEqual(readingTime(text) / rate);
@@ -70,9 +71,9 @@ test('ten words get at least three seconds', () => {
 
 test('at the end of the story, Play lets time run on, also after a pause', { tags: 'slow' }, async () => {
   const lab = await story();
-  while (lab.storyEnd.getState() === null) await nextRound(lab, { isAnimated: false });
+  while (lab.storyEnd.getState() === null) await nextRound(controllerOf(lab), { isAnimated: false });
   for (const _ of [1, 2]) {
-    playRounds(lab, true);
+    playRounds(controllerOf(lab), true);
     expect((await watch(lab, 3_000)).size).toBeGreaterThan(3);
     expect(lab.store.getState().status).toBe('playing');
     lab.pause();
@@ -81,7 +82,7 @@ test('at the end of the story, Play lets time run on, also after a pause', { tag
 
 test('a fault from a menu gets its reading time, and Play then goes on by round', async () => {
   const lab = await story();
-  playRounds(lab, true);
+  playRounds(controllerOf(lab), true);
   await watch(lab, 2_000);
   const resume = lab.screen.suspend();
   await lab.choose(parse('crash n1'));
@@ -94,14 +95,14 @@ test('a fault from a menu gets its reading time, and Play then goes on by round'
 
 test('a menu that interrupts Next round does not start playback when it closes', async () => {
   const lab = await story();
-  await nextRound(lab, { isAnimated: true });
+  await nextRound(controllerOf(lab), { isAnimated: true });
   lab.screen.suspend()();
   expect(lab.store.getState().status).toBe('paused');
 });
 
 test('setting a speed makes playback continuous', async () => {
   const lab = await story();
-  playRounds(lab, true);
+  playRounds(controllerOf(lab), true);
   lab.setSpeed(1);
   await watch(lab, 1_500);
   expect(lab.store.getState().time).toBeGreaterThan(0);

@@ -1,5 +1,4 @@
 /** Play for readers: it plays a round, rests until its sentence can have been read, and stops where the story ends. */
-import { playerOf } from '#app/learn/guide/guide-status.ts';
 import { readingTime } from '#app/learn/guide/pace.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Branch } from '#app/run/branch.ts';
@@ -10,19 +9,21 @@ import { joinSentences } from '#base/prose.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Round } from '#model/story.ts';
 import { foldingOf } from './folding.ts';
+import type { Modes } from './modes.ts';
 import { playRateOf } from './play-rate.ts';
 import { pressAfter } from './presses.ts';
 import { roundAt, runWithStop } from './round-at.ts';
 import { RoundPace } from './round-pace.ts';
-import { isConcluded, nextRound, roundTargetOf } from './step-round.ts';
+import { nextRound } from './step-round.ts';
 import { whyOf } from './why-state.ts';
 
 /** Plays at the chosen rate. At the end of the story there is nothing left to read, so time simply runs on. */
-export function playRounds(lab: Lab, isAnimated: boolean): void {
+export function playRounds(modes: Modes, isAnimated: boolean): void {
+  const { lab } = modes;
   const rate = playRateOf(lab);
-  if (rate === 'continuous' || isConcluded(lab)) return lab.play();
+  if (rate === 'continuous' || modes.isConcluded) return lab.play();
   lab.screen.playRate.setState(rate, true); // Opening the Timeline no longer changes it.
-  lab.screen.playAt(new ReadingPace(lab, isAnimated));
+  lab.screen.playAt(new ReadingPace(modes, isAnimated));
 }
 
 export function isPlayingRounds({ screen }: Lab): boolean {
@@ -30,7 +31,7 @@ export function isPlayingRounds({ screen }: Lab): boolean {
 }
 
 class ReadingPace implements FramePace {
-  private readonly lab: Lab;
+  private readonly modes: Modes;
   private readonly isAnimated: boolean;
   private reading: Reading | null = null;
   /** The branch and the number of the user's actions in the previous frame. */
@@ -42,17 +43,18 @@ class ReadingPace implements FramePace {
   private restedMs = 0;
   private rate = 1;
 
-  constructor(lab: Lab, isAnimated: boolean) {
-    this.lab = lab;
+  constructor(modes: Modes, isAnimated: boolean) {
+    this.modes = modes;
     this.isAnimated = isAnimated;
   }
 
   async holds(elapsed: number): Promise<boolean> {
-    const { lab } = this;
+    const { modes } = this;
+    const { lab } = modes;
     const { branch, cursor, language } = lab.store.getState();
     this.reading ??= await readingOf(branch, language);
-    await playerOf(lab)?.ready();
-    if (lab.screen.passingPace !== this || playerOf(lab)?.acting === true) return true;
+    await modes.guide?.ready();
+    if (lab.screen.passingPace !== this || modes.guide?.acting === true) return true;
     const rate = playRateOf(lab);
     if (rate === 'continuous') this.runOn();
     else {
@@ -64,7 +66,7 @@ class ReadingPace implements FramePace {
     }
     if (lab.screen.passingPace !== this) return true;
     const to = this.shown ?? -1;
-    roundTargetOf(lab).setState(to >= cursor ? to : null, true);
+    modes.setRoundTarget(to >= cursor ? to : null);
     return this.motion === null;
   }
 
@@ -81,11 +83,12 @@ class ReadingPace implements FramePace {
   }
 
   private rest(reading: Reading, elapsed: number): void {
-    const { lab, shown, isAnimated } = this;
+    const { modes, shown, isAnimated } = this;
+    const { lab } = modes;
     const { branch, cursor, time, preferences } = lab.store.getState();
-    const player = playerOf(lab);
+    const player = modes.guide;
     if (shown !== null) {
-      const round = roundAt(reading, branch, shown, runWithStop(lab, branch, shown))?.round;
+      const round = roundAt(reading, branch, shown, runWithStop(modes, branch, shown))?.round;
       if (round?.kind === 'violation' && preferences.stopAtViolation) return lab.pause();
       if (player !== null && (player.waits || player.isAsking())) return lab.pause();
       this.restedMs += elapsed;
@@ -93,18 +96,18 @@ class ReadingPace implements FramePace {
     }
     if (player?.turn() === true) return this.show(cursor, null);
     player?.leave();
-    const next = pressAfter(foldingOf(lab, reading), cursor);
+    const next = pressAfter(foldingOf(modes, reading), cursor);
     if (next !== null) return this.show(next.to, new RoundPace(branch, time, next.to, next.at, () => this.arrive()));
     const isPastEnd = shown === null && cursor > (reading.latest(branch, cursor)?.round.to ?? 0);
     if (isPastEnd || player?.waits === true) return this.runOn();
     lab.pause();
-    void nextRound(lab, { isAnimated });
+    void nextRound(modes, { isAnimated });
   }
 
   private textOf(round: Round | undefined, seq: number): string {
     const { chapter = '', text = '', outlook = '' } = round ?? {};
-    const { say, hint } = playerOf(this.lab)?.captionAt(seq) ?? {};
-    const { answer } = whyOf(this.lab).getState();
+    const { say, hint } = this.modes.guide?.captionAt(seq) ?? {};
+    const { answer } = whyOf(this.modes.lab).getState();
     return joinSentences([chapter, say || text, ...(answer?.lines ?? [hint ?? outlook])]).trim();
   }
 
@@ -115,7 +118,7 @@ class ReadingPace implements FramePace {
   }
 
   private runOn(): void {
-    this.lab.pause();
-    this.lab.play();
+    this.modes.lab.pause();
+    this.modes.lab.play();
   }
 }

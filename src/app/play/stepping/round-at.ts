@@ -1,7 +1,5 @@
 /** The round that the screen shows at an event. A guide's stop cuts a round short, so that its caption fits the picture. */
 import { endOfWitness } from '#app/play/ask/shown-witness.ts';
-import { playerOf } from '#app/learn/guide/guide-status.ts';
-import type { Lab } from '#app/lab.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { wordAction } from '#app/narration/rounds/action-text.ts';
 import { wordBeats } from '#app/narration/rounds/beat-text.ts';
@@ -11,11 +9,12 @@ import type { Reading } from '#app/narration/rounds/reading.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
 import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
 import { CATEGORY } from '#model/choice.ts';
+import type { Modes } from './modes.ts';
 
 /** A run that contains event `seq`, if a guide stops or a witness ends there. */
-export function runWithStop(lab: Lab, branch: Branch, seq: number): Branch | null {
+export function runWithStop({ guide: player, exercise }: Modes, branch: Branch, seq: number): Branch | null {
   if (endOfWitness(branch) === seq) return branch;
-  const player = playerOf(lab);
+  if (exercise?.stop?.world.seq === seq && seq < branch.moments.length) return branch;
   if (player?.target?.seq === seq) return player.target.branch;
   return player?.marks.on(branch).some(({ moment }) => moment.world.seq === seq) === true ? branch : null;
 }

@@ -10,6 +10,7 @@ import raft from '#protocols/raft/index.ts';
 import { idleLab, settled } from '#testing/idle-lab.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { tellScenario } from '#testing/story.ts';
+import { controllerOf } from './controller.ts';
 import { nextRound, previousRound } from './step-round.ts';
 
 const preset = presetOf(raft, 'election-and-write');
@@ -47,7 +48,7 @@ test.each([true, false])(
     const rests = [];
     for (const { to, at } of rounds.slice(0, 6)) {
       const before = frames;
-      await nextRound(lab, { isAnimated });
+      await nextRound(controllerOf(lab), { isAnimated });
       const { cursor, length, time } = await atRest(lab);
       expect([cursor, length]).toEqual([to, to + 1]);
       expect(time === at || time < lab.run.nextEvent()).toBe(true);
@@ -61,10 +62,10 @@ test.each([true, false])(
 test('quick presses all count, and Back returns round by round to the started cluster', async () => {
   const lab = await story();
   const started = lab.store.getState().cursor;
-  await Promise.all([1, 2, 3].map(() => nextRound(lab, { isAnimated: true })));
+  await Promise.all([1, 2, 3].map(() => nextRound(controllerOf(lab), { isAnimated: true })));
   expect((await atRest(lab)).cursor).toBe(rounds[2]!.to);
   const stops = [];
-  for (const _ of [1, 2, 3, 4]) stops.push((await previousRound(lab), lab.store.getState().cursor));
+  for (const _ of [1, 2, 3, 4]) stops.push((await previousRound(controllerOf(lab)), lab.store.getState().cursor));
   expect(stops).toEqual([rounds[1]!.to, rounds[0]!.to, started, started]);
 });
 
@@ -80,7 +81,7 @@ test('Heal restarts, resumes and reconnects in one step of Undo', async () => {
 
 test('a link gives the same event, time, drawers and selection, and an older link opens the Timeline', async () => {
   const [sender, receiver] = [await story(), await story()];
-  await nextRound(sender, { isAnimated: false });
+  await nextRound(controllerOf(sender), { isAnimated: false });
   sender.screen.drawers.setState({ tab: 'state' });
   sender.select({ type: 'node', node: 'n2' });
   const { fragment } = await linkTo(sender);

@@ -1,125 +1,108 @@
 /** What Next round, Back and the strip of rounds do. Unlike `Lab.storyRound`, these rest between two events. */
-import { createStore, type StoreApi } from 'zustand/vanilla';
 import { endOfWitness } from '#app/play/ask/shown-witness.ts';
 import type { GuideSnapshot } from '#app/learn/guide/guide-snapshots.ts';
-import { playerOf } from '#app/learn/guide/guide-status.ts';
 import { rankOf, type Rank } from '#app/learn/guide/steps.ts';
 import type { Lab } from '#app/lab.ts';
 import { isAttached, type Stops } from '#app/run/branch.ts';
 import { restingTime } from '#app/run/resting-time.ts';
-import { momentOf } from '#app/state.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import { conclusionsOf, endOfStart, readingOf, stopAt, stopsOf } from '#app/narration/rounds/stops.ts';
 import { foldingOf } from './folding.ts';
+import type { Modes } from './modes.ts';
 import { pressAfter, pressBefore } from './presses.ts';
 import { RoundPace } from './round-pace.ts';
 
 /** More events than this cannot be followed within a second, so the round is shown at once. */
 const MOST_ANIMATED_EVENTS = 400;
 
-const targets = new WeakMap<Lab, StoreApi<number | null>>();
-
-/** The last event of the round that is being played, or null. */
-export function roundTargetOf(lab: Lab): StoreApi<number | null> {
-  const known = targets.get(lab);
-  if (known !== undefined) return known;
-  const target = createStore<number | null>(() => null);
-  lab.store.subscribe(({ status }) => {
-    if (status !== 'playing') target.setState(null, true);
-  });
-  targets.set(lab, target);
-  return target;
-}
-
 interface Options {
   readonly isAnimated: boolean;
 }
 
 /** Plays the next round. A press during a round finishes that round at once, so that every press counts. */
-export function nextRound(lab: Lab, { isAnimated }: Options): Promise<void> {
+export function nextRound(modes: Modes, { isAnimated }: Options): Promise<void> {
+  const { lab } = modes;
   const { run, screen } = lab;
-  const target = roundTargetOf(lab);
-  const interrupted = target.getState();
+  const interrupted = modes.roundTarget;
   const task = async (): Promise<void> => {
-    const unfinished = target.getState() ?? interrupted;
+    const unfinished = modes.roundTarget ?? interrupted;
     lab.pause();
     if (unfinished !== null) await leap(lab, 1, stopAt(unfinished));
-    const player = playerOf(lab);
+    const player = modes.guide;
     await player?.ready();
     // A quick press must not skip a question before it can have been read.
     const isUnread = unfinished !== null && player?.isAsking() === true && player.store.getState().answer === null;
+    if (modes.exercise?.waits === true) return;
     if (player !== null && (isUnread || player.acting || player.waits || player.turn())) return;
     const reading = await readingOf(run.store.getState().branch, lab.store.getState().language);
     const state = lab.store.getState();
     const { branch, cursor, time } = state;
     // Live programs have no future to look at, so they are stepped until a round is complete.
     if (state.live !== undefined) return leap(lab, 1, stopsOf(reading));
-    const round = pressAfter(foldingOf(lab, reading), cursor);
-    if (round === null) return conclude(lab, reading);
-    lab.storyEnd.setState(null, true);
+    const round = pressAfter(foldingOf(modes, reading), cursor);
+    if (round === null) return conclude(modes, reading);
+    modes.setConcluded(false);
     player?.leave();
     const { to } = round;
     if (!isAnimated || to - cursor > MOST_ANIMATED_EVENTS || isAttached(state)) return leap(lab, 1, stopAt(to));
     screen.playAt(new RoundPace(branch, time, to, round.at, () => lab.pause()));
-    target.setState(to, true);
+    modes.setRoundTarget(to);
   };
   return screen.act(run, task, undefined);
 }
 
-/** Whether the screen shows the conclusion. */
-export function isConcluded(lab: Lab): boolean {
-  const { branch, cursor, live } = lab.store.getState();
-  return live === undefined && lab.storyEnd.getState() === branch.moments[cursor];
-}
-
 /** Delivers the messages that follow the last round, so that the conclusion describes a settled picture. */
-async function conclude(lab: Lab, reading: Reading): Promise<void> {
-  if (isConcluded(lab)) return;
+async function conclude(modes: Modes, reading: Reading): Promise<void> {
+  const { lab } = modes;
+  if (modes.isConcluded) return;
   const before = lab.store.getState();
-  if (endOfWitness(before.branch) === before.cursor) return lab.storyEnd.setState(momentOf(before), true);
+  if (endOfWitness(before.branch) === before.cursor) return modes.setConcluded(true);
   const conclusions = await conclusionsOf(reading);
   const to = conclusions.settle(before.branch, before.cursor);
   if (to > before.cursor) await leap(lab, 1, stopAt(to));
   const { branch, cursor } = lab.store.getState();
-  lab.storyEnd.setState(reading.after(branch, cursor) === null ? branch.moments[cursor]! : null, true);
+  modes.setConcluded(reading.after(branch, cursor) === null);
 }
 
-export async function previousRound(lab: Lab): Promise<void> {
-  const playing = roundTargetOf(lab).getState();
+export async function previousRound(modes: Modes): Promise<void> {
+  const { lab } = modes;
+  const playing = modes.roundTarget;
   const task = async (): Promise<GuideSnapshot | undefined> => {
     const { branch, cursor, language } = lab.store.getState();
-    const [reading, player] = [await readingOf(branch, language), playerOf(lab)];
+    const reading = await readingOf(branch, language);
+    const player = modes.guide;
     await player?.ready();
-    if (isConcluded(lab) && endOfWitness(branch) === cursor) {
-      lab.storyEnd.setState(null, true);
+    if (modes.isConcluded && endOfWitness(branch) === cursor) {
+      modes.setConcluded(false);
       return undefined;
     }
     // The conclusion may be at the same event as the last round.
-    const last = isConcluded(lab) ? reading.latest(branch, cursor) : null;
-    lab.storyEnd.setState(null, true);
+    const last = modes.isConcluded ? reading.latest(branch, cursor) : null;
+    modes.setConcluded(false);
     const from = Math.max(cursor, playing ?? 0);
     if (player?.isAtCaption === true && from === cursor) {
       const earlier = player.marks.upTo(player.rank - 1).at(-1);
       const isInPast = earlier?.run.beginning === branch.moments[0] && earlier!.moment.world.seq < cursor;
       if (!isInPast || earlier!.shown.phase === 'task') return earlier;
     }
-    const to = last?.round.to ?? pressBefore(foldingOf(lab, reading), from);
+    const to = last?.round.to ?? pressBefore(foldingOf(modes, reading), from);
     await leap(lab, -1, stopAt(Math.min(cursor, to || endOfStart(branch))));
     return undefined;
   };
   const caption = await lab.screen.act(lab.run, task, undefined);
-  if (caption !== undefined) await showCaption(lab, rankOf(caption.progress));
+  if (caption !== undefined) await showCaption(modes, rankOf(caption.progress));
 }
 
 /** Returns to a guide's caption, or goes forward to it. A question or a task on the way is not skipped. */
-export async function showCaption(lab: Lab, rank: Rank): Promise<void> {
-  const player = playerOf(lab);
+export async function showCaption(modes: Modes, rank: Rank): Promise<void> {
+  const { lab } = modes;
+  const player = modes.guide;
   if (player === null || player.acting) return;
   if (rank <= player.rank) {
     const mark = player.marks.upTo(rank).at(-1)!;
     await player.restore(mark);
     const { branch, cursor } = lab.store.getState();
-    return showRound(lab, cursor || (rank === 0 && player.openedAt) || endOfStart(branch));
+    return showRound(modes, cursor || (rank === 0 && player.openedAt) || endOfStart(branch));
   }
   const task = async (): Promise<void> => {
     await player.ready();
@@ -132,19 +115,10 @@ export async function showCaption(lab: Lab, rank: Rank): Promise<void> {
   return lab.screen.act(lab.run, task, undefined);
 }
 
-/** Answers a guide's question and goes on. A presentation waits for the presenter instead. */
-export async function answerQuestion(lab: Lab, option: number, options: Options): Promise<void> {
-  const player = playerOf(lab);
-  if (player?.isAsking() !== true) return;
-  player.answer(option);
-  if (lab.store.getState().presenting) return;
-  player.leave();
-  await nextRound(lab, options);
-}
-
 /** Goes to the end of a round, which may not have been simulated yet. */
-export function showRound(lab: Lab, to: number): Promise<void> {
-  lab.storyEnd.setState(null, true);
+export function showRound(modes: Modes, to: number): Promise<void> {
+  const { lab } = modes;
+  modes.setConcluded(false);
   return lab.screen.act(lab.run, () => leap(lab, 1, stopAt(to)), undefined);
 }
 

@@ -1,14 +1,11 @@
 /** Converts the run on screen to and from links and files, and reports any problems with them. */
-import { witnessIn } from '#app/play/ask/shown-witness.ts';
 import { beginScenario, fetchPlugin } from '#app/play/scenarios/open-scenario.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { PluginSource } from '#model/plugin.ts';
-import { isExercisePlayer } from '#app/learn/exercises/exercise-status.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
-import { isLessonPlayer } from '#app/learn/course/lesson-status.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
-import { placeIn, placeOf, type GuidePlace } from '#app/learn/guide/place.ts';
+import { placeIn } from '#app/learn/guide/place.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { inWholeRun, renumberTrace } from '#app/share/origin.ts';
 import type { Link } from '#app/share/codec.ts';
 import { fixesOmittedFrom } from '#app/share/old-format.ts';
@@ -49,9 +46,9 @@ async function openScenarioAddress(
   }
   if (guided) await beginScenario(lab, plugin, preset);
   else {
+    controllerOf(lab).enter();
     await lab.open(plugin, preset.scenario, preset.id);
     lab.screen.drawers.setState({ timeline: true });
-    guideOf(lab).setState(null, true);
     lab.play();
   }
   return true;
@@ -87,21 +84,12 @@ async function linkToRun(lab: Lab): Promise<Link> {
   const comparison = comparisonOf(lab).getState();
   if (comparison !== null) return (await pairs()).linkToPair(comparison);
   const { encodeLink } = await codec();
-  const guide = guideOf(lab).getState();
-  const standing = typeof guide === 'object' ? guide?.standing : undefined;
-  const place = standing === undefined ? null : placeOf(lab.store.getState(), standing);
-  const {
-    plugin,
-    branch: { origin },
-  } = lab.store.getState();
+  const { plugin, branch } = lab.store.getState();
+  const { origin } = branch;
+  const rest =
+    origin === undefined ? controllerOf(lab).linkParameters : `&from=${origin.world.now}&for=${origin.duration}`;
   const link = await encodeLink(plugin, sharedRun(lab));
-  if (origin !== undefined)
-    return { ...link, fragment: `${link.fragment}&from=${origin.world.now}&for=${origin.duration}` };
-  const ask = witnessIn(lab.store.getState().branch)?.question;
-  if (ask !== undefined) return { ...link, fragment: `${link.fragment}&${new URLSearchParams({ ask })}` };
-  if (isExercisePlayer(guide)) return { ...link, fragment: `${link.fragment}&${guide.address}` };
-  if (isLessonPlayer(guide)) return { ...link, fragment: link.fragment + guide.address };
-  return place === null ? link : { ...link, fragment: `${link.fragment}&g=${place}` };
+  return { ...link, fragment: link.fragment + rest };
 }
 
 /**
@@ -178,12 +166,12 @@ async function openRepaired(
 async function openRunLink(lab: Lab, plugins: readonly PluginSource[], fragment: string): Promise<boolean> {
   const parameters = new URLSearchParams(fragment.slice(1));
   if (parameters.has('challenge') || parameters.has('exercise')) {
-    const { openExercise } = await import('#app/learn/exercises/open.ts');
+    const { openExercise } = await import('#app/learn/open/exercise.ts');
     const run = new URLSearchParams([...parameters].filter(([key]) => key === 's' || key === 't'));
     return openExercise(lab, plugins, fragment, () => openRunLink(lab, plugins, `#${run}`));
   }
   if (parameters.has('lesson')) {
-    const { openLessonLink } = await import('#app/learn/course/open.ts');
+    const { openLessonLink } = await import('#app/learn/open/lesson.ts');
     return openLessonLink(lab, plugins, parameters, (run) => openRunLink(lab, plugins, run));
   }
   if (!parameters.has('s')) return false;
@@ -195,7 +183,7 @@ async function openRunLink(lab: Lab, plugins: readonly PluginSource[], fragment:
   const shown = await openWhatCanBe(lab, opened, 'link', parameters.get('g'));
   const [question, { branch }] = [parameters.get('ask'), lab.store.getState()];
   if (shown && question !== null)
-    await (await import('#app/play/ask/mark-witness.ts')).showQuestionOfLink(lab, branch, question);
+    await (await import('./question-in-link.ts')).showQuestionOfLink(lab, branch, question);
   if (shown && parameters.has('b')) await (await pairs()).openSecondRun(lab, plugins, 'link', fragment);
   return shown;
 }
@@ -221,27 +209,21 @@ async function openWhatCanBe(
   }
   const { plugin, shared } = opened;
   if (opened.omittedFixes !== undefined) fixesOmittedFrom.set(shared.trace.scenario, opened.omittedFixes);
-  const guide = guideOf(lab).getState();
-  if (isExercisePlayer(guide)) guide.end();
   const place = placeIn(plugin, shared.trace.scenario, led);
   const scenarioId = place?.scenarioId ?? scenarioIdOf(plugin, shared.trace.scenario);
   const { embedded, preferences } = lab.store.getState();
   // The run opens without its guide if guides are turned off or the lab is embedded.
   const isGuided = place !== null && !embedded && preferences.guides;
-  if (isGuided) guideOf(lab).setState('coming', true);
-  const loadError = (await lab.openShared(plugin, shared, scenarioId)) ?? opened.loadError;
-  const { length } = lab.store.getState();
-  if (loadError !== null)
-    report(loadError, (kept) =>
-      loadError.kind === 'differs' ? kept.whole : length > 1 ? kept.upTo(length - 1) : kept.scenario,
-    );
-  if (isGuided) await leadOn(lab, loadError === null ? place : null);
+  const open = async (): Promise<void> => {
+    const loadError = (await lab.openShared(plugin, shared, scenarioId)) ?? opened.loadError;
+    const { length } = lab.store.getState();
+    if (loadError !== null)
+      report(loadError, (kept) =>
+        loadError.kind === 'differs' ? kept.whole : length > 1 ? kept.upTo(length - 1) : kept.scenario,
+      );
+    else if (isGuided) await (await import('#app/learn/open/guide.ts')).startGuide(lab, place);
+  };
+  controllerOf(lab).enter();
+  await (isGuided ? controllerOf(lab).whileLoading(open) : open());
   return true;
-}
-
-/** Resumes the guide at `place`. If `place` is null, the run continues without a guide. */
-async function leadOn(lab: Lab, place: GuidePlace | null): Promise<void> {
-  const { branch } = lab.store.getState();
-  const player = place && (await (await import('#app/learn/guide/start.ts')).startGuide(lab, place));
-  if (player === null && lab.store.getState().branch === branch) guideOf(lab).setState(null, true);
 }

@@ -2,6 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { endOfWitness } from '#app/play/ask/shown-witness.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { startsOfActions } from '#app/run/user-actions.ts';
 import { CLOSED, parseScreenPlace, printScreenPlace, type ScreenPlace } from '#app/screen/drawers.ts';
@@ -46,11 +47,11 @@ export function screenPlaceOf(lab: Lab): string {
     node: selection?.type === 'node' ? selection.node : null,
     ...selectedMessage(state),
     time: time > momentOf(state).world.now ? time : null,
-    isConcluded: lab.storyEnd.getState() === momentOf(state),
+    isConcluded: controllerOf(lab).isConcluded,
   });
 }
 
-/** A link without `open=` opens the Timeline, unless it leads into a guide, a lesson or a witness, or is embedded or presented. */
+/** A link without `open=` opens the Timeline, unless it names a mode, or is embedded or presented. */
 export async function showScreenOfLink(lab: Lab, parameters: URLSearchParams, isOwn: boolean): Promise<void> {
   const { run, screen } = lab;
   const state = lab.store.getState();
@@ -63,8 +64,8 @@ export async function showScreenOfLink(lab: Lab, parameters: URLSearchParams, is
   if (isOwn && isFreePlay)
     await screen.act(run, () => run.restoreUndo(startsOfActions(scenario, script)), undefined, false);
   if (text === null) {
-    const isBare = !['g', 'lesson', 'ask'].some((key) => parameters.has(key)) && !state.embedded && !state.presenting;
-    if (isBare) screen.drawers.setState({ timeline: true });
+    const namesMode = ['g', 'lesson', 'exercise', 'challenge', 'ask'].some((key) => parameters.has(key));
+    if (!namesMode && !state.embedded && !state.presenting) screen.drawers.setState({ timeline: true });
     return;
   }
   const { node, message, time, isConcluded, ...drawers } = parseScreenPlace(text, Object.keys(world.nodes));
@@ -83,6 +84,5 @@ async function showConclusion(lab: Lab): Promise<void> {
   const { readingOf } = await import('#app/narration/rounds/stops.ts');
   const { branch, cursor, language } = lab.store.getState();
   const reading = await readingOf(branch, language);
-  if (endOfWitness(branch) === cursor || reading.after(branch, cursor) === null)
-    lab.storyEnd.setState(branch.moments[cursor]!, true);
+  if (endOfWitness(branch) === cursor || reading.after(branch, cursor) === null) controllerOf(lab).setConcluded(true);
 }

@@ -8,9 +8,9 @@ import type { PluginSource } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { linkTo, openFragment } from './address.ts';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
-import { guideOf, type GuideStatus } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { beginScenario, defaultScenario, fetchPlugin } from '#app/play/scenarios/open-scenario.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { LabState, Page } from '#app/state.ts';
 import { repairAddress } from './repair-address.ts';
 import { reportUnreadParts } from './unread-parts.ts';
@@ -47,10 +47,9 @@ export function syncAddress(
   const follower = new Follower(lab, plugins, pages, since.branch.scenario, address);
   follower.changed(lab.store.getState(), since);
   const stop = lab.store.subscribe((state, before) => follower.changed(state, before));
-  const leave = followGuide(lab, () => follower.led());
+  const leave = controllerOf(lab).store.subscribe(() => follower.led());
   const leavePair = followComparison(lab, () => follower.led());
   const leaveDrawers = lab.screen.drawers.subscribe(() => follower.led());
-  const leaveConclusion = lab.storyEnd.subscribe(() => follower.led());
   const onHash = (): void => follower.arrived();
   window.addEventListener('popstate', onHash);
   window.addEventListener('hashchange', onHash);
@@ -62,26 +61,9 @@ export function syncAddress(
     leave();
     leavePair();
     leaveDrawers();
-    leaveConclusion();
     follower.rest();
     window.removeEventListener('popstate', onHash);
     window.removeEventListener('hashchange', onHash);
-  };
-}
-
-/** Calls `call` whenever the active guide or its state changes. Returns a function that unsubscribes. */
-function followGuide(lab: Lab, call: () => void): () => void {
-  const guided = guideOf(lab);
-  const listen = (guide: GuideStatus) => (typeof guide === 'object' ? guide?.store.subscribe(call) : undefined);
-  let leave = listen(guided.getState());
-  const stop = guided.subscribe((guide) => {
-    leave?.();
-    leave = listen(guide);
-    call();
-  });
-  return () => {
-    stop();
-    leave?.();
   };
 }
 

@@ -1,6 +1,5 @@
 /** Opens the run of an experiment at the event that shows its result, or the runs of two systems side by side. */
 import { openBeside } from '#app/play/compare/start.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Shared } from '#app/share/shared.ts';
 import { traceUntil } from '#model/trace.ts';
@@ -14,7 +13,6 @@ function sharedOf({ scenario, length }: Cell, position: number, about: string): 
 /** `about` describes the run in the user's language. */
 export async function openCell(lab: Lab, cell: Cell, about: string): Promise<void> {
   await lab.openShared(cell.plugin, sharedOf(cell, cell.seq, about), null);
-  guideOf(lab).setState(null, true);
 }
 
 /** Opens two runs side by side, both from the start. */

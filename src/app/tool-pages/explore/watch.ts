@@ -7,9 +7,9 @@ import type { Trace } from '#model/trace.ts';
 import { encodeLink } from '#app/share/codec.ts';
 import type { Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { startNodes } from '#app/play/scenarios/open-scenario.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Finding } from './job.ts';
 
 /** Wraps the whole run for sharing. */
@@ -42,15 +42,14 @@ function playOut(lab: Lab): void {
  */
 export async function guideThrough(lab: Lab, property: string, open: () => Promise<boolean>): Promise<boolean> {
   const { embedded, preferences } = lab.store.getState();
-  const guide = guideOf(lab);
   const guided = !embedded && preferences.guides;
-  guide.setState(guided ? 'coming' : null, true);
-  const opened = await open();
-  const leads =
-    opened && guided && (await (await import('#app/learn/guide/start.ts')).startViolation(lab, property)) !== null;
-  if (guide.getState() === 'coming') guide.setState(null, true);
-  if (opened && !leads) playOut(lab);
-  return opened;
+  return controllerOf(lab).whileLoading(async () => {
+    const opened = await open();
+    const leads =
+      opened && guided && (await (await import('#app/learn/open/guide.ts')).startViolation(lab, property)) !== null;
+    if (opened && !leads) playOut(lab);
+    return opened;
+  });
 }
 
 /** Plays a run that was found. `property` is the one violated at its end, if any. */

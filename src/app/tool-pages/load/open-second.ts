@@ -1,6 +1,6 @@
 /** Opens one second of a measured run as an ordinary run, which begins at that second's checkpoint. */
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { createOrigin, inWholeRun, renumberTrace, type Origin } from '#app/share/origin.ts';
 import { FIRST_SCALE } from '#app/screen/timeline.ts';
@@ -47,9 +47,7 @@ const PIXELS_PER_EVENT = 12;
 const MAX_PIXELS_PER_MS = 60;
 
 async function show(lab: Lab, plugin: ProtocolPlugin, shared: Shared, events: number): Promise<LoadError | null> {
-  const guide = guideOf(lab).getState();
-  if (typeof guide === 'object') guide?.end();
-  guideOf(lab).setState(null, true);
+  controllerOf(lab).enter();
   const error = await lab.openShared(plugin, shared, null);
   const scale = Math.max(FIRST_SCALE, Math.min(MAX_PIXELS_PER_MS, (PIXELS_PER_EVENT * events) / CHECKPOINT_MS));
   const { time } = lab.store.getState();

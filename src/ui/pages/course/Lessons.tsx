@@ -3,7 +3,7 @@ import { CircleCheck, Play } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { useStore } from 'zustand';
 import { COURSE, PARTS, SHORT_COURSE, type Lesson, type PartId } from '#app/learn/course/course.ts';
-import { openLesson } from '#app/learn/course/open.ts';
+import { openLesson } from '#app/learn/open/lesson.ts';
 import { progressOf } from '#app/learn/course/progress.ts';
 import { courseStrings } from '#app/learn/course/strings/en.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';

@@ -3,7 +3,7 @@ import { X } from 'lucide-react';
 import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import { COURSE, SHORT_COURSE, type Lesson } from '#app/learn/course/course.ts';
-import { openLesson } from '#app/learn/course/open.ts';
+import { openLesson } from '#app/learn/open/lesson.ts';
 import { courseStrings } from '#app/learn/course/strings/en.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { focusOn, reachedByPointer } from '#ui/shared/keyboard/reached.ts';
@@ -62,7 +62,8 @@ export function LessonButtons({ lesson, step, close }: Omit<Props, 'children'>) 
           {strings.skip}
         </button>
       )}
-      {!embedded && (
+      {/* At a question, Skip question needs the room. */}
+      {!embedded && step !== 'question' && (
         <button type="button" className={controls.plain} onClick={() => lab.openDialog({ type: 'learn' })}>
           {strings.all}
         </button>
@@ -89,14 +90,14 @@ export function useNextLesson({ number, hideWhy }: ShownLesson): (() => void) | 
 }
 
 /** At each step, focuses the control marked `data-first`, or else Next, unless the user is working elsewhere on the page. */
-export function useStepFocus(step: LessonStep): RefObject<HTMLElement | null> {
+export function useStepFocus(step: LessonStep, prefersNext = false): RefObject<HTMLElement | null> {
   const bar = useRef<HTMLElement>(null);
   const embedded = useLabState((state) => state.embedded);
   const isNew = useRef(true);
   useLayoutEffect(() => {
     if (bar.current === null) return; // A detour has reached its conclusion.
     const first =
-      bar.current.querySelector<HTMLElement>('[data-first]') ??
+      (prefersNext ? null : bar.current.querySelector<HTMLElement>('[data-first]')) ??
       bar.current.closest('main')?.querySelector<HTMLElement>('[data-next]') ??
       null;
     const free =
@@ -105,6 +106,6 @@ export function useStepFocus(step: LessonStep): RefObject<HTMLElement | null> {
     bar.current.scrollTop = 0;
     if (first !== null && free && (!embedded || document.hasFocus()))
       focusOn(first, step !== 'question' && reachedByPointer());
-  }, [step, embedded]);
+  }, [step, prefersNext, embedded]);
   return bar;
 }

@@ -2,7 +2,7 @@
 import { useEffect, useState, type HTMLAttributes } from 'react';
 import type { LessonPlayer } from '#app/learn/course/lesson-player.ts';
 import { beginsAnew } from '#app/learn/course/lesson-run.ts';
-import { openAlternative, openLesson } from '#app/learn/course/open.ts';
+import { openAlternative, openLesson } from '#app/learn/open/lesson.ts';
 import { keyOf } from '#ui/run/stage/interaction/stops.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { useLab } from '#ui/shared/use-lab.ts';

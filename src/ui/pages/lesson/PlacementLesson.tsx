@@ -10,11 +10,10 @@ import { placementLesson, type PlacementLessonState } from '#app/learn/course/pl
 import type { AnsweredQuestion } from '#app/learn/course/prepare.ts';
 import { recordProgress } from '#app/learn/course/progress.ts';
 import { courseStrings } from '#app/learn/course/strings/en.ts';
-import { INITIAL_STATE } from '#app/learn/guide/guide-state.ts';
 import { openPlan, placement } from '#app/tool-pages/placement/placement-store.ts';
 import { Choices } from '#ui/run/guide/Choices.tsx';
-import { useHiddenAnswers } from '#ui/run/guide/use-hidden-answers.ts';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';
+import { useHiddenAnswers } from '#ui/run/use-controller.ts';
 import { NEXT_STEP_KEYS } from '#ui/shared/keyboard/presenter-keys.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -100,7 +99,7 @@ function Question({
   // In a presentation, choosing an option only records the vote of the class.
   const presenting = useLabState((state) => state.presenting);
   usePresenterKeys(() => answered(chosen));
-  useHiddenAnswers({ ...INITIAL_STATE, phase: 'standing', question: { ask, options } });
+  useHiddenAnswers(true);
   return (
     <div className={styles.row}>
       <div className={styles.text}>

@@ -3,9 +3,10 @@
  * see `docs/add-a-page.md`. Actions on a selected node, link or message are defined in `#app/play/faults/faults.ts`.
  */
 import { isAttached } from '#app/run/branch.ts';
-import { activeLab, comparisonOf } from '#app/play/compare/comparison-status.ts';
+import { activeLab } from '#app/play/compare/comparison-status.ts';
 import { canHeal, requestOf } from '#app/play/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { isRecording, momentOf, type Dialog, type LabState, type PageName } from '#app/state.ts';
 import { goToFirstWrong, hasWrong } from '#ui/run/panels/clients/first-wrong.ts';
 import { togglePresentation } from './toggle-presentation.ts';
@@ -15,7 +16,6 @@ import { routes, type Route } from '#ui/root/routes.ts';
 import { defineCommand, labelFrom, MENU_SECTIONS, type Command, type Context } from '#ui/shared/command.ts';
 import { commandStrings } from './strings/en.ts';
 import { timeCommands } from './time-commands.ts';
-import { editedRowOf } from '#app/play/start/editing.ts';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
 
 const onTimeline =
@@ -83,7 +83,7 @@ const table = [
     enabled: ({ plugin, presenting }) => plugin.startModel !== undefined && !presenting,
     run(lab) {
       lab.closePage();
-      if (comparisonOf(lab).getState() === null) editedRowOf(lab).setState(0, true);
+      controllerOf(lab).editStart(0);
     },
   }),
   command({ id: 'restart', menu: 'run', unavailableIn: ['attached'], run: onFiles('restartScenario') }),

@@ -3,7 +3,7 @@ import { Menu } from '@base-ui/react/menu';
 import { Check, ChevronDown, ChevronRight } from 'lucide-react';
 import { addressOfSubject } from '#app/tool-pages/load/load-address.ts';
 import { isAttached } from '#app/run/branch.ts';
-import { openScenario } from '#app/play/scenarios/open-scenario.ts';
+import { openSubject } from '#app/site/address/open-subject.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import { withLabel } from '#base/prose.ts';
 import type { PluginSource } from '#model/plugin.ts';
@@ -93,7 +93,7 @@ function Members({ members, current }: MembersProps) {
     <Menu.RadioGroup
       className={styles.members}
       value={current}
-      onValueChange={(name: string) => void openScenario(lab, plugins(), name)}
+      onValueChange={(name: string) => void openSubject(lab, plugins(), name)}
     >
       {members.map(({ name }) => (
         <Menu.RadioItem key={name} value={name} className={`${controls.item} ${styles.member}`} closeOnClick>

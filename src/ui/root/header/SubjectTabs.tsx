@@ -1,5 +1,5 @@
 /** The five core subjects, one click apart, and the menu of all the others. */
-import { openScenario } from '#app/play/scenarios/open-scenario.ts';
+import { openSubject } from '#app/site/address/open-subject.ts';
 import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
@@ -24,7 +24,7 @@ export function SubjectTabs() {
           className={styles.tab}
           aria-current={name === current || undefined}
           title={isNarrow ? title : undefined}
-          onClick={() => void openScenario(lab, plugins(), name)}
+          onClick={() => void openSubject(lab, plugins(), name)}
         >
           {isNarrow ? short : title}
         </button>

@@ -14,20 +14,20 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import { use, useDeferredValue, useMemo, useState, type MouseEvent, type ReactNode } from 'react';
-import { guideOf, playerOf } from '#app/learn/guide/guide-status.ts';
-import type { Lab } from '#app/lab.ts';
 import { experimentsAfter, startExperiment, type Experiment } from '#app/play/stepping/experiments.ts';
 import { nextStory } from '#app/play/stepping/next-story.ts';
 import { openScenario } from '#app/play/scenarios/open-scenario.ts';
 import { isRecording } from '#app/state.ts';
 import type { Concluded, Conclusions } from '#app/narration/rounds/conclusion/conclude.ts';
 import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
+import type { Controller } from '#app/play/stepping/controller.ts';
 import { displayWidth } from '#base/display-width.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { ConclusionLine } from '#model/conclusion.ts';
 import type { Ending } from '#model/story.ts';
 import { LineLink } from '#ui/run/LineLink.tsx';
 import { useNow } from '#ui/run/now.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import { focusOn } from '#ui/shared/keyboard/reached.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -38,7 +38,6 @@ import styles from './narration.module.css';
 import { placeAnswer } from './place-answer.ts';
 import { Sentence } from './Sentence.tsx';
 import { narrationStrings } from './strings/en.ts';
-import { useLead } from './use-lead.ts';
 import answers from './WhyAnswer.module.css';
 
 const LINE_ICONS: Record<ConclusionLine['kind'], LucideIcon> = {
@@ -137,10 +136,9 @@ function Line({ kind, text }: ConclusionLine) {
 }
 
 /** Exercises, comparisons and unfinished guides have their own next steps. */
-function isFreePlay(lab: Lab): boolean {
-  const guide = guideOf(lab).getState();
-  const isUnguided = guide === null || guide === 'closed' || playerOf(lab)?.store.getState().phase === 'ended';
-  return isUnguided && lab.paired === null && !isRecording(lab.store.getState());
+function isFreePlay({ narrated: { kind }, guide, lab }: Controller): boolean {
+  const isUnguided = kind === 'free' || kind === 'witness' || guide?.store.getState().phase === 'ended';
+  return isUnguided && !isRecording(lab.store.getState());
 }
 
 /** The clicked button is about to disappear, and the user's next step is Next round. */
@@ -160,7 +158,7 @@ function NextSteps({ concluded }: { readonly concluded: Concluded }) {
   }));
   const experiments = useMemo(() => experimentsAfter(branch, concluded, language), [branch, concluded, language]);
   const story = embedded ? null : nextStory(branch.plugin, scenarioId);
-  if (!useLead(isFreePlay) || (experiments.length === 0 && story === null)) return null;
+  if (!useControl(isFreePlay) || (experiments.length === 0 && story === null)) return null;
   return (
     <div className={own.next} data-part="experiments">
       <div className={styles.head}>

@@ -2,9 +2,8 @@
 import { ChevronDown, CornerUpLeft, ZapOff } from 'lucide-react';
 import { useStore } from 'zustand';
 import { arrivalOf } from '#app/site/address/screen-place.ts';
-import { witnessIn } from '#app/play/ask/shown-witness.ts';
-import { guideOf, playerOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf, type Controller } from '#app/play/stepping/controller.ts';
 import { momentOf } from '#app/state.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { withLabel } from '#base/prose.ts';
@@ -16,10 +15,10 @@ import { useReading } from '#ui/run/use-round.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { whyOf } from '#app/play/stepping/why-state.ts';
+import { useControl, useOpenQuestion } from '#ui/run/use-controller.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import styles from './narration.module.css';
 import { narrationStrings } from './strings/en.ts';
-import { isAsking, useLead } from './use-lead.ts';
 
 const WhyAnswer = lazyPart(async () => (await import('./WhyAnswer.tsx')).WhyAnswer);
 
@@ -48,7 +47,7 @@ export function WhyButton({
 export function Why() {
   const state = whyOf(useLab());
   const isOpen = useStore(state, (one) => one.isOpen);
-  if (useLead(isAsking)) return null;
+  if (useOpenQuestion()) return null;
   return (
     <>
       <WhyButton isOpen={isOpen} onToggle={(open) => state.setState({ isOpen: open })} />
@@ -58,17 +57,14 @@ export function Why() {
 }
 
 /** Whether the user has left a built-in scenario or a guide. In an exercise, their actions are the answer. */
-function hasLeftStory(lab: Lab): boolean {
-  const player = playerOf(lab);
+function hasLeftStory({ lab, narrated, guide: player }: Controller): boolean {
   if (player !== null) return player.hasStrayed || player.store.getState().phase === 'elsewhere';
   const { scenarioId, branch, cursor } = lab.store.getState();
-  const guide = guideOf(lab).getState();
-  const isFree = (guide === null || guide === 'closed') && lab.paired === null && witnessIn(branch) === undefined;
-  return isFree && scenarioId !== null && (branch.script[0]?.[0] ?? Infinity) < cursor;
+  return narrated.kind === 'free' && scenarioId !== null && (branch.script[0]?.[0] ?? Infinity) < cursor;
 }
 
 function returnToStory(lab: Lab): void {
-  const player = playerOf(lab);
+  const player = controllerOf(lab).guide;
   const { branch, language } = lab.store.getState();
   const [after] = branch.script[0] ?? [];
   if (player !== null) player.back();
@@ -78,7 +74,7 @@ function returnToStory(lab: Lab): void {
 export function BackToStory() {
   const lab = useLab();
   const { backToStory } = useStrings(narrationStrings);
-  if (!useLead(hasLeftStory)) return null;
+  if (!useControl(hasLeftStory)) return null;
   return (
     <button
       type="button"
@@ -92,16 +88,16 @@ export function BackToStory() {
   );
 }
 
-function canSkipFaults(lab: Lab): boolean {
-  const state = lab.store.getState();
-  return hasLeftStory(lab) && linesAhead(state.branch.scenario, momentOf(state).world).some(isSkippable);
+function canSkipFaults(controller: Controller): boolean {
+  const state = controller.lab.store.getState();
+  return hasLeftStory(controller) && linesAhead(state.branch.scenario, momentOf(state).world).some(isSkippable);
 }
 
 /** Offered during a detour, while the scenario's plan has further faults. */
 export function SkipFaults() {
   const lab = useLab();
   const { skipFaults } = useStrings(narrationStrings);
-  if (!useLead(canSkipFaults)) return null;
+  if (!useControl(canSkipFaults)) return null;
   return (
     <button
       type="button"
@@ -117,7 +113,7 @@ export function SkipFaults() {
 /** The question that a story's chapter invites. */
 export function Invitation({ text, subject }: NonNullable<Round['invitation']>) {
   const lab = useLab();
-  if (witnessIn(useNow().branch) !== undefined) return null;
+  if (useControl(({ mode, secrecy }) => mode.kind === 'witness' || secrecy !== null)) return null;
   return (
     <button
       type="button"

@@ -1,35 +1,42 @@
-/** The text under the stage: the round, with what a guide or a lesson adds to it. */
-import { useStore } from 'zustand';
-import { witnessIn } from '#app/play/ask/shown-witness.ts';
-import { isLessonPlayer } from '#app/learn/course/lesson-status.ts';
-import { guideOf, isGuidePlayer } from '#app/learn/guide/guide-status.ts';
+/** The text under the stage: the round, with what the mode adds to it. */
+import type { ReactElement } from 'react';
+import type { Controller } from '#app/play/stepping/controller.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
-import { useLab } from '#ui/shared/use-lab.ts';
 import styles from './narration.module.css';
 import { RoundNarration } from './RoundNarration.tsx';
-import { useLead } from './use-lead.ts';
 
 const GuideNarration = lazyPart(async () => (await import('./GuideNarration.tsx')).GuideNarration);
 const LessonNarration = lazyPart(async () => (await import('./LessonNarration.tsx')).LessonNarration);
 const WitnessNarration = lazyPart(async () => (await import('./WitnessNarration.tsx')).WitnessNarration);
+const ExerciseNarration = lazyPart(async () => (await import('./ExerciseNarration.tsx')).ExerciseNarration);
+
+const ROOM = <div className={styles.narration} />;
 
 export function Narration() {
-  const guide = useStore(guideOf(useLab()));
-  const room = <div className={styles.narration} />;
-  if (useLead((lab) => witnessIn(lab.store.getState().branch) !== undefined))
-    return (
-      <LazyPart fallback={room}>
-        <WitnessNarration />
-      </LazyPart>
-    );
-  if (!isGuidePlayer(guide)) return guide === 'coming' ? room : <RoundNarration />;
+  const mode = useControl(({ narrated }) => narrated);
   return (
-    <LazyPart fallback={room}>
-      {isLessonPlayer(guide) ? (
-        <LessonNarration key={guide.lesson.id} player={guide} />
-      ) : (
-        <GuideNarration player={guide} />
-      )}
+    <LazyPart key={mode.kind} fallback={ROOM}>
+      {narrationOf(mode)}
     </LazyPart>
   );
+}
+
+function narrationOf(mode: Controller['narrated']): ReactElement {
+  switch (mode.kind) {
+    case 'loading':
+      return ROOM;
+    case 'guide':
+      return <GuideNarration player={mode.player} />;
+    case 'lesson':
+      return <LessonNarration key={mode.player.lesson.id} player={mode.player} />;
+    case 'exercise':
+      return <ExerciseNarration key={mode.player.exercise.address} player={mode.player} />;
+    case 'witness':
+      return <WitnessNarration />;
+    case 'free':
+    case 'tour':
+    case 'comparison':
+      return <RoundNarration />;
+  }
 }

@@ -9,14 +9,13 @@ import { awaited, lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
 import { LineLink } from '#ui/run/LineLink.tsx';
-import { isAutomatic } from './lead-actions.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import { BackToStory, Invitation, SharedRun, SkipFaults, Why } from './Links.tsx';
 import styles from './narration.module.css';
 import { SecondLine, useFailure } from './SecondLine.tsx';
 import { Sentence } from './Sentence.tsx';
 import { Skipped } from './Skipped.tsx';
 import { narrationStrings } from './strings/en.ts';
-import { useLead } from './use-lead.ts';
 
 const Conclusion = lazyPart(async () => (await import('./Conclusion.tsx')).Conclusion);
 
@@ -51,7 +50,7 @@ export function RoundNarration(guide: GuideParts) {
   const { current, ending } = useRound();
   const reading = useReading();
   const loading = useMemo(() => ending && reading && awaited(conclusionsOf(reading)), [ending, reading]);
-  const isPlaying = useLead(isAutomatic);
+  const isPlaying = useControl((now) => now.isPlaying);
   const error = Object.values(useNow().world.nodes).find((record) => record.error !== null)?.error;
   if (ending !== null && loading !== null)
     return (
@@ -96,7 +95,12 @@ export function RoundNarration(guide: GuideParts) {
       <div className={styles.text} aria-live={isPlaying ? 'off' : 'polite'} {...guide.textAttributes}>
         <SharedRun />
         {chapter !== undefined && <p className={controls.hidden}>{chapter}</p>}
-        {guide.caption || (round === undefined ? <Beginning /> : <Told round={round} hasHint={Boolean(guide.hint)} />)}
+        {guide.caption ||
+          (round === undefined ? (
+            <Beginning hasHint={Boolean(guide.hint)} />
+          ) : (
+            <Told round={round} hasHint={Boolean(guide.hint)} />
+          ))}
         {guide.hint}
         {verdict === undefined && (
           <SecondLine
@@ -132,7 +136,7 @@ function Told({ round: { text, verdict }, hasHint }: { readonly round: Round; re
 }
 
 /** Before the first round, the scenario introduces itself. */
-function Beginning() {
+function Beginning({ hasHint }: { readonly hasHint: boolean }) {
   const strings = useStrings(narrationStrings);
   const scenarioId = useLabState((state) => state.scenarioId);
   const { disks, stopped = [] } = useLabState(({ branch }) => branch.scenario);
@@ -145,9 +149,11 @@ function Beginning() {
           scenario?.title ?? (hasBegun ? strings.noRound : strings.beginning(Object.keys(disks).length > 0, stopped))
         }
       />
-      <p data-line="hint" data-result={scenario === undefined ? undefined : true}>
-        {scenario?.watch ?? strings.invitation}
-      </p>
+      {!hasHint && (
+        <p data-line="hint" data-result={scenario === undefined ? undefined : true}>
+          {scenario?.watch ?? strings.invitation}
+        </p>
+      )}
     </>
   );
 }

@@ -1,16 +1,12 @@
 /** The strip under the narration: twelve rounds or folds around the current one. */
 import { useDeferredValue, useMemo, useState } from 'react';
-import { useStore } from 'zustand';
-import { playerOf } from '#app/learn/guide/guide-status.ts';
-import { roundTargetOf, showCaption, showRound } from '#app/play/stepping/step-round.ts';
 import { useNow } from '#ui/run/now.ts';
+import { useControl, useController } from '#ui/run/use-controller.ts';
 import { useReading, useRound } from '#ui/run/use-round.ts';
-import { useLab, useStrings } from '#ui/shared/use-lab.ts';
-import { isAutomatic } from './lead-actions.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
 import { segmentsOf } from './segments.ts';
 import { narrationStrings } from './strings/en.ts';
 import { Strip } from './Strip.tsx';
-import { useLead } from './use-lead.ts';
 
 const SHOWN_ROUNDS = 12;
 /** With fewer rounds, the rest of the strip stays empty, so that segments do not shrink with every press. */
@@ -21,21 +17,21 @@ const PREVIEW_EVENTS = 600;
 const NEARBY_ROUNDS = 300;
 
 export function RoundStrip() {
-  const lab = useLab();
+  const controller = useController();
   const strings = useStrings(narrationStrings);
   const reading = useReading();
   const { current, ending } = useRound();
   const { branch, cursor } = useNow();
-  const guide = useLead((own) => playerOf(own)?.store.getState());
+  const guide = useControl((own) => own.guide?.store.getState());
   const number = current?.number ?? 0;
   const [start, setStart] = useState(0);
   // During a drag, no fold opens or closes, so that the segments do not move under the pointer.
   const [held, setHeld] = useState<number | null>(null);
-  const seq = useStore(roundTargetOf(lab)) ?? cursor;
+  const seq = useControl((now) => now.roundTarget) ?? cursor;
   const offset = Math.max(0, Math.floor(number / NEARBY_ROUNDS) - 1) * NEARBY_ROUNDS;
   // The future is not shown to an audience or during a guide, and after the user's changes it is theirs to find out.
-  const isSecret = useLead((own) => own.store.getState().presenting || playerOf(own) !== null);
-  const showsFuture = !useLead(isAutomatic) && !isSecret && branch.script.length === 0;
+  const isSecret = useControl(({ hidesFuture }) => hidesFuture);
+  const showsFuture = !useControl((now) => now.isPlaying) && !isSecret && branch.script.length === 0;
   const eventsAhead = useDeferredValue(showsFuture ? PREVIEW_EVENTS : 0, 0);
   const known = useMemo(() => {
     const end = isSecret ? number : number + NEARBY_ROUNDS;
@@ -47,7 +43,7 @@ export function RoundStrip() {
     // The current round is known to be over only from later events.
     return current !== null && shown.length === number - offset - 1 ? [...shown, current.round] : shown;
   }, [reading, branch, offset, number, current, showsFuture, isSecret, eventsAhead]);
-  const all = reading === null ? [] : segmentsOf(lab, reading, known, seq, held ?? seq);
+  const all = reading === null ? [] : segmentsOf(controller, reading, known, seq, held ?? seq);
   const place = offset + all.findLastIndex(({ to }) => to <= seq);
   const wanted = Math.max(offset, Math.min(place - 1, Math.max(start, place - SHOWN_ROUNDS + 3)));
   if (wanted !== start && held === null) setStart(wanted);
@@ -56,7 +52,7 @@ export function RoundStrip() {
   const rounds = all.slice(start - offset, start - offset + SHOWN_ROUNDS).filter(({ to }) => isGuided || to < Infinity);
   const choose = (index: number): void => {
     const { to, rank } = rounds[index] ?? {};
-    if (to !== undefined) void (rank === undefined ? showRound(lab, to) : showCaption(lab, rank));
+    if (to !== undefined) void controller.showRound(to, rank);
   };
   const segments = isOver ? [...rounds, { name: strings.conclusion }] : rounds;
   return (

@@ -1,5 +1,5 @@
 /** The reader's turn. A crash, restart or pause is done on the stage, and any other action has a button. */
-import { ArrowRight, Eye } from 'lucide-react';
+import { ArrowRight, Eye, type LucideIcon } from 'lucide-react';
 import { useStore } from 'zustand';
 import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
 import { withNames } from '#app/learn/guide/names.ts';
@@ -40,27 +40,29 @@ export function Task({ player, repeatsTask, isWhole }: Props) {
   const strings = useStrings(guideStrings);
   const { say, hint, offers } = useStore(player.store);
   const shown = useStageAction(player) === null ? offers.slice(0, isWhole ? 1 : undefined) : [];
+  const buttons = shown.map((offer): TaskButton => [
+    `${offer.action} ${offer.node}`,
+    ArrowRight,
+    offer.node === null || isWhole ? offer.text : strings.on(offer.text, offer.node),
+    () => (isWhole ? player.showHow() : player.act(offer)),
+  ]);
+  if (shown.length !== 1 && offers.length > 0) buttons.push(['show', Eye, strings.showMe, () => player.showHow()]);
+  return <TaskButtons text={repeatsTask ? (player.standing.missed && hint) || say : ''} buttons={buttons} />;
+}
+
+/** Buttons with the same key share an element, so it keeps the focus. */
+export type TaskButton = readonly [key: string, Icon: LucideIcon, text: string, press: () => unknown];
+
+export function TaskButtons({ text, buttons }: { readonly text: string; readonly buttons: readonly TaskButton[] }) {
   return (
     <div className={styles.task} data-actions>
-      {repeatsTask && <p>{(player.standing.missed && hint) || say}</p>}
-      {shown.map((offer) => (
-        <button
-          key={`${offer.action} ${offer.node}`}
-          type="button"
-          className={styles.experiment}
-          data-first
-          onClick={() => void (isWhole ? player.showHow() : player.act(offer))}
-        >
-          <ArrowRight size="1em" aria-hidden />
-          <b>{offer.node === null || isWhole ? offer.text : strings.on(offer.text, offer.node)}</b>
+      {text !== '' && <p>{text}</p>}
+      {buttons.map(([key, Icon, label, press]) => (
+        <button key={key} type="button" className={styles.experiment} data-first onClick={() => void press()}>
+          <Icon size="1em" aria-hidden />
+          <b>{label}</b>
         </button>
       ))}
-      {shown.length !== 1 && offers.length > 0 && (
-        <button type="button" className={styles.experiment} data-first onClick={() => void player.showHow()}>
-          <Eye size="1em" aria-hidden />
-          <b>{strings.showMe}</b>
-        </button>
-      )}
     </div>
   );
 }

@@ -1,26 +1,24 @@
 /** The answer to Why?, in the place of the second line. */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { playerOf } from '#app/learn/guide/guide-status.ts';
 import { whyOf } from '#app/play/stepping/why-state.ts';
 import { explainEvent, explainRound, type WhyAnswer as Answer } from '#app/play/stepping/why.ts';
 import { inPageNotation } from '#ui/run/notation.ts';
 import { useNow } from '#ui/run/now.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import { useReading, useRound } from '#ui/run/use-round.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
-import { isAutomatic } from './lead-actions.ts';
 import { placeAnswer } from './place-answer.ts';
 import { Sentence } from './Sentence.tsx';
 import { narrationStrings } from './strings/en.ts';
-import { useLead } from './use-lead.ts';
 import styles from './WhyAnswer.module.css';
 
 export function WhyAnswer() {
   const lab = useLab();
   const { why, showInTimeline } = useStrings(narrationStrings);
   const answer = useAnswer();
-  const isPlaying = useLead(isAutomatic);
+  const isPlaying = useControl((now) => now.isPlaying);
   const hasTimeline = useStore(lab.screen.drawers, ({ timeline }) => timeline);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -60,8 +58,7 @@ function useAnswer(): Answer | null {
   const voice = useReading()?.voice;
   const round = useRound().current?.round;
   const { branch } = useNow();
-  const caption = useLead((lab) => {
-    const player = playerOf(lab);
+  const caption = useControl(({ lab, guide: player }) => {
     const isOwn = player?.isAtCaption === true && (round?.verdict === undefined || player.store.getState().say !== '');
     return isOwn && (round?.to ?? 0) <= lab.store.getState().cursor ? player.caption.moment.world.seq : undefined;
   });

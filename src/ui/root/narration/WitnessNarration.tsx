@@ -1,25 +1,24 @@
 /** The narration of Show me: the question, the rounds of the run that answers it, and the result. */
 import { ArrowRight, CircleHelp, CornerUpLeft } from 'lucide-react';
 import { useDeferredValue } from 'react';
-import { useStore } from 'zustand';
 import { phraseText } from '#app/play/ask/inquiry.ts';
 import { witnessIn, type ShownWitness } from '#app/play/ask/shown-witness.ts';
 import { askStrings } from '#app/play/ask/strings/en.ts';
 import type { Lab } from '#app/lab.ts';
-import { isConcluded, nextRound, roundTargetOf } from '#app/play/stepping/step-round.ts';
 import { backToQuestion, dropQuestion } from '#app/play/show-me/show-me.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Phrase } from '#model/question.ts';
 import { cardStrings } from '#ui/run/ask/strings/en.ts';
 import { askAbout } from '#ui/run/asking.ts';
 import { useNow } from '#ui/run/now.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './narration.module.css';
 import { RoundNarration, Say } from './RoundNarration.tsx';
 import { SecondLine, useFailure } from './SecondLine.tsx';
 import { narrationStrings } from './strings/en.ts';
-import { useLead } from './use-lead.ts';
 import own from './WitnessNarration.module.css';
 
 /** The card opens again, so that the other ending is one click away. */
@@ -34,8 +33,8 @@ export function WitnessNarration() {
   const [strings, words] = [useStrings(cardStrings), useStrings(askStrings)];
   const language = useLabState((state) => state.language);
   const { branch, cursor } = useNow();
-  const seq = useStore(roundTargetOf(lab)) ?? cursor;
-  const isOver = useLead(isConcluded);
+  const seq = useControl((now) => now.roundTarget) ?? cursor;
+  const isOver = useControl((now) => now.isConcluded);
   const witness = witnessIn(branch);
   if (witness === undefined) return <RoundNarration />;
   const say = (phrase: Phrase): string => phraseText(witness.questioner, phrase, language);
@@ -78,7 +77,7 @@ function Result({ text }: { readonly text: string }) {
   const hasAppeared = useDeferredValue(true, false);
   const goOn = (): void => {
     dropQuestion(lab);
-    void nextRound(lab, { isAnimated: false });
+    void controllerOf(lab).next();
   };
   return (
     <section className={styles.narration} aria-label={narration} data-part="round" data-kind="ending">

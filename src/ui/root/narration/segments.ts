@@ -1,11 +1,10 @@
 /** The segments of the strip: rounds, folds, and a guide's captions between them. */
-import { playerOf } from '#app/learn/guide/guide-status.ts';
 import { rankOf, stepsOf, type Rank } from '#app/learn/guide/steps.ts';
-import type { Lab } from '#app/lab.ts';
 import { foldingOf } from '#app/play/stepping/folding.ts';
 import { groupRounds } from '#app/play/stepping/presses.ts';
 import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
+import type { Controller } from '#app/play/stepping/controller.ts';
 import type { Round } from '#model/story.ts';
 import { narrationStrings } from './strings/en.ts';
 import type { Segment } from './Strip.tsx';
@@ -19,25 +18,35 @@ export interface PlacedSegment extends Segment {
 
 /** `seq` is the event on screen. The fold that contains the event `open` is shown round by round. */
 export function segmentsOf(
-  lab: Lab,
+  controller: Controller,
   reading: Reading,
   rounds: readonly Round[],
   seq: number,
   open: number,
 ): readonly PlacedSegment[] {
+  const { lab, guide: player } = controller;
   const { branch, language } = lab.store.getState();
   const strings = narrationStrings[language];
-  const told = groupRounds(foldingOf(lab, reading), rounds, open).map((group) =>
+  const told = groupRounds(foldingOf(controller, reading), rounds, open).map((group) =>
     Array.isArray(group) ? { name: strings.rounds(group.length), to: group[0]!.to, folded: group.length } : group,
   );
-  const player = playerOf(lab);
-  if (player === null) return told;
+  if (player === null) {
+    // An exercise's stop is not among the groups, because it can cut a round short.
+    const to = controller.exercise?.stop?.world.seq ?? Infinity;
+    const stop = to > seq ? null : roundAt(reading, branch, to, runWithStop(controller, branch, to))?.round;
+    return stop?.to === to ? [...told, stop].sort((a, b) => a.to - b.to) : told;
+  }
   const names = { stop: '', question: strings.question, task: strings.task, end: strings.conclusion };
   const steps = stepsOf(player.guide).map(({ rank, kind }) => ({ rank, name: names[kind], to: Infinity }));
   const reached = (rank: Rank, to: number): PlacedSegment => {
     const name = rank === 0 ? strings.start : (steps.find((step) => step.rank === rank)?.name ?? '');
     if (name !== '' || to < 0) return { name, rank, to };
-    return { name: strings.start, ...roundAt(reading, branch, to, runWithStop(lab, branch, to))?.round, rank, to };
+    return {
+      name: strings.start,
+      ...roundAt(reading, branch, to, runWithStop(controller, branch, to))?.round,
+      rank,
+      to,
+    };
   };
   const captions = player.marks.upTo(player.rank).flatMap(({ moment, progress, run }) => {
     const [rank, isHere] = [rankOf(progress), run.beginning === branch.moments[0]];

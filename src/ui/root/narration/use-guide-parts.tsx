@@ -1,17 +1,15 @@
 /** The caption, the question and the task that a guide or a lesson adds to the round on screen. */
 import { useStore } from 'zustand';
 import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
-import { answerQuestion, roundTargetOf } from '#app/play/stepping/step-round.ts';
 import { joinSentences } from '#base/prose.ts';
-import { Choices } from '#ui/run/guide/Choices.tsx';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';
 import { useAnswerBySelection } from '#ui/run/guide/use-answer-by-selection.ts';
-import { useHiddenAnswers } from '#ui/run/guide/use-hidden-answers.ts';
-import { useReducedMotion } from '#ui/run/stage/motion.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import { useRound } from '#ui/run/use-round.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
-import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { QuestionOptions, QuestionText, SkipQuestion } from './Question.tsx';
 import styles from './narration.module.css';
 import { Say, type GuideParts } from './RoundNarration.tsx';
 import { useFailure } from './SecondLine.tsx';
@@ -30,17 +28,15 @@ interface Wording {
 
 /** `text` is what the guide says at present. */
 export function useGuideParts(player: GuidePlayer, wording: Wording): GuideParts & { readonly text: string } {
-  const lab = useLab();
   const [strings, { forTouch }] = [useStrings(narrationStrings), useStrings(guideStrings)];
-  const [isTouch, isAnimated] = [useMedia('(pointer: coarse)'), !useReducedMotion()];
+  const isTouch = useMedia('(pointer: coarse)');
   const state = useStore(player.store);
   const cursor = useLabState((now) => now.cursor);
-  const seq = useStore(roundTargetOf(lab)) ?? cursor;
+  const seq = useControl((now) => now.roundTarget) ?? cursor;
   const [{ current }, failure, stageHint] = [useRound(), useFailure(), useStageHint(player)];
   const { phase, answer } = state;
   const question = player.isAsking() ? state.question : null;
-  useHiddenAnswers({ ...state, question, answer: null });
-  useAnswerBySelection(player, isAnimated);
+  useAnswerBySelection(player);
   const shown = player.captionAt(seq);
   const isOpening = shown?.step === 0;
   const say =
@@ -78,24 +74,19 @@ export function useGuideParts(player: GuidePlayer, wording: Wording): GuideParts
             {question === null ? <GlossaryText text={hint} beside={say} /> : hint}
           </p>
         )}
-        {question !== null && (
-          <p data-line="question">
-            <Sentence text={question.ask} />
-          </p>
-        )}
+        {question !== null && <QuestionText {...question} />}
       </>
     ),
     hidesFailure: question !== null || isTask || (say !== '' && failure?.text.includes(say) === true),
     hidesOutlook:
       question !== null || !(isOff || player.hasStrayed || (player.guide.isGenerated === true && shown === null)),
-    tools: state.question !== null && answer !== null && (
-      <span className={styles.answer}>{strings.yourAnswer(state.question.options[answer]!)}</span>
-    ),
-    choices: question !== null && (
-      <div className={styles.actions} data-actions>
-        <Choices {...question} chosen={answer} choose={(option) => void answerQuestion(lab, option, { isAnimated })} />
-      </div>
-    ),
+    tools:
+      answer === null
+        ? question !== null && <SkipQuestion />
+        : state.question !== null && (
+            <span className={styles.answer}>{strings.yourAnswer(state.question.options[answer]!)}</span>
+          ),
+    choices: question !== null && <QuestionOptions {...question} chosen={answer} />,
     task: phase === 'task' && <Task player={player} repeatsTask={!isTask} isWhole={wording.isWholeTask === true} />,
   };
 }

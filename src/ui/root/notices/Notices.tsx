@@ -1,10 +1,7 @@
-/** Non-blocking notices: errors, the bars of exercises and attached programs, and the progress of slow operations. */
+/** Non-blocking notices: errors, the bars of the tour and of attached programs, and the progress of slow operations. */
 import { CircleAlert, X } from 'lucide-react';
 import { useState } from 'react';
-import { useStore } from 'zustand';
 import { isAttached } from '#app/run/branch.ts';
-import { isExercisePlayer } from '#app/learn/exercises/exercise-status.ts';
-import { guideOf, isGuidePlayer } from '#app/learn/guide/guide-status.ts';
 import { fixesOmittedFrom } from '#app/share/old-format.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
@@ -13,6 +10,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import styles from './Notices.module.css';
 import { NewTabButton, ProblemText } from './ProblemText.tsx';
 import { shellStrings } from '#ui/root/strings/en.ts';
+import { useControl, useController } from '#ui/run/use-controller.ts';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 
 export function Notices() {
@@ -34,6 +32,7 @@ export function Notices() {
   return (
     <div className={styles.notices}>
       <Leading />
+      <DroppedAssignment />
       <OldFormat />
       <ImpossibleStart />
       {problem !== null && (
@@ -48,22 +47,13 @@ export function Notices() {
               {strings.goOn}
             </button>
           )}
-          <button
-            type="button"
-            className={controls.icon}
-            aria-label={common.dismiss}
-            onClick={() => lab.showProblem(null)}
-          >
-            <X size={16} aria-hidden />
-          </button>
+          <Dismiss onClick={() => lab.showProblem(null)} />
         </div>
       )}
       {reason !== null && !seen && problem === null && (
         <div className={`${styles.notice} ${styles.state}`} role="status">
           <div className={styles.text}>{strings.inPlaceWhy(appStrings[language].problems.hostWhy[reason])}</div>
-          <button type="button" className={controls.icon} aria-label={common.dismiss} onClick={() => setSeen(true)}>
-            <X size={16} aria-hidden />
-          </button>
+          <Dismiss onClick={() => setSeen(true)} />
         </div>
       )}
       {fetching !== null && (
@@ -88,28 +78,46 @@ function ReplayProgress({ progress }: { readonly progress: number }) {
 
 const AttachedBar = lazyPart(async () => (await import('#ui/run/attach/AttachedBar.tsx')).AttachedBar);
 const ScenarioLine = lazyPart(async () => (await import('./ScenarioLine.tsx')).ScenarioLine);
-const ExerciseBar = lazyPart(async () => (await import('#ui/pages/course/exercises/ExerciseBar.tsx')).ExerciseBar);
 const SecondBar = lazyPart(async () => (await import('#ui/pages/load/SecondBar.tsx')).SecondBar);
 const GuideBar = lazyPart(async () => (await import('#ui/run/guide/GuideBar.tsx')).GuideBar);
 
-/** The bar of an exercise, of the tour or of attached programs, or what the author of a file or a myth says of the run. */
+/** The bar of the tour or of attached programs, or what the author of a file or a myth says of the run. */
 function Leading() {
-  const guide = useStore(guideOf(useLab()));
+  const activity = useControl((controller) => controller.activity);
   const attached = useLabState(isAttached);
   const origin = useLabState(({ branch }) => branch.origin);
   if (attached || origin !== undefined)
     return <LazyPart>{origin === undefined ? <AttachedBar /> : <SecondBar origin={origin} />}</LazyPart>;
-  if (guide === 'coming' || isGuidePlayer(guide)) return null;
-  if (guide === null || guide === 'closed')
-    return (
-      <LazyPart>
-        <ScenarioLine />
-      </LazyPart>
-    );
+  if (activity.kind !== 'tour') return <LazyPart>{activity.kind === 'free' && <ScenarioLine />}</LazyPart>;
   return (
     <LazyPart fallback={<div className={styles.guide} />}>
-      {isExercisePlayer(guide) ? <ExerciseBar player={guide} /> : <GuideBar player={guide} />}
+      <GuideBar player={activity.player} />
     </LazyPart>
+  );
+}
+
+/** Says that an exercise or a lesson has ended, and offers the way back. A witness has its own way back. */
+function DroppedAssignment() {
+  const controller = useController();
+  const { dropped: strings } = useStrings(shellStrings);
+  const dropped = useControl(({ mode, store }) => (mode.kind === 'witness' ? null : store.getState().dropped));
+  if (dropped === null) return null;
+  return (
+    <div className={`${styles.notice} ${styles.state}`} role="status">
+      <div className={styles.text}>{dropped.activity.kind === 'lesson' ? strings.lesson : strings.exercise}</div>
+      <button type="button" className={controls.button} onClick={() => void controller.returnTo(dropped)}>
+        {strings.back}
+      </button>
+      <Dismiss onClick={() => controller.dismissWayBack()} />
+    </div>
+  );
+}
+
+function Dismiss({ onClick }: { readonly onClick: () => void }) {
+  return (
+    <button type="button" className={controls.icon} aria-label={useStrings(commonStrings).dismiss} onClick={onClick}>
+      <X size={16} aria-hidden />
+    </button>
   );
 }
 
@@ -132,9 +140,9 @@ const OldFormatNote = lazyPart(async () => (await import('./OldFormatNote.tsx'))
 
 /** The note about old formats. It is omitted for guides, exercises and embedded labs, whose authors chose the run. */
 function OldFormat() {
-  const guide = useStore(guideOf(useLab()));
+  const isFree = useControl(({ activity }) => activity.kind === 'free');
   const fixes = useLabState(({ branch, embedded }) => (embedded ? undefined : fixesOmittedFrom.get(branch.scenario)));
-  return fixes === undefined || (guide !== null && guide !== 'closed') ? null : (
+  return fixes === undefined || !isFree ? null : (
     <LazyPart>
       <OldFormatNote fixes={fixes} />
     </LazyPart>

@@ -3,10 +3,11 @@
  * user can end the tour at any time.
  */
 import { createStore } from 'zustand/vanilla';
-import { EMPTY_DISPLAY, type GuideState } from '#app/learn/guide/guide-state.ts';
-import { guideOf, type GuideControls } from '#app/learn/guide/guide-status.ts';
+import { EMPTY_DISPLAY, INITIAL_STATE, type GuideState } from '#app/learn/guide/guide-state.ts';
 import type { Lab } from '#app/lab.ts';
 import { beginScenario, fetchPlugin } from '#app/play/scenarios/open-scenario.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import type { TourPlayer } from '#app/play/stepping/mode.ts';
 import { CLOSED } from '#app/screen/drawers.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
@@ -27,19 +28,15 @@ export async function openTour(lab: Lab): Promise<void> {
   await beginScenario(lab, plugin, openingScenario(plugin));
   lab.pause();
   lab.screen.drawers.setState(CLOSED);
-  new Tour(lab).begin();
+  const player = new Tour(lab);
+  controllerOf(lab).enter({ kind: 'tour', player, translate: () => player.say(player.store.getState().phase) });
 }
 
-class Tour implements GuideControls {
-  readonly store = createStore<GuideState>(() => ({
-    ...EMPTY_DISPLAY,
-    stands: null,
-    answer: null,
-    offers: [],
-    manual: true,
-  }));
+class Tour implements TourPlayer {
+  readonly store = createStore<GuideState>(() => INITIAL_STATE);
   private readonly lab: Lab;
   private at = 0;
+  private ends: readonly (() => void)[] = [];
   private progress!: Progress;
 
   constructor(lab: Lab) {
@@ -50,7 +47,7 @@ class Tour implements GuideControls {
     return tourStrings[this.lab.store.getState().language];
   }
 
-  get guide(): GuideControls['guide'] {
+  get guide(): TourPlayer['guide'] {
     const { steps, saw, next } = this.strings;
     return {
       stops: [],
@@ -63,10 +60,9 @@ class Tour implements GuideControls {
     return this.strings.skip;
   }
 
-  begin(): void {
+  attach(): void {
     const { lab } = this;
     const { scenario } = lab.store.getState().branch;
-    guideOf(lab).setState(this, true);
     this.give(0);
     const onClick = ({ target }: MouseEvent): void => {
       if (!(target instanceof Element) || target.closest(COPY_LINK) === null) return;
@@ -74,16 +70,12 @@ class Tour implements GuideControls {
       this.check();
     };
     document.addEventListener('click', onClick, true);
-    const ends: readonly (() => void)[] = [
+    this.ends = [
       () => document.removeEventListener('click', onClick, true),
       () => outline(null),
       // Opening another run ends the tour.
       lab.store.subscribe(({ branch }) => (branch.scenario === scenario ? this.check() : this.end())),
-      lab.store.subscribe(
-        ({ language }, before) => language !== before.language && this.say(this.store.getState().phase),
-      ),
       lab.screen.drawers.subscribe(() => this.check()),
-      guideOf(lab).subscribe(() => ends.forEach((end) => end())),
     ];
   }
 
@@ -106,7 +98,7 @@ class Tour implements GuideControls {
   }
 
   /** Shows the current step's task, or its result once it is done. */
-  private say(phase: GuideState['phase']): void {
+  say(phase: GuideState['phase']): void {
     const step = STEPS[this.at];
     if (step === undefined) return;
     const { ask, hint, now } = this.strings.steps[step.id];
@@ -121,21 +113,14 @@ class Tour implements GuideControls {
     if (this.store.getState().phase === 'standing') this.give(this.at + 1);
   }
 
-  act(): Promise<void> {
-    return this.showHow();
-  }
-
   async showHow(): Promise<void> {
     STEPS[this.at]?.show(this.lab);
   }
 
   end(): void {
-    guideOf(this.lab).setState('closed', true);
+    for (const end of this.ends) end();
+    controllerOf(this.lab).ended(this);
   }
-
-  // The tour has no questions, and the user cannot stray from it.
-  answer(): void {}
-  back(): void {}
 }
 
 function outline(step: string | null): void {

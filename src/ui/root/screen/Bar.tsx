@@ -4,19 +4,10 @@ import { useEffect, useRef } from 'react';
 import { commandOf } from '#ui/root/commands/commands.ts';
 import { togglePresentation } from '#ui/root/commands/toggle-presentation.ts';
 import { MainMenu } from '#ui/root/header/MainMenu.tsx';
-import {
-  canGoBack,
-  canGoForward,
-  goBack,
-  goForward,
-  isAutomatic,
-  togglePlay,
-} from '#ui/root/narration/lead-actions.ts';
-import { isAsking, useLead } from '#ui/root/narration/use-lead.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { ActiveRun } from '#ui/run/compare/ActiveRun.tsx';
 import { FaultBar } from '#ui/run/fault-bar/FaultBar.tsx';
-import { useReducedMotion } from '#ui/run/stage/motion.ts';
+import { useControl, useController, useOpenQuestion } from '#ui/run/use-controller.ts';
 import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
 import { isNowhere } from '#ui/shared/keyboard/focus.ts';
 import { focusOn } from '#ui/shared/keyboard/reached.ts';
@@ -57,9 +48,12 @@ export function Bar({ results }: { readonly results: Results }) {
 function Stepping() {
   const lab = useLab();
   const strings = useStrings(shellStrings);
-  const isAnimated = !useReducedMotion();
-  const [asks, hasEarlier, isPlaying] = [useLead(isAsking), useLead(canGoBack), useLead(isAutomatic)];
-  const hasLater = useLead(canGoForward);
+  const controller = useController();
+  const asks = useOpenQuestion();
+  const isPlaying = useControl((now) => now.isPlaying);
+  const hasEarlier = useControl((now) => now.canGoBack);
+  const hasLater = useControl((now) => now.canAdvance);
+  const canPlay = useControl((now) => now.canPlay);
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     // It counts as clicked, so that Space still plays and pauses.
@@ -68,7 +62,12 @@ function Stepping() {
   const PlayIcon = isPlaying ? Pause : Play;
   return (
     <div className={styles.stepping}>
-      <button type="button" className={controls.button} aria-disabled={!hasEarlier} onClick={() => goBack(lab)}>
+      <button
+        type="button"
+        className={controls.button}
+        aria-disabled={!hasEarlier}
+        onClick={() => void controller.back()}
+      >
         <ArrowLeft size={16} aria-hidden />
         <span className={styles.label}>{strings.back}</span>
       </button>
@@ -79,12 +78,17 @@ function Stepping() {
         aria-disabled={!hasLater}
         data-next
         // The second click of a double click must not skip a question that the first one has only just opened.
-        onClick={({ detail }) => (asks && detail > 1) || goForward(lab, isAnimated)}
+        onClick={({ detail }) => (asks && detail > 1) || void controller.next()}
       >
         {strings.nextRound}
         <ArrowRight size={16} aria-hidden />
       </button>
-      <button type="button" className={`${controls.plain} ${styles.play}`} onClick={() => togglePlay(lab, isAnimated)}>
+      <button
+        type="button"
+        className={`${controls.plain} ${styles.play}`}
+        aria-disabled={!canPlay}
+        onClick={() => controller.togglePlay()}
+      >
         <PlayIcon size={16} aria-hidden />
         <span className={styles.label}>{isPlaying ? strings.pause : strings.play}</span>
       </button>

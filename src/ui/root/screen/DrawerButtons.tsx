@@ -5,10 +5,10 @@ import { useStore } from 'zustand';
 import type { SideTab } from '#app/screen/drawers.ts';
 import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { isOwnName } from '#model/own-name.ts';
-import { isAsking, useLead } from '#ui/root/narration/use-lead.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { useNow } from '#ui/run/now.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
+import { useOpenQuestion } from '#ui/run/use-controller.ts';
 import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -79,7 +79,7 @@ interface Props {
 
 /** It waits while a question is open. */
 function DrawerButton({ label, isOpen, canGiveAway = true, toggle, children }: Props) {
-  const isWaiting = useLead(isAsking) && canGiveAway;
+  const isWaiting = useOpenQuestion() && canGiveAway;
   return (
     <button
       type="button"
@@ -99,7 +99,7 @@ function DrawerButton({ label, isOpen, canGiveAway = true, toggle, children }: P
 function ChecksIcon() {
   const { branch, cursor } = useNow();
   const { language, presenting } = useLabState(({ language, presenting }) => ({ language, presenting }));
-  const state = useLead(isAsking) || presenting ? undefined : outcomeAt(branch, cursor, language).state;
+  const state = useOpenQuestion() || presenting ? undefined : outcomeAt(branch, cursor, language).state;
   const Icon = state === 'violated' || state === 'failed-not-guaranteed' ? ShieldAlert : ShieldCheck;
   return <Icon size={16} data-checks={state} aria-hidden />;
 }

@@ -4,20 +4,17 @@ import { Check, ChevronDown, FastForward } from 'lucide-react';
 import { canPlayByRound, playRateOf } from '#app/play/stepping/play-rate.ts';
 import { PLAY_RATES, type PlayRate } from '#app/screen/screen.ts';
 import { withLabel } from '#base/prose.ts';
-import { choosePlayRate } from '#ui/root/narration/lead-actions.ts';
 import { narrationStrings } from '#ui/root/narration/strings/en.ts';
-import { useLead } from '#ui/root/narration/use-lead.ts';
-import { useReducedMotion } from '#ui/run/stage/motion.ts';
+import { useControl, useController } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './bar.module.css';
 
 export function PlayRateMenu() {
-  const lab = useLab();
+  const controller = useController();
   const strings = useStrings(narrationStrings);
-  const isAnimated = !useReducedMotion();
-  const rate = useLead(playRateOf);
-  if (!useLead(canPlayByRound)) return null;
+  const rate = useControl(({ lab }) => playRateOf(lab));
+  if (!useControl(({ lab }) => canPlayByRound(lab))) return null;
   const nameOf = (one: PlayRate): string => (one === 'continuous' ? strings.continuous : `${one === 0.5 ? '½' : one}×`);
   const label = withLabel(strings.speed, nameOf(rate));
   return (
@@ -29,7 +26,7 @@ export function PlayRateMenu() {
       <Menu.Portal>
         <Menu.Positioner side="top" sideOffset={4} style={{ zIndex: 30 }}>
           <Menu.Popup className={controls.popup}>
-            <Menu.RadioGroup value={rate} onValueChange={(one: PlayRate) => choosePlayRate(lab, one, isAnimated)}>
+            <Menu.RadioGroup value={rate} onValueChange={(one: PlayRate) => controller.choosePlayRate(one)}>
               {PLAY_RATES.map((one) => (
                 <Menu.RadioItem key={one} value={one} className={controls.item} closeOnClick>
                   <Check size={14} visibility={one === rate ? undefined : 'hidden'} aria-hidden />

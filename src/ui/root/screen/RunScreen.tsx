@@ -5,7 +5,6 @@ import { useStore } from 'zustand';
 import { useKeys } from '#ui/root/commands/keys.ts';
 import { Narration } from '#ui/root/narration/Narration.tsx';
 import { RoundStrip } from '#ui/root/narration/RoundStrip.tsx';
-import { isAsking, useLead } from '#ui/root/narration/use-lead.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { ActiveRun } from '#ui/run/compare/ActiveRun.tsx';
 import { useNow } from '#ui/run/now.ts';
@@ -13,6 +12,7 @@ import { Outcome } from '#ui/run/strip/Outcome.tsx';
 import { Verdict } from '#ui/run/strip/Verdict.tsx';
 import { PacedContext } from '#ui/run/paced.ts';
 import { InspectorSheet } from '#ui/run/panels/InspectorSheet.tsx';
+import { useHiddenAnswers, useOpenQuestion } from '#ui/run/use-controller.ts';
 import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
@@ -38,7 +38,9 @@ export function RunScreen({ onWhole }: { readonly onWhole: (() => void) | undefi
   const isPhone = useMedia('(width < 700px)');
   const drawers = useStore(useLab().screen.drawers);
   // Drawers would give away the answer to a question.
-  const isSecret = useLead(isAsking);
+  const isSecret = useOpenQuestion();
+  const isCovered = useLabState(({ page }) => page !== null);
+  useHiddenAnswers(isSecret && !isCovered);
   const hasEditor = drawers.tab === 'code';
   const [hasTimeline, hasSide] = [drawers.timeline && !isSecret, hasEditor || (drawers.tab !== null && !isSecret)];
   return (

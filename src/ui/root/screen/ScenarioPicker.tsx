@@ -2,16 +2,11 @@
 import { Select } from '@base-ui/react/select';
 import { ChevronDown } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { useStore } from 'zustand';
 import { isPlainWitness } from '#app/play/ask/shown-witness.ts';
-import { exerciseOn } from '#app/learn/exercises/exercise-status.ts';
-import { isLessonPlayer } from '#app/learn/course/lesson-status.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import { scenarioMenu, type ScenarioMenu } from '#model/subject.ts';
-import { isAsking, useLead } from '#ui/root/narration/use-lead.ts';
 import { useInteractiveScenarios } from '#ui/run/guide/use-interactive-scenarios.ts';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';
 import { useLab, useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -19,6 +14,7 @@ import { useSubjects } from '#ui/shared/loading/subjects.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import styles from './ScenarioPicker.module.css';
 import { shellStrings } from '#ui/root/strings/en.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 
 const OWN = '';
 /** The item that shows the remaining scenarios. It is never selected. */
@@ -53,17 +49,15 @@ export function ScenarioPicker() {
   const { scenarioId, plugin } = useLabState(({ scenarioId, plugin }) => ({ scenarioId, plugin }));
   // Loaded before the list opens, so that its items do not move.
   const subjects = useSubjects();
-  const course = useLead(() => {
-    const guide = guideOf(lab).getState();
-    return isLessonPlayer(guide) ? guide.lesson.title : exerciseOn(lab)?.title || null;
-  });
-  const kind = useStore(guideOf(lab), isLessonPlayer) ? strings.lesson : strings.scenario;
+  const lesson = useControl(({ activity }) => (activity.kind === 'lesson' ? activity.player.lesson.title : null));
+  const course = useControl(({ exercise }) => exercise?.exercise.title) || lesson;
+  const kind = lesson === null ? strings.scenario : strings.lesson;
   const isChanged =
     useLabState(({ branch }) => branch.script.length > 0 && !isPlainWitness(branch)) &&
     scenarioId !== null &&
     course === null;
   // A scenario's title can give away the answer to an open question.
-  const isSecret = useLead(isAsking) && course === null;
+  const isSecret = useControl(({ secrecy }) => secrecy !== null) && course === null;
   const titleOf = (id: string) => protocolStrings.scenarios[id]?.title ?? id;
   const menu = scenarioMenu(
     plugin.scenarios,

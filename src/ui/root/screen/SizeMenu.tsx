@@ -2,9 +2,8 @@
 import { Menu } from '@base-ui/react/menu';
 import { ChevronDown, Server } from 'lucide-react';
 import { viewOf } from '#app/plugins/plugin-view.ts';
-import { foundersOf, withClusterSize } from '#app/play/scenarios/cluster-size.ts';
-import { openPaused } from '#app/play/scenarios/open-scenario.ts';
-import { derivedNodes } from '#app/play/scenarios/resize.ts';
+import { foundersOf } from '#app/play/start/cluster-size.ts';
+import { derivedNodes } from '#app/play/start/resize.ts';
 import type { LabState } from '#app/state.ts';
 import { LIMITS } from '#model/world.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
@@ -12,7 +11,6 @@ import { lookOfNode } from '#ui/run/looks.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './SizeMenu.module.css';
-import { completeStart } from '#app/share/complete-start.ts';
 
 const SIZES = Array.from({ length: LIMITS.servers }, (_, i) => i + 1);
 
@@ -24,9 +22,7 @@ export function SizeMenu() {
   if (derivedNodes(plugin, scenario.config).includes('servers')) return null;
   const resize = (wanted: number): void => {
     if (wanted !== size)
-      void completeStart(plugin, withClusterSize(plugin, scenario, wanted)).then((next) =>
-        openPaused(lab, plugin, next),
-      );
+      void import('#app/play/scenarios/resize-run.ts').then(({ resizeRun }) => resizeRun(lab, wanted));
   };
   return (
     <Menu.Root>
@@ -67,7 +63,7 @@ export function SizeMenu() {
 /** Follows the servers that have joined or left, if the subject reports them. */
 function sizeOnScreen({ branch: { plugin, scenario, moments }, cursor, language }: LabState): number {
   const { world } = moments[cursor]!;
-  const founders = foundersOf(scenario);
+  const founders = foundersOf(plugin, scenario);
   return scenario.servers.filter((id) => {
     const record = world.nodes[id]!;
     const { membership } = lookOfNode(viewOf(plugin, language), record, id);

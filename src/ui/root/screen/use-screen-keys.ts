@@ -1,12 +1,8 @@
 /** The keys whose meaning depends on the screen, and whether a presentation shows its results. */
 import { useEffect, useMemo, useState } from 'react';
 import { comparisonOf } from '#app/play/compare/comparison-status.ts';
-import { playerOf } from '#app/learn/guide/guide-status.ts';
-import type { Lab } from '#app/lab.ts';
+import { controllerOf, type Controller } from '#app/play/stepping/controller.ts';
 import type { OwnKeys } from '#ui/root/commands/keys.ts';
-import { goBack, goForward, togglePlay } from '#ui/root/narration/lead-actions.ts';
-import { isAsking } from '#ui/root/narration/use-lead.ts';
-import { useReducedMotion } from '#ui/run/stage/motion.ts';
 import { PRESENTER_KEYS } from '#ui/shared/keyboard/presenter-keys.ts';
 import { useLab, useLabState } from '#ui/shared/use-lab.ts';
 
@@ -18,7 +14,6 @@ export interface Results {
 /** Each run of a presentation begins with its results hidden. */
 export function useScreenKeys(): { readonly keys: OwnKeys; readonly results: Results } {
   const lab = useLab();
-  const isAnimated = !useReducedMotion();
   const presenting = useLabState((state) => state.presenting);
   const [shown, setShown] = useState(false);
   useEffect(
@@ -31,32 +26,32 @@ export function useScreenKeys(): { readonly keys: OwnKeys; readonly results: Res
   useEffect(() => comparisonOf(lab).subscribe(() => setShown(false)), [lab]);
   const { keys, toggle } = useMemo(() => {
     const toggleResults = (): void => setShown((was) => !was);
-    const forward = (): void => goForward(lab, isAnimated);
-    const own = keysOf(lab, forward, isAnimated);
+    const own = keysOf(controllerOf(lab));
     return {
-      keys: presenting ? [...own, ...presenterKeys(lab, forward, toggleResults, setShown)] : own,
+      keys: presenting ? [...own, ...presenterKeys(controllerOf(lab), toggleResults, setShown)] : own,
       toggle: toggleResults,
     };
-  }, [lab, isAnimated, presenting]);
+  }, [lab, presenting]);
   return { keys, results: { shown, toggle } };
 }
 
 /** Left and Right step by round, and by event while the Timeline is open. */
-function keysOf(lab: Lab, forward: () => void, isAnimated: boolean): OwnKeys {
-  const byEvent = (): boolean => lab.screen.drawers.getState().timeline && !isAsking(lab);
-  const byCaption = (): boolean => playerOf(lab) !== null && !byEvent();
+export function keysOf(controller: Controller): OwnKeys {
+  const byEvent = (): boolean => controller.lab.screen.drawers.getState().timeline && !controller.isAsking;
+  const byCaption = (): boolean => controller.guide !== null && !byEvent();
   return [
-    { keys: ['ArrowRight'], run: () => (byEvent() ? lab.step(1) : forward()) },
-    { keys: ['ArrowLeft'], run: () => (byEvent() ? lab.step(-1) : goBack(lab)) },
-    { keys: ['PageDown'], run: () => (byCaption() ? forward() : lab.landmark(1)) },
-    { keys: ['PageUp'], run: () => (byCaption() ? goBack(lab) : lab.landmark(-1)) },
-    { keys: ['Space', 'k'], run: () => togglePlay(lab, isAnimated) },
+    { keys: ['ArrowRight'], run: () => (byEvent() ? controller.stepEvent(1) : void controller.next()) },
+    { keys: ['ArrowLeft'], run: () => (byEvent() ? controller.stepEvent(-1) : void controller.back()) },
+    { keys: ['PageDown'], run: () => (byCaption() ? void controller.next() : controller.stepKeyEvent(1)) },
+    { keys: ['PageUp'], run: () => (byCaption() ? void controller.back() : controller.stepKeyEvent(-1)) },
   ];
 }
 
-function presenterKeys(lab: Lab, forward: () => void, toggle: () => void, setShown: (shown: boolean) => void): OwnKeys {
+function presenterKeys(controller: Controller, toggle: () => void, setShown: (shown: boolean) => void): OwnKeys {
+  const forward = (): void => void controller.next();
   const next = (withoutGuide: () => void) => (): void => {
-    const player = playerOf(lab);
+    if (controller.isAsking) return forward();
+    const player = controller.guide;
     const phase = player?.store.getState().phase ?? 'ended';
     if (phase === 'task' && player!.waits) void player!.showHow();
     else if (phase === 'ended' || phase === 'elsewhere') withoutGuide();
@@ -66,6 +61,6 @@ function presenterKeys(lab: Lab, forward: () => void, toggle: () => void, setSho
     { keys: [PRESENTER_KEYS.results], run: toggle },
     { keys: [PRESENTER_KEYS.next], run: next(() => setShown(true)) },
     { keys: [PRESENTER_KEYS.remote], run: next(forward) },
-    { keys: [PRESENTER_KEYS.remoteBack], run: () => goBack(lab) },
+    { keys: [PRESENTER_KEYS.remoteBack], run: () => void controller.back() },
   ];
 }

@@ -64,6 +64,7 @@ const en = {
   resizeDown: 'Resize the timeline',
   goOn: 'Continue from the last good event',
   loading: (percent: number) => `Replaying… ${percent}%`,
+  dropped: { exercise: 'You have left the exercise.', lesson: 'You have left the lesson.', back: 'Return to it' },
   inPlaceWhy: (reason: string) =>
     `The nodes run on the main thread instead of in workers, because ${reason}. Results are the same.`,
   dropHere: 'Drop a run, a protocol, a history, a trace or a balancer’s configuration to open it',

@@ -11,7 +11,6 @@ import { isUnspaced, joinSentences } from '#base/prose.ts';
 import type { Phrase } from '#model/question.ts';
 import { askingOf, type Asked } from '#ui/run/asking.ts';
 import { focusOn } from '#ui/shared/keyboard/reached.ts';
-import { plugins } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './ask.module.css';
@@ -28,7 +27,7 @@ function closeCard(lab: Lab): void {
 /** Two compared runs share their faults and their clock, so there the witness opens in a new tab. */
 async function show(lab: Lab, inquiry: Inquiry, answer: Answer): Promise<void> {
   closeCard(lab);
-  if (lab.paired === null) return showMe(lab, plugins(), inquiry, answer);
+  if (lab.paired === null) return showMe(lab, inquiry, answer);
   window.open(`#${await witnessLink(inquiry.branch.plugin, answer.witness!, answer.question)}`);
 }
 

@@ -8,7 +8,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Questioner } from '#model/question.ts';
 import { askingOf, type Asked } from '#ui/run/asking.ts';
 import { useNow } from '#ui/run/now.ts';
-import { useOpenQuestion } from '#ui/run/open-question.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { awaited } from '#ui/shared/loading/lazy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -67,7 +67,7 @@ export function QuestionCard({ asked, panels, picture }: Props) {
   const { branch, cursor } = useNow();
   const questioner = use(questionerOf(branch.plugin));
   const inquiry = useMemo(() => new Inquiry(questioner, branch, cursor), [questioner, branch, cursor]);
-  const isSecret = useOpenQuestion();
+  const secrecy = useControl((controller) => controller.secrecy);
   const isNarrow = useMedia('(width < 900px)');
   const popup = useRef<HTMLDivElement>(null);
   const { anchor, free } = useMemo(() => locateCard(asked, picture, isNarrow), [asked, picture, isNarrow]);
@@ -101,13 +101,13 @@ export function QuestionCard({ asked, panels, picture }: Props) {
             aria-label={strings.card}
           >
             <header>
-              <Heading asked={asked} panels={panels} inquiry={isSecret ? null : inquiry} />
+              <Heading asked={asked} panels={panels} inquiry={secrecy === null ? inquiry : null} />
               <Popover.Close className={controls.plain} aria-label={strings.close}>
                 <X size={16} aria-hidden />
               </Popover.Close>
             </header>
-            {isSecret ? (
-              <p className={styles.part}>{strings.answerFirst}</p>
+            {secrecy !== null ? (
+              <p className={styles.part}>{secrecy === 'exercise' ? strings.inExercise : strings.answerFirst}</p>
             ) : (
               <Answers inquiry={inquiry} asked={asked} />
             )}

@@ -1,7 +1,7 @@
 /** The bar of the tour, above the run screen. */
 import { X } from 'lucide-react';
 import { useStore } from 'zustand';
-import type { GuideControls } from '#app/learn/guide/guide-status.ts';
+import type { TourPlayer } from '#app/play/stepping/mode.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
@@ -11,7 +11,7 @@ import { canOpen, openNext } from './open-next.ts';
 import { Steps } from './Steps.tsx';
 import { guideStrings } from './strings/en.ts';
 
-export function GuideBar({ player }: { readonly player: GuideControls }) {
+export function GuideBar({ player }: { readonly player: TourPlayer }) {
   const lab = useLab();
   const strings = useStrings(guideStrings);
   const state = useStore(player.store);
@@ -48,7 +48,7 @@ export function GuideBar({ player }: { readonly player: GuideControls }) {
           </button>
         )}
         {state.phase === 'standing' && (
-          <button type="button" className={controls.primary} data-first onClick={() => player.goOn?.()}>
+          <button type="button" className={controls.primary} data-first onClick={() => player.goOn()}>
             {strings.next}
           </button>
         )}
@@ -64,9 +64,9 @@ export function GuideBar({ player }: { readonly player: GuideControls }) {
   );
 }
 
-function Leave({ player, ended }: { readonly player: GuideControls; readonly ended: boolean }) {
+function Leave({ player, ended }: { readonly player: TourPlayer; readonly ended: boolean }) {
   const strings = useStrings(guideStrings);
-  if (player.skip !== undefined && !ended)
+  if (!ended)
     return (
       <button type="button" className={controls.button} onClick={() => player.end()}>
         {player.skip}

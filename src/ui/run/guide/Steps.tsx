@@ -1,10 +1,10 @@
 /** Shows one mark per sentence and task of a guide. Marks that have been reached are filled. */
-import type { GuideControls } from '#app/learn/guide/guide-status.ts';
+import type { TourPlayer } from '#app/play/stepping/mode.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './Steps.module.css';
 import { guideStrings } from './strings/en.ts';
 
-export function Steps({ player, step }: { readonly player: GuideControls; readonly step: number }) {
+export function Steps({ player, step }: { readonly player: Pick<TourPlayer, 'guide'>; readonly step: number }) {
   const strings = useStrings(guideStrings);
   const { stops, tasks } = player.guide;
   const count = stops.length + tasks.length;

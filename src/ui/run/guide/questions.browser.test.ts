@@ -4,10 +4,9 @@ import { createRoot } from 'react-dom/client';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import { cutAfter, firstBranch, type Branch } from '#app/run/branch.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import { lookAhead, type Forecast } from '#app/learn/guide/look-ahead.ts';
 import { parsePlace } from '#app/learn/guide/place.ts';
-import { startGuide } from '#app/learn/guide/start.ts';
+import { startGuide } from '#app/learn/open/guide.ts';
 import { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -137,5 +136,5 @@ test.each(plugins)('questions about $name', { timeout: 120_000 }, async ({ name,
   }
   expect(found).toEqual({});
   expect(hasControl, 'the page as it is without a question').toBe(true);
-  expect(guideOf(lab).getState()).not.toBeNull();
+  expect(guides).not.toEqual([]);
 });

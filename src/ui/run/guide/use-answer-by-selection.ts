@@ -1,10 +1,10 @@
 import { useEffect } from 'react';
 import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
-import { answerQuestion } from '#app/play/stepping/step-round.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 
 /** Selecting a server, with the pointer or by its number, chooses the option with the same name. */
-export function useAnswerBySelection(player: GuidePlayer, isAnimated: boolean): void {
+export function useAnswerBySelection(player: GuidePlayer): void {
   const lab = useLab();
   useEffect(
     () =>
@@ -14,8 +14,8 @@ export function useAnswerBySelection(player: GuidePlayer, isAnimated: boolean): 
           player.guide.question?.options.findIndex((one) => 'on' in one && one.on === selection.node) ?? -1;
         if (option < 0) return;
         lab.select(null);
-        void answerQuestion(lab, option, { isAnimated });
+        void controllerOf(lab).answer(option);
       }),
-    [lab, player, isAnimated],
+    [lab, player],
   );
 }

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState, type RefObject, type SyntheticEvent } from
 import { useStore } from 'zustand';
 import { hasQuestions } from '#app/play/ask/load-inquiry.ts';
 import { askAbout } from '#ui/run/asking.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { ASKED } from '#ui/shared/tips/use-tip.ts';
@@ -110,7 +111,7 @@ function Shown({ picture, isMain, explained }: PictureProps) {
   const isSystem = useView().system !== undefined;
   const isFitted = isMain && (isSystem || (picture.panels.length === 1 && isDrawing(picture.panels[0]!)));
   const lab = useLab();
-  const canAsk = useLabState(({ branch }) => hasQuestions(branch));
+  const canAsk = useControl(({ exercise }) => exercise === null && hasQuestions(lab.store.getState().branch));
   const activate = (event: SyntheticEvent): void => {
     const mark = (event.target as Element).closest(ASKED);
     if (mark === null && isMain) openAt(event.target);

@@ -32,6 +32,8 @@ export interface PictureOptions {
   readonly filter: TimelineFilter;
   /** Adds the servers' logs below the cluster, if the subject has logs. */
   readonly logs?: boolean;
+  /** While a question is open, the logs do not show which entries can still be lost. */
+  readonly isAsking?: boolean;
   readonly caption: string;
   readonly link: string | null;
 }
@@ -101,7 +103,8 @@ function drawing(
       const state = stateAt(run.state, time);
       const column = moved(index * size.width, 0);
       if (parts !== 'timeline') column.append(await stages[index]!.draw(state));
-      if (options.logs === true) column.append(moved(0, logsTop, await drawLogs(state, size.width, palette)));
+      if (options.logs === true)
+        column.append(moved(0, logsTop, await drawLogs(state, options.isAsking === true, size.width, palette)));
       if (parts !== 'stage') column.append(moved(0, upper, drawTimeline(state, { ...common, ...size, height: lower })));
       if (index > 0) column.append(element('rect', { width: 1, height: upper + lower, fill: palette('var(--line)') }));
       const title = cutToWidth(run.title, HEADING_FONT_PX, size.width - 2 * MARGIN - TIME_PX);

@@ -4,7 +4,6 @@ import type { Inquiry } from '#app/play/ask/inquiry.ts';
 import { hasQuestions, loadInquire } from '#app/play/ask/load-inquiry.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
-import { hasOpenQuestion } from '#ui/run/open-question.ts';
 import { logsAmong, type LogEntry, type LogRows } from '#ui/run/panels/logs/log-table.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import { cutToWidth, textWidth } from '#ui/run/stage/geometry/text-width.ts';
@@ -55,10 +54,14 @@ function drawKey({ language, branch }: LabState, hasArguments: boolean, colour: 
   });
 }
 
-export async function drawLogs(state: LabState, width: number, palette: Palette): Promise<SVGElement> {
+export async function drawLogs(
+  state: LabState,
+  isAsking: boolean,
+  width: number,
+  palette: Palette,
+): Promise<SVGElement> {
   const { branch, cursor } = state;
-  const inquiry =
-    hasQuestions(branch) && !hasOpenQuestion() ? (await loadInquire(branch.plugin))(branch, cursor) : null;
+  const inquiry = hasQuestions(branch) && !isAsking ? (await loadInquire(branch.plugin))(branch, cursor) : null;
   const logs = logsOf(state, inquiry);
   if (logs === null) return element('g', {});
   const cell = Math.min(MAX_CELL_WIDTH_PX, (width - 2 * MARGIN - NAME_WIDTH_PX) / logs.indices.length);

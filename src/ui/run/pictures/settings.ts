@@ -3,6 +3,7 @@ import { activeLab, comparisonOf } from '#app/play/compare/comparison-status.ts'
 import { mapPair } from '#app/play/compare/pair.ts';
 import { runTitles } from '#app/play/compare/titles.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { endTime } from '#ui/run/timeline/commands.ts';
 import type { PictureOptions } from './draw.ts';
 import { isWithin, markedRange, SECONDS, suggestedSeconds, type TimeRange } from './time-range.ts';
@@ -72,6 +73,7 @@ export function optionsOf(
     runs,
     parts,
     logs,
+    isAsking: controllerOf(lab).isAsking,
     size,
     theme,
     caption,

@@ -1,6 +1,6 @@
 /** The rounds above the diagram, on its time axis. A click goes to a round. For the keyboard, the handle does that. */
 import { useImperativeHandle, useRef, type MouseEvent, type RefObject } from 'react';
-import { showRound } from '#app/play/stepping/step-round.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { useReading, useRound } from '#ui/run/use-round.ts';
 import { windowOf } from '#ui/shared/drawing/sheet.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
@@ -44,7 +44,7 @@ export function RoundRuler({ diagram, painter }: Props) {
       }}
       onClick={(event) => {
         const round = roundUnder(event);
-        if (round !== undefined) void showRound(lab, round.to);
+        if (round !== undefined) void controllerOf(lab).showRound(round.to);
       }}
     />
   );

@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { clientsOf } from '#app/run/branch.ts';
 import type { Drawn } from '#ui/shared/glossary/word-at.ts';
 import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
@@ -169,15 +170,16 @@ function obey(lab: Lab, event: KeyboardEvent): void {
 function scrub(lab: Lab, event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   const { length } = lab.store.getState();
+  const controller = controllerOf(lab);
   const forward = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 } as const;
   if (event.key in forward) {
     const direction = forward[event.key as keyof typeof forward];
-    if (event.shiftKey) lab.storyRound(direction);
-    else lab.step(direction);
-  } else if (event.key === 'Home') lab.seek(0);
-  else if (event.key === 'End') lab.seek(length - 1);
-  else if (event.key === 'PageUp') lab.landmark(-1);
-  else if (event.key === 'PageDown') lab.landmark(1);
+    if (event.shiftKey) void (direction === 1 ? controller.next() : controller.back());
+    else controller.stepEvent(direction);
+  } else if (event.key === 'Home') controller.seek(0);
+  else if (event.key === 'End') controller.seek(length - 1);
+  else if (event.key === 'PageUp') controller.stepKeyEvent(-1);
+  else if (event.key === 'PageDown') controller.stepKeyEvent(1);
   else return;
   event.preventDefault();
 }

@@ -18,6 +18,7 @@ const en = {
     returns: (request: string, value: string) => `${request} returns ${value}`,
     fails: (request: string) => `${request} fails`,
     unknown: (request: string) => `${request} ends with an unknown result`,
+    lost: (write: string) => `${write} is lost: no server has it any more`,
     violated: (property: string) => `“${property}” is violated`,
     down: (server: string) => `${server} goes down`,
     up: (server: string) => `${server} is running again`,

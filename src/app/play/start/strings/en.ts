@@ -31,6 +31,12 @@ const reasons: { readonly [K in keyof StartReasons]: (...params: StartReasons[K]
 };
 
 const en = {
+  resize: {
+    title: (size: number) => `The number of servers cannot be changed to ${size}`,
+    refersTo: (node: string, removed: string) =>
+      `${node}’s starting state refers to ${removed}, which would be removed.`,
+    advice: 'Choose another number, or change the start first.',
+  },
   impossible: (protocol: string) => `${protocol} cannot produce this starting state.`,
   omitted:
     'The cause is an omitted value. Add it, or use a scenario file with "consensusLab": 6, in which the lab fills it in.',

@@ -48,6 +48,7 @@ export const table = translate<typeof shellStrings>('shell', {
   resizeDown: '调整时间线的大小',
   goOn: '从最后一个正常的事件继续',
   loading: (percent) => `正在重放… ${percent}%`,
+  dropped: { exercise: '你已离开练习。', lesson: '你已离开本课。', back: '回去继续' },
   inPlaceWhy: (reason) => zh`节点在主线程上运行，没有使用 Worker，原因是${reason}。运行结果不受影响。`,
   dropHere: '把运行记录、协议、操作历史、轨迹或负载均衡器配置拖到这里即可打开',
   keyNames: {

@@ -4,9 +4,9 @@ import type { RunEvidence } from '#app/learn/claims/claim.ts';
 import { runsOf, type ClaimId } from '#app/learn/claims/claims.ts';
 import { planOf, playEvidence } from '#app/learn/claims/evidence.ts';
 import { claimStrings } from '#app/learn/claims/strings/en.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import { resultInSlices } from '#app/learn/guide/in-slices.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { traceUntil } from '#model/trace.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -40,12 +40,12 @@ async function openRun(lab: Lab, id: ClaimId, run: string, evidence: RunEvidence
   const seq = branch.moments.length - 1;
   shownClaims.set(scenario, { id, run, seq });
   const about = claimCardStrings[language].about(claim, runs[run]!.shows);
+  controllerOf(lab).enter();
   await lab.openShared(
     branch.plugin,
     { trace: traceUntil(scenario, [], seq), position: seq, checksum: null, about },
     null,
   );
-  guideOf(lab).setState(null, true);
 }
 
 /**

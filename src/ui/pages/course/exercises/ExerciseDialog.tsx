@@ -6,7 +6,7 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { cutAfter } from '#app/run/branch.ts';
 import { checkForm } from '#app/learn/exercises/check-form.ts';
-import { draftOf, possibleStarts, trimmed, type StartKind } from '#app/learn/exercises/draft.ts';
+import { draftOf, possibleStarts, trimmed, type StartKind } from '#app/learn/open/exercise-draft.ts';
 import { FORM_LIMITS } from '#app/learn/exercises/exercise.ts';
 import { listOutcomes } from '#app/learn/exercises/outcomes.ts';
 import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';

@@ -1,6 +1,6 @@
 /** The options of an exercise's question. */
 import type { Remark } from '#app/learn/exercises/check-form.ts';
-import { BLANK_OPTION } from '#app/learn/exercises/draft.ts';
+import { BLANK_OPTION } from '#app/learn/open/exercise-draft.ts';
 import { FORM_LIMITS, type Option } from '#app/learn/exercises/exercise.ts';
 import type { Outcome } from '#app/learn/exercises/outcomes.ts';
 import dialog from '#ui/shared/dialog/dialogs.module.css';

@@ -6,7 +6,7 @@ const en = {
   heading: (number: number, title: string) => `Lesson ${number} · ${title}`,
   /** The short course numbers its own lessons. */
   shortHeading: (number: number, of: number, title: string) => `Lesson ${number} of ${of} · ${title}`,
-  skip: 'Skip',
+  skip: 'Skip lesson',
   skipHint: 'Go to the next lesson',
   all: 'All lessons',
   close: 'Close the lesson',

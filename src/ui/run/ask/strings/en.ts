@@ -18,6 +18,7 @@ const en = {
   searching: 'Searching for such a run…',
   failed: 'The search could not be run. Check your connection and ask again.',
   notYet: 'It does not exist yet at this point of the run.',
+  inExercise: 'This card is closed during an exercise, because it could give away the solution.',
   answerFirst: 'Answer or skip the open question first. This card could give it away.',
   showMe: 'Show me',
   rounds: (count: number) => quantity(count, 'round'),

@@ -4,7 +4,8 @@
  * scenario.
  */
 import { openPaused } from '#app/play/scenarios/open-scenario.ts';
-import { derivedNodes } from '#app/play/scenarios/resize.ts';
+import { derivedNodes } from '#app/play/start/resize.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { withLabel } from '#base/prose.ts';
 import { LIMITS } from '#model/world.ts';
@@ -20,7 +21,6 @@ import { PlanField } from './PlanField.tsx';
 import { RuleFields, SettingFields } from './ScenarioFields.tsx';
 import { useTypedScenario, type Shared } from './use-typed-scenario.ts';
 import { dialogStrings } from '#ui/run/dialogs/strings/en.ts';
-import { editedRowOf } from '#app/play/start/editing.ts';
 import { completeStart } from '#app/share/complete-start.ts';
 
 /** `given` is a plan loaded from a file. The current run stays on screen until the new one starts. */
@@ -36,7 +36,7 @@ export function ScenarioDialog({ plan: given }: { readonly plan: string | undefi
     lab.openDialog(null);
     void completeStart(typed.plugin, typed.scenario)
       .then((scenario) => openPaused(lab, typed.plugin, scenario))
-      .then(() => editedRowOf(lab).setState(editedRow, true));
+      .then(() => controllerOf(lab).editStart(editedRow));
   };
   return (
     <DialogFrame

@@ -1,8 +1,9 @@
 /** The dialog that offers a link to the current moment, or a file if the run is too long for a link. */
 import { useEffect, useState } from 'react';
+import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { linkTo } from '#app/site/address/address.ts';
 import { isAttached } from '#app/run/branch.ts';
-import { exerciseOn } from '#app/learn/exercises/exercise-status.ts';
 import type { Link } from '#app/share/codec.ts';
 import { attachedStrings } from '#ui/run/attach/strings/en.ts';
 import { pageAddress, SERVED } from '#ui/shared/page-address.ts';
@@ -56,7 +57,7 @@ export function ShareDialog() {
   return (
     <DialogFrame
       title={strings.title}
-      text={page === SERVED && isLive ? linkHint : exerciseOn(lab)?.challenge === null ? strings.handIn : strings.text}
+      text={page === SERVED && isLive ? linkHint : isHandIn(lab) ? strings.handIn : strings.text}
     >
       {link?.size === 'too-long' ? (
         <p className={styles.wrong} role="alert">
@@ -124,3 +125,5 @@ function OtherWays() {
     </>
   );
 }
+
+const isHandIn = (lab: Lab): boolean => controllerOf(lab).exercise?.exercise.challenge === null;

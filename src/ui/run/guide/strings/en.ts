@@ -9,6 +9,7 @@ const en = {
   pause: 'Pause',
   goOn: 'Continue',
   leave: 'Close the guide',
+  skipQuestion: 'Skip question',
   showMe: 'Show me',
   youSaid: (answer: string) => `Your answer: ${answer}.`,
   right: 'You were right.',

@@ -56,7 +56,7 @@ export async function rerun(lab: Lab, change: Partial<Scenario>, keepsTime = fal
     checksum: null,
     about,
   };
-  const loadError = await lab.openShared(plugin, shared, null);
+  const loadError = await lab.openShared(plugin, shared, null, true);
   const { branch, length } = lab.store.getState();
   const violation = firstViolation(branch, 0, length - 1);
   if (violation !== null) lab.seek(violation);

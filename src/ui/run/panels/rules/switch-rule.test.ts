@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { ExercisePlayer, showStart } from '#app/learn/exercises/exercise-player.ts';
 import { challengeNamed } from '#app/learn/exercises/link.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import { placeIn } from '#app/learn/guide/place.ts';
-import { startGuide } from '#app/learn/guide/start.ts';
+import { startGuide } from '#app/learn/open/guide.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
@@ -30,7 +30,8 @@ test('in an exercise only the rule that its goal names is switched in place', as
   const exercise = { ...(await challengeNamed(plugins, '1', 'en')), goal: `off ${RULE} and leaders 2` };
   const lab = await idleLab(raft, scenario);
   await showStart(lab, exercise);
-  new ExercisePlayer(lab, exercise, null).begin();
+  const player = new ExercisePlayer(lab, exercise, '#', () => {});
+  controllerOf(lab).enter({ kind: 'exercise', player, translate: () => {} });
   await switchRule(lab, RULE);
   await switchRule(lab, 'vote-once');
   expect(lab.store.getState()).toMatchObject({ dialog: { rule: 'vote-once' }, branch: { scenario: { off: [RULE] } } });
@@ -46,7 +47,7 @@ test('a switch completes a task that asks for it', async () => {
   await switchRule(lab, RULE);
   expect(lab.store.getState().dialog).toBe(null);
   expect(lab.store.getState().branch.scenario.off).not.toContain(RULE);
-  expect(guideOf(lab).getState()).toBe(player);
+  expect(controllerOf(lab).guide).toBe(player);
   player.end();
   lab.dispose();
 });

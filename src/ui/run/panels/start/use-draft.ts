@@ -2,8 +2,8 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { startNodes } from '#app/play/scenarios/open-scenario.ts';
 import { readRows, rowsOf, type Row, type StartContext } from '#app/play/start/draft.ts';
-import { editedRowOf, invalidStarts } from '#app/play/start/editing.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Scenario } from '#model/trace.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 
@@ -26,19 +26,15 @@ export function useDraft(context: StartContext) {
     return () => clearTimeout(timer);
   }, [complaint]);
   const isInvalid = complaint !== undefined;
-  useEffect(() => {
-    if (!isInvalid) return;
-    invalidStarts.setState((labs) => [...labs, lab], true);
-    return () => invalidStarts.setState((labs) => labs.filter((other) => other !== lab), true);
-  }, [lab, isInvalid]);
-  const close = (): void => editedRowOf(lab).setState(null, true);
+  useEffect(() => controllerOf(lab).setStartValid(!isInvalid), [lab, isInvalid]);
+  const close = (): void => controllerOf(lab).editStart(null);
   useEffect(() => {
     lab.pause();
     lab.seek(endOfStart(lab.store.getState().branch));
     return lab.store.subscribe(({ branch, cursor }, was) => {
       const [place, before] = [branch, was.branch].map(({ scenario }) => opened.current.indexOf(scenario));
       const hasLeft = branch === was.branch && cursor > was.cursor && cursor > endOfStart(branch);
-      if (place! < before! || hasLeft) editedRowOf(lab).setState(null, true);
+      if (place! < before! || hasLeft) controllerOf(lab).editStart(null);
     });
   }, [lab]);
   /** Returns false if the rows have a problem. */

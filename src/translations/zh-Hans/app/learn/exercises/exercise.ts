@@ -15,6 +15,7 @@ export const table = translate<typeof exerciseStrings>('exercise', {
     returns: (request, value) => zh`${request}返回 ${value}`,
     fails: (request) => zh`${request}失败`,
     unknown: (request) => zh`${request}结果未知`,
+    lost: (write) => zh`${write} 丢失：所有服务器上都已没有它`,
     violated: (property) => `违反性质“${property}”`,
     down: (server) => zh`${server} 宕机`,
     up: (server) => zh`${server} 恢复运行`,

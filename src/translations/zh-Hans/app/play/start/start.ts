@@ -3,6 +3,11 @@ import { translate } from '#model/translation.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof startStrings>('start', {
+  resize: {
+    title: (size) => zh`无法把服务器数量改为 ${size}`,
+    refersTo: (node, removed) => zh`${node} 的初始状态引用了将被移除的 ${removed}。`,
+    advice: '请选择其他数量，或先修改初始状态。',
+  },
   impossible: (protocol) => zh`${protocol} 不可能产生这个初始状态。`,
   omitted: '原因是省略了某个值。请补上它，或改用 "consensusLab": 6 的场景文件，省略的值会自动补全。',
   row: (node) => zh`${node} 的初始状态`,

@@ -6,7 +6,7 @@ export const table = translate<typeof lessonStrings>('lesson', {
   name: '课程',
   heading: (number, title) => zh`第 ${number} 课 · ${title}`,
   shortHeading: (number, of, title) => zh`第 ${number}/${of} 课 · ${title}`,
-  skip: '跳过',
+  skip: '跳过本课',
   skipHint: '进入下一课',
   all: '全部课程',
   close: '关闭本课',

@@ -12,6 +12,7 @@ export const table = translate<typeof cardStrings>('question-card', {
   searching: '正在搜索这样的运行…',
   failed: '搜索未能运行。请检查网络连接后再问一次。',
   notYet: '运行到此刻，它还不存在。',
+  inExercise: '练习期间此卡片不可用，因为它可能透露解法。',
   answerFirst: '先回答或跳过当前的问题，否则这里可能透露答案。',
   showMe: '演示一下',
   rounds: (count) => zh`${count} 轮`,

@@ -10,6 +10,7 @@ export const table = translate<typeof guideStrings>('guide', {
   pause: '暂停',
   goOn: '继续',
   leave: '关闭讲解',
+  skipQuestion: '跳过此题',
   showMe: '演示一下',
   youSaid: (answer) => `你的答案：${answer}。`,
   right: '答对了。',

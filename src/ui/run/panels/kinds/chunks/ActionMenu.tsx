@@ -2,6 +2,7 @@
 import { Menu } from '@base-ui/react/menu';
 import type { ReactNode } from 'react';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { refusalOf } from '#app/state.ts';
 import type { PanelAction } from '#model/chunks-panel.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
@@ -44,5 +45,5 @@ function Item({ action }: { readonly action: PanelAction }) {
 async function perform(lab: Lab, { choices }: PanelAction): Promise<void> {
   // The choices are queued together, so that no time passes between them.
   const applied = await Promise.all(choices.map((choice) => lab.choose(choice)));
-  if (applied.every(Boolean) && playRateOf(lab) === 'continuous') lab.play();
+  if (applied.every(Boolean) && playRateOf(lab) === 'continuous' && controllerOf(lab).canPlay) lab.play();
 }

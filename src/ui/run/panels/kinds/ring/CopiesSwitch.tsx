@@ -1,11 +1,10 @@
 /** Runs the ring's scenario again, to the same round, with another number of copies. */
-import { useStore } from 'zustand';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { showRound } from '#app/play/stepping/step-round.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { CopiesOption } from '#model/server-ring.ts';
 import { rerun } from '#ui/run/panels/rules/rerun.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import { useRound } from '#ui/run/use-round.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
@@ -19,16 +18,15 @@ async function rerunToRound(lab: Lab, config: CopiesOption['config'], number: nu
   await rerun(lab, { config: { ...lab.store.getState().branch.scenario.config, ...config } }, true);
   const { branch, language } = lab.store.getState();
   const round = (await readingOf(branch, language)).slice(branch, 0, number, EVENTS_AHEAD).at(-1);
-  if (round !== undefined) await showRound(lab, round.to);
+  if (round !== undefined) await controllerOf(lab).showRound(round.to);
 }
 
 export function CopiesSwitch({ options }: { readonly options: readonly CopiesOption[] }) {
   const lab = useLab();
   const strings = useStrings(ringStrings);
   const round = useRound().current?.number ?? 0;
-  const guide = useStore(guideOf(lab));
   // The captions of a guide or a lesson hold only for its own settings.
-  if (guide !== null && guide !== 'closed') return null;
+  if (useControl(({ activity }) => activity.kind !== 'free')) return null;
   return (
     <div className={styles.switch} role="group" aria-label={strings.copies}>
       <span aria-hidden>{strings.copies}</span>

@@ -4,28 +4,24 @@ import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Guide } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Lab } from '#app/lab.ts';
-import { followLanguage } from './guide-language.ts';
-import { GuidePlayer } from './guide-player.ts';
-import type { GuideOptions } from './guide-state.ts';
-import { guideOf } from './guide-status.ts';
-import type { GuidePlace } from './place.ts';
+import { followLanguage } from './language.ts';
+import { GuidePlayer } from '#app/learn/guide/guide-player.ts';
+import type { GuideOptions } from '#app/learn/guide/guide-state.ts';
+import type { GuidePlace } from '#app/learn/guide/place.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 
 /** Loaded lazily, because the introduction has a written guide and should not wait for the generator. */
-const made = () => import('./plain-guide.ts');
+const made = () => import('#app/learn/guide/plain-guide.ts');
 
 /**
  * Starts the guide for the scenario on screen, from the beginning or a saved position. Returns null if another run was
  * opened in the meantime.
  */
-export async function startGuide(
-  lab: Lab,
-  said: GuidePlace | null = null,
-  Player = GuidePlayer,
-): Promise<GuidePlayer | null> {
+export async function startGuide(lab: Lab, said: GuidePlace | null = null): Promise<GuidePlayer | null> {
   const { plugin, scenarioId: id } = lab.store.getState();
   const preset = plugin.scenarios.find((other) => other.id === id);
   if (preset === undefined) return null;
-  return lead(lab, (language) => guideFor(plugin, preset, language), { until: preset.until }, said, Player);
+  return lead(lab, (language) => guideFor(plugin, preset, language), { until: preset.until }, said);
 }
 
 /**
@@ -48,22 +44,21 @@ export async function lead(
   make: (language: Language) => Promise<Guide>,
   options: Omit<GuideOptions, 'ended'>,
   said: GuidePlace | null = null,
-  Player = GuidePlayer,
 ): Promise<GuidePlayer | null> {
   const { branch, language } = lab.store.getState();
   const guide = await make(language);
   const before =
-    said === null ? null : await (await import('./resume.ts')).resumed(guide, lab.store.getState(), said, options);
+    said === null
+      ? null
+      : await (await import('#app/learn/guide/resume.ts')).resumed(guide, lab.store.getState(), said, options);
   if (lab.store.getState().branch !== branch) return null;
-  const guided = guideOf(lab);
-  const player: GuidePlayer = new Player(lab, guide, {
+  const controller = controllerOf(lab);
+  const player: GuidePlayer = new GuidePlayer(lab, guide, {
     ...options,
-    ended: () => {
-      if (guided.getState() === player) guided.setState('closed', true);
-    },
+    ended: (run) => controller.ended(player, run),
   });
-  guided.setState(player, true);
-  followLanguage(lab, language, make, (translated) => player.translate(translated));
+  const translate = followLanguage(lab, language, make, (translated) => player.translate(translated));
+  controller.enter({ kind: 'guide', player, translate });
   if (before === null) await player.begin();
   else player.resume(before);
   return player;

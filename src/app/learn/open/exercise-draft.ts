@@ -5,8 +5,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { latestAt } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
-import { exerciseOn } from './exercise-status.ts';
-import { lastSeq, type Exercise, type ExerciseForm, type Option } from './exercise.ts';
+import { lastSeq, type Exercise, type ExerciseForm, type Option } from '#app/learn/exercises/exercise.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 
 export type StartKind = 'exercise' | 'screen' | 'action' | 'beginning';
 
@@ -28,7 +28,7 @@ const drafts = new WeakMap<Lab | Exercise, StoreApi<Draft>>();
 
 /** If an exercise is open, the draft starts as a copy of it. This is how exercises are edited. */
 export function draftOf(lab: Lab): StoreApi<Draft> {
-  const exercise = exerciseOn(lab);
+  const exercise = controllerOf(lab).exercise?.exercise ?? null;
   const draft =
     drafts.get(exercise ?? lab) ??
     createStore<Draft>(() => ({
@@ -53,7 +53,7 @@ export function trimmed({ title, question, options, task, goal, hint }: Exercise
 /** The moments of the branch on screen at which students can take over. */
 export function possibleStarts(lab: Lab): ReadonlyMap<StartKind, number> {
   const { branch, cursor } = lab.store.getState();
-  const exercise = exerciseOn(lab);
+  const exercise = controllerOf(lab).exercise?.exercise ?? null;
   const firstAction = branch.script[0]?.[0];
   const starts = new Map<StartKind, number>([['screen', cursor]]);
   if (exercise !== null) starts.set('exercise', Math.min(lastSeq(exercise.start), lastSeq(branch)));

@@ -3,13 +3,12 @@ import { completeSettings } from '#kernel/initial-world.ts';
 import { replay } from '#kernel/replay.ts';
 import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { assemble, problemIn } from '#app/share/scenario.ts';
 
 /**
- * Drops plan lines, disks and settings that refer to removed servers. If the nodes cannot start with the remaining
+ * Drops the disks of removed servers, and the plan lines and settings that refer to them. If the nodes cannot start with the remaining
  * settings, for example a grid of six acceptors with only four left, all settings are reset to their defaults.
  */
 export function resized(
@@ -31,16 +30,9 @@ export function resized(
     ...(stopped.length > 0 && { stopped }),
     plan: plan.filter(([, choice]) => problemIn(() => planLineProblem(plugin, withClients, choice)) === null),
     disks: Object.fromEntries(
-      Object.entries(disks).filter(
-        ([id, disk]) => (scenario.servers.includes(id) || scenario.clients.includes(id)) && !names(membersOn(disk)),
-      ),
+      Object.entries(disks).filter(([id]) => scenario.servers.includes(id) || scenario.clients.includes(id)),
     ),
   };
-}
-
-/** The members that a starting disk lists, as text. */
-function membersOn(disk: Plain): string {
-  return JSON.stringify((disk as { readonly members?: Plain } | null)?.members ?? null);
 }
 
 /** Whether every node starts without an error. */

@@ -1,13 +1,13 @@
 /** Opens an exercise or a challenge from a link. */
-import { guideOf } from '#app/learn/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { appStrings } from '#app/strings/en.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { errorSentence, sentenceIn } from '#model/sentence.ts';
-import { ExercisePlayer, showStart } from './exercise-player.ts';
-import { answerIn, exerciseIn } from './link.ts';
-import { exerciseStrings } from './strings/en.ts';
+import { ExercisePlayer, showStart } from '#app/learn/exercises/exercise-player.ts';
+import { exerciseIn } from '#app/learn/exercises/link.ts';
+import { exerciseStrings } from '#app/learn/exercises/strings/en.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 
 /**
  * `openRun` opens the student's run, if the link has a readable one. If only the run or only the exercise is damaged,
@@ -24,8 +24,11 @@ export async function openExercise(
   if (exercise === null) return true;
   lab.showProblem(null);
   const isReadable = 'start' in exercise;
-  const leader = guideOf(lab).getState();
-  if (isReadable && typeof leader === 'object') leader?.end();
+  const controller = controllerOf(lab);
+  if (isReadable) {
+    controller.enter();
+    controller.dismissWayBack();
+  }
   // The student's run has the same code, so the user is not asked about it a second time.
   const isDeclined = !isReadable && sentenceIn(exercise, language) === explain({ kind: 'declined' }, language);
   const hasRun = !isDeclined && ((await openRun?.()) ?? false);
@@ -40,6 +43,7 @@ export async function openExercise(
   const { problem } = lab.store.getState();
   if (!hasRun) await showStart(lab, exercise);
   if (problem !== null) lab.showProblem(problem);
-  new ExercisePlayer(lab, exercise, answerIn(link, exercise)).begin();
+  const player: ExercisePlayer = new ExercisePlayer(lab, exercise, link, (run) => controller.ended(player, run));
+  controller.enter({ kind: 'exercise', player, translate: () => player.translate() });
   return true;
 }

@@ -1,4 +1,4 @@
-/** The size of a cluster as the user sees it. A scenario that lists its `members` also has spare servers, which do not count. */
+/** The size of a cluster as the user sees it. A scenario that lists its members also has spare servers, which do not count. */
 import { renameNodes } from '#model/choice-nodes.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
@@ -6,8 +6,9 @@ import type { Planned, Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { resized } from './resize.ts';
 
-export function foundersOf({ servers, config }: Scenario): readonly NodeId[] {
-  const listed = String(config['members'] ?? '').split(/[\s,]+/);
+export function foundersOf(plugin: ProtocolPlugin, scenario: Scenario): readonly NodeId[] {
+  const { servers } = scenario;
+  const listed = plugin.founders?.listedIn(scenario) ?? [];
   const founders = servers.filter((id) => listed.includes(id));
   return founders.length > 0 ? founders : servers;
 }
@@ -15,8 +16,8 @@ export function foundersOf({ servers, config }: Scenario): readonly NodeId[] {
 /** The scenario with `size` members. Its spare servers follow them, as far as the limit allows. */
 export function withClusterSize(plugin: ProtocolPlugin, scenario: Scenario, size: number): Scenario {
   const { config, disks } = scenario;
-  if (!config['members'] && !config['positions']) return resized(plugin, scenario, size);
-  const founders = foundersOf(scenario);
+  if (!plugin.founders?.listedIn(scenario).length) return resized(plugin, scenario, size);
+  const founders = foundersOf(plugin, scenario);
   const spares = scenario.servers.filter((id) => !founders.includes(id));
   const servers = Array.from({ length: Math.min(size + spares.length, LIMITS.servers) }, (_, i) => `n${i + 1}`);
   const members = servers.slice(0, size);
@@ -31,21 +32,11 @@ export function withClusterSize(plugin: ProtocolPlugin, scenario: Scenario, size
   });
   const changed: Scenario = {
     ...scenario,
-    config: {
-      ...config,
-      members: members.join(' '),
-      ...(config['positions'] ? { positions: spreadEvenly(servers, size) } : {}),
-    },
+    config: plugin.founders.resize(config, servers, size),
     plan: scenario.plan.flatMap((line) => renameLine(line, names)),
     disks: Object.fromEntries(given),
   };
   return resized(plugin, changed, servers.length);
-}
-
-/** Positions on the ring. A spare server is halfway between two members. */
-function spreadEvenly(servers: readonly NodeId[], size: number): string {
-  const placeOf = (index: number): number => (index < size ? index : (index + 1.5) % size);
-  return servers.map((id, index) => `${id}:${Math.round((360 * placeOf(index)) / size)}`).join(' ');
 }
 
 /** Leaves out a line that names a server without a new name. */

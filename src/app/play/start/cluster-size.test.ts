@@ -7,7 +7,7 @@ import { foundersOf, withClusterSize } from './cluster-size.ts';
 
 test('a resized ring keeps its keys, its spare server and the plan to add it', () => {
   const { scenario } = ring.scenarios.find(({ id }) => id === 'add-a-server')!;
-  expect(foundersOf(scenario)).toHaveLength(5);
+  expect(foundersOf(ring, scenario)).toHaveLength(5);
   const smaller = withClusterSize(ring, scenario, 3);
   expect(smaller.config).toMatchObject({ members: 'n1 n2 n3', positions: 'n1:0 n2:120 n3:240 n4:180', copies: 1 });
   expect(printPlan(smaller.plan)).toContain('request c1>n4 join n4');
@@ -22,6 +22,6 @@ test('every scenario that can list its members starts with the chosen number', {
         const scenario = withClusterSize(plugin, preset.scenario, size);
         const { nodes } = replay(plugin.protocol, { version: 1, scenario, script: [], length: 20 }).at(-1)!.world;
         const errors = Object.values(nodes).flatMap(({ error }) => error ?? []);
-        expect([foundersOf(scenario).length, errors], preset.id).toEqual([size, []]);
+        expect([foundersOf(plugin, scenario).length, errors], preset.id).toEqual([size, []]);
       }
 });

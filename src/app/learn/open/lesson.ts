@@ -1,18 +1,18 @@
 /** Opens a lesson, or a link to one, as a run with its guide. */
 import type { PluginSource } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
-import { followLanguage } from '#app/learn/guide/guide-language.ts';
-import { guideOf } from '#app/learn/guide/guide-status.ts';
+import { followLanguage } from './language.ts';
 import { parsePlace, type GuidePlace } from '#app/learn/guide/place.ts';
 import { resumed } from '#app/learn/guide/resume.ts';
 import type { Lab } from '#app/lab.ts';
-import { alternativeOf } from './alternative.ts';
-import { lessonNamed, type Lesson } from './course.ts';
-import { LessonPlayer, type OpenLesson } from './lesson-player.ts';
-import { beginsAnew, lessonWithRun } from './lesson-run.ts';
-import { placementLesson, stepAt, type PlacementLessonState } from './placement-status.ts';
-import { answerKey, prepareLesson, prepareWithPlugin } from './prepare.ts';
-import { courseStrings } from './strings/en.ts';
+import { alternativeOf } from '#app/learn/course/alternative.ts';
+import { lessonNamed, type Lesson } from '#app/learn/course/course.ts';
+import { LessonPlayer, type OpenLesson } from '#app/learn/course/lesson-player.ts';
+import { beginsAnew, lessonWithRun } from '#app/learn/course/lesson-run.ts';
+import { placementLesson, stepAt, type PlacementLessonState } from '#app/learn/course/placement-status.ts';
+import { answerKey, prepareLesson, prepareWithPlugin } from '#app/learn/course/prepare.ts';
+import { courseStrings } from '#app/learn/course/strings/en.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 
 interface OpenOptions {
   readonly hideWhy?: boolean;
@@ -30,13 +30,14 @@ export async function openLesson(
   const lesson = await fetchLesson(lab, plugins, wanted, hideWhy);
   if (lesson === null) return;
   const { plugin, scenario, key, id } = lesson;
-  keepRoom(lab);
-  if (atQuestion) {
-    await lab.openShared(plugin, { trace: key.asked, position: key.asked.length, checksum: null }, null);
-    return resumeLesson(lab, lesson, parsePlace(id));
-  }
-  await lab.open(plugin, scenario, null);
-  await shown(lab, new LessonPlayer(lab, lesson)).begin();
+  await controllerOf(lab).whileLoading(async () => {
+    if (atQuestion) {
+      await lab.openShared(plugin, { trace: key.asked, position: key.asked.length, checksum: null }, null);
+      return resumeLesson(lab, lesson, parsePlace(id));
+    }
+    await lab.open(plugin, scenario, null);
+    await startPlayer(lab, lesson).begin();
+  });
 }
 
 /**
@@ -75,7 +76,7 @@ export async function openLessonLink(
 }
 
 function openPlacementLesson(lab: Lab, lesson: PlacementLessonState['lesson'], place: GuidePlace): void {
-  endGuide(lab);
+  controllerOf(lab).enter();
   placementLesson.setState({ lesson, step: stepAt(place), answer: place.answer }, true);
   lab.openDialog({ type: 'placement' });
 }
@@ -86,12 +87,12 @@ export async function openAlternative(
   { played: lesson, store }: LessonPlayer,
   option: number,
 ): Promise<void> {
-  const { scenario, guide } = alternativeOf(lesson, option)!;
-  keepRoom(lab);
-  await lab.open(lesson.plugin, scenario, null);
-  const player = new LessonPlayer(lab, lesson, guide);
-  player.store.setState({ answer: store.getState().answer });
-  await shown(lab, player, option).begin();
+  await controllerOf(lab).whileLoading(async () => {
+    await lab.open(lesson.plugin, alternativeOf(lesson, option)!.scenario, null);
+    const player = startPlayer(lab, lesson, option);
+    player.store.setState({ answer: store.getState().answer });
+    await player.begin();
+  });
 }
 
 /**
@@ -127,15 +128,15 @@ async function resumeLesson(lab: Lab, lesson: OpenLesson, place: GuidePlace): Pr
   const marks = before.marks
     .filter(({ progress }) => progress.task === before.place.task)
     .map((mark) => (isAnother ? { ...mark, progress: { ...mark.progress, truth: null } } : mark));
-  shown(lab, new LessonPlayer(lab, lesson)).resume({ ...before, marks });
+  startPlayer(lab, lesson).resume({ ...before, marks });
 }
 
 /** `option` is given if the player shows the run in which that option is right. */
-function shown(lab: Lab, player: LessonPlayer, option?: number): LessonPlayer {
-  endGuide(lab);
-  guideOf(lab).setState(player, true);
-  const { lesson } = player;
-  followLanguage(
+function startPlayer(lab: Lab, lesson: OpenLesson, option?: number): LessonPlayer {
+  const controller = controllerOf(lab);
+  const { guide } = option === undefined ? lesson : alternativeOf(lesson, option)!;
+  const player: LessonPlayer = new LessonPlayer(lab, lesson, guide, (run) => controller.ended(player, run));
+  const translate = followLanguage(
     lab,
     lesson.language,
     (language) => prepareWithPlugin(lesson.plugin, lesson, language),
@@ -144,15 +145,6 @@ function shown(lab: Lab, player: LessonPlayer, option?: number): LessonPlayer {
       player.translate((option === undefined ? translated : alternativeOf(translated, option)!).guide);
     },
   );
+  controller.enter({ kind: 'lesson', player, translate });
   return player;
-}
-
-function keepRoom(lab: Lab): void {
-  endGuide(lab);
-  guideOf(lab).setState('coming', true);
-}
-
-function endGuide(lab: Lab): void {
-  const guide = guideOf(lab).getState();
-  if (typeof guide === 'object') guide?.end();
 }

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { presetNamed } from '#model/scenario-preset.ts';
+import paxos from '#protocols/paxos/index.ts';
+import raft from '#protocols/raft/index.ts';
+import zab from '#protocols/zab/index.ts';
+import { idleLab } from '#testing/idle-lab.ts';
+import type { Scenario } from '#model/trace.ts';
+import { resizeRun, resizeStart } from './resize-run.ts';
+import { startWarning } from '#app/play/start/warning.ts';
+
+test.each([
+  ['a ballot', paxos, { vBal: '2:n5', vVal: 'tea' }],
+  ['a vote', raft, { currentTerm: 1, votedFor: 'n5' }],
+  ['a list of members', raft, { members: ['n1', 'n5'] }],
+])('%s that names a removed server keeps the run, and the message says why', async (_, plugin, n1) => {
+  const scenario = { ...plugin.scenarios[0]!.scenario, servers: ['n1', 'n2', 'n3', 'n4', 'n5'], disks: { n1 } };
+  const lab = await idleLab(plugin, scenario);
+  await resizeRun(lab, 3);
+  expect(lab.store.getState().branch.scenario).toBe(scenario);
+  expect(lab.store.getState().problem?.detail).toContain('n1’s starting state refers to n5');
+});
+
+test.each([
+  ['epoch-ignored', 4],
+  ['epoch-ignored', 9],
+  ['diff-trunc-snap', 8],
+  ['diff-trunc-snap', 9],
+])('ZAB’s %s has a possible start with %i servers', async (id, size) => {
+  const scenario = (await resizeStart(zab, presetNamed(zab, id)!.scenario, size)) as Scenario;
+  expect(scenario.servers).toHaveLength(size);
+  expect(await startWarning(zab, scenario)).toBeNull();
+});

@@ -1,0 +1,55 @@
+/** Changes the number of servers of the run on screen. The plugin decides whether its starting state allows that. */
+import type { Lab } from '#app/lab.ts';
+import { problemIn } from '#app/share/scenario.ts';
+import { sentence, sentenceIn, type Sentence } from '#model/sentence.ts';
+import { withClusterSize } from '#app/play/start/cluster-size.ts';
+import { startNodes } from './open-scenario.ts';
+import { completeStart } from '#app/share/complete-start.ts';
+import { joinSentences } from '#base/prose.ts';
+import { envOf } from '#kernel/initial-world.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Scenario } from '#model/trace.ts';
+import { startStrings } from '#app/play/start/strings/en.ts';
+import { startWarning } from '#app/play/start/warning.ts';
+
+/** Restarts the run, paused, in a way that can be undone. Shows the reason if that is not possible. */
+export async function resizeRun(lab: Lab, size: number): Promise<void> {
+  const { plugin, branch } = lab.store.getState();
+  const result = await resizeStart(plugin, branch.scenario, size);
+  if (!('servers' in result))
+    return lab.showProblem((language) => {
+      const { title, advice } = startStrings[language].resize;
+      return { kind: 'choice', title: title(size), detail: joinSentences([sentenceIn(result, language), advice]) };
+    });
+  await lab.screen.act(lab.run, () => lab.run.restartFrom(result), undefined);
+  await startNodes(lab);
+}
+
+/** New servers start empty. If no run could produce that state, they get a copy of another server's disk. */
+export async function resizeStart(
+  plugin: ProtocolPlugin,
+  before: Scenario,
+  size: number,
+): Promise<Scenario | Sentence> {
+  const scenario = withClusterSize(plugin, before, size);
+  for (const [id, disk] of Object.entries(scenario.disks)) {
+    const problem = problemIn(() => {
+      plugin.protocol.format(disk, envOf(plugin.protocol, scenario, id));
+      return null;
+    });
+    if (problem === null) continue;
+    const gone = JSON.stringify(disk)
+      .split(/\W+/)
+      .find((word) => before.servers.indexOf(word) >= scenario.servers.length);
+    return gone === undefined ? problem : sentence((language) => startStrings[language].resize.refersTo(id, gone));
+  }
+  const empty = await completeStart(plugin, scenario);
+  const warning = await startWarning(plugin, empty);
+  if (warning === null || (await startWarning(plugin, before)) !== null) return empty;
+  for (const disk of Object.values(scenario.disks)) {
+    const copies = Object.fromEntries(scenario.servers.slice(before.servers.length).map((id) => [id, disk]));
+    const copied = await completeStart(plugin, { ...scenario, disks: { ...scenario.disks, ...copies } });
+    if ((await startWarning(plugin, copied)) === null) return copied;
+  }
+  return warning;
+}

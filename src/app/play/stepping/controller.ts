@@ -1,0 +1,187 @@
+/**
+ * The controller of the run screen. Every button, key and search command moves the run through it, so they all respect
+ * the mode. The methods of `Lab` know no modes, and are for scripts.
+ */
+import type { Direction, Lab } from '#app/lab.ts';
+import type { Rank } from '#app/learn/guide/steps.ts';
+import { endOfStart } from '#app/narration/rounds/stops.ts';
+import type { Run } from '#app/run/run.ts';
+import type { PlayRate } from '#app/screen/screen.ts';
+import { Modes } from './modes.ts';
+import { isPlayingRounds, playRounds } from './play-rounds.ts';
+import { nextRound, previousRound, showCaption, showRound } from './step-round.ts';
+
+const controllers = new WeakMap<Run, Controller>();
+
+export function controllerOf(lab: Lab): Controller {
+  const controller = controllers.get(lab.run) ?? new Controller(lab);
+  controllers.set(lab.run, controller);
+  return controller;
+}
+
+export class Controller extends Modes {
+  /** Calls `listener` whenever one of the getters may have changed. */
+  readonly subscribe = (listener: () => void): (() => void) => {
+    const { store, screen } = this.lab;
+    const ends = [this.store, store, screen.drawers, screen.playRate].map((one) => one.subscribe(listener));
+    return () => ends.forEach((end) => end());
+  };
+
+  /** In a comparison, the rounds are those of the run that was used last. */
+  private get active(): Controller {
+    return controllers.get(this.lab.paired?.active() ?? this.lab.run) ?? this;
+  }
+
+  private get isAnimated(): boolean {
+    const { motion } = this.lab.store.getState().preferences;
+    if (motion !== 'system') return motion === 'full';
+    return typeof matchMedia === 'function' && !matchMedia('(prefers-reduced-motion: reduce)').matches;
+  }
+
+  // Stepping
+
+  /** Whether Next round does anything. */
+  get canAdvance(): boolean {
+    const { mode } = this;
+    if (this.active.isConcluded) return false;
+    switch (mode.kind) {
+      case 'loading':
+        return false;
+      case 'editing-start':
+        return mode.isValid;
+      case 'exercise':
+        return !mode.player.waits || this.lab.store.getState().presenting;
+      case 'guide':
+      case 'lesson':
+        return !mode.player.waits;
+      case 'free':
+      case 'tour':
+      case 'witness':
+      case 'comparison':
+        return true;
+    }
+  }
+
+  get canGoBack(): boolean {
+    const { guide } = this;
+    const { time, branch, cursor } = this.lab.store.getState();
+    if (guide?.isAtCaption === true) return guide.marks.upTo(guide.rank - 1).length > 0;
+    return time > 0 || cursor > endOfStart(branch);
+  }
+
+  /** Whether time may pass in any other way than by Next round. */
+  get canPlay(): boolean {
+    return this.store.getState().editing?.isValid !== false && this.exercise?.isAsking() !== true;
+  }
+
+  async next(): Promise<void> {
+    if (!this.canAdvance) return;
+    this.editStart(null);
+    if (this.exercise?.waits === true) return this.closeQuestion();
+    await nextRound(this.active, { isAnimated: this.isAnimated });
+  }
+
+  back(): Promise<void> {
+    return previousRound(this.active);
+  }
+
+  stepEvent(direction: Direction): void {
+    if (direction === -1 || this.canPlay) this.lab.step(direction);
+  }
+
+  stepKeyEvent(direction: Direction): void {
+    if (direction === -1 || this.canPlay) this.lab.landmark(direction);
+  }
+
+  /** Goes to an event that has been simulated. */
+  seek(seq: number): void {
+    if (seq <= this.lab.store.getState().cursor || this.canPlay) this.lab.seek(seq);
+  }
+
+  /** Goes to the round that ends at event `to`, or to a guide's caption if its rank is given. */
+  async showRound(to: number, rank?: Rank): Promise<void> {
+    if (to > this.lab.store.getState().cursor && !this.canPlay) return;
+    await (rank === undefined ? showRound(this, to) : showCaption(this, rank));
+  }
+
+  // Playing
+
+  /** Whether the run goes on by itself. A single round that is playing does not count. */
+  get isPlaying(): boolean {
+    const { lab } = this;
+    return isPlayingRounds(lab) || (lab.store.getState().status === 'playing' && this.active.roundTarget === null);
+  }
+
+  togglePlay(): void {
+    const { isPlaying } = this;
+    this.lab.pause();
+    if (isPlaying || !this.canPlay) return;
+    this.editStart(null);
+    playRounds(this, this.isAnimated);
+  }
+
+  /** The rate applies at once if the run is playing. */
+  choosePlayRate(rate: PlayRate): void {
+    this.lab.screen.playRate.setState(rate, true);
+    if (this.isPlaying && !isPlayingRounds(this.lab)) playRounds(this, this.isAnimated);
+  }
+
+  // Questions
+
+  /** True while a question is open. Whatever could give away its answer is then left out. */
+  get isAsking(): boolean {
+    return (this.guide ?? this.exercise)?.isAsking() === true;
+  }
+
+  /** Whether the rounds that are still to come must not be named. */
+  get hidesFuture(): boolean {
+    return this.lab.store.getState().presenting || (this.guide ?? this.exercise) !== null;
+  }
+
+  /** Why the lab does not answer "Can this still happen?" at present, or null if it does. */
+  get secrecy(): 'exercise' | 'question' | null {
+    return this.exercise !== null ? 'exercise' : this.isAsking ? 'question' : null;
+  }
+
+  /** Answers the open question and goes on. A presentation waits for the presenter instead. */
+  async answer(option: number): Promise<void> {
+    if (!this.isAsking) return;
+    (this.guide ?? this.exercise)!.answer(option);
+    if (!this.lab.store.getState().presenting) await this.closeQuestion();
+  }
+
+  /** Goes on with the answer given so far. Without one, this skips the question. */
+  async closeQuestion(): Promise<void> {
+    await (this.guide ?? this.exercise)?.leave();
+    await this.next();
+  }
+
+  // The start
+
+  get canEditStart(): boolean {
+    const { plugin, embedded, presenting } = this.lab.store.getState();
+    const isFixed = embedded || presenting || this.lab.paired !== null || this.exercise !== null;
+    return plugin.startModel !== undefined && !isFixed;
+  }
+
+  /** Opens the editor with the caret in this row. Null closes it. */
+  editStart(row: number | null): void {
+    const isValid = this.store.getState().editing?.isValid ?? true;
+    this.store.setState({
+      editing: row !== null && this.canEditStart ? { kind: 'editing-start', row, isValid } : null,
+    });
+  }
+
+  setStartValid(isValid: boolean): void {
+    this.store.setState(({ editing }) => ({ editing: editing && { ...editing, isValid } }));
+  }
+
+  // Links
+
+  /** The parameters that restore the mode, each preceded by `&`. A comparison has a link of its own. */
+  get linkParameters(): string {
+    const mode = this.narrated;
+    if (mode.kind === 'witness') return `&${new URLSearchParams({ ask: mode.shown.question })}`;
+    return (this.guide ?? this.exercise)?.address ?? '';
+  }
+}

@@ -1,0 +1,205 @@
+/** The half of the controller that holds the mode, changes it, and remembers the runs that the user has left. */
+import { createStore } from 'zustand/vanilla';
+import type { Lab } from '#app/lab.ts';
+import type { ExercisePlayer } from '#app/learn/exercises/exercise-player.ts';
+import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
+import { witnessIn } from '#app/play/ask/shown-witness.ts';
+import { momentOf, type LabState } from '#app/state.ts';
+import { isOwnName } from '#model/own-name.ts';
+import type { Moment } from '#model/world.ts';
+import type { Activity, Editing, Mode } from './mode.ts';
+
+/** A run as the user left it, with its branches, its undo history and its player. */
+export interface Bookmark {
+  readonly run: LabState;
+  readonly activity: Activity;
+  readonly isConcluded: boolean;
+}
+
+interface ModeState {
+  readonly activity: Activity;
+  readonly editing: Editing | null;
+  /** The last event of the round that is being played. */
+  readonly roundTarget: number | null;
+  /** The exercise or lesson that something else has ended. The page offers the way back. */
+  readonly dropped: Bookmark | null;
+}
+
+const FREE: Activity = { kind: 'free' };
+
+/** Long runs are large, so only this many subjects keep theirs. */
+const MAX_KEPT_SUBJECTS = 6;
+
+export abstract class Modes {
+  readonly lab: Lab;
+  /** Read-only for callers. It also notifies its subscribers when the player or the conclusion changes. */
+  readonly store = createStore<ModeState>(() => ({ activity: FREE, editing: null, roundTarget: null, dropped: null }));
+  /** By a run's first moment. When Undo or a tab brings that run back, its player comes back too. */
+  private readonly bookmarks = new WeakMap<Moment, Bookmark>();
+  private leftSubjects: readonly Bookmark[] = [];
+  private stopFollowingPlayer: (() => void) | undefined;
+
+  constructor(lab: Lab) {
+    this.lab = lab;
+    lab.store.subscribe((state, before) => this.follow(state, before));
+    lab.storyEnd.subscribe(() => this.refresh());
+  }
+
+  // What is on screen
+
+  get mode(): Mode {
+    return this.store.getState().editing ?? this.narrated;
+  }
+
+  /** The mode apart from the editor, which leaves the narration as it is. */
+  get narrated(): Exclude<Mode, Editing> {
+    if (this.lab.paired !== null) return { kind: 'comparison' };
+    const shown = witnessIn(this.lab.store.getState().branch);
+    return shown === undefined ? this.activity : { kind: 'witness', shown };
+  }
+
+  get activity(): Activity {
+    return this.store.getState().activity;
+  }
+
+  /** The player of a guide or a lesson. */
+  get guide(): GuidePlayer | null {
+    const { activity } = this;
+    return activity.kind === 'guide' || activity.kind === 'lesson' ? activity.player : null;
+  }
+
+  get exercise(): ExercisePlayer | null {
+    return this.activity.kind === 'exercise' ? this.activity.player : null;
+  }
+
+  get roundTarget(): number | null {
+    return this.store.getState().roundTarget;
+  }
+
+  /** Whether the screen shows the conclusion. */
+  get isConcluded(): boolean {
+    const state = this.lab.store.getState();
+    return state.live === undefined && this.lab.storyEnd.getState() === momentOf(state);
+  }
+
+  // Changing the mode
+
+  /** Call this before opening another run, or to start a player on the run that has just opened. */
+  enter(activity: Activity = FREE): void {
+    const left = this.bookmark();
+    if ('player' in left.activity) this.bookmarks.set(left.run.branch.moments[0]!, left);
+    this.store.setState({ editing: null });
+    if (left.activity.kind === 'exercise') this.offerWayBack(left);
+    this.switchTo(activity);
+  }
+
+  /** Waits in the mode `loading`. Free play follows, unless `open` or the user has entered another mode. */
+  async whileLoading<T>(open: () => Promise<T>): Promise<T> {
+    const loading: Activity = { kind: 'loading' };
+    this.enter(loading);
+    try {
+      return await open();
+    } finally {
+      if (this.activity === loading) this.switchTo(FREE);
+    }
+  }
+
+  /** Ends the player, whose texts would not fit a witness or a comparison of its run. */
+  interrupt(): Bookmark {
+    const left = this.bookmark();
+    this.store.setState({ editing: null });
+    this.offerWayBack(left);
+    this.switchTo(FREE);
+    return left;
+  }
+
+  /** A player reports that it has ended. `replaced` is its run, if that is no longer on screen. */
+  ended(player: unknown, replaced?: LabState): void {
+    if (!('player' in this.activity) || this.activity.player !== player) return;
+    if (replaced !== undefined || this.exercise !== null) this.offerWayBack(this.bookmark(replaced));
+    this.switchTo(FREE);
+  }
+
+  setConcluded(isConcluded: boolean): void {
+    this.lab.storyEnd.setState(isConcluded ? momentOf(this.lab.store.getState()) : null, true);
+  }
+
+  setRoundTarget(roundTarget: number | null): void {
+    if (roundTarget !== this.roundTarget) this.store.setState({ roundTarget });
+  }
+
+  /** Notifies the subscribers of a change that is stored elsewhere. */
+  refresh(): void {
+    this.store.setState({});
+  }
+
+  // Returning to a run
+
+  bookmarkOfSubject(name: string): Bookmark | undefined {
+    return this.leftSubjects.find(({ run }) => run.plugin.protocol.name === name);
+  }
+
+  returnTo(bookmark: Bookmark): Promise<void> {
+    const { run, screen } = this.lab;
+    const task = async (): Promise<void> => {
+      this.enter();
+      const restoring = run.restore(bookmark.run);
+      this.resume(bookmark);
+      await restoring;
+    };
+    return screen.act(run, task, undefined);
+  }
+
+  dismissWayBack(): void {
+    this.store.setState({ dropped: null });
+  }
+
+  private bookmark(run = this.lab.store.getState()): Bookmark {
+    const activity = ['guide', 'lesson', 'exercise'].includes(this.activity.kind) ? this.activity : FREE;
+    return { run, activity, isConcluded: this.lab.storyEnd.getState() === momentOf(run) };
+  }
+
+  private resume({ run, activity, isConcluded }: Bookmark): void {
+    this.bookmarks.delete(run.branch.moments[0]!);
+    if (isConcluded) this.lab.storyEnd.setState(momentOf(run), true);
+    if (activity === FREE || activity === this.activity) return;
+    this.switchTo(activity);
+    this.guide?.settle();
+  }
+
+  private offerWayBack(dropped: Bookmark): void {
+    const { activity } = dropped;
+    const isAssignment = activity.kind === 'exercise' || activity.kind === 'lesson';
+    if (isAssignment && !activity.player.isFinished) this.store.setState({ dropped });
+  }
+
+  private switchTo(activity: Activity): void {
+    const before = this.activity;
+    this.stopFollowingPlayer?.();
+    this.store.setState({ activity });
+    if ('player' in before) before.player.end();
+    if (!('player' in activity)) return;
+    if (activity.kind === 'exercise' || activity.kind === this.store.getState().dropped?.activity.kind)
+      this.dismissWayBack();
+    this.stopFollowingPlayer = activity.player.store.subscribe(() => this.refresh());
+    activity.player.attach();
+    activity.translate();
+  }
+
+  /** This runs before the player sees the change, so `activity` still belongs to the run in `before`. */
+  private follow(state: LabState, before: LabState): void {
+    if (state.status !== 'playing') this.setRoundTarget(null);
+    if (state.presenting && !before.presenting) this.store.setState({ editing: null });
+    if (state.language !== before.language && 'translate' in this.activity) this.activity.translate();
+    const first = before.branch.moments[0]!;
+    if (state.branch.moments[0] === first) return;
+    const left = this.bookmarks.get(first) ?? this.bookmark(before);
+    this.bookmarks.set(first, left);
+    if (state.plugin !== before.plugin && before.length > 1 && !isOwnName(before.plugin.protocol.name)) {
+      const others = this.leftSubjects.filter(({ run }) => run.plugin !== before.plugin && run.plugin !== state.plugin);
+      this.leftSubjects = [left, ...others].slice(0, MAX_KEPT_SUBJECTS);
+    }
+    const known = this.bookmarks.get(state.branch.moments[0]!);
+    if (known !== undefined) this.resume(known);
+  }
+}
