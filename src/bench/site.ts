@@ -1,7 +1,7 @@
 /** Serves the built page and opens it in Chromium. The page exposes its lab as `window.lab`. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chromium, type Page } from 'playwright';
+import { chromium, type Browser, type Page } from 'playwright';
 import type { Lab } from '#app/lab.ts';
 import { browserArguments, ensureBrowser } from '#setup/browser.mjs';
 
@@ -16,7 +16,7 @@ export const SITE = `http://127.0.0.1:${PORT}/`;
 
 export type InPage = <T>(measure: (page: Page) => Promise<T>) => Promise<T>;
 
-export async function withSite<R>(measureAll: (inPage: InPage) => Promise<R>): Promise<R> {
+export async function withSite<R>(measureAll: (inPage: InPage, browser: Browser) => Promise<R>): Promise<R> {
   const executablePath = ensureBrowser();
   const server = spawn(
     process.execPath,
@@ -43,7 +43,7 @@ export async function withSite<R>(measureAll: (inPage: InPage) => Promise<R>): P
       await context.close();
       return measured;
     };
-    return await measureAll(inPage);
+    return await measureAll(inPage, browser);
   } finally {
     await browser.close();
     server.kill();
