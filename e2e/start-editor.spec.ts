@@ -34,6 +34,7 @@ for (const viewport of sample('editor windows', WINDOWS, { oneIn: 4, name: ({ wi
       await lab.press('ArrowDown', 'ArrowDown', '5', 'Space', '5');
       await expect(editor.getByRole('status')).toContainText('both have entry 6 of term 5');
       await expect(page.getByRole('button', { name: 'Next round' })).toBeDisabled();
+      await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeDisabled();
       await lab.press('Escape');
       await expect(page.getByLabel('n3 at the start')).toHaveValue('1 1 1 4');
       await page.getByRole('button', { name: 'n1 starts stopped' }).click();
