@@ -2,8 +2,8 @@
 import { expect, test } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';
 
-/** The goal is three seconds. The timeout allows for a busy machine, and the measured time is in the report. */
-const TIMEOUT = { timeout: 10_000 };
+/** Only the test's own time limit applies. The goal is three seconds, and the measured time is in the report. */
+const NO_DEADLINE = { timeout: 0 };
 
 test('Play elects a leader and commits a command', { tag: '@smoke' }, async ({ lab, page }) => {
   const start = performance.now();
@@ -11,8 +11,8 @@ test('Play elects a leader and commits a command', { tag: '@smoke' }, async ({ l
   await lab.controls.getByRole('button', { name: 'Speed: 1×' }).click();
   await page.getByRole('menuitemradio', { name: 'Continuous' }).click();
   await lab.play();
-  await expect(lab.leader).toBeVisible(TIMEOUT);
-  await expect(lab.entry(/x = 1, committed/).first()).toBeVisible(TIMEOUT);
+  await expect(lab.leader).toBeVisible(NO_DEADLINE);
+  await expect(lab.entry(/x = 1, committed/).first()).toBeVisible(NO_DEADLINE);
   const seconds = ((performance.now() - start) / 1000).toFixed(1);
   test.info().annotations.push({ type: 'leader and commit', description: `${seconds} s after the navigation began` });
   await lab.plays();

@@ -230,18 +230,24 @@ test.describe('with reduced motion', () => {
     await expect(page.locator('html')).toHaveAttribute('data-seq', seq!);
   });
 
-  test('the layout does not shift between presses', async ({ page, visit }) => {
+  test('between presses, the clock stops and the layout does not shift', async ({ page, visit }) => {
     await visit();
     await expect(question(page)).toBeVisible();
     await server(page, 'n3').click();
+    const parts = [page.getByRole('main').locator('section'), page.getByRole('group', { name: 'Three servers' })];
+    const layouts: number[][] = [];
     for (const sentence of ['It votes for itself', 'n3 is now the leader', 'A client asks the leader']) {
       await expect(page.getByText(sentence)).toBeVisible();
       await expect(page.locator('html')).toHaveAttribute('data-status', 'paused');
       const before = await attribute(page, 'data-now');
       await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 300)));
       expect(await attribute(page, 'data-now')).toBe(before);
+      const boxes = await Promise.all(parts.map((part) => part.boundingBox()));
+      layouts.push(boxes.flatMap((box) => [box!.x, box!.y, box!.width, box!.height]));
       await page.keyboard.press('ArrowRight');
     }
+    const unmoved = layouts[0]!.map((pixels) => expect.closeTo(pixels, 0));
+    for (const layout of layouts.slice(1)) expect(layout).toEqual(unmoved);
   });
 });
 

@@ -85,6 +85,7 @@ test(
     await page.goto('./');
     await expect(page.locator('html')).toHaveAttribute('data-typeface');
     expect(await delays(/\/(frame|run|drawers)-[\w-]+\.js$/)).toEqual([]);
+    await expect.poll(() => delays(/\.woff2$/)).not.toEqual([]);
     expect(Math.min(...(await delays(/\.woff2$/)))).toBeGreaterThan(0);
   },
 );
