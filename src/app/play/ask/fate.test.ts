@@ -3,7 +3,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import raft from '#protocols/raft/index.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { presetOf } from '#testing/scenario-run.ts';
-import { fateOf, marksToExplain } from './fate.ts';
+import { fateOf, isUndecided, marksToExplain } from './fate.ts';
 import { loadInquire } from './load-inquiry.ts';
 
 async function marksOfFirstLog(time: number, off: readonly string[] = []): Promise<readonly string[]> {
@@ -25,4 +25,8 @@ test('without arguments, neither the cells nor the legend say anything about the
   expect(await marksOfFirstLog(10, presetOf(raft, 'figure-8-broken').scenario.off)).toEqual(['local']);
   expect(await marksOfFirstLog(10)).toEqual(['safe']);
   expect(marksToExplain(false, [{ state: 'doomed' }])).toEqual(['local', 'doomed']);
+});
+
+test.each(['committed', 'applied', 'learned'] as const)('a cell that is %s needs no mark', (state) => {
+  expect(isUndecided({ state, subject: '1@1' })).toBe(false);
 });

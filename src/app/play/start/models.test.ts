@@ -10,7 +10,7 @@ import zab from '#protocols/zab/index.ts';
 import { readRows, rowOf, withField } from './draft.ts';
 
 /** Rows are separated by `|`, and may end with fields such as `, currentTerm 1`. */
-async function enter(plugin: ProtocolPlugin, text: string, config = {}) {
+async function enter(plugin: ProtocolPlugin, text: string, config = {}, off: readonly string[] = []) {
   const rows = text.split(' | ').map((typed) => {
     const [cells, ...fields] = typed.split(', ');
     return fields.reduce((row, field) => withField(row, ...(field.split(' ') as [string, string])), rowOf(cells!));
@@ -18,7 +18,7 @@ async function enter(plugin: ProtocolPlugin, text: string, config = {}) {
   const model = await plugin.startModel!();
   const base = assemble(plugin, { servers: rows.length }).scenario;
   const { scenario, problem } = readRows(
-    { plugin, model, scenario: { ...base, config: { ...base.config, ...config } } },
+    { plugin, model, scenario: { ...base, off, config: { ...base.config, ...config } } },
     rows,
   );
   const found = model.findContradiction(scenario.disks, envOf(plugin.protocol, scenario, 'n1'));
@@ -82,6 +82,17 @@ test.each([
   ['1.1 2.1 | 1.1 | 1.1, acceptedEpoch 1', 'currentEpoch', [2, 2, 1], zab],
 ])('in “%s”, %s is filled in as %j', async (rows, field, values, plugin) => {
   expect(Object.values((await enter(plugin, rows)).disks).map((disk) => (disk as DiskFields)[field])).toEqual(values);
+});
+
+test('a value that a proposer’s quorum can miss does not bind later ballots', async () => {
+  const config = { quorums: 'custom', phase1: 1, phase2: 2 };
+  expect((await enter(paxos, 'a 1:n1 | a 1:n1 | b 2:n1', config, ['quorums-intersect'])).contradiction).toBeNull();
+});
+
+test('a Raft learner’s term does not count', async () => {
+  expect(
+    (await enter(raft, '2 | 2 | -, currentTerm 1 | -, currentTerm 1', { learners: 'n4' })).contradiction,
+  ).toBeNull();
 });
 
 test('only Paxos’s acceptors get a promise', async () => {

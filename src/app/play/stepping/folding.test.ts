@@ -5,7 +5,7 @@ import { readingOf } from '#app/narration/rounds/stops.ts';
 import { parse } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { idleLab } from '#testing/idle-lab.ts';
+import { goTo, idleLab } from '#testing/idle-lab.ts';
 import { pressesOf } from '#testing/presses.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { tellScenario } from '#testing/story.ts';
@@ -60,6 +60,7 @@ test.each<[string, (lab: Lab) => unknown]>([
   ['a user’s own scenario', (lab) => lab.open(raft, scenario, null)],
   ['a changed scenario', (lab) => lab.open(raft, { ...scenario, seed: scenario.seed + 1 }, id)],
   ['a detour', (lab) => press(lab, 1).then(() => lab.choose(parse('crash n3')))],
+  ['a detour before the first election', (lab) => goTo(lab, 1).then(() => lab.choose(parse('crash n3')))],
 ])('%s is never folded', async (_, prepare) => {
   const lab = await opened();
   await prepare(lab);

@@ -33,3 +33,10 @@ describe('without a known cause', () => {
     expect(describeDiagnosis({ ...blank, ...fields }, 'en')).toMatch(hint);
   });
 });
+
+test('a log that may be compacted is not blamed, because its positions need not be indices', () => {
+  const { source } = KNOWN_MISTAKES.find(({ name }) => name === 'half of the servers commit')!;
+  const plugin = nativePlugin(source.replace('data: {},', '$& snapshotIndex: 0,'));
+  const [result] = verify(plugin, { one: tests['Half of the servers cannot commit']! }, { graded: true });
+  expect(result!.failure!.diagnosis).toMatchObject({ deviation: null, applied: 1 });
+});

@@ -23,6 +23,10 @@ testClauses(
       config: { quorums: 'grid', gridColumns: 2 },
     },
     'an Accept is in flight': { mail: [['n3', 'n2', { type: 'Accept', ballot, value: 'cake' }]] },
+    'its receiver has promised exactly that ballot': {
+      durable: { n2: { promised: ballot } },
+      mail: [['n3', 'n2', { type: 'Accept', ballot, value: 'cake' }]],
+    },
     'a proposer can repeat its Accept': { memory: { n3: { phase: 'accept', ballot, value: 'cake' } } },
     'a proposer is free to choose': { memory: { n3: { phase: 'ready', ballot } } },
     'a proposer has a promise from before a vote': {
@@ -31,6 +35,10 @@ testClauses(
     'such a promise is in flight': {
       memory: { n3: { phase: 'prepare', ballot } },
       mail: [['n1', 'n3', { type: 'Promise', ballot, ...NO_VOTE }]],
+    },
+    'the other acceptor that it needs has promised exactly that ballot': {
+      durable: { n3: { promised: ballot } },
+      memory: { n3: { phase: 'prepare', ballot, promises: [{ from: 'n1', ...NO_VOTE }] } },
     },
     'a later ballot can adopt it from an unfinished one': {
       memory: {
@@ -49,11 +57,17 @@ testClauses(
       observed: { ballots: sequence() },
     },
     'an initial ballot has two values': { disks: [LATE, EARLY, vote('jam', '2.1')] },
+    'those values are on less than a quorum': { disks: [LATE, LATE, LATE, EARLY, vote('jam', '2.1')] },
     'an initial vote contradicts a chosen value': { disks: [EARLY, EARLY, vote('jam', '3.3')] },
     'a safety rule is off': { off: ['adopt-reported-value'] },
   },
   {
     'its only vote is earlier': { disks: [LATE, EARLY, vote('cake', '1.3')] },
+    'an earlier vote differs from the chosen value': { disks: [LATE, LATE, vote('jam', '1.3')] },
+    'a promise for another ballot is in flight': {
+      memory: { n3: { phase: 'prepare', ballot } },
+      mail: [['n1', 'n3', { type: 'Promise', ballot: 12, ...NO_VOTE }]],
+    },
     'its Accept will be rejected': { mail: [['n3', 'n1', { type: 'Accept', ballot, value: 'cake' }]] },
     'a proposer has yet to hear of a vote': { memory: { n3: { phase: 'prepare', ballot } } },
   },

@@ -47,6 +47,7 @@ testClauses(
       memory: { n5: candidate('n5', 'n3') },
     },
     'such a vote is in flight': { memory: { n3: candidate('n3') }, mail: [['n2', 'n3', VOTE]] },
+    'that candidate is in the entry’s own term': { memory: { n3: { ...candidate('n3', 'n2'), currentTerm: 1 } } },
     'a log has an uncommitted configuration': {
       memory: {
         n1: {
@@ -80,6 +81,13 @@ testClauses(
       mail: [['n1', 'n3', appendEntries(0, 0, { term: 2 }, 2)]],
     },
     'a candidate has only its own vote': { memory: { n3: candidate('n3') } },
+    'a refusal is in flight': { memory: { n3: candidate('n3') }, mail: [['n2', 'n3', { ...VOTE, granted: false }]] },
+    'an old vote is in flight': { memory: { n3: candidate('n3') }, mail: [['n2', 'n3', { ...VOTE, term: 4 }]] },
+    'a vote for another server is in flight': { memory: { n3: candidate('n3') }, mail: [['n2', 'n1', VOTE]] },
+    'a candidate with it has a guard’s vote': { memory: { n1: candidate('n1', 'n2') } },
+    'a request to transfer leadership is in flight': {
+      mail: [['c1', 'n1', { type: 'ClientRequest', command: { op: 'transfer', node: 'n2' } }]],
+    },
     'a rule for liveness is off': { off: ['pre-vote'] },
     'the current terms are omitted': { disks: [{ log: [1] }, { log: [1] }, {}] },
   },
@@ -149,6 +157,7 @@ testClauses(
   },
   {
     'it no longer follows the leader': { memory: { n1: { ...LEADER, currentTerm: 3 } } },
+    'a message repeats the start of a voter’s log': { mail: [['n1', 'n2', appendEntries(0, 0, { term: 1 })]] },
     'a message extends a voter’s log': { mail: [['n1', 'n2', appendEntries(2, 3, { term: 3 })]] },
   },
 );

@@ -50,6 +50,18 @@ testClauses(
       durable: { n2: { acceptedEpoch: 2 } },
     },
     'a leader without it has yet to ask its quorum': { memory: { n3: leading(null, 'DISCOVERY') } },
+    'a leader with it has proposed an epoch': { memory: { n1: leading(2, 'DISCOVERY') } },
+    'a third server with it has not finished joining': {
+      disks: [WITH, WITH, WITH],
+      durable: { n3: { updatingEpoch: true } },
+    },
+    'a NEWLEADER is in flight to a server that follows no leader': {
+      memory: { n2: FOLLOWING },
+      mail: [['n1', 'n3', { type: 'NEWLEADER' }]],
+    },
+    'a quorum has joined the epoch that left a history out': {
+      disks: [disk(2, '1.1', '2.1'), disk(2, '1.1'), disk(1, '1.1', '1.2')],
+    },
     'the epochs are omitted': { disks: [{ log: ['1.1', '2.1'] }, { log: ['1.1'] }, {}] },
   },
 );

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { storyStrings } from '#app/narration/rounds/strings/en.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Conclusion } from '#model/conclusion.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -118,4 +119,9 @@ test.each([
 ])('after %s, only participants that were asked have voted', async (line, text) => {
   const plan = `100ms request c1>n1 put x 1; put y 2; put z 3 / ${line}`;
   expect(await conclude(twoPhase, 'all-or-nothing', plan)).toMatchObject({ text });
+});
+
+test('a run that is cut short says so, and still accounts for its writes', async () => {
+  const { name, writes } = await conclude(raft, 'election-and-write', '600ms request c1>n3 put x 1', 620);
+  expect([name, writes[0]!.fate]).toEqual([storyStrings.en.ending.stopped, 'open']);
 });

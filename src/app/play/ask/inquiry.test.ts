@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { latestAt } from '#app/run/branch.ts';
+import { parse } from '#model/text.ts';
+import { traceUntil } from '#model/trace.ts';
+import raft from '#protocols/raft/index.ts';
+import zab from '#protocols/zab/index.ts';
+import { startedBranch } from '#testing/ask/built-states.ts';
+import { playVariation } from '#testing/golden-runs.ts';
+import { branchToAsk, loadAsker } from './answer.ts';
+import { Inquiry } from './inquiry.ts';
+import { shownIn } from './witness-link.ts';
+
+test('the arguments stop applying at the event in which the user replaces a disk', async () => {
+  const before = playVariation(raft, 'election-and-write until 10ms / 5ms crash n1');
+  const seq = latestAt(before, 10);
+  const branch = branchToAsk(raft, traceUntil(before.scenario, [[seq, 10, parse('restart n1 empty')]], seq + 1));
+  const questioner = await raft.questions!();
+  expect([seq, seq + 1].map((at) => new Inquiry(questioner, branch, at).doubt)).toEqual([null, ['diskReplaced', 'n1']]);
+});
+
+test('a witness shows no result for the opposite question, and an ordinary run is no witness', async () => {
+  const branch = playVariation(raft, 'election-and-write until 620ms');
+  const asker = (await loadAsker(branch))!;
+  const witness = branchToAsk(raft, asker.answer('committed 2@1').witness!.trace);
+  expect(shownIn(asker.inquiry.questioner, witness, 'lost 2@1')).toMatchObject({ result: null });
+  expect(shownIn(asker.inquiry.questioner, branch, 'lost 2@1')).toBeNull();
+});
+
+test('what an initial ZAB snapshot covers is committed, and only proposals can be asked about', async () => {
+  const disk = { log: ['1.1', '1.2', '1.3'], base: '1.1', snapshot: '1.2' };
+  const { inquiry } = (await loadAsker(startedBranch(zab, { disks: [disk, disk, disk] })))!;
+  expect(['1.1', '1.2', '1.3'].map((zxid) => inquiry.statusOf(zxid))).toEqual(['committed', 'committed', 'open']);
+  expect(inquiry.rule(inquiry.pose('committed 1.1'))).toMatchObject({ answer: 'yes', reason: ['inSnapshot'] });
+  for (const subject of ['1.0', '1.4', 'tea']) expect(() => inquiry.pose(`lost ${subject}`)).toThrow(subject);
+});
