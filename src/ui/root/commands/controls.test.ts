@@ -2,13 +2,17 @@
 import { describe, expect, test, vi } from 'vitest';
 import { challengeNamed, encodeExercise } from '#app/learn/exercises/link.ts';
 import { BLANK_FORM } from '#app/learn/open/exercise-draft.ts';
+import { readingOf } from '#app/narration/rounds/stops.ts';
 import { loadAsker } from '#app/play/ask/answer.ts';
 import { loadInquire } from '#app/play/ask/load-inquiry.ts';
+import { isPlainWitness } from '#app/play/ask/shown-witness.ts';
 import { compareWith } from '#app/play/compare/start.ts';
 import { dropQuestion, showMe } from '#app/play/show-me/show-me.ts';
 import { resizeRun } from '#app/play/scenarios/resize-run.ts';
 import { controllerOf, type Controller } from '#app/play/stepping/controller.ts';
+import { foldingOf } from '#app/play/stepping/folding.ts';
 import type { Mode } from '#app/play/stepping/mode.ts';
+import { foldBefore } from '#app/play/stepping/presses.ts';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
 import { openSubject } from '#app/site/address/open-subject.ts';
 import { parse } from '#model/text.ts';
@@ -225,4 +229,31 @@ describe('an exercise', () => {
     const { mode, lab } = await open('challenge=first-leader', witness);
     expect([mode.kind, lab.screen.drawers.getState().timeline]).toEqual(['exercise', false]);
   });
+});
+
+test.each<[string, boolean, string, ...Step[]]>([
+  ['a guide', true, '/raft/lease-pause'],
+  ['the way to an exercise’s answer', true, EXERCISE, skip, command('roundBack')],
+  ['a comparison', false, '/raft/lease-pause', compare],
+  ['a detour from a guide', false, '/raft/lease-pause', act('crash n2')],
+  ['an open task', false, '/raft/minority-leader', toTask, act('crash n4')],
+  ['a challenge', false, 'challenge=first-leader'],
+])('whether %s has folded rounds: %s', async (_, isFolded, fragment, ...steps) => {
+  const controller = await open(fragment, ...steps);
+  const reading = await readingOf(controller.lab.store.getState().branch, 'en');
+  const folded = [];
+  for (let presses = 0; presses < 3; presses++) {
+    await take(controller, next);
+    folded.push(...foldBefore(foldingOf(controller, reading), controller.lab.store.getState().cursor));
+  }
+  expect(folded.length > 0).toBe(isFolded);
+});
+
+test.each<[string, boolean, ...Step[]]>([
+  ['nothing else', true, witness],
+  ['an earlier action', false, act('crash n1'), witness],
+  ['an action after its result', false, witness, toConclusion, act('crash n1')],
+])('whether a witness with %s counts as the unchanged scenario: %s', async (_, isPlain, ...steps) => {
+  const { lab } = await open(STORY, ...steps);
+  expect(isPlainWitness(lab.store.getState().branch)).toBe(isPlain);
 });
