@@ -9,7 +9,16 @@ import type { Item, Operation } from '#protocols/store/node/wire.ts';
 import { contradictionCause, damageCause, lostUpdateCause, staleReadCause } from './causes.ts';
 import { auditWrites, checkAcknowledged, forgetEpoch, recordTakeover } from './durability.ts';
 import { auditFiles, checkChunks, checkReferences, releasedFiles } from './files.ts';
-import { draftOf, remember, report, type Answers, type Cause, type Context, type Problem } from './findings.ts';
+import {
+  draftOf,
+  remember,
+  report,
+  type Answers,
+  type Cause,
+  type Context,
+  type Problem,
+  type ResetClaim,
+} from './findings.ts';
 import { leadersOf } from './leaders.ts';
 import { recordOverwrite, reportOverwrite } from './overwrites.ts';
 import {
@@ -23,7 +32,7 @@ import {
   openRequest,
   type Contradiction,
 } from './responses.ts';
-import { recordDeletion, recordRestore } from './restores.ts';
+import { confirmResets, observeReset } from './restores.ts';
 
 type EffectOf<T> = Extract<Effect<unknown, unknown>, { readonly type: T }>;
 
@@ -41,7 +50,7 @@ export function observeAnswers(before: Answers, moment: Moment, was: World, conf
     else if (effect.type === 'note') {
       if (isWatchedNote(effect.note, node)) onNote((next ??= draftOf(before)), { moment, config }, effect);
     } else if (effect.type === 'fact' && effect.fact.type === 'claims' && isWatchedClaim(effect.fact.claim))
-      onClaim((next ??= draftOf(before)), { moment, config }, effect.fact.claim, effect.fact.with);
+      onClaim((next ??= draftOf(before)), { moment, config }, effect.fact.claim, effect.fact.with, was);
   }
   if (node === null) return next ?? before;
   if (world.nodes[node]!.state === null) {
@@ -95,9 +104,8 @@ function isWatchedClaim(claim: string): claim is keyof StoreClaims {
   );
 }
 
-function onClaim(all: Draft<Answers>, context: Context, claim: keyof StoreClaims, params: Params): void {
-  if (claim === 'restores') recordRestore(all, context, params as StoreClaims['restores']);
-  else if (claim === 'deletes') recordDeletion(all, context, params as StoreClaims['deletes']);
+function onClaim(all: Draft<Answers>, context: Context, claim: keyof StoreClaims, params: Params, was: World): void {
+  if (claim === 'restores' || claim === 'deletes') observeReset(all, context, params as ResetClaim, was);
   else if (claim === 'overwrites') recordOverwrite(all, context, params as StoreClaims['overwrites']);
   else if (claim === 'chunk-missing') {
     const [missing, cause] = [params as StoreClaims['chunk-missing'], damageCause(all, context.config)];
@@ -106,6 +114,7 @@ function onClaim(all: Draft<Answers>, context: Context, claim: keyof StoreClaims
     if (findRequest(all, missing.id) !== undefined) changeRequest(all, missing.id, { status: 'damaged' });
     report(all, context.moment, { problem: claim, ...missing, value: null, newer: null, cause });
   } else if (recordTakeover(all, context, params as StoreClaims['takes-over'])) {
+    confirmResets(all, context, params as StoreClaims['takes-over']);
     const leaders = leadersOf(all, context.moment.world).filter(({ shard }) => shard === params['shard']);
     audit(all, context, leaders);
   }

@@ -72,6 +72,14 @@ export interface Reset {
   readonly items: PersistentMap<Item | null>;
 }
 
+export type ResetClaim = StoreClaims['restores' | 'deletes'];
+
+/** A reset that a primary applied only as it stepped down from this tenure. */
+export interface UnconfirmedReset {
+  readonly tenure: string;
+  readonly claim: ResetClaim;
+}
+
 /** What has happened in the run so far that can explain a failure. */
 export type Circumstance = 'duplicates' | 'skew' | 'move';
 
@@ -79,6 +87,7 @@ export interface Answers extends Responses {
   /** The latest takeover of each shard. */
   readonly takeovers: { readonly [shard: string]: Takeover };
   readonly resets: readonly Reset[];
+  readonly unconfirmed: readonly UnconfirmedReset[];
   readonly circumstances: readonly Circumstance[];
   /** The lost updates that leaders have reported, by the request that caused each. */
   readonly overwrites: PersistentMap<AnswerParams>;
@@ -95,6 +104,7 @@ export const NO_ANSWERS: Answers = {
   ...NO_RESPONSES,
   takeovers: {},
   resets: [],
+  unconfirmed: [],
   circumstances: [],
   overwrites: EMPTY_MAP,
   counts: {},
@@ -104,8 +114,32 @@ export const NO_ANSWERS: Answers = {
 
 /** Listing the fields is faster than a spread. */
 export function draftOf(answers: Answers): Draft<Answers> {
-  const { newest, highest, ledgers, takeovers, resets, circumstances, overwrites, counts, listed, latest } = answers;
-  return { newest, highest, ledgers, takeovers, resets, circumstances, overwrites, counts, listed, latest };
+  const {
+    newest,
+    highest,
+    ledgers,
+    takeovers,
+    resets,
+    unconfirmed,
+    circumstances,
+    overwrites,
+    counts,
+    listed,
+    latest,
+  } = answers;
+  return {
+    newest,
+    highest,
+    ledgers,
+    takeovers,
+    resets,
+    unconfirmed,
+    circumstances,
+    overwrites,
+    counts,
+    listed,
+    latest,
+  };
 }
 
 export function remember(all: Draft<Answers>, circumstance: Circumstance): Draft<Answers> {

@@ -4,12 +4,13 @@
  */
 import { EMPTY_MAP, lookUp, withEntry, type PersistentMap } from '#base/persistent-map.ts';
 import type { Draft } from '#model/protocol.ts';
+import type { World } from '#model/world.ts';
 import { timeOfVersion } from '#protocols/store/node/machine-state.ts';
 import type { StoreClaims } from '#protocols/store/node/notes.ts';
 import type { Item } from '#protocols/store/node/wire.ts';
 import { failoverCause, skewCause } from './causes.ts';
 import { loseUndoneWrites } from './durability.ts';
-import { report, type Answers, type Context, type Reset } from './findings.ts';
+import { report, type Answers, type Context, type Reset, type ResetClaim } from './findings.ts';
 import { replicaAt, settledOwner } from './leaders.ts';
 import { allWrites, compareItems, findRequest } from './responses.ts';
 
@@ -21,12 +22,30 @@ const NO_CHANGE: Change = { version: 0, item: null };
 const mapOf = (entries: Iterable<readonly [string, Item | null]>): PersistentMap<Item | null> =>
   [...entries].reduce<PersistentMap<Item | null>>((map, [key, item]) => withEntry(map, key, item), EMPTY_MAP);
 
-/**
- * Every copy reports a reset. A primary that steps down also applies those that were never committed, and its successor
- * repeats them with another version.
- */
+/** A primary that steps down also applies resets that were never committed. They count once a later leader has them. */
+export function observeReset(all: Draft<Answers>, context: Context, claim: ResetClaim, was: World): void {
+  const { node, effects } = context.moment;
+  const stepsDown = effects.some((effect) => effect.type === 'note' && effect.note === 'steps-down');
+  if (!stepsDown) return recordClaim(all, context, claim);
+  const tenure = replicaAt(was, node!)?.tenure?.name;
+  if (tenure !== undefined) all.unconfirmed = [...all.unconfirmed, { tenure, claim }];
+}
+
+export function confirmResets(all: Draft<Answers>, context: Context, { history }: StoreClaims['takes-over']): void {
+  const kept = all.unconfirmed.filter(
+    ({ tenure, claim }) => (history[tenure] ?? 0) >= ('upTo' in claim ? claim.upTo : claim.version),
+  );
+  all.unconfirmed = all.unconfirmed.filter((reset) => !kept.includes(reset));
+  for (const { claim } of kept) recordClaim(all, context, claim);
+}
+
+function recordClaim(all: Draft<Answers>, context: Context, claim: ResetClaim): void {
+  if ('upTo' in claim) recordRestore(all, context, claim);
+  else recordDeletion(all, context, claim);
+}
+
+/** Every copy reports a reset, and a new primary that lacks it repeats it with another version. */
 function isNew(all: Answers, { moment }: Context, shard: number, task: number, version: number): boolean {
-  if (moment.effects.some((effect) => effect.type === 'note' && effect.note === 'steps-down')) return false;
   if (all.resets.some((reset) => reset.shard === shard && reset.task > task)) return false;
   const known = all.resets.find((reset) => reset.shard === shard && reset.task === task);
   if (known === undefined || known.version === version) return known === undefined;
@@ -38,13 +57,13 @@ function record(all: Draft<Answers>, context: Context, reset: Reset): void {
   loseUndoneWrites(all, context, reset);
 }
 
-export function recordDeletion(all: Draft<Answers>, context: Context, claim: StoreClaims['deletes']): void {
+function recordDeletion(all: Draft<Answers>, context: Context, claim: StoreClaims['deletes']): void {
   const { shard, task, version, keys } = claim;
   if (isNew(all, context, shard, task, version))
     record(all, context, { shard, task, version, after: null, items: mapOf(keys.map((key) => [key, null])) });
 }
 
-export function recordRestore(all: Draft<Answers>, context: Context, claim: StoreClaims['restores']): void {
+function recordRestore(all: Draft<Answers>, context: Context, claim: StoreClaims['restores']): void {
   const { shard, task, after, upTo: version } = claim;
   if (!isNew(all, context, shard, task, version)) return;
   const owned = allWrites(all).filter(({ key }) => settledOwner(context, key) === shard);

@@ -197,6 +197,22 @@ describe('restores and deletions', () => {
     expect(run.wrongAnswers!.listed.map(({ params }) => params['id'])).toEqual(['c1.2']);
   });
 
+  test.each([
+    ['restore', 'restored-backup'],
+    ['delete-keys x', 'deleted-keys'],
+  ])('"%s" counts if the deposed primary that applied it is promoted again', (command, cause) => {
+    // The monitor crashes after it has started a new epoch, and before it has chosen a primary.
+    const plan = `${script('post /y', 'backup', 'post /x')}
+      790ms partition s1a | s1b,s1c
+      800ms request monitor ${command}
+      850ms partition s1a | s1b,s1c,monitor
+      1400ms crash monitor
+      1500ms heal
+      1800ms restart monitor`;
+    const run = measureStore(storeScenario({ shards: 1, replication: 'primary-sync' }, plan), 4_000);
+    expect(run.wrongAnswers!.listed.map(({ params }) => [params['id'], params['cause']])).toEqual([['c1.2', cause]]);
+  });
+
   test('with skewed clocks, a restore can keep a write and undo an earlier one in another shard', () => {
     const skew = ['s1a', 's1b', 's1c'].map((node) => `0ms clock ${node} jump 5s`).join('\n');
     const plan = script('post /k1', 'post /k2', 'post /k3', 'post /k4', 'post /k1', 'post /k2', 'restore to 1090ms');
