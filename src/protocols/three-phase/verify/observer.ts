@@ -26,7 +26,7 @@ import type {
 import { ownersIn, timeoutOf } from '#protocols/three-phase/node/settings.ts';
 import { decisionOf } from '#protocols/three-phase/node/turn.ts';
 import { recordChange, entryIn, latestOf, memoryOf, type SiteMoment, type SiteWorld } from './records.ts';
-import { isOver, observeTransaction, UNSEEN_TRANSACTION, type SeenTransaction } from './seen.ts';
+import { isOver, letterOf, observeTransaction, UNSEEN_TRANSACTION, type SeenTransaction } from './seen.ts';
 
 /** A decision that a site made in this event, and its earlier decision if it had one. */
 export interface NewDecision {
@@ -184,6 +184,12 @@ function begun(next: Next, entry: Entry, env: Env, moment: SiteMoment): void {
   const { tid, sites } = entry;
   const { node, world } = moment;
   const { votes, endings, attempts, obeyed, coordinators, misjudged, lanes } = UNSEEN_TRANSACTION;
+  const whole = sites[0] === node || world.now === 0;
+  // If the transaction was dropped as too old, the other sites have moved on since it began.
+  const letterAt = (site: NodeId): StateLetter => {
+    const known = whole || site === node ? null : latestOf(world.nodes[site]);
+    return known === null ? 'q' : letterOf(entryIn(known, tid), decisionOf({ env, endings: known.endings }, tid));
+  };
   const seen: SeenTransaction = {
     votes,
     endings,
@@ -198,9 +204,9 @@ function begun(next: Next, entry: Entry, env: Env, moment: SiteMoment): void {
     owners: ownersIn(env),
     ops: opsOf(moment, entry),
     began: world.now,
-    letters: Object.fromEntries(sites.map((site) => [site, 'q' as const])),
+    letters: Object.fromEntries(sites.map((site) => [site, letterAt(site)])),
     absent: sites.filter((site) => world.nodes[site]?.status === 'down'),
-    whole: sites[0] === node || world.now === 0,
+    whole,
   };
   const over = next.seen.length < KEPT ? -1 : next.seen.findIndex(isOver);
   const spare = over < 0 && next.seen.length >= MOST ? 0 : over;

@@ -64,3 +64,12 @@ test('every note has a complete text', () => {
   // These notes are covered by testdata/steps.
   expect(missing).toEqual(['never-voted', 'cannot-move']);
 });
+
+test.each([365_037_564, 365_038_884])(
+  'a site may commit a transaction that the observer dropped while the site was down (seed %i)',
+  async (seed) => {
+    const { observed } = expectSafe(threePhase, (await threePhase.randomTests())(seed, []), seed);
+    const reappeared = (observed as ThreePhaseObserved).seen.filter(({ whole }) => !whole);
+    expect(reappeared.map(({ letters }) => Object.values(letters).join(''))).toContain('ccc');
+  },
+);

@@ -12,6 +12,7 @@ import { nextPeriod, type Period } from '#protocols/shared/transactions/verify/p
 import { NO_LOCKS, type Lock, type LockTable } from '#protocols/shared/transactions/node/locks.ts';
 import type { Operation } from '#protocols/shared/transactions/node/operations.ts';
 import type {
+  DecisionRecord,
   Durable,
   Entry,
   StateLetter,
@@ -74,6 +75,10 @@ export function isOver({ sites, endings }: SeenTransaction): boolean {
   return sites.every((site) => endings[site] !== undefined);
 }
 
+export function letterOf(entry: Entry | null, ending: DecisionRecord | null): StateLetter {
+  return ending === null ? (entry?.state ?? 'q') : ending.outcome === 'commit' ? 'c' : 'a';
+}
+
 /** A mutable copy, made once per step. */
 type Sketch = Draft<SeenTransaction>;
 
@@ -116,7 +121,7 @@ export function observeTransaction(
   const known = latestOf(after);
   const entry = entryIn(known, seen.tid);
   const ending = known === null ? null : (at(known.endings, seen.number - 1) ?? null);
-  const letter: StateLetter = ending === null ? (entry?.state ?? 'q') : ending.outcome === 'commit' ? 'c' : 'a';
+  const letter = letterOf(entry, ending);
   const sketch = sketchOf(seen);
   const { spans, marks, locks: periods } = seen.lanes[id] ?? EMPTY_LANE;
   const lane: Draft<SiteLane> = { spans, marks, locks: periods };
