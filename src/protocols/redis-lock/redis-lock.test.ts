@@ -7,6 +7,7 @@ import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import type { KeyNotes, LibraryNotes } from '#protocols/shared/redis/node/notes.ts';
 import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
+import { playedBranch } from '#testing/played-branch.ts';
 import { expect, test } from 'vitest';
 import redisLock from './index.ts';
 import { RULES } from './verify/rules.ts';
@@ -138,4 +139,24 @@ test('end-session deletes a client’s key only on the master, and a master cann
   expect(grants(played)).toEqual([['c1', 510, 700, 'operator']]);
   expect([notes(played, 'read-only').length, notes(played, 'already-master').length]).toEqual([1, 1]);
   expect(believers(played)).toEqual([]);
+});
+
+test.each([
+  [true, []],
+  [false, [['HandedOn', 'promotion']]],
+])('repeated failovers keep an abandoned key alive only with monotonic expiry (wallClock %s)', (wallClock, late) => {
+  const failovers = Array.from({ length: 8 }, (_, i) => `${800 * (i + 1)}ms request n${2 - (i % 2)} promote`);
+  const plan = parsePlan(
+    ['500ms request c1 lock x', '600ms crash c1', '700ms request c2 lock x', ...failovers].join('\n'),
+  );
+  const config = { wallClock, ttl: 1_000, extendEvery: 300, giveUpAfter: 30_000 };
+  const { checkStates } = playedBranch(redisLock, 'holder-crashes', {
+    servers: servers(3),
+    config,
+    plan,
+    until: 7_000,
+  });
+  const { violated, excused } = checkStates.at(-1)!;
+  expect(violated).toEqual([]);
+  expect(excused.map(({ property, exemption }) => [property, exemption.kind])).toEqual(late);
 });

@@ -117,7 +117,7 @@ const english: RedisLockStrings = {
       retryExtensions: `Retry extensions immediately
         On: a holder whose extension does not reach the master tries the next server immediately. Off, as in older saved runs: it waits until the next extension is due, so a brief restart of the master can cost it the lock.`,
       wallClock: `Expiry by the wall clock
-        On, as in Redis: a key expires when the master’s wall clock reaches its expiry time. Off: it expires by a monotonic timer, which clock jumps do not affect. Redis does not offer this.`,
+        On, as in Redis: a key expires when the master’s wall clock reaches its expiry time. Off: it expires by a monotonic timer, which clock jumps do not affect, but which starts again after each failover. Redis does not offer this.`,
     }),
   },
   values: asTyped('none', 'everysec', 'always'),

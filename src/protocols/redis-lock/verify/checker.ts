@@ -104,8 +104,8 @@ export const redisLockChecker: ServiceChecker<RedisLockTypes, KeySpans> = {
     BeliefInside: ofBelief,
     LeaseInside: ofBelief,
     // A key's expiry is a clock reading, so it is delayed if the clock is set back or if the previous master's clock
-    // was ahead.
-    HandedOn: (cluster) => (usesWallClock(cluster) ? ['clock-jump', 'clock-rate'] : []),
+    // was ahead. A monotonic timer cannot move to another server, so each new master starts the TTL again.
+    HandedOn: (cluster) => (usesWallClock(cluster) ? ['clock-jump', 'clock-rate'] : ['promotion']),
   },
   harms,
   lasts: ({ kind }, grant, { observed, world }) =>

@@ -99,7 +99,7 @@ export const table = translate<typeof redisLockStrings>('redisLock', {
       retryExtensions: `立即重试续期
         开启：续期请求没有到达主节点时，持有者立即尝试下一个节点。关闭（与较早保存的运行一致）：它要等到下一次续期才重试，所以主节点短暂重启就可能让它失去锁。`,
       wallClock: `按墙上时钟过期
-        开启（与 Redis 一致）：主节点的墙上时钟走到过期时间，键就过期。关闭：键按单调定时器过期，不受时钟跳变影响。Redis 不支持这种方式。`,
+        开启（与 Redis 一致）：主节点的墙上时钟走到过期时间，键就过期。关闭：键按单调定时器过期，不受时钟跳变影响，但每次故障转移后都会重新计时。Redis 不支持这种方式。`,
     }),
   },
   values: asTyped('none', 'everysec', 'always'),
