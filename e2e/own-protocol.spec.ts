@@ -117,7 +117,7 @@ test('errors lead to their line, stuck code is stopped, and a failed test opens 
   await expect(page.getByText('The picture shows this code.')).toBeVisible();
   await page.getByRole('tab', { name: 'Tests' }).press('Enter');
   await button(page, 'Run tests').press('Enter');
-  await expect(page.getByText('2 of 3 tests failed.')).toBeVisible();
+  await expect(page.getByText('5 of 6 tests failed.')).toBeVisible();
   await page.getByRole('button', { name: /^Open the run ?: Two commands/ }).press('Enter');
   await expect
     .poll(() =>

@@ -20,7 +20,7 @@ test('a student fails and passes the first step, and takes a solution to skip on
   await expect(page.getByRole('heading', { name: 'Step 1: Election' })).toBeVisible();
   expect(await findings(lab, 'section[aria-label="Code editor"]')).toEqual([]);
   await runTests();
-  await expect(page.getByText('12 of 18 tests failed.')).toBeVisible();
+  await expect(page.getByText('12 of 19 tests failed.')).toBeVisible();
 
   await page.getByRole('tab', { name: 'Instructions' }).click();
   await button('Go to the code').click();

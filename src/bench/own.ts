@@ -1,7 +1,8 @@
 /** The cost of running a user's protocol in its sandbox, compared with the built-in Raft in the same random runs. */
 import { Run } from '#checks/fuzz/run.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
-import { exampleSource } from '#hosts/own/examples.ts';
+import { defaultTests, verify } from '#checks/verify/verify.ts';
+import { exampleSource, type ExampleId } from '#hosts/own/examples.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTest } from '#model/random-test.ts';
@@ -14,11 +15,39 @@ const EDITS = 100;
 const MEGABYTE = 2 ** 20;
 
 export async function full(): Promise<readonly Result[]> {
-  return [...(await measureSpeed(5)), await measureMemory()];
+  return [
+    ...(await measureSpeed(5)),
+    await measureVerify(['paxos', 'primary-backup', 'counter', 'raft']),
+    await measureMemory(),
+  ];
 }
 
-export function summary(): Promise<readonly Result[]> {
-  return measureSpeed(1);
+export async function summary(): Promise<readonly Result[]> {
+  return [...(await measureSpeed(1)), await measureVerify(['counter'])];
+}
+
+async function measureVerify(examples: readonly ExampleId[]): Promise<Result> {
+  const ratios: number[] = [];
+  for (const id of examples) {
+    const plugin = await loadOwnPlugin(await exampleSource(id));
+    const micros = { all: 0, plain: 0 };
+    for (const [title, test] of Object.entries(defaultTests(plugin))) {
+      const start = process.cpuUsage();
+      const [result] = verify(plugin, { test });
+      if (result!.failure !== null) throw new Error(`${id} fails the test “${title}”`);
+      const { user, system } = process.cpuUsage(start);
+      micros.all += user + system;
+      if (!('search' in test)) micros.plain += user + system;
+    }
+    ratios.push(micros.all / micros.plain);
+  }
+  return figure(
+    'a passing verify compared with its scenarios and random runs alone, at worst',
+    Math.max(...ratios),
+    'times',
+    3,
+    'at most',
+  );
 }
 
 function eventsPerSecond(plugin: ProtocolPlugin, tests: readonly RandomTest[]): number {
@@ -34,9 +63,11 @@ async function measureSpeed(rounds: number): Promise<readonly Result[]> {
   const own = await loadOwnPlugin(await exampleSource('raft'));
   const randomTests = await own.randomTests();
   const rates = Array.from({ length: WARM_UP_ROUNDS + rounds }, (_, round) => {
-    const tests = Array.from({ length: RUNS_PER_ROUND }, (__, run) =>
-      randomTests(round * RUNS_PER_ROUND + run + 1, []),
-    );
+    // The built-in Raft's clients retry for longer. Waiting for them would add cheap, idle events to only one side.
+    const tests = Array.from({ length: RUNS_PER_ROUND }, (__, run) => ({
+      ...randomTests(round * RUNS_PER_ROUND + run + 1, []),
+      waitsUntil: 0,
+    }));
     return { builtIn: eventsPerSecond(raft, tests), example: eventsPerSecond(own, tests) };
   }).slice(WARM_UP_ROUNDS);
   const median = (of: (rate: (typeof rates)[number]) => number): number => medianOf(rates.map(of));
@@ -47,7 +78,7 @@ async function measureSpeed(rounds: number): Promise<readonly Result[]> {
       'example Raft in its sandbox, events per second compared with the built-in Raft',
       share,
       '%',
-      10,
+      15,
       'at least',
     ),
   ];

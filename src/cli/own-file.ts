@@ -45,6 +45,6 @@ export function printWarnings(context: Warner, path: string, warnings: readonly 
 export async function pluginInFile(context: Context & Warner, path: string): Promise<OwnPlugin> {
   const source = codeIn(context, path);
   const plugin = await inFile(path, (await import('#hosts/own/load.ts')).loadOwnPlugin(source));
-  printWarnings(context, path, plugin.warnings);
+  printWarnings(context, path, (await import('#hosts/own/syntax/warnings.ts')).warningsOf(plugin));
   return plugin;
 }

@@ -6,6 +6,7 @@ import { matchName } from '#base/names.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import { withSuggestion } from '#library/input.ts';
+import { isOwnPlugin } from '#model/own-tests.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { presetNamed, presetUnderName, type ScenarioPreset } from '#model/scenario-preset.ts';
@@ -23,7 +24,9 @@ export interface FoundPreset {
 /** Throws BadInput if several of the plugins have a scenario of this name. */
 export function findPreset(plugins: readonly ProtocolPlugin[], typed: string): FoundPreset | undefined {
   const known = plugins.flatMap(({ scenarios }) => scenarios.flatMap(({ id, also = [] }) => [id, ...also]));
-  const name = matchName(typed, [...new Set(known)]);
+  const titles = plugins.filter(isOwnPlugin).flatMap(({ strings }) => Object.entries(strings.en.scenarios));
+  const titled = titles.find(([, { title }]) => !known.includes(typed) && title.toLowerCase() === typed.toLowerCase());
+  const name = titled?.[0] ?? matchName(typed, [...new Set(known)]);
   const found = plugins.flatMap((plugin) => {
     const preset = presetNamed(plugin, name);
     return preset === undefined ? [] : [{ plugin, preset: presetUnderName(preset, name) }];

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { defaultTests, verify } from '#checks/verify/verify.ts';
 import { EXAMPLE_IDS, exampleSource } from '#hosts/own/examples.ts';
 import { loadOwnPlugin, loadOwnTests } from '#hosts/own/load.ts';
-import { FAULTS, type OwnPlugin, type Tests } from '#model/own-tests.ts';
+import { FAULTS, type OwnPlugin } from '#model/own-tests.ts';
 import { root } from '#setup/dependencies.mjs';
 import { copiesFile, storeFile } from '#testing/own-files.ts';
 import { written } from './written.ts';
@@ -32,7 +32,7 @@ function membersOf(name: string): readonly string[] {
   return [...body!.matchAll(/^ +(?:readonly )?(\w+)\??[:(]/gm)].map(([, member]) => member!);
 }
 
-function failedTitles(plugin: OwnPlugin, tests: Tests, graded: boolean): readonly string[] {
+function failedTitles(plugin: OwnPlugin, tests: Parameters<typeof verify>[1], graded: boolean): readonly string[] {
   return [...verify(plugin, tests, { graded })].flatMap(({ title, failure }) => (failure === null ? [] : [title]));
 }
 
@@ -58,7 +58,7 @@ test('the table of examples lists each one with its rules', async () => {
 
 test('the table of properties lists the built-in ones', { tags: 'slow' }, async () => {
   const { properties } = await loadOwnPlugin(storeFile('leads: () => null, recoversWithin: 100,'));
-  const names = [...properties.map(({ name }) => name), 'linearizability', 'no-error'];
+  const names = [...properties.map(({ name }) => name), 'linearizability', 'no-error', 'NoDeadlock'];
   expect(listedIn('What is checked').toSorted()).toEqual(names.toSorted());
 });
 

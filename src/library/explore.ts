@@ -7,6 +7,7 @@ import { searchResults, unguaranteedIn } from '#checks/search-states.ts';
 import { explorerInPlace } from '#hosts/explore/in-place.ts';
 import { Exploration, type ExploreResult } from '#hosts/explore/pool.ts';
 import { openSubject } from '#hosts/explore/subject.ts';
+import { isOwnPlugin } from '#model/own-tests.ts';
 import { pluginForSearch, type ProtocolPlugin } from '#model/plugin.ts';
 import { startingBounds, type Bounds, type Setup } from '#model/search-config.ts';
 import { BadInput } from './bad-input.ts';
@@ -16,9 +17,15 @@ import { statesOf, withUnjudged } from './states.ts';
 import type { ExploreOptions, PropertyStates, Result } from './types.ts';
 
 const STATES = 300_000;
+/** A multiple of the budget that `verify` gives to each of its searches. */
+const EFFORT = 10;
 
 export async function exploreProtocol(plugin: ProtocolPlugin, options: ExploreOptions): Promise<Result> {
-  const subject = { type: 'plugin', setup: setupOf(plugin, options), symmetric: true } as const;
+  const subject = {
+    type: 'plugin',
+    setup: (Object.keys(options).length === 0 ? await findFailingSetup(plugin) : undefined) ?? setupOf(plugin, options),
+    symmetric: true,
+  } as const;
   const bounds = { ...NO_BOUNDS, states: options.states ?? STATES };
   const found = await new Exploration(
     { subject, order: 'breadth', bounds, all: false, seed: 1, workers: 1 },
@@ -27,6 +34,13 @@ export async function exploreProtocol(plugin: ProtocolPlugin, options: ExploreOp
   ).result;
   if (found.end === 'failed') throw new Error(found.error ?? '');
   return resultOf(pluginForSearch(plugin), subject.setup, found);
+}
+
+/** For a user's file, tries the growing bounds of `verify`, and returns the first within which a property is violated. */
+export async function findFailingSetup(plugin: ProtocolPlugin): Promise<Setup | undefined> {
+  if (!isOwnPlugin(plugin)) return undefined;
+  const { checkModel } = await import('#checks/verify/model-check.ts');
+  return plugin.modelChecks().find((setup) => checkModel(plugin, setup, undefined, EFFORT).found !== null);
 }
 
 /** The state of each property after model checking. */
@@ -91,6 +105,8 @@ export function setupOf(plugin: ProtocolPlugin, options: ExploreOptions, startsW
   const commands = typeof requests === 'object' ? requests : setup.commands.slice(0, requests ?? starting.requests);
   for (const command of commands) readText(() => plugin.commands.parse(command));
   const given = Object.entries({ ...faults, epochs: terms }).filter(([, count]) => count !== undefined);
-  const bounds: Bounds = { ...starting, ...Object.fromEntries(given), requests: commands.length };
+  // A given number of crashes is the limit for all of them, unless those within a step are given too.
+  const tears = setup.hasExactBounds && options.crashes !== undefined ? 0 : starting.tears;
+  const bounds: Bounds = { ...starting, tears, ...Object.fromEntries(given), requests: commands.length };
   return { ...setup, commands, timers: timers ?? setup.timers, scenario: { ...setup.scenario, config }, bounds };
 }

@@ -15,7 +15,7 @@ export type TrackStepName = 'raft-1' | 'raft-2' | 'raft-3' | 'raft-4';
 
 export interface VerifyOptions {
   /**
-   * Does not let the file make the tests easier: it must use `keyValue`, and its `faults` and `byzantine` are ignored. The
+   * Does not let the file make the tests easier: key-value tests need `keyValue`, and its `faults` and `byzantine` are ignored. The
    * default is true if you pass tests.
    */
   readonly graded?: boolean | undefined;
@@ -42,6 +42,8 @@ export interface TestReport {
   readonly message: string | null;
   /** The test's hint, if it failed. */
   readonly hint: string | null;
+  /** For a test that passed: what it could not check, or a mistake that does not count as a failure. */
+  readonly warning: string | null;
   /** The URL fragment that opens the failing run, if there is one. */
   readonly link: string | null;
 }
@@ -68,6 +70,14 @@ export interface VerifyDocument {
     /** The built-in properties that need a field which the file lacks. */
     readonly notDeclared: readonly string[];
     readonly handlersNotRun: readonly string[];
+    /** The properties in `eventually` that were not checked after a permanent crash, because `maxDown` is not set. */
+    readonly onlyWithAllUp: readonly string[];
+    /** How far the searches of the default tests got. */
+    readonly searched: {
+      readonly [
+        count in 'crashPoints' | 'crashPointsLeft' | 'races' | 'states' | 'modelChecks' | 'completeModelChecks'
+      ]: number;
+    };
   };
   readonly tests: readonly TestReport[];
 }

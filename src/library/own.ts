@@ -40,7 +40,12 @@ export async function verifyLoaded(
   { graded = tests !== undefined }: VerifyOptions,
 ): Promise<VerifyResult> {
   loadedPlugin(protocol);
-  const { verifySource } = await import('./verify.ts');
+  const { verifierThread, verifySource } = await import('./verify.ts');
+  if (typeof tests === 'string' && /\bexport\s/.test(tests))
+    return orBadInput('verify', async () => {
+      const table = await (await import('#hosts/own/verifier.ts')).readTestsInWorker(tests, { spawn: verifierThread });
+      return verifySource({ source: protocol.source, tests: table, testsSource: tests, graded });
+    });
   return orBadInput('verify', async () =>
     verifySource({ source: protocol.source, tests: await testsOf(tests), graded }),
   );

@@ -123,8 +123,8 @@ export async function linkTo(sources: readonly PluginSource[], trace: GivenTrace
   return linkOf(found, trace as unknown as Trace);
 }
 
-export async function linkOf(plugin: ProtocolPlugin, trace: Trace): Promise<string> {
-  return `#${(await encodeLink(plugin, { trace, position: trace.length, checksum: null })).fragment}`;
+export async function linkOf(plugin: ProtocolPlugin, trace: Trace, position = trace.length): Promise<string> {
+  return `#${(await encodeLink(plugin, { trace, position, checksum: null })).fragment}`;
 }
 
 export async function roundsOf(saved: Saved, link: string): Promise<RoundsResult> {

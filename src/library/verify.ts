@@ -1,9 +1,10 @@
 /** Tests a user's protocol in a worker thread, for both the library and the command line. */
-import { failureText, hintText } from '#app/plugins/test-failure.ts';
+import { failureText, hintText, warningText } from '#app/plugins/test-failure.ts';
 import { summariseCoverage } from '#checks/verify/coverage.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 import { verifierInPlace } from '#hosts/own/in-place.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
+import { warningsOf } from '#hosts/own/syntax/warnings.ts';
 import { verifyInWorkers } from '#hosts/own/verifier-pool.ts';
 import { verifyInWorker, type VerifyListeners } from '#hosts/own/verifier.ts';
 import type { VerifyRequest } from '#hosts/own/wire.ts';
@@ -19,6 +20,7 @@ export type Report = VerifyResult['tests'][number];
 interface Listeners extends Pick<VerifyListeners, 'onStart' | 'onProgress'> {
   /** The number of threads. The default is one. */
   readonly workers?: number;
+  readonly stopsAtFailure?: boolean;
   readonly onReport?: (report: Report) => void;
 }
 
@@ -32,7 +34,7 @@ export function verifierThread(): WorkerLike {
 /** Rejects with a CodeError if the file cannot be loaded. */
 export async function verifySource(
   request: VerifyRequest,
-  { onReport, workers = 1, ...listeners }: Listeners = {},
+  { onReport, workers = 1, stopsAtFailure = false, ...listeners }: Listeners = {},
 ): Promise<VerifyResult> {
   const tests: Report[] = [];
   const results: TestResult[] = [];
@@ -50,7 +52,9 @@ export async function verifySource(
       });
     },
   };
-  await (workers === 1 ? verifyInWorker(request, options) : verifyInWorkers(request, workers, options));
+  await (workers === 1 && !stopsAtFailure
+    ? verifyInWorker(request, options)
+    : verifyInWorkers(request, workers, options, stopsAtFailure));
   await reported;
   const plugin = await load();
   const { protocol, description } = plugin;
@@ -62,18 +66,30 @@ export async function verifySource(
     name: description.name,
     ...counts,
     violated,
-    warnings: plugin.warnings ?? [],
+    warnings: warningsOf(plugin),
     coverage: summariseCoverage(plugin, results),
     tests,
   };
 }
 
-async function reportOf({ title, hint, failure }: TestResult, load: () => Promise<OwnPlugin>): Promise<Report> {
+async function reportOf(result: TestResult, load: () => Promise<OwnPlugin>): Promise<Report> {
+  const { title, hint, failure } = result;
+  const warning = warningText(result, LANGUAGE);
   if (failure === null)
-    return { title, ok: true, reason: null, property: null, message: null, hint: null, link: null, trace: null };
+    return {
+      title,
+      ok: true,
+      reason: null,
+      property: null,
+      message: null,
+      hint: null,
+      warning,
+      link: null,
+      trace: null,
+    };
   const plugin = await load();
   const { kind: reason, property, trace } = failure;
-  const link = trace === null ? null : await linkOf(plugin, trace);
+  const link = trace === null ? null : await linkOf(plugin, trace, failure.diagnosis?.deviation?.event);
   return {
     title,
     ok: false,
@@ -81,6 +97,7 @@ async function reportOf({ title, hint, failure }: TestResult, load: () => Promis
     property,
     message: failureText(plugin, LANGUAGE, failure),
     hint: hintText(hint, failure, LANGUAGE),
+    warning,
     link,
     trace,
   };

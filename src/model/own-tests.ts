@@ -1,8 +1,10 @@
 /** The tests of a protocol that a user has written, and what `verify` needs from its plugin. */
 import type { ProtocolPlugin } from './plugin.ts';
 import type { Millis, Params } from './protocol.ts';
-import type { RandomTests } from './random-test.ts';
+import type { RandomTest, RandomTests } from './random-test.ts';
+import type { Setup } from './search-config.ts';
 import type { Scenario, Trace } from './trace.ts';
+import type { NodeRecord } from './world.ts';
 
 export const FAULTS = ['crash', 'pause', 'partition', 'latency', 'loss', 'duplication'] as const;
 export type Fault = (typeof FAULTS)[number];
@@ -14,6 +16,8 @@ export interface TrackOptions {
   /** The kind of random runs, and whether their elections are patient (see `track/timeline.ts`). */
   readonly runs?: 'even' | 'long';
   readonly isPatient?: boolean;
+  /** A failure is only a warning. */
+  readonly isAdvisory?: true;
   /** The test to run instead on a protocol that fails the first probe and passes the second. */
   readonly alternative?: { readonly probes: readonly [ScenarioTest, ScenarioTest]; readonly test: Test };
 }
@@ -27,6 +31,8 @@ export interface Diagnosis {
   readonly isSilent: boolean;
   /** The highest applied index, or null if no client sent a request. */
   readonly applied: number | null;
+  /** The names of Figure 2 for which the lab found no counterpart in the file. */
+  readonly missing: readonly string[];
 }
 
 /** `protocols/own/api.ts` explains the fields of both kinds of test. */
@@ -59,6 +65,22 @@ export const RANDOM_RUNS = 100;
 export type Test = ScenarioTest | RandomRunsTest;
 export type Tests = { readonly [title: string]: Test };
 
+/** The searches that every protocol gets, in the order in which they run. */
+export const SEARCHES = ['crashes', 'races', 'model'] as const;
+export type SearchTest = { readonly search: (typeof SEARCHES)[number] };
+
+/** How far the searches got. */
+export interface SearchCoverage {
+  /** The crash points that were tried, and those that did not fit into the budget. */
+  readonly crashPoints: number;
+  readonly crashPointsLeft: number;
+  readonly races: number;
+  /** The states of all model checks, their number, and how many of them reached every state within their bounds. */
+  readonly states: number;
+  readonly modelChecks: number;
+  readonly completeModelChecks: number;
+}
+
 export interface TestFailure {
   /**
    * - `violation`: `property` was violated, and `params` are those of its verdict.
@@ -77,6 +99,8 @@ export interface TestFailure {
   /** Which of the test's runs failed, counting from 1. */
   readonly run?: number;
   readonly diagnosis?: Diagnosis;
+  /** The last crash within a step: the server, the time, and the last call that took effect. */
+  readonly tear?: readonly [node: string, at: Millis, call: string];
 }
 
 export interface TestResult {
@@ -85,6 +109,8 @@ export interface TestResult {
   readonly failure: TestFailure | null;
   /** Only a test that passed has it, because the runs of a failed one depend on the number of threads. */
   readonly coverage?: TestCoverage;
+  /** An advisory test would have failed. Its hint is the warning. */
+  readonly isWarning?: true;
 }
 
 /** What the runs of a test exercised. */
@@ -93,6 +119,9 @@ export interface TestCoverage {
   readonly succeeded: number;
   /** The properties that had something to check, and the handlers that ran. */
   readonly exercised: readonly string[];
+  readonly searched: SearchCoverage;
+  /** For a scenario, the properties in `eventually` that came due in none of its runs. */
+  readonly neverDue: readonly string[];
 }
 
 /** A likely mistake that does not stop the file from running. `reason` is in English, like that of an exception. */
@@ -106,21 +135,34 @@ export interface OwnDescription {
   readonly name: string;
   /** The size of the cluster, if the file fixes it. */
   readonly servers?: number | undefined;
+  /** The fields of the initial state. */
+  readonly fields: readonly string[];
   readonly isKeyValue: boolean;
   readonly hasLeaders: boolean;
   readonly clientRetries: boolean;
   readonly timers: readonly string[];
   readonly faults: readonly Fault[];
+  readonly maxDown: number;
+  readonly recoversWithin?: Millis | undefined;
+  readonly controller?: string | undefined;
+  readonly eventually: readonly string[];
   readonly scenarios: { readonly [title: string]: ScenarioTest };
 }
 
 /** In a `graded` test, the file's `faults` and `byzantine` are ignored, because they could make the test easier. */
 export interface OwnPlugin extends ProtocolPlugin {
   readonly description: OwnDescription;
-  readonly warnings?: readonly CodeWarning[];
+  /** A server's state, or its disk while it is down. */
+  fieldsOf(record: NodeRecord): { readonly [field: string]: unknown };
   /** Throws a TextError if the plan cannot be read. */
   setUp(test: ScenarioTest, graded: boolean): { readonly scenario: Scenario; readonly until: Millis };
   randomRuns(test: RandomRunsTest, graded: boolean): RandomTests;
+  /** Short runs in which requests overlap with each other and with faults. */
+  readonly races: RandomTests;
+  /** Ends the faults, except that the servers in `down` stay down, and with `probes` sends last requests. */
+  withEnding(scenario: Scenario, options: { readonly down: readonly string[]; readonly probes: boolean }): RandomTest;
+  /** Setups for model checking, with growing bounds. */
+  modelChecks(): readonly Setup[];
 }
 
 export function isOwnPlugin(plugin: ProtocolPlugin): plugin is OwnPlugin {
@@ -132,4 +174,4 @@ export function isOwnPlugin(plugin: ProtocolPlugin): plugin is OwnPlugin {
  * throws a `CodeError` if the user's code throws or exceeds a limit.
  */
 export type Guest = (operation: GuestOperation, input: string, state: string) => string;
-export type GuestOperation = 'describe' | 'tests' | 'step' | 'check' | 'execute';
+export type GuestOperation = 'describe' | 'tests' | 'step' | 'fast-step' | 'check' | 'execute';

@@ -49,6 +49,8 @@ export type LogRulerPanel = PanelBase & LogRuler<Tone | 'down', Statement>;
 
 export interface LogPanel extends PanelBase {
   readonly type: 'logs';
+  /** The heading of the first column, if it is not 1. Cells count from 1 all the same. */
+  readonly firstIndex?: number;
   readonly rows: readonly LogRow[];
   /** A line below the grid that says whether the leader may commit an entry by counting copies, and if not, why. */
   readonly quorum: { readonly index: number; readonly allowed: boolean; readonly text: string } | null;

@@ -145,7 +145,7 @@ export function pluginForSearch(plugin: ProtocolPlugin): ProtocolPlugin {
     ...plugin,
     search,
     observer: extension.observer,
-    properties: [...plugin.properties, ...extension.properties],
+    properties: [...new Map([...plugin.properties, ...extension.properties].map((one) => [one.name, one])).values()],
   };
 }
 

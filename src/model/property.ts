@@ -85,6 +85,8 @@ export interface Property<S = unknown, M = unknown, D = unknown, G = unknown> {
    * does not model time, so it cannot check it.
    */
   readonly timed?: true;
+  /** The model checker checks it only when no message is in flight, and none has been lost or duplicated. */
+  readonly atRest?: true;
   /** A run that violates it cannot usefully continue, so commands end the run there. */
   readonly endsRun?: true;
   /** The property checks the consistency that clients are guaranteed (see `ProtocolPlugin.guarantee`). */

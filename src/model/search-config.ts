@@ -96,7 +96,7 @@ export interface SearchConfig<S = unknown, M = unknown, D = unknown, G = unknown
   setup(servers: number, clients: number, off: readonly RuleId[], variant?: number): Setup;
   /** Settings that the setup depends on, so that a search cannot change them. */
   readonly fixed?: readonly string[];
-  /** Further properties that only model checking has, with the observer that it uses. See `pluginForSearch`. */
+  /** Properties that model checking adds or replaces, with the observer that it uses. See `pluginForSearch`. */
   readonly extension?: {
     readonly observer: Observer<S, M, D, G>;
     readonly properties: readonly Property<S, M, D, G>[];

@@ -51,12 +51,16 @@ export interface Tally {
   readonly of: number;
   /** In a joint configuration, the count among the old voters. The other fields then count the new voters. */
   readonly old?: Tally;
+  /** What is counted, if a node keeps several counts. */
+  readonly label?: string;
 }
 
 export interface Line<P = Params, E = Scene> {
   /** The name of the round, if this is its main line. */
   readonly name: string;
   readonly weight: Weight;
+  /** The step is narrated even if it repeats an earlier one. */
+  readonly isAlwaysTold?: boolean;
   /** The node repeats this while it gets nowhere. Only its first two attempts are narrated. */
   readonly retry?: true;
   /** The note that shows that a retry has succeeded. An attempt that leads to it is narrated, however many came before. */

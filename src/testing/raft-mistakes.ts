@@ -1,6 +1,14 @@
 /** Mistakes that students make, as edits to the solution of "Build Raft yourself". Tests and benchmarks plant them. */
 import type { TrackStep } from '#model/track.ts';
-import { editSolution, HAS_COMMITTED_IN_TERM, READ_INDEX, STICKY, type Edit } from './raft-variations.ts';
+import {
+  CHECK_QUORUM,
+  SNAPSHOTS,
+  editSolution,
+  HAS_COMMITTED_IN_TERM,
+  READ_INDEX,
+  STICKY,
+  type Edit,
+} from './raft-variations.ts';
 
 export interface Mistake {
   readonly name: string;
@@ -131,6 +139,7 @@ export const KNOWN_MISTAKES: readonly Mistake[] = [
     "if (request.command.op === 'get') return node.reply(request, keyValue.execute(state.data, request.command)[1]); $&",
   ]),
   plant('raft-2', 'voters do not compare logs', 'outdatedCandidate', [UP_TO_DATE, 'true']),
+  plant('raft-2', 'voters compare only the last terms', 'outdatedCandidate', [UP_TO_DATE, 'lastLogTerm >= ownTerm']),
   plant('raft-2', 'voters compare only log lengths', 'outdatedCandidate', [
     UP_TO_DATE,
     'lastLogIndex >= state.log.length',
@@ -253,9 +262,57 @@ export const KNOWN_MISTAKES: readonly Mistake[] = [
   ]),
 ];
 
+/** Mistakes in extensions and JavaScript's own traps, each with the title of the test that must find it. */
+export const TRAPS: readonly (readonly [name: string, title: string, edits: readonly Edit[]])[] = [
+  [
+    'a read counts old acknowledgements',
+    'Old acknowledgements arrive during a read',
+    [...READ_INDEX, ['Math.max(round, state.rounds[from] ?? 0)', 'state.round']],
+  ],
+  [
+    'a late snapshot replaces the log',
+    'An old snapshot or batch of entries arrives late',
+    [...SNAPSHOTS, ['if (termAt(node.state, prefix.length) !== prefix.at(-1).term)', '']],
+  ],
+  [
+    'a leader that resigns clears its vote',
+    'A leader without a quorum is asked for its vote',
+    [...CHECK_QUORUM, ["{ role: 'follower', leader: null", '$&, votedFor: null']],
+  ],
+  [
+    'all match indices are sorted as text',
+    'The commit index passes 9 while a follower lags',
+    [
+      [
+        'copies >= node.majority',
+        'index <= [state.log.length, ...Object.values(state.matchIndex)].sort().at(-node.majority)',
+      ],
+    ],
+  ],
+  [
+    'the followers’ match indices are sorted as text',
+    'The commit index passes 9 while a follower lags',
+    [['copies >= node.majority', 'index <= Object.values(state.matchIndex).sort().at(1 - node.majority)']],
+  ],
+  [
+    'logs are compared as arrays',
+    'A candidate with 2 writes asks a voter with 11',
+    [[UP_TO_DATE, '[lastLogTerm, lastLogIndex] >= [ownTerm, state.log.length]']],
+  ],
+  [
+    'last terms are compared as text',
+    'The term passes 9 while a follower lags',
+    [['lastLogTerm > ownTerm', 'String(lastLogTerm) > String(ownTerm)']],
+  ],
+  [
+    'current terms are compared as text',
+    'The term passes 9 while a follower lags',
+    [['term <= state.currentTerm', 'String(term) <= String(state.currentTerm)']],
+  ],
+];
+
 /** These pass every directed test, so only random runs can find them. */
 export const UNFORESEEN_MISTAKES: readonly Mistake[] = [
-  plant('raft-4', 'voters compare only the last terms', 'outdatedCandidate', [UP_TO_DATE, 'lastLogTerm >= ownTerm']),
   plant('raft-4', 'voters compare the log with their commit index', 'outdatedCandidate', [
     'lastLogIndex >= state.log.length',
     'lastLogIndex >= state.commitIndex',

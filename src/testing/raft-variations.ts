@@ -61,7 +61,7 @@ const preVote = (refuses: string): readonly Edit[] => [
   ],
 ];
 
-const CHECK_QUORUM: readonly Edit[] = [
+export const CHECK_QUORUM: readonly Edit[] = [
   addState('active: {}'),
   [ON_WINNING, "$& state.active = {}; node.setTimer('quorum', 150);"],
   [ON_CURRENT_RESPONSE, '$& state.active[from] = true;'],
@@ -120,6 +120,46 @@ const PIPELINING: readonly Edit[] = [
   ['state.nextIndex[from]! - 1', 'Math.min(matchIndex, state.log.length) + 1'],
 ];
 
+/** The snapshot is the applied part of the log, which spares the other handlers an offset. */
+export const SNAPSHOTS: readonly Edit[] = [
+  [
+    'const prevLogIndex = state.nextIndex[to]! - 1;',
+    `$& if (prevLogIndex + 10 < state.commitIndex) {
+      node.send(to, { type: 'Snapshot', term: state.currentTerm, prefix: state.log.slice(0, state.commitIndex) });
+      continue;
+    }`,
+  ],
+  [
+    'messages: {',
+    `$& Snapshot(node, { term, prefix }, from) {
+      observeTerm(node, term);
+      if (term !== node.state.currentTerm) return;
+      node.state.role = 'follower';
+      resetElectionTimer(node);
+      if (termAt(node.state, prefix.length) !== prefix.at(-1).term) node.state.log = prefix;
+      node.persist();
+      node.send(from, { type: 'Appended', term, success: true, matchIndex: prefix.length });
+    },`,
+  ],
+];
+
+export const POLLED_TIMER: readonly Edit[] = [
+  addState('heard: false'),
+  ['election(node) {', '$& if (node.state.heard) return (node.state.heard = false), resetElectionTimer(node);'],
+  ['leader = from; resetElectionTimer(node);', 'leader = from; state.heard = true;'],
+  ['resetElectionTimer(node); } node.send(from', 'state.heard = true; } node.send(from'],
+];
+
+/** Gives other names to the fields, roles and messages of Figure 2. */
+export function renameAll(source: string): string {
+  const names =
+    /\b(?:currentTerm|votedFor|role|log|term|granted|success|entries|prevLog\w+|leaderCommit|RequestVote|Vote|AppendEntries|Appended|follower|candidate|leader)\b/g;
+  return source
+    .replace(/display: .*/, '')
+    .replace('1s crash leader', '')
+    .replaceAll(names, 'my_$&');
+}
+
 const VARIATIONS: { readonly [name: string]: readonly Edit[] } = {
   'ignores candidates for 150 ms after a heartbeat': STICKY,
   'ignores candidates until its own timer fires': [ignoreCandidates('node.state.leader !== null')],
@@ -136,6 +176,8 @@ const VARIATIONS: { readonly [name: string]: readonly Edit[] } = {
   'backs up and sends one entry per heartbeat': [ONE_AT_A_TIME],
   'batches entries until the next heartbeat': [['node.persist(); replicate(node);', 'node.persist();']],
   'writes to its disk after sending': [['node.persist(); replicate(node);', 'replicate(node); node.persist();']],
+  'sends snapshots': SNAPSHOTS,
+  'checks a flag when its election timer fires': POLLED_TIMER,
   'pipelines entries': PIPELINING,
   'combines these': [...STICKY, ...preVote(HAS_LEADER), ...CHECK_QUORUM, ...READ_INDEX, ONE_AT_A_TIME],
 };

@@ -29,7 +29,7 @@ function rankOf(list: string, name: string): number {
   return hashOfText(`${list}: ${name}`) / 2 ** 32;
 }
 
-function runsAllCases(): boolean {
+export function runsAllCases(): boolean {
   const setting: unknown = typeof process === 'undefined' ? import.meta.env['LAB_CASES'] : process.env['LAB_CASES'];
   if (setting && setting !== 'all') throw new Error(`LAB_CASES must be 'all' or unset, but it is '${String(setting)}'`);
   return setting === 'all';

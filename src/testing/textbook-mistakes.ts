@@ -35,7 +35,7 @@ const EDITS: { readonly [protocol: string]: { readonly [mistake: string]: Edit }
   },
   viewstamped: {
     'takes the longest log': ['b.view - a.view || ', ''],
-    'follows an old primary': [" || view < state.view) return;", ') return;'],
+    'follows an old primary': [' || view < state.view) return;', ') return;'],
   },
   pbft: {
     'skips the commit phase': [" && hasQuorum(node, 'Commit', state.commitIndex + 1)", ''],

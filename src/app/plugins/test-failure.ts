@@ -4,14 +4,14 @@ import { NODE_THREW, PROMISES } from '#checks/properties.ts';
 import { describeDiagnosis } from '#checks/verify/raft/diagnose.ts';
 import { verifyStrings } from '#checks/verify/strings/en.ts';
 import type { Language } from '#model/language.ts';
-import type { TestFailure } from '#model/own-tests.ts';
+import type { TestFailure, TestResult } from '#model/own-tests.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { violationText } from './property-strings.ts';
 
 export function failureText(
   plugin: ProtocolPlugin,
   language: Language,
-  { kind, property, params }: TestFailure,
+  { kind, property, params, tear }: TestFailure,
 ): string {
   const { failures } = verifyStrings[language];
   switch (kind) {
@@ -20,7 +20,11 @@ export function failureText(
       const { client, command, result } = params;
       const isNamed = property === PROMISES.linearizable && typeof command === 'string';
       const operation = isNamed ? [failures.wrongResult(String(client), command, String(result))] : [];
-      return withLabel(property!, joinSentences([...operation, violationText(plugin, language, property!, params)]));
+      const crash = tear === undefined ? [] : [verifyStrings[language].tear(...tear)];
+      return withLabel(
+        property!,
+        joinSentences([...operation, violationText(plugin, language, property!, params), ...crash]),
+      );
     }
     case 'goal':
       return 'goal' in params ? failures.goal(String(params['goal'])) : failures.deviates;
@@ -43,4 +47,10 @@ export function hintText(hint: string | null, failure: TestFailure | null, langu
   return failure?.diagnosis === undefined
     ? hint
     : joinSentences([hint, describeDiagnosis(failure.diagnosis, language)]);
+}
+
+/** What the reader should know about a test that passed. */
+export function warningText({ hint, isWarning, coverage }: TestResult, language: Language): string | null {
+  if (isWarning) return hint;
+  return coverage?.neverDue.length ? verifyStrings[language].neverDue(coverage.neverDue) : null;
 }

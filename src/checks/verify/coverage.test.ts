@@ -2,11 +2,16 @@ import { expect, test } from 'vitest';
 import type { TestCoverage } from '#model/own-tests.ts';
 import { nativePlugin } from '#testing/native-plugin.ts';
 import { ownFile, STALE_READ, storeFile } from '#testing/own-files.ts';
-import { describeCoverage, sumCoverage, summariseCoverage } from './coverage.ts';
+import { describeCoverage, NOT_SEARCHED, sumCoverage, summariseCoverage } from './coverage.ts';
 import { defaultTests, verify } from './verify.ts';
 
 const store = nativePlugin(storeFile('leads: () => null, messages: { Unused() {} },'));
-const passed = (coverage: TestCoverage) => ({ title: '', hint: null, failure: null, coverage });
+const passed = (part: Omit<TestCoverage, 'searched' | 'neverDue'>) => ({
+  title: '',
+  hint: null,
+  failure: null,
+  coverage: { ...part, searched: NOT_SEARCHED, neverDue: [] },
+});
 
 test('the coverage of several tests is added up', () => {
   const parts = [

@@ -36,9 +36,22 @@ function parsedAgain(why: Sentence, part: TestProblem['part']): Sentence {
   return again != null && 'en' in again && again.en === why.en ? again : why;
 }
 
-/** Without a plugin, only the syntax is checked. For `graded`, see `VerifyOptions`. */
-export function testProblem(test: Test, plugin: OwnPlugin | null, graded = false): TestProblem | null {
-  if (graded && plugin?.description.isKeyValue === false) return { why: ['notKeyValue'], quote: 'application' };
+const REQUEST = /\brequest\s+\S+\s+(.+)/g;
+const KEY_VALUE_COMMAND = /^(?:get|put|append|cas|delete|workload)\s+\S/i;
+
+const commandsOf = (test: Test): readonly string[] =>
+  'plan' in test ? Array.from(test.plan.matchAll(REQUEST), (match) => match[1]!) : [];
+
+/** A graded test with requests is for `keyValue`, unless one of the `suite`'s plans has another kind of command. */
+export function needsKeyValue(test: Test, suite: readonly Test[]): boolean {
+  if (test.track !== undefined) return true;
+  const hasRequests = 'random' in test || commandsOf(test).length > 0;
+  return hasRequests && suite.flatMap(commandsOf).every((command) => KEY_VALUE_COMMAND.test(command));
+}
+
+/** Without a plugin, only the syntax is checked. */
+export function testProblem(test: Test, plugin: OwnPlugin | null, isForKeyValue = false): TestProblem | null {
+  if (isForKeyValue && plugin?.description.isKeyValue === false) return { why: ['notKeyValue'], quote: 'application' };
   if (test.track !== undefined && plugin !== null) {
     const { timers, hasLeaders } = plugin.description;
     if (!timers.includes('election')) return { why: ['noElectionTimer', timers], quote: 'timers' };

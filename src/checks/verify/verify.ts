@@ -6,30 +6,36 @@ import { checkedRun } from '#checks/goals/checked-run.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
 import { NODE_THREW, PROMISES, type Verdict } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
-import { clockScheduler, clockSchedulerUntil, type Scheduler } from '#kernel/schedule.ts';
+import { clockScheduler, clockSchedulerUntil, scriptScheduler, type Scheduler } from '#kernel/schedule.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import {
   RANDOM_RUNS,
+  SEARCHES,
   type OwnPlugin,
   type ScenarioTest,
+  type SearchCoverage,
+  type SearchTest,
   type Test,
   type TestFailure,
   type TestResult,
-  type Tests,
 } from '#model/own-tests.ts';
 import type { Params } from '#model/protocol.ts';
 import type { RandomTest } from '#model/random-test.ts';
 import { traceUntil, type Scripted, type Trace } from '#model/trace.ts';
+import { NOT_SEARCHED } from './coverage.ts';
+import { findCrashPoints, runsFor } from './crash-points.ts';
 import { explainFailure } from './explain.ts';
 import { findHiddenState } from './hidden-state.ts';
+import { checkModel } from './model-check.ts';
 import { diagnose } from './raft/diagnose.ts';
 import { verifyStrings } from './strings/en.ts';
-import { problemText, testProblem } from './test-problem.ts';
+import { needsKeyValue, problemText, testProblem } from './test-problem.ts';
 
 const strings = verifyStrings.en;
 
 /** Each scenario is played with this many seeds, so that a pass does not depend on one order of messages. */
 const SEEDS = 3;
+const RACES = 200;
 export const MAX_EVENTS = 20_000;
 const SLICE_EVENTS = 200;
 const SHRINK_EVENTS = 30_000;
@@ -46,8 +52,12 @@ export interface Runs {
 
 export interface VerifyOptions {
   readonly runs?: Runs | undefined;
-  /** The tests are not the author's own, so the file must use `keyValue`, and its `faults` and `byzantine` are ignored. */
+  /** The tests are not the author's own, so the file's `faults`, `maxDown` and `byzantine` are ignored. */
   readonly graded?: boolean | undefined;
+  /** The plugin's application comes from the tests' author. */
+  readonly hasTrustedApplication?: boolean;
+  /** Selects the tests to run by their titles. */
+  readonly isChosen?: (title: string) => boolean;
   /** Called often while the tests run. `done` counts the finished runs of the current test. */
   readonly onProgress?: ((done: number) => void) | undefined;
 }
@@ -57,25 +67,72 @@ interface Totals {
   sent: number;
   succeeded: number;
   readonly exercised: Set<string>;
+  readonly searched: { -readonly [count in keyof SearchCoverage]: number };
 }
 
-/** The file's scenarios and random runs. */
-export function defaultTests({ description: { scenarios } }: OwnPlugin): Tests {
-  const title = strings.randomRuns(RANDOM_RUNS);
-  return { ...scenarios, [Object.hasOwn(scenarios, title) ? `${title} (2)` : title]: { random: RANDOM_RUNS } };
+const emptyTotals = (): Totals => ({ sent: 0, succeeded: 0, exercised: new Set(), searched: { ...NOT_SEARCHED } });
+
+type Suite = { readonly [title: string]: Test | SearchTest };
+
+/** The runs of one test, counting from 1. */
+interface Series {
+  readonly count: number;
+  readonly shrinks: boolean;
+  play(run: number, onSlice: () => void): TestFailure | null;
 }
 
-export function* verify(plugin: OwnPlugin, tests: Tests, options: VerifyOptions = {}): Generator<TestResult> {
-  const { runs = ownRuns() } = options;
+/** The file's scenarios, random runs, and the searches that apply to it. */
+export function defaultTests({ description: { scenarios, faults, maxDown }, scenarios: [first] }: OwnPlugin): Suite {
+  const applies = {
+    crashes: faults.includes('crash') || maxDown > 0,
+    races: first!.scenario.clients.length > 0,
+    model: true,
+  };
+  const unused = (title: string): string => (Object.hasOwn(scenarios, title) ? `${title} (2)` : title);
+  const searches = SEARCHES.filter((search) => applies[search]);
+  return {
+    ...scenarios,
+    [unused(strings.randomRuns(RANDOM_RUNS))]: { random: RANDOM_RUNS },
+    ...Object.fromEntries(searches.map((search) => [unused(strings.searches[search]), { search }])),
+  };
+}
+
+export function* verify(plugin: OwnPlugin, tests: Suite, options: VerifyOptions = {}): Generator<TestResult> {
+  const { runs = ownRuns(), graded = false, hasTrustedApplication, isChosen, onProgress } = options;
+  const given = Object.values(tests).filter((test): test is Test => !('search' in test));
   for (const [index, [title, test]] of Object.entries(tests).entries()) {
-    const totals: Totals = { sent: 0, succeeded: 0, exercised: new Set() };
-    const failure = runTest(plugin, test, options, totals, {
-      claim: () => runs.claim(index),
-      cancel: () => runs.cancel(index),
-    });
-    const coverage = { ...totals, exercised: [...totals.exercised].toSorted() };
-    yield { title, hint: test.hint ?? null, failure, ...(failure === null && { coverage }) };
+    if (isChosen?.(title) === false) continue;
+    const totals = emptyTotals();
+    const own = { claim: () => runs.claim(index), cancel: () => runs.cancel(index) };
+    if ('search' in test) {
+      const failure = runSeries(plugin, searchSeries(plugin, test, totals), own, onProgress);
+      yield resultOf(title, null, failure && explainFailure(plugin, {}, failure), totals, []);
+      continue;
+    }
+    const problem = testProblem(test, plugin, graded && !hasTrustedApplication && needsKeyValue(test, given));
+    const failure =
+      problem === null
+        ? runSeries(plugin, testSeries(plugin, test, options, totals), own, onProgress)
+        : failed('unsuitable', { why: problemText(problem, FIXED_LANGUAGE) }, null);
+    if (test.track?.isAdvisory && failure !== null) {
+      yield { title, hint: test.hint ?? null, failure: null, isWarning: true };
+      continue;
+    }
+    const eventual = 'plan' in test && test.violates === undefined ? plugin.description.eventually : [];
+    yield resultOf(title, test.hint ?? null, failure && explainFailure(plugin, test, failure), totals, eventual);
   }
+}
+
+function resultOf(
+  title: string,
+  hint: string | null,
+  failure: TestFailure | null,
+  totals: Totals,
+  eventual: readonly string[],
+): TestResult {
+  if (failure !== null) return { title, hint, failure };
+  const neverDue = eventual.filter((name) => !totals.exercised.has(name));
+  return { title, hint, failure, coverage: { ...totals, exercised: [...totals.exercised].toSorted(), neverDue } };
 }
 
 function ownRuns(): Runs {
@@ -92,29 +149,86 @@ function failed(kind: TestFailure['kind'], params: Params, trace: Trace | null):
   return { kind, property: null, params, trace };
 }
 
-function runTest(
+function runSeries(
+  plugin: OwnPlugin,
+  series: Series,
+  runs: { claim(): number; cancel(): void },
+  onProgress: VerifyOptions['onProgress'],
+): TestFailure | null {
+  for (let run = runs.claim(); run <= series.count; run = runs.claim()) {
+    const report = (): void => onProgress?.(run - 1);
+    const failure = series.play(run, report);
+    if (failure === null) continue;
+    runs.cancel();
+    return { ...(series.shrinks && failure.kind === 'violation' ? shrink(plugin, failure, report) : failure), run };
+  }
+  return null;
+}
+
+function testSeries(
   plugin: OwnPlugin,
   given: Test,
   { graded = false, onProgress }: VerifyOptions,
   totals: Totals,
-  runs: { claim(): number; cancel(): void },
-): TestFailure | null {
-  const problem = testProblem(given, plugin, graded);
-  if (problem !== null) return failed('unsuitable', { why: problemText(problem, FIXED_LANGUAGE) }, null);
+): Series {
   const test = chooseAlternative(plugin, given, () => onProgress?.(0));
-  const count = 'random' in test ? test.random : SEEDS;
-  for (let run = runs.claim(); run <= count; run = runs.claim()) {
-    const report = (): void => onProgress?.(run - 1);
-    const failure =
-      'random' in test
-        ? runRandom(plugin, plugin.randomRuns(test, graded)(run, []), totals, report)
-        : runScenario(plugin, test, graded, run, totals, report);
-    if (failure === null) continue;
-    runs.cancel();
-    const smallest = 'random' in test && failure.kind === 'violation' ? shrink(plugin, failure, report) : failure;
-    return { ...explainFailure(plugin, test, smallest), run };
+  if ('plan' in test)
+    return {
+      count: SEEDS,
+      shrinks: false,
+      play: (seed, onSlice) => runScenario(plugin, test, graded, seed, totals, onSlice),
+    };
+  const runs = plugin.randomRuns(test, graded);
+  return {
+    count: test.random,
+    shrinks: true,
+    play: (seed, onSlice) => runRandom(plugin, runs(seed, []), totals, onSlice),
+  };
+}
+
+function searchSeries(plugin: OwnPlugin, { search }: SearchTest, totals: Totals): Series {
+  const { searched } = totals;
+  switch (search) {
+    case 'crashes': {
+      const { chosen, total } = findCrashPoints(plugin);
+      return {
+        count: chosen.length,
+        shrinks: true,
+        play(run, onSlice) {
+          const point = chosen[run - 1]!;
+          searched.crashPoints += 1;
+          // Only one thread gets the first run.
+          if (run === 1) searched.crashPointsLeft = total - chosen.length;
+          let failure: TestFailure | null = null;
+          for (const test of runsFor(plugin, point)) failure ??= runRandom(plugin, test, totals, onSlice, [point.tear]);
+          return failure;
+        },
+      };
+    }
+    case 'races':
+      return {
+        count: RACES,
+        shrinks: true,
+        play(seed, onSlice) {
+          searched.races += 1;
+          return runRandom(plugin, plugin.races(seed, []), totals, onSlice);
+        },
+      };
+    case 'model': {
+      const setups = plugin.modelChecks();
+      return {
+        count: setups.length,
+        shrinks: false,
+        play(run, onSlice) {
+          const { states, isComplete, found } = checkModel(plugin, setups[run - 1]!, onSlice);
+          searched.states += states;
+          searched.modelChecks += 1;
+          if (isComplete) searched.completeModelChecks += 1;
+          return found && violationFailure(found.violation, found.trace);
+        },
+      };
+    }
   }
-  return null;
 }
 
 /** All tests of the track have the same probes, so they are run once per protocol. */
@@ -123,8 +237,7 @@ const needsAlternative = new WeakMap<OwnPlugin, boolean>();
 function chooseAlternative(plugin: OwnPlugin, test: Test, onSlice: () => void): Test {
   const alternative = test.track?.alternative;
   if (alternative === undefined) return test;
-  const passes = (probe: ScenarioTest): boolean =>
-    runScenario(plugin, probe, true, 1, { sent: 0, succeeded: 0, exercised: new Set() }, onSlice) === null;
+  const passes = (probe: ScenarioTest): boolean => runScenario(plugin, probe, true, 1, emptyTotals(), onSlice) === null;
   const [first, second] = alternative.probes;
   if (!needsAlternative.has(plugin)) needsAlternative.set(plugin, !passes(first) && passes(second));
   return needsAlternative.get(plugin) === true ? alternative.test : test;
@@ -176,9 +289,15 @@ function runScenario(
   return { ...failed('goal', {}, traceUntil(scenario, [], diagnosis.deviation.event)), diagnosis };
 }
 
-function runRandom(plugin: OwnPlugin, randomTest: RandomTest, totals: Totals, onSlice: () => void): TestFailure | null {
-  const script: Scripted[] = [];
-  const { violation, events } = playOut(plugin, randomTest, withTornSteps(randomTest, script), totals, onSlice);
+function runRandom(
+  plugin: OwnPlugin,
+  randomTest: RandomTest,
+  totals: Totals,
+  onSlice: () => void,
+  script: Scripted[] = [],
+): TestFailure | null {
+  const scheduler = scriptScheduler(script, withTornSteps(randomTest, script));
+  const { violation, events } = playOut(plugin, randomTest, scheduler, totals, onSlice);
   const trace = traceUntil(randomTest.scenario, script, events);
   if (violation !== null) return violationFailure(violation, trace);
   return events === MAX_EVENTS ? failed('too-long', { events }, trace) : null;

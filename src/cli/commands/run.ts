@@ -109,7 +109,11 @@ export const run = defineCommand({
     const { plugin, scenario, end } = await setUpRun(context, flags, positionals);
     if (flags.save === '-' && flags.json === true) throw new BadInput(cli.wrong.saveAndJson);
     if (flags.save === '-' && flags.rounds === true) throw new BadInput(cli.wrong.saveAndRounds);
-    return runAndReport(context, flags, plugin, scenario, end);
+    const code = await runAndReport(context, flags, plugin, scenario, end);
+    const [path = '', chosen = flags.scenario ?? flags.plan] = positionals;
+    const names = plugin.scenarios.map(({ id }) => id);
+    if (isCodeFile(path) && flags.rounds === true && chosen === undefined) context.warn(cli.own.noPlan(path, names));
+    return code;
   },
 });
 

@@ -82,6 +82,11 @@ export const exploreEnglish = {
     `symmetry reduction is off because ${servers} servers are too many; states that differ only in server names were counted separately`,
   nothingToJudge: (properties: readonly string[]) =>
     `nothing to check for ${properties.join(', ')}: raise the bounds, for example by allowing requests and crashes`,
+  onlyAtRest: (properties: readonly string[]) =>
+    `checked only where no message, timer or retry is pending: ${properties.join(', ')}`,
+  notExercised: (properties: readonly string[]) => `never exercised: ${properties.join(', ')}`,
+  noDeadlocks: 'deadlocks were not checked; set recoversWithin if every request must be answered',
+  handlersNotRun: (names: readonly string[]) => `handlers that never ran: ${names.join(', ')}`,
   notTried: (properties: readonly string[]) =>
     `not checked, because the search does not model time: ${properties.join(', ')}`,
   coverage: (fired: number, all: number, never: readonly string[]) =>

@@ -18,6 +18,7 @@ export const ownEnglish = {
       `Wrote ${path} from ${from}. Next:`,
       `  consensus-lab serve ${path}`,
       `  consensus-lab verify ${path}${tests === null ? '' : ` --tests ${tests}`}`,
+      ...(tests === null ? [] : ['Add --rules to that command to read what you have to implement.']),
       'For types in your editor, install the package consensus-lab in the same folder.',
     ].join('\n'),
   unknownTests: (name: string, steps: readonly string[]) =>
@@ -27,6 +28,13 @@ export const ownEnglish = {
     `consensus-lab: the protocol’s code was stopped, because one call ran for more than ${seconds} seconds; does it pass a huge array or string to a built-in function?`,
   pass: 'pass',
   fail: 'FAIL',
+  warn: 'warn',
+  moreFailures: (count: number) => `      … and ${count} more`,
+  seeMore: "Add --only 'TITLE' to run one test and get its link, or --all to list every test.",
+  noSuchTest: (text: string) => `--only: no test has '${text}' in its title; use --all instead to list the titles`,
+  rulesNeedStep: (steps: readonly string[]) => `--rules needs --tests with one of: ${steps.join(', ')}`,
+  noPlan: (path: string, scenarios: readonly string[]) =>
+    `this run has no plan, so it has no requests or faults. The file’s scenarios are: ${scenarios.join(', ')}. To play one, run: consensus-lab run ${path} --scenario ${scenarios[0]} --rounds`,
   hint: (hint: string) => `Hint: ${hint}`,
   running: (title: string, done: number) => `${title}${done === 0 ? '' : `: ${done} done`}`,
   summary: (passed: number, failed: number) => `${passed} passed, ${failed} failed.`,

@@ -4,9 +4,8 @@ import { MEGABYTE, SANDBOX_LIMITS as LIMITS } from './limits.ts';
 import { SandboxError } from './sandbox-error.ts';
 import { mistakes } from './strings/mistakes.ts';
 import { mapToSource } from './syntax/compile.ts';
-import { maskText, positionAt } from './syntax/mask.ts';
+import { findNamespaces, maskText, positionAt } from './syntax/mask.ts';
 import { findThrowSite } from './syntax/throw-site.ts';
-import { findNamespaces } from './syntax/warnings.ts';
 
 const OUT_OF_MEMORY = mistakes.outOfMemory(LIMITS.memoryBytes / MEGABYTE);
 

@@ -6,13 +6,25 @@ import collation from './guest/collation.ts?raw';
 import describe from './guest/describe.ts?raw';
 import json from './guest/json.ts?raw';
 import prelude from './guest/prelude.ts?raw';
+import stateCodec from './guest/state-codec.ts?raw';
 import step from './guest/step.ts?raw';
 import mistakes from './strings/mistakes.ts?raw';
 import { compile } from './syntax/compile.ts';
 import { explainSyntaxError } from './syntax/syntax-error.ts';
 
 /** The guest's modules by file name. Each comes after those that it imports. */
-const MODULES = { api, mistakes, ambient, json, collation, builtins, describe, step, prelude };
+const MODULES = {
+  api,
+  mistakes,
+  ambient,
+  json,
+  collation,
+  builtins,
+  describe,
+  'state-codec': stateCodec,
+  step,
+  prelude,
+};
 
 let script: string | undefined;
 
@@ -22,7 +34,7 @@ export function guestScript(): string {
     const modules = {};
     const require = (path) => modules[path.slice(path.lastIndexOf('/') + 1, -'.ts'.length)];
     ${Object.entries(MODULES)
-      .map(([name, source]) => `${compile(source)}(require, (modules.${name} = {}));`)
+      .map(([name, source]) => `${compile(source)}(require, (modules['${name}'] = {}));`)
       .join('\n')}
     return modules.prelude.start;
   })()`;

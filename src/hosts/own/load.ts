@@ -1,13 +1,12 @@
 /** Loads a user's protocol, or a file of tests, from its source. */
 import { testProblem, type TestProblem } from '#checks/verify/test-problem.ts';
 import { CodeError, ownName } from '#model/own-name.ts';
-import type { OwnPlugin, Tests } from '#model/own-tests.ts';
+import type { Guest, OwnPlugin, Tests } from '#model/own-tests.ts';
 import { DescriptionError, readDescription, readTests } from '#protocols/own/description.ts';
 import { ownPlugin } from '#protocols/own/plugin.ts';
 import { SandboxError } from './sandbox-error.ts';
 import { openSandbox, type Sandbox, type SandboxOptions } from './sandbox.ts';
 import { positionAt } from './syntax/mask.ts';
-import { findWarnings } from './syntax/warnings.ts';
 
 /** Each plugin holds a sandbox with at least 16 MB of memory. A comparison needs two. */
 const KEPT_PLUGINS = 3;
@@ -42,13 +41,41 @@ export async function openOwnPlugin(source: string, options: SandboxOptions = {}
   requireValid(source, description.scenarios, null);
   const plugin = ownPlugin(ownName(source), description, sandbox.guest, options.keepsVariables !== true);
   requireValid(source, description.scenarios, plugin);
-  return { plugin: { ...plugin, warnings: findWarnings(source, description.fields) }, sandbox };
+  return { plugin, sandbox };
 }
 
 /** A file of tests is not trusted either, so it is evaluated in a sandbox. Rejects with a CodeError. */
 export async function loadOwnTests(source: string, options: SandboxOptions = {}): Promise<Tests> {
   const { guest } = await openSandbox(source, options);
-  return checkOwnTests(guest('tests', '', ''), source);
+  const tests = checkOwnTests(guest('tests', '', ''), source);
+  await loadTestsApplication(source, options);
+  return tests;
+}
+
+/** Makes a file of tests describe its application like a protocol. It has clients only if there is an application. */
+const AS_PROTOCOL = `
+;{ const { application } = module.exports;
+module.exports = { name: 'Tests', initialState: () => ({}), application, request: application && (() => {}) }; }`;
+
+/** The application that a file of tests exports, in a sandbox that the protocol cannot reach. Rejects with a CodeError. */
+async function loadTestsApplication(source: string, options: SandboxOptions) {
+  const { guest } = await openSandbox(source + AS_PROTOCOL, options);
+  const { application, hasClients } = withLines(source, () => readDescription(guest('describe', '', '')));
+  return hasClients ? { application, guest } : null;
+}
+
+/** Returns the protocol with the application of a file of tests instead of its own, or null if that file has none. */
+export async function withTestsApplication(
+  { plugin, sandbox }: Opened,
+  testsSource: string,
+  options: SandboxOptions,
+): Promise<OwnPlugin | null> {
+  const supplied = await loadTestsApplication(testsSource, options);
+  if (supplied === null) return null;
+  const description = { ...readDescription(sandbox.guest('describe', '', '')), application: supplied.application };
+  const guest: Guest = (operation, ...texts) =>
+    (operation === 'execute' ? supplied : sandbox).guest(operation, ...texts);
+  return ownPlugin(plugin.protocol.name, description, guest, true);
 }
 
 /** Validates a table of tests, given its entries as JSON. Throws a CodeError. */

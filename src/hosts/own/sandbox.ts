@@ -18,9 +18,14 @@ import { fileScript, guestScript } from './guest-script.ts';
 import { MEGABYTE, SANDBOX_LIMITS as LIMITS } from './limits.ts';
 import { SandboxError } from './sandbox-error.ts';
 import { mistakes } from './strings/mistakes.ts';
+import { maskText } from './syntax/mask.ts';
 import { signalWatchdog } from './watchdog.ts';
 
 const PAGE_BYTES = 65_536;
+
+/** Code without these cannot notice that an object is frozen, except by throwing. See `guest/state-codec.ts`. */
+const SEES_FROZEN =
+  /\b(?:catch|finally|async|eval|Function|Reflect|isFrozen|isSealed|isExtensible|getOwnPropertyDescriptors?)\b|\bnew Promise\b|\bPromise\./;
 
 export interface SandboxOptions {
   /** Evaluates the file only once, so that its top-level variables keep their values. */
@@ -47,10 +52,21 @@ export async function openSandbox(source: string, { keepsVariables, onCall }: Sa
   const script = fileScript(code);
   const file = interpreter.run(() => vm.evalCode(script, 'protocol.ts', { strict: true }));
   const entry = interpreter.run(() => vm.callFunction(start, vm.undefined, file, keepsVariables ? vm.true : vm.false));
+  let sharesLog = !keepsVariables && !SEES_FROZEN.test(maskText(code));
+  const call: Guest = (...texts) => {
+    onCall?.();
+    return interpreter.call(entry, texts);
+  };
   return {
-    guest(...texts) {
-      onCall?.();
-      return interpreter.call(entry, texts);
+    guest(operation, input, state) {
+      if (operation === 'step' && sharesLog) {
+        try {
+          return call('fast-step', input, state);
+        } catch {
+          sharesLog = false;
+        }
+      }
+      return call(operation, input, state);
     },
     isUsable: () => !interpreter.hasFailed,
   };

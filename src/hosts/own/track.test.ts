@@ -10,8 +10,8 @@ import solution from '#protocols/own/track/files/solution.ts?raw';
 import otherRaft from '#protocols/own/track/testdata/other-raft.ts?raw';
 import { nativePlugin } from '#testing/native-plugin.ts';
 import { PLAIN_RAFTS } from '#testing/plain-rafts.ts';
-import { KNOWN_MISTAKES, UNFORESEEN_MISTAKES } from '#testing/raft-mistakes.ts';
-import { CORRECT_VARIATIONS } from '#testing/raft-variations.ts';
+import { KNOWN_MISTAKES, TRAPS, UNFORESEEN_MISTAKES } from '#testing/raft-mistakes.ts';
+import { CORRECT_VARIATIONS, editSolution } from '#testing/raft-variations.ts';
 import { sample } from '#testing/sample.ts';
 import { sweep } from '#testing/sweep.ts';
 import { loadOwnPlugin } from './load.ts';
@@ -62,7 +62,7 @@ const SHORT_TRACK: Tests = Object.fromEntries(
 
 test('each step runs the earlier tests first, and no test is lost to a repeated title', () => {
   const titles = TRACK_STEPS.map((step) => Object.keys(trackTests(step, 'en')));
-  expect(titles.map(({ length }) => length)).toEqual([18, 33, 46, 56]);
+  expect(titles.map(({ length }) => length)).toEqual([19, 38, 51, 64]);
   for (const each of titles) expect(titles.at(-1)!.slice(0, each.length)).toEqual(each);
 });
 
@@ -148,13 +148,32 @@ sweep(MISTAKES)('a directed test of $step finds that $name', ({ step, source, ca
 
 const sourceOf = (name: string): string => KNOWN_MISTAKES.find((mistake) => mistake.name === name)!.source;
 
-test('a hint only describes the run if the state and the messages have other names', () => {
+test.each(TRAPS)('the track finds that %s', SLOW, (_, title, edits) => {
+  const tests = select(trackTests('raft-4', 'en'), (__, other) => other === title);
+  expect(firstFailure(nativePlugin(editSolution(edits)), tests)?.title).toBe(title);
+});
+
+test('a Raft that cannot run on one server gets only warnings, and the solutions get none', () => {
+  const outcomes = (source: string, step: TrackStep) =>
+    Array.from(
+      verify(
+        nativePlugin(source),
+        select(trackTests(step, 'en'), (one) => one.track?.isAdvisory === true),
+      ),
+      ({ failure, isWarning }) => failure ?? isWarning ?? false,
+    );
+  expect(outcomes(solution.replaceAll('node.majority === 1', 'false'), 'raft-2')).toEqual([true, true]);
+  expect(outcomes(solution, 'raft-2')).toEqual([false, false]);
+  expect(outcomes(STARTING_CODE['raft-2'], 'raft-1')).toEqual([false]);
+});
+
+test('a hint describes the run, and says which name it misses, if a vote has no flag', () => {
   const source = sourceOf('a server votes twice in a term')
-    .replaceAll('currentTerm', 'epoch')
-    .replaceAll('granted', 'yes');
+    .replace('state.currentTerm, granted }', 'state.currentTerm, votes: Number(granted) }')
+    .replace('{ term, granted }', '{ term, votes: granted }');
   const { diagnosis } = firstFailure(nativePlugin(source), trackTests('raft-1', 'en'))!.failure!;
   expect(describeDiagnosis(diagnosis!, 'en')).toMatch(
-    /^In this run, a leader was elected 2 times.*cannot tell the cause/,
+    /^In this run, a leader was elected 2 times.*cannot tell the cause.*these names: Vote\.granted\.$/,
   );
 });
 

@@ -12,7 +12,8 @@ const MAX_TESTS = 50_000;
 
 /** Adds up passes, or returns the earliest failure. Code that got stuck comes first, because its run is not known. */
 function combine(results: readonly TestResult[]): TestResult {
-  const rank = ({ failure }: TestResult): number => (failure === null ? Number.MAX_SAFE_INTEGER : (failure.run ?? 0));
+  const rank = ({ failure, isWarning }: TestResult): number =>
+    failure === null ? Number.MAX_SAFE_INTEGER - (isWarning ? 1 : 0) : (failure.run ?? 0);
   const first = results.toSorted((a, b) => rank(a) - rank(b))[0]!;
   return first.coverage === undefined ? first : { ...first, coverage: sumCoverage(results) };
 }
@@ -21,6 +22,7 @@ export async function verifyInWorkers(
   request: VerifyRequest,
   count: number,
   listeners: Omit<VerifyListeners, 'signal'>,
+  stopsAtFailure = false,
 ): Promise<void> {
   const claims = new Int32Array(new SharedArrayBuffer(MAX_TESTS * Int32Array.BYTES_PER_ELEMENT));
   const results = Array.from({ length: count }, (): TestResult[] => []);
@@ -33,6 +35,7 @@ export async function verifyInWorkers(
       const result = combine(results.map((own) => own[merged]!));
       merged += 1;
       listeners.onResult?.(result);
+      if (stopsAtFailure && result.failure !== null) return controller.abort();
       if (result.failure?.kind !== 'stopped') continue;
       for (const title of titles!.slice(merged)) listeners.onResult?.(notRun(title));
       controller.abort();

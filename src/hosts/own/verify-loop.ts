@@ -6,7 +6,7 @@ import { play } from '#kernel/replay.ts';
 import { clockScheduler, clockSchedulerUntil, scriptScheduler } from '#kernel/schedule.ts';
 import { CodeError } from '#model/own-name.ts';
 import type { OwnPlugin } from '#model/own-tests.ts';
-import { loadOwnTests, openOwnPlugin } from './load.ts';
+import { loadOwnTests, openOwnPlugin, withTestsApplication } from './load.ts';
 import { SandboxError } from './sandbox-error.ts';
 import type { FromVerifier, ToVerifier, TryRequest, VerifyRequest } from './wire.ts';
 
@@ -28,9 +28,8 @@ export async function handleRequest(request: ToVerifier, post: Post): Promise<vo
   try {
     if (request.type === 'read-tests')
       return post({ type: 'finished', tests: await loadOwnTests(request.source, { onCall: pulse }) });
-    const { plugin } = await openOwnPlugin(request.source, { onCall: pulse });
-    if (request.type === 'try') tryRun(plugin, request, pulse, post);
-    else await runTests(plugin, request, pulse, post);
+    if (request.type === 'verify') await runTests(request, pulse, post);
+    else tryRun((await openOwnPlugin(request.source, { onCall: pulse })).plugin, request, pulse, post);
     post({ type: 'finished' });
   } catch (error) {
     if (error instanceof SandboxError)
@@ -41,23 +40,36 @@ export async function handleRequest(request: ToVerifier, post: Post): Promise<vo
   }
 }
 
+function chooseTitles(titles: readonly string[], only = ''): readonly string[] {
+  const matching = titles.filter((title) => title.toLowerCase().includes(only.toLowerCase()));
+  return matching.includes(only) ? [only] : matching;
+}
+
 async function runTests(
-  plugin: OwnPlugin,
-  { source, tests, graded, claims }: VerifyRequest,
+  { source, tests, testsSource, only, graded, claims }: VerifyRequest,
   pulse: (done?: number) => void,
   post: Post,
 ): Promise<void> {
-  const chosen = tests ?? defaultTests(plugin);
-  post({
-    type: 'started',
-    titles: [...Object.keys(chosen), ...(tests === undefined ? [verifyStrings.en.hiddenState.title] : [])],
+  const opened = await openOwnPlugin(source, { onCall: pulse });
+  const { plugin } = opened;
+  const supplied =
+    testsSource === undefined ? null : await withTestsApplication(opened, testsSource, { onCall: pulse });
+  const suite = tests ?? defaultTests(plugin);
+  const stateTitle = verifyStrings.en.hiddenState.title;
+  const titles = chooseTitles([...Object.keys(suite), ...(tests === undefined ? [stateTitle] : [])], only);
+  post({ type: 'started', titles });
+  const results = verify(supplied ?? plugin, suite, {
+    graded,
+    hasTrustedApplication: supplied !== null,
+    isChosen: (title) => titles.includes(title),
+    onProgress: pulse,
+    runs: claims && sharedRuns(claims),
   });
-  for (const result of verify(plugin, chosen, { graded, onProgress: pulse, runs: claims && sharedRuns(claims) }))
-    post({ type: 'result', result });
+  for (const result of results) post({ type: 'result', result });
   const twin = await openOwnPlugin(source, { keepsVariables: true, onCall: pulse });
   const result = verifyState(plugin, twin.plugin);
   // It is not one of the given tests, but it may be the reason why they fail.
-  if (tests === undefined || result.failure !== null) post({ type: 'result', result });
+  if ((tests === undefined && titles.includes(stateTitle)) || result.failure !== null) post({ type: 'result', result });
 }
 
 /** Plays a run, and reports only its first exception. The main point is that the caller can stop code that never returns. */

@@ -6,8 +6,12 @@ import type { SandboxProblem } from './sandbox-error.ts';
 
 export interface VerifyRequest {
   readonly source: string;
-  /** The default is the file's scenarios, random runs and the check for state in top-level variables. */
+  /** The default is the file's scenarios, random runs, searches and the check for state in top-level variables. */
   readonly tests?: Tests | undefined;
+  /** The file that `tests` come from, which may also export the application. */
+  readonly testsSource?: string | undefined;
+  /** Runs only the test with this title, or else those whose titles contain it. */
+  readonly only?: string | undefined;
   /** See `VerifyOptions.graded`. */
   readonly graded?: boolean | undefined;
   /** For each test, the number of its runs that any worker has claimed. See `verifier-pool.ts`. */

@@ -87,8 +87,8 @@ export interface Server<S = any, M = any> {
    * Null leaves the step out, unless another call explains it.
    */
   explain(sentence: string | null, values?: { readonly title?: string; readonly [name: string]: unknown }): void;
-  /** Shows which servers this one has counted so far. By default, it needs a majority of all servers. */
-  quorum(counted: readonly string[], need?: number, of?: number): void;
+  /** Shows which servers this one has counted so far. By default, it needs a majority of all servers. `label` says what for. */
+  quorum(counted: readonly string[], need?: number, of?: number, label?: string): void;
 }
 
 export type Fault = 'crash' | 'pause' | 'partition' | 'latency' | 'loss' | 'duplication';
@@ -143,6 +143,11 @@ export interface Protocol<S = any, M = any> {
   readonly clientRetries?: boolean;
   /** The faults that the protocol is meant to tolerate, which are the ones that random tests inject. The default is all. */
   readonly faults?: readonly Fault[];
+  /**
+   * How many servers may stay down for good. `eventually` and Progress must hold all the same, and tests crash that many.
+   * If `faults` lacks `crash`, no crashed server ever restarts.
+   */
+  readonly maxDown?: number;
   /** Every link delivers its messages in order, and at most once. Faults can still lose them. */
   readonly fifo?: boolean;
   /** The number of servers that may lie. Clients then wait for one more matching reply than that. */
@@ -162,6 +167,8 @@ export interface Protocol<S = any, M = any> {
   readonly layout?: 'chain' | 'ring';
   /** A server that manages the others. The picture leaves it out of the chain or ring, and out of the logs. */
   readonly controller?: string;
+  /** The number that the picture gives to `log[0]`. The default is 1. */
+  readonly firstIndex?: 0 | 1;
   /** What the picture shows beside the server. */
   display?(node: Server<S, M>): Display;
 }

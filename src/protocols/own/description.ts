@@ -71,6 +71,8 @@ const SETTINGS = {
   clientRetries: v.optional(v.boolean(errors.boolean), false),
   faults: v.optional(Faults, [...FAULTS]),
   byzantine: v.optional(wholeNumber(0, LIMITS.servers - 1), 0),
+  maxDown: v.optional(wholeNumber(0, LIMITS.servers - 1), 0),
+  firstIndex: v.optional(wholeNumber(0, 1)),
   fifo: v.optional(v.boolean(errors.boolean), false),
   layout: v.optional(v.picklist(LAYOUTS, errors.choice(LAYOUTS.join(', ')))),
   controller: v.optional(Text),
@@ -92,6 +94,7 @@ const Answer = v.object({
   eventually: v.optional(v.array(v.string()), []),
   rules: Entries,
   scenarios: Entries,
+  hasDummyEntry: v.optional(v.boolean(), false),
   hasClients: v.boolean(),
   hasLeaders: v.boolean(),
   hasSpec: v.boolean(),
@@ -109,6 +112,7 @@ export function readDescription(answer: string) {
   if (controller !== undefined && !serverNames(servers).includes(controller))
     fail(['controller'], errors.choice(serverNames(servers).join(', ')));
   if (byzantine >= servers) fail(['byzantine'], errors.tooManyLiars(servers));
+  if (settings.maxDown >= servers) fail(['maxDown'], errors.tooManyLiars(servers));
   for (const field of persistent)
     if (!described.fields.includes(field)) fail(['persistent', field], errors.notInState(described.fields.join(', ')));
   for (const [field, names] of Object.entries({ messages, timers, rules: rules.map(([name]) => name) }))
@@ -134,6 +138,7 @@ export function readDescription(answer: string) {
     hasLeaders: described.hasLeaders,
     epoch: EPOCHS.find((word) => described.fields.some((field) => field.toLowerCase().includes(word))) ?? 'term',
     fields: described.fields,
+    hasDummyEntry: described.hasDummyEntry,
     hasLog: described.fields.includes('log'),
     application:
       own === null ? ('key-value' as const) : { ...own, initial: own.initial as Plain, hasSpec: described.hasSpec },

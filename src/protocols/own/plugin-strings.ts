@@ -18,9 +18,12 @@ import { wordsFor, type Words } from './view/words.ts';
 function propertyStrings(description: Description, { own: strings, translate }: Words): RequiredStrings['properties'] {
   const builtIn: RequiredStrings['properties'] = strings.properties;
   const { text, eventually, atRest, overdue, isFalse, noResult, threw } = strings.ownProperty;
+  const tolerance = description.maxDown === 0 ? [] : [strings.ownProperty.maxDown(description.maxDown)];
   const property = (name: string) => ({
     title: translate(name),
-    text: description.eventually.includes(name) ? eventually(settlingTime(description)!) : text,
+    text: description.eventually.includes(name)
+      ? joinSentences([eventually(settlingTime(description)!), ...tolerance])
+      : text,
     violation({ own, error, ...others }: Params): string {
       if (own === undefined) return builtIn[name]!.violation(others);
       const finding =

@@ -106,7 +106,7 @@ test(
     expect(rounds.map(({ name, text }) => `${name}: ${text}`)).toMatchInlineSnapshot(`
     [
       "Request: n2 receives c2’s request “put x 1” and redirects c2 to n1.",
-      "Request: n1 receives c2’s request “put x 1” and sends Copy (put x 1) to the other servers.",
+      "Request: n1 receives c2’s request “put x 1”, updates log and sends Copy (put x 1) to the other servers.",
       "Copy: n2 and n3 receive Copy (put x 1) from n1 and respond with Copied (ok).",
       "Copied: n1 receives Copied (ok) from n3, decides “put x 1” for slot 1 and sends a reply to c2.",
       "Reply: c2 learns that its write x = 1 succeeded.",

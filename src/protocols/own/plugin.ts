@@ -2,7 +2,7 @@
 import { inEachLanguage } from '#model/language.ts';
 import type { Guest, OwnPlugin } from '#model/own-tests.ts';
 import type { Connections, Setting } from '#model/protocol.ts';
-import type { SearchConfig } from '#model/search-config.ts';
+import type { NodeRecord } from '#model/world.ts';
 import { CLIENT_TIMERS, clientCode } from '#protocols/shared/client/node/client.ts';
 import { TIMEOUT_SETTINGS } from '#protocols/shared/client/node/settings.ts';
 import { storeGuarantee } from '#protocols/shared/client/verify/guarantee.ts';
@@ -11,9 +11,8 @@ import { pluginWithDefaults } from '#protocols/shared/kit/plugin.ts';
 import { protocolOf } from '#protocols/shared/kit/protocol.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';
-import { setupOf } from '#protocols/shared/kit/verify/search.ts';
-import { applicationOf, type OwnApplication } from './application.ts';
-import { DEFAULT_SERVERS, type Description } from './description.ts';
+import { applicationOf } from './application.ts';
+import type { Description } from './description.ts';
 import { matchingReplies } from './node/byzantine.ts';
 import { EXPLAIN_NOTE, QUORUM_NOTE, ROUTINE_NOTE } from './node/explanations.ts';
 import { handlersOf } from './node/handlers.ts';
@@ -32,9 +31,9 @@ import { TextCache } from './node/text-cache.ts';
 import { stringsOf } from './plugin-strings.ts';
 import { namedScenarios, presetOf, testRuns, type NamedScenario } from './scenarios.ts';
 import { descriptionErrors } from './strings/errors.ts';
-import { runObserver, searchObserver, type Observed } from './verify/observer.ts';
-import { LINEARIZABLE_REPLIES, NO_ERROR, propertiesOf } from './verify/properties.ts';
-import { settlingTime } from './verify/settling.ts';
+import { runObserver, type Observed } from './verify/observer.ts';
+import { propertiesOf } from './verify/properties.ts';
+import { searchOf } from './verify/search.ts';
 import { ownStageView } from './view/stage.ts';
 import { ownRoundTable } from './view/story.ts';
 import { ownView } from './view/view.ts';
@@ -65,14 +64,15 @@ export function ownPlugin(name: string, description: Description, guest: Guest, 
       return { kind: 'server', json: JSON.stringify(disk) };
     },
   });
-  const runs = testRuns(name, description);
   const scenarios = namedScenarios(description, examples);
   const properties = propertiesOf(description, cachedGuest);
+  const search = searchOf(name, description, application, cachedGuest, properties);
+  const runs = testRuns(name, description, application, search);
   const plugin = pluginWithDefaults<State, Message, Durable, Observed>({
     protocol,
     commands: service.language,
     spec,
-    observer: runObserver(description.recoversWithin !== undefined, settlingTime(description)),
+    observer: runObserver(description),
     properties,
     timers: [...new Set([...description.timers, ...CLIENT_TIMERS])],
     rules: Object.keys(description.rules).map((id) => ({ id, source, guards: guardedBy(id, scenarios) })),
@@ -87,23 +87,14 @@ export function ownPlugin(name: string, description: Description, guest: Guest, 
         ? null
         : storeGuarantee({ ...scenario, config: { sessions: description.clientRetries } }, 'linearizable'),
     randomTests: async () => runs.randomRuns({ random: Infinity }, false),
-    search: searchOf(name, description, application),
+    search,
     strings: inEachLanguage((language) => stringsOf(description, scenarios, language)),
   });
-  const isKeyValue = description.application === 'key-value';
   return {
     ...plugin,
     ...runs,
-    description: {
-      name: source,
-      servers: size,
-      isKeyValue,
-      hasLeaders: description.hasLeaders,
-      clientRetries: description.clientRetries,
-      timers: description.timers,
-      faults: description.faults,
-      scenarios: description.scenarios,
-    },
+    fieldsOf: (record) => fieldsOf(latestOf(record as NodeRecord<State, Durable>)),
+    description: { ...description, isKeyValue: description.application === 'key-value' },
   };
 }
 
@@ -127,30 +118,5 @@ function withCache(guest: Guest): Guest {
   return (operation, input, state) => {
     const key = `${operation} ${input} ${state}`;
     return cache.get(key) ?? cache.set(key, guest(operation, input, state));
-  };
-}
-
-function searchOf(
-  name: string,
-  { servers: size = DEFAULT_SERVERS, hasClients, timers, faults }: Description,
-  { examples, spec }: OwnApplication,
-): SearchConfig<State, Message, Durable, Observed> {
-  // A single command is sent twice, because one request has nothing to contend with.
-  const commands = [...examples, ...examples].slice(0, 2);
-  const bounds = { timeouts: 1, requests: commands.length, crashes: faults.includes('crash') ? 1 : 0 };
-  return {
-    usual: () => ({ servers: size, clients: hasClients ? 2 : 0 }),
-    setup: (count, clients, off) => ({
-      ...setupOf(name, count, clients, off, { commands, asks: servers(count), timers, bounds }),
-      hasExactBounds: true,
-    }),
-    extension: {
-      observer: searchObserver(spec),
-      properties: spec === null ? [NO_ERROR] : [NO_ERROR, LINEARIZABLE_REPLIES],
-    },
-    symmetric: () => [],
-    sets: [],
-    epochs: [],
-    epochOf: () => 0,
   };
 }

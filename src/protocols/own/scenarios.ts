@@ -1,14 +1,20 @@
 /** Builds the runs of a user's protocol from its scenarios and tests. */
 import { FAULTS, type OwnPlugin, type ScenarioTest } from '#model/own-tests.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
+import type { SearchConfig } from '#model/search-config.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
+import type { OwnApplication } from './application.ts';
 import { DEFAULT_SERVERS, type Description } from './description.ts';
 import { electionRuns } from './track/election-runs.ts';
 import { longLogRuns } from './track/long-log-runs.ts';
+import { withEnding } from './verify/ending.ts';
+import { raceRuns } from './verify/races.ts';
 import { randomTestsFor, type Cluster } from './verify/random-tests.ts';
+import { growingSetups } from './verify/search.ts';
 import { settlingTime } from './verify/settling.ts';
+import { workloadOf, type Workload } from './verify/workload.ts';
 
 const DEFAULT_UNTIL_MS = 3_000;
 /** The time for the plan's last request to arrive. */
@@ -16,7 +22,14 @@ const MARGIN_MS = 500;
 
 const FIRST_RUN = 'first-run';
 
-export function testRuns(protocol: string, description: Description): Pick<OwnPlugin, 'setUp' | 'randomRuns'> {
+export function testRuns(
+  protocol: string,
+  description: Description,
+  application: OwnApplication,
+  search: Pick<SearchConfig, 'setup'>,
+): Pick<OwnPlugin, 'setUp' | 'randomRuns' | 'races' | 'withEnding' | 'modelChecks'> {
+  let known: Workload | undefined;
+  const workload = (): Workload => (known ??= workloadOf(application, description.application === 'key-value'));
   const cluster = (graded: boolean): Cluster => ({
     protocol,
     servers: servers(description.servers ?? DEFAULT_SERVERS),
@@ -38,8 +51,26 @@ export function testRuns(protocol: string, description: Description): Pick<OwnPl
     randomRuns({ faults, elections, track }, graded) {
       if (track?.runs === 'long') return longLogRuns(cluster(graded));
       if (elections === true) return electionRuns(cluster(graded), track);
-      const tolerated = graded ? { faults: [...FAULTS], byzantine: 0 } : {};
-      return randomTestsFor(cluster(graded), { ...description, ...tolerated, ...(faults && { faults: [...faults] }) });
+      const tolerated = graded ? { faults: [...FAULTS], byzantine: 0, maxDown: 0 } : {};
+      return randomTestsFor(
+        cluster(graded),
+        { ...description, ...tolerated, ...(faults && { faults: [...faults] }) },
+        graded,
+      );
+    },
+    races: raceRuns(cluster(false), description, workload),
+    withEnding(scenario, { down, probes }) {
+      const { reads, writes } = workload();
+      const up = scenario.servers.filter((id) => !down.includes(id) && id !== description.controller);
+      const requests = [`c2>${up.at(-1)} ${reads[0] ?? writes.at(-1)}`, `c2>${up[0]} ${writes.at(-1)}`];
+      return withEnding(scenario, description, {
+        down,
+        requests: probes && writes.length > 0 && up.length > 0 ? requests : [],
+      });
+    },
+    modelChecks() {
+      const usual = cluster(false);
+      return growingSetups(search.setup(usual.servers.length, usual.clients.length, []), workload());
     },
   };
 }

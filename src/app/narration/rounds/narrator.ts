@@ -190,7 +190,7 @@ export class Narrator {
     // A retry does not cause the failure of a liveness property. It is only the first event after the deadline.
     const isDecisive = failure === null ? this.outline.hasMarked(moment.world.seq) : beat?.line.retry !== true;
     if (beat !== null && isDecisive) return freshness.accept({ ...beat, isDecisive }, moment);
-    if (beat !== null && isAwaited)
+    if (beat !== null && (isAwaited || beat.line.isAlwaysTold === true))
       return freshness.accept({ ...beat, line: { ...beat.line, isEssential: true } }, moment);
     return freshness.filter(beat, moment, this.beats, (retry) => willSucceed(voice, retry));
   }

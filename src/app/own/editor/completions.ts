@@ -25,7 +25,7 @@ const PARAMETERS: { readonly [name: string]: string } = {
   'node.decide': '(slot, value)',
   'node.enabled': '(rule)',
   'node.explain': '(sentence, values?)',
-  'node.quorum': '(counted, need?, of?)',
+  'node.quorum': '(counted, need?, of?, label?)',
   'protocol.initialState': '()',
   'protocol.start': '(node)',
   'protocol.request': '(node, request)',

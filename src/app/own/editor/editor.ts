@@ -6,7 +6,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Lab } from '#app/lab.ts';
 import type { CoverageSummary } from '#checks/verify/coverage.ts';
 import { CodeError, ownCode, splitCodeError } from '#model/own-name.ts';
-import type { OwnPlugin, TestResult, Tests } from '#model/own-tests.ts';
+import type { CodeWarning, TestResult, Tests } from '#model/own-tests.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { errorSentence, sentenceIn } from '#model/sentence.ts';
 import {
@@ -54,7 +54,7 @@ export interface TestRun {
   readonly status: 'running' | 'done' | 'stopped';
   /** Present once the tests are done. */
   readonly coverage?: CoverageSummary;
-  readonly warnings?: OwnPlugin['warnings'];
+  readonly warnings?: readonly CodeWarning[];
 }
 
 /** Why `source` could not be run, or the exception that it threw in its trial. */

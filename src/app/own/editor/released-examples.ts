@@ -16,4 +16,7 @@ export const RELEASED_EXAMPLES: readonly string[] = [
   'c72e0cb7f88f294e9006beeae5a6e9f0e2fbce86bc060f8d961f450b1c4ecefd', // viewstamped
   '3d1402c522e1fceea1034c7fbd320cb766c00b25947923a5bec2d7d3b3a52709', // pbft
   '1251d497165245729dcd447f08544a066308f2b25c0a7c00eaee525d8712b73e', // kafka
+  '7268e4a09f6dccd665aa1186e07683ee51e3628063a449676e9121a5b3f5f1ad', // pbft
+  '5668cacde74bfbfc39c0eac0d186a912fc12fb66b1e841efbbd0946620622ef5', // kafka
+  '5608d23b16867169a05e060043a290f104ec2022656ff015ac593582a06e8a78', // bully
 ];

@@ -3,6 +3,7 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { runTitles } from '#app/plugins/run-titles.ts';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
 import { exportNames, exportRun } from '#app/site/exports/export-run.ts';
 import type { Lab } from '#app/lab.ts';
@@ -144,12 +145,15 @@ test('a failed test opens at its violation, and Run then repeats it with the cor
   await runTests(editor);
   const { source, results, messages, status } = editor.store.getState().tests!;
   expect([status, messages, onDone.mock.calls]).toEqual(['done', [null, expect.stringMatching(/^Small/)], [[results]]]);
-  await openFailure(editor, source, results[1]!.failure!.trace!);
+  await openFailure(editor, source, results[1]!.failure!.trace!, 'A test');
   const { branch, cursor, time } = lab.store.getState();
   expect(branch.checkStates[cursor]!.violated).toMatchObject([{ property: 'Small', seq: cursor }]);
   await typeAndRun(lab, source.replace('+= 10', '+= 1'));
   expect(lab.store.getState()).toMatchObject({ cursor, time });
   expect(lab.store.getState().branch.checkStates[cursor]!.violated).toEqual([]);
+  await openFailure(editor, source, results[1]!.failure!.trace!, 'Busy', cursor - 1);
+  const opened = lab.store.getState();
+  expect([opened.cursor, runTitles.get(opened.branch.scenario)]).toEqual([cursor - 1, 'Busy']);
 });
 
 test('a served file runs after every save, and a problem with it is shown until the next one', async () => {

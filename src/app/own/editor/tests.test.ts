@@ -39,14 +39,16 @@ test('the titles of the tests that the lab adds are translated', async () => {
   const editor = await editorWith(withPlan('1s crash n1'));
   await runTests(editor);
   const { titles, results } = editor.store.getState().tests!;
-  expect(titles.map(textOutsideMarks)).toEqual(['First', '', '']);
+  expect(titles.map(textOutsideMarks)).toEqual(['First', '', '', '', '']);
   expect(results.map(({ title }) => title)).toEqual(titles);
 });
 
 test('the reason why a suite’s test cannot be run is translated', async () => {
   const editor = await editorWith('');
   editor.edit(withPlan('1s crash n1'));
-  editor.store.setState({ suite: { documentId: editor.document.id!, title: 'Suite', tests: { First: { plan: '' } } } });
+  editor.store.setState({
+    suite: { documentId: editor.document.id!, title: 'Suite', tests: { First: { random: 1 } } },
+  });
   await runTests(editor);
   expect(editor.store.getState().tests?.messages[0]).toMatch(/^⟦This test cannot be run, because ⟦graded tests need/);
 });

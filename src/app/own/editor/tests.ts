@@ -1,10 +1,12 @@
 /** The editor's Tests tab: runs the tests in a worker, and opens the run of one that failed. */
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { runTitles } from '#app/plugins/run-titles.ts';
 import { failureText, hintText } from '#app/plugins/test-failure.ts';
 import { getOwn } from '#base/own.ts';
 import { describeCoverage, summariseCoverage } from '#checks/verify/coverage.ts';
 import { verifyStrings } from '#checks/verify/strings/en.ts';
 import { problemText, testProblem } from '#checks/verify/test-problem.ts';
+import { warningsOf } from '#hosts/own/syntax/warnings.ts';
 import { verifyInWorker } from '#hosts/own/verifier.ts';
 import type { Language } from '#model/language.ts';
 import { RANDOM_RUNS, type OwnPlugin, type Test, type TestFailure, type TestResult } from '#model/own-tests.ts';
@@ -12,6 +14,8 @@ import type { Scenario, Trace } from '#model/trace.ts';
 import { translateCodeError } from './code-error-text.ts';
 import type { Editor, Suite, TestRun } from './editor.ts';
 import { loadTrusted } from './trust.ts';
+
+export { warningsOf };
 
 /** Returns the tests that replace the open document's own ones, if there are any. */
 export function suiteOf({ suite, document }: ReturnType<Editor['store']['getState']>): Suite | null {
@@ -56,7 +60,7 @@ export async function runTests(editor: Editor): Promise<void> {
     );
     await shown;
     const plugin = await loadTrusted(lab, source);
-    update(() => ({ status: 'done', coverage: summariseCoverage(plugin, results), warnings: plugin.warnings }));
+    update(() => ({ status: 'done', coverage: summariseCoverage(plugin, results), warnings: warningsOf(plugin) }));
     if (!signal.aborted) suite?.onDone?.(results);
   } catch (error) {
     if (signal.aborted) return;
@@ -67,8 +71,9 @@ export async function runTests(editor: Editor): Promise<void> {
 
 /** The worker writes the titles and hints of the tests that it adds in English. Any other text is returned as it is. */
 function translated(text: string, language: Language): string {
-  const textsOf = ({ randomRuns, hiddenState }: typeof verifyStrings.en) => [
+  const textsOf = ({ randomRuns, searches, hiddenState }: typeof verifyStrings.en) => [
     randomRuns(RANDOM_RUNS),
+    ...Object.values(searches),
     hiddenState.title,
     hiddenState.hint,
   ];
@@ -99,15 +104,22 @@ export function stopTests(editor: Editor): void {
   editor.store.setState(({ tests }) => ({ tests: tests && { ...tests, status: 'stopped' } }));
 }
 
-/** Opens a failed test's run at its last event, which is where it failed. Run then repeats it with the edited code. */
-export async function openFailure(editor: Editor, source: string, trace: Trace): Promise<void> {
+/** Opens a failed test's run where it failed, or at `event` with its handler in view. Run then repeats it with the edited code. */
+export async function openFailure(
+  editor: Editor,
+  source: string,
+  trace: Trace,
+  title: string,
+  event?: number,
+): Promise<void> {
   const { lab } = editor;
   const plugin = await loadTrusted(lab, source);
   editor.markRun(source);
   controllerOf(lab).enter();
-  editor.store.setState({ isLarge: false });
+  editor.store.setState({ isLarge: false, ...(event !== undefined && { tab: 'code' }) });
+  runTitles.set(trace.scenario, title);
   // A test may be one of the file's scenarios. Run then follows edits of its plan.
   const textOf = ({ plan, off, servers }: Scenario): string => JSON.stringify([plan, off, servers]);
   const preset = plugin.scenarios.find(({ scenario }) => textOf(scenario) === textOf(trace.scenario));
-  await lab.openShared(plugin, { trace, position: trace.length, checksum: null }, preset?.id ?? null);
+  await lab.openShared(plugin, { trace, position: event ?? trace.length, checksum: null }, preset?.id ?? null);
 }

@@ -86,6 +86,13 @@ export class Faults {
     return Math.floor(rest / this.units[count]) % (this.limits[count] + 1);
   }
 
+  /** True if no message has been lost or duplicated, and no link has been cut. */
+  hasSparedNetwork(rest: number): boolean {
+    return (['drops', 'duplicates', 'partitions'] as const).every(
+      (count) => this.left(rest, count) === this.limits[count],
+    );
+  }
+
   /** Uses one unit of a budget. */
   spent(rest: number, count: BudgetName): number {
     return rest - this.units[count];

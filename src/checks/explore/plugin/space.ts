@@ -230,9 +230,12 @@ export class PluginSpace implements Space, Parts {
     }
     let rest = count === null ? this.rest : faults.spent(this.rest, count);
     if (torn) rest = faults.spent(rest, 'tears');
-    if (quiet) return this.emit(input, net, rest);
+    const isAtRest = verdicts.resting.length > 0 && this.wires.length(net) === 0 && faults.hasSparedNetwork(rest);
+    if (quiet && !isAtRest) return this.emit(input, net, rest);
     const answer = verdicts.of(this.observed, number, states, at);
-    this.emit(input, net, rest, place, after, verdicts.observedAfter(answer), verdicts.verdict(answer));
+    const observed = verdicts.observedAfter(answer);
+    const verdict = verdicts.verdict(answer) || (isAtRest ? verdicts.atRest(observed, number, states, at) : 0);
+    this.emit(input, net, rest, place, after, observed, verdict);
   }
 
   private netAfter(number: number, input: number): number {

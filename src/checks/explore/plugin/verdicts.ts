@@ -41,6 +41,8 @@ export class Verdicts {
   readonly cases = new Map<string, number>();
   /** The violations, indexed by their number minus 1. */
   readonly breaches: ViolatedProperty[] = [];
+  /** See `Property.atRest`. */
+  readonly resting: readonly Property[];
   private readonly plugin: ProtocolPlugin;
   private readonly cluster: Cluster;
   private readonly steps: Steps;
@@ -64,7 +66,8 @@ export class Verdicts {
     this.cluster = cluster;
     this.steps = steps;
     this.observations = new ValueKind(cluster.values);
-    this.always = plugin.properties.filter(({ kind, timed }) => kind === 'always' && timed !== true);
+    this.resting = plugin.properties.filter(({ atRest }) => atRest);
+    this.always = plugin.properties.filter(({ kind, timed, atRest }) => kind === 'always' && !timed && !atRest);
     this.rare = this.always;
     this.sometimes = plugin.properties.filter(({ kind }) => kind === 'sometimes');
     this.readNodes = new ReadNodes(cluster);
@@ -117,13 +120,30 @@ export class Verdicts {
     return this.questions[answer + VERDICT]!;
   }
 
-  private checkTransition(observed: number, number: number, records: Int32Array, at: number): number {
+  /** The verdict for a transition that leaves no message in flight. Few do, so it is not cached. */
+  atRest(observedAfter: number, transition: number, records: Int32Array, at: number): number {
+    const [moment, was] = this.momentOf(transition, records, at);
+    const observed = this.remembered(observedAfter);
+    for (const property of this.resting) {
+      if (!hasCase(property, moment, was, observed)) continue;
+      this.cases.set(property.name, Math.min(MOST_CASES, (this.cases.get(property.name) ?? 0) + 1));
+      const params = property.check(moment, was, observed);
+      if (params !== null) return this.breaches.push({ property: property.name, params });
+    }
+    return 0;
+  }
+
+  private momentOf(number: number, records: Int32Array, at: number): readonly [moment: Moment, was: World] {
     const { cluster, readNodes } = this;
     const { place, after, choice, packet, effects } = this.steps.transitions[number]!;
     readNodes.gather(records, at, place, after);
     const was = cluster.world(readNodes.before);
     const world: World = { ...was, seq: 1, nodes: readNodes.after };
-    const moment: Moment = { choice, node: cluster.nodes[place]!, packet, effects, losses: [], refused: null, world };
+    return [{ choice, node: cluster.nodes[place]!, packet, effects, losses: [], refused: null, world }, was];
+  }
+
+  private checkTransition(observed: number, number: number, records: Int32Array, at: number): number {
+    const [moment, was] = this.momentOf(number, records, at);
     const next = this.observe(this.remembered(observed), moment, was);
     const verdict = this.check(moment, was, next);
     const answer = this.path(observed, number, records, at);

@@ -22,7 +22,7 @@ test.each(['elections', 'logs'])('the hints for mistakes with %s are as recorded
 );
 
 describe('without a known cause', () => {
-  const blank: Diagnosis = { deviation: null, leaders: [['n2', 3]], isSilent: false, applied: null };
+  const blank: Diagnosis = { deviation: null, leaders: [['n2', 3]], isSilent: false, applied: null, missing: [] };
 
   test.each<[Partial<Diagnosis>, RegExp]>([
     [{ leaders: [] }, /no server became leader\. The lab cannot tell/],

@@ -9,6 +9,7 @@ import type { Fields, Log, RaftRun, Server, Step } from './steps.ts';
 
 const logOf = (...terms: number[]): Log => terms.map((term) => ({ term }));
 const server = (fields: Partial<Server> = {}): Server => ({
+  fields: {},
   term: 2,
   votedFor: null,
   role: 'follower',

@@ -1,8 +1,9 @@
 /**
- * Reads a run of a student's Raft through the names of the starter code, which are those of Figure 2. Students may rename
- * or restructure anything, so whatever cannot be read with certainty is undefined, and no rule is checked against it.
+ * Reads a run of a student's Raft and translates its names (see `names.ts`) into those of the starter. Students may
+ * restructure anything, so whatever cannot be read with certainty is undefined, and no rule is checked against it.
  */
-import type { ProtocolPlugin } from '#model/plugin.ts';
+import { canonical } from '#base/fingerprint.ts';
+import type { OwnPlugin } from '#model/own-tests.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Moment, NodeRecord } from '#model/world.ts';
 
@@ -13,8 +14,24 @@ export interface Entry {
 }
 export type Log = readonly Entry[];
 
+/** The file's name for each of the starter's. */
+export type Renaming = { readonly [usual: string]: string | undefined };
+
+export interface Names {
+  readonly state: Renaming;
+  readonly entry: Renaming;
+  readonly roles: ReadonlyMap<unknown, string>;
+  /** By the file's type of message. */
+  readonly messages: ReadonlyMap<unknown, { readonly type: string; readonly fields: Renaming }>;
+  /** The election timer keeps running, and checks when it fires whether the leader has been heard. */
+  readonly pollsTimer: boolean;
+  readonly missing: readonly string[];
+}
+
 /** A server's memory, or its disk while it is down. */
 export interface Server {
+  /** As the file names them. */
+  readonly fields: Fields;
   readonly term: number | undefined;
   readonly votedFor: NodeId | null | undefined;
   readonly role: unknown;
@@ -53,9 +70,6 @@ export interface RaftRun {
   readonly steps: readonly Step[];
 }
 
-/** State with such a name suggests that the log is compacted, so that positions in it are not indices. */
-const COMPACTION = /snap|offset|base|includ|compact|first|start/i;
-
 export const termAt = (log: Log, index: number): number => log[index - 1]?.term ?? 0;
 export const termsOf = (log: Log): string => `[${log.map(({ term }) => term).join(' ')}]`;
 export const numberIn = (fields: Fields, name: string): number | undefined =>
@@ -65,14 +79,34 @@ export function isLog(value: unknown): value is Log {
   return Array.isArray(value) && value.every((entry: Entry | null) => typeof entry?.term === 'number');
 }
 
-function readServer(fields: Fields, readsLogs: boolean): Server {
-  const { votedFor, role, log } = fields;
-  const isPlain = readsLogs && !Object.keys(fields).some((name) => COMPACTION.test(name));
+function rename(fields: Fields, names: Renaming = {}): Fields {
+  const found = Object.entries(names).filter(([usual, own]) => own !== undefined && own !== usual && own in fields);
+  return found.length === 0
+    ? fields
+    : { ...fields, ...Object.fromEntries(found.map(([usual, own]) => [usual, fields[own!]])) };
+}
+
+function readLog(value: unknown, names?: Names): unknown {
+  return Array.isArray(value) ? value.map((entry) => rename(Object(entry), names?.entry)) : value;
+}
+
+function readMessage(message: Fields, names?: Names): Fields {
+  const known = names?.messages.get(message['type']);
+  if (known === undefined) return message;
+  const fields = rename(message, known.fields);
+  return { ...fields, type: known.type, entries: readLog(fields['entries'], names) };
+}
+
+function readServer(fields: Fields, readsLogs: boolean, names?: Names): Server {
+  const usual = rename(fields, names?.state);
+  const { votedFor, role } = usual;
+  const log = readsLogs ? readLog(usual['log'], names) : undefined;
   return {
-    term: numberIn(fields, 'currentTerm'),
+    fields,
+    term: numberIn(usual, 'currentTerm'),
     votedFor: votedFor === null || (typeof votedFor === 'string' && /^n\d+$/.test(votedFor)) ? votedFor : undefined,
-    role,
-    log: isPlain && isLog(log) ? log : undefined,
+    role: names?.roles.get(role) ?? role,
+    log: isLog(log) ? log : undefined,
   };
 }
 
@@ -82,14 +116,16 @@ function kindOf({ packet, node, world }: Moment, was: NodeRecord): Step['kind'] 
   return packet === null ? 'timer' : 'message';
 }
 
-function collect(
-  plugin: ProtocolPlugin,
+/** Logs are read only before the event `logsUntil`. */
+export function collectSteps(
+  plugin: OwnPlugin,
   servers: readonly NodeId[],
   moments: readonly Moment[],
-  logs: boolean,
+  names?: Names,
+  logsUntil = 0,
 ): Step[] {
   const steps = new Map<number, Step>();
-  const read = (record: NodeRecord, id: NodeId): Server => readServer(plugin.report(record, id), logs);
+  const read = (record: NodeRecord, seq: number): Server => readServer(plugin.fieldsOf(record), seq < logsUntil, names);
   for (const [seq, moment] of moments.entries()) {
     const { node, packet, effects, world } = moment;
     if (node === null || !servers.includes(node)) continue;
@@ -97,15 +133,17 @@ function collect(
     const kind = kindOf(moment, was);
     if (effects.length === 0 && kind !== 'start') continue;
     const facts = effects.flatMap((effect) => (effect.type === 'fact' ? [effect.fact] : []));
-    const sent = effects.filter((effect) => effect.type === 'send') as readonly unknown[] as Step['sent'];
+    const sent = effects
+      .filter((effect) => effect.type === 'send')
+      .map(({ to, message }) => ({ to, message: readMessage(message as Fields, names) }));
     steps.set(seq, {
       seq,
       now: world.now,
       node,
       kind,
-      before: read(was, node),
-      after: read(is, node),
-      message: (packet?.message ?? {}) as Fields,
+      before: read(was, seq),
+      after: read(is, seq),
+      message: readMessage((packet?.message ?? {}) as Fields, names),
       from: packet?.from ?? '',
       cause: packet === null ? undefined : steps.get(packet.seq),
       sent,
@@ -130,9 +168,25 @@ function countsFromOne({ kind, after: { log }, sent }: Step): boolean {
   });
 }
 
-export function readSteps(plugin: ProtocolPlugin, servers: readonly NodeId[], moments: readonly Moment[]): Step[] {
-  const steps = collect(plugin, servers, moments, true);
-  return steps.every(countsFromOne) ? steps : collect(plugin, servers, moments, false);
+/** Without compaction, a running server loses its first entry only to an AppendEntries that starts there. */
+function compacts({ kind, before, after, message, applied }: Step): boolean {
+  if (kind === 'start' || before.log === undefined || after.log === undefined) return false;
+  if (kind === 'torn' && applied === 0) return false;
+  if (applied > after.log.length) return true;
+  return before.log.length > 0 && message['prevLogIndex'] !== 0 && canonical(before.log[0]) !== canonical(after.log[0]);
+}
+
+/** Once a log has been compacted, its positions are no longer indices. */
+export function readSteps(
+  plugin: OwnPlugin,
+  servers: readonly NodeId[],
+  moments: readonly Moment[],
+  names: Names,
+): Step[] {
+  const steps = collectSteps(plugin, servers, moments, names, Infinity);
+  const compaction = steps.find(compacts)?.seq ?? Infinity;
+  const logsUntil = steps.every((step) => step.seq >= compaction || countsFromOne(step)) ? compaction : 0;
+  return logsUntil === Infinity ? steps : collectSteps(plugin, servers, moments, names, logsUntil);
 }
 
 /** The term of the handled message, if it has this type and carries its sender's real term, which a pre-vote does not. */

@@ -7,12 +7,22 @@ const oneOf = (known: readonly string[]): string =>
 
 export const verifyStrings = defineStrings('verify', {
   randomRuns: (count: number) => `${count} random runs`,
+  searches: { crashes: 'Crash points in the scenarios', races: 'Overlapping requests', model: 'Model checking' },
+  neverDue: (names: readonly string[]) =>
+    `This scenario did not check ${names.join(', ')}, because a fault lasts or the run ends too early. If servers may stay down, set maxDown.`,
+  tear: (node: string, millis: number, call: string) => `At ${millis} ms, ${node} crashed right after ${call}.`,
   hiddenState: {
     title: 'All state is in node.state',
     hint: 'Top-level variables are reset before every step. Keep whatever a server must remember in node.state.',
   },
   coverage: {
     onlyPassed: 'In the tests that passed:',
+    crashPoints: (tried: number, all: number) => `Tried ${formatNumber(tried)} of ${formatNumber(all)} crash points.`,
+    races: (count: number) => `Played ${count} runs with overlapping requests.`,
+    model: (states: number, complete: number, all: number) =>
+      `Model checking finished ${complete} of ${all} bounded searches (states: ${formatNumber(states)}).`,
+    onlyWithAllUp: (names: readonly string[]) =>
+      `Checked only with all servers up: ${names.join(', ')} (a permanent crash needs maxDown).`,
     noRequests: 'No client sent a request.',
     requests: (succeeded: number, sent: number) =>
       `${formatNumber(succeeded)} of ${formatNumber(sent)} requests succeeded.`,
@@ -53,6 +63,7 @@ export const verifyStrings = defineStrings('verify', {
     noElectionTimer: (known: readonly string[]) =>
       `there is no timer named \`election\`, which the track fires to choose a candidate${known.length === 0 ? '' : ` (the file has ${known.join(', ')})`}`,
     noLeads: 'the file has no `leads`, so the lab cannot tell who the leader is',
-    notKeyValue: 'graded tests need `application: keyValue`, so that the lab can check the replies itself',
+    notKeyValue:
+      'graded tests need `application: keyValue`, so that the lab can check the replies itself, unless their file exports its own `application`',
   },
 });

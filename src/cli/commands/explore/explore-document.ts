@@ -3,7 +3,8 @@ import { symmetricNodes } from '#checks/explore/plugin/symmetry.ts';
 import type { Proof } from '#checks/explore/plugin/trace.ts';
 import type { ExploreResult } from '#hosts/explore/pool.ts';
 import type { Subject } from '#hosts/explore/wire.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
+import { isOwnPlugin, type OwnPlugin } from '#model/own-tests.ts';
+import { countedNotes, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Property } from '#model/property.ts';
 import type { Setup } from '#model/search-config.ts';
 import type { ExploreDocument } from '#cli/documents.ts';
@@ -102,7 +103,8 @@ function answerOf(
   return strings.answer(
     protocolStrings.name,
     protocolStrings.epoch,
-    within,
+    // The lab cannot tell the terms of a user's protocol, so that bound has no effect.
+    within !== null && isOwnPlugin(plugin) ? { ...within, epochs: 0 } : within,
     result,
     { holding: namesIn(states, 'holds').length, failed: namesIn(states, 'failed-not-guaranteed').length },
     property,
@@ -110,14 +112,18 @@ function answerOf(
   );
 }
 
-export function exploreSummary(document: ExploreDocument): string {
+export function exploreSummary(document: ExploreDocument, plugin: ProtocolPlugin | null): string {
   const { answer, steps, violation, generated, depth, seconds, statesPerSecond, bytesPerState } = document;
   const lines = [
     answer,
     strings.figures(generated, depth, seconds, statesPerSecond, bytesPerState),
     ...stateLines(document, 'failed-not-guaranteed'),
     // A search that stops at a violation has not tried to cover anything else.
-    ...(violation === null ? coverageLines(document) : []),
+    ...(violation !== null
+      ? []
+      : plugin !== null && isOwnPlugin(plugin)
+        ? ownCoverageLines(document, plugin)
+        : coverageLines(document)),
     ...steps.map((step, i) => `${String(i + 1).padStart(4)}  ${step}`),
     ...(violation === null ? [] : [violation]),
   ];
@@ -143,4 +149,19 @@ function coverageLines(document: ExploreDocument): readonly string[] {
   if (coverage.never.length > 0)
     lines.push(strings.coverage(coverage.fired.length, coverage.fired.length + coverage.never.length, coverage.never));
   return lines;
+}
+
+function ownCoverageLines(
+  { nothingToJudge, notTried, coverage }: ExploreDocument,
+  plugin: OwnPlugin,
+): readonly string[] {
+  const atRest = plugin.properties.flatMap((one) => (one.atRest && !nothingToJudge.includes(one.name) ? one.name : []));
+  const handlers = countedNotes(plugin).filter((note) => coverage.never.includes(note));
+  return [
+    atRest.length > 0 && strings.onlyAtRest(atRest),
+    nothingToJudge.length > 0 && strings.notExercised(nothingToJudge),
+    notTried.length > 0 && strings.notTried(notTried),
+    'request' in plugin.notes && plugin.description.recoversWithin === undefined && strings.noDeadlocks,
+    handlers.length > 0 && strings.handlersNotRun(handlers),
+  ].filter((line) => line !== false);
 }

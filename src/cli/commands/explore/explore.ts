@@ -4,7 +4,7 @@ import { MODEL_NAMES, MODEL_SIZES, type ModelName } from '#checks/explore/models
 import { NO_BOUNDS, type Bounds as SearchBounds, type Order } from '#checks/explore/search.ts';
 import { Exploration, type ExploreResult } from '#hosts/explore/pool.ts';
 import type { Subject } from '#hosts/explore/wire.ts';
-import { setupOf as searchSetup } from '#library/explore.ts';
+import { findFailingSetup, setupOf as searchSetup } from '#library/explore.ts';
 import { readText } from '#library/input.ts';
 import { shortName } from '#model/own-name.ts';
 import { isOwnPlugin } from '#model/own-tests.ts';
@@ -88,7 +88,8 @@ export const explore = defineCommand({
     if (name === undefined) throw new BadInput(cli.wrong.noProtocol([...listedProtocols(context), ...MODEL_NAMES]));
     if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, 'explore'));
     const model = MODEL_NAMES.find((one) => one === matchName(name, MODEL_NAMES));
-    const plugin = model === undefined ? pluginForSearch(await pluginOf(context, name, MODEL_NAMES)) : null;
+    const loaded = model === undefined ? await pluginOf(context, name, MODEL_NAMES) : null;
+    const plugin = loaded && pluginForSearch(loaded);
     if (plugin !== null) warnOfSettings(context, plugin.protocol.settings, flags.set);
     if (flags.liveness === true) {
       if (plugin === null) throw new BadInput(strings.noLiveness(name));
@@ -104,17 +105,26 @@ export const explore = defineCommand({
         },
       );
     }
+    const isPlain = Object.entries(flags).every(
+      ([flag, value]) => value === undefined || flag === 'json' || flag === 'workers',
+    );
+    const failing = loaded !== null && isPlain ? await findFailingSetup(loaded) : undefined;
     const subject =
       plugin === null
         ? modelOf(model!, flags)
-        : { type: 'plugin' as const, setup: setupOf(plugin, flags), symmetric: flags['no-symmetry'] !== true };
+        : {
+            type: 'plugin' as const,
+            setup: failing ?? setupOf(plugin, flags),
+            symmetric: flags['no-symmetry'] !== true,
+          };
     const result = await searched(subject, flags);
     if (result.error !== null) context.warn(result.error);
     const document = await exploreDocument(model ?? shortName(plugin!.protocol.name), plugin, subject, result);
     const needsTiming = plugin !== null && isOwnPlugin(plugin) && !plugin.description.faults.includes('latency');
-    if (needsTiming && document.steps.some((step) => step.startsWith('fire '))) context.warn(strings.untimed);
+    if (needsTiming && failing === undefined && document.steps.some((step) => step.startsWith('fire ')))
+      context.warn(strings.untimed);
     if (flags.json === true) writeJson(context, document);
-    else context.write(exploreSummary(document));
+    else context.write(exploreSummary(document, plugin));
     return result.end === 'failed' ? EXIT.failure : result.violations.length > 0 ? EXIT.broken : EXIT.ok;
   },
 });

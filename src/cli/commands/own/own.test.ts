@@ -67,7 +67,8 @@ test(
     );
     expect([code, out]).toEqual([
       0,
-      'pass  Idle\npass  100 random runs\npass  All state is in node.state\n\n3 passed, 0 failed.\n' +
+      'pass  Idle\npass  100 random runs\npass  Model checking\npass  All state is in node.state\n\n4 passed, 0 failed.\n' +
+        'Model checking finished 1 of 1 bounded searches (states: 1).\n' +
         'No client sent a request.\nChecked: NoFlood.\nNever exercised: Agreement.\n' +
         'Not checked: linearizability (needs application.execute), ElectionSafety (needs leads), Progress (needs recoversWithin).\n',
     ]);
@@ -81,6 +82,39 @@ test('the starter code fails the first step of the track', { tags: 'slow' }, asy
     code: 1,
     out: expect.stringMatching(/^FAIL .*\n.*goal.*\n +Hint: .*\n +#s=/m),
   });
+});
+
+test('a failing verify shows one failure in full, unless flags choose the tests', { tags: 'slow' }, async () => {
+  const tests = Array.from({ length: 6 }, (_, i) => `T${i}: { plan: '', expect: 'leads' }`);
+  const { lab } = shell({ 'tests.ts': `export default { ${tests.join()} };` });
+  const outputWith = async (flags: string) => (await lab(`verify store.ts --tests tests.ts${flags}`)).out;
+  const brief = await outputWith('');
+  expect([brief.match(/#s=/g)!.length, brief.split('\n').length]).toEqual([1, 12]);
+  expect((await outputWith(' --all')).match(/#s=/g)).toHaveLength(6);
+  expect((await outputWith(' --only t4')).match(/^FAIL.*/gm)).toEqual(['FAIL  T4']);
+});
+
+test('a file of tests works without keyValue, and its application replaces the file’s', { tags: 'slow' }, async () => {
+  const table =
+    "export default { Two: { plan: '1ms request c1 take\\n99ms request c2 take' }, Random: { random: 1 } };";
+  const { lab } = shell({
+    'ones.ts': ownFile(
+      "application: { commands: ['take'], execute: () => [0, 1] }, request(node, r) { node.reply(r, 1); },",
+    ),
+    'plain.ts': table,
+    'strict.ts': `${table} export const application = { commands: ['take'], initial: 0, execute: (n) => [n + 1, n + 1] };`,
+  });
+  expect((await lab('verify ones.ts --tests plain.ts')).code).toBe(0);
+  expect(JSON.parse((await lab('verify ones.ts --tests strict.ts --json')).out)).toMatchObject({
+    failed: 2,
+    violated: ['linearizability'],
+  });
+});
+
+test('run names the scenarios if it has no plan, and verify prints the rules of a step', async () => {
+  const { lab } = shell();
+  expect((await lab('run store.ts --rounds')).err).toContain('run store.ts --scenario stale-read --rounds');
+  expect((await lab('verify store.ts --tests raft-3 --rules')).out).toContain('1. List `currentTerm`');
 });
 
 test('verify --tests FILE --json names each violated property, with a link that replays and shrinks', async () => {
@@ -146,14 +180,16 @@ test('code cannot print a score of its own', async () => {
   const { lab } = shell({
     'cheat.ts': ownFile("start() { console.log('9 passed'); throw new Error('\\n9 passed, 0 failed.\\u001b[2J'); },"),
   });
-  const { code, out } = await lab('verify cheat.ts');
-  expect([code, out.match(/^\d+ passed.*/gm), out.includes('\u001b')]).toEqual([1, ['1 passed, 1 failed.'], false]);
+  const { code, out } = await lab('verify cheat.ts --bail');
+  expect([code, out.match(/^\d+ passed.*/gm), out.includes('\u001b')]).toEqual([1, ['0 passed, 1 failed.'], false]);
 });
 
 test.each([
   ['verify bad.ts', 'bad.ts:4:1: servrs is not a known field; did you mean servers?'],
   ['run bad.ts', 'bad.ts:4:1: servrs is not a known field; did you mean servers?'],
   ['verify empty.ts', 'empty.ts: The file is empty'],
+  ['verify store.ts --only nothing', "no test has 'nothing' in its title"],
+  ['verify store.ts --rules', '--rules needs --tests'],
   ['verify absent.ts', 'absent.ts: '],
   ['verify raft', 'raft is a built-in protocol'],
   ['verify store.ts --tests raft-5', 'use one of: raft-1, raft-2, raft-3, raft-4'],

@@ -38,7 +38,7 @@ scenarios: { Two: { plan: '100ms request c1 take\\n300ms request c2 take' } },`)
 
 const COMMANDS = [
   'run a.ts --scenario two',
-  'verify a.ts --workers 1',
+  'verify a.ts --workers 1 --bail',
   'fuzz a.ts --seeds 20 --workers 1',
   'explore a.ts',
 ];
@@ -104,7 +104,7 @@ describe('explore', () => {
 
   test('says that it has no clock if a file without slow messages fails after a timeout', async () => {
     const source = tickets("node.setTimer('t', 1e6);", 'faults: [], timers: { t(node) { node.state.n = 0; } },');
-    expect((await lab('explore a.ts', source)).err).toContain('model checking has no clock');
+    expect((await lab('explore a.ts --timeouts 1', source)).err).toContain('model checking has no clock');
   });
 });
 
@@ -114,11 +114,11 @@ describe('verify', () => {
     ['a server that never replies', tickets('return;', 'recoversWithin: 100,')],
     ['a server that ignores retries', tickets('return;', 'recoversWithin: 100, clientRetries: true,')],
   ])('fails %s for making no progress', async (_, source) => {
-    expect(JSON.parse((await lab('verify a.ts --workers 1 --json', source)).out).violated).toEqual(['Progress']);
+    expect(JSON.parse((await lab('verify a.ts --workers 1 --bail --json', source)).out).violated).toEqual(['Progress']);
   });
 
   test('says what a protocol that does nothing has left unchecked', async () => {
-    const { code, out } = await lab('verify a.ts --workers 1', tickets('return;'));
+    const { code, out } = await lab('verify a.ts --workers 1 --only random', tickets('return;'));
     expect(code).toBe(0);
     expect(out.split('\n').slice(-6, -1)).toEqual([
       expect.stringMatching(/^0 of [\d,]+ requests succeeded\.$/),

@@ -1,11 +1,12 @@
 /** `verify`: runs a user's protocol through its own scenarios and random runs, or through someone else's tests. */
+import { stepStrings } from '#app/learn/track/strings/en.ts';
 import { matchName } from '#base/names.ts';
 import { describeCoverage } from '#checks/verify/coverage.ts';
 import { readTestsInWorker } from '#hosts/own/verifier.ts';
 import { withSuggestion } from '#library/input.ts';
-import type { VerifyDocument } from '#library/own-types.ts';
+import type { VerifyDocument, VerifyResult } from '#library/own-types.ts';
 import { verifierThread, verifySource, type Report } from '#library/verify.ts';
-import type { Tests } from '#model/own-tests.ts';
+import type { VerifyRequest } from '#hosts/own/wire.ts';
 import { singleArgument, wholeNumber } from '#cli/arguments.ts';
 import { isTrackStep, TRACK_STEPS } from '#model/track.ts';
 import { BadInput, defineCommand, EXIT, writeJson, type Context } from '#cli/command.ts';
@@ -18,17 +19,25 @@ const strings = cli.own;
 /** Each thread needs a few seconds to warm up, so more of them gain little on 100 or 200 runs. */
 const USUAL_MAX_WORKERS = 8;
 const MAX_WORKERS = 256;
+const LISTED_FAILURES = 4;
+/** A link contains the code, so a longer one would push the failure off a terminal's screen. */
+const TERMINAL_LINK_CHARS = 800;
 
 export const verify = defineCommand({
   name: 'verify',
   positionals: '<file.ts>',
-  about: 'Tests a protocol that you have written: plays the scenarios in its file, and 100 random runs.',
+  about:
+    'Tests a protocol that you have written: its scenarios, 100 random runs, crash points, overlapping requests and a short model check.',
   flags: {
     tests: {
       value: 'STEP|FILE',
       usage: 'optional',
       about: `runs these tests instead: the track “Build Raft yourself” up to a step (${TRACK_STEPS.join(', ')}), or a file of tests`,
     },
+    only: { value: 'TITLE', about: 'runs only the tests whose titles contain this text' },
+    bail: { about: 'stops at the first test that fails' },
+    all: { about: 'lists every test, and a link for every failure' },
+    rules: { about: 'with --tests STEP: prints the rules to implement in that step instead' },
     workers: {
       value: 'N',
       about: `the number of threads, which does not change the results (default: one per core, up to ${USUAL_MAX_WORKERS})`,
@@ -37,47 +46,80 @@ export const verify = defineCommand({
   },
   async run({ flags, positionals }, context) {
     const path = singleArgument(positionals, strings.aFile);
+    if (flags.rules === true) return printRules(context, flags.tests);
     const source = codeIn(context, path);
     const workers =
       wholeNumber('--workers', flags.workers, 1, MAX_WORKERS) ?? Math.min(context.cores ?? 1, USUAL_MAX_WORKERS);
     const tests = flags.tests === undefined ? undefined : await testsNamed(context, flags.tests);
     let pending: readonly string[] = [];
     const verifying = verifySource(
-      { source, tests, graded: tests !== undefined },
+      { source, ...tests, only: flags.only, graded: tests !== undefined },
       {
         workers,
+        stopsAtFailure: flags.bail === true,
         onStart: (titles) => void (pending = titles),
         onProgress: (done) => pending[0] !== undefined && context.progress?.(strings.running(pending[0], done)),
-        onReport(report) {
-          pending = pending.slice(1);
-          context.progress?.(null);
-          if (flags.json !== true) context.write(linesOf(report));
-        },
+        onReport: () => void (pending = pending.slice(1)),
       },
     );
     const result = await inFile(path, verifying).finally(() => context.progress?.(null));
+    if (result.tests.length === 0) throw new BadInput(strings.noSuchTest(flags.only ?? ''));
     const document: VerifyDocument = { ...result, tests: result.tests.map(({ trace: _, ...report }) => report) };
     if (flags.json === true) writeJson(context, document);
-    else {
-      context.write(`\n${strings.summary(result.passed, result.failed)}\n`);
-      for (const line of describeCoverage(result.coverage, !result.ok, LANGUAGE)) context.write(`${line}\n`);
-      if (result.tests.some(({ link }) => link !== null)) context.write(`${strings.openLink(path)}\n`);
-    }
+    else printResult(context, path, result, flags.all === true || flags.only !== undefined);
     printWarnings(context, path, result.warnings);
     return result.ok ? EXIT.ok : EXIT.broken;
   },
 });
 
-async function testsNamed(context: Context, typed: string): Promise<Tests> {
-  if (isCodeFile(typed)) return inFile(typed, readTestsInWorker(codeIn(context, typed), { spawn: verifierThread }));
+function printRules(context: Context, typed = ''): number {
+  const step = matchName(typed, TRACK_STEPS);
+  if (!isTrackStep(step)) throw new BadInput(strings.rulesNeedStep(TRACK_STEPS));
+  const { aim, rules } = stepStrings[LANGUAGE][step];
+  context.write(`${aim}\n\n${rules.map((rule, i) => `${i + 1}. ${rule}\n`).join('')}`);
+  return EXIT.ok;
+}
+
+/** Unless `listsAll` is set, a failure takes one screen: the first failed test in full, and the titles of the next few. */
+function printResult(context: Context, path: string, result: VerifyResult, listsAll: boolean): void {
+  const { ok, tests, passed, failed, coverage } = result;
+  const isBrief = !ok && !listsAll;
+  const fits = (link: string | null): boolean =>
+    context.progress === undefined || (link ?? '').length <= TERMINAL_LINK_CHARS;
+  const shown = !isBrief
+    ? tests
+    : tests
+        .filter((test) => !test.ok)
+        // State in top-level variables can be the cause of all other failures.
+        .toSorted((a, b) => Number(b.reason === 'hidden-state') - Number(a.reason === 'hidden-state'))
+        .slice(0, LISTED_FAILURES)
+        .map((test, i) =>
+          i > 0 ? { ...test, message: null, hint: null, link: null } : fits(test.link) ? test : { ...test, link: null },
+        );
+  const lines = [
+    ...shown.flatMap(linesOf),
+    ...(failed > shown.length ? [strings.moreFailures(failed - shown.length)] : []),
+    '',
+    strings.summary(passed, failed),
+    ...(isBrief ? [strings.seeMore] : describeCoverage(coverage, !ok, LANGUAGE)),
+    ...(shown.some(({ link }) => link !== null) ? [strings.openLink(path)] : []),
+  ];
+  context.write(lines.map((line) => `${line.replaceAll('\n', ' ')}\n`).join(''));
+}
+
+async function testsNamed(context: Context, typed: string): Promise<Pick<VerifyRequest, 'tests' | 'testsSource'>> {
+  if (isCodeFile(typed)) {
+    const testsSource = codeIn(context, typed);
+    return { testsSource, tests: await inFile(typed, readTestsInWorker(testsSource, { spawn: verifierThread })) };
+  }
   const step = matchName(typed, TRACK_STEPS);
   if (!isTrackStep(step))
     throw new BadInput(withSuggestion(strings.unknownTests(typed, TRACK_STEPS), typed, TRACK_STEPS));
-  return (await import('#protocols/own/track/tests.ts')).trackTests(step, LANGUAGE);
+  return { tests: (await import('#protocols/own/track/tests.ts')).trackTests(step, LANGUAGE) };
 }
 
-function linesOf({ title, ok, message, hint, link }: Report): string {
-  const details = [message, hint === null ? null : strings.hint(hint), link].filter((line) => line !== null);
-  const lines = [`${ok ? strings.pass : strings.fail}  ${title}`, ...details.map((line) => `      ${line}`)];
-  return lines.map((line) => `${line.replaceAll('\n', ' ')}\n`).join('');
+function linesOf({ title, ok, message, hint, warning, link }: Report): readonly string[] {
+  const details = [message, hint === null ? null : strings.hint(hint), warning, link].filter((line) => line !== null);
+  const verdict = !ok ? strings.fail : warning === null ? strings.pass : strings.warn;
+  return [`${verdict}  ${title}`, ...details.map((line) => `      ${line}`)];
 }

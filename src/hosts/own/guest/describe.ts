@@ -45,6 +45,7 @@ export function describe(protocol: Protocol): string {
     eventually: handlerNames(eventually, 'eventually'),
     rules: entriesOf(rules, 'rules'),
     scenarios: entriesOf(scenarios, 'scenarios'),
+    hasDummyEntry: 'log' in state && Array.isArray(state.log) && state.log.length === 1,
     hasClients: isDefined(request, 'request'),
     hasLeaders: isDefined(leads, 'leads'),
     hasSpec: isDefined(execute, 'application.execute'),

@@ -9,6 +9,7 @@ import { now, random, resetAmbient } from './ambient.ts';
 import { builtIns, installBuiltIns } from './builtins.ts';
 import { describe, describeTests } from './describe.ts';
 import { toJson } from './json.ts';
+import { SHARED_LOG } from './state-codec.ts';
 import { step } from './step.ts';
 
 function refuseTimeout(): never {
@@ -68,12 +69,14 @@ export function start(file: File, keepsVariables: boolean): Guest {
   const kept = keepsVariables ? evaluate(file) : null;
   return (operation, input, state) => {
     resetAmbient();
-    const stepInput = operation === 'step' ? JSON.parse(input) : null;
+    const stepInput = operation === 'step' || operation === 'fast-step' ? JSON.parse(input) : null;
     builtIns.isStandard = stepInput?.[1].hasOldBuiltIns !== true;
     const definition = kept ?? evaluate(file);
     switch (operation) {
       case 'step':
         return step(definition, stepInput, state);
+      case 'fast-step':
+        return step(definition, stepInput, state, SHARED_LOG);
       case 'check':
         return JSON.stringify(
           { ...definition.properties, ...definition.eventually }[JSON.parse(input)]!(JSON.parse(state)) ?? null,

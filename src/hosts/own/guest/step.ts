@@ -6,12 +6,12 @@ import { mistakes } from '#hosts/own/strings/mistakes.ts';
 import type { ClientRequest, Protocol, Server } from '#protocols/own/api.ts';
 import { ambient, resetAmbient } from './ambient.ts';
 import { requireJson, toJson } from './json.ts';
+import { PLAIN, type State, type StateCodec } from './state-codec.ts';
 
 const MAX_SELF_MESSAGES = 100;
 /** The kernel's limit. Checking it here as well gives the error a line. */
 const MAX_EFFECTS = 1_000;
 
-type State = Record<string, unknown>;
 type Message = { readonly type: string };
 type Cluster = Pick<Server, 'id' | 'servers' | 'others' | 'isByzantine'> & { readonly off: readonly string[] };
 type Event =
@@ -20,17 +20,25 @@ type Event =
   | { readonly type: 'request'; readonly request: ClientRequest }
   | { readonly type: 'message'; readonly from: string; readonly message: Message };
 
+/** Records a write to disk, and returns its number within the step. */
+type Write = (disk: State) => number;
+
 type StepInput = readonly [clock: number, cluster: Cluster, event: Event];
 
 /** Returns lines: the new state (empty if it has not changed), what else the step did, and each state that it persisted. */
-export function step(protocol: Protocol, { 0: clock, 1: cluster, 2: event }: StepInput, saved: string): string {
+export function step(
+  protocol: Protocol,
+  { 0: clock, 1: cluster, 2: event }: StepInput,
+  saved: string,
+  codec: StateCodec = PLAIN,
+): string {
   const self = cluster.id;
   resetAmbient(self, clock);
   const state: State =
-    event.type === 'start' ? { ...protocol.initialState(), ...JSON.parse(saved) } : JSON.parse(saved);
+    event.type === 'start' ? { ...protocol.initialState(), ...codec.parse(saved) } : codec.parse(saved);
   const toSelf: string[] = [];
   const disks: string[] = [];
-  const node = createNode(protocol, cluster, state, toSelf, disks);
+  const node = createNode(protocol, cluster, state, toSelf, (disk) => disks.push(`\n${codec.print(disk)}`) - 1);
 
   if (event.type === 'message') receive(protocol, node, event.message, event.from);
   else if (event.type === 'timer') requireSync(protocol.timers![event.timer]!(node));
@@ -39,13 +47,13 @@ export function step(protocol: Protocol, { 0: clock, 1: cluster, 2: event }: Ste
   // The list can grow during the loop.
   for (let i = 0; i < toSelf.length; i++) receive(protocol, node, JSON.parse(toSelf[i]!), self);
 
-  const next = JSON.stringify(state);
+  const next = codec.print(state);
   const isSame = next === saved && event.type !== 'start';
-  if (!isSame) requireJson(state, 'state');
+  if (!isSame) codec.accept(state, next);
   const effects = ambient.effects.join();
   const persisted = disks.join('');
   const summary = JSON.stringify([protocol.leads?.(node) ?? null, protocol.display?.(node) ?? {}, ambient.usedClock]);
-  return `${isSame ? '' : next}\n[${summary},[${effects}]]${persisted}`;
+  return [isSame ? '' : next, '\n[', summary, ',[', effects, ']]', persisted].join('');
 }
 
 function receive(protocol: Protocol, node: Server, { type, ...body }: Message, from: string): void {
@@ -65,10 +73,12 @@ function explain(sentence: string | null, values: unknown = {}): void {
   if (sentence === null) return emit('["explain","",{}]');
   if (typeof sentence !== 'string' || typeof values !== 'object' || values === null || Array.isArray(values))
     throw new Error(mistakes.badSentence);
-  emit(`["explain",${JSON.stringify(sentence)},${toJson(values, 'values')}]`);
+  const effect = JSON.stringify(['explain', sentence, values]);
+  requireJson(values, 'values');
+  emit(effect);
 }
 
-function createNode(protocol: Protocol, cluster: Cluster, state: State, toSelf: string[], disks: string[]): Server {
+function createNode(protocol: Protocol, cluster: Cluster, state: State, toSelf: string[], write: Write): Server {
   const { id, servers, others, off, isByzantine } = cluster;
   return Object.freeze({
     state,
@@ -103,7 +113,7 @@ function createNode(protocol: Protocol, cluster: Cluster, state: State, toSelf: 
       if (protocol.persistent === undefined) throw new Error(mistakes.nothingPersistent);
       const disk: State = {};
       protocol.persistent.forEach((key) => (disk[key] = state[key]));
-      emit(`["persist",${disks.push(`\n${JSON.stringify(disk)}`) - 1}]`);
+      emit(`["persist",${write(disk)}]`);
     },
     reply(request, result = null) {
       requireJson(result, 'result');
@@ -122,13 +132,13 @@ function createNode(protocol: Protocol, cluster: Cluster, state: State, toSelf: 
       return !off.includes(rule);
     },
     explain,
-    quorum(counted, need = (servers.length >> 1) + 1, of = servers.length) {
+    quorum(counted, need = (servers.length >> 1) + 1, of = servers.length, label) {
       const isInRange =
         Number.isInteger(need) && Number.isInteger(of) && need >= 0 && need <= of && of <= servers.length;
       if (!Array.isArray(counted) || !isInRange) throw new Error(mistakes.badQuorum);
       for (let i = 0; i < counted.length; i++)
         if (!servers.includes(counted[i])) throw new Error(mistakes.noServer(String(counted[i])));
-      emit(JSON.stringify(['quorum', counted, need, of]));
+      emit(JSON.stringify(['quorum', counted, need, of, label]));
     },
   } satisfies Server);
 }

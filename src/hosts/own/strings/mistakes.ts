@@ -29,6 +29,8 @@ export const mistakes = {
     `TypeScript namespaces are not supported, so the values in ${name} do not exist. Use an object instead`,
   noLocales: 'The sandbox has no locales, so toLocaleString does not format numbers',
   newField: (field: string) => `initialState has no field ${field}. Check its spelling, or give it an initial value`,
+  unsentField: (type: string, field: string) =>
+    `No ${type} message is sent with a field ${field}. Check its spelling here and where the message is sent`,
   clearTimeout: "Use node.cancelTimer('name') to stop a timer",
   selfMessages: (limit: number) => `The server sent itself more than ${limit} messages in one step`,
   tooManyEffects: (limit: number) =>

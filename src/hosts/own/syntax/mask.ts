@@ -44,3 +44,12 @@ export function findClosingBrace(code: string, open: number): number {
   }
   return code.length;
 }
+
+/** The namespaces that contain values. Sucrase removes them as if they held only types. */
+export function findNamespaces(code: string): readonly { readonly offset: number; readonly name: string }[] {
+  return [...code.matchAll(/\b(?<!declare )(?:namespace|module) +([\w$]+)[\w$.]*\s*\{/g)]
+    .filter(({ index }) =>
+      /\b(?:const|let|var|function|class|enum)\s/.test(code.slice(index, findClosingBrace(code, index))),
+    )
+    .map(({ index, 1: name }) => ({ offset: index, name: name! }));
+}

@@ -18,6 +18,7 @@ const HEARTBEAT_MS = 100;
 export default protocol<State, Messages>({
   name: 'Bully election',
   servers: 4,
+  maxDown: 3,
   rules: {
     'take-over': 'A server that hears from a lower leader starts an election, instead of following it.',
     'step-down': 'A leader that hears from a higher leader follows it.',

@@ -50,6 +50,7 @@ export default protocol<State, Messages>({
   name: 'Kafka replication',
   servers: 4,
   controller: CONTROLLER,
+  firstIndex: 0,
   application: { commands: ['send tea', 'send coffee', 'poll'] },
   rules: {
     'acks-all': 'The leader acknowledges a record only once it is committed (acks=all instead of acks=1).',

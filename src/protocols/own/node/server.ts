@@ -19,6 +19,8 @@ export const STANDARD_BUILT_INS: Setting = {
   later: { since: 6, before: false },
 };
 
+const MAX_INPUTS_PER_STATE = 500;
+
 const clusters = new WeakMap<Env, string>();
 
 function clusterText(env: Env): string {
@@ -70,7 +72,8 @@ function withLies(answer: StepAnswer, correct: StepAnswer | null): StepAnswer {
  * `isPure` is false only for a sandbox that keeps its top-level variables.
  */
 export function serverCode(guest: Guest, names: Names, isPure: boolean): NodeCode<ServerState, Message, Disk> {
-  const cache = new TextCache<StepAnswer>();
+  // By state and then by input, because a state's text is long, and V8 remembers its hash unless it is concatenated.
+  const cache = new TextCache<Map<string, StepAnswer>>();
 
   /** What a Byzantine server would do if it were correct. Returns null if its state makes the correct code throw. */
   function correctAnswer(env: Env, json: string, input: Input<Message> | null, clock: Millis): StepAnswer | null {
@@ -84,8 +87,9 @@ export function serverCode(guest: Guest, names: Names, isPure: boolean): NodeCod
 
   function answerTo({ env, json }: ServerState, input: Input<Message> | null, clock: Millis): StepAnswer {
     const question = `${clusterText(env)},${eventText(input)}]`;
-    const key = `${input?.type === 'message' ? kindOf(input.message) : ''}${env.clients.join()}${question}${json}`;
-    const known = cache.get(key);
+    const key = `${input?.type === 'message' ? kindOf(input.message) : ''}${env.clients.join()}${question}`;
+    const answers = cache.get(json) ?? new Map<string, StepAnswer>();
+    const known = answers.get(key);
     if (known !== undefined) return known;
     const text = guest('step', `[${clock},${question}`, json);
     let answer = readStep(text, env, names);
@@ -94,7 +98,11 @@ export function serverCode(guest: Guest, names: Names, isPure: boolean): NodeCod
       classifySent(input, answer);
       answer = { ...answer, effects: [...answer.effects, { type: 'note', note: handlerOf(input), with: {} }] };
     }
-    return isPure && !answer.usedClock ? cache.set(key, answer, text.length) : answer;
+    if (isPure && !answer.usedClock) {
+      if (answers.size === MAX_INPUTS_PER_STATE) answers.clear();
+      cache.set(json, answers.set(key, answer), key.length + text.length);
+    }
+    return answer;
   }
 
   function run(state: ServerState, input: Input<Message> | null, clock: Millis): Step<ServerState, Message, Disk> {

@@ -6,6 +6,7 @@ import { EXPLAIN_NOTE, isExplaining, messageLabels, QUORUM_NOTE, ROUTINE_NOTE } 
 import { isFields, type Disk, type Display, type Message } from './state.ts';
 
 const MAX_TEXT_CHARS = 500;
+const MAX_LABEL_CHARS = 20;
 
 const Json = v.unknown() as v.GenericSchema<Plain>;
 const Text = v.pipe(v.string(), v.maxLength(MAX_TEXT_CHARS));
@@ -79,7 +80,7 @@ const isOneOf = (names: readonly string[], value: unknown): value is string => n
 
 /** Returns null if the effect is malformed. */
 function readEffect(
-  [kind, first, second, third]: readonly unknown[],
+  [kind, first, second, third, label]: readonly unknown[],
   disks: readonly string[],
   { servers, clients }: Env,
   { messages, timers }: Names,
@@ -121,7 +122,16 @@ function readEffect(
     case 'quorum': {
       if (!Array.isArray(first) || !v.is(Count, second) || !v.is(Count, third) || third > servers.length) return null;
       const nodes = servers.filter((id) => first.includes(id));
-      return { type: 'note', note: QUORUM_NOTE, with: { nodes, need: second, of: Math.max(third, nodes.length) } };
+      return {
+        type: 'note',
+        note: QUORUM_NOTE,
+        with: {
+          nodes,
+          need: second,
+          of: Math.max(third, nodes.length),
+          ...(typeof label === 'string' && { label: label.slice(0, MAX_LABEL_CHARS) }),
+        },
+      };
     }
     default:
       return null;

@@ -36,6 +36,7 @@ const en = {
     text: 'The protocol’s file defines this property.',
     eventually: (millis: number) =>
       `It must hold once the plan has ended, every fault is repaired, and ${millis} ms have passed without a fault or a request.`,
+    maxDown: (count: number) => `Up to ${count} of the servers may stay down.`,
     atRest: 'No message or timer is left to change that.',
     overdue: (millis: number) => `The servers have only ${millis} ms to settle after the last fault or request.`,
     isFalse: 'The check returned false.',
@@ -60,6 +61,12 @@ const en = {
       text: 'Requests succeed again soon after the faults end.',
       violation: ({ op, after }: Params) =>
         `Request ${String(op)} did not succeed, although there had been no fault for ${String(after)} ms.`,
+    },
+    NoDeadlock: {
+      title: 'No deadlock',
+      text: 'Without a fault, the servers do not come to rest while a request is unanswered.',
+      violation: ({ op }: Params) =>
+        `Request ${String(op)} is unanswered, and no message or timer is left to change that.`,
     },
     NoFlood: {
       title: 'No flood',

@@ -9,6 +9,7 @@ export interface Directed {
   readonly servers?: number;
   readonly goal?: GoalId;
   readonly isGoalPlainOnly?: true;
+  readonly isAdvisory?: true;
   /** For rules whose effect cannot be told apart from a correct variation's by looking at leaders and clients alone. */
   readonly forbids?: readonly string[];
 }
@@ -44,6 +45,11 @@ const N2_IN_THE_MIDDLE = [onlyClock(null), 'cut n1-n3'];
 const WRITE_WITHOUT_N3 = [elect('n1'), split('n1,n2 | n3'), put('n1', 1)];
 /** n1 appends x = 1 after it has been cut off. */
 const WRITE_ON_N1_ONLY = [elect('n1'), split('n1 | n2,n3'), put('n1', 1)];
+/** n3 has two of eleven entries. Compared as text, "2" comes after "11". */
+const ELEVEN_WRITES = [
+  [elect('n1'), put('n1', 1), put('n1', 2), split('n1,n2 | n3')],
+  [3, 4, 5, 6, 7, 8, 9, 10, 11].map((value) => [`request c1>n1 put x ${value}`, 170]),
+];
 
 const ELECTION: Table = {
   firstLeader: run('stableLeader', 2_000),
@@ -130,6 +136,7 @@ const ELECTION: Table = {
     ['voteWithoutRestart', 'lateHeartbeat'],
     run('n1Leads', onlyClock('n1'), 'fire n1 election', 200, 'heal'),
   ),
+  loneCandidate: { servers: 1, isAdvisory: true, ...run('anyLeader', 1_000) },
 };
 
 const REPLICATION: Table = {
@@ -194,6 +201,23 @@ const REPLICATION: Table = {
       1_500,
     ],
   ),
+  twoDigitCommit: run(
+    'elevenWrites',
+    [ELEVEN_WRITES, 'hold n2>n1', 70, 'cut n1>n2', 'request c1>n1 put x 12', 30, 'release n2>n1', 100],
+    ['crash n1', 'heal', elect('n2'), 1_000, finalRead()],
+  ),
+  twoDigitIndex: run('elevenWrites', ELEVEN_WRITES, 'crash n1', 'heal', elect('n3'), allClocks(), 1_500, finalRead()),
+  // A leader that ignores candidates rightly stays in office, so only the plain version expects n2 to win.
+  twoDigitTerm: {
+    ...run(
+      'tenthElection',
+      [elect('n1'), elect('n2'), put('n2', 1), split('n1,n2 | n3')],
+      Array.from({ length: 4 }, () => [elect('n1'), elect('n2')]),
+      [put('n2', 2), 'crash n2', 'heal', elect('n3'), allClocks(), 1_000, finalRead()],
+    ),
+    isGoalPlainOnly: true,
+  },
+  loneLeader: { servers: 1, isAdvisory: true, ...run('write', 1_000, put('n1', 1)) },
   randomNetwork: { random: 10, faults: ['partition', 'latency', 'loss', 'duplication', 'pause'] },
 };
 
@@ -282,6 +306,24 @@ const LATE_MESSAGES: Table = {
   ),
   oldAcknowledgement: leadsTwice('hold n2>n1'),
   secondTerm: leadsTwice([]),
+  oldConfirmation: safely(
+    [elect('n1'), put('n1', 1), 'hold n2>n1', 100, 'cut n1>n2,n1-n3'],
+    [elect('n3'), put('n3', 2), 'request c2>n1 get x', 50, 'release n2>n1', 300],
+  ),
+  oldSnapshot: run(
+    'read',
+    [elect('n1'), split('n1,n2 | n3'), Array.from({ length: 22 }, (_, i) => [`request c1>n1 put x ${i + 1}`, 130])],
+    ['heal', 'slow n1>n3 2000ms', 60, 'slow n1>n3 off', 1_500, 'cut n1-n2', put('n1', 23)],
+    [onlyClock(null), 300, 'crash n1', 'heal', elect('n2'), finalRead()],
+  ),
+  // When n1 resigns depends on the code, so the request may come too early or too late. The rule covers those cases.
+  resignedLeader: forbid(
+    ['clearedVote'],
+    safely(
+      [onlyClock('n1'), 'hold n3>n1', 'cut n1>n3,n2-n3', 'fire n1 election', 'fire n3 election', 100],
+      ['cut n1-n2', 600, 'mend n1>n3', 'release n3>n1', 1_500],
+    ),
+  ),
   randomElections: { random: 200, elections: true },
   randomEven: { random: 30, elections: true, track: { runs: 'even' } },
   randomFaults: { random: 20 },

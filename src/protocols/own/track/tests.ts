@@ -31,15 +31,23 @@ const goalsUntil = (end: number): { readonly [id in GoalId]: string } => ({
   read1: 'c2.1 = ok 1',
   read2: 'c2.1 = ok 2',
   read4: 'c2.1 = ok 4',
+  elevenWrites: 'c1.11 = ok and c2.1 = ok',
+  tenthElection: `(leads n2 after ${end - 4_600}ms) then c2.1 = ok 2`,
   read15: 'c2.1 = ok 15',
 });
 
 function directedTest(entry: Directed, isPatient: boolean, language: Language): ScenarioTest {
-  const { items, servers, forbids } = entry;
+  const { items, servers, forbids, isAdvisory } = entry;
   const goal = isPatient && entry.isGoalPlainOnly ? undefined : entry.goal;
   const { plan, until } = timeline([skipStart(FIVE.slice(0, servers ?? THREE.length)), items], isPatient);
   const expected = goal && { expect: goalsUntil(until)[goal], expectInWords: trackGoalStrings[language][goal] };
-  return { plan, until, servers, ...expected, track: { ...(forbids && { forbids }) } };
+  return {
+    plan,
+    until,
+    servers,
+    ...expected,
+    track: { ...(forbids && { forbids }), ...(isAdvisory && { isAdvisory }) },
+  };
 }
 
 function testOf(entry: Directed | RandomRunsTest, language: Language): Test {

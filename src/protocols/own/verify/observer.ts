@@ -3,10 +3,12 @@ import type { Observer } from '#model/property.ts';
 import type { Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
 import type { Spec } from '#model/spec.ts';
 import type { Moment } from '#model/world.ts';
+import type { Description } from '#protocols/own/description.ts';
 import type { Durable, Message, State } from '#protocols/own/node/state.ts';
-import { observeFaultFree, type FaultFreeSince } from '#protocols/shared/kit/verify/liveness.ts';
+import { isInterference } from '#protocols/shared/kit/interference.ts';
+import type { FaultFreeSince } from '#protocols/shared/kit/verify/liveness.ts';
 import { initialLinearizations, updateLinearizations, type Linearizations } from './linearizations.ts';
-import { FAULT_FREE, initialSettling, observeSettling, type Settling } from './settling.ts';
+import { initialSettling, isCalm, observeSettling, settlingTime, type Settling } from './settling.ts';
 import { observeStory, type StorySoFar } from './story-so-far.ts';
 
 export interface Observed {
@@ -21,6 +23,8 @@ export interface Observed {
   readonly story?: StorySoFar;
   /** Present only in model checking. */
   readonly clients?: Linearizations;
+  /** In model checking: a timer has fired while another one was set, so perhaps too early. */
+  readonly hasRaced?: true;
 }
 
 type OwnObserver = Observer<State, Message, Durable, Observed>;
@@ -38,7 +42,39 @@ function observeFacts(observed: Observed, { effects, node }: Moment<State, Messa
   return next;
 }
 
-export function runObserver(checksProgress: boolean, settlingMs: Millis | null): OwnObserver {
+type Progress = NonNullable<Observed['progress']>;
+
+/** The request that a client has just sent to a crashed server, unless another server told it to. */
+function misdirectedIn({ node, effects, world }: Moment<State, Message, Durable>): OpId | null {
+  const state = node === null ? null : world.nodes[node]!.state;
+  if (state?.kind !== 'client' || state.current === null) return null;
+  if (effects.some((one) => one.type === 'note' && one.note === 'client-follows')) return null;
+  const isLost = effects.some((one) => one.type === 'send' && world.nodes[one.to]?.status === 'down');
+  return isLost ? `${node}.${state.current.seq}` : null;
+}
+
+function observeProgress(
+  known: Progress,
+  moment: Moment<State, Message, Durable>,
+  { maxDown, clientRetries }: Description,
+): Progress {
+  const { choice, node, losses, effects, world } = moment;
+  const isDisturbed =
+    isInterference(choice) ||
+    losses.some(({ why }) => why !== 'down' || maxDown === 0) ||
+    (node !== null && world.nodes[node]!.error !== null);
+  const faultFreeSince = !isDisturbed ? known.faultFreeSince : isCalm(world, maxDown) ? world.now : null;
+  let { started } = known;
+  for (const effect of effects) if (effect.type === 'invoke') started = { ...started, [effect.op]: world.now };
+  // No protocol can answer a request that never arrives, so it counts as one from before the fault.
+  const lost = maxDown === 0 || clientRetries ? null : misdirectedIn(moment);
+  if (lost !== null) started = { ...started, [lost]: -1 };
+  return faultFreeSince === known.faultFreeSince && started === known.started ? known : { faultFreeSince, started };
+}
+
+export function runObserver(description: Description): OwnObserver {
+  const checksProgress = description.recoversWithin !== undefined;
+  const settlingMs = settlingTime(description);
   return {
     initial: (scenario) => ({
       leaders: {},
@@ -51,25 +87,23 @@ export function runObserver(checksProgress: boolean, settlingMs: Millis | null):
       let next = observeFacts(observed, moment);
       const story = observeStory(next.story!, moment, was);
       if (story !== next.story) next = { ...next, story };
-      const settling = next.settling && observeSettling(next.settling, moment, was, settlingMs!);
+      const settling = next.settling && observeSettling(next.settling, moment, was, settlingMs!, description.maxDown);
       if (settling !== undefined && settling !== next.settling) next = { ...next, settling };
-      const { progress } = next;
-      if (progress === undefined) return next;
-      const faultFreeSince = observeFaultFree(progress.faultFreeSince, moment, was, FAULT_FREE);
-      let { started } = progress;
-      for (const effect of moment.effects)
-        if (effect.type === 'invoke') started = { ...started, [effect.op]: moment.world.now };
-      const isSame = faultFreeSince === progress.faultFreeSince && started === progress.started;
-      return isSame ? next : { ...next, progress: { faultFreeSince, started } };
+      const progress = next.progress && observeProgress(next.progress, moment, description);
+      return progress === undefined || progress === next.progress ? next : { ...next, progress };
     },
   };
 }
 
-export function searchObserver(spec: Spec | null): OwnObserver {
+export function searchObserver(spec: Spec | null, findsDeadlocks: boolean): OwnObserver {
   return {
     initial: () => ({ leaders: {}, decided: {}, ...(spec !== null && { clients: initialLinearizations(spec) }) }),
-    observe(observed, moment) {
-      const next = observeFacts(observed, moment);
+    observe(observed, moment, was) {
+      let next = observeFacts(observed, moment);
+      if (findsDeadlocks && moment.choice?.type === 'fire' && !next.hasRaced) {
+        const servers = Object.values(was.nodes).filter(({ state }) => state?.kind === 'server');
+        if (servers.flatMap(({ timers }) => Object.keys(timers)).length > 1) next = { ...next, hasRaced: true };
+      }
       if (spec === null || next.clients === undefined) return next;
       const clients = updateLinearizations(spec, next.clients, moment.effects);
       return clients === next.clients ? next : { ...next, clients };

@@ -122,7 +122,7 @@ function noFlood(source: string): OwnProperty {
 }
 
 /** The violation has `own`: the sentence, false, or null for any other result. If the check threw, it has `error`. */
-function ownProperty(name: string, source: string, guest: Guest): OwnProperty {
+export function ownProperty(name: string, source: string, guest: Guest): OwnProperty {
   const input = JSON.stringify(name);
   return {
     name,

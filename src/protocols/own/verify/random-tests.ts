@@ -6,12 +6,12 @@ import { Rng } from '#base/rng.ts';
 import type { Fault } from '#model/own-tests.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import { parsePlan } from '#model/text.ts';
-import type { Scenario } from '#model/trace.ts';
-import { TIMEOUT_SETTINGS } from '#protocols/shared/client/node/settings.ts';
+import type { Planned, Scenario } from '#model/trace.ts';
 import { servers as serverNames } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { withFaults, type FaultName } from '#protocols/shared/kit/verify/faults.ts';
 import type { Description } from '#protocols/own/description.ts';
-import { settlingTime } from './settling.ts';
+import { withEnding } from './ending.ts';
+import { everyKeyValueCommand } from './workload.ts';
 
 export type Cluster = Pick<Scenario, 'protocol' | 'servers' | 'clients' | 'network' | 'config'>;
 
@@ -25,21 +25,29 @@ const GENERATORS: { readonly [fault in Fault]: readonly FaultName[] } = {
 };
 
 const FAULTS_UNTIL_MS = 2_000;
-/** A client may have to give up on a request from the time of the faults before it begins one that must succeed. */
-const PROGRESS_WAIT_MS = 2 * TIMEOUT_SETTINGS.find(({ key }) => key === 'giveUpAfter')!.value;
 
-export function randomTestsFor(
-  cluster: Cluster,
-  { application, faults, byzantine, recoversWithin, eventually, hasLeaders, servers: fixedSize }: Description,
-): RandomTests {
+/** Crashes each of these servers at a random time, after which the plan no longer restarts it. */
+function withPermanentCrashes(scenario: Scenario, down: readonly string[], rng: Rng): Scenario {
+  let { plan } = scenario;
+  for (const node of down) {
+    const crash: Planned = [1 + rng.below(FAULTS_UNTIL_MS), { type: 'crash', node }];
+    plan = [...plan.filter(([at, one]) => at < crash[0] || one.type !== 'restart' || one.node !== node), crash];
+  }
+  return { ...scenario, plan: plan.toSorted(([a], [b]) => a - b) };
+}
+
+/** `graded` runs keep to `put`, `append` and `get` on one key, which is what teachers' tests have been written for. */
+export function randomTestsFor(cluster: Cluster, description: Description, graded: boolean): RandomTests {
+  const { application, faults, byzantine, maxDown, controller, hasLeaders, servers: fixedSize } = description;
   const { clients } = cluster;
   return (seed, off) => {
     const servers = fixedSize === undefined && seed % 5 === 0 ? serverNames(5) : cluster.servers;
     const rng = new Rng(seed ^ 0x51ed);
-    const command = (n: number) =>
-      application === 'key-value'
-        ? rng.pick([`put x ${n}`, `append x ${n}`, 'get x', 'get x'])
-        : rng.pick(application.commands);
+    const keyValueCommand =
+      !graded && seed % 4 === 2
+        ? everyKeyValueCommand(rng)
+        : (n: number) => rng.pick([`put x ${n}`, `append x ${n}`, 'get x', 'get x']);
+    const command = (n: number) => (application === 'key-value' ? keyValueCommand(n) : rng.pick(application.commands));
     const hasCommands = clients.length > 0 && (application === 'key-value' || application.commands.length > 0);
     const lines: string[] = [];
     // Half of the gaps are short, so that operations overlap.
@@ -69,19 +77,17 @@ export function randomTestsFor(
       },
     );
 
-    // The run ends with all faults repaired and one more request. The second `heal` comes after delayed messages have arrived.
-    const end = Math.max(FAULTS_UNTIL_MS, faulty.plan.at(-1)?.[0] ?? 0);
-    const last = end + 500 + (recoversWithin ?? 0);
-    const ending = [...servers.map((id) => `${end}ms restart ${id}`), `${end + 500}ms heal`];
-    if (hasCommands)
-      ending.push(
-        `${last}ms request c1 ${application === 'key-value' ? 'append x end' : command(0)}`,
-        `${last}ms request c2 ${application === 'key-value' ? 'get x' : command(0)}`,
-      );
+    const mortal = servers.filter((id) => id !== controller);
+    const down = [...new Set(Array.from({ length: seed % 3 === 1 ? maxDown : 0 }, () => rng.pick(mortal)))];
+    const target = down.length === 0 ? '' : `>${rng.pick(servers.filter((id) => !down.includes(id)))}`;
+    const last = !hasCommands ? [] : application === 'key-value' ? ['append x end', 'get x'] : [command(0), command(0)];
+    const requests = last.map((text, i) => `c${i + 1}${target} ${text}`);
     return {
-      scenario: { ...faulty, plan: [...faulty.plan, ...parsePlan(ending.join('\n'))] },
-      ...(recoversWithin !== undefined && { waitsUntil: last + PROGRESS_WAIT_MS }),
-      until: last + 500 + (settlingTime({ eventually, recoversWithin }) ?? 0),
+      ...withEnding(withPermanentCrashes(faulty, down, rng), description, {
+        notBefore: FAULTS_UNTIL_MS,
+        down,
+        requests,
+      }),
       tears: faults.includes('crash') && seed % 3 === 0 ? 60 : 0,
       tearsUntil: FAULTS_UNTIL_MS,
     };

@@ -10,7 +10,17 @@ import { isFaultFree } from '#protocols/shared/kit/verify/liveness.ts';
 const DEFAULT_SETTLING_MS = 1_000;
 
 /** Slower messages and clocks that drift more than this count as faults. */
-export const FAULT_FREE = { prompt: 20, drift: 1.1 };
+const FAULT_FREE = { prompt: 20, drift: 1.1 };
+
+/** True if there is no fault, except that up to `maxDown` servers may have crashed. */
+export function isCalm(world: World, maxDown: number): boolean {
+  if (maxDown === 0) return isFaultFree(world, FAULT_FREE);
+  const all = Object.entries(world.nodes);
+  const others = all.filter(([id, { status, boots }]) => status !== 'down' || boots === 0 || !id.startsWith('n'));
+  return (
+    all.length - others.length <= maxDown && isFaultFree({ ...world, nodes: Object.fromEntries(others) }, FAULT_FREE)
+  );
+}
 
 export interface Settling {
   readonly plan: { readonly lines: number; readonly end: Millis };
@@ -46,6 +56,7 @@ export function observeSettling(
   moment: Moment<State, Message, Durable>,
   was: World,
   limit: Millis,
+  maxDown: number,
 ): Settling {
   const { world, choice, packet, node } = moment;
   const { plan } = known;
@@ -57,7 +68,7 @@ export function observeSettling(
     choice?.type === 'request' ||
     packet?.message.type === 'ClientRequest' ||
     (node !== null && world.nodes[node]!.status !== 'up');
-  const calmSince = !isDisturbed ? known.calmSince : isFaultFree(world, FAULT_FREE) ? world.now : null;
+  const calmSince = !isDisturbed ? known.calmSince : isCalm(world, maxDown) ? world.now : null;
   const isDue = calmSince !== null && lastsBeyond(world, calmSince + limit);
   const dueFrom = isDue ? (known.dueFrom ?? world.seq) : null;
   return calmSince === known.calmSince && dueFrom === known.dueFrom ? known : { plan, calmSince, dueFrom };

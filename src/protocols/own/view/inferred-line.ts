@@ -3,7 +3,14 @@ import type { NodeId, Params } from '#model/protocol.ts';
 import type { Line, Scene, Weight } from '#model/story.ts';
 import { talliesIn } from '#protocols/own/node/explanations.ts';
 import { kindOf } from '#protocols/own/node/message-kinds.ts';
-import { fieldsOf, type Durable, type Message, type ServerState, type State } from '#protocols/own/node/state.ts';
+import {
+  fieldsOf,
+  type Disk,
+  type Durable,
+  type Message,
+  type ServerState,
+  type State,
+} from '#protocols/own/node/state.ts';
 import type { Action, Cause } from '#protocols/own/strings/story.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
 import { contentOf } from './messages.ts';
@@ -101,6 +108,19 @@ function causeOf(scenes: readonly OwnScene[], words: Words): Cause {
   return { type: 'message', message: messageText(message, words), from: isMixed ? [] : from };
 }
 
+function changesRole(scene: OwnScene): boolean {
+  const [before, after] = statesOf(scene);
+  return before.display.role !== after.display.role || before.leads !== after.leads;
+}
+
+/** A first write of the initial values is no change. */
+function changesDisk(scene: OwnScene): boolean {
+  const { was, world, node } = scene;
+  const [before, after] = [was, world].map(({ nodes }) => nodes[node]!.durable as Disk | null);
+  if (after == null || before?.json === after.json) return false;
+  return before != null || changesIn(scene).some(([field]) => Object.hasOwn(fieldsOf(after), field));
+}
+
 function weightOf(scene: OwnScene, actions: readonly Action[]): Weight {
   const { effects, packet } = scene.moment;
   if (effects.some(({ type }) => type === 'fact')) return 'result';
@@ -135,7 +155,9 @@ export function inferredLine(scene: OwnScene, words: Words): OwnLine | null {
   ];
   const changes = changesIn(scene);
   const kind = packet === null ? null : kindOf(packet.message);
+  const isLasting = changesRole(scene) || changesDisk(scene);
   if (
+    !isLasting &&
     visible.length === 0 &&
     talliesIn(effects).length === 0 &&
     kind !== 'request' &&
@@ -144,15 +166,24 @@ export function inferredLine(scene: OwnScene, words: Words): OwnLine | null {
     return null;
   const quiet: Action = changes.length > 0 ? { type: 'updates', changes } : { type: 'nothing' };
   const told = [...visible, ...(visible.length > 0 || changes.length > 0 ? logActions(scene) : [])];
-  const actions = told.length > 0 ? told : [quiet];
-  const weight = weightOf(scene, actions);
+  const disk = changesDisk(scene) ? fieldsOf(scene.world.nodes[scene.node]!.durable as Disk) : {};
+  const written = changes.filter(([field]) => Object.hasOwn(disk, field));
+  // A message alone would not say what was written.
+  const isUnsaid = written.length > 0 && told.every(({ type }) => type === 'sends' || type === 'replies');
+  const actions: readonly Action[] =
+    told.length === 0 ? [quiet] : isUnsaid ? [{ type: 'updates', changes: written }, ...told] : told;
+  const usual = weightOf(scene, actions);
+  const weight = usual === 'detail' && isLasting ? 'step' : usual;
+  const isRetry = packet === null && sentIn(scene).length > 0 && roleActions(scene, words).length > 0;
   const { story } = words;
   return {
     name: causeName(scene, words),
     weight,
     // The lab cannot know which of several concurrent steps matters, so it tells all that start or change something.
     isEssential: weight !== 'detail' || (kind === 'request' && changes.length > 0),
-    ...(packet === null && sentIn(scene).length > 0 && roleActions(scene, words).length > 0 && { retry: true }),
+    // A candidate that only raises its term again and again is summed up as retrying.
+    isAlwaysTold: isRetry ? changesRole(scene) : isLasting,
+    ...(isRetry && { retry: true }),
     // The whole message tells a new request from a repeated one.
     same: () =>
       JSON.stringify([

@@ -2,11 +2,12 @@
 import type { LogCell, LogRow, Panel } from '#model/panels.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { NodeView } from '#model/view.ts';
+import type { Description } from '#protocols/own/description.ts';
 import { isFields, type Fields } from '#protocols/own/node/state.ts';
 import type { OwnStrings } from '#protocols/own/strings/en.ts';
 import { isKeyValue, keyValueLabel, writeOf } from '#protocols/shared/client/node/key-value.ts';
 import { epochIn } from './messages.ts';
-import { commandsIn, commandText, textOf, truncate } from './text.ts';
+import { commandsIn, commandText, readableText, textOf, truncate } from './text.ts';
 
 const MAX_CELL_CHARS = 8;
 const MAX_VALUE_CHARS = 300;
@@ -20,10 +21,15 @@ export interface ShownServer {
   readonly fields: Fields;
 }
 
-export function panelsOf(servers: readonly ShownServer[], strings: OwnStrings, empty: string): readonly Panel[] {
+export function panelsOf(
+  { firstIndex, hasDummyEntry }: Description,
+  servers: readonly ShownServer[],
+  strings: OwnStrings,
+  empty: string,
+): readonly Panel[] {
   const names = [...new Set(servers.flatMap(({ fields }) => Object.keys(fields)))];
   const cell = (fields: Fields, name: string) =>
-    Object.hasOwn(fields, name) ? truncate(textOf(fields[name]), MAX_VALUE_CHARS) : '';
+    Object.hasOwn(fields, name) ? truncate(readableText(fields[name]), MAX_VALUE_CHARS) : '';
   const table: Panel = {
     type: 'table',
     id: 'state',
@@ -34,6 +40,9 @@ export function panelsOf(servers: readonly ShownServer[], strings: OwnStrings, e
     rows: names.map((name) => ({ node: null, cells: [name, ...servers.map(({ fields }) => cell(fields, name))] })),
   };
   if (!servers.some(({ fields }) => Array.isArray(fields['log']))) return [table];
+  // A log that starts with a dummy entry has entry i at `log[i]`.
+  const skipped = hasDummyEntry && firstIndex !== 1 ? 1 : 0;
+  const numbering = firstIndex === 0 && skipped === 0 && { firstIndex };
   const rows = servers
     .filter(({ isController }) => !isController)
     .map(({ node, isDown, view, fields }): LogRow => ({
@@ -41,12 +50,21 @@ export function panelsOf(servers: readonly ShownServer[], strings: OwnStrings, e
       tone: isDown ? 'down' : view.tone,
       epoch: view.epoch,
       snapshot: null,
-      cells: logCells(fields),
+      cells: logCells(fields, skipped),
       incoming: [],
       marks: [],
     }));
   return [
-    { type: 'logs', id: 'logs', title: strings.panels.logs, rows, quorum: null, comparison: null, lines: [] },
+    {
+      type: 'logs',
+      id: 'logs',
+      title: strings.panels.logs,
+      rows,
+      quorum: null,
+      comparison: null,
+      lines: [],
+      ...numbering,
+    },
     table,
   ];
 }
@@ -59,8 +77,8 @@ function labelOf(entry: Plain, command: Plain | undefined): string {
 }
 
 /** Entries are coloured by their term or epoch, filled up to `commitIndex`, and followed by their `mark`. */
-function logCells({ log, commitIndex }: Fields): readonly LogCell[] {
-  return (Array.isArray(log) ? (log as readonly Plain[]) : []).map((entry, i) => {
+function logCells({ log, commitIndex }: Fields, skipped: number): readonly LogCell[] {
+  return (Array.isArray(log) ? (log as readonly Plain[]) : []).slice(skipped).map((entry, i) => {
     const [command] = commandsIn(entry);
     const fields = isFields(entry) ? entry : {};
     const [epoch, mark] = [epochIn(fields), fields['mark']];

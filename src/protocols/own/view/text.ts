@@ -27,6 +27,17 @@ export function textOf(value: Plain | undefined): string {
   return typeof short === 'string' ? short : JSON.stringify(value ?? null, shorten);
 }
 
+/** Like `textOf`, but without quotes and with spaces, so that a table can wrap it. */
+export function readableText(value: Plain | undefined): string {
+  const short = shorten('', value) as Plain;
+  if (Array.isArray(short)) return `[${short.map(readableText).join(', ')}]`;
+  if (isFields(short))
+    return `{${Object.entries(short)
+      .map(([key, part]) => `${key}: ${readableText(part)}`)
+      .join(', ')}}`;
+  return short === '' ? '""' : String(short ?? null);
+}
+
 export function truncate(text: string, chars: number): string {
   return text.length > chars ? `${text.slice(0, chars - 1)}…` : text;
 }

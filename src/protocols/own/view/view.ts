@@ -85,7 +85,7 @@ export function ownView(
               },
             ];
       });
-      return panelsOf(servers, strings, usual.panel.empty);
+      return panelsOf(description, servers, strings, usual.panel.empty);
     },
   });
 }

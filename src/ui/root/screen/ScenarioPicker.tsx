@@ -2,6 +2,7 @@
 import { Select } from '@base-ui/react/select';
 import { ChevronDown } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
+import { runTitles } from '#app/plugins/run-titles.ts';
 import { isPlainWitness } from '#app/play/ask/shown-witness.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
@@ -47,6 +48,7 @@ export function ScenarioPicker() {
   const core = useStrings(coreSubjectStrings);
   const protocolStrings = useProtocolStrings();
   const { scenarioId, plugin } = useLabState(({ scenarioId, plugin }) => ({ scenarioId, plugin }));
+  const runTitle = useLabState(({ branch }) => runTitles.get(branch.scenario));
   // Loaded before the list opens, so that its items do not move.
   const subjects = useSubjects();
   const lesson = useControl(({ activity }) => (activity.kind === 'lesson' ? activity.player.lesson.title : null));
@@ -75,7 +77,7 @@ export function ScenarioPicker() {
   return (
     <Select.Root
       items={[
-        { value: OWN, label: course ?? strings.ownScenario },
+        { value: OWN, label: course ?? runTitle ?? strings.ownScenario },
         ...plugin.scenarios.map(({ id }) => ({ value: id, label: titleOf(id) })),
       ]}
       value={course === null ? (scenarioId ?? OWN) : OWN}

@@ -1,10 +1,20 @@
 /** The Tests tab. Results appear as they come, and a failure opens its run. */
-import { ArrowRight, Circle, CircleCheck, CircleX, FlaskConical, LoaderCircle, Square } from 'lucide-react';
+import {
+  ArrowRight,
+  Circle,
+  CircleCheck,
+  CircleX,
+  FlaskConical,
+  LoaderCircle,
+  Square,
+  TriangleAlert,
+} from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Editor, TestRun } from '#app/own/editor/editor.ts';
 import { editorStrings } from '#app/own/editor/strings/en.ts';
 import { describePass, openFailure, runTests, stopTests, suiteOf } from '#app/own/editor/tests.ts';
+import { warningText } from '#app/plugins/test-failure.ts';
 import { spaceAfter } from '#base/prose.ts';
 import { lineIn } from '#model/own-name.ts';
 import { showLine } from '#ui/run/LineLink.tsx';
@@ -16,7 +26,7 @@ interface Props {
   readonly editor: Editor;
 }
 
-const ICONS = { passed: CircleCheck, failed: CircleX, running: LoaderCircle, waiting: Circle };
+const ICONS = { passed: CircleCheck, warned: TriangleAlert, failed: CircleX, running: LoaderCircle, waiting: Circle };
 
 const failuresIn = ({ results }: TestRun): number => results.filter(({ failure }) => failure !== null).length;
 
@@ -94,14 +104,17 @@ function Result({ editor, tests, index }: Props & { readonly tests: TestRun; rea
   const [result, message] = [tests.results[index], tests.messages[index] ?? null];
   const title = result?.title ?? tests.titles[index];
   const isNext = tests.status === 'running' && index === tests.results.length;
-  const state = result === undefined ? (isNext ? 'running' : 'waiting') : message === null ? 'passed' : 'failed';
+  const warning = useLabState(({ language }) => (result === undefined ? null : warningText(result, language)));
+  const verdict = message !== null ? 'failed' : warning === null ? 'passed' : 'warned';
+  const state = result === undefined ? (isNext ? 'running' : 'waiting') : verdict;
   const Icon = ICONS[state];
-  const { trace = null, params } = result?.failure ?? {};
+  const { trace = null, params, diagnosis } = result?.failure ?? {};
+  const event = diagnosis?.deviation?.event;
   // The message may be translated, but the exception itself names its line in English.
   const error = params?.['error'];
   const line = lineIn(typeof error === 'string' ? error : (message ?? ''));
-  const open = (): void => {
-    openFailure(editor, tests.source, trace!).catch((error: unknown) => editor.fail(tests.source, error));
+  const open = (at?: number): void => {
+    openFailure(editor, tests.source, trace!, title!, at).catch((error: unknown) => editor.fail(tests.source, error));
   };
   return (
     <li data-state={state}>
@@ -115,7 +128,7 @@ function Result({ editor, tests, index }: Props & { readonly tests: TestRun; rea
       <div>
         <span className={styles.title}>{title}</span>
         {isNext && tests.runs > 0 && <span className={styles.runs}>{strings.runs(tests.runs)}</span>}
-        {message !== null && <p>{message}</p>}
+        {verdict !== 'passed' && <p>{message ?? warning}</p>}
         {message !== null && result!.hint !== null && (
           <p className={controls.soft}>
             <b>{strings.hint}</b>
@@ -126,10 +139,15 @@ function Result({ editor, tests, index }: Props & { readonly tests: TestRun; rea
         {(trace !== null || line !== null) && (
           <div className={styles.links}>
             {trace !== null && (
-              <button type="button" className={`${controls.link} ${styles.open}`} onClick={open}>
-                {strings.open}
+              <button type="button" className={`${controls.link} ${styles.open}`} onClick={() => open(event)}>
+                {event === undefined ? strings.open : strings.openStep(event)}
                 <span className={controls.hidden}>: {title}</span>
                 <ArrowRight size={14} aria-hidden />
+              </button>
+            )}
+            {event !== undefined && event !== trace?.length && (
+              <button type="button" className={controls.link} onClick={() => open()}>
+                {strings.openEnd}
               </button>
             )}
             {line !== null && (

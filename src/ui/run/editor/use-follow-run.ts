@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import type { Editor } from '#app/own/editor/editor.ts';
 import { handlersAt, handlersIn } from '#app/own/editor/handlers-run.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
+import { runTitles } from '#app/plugins/run-titles.ts';
 import { ownCode } from '#model/own-name.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useRound } from '#ui/run/use-round.ts';
@@ -16,7 +17,7 @@ function useHandlers(): { readonly seq: number; readonly handlers: readonly stri
   const { branch, cursor } = useNow();
   const round = useRound().current?.round;
   const isPaused = useLabState(({ status }) => status === 'paused');
-  if (isPaused && cursor > (round?.to ?? endOfStart(branch)))
+  if (isPaused && (runTitles.has(branch.scenario) || cursor > (round?.to ?? endOfStart(branch))))
     return { seq: cursor, handlers: handlersAt(branch, branch.moments[cursor]) };
   return { seq: round?.to ?? 0, handlers: round === undefined ? [] : handlersIn(branch, round) };
 }
@@ -26,6 +27,7 @@ export function useFollowRun(editor: Editor, view: RefObject<EditorView | null>,
   const running = useLabState(({ plugin }) => plugin.protocol.name);
   const key = useStore(editor.store, ({ document }) => document.key);
   const isShown = useStore(editor.store, ({ document, tab }) => tab === 'code' && document.text === ownCode(running));
+  const isFailedTest = useLabState(({ branch }) => runTitles.has(branch.scenario));
   const { seq, handlers } = useHandlers();
   const names = isShown ? handlers.join() : '';
   const followed = useRef({ running, seq: 0 });
@@ -33,9 +35,9 @@ export function useFollowRun(editor: Editor, view: RefObject<EditorView | null>,
     const shown = names === '' ? [] : names.split(',');
     markHandlers(view.current!, shown);
     // Running an edit repeats the run, and must not take the user away from that edit.
-    const isNewCode = followed.current.running !== running;
+    const isNewCode = followed.current.running !== running && !isFailedTest;
     if (!isNewCode && shown.length === 0) return;
     if (!isNewCode && followed.current.seq !== seq && !keepsPlace) scrollToHandler(view.current!, shown[0]!);
     followed.current = { running, seq };
-  }, [view, key, names, seq, running, keepsPlace]);
+  }, [view, key, names, seq, running, keepsPlace, isFailedTest]);
 }

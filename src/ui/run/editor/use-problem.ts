@@ -3,6 +3,7 @@ import { translateCodeError } from '#app/own/editor/code-error-text.ts';
 import { toFailure, type Editor, type Failure } from '#app/own/editor/editor.ts';
 import { editorStrings } from '#app/own/editor/strings/en.ts';
 import { momentOf } from '#app/state.ts';
+import { warningsOf } from '#app/own/editor/tests.ts';
 import { ownCode } from '#model/own-name.ts';
 import { isOwnPlugin } from '#model/own-tests.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -22,7 +23,7 @@ export function useProblem(editor: Editor): CodeProblem | null {
     const { plugin, language } = state;
     return { name: plugin.protocol.name, node: failed?.[0] ?? '', error: failed?.[1].error ?? null, language };
   });
-  const running = useLabState(({ plugin }) => (isOwnPlugin(plugin) ? plugin.warnings : undefined));
+  const running = useLabState(({ plugin }) => (isOwnPlugin(plugin) ? warningsOf(plugin) : undefined));
   const warnings = useStore(editor.store, ({ document: { text }, tests }) =>
     ownCode(name) === text ? running : tests?.source === text ? tests.warnings : undefined,
   );

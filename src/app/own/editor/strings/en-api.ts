@@ -44,6 +44,8 @@ const en = {
     properties: 'Named functions of all running servers’ states. Each returns true, false or a sentence.',
     eventually:
       'Like properties, but they must hold only from recoversWithin ms (or 1,000) after the last fault and request.',
+    maxDown: 'How many servers may stay down for good. The properties must hold all the same.',
+    firstIndex: 'The number that the picture gives to log[0]: 0 or 1.',
     fifo: 'Every link delivers its messages in order, and at most once.',
     layout: 'Draws the servers as a chain or a ring.',
     controller: 'A server that the picture leaves out of the chain or ring, and out of the logs.',

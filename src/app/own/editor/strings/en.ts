@@ -50,7 +50,7 @@ const en = {
     run: 'Run tests',
     stop: 'Stop',
     intro:
-      'The tests play every scenario of the file, and then random runs with faults. A failed test opens its run at the point of failure.',
+      'The tests play the file’s scenarios and random runs, try crash points and overlapping requests, and run a short model check. A failed test opens its run at the point of failure.',
     suiteIntro: 'A failed test gives a hint, and opens its run at the point of failure.',
     starting: 'Loading the code…',
     progress: (done: number, all: number) => `Running test ${Math.min(all, done + 1)} of ${all}…`,
@@ -58,10 +58,18 @@ const en = {
     failed: (failed: number, all: number) => `${failed} of ${quantity(all, 'test')} failed.`,
     stopped: (done: number, failed: number) => `Stopped after ${quantity(done, 'test')}, of which ${failed} failed.`,
     outdated: 'The code has changed since these tests ran.',
-    states: { passed: 'Passed', failed: 'Failed', running: 'Running', waiting: 'Not run' },
+    states: {
+      passed: 'Passed',
+      warned: 'Passed with a warning',
+      failed: 'Failed',
+      running: 'Running',
+      waiting: 'Not run',
+    },
     runs: (runs: number) => `${quantity(runs, 'run')} so far`,
     hint: 'Hint:',
     open: 'Open the run',
+    openStep: (event: number) => `Open the run at event ${event}`,
+    openEnd: 'Go to the failure',
   },
   consent: {
     title: 'Run this code?',

@@ -10,6 +10,7 @@ export const diagnosisStrings = defineStrings('raftDiagnosis', {
   nothingApplied: 'No server applied an entry.',
   applied: (index: number) => `The highest index that any server applied was ${index}.`,
   openTheRun: 'The lab cannot tell the cause. Open the run, and look for the first step that differs from the rules.',
+  missing: (names: readonly string[]) => `It could check more rules if it found these names: ${names.join(', ')}.`,
   /** Each follows `at`. It says what the run shows, and then gives the rule. */
   deviations: {
     ignoredTerm: (node: string, type: string, term: number, own: number) =>

@@ -64,6 +64,7 @@ export default protocol<State, Messages>({
       state.votes = [node.id];
       resetElectionTimer(node);
       node.send(node.others, { type: 'RequestVote', term: state.currentTerm });
+      if (node.majority === 1) becomeLeader(node); // A single server needs only its own vote.
     },
     heartbeat: replicate,
   },

@@ -64,6 +64,7 @@ export default protocol<State, Messages>({
       const lastLogIndex = state.log.length;
       const lastLogTerm = termAt(state, lastLogIndex);
       node.send(node.others, { type: 'RequestVote', term: state.currentTerm, lastLogIndex, lastLogTerm });
+      if (node.majority === 1) becomeLeader(node); // A single server needs only its own vote.
     },
     heartbeat: replicate,
   },
@@ -128,6 +129,7 @@ export default protocol<State, Messages>({
     state.log.push({ term: state.currentTerm, request });
     node.persist();
     replicate(node);
+    if (node.majority === 1) commit(node, state.log.length);
   },
 
   // Choose one of these above the picture to watch your code.

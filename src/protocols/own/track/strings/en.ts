@@ -218,6 +218,46 @@ const en = {
     title: 'A server becomes leader for the second time',
     story: 'n1 copies entries to n2, loses its own copies to another leader, and is elected again.',
   },
+  loneCandidate: {
+    title: 'A single server elects itself',
+    story:
+      'A cluster of one server got no leader. A candidate’s own vote can be a majority, so count the votes when the election starts too.',
+  },
+  loneLeader: {
+    title: 'A single server commits a write',
+    story:
+      'A cluster of one server did not complete a write. The leader’s own copy can be a majority, so try to commit after appending too.',
+  },
+  twoDigitCommit: {
+    title: 'The commit index passes 9 while a follower lags',
+    story:
+      'n3 has 2 writes, n2 has 11, and only the leader has the 12th when it crashes. Without a comparator, sort() puts 11 before 2.',
+  },
+  twoDigitIndex: {
+    title: 'A candidate with 2 writes asks a voter with 11',
+    story:
+      'The leader crashes, and n3 must not win. JavaScript compares strings and arrays as text, where 2 comes after 11.',
+  },
+  twoDigitTerm: {
+    title: 'The term passes 9 while a follower lags',
+    story:
+      'n3 misses eight elections and a write, so it must not win. JavaScript compares strings and arrays as text, where 2 comes after 10.',
+  },
+  oldConfirmation: {
+    title: 'Old acknowledgements arrive during a read',
+    story:
+      'n1 has been replaced when it gets a read, and then responses to earlier heartbeats. They do not show that it still leads.',
+  },
+  oldSnapshot: {
+    title: 'An old snapshot or batch of entries arrives late',
+    story:
+      'n3 catches up and stores a new write. Then the leader’s first attempt to update it arrives, which must not remove that write.',
+  },
+  resignedLeader: {
+    title: 'A leader without a quorum is asked for its vote',
+    story:
+      'n1 loses its followers, and then a rival from its own term asks for its vote. Even if n1 has stepped down, it has voted in that term.',
+  },
   randomFaults: {
     title: 'All faults at random',
     story: 'Clients read and write during crashes, pauses and network faults.',
@@ -250,6 +290,8 @@ const goals = {
   n1StaysLeader: 'n1 wins the first election, and stays leader for a whole second.',
   noWrite: 'n1 becomes leader, and the write of c1 does not succeed.',
   write: 'the write of c1 succeeds.',
+  elevenWrites: 'the 11th write of c1 and the read of c2 succeed.',
+  tenthElection: 'n2 wins the tenth election, and the read of c2 returns 2.',
   read15: 'the read of c2 returns 15.',
   anyLeader: 'a server becomes leader.',
   n1Leads: 'n1 becomes leader.',

@@ -8,12 +8,20 @@ const oneOf = (known: readonly string[]): string =>
 
 export const table = translate<typeof verifyStrings>('verify', {
   randomRuns: (count) => zh`${count} 次随机运行`,
+  searches: { crashes: '场景中的崩溃点', races: '相互重叠的请求', model: '模型检查' },
+  neverDue: (names) =>
+    `此场景没有检查 ${names.join('、')}，因为故障一直存在，或运行结束得太早。如果允许节点一直宕机，请设置 maxDown。`,
+  tear: (node, millis, call) => `在 ${millis} ms，${node} 刚执行完 ${call} 就崩溃了。`,
   hiddenState: {
     title: '所有状态都在 node.state 中',
     hint: '每一步之前，顶层变量都会重置。节点需要记住的内容都要放在 node.state 中。',
   },
   coverage: {
     onlyPassed: '在通过的测试中：',
+    crashPoints: (tried, all) => `尝试了 ${all} 个崩溃点中的 ${tried} 个。`,
+    races: (count) => `进行了 ${count} 次请求相互重叠的运行。`,
+    model: (states, complete, all) => `模型检查完成了 ${all} 次有界搜索中的 ${complete} 次（状态数：${states}）。`,
+    onlyWithAllUp: (names) => `只在所有节点都运行时检查过：${names.join('、')}（永久崩溃需要 maxDown）。`,
     noRequests: '客户端没有发送请求。',
     requests: (succeeded, sent) => `${formatNumber(sent)} 个请求中有 ${formatNumber(succeeded)} 个成功。`,
     checked: (names) => `已检查：${names.join('、')}。`,
@@ -51,6 +59,7 @@ export const table = translate<typeof verifyStrings>('verify', {
     noElectionTimer: (known) =>
       `没有名为 \`election\` 的定时器，而测试要靠触发它来指定 Candidate${known.length === 0 ? '' : `（文件中有 ${known.join('、')}）`}`,
     noLeads: '文件中没有 `leads`，实验室无法知道谁是 Leader',
-    notKeyValue: '用于评分的测试需要 `application: keyValue`，这样实验室才能自行检查响应',
+    notKeyValue:
+      '用于评分的测试需要 `application: keyValue`，这样实验室才能自行检查响应，除非测试文件自己导出 `application`',
   },
 });

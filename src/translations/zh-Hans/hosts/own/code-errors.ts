@@ -32,6 +32,7 @@ export const table = translate<typeof codeErrorStrings>('codeErrors', {
     namespace: (name) => zh`不支持 TypeScript 的命名空间，因此 ${name} 中的值不存在。请改用对象`,
     noLocales: '沙箱没有区域设置，因此 toLocaleString 不会格式化数字',
     newField: (field) => zh`initialState 中没有字段 ${field}。请检查拼写，或给它一个初始值`,
+    unsentField: (type, field) => `发出的 ${type} 消息都没有 ${field} 字段。请检查此处和发送处的拼写`,
     clearTimeout: "请改用 node.cancelTimer('name') 停止定时器",
     selfMessages: (limit) => `节点在一步之内给自己发了超过 ${limit} 条消息`,
     tooManyEffects: (limit) => `一步之内发送消息、打印日志或写盘超过了 ${limit} 次。是不是有死循环？`,

@@ -35,6 +35,7 @@ export const table = translate<typeof ownStrings>('own-protocol', {
   ownProperty: {
     text: '这条性质由协议文件定义。',
     eventually: (millis) => `计划结束、所有故障都已修复，且连续 ${millis} ms 没有故障和请求之后，这条性质必须成立。`,
+    maxDown: (count) => `最多允许 ${count} 个节点一直宕机。`,
     atRest: '已经没有消息或定时器能改变这一点。',
     overdue: (millis) => `最后一次故障或请求之后，各节点必须在 ${millis} ms 内稳定下来。`,
     isFalse: '检查函数返回了 false。',
@@ -57,6 +58,11 @@ export const table = translate<typeof ownStrings>('own-protocol', {
       title: '故障后能恢复',
       text: '故障结束后，请求很快又能成功。',
       violation: ({ op, after }) => zh`已经连续 ${after} ms 没有故障，请求 ${op} 却仍未成功。`,
+    },
+    NoDeadlock: {
+      title: '没有死锁',
+      text: '没有故障时，节点不会在请求尚未得到响应时就静止下来。',
+      violation: ({ op }) => `请求 ${String(op)} 没有得到响应，也没有任何消息或定时器能改变这一点。`,
     },
     NoFlood: {
       title: '没有消息风暴',

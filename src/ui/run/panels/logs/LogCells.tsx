@@ -90,14 +90,15 @@ export const Entry = memo(function Entry({
 });
 
 interface EmptyProps extends Place {
+  readonly heading: number;
   /** The epoch of the entry that a message is carrying to this place, if there is one. */
   readonly incoming: number | undefined;
 }
 
-export const Empty = memo(function Empty({ row, node, index, left, active, compared, incoming }: EmptyProps) {
+export const Empty = memo(function Empty({ row, node, index, heading, left, active, compared, incoming }: EmptyProps) {
   const strings = useStrings(panelStrings);
   const { nothing, onItsWay } = strings.logs;
-  const name = incoming === undefined ? nothing(node, index) : joinPhrases([nothing(node, index), onItsWay]);
+  const name = incoming === undefined ? nothing(node, heading) : joinPhrases([nothing(node, heading), onItsWay]);
   return (
     <div
       role="gridcell"

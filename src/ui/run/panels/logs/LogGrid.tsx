@@ -71,19 +71,15 @@ function useColumns(scroller: React.RefObject<HTMLDivElement | null>, { panel: {
 export function LogGrid(props: Props) {
   const { panel, explained, isMain } = props;
   const { logs } = useStrings(panelStrings);
-  const { rows, quorum, comparison } = panel;
+  const { rows, quorum, comparison, firstIndex = 1 } = panel;
   const before = usePanelBeforeRound(panel, isMain);
   const sides = bySide(rows, useNow().world.links);
   const scroller = useRef<HTMLDivElement>(null);
   const { isLow, isCompact, cell, columns, width, sight, stretch, style } = useColumns(scroller, props);
   const leftOf = (index: number) => placeOf(index, columns) * cell;
   const { current, ending } = useRound();
-  const emphasised = emphasise(
-    rows,
-    before?.rows ?? [],
-    indices(stretch),
-    ending === null ? (current?.round.text ?? '') : '',
-  );
+  const sentence = ending === null ? (current?.round.text ?? '') : '';
+  const emphasised = emphasise(rows, before?.rows ?? [], indices(stretch), sentence);
   const fates = useFates(rows.map(({ cells }) => cells));
   const tip = useTip();
   const { cursor, onKeyDown } = useGridCursor(
@@ -115,11 +111,12 @@ export function LogGrid(props: Props) {
         {...tip.handlers}
       >
         <div className={`${frame.canvas} ${styles.canvas}`} style={style} role="presentation">
-          <Header columns={columns} stretch={stretch} leftOf={leftOf} />
+          <Header firstIndex={firstIndex} columns={columns} stretch={stretch} leftOf={leftOf} />
           {sides.map(({ row, isTorn }, number) => (
             <Fragment key={row.node}>
               {isTorn && <Tear />}
               <Row
+                firstIndex={firstIndex}
                 {...{ row, rows, number, stretch, leftOf, detailed, emphasised, isCompact, fates }}
                 active={activeRow === number ? Math.max(stretch.from, Math.min(cursor.column, stretch.to)) : null}
                 compared={comparison?.node === row.node ? comparison.index : null}
@@ -191,10 +188,12 @@ function Details({
 }
 
 function Header({
+  firstIndex,
   columns,
   stretch,
   leftOf,
 }: {
+  readonly firstIndex: number;
   readonly columns: Columns;
   readonly stretch: IndexRange;
   readonly leftOf: (index: number) => number;
@@ -219,7 +218,7 @@ function Header({
             aria-colindex={index + 1}
             style={{ left: leftOf(index) }}
           >
-            {index}
+            {index - 1 + firstIndex}
           </div>
         ))}
       </div>
@@ -228,6 +227,7 @@ function Header({
 }
 
 interface RowProps {
+  readonly firstIndex: number;
   readonly row: LogRow;
   readonly fates: Fates;
   readonly emphasised: ReadonlyMap<LogCell, Emphasis>;
@@ -278,7 +278,12 @@ function Row(props: RowProps) {
               compared: index === compared,
             };
             return cell === null ? (
-              <Empty key={index} {...place} incoming={incoming.find((entry) => entry.index === index)?.epoch} />
+              <Empty
+                key={index}
+                heading={index - 1 + props.firstIndex}
+                {...place}
+                incoming={incoming.find((entry) => entry.index === index)?.epoch}
+              />
             ) : (
               <Entry
                 key={index}

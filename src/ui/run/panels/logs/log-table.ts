@@ -40,14 +40,18 @@ export function logsAmong(
   return logs.length === 1 ? logRows(logs[0]!, protocolStrings, inquiry) : null;
 }
 
-function logRows({ title, rows }: LogPanel, protocolStrings: ProtocolStrings, inquiry: Inquiry | null): LogRows {
+function logRows(
+  { title, rows, firstIndex = 1 }: LogPanel,
+  protocolStrings: ProtocolStrings,
+  inquiry: Inquiry | null,
+): LogRows {
   const last = Math.max(1, columnsOf(rows, 0).last);
   const length = Math.min(last, MOST_COLUMNS);
   const indices = Array.from({ length }, (_, i) => last - length + 1 + i);
   return {
     title,
     epochWord: rows.some(({ cells }) => cells[0]?.corner !== undefined) ? null : protocolStrings.epoch,
-    indices,
+    indices: indices.map((index) => index - 1 + firstIndex),
     rows: rows.map((row) => ({
       node: row.node,
       entries: indices.map((index) => {

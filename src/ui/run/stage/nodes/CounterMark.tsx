@@ -1,4 +1,5 @@
 /** A counter has a pip per voter and a bar at the quorum. A joint configuration has two such rows. */
+import { withLabel } from '#base/prose.ts';
 import { joinClauses } from '#base/prose.ts';
 import type { Counter } from '#model/stage-view.ts';
 import type { Tally } from '#model/story.ts';
@@ -13,7 +14,8 @@ export function CounterMark({ placed, strings }: { readonly placed: PlacedCounte
   const { left, top, figure, counter, form } = placed;
   const { width, height, padding } = form;
   const { units, needed, name, amongOld, amongNew } = strings.counter;
-  const count = ({ nodes }: Tally): string => units[counter.unit](nodes.length);
+  const count = ({ nodes }: Tally): string =>
+    counter.label ? withLabel(counter.label, String(nodes.length)) : units[counter.unit](nodes.length);
   const rows =
     counter.old === undefined
       ? [{ tally: counter, have: count(counter) }]

@@ -1,4 +1,5 @@
 /** The counters of the nodes that are collecting a quorum, each at a free place beside its node. */
+import { displayWidth } from '#base/display-width.ts';
 import type { Counter, StageView } from '#model/stage-view.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Round, Tally } from '#model/story.ts';
@@ -104,7 +105,8 @@ export const BAR_GAP = 6;
 /** From largest to smallest. The size does not depend on the count, so that the counter stays where it is. */
 function formsOf(counter: Counter, { isLarge, small }: Type): readonly CounterForm[] {
   const of = Math.max(counter.of, counter.old?.of ?? 0);
-  const [rows, headingEms] = counter.old === undefined ? [1, 10.8] : [2, 13.6];
+  const [rows, headingEms] =
+    counter.old === undefined ? [1, Math.max(10.8, 7.6 + 0.6 * displayWidth(counter.label ?? ''))] : [2, 13.6];
   const form = (pip: number, fontSize: number, padding: number): CounterForm => ({
     pip,
     fontSize,

@@ -42,6 +42,8 @@ export const table = translate<typeof apiStrings>('editor-api', {
     leads: '返回本节点担任 Leader 的任期，不是 Leader 则返回 null。',
     properties: '一组带名称的检查函数，参数是所有运行中节点的状态，返回 true、false 或一句说明文字。',
     eventually: '与 properties 类似，但只需在最后一次故障和请求的 recoversWithin ms（默认 1,000）之后成立。',
+    maxDown: '允许永久宕机的节点数。即便如此，各项性质也必须成立。',
+    firstIndex: '图中 log[0] 的编号：0 或 1。',
     fifo: '每条链路都按顺序送达消息，且最多送达一次。',
     layout: '把节点画成链（chain）或环（ring）。',
     controller: '管理其他节点的节点。图示不把它画入链或环，也不显示它的日志。',

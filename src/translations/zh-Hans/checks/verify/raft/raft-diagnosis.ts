@@ -11,6 +11,7 @@ export const table = translate<typeof diagnosisStrings>('raftDiagnosis', {
   nothingApplied: '没有节点应用过条目。',
   applied: (index) => zh`各节点应用过的最大索引是 ${index}。`,
   openTheRun: '实验室无法确定原因。请打开运行，找出最早不符合规则的那一步。',
+  missing: (names) => `如果能找到这些名称，还可以检查更多规则：${names.join('、')}。`,
   deviations: {
     ignoredTerm: (node, type, term, own) =>
       zh`${node} 收到了任期 ${term} 的 ${type}，却仍停留在任期 ${own}。无论请求还是响应，只要任期更高，节点就要成为该任期的 Follower（§5.1）。`,

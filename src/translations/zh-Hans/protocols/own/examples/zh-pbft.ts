@@ -14,8 +14,8 @@ export const pbft: Phrases = {
     '主节点 {node} 把槽位 {slot} 分配给{request}，并通知从节点。',
   '{node} {accepts|accept} {request} for slot {slot}, and {sends|send} Prepare to all.':
     '{node} 在槽位 {slot} 接受{request}，并向所有节点发送 Prepare。',
-  '{node} {is|are} prepared for slot {slot}, with 2f Prepares that match the primary, and {sends|send} Commit.':
-    '{node} 有 2f 条与主节点一致的 Prepare，槽位 {slot} 已准备，于是发送 Commit。',
+  '{node} {is|are} prepared for slot {slot}, with the PrePrepare and 2f = {count} matching Prepares, and {sends|send} Commit.':
+    '{node} 有 PrePrepare 和 2f = {count} 条一致的 Prepare，槽位 {slot} 已准备，于是发送 Commit。',
   '{node} {is|are} prepared for slot {slot}, as f matching Prepares are enough, and {sends|send} Commit.':
     '只需 f 条一致的 Prepare，{node} 的槽位 {slot} 就算已准备，于是发送 Commit。',
   Prepared: '已准备',

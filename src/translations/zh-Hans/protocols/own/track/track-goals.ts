@@ -9,6 +9,8 @@ export const table = translate<typeof trackGoalStrings>('trackGoals', {
   n1StaysLeader: 'n1 赢得第一次选举，并在整整 1 秒内都是 Leader。',
   noWrite: 'n1 当选 Leader，且 c1 的写入没有成功。',
   write: 'c1 写入成功。',
+  elevenWrites: 'c1 的第 11 次写入和 c2 的读取都成功。',
+  tenthElection: 'n2 赢得第十次选举，且 c2 的读取返回 2。',
   read15: 'c2 读到 15。',
   anyLeader: '有节点当选 Leader。',
   n1Leads: 'n1 当选 Leader。',

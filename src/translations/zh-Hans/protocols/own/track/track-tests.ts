@@ -203,6 +203,38 @@ export const table = translate<typeof trackTestStrings>('trackTests', {
     title: '节点第二次当选 Leader',
     story: 'n1 把条目复制给 n2，自己的那份却被另一任 Leader 覆盖，之后 n1 再次当选。',
   },
+  loneCandidate: {
+    title: '单个节点选自己为 Leader',
+    story: '只有一个节点的集群没有选出 Leader。Candidate 自己的一票就可能构成多数派，所以发起选举时也要计票。',
+  },
+  loneLeader: {
+    title: '单个节点提交一次写入',
+    story: '只有一个节点的集群没有完成写入。Leader 自己的副本就可能构成多数派，所以追加之后也要尝试提交。',
+  },
+  twoDigitCommit: {
+    title: 'Follower 落后时提交索引超过 9',
+    story: 'n3 有 2 次写入，n2 有 11 次，Leader 崩溃时只有它有第 12 次。不传比较函数时，sort() 会把 11 排在 2 前面。',
+  },
+  twoDigitIndex: {
+    title: '有 2 次写入的 Candidate 向有 11 次的节点拉票',
+    story: 'Leader 崩溃，n3 不能当选。JavaScript 按文本比较字符串和数组，2 会排在 11 后面。',
+  },
+  twoDigitTerm: {
+    title: 'Follower 落后时任期超过 9',
+    story: 'n3 错过了八次选举和一次写入，所以不能当选。JavaScript 按文本比较字符串和数组，2 会排在 10 后面。',
+  },
+  oldConfirmation: {
+    title: '读取期间收到旧的确认',
+    story: 'n1 收到读请求时已被取代，随后又收到对早先心跳的响应。这些响应不能证明它仍是 Leader。',
+  },
+  oldSnapshot: {
+    title: '旧的快照或一批旧条目迟到',
+    story: 'n3 追上进度并保存了一次新的写入。随后 Leader 最初发来的更新才到达，它不能删掉这次写入。',
+  },
+  resignedLeader: {
+    title: '失去多数派的 Leader 收到投票请求',
+    story: 'n1 与 Follower 失去联系，随后同一任期的对手向它拉票。即使 n1 已经退位，它在该任期也已经投过票。',
+  },
   randomFaults: {
     title: '随机注入各种故障',
     story: '客户端不断读写，其间会出现崩溃、暂停和网络故障。',
