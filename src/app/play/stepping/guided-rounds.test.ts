@@ -12,6 +12,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parse, print } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
+import { eventually } from '#testing/eventually.ts';
 import { idleLab, settled } from '#testing/idle-lab.ts';
 import { pressesOf, pressOn } from '#testing/presses.ts';
 import { sample } from '#testing/sample.ts';
@@ -55,7 +56,7 @@ async function pressUntil(lab: Lab, phase: string): Promise<ReturnType<typeof se
 }
 
 async function atRest(lab: Lab): Promise<void> {
-  await vi.waitUntil(() => lab.store.getState().status !== 'playing', { interval: 1, timeout: 20_000 });
+  await eventually(() => expect(lab.store.getState().status).not.toBe('playing'));
   await settled(lab);
   await controllerOf(lab).guide?.ready();
 }
@@ -171,7 +172,7 @@ test('a detour is shown round by round, and the reader can go back to the story'
     expect(seen(lab)).toMatchObject({ cursor: to, phase: 'elsewhere', say: '' });
   }
   player.back();
-  await vi.waitUntil(() => seen(lab).phase === 'standing');
+  await eventually(() => expect(seen(lab).phase).toBe('standing'));
   expect(lab.store.getState().branches.map(({ name }) => name)).toEqual(['crash n3', 'back to the story']);
   await pressUntil(lab, 'task');
 });
