@@ -123,6 +123,14 @@ export function observeSafety(before: Observed, moment: FileMoment, was: FileWor
   return hasChanged ? { ...observed, findings: findProblems(observed, world) } : observed;
 }
 
+/** An upload can bring back parts of a lost chunk. Its repair cannot begin until there are enough of them. */
+function updateDegraded({ findings, degradedSince, layout }: Observed, { degraded }: Findings, now: Millis): Since {
+  const lost = findings.degraded.filter(({ parts }) => parts < layout.code.data).map(({ chunk }) => chunk);
+  const revived = degraded.filter(({ chunk, parts }) => parts >= layout.code.data && lost.includes(chunk));
+  const since = revived.reduce((all, { chunk }) => withKey(all, String(chunk), now), degradedSince);
+  return updateSince(since, [...new Set(degraded.map(({ chunk }) => String(chunk)))], now);
+}
+
 export const fileStoreObserver: Observer<State, Message, Durable, Observed> = {
   initial: ({ config }) => ({
     layout: layoutOf(config),
@@ -144,11 +152,9 @@ export const fileStoreObserver: Observer<State, Message, Durable, Observed> = {
     let observed = observeSafety(before, moment, was);
     const { findings, layout } = observed;
     if (findings !== before.findings) {
-      const chunks = [...new Set(findings.degraded.map(({ chunk }) => String(chunk)))];
-      const degradedSince = updateSince(before.degradedSince, chunks, world.now);
       observed = {
         ...observed,
-        degradedSince,
+        degradedSince: updateDegraded(before, findings, world.now),
         garbageSince: updateSince(before.garbageSince, findings.garbage, world.now),
       };
     }
