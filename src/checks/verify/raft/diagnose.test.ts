@@ -6,6 +6,7 @@ import type { Diagnosis } from '#model/own-tests.ts';
 import { golden } from '#testing/datadriven.ts';
 import { nativePlugin } from '#testing/native-plugin.ts';
 import { KNOWN_MISTAKES } from '#testing/raft-mistakes.ts';
+import { editSolution } from '#testing/raft-variations.ts';
 import { describeDiagnosis } from './diagnose.ts';
 
 const tests = trackTests('raft-4', 'en');
@@ -34,9 +35,23 @@ describe('without a known cause', () => {
   });
 });
 
-test('a log that may be compacted is not blamed, because its positions need not be indices', () => {
+test('a field’s name does not excuse a mistake', () => {
   const { source } = KNOWN_MISTAKES.find(({ name }) => name === 'half of the servers commit')!;
   const plugin = nativePlugin(source.replace('data: {},', '$& snapshotIndex: 0,'));
   const [result] = verify(plugin, { one: tests['Half of the servers cannot commit']! }, { graded: true });
-  expect(result!.failure!.diagnosis).toMatchObject({ deviation: null, applied: 1 });
+  expect(result!.failure!.diagnosis!.deviation!.text[0]).toBe('tooFewCopies');
+});
+
+test('a log that is compacted is not blamed, because its positions are not indices', { tags: 'slow' }, () => {
+  const source = editSolution([])
+    .replaceAll(/state\.log(?!\.push| =)/g, '[...state.older, ...state.log]')
+    .replace('index - 1), entry]', '$&.slice(state.older.length)')
+    .replace('log: [],', '$& older: [],')
+    .replace("'log']", "'log', 'older']")
+    .replace('node.decide(', 'if (state.older.length < state.lastApplied) state.older.push(state.log.shift()); $&');
+  expect(source).toContain('log.shift()');
+  const isChosen = (title: string) => tests[title]!.track?.forbids !== undefined;
+  const results = [...verify(nativePlugin(source), tests, { graded: true, isChosen })];
+  expect(results.length).toBeGreaterThan(3);
+  expect(results.flatMap(({ failure }) => failure?.diagnosis ?? failure ?? [])).toEqual([]);
 });

@@ -141,28 +141,32 @@ const MODES: Record<Mode['kind'], [place: string, allowed: Allowed, fragment: st
 };
 
 describe.each(Object.entries(MODES))('%s', (kind, places) => {
-  test.each(places)('%s allows %s', async (_, allowed, fragment, ...steps) => {
-    const after = async (...more: Step[]) => screenOf(await open(fragment, ...steps, ...more));
-    const before = await after();
-    expect(before).toMatchObject({ kind, problem: null, canAdvance: allowed === 'all' });
+  test.each(places)(
+    '%s allows %s',
+    { tags: ['lesson', 'editing-start'].includes(kind) ? [] : 'slow' },
+    async (_, allowed, fragment, ...steps) => {
+      const after = async (...more: Step[]) => screenOf(await open(fragment, ...steps, ...more));
+      const before = await after();
+      expect(before).toMatchObject({ kind, problem: null, canAdvance: allowed === 'all' });
 
-    const forward = await after(next);
-    if (allowed === 'all') expect(forward).not.toEqual(before);
-    else expect(forward).toEqual(before);
-    expect(forward.kind).toBe(kind === 'editing-start' && allowed === 'all' ? 'free' : kind);
-    for (const control of [command('roundOn'), key('ArrowRight')]) expect(await after(control)).toEqual(forward);
+      const forward = await after(next);
+      if (allowed === 'all') expect(forward).not.toEqual(before);
+      else expect(forward).toEqual(before);
+      expect(forward.kind).toBe(kind === 'editing-start' && allowed === 'all' ? 'free' : kind);
+      for (const control of [command('roundOn'), key('ArrowRight')]) expect(await after(control)).toEqual(forward);
 
-    const back = await after(next, (controller) => controller.back());
-    expect(back.cursor).toBeLessThanOrEqual(before.cursor);
-    for (const control of [command('roundBack'), key('ArrowLeft')]) expect(await after(next, control)).toEqual(back);
+      const back = await after(next, (controller) => controller.back());
+      expect(back.cursor).toBeLessThanOrEqual(before.cursor);
+      for (const control of [command('roundBack'), key('ArrowLeft')]) expect(await after(next, control)).toEqual(back);
 
-    const strip: Step = (controller) => controller.showRound(before.cursor + 1);
-    for (const control of [command('on'), strip])
-      expect((await after(control)).cursor > before.cursor).toBe(allowed !== 'nothing');
-    expect((await open(fragment, ...steps, command('toggle'))).isPlaying).toBe(allowed !== 'nothing');
-    if (allowed === 'nothing')
-      expect(await after(command('landmarkOn'), key('PageDown'), command('newest'))).toEqual(before);
-  });
+      const strip: Step = (controller) => controller.showRound(before.cursor + 1);
+      for (const control of [command('on'), strip])
+        expect((await after(control)).cursor > before.cursor).toBe(allowed !== 'nothing');
+      expect((await open(fragment, ...steps, command('toggle'))).isPlaying).toBe(allowed !== 'nothing');
+      if (allowed === 'nothing')
+        expect(await after(command('landmarkOn'), key('PageDown'), command('newest'))).toEqual(before);
+    },
+  );
 });
 
 describe('the user’s work', () => {
