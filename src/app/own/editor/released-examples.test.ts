@@ -8,12 +8,19 @@ const LINKS = textOf('code.txt')
   .split('\n')
   .map((line) => line.split(' '));
 
+/** The one frozen link whose code was never an example. */
+const USERS_CODE = 'built-ins/standard';
+
 beforeEach(() => void stubBrowser());
 afterEach(closeBrowser);
 
-test.each(LINKS)('the released link to %s opens without a question', { tags: 'slow' }, async (_name, _digest, link) => {
-  const { lab, plugins } = await openTab();
-  const questions = answerQuestions(lab, 'cancel');
-  expect(await openFragment(lab, plugins, `#${link}`)).toBe(true);
-  expect(questions).toEqual([]);
-});
+test.each(LINKS)(
+  'the released link to %s asks for consent only if it is no example',
+  { tags: 'slow' },
+  async (name, _digest, link) => {
+    const { lab, plugins } = await openTab();
+    const questions = answerQuestions(lab, 'cancel');
+    expect(await openFragment(lab, plugins, `#${link}`)).toBe(name !== USERS_CODE);
+    expect(questions).toHaveLength(name === USERS_CODE ? 1 : 0);
+  },
+);
