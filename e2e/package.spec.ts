@@ -76,7 +76,7 @@ test.afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-test('the package contains only the built code, the manual and the licences', () => {
+test('the package contains only the built code, the manual, the licences and the sources that the README names', () => {
   const inside = join(project, 'node_modules/consensus-lab');
   expect(readdirSync(inside).toSorted()).toEqual([
     'CONTRIBUTING.md',
@@ -86,7 +86,10 @@ test('the package contains only the built code, the manual and the licences', ()
     'docs',
     'lib',
     'package.json',
+    'src',
   ]);
+  const sources = readdirSync(join(inside, 'src'), { recursive: true, encoding: 'utf8' });
+  expect(sources.filter((path) => /\.test\.|testdata/.test(path) || !/^(kernel|protocols)/.test(path))).toEqual([]);
   expect(readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['consensus-lab']);
   expect(readFileSync(join(inside, 'dist/licenses.md'), 'utf8')).toMatch(
     /## @fontsource-variable\/inter - [^]*## react - /,
