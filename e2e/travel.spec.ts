@@ -46,6 +46,8 @@ test('Home and End jump to the start and to the latest event', async ({ lab, pag
 });
 
 test('rounds and key events skip several events, and stepping back reverses them', async ({ lab, page }) => {
+  // Otherwise a round is animated, and the first event seen is not its last.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.openAt(150);
   for (const [on, back] of [
     ['Shift+ArrowRight', 'Shift+ArrowLeft'],
