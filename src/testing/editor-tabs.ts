@@ -4,6 +4,7 @@ import { editorOf } from '#app/own/editor/editor.ts';
 import { ownSourceOfPage } from '#app/own/editor/page-source.ts';
 import { runCode } from '#app/own/editor/run-code.ts';
 import type { Lab } from '#app/lab.ts';
+import { placementLesson } from '#app/learn/course/placement-status.ts';
 import type { CodeAnswer } from '#app/state.ts';
 import { handleRequest } from '#hosts/own/verify-loop.ts';
 import type { ToVerifier } from '#hosts/own/wire.ts';
@@ -27,6 +28,8 @@ class LocalWorker {
 
 /** Replaces the browser's globals until `closeBrowser`. `events` is the window of all tabs. */
 export function stubBrowser() {
+  // The store exists once per page, and test files share their modules.
+  placementLesson.setState(null, true);
   const items = new Map<string, string>();
   const events = new EventTarget();
   const storage = {
