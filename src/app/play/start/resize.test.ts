@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
+import { resizeStart } from '#app/play/scenarios/resize-run.ts';
 import { replay } from '#kernel/replay.ts';
 import { parsePlan, printPlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { sample } from '#testing/sample.ts';
+import { foundersOf } from './cluster-size.ts';
 import { derivedNodes, resized } from './resize.ts';
 
 const { scenario } = raft.scenarios[0]!;
@@ -37,9 +39,14 @@ test('every scenario of every protocol runs on any number of servers', { tags: '
     const plugin = await load();
     for (const preset of sample(`resizing ${plugin.protocol.name}`, plugin.scenarios, { oneIn: 4 })) {
       for (const servers of [1, 4, 9]) {
-        const other = resized(plugin, preset.scenario, servers);
+        const other = await resizeStart(plugin, preset.scenario, servers);
+        if (!('servers' in other)) {
+          // Only a start that names a removed server is refused.
+          expect.soft(other.en, `${preset.id} on ${servers}`).toContain('which would be removed');
+          continue;
+        }
         const isDerived = derivedNodes(plugin, other.config).includes('servers');
-        expect(other.servers).toHaveLength(isDerived ? preset.scenario.servers.length : servers);
+        expect(foundersOf(plugin, other)).toHaveLength(isDerived ? preset.scenario.servers.length : servers);
         const { nodes } = replay(plugin.protocol, { version: 1, scenario: other, script: [], length: 40 }).at(
           -1,
         )!.world;
