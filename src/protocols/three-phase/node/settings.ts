@@ -14,6 +14,7 @@ export const THREE_PHASE_SETTINGS = [
   { key: 'lockWait', kind: 'number', value: 200, min: 1, max: 60_000, unit: 'ms' },
   { key: 'Vc', kind: 'number', value: 0, min: 0, max: 9, unit: 'votes' },
   { key: 'Va', kind: 'number', value: 0, min: 0, max: 9, unit: 'votes' },
+  { key: 'strictRecovery', kind: 'switch', value: true, later: { since: 7, before: false } },
   ...TRANSACTION_TIMEOUTS,
 ] as const satisfies readonly Setting[];
 

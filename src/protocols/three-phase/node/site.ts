@@ -168,18 +168,28 @@ function concludeTotalFailure(turn: SiteTurn, live: ActiveTransaction): void {
   const { tid, up, sites, elected: rank } = live.entry;
   const back: { readonly [site: NodeId]: UndecidedReport } = { ...live.heard, [self]: { recovering: true, rank, up } };
   const all = sites.filter((site) => back[site]?.recovering === true);
-  const group = turn.on('last-to-fail-decides') ? closed(all, back) : all;
+  const group = turn.on('last-to-fail-decides') ? decidingSites(turn.state.env, all, back) : all;
   if (group[0] !== self) return;
   turn.note('total-failure', { tid, group, sites });
   const round = 1 + Math.max(...group.map((site) => roundOf(back[site]!.rank)));
   takeOver(turn, live, group, ballotOf(round, self, turn.state.env.servers));
 }
 
+type UpLists = { readonly [site: NodeId]: Pick<UndecidedReport, 'up'> };
+
+/**
+ * The recovered sites that decide together, or none if they must wait. Sites that failed earlier stay out, because the
+ * last ones may already be deciding without them. After false suspicions there may be no single group of last ones.
+ */
+export function decidingSites(env: Env, recovered: readonly NodeId[], back: UpLists): readonly NodeId[] {
+  const group = closed(recovered, back);
+  if (env.config['strictRecovery'] !== true) return group;
+  const needed = group.filter((_site, place) => closed(group.toSpliced(place, 1), back).length === 0);
+  return needed.length > 0 ? needed : group;
+}
+
 /** Returns the largest subgroup whose members considered no site outside it to be up. */
-export function closed(
-  group: readonly NodeId[],
-  back: { readonly [site: NodeId]: Pick<UndecidedReport, 'up'> },
-): readonly NodeId[] {
+function closed(group: readonly NodeId[], back: UpLists): readonly NodeId[] {
   const next = group.filter((site) => back[site]!.up.every((other) => group.includes(other)));
   return next.length === group.length ? group : closed(next, back);
 }

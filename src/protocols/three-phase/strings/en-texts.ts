@@ -137,6 +137,8 @@ export const englishSettings: Record<ThreePhaseSetting, Titled> = {
       How many committable sites are needed to commit in the quorum-based variants. Vc + Va must exceed the number of sites. 0 means a majority, or more if Va requires it.`,
     Va: `Va: votes to abort
       How many abortable sites are needed to abort in the quorum-based variants. 0 means the smallest number that Vc allows.`,
+    strictRecovery: `Strict recovery
+      On: after a total failure, only the sites that failed last decide. Off: a site that failed earlier can take over at the same time, and the two decisions can differ.`,
   }),
 };
 

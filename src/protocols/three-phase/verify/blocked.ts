@@ -6,7 +6,7 @@ import type { TransactionId } from '#protocols/shared/transactions/node/operatio
 import { packetsAbout } from '#protocols/shared/transactions/verify/in-flight.ts';
 import { ruleOn } from '#protocols/three-phase/node/rules.ts';
 import { countsVotes, quorumsOf, variantOf } from '#protocols/three-phase/node/settings.ts';
-import { closed } from '#protocols/three-phase/node/site.ts';
+import { decidingSites } from '#protocols/three-phase/node/site.ts';
 import type { ActiveTransaction, Entry, Message, Nodes, SiteState } from '#protocols/three-phase/node/state.ts';
 
 interface Situation {
@@ -63,7 +63,8 @@ function mayDecide({ world, env, lives, packets }: Situation, node: NodeId): boo
   const counted = [...repliedTo(live), ...replies.map(({ from }) => from)];
   const entries = Object.fromEntries(group.map((site) => [site, lives.get(site)!.entry]));
   const hasOthers = counted.some((site) => !group.includes(site));
-  if (!countsVotes(env)) return hasOthers || isArriving('StateReq') || closed(group, entries).includes(node);
+  if (!countsVotes(env))
+    return hasOthers || isArriving('StateReq') || decidingSites(env, group, entries).includes(node);
   const isChanging = packets.some(({ message }) => message.type === 'PreCommit' || message.type === 'PreAbort');
   if (!hasOthers && !isChanging) return hasQuorum(env, Object.values(entries));
   const { commit, abort } = quorumsOf(env, live.entry.sites.length);
