@@ -80,16 +80,16 @@ export class Reading {
 
   /**
    * The first round that ends after event `seq`, which may lie beyond the end of the branch. One whose first beat comes
-   * after event `limit` is not searched for.
+   * after event `limit`, or after the time `until`, is not searched for.
    */
-  after(branch: Branch, seq: number, limit = Infinity): Round | null {
+  after(branch: Branch, seq: number, limit = Infinity, until: Millis = Infinity): Round | null {
     const isFound = (rounds: readonly Round[]): boolean => (rounds.at(-1)?.to ?? 0) > seq;
     this.readBranch(branch, () => isFound(this.rounds));
     if (isFound(this.rounds)) return this.rounds[countUpTo(this.rounds, seq)]!;
-    const future = this.lookAhead(
-      branch,
-      ({ rounds, narrator, tip }) => isFound(rounds) || (narrator.openSince ?? tip.moments.at(-1)!.world.seq) > limit,
-    );
+    const future = this.lookAhead(branch, ({ rounds, narrator: { openSince }, tip }) => {
+      const { world } = tip.moments.at(-1)!;
+      return isFound(rounds) || (openSince ?? world.seq) > limit || (openSince === null && world.now > until);
+    });
     const round = future.rounds.find(({ to }) => to > seq) ?? future.narrator.open();
     return round !== null && round.to > seq ? round : null;
   }

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
 import type { Lab } from '#app/lab.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
@@ -10,6 +10,8 @@ import { pressesOf } from '#testing/presses.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { tellScenario } from '#testing/story.ts';
 import { controllerOf } from './controller.ts';
+import { foldingOf } from './folding.ts';
+import { foldBefore } from './presses.ts';
 import { nextRound, previousRound, showRound } from './step-round.ts';
 
 const { id, scenario } = presetOf(raft, 'lease-pause');
@@ -68,4 +70,20 @@ test.each<[string, (lab: Lab) => unknown]>([
   const { branch } = lab.store.getState();
   const reading = await readingOf(branch, 'en');
   expect(events.slice(1)).toEqual(events.slice(0, -1).map((seq) => reading.after(branch, seq)!.to));
+});
+
+test('looking for a fold simulates nothing beyond the end of the scenario', async () => {
+  const preset = presetOf(raft, 'first-election');
+  const lab = await opened(preset.scenario, preset.id);
+  await goTo(lab, preset.until + 3_000);
+  const { branch } = lab.store.getState();
+  const reading = await readingOf(branch, 'en');
+  const last = reading.whole(branch).at(-1)!;
+  const findFold = () => foldBefore(foldingOf(controllerOf(lab), reading), last.to);
+  const fold = findFold(); // The first call also reads the stories, to learn what is routine.
+  await goTo(lab, preset.until + 3_100);
+  const step = vi.spyOn(raft.protocol, 'step');
+  onTestFinished(() => step.mockRestore());
+  expect(findFold()).toEqual(fold);
+  expect(step).toHaveBeenCalledTimes(0);
 });

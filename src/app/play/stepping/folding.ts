@@ -66,7 +66,7 @@ function foldRoutine(reading: Reading, branch: Branch, until: Millis): Folding['
   const detour = branch.script[0]?.[0] ?? Infinity;
   const isKnown = (round: Round | null): boolean =>
     round !== null && round.at <= until && round.to <= detour && isRoutine(reading, branch, round);
-  return (round, next) => isKnown(round) && !endsFold(reading, round) && isKnown(next());
+  return (round, next) => isKnown(round) && !endsFold(reading, round) && isKnown(next(until));
 }
 
 function endOfFolds(lab: Lab, { voice }: Reading): Millis {

@@ -5,6 +5,7 @@
 import { endOfWitness } from '#app/play/ask/shown-witness.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
+import type { Millis } from '#model/protocol.ts';
 import type { Round } from '#model/story.ts';
 
 export interface Folding {
@@ -12,12 +13,13 @@ export interface Folding {
   readonly branch: Branch;
   /** The events that have a caption, in order. A press ends at each, even in the middle of a round. */
   readonly stops: readonly Pick<Round, 'to' | 'at'>[];
-  /** `next` returns the following round, which may have to be simulated first. */
-  readonly isFolded: (round: Round, next: () => Round | null) => boolean;
+  /** `next` returns the following round, for which it may simulate the run up to the time `until`. */
+  readonly isFolded: (round: Round, next: (until: Millis) => Round | null) => boolean;
 }
 
 function hides({ reading, branch, stops, isFolded }: Folding, round: Round): boolean {
-  return !stops.some(({ to }) => to === round.to) && isFolded(round, () => reading.after(branch, round.to));
+  const next = (until: Millis): Round | null => reading.after(branch, round.to, Infinity, until);
+  return !stops.some(({ to }) => to === round.to) && isFolded(round, next);
 }
 
 const stopUpTo = ({ stops }: Folding, seq: number): number => stops.findLast(({ to }) => to <= seq)?.to ?? 0;
