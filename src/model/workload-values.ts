@@ -28,14 +28,17 @@ const DATA_FIELDS = new Set(['id', 'subject', 'op', 'command', 'choices']);
 export function rewriteNotation<T>(value: T, change: (text: string, field: string) => string, field = ''): T {
   if (typeof value === 'string') return /c\d\.\d/.test(value) ? (change(value, field) as T) : value;
   if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) {
+    const items = value.map((item: unknown) => rewriteNotation(item, change, field));
+    return items.every((item, index) => item === value[index]) ? value : (items as T);
+  }
   let result = value;
   for (const key in value) {
-    const part = DATA_FIELDS.has(key)
-      ? value[key]
-      : rewriteNotation(value[key], change, Array.isArray(value) ? field : key);
-    if (part === value[key]) continue;
-    if (result === value) result = Object.assign(Array.isArray(value) ? [] : {}, value);
-    result[key] = part;
+    const before = value[key];
+    const after = DATA_FIELDS.has(key) ? before : rewriteNotation(before, change, key);
+    if (after === before) continue;
+    if (result === value) result = { ...value };
+    result[key] = after;
   }
   return result;
 }

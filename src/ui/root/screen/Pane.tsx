@@ -31,10 +31,17 @@ function markOverflow(pane: HTMLElement): () => void {
 function rewindAtNewSentence(pane: HTMLElement): () => void {
   const read = () => pane.querySelector('[data-line=say]')?.textContent;
   let shown = read();
+  // Even reading the position forces a layout, which would slow down playback and seeking.
+  let isScrolled = false;
+  const noteScroll = (): void => void (isScrolled = pane.scrollTop > 0);
+  pane.addEventListener('scroll', noteScroll);
   const observer = new MutationObserver(() => {
-    if (read() !== shown) pane.scrollTop = 0;
+    if (isScrolled && read() !== shown) pane.scrollTop = 0;
     shown = read();
   });
   observer.observe(pane, { subtree: true, childList: true, characterData: true });
-  return () => observer.disconnect();
+  return () => {
+    observer.disconnect();
+    pane.removeEventListener('scroll', noteScroll);
+  };
 }
