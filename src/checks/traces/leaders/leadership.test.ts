@@ -53,6 +53,7 @@ const FORMS: { readonly [form: string]: (file: TraceFile) => string } = {
 };
 
 describe.each([
+  ['etcd-3.5.16', '6 n1@2 270 n3@3 6 n2@4 5006 n2@5 11 n3@6'],
   ['etcd-3.4.23', '8 n1@2 2 n3@3 2 n2@4 4217 n1@5 8 n3@6'],
   // n3 names n1 as the leader of term 6, in which n1 was only a candidate.
   ['etcd-3.2.21', '3 n3@2 2 n2@3 4 n1@4 4380 n3@5 1011 n3@7'],
