@@ -7,7 +7,7 @@ import { raftConclusionStrings } from '#protocols/raft/strings/en-conclusion.ts'
 import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
 import { memoryOf } from '#protocols/raft/verify/records.ts';
 import { depositionsIn, isRecurring } from '#protocols/shared/kit/story/depositions.ts';
-import { MOST_DEPOSED } from './elections.ts';
+import { deposerAt, MOST_DEPOSED } from './elections.ts';
 
 export function withDisruptions<S extends Summary>(
   summary: S,
@@ -18,7 +18,7 @@ export function withDisruptions<S extends Summary>(
   const depositions = depositionsIn(moments, 'newer-term', 'leader');
   const last = depositions.at(-1);
   if (last === undefined) return summary;
-  const node = last.packet!.from;
+  const node = deposerAt(last);
   const state = memoryOf(world.nodes[node]);
   const lead = (statement: Statement): S => ({
     ...summary,

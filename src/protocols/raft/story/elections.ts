@@ -3,14 +3,25 @@ import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
 import type { Line } from '#model/story.ts';
+import type { Moment } from '#model/world.ts';
 import { isQuorum, isVoter } from '#protocols/raft/node/configuration.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import type { ServerDurable } from '#protocols/raft/node/state.ts';
 import type { RaftStoryStrings } from '#protocols/raft/strings/en-story.ts';
+import { memoryOf, type RaftWorld } from '#protocols/raft/verify/records.ts';
 import { discardedWrites, isJoint, tallyOf, type RaftLines, type RaftScene } from './scene.ts';
 
 /** A run concludes once this many leaders in a row were deposed. */
 export const MOST_DEPOSED = { byRemoved: 2, byVoter: 3 };
+
+/** The server whose term has just deposed a leader. A follower's response may only have passed on a candidate's term. */
+export function deposerAt({ world, node, packet }: Moment): NodeId {
+  const stateOf = (id: NodeId) => memoryOf((world as RaftWorld).nodes[id]);
+  const candidates = Object.keys(world.nodes).filter(
+    (id) => stateOf(id)?.votedFor === id && stateOf(id)!.currentTerm === stateOf(node!)?.currentTerm,
+  );
+  return candidates.length === 1 ? candidates[0]! : packet!.from;
+}
 
 /** Candidates that cannot reach a majority are narrated once, without their terms and their few votes. */
 function isHopeless(candidate: NodeId, { world, scenario, state }: RaftScene): boolean {
@@ -196,12 +207,12 @@ export function leaderLines(strings: RaftStoryStrings): RaftLines {
       const forgets = votedFor !== null && state.votedFor === null && state.currentTerm === currentTerm;
       return forgets ? { ...stepDown, say: () => strings.forgetsVote(node, leader, votedFor) } : null;
     },
-    'newer-term': ({ role, from }, { state }) =>
+    'newer-term': ({ role, from }, { state, moment }) =>
       role !== 'leader'
         ? laterTermLine(strings)
         : {
             ...stepDown,
-            endsAfter: MOST_DEPOSED[isVoter(state.config, from) ? 'byVoter' : 'byRemoved'],
+            endsAfter: MOST_DEPOSED[isVoter(state.config, deposerAt(moment)) ? 'byVoter' : 'byRemoved'],
             say({ term }, group) {
               if (group.moment.packet!.message.type === 'RequestVote' && !isVoter(state.config, from))
                 return strings.isDisrupted(group.node, term, from);
