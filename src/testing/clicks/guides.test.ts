@@ -36,6 +36,8 @@ test.each([
   ['#lesson=local-read', 1, 'crash n5'],
   ['#/primary-backup/streaming-replication', 2, 'crash n1'],
   ['#lesson=majority', 1, 'crash n2'],
+  ['#lesson=majority', 3, 'request c1>n1 remove n5'],
+  ['#/sharded/two-groups', 4, 'partition n3 | n1,n2,c1,c2'],
 ])('%s gives no false caption or impossible task after %i presses and “%s”', async (...click) => {
   expect(await inspectGuide(clickOf(...click))).toEqual([]);
 });

@@ -14,6 +14,7 @@ import { withNames } from './names.ts';
 import { isIntended, offersOf } from './offers.ts';
 
 type At = Pick<RunState, 'branch' | 'cursor'>;
+type Groups = Extract<Choice, { type: 'partition' }>['groups'];
 
 /** An action that the reader has begun, and its remaining lines. Links can be restored in parts, so those lines remain. */
 export type BegunAction = OfferedAction & { readonly left: readonly Choice[] };
@@ -40,7 +41,11 @@ export function begunActions(
     const due = open.flatMap((action) => dueLines(action.left).map((line) => ({ action, line })));
     const match =
       due.find(({ line }) => print(line) === print(choice)) ??
-      due.find(({ line, action }) => isEquivalent(choice, line, at, [...named, action.node ?? '']));
+      due.find(({ line, action }) =>
+        choice.type === 'partition' && line.type === 'partition'
+          ? isSameSplit(choice.groups, line.groups, at, action)
+          : isEquivalent(choice, line, at, [...named, action.node ?? '']),
+      );
     if (match === undefined) return null;
     begun.add(match.action);
     if (!restoresLinks(choice)) match.action.left = match.action.left.filter((line) => line !== match.line);
@@ -64,17 +69,27 @@ function wordsUsedBy(tasks: readonly Task[]): readonly string[] {
   return wordsOf([...texts, ...later].join(' '));
 }
 
+/** A client's side matters only if the action goes on to use it, and cannot move it to a server first. */
+function isSameSplit(
+  made: Groups,
+  wanted: Groups,
+  { branch: { plugin, scenario } }: At,
+  { left }: BegunAction,
+): boolean {
+  const clients = left.flatMap((line) =>
+    line.type === 'request' && (line.to === undefined || !plugin.protocol.addsClients) ? [line.node] : [],
+  );
+  const nodes = [...scenario.servers, ...clients.filter((client) => wanted.flat().includes(client))];
+  const cutBy = (groups: Groups): string =>
+    linksBetween(groups.map((group) => group.filter((node) => nodes.includes(node))))
+      .toSorted()
+      .join();
+  return cutBy(made) === cutBy(wanted);
+}
+
 function isEquivalent(choice: Choice, line: Choice, at: At, named: readonly string[]): boolean {
-  const { plugin, scenario } = at.branch;
+  const { plugin } = at.branch;
   if (restoresLinks(line)) return restoresLinks(choice);
-  if (choice.type === 'partition' && line.type === 'partition') {
-    const [made, wanted] = [choice, line].map(({ groups }) =>
-      linksBetween(groups.map((group) => group.filter((node) => scenario.servers.includes(node))))
-        .toSorted()
-        .join(),
-    );
-    return made === wanted;
-  }
   const isFree = (made: string, wanted: string): boolean =>
     made === wanted || (!named.includes(made) && !named.includes(wanted));
   if (choice.type === 'request' && line.type === 'request') {
