@@ -66,7 +66,10 @@ const PLAYED = [
   ['two-phase/coordinator-crash', 14, 83],
 ] as const;
 
-for (const [name, from, to] of sample('steady panels', PLAYED, { oneIn: 4 }))
+for (const [name, from, to] of sample('steady panels', PLAYED, {
+  oneIn: 4,
+  always: ([run]) => run === 'raft/figure-8',
+}))
   test(`${name} plays, and no panel moves`, async ({ lab, page }) => {
     await openSaved(lab, name, from);
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('1×');
