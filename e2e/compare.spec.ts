@@ -72,6 +72,8 @@ test('keys and dialogs act on the active run, or on both when locked, and the ad
   browser,
 }) => {
   skipUnlessSampled();
+  // In a lower window, the timelines take the place of the strip of rounds.
+  await page.setViewportSize({ width: 1440, height: 900 });
   await openPair(lab);
   await expect(page.getByRole('slider', { name: 'Position in the run' })).toHaveCount(2);
   await expect(page.getByRole('slider', { name: 'Rounds' })).toHaveCount(1);

@@ -68,6 +68,7 @@ for (const { protocol, strings } of sample('panels', tested, { oneIn: 20, name: 
           .getByRole('listitem')
           .or(panel.getByRole('cell'))
           .or(panel.getByRole('gridcell'))
+          .or(panel.getByRole('definition'))
           .or(panel.getByRole('paragraph'))
           .first(),
       ).toBeVisible();

@@ -17,7 +17,7 @@ const loaded: readonly ProtocolPlugin[] = await Promise.all(plugins.map(({ load 
 
 /** Each citation is rendered as its own link. */
 function citationsIn(source: string): readonly string[] {
-  return partsOf(source).map(({ text }) => text);
+  return partsOf(source).map(({ text }) => text.trim());
 }
 
 /** Texts that are allowed as a whole. */
