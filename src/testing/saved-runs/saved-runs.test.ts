@@ -53,6 +53,10 @@ sweep(protocolsOf(savedIn('format-6.txt')))('runs of %s that release 1.3.0 saved
   await replayAll(of(protocol, savedIn('format-6.txt')));
 });
 
+sweep(protocolsOf(savedIn('format-7.txt')))('runs of %s that release 1.4.0 saved', async (protocol) => {
+  await replayAll(of(protocol, savedIn('format-7.txt')));
+});
+
 sweep(protocolsOf(savedIn('code.txt')))('links that contain the code of the example %s', async (example) => {
   await replayAll(of(example, savedIn('code.txt')));
 });
