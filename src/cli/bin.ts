@@ -2,7 +2,7 @@
 /** The package's `consensus-lab` executable. It runs the command line, and serves the page if no command is given. */
 import module from 'node:module';
 
-module.enableCompileCache?.(); // Node 20 does not have it.
+Reflect.get(module, 'enableCompileCache')?.(); // Node 20 and its types do not have it.
 const [first] = process.argv.slice(2);
 if (first === undefined || /^--(?:port|open)\b/.test(first)) process.argv.splice(2, 0, 'serve');
 const { runProgram } = await import('./program.ts');
