@@ -24,7 +24,7 @@ function foldingFrom(pattern: string, stops: readonly number[] = []): Folding & 
     branch,
     reading: reading as Reading,
     stops: stops.map((to) => ({ to, at: 0 })),
-    isFolded: ({ name }, next) => name === 'f' || (name === 'r' && next()?.name === 'r'),
+    isFolded: ({ name }, next) => name === 'f' || (name === 'r' && next(Infinity)?.name === 'r'),
   };
 }
 
