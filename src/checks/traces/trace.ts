@@ -78,7 +78,7 @@ export interface LeaderGap {
   readonly event: number;
   readonly to: number | null;
   /** What the writer of `event` did. */
-  readonly cause: 'gave-up' | 'stepped-down' | 'restarted' | 'stopped';
+  readonly cause: 'gave-up' | 'stopped-following' | 'stepped-down' | 'restarted' | 'stopped';
   /** The leader's last line before another server gave up on it. */
   readonly lastLine: number | null;
 }

@@ -18,6 +18,9 @@ export interface ToldLeadership {
 
 export const DAY_MS = 86_400_000;
 
+/** Mentioning a shorter silence would suggest a failure where a leader only handed over. */
+const LEAST_SILENCE_MS = 500;
+
 /** A position on the time axis as `2024-05-01 12:00:00.000`. */
 export function formatInstant({ originMs }: LogClock, at: number): string {
   return new Date(originMs + at).toISOString().slice(-24, -1).replace('T', ' ');
@@ -67,8 +70,8 @@ export function tellLeadership(execution: Execution, leadership: Leadership, lan
     if (one.kind === 'skew') return strings.skew(writer(one.event), writer(one.to), duration(one));
     if (one.kind === 'gap') {
       const { lastLine, event, cause, to } = one;
-      const silence =
-        lastLine === null ? null : strings.silence(writer(lastLine), duration({ event: lastLine, to: event }));
+      const wasSilent = lastLine !== null && measureSpan(clock!, { event: lastLine, to: event }) >= LEAST_SILENCE_MS;
+      const silence = wasSilent ? strings.silence(writer(lastLine), duration({ event: lastLine, to: event })) : null;
       return strings.gap(duration(one), to === null, strings.causes[cause](writer(event)), silence);
     }
     const term = one.term === null ? null : strings.term(system, one.term);

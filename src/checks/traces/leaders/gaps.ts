@@ -39,7 +39,8 @@ export function findGaps(cluster: Cluster, leader: Leader | undefined, next: Lea
       lastLine = event;
       if (ownEnd?.cause !== 'restarted' || msBetween(log, event, ownEnd.event) > PREAMBLE_MS) lastActive = event;
     } else if (report !== null && givesUp(report, leader?.election.term ?? null)) {
-      const gap: LeaderGap = { kind: 'gap', event, to, cause: 'gave-up', lastLine };
+      const cause = isCampaign(report) ? 'gave-up' : 'stopped-following';
+      const gap: LeaderGap = { kind: 'gap', event, to, cause, lastLine };
       if ((doubts.get(lane)?.event ?? -1) < lastActive) doubts.delete(lane);
       if (!doubts.has(lane)) doubts.set(lane, gap);
       if (2 * doubts.size > size) open ??= firstUnanswered();
@@ -55,9 +56,15 @@ export function findGaps(cluster: Cluster, leader: Leader | undefined, next: Lea
   return open === undefined ? gaps : [...gaps, open];
 }
 
-function givesUp({ kind, role, term }: Report, leaderTerm: number | null): boolean {
-  const isCampaign = role === 'candidate' || role === 'pre-candidate' || role === 'looking';
-  if (term === null || leaderTerm === null) return isCampaign || kind === 'lost-leader';
+/** HashiCorp's Raft reports a lost leader when it starts an election, but etcd also does so when it only votes. */
+function isCampaign({ system, kind, role }: Report): boolean {
+  if (kind === 'lost-leader') return system === 'hashicorp';
+  return role === 'candidate' || role === 'pre-candidate' || role === 'looking';
+}
+
+function givesUp(report: Report, leaderTerm: number | null): boolean {
+  const { kind, role, term } = report;
+  if (term === null || leaderTerm === null) return isCampaign(report) || kind === 'lost-leader';
   if (kind === 'past-term' || kind === 'names-leader') return false;
   return term > leaderTerm || (term === leaderTerm && (role === 'pre-candidate' || kind === 'lost-leader'));
 }

@@ -168,6 +168,24 @@ test('whole seconds give approximate durations', () => {
   );
 });
 
+test.each([
+  ['b became candidate at term 3', 'b entered an election'],
+  ['b became follower at term 3', 'b stopped following the last leader'],
+  ['b lost leader a at term 3', 'b stopped following the last leader'],
+])('a gap that begins with "%s" says that %s', (line, cause) => {
+  const execution = read(madeUp(...ETCD, `10 b ${line}`, '12 c c became leader at term 3'));
+  expect(tellLeadership(execution, execution.leadership!, 'en').statements[1]!.text).toBe(
+    `No leader is known for 2 s: ${cause}. a had logged nothing for 10 s.`,
+  );
+});
+
+test('a leader that hands over is not called silent', () => {
+  const execution = read(recorded('etcd-3.5.16'));
+  expect(tellLeadership(execution, execution.leadership!, 'en').statements.at(-2)!.text).toBe(
+    'No leader is known for 11 ms: n3 entered an election.',
+  );
+});
+
 test('in sorted lines, those without an id are not given to any server', () => {
   const text = recorded('consul-1.7.3')
     .flatMap((file) => file.text.split('\n'))

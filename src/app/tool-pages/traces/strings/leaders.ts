@@ -31,6 +31,7 @@ const en = {
     `No leader is known for ${duration}${isOpen ? ', until the logs end' : ''}: ${cause}.${silence === null ? '' : ` ${silence}`}`,
   causes: {
     'gave-up': (server: string) => `${server} entered an election`,
+    'stopped-following': (server: string) => `${server} stopped following the last leader`,
     'stepped-down': (server: string) => `${server} stopped leading`,
     restarted: (server: string) => `${server} restarted`,
     stopped: (server: string) => `${server} shut down`,

@@ -28,6 +28,7 @@ export const table = translate<typeof leaderStrings>('logLeaders', {
     zh`没有已知的 Leader，持续 ${duration}${isOpen ? '，直到日志结束' : ''}：${cause}。${silence ?? ''}`,
   causes: {
     'gave-up': (server) => zh`${server} 进入选举`,
+    'stopped-following': (server) => zh`${server} 不再跟随原 Leader`,
     'stepped-down': (server) => zh`${server} 不再担任 Leader`,
     restarted: (server) => zh`${server} 重启`,
     stopped: (server) => zh`${server} 关闭`,
