@@ -145,6 +145,10 @@ export interface RoundTable<N = AnyNotes, S = unknown, M = unknown, D = unknown>
   readonly lines: { readonly [K in keyof N]?: Entry<N[K], Scene<N, S, M, D>> };
   /** Notes of normal operation that the first story lacks. The page folds their rounds, too. */
   readonly routine?: readonly (keyof N & string)[];
+  /** The servers elect a leader, which the page names while it has no round to tell. */
+  readonly electsLeaders?: true;
+  /** What the messages that keep moving in an idle cluster are for. */
+  readonly heartbeats?: string;
   /** A caption is explained by the first note of its event that is listed here. */
   readonly reasons?: Reasons<N>;
   /** Replaces the usual sentence for the end of a client's operation. Returning `undefined` keeps it. */

@@ -3,6 +3,8 @@ import { useEffect, useMemo, useState } from 'react';
 import { createStore, useStore } from 'zustand';
 import type { Inquiry } from '#app/play/ask/inquiry.ts';
 import { hasQuestions, loadInquire, type Inquire } from '#app/play/ask/load-inquiry.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import { waitUntil } from '#app/screen/wait-until.ts';
 import type { Lab } from '#app/lab.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -27,9 +29,10 @@ interface Asking {
 export const askingOf = cachedPerObject((_lab: Lab) => createStore<Asking>(() => ({ asked: null, servers: [] })));
 
 export function askAbout(lab: Lab, asked: Asked): void {
-  lab.pause();
+  const resume = controllerOf(lab).suspend();
   if (lab.screen.drawers.getState().tab !== 'state') lab.select(null);
   askingOf(lab).setState({ asked });
+  void waitUntil(askingOf(lab), (state) => state.asked === null).then(resume);
 }
 
 /** The value of a server's `data-argued` attribute. */

@@ -2,14 +2,13 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { playOrWait } from '#app/play/compare/play-or-wait.ts';
 import { readingTime } from '#app/learn/guide/pace.ts';
 import type { Lab } from '#app/lab.ts';
-import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { momentOf } from '#app/state.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { parse } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { idleLab, settled } from '#testing/idle-lab.ts';
+import { FRAME_MS, openStory, playFrames, stubFrames } from '#testing/frames.ts';
 import { tellScenario } from '#testing/story.ts';
 import { sweep } from '#testing/sweep.ts';
 import { controllerOf } from './controller.ts';
@@ -17,34 +16,24 @@ import { playRateOf } from './play-rate.ts';
 import { isPlayingRounds, playRounds } from './play-rounds.ts';
 import { nextRound } from './step-round.ts';
 
-const FRAME_MS = 100;
-let now = 0;
-let requests: ((time: number) => void)[] = [];
-
-beforeEach(() => {
-  requests = [];
-  vi.stubGlobal('requestAnimationFrame', (draw: (time: number) => void) => requests.push(draw));
-});
+beforeEach(stubFrames);
 afterEach(() => void vi.unstubAllGlobals());
 
-async function story(plugin: ProtocolPlugin = raft): Promise<Lab> {
-  const preset = openingScenario(plugin);
-  const lab = await idleLab(plugin, preset.scenario);
-  await beginScenario(lab, plugin, preset);
+/** The pace that rests is used in other subjects, in guides and in embedded labs. */
+async function embeddedStory(plugin: ProtocolPlugin = raft): Promise<Lab> {
+  const lab = await openStory(plugin);
+  lab.screen.store.setState({ embedded: true });
+  lab.screen.playRate.setState(1, true);
   return lab;
 }
 
 /** Draws frames until playback stops or the time is up. Returns how long each event was on screen. */
 async function watch(lab: Lab, mostMs = 200_000): Promise<ReadonlyMap<number, number>> {
   const shown = new Map<number, number>();
-  for (let spent = 0; spent < mostMs && lab.store.getState().status === 'playing'; spent += FRAME_MS) {
-    now += FRAME_MS;
-    for (const draw of requests.splice(0)) draw(now);
-    await settled(lab);
-    await settled(lab); // The last frame queues the step to the ending.
+  await playFrames(lab, mostMs, () => {
     const { cursor } = lab.store.getState();
     shown.set(cursor, (shown.get(cursor) ?? 0) + FRAME_MS);
-  }
+  });
   return shown;
 }
 
@@ -53,7 +42,7 @@ sweep([
   { plugin: raft, rate: 1, isAnimated: true },
   { plugin: twoPhase, rate: 0.5, isAnimated: false },
 ] as const)('Play at rate $rate rests on every round and stops at the end', async ({ plugin, rate, isAnimated }) => {
-  const lab = await story(plugin);
+  const lab = await embeddedStory(plugin);
   lab.screen.playRate.setState(rate, true);
   playRounds(controllerOf(lab), isAnimated);
   const shown = await watch(lab);
@@ -70,7 +59,7 @@ test('ten words get at least three seconds', () => {
 });
 
 test('at the end of the story, Play lets time run on, also after a pause', { tags: 'slow' }, async () => {
-  const lab = await story();
+  const lab = await embeddedStory();
   while (lab.storyEnd.getState() === null) await nextRound(controllerOf(lab), { isAnimated: false });
   for (const _ of [1, 2]) {
     playRounds(controllerOf(lab), true);
@@ -81,7 +70,7 @@ test('at the end of the story, Play lets time run on, also after a pause', { tag
 });
 
 test('a fault from a menu gets its reading time, and Play then goes on by round', async () => {
-  const lab = await story();
+  const lab = await embeddedStory();
   playRounds(controllerOf(lab), true);
   await watch(lab, 2_000);
   const resume = lab.screen.suspend();
@@ -94,14 +83,14 @@ test('a fault from a menu gets its reading time, and Play then goes on by round'
 });
 
 test('a menu that interrupts Next round does not start playback when it closes', async () => {
-  const lab = await story();
+  const lab = await openStory(raft);
   await nextRound(controllerOf(lab), { isAnimated: true });
   lab.screen.suspend()();
   expect(lab.store.getState().status).toBe('paused');
 });
 
 test('setting a speed makes playback continuous', async () => {
-  const lab = await story();
+  const lab = await openStory(raft);
   playRounds(controllerOf(lab), true);
   lab.setSpeed(1);
   await watch(lab, 1_500);
@@ -113,7 +102,7 @@ test.each([
   [true, 1, 'paused'],
   [false, 'continuous', 'playing'],
 ])('with guides set to %s, the rate is %s and a restarted run is %s', async (guides, rate, status) => {
-  const lab = await story();
+  const lab = await openStory(raft);
   lab.setPreferences({ guides });
   await playOrWait(lab);
   expect([playRateOf(lab), lab.store.getState().status]).toEqual([rate, status]);

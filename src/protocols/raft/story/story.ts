@@ -18,6 +18,8 @@ export const raftRoundTable = inEachLanguage((language) => {
   const strings = raftStoryStrings[language];
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     reasons: raftReasons(language),
+    electsLeaders: true,
+    heartbeats: strings.heartbeats,
     lines: {
       ...preVoteLines(strings),
       ...voteLines(strings),

@@ -53,6 +53,7 @@ const OBJECTIONS = {
 };
 
 const en = {
+  heartbeats: 'Each heartbeat from the leader resets a follower’s election timer.',
   names: {
     refused: 'Request refused',
     preVote: 'PreVote',

@@ -26,6 +26,7 @@ export const ringRoundTable = inEachLanguage((language) => {
   const strings = ringStoryStrings[language];
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     reasons: ringReasons(language),
+    heartbeats: strings.heartbeats,
     lines: {
       ...requestLines(strings),
       ...writeQuorumLines(strings),

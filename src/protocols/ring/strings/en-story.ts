@@ -269,6 +269,7 @@ const outlook = {
 };
 
 const en = {
+  heartbeats: 'The servers keep gossiping about which of them are in the ring.',
   names: {
     preferenceList: 'Preference list',
     failover: 'Failover',

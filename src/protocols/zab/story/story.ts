@@ -19,6 +19,8 @@ export const zabRoundTable = inEachLanguage((language) => {
   const strings = zabStoryStrings[language];
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     reasons: zabReasons(language),
+    electsLeaders: true,
+    heartbeats: strings.heartbeats,
     lines: {
       ...electionLines(strings),
       ...givingUpLines(strings),

@@ -69,6 +69,7 @@ function synchronises(leader: NodeId, transfers: readonly Transfer[]): string {
 }
 
 const en = {
+  heartbeats: 'The leader and its followers exchange heartbeats (PING) to detect failures.',
   names: {
     notification: 'Vote (election)',
     elected: 'Elected',

@@ -1,18 +1,22 @@
 /** The line under the sentence: a property that has just failed, or else how the outlook has changed. */
 import { Bandage, Scissors, ShieldAlert, Zap } from 'lucide-react';
-import { useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { repairsOf } from '#app/play/faults/faults.ts';
+import { isPlayingLive } from '#app/play/stepping/play-rounds.ts';
 import { isRecording } from '#app/state.ts';
 import { failureSince, outlookSince, type NewFailure } from '#app/narration/rounds/news.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { useNow } from '#ui/run/now.ts';
+import { useControl, useController } from '#ui/run/use-controller.ts';
 import { useReading, useRound } from '#ui/run/use-round.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './narration.module.css';
 import { narrationStrings } from './strings/en.ts';
+
+const STEADY_MS = 2_000;
 
 /** The event before the round on screen. */
 function useRoundStart(): number {
@@ -47,10 +51,14 @@ export function SecondLine({ failure, outlook: when }: Props) {
   const isShown = repairs.length > 0 || when === 'always';
   const since = useRoundStart();
   const isWhole = when === 'always' || since === 0;
-  const outlook = useMemo(() => {
+  const latest = useMemo(() => {
     if (!isShown || reading === null) return '';
     return isWhole ? reading.outlook(branch, cursor) : outlookSince(reading.voice, branch, since, cursor);
   }, [reading, branch, since, cursor, isShown, isWhole]);
+  const outlook = useSteadyText(
+    latest,
+    `${branch.script.length} ${useControl(({ lull }) => lull !== null) ? '' : since}`,
+  );
   const predicts = outlook !== '' && checkState.diskFaults.length === 0;
   if (failure !== null && (failure.state === 'violated' || !predicts))
     return (
@@ -81,9 +89,24 @@ export function SecondLine({ failure, outlook: when }: Props) {
   );
 }
 
+/** During live Play, a text stays long enough to be read, unless the `headline` that it belongs to changes. */
+function useSteadyText(text: string, headline: string): string {
+  const isPlaying = useControl(({ lab }) => isPlayingLive(lab));
+  const [shown, setShown] = useState({ text, headline, since: -Infinity });
+  useEffect(() => {
+    if (!isPlaying) return;
+    const isSameHeadline = shown.headline === headline && shown.since > -Infinity;
+    if (isSameHeadline && shown.text === text) return;
+    const wait = isSameHeadline ? shown.since + STEADY_MS - performance.now() : 0;
+    const timer = setTimeout(() => setShown({ text, headline, since: performance.now() }), wait);
+    return () => clearTimeout(timer);
+  }, [text, headline, shown, isPlaying]);
+  return isPlaying && shown.headline === headline ? shown.text : text;
+}
+
 /** Offers one kind of repair. Heal does all of them, as it does in the bar. */
 function Remedy({ repairs }: { readonly repairs: readonly Choice[] }) {
-  const lab = useLab();
+  const controller = useController();
   const strings = useStrings(narrationStrings);
   const type = repairs[0]?.type;
   if (useLabState(isRecording) || type === undefined) return null;
@@ -93,7 +116,7 @@ function Remedy({ repairs }: { readonly repairs: readonly Choice[] }) {
       type="button"
       className={`${controls.button} ${styles.remedy}`}
       data-first
-      onClick={() => void lab.chooseAll(repairs.filter((repair) => type === 'heal' || repair.type === type))}
+      onClick={() => void controller.act(repairs.filter((repair) => type === 'heal' || repair.type === type))}
     >
       {label}
     </button>

@@ -3,6 +3,7 @@
  * text, so this one lasts, and repeats each new line of the elements that are marked with `data-spoken`.
  */
 import { useEffect, useState } from 'react';
+import { isPlayingLive } from '#app/play/stepping/play-rounds.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 
@@ -37,11 +38,11 @@ function watchLines(announce: (text: string) => void): () => void {
   };
 }
 
-/** It is silent during playback, and then announces the round at which that stopped. */
+/** It announces the headlines of live Play. It is silent during other playback, and then announces the round at which that stopped. */
 export function Announcer() {
   const [text, setText] = useState('');
-  const isPlaying = useControl((now) => now.isPlaying);
-  useEffect(() => (isPlaying ? undefined : watchLines(setText)), [isPlaying]);
+  const isSilent = useControl(({ isPlaying, lab }) => isPlaying && !isPlayingLive(lab));
+  useEffect(() => (isSilent ? undefined : watchLines(setText)), [isSilent]);
   return (
     <div className={controls.hidden} style={{ top: 0 }} aria-live="polite" aria-atomic data-part="announcer">
       {text}

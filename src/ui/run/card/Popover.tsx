@@ -1,6 +1,7 @@
 /** A summary of the selected node, link, message or operation, with its actions and a link to its state. */
 import { useLayoutEffect, useRef } from 'react';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Selection } from '#app/state.ts';
 import { operationOf } from '#ui/run/panels/clients/operations.ts';
 import { drawerStrings } from '#ui/run/panels/strings/drawers.ts';
@@ -43,6 +44,7 @@ export function Popover({ selection, onClose }: Props) {
   }, [lab, selection]);
   const showDetails = (): void => {
     lab.screen.drawers.setState({ tab: 'state', item: null });
+    controllerOf(lab).resumeAfterCard();
     onClose();
   };
   return (

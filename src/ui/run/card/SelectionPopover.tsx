@@ -1,6 +1,7 @@
 /** On a desktop the actions of the selection are shown in a card beside it. The card takes no focus. */
 import { useCallback, useEffect, useReducer } from 'react';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import type { Selection } from '#app/state.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLab, useLabState } from '#ui/shared/use-lab.ts';
@@ -45,7 +46,9 @@ function closeWhenOutdated(lab: Lab, close: (selection: Selection) => void): () 
         if (settling === selection) settling = null;
       });
       const isOnStage = document.activeElement?.matches('svg [data-key]') === true;
-      if (lab.screen.drawers.getState().tab === 'state' && !isOnStage) close(selection);
+      if (lab.screen.drawers.getState().tab !== 'state' || isOnStage) return;
+      close(selection);
+      controllerOf(lab).resumeAfterCard();
       return;
     }
     const hasLeapt = settling === null && Math.abs(state.cursor - was.cursor) > 1;

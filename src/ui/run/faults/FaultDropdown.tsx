@@ -3,6 +3,7 @@ import { Menu } from '@base-ui/react/menu';
 import { ChevronDown } from 'lucide-react';
 import { useRef, type ReactNode } from 'react';
 import type { Fault } from '#app/play/faults/faults.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './faults.module.css';
@@ -31,7 +32,7 @@ export function FaultDropdown({ className, label, chevron = false, onPoint, isAc
       return;
     }
     if (open) resume.current = lab.screen.suspend();
-    else if (lab.store.getState().dialog === null) resume.current?.();
+    else if (lab.store.getState().dialog === null || controllerOf(lab).resumesPlay) resume.current?.();
   };
   return (
     <Menu.Root onOpenChange={onOpenChange}>

@@ -45,6 +45,7 @@ const OBJECTIONS = {
 const CAUSES = { timeout: '超时', 'pre-vote': '得到了足够的支持', transfer: '收到接任通知' };
 
 export const table = translate<typeof raftStoryStrings>('raftStory', {
+  heartbeats: '领导者的每次心跳都会重置跟随者的选举计时器。',
   names: {
     refused: '请求被拒绝',
     preVote: 'PreVote',

@@ -33,6 +33,7 @@ const newWrites = (through: readonly NodeId[] | null): string =>
 const noneOf = (silent: readonly NodeId[]): string => zh`${nodeList(silent)} ${silent.length > 1 ? '都' : ''}没有回复`;
 
 export const table = translate<typeof ringStoryStrings>('ringStory', {
+  heartbeats: '各节点通过 Gossip 持续交换环上的成员信息。',
   names: {
     preferenceList: '首选列表',
     failover: '故障转移',

@@ -1,0 +1,53 @@
+/** Decides which rounds take the headline during live Play, and for how long. */
+import { readingTime } from '#app/learn/guide/pace.ts';
+import { beatsOfRounds } from '#app/narration/rounds/narrator.ts';
+import type { Reading } from '#app/narration/rounds/reading.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { joinSentences } from '#base/prose.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { runningAmong } from '#model/reach.ts';
+import type { Round } from '#model/story.ts';
+import type { NodeView } from '#model/view.ts';
+import { isRoutine } from './routine.ts';
+import { trafficIn } from './traffic.ts';
+
+export interface Leader {
+  readonly node: NodeId;
+  readonly epoch: number;
+}
+
+/** The running servers that are shown in this tone. There are none in a subject without elections. */
+function serversIn(tone: NodeView['tone'], { voice }: Reading, branch: Branch, seq: number): readonly Leader[] {
+  if (voice.roundTable?.electsLeaders !== true) return [];
+  const { world } = branch.moments[seq]!;
+  return runningAmong(world, branch.scenario.servers).flatMap((node) => {
+    const look = branch.plugin.views[voice.language].node(world.nodes[node]!, node);
+    return look.tone === tone ? [{ node, epoch: look.epoch ?? 0 }] : [];
+  });
+}
+
+/** The servers that think they lead at event `seq`, with the latest epoch first. */
+export function leadersAt(reading: Reading, branch: Branch, seq: number): readonly Leader[] {
+  return serversIn('leading', reading, branch, seq).toSorted((a, b) => b.epoch - a.epoch);
+}
+
+/** Under traffic, only the user's actions, faults, elections and new kinds of round are news. Otherwise, every round is. */
+export function isNews(reading: Reading, branch: Branch, round: Round): boolean {
+  if (trafficIn(branch.moments[round.to]!.world).length === 0) return true;
+  if (branch.script.some(([after]) => after + 1 >= round.from && after < round.to)) return true;
+  // A candidate that is cut off keeps raising its term, so only its first attempt counts.
+  const [before, after] = [round.from - 1, round.to].map((seq) =>
+    JSON.stringify([leadersAt(reading, branch, seq), serversIn('seeking', reading, branch, seq).length > 0]),
+  );
+  // Now counts the clients' requests, whatever becomes of them.
+  const { servers } = branch.scenario;
+  const isAboutClients =
+    round.kind === 'protocol' && beatsOfRounds.get(round)!.every(({ node }) => !servers.includes(node));
+  return before !== after || !(isAboutClients || isRoutine(reading, branch, round));
+}
+
+/** In real ms. `reasons` are the lines of Why?, if it is open. */
+export function timeToRead(round: Round, reasons?: readonly string[]): number {
+  const { chapter = '', text, outlook = '' } = round;
+  return readingTime(joinSentences([chapter, text, ...(reasons ?? [outlook])]).trim());
+}
