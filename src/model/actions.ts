@@ -52,3 +52,10 @@ export interface Actions<S = unknown, M = unknown, D = unknown> {
   /** For subjects in which it matters which client acts. */
   clientOffers?(client: NodeId, context: ActionContext<S, M, D>): readonly ActionOffer[];
 }
+
+/** A number that a command writes, or that a starting disk stores under x. */
+const WRITTEN_NUMBER = /(?:(?:put|append|cas \S+) \S+ |"x":"?)(\d{1,9})\b/g;
+
+export function nextNumber(used: string): number {
+  return [...used.matchAll(WRITTEN_NUMBER)].reduce((most, [, number]) => Math.max(most, Number(number)), 0) + 1;
+}

@@ -7,7 +7,7 @@ import { clientCode } from '#protocols/shared/client/node/client.ts';
 import { commandReader } from '#protocols/shared/client/text/reader.ts';
 import { protocolOf } from '#protocols/shared/kit/protocol.ts';
 import { transactionSemantics } from '#protocols/shared/transactions/node/service.ts';
-import { TO_COORDINATOR } from './node/client.ts';
+import { TO_COORDINATOR, TRAFFIC } from './node/client.ts';
 import { TWO_PHASE_CORRECTIONS } from './node/corrections.ts';
 import { isOperation } from './node/operator.ts';
 import { bootServer, stepServer } from './node/server.ts';
@@ -27,7 +27,12 @@ export const twoPhase: Protocol<State, Message, Durable> = protocolOf({
     leads: ({ env }) => (coordinates(env) ? 1 : null),
   },
   operates: isOperation,
-  client: clientCode({ ...commandReader(twoPhaseCommands), ...transactionSemantics, route: TO_COORDINATOR }),
+  client: clientCode({
+    ...commandReader(twoPhaseCommands),
+    ...transactionSemantics,
+    traffic: TRAFFIC,
+    route: TO_COORDINATOR,
+  }),
   addsClients: true,
   format,
   inputError,

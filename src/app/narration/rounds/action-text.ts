@@ -64,6 +64,9 @@ function tellRequest(voice: Voice, { node, command }: ChoiceOf<'request'>, momen
   const name = strings.names.request;
   const complete = (text: string): Told => ({ name, text, isComplete: true });
   if (refused?.kind === 'postponed') return complete(strings.actions.postpones(node, command));
+  const [before, after] = [was, world].map(({ nodes }) => nodes[node]!.timers['workload']);
+  if (before !== after)
+    return complete(after === undefined ? strings.actions.stopsRequests(node) : strings.actions.startsRequests(node));
   for (const effect of effects) {
     if (effect.type !== 'note' || (effect.note !== CLIENT_SENDS && effect.note !== 'client-registers')) continue;
     const to = effect.with['to'] as NodeId;

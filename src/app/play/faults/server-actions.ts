@@ -2,13 +2,13 @@
 import { clientsOf, type Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
 import { refusal } from '#kernel/permits.ts';
-import type { ActionKind, ActionRequest } from '#model/actions.ts';
+import { nextNumber, type ActionKind, type ActionRequest } from '#model/actions.ts';
 import type { Choice } from '#model/choice.ts';
-import { freeClientNames } from '#model/clients.ts';
+import { freeClientNames, isSendingTraffic } from '#model/clients.ts';
 import { linesAhead } from '#model/detours.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { NodeId } from '#model/protocol.ts';
-import { isLinkOpen, runningAmong } from '#model/reach.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
+import { contactsOf, isLinkOpen, runningAmong } from '#model/reach.ts';
 import type { Refusal } from '#model/refusal.ts';
 
 export interface Sender {
@@ -72,6 +72,21 @@ export function routeCommand(branch: Branch, seq: number, to: NodeId, command: s
   return routeRequest(branch, seq, { to, command, preferred });
 }
 
+/** The choices that start traffic at an idle client on the largest side of the network. Its values are new to the run. */
+export function routeTraffic(branch: Branch, seq: number, every: Millis): readonly Choice[] {
+  const { world } = branch.moments[seq]!;
+  const { servers } = branch.scenario;
+  const reach = (id: NodeId): number => contactsOf(world, id, servers).length;
+  const to = servers.toSorted((a, b) => reach(b) - reach(a))[0]!;
+  const isReady = (id: NodeId): boolean => !world.nodes[id]!.timers[DEADLINE] && isConnected(branch, seq, id, to);
+  const preferred = runningAmong(world, clientsOf(branch, seq)).filter(isReady).slice(0, 1);
+  const command = `traffic ${every}ms from ${nextNumber(usedIn(branch, seq))}`;
+  const { choices = [] } = routeRequest(branch, seq, { to, command, preferred }) ?? {};
+  return choices.map((choice) =>
+    choice.type === 'request' ? { type: 'request', node: choice.node, command } : choice,
+  );
+}
+
 /** The choices that send a request to a server at once. Returns null if no client is running and none can be added. */
 function routeRequest(branch: Branch, seq: number, request: ActionRequest): RoutedRequest | null {
   const sender = chooseSender(branch, seq, request);
@@ -93,8 +108,10 @@ function chooseSender(branch: Branch, seq: number, { to, preferred = [] }: Actio
   const { scenario } = branch;
   const { world } = branch.moments[seq]!;
   const clients = clientsOf(branch, seq);
-  const isRestricted = runningAmong(world, preferred).length > 0;
-  const running = runningAmong(world, isRestricted ? preferred : clients);
+  // A request that blocks, or a move to another side, would stop a client's traffic.
+  const available = (ids: readonly NodeId[]) => runningAmong(world, ids).filter((id) => !isSendingTraffic(world, id));
+  const isRestricted = available(preferred).length > 0;
+  const running = available(isRestricted ? preferred : clients);
   const dueOf = (id: NodeId): number | undefined => world.nodes[id]!.timers[DEADLINE]?.due;
   const idle = running.filter((id) => dueOf(id) === undefined);
   const near = idle.filter((id) => isConnected(branch, seq, id, to));

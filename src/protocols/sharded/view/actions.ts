@@ -1,10 +1,9 @@
 /** A server's card writes, reads and moves a key of one of its groups. */
-import type { ActionOffer, Actions } from '#model/actions.ts';
+import { nextNumber, type ActionOffer, type Actions } from '#model/actions.ts';
 import { isLeader } from '#protocols/sharded/node/group-log.ts';
 import { CONTROLLER, membersOf, ownerOf, shardOf } from '#protocols/sharded/node/layout.ts';
 import type { Durable, Message, State } from '#protocols/sharded/node/state.ts';
 import { leaderIn, newestConfig } from '#protocols/sharded/verify/records.ts';
-import { nextNumber } from '#protocols/shared/client/view/actions.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 
 const LETTER_KEYS = 'abcdefghijklmnopqrstuvwxyz'.split('');

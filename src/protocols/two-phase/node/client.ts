@@ -4,12 +4,24 @@
  */
 import type { Env } from '#model/protocol.ts';
 import { LEADER_ROUTING, type Routing } from '#protocols/shared/client/node/client.ts';
+import type { TrafficPattern } from '#protocols/shared/client/node/traffic.ts';
+import { keysAcross } from '#protocols/shared/transactions/node/placement.ts';
 import { ruleOn } from './rules.ts';
-import { coordinatorsIn } from './settings.ts';
+import { coordinatorsIn, numberSetting, participantsIn } from './settings.ts';
 
 function isFaithful(env: Env): boolean {
   return coordinatorsIn(env).length > 1 && ruleOn(env, 'ask-one-coordinator');
 }
+
+/** Each transaction writes the same value at every participant. */
+export const TRAFFIC: TrafficPattern = {
+  write: (value, env) => ({
+    op: 'txn',
+    ops: keysAcross(participantsIn(env)).map((key) => ({ op: 'put', key, value: String(value) })),
+  }),
+  read: (_, env) => ({ op: 'txn', ops: keysAcross(participantsIn(env)).map((key) => ({ op: 'get', key })) }),
+  serverTimeout: (env) => numberSetting(env, 'voteTimeout'),
+};
 
 export const TO_COORDINATOR: Routing = {
   ...LEADER_ROUTING,

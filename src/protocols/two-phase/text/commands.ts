@@ -2,7 +2,7 @@
 import type { CommandLanguage } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import { errorSentence, sentenceIn } from '#model/sentence.ts';
-import { withWorkload } from '#protocols/shared/client/text/workload.ts';
+import { withTraffic, withWorkload } from '#protocols/shared/client/text/workload.ts';
 import { TRANSACTION_OPS, transactionCommands } from '#protocols/shared/transactions/text/commands.ts';
 import { heuristicIn, isHeuristic, type HeuristicCommand } from '#protocols/two-phase/node/operator.ts';
 import { inputError } from '#protocols/two-phase/strings/errors.ts';
@@ -24,11 +24,13 @@ function parseOther(text: string): Plain {
   }
 }
 
-export const twoPhaseCommands: CommandLanguage = withWorkload({
-  parse: (text) => parseHeuristic(text) ?? parseOther(text),
-  print: (command) =>
-    isHeuristic(command)
-      ? ['heuristic', command.node, command.decision, command.tid].filter((word) => word !== null).join(' ')
-      : transactionCommands.print(command),
-  examples: transactionCommands.examples,
-});
+export const twoPhaseCommands: CommandLanguage = withTraffic(
+  withWorkload({
+    parse: (text) => parseHeuristic(text) ?? parseOther(text),
+    print: (command) =>
+      isHeuristic(command)
+        ? ['heuristic', command.node, command.decision, command.tid].filter((word) => word !== null).join(' ')
+        : transactionCommands.print(command),
+    examples: transactionCommands.examples,
+  }),
+);

@@ -34,7 +34,7 @@ export function RequestDialog({ client: first, to: preset, anyClient }: Extract<
   const [typed, setTyped] = useState(() => commands.usual ?? suggestion(commands.examples, begun + queued.length));
   const command = typedCommand(commands, typed);
   // A workload belongs to its client, so it is never given to another one.
-  const isRouted = chosen === null && to !== '' && !command.startsWith('workload');
+  const isRouted = chosen === null && to !== '' && !/^(?:workload|traffic)/.test(command);
   const routed = isRouted ? routeCommand(branch, cursor, to, command) : null;
   const { client, kind } = routed?.sender ?? { client: chosen ?? first, kind: 'idle' as const };
   const reading = command === typed.trim() ? undefined : strings.sentAs(command);

@@ -6,6 +6,7 @@ import type { Env, Millis, NodeId, Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import { opOf } from '#protocols/shared/kit/node/command.ts';
 import { mutates, readMode, type KeyValueCommand } from './key-value.ts';
+import { keysInTurn, type TrafficPattern } from './traffic.ts';
 
 /** Parses the commands that the user types, and provides the client's error messages. */
 export interface CommandReader {
@@ -24,24 +25,29 @@ export interface CommandSemantics {
   effect(command: Plain, env: Env): 'none' | 'idempotent' | 'changes';
   /** Returns the nth command of a client's workload. */
   workload(client: NodeId, n: number, env: Env): Plain;
+  /** Required if the service's language has the `traffic` command. */
+  readonly traffic?: TrafficPattern;
 }
 
 export type Service = CommandReader & CommandSemantics;
+
+const KEYS = ['x', 'y', 'z'] as const;
 
 /** The semantics of the key-value store's commands. */
 export const keyValueSemantics: CommandSemantics = {
   effect: (command, { config }) =>
     readMode(command, config) !== null ? 'none' : mutates(command) ? 'changes' : 'idempotent',
   workload: workloadCommand,
+  traffic: keysInTurn(KEYS),
 };
 
 /**
  * Starts or stops a workload: `workload 400ms` or `workload off` (`every` is null). The mix of commands is fixed, so a
  * run is the same on every machine, and every value is written only once, so histories can be checked precisely.
+ * With `from`, the workload is traffic whose first write has that value.
  */
-export type WorkloadCommand = { readonly op: 'workload'; readonly every: Millis | null };
+export type WorkloadCommand = { readonly op: 'workload'; readonly every: Millis | null; readonly from?: number };
 
-const KEYS = ['x', 'y', 'z'] as const;
 const MIX = ['put', 'get', 'append', 'get', 'put', 'get', 'cas', 'get'] as const;
 
 /** Returns the nth command of a client's workload. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { keyValueCommands } from '#protocols/shared/client/text/key-value.ts';
 import { workloadCommand } from '#protocols/shared/client/node/service.ts';
-import { withWorkload } from './workload.ts';
+import { withTraffic, withWorkload } from './workload.ts';
 
 const language = withWorkload(keyValueCommands);
 
@@ -16,6 +16,22 @@ test('workload commands are parsed alongside the store’s commands', () => {
 test.each(['workload', 'workload 400ms now', 'workload often', 'workload 0ms'])('%j is rejected', (text) => {
   expect(() => language.parse(text)).toThrow();
 });
+
+test('traffic commands are printed as they are parsed, and start from 1 by default', () => {
+  const extended = withTraffic(language);
+  const texts = ['traffic 2s', 'traffic 120ms from 7', 'traffic off', 'workload 400ms', 'put x 1'];
+  expect(texts.map((text) => extended.print(extended.parse(text)))).toEqual([
+    'traffic 2000ms from 1',
+    ...texts.slice(1),
+  ]);
+});
+
+test.each(['traffic', 'traffic soon', 'traffic 0ms', 'traffic 1s from 0', 'traffic 1s 7', 'traffic off from 2'])(
+  '%j is rejected',
+  (text) => {
+    expect(() => withTraffic(language).parse(text)).toThrow(/traffic 120ms|not a time|at least 1ms/);
+  },
+);
 
 test('every value is written once, and every kind of command occurs on every key', () => {
   const commands = Array.from({ length: 480 }, (_, n) => workloadCommand('c1', n));

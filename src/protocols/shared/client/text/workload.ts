@@ -1,4 +1,5 @@
-/** The commands that start and stop a client's workload. */
+/** The commands that start and stop a client's workload or traffic. */
+import type { Millis } from '#model/protocol.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import { millisIn } from '#model/time-text.ts';
 import { isWorkload, type WorkloadCommand } from '#protocols/shared/client/node/service.ts';
@@ -17,13 +18,38 @@ export function withWorkload(language: CommandLanguage): CommandLanguage {
   };
 }
 
+/** Adds the `traffic` command to a language that has `workload`. It is no example, because random tests draw from those. */
+export function withTraffic(language: CommandLanguage): CommandLanguage {
+  return {
+    ...language,
+    parse: (text) => parseTraffic(text) ?? language.parse(text),
+    print(command) {
+      if (!isWorkload(command) || command.from === undefined) return language.print(command);
+      return command.every === null ? 'traffic off' : `traffic ${command.every}ms from ${command.from}`;
+    },
+  };
+}
+
+function parseTraffic(text: string): WorkloadCommand | null {
+  const [op, ...words] = text.trim().split(/\s+/);
+  if (op !== 'traffic') return null;
+  const [, every, from = '1'] = /^(\S+)(?: from ([1-9]\d{0,9}))?$/.exec(words.join(' ')) ?? [];
+  if (every === undefined || (every === 'off' && words.length > 1))
+    throw clientError((strings) => strings.trafficUsage);
+  return { op: 'workload', every: parseInterval(every), from: Number(from) };
+}
+
 function parseWorkload(text: string): WorkloadCommand | null {
   const [op, every, more] = text.trim().split(/\s+/);
   if (op !== 'workload') return null;
   if (every === undefined || more !== undefined) throw clientError((strings) => strings.workloadUsage);
-  if (every === 'off') return { op, every: null };
+  return { op, every: parseInterval(every) };
+}
+
+function parseInterval(every: string): Millis | null {
+  if (every === 'off') return null;
   const millis = millisIn(every);
   if (millis === null) throw clientError((strings) => strings.notATime(every));
   if (millis < 1) throw clientError((strings) => strings.workloadTooFast);
-  return { op, every: millis };
+  return millis;
 }

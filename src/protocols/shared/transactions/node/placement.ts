@@ -20,6 +20,11 @@ export function ownerOf(key: string, participants: readonly NodeId[]): NodeId {
   return participants[((distance % count) + count) % count]!;
 }
 
+/** One key for each participant. Consecutive letters have different owners. */
+export function keysAcross(participants: readonly NodeId[]): readonly string[] {
+  return ['x', 'y', 'z', 'w', 'v', 'u', 't', 's', 'r'].slice(0, participants.length);
+}
+
 /** The participants of a transaction, in cluster order. */
 export function participantsOf(ops: readonly Operation[], participants: readonly NodeId[]): readonly NodeId[] {
   return filtered(participants, (node) => ops.some(({ key }) => ownerOf(key, participants) === node));

@@ -1,17 +1,13 @@
 /** What the cards of two-phase and three-phase commit share. */
-import type { ActionContext, ActionRequest } from '#model/actions.ts';
+import { nextNumber, type ActionContext, type ActionRequest } from '#model/actions.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';
-import { nextNumber } from '#protocols/shared/client/view/actions.ts';
 import { isTransaction } from '#protocols/shared/transactions/node/operations.ts';
-import { ownerOf } from '#protocols/shared/transactions/node/placement.ts';
-
-/** Consecutive letters have different owners, so the first N keys involve all of N participants. */
-const KEYS = ['x', 'y', 'z', 'w', 'v', 'u', 't', 's', 'r'];
+import { keysAcross, ownerOf } from '#protocols/shared/transactions/node/placement.ts';
 
 export function transactionAt(to: NodeId, participants: readonly NodeId[], { used }: ActionContext): ActionRequest {
   const first = nextNumber(used);
-  const writes = KEYS.slice(0, participants.length).map((key, index) => `put ${key} ${first + index}`);
+  const writes = keysAcross(participants).map((key, index) => `put ${key} ${first + index}`);
   return { to, command: writes.join('; ') };
 }
 
