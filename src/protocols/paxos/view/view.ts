@@ -53,6 +53,8 @@ const messageView = messageViews<Message, ViewStrings>({
     Heartbeat: { kind: 'heartbeat' },
   },
   fields: { ballot: ballotLabel, promised: ballotLabel, vBal: ballotLabel },
+  // Paxos Made Simple writes a proposal's number as n, and its value as v.
+  titleOf: (field) => ({ ballot: 'ballot (n)', value: 'value (v)' })[field] ?? field,
 });
 
 function upView(state: ServerState, strings: ViewStrings): NodeView {

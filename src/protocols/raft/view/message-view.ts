@@ -40,8 +40,19 @@ export const messageView = messageViews<Message, ViewStrings>({
     snapshot: ({ lastIndex, lastTerm, config, machine }: Snapshot) =>
       `≤${lastIndex} (${lastTerm}) · ${configText(config)} · ${JSON.stringify(machine.store)}`,
   },
+  titleOf: (field, message) => (isUnused(field, message) ? null : field === 'granted' ? 'voteGranted' : field),
   epoch: (message) => ('term' in message ? message.term : null),
 });
+
+/** The fields that Figure 2 lacks are shown only when they carry something. */
+function isUnused(field: string, message: Message): boolean {
+  if (field === 'round') return 'round' in message && message.round === 0;
+  if (message.type === 'RequestVote') return field === 'force' && !message.force;
+  if (message.type !== 'AppendEntriesResponse') return false;
+  return ['heartbeat', ...(message.success ? ['rejectedIndex', 'hintIndex', 'hintTerm'] : ['matchIndex'])].includes(
+    field,
+  );
+}
 
 /** `4..6`, or `4`. */
 function span(entries: readonly Entry[]): string {

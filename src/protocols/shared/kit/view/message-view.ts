@@ -29,6 +29,8 @@ interface Parts<M extends Typed, W> {
   /** Formatters by field name. Other fields are shown as they are, and null is shown as `strings.none`. */
   readonly fields: { readonly [field: string]: (value: never, strings: W) => string };
   /** Returns the message's epoch, or null if it has none. Defaults to its ballot. */
+  /** What the paper calls a field. Null leaves out one that means nothing in this message. */
+  readonly titleOf?: (field: string, message: M) => string | null;
   readonly epoch?: (message: Exclude<M, ClientMessage>) => number | null;
 }
 
@@ -42,6 +44,7 @@ export function messageViews<M extends Typed, W extends Strings>({
   commands,
   looks,
   fields,
+  titleOf = (field) => field,
   epoch = ballotIn,
 }: Parts<M, W>) {
   return (message: M, { client, view }: { readonly client: ClientStrings; readonly view: W }): MessageView => {
@@ -64,6 +67,9 @@ export function messageViews<M extends Typed, W extends Strings>({
           : typeof value === 'string'
             ? value
             : JSON.stringify(value);
+      }).flatMap((field) => {
+        const title = titleOf(field.name, message);
+        return title === null ? [] : { ...field, name: title };
       }),
     };
   };

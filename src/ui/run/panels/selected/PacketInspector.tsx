@@ -7,14 +7,12 @@ import { drawerStrings } from '#ui/run/panels/strings/drawers.ts';
 import { useStageView } from '#ui/run/stage-view.ts';
 import { markChanges } from './changed.ts';
 import { fateOf, packetOf } from './fate.ts';
-import { RawState } from './InWords.tsx';
 import { Fields, Group, ToEvent } from './Parts.tsx';
 import styles from './Selected.module.css';
 
 export function PacketInspector({ id, seq }: { readonly id: PacketId; readonly seq: number }) {
   const { selected } = useStrings(drawerStrings);
   const now = useNow();
-  const view = useView();
   const stage = useStageView();
   const packet = packetOf(now, id, seq);
   if (packet === null) return <p className={styles.soft}>{selected.unknownFate}</p>;
@@ -27,13 +25,22 @@ export function PacketInspector({ id, seq }: { readonly id: PacketId; readonly s
       {packet.reset === true ? (
         <p className={styles.soft}>{selected.reset(packet.from, packet.to)}</p>
       ) : (
-        <RawState>
-          <Group title={selected.fields}>
-            <Fields fields={markChanges(view.message(packet.message).fields, null)} />
-          </Group>
-        </RawState>
+        <Group title={selected.fields}>
+          <PacketFields id={id} seq={seq} />
+        </Group>
       )}
     </>
+  );
+}
+
+export function PacketFields({ id, seq }: { readonly id: PacketId; readonly seq: number }) {
+  const view = useView();
+  const packet = packetOf(useNow(), id, seq);
+  if (packet === null || packet.reset === true) return null;
+  return (
+    <div className={styles.fields}>
+      <Fields fields={markChanges(view.message(packet.message).fields, null)} />
+    </div>
   );
 }
 
