@@ -101,6 +101,16 @@ test('an entry is newly final only if its running server did not know that it wa
   expect(fresh(committedTo(2))).toEqual([]);
 });
 
+test('a log shows its newest commands once it scrolls anyway, or the user has sent requests', () => {
+  const widthOf = (length: number, hasRequests: boolean): number | null => {
+    const bare = row('n1', 1, length);
+    const log = { ...bare, cells: bare.cells.map((cell) => ({ ...cell, label: `x = ${cell.index}` })) };
+    return compactCellWidth(400, [log], columnsOf([log], 0, 0), hasRequests);
+  };
+  expect([8, 18, 19, 220].map((length) => widthOf(length, false))).toEqual([50, 22, null, null]);
+  expect(widthOf(8, true)).toBeNull();
+});
+
 test('a log whose commands do not fit shows only terms, and shrinks until its indices would not fit', () => {
   const widthOf = (log: LogRow): number | null => compactCellWidth(400, [log], columnsOf([log], 0, 0));
   expect([6, 7, 12, 50, 5_000].map((length) => widthOf(row('n1', 1, length)))).toEqual([null, 52, 33, 22, 34]);

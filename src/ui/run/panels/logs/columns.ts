@@ -29,15 +29,23 @@ const COMPACT_CELL_PX = { min: 22, max: 52, letter: 6.5, padding: 8 } as const;
 
 /**
  * Returns the width of a column whose cells show only their epoch, as in Figure 7 of the Raft paper. It is null if the
- * commands fit too, or if the entries have no epochs.
+ * commands fit too, or if the entries have no epochs. It is also null if the log would scroll anyway, or the user has
+ * sent requests, because the newest commands then matter more.
  */
-export function compactCellWidth(room: number, rows: readonly LogRow[], { base, last, count }: Columns): number | null {
+export function compactCellWidth(
+  room: number,
+  rows: readonly LogRow[],
+  { base, last, count }: Columns,
+  hasRequests = false,
+): number | null {
   const newest = rows.flatMap((row) => row.cells.slice(-1));
   if (count <= Math.max(FEWEST_COLUMNS, room / NARROW_CELL_PX) || !newest.some(({ epoch }) => epoch > 0)) return null;
   const texts = [last, base > 0 ? `≤ ${base}` : '', ...newest.map(({ corner, epoch }) => corner ?? epoch)];
   const { min, max, letter, padding } = COMPACT_CELL_PX;
   const needed = texts.map((text) => Math.ceil(String(text).length * letter + padding));
-  return Math.max(min, ...needed, Math.min(max, Math.floor(room / count)));
+  const width = Math.max(min, ...needed, Math.min(max, Math.floor(room / count)));
+  if (newest.every(({ label }) => label === '')) return width;
+  return width * count <= room && (!hasRequests || hasBareCells(rows)) ? width : null;
 }
 
 /** Returns the width of a column. Columns fill the `room`, and get narrower before a log of `count` columns scrolls. */
