@@ -85,6 +85,8 @@ export interface WriteStatus {
   readonly servers: readonly NodeId[];
   /** A sentence without its full stop. Writes with the same wording share one. */
   readonly say: (writes: readonly string[]) => string;
+  /** Where a committed write is in a log whose order decides the keys' values. */
+  readonly position?: number | undefined;
   /** A lost write would stay lost even if its request arrived again. */
   readonly isFinal?: boolean;
   /** The client's response has told it of the loss. */

@@ -77,6 +77,10 @@ export interface Line<P = Params, E = Scene> {
   readonly isReport?: true;
   /** One sentence of about 90 characters. The default is the title of the note. */
   readonly say?: (params: P, group: Group<P, E>) => string;
+  /** One sentence for several of these steps by one node in a round, which are all in `group`. Without it, each has its own. */
+  readonly sayAll?: (group: Group<P, E>) => string | undefined;
+  /** Its sentence is never summarised together with similar ones. */
+  readonly standsAlone?: true;
   /** Without `say`, the title is followed by the first sentence of the note's explanation. */
   readonly givesReason?: true;
   /** A further sentence for readers who ask why. */

@@ -6,9 +6,32 @@ import { showValuesAmongIds } from '#model/workload-values.ts';
 export const inOrder = (nodes: readonly NodeId[]): readonly NodeId[] =>
   [...new Set(nodes)].toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1));
 
-/** 'n1, n2 and n3', in order and without repeats. */
-export function nodeList(nodes: readonly NodeId[], conjunction: 'and' | 'or' = 'and'): string {
+/** 'n1, n2 and n3', in order and without repeats. It names every node, for instructions that the reader must follow. */
+export function nodeNames(nodes: readonly NodeId[], conjunction: 'and' | 'or' = 'and'): string {
   return joinList(inOrder(nodes), conjunction);
+}
+
+const MOST_NAMED_SERVERS = 4;
+
+/** The number of servers if there are too many to name, or else 0, and the nodes that are still named. */
+export function countServers(nodes: readonly NodeId[]): { readonly count: number; readonly named: readonly NodeId[] } {
+  const all = inOrder(nodes);
+  const others = all.filter((node) => !/^n\d+$/.test(node));
+  const count = all.length - others.length;
+  return count > MOST_NAMED_SERVERS ? { count, named: others } : { count: 0, named: all };
+}
+
+/** Like `nodeNames`, but more than four servers are counted: '8 servers and c1', or 'any of 8 servers'. */
+export function nodeList(nodes: readonly NodeId[], conjunction: 'and' | 'or' = 'and'): string {
+  const { count, named } = countServers(nodes);
+  const counted = count === 0 ? [] : [`${conjunction === 'or' ? 'any of ' : ''}${count} servers`];
+  return joinList([...counted, ...named], conjunction);
+}
+
+/** The nodes in their given order, or '8 other servers' and any clients. */
+export function otherNodes(nodes: readonly NodeId[]): readonly string[] {
+  const { count, named } = countServers(nodes);
+  return count === 0 ? nodes : [`${count} other servers`, ...named];
 }
 
 /** The nodes with the verb that agrees with them: 'n1 votes', or 'n1 and n2 vote'. */
@@ -18,7 +41,10 @@ export function does(nodes: readonly NodeId[], one: string, many: string): strin
 
 /** 'itself and n2', if `self` is among the nodes. */
 export function withSelf(nodes: readonly NodeId[], self: NodeId): string {
-  return joinList([...(nodes.includes(self) ? ['itself'] : []), ...inOrder(nodes.filter((node) => node !== self))]);
+  return joinList([
+    ...(nodes.includes(self) ? ['itself'] : []),
+    ...otherNodes(inOrder(nodes).filter((node) => node !== self)),
+  ]);
 }
 
 /** The assignments of a command that only puts values, or null for any other command. */
@@ -59,7 +85,12 @@ export function requestText(command: string): string {
   if (key !== null) return `read of ${key}`;
   const assignments = assignmentsIn(command);
   if (assignments === null) return lockRequestText(command) ?? `request “${command}”`;
-  return assignments.length === 1 ? `write ${assignments[0]}` : `transaction (${assignments.join(', ')})`;
+  return assignments.length === 1 ? `write ${assignments[0]}` : `transaction (${assignmentList(assignments)})`;
+}
+
+/** The writes of a transaction: 'x = 1, y = 2, z = 3', or 'x = 1, y = 2 and 6 more'. */
+export function assignmentList(assignments: readonly string[]): string {
+  return assignments.length > MOST_NAMED_WRITES ? shortList(assignments) : assignments.join(', ');
 }
 
 /** 'x = 1 and y = 2'. Of more than three, only the first two are named: 'x = 1, y = 2 and 3 more'. */
@@ -71,10 +102,12 @@ export function shortList(items: readonly string[]): string {
 export const ifCurrent = (isCurrent: boolean | undefined): string =>
   isCurrent ? ' The value happens to be current.' : '';
 
-export const MOST_NAMED_WRITES = 8;
+export const MOST_NAMED_WRITES = 4;
+
+export const writeList = (writes: readonly string[]): string =>
+  writes.length > MOST_NAMED_WRITES ? shortList(writes) : joinList(writes);
 
 /** Begins a sentence with writes and the verb that agrees with them. Keys and values keep their case. */
 export function writesDo(writes: readonly string[], one = 'is', many = 'are'): string {
-  const list = writes.length > MOST_NAMED_WRITES ? shortList(writes) : joinList(writes);
-  return `${list.replace(/^the (?!=)/, 'The ')} ${writes.length === 1 ? one : many}`;
+  return `${writeList(writes).replace(/^the (?!=)/, 'The ')} ${writes.length === 1 ? one : many}`;
 }

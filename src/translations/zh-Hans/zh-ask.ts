@@ -1,11 +1,11 @@
 /** Phrases for the answers of several protocols. */
 import type { NodeId } from '#model/protocol.ts';
 import type { Route } from '#protocols/shared/kit/ask/questions.ts';
-import { nodeList } from './zh-phrases.ts';
+import { nodeNames } from './zh-phrases.ts';
 import { zh } from './zh-text.ts';
 
 export const oneOf = (nodes: readonly NodeId[]): string =>
-  nodes.length === 1 ? nodeList(nodes) : zh`${nodeList(nodes)} 中至少一个节点`;
+  nodes.length === 1 ? nodeNames(nodes) : zh`${nodeNames(nodes)} 中至少一个节点`;
 
 export function routeText(
   { node, restarts, catchUp, epoch, powerFailures }: Route,
@@ -18,6 +18,6 @@ export function routeText(
     ...(epoch === null ? [] : [zh`${win} ${epoch}`]),
     ...rest,
   ];
-  const before = powerFailures.length === 0 ? '' : zh`${nodeList(powerFailures)} 断电后，`;
+  const before = powerFailures.length === 0 ? '' : zh`${nodeNames(powerFailures)} 断电后，`;
   return zh`${before}${node} 可以${steps.join('，')}。`;
 }

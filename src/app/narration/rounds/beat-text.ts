@@ -1,11 +1,11 @@
 /** Puts the beats of one round into words. */
 import { displayWidth } from '#base/display-width.ts';
 import { groupBy } from '#base/maps.ts';
-import { joinSentences } from '#base/prose.ts';
+import { countWords, joinSentences } from '#base/prose.ts';
 import type { Params } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import type { Group, Quorum, Round, Tally } from '#model/story.ts';
-import { isStep, RANK, type Beat } from './beats.ts';
+import { isReply, isStep, RANK, type Beat } from './beats.ts';
 import { reasonSentence, titleSentence } from './common-lines.ts';
 import type { Voice } from './voice.ts';
 
@@ -13,9 +13,12 @@ export type Wording = Omit<Round, 'from' | 'to' | 'at'>;
 
 /** Beyond this many characters, further sentences of each weight move to the details. Results are always told. */
 const ROOM = { detail: 120, step: 170, result: Infinity };
+/** In a longer round, only the first of several similar sentences is told. */
+const MOST_WORDS = 30;
 
 interface Spoken {
   readonly first: Beat;
+  readonly beats: readonly Beat[];
   readonly isDecisive: boolean;
   readonly name: string;
   readonly text: string;
@@ -26,10 +29,11 @@ interface Spoken {
 const hasDecisive = (beats: readonly Beat[]): boolean => beats.some(({ isDecisive }) => isDecisive);
 
 export function wordBeats(voice: Voice, beats: readonly Beat[]): Wording {
-  const groups = groupBy(beats, ({ key }) => key);
-  const all = [...groups.values()]
-    .filter((group) => hasDecisive(group) || !isOvertaken(group.find(({ line }) => line.isReport) ?? group[0]!, beats))
-    .map((group) => speak(voice, group));
+  const groups = [...groupBy(beats, ({ key }) => key).values()].filter(
+    (group) => hasDecisive(group) || !isOvertaken(group.find(({ line }) => line.isReport) ?? group[0]!, beats),
+  );
+  const single = groups.map((group) => speak(voice, group));
+  const all = mergeSimilar(voice, single);
   const rank = ({ first }: Spoken): number => RANK[first.line.weight];
   const ranked = all.toSorted((a, b) => rank(b) - rank(a));
   // The end of a client's operation names the round only if no node takes a step in it.
@@ -43,16 +47,56 @@ export function wordBeats(voice: Voice, beats: readonly Beat[]): Wording {
     told.add(spoken);
     length += displayWidth(spoken.text) + 1;
   }
-  const sentences = new Set(all.filter((spoken) => told.has(spoken)).map(({ text }) => text));
-  const details = [...new Set(all.flatMap(({ text, why }) => [sentences.has(text) ? [] : text, why ?? []].flat()))];
+  const parts = summariseSimilar(voice, all, told);
+  const sentences = new Set(parts.flat());
+  const details = [...new Set(single.flatMap(({ text, why }) => [sentences.has(text) ? [] : text, why ?? []].flat()))];
   const { name, quorum } = main;
   return {
     kind: 'protocol',
     name,
-    text: joinSentences([...sentences]),
+    text: joinSentences([...new Set(parts.map(joinSentences))]),
     ...(quorum === undefined ? {} : { quorum }),
     ...(details.length === 0 ? {} : { details }),
   };
+}
+
+/** Sentences are similar if they tell the same note, or the same result of different clients' requests. */
+function similarityOf({ first, isDecisive, name }: Spoken): string {
+  if (isDecisive || first.line.standsAlone) return String(first.seq);
+  return JSON.stringify([first.note, name, isReply(first) && [first.params['outcome'], first.params['result']]]);
+}
+
+/** Replaces one node's similar sentences by a single one, if their line has one. */
+function mergeSimilar(voice: Voice, all: readonly Spoken[]): readonly Spoken[] {
+  const merged = [...groupBy(all, similarityOf).values()].flatMap((similar) => {
+    const beats = similar.flatMap((one) => one.beats);
+    const group = groupOf(beats);
+    const text = similar.length > 1 && group.nodes.length === 1 ? beats[0]!.line.sayAll?.(group) : undefined;
+    if (text === undefined) return similar;
+    return { ...similar.at(-1)!, first: beats[0]!, text: withUnreached(voice, text, beats) };
+  });
+  return merged.toSorted((a, b) => a.first.seq - b.first.seq);
+}
+
+/** The sentences that are `told`. If they are too long, the first of each kind stands for the others, which are counted. */
+function summariseSimilar({ strings }: Voice, all: readonly Spoken[], told: ReadonlySet<Spoken>): readonly string[][] {
+  const textsOf = (some: readonly Spoken[]): readonly string[] => [...new Set(some.map(({ text }) => text))];
+  const shown = all.filter((spoken) => told.has(spoken));
+  const isLong = countWords(joinSentences(textsOf(shown))) > MOST_WORDS;
+  const kinds = groupBy(all, similarityOf);
+  return shown.flatMap((spoken) => {
+    const similar = kinds.get(similarityOf(spoken))!;
+    const repeats = similar.filter((one) => told.has(one));
+    const [count, isResult] = [textsOf(repeats).length, isReply(spoken.first)];
+    // Two nodes that take the same step are usually rivals, or on different sides of a partition.
+    const isRepeat = isResult || repeats.every(({ first }) => first.node === spoken.first.node);
+    const isSummarised = count > 2 ? isLong || isResult : count === 2 && isLong && isRepeat;
+    if (!isSummarised) return [[spoken.text]];
+    if (spoken !== repeats[0]) return [];
+    const others = similar.filter((one) => one !== spoken).map(({ first }) => first.node);
+    const isShared = isResult && !others.includes(spoken.first.node);
+    return [[spoken.text, isShared ? strings.sameResult(others) : strings.similarSteps(others.length)]];
+  });
 }
 
 /** The last of the beats that share the round's main sentence. */
@@ -71,12 +115,16 @@ function isOvertaken({ line, owner, seq }: Beat, beats: readonly Beat[]): boolea
   );
 }
 
-export function speak(voice: Voice, beats: readonly Beat[]): Spoken {
-  const last = beats.at(-1)!;
-  const { line, note, params, scene } = last;
+function groupOf(beats: readonly Beat[]): Group<Params> {
   const nodes = [...new Set(beats.map(({ node }) => node))];
   const all = beats.map((beat) => ({ ...beat.params, by: beat.node }));
-  const group: Group<Params> = { ...scene, nodes, all, scenes: beats.map((beat) => beat.scene) };
+  return { ...beats.at(-1)!.scene, nodes, all, scenes: beats.map(({ scene }) => scene) };
+}
+
+export function speak(voice: Voice, beats: readonly Beat[]): Spoken {
+  const last = beats.at(-1)!;
+  const { line, note, params } = last;
+  const group = groupOf(beats);
   const text =
     line.say?.(params, group) ??
     (line.givesReason
@@ -89,9 +137,10 @@ export function speak(voice: Voice, beats: readonly Beat[]): Spoken {
   const tally = line.quorum?.(params, group);
   return {
     first: beats[0]!,
+    beats,
     isDecisive: hasDecisive(beats),
     name: line.name,
-    text: nodes.length === 1 ? withUnreached(voice, text, beats) : text,
+    text: group.nodes.length === 1 ? withUnreached(voice, text, beats) : text,
     why: line.why?.(params, group),
     quorum: tally && quorumOf(tally),
   };

@@ -90,7 +90,7 @@ function replyIn(voice: Voice, scene: Scene, history: History): ChosenLine | nul
     const own = voice.roundTable?.reply?.(reply, scene);
     const line = own === undefined ? replyLine(voice, reply, history) : own;
     if (line !== null && line.skip?.(reply, scene) !== true)
-      return { note: REPLY, params: reply, line: withStaleness(voice, line, history) as Line };
+      return { note: REPLY, params: reply, line: withStaleness(voice, line, reply, history) as Line };
   }
   return null;
 }

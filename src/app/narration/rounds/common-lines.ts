@@ -53,15 +53,16 @@ function reasonFor({ strings, roundTable }: Voice, { command, result }: Reply, s
 export function withStaleness(
   { staleReads, strings, plugin }: Voice,
   line: Line<Reply>,
+  { op }: Reply,
   history: History,
 ): Line<Reply> {
   const { say } = line;
-  if (staleReads === null || say === undefined) return line;
+  const stale = staleReads?.find(history, op) ?? null;
+  if (stale === null || say === undefined) return line;
   return {
     ...line,
+    standsAlone: true,
     say(reply, group) {
-      const stale = staleReads.find(history, reply.op);
-      if (stale === null) return say(reply, group);
       const { client, command } = stale.newer;
       const proof =
         stale.kind === 'read'

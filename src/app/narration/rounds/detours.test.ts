@@ -97,7 +97,7 @@ describe('an action', () => {
     const lab = await open(raft, FIRST, 900);
     for (let count = 0; count < 4; count++) await click(lab, 'n3', 'write');
     const told = (await textsOf(lab, 930)).join(' ');
-    for (const value of [2, 3, 4, 5]) expect(told).toContain(`n3 appends x = ${value}`);
+    for (const value of [2, 3, 4, 5]) expect(told).toMatch(new RegExp(`n3 appends [^.]*x = ${value}`));
   });
 
   test('of several choices is one round', async () => {

@@ -2,7 +2,7 @@
 import { joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { nodeList } from '#model/strings/en-phrases.ts';
+import { nodeNames } from '#model/strings/en-phrases.ts';
 import type { TextRef } from '#model/text-ref.ts';
 
 type Votes = readonly (readonly [node: NodeId, value: string, ballot: string])[];
@@ -17,7 +17,7 @@ const en = {
   alreadyChosen: (value: string, ballot: string, learner: NodeId) =>
     `The value ${value} is already chosen, because a quorum accepted it in ballot ${ballot}. No server knows that yet, but ${learner} can find out.`,
   proposes: (node: NodeId, promises: readonly NodeId[], value: string, ballot: string, from: NodeId | null) =>
-    `With promises from ${nodeList(promises)}, ${node} can ${from === null ? `propose ${value}` : `adopt ${value} from ${from === node ? 'its own' : `${from}’s`} vote`} and have it accepted in ballot ${ballot}.`,
+    `With promises from ${nodeNames(promises)}, ${node} can ${from === null ? `propose ${value}` : `adopt ${value} from ${from === node ? 'its own' : `${from}’s`} vote`} and have it accepted in ballot ${ballot}.`,
   finishes: (value: string, ballot: string) => `A quorum can still accept ${value} in ballot ${ballot}.`,
   chosenNow: (learner: NodeId, value: string, loser: string | null) =>
     `${learner} now knows that ${value} is chosen${loser === null ? '' : `, so ${loser} is lost`}.`,

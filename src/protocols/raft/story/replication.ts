@@ -58,13 +58,24 @@ export function appendLines(strings: RaftStoryStrings): RaftLines {
       name: names.redirect,
       weight: 'detail',
       same: ({ client, leader }, { node }) => [node, client, leader],
-      say: ({ client, leader }, { node }) => strings.redirects(node, client, leader),
+      say: ({ client, leader }, { node }) => strings.redirects(node, [client], leader),
+      sayAll({ node, all }) {
+        const clients = all.map(({ client }) => client);
+        const { leader } = all[0]!;
+        return all.every((one) => one.leader === leader) ? strings.redirects(node, clients, leader) : undefined;
+      },
     },
     proposed: {
       name: names.append,
       weight: 'step',
       say: ({ index }, group) =>
         strings.appends(group.node, describe(group.state, index)!, receiversOf(group, 'AppendEntries').length > 0),
+      sayAll({ node, all, scenes }) {
+        if (all.at(-1)!.index - all[0]!.index !== all.length - 1) return undefined;
+        const entries = all.map(({ index }, place) => describe(scenes[place]!.state, index)!);
+        const isSent = scenes.every((scene) => receiversOf(scene, 'AppendEntries').length > 0);
+        return strings.appendsAll(node, entries, isSent);
+      },
     },
     'append-accepted': (params, scene) => acceptedLine(strings, params, scene),
     'answered-before-sync': {
@@ -157,6 +168,15 @@ export function commitLines(strings: RaftStoryStrings): RaftLines {
           clients,
         );
         return aroundCommit(strings, commit, group);
+      },
+      sayAll({ node, all, scenes, state }) {
+        // Snapshots and changes of membership keep their own sentences.
+        if (scenes.some((scene) => isJoint(scene) || aroundCommit(strings, '', scene) !== '')) return undefined;
+        const [from, to] = [all[0]!.from, all.at(-1)!.index];
+        const entries = Array.from({ length: to - from + 1 }, (_, place) => describe(state, from + place));
+        const writes = entries.flatMap((entry) => entry?.command ?? []);
+        const clients = scenes.flatMap((scene) => receiversOf(scene, 'ClientReply'));
+        return strings.commitsAll(node, from, to, writes, clients);
       },
       quorum: ({ holders }, group) => commitTally(holders, group),
     },

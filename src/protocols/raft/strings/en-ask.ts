@@ -2,7 +2,7 @@
 import { capitalise, joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { commandText, nodeList } from '#model/strings/en-phrases.ts';
+import { commandText, nodeNames } from '#model/strings/en-phrases.ts';
 import type { TextRef } from '#model/text-ref.ts';
 import type { Route } from '#protocols/shared/kit/ask/questions.ts';
 import { oneOf, routeText } from '#protocols/shared/kit/strings/en-ask.ts';
@@ -23,7 +23,7 @@ const en = {
     `A new leader needs a vote from ${oneOf(guards)}, and ${guards.length === 1 ? 'its log is' : 'their logs are'} more up to date than any log ${isLoss ? 'without' : 'with'} this entry.`,
   notVoter: (node: NodeId) => `${node} is not a voter.`,
   outvoted: (node: NodeId, refusing: Nodes, voters: number) =>
-    `The ${refusing.length === 1 ? `log of ${nodeList(refusing)} is` : `logs of ${nodeList(refusing)} are`} more up to date, so ${node} can get at most ${voters - refusing.length} of ${voters} votes. No leader can bring it up to date first.`,
+    `The ${refusing.length === 1 ? `log of ${nodeNames(refusing)} is` : `logs of ${nodeNames(refusing)} are`} more up to date, so ${node} can get at most ${voters - refusing.length} of ${voters} votes. No leader can bring it up to date first.`,
   displaces(route: Route, other: Position, command: string | null, isSameIndex: boolean) {
     const name = command === null ? label(other) : command === 'no-op' ? 'a no-op' : commandText(command);
     const place = isSameIndex
@@ -37,10 +37,10 @@ const en = {
     routeText(
       { ...route, epoch: null },
       '',
-      `win term ${route.epoch} with the ${votes.length === 1 ? 'vote' : 'votes'} of ${nodeList(votes)}`,
+      `win term ${route.epoch} with the ${votes.length === 1 ? 'vote' : 'votes'} of ${nodeNames(votes)}`,
     ),
   winsLater: ({ node, restarts, catchUp, epoch }: Route, votes: Nodes, index: number) =>
-    `But not with its present log. Once ${restarts ? 'it has restarted and ' : ''}${catchUp!.from} has sent it entry ${index}, ${node} can win term ${epoch} with the votes of ${nodeList(votes)}.`,
+    `But not with its present log. Once ${restarts ? 'it has restarted and ' : ''}${catchUp!.from} has sent it entry ${index}, ${node} can win term ${epoch} with the votes of ${nodeNames(votes)}.`,
   entryNow: (entry: Position, isLoss: boolean) =>
     `${capitalise(label(entry))} is now ${isLoss ? 'lost' : 'committed'}.`,
   leaderNow: (node: NodeId) => `${node} has now won the next election.`,
@@ -52,7 +52,7 @@ const en = {
     `No run of Raft leads to the initial logs, which disagree about the log of the leader of term ${term}.`,
   reusedTerm: (term: number, highest: number) =>
     `A leader was elected in term ${term}, although the initial logs already reach term ${highest}. Give every server a currentTerm of at least ${highest}.`,
-  noServer: (name: string, servers: Nodes) => `There is no server "${name}". Name ${nodeList(servers, 'or')}.`,
+  noServer: (name: string, servers: Nodes) => `There is no server "${name}". Name ${nodeNames(servers, 'or')}.`,
   notAnEntry: (text: string) => `"${text}" is not an entry. Write INDEX@TERM, such as 2@3. Both start at 1.`,
   noEntry: (entry: Position, terms: readonly number[]) =>
     `No log has had ${label(entry)} so far. ${

@@ -2,7 +2,7 @@
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Tally } from '#model/story.ts';
-import { commandText, does, nodeList, shortList } from '#model/strings/en-phrases.ts';
+import { commandText, does, nodeList, shortList, writeList } from '#model/strings/en-phrases.ts';
 import type { Configuration, Entry } from '#protocols/raft/node/state.ts';
 
 type Nodes = readonly NodeId[];
@@ -148,13 +148,15 @@ const en = {
   lacksQuorum: (node: NodeId, isJoint: boolean) =>
     `${node} has not heard from ${quorum(isJoint)} for too long, and stops being the leader.`,
   wasRemoved: (node: NodeId) => `${node} is no longer a member, so it stops being the leader.`,
-  redirects: (node: NodeId, client: NodeId, leader: NodeId | null) =>
+  redirects: (node: NodeId, clients: Nodes, leader: NodeId | null) =>
     leader === null
-      ? `${node} knows of no leader, and tells ${client} so.`
-      : `${node} is not the leader, and redirects ${client} to ${leader}.`,
+      ? `${node} knows of no leader, and tells ${nodeList(clients)} so.`
+      : `${node} is not the leader, and redirects ${nodeList(clients)} to ${leader}.`,
 
   appends: (node: NodeId, described: Described, hasFollowers: boolean) =>
     `${node} appends ${content(described)} to its log as entry ${described.entry.index}${hasFollowers ? ' and sends it to its followers' : ''}.`,
+  appendsAll: (node: NodeId, all: readonly Described[], hasFollowers: boolean) =>
+    `${node} appends ${writeList(all.map(content))} to its log as ${entries(all[0]!.entry.index, all.at(-1)!.entry.index)}${hasFollowers ? ' and sends them to its followers' : ''}.`,
   stores: (nodes: Nodes, leader: NodeId, from: number, to: number, last: Described | null) =>
     `${does(nodes, 'stores', 'store')} ${range(from, to, last)} from ${leader}.`,
   lacks: (nodes: Nodes, leader: NodeId, index: number) =>
@@ -171,6 +173,8 @@ const en = {
     `The old entry is from term ${ownTerm} and the leader’s from term ${term}. A follower always takes the leader’s log.`,
   commits: (node: NodeId, tally: Tally, from: number, to: number, last: Described | null, clients: Nodes) =>
     `${tally.old === undefined ? `${does(tally.nodes, 'has', 'have')} ${range(to, to, last)}, so` : `${bothCounts(tally.old, tally)} have confirmed ${range(to, to, last)}. With both majorities,`} ${node} commits ${from < to ? entries(from, to) : 'it'}${clients.length === 0 ? '' : ` and responds to ${nodeList(clients)}`}.`,
+  commitsAll: (node: NodeId, from: number, to: number, writes: readonly string[], clients: Nodes) =>
+    `A majority has ${withWrites(from, to, writes)}, so ${node} commits them${clients.length === 0 ? '' : ` and responds to ${nodeList(clients)}`}.`,
   waitsForOwnTerm: (node: NodeId, index: number, last: Described | null, term: number) =>
     `A majority has ${range(index, index, last)}, but it is from term ${term}, so ${node} may not commit it yet.`,
   whyWaits: 'A leader counts copies only for entries of its own term. Earlier entries are committed along with those.',

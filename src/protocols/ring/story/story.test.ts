@@ -36,7 +36,7 @@ const LAST_WRITER_WINS = { conflicts: 'last-writer-wins' };
 test.each([
   ['clockwise-write', '0ms crash n3', 'n1 gets no response from n3, so it forwards x = 1 to n4', {}],
   ['clockwise-write', '121ms crash n3', 'n4 already has c1’s write x = 1. It takes over', {}],
-  ['clockwise-write', '0ms pause n3\n395ms resume n3', 'so it now has more than one version.', {}],
+  ['clockwise-write', '0ms pause n3\n395ms resume n3', 'gave the same write a different version.', {}],
   ['clockwise-write', '0ms request c1>n1 remove n1', 'a server can leave, but cannot remove itself.', {}],
   ['clockwise-write', '0ms request c1>n1 remove n6', 'n6 is not on it.', {}],
   ['add-a-server', '111ms crash n6', 'n3 sends one arc with 4 keys to n6. n3 cannot reach n6.', {}],

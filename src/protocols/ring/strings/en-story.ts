@@ -77,7 +77,7 @@ const requests = {
   arrivesLate: (node: NodeId, client: NodeId) => `${node} does not know that ${client} is no longer waiting for it.`,
   continues: (node: NodeId, write: Write, others: Nodes) =>
     `${node} already has ${request(write)}. It takes over as coordinator${others.length === 0 ? '' : ` and sends it to ${nodeList(others)}`}.`,
-  secondVersion: 'Another server has coordinated the same write, so it now has more than one version.',
+  secondVersion: 'Another coordinator gave the same write a different version.',
   whyForward:
     'A key’s hash is its position on the ring. The first N servers clockwise from there are its replicas, or its preference list.',
   drops: (node: NodeId, write: Write) => `${node} finds no replica that can take ${request(write)}, and drops it.`,

@@ -42,11 +42,20 @@ export function broadcastLines(strings: ZabStoryStrings): ZabLines {
       same: everyTime,
       skip: (_, { moment }) => moment.packet?.message.type !== 'ClientRequest',
       say: ({ client, leader }, group) => strings.forwards(group.node, client, group.commandOf(client), leader),
+      sayAll: ({ node, all }) =>
+        strings.forwardsAll(
+          node,
+          all.map(({ client }) => client),
+        ),
     },
     proposed: {
       name: names.proposal,
       weight: 'step',
       say: ({ zxid, to }, group) => strings.proposes(group.node, logged(group, zxid), zxid, to),
+      sayAll({ node, all, scenes }) {
+        const txns = all.map(({ zxid }, place) => logged(scenes[place]!, zxid));
+        return strings.proposesAll(node, txns, all[0]!.to);
+      },
       why: ({ zxid }) => strings.whyZxid(zxid),
     },
     'proposal-logged': {
@@ -66,6 +75,11 @@ export function broadcastLines(strings: ZabStoryStrings): ZabLines {
       say({ zxid, acks }, group) {
         const further = notesIn(group, 'committed').length - 1;
         return strings.commits(group.node, acks, logged(group, zxid), further, receiversOf(group, 'ClientReply'));
+      },
+      sayAll({ node, scenes }) {
+        const txns = scenes.flatMap((scene) => notesIn(scene, 'committed').map(({ zxid }) => logged(scene, zxid)));
+        const clients = scenes.flatMap((scene) => receiversOf(scene, 'ClientReply'));
+        return strings.commitsAll(node, txns, clients);
       },
       quorum: ({ acks }, group) => tallyOf(acks, group),
     },

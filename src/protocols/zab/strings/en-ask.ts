@@ -2,7 +2,7 @@
 import { joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { nodeList } from '#model/strings/en-phrases.ts';
+import { nodeNames } from '#model/strings/en-phrases.ts';
 import type { TextRef } from '#model/text-ref.ts';
 import type { Route } from '#protocols/shared/kit/ask/questions.ts';
 import { oneOf, routeText } from '#protocols/shared/kit/strings/en-ask.ts';
@@ -19,7 +19,7 @@ const en = {
   guarded: (guards: Nodes, isLoss: boolean) =>
     `A new leader needs ${oneOf(guards)}, and ${guards.length === 1 ? 'its history is' : 'their histories are'} newer than any history ${isLoss ? 'without' : 'with'} this proposal.`,
   leavesOut: (route: Route, truncating: Nodes) =>
-    `${truncating.length === 0 ? '' : `${nodeList(truncating)} can truncate it while reconnecting, and crash. `}${routeText(route, 'establish epoch', 'start broadcasting without it')}`,
+    `${truncating.length === 0 ? '' : `${nodeNames(truncating)} can truncate it while reconnecting, and crash. `}${routeText(route, 'establish epoch', 'start broadcasting without it')}`,
   commits: (route: Route) => routeText(route, 'establish epoch', 'commit it once a quorum has acknowledged it'),
   proposalNow: (zxid: string, isLoss: boolean) => `Proposal ${zxid} is now ${isLoss ? 'lost' : 'committed'}.`,
   mayTruncate: (leader: NodeId) =>

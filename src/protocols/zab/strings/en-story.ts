@@ -2,7 +2,7 @@
 import { joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { commandText, does, nodeList, requestText, shortList } from '#model/strings/en-phrases.ts';
+import { commandText, does, nodeList, requestText, shortList, writeList } from '#model/strings/en-phrases.ts';
 import { keyValueText } from '#protocols/shared/client/node/key-value.ts';
 import type { SyncKind } from '#protocols/zab/node/state.ts';
 import { isPlaceholder, type Txn } from '#protocols/zab/node/txn.ts';
@@ -196,12 +196,17 @@ const en = {
     `${node} forwards ${request(client, command)} to its leader, ${leader}.`,
   proposes: (leader: NodeId, txn: Txn | null, zxid: Zxid, to: Nodes) =>
     `${leader} logs ${content(txn)} as transaction ${counterOf(zxid)} of epoch ${epochOf(zxid)}${to.length === 0 ? '' : ` and proposes it to ${nodeList(to)}`}.`,
+  forwardsAll: (node: NodeId, clients: Nodes) => `${node} forwards the requests of ${nodeList(clients)} to its leader.`,
+  proposesAll: (leader: NodeId, txns: Txns, to: Nodes) =>
+    `${leader} logs ${writeList(txns.map(content))}, in that order${to.length === 0 ? '' : `, and proposes them to ${nodeList(to)}`}.`,
   whyZxid: (zxid: Zxid) =>
     `The epoch and the number form the transaction’s id, or zxid, which is written ${zxidText(zxid)}.`,
   logs: (nodes: Nodes, txn: Txn | null, hasAcked: boolean) =>
     `${does(nodes, 'logs', 'log')} ${content(txn)} and ${hasAcked ? `${nodes.length > 1 ? 'acknowledge' : 'acknowledges'} it` : 'will acknowledge it once it is on disk'}.`,
   commits: (leader: NodeId, acks: Nodes, txn: Txn | null, further: number, clients: Nodes) =>
     `${does(acks, 'has', 'have')} logged ${content(txn)}, so ${leader} commits it${further === 0 ? '' : ` and ${further} more`}${responds(clients)}.`,
+  commitsAll: (leader: NodeId, txns: Txns, clients: Nodes) =>
+    `A quorum has logged ${writeList(txns.map(content))}, so ${leader} commits them${responds(clients)}.`,
   commitsOutOfOrder: (leader: NodeId, txn: Txn | null, earlier: Txn | null) =>
     `With the rule off, ${leader} commits ${content(txn)} before ${content(earlier)}, which it proposed first.`,
   proposesAgain: (leader: NodeId, client: NodeId, txn: Txn | null) =>

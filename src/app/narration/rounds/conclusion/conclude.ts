@@ -28,6 +28,7 @@ import { clientLines, lastRequestIn } from './clients.ts';
 import { failuresIn, tellFailure } from './failures.ts';
 import { rankStatements, topicsOf } from './ranking.ts';
 import { requestStatements } from './requests.ts';
+import { resultStatements } from './results.ts';
 import { settledEvent } from './settle.ts';
 import { accountForWrites, writeStatements } from './writes.ts';
 
@@ -153,6 +154,7 @@ function gatherStatements(
   const topics = topicsOf(summary.statements);
   const told = [
     ...summary.statements,
+    ...resultStatements(voice, accounts, lastRequest),
     ...writeStatements(
       voice,
       accounts.filter(({ write }) => !topics.has(write.op)),

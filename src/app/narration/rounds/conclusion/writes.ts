@@ -27,6 +27,7 @@ export interface Account {
   readonly say: WriteStatus['say'];
   readonly knowledge: Knowledge;
   readonly harm: WriteStatus['harm'];
+  readonly position: WriteStatus['position'];
   readonly operation: Operation;
 }
 
@@ -78,9 +79,9 @@ export function accountForWrites(
         : (writes) => strings.neverReceived(writes, obstacleTo(operation, moments)),
     };
     const status = withRetries(found, inFlight.get(op), isWaiting, strings);
-    const { fate, servers, say, harm } = status;
+    const { fate, servers, say, harm, position } = status;
     const knowledge = isWaiting ? 'waiting' : knowledgeOf(status, told);
-    return [{ write: { op, client, command, fate, servers, told }, name, say, knowledge, harm, operation }];
+    return [{ write: { op, client, command, fate, servers, told }, name, say, knowledge, harm, position, operation }];
   });
   const succeeded = accounts.filter(({ write }) => hasSucceeded(write.fate));
   const others = accounts.filter(({ write }) => !hasSucceeded(write.fate));
@@ -114,7 +115,12 @@ function groupByWording(accounts: readonly Account[]): readonly (readonly Accoun
   return [...groupBy(accounts, (account) => `${account.knowledge} ${account.say([''])}`).values()];
 }
 
-const sayFate = (group: readonly Account[]): string => group[0]!.say([...new Set(group.map(({ name }) => name))]);
+export const inLogOrder = (accounts: readonly Account[]): readonly Account[] =>
+  accounts.toSorted((a, b) => (a.position ?? 0) - (b.position ?? 0));
+
+function sayFate(group: readonly Account[]): string {
+  return group[0]!.say([...new Set(inLogOrder(group).map(({ name }) => name))]);
+}
 
 function describeGroup(group: readonly Account[], strings: ConclusionStrings): string {
   return strings.knowledge[group[0]!.knowledge](

@@ -48,6 +48,11 @@ const en = {
   replies: { yes: 'Yes.', no: 'No.', notYet: 'Not yet.', unconfirmed: 'It is not acknowledged.' },
   survivors: (kept: Writes, lost: Writes) =>
     `${kept.length === 0 ? 'No write survives' : writesDo(kept, 'survives', 'survive')}.${lost.length === 0 ? '' : ` ${writesDo(lost)} lost.`}`,
+  returned: (write: string, result: string, client: NodeId) =>
+    `${write} is committed, and returned ${result} to ${client}.`,
+  replaced: (key: string, value: string, write: string) =>
+    `${key} is ${value}, because ${key} = ${value} was committed after ${write}.`,
+  concurrent: 'The two writes were concurrent, so either order is correct.',
   read: (read: ToldRead) => `${readText(read)}.`,
   staleAfterWrite: (read: ToldRead, command: string) =>
     `${readText(read, 'a stale ')}, although the ${requestText(command)} had already succeeded.`,

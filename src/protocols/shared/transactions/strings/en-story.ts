@@ -2,7 +2,7 @@
 import { joinList, plural } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { commandText, does, nodeList } from '#model/strings/en-phrases.ts';
+import { assignmentList, assignmentsIn, does, nodeList } from '#model/strings/en-phrases.ts';
 import type { Reads } from '#protocols/shared/transactions/node/operations.ts';
 
 type Nodes = readonly NodeId[];
@@ -34,8 +34,8 @@ export function stayLocked(keys: Keys): string {
 
 /** 'c1’s transaction (x = 1, y = 2)', or 'c1’s transaction “get x; add y 1”'. */
 export function withCommand(client: NodeId, command: string): string {
-  const text = commandText(command);
-  return `${client}’s transaction ${text.startsWith('“') ? text : `(${text})`}`;
+  const assignments = assignmentsIn(command);
+  return `${client}’s transaction ${assignments === null ? `“${command}”` : `(${assignmentList(assignments)})`}`;
 }
 
 const valueOf = (key: string, value: string | null): string =>

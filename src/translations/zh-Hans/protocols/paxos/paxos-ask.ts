@@ -1,6 +1,6 @@
 import { translate } from '#model/translation.ts';
 import type { paxosAskStrings } from '#protocols/paxos/strings/en-ask.ts';
-import { nodeList } from '#translations/zh-Hans/zh-phrases.ts';
+import { nodeNames } from '#translations/zh-Hans/zh-phrases.ts';
 import { joinList, zh } from '#translations/zh-Hans/zh-text.ts';
 
 const wanted = (value: string, isLoss: boolean): string => (isLoss ? zh`${value} 以外的值` : value);
@@ -16,7 +16,7 @@ export const table = translate<typeof paxosAskStrings>('paxos-ask', {
   alreadyChosen: (value, ballot, learner) =>
     zh`${value} 已经选定，因为一个 Quorum 在编号 ${ballot} 接受了它。目前还没有节点知道，但 ${learner} 可以获知。`,
   proposes: (node, promises, value, ballot, from) =>
-    zh`得到 ${nodeList(promises)} 的承诺后，${node} 可以${from === null ? zh`提议 ${value}` : zh`采用 ${from === node ? '自己' : from} 接受过的 ${value}`}，并让它在编号 ${ballot} 被接受。`,
+    zh`得到 ${nodeNames(promises)} 的承诺后，${node} 可以${from === null ? zh`提议 ${value}` : zh`采用 ${from === node ? '自己' : from} 接受过的 ${value}`}，并让它在编号 ${ballot} 被接受。`,
   finishes: (value, ballot) => zh`仍可能有一个 Quorum 在编号 ${ballot} 接受 ${value}。`,
   chosenNow: (learner, value, loser) =>
     zh`${learner} 现在知道 ${value} 已选定${loser === null ? '' : zh`，所以 ${loser} 已落选`}。`,

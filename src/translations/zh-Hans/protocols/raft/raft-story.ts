@@ -2,7 +2,7 @@ import type { Tally } from '#model/story.ts';
 import { translate } from '#model/translation.ts';
 import type { Configuration } from '#protocols/raft/node/state.ts';
 import type { Described, raftStoryStrings } from '#protocols/raft/strings/en-story.ts';
-import { commandText, nodeList, shortList } from '#translations/zh-Hans/zh-phrases.ts';
+import { commandText, nodeList, shortList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 const entries = (from: number, to: number): string =>
@@ -116,13 +116,15 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
     zh`${node} 得知任期已增大到 ${term}，于是退位，并丢弃自己的${withWrites(from, to, writes)}。`,
   lacksQuorum: (node, isJoint) => zh`${node} 太久没有${isJoint ? '同时' : ''}收到${quorum(isJoint)}的消息，于是退位。`,
   wasRemoved: (node) => zh`${node} 不再是成员，于是退位。`,
-  redirects: (node, client, leader) =>
+  redirects: (node, clients, leader) =>
     leader === null
-      ? zh`${node} 告诉 ${client}，自己不知道谁是 Leader。`
-      : zh`${node} 不是 Leader，于是把 ${client} 重定向到 ${leader}。`,
+      ? zh`${node} 告诉 ${nodeList(clients)}，自己不知道谁是 Leader。`
+      : zh`${node} 不是 Leader，于是把 ${nodeList(clients)} 重定向到 ${leader}。`,
 
   appends: (node, described, hasFollowers) =>
     zh`${node} 把 ${content(described)} 追加到日志，记为条目 ${described.entry.index}${hasFollowers ? '，并发给各 Follower' : ''}。`,
+  appendsAll: (node, all, hasFollowers) =>
+    zh`${node} 把 ${writeList(all.map(content))} 追加到日志，记为${entries(all[0]!.entry.index, all.at(-1)!.entry.index)}${hasFollowers ? '，并发给各 Follower' : ''}。`,
   stores: (nodes, leader, from, to, last) => zh`${nodeList(nodes)} 保存了 ${leader} 发来的${range(from, to, last)}。`,
   lacks: (nodes, leader, index) => zh`${nodeList(nodes)} 缺少条目 ${index}，${leader} 只好从日志中更早的位置开始发送。`,
   differs: (nodes, leader, index) =>
@@ -137,6 +139,8 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
     zh`原条目来自任期 ${ownTerm}，Leader 的条目来自任期 ${term}。Follower 总是以 Leader 的日志为准。`,
   commits: (node, tally, from, to, last, clients) =>
     zh`${tally.old === undefined ? nodeList(tally.nodes) : bothCounts(tally.old, tally)} 已${tally.old === undefined ? '' : '确认'}保存${range(to, to, last)}，${tally.old === undefined ? '' : '两边都已过半，'}于是 ${node} 提交${from < to ? entries(from, to) : '该条目'}${clients.length === 0 ? '' : zh`，并回复 ${nodeList(clients)}`}。`,
+  commitsAll: (node, from, to, writes, clients) =>
+    zh`多数派已保存${withWrites(from, to, writes)}，于是 ${node} 提交这些条目${clients.length === 0 ? '' : zh`，并回复 ${nodeList(clients)}`}。`,
   waitsForOwnTerm: (node, index, last, term) =>
     zh`多数派已保存${range(index, index, last)}，但它来自任期 ${term}，所以 ${node} 还不能提交。`,
   whyWaits: 'Leader 只对本任期的条目统计副本数，更早的条目随它们一并提交。',

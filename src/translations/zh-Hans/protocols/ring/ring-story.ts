@@ -90,7 +90,7 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
   arrivesLate: (node, client) => zh`${node} 不知道 ${client} 已不再等待这次写入。`,
   continues: (node, write, others) =>
     zh`${node} 已存有 ${request(write)}。它接手协调${others.length === 0 ? '' : zh`，再发给 ${nodeList(others)}`}。`,
-  secondVersion: '另一个节点也协调过这次写入，所以它现在有不止一个版本。',
+  secondVersion: '另一个协调节点给同一次写入分配了不同的版本。',
   whyForward: '键的哈希值就是它在环上的位置。从这里起顺时针方向的前 N 个节点是它的副本节点，也叫首选列表。',
   drops: (node, write) => zh`${node} 找不到能接手的副本节点，只好丢弃 ${request(write)}。`,
   coordinates: (node, write, others) =>

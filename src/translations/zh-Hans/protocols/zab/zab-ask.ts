@@ -1,7 +1,7 @@
 import { translate } from '#model/translation.ts';
 import type { zabAskStrings } from '#protocols/zab/strings/en-ask.ts';
 import { oneOf, routeText } from '#translations/zh-Hans/zh-ask.ts';
-import { nodeList } from '#translations/zh-Hans/zh-phrases.ts';
+import { nodeNames } from '#translations/zh-Hans/zh-phrases.ts';
 import { joinList, zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof zabAskStrings>('zab-ask', {
@@ -13,7 +13,7 @@ export const table = translate<typeof zabAskStrings>('zab-ask', {
   guarded: (guards, isLoss) =>
     zh`新 Leader 需要 ${oneOf(guards)} 的支持，而其事务历史比任何${isLoss ? '不含' : '含有'}此提案的事务历史都新。`,
   leavesOut: (route, truncating) =>
-    zh`${truncating.length === 0 ? '' : zh`${nodeList(truncating)} 可能在重新连接时截断它，随即崩溃。`}${routeText(route, '建立 epoch', '在没有它的情况下开始广播')}`,
+    zh`${truncating.length === 0 ? '' : zh`${nodeNames(truncating)} 可能在重新连接时截断它，随即崩溃。`}${routeText(route, '建立 epoch', '在没有它的情况下开始广播')}`,
   commits: (route) => routeText(route, '建立 epoch', '在 Quorum 确认后提交它'),
   proposalNow: (zxid, isLoss) => zh`提案 ${zxid} 现在已${isLoss ? '丢失' : '提交'}。`,
   mayTruncate: (leader) => zh`写入多数派的磁盘还不够，因为 Follower 重新连接 ${leader} 时会先截断未提交的提案。`,

@@ -5,7 +5,14 @@ import type { SyncKind } from '#protocols/zab/node/state.ts';
 import { isPlaceholder, type Txn } from '#protocols/zab/node/txn.ts';
 import { counterOf, epochOf, zxidText } from '#protocols/zab/node/zxid.ts';
 import type { Merit, Transfer, zabStoryStrings } from '#protocols/zab/strings/en-story.ts';
-import { commandText, keyReadBy, nodeList, requestText, shortList } from '#translations/zh-Hans/zh-phrases.ts';
+import {
+  commandText,
+  keyReadBy,
+  nodeList,
+  requestText,
+  shortList,
+  writeList,
+} from '#translations/zh-Hans/zh-phrases.ts';
 import { joinList, zh } from '#translations/zh-Hans/zh-text.ts';
 import { transactions } from './zh-phrases.ts';
 
@@ -159,11 +166,16 @@ export const table = translate<typeof zabStoryStrings>('zabStory', {
   forwards: (node, client, command, leader) => zh`${node} 把 ${request(client, command)} 转发给 Leader ${leader}。`,
   proposes: (leader, txn, zxid, to) =>
     zh`${leader} 把${content(txn)}写入日志，作为 epoch ${epochOf(zxid)} 的第 ${counterOf(zxid)} 个事务${to.length === 0 ? '' : zh`，并向 ${nodeList(to)} 发出提案`}。`,
+  forwardsAll: (node, clients) => zh`${node} 把 ${nodeList(clients)} 的请求转发给 Leader。`,
+  proposesAll: (leader, txns, to) =>
+    zh`${leader} 依次把${writeList(txns.map(content))}写入日志${to.length === 0 ? '' : zh`，并向 ${nodeList(to)} 发出提案`}。`,
   whyZxid: (zxid) => zh`epoch 和这个序号合起来就是事务的 ID，即 zxid，写作 ${zxidText(zxid)}。`,
   logs: (nodes, txn, hasAcked) =>
     zh`${nodeList(nodes)} 把${content(txn)}写入日志，${hasAcked ? '并回复确认' : '等落盘后再回复确认'}。`,
   commits: (leader, acks, txn, further, clients) =>
     zh`${nodeList(acks)} 已把${content(txn)}写入日志，于是 ${leader} 提交该事务${further === 0 ? '' : zh`和另外 ${further} 个事务`}${clients.length === 0 ? '' : zh`，并回复 ${nodeList(clients)}`}。`,
+  commitsAll: (leader, txns, clients) =>
+    zh`Quorum 已把${writeList(txns.map(content))}写入日志，于是 ${leader} 提交这些事务${clients.length === 0 ? '' : zh`，并回复 ${nodeList(clients)}`}。`,
   commitsOutOfOrder: (leader, txn, earlier) =>
     zh`由于规则已关闭，${leader} 先提交了 ${content(txn)}，而 ${content(earlier)} 才是先提议的。`,
   proposesAgain: (leader, client, txn) =>

@@ -28,6 +28,9 @@ export const table = translate<typeof conclusionStrings>('conclusion', {
   replies: { yes: '是的。', no: '没有。', notYet: '还没有。', unconfirmed: '请求没有得到确认。' },
   survivors: (kept, lost) =>
     zh`${kept.length === 0 ? '没有写入保留下来' : zh`${writeList(kept)} 保留了下来`}${lost.length === 0 ? '' : zh`，${writeList(lost)} 已丢失`}。`,
+  returned: (write, result, client) => zh`${write} 已提交，向 ${client} 返回了 ${result}。`,
+  replaced: (key, value, write) => zh`${key} 的值是 ${value}，因为 ${key} = ${value} 在 ${write} 之后提交。`,
+  concurrent: '这两次写入是并发的，两种顺序都正确。',
   read: (read) => zh`${readText(read)}。`,
   staleAfterWrite: (read, command) => zh`${readText(read, '旧值')}，而此前 ${requestText(command)} 已经成功。`,
   staleAfterRead: (read, reader) => zh`${readText(read, '旧值')}，而此前 ${reader} 已经读到较新的值。`,

@@ -1,13 +1,13 @@
 import { assignmentsIn } from '#model/strings/en-phrases.ts';
 import { translate } from '#model/translation.ts';
 import type { commitConclusionStrings } from '#protocols/shared/transactions/strings/en-conclusion.ts';
-import { nodeList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
+import { assignmentList, nodeList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
 
 const because = (cause: string | null): string => (cause === null ? '' : zh`，因为 ${cause}`);
 
 export const table = translate<typeof commitConclusionStrings>('commit-conclusion', {
-  transaction: (command) => `事务（${assignmentsIn(command)?.join('，') ?? command}）`,
+  transaction: (command) => `事务（${assignmentList(assignmentsIn(command) ?? [command])}）`,
   none: '还没有事务开始。',
   headlines: {
     commit: (isOnly, applied) =>

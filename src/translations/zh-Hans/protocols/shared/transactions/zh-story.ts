@@ -1,7 +1,8 @@
 /** How the rounds of the commit protocols refer to transactions and keys. */
 import type { NodeId } from '#model/protocol.ts';
 import type { Named } from '#protocols/shared/transactions/strings/en-story.ts';
-import { commandText } from '#translations/zh-Hans/zh-phrases.ts';
+import { assignmentsIn } from '#model/strings/en-phrases.ts';
+import { assignmentList } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 /** '该事务', 'c2 的事务' or 'c2 先前的事务'. */
@@ -19,6 +20,6 @@ export const keyList = (keys: readonly string[]): string => list([...new Set(key
 
 /** 'c1 的事务（x = 1，y = 2）', or 'c1 的事务“get x; add y 1”'. */
 export function withCommand(client: NodeId, command: string): string {
-  const text = commandText(command);
-  return zh`${client} 的事务${text.startsWith('“') ? text : `（${text.replaceAll(', ', '，')}）`}`;
+  const assignments = assignmentsIn(command);
+  return zh`${client} 的事务${assignments === null ? `“${command}”` : `（${assignmentList(assignments)}）`}`;
 }
