@@ -43,6 +43,8 @@ export interface ExportedOperation {
 
 /** Parses and prints the commands that clients accept, such as `put x 1`. */
 export interface CommandLanguage {
+  /** It has the `traffic` command, so the page offers its Traffic button. */
+  readonly hasTraffic?: true;
   /** Throws a TextError that says what is wrong and how to correct it. */
   parse(text: string): Plain;
   print(command: Plain): string;

@@ -1,9 +1,7 @@
-/** Decides which rounds take the headline during live Play, and for how long. */
-import { readingTime } from '#app/learn/guide/pace.ts';
+/** Decides which rounds take the headline during live Play. */
 import { beatsOfRounds } from '#app/narration/rounds/narrator.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import type { Branch } from '#app/run/branch.ts';
-import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { runningAmong } from '#model/reach.ts';
 import type { Round } from '#model/story.ts';
@@ -31,6 +29,10 @@ export function leadersAt(reading: Reading, branch: Branch, seq: number): readon
   return serversIn('leading', reading, branch, seq).toSorted((a, b) => b.epoch - a.epoch);
 }
 
+export function isLeaderless(reading: Reading, branch: Branch, seq: number): boolean {
+  return reading.voice.roundTable?.electsLeaders === true && leadersAt(reading, branch, seq).length === 0;
+}
+
 /** Under traffic, only the user's actions, faults, elections and new kinds of round are news. Otherwise, every round is. */
 export function isNews(reading: Reading, branch: Branch, round: Round): boolean {
   if (trafficIn(branch.moments[round.to]!.world).length === 0) return true;
@@ -39,15 +41,8 @@ export function isNews(reading: Reading, branch: Branch, round: Round): boolean 
   const [before, after] = [round.from - 1, round.to].map((seq) =>
     JSON.stringify([leadersAt(reading, branch, seq), serversIn('seeking', reading, branch, seq).length > 0]),
   );
-  // Now counts the clients' requests, whatever becomes of them.
-  const { servers } = branch.scenario;
-  const isAboutClients =
-    round.kind === 'protocol' && beatsOfRounds.get(round)!.every(({ node }) => !servers.includes(node));
-  return before !== after || !(isAboutClients || isRoutine(reading, branch, round));
-}
-
-/** In real ms. `reasons` are the lines of Why?, if it is open. */
-export function timeToRead(round: Round, reasons?: readonly string[]): number {
-  const { chapter = '', text, outlook = '' } = round;
-  return readingTime(joinSentences([chapter, text, ...(reasons ?? [outlook])]).trim());
+  if (before !== after || round.kind !== 'protocol') return true;
+  // Now counts the clients' requests, whatever becomes of them. Without a leader, it is no news that they fail.
+  const isAboutClients = beatsOfRounds.get(round)!.every(({ node }) => !branch.scenario.servers.includes(node));
+  return !isAboutClients && !isLeaderless(reading, branch, round.to) && !isRoutine(reading, branch, round);
 }

@@ -1,7 +1,10 @@
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
 import { readingOf } from '#app/narration/rounds/stops.ts';
+import { parse } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
+import { openStory } from '#testing/frames.ts';
 import { goldenAsync, playVariation } from '#testing/golden-runs.ts';
+import { goTo, settled } from '#testing/idle-lab.ts';
 import { pressesOf } from '#testing/presses.ts';
 import { endsFold, isRoutine } from './routine.ts';
 
@@ -27,3 +30,20 @@ test('the presses through scenarios with and without a guide are as recorded', (
       .map(({ round, folded }) => `${round.name}${folded.length === 0 ? '' : `, after ${folded.length} folded`}`)
       .join('\n');
   }));
+
+test('a round that Undo has removed no longer makes its kind routine', async () => {
+  const lab = await openStory(await load('raft'));
+  const reading = await readingOf(lab.store.getState().branch, 'en');
+  const isRecoveryRoutine = async (start: number): Promise<boolean> => {
+    await lab.choose(parse('crash n1'), start);
+    await lab.choose(parse('restart n1'), start + 300);
+    await goTo(lab, start + 800);
+    const { branch } = lab.store.getState();
+    const round = reading.whole(branch).findLast(({ name }) => name === 'Apply')!;
+    return isRoutine(reading, branch, round);
+  };
+  const first = await isRecoveryRoutine(1_000);
+  for (const _ of [1, 2]) lab.undo();
+  await settled(lab);
+  expect([first, await isRecoveryRoutine(2_000), await isRecoveryRoutine(3_000)]).toEqual([false, false, true]);
+});

@@ -3,7 +3,7 @@ import { defineStrings } from '#model/language.ts';
 
 const en = {
   election:
-    'Only a leader can add entries, and each term has at most one, so a server that wants to lead must win a new term.',
+    'A leader’s heartbeats reset the election timer. Each term has at most one leader, so a candidate must win a new term.',
   logMatching:
     'A follower accepts entries only if its log matches the leader’s just before them, so the logs agree up to there.',
   commitIndex: 'Only the leader counts copies. Followers learn what is committed from its next AppendEntries.',

@@ -97,7 +97,7 @@ const en = {
     isJoint: boolean,
   ) => {
     const reason = {
-      timeout: does(nodes, 'times out', 'time out'),
+      timeout: `${does(nodes, 'times out', 'time out')} without a heartbeat`,
       'pre-vote': does(nodes, 'has enough support', 'have enough support'),
       transfer: does(nodes, 'is told to take over', 'are told to take over'),
     }[cause];

@@ -22,6 +22,7 @@ export function withWorkload(language: CommandLanguage): CommandLanguage {
 export function withTraffic(language: CommandLanguage): CommandLanguage {
   return {
     ...language,
+    hasTraffic: true,
     parse: (text) => parseTraffic(text) ?? language.parse(text),
     print(command) {
       if (!isWorkload(command) || command.from === undefined) return language.print(command);

@@ -42,10 +42,10 @@ const OBJECTIONS = {
   'last-leader': '规则关闭后，上一任 Leader 会被拒绝',
 };
 
-const CAUSES = { timeout: '超时', 'pre-vote': '得到了足够的支持', transfer: '收到接任通知' };
+const CAUSES = { timeout: '没等到心跳而超时', 'pre-vote': '得到了足够的支持', transfer: '收到接任通知' };
 
 export const table = translate<typeof raftStoryStrings>('raftStory', {
-  heartbeats: '领导者的每次心跳都会重置跟随者的选举计时器。',
+  heartbeats: 'Leader 的每次心跳都会重置 Follower 的选举计时器。',
   names: {
     refused: '请求被拒绝',
     preVote: 'PreVote',

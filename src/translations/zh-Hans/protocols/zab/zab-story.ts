@@ -61,7 +61,7 @@ function synchronises(leader: NodeId, transfers: readonly Transfer[]): string {
 }
 
 export const table = translate<typeof zabStoryStrings>('zabStory', {
-  heartbeats: '领导者与跟随者互发心跳（PING），以便发现故障。',
+  heartbeats: 'Leader 与 Follower 互发心跳（PING），以便发现故障。',
   names: {
     notification: '投票（选举阶段）',
     elected: '选出 Leader',

@@ -1,0 +1,204 @@
+/**
+ * Live Play on a fake clock. Times are real milliseconds at 1×.
+ *
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { Lab } from '#app/lab.ts';
+import { readingTime } from '#app/learn/guide/pace.ts';
+import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
+import { linkTo, openFragment } from '#app/site/address/address.ts';
+import { momentOf } from '#app/state.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { openingScenario } from '#model/scenario-preset.ts';
+import type { Round } from '#model/story.ts';
+import { parse } from '#model/text.ts';
+import { plugins } from '#protocols/index.ts';
+import paxos from '#protocols/paxos/index.ts';
+import raft from '#protocols/raft/index.ts';
+import ring from '#protocols/ring/index.ts';
+import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
+import zab from '#protocols/zab/index.ts';
+import { FRAME_MS, openStory, playFrames, stubFrames } from '#testing/frames.ts';
+import { goTo, settled } from '#testing/idle-lab.ts';
+import { sample } from '#testing/sample.ts';
+import { tellScenario } from '#testing/story.ts';
+import { controllerOf } from './controller.ts';
+import { finaleAt, startExperiment } from './experiments.ts';
+import { leadersAt } from './headlines.ts';
+import { offersTraffic, toggleTraffic } from './traffic.ts';
+
+beforeEach(stubFrames);
+afterEach(() => void vi.unstubAllGlobals());
+
+const SUBJECTS = { raft, paxos, zab, twoPhase, ring };
+
+type Headline = Round | 'start' | 'now' | 'conclusion';
+
+interface Shown {
+  readonly headline: Headline;
+  ms: number;
+}
+
+const readingIn = (lab: Lab) => readingOf(lab.store.getState().branch, 'en');
+const isConcluded = (lab: Lab): boolean => controllerOf(lab).lull?.ending != null;
+const statusOf = (lab: Lab): string => lab.store.getState().status;
+
+/** Plays on, and returns the headlines in order and the share of frames in which time moved. */
+async function watch(lab: Lab, mostMs: number, isDone = (): boolean => false) {
+  const reading = await readingIn(lab);
+  const shown: Shown[] = [];
+  const times = new Set<number>();
+  const keyOf = (headline: Headline | undefined) => (typeof headline === 'object' ? headline.to : headline);
+  const ms = await playFrames(lab, mostMs, () => {
+    const { branch, cursor, time } = lab.store.getState();
+    const { lull } = controllerOf(lab);
+    const round = reading.latest(branch, cursor)?.round ?? 'start';
+    const headline = lull === null ? round : lull.ending === null ? 'now' : 'conclusion';
+    if (keyOf(shown.at(-1)?.headline) !== keyOf(headline)) shown.push({ headline, ms: 0 });
+    shown.at(-1)!.ms += FRAME_MS;
+    times.add(time);
+    return isDone();
+  });
+  const names = shown.map(({ headline }) => (typeof headline === 'object' ? headline.name : headline));
+  return { shown, names, ms, moving: (times.size * FRAME_MS) / ms };
+}
+
+/** A first story that has played to its conclusion, and is still playing. */
+async function concluded(plugin: ProtocolPlugin, lab?: Lab): Promise<Lab> {
+  lab ??= await openStory(plugin);
+  await goTo(lab, openingScenario(plugin).until);
+  controllerOf(lab).togglePlay();
+  await watch(lab, 60_000, () => isConcluded(lab));
+  expect(isConcluded(lab)).toBe(true);
+  return lab;
+}
+
+async function leadersOf(lab: Lab): Promise<() => readonly string[]> {
+  const reading = await readingIn(lab);
+  return () => leadersAt(reading, lab.store.getState().branch, lab.store.getState().cursor).map(({ node }) => node);
+}
+
+test.each(sample('live stories', Object.keys(SUBJECTS) as (keyof typeof SUBJECTS)[], { oneIn: 2 }))(
+  'in %s, time moves while every sentence is read, and Play goes on after the conclusion',
+  async (name) => {
+    const plugin = SUBJECTS[name];
+    const lab = await openStory(plugin);
+    controllerOf(lab).togglePlay();
+    const { shown, moving } = await watch(lab, 200_000, () => isConcluded(lab));
+    const { rounds } = await tellScenario(plugin, openingScenario(plugin).id);
+    expect(shown.map(({ headline }) => headline)).toEqual(['start', ...rounds, 'conclusion']);
+    for (const [index, { text }] of rounds.entries()) {
+      expect(shown[index + 1]!.ms).toBeGreaterThanOrEqual(readingTime(text) - FRAME_MS);
+      expect(shown[index + 1]!.ms).toBeLessThan(readingTime(text) + 6_000);
+    }
+    expect(moving).toBeGreaterThan(0.75);
+    expect((await watch(lab, 5_000)).names).toEqual(['conclusion']);
+    expect(statusOf(lab)).toBe('playing');
+  },
+);
+
+test('heartbeats keep moving under the conclusion, which survives a pause but not a step', async () => {
+  const lab = await concluded(raft);
+  const controller = controllerOf(lab);
+  controller.togglePlay();
+  expect([statusOf(lab), isConcluded(lab)]).toEqual(['paused', true]);
+  controller.togglePlay();
+  const { names, moving } = await watch(lab, 5_000);
+  expect([names, moving > 0.95]).toEqual([['conclusion'], true]);
+  controller.stepEvent(-1);
+  await settled(lab);
+  expect([statusOf(lab), controller.lull]).toEqual(['paused', null]);
+});
+
+describe('after the leader crashes', () => {
+  const cases = (['raft', 'zab'] as const).flatMap((name) =>
+    [3, 5, 9].flatMap((size) => [false, true].map((hasTraffic) => [name, size, hasTraffic] as const)),
+  );
+  test.each(sample('live elections', cases, { oneIn: 4, name: (one) => one.join(), groups: ([name]) => [name] }))(
+    '%s with %i servers elects another within 15 seconds (traffic: %s)',
+    async (name, size, hasTraffic) => {
+      const plugin = SUBJECTS[name];
+      const lab = await openStory(plugin);
+      await lab.open(plugin, { ...openingScenario(plugin).scenario, servers: servers(size) }, null);
+      await concluded(plugin, lab);
+      if (hasTraffic) await toggleTraffic(controllerOf(lab));
+      await watch(lab, 8_000);
+      const leaders = await leadersOf(lab);
+      await lab.choose(parse(`crash ${leaders()[0]}`));
+      const { ms, names } = await watch(lab, 60_000, () => leaders().length > 0);
+      expect(names[0]).toBe('Crash');
+      expect(ms).toBeLessThanOrEqual(15_000);
+    },
+  );
+});
+
+test('a round that is many heartbeats away comes within six seconds of the sentence before it', async () => {
+  const lab = await openStory(raft);
+  const { scenario } = openingScenario(raft);
+  await lab.open(raft, { ...scenario, plan: [[5_000, parse('crash n1')]] }, null);
+  await goTo(lab, 1_000);
+  controllerOf(lab).togglePlay();
+  const { ms } = await watch(lab, 60_000, () => momentOf(lab.store.getState()).world.nodes['n1']!.status === 'down');
+  expect(ms).toBeLessThanOrEqual(6_000);
+});
+
+test('with reduced motion, time changes only with an event, and the conclusion stays', async () => {
+  const lab = await openStory(raft);
+  lab.setPreferences({ motion: 'reduced' });
+  await concluded(raft, lab);
+  const steps: boolean[] = [];
+  lab.store.subscribe((now, before) => now.time !== before.time && steps.push(now.cursor > before.cursor));
+  expect((await watch(lab, 8_000)).names).toEqual(['conclusion']);
+  expect(steps.length).toBeGreaterThan(3);
+  expect(steps).not.toContain(false);
+});
+
+test('an experiment acts on the present, and one that goes back keeps playing', async () => {
+  for (const [plugin, branches] of [
+    [raft, 1],
+    [twoPhase, 2],
+  ] as const) {
+    const lab = await concluded(plugin);
+    await watch(lab, 3_000);
+    const { since, ending } = controllerOf(lab).lull!;
+    const conclusions = await conclusionsOf(await readingIn(lab));
+    const [experiment] = finaleAt(conclusions, lab.store.getState().branch, since, ending!, 'en').experiments;
+    await startExperiment(lab, experiment!);
+    const { shown } = await watch(lab, 200_000, () => isConcluded(lab));
+    const { branch, branches: all } = lab.store.getState();
+    const { lull } = controllerOf(lab);
+    expect(shown[0]!.ms).toBeGreaterThan(2_000);
+    expect([all.length, statusOf(lab)]).toEqual([branches, 'playing']);
+    expect(finaleAt(conclusions, branch, lull!.since, lull!.ending!, 'en').question).toBe(experiment!.question);
+  }
+});
+
+describe('traffic', () => {
+  test('is offered in every core subject but Paxos, and not in an embedded lab', async () => {
+    const labs = await Promise.all(Object.values(SUBJECTS).map(openStory));
+    expect(labs.map((lab) => offersTraffic(controllerOf(lab)))).toEqual([true, false, true, true, true]);
+    labs[0]!.screen.store.setState({ embedded: true });
+    expect(offersTraffic(controllerOf(labs[0]!))).toBe(false);
+  });
+
+  test('starts Play, leaves the headline to the news, and ends with a conclusion', async () => {
+    const lab = await concluded(raft);
+    const controller = controllerOf(lab);
+    lab.pause();
+    await toggleTraffic(controller);
+    expect((await watch(lab, 25_000)).names.slice(1)).toEqual(['now']);
+    await controller.act([parse('partition n3 | n1,n2,c1')]);
+    const { names } = await watch(lab, 45_000);
+    expect(names.filter((name) => name !== 'now')).toEqual(['Partition', 'RequestVote', 'Leader elected']);
+    expect((await leadersOf(lab))()).toEqual([expect.stringMatching(/n[12]/), 'n3']);
+
+    const other = await openStory(raft);
+    await openFragment(other, plugins, `#${(await linkTo(lab)).fragment}`);
+    expect(controllerOf(other).lull?.ending).toBeNull();
+
+    await toggleTraffic(controller);
+    expect((await watch(lab, 60_000, () => isConcluded(lab))).names.at(-1)).toBe('conclusion');
+  });
+});
