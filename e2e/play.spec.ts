@@ -20,7 +20,7 @@ async function playAfterConclusion(lab: Lab): Promise<void> {
   await lab.settles();
   await lab.page.evaluate(() => window.lab.screen.queue(() => window.lab.run.reach(1_000)));
   await lab.play();
-  await expect(lab.narration).toContainText('Each heartbeat from the leader resets');
+  await expect(lab.narration).toContainText('Each heartbeat resets');
 }
 
 test('Play names heartbeats, goes on after a card’s action, and survives a reload', async ({ lab, page }) => {

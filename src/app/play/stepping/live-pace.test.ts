@@ -175,6 +175,18 @@ test('an experiment acts on the present, and one that goes back keeps playing', 
   }
 });
 
+test('a violation pauses Play at its round', async () => {
+  const lab = await openStory(raft);
+  const { scenario } = openingScenario(raft);
+  await lab.open(raft, { ...scenario, off: ['vote-once'] }, null);
+  await goTo(lab, 1);
+  for (const node of ['n1', 'n2']) await lab.choose(parse(`fire ${node} election`));
+  controllerOf(lab).togglePlay();
+  const { shown } = await watch(lab, 60_000);
+  expect(shown.at(-1)!.headline).toMatchObject({ kind: 'violation', to: lab.store.getState().cursor });
+  expect(statusOf(lab)).not.toBe('playing');
+});
+
 describe('traffic', () => {
   test('is offered in every core subject but Paxos, and not in an embedded lab', async () => {
     const labs = await Promise.all(Object.values(SUBJECTS).map(openStory));

@@ -53,7 +53,7 @@ const OBJECTIONS = {
 };
 
 const en = {
-  heartbeats: 'Each heartbeat from the leader resets a follower’s election timer.',
+  heartbeats: 'Each heartbeat resets a follower’s election timer.',
   names: {
     refused: 'Request refused',
     preVote: 'PreVote',

@@ -45,7 +45,7 @@ const OBJECTIONS = {
 const CAUSES = { timeout: '没等到心跳而超时', 'pre-vote': '得到了足够的支持', transfer: '收到接任通知' };
 
 export const table = translate<typeof raftStoryStrings>('raftStory', {
-  heartbeats: 'Leader 的每次心跳都会重置 Follower 的选举计时器。',
+  heartbeats: '每次心跳都会重置 Follower 的选举计时器。',
   names: {
     refused: '请求被拒绝',
     preVote: 'PreVote',
