@@ -25,19 +25,19 @@ test('model checking tries all schedules within small bounds, and the result sta
   page,
 }) => {
   await openSearch(lab);
-  await page.getByLabel('Timeouts').fill('1');
+  await page.getByRole('combobox', { name: 'Variant' }).selectOption('crash');
   await page.getByLabel('Crashes').fill('0');
   await start(lab);
   await status(lab, 'Done');
   await expect(
     page.getByText(
-      /^Every schedule with 3 servers, term up to \d, 1 timeout, .*states\. (All )?\d+ properties hold[^.]*\.$/,
+      /^Every schedule with 3 servers, term up to 1, 1 timeout, .*states\. (All )?\d+ properties hold[^.]*\. Linearizability was not checked\.$/,
     ),
   ).toBeVisible();
   await expect(
     page.getByRole('main').getByRole('listitem').filter({ hasText: properties['ElectionSafety']!.title }),
   ).toContainText('holds');
-  await expect(page.getByText(/12 properties hold, and 3 had nothing to check\.$/)).toBeVisible();
+  await expect(page.getByText(/12 properties hold, and 3 had nothing to check\./)).toBeVisible();
   await expect(
     page.getByRole('main').getByRole('listitem').filter({ hasText: properties['ReadSafety']!.title }),
   ).toContainText('nothing to check');
@@ -53,13 +53,13 @@ test('two-phase commit is searched with two coordinators', async ({ lab, page })
   skipUnlessSampled();
   await openSearch(lab);
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('two-phase');
-  await page.getByRole('combobox', { name: 'Settings' }).selectOption('Other coordinators: n2');
+  await page.getByRole('combobox', { name: 'Variant' }).selectOption('Other coordinators: n2');
   await expect(page.getByRole('spinbutton', { name: 'Clients' })).toHaveValue('2');
   for (const bound of ['Timeouts', 'Crashes']) await page.getByLabel(bound).fill('0');
   await start(lab);
   await status(lab, 'Done');
   await expect(
-    page.getByText(/^Every schedule with 3 servers, .*2 commands: .*states\. (All )?\d+ properties hold[^.]*\.$/),
+    page.getByText(/^Every schedule with 3 servers, .*2 commands: .*states\. (All )?\d+ properties hold[^.]*\./),
   ).toBeVisible();
 });
 

@@ -48,9 +48,10 @@ export interface PropertyResult {
   /** Why the property is not guaranteed or not applicable. */
   readonly exemption: Exemption | null;
   /**
-   * Why it was not checked: nothing relevant happened, the checker gave up, or it is timed and time was not modelled.
+   * Why it was not checked: nothing relevant happened, the checker gave up, or it needs the clock or the clients' history,
+   * which the model checker does not have.
    */
-  readonly unchecked: 'no-case' | 'undecided' | 'timed' | null;
+  readonly unchecked: 'no-case' | 'undecided' | 'timed' | 'no-history' | null;
 }
 
 /**

@@ -1,9 +1,10 @@
 /** The states of properties over many runs: those of the model checker, or random tests. */
+import { isOwnPlugin } from '#model/own-tests.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { exemptionOf, NO_CLOCK } from '#model/property.ts';
 import type { Params } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
-import { initialCheckState, type Verdict } from './properties.ts';
+import { initialCheckState, PROMISES, type Verdict } from './properties.ts';
 import { notApplicable, type PropertyResult } from './property-states.ts';
 
 /** A property that failed without being guaranteed, and the `Exemption.kind` of the fault or setting that allowed it. */
@@ -32,7 +33,7 @@ export function searchResults(
   const always = plugin.properties.filter(({ kind }) => kind === 'always');
   const observed = scenario === null ? null : initialCheckState(plugin, scenario).observed;
   const names = [...always.map(({ name }) => name), ...[...violated, ...unguaranteed].map(({ property }) => property)];
-  return [...new Set(names)].map((name): PropertyResult => {
+  const results = [...new Set(names)].map((name): PropertyResult => {
     const plain = { name, failure: null, exemption: null, unchecked: null };
     const violation = violated.find(({ property }) => property === name);
     if (violation !== undefined) return { ...plain, state: 'violated', failure: { ...violation, seq: null } };
@@ -45,6 +46,14 @@ export function searchResults(
     if (scenario !== null && property.timed === true) return { ...plain, state: 'not-checked', unchecked: 'timed' };
     return wasTried(name) ? { ...plain, state: 'holds' } : { ...plain, state: 'not-checked', unchecked: 'no-case' };
   });
+  return scenario === null ? results : [...results, ...uncheckedHistories(plugin, scenario)];
+}
+
+/** The model checker keeps no history of the clients' operations, except in a user's protocol, which has a property for it. */
+function uncheckedHistories(plugin: ProtocolPlugin, scenario: Scenario): readonly PropertyResult[] {
+  if (plugin.spec === null || isOwnPlugin(plugin)) return [];
+  const names = [PROMISES.linearizable, ...(plugin.guarantee(scenario) === 'sequential' ? [PROMISES.sequential] : [])];
+  return names.map((name) => ({ name, state: 'not-checked', failure: null, exemption: null, unchecked: 'no-history' }));
 }
 
 /** The model checker records such a failure as a sighting under the name of the property that failed. */

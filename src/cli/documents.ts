@@ -54,20 +54,26 @@ export interface BalanceDocument {
   readonly settings: { readonly [key: string]: Plain };
 }
 
+interface SearchLimits extends Bounds {
+  readonly servers: number;
+  readonly clients: number;
+  readonly commands: readonly string[];
+  readonly timers: readonly string[];
+}
+
 /** What `explore --json` prints. */
 export interface ExploreDocument extends PropertyStates {
   /** The name of the protocol or reference model. */
   readonly subject: string;
   readonly off: readonly RuleId[];
   /** The bounds of the search. It is null for a reference model, which has only a size. */
-  readonly within:
-    | (Bounds & {
-        readonly servers: number;
-        readonly clients: number;
-        readonly commands: readonly string[];
-        readonly timers: readonly string[];
-      })
-    | null;
+  readonly within: SearchLimits | null;
+  /** After a ready-made search, the protocol's other ones, which `--variant` selects. */
+  readonly otherVariants: readonly {
+    readonly name: string;
+    readonly settings: { readonly [setting: string]: Plain };
+    readonly within: SearchLimits;
+  }[];
   readonly distinct: number;
   /** The number of generated states, including duplicates. */
   readonly generated: number;

@@ -9,7 +9,7 @@ import { Exploration, type ExploreResult } from '#hosts/explore/pool.ts';
 import { openSubject } from '#hosts/explore/subject.ts';
 import { isOwnPlugin } from '#model/own-tests.ts';
 import { pluginForSearch, type ProtocolPlugin } from '#model/plugin.ts';
-import { startingBounds, type Bounds, type Setup } from '#model/search-config.ts';
+import { DEFAULT_VARIANT, startingBounds, type Bounds, type Setup } from '#model/search-config.ts';
 import { BadInput } from './bad-input.ts';
 import { throwFirstLoadError, knownRules, LANGUAGE, readText, strings } from './input.ts';
 import { propertiesOf, stepsOf, violationOf, withFormat } from './result.ts';
@@ -17,16 +17,21 @@ import { statesOf, withUnjudged } from './states.ts';
 import type { ExploreOptions, PropertyStates, Result } from './types.ts';
 
 const STATES = 300_000;
+/** Enough for every variant of the built-in protocols to finish. */
+const VARIANT_STATES = 1_200_000;
 /** A multiple of the budget that `verify` gives to each of its searches. */
 const EFFORT = 10;
 
 export async function exploreProtocol(plugin: ProtocolPlugin, options: ExploreOptions): Promise<Result> {
+  const variant = variantOf(options);
+  const failing = Object.keys(options).length === 0 ? await findFailingSetup(plugin) : undefined;
   const subject = {
     type: 'plugin',
-    setup: (Object.keys(options).length === 0 ? await findFailingSetup(plugin) : undefined) ?? setupOf(plugin, options),
+    setup: failing ?? setupOf(plugin, { ...options, variant }),
     symmetric: true,
   } as const;
-  const bounds = { ...NO_BOUNDS, states: options.states ?? STATES };
+  const isVariant = !isOwnPlugin(plugin) && variant !== undefined;
+  const bounds = { ...NO_BOUNDS, states: options.states ?? (isVariant ? VARIANT_STATES : STATES) };
   const found = await new Exploration(
     { subject, order: 'breadth', bounds, all: false, seed: 1, workers: 1 },
     () => {},
@@ -85,18 +90,39 @@ function resultOf(plugin: ProtocolPlugin, setup: Setup, found: ExploreResult): R
   };
 }
 
+/** The variant that the options name, or the default one if they change nothing about what is searched. */
+export function variantOf({
+  variant,
+  off = [],
+  settings = {},
+  states: _,
+  ...rest
+}: ExploreOptions): string | undefined {
+  const isPlain =
+    off.length + Object.keys(settings).length === 0 && Object.values(rest).every((one) => one === undefined);
+  return variant ?? (isPlain ? DEFAULT_VARIANT : undefined);
+}
+
+/** The names of a protocol's searches, starting with the default one. */
+export function variantNames({ search: { variants = [] } }: ProtocolPlugin): readonly string[] {
+  return [DEFAULT_VARIANT, ...variants.map(({ name }) => name)];
+}
+
 /**
- * Applies the options to the protocol's default search setup. `startsWith` supplies the bounds that the options omit.
+ * Applies the options to `options.variant`, or else to the protocol's usual setup. `startsWith` supplies the bounds that
+ * the options omit.
  */
 export function setupOf(plugin: ProtocolPlugin, options: ExploreOptions, startsWith = startingBounds): Setup {
-  const { off = [], settings = {}, requests, timers, terms, servers, clients, states: _, ...faults } = options;
+  const { variant, off = [], settings = {}, requests, timers, terms, servers, clients, states: _, ...faults } = options;
   knownRules(plugin, off);
+  if (variant !== undefined && !variantNames(plugin).includes(variant))
+    throw new BadInput(strings.unknownVariant(variant, variantNames(plugin)));
   const loadErrors: LoadError[] = [];
   const timersKnown = Object.keys(plugin.strings[LANGUAGE].timers);
   for (const name of timers ?? [])
     if (!timersKnown.includes(name)) throw new BadInput(strings.unknownTimer(name, timersKnown));
-  const usual = plugin.search.usual(off);
-  const setup = plugin.search.setup(servers ?? usual.servers, clients ?? usual.clients, off);
+  const usual = plugin.search.usual(off, variant);
+  const setup = plugin.search.setup(servers ?? usual.servers, clients ?? usual.clients, off, variant);
   const config = { ...setup.scenario.config, ...pluginSettings(loadErrors, plugin, settings) };
   throwFirstLoadError(loadErrors);
   const fixed = plugin.search.fixed?.find((key) => config[key] !== setup.scenario.config[key]);

@@ -136,7 +136,7 @@ export interface MeasuredProperty {
   readonly state: PropertyState;
   readonly failure: { readonly property: string; readonly seq: number | null; readonly params: Params } | null;
   readonly exemption: Exemption | null;
-  readonly unchecked: 'no-case' | 'undecided' | 'timed' | null;
+  readonly unchecked: 'no-case' | 'undecided' | 'timed' | 'no-history' | null;
   readonly at: Millis | null;
 }
 

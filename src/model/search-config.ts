@@ -62,13 +62,25 @@ export interface Setup {
   /** Kinds of clients' timers that may fire. */
   readonly clientTimers: readonly string[];
   readonly bounds: Bounds;
-  /** The bounds follow from the faults that the protocol allows, so `startingBounds` does not raise them. */
+  /** The bounds were chosen as a whole, so `startingBounds` does not raise them. */
   readonly hasExactBounds?: true;
 }
 
 /**
- * The default bounds. They allow at least one command and one crash, because many properties would otherwise have
- * nothing to check. If a rule is off, they allow only what its violation needs.
+ * The variant that is searched if the user chooses nothing. It finishes within about a million states, has rival leaders
+ * or proposals where the protocol does, and would expose a missing safety rule.
+ */
+export const DEFAULT_VARIANT = 'default';
+
+/** Another search that is worth running. `config` has the settings that set it apart, and is empty if its bounds do. */
+export interface SearchVariant {
+  readonly name: string;
+  readonly config: Scenario['config'];
+}
+
+/**
+ * The bounds that the user's options start from. They allow at least one command and one crash, because many properties
+ * would otherwise have nothing to check. If a rule is off, they allow only what its violation needs.
  */
 export function startingBounds({ bounds, hasExactBounds, scenario: { off } }: Setup): Bounds {
   const { crashes, requests } = bounds;
@@ -77,23 +89,31 @@ export function startingBounds({ bounds, hasExactBounds, scenario: { off } }: Se
     : { ...bounds, crashes: Math.max(1, crashes), requests: Math.max(1, requests) };
 }
 
+/** The setup of a variant, with its own cluster, bounds and commands. */
+export function variantSetup(search: Pick<SearchConfig, 'usual' | 'setup'>, variant: string): Setup {
+  const { servers, clients } = search.usual([], variant);
+  const setup = search.setup(servers, clients, [], variant);
+  const bounds = startingBounds(setup);
+  return { ...setup, bounds, commands: setup.commands.slice(0, bounds.requests) };
+}
+
 /** Field names here match fields at any depth in states, disks, messages and the observer's data. */
 export interface SearchConfig<S = unknown, M = unknown, D = unknown, G = unknown> {
   /**
-   * Other settings that are worth checking separately. A `variant` argument is an index into this list, and defaults to
-   * the usual settings.
+   * A `variant` argument is the name of one of these, or `DEFAULT_VARIANT`. Without one, the result is the setup that a
+   * user's own bounds and settings are applied to.
    */
-  readonly variants?: readonly Scenario['config'][];
+  readonly variants?: readonly SearchVariant[];
   /**
    * The smallest cluster that shows the effect of switching these rules off, or that exercises all rules if none is
    * off.
    */
-  usual(off: readonly RuleId[], variant?: number): { readonly servers: number; readonly clients: number };
+  usual(off: readonly RuleId[], variant?: string): { readonly servers: number; readonly clients: number };
   /**
    * Returns a setup in which no safety property depends on time and nothing repeats automatically. Its settings and
    * commands may depend on which rules are off. For example, a rule about reads matters only if clients read.
    */
-  setup(servers: number, clients: number, off: readonly RuleId[], variant?: number): Setup;
+  setup(servers: number, clients: number, off: readonly RuleId[], variant?: string): Setup;
   /** Settings that the setup depends on, so that a search cannot change them. */
   readonly fixed?: readonly string[];
   /** Properties that model checking adds or replaces, with the observer that it uses. See `pluginForSearch`. */

@@ -50,6 +50,8 @@ export const en = {
     'a think time belongs to a closed loop, which has no rate; give either a rate, or users and a think time',
   fixedSetting: (key: string, value: string) =>
     `this search only works with ${key}=${value}; use random tests (fuzz) for other values`,
+  unknownVariant: (name: string, known: readonly string[]) =>
+    `unknown variant '${name}'; use one of: ${known.join(', ')}`,
   unknownTimer: (name: string, known: readonly string[]) => `unknown timer '${name}'; use one of: ${known.join(', ')}`,
   dedup: {
     unknownChunker: (text: string) => `unknown chunker '${text}'; use cdc, cdc:BYTES or fixed:BYTES, as in fixed:65536`,

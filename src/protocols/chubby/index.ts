@@ -39,7 +39,7 @@ export default lockPlugin({
   }),
   search: {
     usual: { timers: ['election', 'session', 'lock-delay'], bounds: { timeouts: 7 } },
-    byRule: lossBy('local-lease'),
+    byRule: { default: { bounds: { crashes: 0, timeouts: 3 } }, ...lossBy('local-lease') },
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomChubby,
   glossary: async () => (await import('./strings/glossary.ts')).chubbyGlossary,

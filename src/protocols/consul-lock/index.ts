@@ -29,7 +29,7 @@ export default lockPlugin({
   log: raftLog(commandText),
   search: {
     usual: { config: { diskLatency: 0, snapshotEvery: 0 }, timers: ['election', 'ttl'] },
-    byRule: lossBy('session', { renewalDeadline: true }),
+    byRule: { default: { bounds: { crashes: 0 } }, ...lossBy('session', { renewalDeadline: true }) },
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomConsulLock,
   roundTable: async () => (await import('./story/story.ts')).consulLockRoundTable,

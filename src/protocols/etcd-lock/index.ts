@@ -29,7 +29,11 @@ export default lockPlugin({
   log: raftLog(commandText),
   search: {
     usual: { config: { diskLatency: 0, snapshotEvery: 0 }, timers: ['election', 'ttl'] },
-    byRule: { ...lossBy('session'), 'guard-writes': { config: { protection: 'transaction' } } },
+    byRule: {
+      default: { bounds: { crashes: 0 } },
+      ...lossBy('session'),
+      'guard-writes': { config: { protection: 'transaction' } },
+    },
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomEtcdLock,
   roundTable: async () => (await import('./story/story.ts')).etcdLockRoundTable,

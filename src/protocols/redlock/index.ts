@@ -35,6 +35,7 @@ export default lockPlugin({
     // Clocks stand still in model checking, so keys must expire by their timers.
     usual: { servers: 4, config: { wallClock: false }, bounds: { timeouts: 2 } },
     byRule: {
+      default: { bounds: { crashes: 1, inflight: 4 } },
       ...lossBy('validity'),
       'fsync-or-wait': { config: { recovery: 'wait', persistence: 'everysec' }, bounds: { crashes: 1 } },
       'owner-check': withExpiry('owner'),

@@ -43,7 +43,7 @@ export default lockPlugin({
       clientTimers: ['reconnect'],
       bounds: { timeouts: 8 },
     },
-    byRule: lossBy('silence'),
+    byRule: { default: { bounds: { crashes: 0, timeouts: 3 } }, ...lossBy('silence') },
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomZookeeperLock,
   roundTable: async () => (await import('./story/story.ts')).zookeeperLockRoundTable,

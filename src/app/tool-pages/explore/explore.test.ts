@@ -1,5 +1,5 @@
 /** The search uses exactly the commands that the form shows, which match the command line's defaults. */
-import { startingBounds } from '#model/search-config.ts';
+import { DEFAULT_VARIANT, startingBounds } from '#model/search-config.ts';
 import { plugins } from '#protocols/index.ts';
 import { afterEach, expect, test } from 'vitest';
 import { exploration, setupOf } from './explore.ts';
@@ -13,7 +13,7 @@ test.each(plugins.map((source) => [source.name, source] as const))(
     for (const off of [[], ...plugin.rules.map(({ id }) => [id])]) {
       exploration.turnTo(name, off);
       const { commands, bounds, scenario } = setupOf(plugin, exploration.store.getState().draft)!;
-      const usual = plugin.search.setup(scenario.servers.length, scenario.clients.length, off);
+      const usual = plugin.search.setup(scenario.servers.length, scenario.clients.length, off, DEFAULT_VARIANT);
       const starting = startingBounds(usual);
       expect(commands).toEqual(usual.commands.slice(0, starting.requests));
       expect(bounds).toEqual({ ...starting, requests: commands.length });
@@ -25,8 +25,8 @@ test('commands added in the form are included in the search', async () => {
   const paxos = await plugins.find(({ name }) => name === 'paxos')!.load();
   exploration.turnTo('paxos');
   expect(setupOf(paxos, exploration.store.getState().draft)).toMatchObject({
-    commands: ['propose x'],
-    bounds: { requests: 1 },
+    commands: ['propose x', 'propose y'],
+    bounds: { requests: 2 },
   });
   exploration.change({ commands: ['propose x', 'propose y', 'read'] });
   expect(setupOf(paxos, exploration.store.getState().draft)).toMatchObject({
@@ -41,7 +41,7 @@ test('two-phase commit can be searched with two coordinators, and each client ma
   expect(setupOf(twoPhase, exploration.store.getState().draft)!.scenario.config).not.toHaveProperty(
     'otherCoordinators',
   );
-  exploration.change({ variant: 0 });
+  exploration.change({ variant: 'two-coordinators' });
   expect(setupOf(twoPhase, exploration.store.getState().draft)).toMatchObject({
     scenario: { servers: ['n1', 'n2', 'n3'], clients: ['c1', 'c2'], config: { otherCoordinators: 'n2' } },
     asks: 'leaders',

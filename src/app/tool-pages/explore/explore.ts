@@ -6,7 +6,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { FaultKind, Shape } from '#checks/fuzz/shape.ts';
 import type { Millis, Plain, RuleId } from '#model/protocol.ts';
-import { startingBounds, type Bounds, type Setup } from '#model/search-config.ts';
+import { DEFAULT_VARIANT, startingBounds, type Bounds, type Setup } from '#model/search-config.ts';
 import type { Job, Order, SearchRequest, RunningSearch } from './job.ts';
 import { isSearchRunning } from './search-status.ts';
 import type { readShape } from './shape.ts';
@@ -21,8 +21,8 @@ export interface ExploreDraft {
   readonly protocol: string;
   readonly kind: SearchRequest['kind'];
   readonly off: readonly RuleId[];
-  /** An index into `SearchConfig.variants`, or null for the default settings. */
-  readonly variant: number | null;
+  /** The name of one of `SearchConfig.variants`, or `DEFAULT_VARIANT`. */
+  readonly variant: string;
   /** Null for the plugin's default. */
   readonly servers: number | null;
   readonly clients: number | null;
@@ -55,7 +55,7 @@ const DRAFT: ExploreDraft = {
   protocol: '',
   kind: 'explore',
   off: [],
-  variant: null,
+  variant: DEFAULT_VARIANT,
   servers: null,
   clients: null,
   bounds: {},
@@ -70,8 +70,7 @@ const DRAFT: ExploreDraft = {
 /** Returns the setup for an exhaustive search, or null if the plugin does not support one. */
 export function setupOf({ search }: ProtocolPlugin, draft: ExploreDraft): Setup | null {
   if (search === undefined) return null;
-  const { off } = draft;
-  const variant = draft.variant ?? undefined;
+  const { off, variant } = draft;
   const usual = search.usual(off, variant);
   const setup = search.setup(draft.servers ?? usual.servers, draft.clients ?? usual.clients, off, variant);
   const bounds = startingBounds(setup);
@@ -200,7 +199,7 @@ function requestOf(plugin: ProtocolPlugin, draft: ExploreDraft, shape: Shape | n
   const protocol = plugin.protocol.name;
   if (kind === 'fuzz') return { kind, protocol, off, seed, workers, shape };
   const setup = setupOf(plugin, draft);
-  return setup === null ? null : { kind, protocol, setup, order, symmetry, workers };
+  return setup === null ? null : { kind, protocol, setup, variant: draft.variant, order, symmetry, workers };
 }
 
 function begun(request: SearchRequest): Job {

@@ -17,6 +17,8 @@ export type SearchRequest =
       readonly kind: 'explore';
       readonly protocol: string;
       readonly setup: Setup;
+      /** The variant that the setup is based on. */
+      readonly variant?: string;
       readonly order: Order;
       readonly symmetry: boolean;
       readonly workers: number;

@@ -31,7 +31,7 @@ test('read properties are exercised only if a client reads', { tags: 'slow' }, (
   }
 });
 
-test.each(plugins)('the default search of $name allows a command and a crash', async ({ load }) => {
+test.each(plugins)('a search of $name with the user’s own bounds allows a command and a crash', async ({ load }) => {
   const { search } = await load();
   const { servers, clients } = search.usual([]);
   const { crashes, requests } = startingBounds(search.setup(servers, clients, []));

@@ -1,15 +1,16 @@
 /** The output of `explore`, as a JSON document and as text. */
 import { symmetricNodes } from '#checks/explore/plugin/symmetry.ts';
 import type { Proof } from '#checks/explore/plugin/trace.ts';
+import { PROMISES } from '#checks/properties.ts';
 import type { ExploreResult } from '#hosts/explore/pool.ts';
 import type { Subject } from '#hosts/explore/wire.ts';
 import { isOwnPlugin, type OwnPlugin } from '#model/own-tests.ts';
 import { countedNotes, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Property } from '#model/property.ts';
-import type { Setup } from '#model/search-config.ts';
+import { variantSetup, type Setup } from '#model/search-config.ts';
 import type { ExploreDocument } from '#cli/documents.ts';
 import { namesIn } from '#cli/state-lines.ts';
-import { exploredStates } from '#library/explore.ts';
+import { exploredStates, variantNames } from '#library/explore.ts';
 import { linkOf } from '#library/run.ts';
 import { withUnjudged } from '#library/states.ts';
 import type { PropertyStates } from '#library/types.ts';
@@ -23,6 +24,7 @@ export async function exploreDocument(
   plugin: ProtocolPlugin | null,
   subject: Subject,
   result: ExploreResult,
+  variant: string | undefined,
 ): Promise<ExploreDocument> {
   const { distinct, generated, depth, complete, end, violations, sightings, coverage, cases } = result;
   const [first] = violations;
@@ -42,6 +44,7 @@ export async function exploreDocument(
     subject: name,
     off: setup?.scenario.off ?? [],
     within,
+    otherVariants: plugin === null || variant === undefined ? [] : variantsBeside(plugin, variant),
     distinct,
     generated,
     depth,
@@ -80,7 +83,17 @@ function modelStates({ violations }: ExploreResult): PropertyStates {
   };
 }
 
-function withinOf({ scenario, bounds, commands, timers }: Setup): ExploreDocument['within'] {
+function variantsBeside(plugin: ProtocolPlugin, searched: string): ExploreDocument['otherVariants'] {
+  return variantNames(plugin)
+    .filter((name) => name !== searched)
+    .map((name) => ({
+      name,
+      settings: plugin.search.variants?.find((one) => one.name === name)?.config ?? {},
+      within: withinOf(variantSetup(plugin.search, name)),
+    }));
+}
+
+function withinOf({ scenario, bounds, commands, timers }: Setup): NonNullable<ExploreDocument['within']> {
   return { servers: scenario.servers.length, clients: scenario.clients.length, ...bounds, commands, timers };
 }
 
@@ -123,7 +136,7 @@ export function exploreSummary(document: ExploreDocument, plugin: ProtocolPlugin
       ? []
       : plugin !== null && isOwnPlugin(plugin)
         ? ownCoverageLines(document, plugin)
-        : coverageLines(document)),
+        : coverageLines(document, plugin)),
     ...steps.map((step, i) => `${String(i + 1).padStart(4)}  ${step}`),
     ...(violation === null ? [] : [violation]),
   ];
@@ -138,17 +151,19 @@ function stateLines(
 }
 
 /** Describes what the search did not reach or could not check. */
-function coverageLines(document: ExploreDocument): readonly string[] {
-  const { sometimes, toldApart, nothingToJudge, notTried, coverage } = document;
+function coverageLines(document: ExploreDocument, plugin: ProtocolPlugin | null): readonly string[] {
+  const { sometimes, toldApart, nothingToJudge, notTried, coverage, otherVariants } = document;
   const lines = [...stateLines(document, 'not-applicable')];
   const unseen = Object.keys(sometimes).filter((property) => sometimes[property] !== true);
   if (unseen.length > 0) lines.push(strings.unseen(unseen));
   if (toldApart > 0) lines.push(strings.toldApart(toldApart));
   if (nothingToJudge.length > 0) lines.push(strings.nothingToJudge(nothingToJudge));
   if (notTried.length > 0) lines.push(strings.notTried(notTried));
+  const histories = Object.values(PROMISES).filter((name) => document.properties[name] === 'not-checked');
+  if (histories.length > 0) lines.push(strings.noHistory(histories));
   if (coverage.never.length > 0)
     lines.push(strings.coverage(coverage.fired.length, coverage.fired.length + coverage.never.length, coverage.never));
-  return lines;
+  return [...lines, ...otherVariants.map((other) => strings.otherVariant(other, plugin!.strings[LANGUAGE].epoch))];
 }
 
 function ownCoverageLines(

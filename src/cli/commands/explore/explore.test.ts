@@ -91,6 +91,36 @@ test(
   },
 );
 
+test('the default search names the other variants, and lists linearizability as not checked', { tags: 'slow' }, () => {
+  const { out } = call('raft --states 200');
+  expect(out).toMatch(/^Schedules of Raft with 3 servers, 1 client, 2 terms, 2 timeouts: /);
+  expect(out).toContain('keeps no history of the clients’ operations: linearizability\n');
+  expect(out).toContain('also try --variant crash: 3 servers, 1 client, 1 term, 1 timeout, 1 crash, 1 request\n');
+  expect(documentOf('zab --states 200').properties).toMatchObject({
+    linearizability: 'not-checked',
+    'sequential-consistency': 'not-checked',
+  });
+});
+
+test.each([
+  '--variant crash',
+  '--set preVote=false',
+  '--servers 3',
+  '--clients 1',
+  '--requests "put x 1"',
+  '--drops 0',
+  '--timers election,heartbeat',
+  '--depth 50',
+])('explore raft %s searches one term with a request and a crash', { tags: 'slow' }, (flags) => {
+  const { within } = documentOf(`raft --states 1 ${flags}`);
+  expect(within).toMatchObject({ epochs: 1, timeouts: 1, crashes: 1, requests: 1 });
+});
+
+test('a bound given with --variant default changes only that bound', { tags: 'slow' }, () => {
+  const { within } = documentOf('raft --states 1 --variant default --drops 1');
+  expect(within).toMatchObject({ epochs: 2, timeouts: 2, crashes: 0, requests: 0, drops: 1 });
+});
+
 test('a reference model has the published number of states', { tags: 'slow' }, () => {
   expect(documentOf('2pc --servers 3')).toMatchObject({
     code: 0,
@@ -156,6 +186,8 @@ test('bad input gets a one-line message', async () => {
     'raft --set colour=red',
     'raft --liveness --goal Luck',
     '2pc --liveness',
+    'raft --variant wide',
+    '2pc --variant crash',
   ];
   const said: string[] = [];
   for (const line of lines) {
@@ -173,6 +205,8 @@ test('bad input gets a one-line message', async () => {
     consensus-lab explore: --requests: 'jump' is not a command; use one of: …
     consensus-lab explore: there is no setting 'colour'; use one of: …
     consensus-lab explore: --goal: unknown goal 'Luck'; use one of: …
-    consensus-lab explore: --liveness works only with protocols, and 2pc is a reference model"
+    consensus-lab explore: --liveness works only with protocols, and 2pc is a reference model
+    consensus-lab explore: unknown variant 'wide'; use one of: …
+    consensus-lab explore: --variant works only with protocols, and 2pc is a reference model"
   `);
 });

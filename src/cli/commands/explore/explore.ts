@@ -5,12 +5,12 @@ import { MODEL_NAMES, MODEL_SIZES, type ModelName } from '#checks/explore/models
 import { NO_BOUNDS, type Bounds as SearchBounds, type Order } from '#checks/explore/search.ts';
 import { Exploration, type ExploreResult } from '#hosts/explore/pool.ts';
 import type { Subject } from '#hosts/explore/wire.ts';
-import { findFailingSetup, setupOf as searchSetup } from '#library/explore.ts';
+import { findFailingSetup, setupOf as searchSetup, variantOf } from '#library/explore.ts';
 import { readText } from '#library/input.ts';
+import type { ExploreOptions } from '#library/types.ts';
 import { shortName } from '#model/own-name.ts';
 import { isOwnPlugin } from '#model/own-tests.ts';
 import { pluginForSearch, type ProtocolPlugin } from '#model/plugin.ts';
-import type { Setup } from '#model/search-config.ts';
 import { splitList, rulesIn, settingsIn, warnOfSettings, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, defineCommand, listedProtocols, pluginOf, EXIT, writeJson } from '#cli/command.ts';
 import { JSON_FLAG, OFF_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
@@ -25,6 +25,7 @@ const strings = cli.explore;
 const COUNTS = ['terms', 'timeouts', 'crashes', 'tears', 'drops', 'duplicates', 'partitions', 'inflight'] as const;
 
 const FLAGS = {
+  variant: { value: 'NAME', about: 'starts from one of the ready-made searches that the report lists' },
   servers: {
     value: 'N',
     usage: 'optional',
@@ -97,7 +98,7 @@ export const explore = defineCommand({
       return answerLiveness(
         context,
         plugin,
-        setupOf(plugin, flags, ({ bounds }) => bounds),
+        searchSetup(plugin, optionsOf(plugin, flags), ({ bounds }) => bounds),
         {
           goal: flags.goal,
           early: flags.early === true,
@@ -110,19 +111,21 @@ export const explore = defineCommand({
       ([flag, value]) => value === undefined || flag === 'json' || flag === 'workers',
     );
     const failing = loaded !== null && isPlain ? await findFailingSetup(loaded) : undefined;
+    const options = plugin === null ? {} : optionsOf(plugin, flags);
+    const variant = flags.depth === undefined ? variantOf(options) : options.variant;
     const subject =
       plugin === null
         ? modelOf(model!, flags)
         : {
             type: 'plugin' as const,
-            setup: failing ?? setupOf(plugin, flags),
+            setup: failing ?? searchSetup(plugin, { ...options, variant }),
             symmetric: flags['no-symmetry'] !== true,
           };
     if (subject.type === 'plugin' && flags.set !== undefined)
       warnOfUnworkableSettings(context, plugin!, subject.setup.scenario);
     const result = await searched(subject, flags);
     if (result.error !== null) context.warn(result.error);
-    const document = await exploreDocument(model ?? shortName(plugin!.protocol.name), plugin, subject, result);
+    const document = await exploreDocument(model ?? shortName(plugin!.protocol.name), plugin, subject, result, variant);
     const needsTiming = plugin !== null && isOwnPlugin(plugin) && !plugin.description.faults.includes('latency');
     if (needsTiming && failing === undefined && document.steps.some((step) => step.startsWith('fire ')))
       context.warn(strings.untimed);
@@ -133,6 +136,7 @@ export const explore = defineCommand({
 });
 
 function modelOf(name: ModelName, flags: Flags): Subject {
+  if (flags.variant !== undefined) throw new BadInput(strings.noVariants(name));
   const size = MODEL_SIZES[name];
   return {
     type: 'model',
@@ -145,8 +149,9 @@ function modelOf(name: ModelName, flags: Flags): Subject {
   };
 }
 
-function setupOf(plugin: ProtocolPlugin, flags: Flags, startsWith?: (setup: Setup) => Setup['bounds']): Setup {
-  const options = {
+function optionsOf(plugin: ProtocolPlugin, flags: Flags): ExploreOptions {
+  return {
+    variant: flags.variant,
     off: rulesIn(plugin, flags.off),
     settings: settingsIn(plugin.protocol.settings, flags.set),
     servers: wholeNumber('--servers', flags.servers, 1),
@@ -155,7 +160,6 @@ function setupOf(plugin: ProtocolPlugin, flags: Flags, startsWith?: (setup: Setu
     timers: flags.timers === undefined ? undefined : splitList(flags.timers),
     ...Object.fromEntries(COUNTS.map((count) => [count, wholeNumber(`--${count}`, flags[count], 0)])),
   };
-  return searchSetup(plugin, options, startsWith);
 }
 
 /** Parses one command, or several separated by semicolons. A single transaction can also contain semicolons. */

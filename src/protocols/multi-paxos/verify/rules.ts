@@ -6,7 +6,7 @@ import type { SearchConfig } from '#model/search-config.ts';
 import type { MultiPaxosRule } from '#protocols/multi-paxos/node/rules.ts';
 import { roundOf } from '#protocols/shared/ballots/node/ballot.ts';
 import { guarded, rulesIn, type RuleTable } from '#protocols/shared/kit/verify/rules.ts';
-import { setupsOf, withoutOwnServer, type SetupsByRule } from '#protocols/shared/kit/verify/search.ts';
+import { CRASH_VARIANT, setupsOf, withoutOwnServer, type SetupsByRule } from '#protocols/shared/kit/verify/search.ts';
 import type { Durable, Message, State } from '#protocols/multi-paxos/node/state.ts';
 import { observeSlots, type PaxosObserved } from './observer.ts';
 import type { PaxosProperty } from './properties.ts';
@@ -66,6 +66,8 @@ const AT_ONCE = { clients: 2, bounds: { epochs: 1, timeouts: 1, crashes: 0, requ
 
 const SPECIALS: SetupsByRule<MultiPaxosRule> = {
   whole: { bounds: { epochs: 1, timeouts: 1 } },
+  // Two servers compete for the leadership, with one ballot each.
+  default: { timers: ['election'], bounds: { timeouts: 2, crashes: 0, inflight: 4 } },
   'report-truncation': { config: { snapshotEvery: 1 }, ...TWO_LEADERS },
   'adopt-highest': { bounds: { timeouts: 3, crashes: 0 } },
   'prepare-all-slots': { clients: 2, bounds: { crashes: 0, requests: 2 } },
@@ -94,7 +96,7 @@ const USUAL = {
 };
 
 export const multiPaxosSearch: SearchConfig<State, Message, Durable, PaxosObserved> = {
-  ...setupsOf('multi-paxos', USUAL, SPECIALS),
+  ...setupsOf('multi-paxos', USUAL, SPECIALS, undefined, [CRASH_VARIANT]),
   // A ballot contains the index of its server, so the order of the list matters.
   symmetric: () => [],
   sets: ['prepared', 'refused', 'acks', 'voters'],

@@ -25,7 +25,9 @@ const BY_RULE: SetupsByRule<RuleName> = {
 };
 
 export const search: SearchConfig<State, Message, Durable, Observed> = {
-  ...setupsOf('multi-primary', USUAL, BY_RULE, undefined, [{ config: { conflicts: 'last-writer-wins' } }]),
+  ...setupsOf('multi-primary', USUAL, BY_RULE, undefined, [
+    { name: 'last-writer-wins', config: { conflicts: 'last-writer-wins' } },
+  ]),
   // Servers are not interchangeable, because their names are part of the IDs that order versions.
   symmetric: () => [],
   sets: ['differing'],

@@ -39,6 +39,8 @@ export const PAXOS_RULES = rulesIn(ABOUT);
 
 const SPECIALS: SetupsByRule<PaxosRule> = {
   whole: { bounds: { requests: 1 } },
+  // Two proposers with one ballot each and different values.
+  default: { config: { learning: 'via-proposer' }, bounds: { epochs: 1, timeouts: 0, requests: 2, inflight: 4 } },
   'fresh-ballot-after-restart': { asks: ['n1'], bounds: { epochs: 1, timeouts: 0, crashes: 1 } },
   'read-finishes-round': { commands: ['propose x', 'read'] },
 };

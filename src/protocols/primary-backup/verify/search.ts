@@ -17,7 +17,11 @@ const USUAL = {
   bounds: { epochs: 2, timeouts: 1, crashes: 1, requests: 1, inflight: 8 },
 };
 
+/** With more messages in flight, a search has millions of states. */
+const FEW_MESSAGES: SetupChange = { bounds: { inflight: 4 } };
+
 const SPECIALS: SetupsByRule<PrimaryBackupRule> = {
+  default: FEW_MESSAGES,
   'hide-until-acknowledged': { clients: 2, commands: ['put x 1', 'get x'], bounds: { requests: 2, crashes: 0 } },
   'check-divergence': { commands: ['put x 1', 'put x 2'], clients: 2, bounds: { requests: 2, crashes: 0 } },
   'snapshot-with-position': { config: { preset: 'redis' }, bounds: { timeouts: 0 } },
@@ -32,8 +36,8 @@ const sized = (servers: number): SetupChange =>
   servers >= 3 ? {} : { config: { failover: 'operator', ...(servers === 1 && { preset: 'postgres-async' }) } };
 
 const VARIANTS = [
-  { config: { preset: 'postgres-async' } },
-  { config: { preset: 'mongodb-majority', failover: 'election' } },
+  { name: 'asynchronous', config: { preset: 'postgres-async' }, ...FEW_MESSAGES },
+  { name: 'election', config: { preset: 'mongodb-majority', failover: 'election' }, ...FEW_MESSAGES },
 ];
 
 export const primaryBackupSearch: SearchConfig<State, Message, Durable, Observed> = {

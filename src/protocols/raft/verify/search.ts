@@ -4,7 +4,7 @@
  */
 import type { Bounds, SearchConfig } from '#model/search-config.ts';
 import type { RaftRule } from '#protocols/raft/node/rules.ts';
-import { setupsOf, withoutOwnServer, type SetupsByRule } from '#protocols/shared/kit/verify/search.ts';
+import { CRASH_VARIANT, setupsOf, withoutOwnServer, type SetupsByRule } from '#protocols/shared/kit/verify/search.ts';
 import { observeClaims, type RaftObserved } from './observer.ts';
 import type { Durable, Message, State } from '#protocols/raft/node/state.ts';
 
@@ -14,9 +14,11 @@ const THREE_TERMS: Partial<Bounds> = { epochs: 3, timeouts: 3, crashes: 0, reque
 const TWO_LEADERS: Partial<Bounds> = { timeouts: 3, crashes: 0, requests: 0 };
 const ONE_LEADER: Partial<Bounds> = { epochs: 1, timeouts: 1, crashes: 0 };
 
-/** Overrides for rules whose absence the default setup cannot expose. */
+/** Overrides for rules whose absence the usual setup cannot expose. */
 const SPECIALS: SetupsByRule<RaftRule> = {
   whole: { bounds: { epochs: 1, timeouts: 1 } },
+  // Two elections, whose winners commit only their no-ops.
+  default: { bounds: { epochs: 2, timeouts: 2, crashes: 0, requests: 0 } },
   'up-to-date-term': { bounds: { ...THREE_TERMS, requests: 1 } },
   // Two candidates with a vote each, counted twice.
   'count-each-vote-once': { servers: 4, bounds: { epochs: 1, timeouts: 2, crashes: 0, requests: 0, duplicates: 2 } },
@@ -69,6 +71,8 @@ export const raftSearch: SearchConfig<State, Message, Durable, RaftObserved> = {
       bounds: { epochs: 2, timeouts: 2, crashes: 1, requests: 1 },
     },
     SPECIALS,
+    undefined,
+    [CRASH_VARIANT],
   ),
   symmetric: ({ scenario: { servers, config }, commands, clientTimers }) => {
     const named = [...commands, String(config['voters'] ?? '')].join(' ');

@@ -3,7 +3,7 @@
  * requests are repeated only by duplicating messages. Random tests cover the other layers.
  */
 import type { SearchConfig } from '#model/search-config.ts';
-import { setupOf } from '#protocols/shared/kit/verify/search.ts';
+import { CRASH_VARIANT, setupOf } from '#protocols/shared/kit/verify/search.ts';
 import { MAX_COPIES, storeConfig, withDefaults } from '#protocols/store/node/settings.ts';
 import { replicaIn, type Durable, type State } from '#protocols/store/node/state.ts';
 import { topologyOf } from '#protocols/store/node/topology.ts';
@@ -17,15 +17,18 @@ const CONFIG = { shards: 1, routers: 1, serviceTime: 0, linger: 0 };
 const OTHER_NODES = 3;
 
 export const storeSearch: SearchConfig<State, Message, Durable, Observed> = {
+  variants: [CRASH_VARIANT],
   usual: () => ({ servers: OTHER_NODES + 1, clients: 1 }),
-  setup(count, clients, off) {
+  setup(count, clients, off, variant) {
     const config = withDefaults({ ...CONFIG, copies: Math.min(MAX_COPIES, Math.max(1, count - OTHER_NODES)) });
-    const { scenario, ...setup } = setupOf('store', count, clients, off, {
+    const usual = {
       config,
       commands: ['post /x', 'get /x'],
       timers: ['election'],
       bounds: { requests: 2, timeouts: 1, ...(off.length > 0 ? { duplicates: 1 } : { crashes: 1 }) },
-    });
+    };
+    const specials = { default: { bounds: { crashes: 0, duplicates: 1 } } };
+    const { scenario, ...setup } = setupOf('store', count, clients, off, usual, specials, variant);
     return { ...setup, asks: ['lb1'], scenario: { ...scenario, servers: topologyOf(config).servers } };
   },
   fixed: [...Object.keys(CONFIG), 'replication', 'spareShards', 'copies', 'cache', 'diskLatency', 'backup'],

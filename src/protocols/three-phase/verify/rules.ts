@@ -46,6 +46,7 @@ const USUAL = {
 
 const SPECIALS: SetupsByRule<ThreePhaseRule> = {
   whole: { bounds: { timeouts: 1 } },
+  default: { bounds: { inflight: 4 } },
   'last-attempt-decides': { bounds: { timeouts: 4, crashes: 0 } },
 };
 

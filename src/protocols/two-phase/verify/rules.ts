@@ -55,6 +55,7 @@ const USUAL = {
 
 /** Each client asks one of the coordinators, and both transactions need a key of n3. */
 const TWO_COORDINATORS = {
+  name: 'two-coordinators',
   clients: 2,
   config: { otherCoordinators: 'n2' },
   bounds: { timeouts: 1, requests: 2 },

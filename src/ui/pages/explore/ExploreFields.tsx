@@ -3,11 +3,9 @@ import { useId } from 'react';
 import { symmetricNodes } from '#app/tool-pages/explore/fits.ts';
 import { ORDERS } from '#app/tool-pages/explore/job.ts';
 import { exploration, setupOf, type ExploreDraft } from '#app/tool-pages/explore/explore.ts';
-import { joinPhrases, withLabel } from '#base/prose.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Bounds, Setup } from '#model/search-config.ts';
+import { DEFAULT_VARIANT, type Bounds, type Setup } from '#model/search-config.ts';
 import { LIMITS } from '#model/world.ts';
-import { valueText } from '#ui/shared/format/value-text.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { Select } from '#ui/shared/theme/Select.tsx';
 import page from '#ui/shared/page/page.module.css';
@@ -15,6 +13,7 @@ import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { CountField } from './CountField.tsx';
 import styles from './explore.module.css';
 import { exploreStrings } from './strings/en.ts';
+import { useVariants } from './use-variants.ts';
 import { WorkersField } from './WorkersField.tsx';
 
 const BOUNDS = [
@@ -75,38 +74,21 @@ export function ExploreFields({ draft, plugin, error }: Props) {
   );
 }
 
-/** Offers the combinations of settings that are worth a separate search, labelled by their values. */
 function VariantField({ draft, plugin }: Omit<Props, 'error'>) {
   const strings = useStrings(exploreStrings);
-  const own = useLabState(({ language }) => plugin.strings[language]);
-  const { variants = [] } = plugin.search ?? {};
+  const variants = useVariants(plugin);
   if (variants.length === 0) return null;
   return (
     <label className={page.field}>
       {strings.variant}
-      <select
-        className={controls.field}
-        value={draft.variant ?? ''}
-        onChange={({ target: { value } }) => {
-          // Each variant has its own cluster, bounds and commands.
-          const variant = value === '' ? null : Number(value);
-          exploration.change({ variant, servers: null, clients: null, bounds: {}, commands: null });
-        }}
-      >
-        <option value="">{strings.usualVariant}</option>
-        {variants.map((config, place) => {
-          const name = joinPhrases(
-            Object.entries(config).map(([key, value]) =>
-              withLabel(own.settings[key]!.title, valueText(own, String(value))),
-            ),
-          );
-          return (
-            <option key={name} value={place}>
-              {name}
-            </option>
-          );
-        })}
-      </select>
+      <Select
+        value={draft.variant}
+        options={[[DEFAULT_VARIANT, strings.usualVariant], ...variants]}
+        // Each variant has its own cluster, bounds and commands.
+        onChange={(variant) =>
+          exploration.change({ variant, servers: null, clients: null, bounds: {}, commands: null })
+        }
+      />
     </label>
   );
 }

@@ -18,6 +18,7 @@ import { Coverage } from './Coverage.tsx';
 import { FindingCard } from './FindingCard.tsx';
 import { Liveness } from './Liveness.tsx';
 import { PropertyList } from './PropertyList.tsx';
+import { useVariants } from './use-variants.ts';
 import styles from './explore.module.css';
 import { exploreStrings, type ExplorePageStrings } from './strings/en.ts';
 
@@ -193,12 +194,16 @@ function Answer({ job, plugin }: Props) {
   const strings = useStrings(exploreStrings);
   const epoch = useLabState(({ language }) => plugin.strings[language].epoch);
   const language = useLabState((state) => state.language);
+  const variants = useVariants(plugin);
   const results = jobResults(plugin, job);
   const { state, text } = describeOutcome(plugin, language, results);
   const holding = results.filter((result) => result.state === 'holds').length;
   const untried = results.filter(({ unchecked }) => unchecked === 'no-case').length;
   const isAllowedFailure = state === 'failed-not-guaranteed';
-  const summary = isAllowedFailure ? strings.unguaranteed(text) : strings.allHold(holding, untried);
+  const summary = joinSentences([
+    isAllowedFailure ? strings.unguaranteed(text) : strings.allHold(holding, untried),
+    ...(results.some(({ unchecked }) => unchecked === 'no-history') ? [strings.noHistory] : []),
+  ]);
   if (figures.kind === 'fuzz' || request.kind === 'fuzz') {
     return figures.kind === 'fuzz' && figures.runs > 0 ? (
       <p className={styles.answer}>{joinSentences([strings.randomTests(figures.runs, figures.events), summary])}</p>
@@ -210,9 +215,11 @@ function Answer({ job, plugin }: Props) {
     bounds,
   } = request.setup;
   const within = strings.within(servers.length, bounds, epoch);
+  const others = variants.filter(([name]) => name !== request.variant).map(([, label]) => label);
   return (
     <div className={styles.answer} data-complete={(figures.complete && !isAllowedFailure) || undefined}>
       <p>{joinSentences([(figures.complete ? strings.covered : strings.sofar)(within, figures.distinct), summary])}</p>
+      {figures.complete && others.length > 0 && <p>{strings.otherVariants(others)}</p>}
       {figures.complete && <Uncovered request={request} plugin={plugin} />}
     </div>
   );

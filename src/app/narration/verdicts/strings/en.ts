@@ -56,6 +56,7 @@ const en = {
     'no-case': 'Nothing has happened yet that this property applies to.',
     undecided: 'The checker could not decide it for this history.',
     timed: 'It depends on timing, which the model checker does not simulate.',
+    'no-history': 'The model checker keeps no history of the clients’ operations. Random tests do.',
   },
   lostWrite: (op: string) => `The write ${op} was acknowledged, but no server has its value.`,
   failures,

@@ -1,6 +1,13 @@
 /** Shared parts of model-checking setups. */
 import type { RuleId } from '#model/protocol.ts';
-import { NO_FAULTS, type Bounds, type SearchConfig, type Setup } from '#model/search-config.ts';
+import {
+  DEFAULT_VARIANT,
+  NO_FAULTS,
+  type Bounds,
+  type SearchConfig,
+  type SearchVariant,
+  type Setup,
+} from '#model/search-config.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 
 /** Overrides for a setup. Settings and bounds are merged field by field. */
@@ -12,18 +19,22 @@ export interface SetupChange extends Partial<Omit<Setup, 'bounds' | 'scenario'>>
 }
 
 /**
- * Overrides for rules whose absence the default setup cannot expose. `whole` is used when all rules are on, and should
- * be small enough to finish in seconds.
+ * Overrides for rules whose absence the usual setup cannot expose. `whole` is used when all rules are on, and `default`
+ * on top of that for `DEFAULT_VARIANT`.
  */
-export type SetupsByRule<R extends RuleId> = { readonly [rule in R | 'whole']?: SetupChange };
+export type SetupsByRule<R extends RuleId> = { readonly [rule in R | 'whole' | 'default']?: SetupChange };
+
+/** The variant for a protocol whose default search leaves out crashes: its usual setup, with a request and a crash. */
+export const CRASH_VARIANT: SearchVariant = { name: 'crash', config: {} };
 
 /** The smallest cluster for these rules. */
 export function usualSize(
   usual: { readonly servers: number; readonly clients: number },
   specials: SetupsByRule<RuleId>,
   off: readonly RuleId[],
+  variant?: string,
 ): { readonly servers: number; readonly clients: number } {
-  const { servers = usual.servers, clients = usual.clients } = together(specials, off);
+  const { servers = usual.servers, clients = usual.clients } = together(specials, off, variant);
   return { servers, clients };
 }
 
@@ -38,6 +49,7 @@ export function setupOf(
   off: readonly RuleId[],
   usual: SetupChange,
   specials: SetupsByRule<RuleId> = {},
+  variant?: string,
 ): Setup {
   const names = (letter: string, count: number) => Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
   const {
@@ -47,7 +59,7 @@ export function setupOf(
     bounds,
     asks = 'leaders',
     ...parts
-  } = merged(usual, together(specials, off));
+  } = merged(usual, together(specials, off, variant));
   const nodes = names('n', servers);
   return {
     scenario: {
@@ -80,22 +92,22 @@ export function setupsOf(
   usual: SetupChange & { readonly servers: number; readonly clients: number },
   specials: SetupsByRule<RuleId> = {},
   sized: (servers: number) => SetupChange = () => ({}),
-  variants: readonly (SetupChange & Pick<Scenario, 'config'>)[] = [],
+  variants: readonly (SetupChange & SearchVariant)[] = [],
 ): Pick<SearchConfig, 'usual' | 'setup' | 'variants'> {
-  const chosen = (variant?: number) => ({ ...usual, ...merged(usual, variants[variant ?? -1] ?? {}) });
+  const changes = new Map<string | undefined, SetupChange>(variants.map(({ name, ...change }) => [name, change]));
+  const chosen = (variant?: string) => ({ ...usual, ...merged(usual, changes.get(variant) ?? {}) });
   return {
-    variants: variants.map(({ config }) => config),
-    usual: (off, variant) => usualSize(chosen(variant), specials, off),
+    variants: variants.map(({ name, config }) => ({ name, config })),
+    usual: (off, variant) => usualSize(chosen(variant), specials, off, variant),
     setup: (servers, clients, off, variant) =>
-      setupOf(protocol, servers, clients, off, merged(chosen(variant), sized(servers)), specials),
+      setupOf(protocol, servers, clients, off, merged(chosen(variant), sized(servers)), specials, variant),
   };
 }
 
-function together(specials: SetupsByRule<RuleId>, off: readonly RuleId[]): SetupChange {
-  return off.reduce<SetupChange>(
-    (all, rule) => merged(all, specials[rule] ?? {}),
-    off.length === 0 ? (specials['whole'] ?? {}) : {},
-  );
+function together(specials: SetupsByRule<RuleId>, off: readonly RuleId[], variant?: string): SetupChange {
+  if (off.length > 0) return off.reduce<SetupChange>((all, rule) => merged(all, specials[rule] ?? {}), {});
+  const { whole = {}, default: chosen } = specials;
+  return variant === DEFAULT_VARIANT && chosen ? { ...merged(whole, chosen), hasExactBounds: true } : whole;
 }
 
 function merged(a: SetupChange, b: SetupChange): SetupChange {

@@ -15,7 +15,7 @@ import { PROTECTION_OF } from './rules.ts';
 
 /**
  * `usual` mainly lists the timers that must fire for anything to happen. `byRule` adds what is needed to expose each
- * missing rule.
+ * missing rule, and under `default` the tighter bounds within which the default search finishes.
  */
 export interface ServiceSearch {
   readonly usual: SetupChange;

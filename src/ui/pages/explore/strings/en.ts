@@ -2,7 +2,7 @@ import { formatNumber, groupedQuantity } from '#base/english.ts';
 import type { FaultKind } from '#app/tool-pages/explore/explore.ts';
 import type { Job, Order, SearchRequest } from '#app/tool-pages/explore/job.ts';
 import { defineStrings } from '#model/language.ts';
-import type { Bounds } from '#model/search-config.ts';
+import { NO_FAULTS, type Bounds } from '#model/search-config.ts';
 import { MOST_CASES, permutations, units } from '#ui/pages/explore/figures.ts';
 
 function inCases(cases: number | true): string {
@@ -47,7 +47,7 @@ const en = {
       text: 'Runs random clusters with random faults until you stop it. This can find bugs but cannot prove that there are none. A run that violates a property is shrunk as far as possible.',
     },
   } satisfies Record<SearchRequest['kind'], { readonly name: string; readonly text: string }>,
-  variant: 'Settings',
+  variant: 'Variant',
   usualVariant: 'Default',
   servers: 'Servers',
   clients: 'Clients',
@@ -133,7 +133,7 @@ const en = {
     `Checking schedules with ${bounds}: ${formatNumber(states)} states so far.`,
   within: (
     servers: number,
-    { epochs, timeouts, crashes, tears, drops, duplicates, partitions, requests }: Bounds,
+    { epochs, timeouts, crashes, tears, drops, duplicates, partitions, requests, inflight }: Bounds,
     epoch: string,
   ) =>
     [
@@ -146,6 +146,7 @@ const en = {
       ...(drops > 0 ? [groupedQuantity(drops, 'lost message')] : []),
       ...(duplicates > 0 ? [groupedQuantity(duplicates, 'duplicated message')] : []),
       ...(partitions > 0 ? [groupedQuantity(partitions, 'partition')] : []),
+      ...(inflight < NO_FAULTS.inflight ? [`at most ${groupedQuantity(inflight, 'message')} in flight`] : []),
     ].join(', '),
   randomTests: (runs: number, events: number) =>
     `${groupedQuantity(runs, 'random test')}, ${groupedQuantity(events, 'event')}.`,
@@ -155,6 +156,9 @@ const en = {
       ? `All ${properties} properties hold.`
       : `${groupedQuantity(properties, 'property holds', 'properties hold')}, and ${untried} had nothing to check.`,
   unguaranteed: (outcome: string) => `No guarantee was violated, but some runs show a failure. ${outcome}`,
+  noHistory: 'Linearizability was not checked.',
+  otherVariants: (labels: readonly string[]) =>
+    `Also try, under Variant: ${labels.map((one) => `“${one}”`).join(' and ')}.`,
   /** What “every schedule” leaves out. */
   uncovered: {
     title: 'What this does not cover',

@@ -31,6 +31,7 @@ export const table = translate<typeof outcomeStrings>('outcome', {
     'no-case': '还没有出现适用此性质的情况。',
     undecided: '检查器无法根据这段操作历史得出结论。',
     timed: '此性质与时间有关，而模型检查器不模拟时间。',
+    'no-history': '模型检查器不记录客户端的操作历史，随机测试才会记录。',
   },
   lostWrite: (op) => zh`写请求 ${op} 已得到确认，但没有任何节点保存着它的值。`,
   failures: {

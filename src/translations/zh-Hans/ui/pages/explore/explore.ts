@@ -1,4 +1,5 @@
 import { formatNumber } from '#base/english.ts';
+import { NO_FAULTS } from '#model/search-config.ts';
 import { translate } from '#model/translation.ts';
 import { joinList, list, zh } from '#translations/zh-Hans/zh-text.ts';
 import type { exploreStrings } from '#ui/pages/explore/strings/en.ts';
@@ -38,7 +39,7 @@ export const table = translate<typeof exploreStrings>('explore', {
       text: '不断运行随机生成的集群并注入随机故障，直到你手动停止。这样能发现缺陷，但不能证明没有缺陷。找到的反例会尽量精简。',
     },
   },
-  variant: '设置',
+  variant: '检查方案',
   usualVariant: '默认',
   servers: '节点',
   clients: '客户端',
@@ -121,7 +122,7 @@ export const table = translate<typeof exploreStrings>('explore', {
   ...units,
   covered: (bounds, states) => zh`已穷举范围内（${bounds}）的所有调度，共 ${formatNumber(states)} 个状态。`,
   sofar: (bounds, states) => zh`正在检查范围内（${bounds}）的调度，目前有 ${formatNumber(states)} 个状态。`,
-  within: (servers, { epochs, timeouts, crashes, tears, drops, duplicates, partitions, requests }, epoch) =>
+  within: (servers, { epochs, timeouts, crashes, tears, drops, duplicates, partitions, requests, inflight }, epoch) =>
     list([
       zh`${servers} 个节点`,
       zh`${formatNumber(timeouts)} 次超时`,
@@ -131,12 +132,15 @@ export const table = translate<typeof exploreStrings>('explore', {
       ...times(drops, FAULTS.drops),
       ...times(duplicates, FAULTS.duplicates),
       ...times(partitions, FAULTS.partitions),
+      ...(inflight < NO_FAULTS.inflight ? [zh`最多 ${inflight} 条在途消息`] : []),
     ]) + zh`，${epoch} 不超过 ${epochs}`,
   randomTests: (runs, events) => zh`${formatNumber(runs)} 次随机测试，${formatNumber(events)} 个事件。`,
   allHold: (properties, untried) =>
     untried === 0
       ? zh`${properties} 条性质全部成立。`
       : zh`${properties} 条性质成立，另有 ${untried} 条没有遇到需要检查的情况。`,
+  noHistory: '没有检查线性一致性。',
+  otherVariants: (labels) => `还可以在“检查方案”中选择${labels.map((one) => `“${one}”`).join('和')}。`,
   unguaranteed: (outcome) => `没有违反任何保证，但部分测试中出现了问题。${outcome}`,
   uncovered: {
     title: '未覆盖的情况',
