@@ -61,7 +61,9 @@ describe.each(loaded)('%s', (name, plugin) => {
     SEARCH_TIMEOUT_MS,
   );
 
-  test.each(CAUGHT_RULES[name])('the default bounds expose the absence of %s', (rule) => {
+  test('has a rule that the default search must expose', () => expect(CAUGHT_RULES).toHaveProperty([name]));
+
+  test.each(CAUGHT_RULES[name] ?? [])('the default bounds expose the absence of %s', (rule) => {
     const setup = variantSetup(plugin.search, DEFAULT_VARIANT);
     const without = { ...setup, scenario: { ...setup.scenario, off: [rule] } };
     expect(searchViolation(plugin, rule, MAX_STATES, without)).not.toBeNull();

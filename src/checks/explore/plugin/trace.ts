@@ -4,6 +4,7 @@
 import { checkMoment, initialCheckState, type Verdict } from '#checks/properties.ts';
 import { Successors } from '#checks/explore/space.ts';
 import { apply } from '#kernel/kernel.ts';
+import { refusal } from '#kernel/permits.ts';
 import { play } from '#kernel/replay.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
@@ -71,10 +72,21 @@ export function proveViolation(space: PluginSpace, path: readonly Int32Array[], 
   for (const pace of [CHOICE_INTERVAL_MS, 0]) {
     const script = choices.map((choice, i): Scripted => [nodes.length + i, (i + 1) * pace, choice]);
     const trace: Trace = { version: 1, scenario, script, length: nodes.length + script.length };
+    if (!isPermitted(plugin, trace)) continue;
     const verdict = propertiesViolatedBy(plugin, trace).find((violated) => violated.property === property);
     if (verdict !== undefined) return { trace, verdict };
   }
   return null;
+}
+
+/** Nodes that read their clocks may act differently once time passes, so that a later choice becomes impossible. */
+function isPermitted({ protocol }: ProtocolPlugin, { scenario, script, length }: Trace): boolean {
+  const choices = new Map(script.map(([seq, , choice]) => [seq, choice]));
+  for (const { world } of play(protocol, scenario, scriptScheduler(script, clockScheduler(scenario)), length)) {
+    const next = choices.get(world.seq);
+    if (next !== undefined && refusal(scenario, world, next, protocol) !== null) return false;
+  }
+  return true;
 }
 
 function choicesThrough(space: PluginSpace, path: readonly Int32Array[], property: string): readonly Choice[] | null {
