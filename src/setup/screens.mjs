@@ -61,7 +61,7 @@ const PICTURES = [
  * `e2e/smoke.spec.ts` fails if a screen fetches a script that this table does not account for.
  */
 export const SCREENS = {
-  intro: [FIRST_PLUGIN, FIRST_GUIDE, 'ui/root/first-visit.tsx'],
+  intro: ['protocols/raft/intro.ts', FIRST_GUIDE, 'ui/root/first-visit.tsx'],
   frame: FRAME,
   run: RUN_SCREEN,
   drawers: [...RUN_SCREEN, ...DRAWERS],

@@ -29,13 +29,15 @@ export async function firstVisit(lab: Lab, plugins: readonly PluginSource[], roo
     // An earlier attempt to leave may have failed without a network.
     if (lab.store.getState().problem?.isDownloadError) lab.showProblem(null);
     retryStyleSheets();
-    const [{ App }, { syncAddress }, { routes }, { openNext }, tour] = await Promise.all([
+    const [{ App }, { syncAddress }, { routes }, { openNext }, tour, whole] = await Promise.all([
       import('./App.tsx'),
       import('#app/site/address/sync-address.ts'),
       import('./routes.ts'),
       import('#ui/run/guide/open-next.ts'),
       to === 'tour' ? import('./opening/tour.ts') : null,
+      plugins[0]!.load(),
     ]);
+    await lab.screen.act(lab.run, () => lab.run.replacePlugin(plugin, whole), undefined);
     await tour?.openTour(lab);
     root.render(
       <LabContext value={lab}>

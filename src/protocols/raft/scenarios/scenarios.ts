@@ -1,10 +1,10 @@
 /** The scenarios, in the order of the picker. A test replays each to its end and checks what its texts claim. */
-import { DEFAULT_NETWORK } from '#model/trace.ts';
 import type { RaftRule } from '#protocols/raft/node/rules.ts';
 import { defineScenarios } from '#protocols/shared/kit/scenarios/scenarios.ts';
 import { FIXED_LATENCY, servers, type PresetSpec } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import type { RaftProperty } from '#protocols/raft/verify/properties.ts';
 import { DISK_SPECS } from './disks.ts';
+import { FIRST_SCENARIOS, USUAL_SCENARIO } from './first-election.ts';
 import { LEASE_SPECS } from './leases.ts';
 import { PRE_VOTE_SPECS } from './pre-votes.ts';
 import { CALM, STORY_SPECS } from './stories.ts';
@@ -58,29 +58,6 @@ const noCheckQuorum = { clients: ['c1', 'c2'], config: { checkQuorum: false, pre
 
 const SPECS = {
   // Elections and log replication: electing, losing, isolating and disrupting a leader, and repairing logs.
-  /**
-   * With this seed, one server clearly times out first, one round of voting is enough, and no heartbeat interferes with
-   * the first write. Check-quorum is off, so an isolated leader stays the leader and the user can write to two leaders.
-   * Whenever the first leader crashes, the other two do not time out together, which `guides.test.ts` checks.
-   */
-  'first-election': {
-    servers: servers(3),
-    clients: ['c1', 'c2'],
-    seed: 54_105,
-    network: { ...DEFAULT_NETWORK, latency: [13, 21] },
-    config: {
-      preVote: false,
-      checkQuorum: false,
-      electionTimeout: 400,
-      heartbeat: 150,
-      sessions: false,
-      retryAfter: 3_000,
-      giveUpAfter: 60_000,
-      diskLatency: 10,
-    },
-    plan: '600ms request c1>leader put x 1',
-    until: 700,
-  },
   replication: {
     plan: `
       20ms  fire n1 election
@@ -376,9 +353,8 @@ const SPECS = {
   ...STORY_SPECS,
 } satisfies { readonly [id: string]: RaftSpec };
 
-export type ScenarioId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS | 'first-election';
 
-export const RAFT_SCENARIOS = defineScenarios(
-  { protocol: 'raft', servers: servers(5), clients: ['c1'], network: DEFAULT_NETWORK },
-  SPECS,
-).map((preset) => (preset.id in DISK_SPECS ? { ...preset, breaksAssumption: true as const } : preset));
+export const RAFT_SCENARIOS = [...FIRST_SCENARIOS, ...defineScenarios(USUAL_SCENARIO, SPECS)].map((preset) =>
+  preset.id in DISK_SPECS ? { ...preset, breaksAssumption: true as const } : preset,
+);
