@@ -15,7 +15,7 @@ const MAX_STATES = 1_000_000;
 const SEARCH_TIMEOUT_MS = 300_000;
 
 /** Safety rules whose absence the default bounds expose. */
-const CAUGHT_RULES = {
+const CAUGHT_RULES: Record<string, string[]> = {
   raft: ['vote-once', 'up-to-date'],
   paxos: ['adopt-reported-value'],
   'multi-paxos': ['accept-not-below-promise', 'majority-quorum'],
@@ -71,7 +71,7 @@ describe.each(loaded)('%s', (name, plugin) => {
 });
 
 test('the default search of Paxos has two proposers with different values', () => {
-  expect(variantSetup(byName.paxos.search, DEFAULT_VARIANT)).toMatchObject({
+  expect(variantSetup(byName.paxos!.search, DEFAULT_VARIANT)).toMatchObject({
     commands: ['propose x', 'propose y'],
     asks: ['n1', 'n2'],
   });
