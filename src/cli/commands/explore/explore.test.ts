@@ -56,6 +56,7 @@ test(
       0,
       'symmetry reduction is off because 9 servers are too many; states that differ only in server names were counted separately',
       'not checked, because the search does not model time: NoNeedlessElection, TimeoutSinceLeader, LeaderInReach, LeaderInTime, TransferInTime, OwnTermCommits',
+      'not checked, because the search keeps no history of the clients’ operations: linearizability',
     ]);
   },
 );
