@@ -115,6 +115,23 @@ test.each([
   },
 );
 
+test.each([3, 5])('a tear around one of %i servers keeps their heights, and their order on each side', (size) => {
+  const plan: Plan = { cast: castOf(size, 1), shape: 'circle', hasValues: false };
+  const room = ROOMS[0]!;
+  const whole = layoutWhole(room, plan);
+  for (const alone of plan.cast.servers) {
+    const others = plan.cast.servers.filter((id) => id !== alone);
+    const torn = layoutTorn(room, plan, [[alone], [...others, 'c1']], whole);
+    const fromLeft = ({ places }: Layout) => others.toSorted((a, b) => places[a]!.x - places[b]!.x);
+    expect(fromLeft(torn)).toEqual(fromLeft(whole));
+    for (const id of plan.cast.servers) {
+      // The labels of the sides take some room at the bottom.
+      expect(Math.abs(torn.places[id]!.y - whole.places[id]!.y)).toBeLessThan(30);
+      expect(Math.abs(torn.places[id]!.x - whole.places[id]!.x)).toBeLessThan(room.width / 3);
+    }
+  }
+});
+
 test('a message between two points that coincide still has a side for its label', () => {
   const { x, y } = rightOf({ x: 5, y: 5 }, { x: 5, y: 5 });
   expect(Math.hypot(x, y)).toBe(1);

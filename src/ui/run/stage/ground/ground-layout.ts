@@ -18,7 +18,16 @@ import {
 import type { Ground, Layout, Room, Type } from '#ui/run/stage/geometry/layout.ts';
 import { distance } from '#ui/run/stage/geometry/route.ts';
 import type { Groups } from '#ui/run/stage/links/groups.ts';
-import { card, rowsOf, SHAPES, type Candidate, type Marks, type Party, type Shape } from './shapes.ts';
+import {
+  card,
+  nearEarlierPlaces,
+  rowsOf,
+  SHAPES,
+  type Candidate,
+  type Marks,
+  type Party,
+  type Shape,
+} from './shapes.ts';
 import type { Cast } from './sides.ts';
 
 export interface Plan {
@@ -44,13 +53,14 @@ export function layoutWhole(room: Room, plan: Plan): Layout {
 
 /** `whole` is the layout without a partition. If the sides do not fit next to each other, the nodes stay there. */
 export function layoutTorn(room: Room, plan: Plan, sides: Groups, whole: Layout): Layout {
+  const meanX = (ids: readonly NodeId[]): number =>
+    Math.round(ids.reduce((sum, id) => sum + whole.places[id]!.x, 0) / ids.length);
   const centreOf = (side: readonly NodeId[]): number => {
     const servers = side.filter((id) => plan.cast.servers.includes(id));
-    const xs = (servers.length > 0 ? servers : side).map((id) => whole.places[id]!.x);
-    return Math.round(xs.reduce((sum, x) => sum + x, 0) / xs.length);
+    return meanX(servers.length > 0 ? servers : side);
   };
   const labelled = { ...room, bottom: Math.min(room.bottom, room.height - room.type.small - 13) };
-  const ordered = sides.toSorted((a, b) => centreOf(a) - centreOf(b));
+  const ordered = sides.toSorted((a, b) => centreOf(a) - centreOf(b) || meanX(a) - meanX(b));
   const { finish, cost } = bestLayout(labelled, plan, ordered, whole);
   const { grounds: _, ...unmoved } = whole;
   return cost < COST.misfit ? finish() : unmoved;
@@ -125,9 +135,13 @@ function tryLayout(room: Room, plan: Plan, marks: Marks, sides: Groups, whole: L
     const lower = { ...area, top: area.top + marks.card.height };
     const areas = onTears.length === 0 ? [area] : [area, lower, inset(marks.card.width / 2 + 4)];
     let best: Fit | undefined;
-    for (const [rank, candidate] of areas.flatMap((one) => SHAPES[shape](one, party, marks)).entries()) {
+    const regular = areas.flatMap((one) => SHAPES[shape](one, party, marks));
+    const candidates =
+      shape === 'circle' && whole !== null
+        ? [...nearEarlierPlaces(whole.places, regular, area, marks), ...regular.map((one) => turnedLike(whole, one))]
+        : regular;
+    for (const [rank, places] of candidates.entries()) {
       if (best !== undefined && best.cost <= rank) break;
-      const places = shape === 'circle' && whole !== null ? turnedLike(whole, candidate) : candidate;
       const { cost, slots } = fitOf(places, area, onTears, marks, shape);
       if (best === undefined || cost + rank < best.cost) best = { places, slots, area, cost: cost + rank };
     }

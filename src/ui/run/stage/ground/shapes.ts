@@ -41,6 +41,8 @@ export const SHAPES: Record<Shape, (ground: Box, party: Party, marks: Marks) => 
 const GAP = 6;
 /** A ring of a few small servers keeps away from the stage's edges, so that their tags are as wide as with this radius. */
 const TAGGED = { radius: 30, servers: 5 } as const;
+/** The width that is kept free for the tag of a server at the edge of a torn ground. */
+const TAG_WIDTH = 96;
 
 const server = (id: NodeId, point: Point, { radius }: Marks): Place => ({
   id,
@@ -168,6 +170,56 @@ function onEllipse(area: Box, ids: readonly NodeId[], marks: Marks, hasSlotsBelo
   return ids.map((id, i) =>
     server(id, { x: middleOf(area) + xs[i]! * width, y: (top + bottom) / 2 + ys[i]! * height }, marks),
   );
+}
+
+/**
+ * Variants of the candidates in which the servers stay as near to their `earlier` places as the ground allows. They
+ * may use the whole ground, or else the width that a candidate leaves them beside its clients.
+ */
+export function nearEarlierPlaces(
+  earlier: { readonly [id: NodeId]: Point },
+  candidates: readonly Candidate[],
+  ground: Box,
+  { radius, crown, slot }: Marks,
+): readonly Candidate[] {
+  const beside = Math.max(1.35 * radius, TAG_WIDTH / 2, (slot?.width ?? 0) / 2);
+  const [top, bottom] = [ground.top + crown + radius, ground.bottom - radius - tagReachOf(radius)];
+  const variants = [true, false].flatMap((usesWholeGround) =>
+    candidates.map((candidate) => {
+      const ring = candidate.filter(({ shape }) => shape === 'circle');
+      const [own, before] = [ring.map(({ x }) => x), ring.map(({ id }) => earlier[id]!)];
+      const [left, right] = usesWholeGround
+        ? [ground.left + beside, ground.right - beside]
+        : [Math.min(...own), Math.max(...own)];
+      const xs = movedInto(
+        before.map(({ x }) => x),
+        left,
+        right,
+      );
+      const ys = movedInto(
+        before.map(({ y }) => y),
+        top,
+        bottom,
+      );
+      return [...ring.map((place, i) => ({ ...place, x: xs[i]!, y: ys[i]! })), ...candidate.slice(ring.length)];
+    }),
+  );
+  return variants.filter((places) => places.every((one) => one.shape === 'circle' || hasRoomForMessages(one, places)));
+}
+
+/** Whether a card is at least one radius away from every server. */
+function hasRoomForMessages({ x, y, halfWidth, halfHeight }: Place, places: Candidate): boolean {
+  const gapTo = (other: Place): number =>
+    Math.max(Math.abs(other.x - x) - halfWidth, Math.abs(other.y - y) - halfHeight);
+  return places.every((other) => other.shape === 'box' || gapTo(other) >= 2 * other.halfWidth);
+}
+
+/** Moves values into a range by as little as possible, and brings them closer together only if they do not fit. */
+function movedInto(values: readonly number[], from: number, to: number): readonly number[] {
+  const [min, max] = [Math.min(...values), Math.max(...values)];
+  const span = Math.max(0, Math.min(max - min, to - from));
+  const middle = Math.max(from + span / 2, Math.min(to - span / 2, (min + max) / 2));
+  return stretched(values).map((share) => middle + share * span);
 }
 
 /** Scales values to the range from -0.5 to 0.5, or to 0 if they are all equal. */
