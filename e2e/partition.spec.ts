@@ -113,3 +113,24 @@ test('a client shows its queued requests, and its menu chooses the server to con
   }
   await expect(client).toHaveAccessibleName(/waiting for put x \d, then put x \d$/);
 });
+
+test('a second isolation keeps the first, and each is one step of Undo', async ({ lab, page }) => {
+  await lab.openAt(150);
+  for (const id of ['n4', 'n5']) {
+    await lab.faults.getByRole('button', { name: 'Partition', exact: true }).click();
+    await lab.node(id).locator('circle').first().click();
+    await expect(lab.narration).toContainText(`The network splits, separating ${id} from n1, n2, n3`);
+  }
+  await expect.poll(async () => (await sidesOn(page)).map(String).toSorted()).toEqual(['c1,n1,n2,n3', 'n4', 'n5']);
+  await lab.faults.getByRole('button', { name: 'Undo', exact: true }).click();
+  await expect.poll(async () => (await sidesOn(page)).map(String).toSorted()).toEqual(['c1,n1,n2,n3,n5', 'n4']);
+});
+
+test('a drawn partition leaves a client that sends traffic connected to both sides', async ({ lab, page }) => {
+  await lab.openAt(150);
+  await page.evaluate(() => window.lab.choose({ type: 'request', node: 'c1', command: 'traffic 100ms' }));
+  await lab.rests(151);
+  await lab.lasso('n2', 'n3');
+  await expect(lab.link('n1', 'n2')).toHaveAccessibleName(/, cut/);
+  for (const id of ['n1', 'n2']) await expect(lab.link('c1', id)).not.toHaveAccessibleName(/cut/);
+});

@@ -1,19 +1,22 @@
 /**
- * Jepsen's named partition shapes, applied to the cluster on screen. A shape is null if the cluster is too small or has
- * no leader.
+ * Jepsen's named partition shapes, applied to the cluster on screen. A shape is null if the cluster is too small, has
+ * no leader, or already has all of the shape's cuts.
  */
 import { bridge, halves, isolate, majoritiesRing } from '#kernel/partitions.ts';
 import { leaderOf } from '#kernel/plan.ts';
-import type { Choice } from '#model/choice.ts';
+import type { Choice, ChoiceOf } from '#model/choice.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { momentOf, type LabState } from '#app/state.ts';
+import { addCuts } from './cuts.ts';
 
 export type ShapeId = 'one' | 'halves' | 'bridge' | 'ring' | 'leader';
 
 export function shapesOf(state: LabState): readonly (readonly [ShapeId, Choice | null])[] {
   const { servers } = clusterOf(state.branch);
-  const leader = leaderOf(state.plugin.protocol, momentOf(state).world);
-  const from = (least: number, choice: () => Choice): Choice | null => (servers.length >= least ? choice() : null);
+  const { world } = momentOf(state);
+  const leader = leaderOf(state.plugin.protocol, world);
+  const from = (least: number, choice: () => ChoiceOf<'partition' | 'cut'>): Choice | null =>
+    servers.length >= least ? addCuts(world, choice()) : null;
   return [
     ['one', from(2, () => isolate(servers, servers.at(-1)!))],
     ['halves', from(2, () => halves(servers))],

@@ -3,7 +3,9 @@
  */
 import { useState } from 'react';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
+import { addCuts } from '#app/play/faults/cuts.ts';
 import { shapesOf } from '#app/play/faults/shapes.ts';
+import { momentOf } from '#app/state.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -24,6 +26,7 @@ export function PartitionDialog() {
     Object.fromEntries(servers.map((id, i) => [id, i < middle ? 0 : 1])),
   );
   const groups = LETTERS.map((_, i) => servers.filter((id) => group[id] === i)).filter((members) => members.length > 0);
+  const split = addCuts(useLabState(momentOf).world, { type: 'partition', groups });
   const make = (choice: Choice): void => {
     void lab.choose(choice);
     lab.openDialog(null);
@@ -32,9 +35,9 @@ export function PartitionDialog() {
     <DialogFrame
       title={strings.title}
       text={joinSentences([strings.text, strings.clientsNote])}
-      submit={() => make({ type: 'partition', groups })}
+      submit={() => make(split!)}
       submitLabel={strings.cut}
-      invalid={groups.length < 2}
+      invalid={split === null}
     >
       <div className={styles.groups}>
         {servers.map((id) => (
@@ -57,9 +60,9 @@ export function PartitionDialog() {
           </div>
         ))}
       </div>
-      {groups.length < 2 && (
+      {split === null && (
         <span className={styles.wrong} role="alert">
-          {strings.oneGroup}
+          {groups.length < 2 ? strings.oneGroup : strings.alreadySplit}
         </span>
       )}
       <div className={styles.chips} role="group" aria-label={strings.shapes}>

@@ -82,7 +82,7 @@ const en = {
   },
   partition: {
     title: 'Partition the cluster',
-    text: 'Messages are delivered within a group and lost between groups.',
+    text: 'Messages between groups are lost. Links that are already cut stay cut.',
     group: (letter: string) => `Group ${letter}`,
     shapes: 'Jepsen partition shapes',
     shape: {
@@ -94,6 +94,7 @@ const en = {
     },
     cut: 'Partition',
     oneGroup: 'Put at least one node into another group.',
+    alreadySplit: 'These groups are already separated.',
     assign: (node: string) => `Group of ${node}`,
     clientsNote: 'Clients keep all their links.',
   },

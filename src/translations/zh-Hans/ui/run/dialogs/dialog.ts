@@ -70,7 +70,8 @@ export const table = translate<typeof dialogStrings>('dialog', {
   },
   partition: {
     title: '制造网络分区',
-    text: '组内的消息正常送达，跨组的消息会丢失。',
+    text: '跨组的消息会丢失。已切断的链路保持切断。',
+    alreadySplit: '这些组已经彼此隔开。',
     group: (letter) => zh`${letter} 组`,
     shapes: 'Jepsen 的分区形态',
     shape: { one: '隔离一个', halves: '对半分', bridge: '桥接', ring: '多数派环', leader: '隔离 Leader' },
