@@ -1,8 +1,10 @@
 /** Decides the state of each property, and of the run as a whole. Every output of the lab reports these states. */
+import { hasNeverRun } from '#kernel/permits.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { exemptionOf, type Exemption, type Property, type PropertyState } from '#model/property.ts';
-import type { OpId, Params } from '#model/protocol.ts';
+import type { Millis, OpId, Params } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
+import type { World } from '#model/world.ts';
 import { diskThatHad } from './disk-faults.ts';
 import { assumptionBehind, brokenAssumption, PROMISES, type CheckState, type Verdict } from './properties.ts';
 
@@ -18,6 +20,7 @@ export type HistoryResult = Verdict | 'unknown' | null;
 /** What the checkers have found in a run up to some event. */
 export interface Findings {
   readonly checkState: CheckState;
+  readonly world: World;
   /** The properties that have had nothing to check. */
   readonly untried: readonly string[];
   /** The properties whose checker reached its limit or is still running. */
@@ -39,13 +42,15 @@ export interface Failure {
   readonly params: Params;
   /** See `Verdict.suspect`. */
   readonly suspect?: Exemption;
+  /** See `Verdict.expiredAt`. */
+  readonly expiredAt?: Millis;
 }
 
 export interface PropertyResult {
   readonly name: string;
   readonly state: PropertyState;
   readonly failure: Failure | null;
-  /** Why the property is not guaranteed or not applicable. */
+  /** Why the property is not guaranteed or not applicable, or the premise that keeps it from being checked. */
   readonly exemption: Exemption | null;
   /**
    * Why it was not checked: nothing relevant happened, the checker gave up, or it needs the clock or the clients' history,
@@ -78,7 +83,11 @@ export function propertyResults(
     const isUndecided =
       findings.undecided.includes(name) || (property === undefined && findings.guaranteed === 'unknown');
     const unchecked = findings.untried.includes(name) ? 'no-case' : isUndecided ? 'undecided' : null;
-    return { name, state: unchecked === null ? 'holds' : 'not-checked', failure: null, exemption, unchecked };
+    if (unchecked === null) return { name, state: 'holds', failure: null, exemption, unchecked };
+    const { world, checkState } = findings;
+    const isStarting = Object.values(world.nodes).some(hasNeverRun);
+    const premise = isStarting ? null : (property?.unmetPremise?.(world, checkState.observed) ?? null);
+    return { name, state: 'not-checked', failure: null, exemption: premise, unchecked };
   });
 }
 

@@ -11,7 +11,7 @@ import type { Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { EXIT, firstRunOf, writeJson, type Context } from './command.ts';
 import type { RunDocument } from './documents.ts';
-import { namesIn, stateCounts, unguaranteedLines } from './state-lines.ts';
+import { namesIn, stateCounts, unguaranteedLines, unmetPremiseLines } from './state-lines.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
 
 interface Output {
@@ -163,6 +163,7 @@ function propertyLines(document: RunDocument): readonly string[] {
     ...(outcome.state === 'failed-not-guaranteed' ? [headed('outcome', outcome.text)] : []),
     ...(violated.length === 0 ? [headed('properties', stateCounts(document))] : violated),
     ...unguaranteedLines(document).map((line) => headed('failed', line)),
+    ...(violated.length === 0 ? unmetPremiseLines(document).map((line) => headed('unchecked', line)) : []),
     ...(undecided === null || operations.length === 0 ? [] : [headed('clients', strings.undecided[undecided])]),
   ];
 }

@@ -15,6 +15,16 @@ export function unguaranteedLines(states: PropertyStates): readonly string[] {
   );
 }
 
+/** One line for each reason why the premise of some properties is not met. */
+export function unmetPremiseLines(states: PropertyStates): readonly string[] {
+  const names = new Map<string, readonly string[]>();
+  for (const name of namesIn(states, 'not-checked')) {
+    const { cause, reason } = states.propertyDetails[name]!;
+    if (cause !== null) names.set(reason!, [...(names.get(reason!) ?? []), name]);
+  }
+  return [...names].map(([reason, properties]) => `${properties.join(', ')}: ${reason}`);
+}
+
 /** Counts the properties by state, for example `5 hold; 1 failed but not guaranteed; not checked: Lease`. */
 export function stateCounts(states: PropertyStates): string {
   return strings.stateCounts(

@@ -18,6 +18,7 @@ import {
   type Verdict,
 } from '#checks/properties.ts';
 import { propertyResults, type PropertyResult } from '#checks/property-states.ts';
+import { checkSilence } from '#checks/silence.ts';
 import { lostValue, lostWrites, NO_WRITES, withObservedLosses, written, type Writes } from '#checks/lost-writes.ts';
 import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { checkingIsolation } from '#checks/transactions/run.ts';
@@ -46,6 +47,7 @@ const CONFIGURATIONS = 100_000;
 export class RunRecord {
   private readonly plugin: ProtocolPlugin;
   private readonly scenario: Scenario;
+  private readonly until: Millis;
   private checkState: CheckState;
   private history: History = NO_HISTORY;
   private costs: Costs = NO_COSTS;
@@ -60,10 +62,12 @@ export class RunRecord {
   private readonly clients: Clients | null;
   private failure: Verdict | null = null;
 
-  constructor(general: ProtocolPlugin, scenario: Scenario) {
+  /** Deadlines can expire after the last event, up to `until`. A saved run has no such limit. */
+  constructor(general: ProtocolPlugin, scenario: Scenario, until: Millis = Infinity) {
     const plugin = pluginFor(general, scenario);
     this.plugin = plugin;
     this.scenario = scenario;
+    this.until = until;
     this.checkState = initialCheckState(plugin, scenario);
     this.clients = Clients.of(plugin, scenario);
     this.untried = plugin.properties.filter(({ kind }) => kind === 'always');
@@ -72,8 +76,9 @@ export class RunRecord {
   add(moment: Moment): void {
     this.clients?.see(moment);
     if (this.last !== null) {
-      this.checkState = checkMoment(this.plugin, this.checkState, moment, this.last.world);
-      this.untried = propertiesWithoutCase(this.untried, moment, this.last.world, this.checkState.observed);
+      const before = this.checkState;
+      this.checkState = checkMoment(this.plugin, before, moment, this.last.world);
+      this.untried = propertiesWithoutCase(this.untried, moment, this.last.world, this.checkState, before);
       this.history = recordMoment(this.history, moment);
       this.costs = addCosts(this.costs, moment);
       const idle = idleLine(this.scenario, moment, this.last.world);
@@ -162,15 +167,18 @@ export class RunRecord {
     const isolation = runToEnd(checkingIsolation(this.plugin, this.history, LANGUAGE));
     const anomalies = isolation?.violated == null ? [] : [isolation.violated];
     const late = kept === null || kept === 'unknown' ? anomalies : [kept, ...anomalies];
-    const violated = [...this.checkState.violated, ...late.filter((verdict) => this.isGuaranteed(verdict))];
+    const checkState = checkSilence(this.plugin, this.scenario, this.checkState, this.world, this.until);
+    const untried = this.nothingToJudge(checkState);
+    const violated = [...checkState.violated, ...late.filter((verdict) => this.isGuaranteed(verdict))];
     const undecided = isolation?.unknown == null ? [] : [isolation.property];
     const unseen = lostWrites(this.writes, this.scenario.servers, this.world);
     const lost = withObservedLosses(unseen, this.plugin, this.checkState.observed);
     // An attached program that exits is reported by a property of its plugin.
     const errors = this.failure === null || this.plugin.protocol.attached !== undefined ? [] : [this.failure];
     const results = propertyResults(this.plugin, this.scenario, {
-      checkState: this.checkState,
-      untried: this.nothingToJudge(),
+      checkState,
+      world: this.world,
+      untried,
       undecided,
       others: [...anomalies, ...errors],
       linearizable: order,
@@ -192,7 +200,7 @@ export class RunRecord {
       results,
       states,
       laws: withUnjudged(laws, states),
-      nothingToJudge: this.nothingToJudge(),
+      nothingToJudge: untried,
       linearizable: order === 'unknown' ? order : order === null,
       undecided: order === 'unknown' ? this.whyUndecided() : null,
       lostWrites: lost,
@@ -200,10 +208,10 @@ export class RunRecord {
   }
 
   /** The properties, including the consistency model, that hold only because nothing happened that they could check. */
-  private nothingToJudge(): readonly string[] {
+  private nothingToJudge({ violated, excused }: CheckState): readonly string[] {
     const promise = this.plugin.guarantee(this.scenario);
     const isAsked = promise === null || promise === 'convergent' || this.history.operations.length > 0;
-    const failed = [...this.checkState.violated, ...this.checkState.excused];
+    const failed = [...violated, ...excused];
     const properties = this.untried
       .map(({ name }) => name)
       .filter((name) => !failed.some(({ property }) => property === name));

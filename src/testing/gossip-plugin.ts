@@ -84,6 +84,7 @@ export const gossipPlugin: ProtocolPlugin = definePlugin<GossipState, Gossip, Di
       name: 'Short Lists',
       kind: 'always',
       source: 'here',
+      appliesTo: ({ effects }) => effects.length > 0,
       check({ effects, node }) {
         for (const effect of effects) {
           if (effect.type === 'fact' && effect.fact.type === 'decides' && isList(effect.fact.value))

@@ -22,6 +22,7 @@ import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';
 import type { Unguaranteed } from '#checks/search-states.ts';
+import { checkSilence } from '#checks/silence.ts';
 import { Clients } from './clients.ts';
 
 export interface Outcome {
@@ -114,14 +115,15 @@ export class Run {
     const { plugin, scenario, world } = this;
     const next = world.seq < this.most ? this.scheduler(world) : null;
     const until = this.requests.ended < this.requests.sent ? this.waitsUntil : this.until;
-    if (next === null || Math.max(next[0], world.now) > until) return this.ended(this.clients?.wrong() ?? null);
+    if (next === null || Math.max(next[0], world.now) > until)
+      return this.ended(this.missedDeadline(until) ?? this.clients?.wrong() ?? null);
     const moment = apply(plugin.protocol, scenario, world, next[1], next[0]);
     this.world = moment.world;
     this.note(moment);
     this.clients?.see(moment);
     const before = this.verdicts;
     this.verdicts = checkMoment(plugin, before, moment, world);
-    this.tried(moment, world);
+    this.tried(moment, world, before);
     if (this.verdicts.violated !== before.violated) {
       const found = this.verdicts.violated.find(
         ({ property }, index) => index >= before.violated.length && this.counts(property),
@@ -134,13 +136,18 @@ export class Run {
       : this.ended({ property: NODE_THREW, seq: moment.world.seq, params: { node: moment.node, error: threw } });
   }
 
+  private missedDeadline(until: Millis): Verdict | null {
+    this.verdicts = checkSilence(this.plugin, this.scenario, this.verdicts, this.world, until);
+    return this.verdicts.violated.find(({ expiredAt }) => expiredAt !== undefined) ?? null;
+  }
+
   private counts(property: string): boolean {
     return this.properties === null || this.properties.has(property);
   }
 
-  private tried(moment: Moment, was: World): void {
+  private tried(moment: Moment, was: World, before: CheckState): void {
     if (this.untried.length === 0) return;
-    const left = propertiesWithoutCase(this.untried, moment, was, this.verdicts.observed);
+    const left = propertiesWithoutCase(this.untried, moment, was, this.verdicts, before);
     if (left === this.untried) return;
     for (const { name } of this.untried) if (!left.some((property) => property.name === name)) this.fired.add(name);
     this.untried = left;

@@ -1,8 +1,9 @@
 /** The state of every property, and the outcome, at one event of a branch. */
-import { guaranteeOf, type Branch } from '#app/run/branch.ts';
+import { guaranteeOf, upcoming, type Branch } from '#app/run/branch.ts';
 import { lostValue } from '#checks/lost-writes.ts';
 import { brokenAssumption, NODE_THREW, PROMISES, propertiesWithoutCase, type Verdict } from '#checks/properties.ts';
 import { propertyResults, type HistoryResult, type PropertyResult } from '#checks/property-states.ts';
+import { checkSilence } from '#checks/silence.ts';
 import type { Language } from '#model/language.ts';
 import type { Property } from '#model/property.ts';
 import { MOST_OPERATIONS } from '#app/run/checkers/guarantee.ts';
@@ -14,7 +15,7 @@ export function outcomeAt(branch: Branch, seq: number, language: Language): RunO
 }
 
 export function resultsAt(branch: Branch, seq: number): readonly PropertyResult[] {
-  const { plugin, scenario, checkStates } = branch;
+  const { plugin, scenario, checkStates, moments } = branch;
   const { state, wrong, returned, unchecked } = verdictAt(branch, seq);
   const linearizable: HistoryResult =
     wrong === null
@@ -23,8 +24,11 @@ export function resultsAt(branch: Branch, seq: number): readonly PropertyResult[
         : 'unknown'
       : { property: PROMISES.linearizable, seq: wrong.seq, params: {} };
   const lostWrites = lostAt(branch, seq);
+  const { world } = moments[seq]!;
+  const isSilent = seq === moments.length - 1 && upcoming(branch) === null;
   return propertyResults(plugin, scenario, {
-    checkState: checkStates[seq]!,
+    checkState: isSilent ? checkSilence(plugin, scenario, checkStates[seq]!, world) : checkStates[seq]!,
+    world,
     untried: [
       ...untriedAt(branch, seq),
       ...(returned === 0 && unchecked === null && state === 'holds' ? Object.values(PROMISES) : []),
@@ -72,7 +76,13 @@ export function untriedAt({ plugin, moments, checkStates, origin }: Branch, seq:
   untried.set(moments, column);
   for (let at = column.length; at <= seq; at++)
     column.push(
-      propertiesWithoutCase(column[at - 1]!, moments[at]!, moments[at - 1]!.world, checkStates[at]!.observed),
+      propertiesWithoutCase(
+        column[at - 1]!,
+        moments[at]!,
+        moments[at - 1]!.world,
+        checkStates[at]!,
+        checkStates[at - 1]!,
+      ),
     );
   return column[seq]!.map(({ name }) => name);
 }

@@ -64,7 +64,9 @@ function failureStrings(plugin: ProtocolPlugin, language: Language, name: string
 export function failureText(plugin: ProtocolPlugin, language: Language, { failure }: PropertyResult): string | null {
   if (failure === null) return null;
   if (failure.property === DURABILITY) return outcomeStrings[language].lostWrite(String(failure.params['op']));
-  return violationText(plugin, language, failure.property, failure.params);
+  const { property, params, expiredAt } = failure;
+  const text = violationText(plugin, language, property, params);
+  return expiredAt === undefined ? text : joinSentences([outcomeStrings[language].expired(expiredAt), text]);
 }
 
 /** Why a property is not guaranteed, not applicable or not checked, or the fault that its violation may depend on; else null. */
@@ -74,7 +76,11 @@ export function reasonText(
   { name, state, failure, exemption, unchecked }: PropertyResult,
 ): string | null {
   const strings = outcomeStrings[language];
-  if (unchecked !== null) return strings.unchecked[unchecked];
+  if (unchecked !== null) {
+    if (exemption !== null) return strings.unmetPremise(conditionText(plugin, language, exemption));
+    const hasDeadline = plugin.properties.find((property) => property.name === name)?.meetsDeadline !== undefined;
+    return unchecked === 'no-case' && hasDeadline ? strings.awaited : strings.unchecked[unchecked];
+  }
   const suspect = failure?.suspect;
   if (suspect !== undefined)
     return strings.suspected(conditionText(plugin, language, suspect), ruleTitles(plugin, language, suspect));

@@ -125,7 +125,7 @@ export class Verdicts {
     const [moment, was] = this.momentOf(transition, records, at);
     const observed = this.remembered(observedAfter);
     for (const property of this.resting) {
-      if (!hasCase(property, moment, was, observed)) continue;
+      if (!hasCase(property, moment, was, observed, observed)) continue;
       this.cases.set(property.name, Math.min(MOST_CASES, (this.cases.get(property.name) ?? 0) + 1));
       const params = property.check(moment, was, observed);
       if (params === null) continue;
@@ -160,7 +160,7 @@ export class Verdicts {
 
   private count(moment: Moment, was: World, observed: unknown): void {
     for (const property of this.rare) {
-      if (!hasCase(property, moment, was, observed)) continue;
+      if (!hasCase(property, moment, was, observed, observed)) continue;
       const count = (this.cases.get(property.name) ?? 0) + 1;
       this.cases.set(property.name, count);
       if (count === MOST_CASES) this.rare = this.rare.filter((other) => other !== property);

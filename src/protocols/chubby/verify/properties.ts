@@ -2,7 +2,7 @@
 import type { NodeId } from '#model/protocol.ts';
 import type { GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
 import { conflict } from '#protocols/shared/locks/node/commands.ts';
-import { NO_FILE } from '#protocols/chubby/node/files.ts';
+import { ephemeralFiles, NO_FILE } from '#protocols/chubby/node/files.ts';
 import type { Right } from '#protocols/chubby/node/messages.ts';
 import { CACHING, CELL, EVENTS, FAIL_OVERS, FILES, LOCKS, SESSIONS } from '#protocols/chubby/node/notes.ts';
 import { lockDelayOf, longestLease } from '#protocols/chubby/node/settings.ts';
@@ -89,18 +89,15 @@ const PROPERTIES = {
 
   PromptInvalidation: applicableUnless(
     DISTURBANCES,
-    where(
-      (moment) => notesOf(moment, 'write-waits').length > 0,
-      timed(SESSIONS, ({ world }, _was, observed) => {
-        const master = masterIn(world, observed);
-        return firstViolation(Object.entries(master?.local.sessions ?? {}), ([id, { client, events }]) => {
-          const event = events.find(({ kind }) => kind === undefined);
-          if (event?.file == null || libraryOf(world, client)?.session !== id) return null;
-          const waited = world.now - trueTimeOf(world.nodes[master!.env.self]!, event.at);
-          return waited > PROMPT ? { client, file: event.file, waited } : null;
-        });
-      }),
-    ),
+    timed(SESSIONS, ({ world }, _was, observed) => {
+      const master = masterIn(world, observed);
+      return firstViolation(Object.entries(master?.local.sessions ?? {}), ([id, { client, events }]) => {
+        const event = events.find(({ kind }) => kind === undefined);
+        if (event?.file == null || libraryOf(world, client)?.session !== id) return null;
+        const waited = world.now - trueTimeOf(world.nodes[master!.env.self]!, event.at);
+        return waited > PROMPT ? { client, file: event.file, waited } : null;
+      });
+    }),
   ),
 
   OneMaster: guaranteedUnless(
@@ -118,7 +115,9 @@ const PROPERTIES = {
   SessionOutlivesMaster: applicableUnless(
     BESIDE_THE_CELL,
     where(
-      (moment) => notesOf(moment, 'ends-session').length + notesOf(moment, 'becomes-master').length > 0,
+      (moment, _was, { own }) =>
+        notesOf(moment, 'ends-session').length > 0 ||
+        (notesOf(moment, 'becomes-master').length > 0 && Object.keys(own.database.sessions).length > 0),
       timed(FAIL_OVERS, (moment, _was, observed) =>
         firstViolation(notesOf(moment, 'ends-session'), ({ client, session }) => {
           const kept = libraryOf(moment.world, client)?.session === session;
@@ -225,25 +224,19 @@ const PROPERTIES = {
 
   EphemeralDeleted: applicableUnless(
     DISTURBANCES,
-    where(
-      (_moment, _was, { own }) => own.expected.unused.length > 0,
-      timed(FILES, ({ world }, _was, { own, cluster }) =>
-        firstViolation(own.expected.unused, ({ file, since }) =>
-          // A crashed client's session lasts for up to two leases, and an unresponsive cache can add one more.
-          world.now - since > 3 * longestLease(cluster) + 2 * PROMPT ? { file, waited: world.now - since } : null,
-        ),
+    timed(FILES, ({ world }, _was, { own, cluster }) =>
+      firstViolation(own.expected.unused, ({ file, since }) =>
+        // A crashed client's session lasts for up to two leases, and an unresponsive cache can add one more.
+        world.now - since > 3 * longestLease(cluster) + 2 * PROMPT ? { file, waited: world.now - since } : null,
       ),
     ),
   ),
 
   PromptEvents: applicableUnless(
     DISTURBANCES,
-    where(
-      (_moment, _was, { own }) => own.expected.untold.length > 0,
-      timed(EVENTS, ({ world }, _was, { own }) =>
-        firstViolation(own.expected.untold, ({ client, file, since }) =>
-          world.now - since > PROMPT ? { client, file, waited: world.now - since } : null,
-        ),
+    timed(EVENTS, ({ world }, _was, { own }) =>
+      firstViolation(own.expected.untold, ({ client, file, since }) =>
+        world.now - since > PROMPT ? { client, file, waited: world.now - since } : null,
       ),
     ),
   ),
@@ -255,4 +248,22 @@ const PROPERTIES = {
 
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 
-export const CHUBBY_PROPERTIES = propertiesFromTable(PROPERTIES);
+export const CHUBBY_PROPERTIES = propertiesFromTable(PROPERTIES, {
+  PromptInvalidation: {
+    meetsDeadline: ({ choice, world }, was, observed) =>
+      choice?.type === 'deliver' && pendingInvalidations(world, observed) < pendingInvalidations(was, observed),
+  },
+  EphemeralDeleted: {
+    meetsDeadline: (_moment, _was, { own }, before) =>
+      before.own.expected.unused.some(({ file }) => !ephemeralFiles(own.database).includes(file)),
+  },
+  PromptEvents: {
+    meetsDeadline: (moment, _was, _observed, { own }) =>
+      own.expected.untold.length > 0 && notesOf(moment, 'event-received').length > 0,
+  },
+});
+
+function pendingInvalidations(world: World, observed: Observed): number {
+  const sessions = Object.values(masterIn(world, observed)?.local.sessions ?? {});
+  return sessions.flatMap(({ events }) => events).filter(({ kind, file }) => kind === undefined && file != null).length;
+}

@@ -21,9 +21,9 @@ import {
   servicePropertyMakers,
 } from '#protocols/shared/locks/verify/properties.ts';
 import { grantNamed } from '#protocols/shared/locks/verify/ledger.ts';
-import type { Cluster, LockMoment } from '#protocols/shared/locks/verify/records.ts';
+import type { Cluster, LockMoment, LockWorld } from '#protocols/shared/locks/verify/records.ts';
 import { forwards } from '#protocols/shared/locks/node/forwarding.ts';
-import { allCopies, changedCopy, copyAt } from '#protocols/shared/locks/verify/sessions.ts';
+import { allCopies, changedCopy, copyAt, hasTwin } from '#protocols/shared/locks/verify/sessions.ts';
 import type { ConsulObserved } from './checker.ts';
 
 const { always, timed } = servicePropertyMakers<ConsulTypes, ConsulObserved>();
@@ -92,5 +92,22 @@ const PROPERTIES = {
   ),
 };
 
-export const CONSUL_PROPERTIES = propertiesFromTable(PROPERTIES);
+function holdsLock(moment: LockMoment<ConsulTypes>, was: LockWorld<ConsulTypes>): boolean {
+  return Object.values(changedCopy(consulLog, moment, was)?.store.keys ?? {}).some(({ session }) => session !== null);
+}
+
+/** How many clients still think that they hold a lock that they have lost. */
+function countUnaware({ beliefs, ledger }: LockObserved<ConsulObserved>): number {
+  return beliefs.filter((belief) => isSure(belief) && grantNamed(ledger, belief.grant)?.end != null).length;
+}
+
+export const CONSUL_PROPERTIES = propertiesFromTable(PROPERTIES, {
+  HolderExists: holdsLock,
+  SameKeys: (moment, was) => holdsLock(moment, was) && hasTwin(consulLog, moment),
+  DelayHeld: (_moment, _was, observed) => begunGrants(observed).some(({ lock }) => lock in observed.own.invalidations),
+  HolderTold: {
+    meetsDeadline: ({ choice }, _was, observed, before) =>
+      choice?.type === 'deliver' && countUnaware(observed) < countUnaware(before),
+  },
+});
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;

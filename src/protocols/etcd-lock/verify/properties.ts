@@ -65,5 +65,10 @@ const PROPERTIES = {
   }),
 };
 
-export const ETCD_PROPERTIES = propertiesFromTable(PROPERTIES);
+export const ETCD_PROPERTIES = propertiesFromTable(PROPERTIES, {
+  LeaseKeys: (moment, was) => (changedCopy(etcdLog, moment, was)?.store.keys.length ?? 0) > 0,
+  RevisionRises: (moment, was) => (changedCopy(etcdLog, moment, was)?.store.keys.length ?? 0) > 0,
+  KeptAliveLives: (_moment, _was, { own }) => own.sessions.some(({ end }) => end?.why === 'expired'),
+  TakenWithKey: ({ node, world }) => Object.keys(clientOf(world.nodes[node ?? ''])?.beliefs ?? {}).length > 0,
+});
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;

@@ -8,17 +8,18 @@ import { SOURCES, type FileStoreRule } from '#protocols/file-store/node/notes.ts
 import { layoutOf } from '#protocols/file-store/node/settings.ts';
 import type { Durable, Message, Metadata, State } from '#protocols/file-store/node/state.ts';
 import { propertiesOfGroup } from '#protocols/shared/kit/verify/group.ts';
-import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
+import { hasEnded, overdue } from '#protocols/shared/kit/verify/liveness.ts';
 import {
   firstViolation,
   propertiesFromTable,
   propertyMakers,
+  type Cases,
   type PropertyParamsOf,
 } from '#protocols/shared/kit/verify/properties.ts';
 import { guarded, rulesIn } from '#protocols/shared/kit/verify/rules.ts';
 import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
 import { commandBefore, fileClaims, isCorrectRead } from './activity.ts';
-import { detectionLimit, repairLimit } from './calm.ts';
+import { calmFrom, detectionLimit, repairLimit } from './calm.ts';
 import { worstOf, type Cause } from './findings.ts';
 import { inspectFiles, type FileMoment, type FileWorld } from './health.ts';
 import { isMetadataEvent, logProjection, type Observed } from './observer.ts';
@@ -26,7 +27,6 @@ import { isMetadataEvent, logProjection, type Observed } from './observer.ts';
 const { always, timed, sometimes, where } = propertyMakers<State, Message, Durable, Observed>();
 
 const hasFiles = (_moment: FileMoment, _was: FileWorld, { metadata }: Observed): boolean => metadata.files.length > 0;
-const hasChunks = (_moment: FileMoment, _was: FileWorld, { metadata }: Observed): boolean => metadata.nextChunk > 1;
 const exemptionFor = (cause: Cause | null): Exemption | null => (cause === null ? null : exemptionOf(cause));
 
 /** For a property whose failure names its own `cause`. */
@@ -150,7 +150,7 @@ const PROPERTIES = {
     ),
     ...excusable(2),
   },
-  RedundancyRestored: { ...where(hasFiles, timed(SOURCES.repair, findUnrepaired)), ...excusable(0) },
+  RedundancyRestored: { ...timed(SOURCES.repair, findUnrepaired), ...excusable(0) },
   CorruptionDoesNotSpread: {
     ...where(
       (moment) => fileClaims(moment, 'rebuilds-copy').length > 0,
@@ -166,7 +166,7 @@ const PROPERTIES = {
     hasFiles,
     always(SOURCES.references, (_moment, _was, { metadata }) => findWrongCount(metadata)),
   ),
-  GarbageCollected: where(hasChunks, timed(SOURCES.references, findOldGarbage)),
+  GarbageCollected: timed(SOURCES.references, findOldGarbage),
   RequestsSucceed: {
     ...where(({ effects }) => effects.some(({ type }) => type === 'reply'), always(SOURCES.repair, findFailedRequest)),
     severity: 1,
@@ -191,7 +191,18 @@ const LOG_PROPERTIES = propertiesOfGroup(raftGroupChecker, logProjection, ({ log
   }),
 );
 
-export const FILE_STORE_PROPERTIES = [...propertiesFromTable(PROPERTIES), ...LOG_PROPERTIES];
+const CASES: Cases<State, Message, Durable, Observed, FileStoreProperty> = {
+  RedundancyRestored: {
+    meetsDeadline: (_moment, _was, { degradedSince, metadata }, before) =>
+      metadata.files.length >= before.metadata.files.length && hasEnded(before.degradedSince, degradedSince),
+  },
+  GarbageCollected: {
+    meetsDeadline: (_moment, _was, { garbageSince }, before) => hasEnded(before.garbageSince, garbageSince),
+    unmetPremise: (world, { layout }) => (calmFrom(world, layout) === null ? exemptionOf('ongoing-faults') : null),
+  },
+};
+
+export const FILE_STORE_PROPERTIES = [...propertiesFromTable(PROPERTIES, CASES), ...LOG_PROPERTIES];
 
 /**
  * A wrong read is not linearizable either. This assumption excuses only that, and `ReadsReturnWrittenBytes` decides

@@ -21,6 +21,7 @@ import { numberSetting, isPerSlot } from '#protocols/multi-paxos/node/settings.t
 import { inSlot, lastSlot } from '#protocols/multi-paxos/node/slots.ts';
 import type { Durable, Message, ServerDurable, ServerState, State } from '#protocols/multi-paxos/node/state.ts';
 import { namedValue, valueKey } from '#protocols/multi-paxos/node/value-text.ts';
+import { CASES } from './cases.ts';
 import { executedIn, membersOf, recordAt, votersFor, type FirstProposal, type PaxosObserved } from './observer.ts';
 import { claimed, isTrueQuorumOf, leadersOf, type PaxosMoment, type PaxosWorld } from './records.ts';
 
@@ -274,7 +275,7 @@ const PROPERTIES = {
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export type PaxosProperty = keyof PropertyParams;
 
-export const MULTI_PAXOS_PROPERTIES = propertiesFromTable(PROPERTIES);
+export const MULTI_PAXOS_PROPERTIES = propertiesFromTable(PROPERTIES, CASES);
 
 function unlike(first: FirstProposal, node: NodeId, { slot, key, value }: NamedValue & { readonly slot: number }) {
   return first.key === key ? null : { node, slot, value, first: first.by, firstValue: first.value };

@@ -3,6 +3,7 @@
  * progress only among servers that can reach each other.
  */
 import { withoutKey } from '#base/table.ts';
+import type { Exemption } from '#model/property.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 import { changesTiming } from '#protocols/shared/kit/interference.ts';
@@ -18,6 +19,7 @@ import { membersNow } from '#protocols/multi-paxos/node/configuration.ts';
 import type { Claims } from '#protocols/multi-paxos/node/notes.ts';
 import { numberSetting, hasLeader } from '#protocols/multi-paxos/node/settings.ts';
 import type { Durable, Message, ServerState, State } from '#protocols/multi-paxos/node/state.ts';
+import { quorumPremise } from '#protocols/shared/kit/verify/premises.ts';
 
 export type PaxosWorld = World<State, Message, Durable>;
 export type PaxosMoment = Moment<State, Message, Durable>;
@@ -77,12 +79,22 @@ export function observeLiveness(known: Liveness, moment: PaxosMoment, was: Paxos
   return observeStuck(observeOrphans(same ? known : { ...INITIAL_LIVENESS, group }, moment, was), moment);
 }
 
+function isFastFor(world: PaxosWorld, env: ServerState['env']): boolean {
+  const [heartbeat, timeout] = [numberSetting(env, 'heartbeat'), numberSetting(env, 'electionTimeout')];
+  return world.network.latency[1] * 2 < numberSetting(env, 'backOff') && isFastEnough(world, heartbeat, timeout);
+}
+
+/** What keeps the servers from electing a leader and deciding, or null if nothing does. */
+export function progressPremise(world: PaxosWorld, { group }: Liveness): Exemption | null {
+  const hasQuorum = statesOf(world).some((state) => isTrueQuorumOf(membersNow(state), group));
+  return quorumPremise(world, (env) => isFastFor(world, env), hasQuorum);
+}
+
 /** Returns the connected group, which is empty if the network is too slow for the timeouts. */
 function groupIn(world: PaxosWorld): readonly NodeId[] {
   const states = statesOf(world);
   const env = states[0]?.env;
-  if (env === undefined || world.network.latency[1] * 2 >= numberSetting(env, 'backOff')) return [];
-  if (!isFastEnough(world, numberSetting(env, 'heartbeat'), numberSetting(env, 'electionTimeout'))) return [];
+  if (env === undefined || !isFastFor(world, env)) return [];
   const servers = states.map((state) => state.env.self);
   return connectedGroup(world, servers);
 }

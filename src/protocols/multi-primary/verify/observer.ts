@@ -6,7 +6,7 @@ import type { Draft, Env, Millis, NodeId } from '#model/protocol.ts';
 import { shallowEqual } from '#model/turn.ts';
 import type { Moment, World } from '#model/world.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
-import { observeFaultFree, type FaultFreeSince } from '#protocols/shared/kit/verify/liveness.ts';
+import { observeFaultFree, type FaultFreeSince, type Tolerance } from '#protocols/shared/kit/verify/premises.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';
 import { valueText, type Copy } from '#protocols/multi-primary/node/copy.ts';
 import type { ClaimParams } from '#protocols/multi-primary/node/notes.ts';
@@ -33,7 +33,7 @@ export interface Observed extends Pick<Env, 'config' | 'servers'> {
 }
 
 /** A slower link, or a clock that is this much faster or slower, counts as a fault. */
-export const HEALTHY = { prompt: 100, drift: 1.1 } as const;
+export const HEALTHY: Tolerance = { drift: 1.1 };
 const MAX_LOST = 20;
 
 const claims = claimsOf<ClaimParams>();
@@ -67,7 +67,7 @@ export const observer: Observer<State, Message, Durable, Observed> = {
     fates: NO_FATES,
     differing: [],
     lastUpdateAt: 0,
-    faultFreeSince: network.loss === 0 && network.latency[1] <= HEALTHY.prompt ? 0 : null,
+    faultFreeSince: network.loss === 0 ? 0 : null,
     change: null,
   }),
   observe(before, moment, was) {
@@ -80,10 +80,7 @@ export const observer: Observer<State, Message, Durable, Observed> = {
 /** Leaves out the lost writes, because model checking cannot look at the messages in flight. */
 export function observeStores(observed: Observed, moment: ClusterMoment, was: ClusterWorld): Observed {
   const { node, world } = moment;
-  // A slow message can outlast the last repair, so while there is a fault, every timer is treated as a possible repair.
-  const isRecheck = observed.faultFreeSince === null && moment.choice?.type === 'fire';
-  const event: ClusterMoment = isRecheck ? { ...moment, choice: { type: 'heal' } } : moment;
-  const faultFreeSince = observeFaultFree(observed.faultFreeSince, event, was, HEALTHY);
+  const faultFreeSince = observeFaultFree(observed.faultFreeSince, moment, HEALTHY);
   const next: Draft<Observed> = { ...observed, faultFreeSince, change: null };
   if (node !== null && storeOf(was, node) !== storeOf(world, node)) observeStore(next, moment, storeOf(was, node));
   return shallowEqual(observed, next) ? observed : next;

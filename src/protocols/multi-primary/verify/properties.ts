@@ -12,6 +12,7 @@ import {
   type PropertyEntry,
   type PropertyParamsOf,
 } from '#protocols/shared/kit/verify/properties.ts';
+import { faultFreePremise, latencyIn } from '#protocols/shared/kit/verify/premises.ts';
 import { guarded, rulesIn, type RuleTable } from '#protocols/shared/kit/verify/rules.ts';
 import { commandText } from '#protocols/multi-primary/node/commands.ts';
 import { valueOf, valueText } from '#protocols/multi-primary/node/copy.ts';
@@ -39,9 +40,9 @@ const copyOn = (world: ClusterWorld, server: NodeId, key: string) => getOwn(stor
 const changesStore = (_moment: unknown, _was: unknown, { change }: Observed): boolean => change !== null;
 
 /** In this time every server asks each of the others once, and gets its response. */
-function convergenceLimit(observed: Observed): Millis {
+function convergenceLimit(observed: Observed, world: ClusterWorld): Millis {
   const round = Math.ceil(numberSetting(observed, 'syncEvery') * 1.2 * HEALTHY.drift);
-  return (observed.servers.length - 1) * round + 3 * HEALTHY.prompt;
+  return (observed.servers.length - 1) * round + 3 * Math.max(100, latencyIn(world));
 }
 
 /** The other servers that have received the same updates of a key that this event changed. */
@@ -105,16 +106,18 @@ const nonNegativeCounters: Entry<{ node: NodeId; key: string; total: number; kno
 };
 
 const PROPERTIES = {
-  Convergence: where(
-    (_moment, _was, { updates, differing }) => differing.length === 0 && !isEmpty(updates),
-    converges(DEMERS, ({ world }, _was, observed) => {
+  Convergence: {
+    meetsDeadline: (_moment: unknown, _was: unknown, { updates, differing }: Observed) =>
+      differing.length === 0 && !isEmpty(updates),
+    unmetPremise: (world: ClusterWorld) => faultFreePremise(world, HEALTHY),
+    ...converges(DEMERS, ({ world }, _was, observed) => {
       const { servers, differing, faultFreeSince, lastUpdateAt } = observed;
       const [key] = differing;
       if (key === undefined) return null;
-      const since = overdue(world.now, convergenceLimit(observed), faultFreeSince, lastUpdateAt);
+      const since = overdue(world.now, convergenceLimit(observed, world), faultFreeSince, lastUpdateAt);
       return since === null ? null : { key, node: servers[0]!, other: findDiffering(world, servers, key)!, since };
     }),
-  ),
+  },
   StrongConvergence: where(
     ({ node, world }, _was, observed) => twinsOf(node, world, observed).length > 0,
     always(SHAPIRO, 'states', ({ node, world }, _was, observed) =>

@@ -5,7 +5,7 @@
 import { append, at, items, replace, sequence } from '#base/sequence.ts';
 import { withoutKey } from '#base/table.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
-import type { Observer } from '#model/property.ts';
+import type { Exemption, Observer } from '#model/property.ts';
 import type { Draft, Fact, Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { shallowEqual } from '#model/turn.ts';
@@ -21,6 +21,7 @@ import { isPaxosCommand } from '#protocols/paxos/node/commands.ts';
 import type { Claims } from '#protocols/paxos/node/notes.ts';
 import { numberSetting } from '#protocols/paxos/node/settings.ts';
 import type { Proposal, Durable, Message, ServerState, State, Value } from '#protocols/paxos/node/state.ts';
+import { quorumPremise } from '#protocols/shared/kit/verify/premises.ts';
 
 export type PaxosWorld = World<State, Message, Durable>;
 export type PaxosMoment = Moment<State, Message, Durable>;
@@ -231,10 +232,19 @@ function disturbs(moment: PaxosMoment, was: PaxosWorld): boolean {
   return fell || (isInterference(choice) && nodeOf(choice!) !== null);
 }
 
+function isFastFor({ network }: PaxosWorld, env: ServerState['env']): boolean {
+  return network.latency[1] * 4 <= numberSetting(env, 'phaseTimeout');
+}
+
+/** What keeps every proposer from getting a value chosen, or null if nothing does. */
+export function decisionPremise(world: PaxosWorld): Exemption | null {
+  const hasQuorum = Object.values(world.nodes).some(({ state }) => state?.kind === 'server' && isAble(world, state));
+  return quorumPremise(world, (env) => isFastFor(world, env), hasQuorum);
+}
+
 /** True if quorums for both phases are up and can reply within a timeout. */
 function isAble(world: PaxosWorld, { env, roles }: ServerState): boolean {
-  const { loss, latency } = world.network;
-  if (loss > 0 || latency[1] * 4 > numberSetting(env, 'phaseTimeout')) return false;
+  if (world.network.loss > 0 || !isFastFor(world, env)) return false;
   const answers = (id: NodeId) => isHealthy(world, id) && (id === env.self || isLinkHealthy(world, env.self, id));
   return answers(env.self) && isQuorum(roles, 1, answers) && isQuorum(roles, 2, answers);
 }

@@ -14,6 +14,7 @@ import { diskOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { isQuorum } from '#protocols/paxos/node/roles.ts';
 import { numberSetting } from '#protocols/paxos/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/paxos/node/state.ts';
+import { CASES } from './cases.ts';
 import { claimed, highestVote, isChosenBy, newVotes, positionOf, recordOf, unsafeAt, votersFor } from './observer.ts';
 import type { PaxosObserved, PaxosMoment, PaxosWorld, PromiseRecord } from './observer.ts';
 
@@ -145,7 +146,7 @@ const PROPERTIES = {
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export type PaxosProperty = keyof PropertyParams;
 
-export const PAXOS_PROPERTIES = propertiesFromTable(PROPERTIES);
+export const PAXOS_PROPERTIES = propertiesFromTable(PROPERTIES, CASES);
 
 function showsSafeAt({ roles }: PaxosObserved, promises: readonly PromiseRecord[], value: string): boolean {
   if (roles === null) return false;

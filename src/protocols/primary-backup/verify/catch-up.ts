@@ -1,7 +1,8 @@
 /** Tracks whether the replicas keep up with the primary while there are no faults. */
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
-import { observeFaultFree } from '#protocols/shared/kit/verify/liveness.ts';
+import { observeFaultFree, type FaultFreeSince, type Tolerance } from '#protocols/shared/kit/verify/premises.ts';
+import { policyOf } from '#protocols/primary-backup/node/presets.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { branchAt } from '#protocols/primary-backup/node/log.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';
@@ -9,17 +10,26 @@ import type { Durable, Policy, ServerState, State } from '#protocols/primary-bac
 import { hasEntry, type Position } from './guarantees.ts';
 
 export interface CatchUp {
-  readonly isFaultFree: boolean;
+  readonly faultFreeSince: FaultFreeSince;
   /** A position that the primary had at the time `at`, and that not every replica has applied yet. */
   readonly target: (Position & { readonly primary: NodeId; readonly at: Millis }) | null;
 }
 
 const PROMPT_MS = 100;
-const CALM = { prompt: PROMPT_MS, drift: 1.1 };
+
+/** Reconnecting takes two round trips, which must fit between a heartbeat and the shortest timeout. */
+export const TOLERANCE: Tolerance = {
+  maxLatency(env) {
+    const { senderTimeout, receiverTimeout, failoverTimeout, heartbeat } = policyOf(env);
+    const timeout = Math.min(senderTimeout ?? Infinity, receiverTimeout ?? Infinity, failoverTimeout);
+    return Math.max(PROMPT_MS, (timeout - heartbeat) / 4);
+  },
+  drift: 1.1,
+};
 
 /** The time within which a replica must reconnect, fetch an entry and apply it. */
-export function catchUpLimit({ heartbeat, applyDelay, syncInterval, diskLatency }: Policy): Millis {
-  return 4 * heartbeat + applyDelay + 2 * (syncInterval + diskLatency) + 10 * PROMPT_MS;
+export function catchUpLimit({ heartbeat, applyDelay, syncInterval, diskLatency }: Policy, latency: Millis): Millis {
+  return 4 * heartbeat + applyDelay + 2 * (syncInterval + diskLatency) + 10 * Math.max(PROMPT_MS, latency);
 }
 
 /** The target moves only at heartbeats, so that other events cost almost nothing. */
@@ -27,14 +37,16 @@ export function observeCatchUp(
   known: CatchUp,
   primary: NodeId | undefined,
   moment: Moment<State, Message, Durable>,
-  was: World<State, Message, Durable>,
 ): CatchUp {
   const { choice, node, world } = moment;
-  const before = known.isFaultFree ? -1 : null;
-  const since = observeFaultFree(before, moment, was, CALM);
+  // A disturbance at the very time that is already recorded must also reset the target.
+  const before = known.faultFreeSince === null ? null : -1;
+  const since = observeFaultFree(before, moment, TOLERANCE);
   const isOperated = choice?.type === 'request' && memoryOf(world.nodes[choice.node]) !== null;
-  if (since !== before || isOperated) return { isFaultFree: since !== null, target: null };
-  if (!known.isFaultFree || choice?.type !== 'fire' || choice.timer !== 'heartbeat') return known;
+  if (since !== before) return { faultFreeSince: since, target: null };
+  if (isOperated) return { ...known, target: null };
+  if (world.now < (known.faultFreeSince ?? Infinity) || choice?.type !== 'fire' || choice.timer !== 'heartbeat')
+    return known;
   const state = primary === undefined ? null : memoryOf(world.nodes[primary]);
   if (state?.role !== 'primary') return known.target === null ? known : { ...known, target: null };
   if (node !== primary || (known.target?.primary === primary && laggard(world, known.target) !== null)) return known;

@@ -65,11 +65,11 @@ export const observer: Observer<State, Message, Durable, Observed> = {
     risks: { operator: false, crashLoss: false, clock: false },
     faults: NONE,
     off,
-    catchUp: { isFaultFree: true, target: null },
+    catchUp: { faultFreeSince: 0, target: null },
   }),
   observe(before, moment, was) {
     const observed = withoutCopies(observeSafety(before, moment, was), moment);
-    const catchUp = observeCatchUp(observed.catchUp, observed.current?.node, moment, was);
+    const catchUp = observeCatchUp(observed.catchUp, observed.current?.node, moment);
     return catchUp === observed.catchUp ? observed : { ...observed, catchUp };
   },
 };

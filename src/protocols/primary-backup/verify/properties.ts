@@ -7,6 +7,7 @@ import type { Scenario } from '#model/trace.ts';
 import { execute, isKeyValue, keyValueText, type Store } from '#protocols/shared/client/node/key-value.ts';
 import { firstViolation, propertiesFromTable, propertyMakers } from '#protocols/shared/kit/verify/properties.ts';
 import type { PropertyParamsOf } from '#protocols/shared/kit/verify/properties.ts';
+import { faultFreePremise, latencyIn } from '#protocols/shared/kit/verify/premises.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { errantKeys } from '#protocols/primary-backup/node/errant.ts';
 import {
@@ -21,7 +22,7 @@ import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import { SOURCES } from '#protocols/primary-backup/node/notes.ts';
 import { productOf, valuesOf } from '#protocols/primary-backup/node/settings.ts';
 import type { Durable, Log, ServerState, State } from '#protocols/primary-backup/node/state.ts';
-import { catchUpLimit, laggard } from './catch-up.ts';
+import { catchUpLimit, laggard, TOLERANCE } from './catch-up.ts';
 import { explainLoss, explainUnfenced } from './faults.ts';
 import { hasEntry, type Reason } from './guarantees.ts';
 import { claimed, clientOf, commandOf, ownKey, type ClusterMoment, type Ledger, type Observed } from './observer.ts';
@@ -93,10 +94,10 @@ const PROPERTIES = {
   }),
   ReplicasCatchUp: {
     ...converges(SOURCES.standby, ({ choice, node, world }, _was, { catchUp: { target }, risks, off }) => {
-      if (target === null || choice?.type !== 'fire' || node !== target.primary) return null;
+      if (target === null || (choice !== null && choice.type !== 'fire') || node !== target.primary) return null;
       const state = laggard(world, target);
       const waited = world.now - target.at;
-      if (state === null || waited <= catchUpLimit(state.policy)) return null;
+      if (state === null || waited <= catchUpLimit(state.policy, latencyIn(world))) return null;
       const isUnaware = state.role === 'primary' && state.policy.fencing === 'none';
       const stray: Reason = state.role === 'primary' ? 'no-fencing' : 'not-repointed';
       const isAstray = risks.operator && (state.primary !== target.primary || off.length === 0);
@@ -105,8 +106,9 @@ const PROPERTIES = {
     }),
     ...BY_REASON,
     waits: ({ catchUp }: Observed) => catchUp.target !== null,
-    appliesTo: ({ world }: ClusterMoment, _was: unknown, { catchUp }: Observed) =>
-      laggard(world, catchUp.target!) === null,
+    meetsDeadline: ({ world }: ClusterMoment, _was: unknown, { catchUp: { target } }: Observed) =>
+      target !== null && target.index > 0 && laggard(world, target) === null,
+    unmetPremise: (world: ClusterMoment['world']) => faultFreePremise(world, TOLERANCE),
     severity: 1,
   },
   CopiesAgree: {
@@ -130,7 +132,23 @@ export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 
 export const PRIMARY_BACKUP_PROPERTIES = propertiesFromTable<State, Message, Durable, Observed, PrimaryBackupProperty>(
   PROPERTIES,
+  {
+    LogMatching: appliesAtReplica,
+    StateMatchesLog: (moment, was) => applier(moment, was) !== null,
+    CopiesAgree: (moment, was, { policy }) =>
+      (policy?.writableReplicas === true || policy?.rejoin === 'continue') && appliesAtReplica(moment, was),
+  },
 );
+
+/** The server that applied entries in this event, if any. */
+function applier({ node, world }: ClusterMoment, was: ClusterMoment['world']): ServerState | null {
+  const [before, after] = [memoryOf(was.nodes[node ?? '']), memoryOf(world.nodes[node ?? ''])];
+  return before !== null && after !== null && after.applied > before.applied ? after : null;
+}
+
+function appliesAtReplica(moment: ClusterMoment, was: ClusterMoment['world']): boolean {
+  return applier(moment, was)?.role === 'replica';
+}
 
 /** An old primary may still acknowledge a write that the new one has. */
 function staleAcknowledgement(moment: ClusterMoment, _was: unknown, observed: Observed) {

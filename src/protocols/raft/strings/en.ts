@@ -45,7 +45,7 @@ const english: RaftStrings = {
   ...englishOptions,
   notes: englishNotes,
   properties: englishProperties,
-  conditions: { 'no-check-quorum': () => 'without CheckQuorum' },
+  conditions: { 'no-check-quorum': () => 'without CheckQuorum', 'no-pre-vote': () => 'without PreVote' },
   scenarios: scenarioTexts({
     'election-and-write': `An election and a write
     Three servers elect a leader, which copies x = 1 to a majority and then commits it.`,

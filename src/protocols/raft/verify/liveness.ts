@@ -2,6 +2,7 @@
  * Tracks how long the conditions behind Raft's liveness properties have lasted: a leader with a healthy quorum, a
  * leader without one, and a quorum without a leader. Liveness is guaranteed only to servers that can reach each other.
  */
+import { exemptionOf, type Exemption } from '#model/property.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { linkId } from '#model/world.ts';
 import { changesTiming, firesEarly } from '#protocols/shared/kit/interference.ts';
@@ -18,6 +19,7 @@ import {
   type ConnectedGroup,
   type Since,
 } from '#protocols/shared/kit/verify/liveness.ts';
+import { envOf, quorumPremise } from '#protocols/shared/kit/verify/premises.ts';
 import { mayCampaign, votersOf } from '#protocols/raft/node/configuration.ts';
 import { numberSetting, booleanSetting } from '#protocols/raft/node/settings.ts';
 import type { ServerState } from '#protocols/raft/node/state.ts';
@@ -144,7 +146,20 @@ function keepsLeaders(world: RaftWorld, { env }: ServerState): boolean {
   return booleanSetting(env, 'preVote') && booleanSetting(env, 'checkQuorum') && isPromptFor(world, env);
 }
 
-function isPromptFor(world: RaftWorld, env: ServerState['env']): boolean {
+/** What keeps the servers from electing a leader and keeping it, or null if nothing does. */
+export function leadershipPremise(world: RaftWorld): Exemption | null {
+  const env = envOf(world);
+  if (env !== null && !booleanSetting(env, 'preVote')) return exemptionOf('no-pre-vote');
+  if (env !== null && !booleanSetting(env, 'checkQuorum')) return exemptionOf('no-check-quorum');
+  const hasQuorum = Object.values(world.nodes).some((record) => {
+    const state = memoryOf(record);
+    const quorum = state && quorumAround(world, state);
+    return quorum?.enough(quorum.group) === true;
+  });
+  return quorumPremise(world, (own) => isPromptFor(world, own), hasQuorum);
+}
+
+export function isPromptFor(world: RaftWorld, env: ServerState['env']): boolean {
   return isFastEnough(world, numberSetting(env, 'heartbeat'), numberSetting(env, 'electionTimeout'));
 }
 
@@ -157,7 +172,7 @@ function quorumAround(world: RaftWorld, { config, env: { self } }: ServerState) 
 }
 
 /** Returns the leaders that cannot exchange messages with a majority. */
-function leadersWithoutMajority(world: RaftWorld): readonly NodeId[] {
+export function leadersWithoutMajority(world: RaftWorld): readonly NodeId[] {
   const { links, nodes } = world;
   const open = (from: NodeId, to: NodeId) => links[linkId(from, to)]?.cut !== true;
   const isolated = [...leadersOf(world)].filter(({ env, config }) => {

@@ -6,12 +6,7 @@ import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts'
 import type { NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
-import {
-  observeFaultFree,
-  updateSince,
-  type FaultFreeSince,
-  type Since,
-} from '#protocols/shared/kit/verify/liveness.ts';
+import { updateSince, type Since } from '#protocols/shared/kit/verify/liveness.ts';
 import { appliedEntries, raftGroupChecker, type RaftObserved } from '#protocols/raft/verify/group.ts';
 import { allGroups } from '#protocols/sharded/node/layout.ts';
 import { applied, emptyMachine } from '#protocols/sharded/node/machine.ts';
@@ -25,6 +20,8 @@ import type {
   Outcome,
   ShardId,
 } from '#protocols/sharded/node/state.ts';
+import { observeFaultFree, type FaultFreeSince, type Tolerance } from '#protocols/shared/kit/verify/premises.ts';
+import { numberSetting } from '#protocols/sharded/node/settings.ts';
 import { envIn, raftIn, changedGroups, type ShardedMoment, type ShardedWorld } from './records.ts';
 
 /**
@@ -61,8 +58,11 @@ export interface ShardedObserved {
 
 const NOTHING: readonly NewEvent[] = [];
 
-/** A message that takes longer than `prompt` virtual milliseconds counts as late. */
-const TOLERATED = { prompt: 100, drift: 2 };
+/** The groups keep their leaders only if messages arrive well within the election timeout. */
+export const TOLERATED: Tolerance = {
+  maxLatency: (env) => Math.max(100, numberSetting(env, 'electionTimeout') / 4),
+  drift: 2,
+};
 
 export const shardedObserver = {
   initial: (scenario: Scenario): ShardedObserved => ({
@@ -80,7 +80,7 @@ export const shardedObserver = {
   }),
   observe(observed: ShardedObserved, moment: ShardedMoment, was: ShardedWorld): ShardedObserved {
     const next = observeLogs(observed, moment, was);
-    const faultFreeSince = observeFaultFree(observed.faultFreeSince, moment, was, TOLERATED);
+    const faultFreeSince = observeFaultFree(observed.faultFreeSince, moment, TOLERATED);
     const timed = next.fresh.length === 0 ? next : observeWaiting(next, moment);
     return faultFreeSince === timed.faultFreeSince ? timed : { ...timed, faultFreeSince };
   },

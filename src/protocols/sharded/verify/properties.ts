@@ -10,12 +10,13 @@ import {
   type PropertyEntry,
   type PropertyParamsOf,
 } from '#protocols/shared/kit/verify/properties.ts';
-import { overdue, type Since } from '#protocols/shared/kit/verify/liveness.ts';
+import { faultFreePremise } from '#protocols/shared/kit/verify/premises.ts';
+import { hasEnded, overdue, type Since } from '#protocols/shared/kit/verify/liveness.ts';
 import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
 import { liveShards } from '#protocols/sharded/node/layout.ts';
 import { numberSetting } from '#protocols/sharded/node/settings.ts';
 import type { Config, Durable, Event, GroupId, Message, ShardId, State } from '#protocols/sharded/node/state.ts';
-import { groupMachines, holdersOf, type NewEvent, type ShardedObserved } from './observer.ts';
+import { groupMachines, holdersOf, TOLERATED, type NewEvent, type ShardedObserved } from './observer.ts';
 import { envIn, raftIn, changedGroups, type ShardedMoment, type ShardedWorld } from './records.ts';
 
 const { always, timed, sometimes, where } = propertyMakers<State, Message, Durable, ShardedObserved>();
@@ -267,7 +268,7 @@ function perGroup(name: GroupProperty): PropertyEntry<State, Message, Durable, S
   const appliesTo = (moment: ShardedMoment, was: ShardedWorld, { raft }: ShardedObserved): boolean =>
     changedGroups(moment, was).some((group) => {
       const [own, before] = [raftIn(group).moment(moment), raftIn(group).world(was)];
-      return raft[group] !== undefined && (property.appliesTo?.(own, before, raft[group]) ?? own.effects.length > 0);
+      return raft[group] !== undefined && property.appliesTo?.(own, before, raft[group]) === true;
     });
   return { kind: property.kind, source: property.source, of: 'moments', appliesTo, check };
 }
@@ -318,4 +319,13 @@ const PROPERTIES = {
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export type ShardedProperty = keyof PropertyParams;
 
-export const SHARDED_PROPERTIES = propertiesFromTable(PROPERTIES);
+const unmetPremise = (world: ShardedWorld) => faultFreePremise(world, TOLERATED);
+
+export const SHARDED_PROPERTIES = propertiesFromTable(PROPERTIES, {
+  MapForward({ node, world }, { nodes }) {
+    const [before, after] = [nodes[node ?? '']?.state, world.nodes[node ?? '']?.state];
+    return before?.kind === 'client' && after?.kind === 'client' && before.map !== null && before.map !== after.map;
+  },
+  MovesEnd: { meetsDeadline: (_moment, _was, { moving }, before) => hasEnded(before.moving, moving), unmetPremise },
+  LocksEnd: { meetsDeadline: (_moment, _was, { holding }, before) => hasEnded(before.holding, holding), unmetPremise },
+});

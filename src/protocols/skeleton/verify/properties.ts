@@ -18,7 +18,10 @@ const PROPERTIES = {
 
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 
-export const SKELETON_PROPERTIES = propertiesFromTable(PROPERTIES);
+export const SKELETON_PROPERTIES = propertiesFromTable(PROPERTIES, {
+  // A property is reported as not checked until it has had something to check.
+  NoDuplication: ({ node, world }) => (memoryOf(world.nodes[node ?? ''])?.delivered.length ?? 0) > 0,
+});
 
 export const SKELETON_RULES = rulesIn<SkeletonRule>({
   'deliver-once': { source: 'Chandra and Toueg 1996, §4', guards: ['NoDuplication'] },

@@ -8,11 +8,13 @@ import type { Env, Millis, NodeId, Params } from '#model/protocol.ts';
 import { clientAnswered } from '#protocols/shared/kit/verify/each.ts';
 import {
   firstViolation,
+  hasSent,
   propertyMakers,
   propertiesFromTable,
   type PropertyParamsOf,
 } from '#protocols/shared/kit/verify/properties.ts';
 import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
+import { envOf, LASTING_FAULT, SLOW_NETWORK } from '#protocols/shared/kit/verify/premises.ts';
 import { unlockedKey } from '#protocols/shared/transactions/node/locks.ts';
 import {
   numberSetting,
@@ -292,7 +294,42 @@ const PROPERTIES = {
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export type ThreePhaseProperty = keyof PropertyParams;
 
-export const THREE_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES);
+const decides = (_moment: SiteMoment, _was: SiteWorld, { news }: ThreePhaseObserved): boolean => news.length > 0;
+const commits = (_moment: SiteMoment, _was: SiteWorld, { news }: ThreePhaseObserved): boolean =>
+  news.some(({ ending }) => ending.outcome === 'commit');
+const commitsWithoutQuorums = (moment: SiteMoment, was: SiteWorld, observed: ThreePhaseObserved): boolean =>
+  commits(moment, was, observed) && !usesQuorums(moment);
+
+function usesQuorums({ world }: SiteMoment): boolean {
+  const env = envOf(world);
+  return env !== null && countsVotes(env);
+}
+
+function unmetPremise(world: SiteWorld): Exemption | null {
+  const env = envOf(world);
+  if (env !== null && isTimely(world, env)) return null;
+  return env === null || isFastEnough(world.network.latency[1], env) ? LASTING_FAULT : SLOW_NETWORK;
+}
+
+export const THREE_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES, {
+  AC2: commits,
+  AC3: { appliesTo: commits, unmetPremise },
+  AC5: {
+    meetsDeadline: (_moment, _was, observed) =>
+      observed.news.some(({ ending: { tid } }) =>
+        Object.values(transactionSeen(observed, tid)?.letters ?? {}).every((state) => state === 'c' || state === 'a'),
+      ),
+    unmetPremise,
+  },
+  NB: { meetsDeadline: decides, unmetPremise },
+  NB1: commitsWithoutQuorums,
+  NB2: commitsWithoutQuorums,
+  Rank: (moment) => hasSent(moment, 'Ack', 'State'),
+  Quorum: (moment, was, observed) => commits(moment, was, observed) && usesQuorums(moment),
+  WAL: (moment) => hasSent(moment, 'Yes', 'No', 'DoCommit', 'Abort'),
+  InDoubtLocks: ({ node, world }) =>
+    Object.values(memoryOf(world.nodes[node ?? ''])?.live ?? {}).some(({ entry }) => entry.state !== 'q'),
+});
 
 /** True if messages arrive on time and clocks are correct, so that a timeout proves a crash. */
 function isTimely({ network, links, nodes, packets }: SiteWorld, env: Env): boolean {

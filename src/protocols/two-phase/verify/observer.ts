@@ -9,12 +9,12 @@ import type { Observer } from '#model/property.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Draft, Millis, NodeId } from '#model/protocol.ts';
 import { shallowEqual } from '#model/turn.ts';
-import { observeFaultFree, type FaultFreeSince } from '#protocols/shared/kit/verify/liveness.ts';
+import { observeFaultFree, type FaultFreeSince, type Tolerance } from '#protocols/shared/kit/verify/premises.ts';
 import { execute, readsOnly, storesOn, applyWrites } from '#protocols/shared/transactions/node/operations.ts';
 import type { Operation, Reads, Store, TransactionId } from '#protocols/shared/transactions/node/operations.ts';
 import { numberIn, requestOf } from '#protocols/shared/transactions/node/placement.ts';
 import { lookup, withRecent, type Recent } from '#protocols/two-phase/node/recent.ts';
-import { coordinates } from '#protocols/two-phase/node/settings.ts';
+import { booleanSetting, coordinates, numberSetting } from '#protocols/two-phase/node/settings.ts';
 import { decisionIn } from '#protocols/two-phase/node/state.ts';
 import type { Decision, Durable, Message, Nodes, State, Vote } from '#protocols/two-phase/node/state.ts';
 import { memoryOf, type TwoPhaseMoment } from './records.ts';
@@ -80,11 +80,23 @@ function initial({ disks }: Pick<Scenario, 'disks'>) {
   };
 }
 
+/** Inquiries and decisions are repeated at any latency, but a ballot of Paxos Commit must end before the next begins. */
+export const TOLERANCE: Tolerance = {
+  maxLatency: (env) =>
+    booleanSetting(env, 'paxosCommit')
+      ? Math.max(USUAL_LATENCY_MS, numberSetting(env, 'decisionTimeout') / 4)
+      : Infinity,
+  drift: 2,
+};
+
+/** Above this latency, the deadlines grow in proportion to it. */
+export const USUAL_LATENCY_MS: Millis = 100;
+
 export const twoPhaseObserver: Observer<State, Message, Durable, TwoPhaseObserved> = {
   initial,
   observe(observed, moment, was) {
     const next = observeFacts(observed, moment);
-    const faultFreeSince = observeFaultFree(observed.faultFreeSince, moment, was, { prompt: 100, drift: 2 });
+    const faultFreeSince = observeFaultFree(observed.faultFreeSince, moment, TOLERANCE);
     const timelines = observeTimelines(
       observed.timelines,
       moment,

@@ -11,6 +11,7 @@ import {
   type PropertyParamsOf,
 } from '#protocols/shared/kit/verify/properties.ts';
 import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
+import { latencyIn } from '#protocols/shared/kit/verify/premises.ts';
 import { unlockedKey } from '#protocols/shared/transactions/node/locks.ts';
 import { isBehind } from '#protocols/two-phase/node/forgetting.ts';
 import { isComplete, lookup } from '#protocols/two-phase/node/recent.ts';
@@ -32,12 +33,14 @@ import type {
   State,
 } from '#protocols/two-phase/node/state.ts';
 import { mustConfirm, presumedDecision } from '#protocols/two-phase/node/settings.ts';
+import { CASES } from './cases.ts';
 import { blockedIn } from './doubt.ts';
 import {
   answerIn,
   isInDoubt,
   isReadOnlyVoter,
   transactionOf,
+  USUAL_LATENCY_MS,
   type KnownTransaction,
   type ClaimedFacts,
   type TwoPhaseObserved,
@@ -92,17 +95,18 @@ const longestDoubt = (env: Env) =>
  * comes from the settings of `server`.
  */
 function late<W extends { readonly since: Millis }>(
-  { nodes, now }: TwoPhaseWorld,
+  world: TwoPhaseWorld,
   { faultFreeSince }: TwoPhaseObserved,
   waiting: readonly W[],
   server: NodeId | null | undefined,
   limit: (env: Env) => Millis,
 ): W | null {
   if (waiting.length === 0) return null;
-  const env = faultFreeSince === null || server == null ? undefined : memoryOf(nodes[server])?.env;
+  const env = faultFreeSince === null || server == null ? undefined : memoryOf(world.nodes[server])?.env;
   if (env === undefined) return null;
+  const allowed = limit(env) * Math.max(1, latencyIn(world) / USUAL_LATENCY_MS);
   return firstViolation(waiting, (one) => {
-    const since = overdue(now, limit(env), one.since, faultFreeSince);
+    const since = overdue(world.now, allowed, one.since, faultFreeSince);
     return since === null ? null : { ...one, since };
   });
 }
@@ -252,7 +256,7 @@ const PROPERTIES = {
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export type TwoPhaseProperty = keyof PropertyParams;
 
-export const TWO_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES);
+export const TWO_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES, CASES);
 
 function firstBlocked(world: TwoPhaseWorld): { readonly tid: string; readonly node: NodeId } | null {
   const doubters = new Map(inDoubt(world).map(([node, { tid }]) => [tid, node]));

@@ -45,6 +45,7 @@ export const english: ZabStrings = {
     'links so slow that a write outlasts the client’s timeout: it may commit, even after that client’s later reads, but the client does not learn the outcome',
     'an election in which the best vote was missed can stall: as in ZooKeeper, every vote that a server receives postpones resending its own, and with a constant latency this may never end',
   ],
+  conditions: { 'later-epoch': (node) => `if ${node ?? 'a server'} has accepted a later epoch than the leader’s` },
   rules: englishRules,
   properties: englishProperties,
   notes: englishNotes,

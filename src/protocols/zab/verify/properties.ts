@@ -1,11 +1,14 @@
 /** All properties of ZAB, checked at every event. The most widely relevant come first. */
 import { getOwn } from '#base/own.ts';
 import { at, items } from '#base/sequence.ts';
+import { exemptionOf } from '#model/property.ts';
+import type { Params } from '#model/protocol.ts';
 import { markIfCurrent } from '#protocols/shared/client/verify/current-value.ts';
 import { needsSessions } from '#protocols/shared/client/verify/sessions.ts';
 import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/shared/kit/verify/properties.ts';
+import { CASES } from './cases.ts';
 import { committedAfter, committedAt, lastCommitted, placeAfter, type Delivery, type ZabObserved } from './observer.ts';
-import { isBetterVote, recordChange, leadersOf, memoryOf, isTrueQuorum, serversUp } from './records.ts';
+import { isBetterVote, recordChange, leadersOf, memoryOf, isTrueQuorum, serversUp, type ZabMoment } from './records.ts';
 import { lastLogged, txnAt } from '#protocols/zab/node/history.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 import { counterOf, epochOf, type Zxid } from '#protocols/zab/node/zxid.ts';
@@ -228,20 +231,26 @@ const PROPERTIES = {
     return isTrueQuorum(state.env, runs) ? { voters: votersOf(state.env).filter(runs), since } : null;
   }),
 
-  /** A server that can reach a serving leader joins it, unless it has accepted a later epoch. */
-  JoinInTime: timed(
-    'ZOOKEEPER-1732; FastLeaderElection.java, receivedFollowingNotification',
-    ({ node, world }, _was, { liveness }) => {
-      const state = memoryOf(world.nodes[node ?? '']);
-      const idle = liveness.idle[node ?? ''];
-      if (state === null || overdue(world.now, timeToEstablish(state), liveness.since, idle) === null) return null;
-      return firstViolation(leadersOf(world), ({ env, currentEpoch: epoch }) => {
-        const leader = env.self;
-        const since = overdue(world.now, timeToEstablish(state), liveness.since, idle, liveness.serving[leader]);
-        return since === null || epoch < state.acceptedEpoch ? null : { node: node!, leader, epoch, since };
-      });
-    },
-  ),
+  /** A server that can reach a serving leader joins it. ZooKeeper refuses one that has accepted a later epoch. */
+  JoinInTime: {
+    ...timed(
+      'ZOOKEEPER-1732; FastLeaderElection.java, receivedFollowingNotification',
+      ({ node, world }, _was, { liveness }) => {
+        const state = memoryOf(world.nodes[node ?? '']);
+        const idle = liveness.idle[node ?? ''];
+        if (state === null || overdue(world.now, timeToEstablish(state), liveness.since, idle) === null) return null;
+        return firstViolation(leadersOf(world), ({ env, currentEpoch: epoch }) => {
+          const leader = env.self;
+          const since = overdue(world.now, timeToEstablish(state), liveness.since, idle, liveness.serving[leader]);
+          return since === null ? null : { node: node!, leader, epoch, since };
+        });
+      },
+    ),
+    exemption: ({ node, epoch }: Params, _observed: ZabObserved, { world }: ZabMoment) =>
+      memoryOf(world.nodes[String(node)])!.acceptedEpoch > Number(epoch)
+        ? { ...exemptionOf('later-epoch'), node: String(node) }
+        : null,
+  },
 
   /** A leader's proposals are committed within a bounded time. */
   CommitInTime: timed('Zab §V, phase 3', ({ node, world }, _was, { liveness }) => {
@@ -280,7 +289,7 @@ const PROPERTIES = {
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export type ZabProperty = keyof PropertyParams;
 
-export const ZAB_PROPERTIES = propertiesFromTable(PROPERTIES);
+export const ZAB_PROPERTIES = propertiesFromTable(PROPERTIES, CASES);
 
 /** The first transaction after `from` that was committed in an earlier epoch but is not in the leader's history. */
 function missed(observed: ZabObserved, { env, currentEpoch: epoch, log, snapshot }: ServerState, from: Zxid) {

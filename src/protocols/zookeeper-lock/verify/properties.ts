@@ -121,4 +121,42 @@ const PROPERTIES = {
 
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 
-export const ZOOKEEPER_PROPERTIES = propertiesFromTable(PROPERTIES);
+/** Makes a case of each change to a serving server that passes the test. */
+const changesTo =
+  (test: (state: ServerState, world: LockWorld<ZookeeperTypes>) => boolean) =>
+  (moment: LockMoment<ZookeeperTypes>, was: LockWorld<ZookeeperTypes>): boolean => {
+    const state = changedServer(moment, was);
+    return state !== null && test(state, moment.world);
+  };
+
+const libraryOf = ({ nodes }: LockWorld<ZookeeperTypes>, node: string | null) => clientOf(nodes[node ?? ''])?.library;
+
+export const ZOOKEEPER_PROPERTIES = propertiesFromTable(PROPERTIES, {
+  SameTree: changesTo(
+    (state, { nodes }) =>
+      allNodes(treeOf(state)).length > 0 &&
+      state.env.servers.some((other) => {
+        const theirs = serverOf(nodes[other]);
+        return theirs !== null && theirs !== state && statusOf(theirs).applied === statusOf(state).applied;
+      }),
+  ),
+  EphemeralOwned: changesTo((state) => allNodes(treeOf(state)).length > 0),
+  SequenceOnce: (_moment, _was, { ledger }) => ledger.queue.length > 0,
+  WatchTruth: changesTo(({ local }) => Object.values(local.connections).some(({ watches }) => watches.length > 0)),
+  NoOlderView({ node, world }, was) {
+    const before = libraryOf(was, node);
+    return before?.connected === false && before.seen > 0 && libraryOf(world, node)?.connected === true;
+  },
+  EventBeforeData: ({ packet }) =>
+    packet?.message.type === 'Answer' && (packet.message.of === 'Delete' || packet.message.of === 'SetData'),
+  OwnSession: changesTo(({ local }) => Object.values(local.connections).some(({ session }) => session !== null)),
+  RevocationArrives: {
+    meetsDeadline: ({ node, world }) =>
+      Object.values(libraryOf(world, node)?.marks ?? {}).some(({ revoked }) => revoked),
+  },
+  LeaderIsFirst: changesTo((state) => Object.keys(treeOf(state).leaders ?? {}).length > 0),
+  LeaderKnows: ({ effects }) =>
+    effects.some(
+      (effect) => effect.type === 'note' && effect.note === 'learns-leader' && effect.with['leader'] !== null,
+    ),
+});

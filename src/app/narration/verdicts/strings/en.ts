@@ -1,5 +1,5 @@
 /** The states of properties and the outcome of a run, in English. */
-import { groupedQuantity, joinList } from '#base/english.ts';
+import { formatNumber, groupedQuantity, joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { PropertyState } from '#model/property.ts';
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
@@ -19,6 +19,9 @@ const conditions: NonNullable<ProtocolStrings['conditions']> = {
   'impossible-start': () => 'from an impossible starting state',
   'no-sessions': () => 'without client sessions',
   'rules-off': () => 'with a rule switched off',
+  'lasting-fault': () => 'while a fault lasts',
+  'slow-network': () => 'while the network is this slow',
+  'no-connected-quorum': () => 'while no quorum of healthy servers can communicate',
 };
 
 function rulesOff(rules: readonly string[]): string {
@@ -52,6 +55,9 @@ const en = {
     convergent: (system: string) => `${system} guarantees only eventual consistency.`,
   },
   notApplicable: (condition: string) => `It does not apply ${condition}.`,
+  unmetPremise: (condition: string) => `It cannot be checked ${condition}.`,
+  awaited: 'The outcome that this property waits for has not happened yet.',
+  expired: (at: number) => `Nothing else happens before the deadline passes at ${formatNumber(at)} ms.`,
   unchecked: {
     'no-case': 'Nothing has happened yet that this property applies to.',
     undecided: 'The checker could not decide it for this history.',

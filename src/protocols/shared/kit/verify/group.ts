@@ -149,8 +149,7 @@ export function propertiesOfGroup<S, M, D, E, G, GM, GD, O>(
     kind: property.kind,
     source: property.source,
     of: property.of ?? 'moments',
-    appliesTo: (...whole) =>
-      property.appliesTo?.(...projected(...whole)) ?? projection.moment(whole[0]).effects.length > 0,
+    appliesTo: (...whole) => property.appliesTo?.(...projected(...whole)) === true,
     check: (...whole) => property.check(...projected(...whole)),
   }));
 }

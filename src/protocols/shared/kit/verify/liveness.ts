@@ -3,8 +3,7 @@
  * involved are free of faults. Observers record when it began, and properties check whether it has lasted too long.
  */
 import type { Millis, NodeId, Params } from '#model/protocol.ts';
-import type { Moment, World } from '#model/world.ts';
-import { isInterference } from '#protocols/shared/kit/interference.ts';
+import type { World } from '#model/world.ts';
 import type { PropertyEntry } from './properties.ts';
 import { memoryOf, type ServerOrClient } from './records.ts';
 
@@ -68,6 +67,11 @@ export function updateSince(since: Since, who: readonly string[], now: Millis): 
   return same ? since : Object.fromEntries(who.map((id) => [id, since[id] ?? now]));
 }
 
+/** Whether any of the waits in `before` is over. */
+export function hasEnded(before: Since, after: Since): boolean {
+  return before !== after && Object.keys(before).some((who) => after[who] === undefined);
+}
+
 /** A group of servers that can cooperate, and the time since which they could. */
 export interface ConnectedGroup {
   readonly group: readonly NodeId[];
@@ -83,48 +87,4 @@ export function stillConnected<C extends ConnectedGroup>(
   const group = known?.group.filter((id) => here.includes(id)) ?? [];
   if (known === null || !enough(group)) return null;
   return group.length === known.group.length ? known : { ...known, group };
-}
-
-/** The time since which the whole cluster has been free of faults, or null if there is a fault now. */
-export type FaultFreeSince = Millis | null;
-
-function hasError(nodes: World['nodes']): boolean {
-  for (const id in nodes) if (nodes[id]!.error !== null) return true;
-  return false;
-}
-
-/**
- * A message counts as late after `prompt`. A clock counts as faulty if it runs `drift` times faster or slower than the
- * others.
- */
-interface Tolerance {
-  readonly prompt: Millis;
-  readonly drift: number;
-}
-
-export function observeFaultFree<S, M, D>(
-  known: FaultFreeSince,
-  { choice, losses, world }: Moment<S, M, D>,
-  was: World<S, M, D>,
-  tolerance: Tolerance,
-): FaultFreeSince {
-  const { nodes, now } = world;
-  const died = nodes !== was.nodes && hasError(nodes);
-  if (losses.length === 0 && !died && !isInterference(choice)) return known;
-  return isFaultFree(world, tolerance) ? now : null;
-}
-
-export function isFaultFree<S, M, D>(
-  { nodes, links, network, packets }: World<S, M, D>,
-  { prompt, drift }: Tolerance,
-): boolean {
-  return (
-    network.loss === 0 &&
-    network.latency[1] <= prompt &&
-    Object.values(nodes).every(({ status, clock: { rate } }) => status === 'up' && rate < drift && rate * drift > 1) &&
-    Object.values(links).every(
-      ({ cut, held, loss, latency }) => !cut && !held && (loss ?? 0) === 0 && (latency?.[1] ?? 0) <= prompt,
-    ) &&
-    packets.every(({ held, due, sent }) => !held && due - sent <= prompt)
-  );
 }

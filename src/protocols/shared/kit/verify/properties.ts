@@ -57,14 +57,22 @@ export function propertyMakers<S, M, D, G>() {
   };
 }
 
+/** Says when each property has had a real case, unless its entry does. A function is short for `{ appliesTo }`. */
+export type Cases<S, M, D, G, N extends string> = { readonly [name in N]?: Case<S, M, D, G> };
+type Case<S, M, D, G> =
+  | AppliesTo<S, M, D, G>
+  | Pick<Property<S, M, D, G>, 'appliesTo' | 'meetsDeadline' | 'unmetPremise'>;
+
 /** The properties in the order of their table. */
-export function propertiesFromTable<S, M, D, G, N extends string>(table: {
-  readonly [name in N]: PropertyEntry<S, M, D, G, Params>;
-}): readonly (Property<S, M, D, G> & { readonly name: N })[] {
-  return Object.entries<PropertyEntry<S, M, D, G, Params>>(table).map(([name, property]) => ({
-    name: name as N,
-    ...property,
-  }));
+export function propertiesFromTable<S, M, D, G, N extends string>(
+  table: { readonly [name in N]: PropertyEntry<S, M, D, G, Params> },
+  cases: NoInfer<Cases<S, M, D, G, N>> = {},
+): readonly (Property<S, M, D, G> & { readonly name: N })[] {
+  return (Object.keys(table) as N[]).map((name) => {
+    const entry: PropertyEntry<S, M, D, G, Params> = table[name];
+    const own: Case<S, M, D, G> | undefined = cases[name];
+    return { name, ...entry, ...(typeof own === 'function' ? { appliesTo: own } : own) };
+  });
 }
 
 /** Maps each property name to the parameters of its violation, which its text can use. */
@@ -94,6 +102,14 @@ export function claims<T extends Params = Params>({ effects }: Pick<Moment, 'eff
       (found ??= []).push(effect.fact.with as T);
   }
   return found ?? NONE;
+}
+
+/** Whether the acting node sent a message of one of these types. */
+export function hasSent<M extends { readonly type: string }>(
+  { effects }: Pick<Moment<unknown, M>, 'effects'>,
+  ...types: readonly M['type'][]
+): boolean {
+  return effects.some((effect) => effect.type === 'send' && types.includes(effect.message.type));
 }
 
 /** Returns the epoch in which a server became the leader in this event, or null if none did. */

@@ -69,6 +69,7 @@ export function loadProperties<S, M, D, G>(
       source: TIMEOUTS,
       of: 'moments',
       timed: true,
+      meetsDeadline: hasEnded,
       exemption: ({ id, node }, observed) => (id === null ? null : skew(select(observed), node)),
       check: (moment, _was, observed) => unaccounted(moment, select(observed)),
     },

@@ -3,6 +3,7 @@
  */
 import { exemptionOf, type Property, type Rule } from '#model/property.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
+import { LASTING_FAULT, SLOW_NETWORK } from '#protocols/shared/kit/verify/premises.ts';
 import { firstViolation, propertyMakers } from '#protocols/shared/kit/verify/properties.ts';
 import { clientOf, wantedBy, type LockMoment, type LockWorld } from './records.ts';
 import { KLEPPMANN } from '#protocols/shared/locks/node/notes.ts';
@@ -17,10 +18,11 @@ import {
   knowsOrder,
   type BreachParams,
 } from './breaches.ts';
-import type { Disturbance, DisturbanceKind } from './disturbances.ts';
+import { MOST_LATENCY, type Disturbance, type DisturbanceKind } from './disturbances.ts';
 import { inForceAmong } from './ledger.ts';
 import type { Assumed, LockProperty, LockObserved, ServiceChecker } from './observed.ts';
 import { causeAmong, excuseFor } from './promises.ts';
+import { isCalm } from './waiting.ts';
 
 export type ServiceProperty<T extends ServiceTypes = ServiceTypes, O = unknown> = Property<
   StateOf<T>,
@@ -64,6 +66,21 @@ const PROPERTIES: {
   OneWake: [RECIPES, ({ ledger, before }) => before !== null && before.wakeups !== ledger.wakeups],
   InLine: [RECIPES, grants],
   HandedOn: [LEASES, waits, true],
+};
+
+const DEADLINES: { readonly [property in LockProperty]?: Pick<ServiceProperty, 'meetsDeadline' | 'unmetPremise'> } = {
+  Watched: {
+    meetsDeadline: ({ world }, _was, { asking, unwatched }) =>
+      Object.keys(asking).some(
+        (client) => unwatched[client] === undefined && clientOf(world.nodes[client])?.current?.phase === 'waiting',
+      ),
+  },
+  HandedOn: {
+    meetsDeadline: (_moment, _was, observed, { stalled }) =>
+      begunGrants(observed).some(({ client }) => stalled[client] !== undefined),
+    unmetPremise: (world, { cluster }) =>
+      isCalm(world, cluster) ? null : world.network.latency[1] > MOST_LATENCY ? SLOW_NETWORK : LASTING_FAULT,
+  },
 };
 
 /** Lost data matters most to a user, followed by two holders, and then by their causes. */
@@ -137,6 +154,7 @@ function propertyNamed(name: LockProperty, checker: ServiceChecker): ServiceProp
     source,
     ...(timed && { timed }),
     appliesTo: (_moment, _was, observed) => appliesTo(observed),
+    ...DEADLINES[name],
     severity: SEVERITY[name] ?? 0,
     exemption: (params, observed, { world }) => excuseFor(checker, { property: name, params, observed, world }),
     check: (moment, _was, observed) => breach(observed, moment, checker),

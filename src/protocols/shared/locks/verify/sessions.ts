@@ -57,6 +57,12 @@ export function allCopies<S>(log: AnyLog<S>, world: LockWorld): readonly Copy<S>
   return Object.keys(world.nodes).flatMap((node) => copyAt(log, world, node) ?? []);
 }
 
+/** Whether another server has applied as many entries as the one that acted. */
+export function hasTwin<S>(log: AnyLog<S>, { node, world }: LockMoment): boolean {
+  const applied = copyAt(log, world, node)?.status.applied;
+  return allCopies(log, world).some((other) => other.node !== node && other.status.applied === applied);
+}
+
 /** Returns the most up-to-date copy, preferring the leader's. */
 export function newestCopy<S>(log: AnyLog<S>, world: LockWorld): Copy<S> | undefined {
   const rank = ({ status }: Copy<S>) => 2 * status.applied + Number(status.ready);

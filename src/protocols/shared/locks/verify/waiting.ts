@@ -55,7 +55,7 @@ function isSound({ cut, held, latency, loss }: Link): boolean {
 }
 
 /** Returns whether everything is healthy, except that clients may be paused or down. */
-function isCalm(world: LockWorld, cluster: Cluster): boolean {
+export function isCalm(world: LockWorld, cluster: Cluster): boolean {
   return (
     lockServers(cluster).every((server) => isRunning(world, server)) &&
     Object.values(world.links).every(isSound) &&

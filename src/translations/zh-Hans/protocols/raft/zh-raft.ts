@@ -13,7 +13,7 @@ export const raftChinese = {
   settings: chineseOptions.settings,
   notes: chineseNotes,
   properties: chineseProperties,
-  conditions: { 'no-check-quorum': () => '未开启 CheckQuorum 时' },
+  conditions: { 'no-check-quorum': () => '未开启 CheckQuorum 时', 'no-pre-vote': () => '未开启 PreVote 时' },
   values: {
     ...asTyped('log', 'read-index', 'lease', 'local', 'redirect', 'forward'),
     entries: '条',

@@ -3,6 +3,7 @@ import { zxidText } from '#protocols/zab/node/zxid.ts';
 import type { zabStrings } from '#protocols/zab/strings/en.ts';
 import { asTyped } from '#translations/texts.ts';
 import { clientChinese } from '#translations/zh-Hans/protocols/shared/client/zh-client.ts';
+import { zh } from '#translations/zh-Hans/zh-text.ts';
 import { chineseNotes } from './zh-notes.ts';
 import { chineseProperties } from './zh-properties.ts';
 import { chineseRules, chineseScenarios, chineseSettings } from './zh-texts.ts';
@@ -26,6 +27,7 @@ export const table = translate<typeof zabStrings>('zab', {
     '链路太慢，写请求的耗时超过客户端的超时时间：写入仍可能提交，甚至晚于该客户端随后的读取，但客户端无法得知结果',
     '如果最优的选票被错过，选举可能停滞：与 ZooKeeper 一样，节点每收到一张选票都会推迟重发自己的选票，延迟恒定时这种情况可能一直持续',
   ],
+  conditions: { 'later-epoch': (node) => zh`在 ${node ?? '节点'} 已接受的 epoch 比 Leader 的更大时` },
   rules: chineseRules,
   properties: chineseProperties,
   notes: chineseNotes,

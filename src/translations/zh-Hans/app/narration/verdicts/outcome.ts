@@ -27,6 +27,9 @@ export const table = translate<typeof outcomeStrings>('outcome', {
     convergent: (system) => zh`${system} 只保证最终一致性。`,
   },
   notApplicable: (condition) => `${condition}，此性质不适用。`,
+  unmetPremise: (condition) => `${condition}，无法检查此性质。`,
+  awaited: '此性质所等待的结果还没有出现。',
+  expired: (at) => zh`直到 ${formatNumber(at)} ms 期限已过，都不会再发生任何事件。`,
   unchecked: {
     'no-case': '还没有出现适用此性质的情况。',
     undecided: '检查器无法根据这段操作历史得出结论。',
@@ -47,5 +50,8 @@ export const table = translate<typeof outcomeStrings>('outcome', {
     'different-members': () => '在各节点的初始成员配置不一致时',
     'no-sessions': () => '在没有客户端会话时',
     'rules-off': () => '在有规则关闭时',
+    'lasting-fault': () => '在故障持续期间',
+    'slow-network': () => '在网络延迟这么高时',
+    'no-connected-quorum': () => '在能互相通信的正常节点不足 Quorum 时',
   },
 });

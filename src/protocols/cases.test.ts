@@ -1,0 +1,119 @@
+/** Tests that a property of a built-in subject holds only after it has had a real case. */
+import { describe, expect, test } from 'vitest';
+import { playRun } from '#library/run.ts';
+import type { PropertyStates, RunOptions } from '#library/types.ts';
+import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
+import { draftPlugins, plugins } from '#protocols/index.ts';
+import { sweep } from '#testing/sweep.ts';
+
+const subjects = await Promise.all([...plugins, ...draftPlugins()].map(({ load }) => load()));
+const named = subjects.map((plugin): [string, ProtocolPlugin] => [plugin.protocol.name, plugin]);
+
+/** A plan has a semicolon between its lines. */
+const run = (name: string, { plan = '', ...options }: RunOptions) =>
+  playRun(new Map(named).get(name)!, { ...options, plan: plan.replaceAll('; ', '\n') });
+const holding = ({ properties }: PropertyStates) =>
+  Object.keys(properties).filter((name) => properties[name] === 'holds');
+
+test.each(named)('every property of %s says what counts as a case', (_name, plugin) => {
+  const variants = new Set([plugin, ...plugin.scenarios.map(({ scenario }) => pluginFor(plugin, scenario))]);
+  const properties = [...variants].flatMap((variant) => variant.properties).filter(({ kind }) => kind === 'always');
+  const silent = properties.filter((one) => one.appliesTo === undefined && one.meetsDeadline === undefined);
+  expect(silent.map(({ name }) => name)).toEqual([]);
+});
+
+test.each(named)('no property of %s holds after one millisecond', (name) => {
+  expect(holding(run(name, { until: 1 }))).toEqual([]);
+});
+
+const RAFT_LOG = 'ElectionSafety LogMatching LeaderCompleteness StateMachineSafety';
+
+/** Without clients or faults, only elections and a leader's own entries give a property something to check. */
+const HOLDING_WHEN_IDLE: { readonly [subject: string]: string } = {
+  raft: `${RAFT_LOG} LeaderAppendOnly VoteOnce Electable CommittedOnQuorum MatchTruth CommitInLog MessageOnDisk Monotone
+    NoNeedlessElection TimeoutSinceLeader LeaderInTime OwnTermCommits`,
+  'multi-paxos': `Agreement LogAgreement PrefixExec SlotValue PrepareComplete VotesSafe PromisedByQuorum CommittedOnQuorum
+    NoGapApply BallotOwner PromiseMonotone VoteIsPromise MessageOnDisk HolesFilled LeaderInTime DecidedInTime`,
+  zab: `Leadership1 Leadership2 LeaderNewest ProcessConsistency SyncOrder Epochs MessageOnDisk BestVote BestElected
+    LeaderInTime JoinInTime`,
+  sharded: RAFT_LOG,
+  'zookeeper-lock': 'OwnSession Leadership2 LeaderLogCompleteness TotalOrder Agreement',
+  'etcd-lock': RAFT_LOG,
+  'consul-lock': RAFT_LOG,
+  chubby: 'OneMaster Agreement LogAgreement PrefixExec CommittedOnQuorum',
+  store: RAFT_LOG,
+  'file-store': RAFT_LOG,
+};
+
+sweep(named)('in an idle cluster of %s, only the properties of its log hold', (name) => {
+  const expected = HOLDING_WHEN_IDLE[name]?.split(/\s+/) ?? [];
+  expect(holding(run(name, { until: 1_500 })).toSorted()).toEqual(expected.toSorted());
+});
+
+const latency = (millis: number) => ({ network: { latency: `${millis}ms` } });
+
+describe('a replica that never gets a write', { tags: 'slow' }, () => {
+  const plan = '500ms crash n2; 1s request c1>n3 put x 1; 2s restart n2';
+  const settings = { replyTimeout: 1_000, retryAfter: 3_000 };
+  const ring = (options: RunOptions) =>
+    run('ring', { servers: 3, until: 12_000, settings, plan, ...options }).properties;
+  const off = ['anti-entropy', 'hinted-handoff'];
+
+  test.each([30, 31, 300])('violates the ring’s convergence at %i ms of latency, unless it is repaired', (millis) => {
+    expect(ring({ off, ...latency(millis) })['TreesEqual']).toBe('violated');
+    expect(ring(latency(millis))['TreesEqual']).toBe('holds');
+  });
+
+  test.each(['2s crash c1', '2s cut c1-n1', '2s slow c1>n1 5s', '2s slow n1>n2 1s; 2500ms slow n1>n2 off'])(
+    'still violates it after %s',
+    (action) => {
+      expect(ring({ off, plan: `${plan}; ${action}` })['TreesEqual']).toBe('violated');
+    },
+  );
+
+  test('leaves it not checked before the deadline', () => {
+    expect(ring({ off, until: 3_000 })['TreesEqual']).toBe('not-checked');
+  });
+
+  test.each([100, 101, 400])('violates multi-primary’s convergence at %i ms of latency', (millis) => {
+    const options = { plan: '0s crash n2; 1s request c1>n1 put x 1; 3s restart n2', until: 20_000, ...latency(millis) };
+    expect(run('multi-primary', { ...options, off: ['anti-entropy'] }).properties['Convergence']).toBe('violated');
+    expect(run('multi-primary', options).properties['Convergence']).toBe('holds');
+  });
+});
+
+describe('a premise that is not met', { tags: 'slow' }, () => {
+  const twoDown = { servers: 3, plan: '0s crash n2,n3' };
+  const oneDown = { plan: '0s crash n2' };
+
+  test.each<[string, string, string, RunOptions]>([
+    ['zab', 'LeaderInTime', 'slow-network', { servers: 3, ...latency(600) }],
+    ['zab', 'LeaderInTime', 'no-connected-quorum', twoDown],
+    ['raft', 'LeaderInTime', 'slow-network', latency(600)],
+    ['raft', 'LeaderInTime', 'no-connected-quorum', twoDown],
+    ['raft', 'LeaderInTime', 'no-pre-vote', { settings: { preVote: false } }],
+    ['paxos', 'DecidedInTime', 'slow-network', latency(600)],
+    ['multi-paxos', 'LeaderInTime', 'no-connected-quorum', twoDown],
+    ['two-phase', 'AC5', 'lasting-fault', oneDown],
+    ['three-phase', 'AC5', 'slow-network', latency(600)],
+    ['ring', 'TreesEqual', 'lasting-fault', oneDown],
+    ['primary-backup', 'ReplicasCatchUp', 'lasting-fault', oneDown],
+    ['sharded', 'MovesEnd', 'slow-network', latency(600)],
+    ['etcd-lock', 'HandedOn', 'lasting-fault', oneDown],
+  ])('leaves %s’s %s not checked because of %s', (subject, property, kind, options) => {
+    const { properties, propertyDetails } = run(subject, { until: 1_500, ...options });
+    expect([properties[property], propertyDetails[property]!.cause?.kind]).toEqual(['not-checked', kind]);
+    expect(propertyDetails[property]!.reason).toMatch(/^It cannot be checked (while|without) /);
+  });
+});
+
+test('a ZAB server that has accepted a later epoch is not guaranteed to join', { tags: 'slow' }, () => {
+  const { properties, propertyDetails } = run('zab', {
+    servers: 3,
+    disks: { n3: { acceptedEpoch: 5 } },
+    plan: '0s crash n3; 1s restart n3',
+    until: 16_000,
+  });
+  expect(properties['JoinInTime']).toBe('failed-not-guaranteed');
+  expect(propertyDetails['JoinInTime']!.cause).toMatchObject({ kind: 'later-epoch', node: 'n3' });
+});

@@ -1,0 +1,23 @@
+/** When each property of Paxos has had a real case, unless its own definition says so. */
+import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
+import { hasSent, type Cases } from '#protocols/shared/kit/verify/properties.ts';
+import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
+import type { Durable, Message, State } from '#protocols/paxos/node/state.ts';
+import { decisionPremise, newVotes, type PaxosObserved } from './observer.ts';
+import type { PaxosProperty } from './properties.ts';
+
+export const CASES: Cases<State, Message, Durable, PaxosObserved, PaxosProperty> = {
+  Agreement: (moment, was, { chosen }) => chosen !== null && newVotes(moment, was).length > 0,
+  Learned: ({ effects }) => effects.some((effect) => effect.type === 'fact' && effect.fact.type === 'decides'),
+  AccInv: (moment, was) => newVotes(moment, was).length > 0,
+  PromiseMonotone(moment, was) {
+    const { before, after } = changedServer(moment, was) ?? {};
+    return before != null && after != null && before.promised !== after.promised;
+  },
+  MsgInv: (moment) => hasSent(moment, 'Promise', 'Accepted'),
+  DecidedInTime: {
+    meetsDeadline: ({ node, world }, _was, _observed, { waiting }) =>
+      waiting[node ?? ''] !== undefined && memoryOf(world.nodes[node!])?.chosen != null,
+    unmetPremise: decisionPremise,
+  },
+};
