@@ -91,7 +91,7 @@ describe('a premise that is not met', { tags: 'slow' }, () => {
     ['zab', 'LeaderInTime', 'no-connected-quorum', twoDown],
     ['raft', 'LeaderInTime', 'slow-network', latency(600)],
     ['raft', 'LeaderInTime', 'no-connected-quorum', twoDown],
-    ['raft', 'LeaderInTime', 'no-pre-vote', { settings: { preVote: false } }],
+    ['raft', 'NoNeedlessElection', 'no-pre-vote', { settings: { preVote: false } }],
     ['paxos', 'DecidedInTime', 'slow-network', latency(600)],
     ['multi-paxos', 'LeaderInTime', 'no-connected-quorum', twoDown],
     ['two-phase', 'AC5', 'lasting-fault', oneDown],
@@ -104,6 +104,23 @@ describe('a premise that is not met', { tags: 'slow' }, () => {
     const { properties, propertyDetails } = run(subject, { until: 1_500, ...options });
     expect([properties[property], propertyDetails[property]!.cause?.kind]).toEqual(['not-checked', kind]);
     expect(propertyDetails[property]!.reason).toMatch(/^It cannot be checked (while|without) /);
+  });
+});
+
+describe('a deadline holds only once its outcome has happened', { tags: 'slow' }, () => {
+  const leader = '0s fire n1 election';
+
+  test.each<[string, string, number, number, RunOptions]>([
+    ['raft', 'LeaderInTime', 5, 500, { plan: leader, settings: { preVote: false } }],
+    ['raft', 'TransferInTime', 1_515, 2_000, { plan: `${leader}; 1500ms request c1>n1 transfer n2` }],
+    ['raft', 'LeaderInReach', 520, 1_500, { plan: `${leader}; 500ms crash n2,n3` }],
+    ['zab', 'LeaderInReach', 1_020, 4_000, { plan: '1s cut n3-n1; 1s cut n3-n2' }],
+    ['paxos', 'DecidedInTime', 115, 500, { plan: '100ms request c1 propose x' }],
+    ['ring', 'HintsHome', 1_990, 3_000, { plan: '0s crash n2; 1s request c1 put x 1; 2s restart n2', servers: 4 }],
+  ])('%s’s %s', (subject, property, waiting, done, options) => {
+    const stateAt = (until: number) =>
+      run(subject, { servers: 3, ...latency(10), ...options, until }).properties[property];
+    expect([stateAt(waiting), stateAt(done)]).toEqual(['not-checked', 'holds']);
   });
 });
 

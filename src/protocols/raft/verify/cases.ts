@@ -6,7 +6,13 @@ import { begunEpoch, hasSent, type Cases } from '#protocols/shared/kit/verify/pr
 import { lastIndex, termAt } from '#protocols/raft/node/log.ts';
 import { numberSetting } from '#protocols/raft/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/raft/node/state.ts';
-import { isPromptFor, leadershipPremise, leadersWithoutMajority, SETTLING_TIMEOUTS } from './liveness.ts';
+import {
+  electionPremise,
+  isPromptFor,
+  leadershipPremise,
+  leadersWithoutMajority,
+  SETTLING_TIMEOUTS,
+} from './liveness.ts';
 import type { RaftObserved } from './observer.ts';
 import type { RaftProperty } from './properties.ts';
 import { claimed, memoryChange } from './properties/property.ts';
@@ -60,7 +66,7 @@ export const CASES: Cases<State, Message, Durable, RaftObserved, RaftProperty> =
       leadersWithoutMajority(was).includes(moment.node!),
     unmetPremise: (world) => quorumPremise(world, (env) => isPromptFor(world, env), true),
   },
-  LeaderInTime: { meetsDeadline: (moment) => begunEpoch(moment) !== null, unmetPremise: leadershipPremise },
+  LeaderInTime: { meetsDeadline: (moment) => begunEpoch(moment) !== null, unmetPremise: electionPremise },
   TransferInTime: {
     meetsDeadline: (moment, _was, _observed, { handover }) =>
       handover?.to === moment.node && begunEpoch(moment) !== null,

@@ -19,7 +19,7 @@ import {
   type ConnectedGroup,
   type Since,
 } from '#protocols/shared/kit/verify/liveness.ts';
-import { envOf, quorumPremise } from '#protocols/shared/kit/verify/premises.ts';
+import { envOf, LASTING_FAULT, quorumPremise } from '#protocols/shared/kit/verify/premises.ts';
 import { mayCampaign, votersOf } from '#protocols/raft/node/configuration.ts';
 import { numberSetting, booleanSetting } from '#protocols/raft/node/settings.ts';
 import type { ServerState } from '#protocols/raft/node/state.ts';
@@ -146,17 +146,31 @@ function keepsLeaders(world: RaftWorld, { env }: ServerState): boolean {
   return booleanSetting(env, 'preVote') && booleanSetting(env, 'checkQuorum') && isPromptFor(world, env);
 }
 
+/** Without those two settings, a server with a faulty link or clock can disrupt every election. */
+function canElect(world: RaftWorld, env: ServerState['env']): boolean {
+  if (!isPromptFor(world, env)) return false;
+  if (booleanSetting(env, 'preVote') && booleanSetting(env, 'checkQuorum')) return true;
+  const running = env.servers.filter((id) => world.nodes[id]?.status !== 'down');
+  return connectedGroup(world, running).length === running.length;
+}
+
 /** What keeps the servers from electing a leader and keeping it, or null if nothing does. */
 export function leadershipPremise(world: RaftWorld): Exemption | null {
   const env = envOf(world);
   if (env !== null && !booleanSetting(env, 'preVote')) return exemptionOf('no-pre-vote');
   if (env !== null && !booleanSetting(env, 'checkQuorum')) return exemptionOf('no-check-quorum');
+  return electionPremise(world);
+}
+
+/** What keeps the servers from electing a leader, or null if nothing does. */
+export function electionPremise(world: RaftWorld): Exemption | null {
   const hasQuorum = Object.values(world.nodes).some((record) => {
     const state = memoryOf(record);
     const quorum = state && quorumAround(world, state);
     return quorum?.enough(quorum.group) === true;
   });
-  return quorumPremise(world, (own) => isPromptFor(world, own), hasQuorum);
+  const premise = quorumPremise(world, (env) => isPromptFor(world, env), hasQuorum);
+  return premise ?? (canElect(world, envOf(world)!) ? null : LASTING_FAULT);
 }
 
 export function isPromptFor(world: RaftWorld, env: ServerState['env']): boolean {
@@ -194,7 +208,7 @@ function electableGroup(world: RaftWorld, known: ConnectedGroup | null): Connect
   let found: ConnectedGroup | null = null;
   for (const id in world.nodes) {
     const state = memoryOf(world.nodes[id]);
-    if (state === null || !mayCampaign(state) || !keepsLeaders(world, state)) continue;
+    if (state === null || !mayCampaign(state) || !canElect(world, state.env)) continue;
     const { group, enough } = quorumAround(world, state);
     const voting = group.filter((voter) => voter === id || isBehind(memoryOf(world.nodes[voter])?.log, state.log));
     const stayed = stillConnected(known, voting, enough);
