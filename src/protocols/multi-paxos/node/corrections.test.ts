@@ -195,3 +195,15 @@ test('a leader that was cut off survives hundreds of abandoned reads', () => {
   expect(now.servers['n1']).toMatchObject({ status: 'up' });
   expect(old.servers['n1']).toMatchObject({ error: expect.stringContaining('effects') });
 });
+
+test('a thrifty proposer without a leader serves while the first server is down', () => {
+  const [now, old] = runBoth(
+    'thrifty-follows-promises',
+    '0s crash n1; 1s request c2>n2 put x 1; 2s request c2>n2 get x',
+    {
+      settings: { variant: 'basic', thrifty: true },
+    },
+  );
+  expect(now.last).toMatchObject({ outcome: 'ok', result: '1' });
+  expect(old.outcomes).not.toContain('ok');
+});

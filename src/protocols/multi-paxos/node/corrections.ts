@@ -38,6 +38,10 @@ export const MULTI_PAXOS_CORRECTIONS = {
     since: 8,
     text: 'A Multi-Paxos leader drops a pending read when the same client sends a later one.',
   },
+  'thrifty-follows-promises': {
+    since: 8,
+    text: 'A thrifty proposer in the basic variant of Multi-Paxos sends its proposal to the servers that have promised, so that one crashed server cannot block it.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof MULTI_PAXOS_CORRECTIONS>();

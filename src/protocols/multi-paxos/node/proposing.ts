@@ -3,9 +3,10 @@ import { withoutKey } from '#base/table.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { vote } from './acceptor.ts';
 import { inForceFrom, isQuorum, membersAt } from './configuration.ts';
+import { lacks } from './corrections.ts';
 import { learn } from './replica.ts';
 import { ruleOn } from './rules.ts';
-import { announcesDecisions, windowSize, booleanSetting } from './settings.ts';
+import { announcesDecisions, hasLeader, windowSize, booleanSetting } from './settings.ts';
 import { inSlot } from './slots.ts';
 import type { MessageOf, Proposal, SlotRange, ServerState, ServerTurn, Value } from './state.ts';
 import { namedValue, NO_OP, valueText } from './value-text.ts';
@@ -102,7 +103,10 @@ export function sendToMembers(turn: ServerTurn, proposal: Proposal, why: Why): v
   const members = membersAt(configs, slot);
   const others = members.filter((id) => id !== env.self);
   const needed = Math.floor(members.length / 2) + (members.includes(env.self) ? 0 : 1);
-  const fewest = () => others.toSorted((a, b) => (beats[b] ?? 0) - (beats[a] ?? 0)).slice(0, needed);
+  // Without a leader there are no heartbeats, so only a promise shows that a server is running.
+  const usesPromises = !hasLeader(env) && !lacks(env, 'thrifty-follows-promises');
+  const rank = (id: NodeId) => (usesPromises ? Number(proposal.promises.includes(id)) : (beats[id] ?? 0));
+  const fewest = () => others.toSorted((a, b) => rank(b) - rank(a)).slice(0, needed);
   sendAccept(turn, proposal, booleanSetting(env, 'thrifty') ? fewest() : others);
 }
 
