@@ -114,11 +114,13 @@ test('the examples in help plan and help file are valid and complete', async () 
   expect(assemble(raft, { plan }).loadErrors).toEqual([]);
   const verbs = new Set(parsePlan(plan.join('\n')).map(([, choice]) => choice.type));
   expect(verbs.size).toBe(PLAN.length);
-  // Users cannot write `plan` or `say`: only the scheduler chooses the first, and only attached programs the second.
+  // Users cannot write `plan`, `say` or `audit`, which come from the scheduler, attached programs and random tests.
   const said = PLAN.flat().join(' ').match(/\w+/g);
   expect(said).toEqual(
     expect.arrayContaining(
-      Object.keys(CATEGORY).flatMap((type) => (type === 'plan' || type === 'say' ? [] : [type.replace('Link', '')])),
+      Object.keys(CATEGORY).flatMap((type) =>
+        ['plan', 'say', 'audit'].includes(type) ? [] : [type.replace('Link', '')],
+      ),
     ),
   );
   expect(await readFile(plugins, FILE)).toMatchObject({

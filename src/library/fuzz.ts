@@ -38,7 +38,7 @@ export async function fuzzProtocol(
   const params = shape === null ? seeds : { ...seeds, shape };
   const progress = await runFuzzer(params, 1, Infinity, spawn);
   const { state, found, failures, tally, fired } = progress;
-  const counts = { notGuaranteed: notGuaranteedOf(plugin, tally) };
+  const counts = { notGuaranteed: notGuaranteedOf(plugin, tally), audit: tally.audit };
   if (state === 'failed') throw new Error(failures.join('; '));
   const examined = tally.runs;
   if (found !== null) {
@@ -125,14 +125,14 @@ export function shrinkViolation(
 /**
  * Shrinks a run while preserving its violation of `wanted`, or of the first violated property if `wanted` is undefined.
  */
-export function shrinkRun(
+export async function shrinkRun(
   plugin: ProtocolPlugin,
   run: Trace,
   wanted: string | undefined,
-): { readonly property: string; readonly trace: Trace } {
+): Promise<{ readonly property: string; readonly trace: Trace }> {
   if (plugin.protocol.attached !== undefined) throw new BadInput(strings.attachedShrink);
   const { property, trace } = broken(plugin, run, wanted);
-  const shrinking = new Shrink(plugin, trace, property);
+  const shrinking = new Shrink(plugin, trace, property, { audit: (await plugin.randomTests()).audit });
   while (!shrinking.advance(Infinity));
   return { property, trace: shrinking.trace };
 }

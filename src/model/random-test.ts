@@ -1,4 +1,5 @@
 /** Runs with random faults, generated from a seed. */
+import type { Audit } from './audit.ts';
 import type { Millis, RuleId } from './protocol.ts';
 import type { Scenario } from './trace.ts';
 
@@ -25,4 +26,6 @@ export interface RandomTests {
   (seed: number, off: readonly RuleId[]): RandomTest;
   /** Returns tests that are built around these settings, for a plugin whose nodes follow from its settings. */
   readonly withSettings?: (settings: Scenario['config']) => RandomTests;
+  /** What clients check at the end of each test. Users' own protocols have none. */
+  audit?: Audit;
 }

@@ -48,6 +48,13 @@ const KINDS: { readonly [T in Choice['type']]: Arbitrary<Rest<T>> } = {
   partition: fc.record({ groups }),
   heal: fc.constant({}),
   skip: fc.constant({}),
+  audit: fc.constantFrom(
+    {},
+    { expects: { event: 7, check: 'stays' } },
+    { expects: { event: 7, check: 'matches', value: 5 } },
+    { expects: { event: 7, check: 'returns', value: null } },
+    { expects: { event: 7, check: 'returns', value: { x: 'a,  b' } } },
+  ),
   latency: fc.record({ latency }),
   loss: fc.record({ probability }),
   duplication: fc.record({ probability }),

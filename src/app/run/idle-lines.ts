@@ -20,6 +20,7 @@ export function reasonWithoutEffect({ choice, refused, losses, world }: Moment, 
     choice.type !== 'request' &&
     choice.type !== 'backup' &&
     choice.type !== 'skip' &&
+    choice.type !== 'audit' &&
     losses.length === 0 &&
     world.packets === was.packets &&
     (['nodes', 'links', 'network'] as const).every(

@@ -1,14 +1,19 @@
 import { capitalise, formatNumber } from '#base/english.ts';
+import type { AuditFailure } from '#checks/audit-requests.ts';
 import type { NODE_THREW } from '#checks/fuzz/run.ts';
 import type { PROMISES } from '#checks/properties.ts';
 import type { Fallback } from '#hosts/nodes/open-host.ts';
 import { defineStrings } from '#model/language.ts';
+import type { Plain } from '#model/protocol.ts';
 
 export type CommonProperty =
   | (typeof PROMISES)[keyof typeof PROMISES]
   | typeof NODE_THREW
   | 'durability'
   | 'non-blocking';
+
+const resultText = (result: Plain = null): string =>
+  result === null ? 'no value' : `“${typeof result === 'string' ? result : JSON.stringify(result)}”`;
 
 const en = {
   /** The name of the branch that returns from a detour. */
@@ -45,6 +50,18 @@ const en = {
     'non-blocking': { title: 'No participant is blocked', violation: 'A participant was blocked.' },
     'no-error': { title: 'No node throws an error', violation: 'A node threw an error.' },
   } satisfies Record<CommonProperty, { readonly title: string; readonly violation: string }>,
+  audit: {
+    title: 'The cluster passes a client’s audit',
+    violation: ({ check, client, server, command, result, expected, other }: AuditFailure): string => {
+      const sent = `After the cluster had had time to recover, ${client} sent “${command}” to ${server}`;
+      return {
+        succeeds: `${sent}, and the request did not succeed.`,
+        stays: `${sent}, which did not serve the request.`,
+        matches: `${sent} and received ${resultText(result)}, but a read through ${other} returned ${resultText(expected)}.`,
+        returns: `${sent} and received ${resultText(result)}, but the acknowledged writes leave ${resultText(expected)}.`,
+      }[check];
+    },
+  },
   problems: {
     host: 'The nodes now run in this page instead of in workers',
     hostDetail: (why: string) => `This is because ${why}. Nothing was lost, and the run continues from the same event.`,

@@ -2,13 +2,16 @@
  * Runs one seed after another until a property is violated. If a rule is off, every other run is a varied scenario or a
  * random variant instead of a random test. With several workers, each takes every Nth seed.
  */
+import { AUDIT } from '#checks/audit-requests.ts';
 import type { Verdict } from '#checks/properties.ts';
-import { permittedScript } from '#kernel/schedule.ts';
+import { clockScheduler, permittedScript } from '#kernel/schedule.ts';
+import type { Audit } from '#model/audit.ts';
 import { FAULTS, isOwnPlugin } from '#model/own-tests.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
-import { traceUntil, type Scripted, type Trace } from '#model/trace.ts';
+import { traceUntil, type Scenario, type Scripted, type Trace } from '#model/trace.ts';
+import { splitAtAudit } from './auditor.ts';
 import { Run, type Outcome } from './run.ts';
 import { randomVariant } from './random-variant.ts';
 import { shaped, type Shape } from './shape.ts';
@@ -113,13 +116,10 @@ export class Fuzzer {
       return {
         randomTest,
         script,
-        run: new Run(
-          plugin,
-          randomTest,
-          withTornSteps(randomTest, script),
-          this.fired,
-          properties === undefined ? {} : { properties },
-        ),
+        run: new Run(plugin, randomTest, withTornSteps(randomTest, script), this.fired, {
+          ...(properties && { properties }),
+          audit: (properties?.includes(AUDIT) ?? true) ? randomTests.audit : undefined,
+        }),
       };
     } catch {
       return null;
@@ -128,23 +128,43 @@ export class Fuzzer {
 
   private ended({ events, now, violation, unguaranteed }: Outcome): FoundViolation | null {
     const { current, seed, tally } = this;
+    const isUnworkable = violation?.property === AUDIT && this.hasUnworkableSettings(current!.randomTest.scenario);
+    const obstacle = current === null || isUnworkable ? 'settings' : current.run.auditObstacle;
     this.tally = addTallies(tally, {
       runs: 1,
       events,
       millis: now,
       unguaranteedRuns: Math.min(1, unguaranteed.length),
       unguaranteed: unguaranteed.map((one) => ({ ...one, runs: 1 })),
+      audit: obstacle === null ? { audited: 1, notAudited: {} } : { audited: 0, notAudited: { [obstacle]: 1 } },
     });
     this.current = null;
     this.seed += this.options.step;
-    if (violation === null || current === null) return null;
-    const {
-      randomTest: { scenario },
-      script,
-    } = current;
-    const trace = traceUntil(scenario, script, violation.seq);
-    return isDueToRules(this.plugin, trace, violation.property, now) ? { seed, verdict: violation, trace } : null;
+    if (violation === null || current === null || isUnworkable) return null;
+    const { randomTest, script, run } = current;
+    const trace = traceUntil(randomTest.scenario, [...script, ...run.auditScript], violation.seq);
+    const isDue = isDueToRules(this.plugin, trace, violation.property, now, this.randomTests.audit);
+    return isDue ? { seed, verdict: violation, trace } : null;
   }
+
+  /** Whether the user's settings make the audit fail without any fault, although the subject's own do not. */
+  private hasUnworkableSettings(scenario: Scenario): boolean {
+    const { plugin, randomTests, options, seed } = this;
+    const passes = (one: Scenario) => passesWithoutFaults(plugin, one, randomTests.audit!);
+    return (
+      options.shape?.settings !== undefined && !passes(scenario) && passes(randomTests(seed, options.off).scenario)
+    );
+  }
+}
+
+/** Whether a cluster with these nodes and settings passes the audit if nothing else happens. */
+export function passesWithoutFaults(plugin: ProtocolPlugin, cluster: Scenario, audit: Audit): boolean {
+  const scenario = { ...cluster, plan: [] };
+  const run = new Run(plugin, { scenario, until: 0 }, clockScheduler(scenario), new Set(), {
+    properties: [AUDIT],
+    audit,
+  });
+  return run.advance(Infinity)!.violation === null;
 }
 
 const NOTHING: Outcome = { events: 0, now: 0, violation: null, unguaranteed: [] };
@@ -154,18 +174,22 @@ const SLICE = 500;
 
 /**
  * False if the property is also violated by that time with all rules on, in which case the disabled rules are not the
- * cause.
+ * cause. If the run has an audit, that is carried out again.
  */
 export function isDueToRules(
   plugin: ProtocolPlugin,
   { scenario, script }: Trace,
   property: string,
   until: Millis,
+  audit?: Audit,
 ): boolean {
   if (scenario.off.length === 0) return true;
   const ruled = { ...scenario, off: [] };
-  const run = new Run(plugin, { scenario: ruled, until }, permittedScript(plugin.protocol, ruled, script), new Set(), {
+  const [own, auditAt] = audit === undefined ? [script, null] : splitAtAudit(script);
+  const test = { scenario: ruled, until: auditAt ?? until };
+  const run = new Run(plugin, test, permittedScript(plugin.protocol, ruled, own), new Set(), {
     properties: [property],
+    audit: auditAt === null ? undefined : audit,
   });
   return run.advance(Infinity)!.violation === null;
 }

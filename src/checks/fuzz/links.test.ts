@@ -67,7 +67,10 @@ describe.each(plugins)('$name', ({ name, load }) => {
       const found = new Fuzzer(plugin, randomTests, { off: [id], from: 1, step: 1 }).advance(2_000);
       if (found === null) continue;
       await expectSameFromLink(plugin, found.trace, `found without ${id}`);
-      const shrink = new Shrink(plugin, found.trace, found.verdict.property, 2_000);
+      const shrink = new Shrink(plugin, found.trace, found.verdict.property, {
+        budget: 2_000,
+        audit: (await plugin.randomTests()).audit,
+      });
       for (let { trace } = found, done = false; !done;) {
         done = shrink.advance(1);
         if (shrink.trace.script === trace.script) continue;

@@ -2,7 +2,9 @@
  * Plays and checks one run in synchronous slices. Properties are checked at every moment, and the clients' guarantee at
  * the end. No moments are stored, so a run of any length needs only the memory of one world.
  */
+import { AUDIT } from '#checks/audit-requests.ts';
 import {
+  assumptionBehind,
   brokenAssumption,
   checkMoment,
   NODE_THREW,
@@ -14,16 +16,19 @@ import {
 } from '#checks/properties.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply, initialMoment } from '#kernel/kernel.ts';
-import type { Scheduler } from '#kernel/schedule.ts';
+import type { Next, Scheduler } from '#kernel/schedule.ts';
+import type { Audit, AuditObstacle } from '#model/audit.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Property } from '#model/property.ts';
 import type { RandomTest } from '#model/random-test.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { Scenario } from '#model/trace.ts';
+import type { Scenario, Scripted } from '#model/trace.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';
 import type { Unguaranteed } from '#checks/search-states.ts';
 import { checkSilence } from '#checks/silence.ts';
+import { Auditor } from './auditor.ts';
 import { Clients } from './clients.ts';
+import { NO_PAST, recordPast, type Past } from './past.ts';
 
 export interface Outcome {
   /** The number of moments after the initial one, up to the violation if there is one. */
@@ -46,11 +51,15 @@ export interface RunOptions {
   readonly properties?: readonly string[];
   /** The maximum number of moments. */
   readonly most?: number;
+  /** The audit that follows if the run ends without a violation. */
+  readonly audit?: Audit | undefined;
 }
 
 export class Run {
   /** The clients' requests so far. */
   readonly requests = { sent: 0, ended: 0, succeeded: 0 };
+  /** Why the run has not been audited, or null if it has. */
+  auditObstacle: AuditObstacle | null;
   private readonly plugin: ProtocolPlugin;
   private readonly scenario: Scenario;
   private readonly until: Millis;
@@ -60,6 +69,10 @@ export class Run {
   private readonly most: number;
   private readonly clients: Clients | null;
   private readonly fired: Set<string>;
+  private readonly audit: Audit | undefined;
+  private auditor: Auditor | null = null;
+  private beforeAudit: Outcome | null = null;
+  private past: Past = NO_PAST;
   private verdicts: CheckState;
   /** Properties that have not yet had anything to check in any run. */
   private untried: readonly Property[];
@@ -75,7 +88,7 @@ export class Run {
     { scenario, until, waitsUntil = until }: Pick<RandomTest, 'scenario' | 'until' | 'waitsUntil'>,
     scheduler: Scheduler,
     fired = new Set<string>(),
-    { properties, most = LIMITS.moments }: RunOptions = {},
+    { properties, most = LIMITS.moments, audit }: RunOptions = {},
   ) {
     const plugin = pluginFor(general, scenario);
     this.plugin = plugin;
@@ -85,6 +98,8 @@ export class Run {
     this.scheduler = scheduler;
     this.properties = properties === undefined ? null : new Set(properties);
     this.most = most;
+    this.audit = audit;
+    this.auditObstacle = audit === undefined ? 'no-audit' : 'violation';
     this.clients =
       properties === undefined || Object.values(PROMISES).some((promise) => properties.includes(promise))
         ? Clients.of(plugin, scenario)
@@ -111,16 +126,52 @@ export class Run {
     return this.requests.succeeded > 0 && this.clients?.isDecided === true;
   }
 
+  /** The choices that the audit has made. They continue the script of the run. */
+  get auditScript(): readonly Scripted[] {
+    return this.auditor?.script ?? [];
+  }
+
   private next(): Outcome | null {
-    const { plugin, scenario, world } = this;
+    if (this.auditor !== null) return this.continueAudit(this.auditor);
+    const { world } = this;
     const next = world.seq < this.most ? this.scheduler(world) : null;
     const until = this.requests.ended < this.requests.sent ? this.waitsUntil : this.until;
     if (next === null || Math.max(next[0], world.now) > until)
-      return this.ended(this.missedDeadline(until) ?? this.clients?.wrong() ?? null);
-    const moment = apply(plugin.protocol, scenario, world, next[1], next[0]);
+      return this.beginAudit(this.ended(this.missedDeadline(until) ?? this.clients?.wrong() ?? null));
+    return this.play(next);
+  }
+
+  /** Returns the outcome of the test itself if no audit follows it. */
+  private beginAudit(outcome: Outcome): Outcome | null {
+    const { audit, plugin, scenario, world, past, until } = this;
+    if (audit === undefined || outcome.violation !== null) return outcome;
+    this.auditObstacle = this.verdicts.diskFaults.length > 0 ? 'lost-disk' : null;
+    if (assumptionBehind(this.verdicts, AUDIT, world.seq) !== null) this.auditObstacle = 'assumption';
+    if (this.auditObstacle !== null) return outcome;
+    this.auditor = new Auditor(audit, { plugin, scenario, world, past, at: until === Infinity ? world.now : until });
+    this.beforeAudit = outcome;
+    return null;
+  }
+
+  private continueAudit(auditor: Auditor): Outcome | null {
+    const isCut = this.world.seq >= this.most;
+    const next = isCut ? null : auditor.next();
+    this.auditObstacle = isCut ? 'event-limit' : auditor.obstacle;
+    const outcome = next === null ? this.ended(null) : this.play(next);
+    // The audit reads stale replicas on purpose, which says nothing about the test's own clients.
+    return outcome && { ...outcome, unguaranteed: this.beforeAudit!.unguaranteed };
+  }
+
+  private play([at, choice]: Next): Outcome | null {
+    const { plugin, scenario, world } = this;
+    const moment = apply(plugin.protocol, scenario, world, choice, at);
     this.world = moment.world;
     this.note(moment);
-    this.clients?.see(moment);
+    if (this.auditor !== null) this.auditor.see(moment);
+    else {
+      this.clients?.see(moment);
+      if (this.audit !== undefined) this.past = recordPast(this.past, moment);
+    }
     const before = this.verdicts;
     this.verdicts = checkMoment(plugin, before, moment, world);
     this.tried(moment, world, before);
@@ -142,6 +193,7 @@ export class Run {
   }
 
   private counts(property: string): boolean {
+    if (property === this.auditor?.ignoredProperty) return false;
     return this.properties === null || this.properties.has(property);
   }
 

@@ -143,6 +143,8 @@ function* fewerRequests(plugin: ProtocolPlugin, now: () => ShrinkCase): ReturnTy
 
 /** Raises timer settings to a minute, so that waiting nodes produce no events. */
 function* patient({ protocol }: ProtocolPlugin, now: () => ShrinkCase): ReturnType<ShrinkPass> {
+  // An audit would fail merely because it does not wait that long.
+  if (now().scenario.plan.some(([, { type }]) => type === 'audit')) return;
   for (const setting of protocol.settings) {
     if (setting.kind !== 'number' || setting.unit !== 'ms' || setting.value < 0) continue;
     for (const value of [setting.value * 10, setting.value * 3].filter((amount) => amount <= setting.max)) {

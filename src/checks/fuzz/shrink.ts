@@ -4,10 +4,12 @@
  */
 import { canonical } from '#base/fingerprint.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
+import type { Audit } from '#model/audit.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Params } from '#model/protocol.ts';
-import { choicesOf, type Trace } from '#model/trace.ts';
-import { isDueToRules } from './fuzzer.ts';
+import { choicesOf, type Planned, type Scenario, type Trace } from '#model/trace.ts';
+import { splitAtAudit } from './auditor.ts';
+import { isDueToRules, passesWithoutFaults } from './fuzzer.ts';
 import { Run } from './run.ts';
 import { SHRINK_PASSES, type ShrinkCase } from './shrink-passes.ts';
 
@@ -32,28 +34,39 @@ export class Shrink {
   private readonly property: string;
   private readonly budget: number;
   private readonly work: Generator<void, void>;
+  private readonly audit: Audit | undefined;
+  /** A line of its plan stands for the audit, which is carried out again for each proposal. */
   private best: ShrinkCase;
+  /** The same run with the audit's own choices. */
+  private shown: ShrinkCase;
   private params: Params | null = null;
   private tried = 0;
   private played = 0;
   private readonly known = new Set<string>();
 
-  /** `trace` must violate `property` at its last moment. */
-  constructor(plugin: ProtocolPlugin, { scenario, script, length }: Trace, property: string, budget = EVENT_BUDGET) {
+  /** `trace` must violate `property` at its last moment. If it has an audit, `audit` must be the subject's. */
+  constructor(
+    plugin: ProtocolPlugin,
+    { scenario, script, length }: Trace,
+    property: string,
+    { budget = EVENT_BUDGET, audit }: { readonly budget?: number; readonly audit?: Audit | undefined } = {},
+  ) {
     this.plugin = plugin;
     this.property = property;
     this.budget = budget;
-    this.best = { scenario, script, length };
+    this.audit = audit;
+    this.shown = { scenario, script, length };
+    this.best = withAuditInPlan(this.shown);
     this.work = this.working();
   }
 
   get progress(): ShrinkProgress {
-    return { tried: this.tried, events: this.best.length, choices: choicesOf(this.best), params: this.params };
+    return { tried: this.tried, events: this.best.length, choices: choicesOf(this.shown), params: this.params };
   }
 
   /** Replays to the violation, which is its last moment. */
   get trace(): Trace {
-    return { version: 1, ...this.best };
+    return { version: 1, ...this.shown };
   }
 
   /** Plays about this many more events. Returns true when nothing smaller can be found or the budget is used up. */
@@ -86,7 +99,8 @@ export class Shrink {
     this.tried += 1;
     const found = this.violation(proposal, room);
     if (found === null) return false;
-    this.best = found.cut;
+    this.shown = found.cut;
+    this.best = withAuditInPlan(found.cut);
     this.params = found.params;
     return true;
   }
@@ -95,34 +109,54 @@ export class Shrink {
    * Plays the proposal and cuts it at its violation. Returns null if it is invalid or violates nothing within `most`
    * events.
    */
-  private violation({ scenario, script }: ShrinkCase, most: number): { cut: ShrinkCase; params: Params } | null {
+  private violation(proposal: ShrinkCase, most: number): { cut: ShrinkCase; params: Params } | null {
+    const { script } = proposal;
+    const auditAt = proposal.scenario.plan.find(([, { type }]) => type === 'audit')?.[0];
+    const audit = auditAt === undefined ? undefined : this.audit;
+    const scenario = { ...proposal.scenario, plan: proposal.scenario.plan.filter(([, { type }]) => type !== 'audit') };
     try {
       const run = new Run(
         this.plugin,
-        { scenario, until: Infinity },
+        { scenario, until: auditAt ?? Infinity },
         scriptScheduler(script, clockScheduler(scenario)),
         new Set(),
         {
           properties: [this.property],
           most,
+          audit,
         },
       );
       const { events, now, violation } = run.advance(Infinity)!;
       this.played += events;
-      if (violation === null) return null;
+      if (violation === null || (audit !== undefined && this.stopsServing(scenario, audit))) return null;
+      const [auditSeq = violation.seq] = run.auditScript[0] ?? [];
       const cut = {
-        scenario: withoutTail(scenario, now),
-        script: script.filter(([seq]) => seq < violation.seq),
+        scenario: withoutTail(scenario, Math.min(now, auditAt ?? now)),
+        script: [...script.filter(([seq]) => seq < auditSeq), ...run.auditScript],
         length: violation.seq,
       };
       this.played += violation.seq;
-      return isDueToRules(this.plugin, { version: 1, ...cut }, this.property, now)
+      return isDueToRules(this.plugin, { version: 1, ...cut }, this.property, now, audit)
         ? { cut, params: violation.params }
         : null;
     } catch {
       return null; // The protocol rejected a setting, or the world did not permit the script.
     }
   }
+
+  /** Whether other settings or fewer servers would fail the audit for a new reason: that they cannot work at all. */
+  private stopsServing(scenario: Scenario, audit: Audit): boolean {
+    const { plugin, best } = this;
+    if (scenario.config === best.scenario.config) return false;
+    return !passesWithoutFaults(plugin, scenario, audit) && passesWithoutFaults(plugin, best.scenario, audit);
+  }
+}
+
+function withAuditInPlan(run: ShrinkCase): ShrinkCase {
+  const [script, at] = splitAtAudit(run.script);
+  if (at === null) return run;
+  const plan: readonly Planned[] = [...withoutTail(run.scenario, at).plan, [at, { type: 'audit' }]];
+  return { ...run, scenario: { ...run.scenario, plan }, script };
 }
 
 function withoutTail(scenario: ShrinkCase['scenario'], now: number): ShrinkCase['scenario'] {

@@ -1,6 +1,20 @@
 /** The totals of random tests, which each worker keeps and the pool adds up. */
 import { sumUnguaranteed, type UnguaranteedRuns } from '#checks/search-states.ts';
+import { AUDIT_OBSTACLES, type AuditObstacle } from '#model/audit.ts';
 import type { Millis } from '#model/protocol.ts';
+
+export interface AuditTally {
+  readonly audited: number;
+  /** The other runs, by the reason why they were not audited. */
+  readonly notAudited: { readonly [reason in AuditObstacle]?: number };
+}
+
+export const NO_AUDITS: AuditTally = { audited: 0, notAudited: {} };
+
+export function addAudits(a: AuditTally, b: AuditTally): AuditTally {
+  const sums = AUDIT_OBSTACLES.map((why) => [why, (a.notAudited[why] ?? 0) + (b.notAudited[why] ?? 0)] as const);
+  return { audited: a.audited + b.audited, notAudited: Object.fromEntries(sums.filter(([, runs]) => runs > 0)) };
+}
 
 export interface Tally {
   readonly runs: number;
@@ -10,9 +24,17 @@ export interface Tally {
   /** Runs in which a property failed without being guaranteed: in total, and by property and cause. */
   readonly unguaranteedRuns: number;
   readonly unguaranteed: readonly UnguaranteedRuns[];
+  readonly audit: AuditTally;
 }
 
-export const NO_RUNS: Tally = { runs: 0, events: 0, millis: 0, unguaranteedRuns: 0, unguaranteed: [] };
+export const NO_RUNS: Tally = {
+  runs: 0,
+  events: 0,
+  millis: 0,
+  unguaranteedRuns: 0,
+  unguaranteed: [],
+  audit: NO_AUDITS,
+};
 
 export function addTallies(a: Tally, b: Tally): Tally {
   return {
@@ -21,5 +43,6 @@ export function addTallies(a: Tally, b: Tally): Tally {
     millis: a.millis + b.millis,
     unguaranteedRuns: a.unguaranteedRuns + b.unguaranteedRuns,
     unguaranteed: sumUnguaranteed([...a.unguaranteed, ...b.unguaranteed]),
+    audit: addAudits(a.audit, b.audit),
   };
 }

@@ -343,7 +343,7 @@ function runRandom(
 }
 
 function shrink(plugin: OwnPlugin, failure: TestFailure, onAttempt: () => void): TestFailure {
-  const shrinking = new Shrink(plugin, failure.trace!, failure.property!, SHRINK_EVENTS);
+  const shrinking = new Shrink(plugin, failure.trace!, failure.property!, { budget: SHRINK_EVENTS });
   const attempts = failure.property === NODE_THREW ? SHRINK_ATTEMPTS_AFTER_ERROR : Infinity;
   while (shrinking.progress.tried < attempts && !shrinking.advance(1)) onAttempt();
   return { ...failure, params: shrinking.progress.params ?? failure.params, trace: shrinking.trace };

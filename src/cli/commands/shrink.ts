@@ -1,5 +1,6 @@
 /** `shrink`: reduces a run that violates a property to a smaller one. */
 import { matchName } from '#base/names.ts';
+import { AUDIT } from '#checks/audit-requests.ts';
 import { PROMISES } from '#checks/properties.ts';
 import { shrinkRun } from '#library/fuzz.ts';
 import { linkOf } from '#library/run.ts';
@@ -37,7 +38,7 @@ export const shrink = defineCommand({
   async run({ flags, positionals }, context) {
     const { plugin, shared } = await openRun(context, singleArgument(positionals, cli.wrong.runOrFile));
     const wanted = flags.law === undefined ? undefined : matchName(flags.law, propertiesOf(plugin));
-    const { property, trace: small } = shrinkRun(plugin, shared.trace, wanted);
+    const { property, trace: small } = await shrinkRun(plugin, shared.trace, wanted);
     const document: ShrinkDocument = {
       law: property,
       link: await linkOf(plugin, small),
@@ -55,5 +56,5 @@ export const shrink = defineCommand({
 });
 
 function propertiesOf({ properties }: ProtocolPlugin): readonly string[] {
-  return [...properties.map(({ name }) => name), ...Object.values(PROMISES)];
+  return [...properties.map(({ name }) => name), ...Object.values(PROMISES), AUDIT];
 }

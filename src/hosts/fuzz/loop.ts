@@ -37,7 +37,7 @@ export function fuzzLoop(
     plugin: ProtocolPlugin,
     { trace, property }: Extract<ToFuzzer, { type: 'shrink' }>,
   ): Promise<void> => {
-    const shrink = new Shrink(plugin, trace, property);
+    const shrink = new Shrink(plugin, trace, property, { audit: (await plugin.randomTests()).audit });
     const report = atMostEvery(REPORT_INTERVAL_MS, () => post({ type: 'shrinking', progress: shrink.progress }));
     while (!shrink.advance(SLICE_EVENTS)) {
       report();

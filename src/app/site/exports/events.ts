@@ -2,6 +2,7 @@
  * The view of a run that exporters use: each event with the previous world, its packets and the properties that it
  * violated.
  */
+import { violationText as propertyViolation } from '#app/plugins/property-strings.ts';
 import { checkMoment, initialCheckState, type CheckState, type Excused, type Verdict } from '#checks/properties.ts';
 import { notGuaranteedText } from '#app/narration/verdicts/outcome.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
@@ -150,7 +151,7 @@ export function valueText(plugin: ProtocolPlugin, value: Plain): string {
 }
 
 export function violationText({ plugin, language }: Spoken, { property, params }: Verdict): string {
-  return plugin.strings[language].properties[property]?.violation(params) ?? JSON.stringify(params);
+  return propertyViolation(plugin, language, property, params);
 }
 
 /** What went wrong, and why the protocol allows it. */

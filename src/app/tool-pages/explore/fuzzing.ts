@@ -14,7 +14,7 @@ export function startFuzzing(
   let reported = false;
   const changed = (progress: FuzzProgress): void => {
     const {
-      tally: { runs, events, millis, unguaranteed },
+      tally: { runs, events, millis, unguaranteed, audit },
       worked,
       fired,
       found,
@@ -22,7 +22,7 @@ export function startFuzzing(
       state,
     } = progress;
     update({
-      figures: { kind: 'fuzz', runs, events, simulated: millis },
+      figures: { kind: 'fuzz', runs, events, simulated: millis, audit },
       seconds: worked / 1000,
       perSecond: pace.at(events, worked),
       coverage: Object.fromEntries([...fired].map((note) => [note, 1])),

@@ -3,6 +3,7 @@ import type { Unguaranteed } from '#checks/search-states.ts';
 import type { LivenessAnswer } from '#checks/explore/plugin/liveness.ts';
 import type { Progress } from '#checks/explore/search.ts';
 import type { Shape } from '#checks/fuzz/shape.ts';
+import type { AuditTally } from '#checks/fuzz/tally.ts';
 import type { Property } from '#model/property.ts';
 import type { RuleId, Params } from '#model/protocol.ts';
 import type { Setup } from '#model/search-config.ts';
@@ -47,6 +48,7 @@ export interface FuzzFigures {
   readonly events: number;
   /** The total virtual time of all runs, in ms. */
   readonly simulated: number;
+  readonly audit?: AuditTally;
 }
 
 /** A violated property, and a run that violates it. */

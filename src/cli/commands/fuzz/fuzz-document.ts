@@ -3,6 +3,8 @@
  * renamed.
  */
 import * as v from 'valibot';
+import { NO_AUDITS } from '#checks/fuzz/tally.ts';
+import { AUDIT_OBSTACLES } from '#model/audit.ts';
 
 const texts = v.pipe(v.array(v.string()), v.readonly());
 const choices = v.object({ events: v.number(), choices: v.number() });
@@ -39,7 +41,7 @@ export const FuzzForm = v.object({
   violation: v.nullable(
     v.object({
       law: v.string(),
-      /** The node and its exception, if `law` is `no-error`. */
+      /** The node and its exception if `law` is `no-error`, or what the client saw if it is `audit`. */
       error: v.optional(v.string()),
       seed: v.number(),
       ...choices.entries,
@@ -60,6 +62,11 @@ export const FuzzForm = v.object({
       ),
     }),
     { runs: 0, failures: [] },
+  ),
+  /** The runs that ended with a client's audit, and the others by the reason. Documents of older releases lack it. */
+  audit: v.optional(
+    v.object({ audited: v.number(), notAudited: v.record(v.picklist(AUDIT_OBSTACLES), v.number()) }),
+    NO_AUDITS,
   ),
   /** The notes that occurred in some run, and those that never did. */
   coverage: v.object({ fired: texts, never: texts }),

@@ -44,7 +44,7 @@ test(
     expect([code, violation, runs]).toEqual([0, null, 4]);
     expect(coverage.fired.length).toBeGreaterThan(10);
     expect((await call('fuzz paxos --seeds 1 --workers 1')).out).toMatch(
-      /^Paxos: 1 runs, \d+ events, .*\nno violation was found\nnot checked, because no run exercised them: DecidedInTime\ncoverage: \d+ of \d+ notes occurred/,
+      /^Paxos: 1 runs, \d+ events, .*\n1 run ended with a client’s audit.\nno violation was found\nnot checked, because no run exercised them: DecidedInTime\ncoverage: \d+ of \d+ notes occurred/,
     );
   },
 );
@@ -91,7 +91,7 @@ test('shards divide up the seeds, and their merged result matches that of one ma
     shards: { count: 3, missing: [], doubled: [], refused: [] },
   });
   expect((await commandLine('fuzz --merge 1.json 2.json 3.json', { plugins, files })).out).toMatch(
-    /^Paxos: 7 runs, \d+ events, .*\nno violation was found\n/,
+    /^Paxos: 7 runs, \d+ events, .*\n7 runs ended with a client’s audit.\nno violation was found\n/,
   );
 });
 

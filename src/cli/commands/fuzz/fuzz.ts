@@ -1,12 +1,14 @@
 /** `fuzz`: runs seeded random tests in worker threads until one violates a property. */
 import { availableParallelism } from 'node:os';
+import { describeAudits } from '#app/narration/verdicts/audits.ts';
+import { AUDIT } from '#checks/audit-requests.ts';
 import { NODE_THREW } from '#checks/properties.ts';
 import { fuzzerInPlace } from '#hosts/fuzz/in-place.ts';
 import type { FuzzProgress, FuzzRange } from '#hosts/fuzz/pool.ts';
 import { fuzzedStates, notGuaranteedOf, runFuzzer, shrinkViolation } from '#library/fuzz.ts';
 import { knownRules } from '#library/input.ts';
 import { violationOf } from '#library/result.ts';
-import { linkOf } from '#library/run.ts';
+import { linkOf, replayRun } from '#library/run.ts';
 import { isShortName, shortName } from '#model/own-name.ts';
 import { countedNotes, type ProtocolPlugin } from '#model/plugin.ts';
 import { choicesOf, type Trace } from '#model/trace.ts';
@@ -160,6 +162,9 @@ async function documentOf(
         : {
             law: found.verdict.property,
             ...(found.verdict.property === NODE_THREW && { error: violationOf(plugin, found.verdict) }),
+            ...(found.verdict.property === AUDIT && {
+              error: replayRun({ plugin, shared: { trace: small, position: small.length, checksum: null } }).violation!,
+            }),
             seed: found.seed,
             events: small.length,
             choices: choicesOf(small),
@@ -169,6 +174,7 @@ async function documentOf(
     properties,
     outcome,
     notGuaranteed: notGuaranteedOf(plugin, tally),
+    audit: tally.audit,
     coverage: { fired: notes.filter((note) => fired.has(note)), never: notes.filter((note) => !fired.has(note)) },
     failures,
   };
@@ -179,6 +185,7 @@ function summary(name: string, document: FuzzDocument): string {
   const { fired, never } = document.coverage;
   const lines = [strings.title(name, off, runs, events, virtualHours, seconds)];
   if (shard !== null) lines.push(strings.shards.part(shard, seeds.from, seeds.last!));
+  lines.push(...describeAudits(document.audit, LANGUAGE));
   const { notGuaranteed } = document;
   if (notGuaranteed.runs > 0)
     lines.push(strings.unguaranteedRuns(notGuaranteed.runs, runs), ...notGuaranteed.failures.map(strings.unguaranteed));

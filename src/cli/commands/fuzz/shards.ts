@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import { canonical } from '#base/fingerprint.ts';
+import { addAudits } from '#checks/fuzz/tally.ts';
 import { sumUnguaranteed } from '#checks/search-states.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
@@ -149,6 +150,7 @@ function joined(documents: readonly ShardDocument[]): FuzzDocument {
     virtualHours: sum(({ virtualHours }) => virtualHours),
     seconds: sum(({ seconds }) => seconds),
     ...joinedStates(documents.toSorted(earlier)),
+    audit: documents.map(({ audit }) => audit).reduce(addAudits),
     coverage: { fired: [...fired], never: first.coverage.never.filter((note) => !fired.has(note)) },
     failures: documents.flatMap(({ failures }) => failures),
   };

@@ -9,6 +9,7 @@ import { roughNetwork, someClients, steadyLoads, randomTestOf } from '#protocols
 import { testsInTurn, withFaults, type TestsByRule } from '#protocols/shared/kit/verify/faults.ts';
 import { servers as serversUpTo } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { VARIANTS, type Variant } from '#protocols/multi-paxos/node/settings.ts';
+import { multiPaxosAudit } from './audit.ts';
 
 const TESTS_BY_RULE: TestsByRule<MultiPaxosRule> = { 'resend-proposals': lossyBeginning };
 
@@ -20,6 +21,7 @@ export function randomPaxos(
 ): RandomTest {
   return testsInTurn(TESTS_BY_RULE, () => usualTest(seed, off, variants), seed, off);
 }
+randomPaxos.audit = multiPaxosAudit;
 
 /** A cluster and its faults, drawn from the seed. */
 function usualTest(seed: number, off: readonly RuleId[], variants: readonly Variant[]): RandomTest {

@@ -5,6 +5,7 @@ import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { roughNetwork, someClients, randomTestOf } from '#protocols/shared/kit/verify/random-tests.ts';
 import { servers as serversUpTo } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
+import { paxosAudit } from './audit.ts';
 
 /** A cluster and its faults, drawn from the seed. There is one decision, so runs are short. */
 export function randomPaxos(seed: number, off: readonly RuleId[] = []): RandomTest {
@@ -49,3 +50,4 @@ export function randomPaxos(seed: number, off: readonly RuleId[] = []): RandomTe
   const mix = { every: rng.pick([8, 25, 80]), until: 1_000, commands: ['read', 'propose x', 'propose y'] };
   return randomTestOf(scenario, mix, 2_500, 60);
 }
+randomPaxos.audit = paxosAudit;

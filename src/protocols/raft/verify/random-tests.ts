@@ -7,6 +7,7 @@ import type { RaftRule } from '#protocols/raft/node/rules.ts';
 import { FAULT_NAMES, testsInTurn, withFaults, type TestsByRule } from '#protocols/shared/kit/verify/faults.ts';
 import { roughNetwork, someClients, steadyLoads } from '#protocols/shared/kit/verify/random-tests.ts';
 import { leasesInChain, membersWithoutLeader } from './short-tests.ts';
+import { raftAudit } from './audit.ts';
 
 const TESTS_BY_RULE: TestsByRule<RaftRule> = {
   'timer-reset-only-on-grant': coldStart,
@@ -25,6 +26,7 @@ export function raftTests(seed: number, off: readonly RuleId[]): RandomTest {
   const randomTest = testsInTurn(TESTS_BY_RULE, randomRaft, seed, off);
   return off.length === 0 && seed % 2 === 1 ? slowed(randomTest, new Rng(seed * 7919 + 2).pick([2, 4, 6])) : randomTest;
 }
+raftTests.audit = raftAudit;
 
 /**
  * Slows a test's heartbeats, timeouts, faults and clients by a factor, leaving the network unchanged. A factor of 6

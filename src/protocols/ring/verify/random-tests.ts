@@ -9,6 +9,7 @@ import { roughNetwork } from '#protocols/shared/kit/verify/random-tests.ts';
 import { randomTestWithRepair } from '#protocols/shared/kit/verify/repair.ts';
 import { FAULT_NAMES } from '#protocols/shared/kit/verify/faults.ts';
 import { servers as serversOf } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
+import { ringAudit } from './audit.ts';
 
 /** Faults stop first so that repair can work, and then clients stop so that the copies can converge. */
 const COURSE = { repairAt: 4_000, silent: 5_000, until: 11_500, tears: 150 };
@@ -23,6 +24,7 @@ export function ringTests(seed: number, off: readonly RuleId[] = []): RandomTest
   const isRemoved = off.length === 0 && seed % 5 === 1 && servers.length > Number(config['copies']);
   return isRemoved ? withRemoval(randomTest) : randomTest;
 }
+ringTests.audit = ringAudit;
 
 /** Asks another server to remove one, whether it is down, partitioned or running. It may come back and rejoin. */
 function withRemoval({ scenario, ...randomTest }: RandomTest): RandomTest {

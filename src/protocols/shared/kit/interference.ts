@@ -7,7 +7,7 @@ import type { Moment, World } from '#model/world.ts';
 
 /** True for a fault, a repair or a torn step; false for normal events and client requests. */
 export function isInterference(choice: Choice | null): boolean {
-  if (choice === null || choice.type === 'skip') return false;
+  if (choice === null || choice.type === 'skip' || choice.type === 'audit') return false;
   const category = CATEGORY[choice.type];
   return category === 'fault' || category === 'repair' || ('cut' in choice && choice.cut !== undefined);
 }

@@ -8,6 +8,7 @@ import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { roughNetwork, someClients, steadyLoads } from '#protocols/shared/kit/verify/random-tests.ts';
 import { randomTestWithRepair } from '#protocols/shared/kit/verify/repair.ts';
 import { FAULT_NAMES } from '#protocols/shared/kit/verify/faults.ts';
+import { twoPhaseAudit } from './audit.ts';
 
 /** Faults end, so that liveness can be checked; then clients stop, so that all transactions can finish. */
 const COURSE = { repairAt: 2_500, silent: 5_900, until: 9_000, tears: 150 };
@@ -78,3 +79,4 @@ export function randomTwoPhase(
   if (operators) commands.push(...servers.flatMap((id) => [`heuristic ${id} commit`, `heuristic ${id} abort`]));
   return randomTestWithRepair(scenario, { faults: FAULT_NAMES, every: rng.pick([30, 100, 300]), commands }, COURSE);
 }
+randomTwoPhase.audit = twoPhaseAudit;

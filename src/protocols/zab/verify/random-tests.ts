@@ -15,6 +15,7 @@ import {
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { roughNetwork, someClients } from '#protocols/shared/kit/verify/random-tests.ts';
 import type { ZabRule } from '#protocols/zab/node/rules.ts';
+import { zabAudit } from './audit.ts';
 
 const TESTS_BY_RULE: TestsByRule<ZabRule> = {
   'finalize-wait': coldStart,
@@ -33,6 +34,7 @@ export function zabTests(seed: number, off: readonly RuleId[]): RandomTest {
   if (off.length === 0 && seed % 5 === 0) return resettingZab(seed);
   return testsInTurn(TESTS_BY_RULE, seed % 4 === 3 ? frequentElections : randomZab, seed, off);
 }
+zabTests.audit = zabAudit;
 
 /** Resets server and client connections, with no session table, as in ZooKeeper. */
 function resettingZab(seed: number): RandomTest {

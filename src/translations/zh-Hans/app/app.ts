@@ -1,7 +1,11 @@
 import type { appStrings } from '#app/strings/en.ts';
 import { formatNumber } from '#base/english.ts';
+import type { Plain } from '#model/protocol.ts';
 import { translate } from '#model/translation.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
+
+const resultText = (result: Plain = null): string =>
+  result === null ? '空值' : `“${typeof result === 'string' ? result : JSON.stringify(result)}”`;
 
 export const table = translate<typeof appStrings>('app', {
   continued: '回到故事',
@@ -33,6 +37,18 @@ export const table = translate<typeof appStrings>('app', {
     durability: { title: '已确认的写入不会丢失', violation: '有已确认的写入丢失了。' },
     'non-blocking': { title: '参与者不会阻塞', violation: '有参与者阻塞了。' },
     'no-error': { title: '节点不会抛出错误', violation: '有节点抛出了错误。' },
+  },
+  audit: {
+    title: '集群通过客户端的验收',
+    violation: ({ check, client, server, command, result, expected, other }) => {
+      const sent = zh`留给集群足够的恢复时间后，${client} 向 ${server} 发送了“${command}”`;
+      return {
+        succeeds: `${sent}，但请求没有成功。`,
+        stays: `${sent}，但该节点没有处理这个请求。`,
+        matches: zh`${sent}，得到${resultText(result)}，而通过 ${other} 读到的是${resultText(expected)}。`,
+        returns: `${sent}，得到${resultText(result)}，而按已确认的写入应得到${resultText(expected)}。`,
+      }[check];
+    },
   },
   problems: {
     host: '节点已改在本页面中运行，不再使用 Worker',

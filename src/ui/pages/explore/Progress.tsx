@@ -2,6 +2,7 @@
  * Shows a search's progress: its statistics, its result so far, which properties hold and which rules were exercised.
  */
 import { jobResults } from '#app/tool-pages/explore/job-results.ts';
+import { describeAudits } from '#app/narration/verdicts/audits.ts';
 import { describeOutcome } from '#app/narration/verdicts/outcome.ts';
 import { ChevronDown, Pause, Play, Share2, Square } from 'lucide-react';
 import { useDeferredValue } from 'react';
@@ -206,7 +207,13 @@ function Answer({ job, plugin }: Props) {
   ]);
   if (figures.kind === 'fuzz' || request.kind === 'fuzz') {
     return figures.kind === 'fuzz' && figures.runs > 0 ? (
-      <p className={styles.answer}>{joinSentences([strings.randomTests(figures.runs, figures.events), summary])}</p>
+      <p className={styles.answer}>
+        {joinSentences([
+          strings.randomTests(figures.runs, figures.events),
+          summary,
+          ...(figures.audit ? describeAudits(figures.audit, language) : []),
+        ])}
+      </p>
     ) : null;
   }
   if (figures.distinct === 0) return null;

@@ -1,10 +1,11 @@
 /** The area that explains the event on screen, after any further sentences about its round. */
+import { propertyTitle, violationText } from '#app/plugins/property-strings.ts';
 import { joinSentences, withLabel } from '#base/prose.ts';
 import { useNow } from '#ui/run/now.ts';
 import { drawerStrings } from '#ui/run/panels/strings/drawers.ts';
 import { useRound } from '#ui/run/use-round.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLabState, useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './WhyCard.module.css';
 import { useMomentText, WhyCard } from './WhyCard.tsx';
 import { headline } from './describe-moment.ts';
@@ -15,15 +16,18 @@ import { headline } from './describe-moment.ts';
  */
 function Announcer() {
   const strings = useStrings(drawerStrings);
-  const protocolStrings = useProtocolStrings();
+  const language = useLabState((state) => state.language);
   const playing = useLabState(({ status }) => status === 'playing');
-  const { checkState, cursor } = useNow();
+  const {
+    checkState,
+    cursor,
+    branch: { plugin },
+  } = useNow();
   const fresh = checkState.violated.find(({ seq }) => seq === cursor);
-  const said = fresh && protocolStrings.properties[fresh.property];
   const violation =
     fresh === undefined
       ? ''
-      : `${withLabel(strings.why.violated(said?.title ?? fresh.property), said?.violation(fresh.params) ?? '')} `;
+      : `${withLabel(strings.why.violated(propertyTitle(plugin, language, fresh.property)), violationText(plugin, language, fresh.property, fresh.params))} `;
   return (
     <div className={controls.hidden} role="status" aria-live="polite">
       {violation}

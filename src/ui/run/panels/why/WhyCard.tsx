@@ -1,6 +1,7 @@
 /**
  * Explains the current event: what happened, which rule applied, where the paper describes it, and the consequences.
  */
+import { propertyTitle, violationText } from '#app/plugins/property-strings.ts';
 import { ArrowLeftToLine, ArrowRightToLine, CircleX } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { isAttached } from '#app/run/branch.ts';
@@ -173,17 +174,16 @@ function RuleSwitch({ rule }: { readonly rule: string }) {
 
 function Violations({ now: { checkState, cursor, history, branch } }: { readonly now: Now }) {
   const strings = useStrings(drawerStrings);
-  const protocolStrings = useProtocolStrings();
+  const language = useLabState((state) => state.language);
   const named = useOperationNames();
   return checkState.violated
     .filter(({ seq }) => seq === cursor)
     .map(({ property, params }, index, verdicts) => (
       <div key={property} className={styles.violation}>
         <h2 className={styles.title}>
-          <CircleX size={15} aria-hidden />{' '}
-          {strings.why.violated(protocolStrings.properties[property]?.title ?? property)}
+          <CircleX size={15} aria-hidden /> {strings.why.violated(propertyTitle(branch.plugin, language, property))}
         </h2>
-        <Paragraph text={named(protocolStrings.properties[property]?.violation(params) ?? '')} />
+        <Paragraph text={named(violationText(branch.plugin, language, property, params))} />
         {isAttached(branch) && (
           <LazyPart>
             <LostValue verdict={verdicts[index]!} />

@@ -1,4 +1,5 @@
 /** Builds the scene that the painters need for one frame, on the page or in a saved picture. */
+import { propertyTitle } from '#app/plugins/property-strings.ts';
 import { guaranteeOf } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
 import { promiseStrings } from '#app/narration/verdicts/verdict.ts';
@@ -30,7 +31,7 @@ export function sceneOf(sheet: Sheet, state: LabState, tracks: Tracks, options: 
     propertyTitle: (property) =>
       property === null
         ? promiseStrings(state.language, guaranteeOf(state.branch)).title
-        : (protocolStrings.properties[property]?.title ?? property),
+        : propertyTitle(state.branch.plugin, state.language, property),
     dense: tracks.arrows.count(...windowOf(sheet)) > CROWD,
   };
 }

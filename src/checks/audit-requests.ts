@@ -1,0 +1,80 @@
+/**
+ * Checks what an `audit` line expects of a client's request. It is all that a replay needs of the audit, because the
+ * repairs and requests are in the run's script.
+ */
+import { canonical } from '#base/fingerprint.ts';
+import type { Expectation } from '#model/choice.ts';
+import type { NodeId, OpId, Params, Plain } from '#model/protocol.ts';
+import type { Moment } from '#model/world.ts';
+
+/** The name under which a failed audit is reported, like a property. */
+export const AUDIT = 'audit';
+
+export interface AuditRequest {
+  /** The event in which the client was given the command. */
+  readonly seq: number;
+  readonly client: NodeId;
+  readonly server: NodeId;
+  readonly command: string;
+  /** Null if the client was too busy to begin. */
+  readonly op: OpId | null;
+  readonly reply?: { readonly isOk: boolean; readonly result: Plain; readonly from: NodeId | null };
+}
+
+/** `other` is the server through which the request that `matches` names was sent. */
+export type AuditFailure = Pick<AuditRequest, 'client' | 'server' | 'command'> & {
+  readonly check: Expectation['check'];
+  readonly result?: Plain;
+  readonly expected?: Plain;
+  readonly other?: NodeId;
+};
+
+interface Checked {
+  readonly violated: readonly { readonly property: string; readonly seq: number; readonly params: Params }[];
+}
+
+/** Adds the audit's requests, and its failure if this moment shows one, to the results of the properties. */
+export function checkAudit<T extends Checked>(state: T, known: readonly AuditRequest[] | undefined, moment: Moment): T {
+  const { choice, world } = moment;
+  if (known === undefined && choice?.type !== 'audit') return state;
+  const audit = recordRequests(known ?? [], moment);
+  const params = choice?.type === 'audit' && choice.expects ? checkExpectation(audit, choice.expects) : null;
+  const violated = params === null ? state.violated : [...state.violated, { property: AUDIT, seq: world.seq, params }];
+  return { ...state, audit, violated };
+}
+
+export function recordRequests(known: readonly AuditRequest[], moment: Moment): readonly AuditRequest[] {
+  const { choice, effects, packet, world } = moment;
+  let requests = known;
+  if (choice?.type === 'request' && choice.to !== undefined) {
+    const { node: client, to: server, command } = choice;
+    const op = effects.find((effect) => effect.type === 'invoke')?.op ?? null;
+    requests = [...requests, { seq: world.seq, client, server, command, op }];
+  }
+  for (const effect of effects) {
+    if (effect.type !== 'reply') continue;
+    const reply = { isOk: effect.outcome === 'ok', result: effect.result, from: packet?.from ?? null };
+    requests = requests.map((request) => (request.op === effect.op ? { ...request, reply } : request));
+  }
+  return requests;
+}
+
+/** Returns the details of the failure, or null if the expectation is met or names no request. */
+export function checkExpectation(
+  requests: readonly AuditRequest[],
+  { event, check, value }: Expectation,
+): AuditFailure | null {
+  const request = requests.find(({ seq }) => seq === event);
+  if (request === undefined) return null;
+  const { client, server, command, reply } = request;
+  const failure = { check, client, server, command };
+  if (reply?.isOk !== true) return { ...failure, check: 'succeeds' };
+  if (check === 'succeeds') return null;
+  if (check === 'stays') return reply.from === server ? null : failure;
+  const other = check === 'matches' ? requests.find(({ seq }) => seq === value) : undefined;
+  const expected = (check === 'matches' ? other?.reply?.result : value) ?? null;
+  const { result } = reply;
+  return canonical(result) === canonical(expected)
+    ? null
+    : { ...failure, result, expected, other: other?.server ?? server };
+}

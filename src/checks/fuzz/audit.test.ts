@@ -1,0 +1,217 @@
+/** @module-tag slow */
+import { describe, expect, test } from 'vitest';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
+import { replayInSlices } from '#app/run/replay-in-slices.ts';
+import { decodeLink, encodeLink } from '#app/share/codec.ts';
+import { assemble } from '#app/share/scenario.ts';
+import { AUDIT } from '#checks/audit-requests.ts';
+import { replay } from '#kernel/replay.ts';
+import { shrinkRun } from '#library/fuzz.ts';
+import { replayRun } from '#library/run.ts';
+import type { Language } from '#model/language.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { parsePlan, print } from '#model/text.ts';
+import type { Trace } from '#model/trace.ts';
+import { plugins } from '#protocols/index.ts';
+import multiPaxos from '#protocols/multi-paxos/index.ts';
+import paxos from '#protocols/paxos/index.ts';
+import raft from '#protocols/raft/index.ts';
+import type { Message as RaftMessage, State as RaftState } from '#protocols/raft/node/state.ts';
+import ring from '#protocols/ring/index.ts';
+import type { ClientState } from '#protocols/shared/client/node/client.ts';
+import { opOf } from '#protocols/shared/kit/node/command.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
+import zab from '#protocols/zab/index.ts';
+import { auditPlan, withStep } from '#testing/audits.ts';
+import { gossipPlugin } from '#testing/gossip-plugin.ts';
+import '#testing/languages.ts';
+import { Fuzzer, type FuzzerOptions } from './fuzzer.ts';
+import { Run } from './run.ts';
+import { withTornSteps } from './torn.ts';
+
+/** Every reply to a command of this kind has the same result. */
+function replyingAlways(plugin: ProtocolPlugin, op: string, result: string | null): ProtocolPlugin {
+  return withStep<ClientState, object>(plugin, (state, input, step) => {
+    const isHit = input.type === 'message' && state.kind === 'client' && opOf(state.current?.command ?? null) === op;
+    return step(state, isHit ? { ...input, message: { ...input.message, result } } : input);
+  });
+}
+
+const raftWithEmptySnapshots = withStep<RaftState, RaftMessage>(raft, (state, input, step) => {
+  if (state.kind !== 'server' || input.type !== 'message' || input.message.type !== 'InstallSnapshot')
+    return step(state, input);
+  const { snapshot } = input.message;
+  const machine = { ...snapshot.machine, store: state.machine.store };
+  return step(state, { ...input, message: { ...input.message, snapshot: { ...snapshot, machine } } });
+});
+
+async function fuzz(plugin: ProtocolPlugin, seeds: number, options: Partial<FuzzerOptions> = {}) {
+  const fuzzer = new Fuzzer(plugin, await plugin.randomTests(), { off: [], from: 1, step: 1, ...options });
+  fuzzer.last = seeds;
+  const found = fuzzer.advance(Infinity);
+  return { found, audit: fuzzer.tally.audit };
+}
+
+const linesOf = ({ script }: Trace): readonly string[] => script.map(([, , choice]) => print(choice));
+
+/** The audit of a run with the first seed leaves servers down, and that with the second does not. */
+const [OUTAGE_SEED, FULL_SEED] = [1, 2];
+
+const WRITE = '1s request c1 put x 1';
+const DEADLOCK = '100ms request c1 put x 1; put y 1; 165ms crash n1; 1s restart n1';
+const MISSED_WRITES = `0s crash n3; ${['a', 'b', 'c', 'd'].map((key) => `1s request c1 put ${key} 1`).join('; ')}; 3s restart n3`;
+
+describe('the audit alone catches', () => {
+  test('a ring whose reads return a value that was never written', async () => {
+    const { found } = await fuzz(replyingAlways(ring, 'get', 'never-written'), 1, { properties: [AUDIT] });
+    expect(found?.verdict.params).toMatchObject({ check: 'returns', result: 'never-written' });
+  });
+
+  test('a Raft follower that installs a snapshot without its data', async () => {
+    const parts = { servers: 3, seed: FULL_SEED, settings: { snapshotEvery: 2 } };
+    expect((await auditPlan(raft, MISSED_WRITES, parts)).failure).toBeNull();
+    const { failure } = await auditPlan(raftWithEmptySnapshots, MISSED_WRITES, parts);
+    expect(failure).toMatchObject({ check: 'matches', server: 'n3', result: null, expected: '1' });
+  });
+
+  test('ZAB reads that find nothing', async () => {
+    const { failure } = await auditPlan(replyingAlways(zab, 'get', null), WRITE);
+    expect(failure).toMatchObject({ check: 'returns', command: 'get x sync', result: null, expected: '1' });
+  });
+
+  test('a Paxos proposal that does not learn the chosen value', async () => {
+    const forgetful = replyingAlways(paxos, 'propose', 'audit');
+    const { failure } = await auditPlan(forgetful, '0s request c1 propose x; 1s request c1 read');
+    expect(failure).toMatchObject({ check: 'returns', result: 'audit', expected: 'x' });
+  });
+
+  test('the silent deadlock of two-phase commit without inquiries', async () => {
+    expect((await auditPlan(twoPhase, DEADLOCK)).failure).toBeNull();
+    expect((await auditPlan(twoPhase, DEADLOCK, { off: ['inquire'] })).failure).toMatchObject({ check: 'succeeds' });
+  });
+
+  test('a Multi-Paxos cluster that needs a server which it should be able to do without', async () => {
+    const parts = { servers: 3, seed: OUTAGE_SEED, settings: { variant: 'basic', thrifty: true } };
+    expect((await auditPlan(multiPaxos, '0s crash n1', parts)).failure).toBeNull();
+    const old = await auditPlan(multiPaxos, '0s crash n1', { ...parts, uncorrected: ['thrifty-follows-promises'] });
+    expect(old.failure).toMatchObject({ check: 'succeeds' });
+  });
+});
+
+describe('the course of an audit', () => {
+  const statusesAfter = (plugin: ProtocolPlugin, trace: Trace) => {
+    const { nodes } = replay(plugin.protocol, trace).at(-1)!.world;
+    return trace.scenario.servers.filter((id) => nodes[id]!.status !== 'up');
+  };
+
+  test('it begins after the seed’s own run, which is unchanged', async () => {
+    const tests = await raft.randomTests();
+    const randomTest = tests(6, []);
+    const plain = new Run(raft, randomTest, withTornSteps(randomTest)).advance(Infinity)!;
+    const audited = new Run(raft, randomTest, withTornSteps(randomTest), new Set(), { audit: tests.audit });
+    expect(audited.advance(Infinity)!.violation).toBeNull();
+    expect(audited.auditScript[0]).toEqual([plain.events, randomTest.until, { type: 'audit' }]);
+  });
+
+  test('a new and an existing client read and write through every server', async () => {
+    const lines = linesOf((await auditPlan(raft, WRITE, { servers: 3, clients: 1, seed: FULL_SEED })).trace);
+    expect(lines).toContain('client c2 at n1');
+    for (const pattern of ['c1>n. get', 'c2>n. get', 'c1>n. put', 'c2>n. put'])
+      expect(lines).toContainEqual(expect.stringMatching(pattern));
+    for (const server of ['n1', 'n2', 'n3'])
+      for (const command of ['get x local', 'put x'])
+        expect(lines).toContainEqual(expect.stringMatching(`>${server} ${command}`));
+  });
+
+  test('some audits leave down as many servers as the subject tolerates, and the others restart all', async () => {
+    const down = new Set<string>();
+    for (const seed of [FULL_SEED, OUTAGE_SEED]) {
+      const { trace, failure } = await auditPlan(raft, `${WRITE}; 2s crash n2,n3`, { servers: 5, seed });
+      expect(failure).toBeNull();
+      down.add(statusesAfter(raft, trace).join());
+    }
+    expect([...down]).toEqual(['', 'n2,n3']);
+  });
+
+  test('a retired server is switched off', async () => {
+    const { trace, failure } = await auditPlan(raft, `${WRITE}; 2s request c1 remove n3`, {
+      servers: 3,
+      seed: FULL_SEED,
+    });
+    expect(failure).toBeNull();
+    expect(statusesAfter(raft, trace)).toEqual(['n3']);
+  });
+});
+
+describe('a user’s permanent faults raise no false alarm', () => {
+  test.each([
+    'crash n1,n2,n3',
+    'crash c1',
+    'pause n1,n2',
+    'partition n1 | n2 | n3 | c1',
+    'hold n1-n2,n1-n3,n2-n3',
+    'loss 100%',
+    'lossy n1-n2,n1-n3,n2-n3 100%',
+    'slow n1-n2,n1-n3,n2-n3 60s',
+    'latency 60s',
+    'clock n1,n2,n3 rate 100',
+  ])('%s', async (fault) => {
+    for (const plugin of [raft, zab, twoPhase])
+      expect(await auditPlan(plugin, `${WRITE}; 1030ms ${fault}`, { servers: 3 })).toMatchObject({
+        failure: null,
+        obstacle: null,
+      });
+  });
+
+  test('an erased disk', async () => {
+    const plan = `${WRITE}; 2s crash n1,n2,n3; 2s restart n1,n2,n3 empty`;
+    expect(await auditPlan(raft, plan, { servers: 3 })).toMatchObject({ failure: null, obstacle: 'lost-disk' });
+  });
+
+  test('settings with which no request can succeed', async () => {
+    const { found, audit } = await fuzz(twoPhase, 1, { properties: [AUDIT], shape: { settings: { giveUpAfter: 1 } } });
+    expect([found, audit]).toEqual([null, { audited: 0, notAudited: { settings: 1 } }]);
+  });
+
+  test('but a user’s settings do not hide a bug', async () => {
+    const faulty = replyingAlways(paxos, 'propose', 'never-proposed');
+    const { found } = await fuzz(faulty, 1, { properties: [AUDIT], shape: { settings: { nack: false } } });
+    expect(found?.verdict.property).toBe(AUDIT);
+  });
+});
+
+test('a protocol without an audit is counted as not audited', async () => {
+  const { audit } = await fuzz({ ...gossipPlugin, properties: [] }, 2);
+  expect(audit).toEqual({ audited: 0, notAudited: { 'no-audit': 2 } });
+});
+
+test('a failed audit is shrunk, and its link shows the failure on the command line and in the page', async () => {
+  const plugin = { ...twoPhase, properties: [] };
+  const plan = `${DEADLOCK}; 1100ms pause n4; 1200ms resume n4; 1300ms request c1 get z`;
+  const { trace } = await auditPlan(plugin, plan, { off: ['inquire'] });
+  const { property, trace: small } = await shrinkRun(plugin, trace, undefined);
+  expect(property).toBe(AUDIT);
+  expect(small.length).toBeLessThan(trace.length);
+  expect(small.scenario.plan.length).toBeLessThanOrEqual(2);
+  const { fragment } = await encodeLink(plugin, { trace: small, position: small.length, checksum: null });
+  const shared = (await decodeLink(plugins, fragment)).shared!;
+  const sentence =
+    /After the cluster had had time to recover, c\d sent “get [xy]” to n1, and the request did not succeed\./;
+  expect(replayRun({ plugin, shared })).toMatchObject({ ok: false, violation: expect.stringMatching(sentence) });
+  const { branch } = await replayInSlices(plugin, shared, () => undefined);
+  expect(outcomeAt(branch, small.length - 1, 'en').state).not.toBe('violated');
+  expect(outcomeAt(branch, small.length, 'en').text).toMatch(sentence);
+  expect(outcomeAt(branch, small.length, 'zh-Hans' as Language).text).toMatch(/验收.*但请求没有成功/);
+});
+
+test('a replay checks the expectation again, instead of repeating the verdict', async () => {
+  const { trace } = await auditPlan(replyingAlways(zab, 'get', null), WRITE);
+  const shared = { trace, position: trace.length, checksum: null };
+  const stateIn = (plugin: ProtocolPlugin) => replayRun({ plugin, shared }).properties[AUDIT];
+  expect([stateIn(replyingAlways(zab, 'get', null)), stateIn(zab)]).toEqual(['violated', undefined]);
+});
+
+test('a plan cannot contain audit lines', () => {
+  expect(assemble(raft, { plan: ['1s audit'] }).loadErrors).toHaveLength(1);
+  expect(() => parsePlan('1s audit 5 returns {')).toThrow(/only be written by random tests/);
+});

@@ -1,0 +1,68 @@
+/** What a subject says about the audit that ends each of its random tests. `checks/fuzz/auditor.ts` carries it out. */
+import type { Choice } from './choice.ts';
+import type { Operation } from './operation.ts';
+import type { Env, Millis, NodeId, Plain } from './protocol.ts';
+import type { World } from './world.ts';
+
+/** Why a run was not audited. These strings appear in JSON and in the library. */
+export const AUDIT_OBSTACLES = [
+  'no-audit',
+  'violation',
+  'event-limit',
+  'lost-disk',
+  'assumption',
+  'settings',
+  'operator',
+] as const;
+export type AuditObstacle = (typeof AUDIT_OBSTACLES)[number];
+
+export interface AuditedRun {
+  /** The first server's environment, which has all the settings. */
+  readonly env: Env;
+  /** It may decide whom to ask and when, but only the clients' replies are evidence. */
+  readonly world: World;
+  /** The clients' operations so far, including those of the audit. */
+  readonly operations: readonly Operation[];
+  /** The faults, repairs and requests so far. */
+  readonly actions: readonly Choice[];
+  /** Whether the network may have delivered a message twice. */
+  readonly hasDuplicates: boolean;
+  /** Whether the servers began with data that no client wrote. */
+  readonly hasInitialDisks: boolean;
+}
+
+export interface AuditPlan {
+  /** Set if the audit cannot be expected to pass. */
+  readonly obstacle?: AuditObstacle | null;
+  /** How long each stage may take to succeed. */
+  readonly patience: Millis;
+  /** The servers through which clients must be able to read and write. */
+  readonly servers: readonly NodeId[];
+  /** The servers that are no longer needed, and are switched off. */
+  readonly retired?: readonly NodeId[];
+  /** Whether the subject must serve while these servers are down. By default it needs all of them. */
+  readonly tolerates?: (down: readonly NodeId[]) => boolean;
+  /** Set if servers may be switched off only after an audit with all of them has passed, as after a membership change. */
+  readonly needsAllFirst?: boolean;
+  /** The command that stops a client's load. The default is `workload off`. */
+  readonly stop?: string;
+  /** What an operator or an application has to do now, besides repairing the network and restarting nodes. */
+  readonly repairs?: readonly Choice[];
+  /** False while these running servers are still recovering. Requests then wait, but no longer than `patience`. */
+  readonly isReady?: (running: readonly NodeId[]) => boolean;
+  /** The default is every key that a client has used. */
+  readonly keys?: readonly string[];
+  /** The command that reads a key. Without it, the audit only writes. */
+  readonly read?: (key: string) => string;
+  /** The command that reads a server's own copy. That server itself must reply. */
+  readonly readCopy?: (key: string) => string;
+  /** The property that `readCopy` violates if a copy is behind. The audit ignores it, and reads again later. */
+  readonly freshness?: string;
+  /** The command that writes a key. Without it, the audit only reads. */
+  readonly write?: (key: string, value: string) => string;
+  /** For a result that the acknowledged writes rule out, returns one that they allow. */
+  readonly correctResult?: ((key: string, result: Plain) => Plain | undefined) | undefined;
+}
+
+/** It is called again before each attempt, so that the plan follows the cluster's recovery. */
+export type Audit = (run: AuditedRun) => AuditPlan;

@@ -1,0 +1,38 @@
+/** The parts of an audit that the replicated key-value stores share. */
+import type { AuditedRun, AuditPlan } from '#model/audit.ts';
+import type { Operation } from '#model/operation.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { isKeyValue } from '#protocols/shared/client/node/key-value.ts';
+import { correctText, possibleEndings, type Write } from '#protocols/shared/kit/verify/final-values.ts';
+
+/** `isProtected` says whether the settings guarantee that an acknowledged write survives. */
+export function keyValueAudit(
+  { env, operations, hasDuplicates, hasInitialDisks }: AuditedRun,
+  isProtected: (write: Operation) => boolean = () => true,
+): Pick<AuditPlan, 'read' | 'write' | 'correctResult'> {
+  const mayRepeat = hasDuplicates && env.config['sessions'] === false;
+  const writesOf = (key: string) =>
+    operations.flatMap((operation): Write<string | null>[] => {
+      const { command, returned } = operation;
+      if (!isKeyValue(command) || command.op === 'get' || command.key !== key) return [];
+      const hadNoEffect = returned?.outcome === 'fail' || (command.op === 'cas' && returned?.result === false);
+      if (hadNoEffect && !mayRepeat) return [];
+      const value = command.op === 'cas' ? command.new : command.op === 'delete' ? null : command.value;
+      const isCertain = returned?.outcome === 'ok' && !hadNoEffect && isProtected(operation);
+      return [{ operation, replaces: command.op !== 'append', value, isCertain, mayRepeat }];
+    });
+  return {
+    read: (key) => `get ${key}`,
+    write: (key, value) => `put ${key} ${value}`,
+    correctResult: (key, result) => (hasInitialDisks ? undefined : correctText(possibleEndings(writesOf(key)), result)),
+  };
+}
+
+/** False while a client is opening its session, which adds an entry to the log. */
+export function areClientsQuiet({ env, world }: AuditedRun): boolean {
+  return Object.entries(world.nodes).every(([id, { timers }]) => env.servers.includes(id) || !('retry' in timers));
+}
+
+export function leavesMajority(voters: readonly NodeId[], down: readonly NodeId[]): boolean {
+  return 2 * voters.filter((id) => !down.includes(id)).length > voters.length;
+}

@@ -1,0 +1,27 @@
+/** Helpers for a subject's audit. */
+import type { AuditedRun } from '#model/audit.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { ServerOrClient } from './records.ts';
+
+/** The states of the servers that are running. `S` is the protocol's state. */
+export function runningServers<S extends ServerOrClient>({ env, world }: AuditedRun): Extract<S, { kind: 'server' }>[] {
+  return env.servers.flatMap((id) => (world.nodes[id]!.state as Extract<S, { kind: 'server' }> | null) ?? []);
+}
+
+/** The multiple of the longest of these settings. */
+export function timesLongest({ env }: AuditedRun, times: number, ...settings: readonly string[]): Millis {
+  return times * Math.max(...settings.map((key) => Number(env.config[key])));
+}
+
+/** How many of the run's requests begin with one of these words. A busy client may not have sent them yet. */
+export function countRequests({ actions }: AuditedRun, ...verbs: readonly string[]): number {
+  return actions.filter((one) => one.type === 'request' && verbs.includes(one.command.split(' ')[0]!.toLowerCase()))
+    .length;
+}
+
+/** An upper bound on the difference between any two clocks so far. */
+export function clockSkew({ actions, world }: AuditedRun): Millis {
+  const changes = actions.filter((choice) => choice.type === 'clock');
+  const drift = Math.max(0, ...changes.map(({ rate = 1 }) => Math.abs(rate - 1)));
+  return changes.reduce((skew, { jump = 0 }) => skew + Math.abs(jump), 1 + 2 * drift * world.now);
+}

@@ -1,0 +1,34 @@
+/** Helpers for testing the audit that ends a random test. */
+import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
+import { explain } from '#app/share/strings/strings.ts';
+import { AUDIT } from '#checks/audit-requests.ts';
+import { Run } from '#checks/fuzz/run.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Input, Protocol, Step } from '#model/protocol.ts';
+import { traceUntil } from '#model/trace.ts';
+
+/** Runs a plan and audits it a second after its last line. No property is checked, so only the audit can fail. */
+export async function auditPlan(plugin: ProtocolPlugin, plan: string, parts: ScenarioParts = {}) {
+  const { scenario, loadErrors } = assemble(plugin, { plan: plan.split(/;\s*(?=\d)/), ...parts });
+  if (loadErrors.length > 0) throw new Error(explain(loadErrors[0]!, 'en'));
+  const { audit } = await plugin.randomTests();
+  const test = { scenario, until: scenario.plan.at(-1)![0] + 1_000 };
+  const run = new Run(plugin, test, clockScheduler(scenario), new Set(), { properties: [AUDIT], audit });
+  const { violation, events } = run.advance(Infinity)!;
+  return {
+    failure: violation?.params ?? null,
+    obstacle: run.auditObstacle,
+    trace: traceUntil(scenario, run.auditScript, events),
+  };
+}
+
+/** Plants a fault by wrapping the protocol's `step`. */
+export function withStep<S, M>(
+  plugin: ProtocolPlugin,
+  wrap: (state: S, input: Input<M>, step: Protocol<S, M>['step']) => Step<S, M, unknown>,
+): ProtocolPlugin {
+  const protocol = plugin.protocol as Protocol<S, M>;
+  const step = (state: S, input: Input<M>) => wrap(state, input, (...given) => protocol.step(...given));
+  return { ...plugin, protocol: { ...protocol, step } as Protocol };
+}
