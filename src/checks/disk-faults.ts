@@ -16,8 +16,6 @@ import type { Exemption, ReplacedDisk } from '#model/property.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 
 export interface DiskFault extends ReplacedDisk {
-  /** The disk that was replaced. */
-  readonly lost: unknown;
   /** The events in which the disk was replaced, and in which the server first acted without it. */
   readonly seq: number;
   readonly spread: number | null;

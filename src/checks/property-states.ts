@@ -114,7 +114,9 @@ function failuresIn(plugin: ProtocolPlugin, scenario: Scenario, findings: Findin
   const failures = [
     ...checkState.violated.map((verdict) => failedResult(verdict.property, verdict, null)),
     ...checkState.excused.map(({ property, failure, exemption }) => failedResult(property, failure, exemption)),
-    ...late.map((one) => failedResult(one.property, one, brokenAssumption(checkState, one.property, one.seq))),
+    ...late.map((one) =>
+      failedResult(one.property, one, brokenAssumption(checkState, one.property, one.seq, one.keys)),
+    ),
   ];
   for (const property of plugin.properties) {
     const { name } = property;
@@ -141,7 +143,7 @@ function lostWriteFailure(
   if (op === undefined) return [];
   const durable = properties.find((property) => property.lostWriteExemption !== undefined);
   const name = durable?.name ?? DURABILITY;
-  const own = durable?.lostWriteExemption!(checkState.observed);
+  const own = durable?.lostWriteExemption!(checkState.observed, op);
   if (own === null) return [];
   const exemption =
     assumptionBehind(checkState, name, Infinity) ??

@@ -134,8 +134,8 @@ export class RunRecord {
     return this.failure !== null && this.isGuaranteed(this.failure) ? this.failure : null;
   }
 
-  private isGuaranteed({ property, seq }: Verdict): boolean {
-    return brokenAssumption(this.checkState, property, seq) === null;
+  private isGuaranteed({ property, seq, keys }: Verdict): boolean {
+    return brokenAssumption(this.checkState, property, seq, keys) === null;
   }
 
   /** Lines of the plan that did nothing, followed by those that the run has not reached. */

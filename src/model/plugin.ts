@@ -25,7 +25,7 @@ import type { RoundTable } from './story.ts';
 import type { Family, SubjectDescription } from './subject.ts';
 import type { Scenario, Trace } from './trace.ts';
 import type { View } from './view.ts';
-import type { Moment, NodeRecord, World } from './world.ts';
+import type { Moment, NodeRecord, Packet, World } from './world.ts';
 import type { StartModel } from './start.ts';
 import type { UnworkableSetting } from './unworkable-settings.ts';
 
@@ -65,6 +65,8 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly toleratesDiskLoss?: (server: NodeId) => boolean;
   /** Tells which failures can depend on a disk that was erased or replaced. */
   readonly diskModel?: DiskModel<M, D, G>;
+  /** The keys that a write may change twice if this packet arrives twice. By default duplicates excuse nothing. */
+  readonly keysAtRiskOfRepeat?: (packet: Packet, world: World) => readonly string[];
   /** Finds settings with which the cluster cannot serve. The scenario has all its settings, which may be invalid. */
   readonly unworkableSettings?: (scenario: Scenario) => readonly UnworkableSetting[];
   readonly rules: readonly Rule[];

@@ -1,11 +1,14 @@
 /** Examples of which fault excuses a failure. `causes.property.test.ts` checks the same for random faults. */
 import { describe, expect, test } from 'vitest';
-import type { ScenarioParts } from '#app/share/scenario.ts';
+import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
+import { violatedAt } from '#app/run/branch.ts';
+import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { exemptionOf } from '#model/property.ts';
 import { parsePlan } from '#model/text.ts';
 import { excusedByMistake, failuresOf, hiddenViolations, withChange } from '#testing/fault-replays.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
+import { playedBranch } from '#testing/played-branch.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import chubby from '#protocols/chubby/index.ts';
 import etcdLock from './etcd-lock/index.ts';
@@ -178,6 +181,69 @@ test('asynchronous replication does not excuse the loss of a write that a failov
   const preset = primaryBackup.scenarios.find(({ scenario }) => scenario.off.includes('promote-most-advanced'))!;
   const run = withChange(preset, { config: { ...preset.scenario.config, synchronous_commit: 'local' } });
   expect(failuresOf(primaryBackup, run)[0]).toMatchObject({ name: 'AcknowledgedWritesSurvive', state: 'violated' });
+});
+
+/** The protocol with a bug that makes one read return nothing. */
+function withEmptyRead(plugin: ProtocolPlugin, op: string): ProtocolPlugin {
+  const step: typeof plugin.protocol.step = (state, input) => {
+    const [next, effects] = plugin.protocol.step(state, input);
+    return [next, effects.map((one) => (one.type === 'reply' && one.op === op ? { ...one, result: null } : one))];
+  };
+  return { ...plugin, protocol: { ...plugin.protocol, step } };
+}
+
+describe('without sessions, a duplicate excuses only later results for its key', () => {
+  const parts = {
+    servers: 3,
+    clients: 2,
+    network: { latency: '10ms' },
+    settings: { followers: 'forward', sessions: false },
+  };
+  const STALE = `0s fire n1 election; 1s request c1 put x 1; 1s request c1>n2 get x; 1025ms cut n1>n2;
+    1075ms mend n1>n2; 1085ms crash n1`;
+  const TWICE = '500ms request c2>n1 append y a; 501ms duplicate c2>n1#1';
+
+  test.each([
+    ['a setting that changes nothing', '2900ms duplication 0%'],
+    ['duplicates after the read', '2s duplication 100%; 2s request c1 put x 2'],
+  ])('a stale read is a violation in spite of %s', (_, lines) => {
+    const outcome = planOutcome(raft, `${STALE}; ${lines}`, { ...parts, uncorrected: ['restart-reads-when-elected'] });
+    expect(outcome.properties['linearizability']).toBe('violated');
+    expect(outcome.record.verdicts().violated).toContainEqual(expect.objectContaining({ property: 'linearizability' }));
+  });
+
+  test.each([
+    ['x', 'violated'],
+    ['y', 'failed-not-guaranteed'],
+  ])('after a duplicated write of y, a wrong read of %s is %s', (key, state) => {
+    const plan = `0s fire n1 election; 400ms request c1 put x 1; ${TWICE}; 1s request c1 get ${key}`;
+    const plugin = withEmptyRead(raft, 'c1.2');
+    expect(planOutcome(plugin, plan, parts).properties['linearizability']).toBe(state);
+    const { scenario } = assemble(plugin, { ...parts, plan: plan.split('; ') });
+    const branch = playedBranch(plugin, 'first-election', { ...scenario, until: 1_500 });
+    const last = branch.moments.length - 1;
+    expect([outcomeAt(branch, last, 'en').state, violatedAt(branch, last)]).toEqual([state, state === 'violated']);
+  });
+
+  test.each([
+    ['request', TWICE, 510],
+    ['redirect', '500ms request c1>n2 append y a; 505ms duplication 100%; 511ms duplication 0%', 530],
+  ])('a duplicated %s excuses an append that is executed twice', (_, lines, at) => {
+    const plan = `0s fire n1 election; ${lines}; 1s request c1 get y`;
+    const { propertyDetails, record } = planOutcome(raft, plan, { ...parts, settings: { sessions: false } });
+    expect(record.report().operations.at(-1)!.result).toBe('aa');
+    expect(propertyDetails['linearizability']!.cause).toEqual({ kind: 'duplicate-write', node: null, at });
+    expect(record.verdicts().violated).toEqual([]);
+  });
+});
+
+test('a disk that is lost later does not excuse a result that is not sequentially consistent', () => {
+  const plan = '1s request c1 put x 1; 1s request c1 get x; 2s crash n1; 2s restart n1 empty; 2s request c1 get y';
+  const { properties, propertyDetails } = planOutcome(withEmptyRead(zab, 'c1.2'), plan, {
+    servers: 3,
+  });
+  expect(properties['sequential-consistency']).toBe('violated');
+  expect(propertyDetails['sequential-consistency']!.at).toBeLessThan(2_000);
 });
 
 describe('a stale read on the ring', () => {

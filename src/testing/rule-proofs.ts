@@ -2,14 +2,17 @@
  * Switches off each rule of a protocol and checks that a property detects it: with random faults, in one of its
  * scenarios, or with a written plan where random testing would take too long.
  */
-import { describe, expect } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
+import { silencingActions, violatingRun } from './harmless-actions.ts';
 import { checkRandomTest, consecutiveSeeds } from './random-checks.ts';
+import { sample } from './sample.ts';
 import { sweep } from './sweep.ts';
 
 /** One of `seeds` random tests, starting at the seed `from`, violates the property. */
@@ -60,6 +63,19 @@ export function testRules(plugin: ProtocolPlugin, generate: RandomTests, proofs:
       const off = 'alsoOff' in proof ? [...proof.alsoOff, rule] : [rule];
       const runs = runsOf(plugin, generate, proof, off);
       expect(runs.some((run) => violates(plugin, run, proof.property))).toBe(true);
+    });
+  });
+
+  describe('a harmless action leaves the property violated', { tags: 'slow' }, () => {
+    const sampled = sample('harmless actions in proofs', cases, {
+      oneIn: 12,
+      name: ([rule, title]) => `${rule} ${title}`,
+    });
+    test.each(sampled)('%s: %s', (rule, _, proof) => {
+      const off = 'alsoOff' in proof ? [...proof.alsoOff, rule] : [rule];
+      const run = runsOf(plugin, generate, proof, off).find((one) => violates(plugin, one, proof.property))!;
+      const limits = { until: run.until, property: proof.property };
+      expect(silencingActions(violatingRun(plugin, run.scenario, withTornSteps(run), limits)!)).toEqual([]);
     });
   });
 

@@ -35,6 +35,7 @@ export function createOrigin({ checkpoint, checkState, untried, duration }: Omit
       sighted: checkState.sighted.map(atStart),
       excused: checkState.excused.map((excused) => ({ ...excused, failure: atStart(excused.failure) })),
       broken: checkState.broken.map(atStart),
+      duplicates: { ...checkState.duplicates, repeated: checkState.duplicates.repeated.map(atStart) },
       diskFaults: checkState.diskFaults.map(diskFaultAtStart),
     },
     untried,

@@ -84,16 +84,25 @@ export class Clients {
     if (promise === 'linearizable') {
       const { verdict, firstBad, operations } = check(this.events, model, budget);
       if (firstBad === null) return verdict === true ? null : 'unknown';
-      const { process, value, return: end } = operations[firstBad.operation]!;
+      const { process, value, call, return: end } = operations[firstBad.operation]!;
       return {
         property: PROMISES.linearizable,
         seq: this.seqs[end!]!,
         params: { client: String(process).split('/')[0]!, value },
+        keys: this.spec.touches?.(this.events[call]!.value),
       };
     }
     const verdict = checkConsistency(this.events, model, promise, budget);
     if (verdict === 'unknown') return verdict;
-    return verdict ? null : { property: PROMISES[promise], seq: this.seqs.at(-1)!, params: {} };
+    if (verdict) return null;
+    // Finds the result that made the history inconsistent, so that a later fault cannot excuse it.
+    let [good, bad] = [0, this.events.length];
+    while (bad - good > 1) {
+      const middle = (good + bad) >> 1;
+      if (checkConsistency(this.events.slice(0, middle), model, promise, budget) === false) bad = middle;
+      else good = middle;
+    }
+    return { property: PROMISES[promise], seq: this.seqs[bad - 1]!, params: {} };
   }
 
   private record(process: string, type: HistoryEvent['type'], value: HistoryEvent['value'], seq: number): void {

@@ -217,7 +217,8 @@ export class Run {
   }
 
   private ended(failure: Verdict | null): Outcome {
-    const exemption = failure === null ? null : brokenAssumption(this.verdicts, failure.property, failure.seq);
+    const exemption =
+      failure === null ? null : brokenAssumption(this.verdicts, failure.property, failure.seq, failure.keys);
     const violation = exemption === null ? failure : null;
     const unguaranteed = [...this.verdicts.excused, ...(exemption === null ? [] : [{ ...failure!, exemption }])].map(
       ({ property, exemption: { kind } }) => ({ property, cause: kind }),

@@ -36,7 +36,12 @@ export function appendChecked(run: GrowingRun, moment: Moment): boolean {
     monitor === monitors[last] ||
     monitor?.wrong == null ||
     plugin.guarantee(scenario) !== 'linearizable' ||
-    brokenAssumption(checkState, PROMISES.linearizable, monitor.wrong.seq) !== null
+    brokenAssumption(
+      checkState,
+      PROMISES.linearizable,
+      monitor.wrong.seq,
+      plugin.spec?.touches?.(monitor.wrong.command),
+    ) !== null
       ? null
       : monitor.wrong.seq;
   const promise = promises[last] ?? wrong;

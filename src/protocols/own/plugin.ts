@@ -2,6 +2,7 @@
 import { inEachLanguage } from '#model/language.ts';
 import type { Guest, OwnPlugin } from '#model/own-tests.ts';
 import type { Connections, Setting } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { CLIENT_TIMERS } from '#protocols/shared/client/node/client.ts';
 import { TIMEOUT_SETTINGS } from '#protocols/shared/client/node/settings.ts';
@@ -89,9 +90,9 @@ export function ownPlugin(name: string, description: Description, guest: Guest, 
       return { ...fields, ...(status !== undefined && { 'state.status': status }), status: record.status };
     },
     guarantee: (scenario) =>
-      spec === null
+      spec === null || (!description.clientRetries && duplicatesMessages(scenario))
         ? null
-        : storeGuarantee({ ...scenario, config: { sessions: description.clientRetries } }, 'linearizable'),
+        : storeGuarantee(scenario, 'linearizable'),
     randomTests: async () => runs.randomRuns({ random: Infinity }, false),
     search,
     strings: inEachLanguage((language) => stringsOf(description, scenarios, language)),
@@ -125,4 +126,12 @@ function withCache(guest: Guest): Guest {
     const key = `${operation} ${input} ${state}`;
     return cache.get(key) ?? cache.set(key, guest(operation, input, state));
   };
+}
+
+/** The lab cannot tell which of a file's messages carry a write, so any duplicate may repeat one. */
+function duplicatesMessages({ network, plan }: Scenario): boolean {
+  return (
+    network.duplicate > 0 ||
+    plan.some(([, choice]) => choice.type === 'duplicate' || (choice.type === 'duplication' && choice.probability > 0))
+  );
 }

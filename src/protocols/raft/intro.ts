@@ -1,6 +1,6 @@
 /** The part of the Raft plugin that the introduction needs. It is separate to keep the first load small. */
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { storeGuarantee } from '#protocols/shared/client/verify/guarantee.ts';
+import { keysAtRiskOfRepeat, storeGuarantee } from '#protocols/shared/client/verify/guarantee.ts';
 import { clientNotes } from '#protocols/shared/client/verify/notes.ts';
 import { spec } from '#protocols/shared/client/node/key-value.ts';
 import { timersOf } from '#protocols/shared/kit/view/timers.ts';
@@ -40,6 +40,7 @@ export const raftIntro: Omit<RaftPlugin, 'randomTests' | 'search' | 'report'> = 
     possibleStart(raft, findContradiction),
   ],
   diskModel: raftDiskModel,
+  keysAtRiskOfRepeat,
   rules: [],
   scenarios: FIRST_SCENARIOS,
   spec,

@@ -31,7 +31,13 @@ export default definePlugin({
   notes: { ...RING_NOTES, ...clientNotes({ source: 'Dynamo §6.4', rule: null }) },
   observer: ringObserver,
   properties: RING_PROPERTIES,
-  assumptions: [sameInitialMembers(ring, (disk) => Object.keys(disk.ring))],
+  assumptions: [
+    {
+      ...sameInitialMembers(ring, (disk) => Object.keys(disk.ring)),
+      // Gossip merges the rings, which moves keys without a join or a leave.
+      except: RING_PROPERTIES.map(({ name }) => name).filter((name) => !['Fresh', 'QuorumMoved'].includes(name)),
+    },
+  ],
   unworkableSettings,
   rules: RING_RULES,
   spec: ringSpec,

@@ -17,12 +17,14 @@ export function outcomeAt(branch: Branch, seq: number, language: Language): RunO
 export function resultsAt(branch: Branch, seq: number): readonly PropertyResult[] {
   const { plugin, scenario, checkStates, moments } = branch;
   const { state, wrong, returned, unchecked } = verdictAt(branch, seq);
+  const command = branch.monitors[seq]?.wrong?.command;
+  const keys = command === undefined ? undefined : plugin.spec?.touches?.(command);
   const linearizable: HistoryResult =
     wrong === null
       ? state === 'holds'
         ? null
         : 'unknown'
-      : { property: PROMISES.linearizable, seq: wrong.seq, params: {} };
+      : { property: PROMISES.linearizable, seq: wrong.seq, params: {}, keys };
   const lostWrites = lostAt(branch, seq);
   const { world } = moments[seq]!;
   const isSilent = seq === moments.length - 1 && upcoming(branch) === null;

@@ -75,9 +75,10 @@ function writeDown(branch: Branch, length: number, history: ClientHistory, check
     const seq = history.seqs[event]!;
     const wrong = { op, seq, command: asked.value, result, refused: false, states };
     const from = Math.max(seq, lost);
+    const keys = branch.plugin.spec?.touches?.(asked.value);
     const isGuaranteed =
       guaranteeOf(branch) === 'linearizable' &&
-      brokenAssumption(branch.checkStates[seq]!, PROMISES.linearizable, seq) === null;
+      brokenAssumption(branch.checkStates[seq]!, PROMISES.linearizable, seq, keys) === null;
     for (let at = from; at < moments.length; at++) {
       monitors[at] = { ...monitors[at]!, wrong };
       if (isGuaranteed) promises[at] ??= from;

@@ -69,15 +69,12 @@ function isCalm(world: World<State, Message, Durable>): boolean {
 
 /** Ordinary steps and users' commands cannot disturb the system, unless the step is interrupted by a crash. */
 function observeFaults(observed: Draft<Observed>, { choice, node, refused, world }: Event): void {
-  if (choice === null || refused !== null) return;
+  if (choice === null || choice.type === 'skip' || choice.type === 'backup' || refused !== null) return;
   const state = node === null ? undefined : world.nodes[node]!.state;
   const category = CATEGORY[choice.type];
   if (category === 'step' ? state !== null : category === 'request' && state?.kind === 'client') return;
   const target = 'node' in choice ? choice.node : node;
-  const fresh =
-    category === 'repair' || choice.type === 'backup'
-      ? []
-      : [{ kind: 'fault', node: target, at: world.now, until: null }];
+  const fresh = category === 'repair' ? [] : [{ kind: 'fault', node: target, at: world.now, until: null }];
   observed.faults = [...observed.faults, ...fresh].slice(-FAULTS_KEPT).flatMap((fault) => {
     const isOver =
       fault.node === null ? isNetworkCalm(world) && choice.type !== 'latency' : isNormal(world.nodes[fault.node]!);

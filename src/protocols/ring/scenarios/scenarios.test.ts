@@ -149,12 +149,12 @@ const CLAIMS: { readonly [L in ScenarioId]?: (run: Run) => void } = {
     expect(answers(run, 'c3').at(-1)).toBe('1');
     expect(Object.keys(copies(run, 'w'))).toEqual(['n3', 'n4', 'n5']);
     expect(items(run.history.operations).length).toBeGreaterThan(25);
-    expect(run.observed.era).toBe(2);
+    expect(run.observed.isSettled).toBe(true);
   },
   leave: (run) => {
     expect(noted(run, 'has-left').map((line) => line.split(' ')[1])).toEqual(['n2']);
     expect(ring.report(run.world.nodes['n2']!, 'n2')).toMatchObject({ role: 'gone', store: {} });
-    expect(run.observed.era).toBe(2);
+    expect(run.observed.isSettled).toBe(true);
     expect(answers(run, 'c3').at(-1)).not.toBe('fail');
   },
   'permanent-loss': (run) => {

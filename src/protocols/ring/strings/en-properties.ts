@@ -8,9 +8,9 @@ import { operation, versions, writtenValue } from './en-phrases.ts';
 export const englishProperties = propertyTexts<PropertyParams>(
   {
     Fresh: `Overlapping quorums read the latest write
-      If R + W > N, no fallback server is used and the ring does not change, a read that begins after a write was acknowledged returns that write or one that replaced it. Under last-writer-wins, it returns a write with at least the same timestamp.`,
+      If R + W > N, no fallback server is used and the key has not moved to other servers, a read that begins after a write was acknowledged returns that write or one that replaced it. Under last-writer-wins, it returns a write with at least the same timestamp.`,
     Resurrection: `Deleted values do not return
-      With overlapping quorums, no fallback server and an unchanged ring, a read that begins after a delete was acknowledged never returns a deleted value.`,
+      With overlapping quorums, no fallback server and unchanged replicas, a read that begins after a delete was acknowledged never returns a deleted value.`,
     Genuine: `Reads return only written values
       A read returns only values that were written under its key.`,
     ExactSiblings: `Siblings are exactly the concurrent writes
@@ -20,15 +20,15 @@ export const englishProperties = propertyTexts<PropertyParams>(
     AckOnDisk: `Copies are on disk before they are acknowledged
       A server syncs a copy to disk before acknowledging it.`,
     Durable: `Acknowledged writes are durable
-      An acknowledged write, or one that replaced it, is on some disk. Writes made before a server was permanently removed are exempt.`,
+      An acknowledged write, or one that replaced it, is on some disk.`,
     GreatestStamp: `The greatest timestamp wins
       Under last-writer-wins, a copy is replaced only by one with a greater timestamp.`,
-    RingForward: `Ring versions never go back
-      A server never replaces its version of the ring with an older one, even after a crash.`,
+    RingForward: `Ring changes are not undone or repeated
+      A server never replaces its version of the ring with an older one, even after a crash. A join, leave or removal takes effect at most once, and not at all if it is reported as failed.`,
     PreferenceList: `Requests go to the preference list
       A coordinator contacts the key’s replicas according to its ring: the next N distinct servers clockwise, in different racks if possible.`,
     QuorumMoved: `A write quorum survives membership changes
-      When a server has joined or left, W of the servers that now store a key have every acknowledged write, or all of them if fewer remain. This requires strict quorums.`,
+      When a server has joined or left, W of the servers that now store a key have every acknowledged write, or all of them if fewer remain. This requires strict quorums, and does not cover writes that had a copy on a removed server.`,
     HintsHome: `Hints are delivered
       Once faults stop, every hint reaches its server within a bounded time.`,
     TreesEqual: `Replicas converge
@@ -53,7 +53,8 @@ export const englishProperties = propertyTexts<PropertyParams>(
       `The read ${op} of ${key} began after ${operation(version)} (${writtenValue(value)}) was acknowledged, but returns ${versions(found)}.`,
     Resurrection: ({ op, key, version, back }) =>
       `The read ${op} of ${key} returns ${versions([back])}, which ${operation(version)} had deleted.`,
-    Genuine: ({ op, key, value }) => `The read ${op} of ${key} returns ${value}, which was never written.`,
+    Genuine: ({ op, key, value }) =>
+      `The read ${op} of ${key} returns ${writtenValue(value)}, which was never written.`,
     ExactSiblings: ({ node, key, why, version, other, found }) =>
       why === 'lost'
         ? `${node} no longer has ${versions([version])} of ${key}, although no writer of ${versions(found)} had read it.`
@@ -65,7 +66,10 @@ export const englishProperties = propertyTexts<PropertyParams>(
       `${operation(version)} of ${key} (${writtenValue(value)}) was acknowledged, but ${node} has lost the last copy on disk.`,
     GreatestStamp: ({ node, key, was, is }) =>
       `${node} replaces its copy of ${key} (timestamp ${was}) with ${is === null ? 'nothing' : `a version with timestamp ${is}`}.`,
-    RingForward: ({ node, was, is }) => `${node} had ring version ${was}, and goes back to version ${is}.`,
+    RingForward: (params) =>
+      'op' in params
+        ? `${params.node} has applied ${params.op} (${params.kind} ${params.target})${params.isRepeated ? ' for the second time' : ', which was reported to its client as failed'}.`
+        : `${params.node} had ring version ${params.was}, and goes back to version ${params.is}.`,
     PreferenceList: ({ node, key, said, right }) =>
       `${node} asks ${list(said)} for ${key}, but according to its ring, the key belongs to ${list(right)}.`,
     QuorumMoved: ({ node, key, version, value, holders, list: all, needs }) =>
@@ -73,7 +77,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     HintsHome: ({ node, home, key, since }) =>
       `${node} has kept ${key} for ${home} for ${since} ms, although there are no faults.`,
     TreesEqual: ({ key, node, other, since }) =>
-      `${node} and ${other} have different copies of ${key}, although there have been no faults and no writes for ${since} ms.`,
+      `${other === null ? `${node} still stores ${key} without being one of its replicas` : `${node} and ${other} have different copies of ${key}`}, although there have been no faults and no writes for ${since} ms.`,
     ReadRepaired: ({ node, home, key, since }) =>
       `A read at ${node} found a stale copy of ${key} on ${home}, and ${since} ms later it is still there.`,
     Written: ({ op, key }) => `${op} has written ${key}.`,

@@ -6,7 +6,7 @@
 import type { Env, Plain } from '#model/protocol.ts';
 import { serversOn, storeOn, type Fields } from '#protocols/shared/kit/text/disk.ts';
 import type { Item } from '#protocols/shared/conflicts/node/items.ts';
-import { BEFORE } from '#protocols/ring/node/items.ts';
+import { BEFORE, initialVersion } from '#protocols/ring/node/items.ts';
 import { foundingRing } from '#protocols/ring/node/membership.ts';
 import { positionOf, routesOf } from '#protocols/ring/node/routes.ts';
 import { emptyDisk } from '#protocols/ring/node/server.ts';
@@ -25,7 +25,7 @@ export function format(disk: Plain, env: Env): ServerDurable {
   const isReplica = (key: string) => routesOf(env, ring).at(positionOf(key)).natural.includes(env.self);
   const kept = replicasOnly ? values.filter(([key]) => isReplica(key)) : values;
   const slots = kept.map(([key, value]) => {
-    const cell = { id: `${BEFORE}.${key}=${value}`, value, at: 0 };
+    const cell = { id: initialVersion(key, value), value, at: 0 };
     const item: Item =
       conflicts(env) === 'siblings'
         ? { entries: [[BEFORE, 1, [cell]]], anonymous: [] }

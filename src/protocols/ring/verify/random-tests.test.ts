@@ -36,7 +36,7 @@ function restless({ nodes }: World): readonly string[] {
 
 function expectSettled(randomTest: RandomTest, seed: number): CheckResult {
   const result = expectSafe(ring, randomTest, seed);
-  expect([restless(result.world), (result.observed as RingObserved).era === null], `seed ${seed}`).toEqual([[], false]);
+  expect([restless(result.world), (result.observed as RingObserved).isSettled], `seed ${seed}`).toEqual([[], true]);
   return result;
 }
 

@@ -18,6 +18,7 @@ const conditions: NonNullable<ProtocolStrings['conditions']> = {
   'different-members': () => 'when servers start with different memberships',
   'impossible-start': () => 'from an impossible starting state',
   'no-sessions': () => 'without client sessions',
+  'duplicate-write': () => 'when the network duplicates a write that has no session',
   'rules-off': () => 'with a rule switched off',
   'lasting-fault': () => 'while a fault lasts',
   'slow-network': () => 'while the network is this slow',

@@ -9,9 +9,9 @@ const write = (version: string, key: string, value: string | null): string =>
 export const chineseProperties = propertyTexts<PropertyParams>(
   {
     Fresh: `Quorum 相交就能读到最新写入
-      如果 R + W > N、没有用到替补节点且哈希环不变，那么某次写入确认之后才开始的读取，一定会读到这次写入，或者取代了它的后续写入。采用最后写入胜出时，读到的值的时间戳不小于这次写入的时间戳。`,
+      如果 R + W > N、没有用到替补节点且该键没有迁移到其他节点，那么某次写入确认之后才开始的读取，一定会读到这次写入，或者取代了它的后续写入。采用最后写入胜出时，读到的值的时间戳不小于这次写入的时间戳。`,
     Resurrection: `已删除的值不会复活
-      如果没有用到替补节点、读写 Quorum 相交且哈希环不变，那么在删除确认之后开始的读取，绝不会返回已删除的值。`,
+      如果没有用到替补节点、读写 Quorum 相交且副本节点不变，那么在删除确认之后开始的读取，绝不会返回已删除的值。`,
     Genuine: `只会读到写入过的值
       读取只返回曾经写入该键的值。`,
     ExactSiblings: `并存版本恰好是并发的写入
@@ -21,15 +21,15 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     AckOnDisk: `副本先落盘再确认
       节点先把副本刷盘，然后才确认。`,
     Durable: `已确认的写入是持久的
-      已确认的写入（或取代了它的后续写入）总会保存在至少一块磁盘上。永久移除节点之前的写入不在此列。`,
+      已确认的写入（或取代了它的后续写入）总会保存在至少一块磁盘上。`,
     GreatestStamp: `时间戳最大者胜出
       采用最后写入胜出时，只有时间戳更大的副本才能取代现有副本。`,
-    RingForward: `环版本不会倒退
-      节点绝不会把自己的哈希环换成更旧的版本，即使崩溃过也不会。`,
+    RingForward: `哈希环的变更不会撤销或重复
+      节点绝不会把自己的哈希环换成更旧的版本，即使崩溃过也不会。加入、退出或移除最多生效一次；若已报告失败，则不会生效。`,
     PreferenceList: `请求发往首选列表
       协调节点按自己所知的哈希环联系该键的副本节点，即顺时针方向最近的 N 个不同节点，并且尽量位于不同的机架。`,
     QuorumMoved: `成员变更后仍满足写 Quorum
-      节点加入或退出之后，现在负责某个键的节点中，仍有 W 个存有该键每一次已确认的写入；若不足 W 个，则每个节点都存有这些写入。前提是使用严格 Quorum。`,
+      节点加入或退出之后，现在负责某个键的节点中，仍有 W 个存有该键每一次已确认的写入；若不足 W 个，则每个节点都存有这些写入。前提是使用严格 Quorum；在被移除的节点上存有副本的写入不在此列。`,
     HintsHome: `暂存写入终会送达
       故障停止后，每个暂存写入都会在有限时间内送达目标节点。`,
     TreesEqual: `副本收敛
@@ -54,7 +54,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
       zh`${write(version, key, value)}确认之后，读操作 ${op} 才开始，却返回了 ${versions(found)}。`,
     Resurrection: ({ op, key, version, back }) =>
       zh`读操作 ${op} 返回了 ${key} 的${versions([back])}，而 ${operation(version)} 已经删除了这个版本。`,
-    Genuine: ({ op, key, value }) => zh`读操作 ${op} 读到 ${key} 的值是 ${value}，但这个值从未写入过。`,
+    Genuine: ({ op, key, value }) => zh`读操作 ${op} 读到 ${key} 的值是“${value}”，但这个值从未写入过。`,
     ExactSiblings: ({ node, key, why, version, other, found }) =>
       why === 'lost'
         ? zh`${node} 上已没有 ${key} 的${versions([version])}，但${found.length === 0 ? '也没有任何版本取代它' : zh`${versions(found)} 的写入者并未读到过它`}。`
@@ -66,14 +66,19 @@ export const chineseProperties = propertyTexts<PropertyParams>(
       zh`${write(version, key, value)}已经确认，但 ${node} 丢失了磁盘上的最后一个副本。`,
     GreatestStamp: ({ node, key, was, is }) =>
       zh`${node} 把 ${key} 的副本（时间戳 ${was}）${is === null ? '清空了' : zh`换成了时间戳为 ${is} 的版本`}。`,
-    RingForward: ({ node, was, is }) => zh`${node} 的环版本从 ${was} 退回到了 ${is}。`,
+    RingForward: (params) =>
+      'op' in params
+        ? zh`${params.node} 执行了 ${params.op}（${params.kind} ${params.target}），${params.isRepeated ? '而这已是第二次执行' : '但客户端得到的结果却是失败'}。`
+        : zh`${params.node} 的环版本从 ${params.was} 退回到了 ${params.is}。`,
     PreferenceList: ({ node, key, said, right }) =>
       zh`${node} 把 ${key} 的请求发给了 ${list(said)}，但按它所知的哈希环，这个键归 ${list(right)}。`,
     QuorumMoved: ({ node, key, version, value, holders, list: all, needs }) =>
       zh`${node} 加入或退出后，${key} 归 ${list(all)}，但其中${only(holders)} 存有 ${write(version, key, value)}，而至少应有 ${needs} 个节点存有。`,
     HintsHome: ({ node, home, key, since }) => zh`虽然没有故障，${node} 却已代 ${home} 暂存 ${key} 达 ${since} ms。`,
     TreesEqual: ({ key, node, other, since }) =>
-      zh`已经 ${since} ms 没有故障和写入，${node} 和 ${other} 上 ${key} 的副本却仍不一致。`,
+      other === null
+        ? zh`已经 ${since} ms 没有故障和写入，${node} 不是 ${key} 的副本节点，却仍存有这个键。`
+        : zh`已经 ${since} ms 没有故障和写入，${node} 和 ${other} 上 ${key} 的副本却仍不一致。`,
     ReadRepaired: ({ node, home, key, since }) =>
       zh`${node} 在读取时发现 ${home} 上 ${key} 的副本已过时，但 ${since} ms 后仍未更新。`,
     Written: ({ op, key }) => zh`${op} 对 ${key} 的写入已完成。`,

@@ -49,6 +49,7 @@ export const table = translate<typeof outcomeStrings>('outcome', {
     'impossible-start': () => '在初始状态不可能出现时',
     'different-members': () => '在各节点的初始成员配置不一致时',
     'no-sessions': () => '在没有客户端会话时',
+    'duplicate-write': () => '在没有会话的写请求被网络重复投递时',
     'rules-off': () => '在有规则关闭时',
     'lasting-fault': () => '在故障持续期间',
     'slow-network': () => '在网络延迟这么高时',

@@ -1,0 +1,21 @@
+/** A fault or repair that changes nothing, such as `loss 0%` on a perfect network, must not excuse or postpone anything. */
+import { canonical } from '#base/fingerprint.ts';
+import { CATEGORY } from '#model/choice.ts';
+import type { Moment, World } from '#model/world.ts';
+
+function isNoOp({ choice, refused, losses, world }: Moment, was: World): boolean {
+  if (choice === null || (CATEGORY[choice.type] !== 'fault' && CATEGORY[choice.type] !== 'repair')) return false;
+  if (refused !== null) return true;
+  if (choice.type === 'clock')
+    return (choice.jump ?? 0) === 0 && world.nodes[choice.node]!.clock.rate === was.nodes[choice.node]!.clock.rate;
+  if (choice.type === 'backup' || losses.length > 0 || world.nodes !== was.nodes || world.packets !== was.packets)
+    return false;
+  return canonical([world.links, world.network]) === canonical([was.links, was.network]);
+}
+
+/** Returns the moment as observers should see it. In a no-op, only time passes. */
+export function withoutNoOp(moment: Moment, was: World): Moment {
+  if (!isNoOp(moment, was)) return moment;
+  const { seq, now } = moment.world;
+  return { ...moment, choice: { type: 'skip' }, node: null, world: { ...was, seq, now } };
+}
