@@ -41,3 +41,15 @@ test('OwnTermCommits allows time for lagging followers to catch up', () => {
   const config = { batch: 1, window: 1, snapshotEvery: 0 };
   expect(violatedBy('20ms fire n1 election', { config, disks })).toEqual([]);
 });
+
+test.each([
+  ['is back in the quorum', '1020ms slow n1>n2 off'],
+  ['is still outside the quorum', ''],
+])('NoNeedlessElection allows the election that a late TimeoutNow starts if its target %s', (_, repair) => {
+  const plan = `
+    20ms   fire n1 election
+    1s     slow n1>n2 1s
+    1s     request c1>n1 transfer n2
+    ${repair}`;
+  expect(violatedBy(plan, { config: {} })).toEqual([]);
+});

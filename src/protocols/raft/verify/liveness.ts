@@ -109,6 +109,8 @@ function observeStable(
   const last = known?.ended === null ? known : null;
   if (last !== null && changesTiming(moment, was)) return null;
   if (!changed) return last;
+  // §3.10: the target of an aborted transfer may still cause one election, even from outside the leader's quorum.
+  if (moment.packet?.message.type === 'TimeoutNow') return stableLeaderIn(world, null);
   const state = memoryOf(world.nodes[node ?? '']);
   if (last !== null && state !== null && last.group.includes(node!) && state.currentTerm > last.term) {
     const settled =
