@@ -16,12 +16,13 @@ import { changesTiming, isInterference } from '#protocols/shared/kit/interferenc
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
 import { isHealthy, isLinkHealthy } from '#protocols/shared/kit/verify/connectivity.ts';
 import { recordChange, diskOf, latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
-import { isQuorum, type Roles } from '#protocols/paxos/node/roles.ts';
+import type { Roles } from '#protocols/paxos/node/roles.ts';
 import { isPaxosCommand } from '#protocols/paxos/node/commands.ts';
 import type { Claims } from '#protocols/paxos/node/notes.ts';
 import { numberSetting } from '#protocols/paxos/node/settings.ts';
 import type { Proposal, Durable, Message, ServerState, State, Value } from '#protocols/paxos/node/state.ts';
 import { quorumPremise } from '#protocols/shared/kit/verify/premises.ts';
+import { isTrueQuorum, requiredQuorums } from './quorums.ts';
 
 export type PaxosWorld = World<State, Message, Durable>;
 export type PaxosMoment = Moment<State, Message, Durable>;
@@ -100,7 +101,7 @@ function observeBoot(next: Next, { node, world }: PaxosMoment, was: PaxosWorld):
   if (state === null || memoryOf(was.nodes[node!]) !== null) return;
   // Until the first server starts, only the stopped ones count as having run.
   const stopped = next.roles === null ? state.env.servers.filter((id) => was.nodes[id]!.boots > 0) : [];
-  next.roles ??= state.roles;
+  next.roles ??= { ...state.roles, ...requiredQuorums(state.env) };
   for (const id of record!.boots === 1 ? [...stopped, node!] : stopped) {
     const { vBal, vVal = null } = diskOf(was.nodes[id]) ?? {};
     if (vVal === null) continue;
@@ -165,7 +166,7 @@ function withVote(next: Next, node: NodeId, { ballot, value }: Proposal): void {
 
 /** True if the voters form a phase 2 quorum. */
 export function isChosenBy({ roles }: PaxosObserved, voters: readonly NodeId[]): boolean {
-  return roles !== null && isQuorum(roles, 2, (id) => voters.includes(id));
+  return roles !== null && isTrueQuorum(roles, 2, (id) => voters.includes(id));
 }
 
 /** Returns the acceptors that voted for the value. */
@@ -246,7 +247,7 @@ export function decisionPremise(world: PaxosWorld): Exemption | null {
 function isAble(world: PaxosWorld, { env, roles }: ServerState): boolean {
   if (world.network.loss > 0 || !isFastFor(world, env)) return false;
   const answers = (id: NodeId) => isHealthy(world, id) && (id === env.self || isLinkHealthy(world, env.self, id));
-  return answers(env.self) && isQuorum(roles, 1, answers) && isQuorum(roles, 2, answers);
+  return answers(env.self) && isTrueQuorum(roles, 1, answers) && isTrueQuorum(roles, 2, answers);
 }
 
 /**
@@ -295,7 +296,7 @@ function rivalsIn(
     const own = votes.find((vote) => vote.node === id);
     return own === undefined ? (latestOf(world.nodes[id])?.promised ?? 0) <= ballot : own.value !== value;
   };
-  return isQuorum(roles, 2, isRival) ? roles.acceptors.filter(isRival) : null;
+  return isTrueQuorum(roles, 2, isRival) ? roles.acceptors.filter(isRival) : null;
 }
 
 /**

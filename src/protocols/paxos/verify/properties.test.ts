@@ -218,9 +218,13 @@ test('MsgInv detects messages that are unsynced, false, unsolicited or invented'
 });
 
 test('ReadSafety detects a result that is not chosen and a missed chosen value', () => {
-  const answers = (op: string, value: string | null): Happened => ({ claim: 'answers', with: { op, value } });
-  expect(verdict('ReadSafety', after('n2', {}, [answers('c2.2', 'tea')]))).toBeNull();
-  expect(verdict('ReadSafety', after('n2', {}, [answers('c2.2', 'cake')]))).toEqual({
+  const answers = (result: string | null): Happened => ({
+    type: 'send',
+    to: 'c2',
+    message: { type: 'ClientReply', seq: 2, status: 'ok', result },
+  });
+  expect(verdict('ReadSafety', after('n2', {}, [answers('tea')]))).toBeNull();
+  expect(verdict('ReadSafety', after('n2', {}, [answers('cake')]))).toEqual({
     op: 'c2.2',
     node: 'n2',
     value: 'cake',
@@ -228,7 +232,7 @@ test('ReadSafety detects a result that is not chosen and a missed chosen value',
     chosen: 'tea',
   });
   const asked: Happened = { type: 'invoke', op: 'c2.2', command: { op: 'read' } };
-  expect(verdict('ReadSafety', after('n2', {}, [asked, answers('c2.2', null)]))).toEqual({
+  expect(verdict('ReadSafety', after('n2', {}, [asked, answers(null)]))).toEqual({
     op: 'c2.2',
     node: 'n2',
     value: null,

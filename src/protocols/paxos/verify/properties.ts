@@ -1,6 +1,6 @@
 /** All properties of Paxos, in the order of the properties panel: name, source in the papers, and check. */
 import { at, items } from '#base/sequence.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { NodeId, OpId } from '#model/protocol.ts';
 import { roundOf, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
 import { clientAnswered, propertiesOfEach } from '#protocols/shared/kit/verify/each.ts';
@@ -11,18 +11,18 @@ import {
   type PropertyParamsOf,
 } from '#protocols/shared/kit/verify/properties.ts';
 import { diskOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
-import { isQuorum } from '#protocols/paxos/node/roles.ts';
 import { numberSetting } from '#protocols/paxos/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/paxos/node/state.ts';
 import { CASES } from './cases.ts';
 import { claimed, highestVote, isChosenBy, newVotes, positionOf, recordOf, unsafeAt, votersFor } from './observer.ts';
 import type { PaxosObserved, PaxosMoment, PaxosWorld, PromiseRecord } from './observer.ts';
+import { isTrueQuorum } from './quorums.ts';
 
 const { always, timed, sometimes } = propertyMakers<State, Message, Durable, PaxosObserved>();
 const propertiesOn = propertiesOfEach<State, Message, Durable, PaxosObserved>();
 const onVote = propertiesOn(newVotes);
 const onProposal = propertiesOn((moment) => claimed(moment, 'proposes'));
-const onAnswer = propertiesOn((moment) => claimed(moment, 'answers'));
+const onAnswer = propertiesOn(responsesIn);
 const onEffect = propertiesOn(({ effects }) => effects);
 
 /** Each attempt waits longer than the last, so bad luck alone does not cause this many failures in a row. */
@@ -148,10 +148,19 @@ export type PaxosProperty = keyof PropertyParams;
 
 export const PAXOS_PROPERTIES = propertiesFromTable(PROPERTIES, CASES);
 
+/** The results that an event sends to clients. */
+function responsesIn({ effects }: PaxosMoment): readonly { readonly op: OpId; readonly value: string | null }[] {
+  return effects.flatMap((effect) =>
+    effect.type === 'send' && effect.message.type === 'ClientReply' && effect.message.status === 'ok'
+      ? [{ op: `${effect.to}.${effect.message.seq}`, value: effect.message.result as string | null }]
+      : [],
+  );
+}
+
 function showsSafeAt({ roles }: PaxosObserved, promises: readonly PromiseRecord[], value: string): boolean {
   if (roles === null) return false;
   const promised = (fits: (promise: PromiseRecord) => boolean) =>
-    isQuorum(roles, 1, (id) => promises.some((promise) => promise.node === id && fits(promise)));
+    isTrueQuorum(roles, 1, (id) => promises.some((promise) => promise.node === id && fits(promise)));
   const isHighest = (top: PromiseRecord) =>
     promised(({ vBal, vVal }) => vBal < top.vBal || (vBal === top.vBal && vVal === value));
   return promised(({ vVal }) => vVal === null) || promises.some((top) => top.vVal === value && isHighest(top));

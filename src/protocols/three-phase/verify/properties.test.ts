@@ -306,3 +306,18 @@ test.each([
 ] as const)('Blocked in %s: %s', (id, blocked) => {
   expect(goodAt(id, 1_400).checkState.sighted.some(({ property }) => property === 'Blocked')).toBe(blocked);
 });
+
+test('a false suspicion excuses NB1 only if it concerns the uncertain site or one that has committed', () => {
+  const moment = after(VOTED, 'n1', ending(VOTED, 'n1', 'commit'));
+  const observed = threePhase.observer.observe(
+    VOTED.checkState.observed,
+    moment,
+    VOTED.moment.world,
+  ) as ThreePhaseObserved;
+  const property = THREE_PHASE_PROPERTIES.find(({ name }) => name === 'NB1')!;
+  const exemptionAfter = (site: NodeId) => {
+    const seen = observed.seen.map((known) => ({ ...known, misjudged: [{ by: 'n3', site, at: 0 }] }));
+    return property.exemption!({ tid: 'c1.1', site: 'n3', uncertain: 'n2' }, { ...observed, seen }, moment)?.kind;
+  };
+  expect(['n1', 'n2', 'n4'].map(exemptionAfter)).toEqual(['false-suspicion', 'false-suspicion', undefined]);
+});

@@ -20,11 +20,18 @@ import {
   numberSetting,
   countsVotes,
   decidesAlone,
-  quorumsOf,
   timeoutOf,
   variantOf,
 } from '#protocols/three-phase/node/settings.ts';
-import type { Durable, StateLetter, Message, SiteDurable, State } from '#protocols/three-phase/node/state.ts';
+import type {
+  DecisionRecord,
+  Durable,
+  StateLetter,
+  Message,
+  Outcome,
+  SiteDurable,
+  State,
+} from '#protocols/three-phase/node/state.ts';
 import { ruleOn } from '#protocols/three-phase/node/rules.ts';
 import { decisionOf } from '#protocols/three-phase/node/turn.ts';
 import { isBlocked } from './blocked.ts';
@@ -98,19 +105,23 @@ function besideCommitted<const T extends Params>(
   };
 }
 
-/** A false suspicion does not excuse a coordinator for leaving out a site because a rule is off. */
+/**
+ * A false suspicion explains the failure if the site that is behind was left out, or gave up on one that has committed.
+ * It does not excuse a coordinator for leaving out a site because a rule is off.
+ */
 function falseSuspicion(
   params: Params,
   observed: ThreePhaseObserved,
   { node, world, effects }: SiteMoment,
 ): Exemption | null {
-  const { misjudged } = transactionSeen(observed, String(params['tid']))!;
+  const { misjudged, letters } = transactionSeen(observed, String(params['tid']))!;
   // Without this rule, the coordinator suspects the sites that it has never asked to pre-commit.
   if (!ruleOn(memoryOf(world.nodes[node!])!.env, 'unanimous')) return null;
   const hasSkipped = effects.some(
     (effect) => effect.type === 'note' && ['commits-unacknowledged', 'tr4-shortcut'].includes(effect.note),
   );
-  return misjudged.some(({ site }) => !hasSkipped || namesNode(params, site)) ? exemptionOf('false-suspicion') : null;
+  const explains = (site: NodeId): boolean => namesNode(params, site) || (!hasSkipped && letters[site] === 'c');
+  return misjudged.some(({ site }) => explains(site)) ? exemptionOf('false-suspicion') : null;
 }
 
 /**
@@ -234,7 +245,7 @@ const PROPERTIES = {
       return firstViolation(observed.news, ({ site, ending: { tid, outcome, why } }) => {
         const known = transactionSeen(observed, tid);
         if (known?.whole !== true || (outcome === 'abort' && why !== 'pre-aborted')) return null;
-        const need = quorumsOf(env, known.sites.length)[outcome];
+        const need = requiredVotes(env, known.sites.length)[outcome];
         const have = largest(known.attempts, outcome === 'commit' ? 'p' : 'pa', variantOf(env) === 'e3pc');
         return have.length < need ? { tid, site, outcome, need, have } : null;
       });
@@ -246,10 +257,11 @@ const PROPERTIES = {
     let disk = node === null ? null : diskOf(was.nodes[node]);
     return firstViolation(effects, (effect) => {
       if (effect.type === 'persist') disk = effect.durable.kind === 'server' ? effect.durable : null;
-      if (effect.type !== 'send' || !('tid' in effect.message)) return null;
+      if (effect.type !== 'send') return null;
       const { to, message } = effect;
-      const missing = unwritten(message, disk);
-      return missing === null ? null : { tid: message.tid, site: node!, to, message: message.type, missing };
+      const tid = 'tid' in message ? message.tid : message.type === 'ClientReply' ? `${to}.${message.seq}` : null;
+      const missing = tid === null ? null : unwritten(message, tid, disk);
+      return missing === null ? null : { tid: tid!, site: node!, to, message: message.type, missing };
     });
   }),
   /** A site that has voted yes and does not know the outcome keeps its locks, even after a restart. */
@@ -342,16 +354,24 @@ function isTimely({ network, links, nodes, packets }: SiteWorld, env: Env): bool
   );
 }
 
+/** The quorums that the settings require among a transaction's sites. One that is not set just overlaps the other. */
+function requiredVotes(env: Env, sites: number): { readonly commit: number; readonly abort: number } {
+  const [Vc, Va] = [numberSetting(env, 'Vc'), numberSetting(env, 'Va')];
+  const implied = Va > 0 ? Math.max(1, env.servers.length + 1 - Va) : Math.floor(sites / 2) + 1;
+  const commit = Math.min(sites, Vc > 0 ? Vc : implied);
+  return { commit, abort: Math.min(sites, Va > 0 ? Va : sites + 1 - commit) };
+}
+
 /** With larger quorums than necessary, Skeen's protocol may wait forever even if all sites are up. */
 function mayDecide(env: Env, votes: number, here: number): boolean {
   if (!countsVotes(env)) return true;
-  const { commit, abort } = quorumsOf(env, votes);
+  const { commit, abort } = requiredVotes(env, votes);
   return here >= Math.max(commit, abort) && (variantOf(env) === 'e3pc' || commit + abort <= votes + 1);
 }
 
 /** The record that a message depends on but the disk does not have, or null. */
-function unwritten(message: Message & { readonly tid: string }, disk: SiteDurable | null) {
-  const entry = disk?.entries[message.tid];
+function unwritten(message: Message, tid: string, disk: SiteDurable | null) {
+  const entry = disk?.entries[tid];
   switch (message.type) {
     case 'Yes':
       return entry === undefined ? 'yes' : null;
@@ -361,17 +381,22 @@ function unwritten(message: Message & { readonly tid: string }, disk: SiteDurabl
     case 'StateReq':
       return entry !== undefined && entry.elected >= message.rank ? null : 'rank';
     case 'DoCommit':
+      return outcomeOn(disk, tid) === 'commit' ? null : 'decision';
     case 'Abort':
     case 'No':
-      return disk !== null && hasDecision(disk, message.tid) ? null : 'decision';
+      return outcomeOn(disk, tid) === 'abort' ? null : 'decision';
+    case 'ClientReply':
+      if (message.status !== 'ok' && message.status !== 'refused') return null;
+      return outcomeOn(disk, tid) === (message.status === 'ok' ? 'commit' : 'abort') ? null : 'decision';
     default:
       return null;
   }
 }
 
 /** Searches from the end, because the disk holds every decision of the run and the wanted one is usually recent. */
-function hasDecision({ endings }: SiteDurable, tid: string): boolean {
-  return endings.chunks.findLast((chunk) => chunk.findLast((ending) => ending?.tid === tid)) !== undefined;
+function outcomeOn(disk: SiteDurable | null, tid: string): Outcome | undefined {
+  const isWanted = (ending: DecisionRecord | null): boolean => ending?.tid === tid;
+  return disk?.endings.chunks.findLast((chunk) => chunk.findLast(isWanted))?.findLast(isWanted)?.outcome;
 }
 
 /** The largest set of sites that were moved to the goal state. In E3PC they must belong to the same attempt. */

@@ -88,7 +88,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     AC5: `Every participant decides after repair
       After all failures are repaired, no participant stays in doubt for long. A coordinator that is down counts as an unrepaired failure.`,
     AnsweredOnce: `One outcome per request
-      All replies to the same client request report the same outcome.`,
+      All replies to the same client request report the same outcome, which is that of its transaction, with the values that it read.`,
     EndInTime: `The coordinator writes its end record
       If nothing fails, the coordinator receives all acknowledgements and writes the end record within a bounded time.`,
     WAL: `Write-ahead logging
@@ -96,7 +96,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     InDoubtLocks: `Participants in doubt hold their locks
       A participant that has voted yes holds all its locks until it knows the decision, even after a restart.`,
     Serializable: `Serializability
-      A transaction reads and overwrites only values written by committed transactions. This is no longer checked after a heuristic decision.`,
+      A transaction reads and overwrites only values written by committed transactions. After a heuristic decision, this is no longer checked for that decision’s keys.`,
     NoUnilateral: `No unilateral decision after a yes vote
       A participant that has voted yes follows the decision. It aborts without one only if another participant has voted no.`,
     ForgetSafe: `The presumed outcome is correct
@@ -125,8 +125,13 @@ export const englishProperties = propertyTexts<PropertyParams>(
     AC4: ({ tid, node, first, second }) => `${node} had ${DONE[first]} ${tid}, and has now ${DONE[second]} it.`,
     AC5: ({ tid, node, since }) =>
       `${node} is still in doubt about ${tid}, although there has been no failure for ${since} ms.`,
-    AnsweredOnce: ({ node, request, first, second }) =>
-      `${node} reports that ${request} is ${DONE[second]}, but an earlier reply said that it was ${DONE[first]}.`,
+    AnsweredOnce(params) {
+      const report = `${params.node} reports that ${params.request} is ${DONE[params.second]}`;
+      if ('first' in params) return `${report}, but an earlier reply said that it was ${DONE[params.first]}.`;
+      return params.untrue === 'reads'
+        ? `${report}, but with other values than its participants read.`
+        : `${report}, but that was not decided.`;
+    },
     EndInTime: ({ tid, since }) =>
       `${tid} is decided but not acknowledged by all participants, although there has been no failure for ${since} ms.`,
     WAL: ({ tid, node, said, lacks }) => `${node} sends ${said} for ${tid} without ${LACKS[lacks]} on disk.`,

@@ -10,10 +10,9 @@ import type { TransactionId } from '#protocols/shared/transactions/node/operatio
 import { packetsAbout } from '#protocols/shared/transactions/verify/in-flight.ts';
 import { isComplete, lookup } from '#protocols/two-phase/node/recent.ts';
 import { ruleOn } from '#protocols/two-phase/node/rules.ts';
-import { acceptorQuorum, acceptorsIn, booleanSetting } from '#protocols/two-phase/node/settings.ts';
+import { acceptorsIn, booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import { isDecided } from '#protocols/two-phase/node/state.ts';
 import type { Message, Nodes, Participation, ServerState } from '#protocols/two-phase/node/state.ts';
-import { peersToAsk } from '#protocols/two-phase/node/termination.ts';
 
 /** The server must not be down. */
 export const stateOf = (world: World, node: NodeId): ServerState => world.nodes[node]!.state as ServerState;
@@ -70,11 +69,12 @@ export function unblockedIn(world: World, env: Env, tid: TransactionId): Nodes {
   return doubters.filter((node) => found.has(node));
 }
 
-/** The servers that a participant will ask for the outcome from now on. */
-function serversToAsk(env: Env, part: Participation): Nodes {
-  const { coordinator, asked } = part;
+/** The servers that a participant should ask for the outcome from now on. A read-only voter cannot know it (R* §3). */
+function serversToAsk(env: Env, { coordinator, participants, readers, phase, asked }: Participation): Nodes {
   if (booleanSetting(env, 'paxosCommit')) return [...(asked === 0 ? [coordinator] : []), ...acceptorsIn(env)];
-  return [coordinator, ...peersToAsk(env, part)];
+  if (!booleanSetting(env, 'cooperative') || phase !== 'prepared') return [coordinator];
+  const hasReaders = booleanSetting(env, 'readOnlyVotes');
+  return [coordinator, ...participants.filter((node) => !hasReaders || !readers.includes(node))];
 }
 
 interface Situation {
@@ -147,7 +147,7 @@ function mayConclude(situation: Situation, node: NodeId): boolean {
   const { coordinating, takeovers } = stateOf(world, node);
   const isExpected = (types: readonly Message['type'][]): boolean =>
     running.some((other) => isOnItsWay(world, tid, types, 'to', other));
-  const hasQuorum = contactsOf(world, node, acceptorsIn(env)).length >= acceptorQuorum(env);
+  const hasQuorum = 2 * contactsOf(world, node, acceptorsIn(env)).length > acceptorsIn(env).length;
   if (takeovers[tid] !== undefined && (hasQuorum || isExpected(['PHASE_2A', 'PHASE_2B']))) return true;
   if (coordinating[tid] !== undefined)
     return (

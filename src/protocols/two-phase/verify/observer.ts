@@ -7,10 +7,10 @@ import { withField, withLast } from '#base/copies.ts';
 import { getOwn } from '#base/own.ts';
 import type { Observer } from '#model/property.ts';
 import type { Scenario } from '#model/trace.ts';
-import type { Draft, Millis, NodeId } from '#model/protocol.ts';
+import type { Draft, Millis, NodeId, Plain } from '#model/protocol.ts';
 import { shallowEqual } from '#model/turn.ts';
 import { observeFaultFree, type FaultFreeSince, type Tolerance } from '#protocols/shared/kit/verify/premises.ts';
-import { execute, readsOnly, storesOn, applyWrites } from '#protocols/shared/transactions/node/operations.ts';
+import { execute, keysOf, readsOnly, storesOn, applyWrites } from '#protocols/shared/transactions/node/operations.ts';
 import type { Operation, Reads, Store, TransactionId } from '#protocols/shared/transactions/node/operations.ts';
 import { numberIn, requestOf } from '#protocols/shared/transactions/node/placement.ts';
 import { lookup, withRecent, type Recent } from '#protocols/two-phase/node/recent.ts';
@@ -67,8 +67,8 @@ function initial({ disks }: Pick<Scenario, 'disks'>) {
     model: storesOn(disks),
     /** A value that this event read or would overwrite, and that differs from the committed value. */
     odd: null as (Difference & { readonly tid: TransactionId; readonly node: NodeId }) | null,
-    /** True once an operator has decided something. */
-    guessed: false,
+    /** The keys that an operator's heuristic decision has written or unlocked. */
+    guessedKeys: [] as readonly string[],
     /** The first reply to each request that writes, by request id. */
     answers: [] as Recent<Decision>,
     /** Participants that voted yes and have not learned the outcome. */
@@ -115,18 +115,8 @@ type Next = Draft<TwoPhaseObserved>;
 
 /** Copies field by field, because this runs on most events and a spread is several times slower. */
 function draftOf(observed: TwoPhaseObserved): Next {
-  const {
-    transactions,
-    model,
-    odd,
-    guessed: hasGuessed,
-    answers,
-    doubts,
-    unended,
-    faultFreeSince,
-    timelines,
-  } = observed;
-  return { transactions, model, odd, guessed: hasGuessed, answers, doubts, unended, faultFreeSince, timelines };
+  const { transactions, model, odd, guessedKeys, answers, doubts, unended, faultFreeSince, timelines } = observed;
+  return { transactions, model, odd, guessedKeys, answers, doubts, unended, faultFreeSince, timelines };
 }
 
 /** All parameters that a server's claim can have. Each claim uses some of them. */
@@ -239,7 +229,7 @@ function voted(next: Next, { tid, vote, ops, reads, writes }: Ballot, { node, wo
   const known = transactionOf(next, tid);
   // A yes or read-only vote is final. A read-only voter forgets its vote, and votes no on a late duplicate of PREPARE.
   if (known === undefined || (known.votes[node!]?.vote ?? 'no') !== 'no') return;
-  const odd = vote === 'no' ? null : differs(next.model, ops, reads, writes);
+  const odd = vote === 'no' ? null : differs(next.model, next.guessedKeys, { ops, reads, writes });
   if (odd !== null) next.odd = { tid, node: node!, ...odd };
   renew(next, known).votes = withField(known.votes, node!, { vote, ops, reads, writes });
   if (vote === 'yes') next.doubts = [...next.doubts, { tid, node: node!, since: world.now }];
@@ -261,7 +251,7 @@ function decided(
   for (const [voter, { vote, ops, reads, writes }] of Object.entries(known.votes)) {
     if (vote !== 'yes') continue;
     // The values that it overwrites must not have changed since its vote.
-    const odd = known.begun > 1 || next.odd !== null ? null : differs(model, ops, reads, writes);
+    const odd = known.begun > 1 || next.odd !== null ? null : differs(model, next.guessedKeys, { ops, reads, writes });
     if (odd !== null) next.odd = { tid, node: voter, ...odd };
     next.model = applyWrites(next.model, writes);
   }
@@ -278,19 +268,21 @@ function guessed(next: Next, node: NodeId, tid: TransactionId, decision: Decisio
   const known = transactionOf(next, tid);
   if (known === undefined) return;
   learned(next, node, tid);
-  next.guessed = true;
+  next.guessedKeys = [...new Set([...next.guessedKeys, ...keysOf((known.votes[node] ?? known).ops)])];
   renew(next, known).heuristics = withField(known.heuristics, node, decision);
 }
 
 type MomentEffect = TwoPhaseMoment['effects'][number];
 
+export type Answer = { readonly request: string; readonly outcome: Decision; readonly result: Plain };
+
 /** The outcome that an effect reports to a client, or null if it is not such a reply. */
-export function answerIn(effect: MomentEffect): { readonly request: string; readonly outcome: Decision } | null {
+export function answerIn(effect: MomentEffect): Answer | null {
   if (effect.type !== 'send' || effect.message.type !== 'ClientReply') return null;
   const { to, message } = effect;
   const request = `${to}.${message.seq}`;
-  if (message.status === 'ok') return { request, outcome: 'commit' };
-  return message.status === 'refused' && message.why === 'aborted' ? { request, outcome: 'abort' } : null;
+  if (message.status === 'ok') return { request, outcome: 'commit', result: message.result };
+  return message.status === 'refused' && message.why === 'aborted' ? { request, outcome: 'abort', result: null } : null;
 }
 
 function answered(next: Next, effect: MomentEffect): void {
@@ -325,9 +317,13 @@ export function transactionOf({ transactions }: TwoPhaseObserved, tid: Transacti
   return undefined;
 }
 
-/** The first key for which the reads or writes differ from a serial execution. */
-function differs(store: Store, ops: readonly Operation[], reads: Reads, writes: Store): Difference | null {
-  const ideal = execute(store, ops);
+/** The first key, except for the `ignored` ones, for which the reads or writes differ from a serial execution. */
+function differs(
+  store: Store,
+  ignored: readonly string[],
+  { ops, reads, writes }: Omit<Voted, 'vote'>,
+): Difference | null {
+  const ideal = execute(store, ignored.length === 0 ? ops : ops.filter(({ key }) => !ignored.includes(key)));
   if (ideal.how === 'refused') {
     const { operation, found } = ideal.refusal;
     return { key: operation.key, found: getOwn(writes, operation.key) ?? null, right: found };

@@ -266,6 +266,7 @@ describe('disks and memory', () => {
       ],
     });
     expect(verdict('Serializable', moment)).toEqual({ tid: 'c1.2', node: 'n4', key: 'x', found: '1', right: '2' });
-    expect(verdict('Serializable', moment, { ...OBSERVED, guessed: true })).toBeNull();
+    expect(verdict('Serializable', moment, { ...OBSERVED, guessedKeys: ['x'] })).toBeNull();
+    expect(verdict('Serializable', moment, { ...OBSERVED, guessedKeys: ['y'] })).toMatchObject({ key: 'x' });
   });
 });

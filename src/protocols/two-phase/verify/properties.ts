@@ -1,6 +1,7 @@
 /**
  * The properties that must always hold, and the outcomes that a run should reach. The most widely relevant come first.
  */
+import { canonical } from '#base/fingerprint.ts';
 import { exemptionOf } from '#model/property.ts';
 import type { Env, Millis, NodeId, Params } from '#model/protocol.ts';
 import {
@@ -13,15 +14,10 @@ import {
 import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
 import { latencyIn } from '#protocols/shared/kit/verify/premises.ts';
 import { unlockedKey } from '#protocols/shared/transactions/node/locks.ts';
+import { readsOnly, withReads, type Reads } from '#protocols/shared/transactions/node/operations.ts';
 import { isBehind } from '#protocols/two-phase/node/forgetting.ts';
 import { isComplete, lookup } from '#protocols/two-phase/node/recent.ts';
-import {
-  acceptorQuorum,
-  acceptorsIn,
-  numberSetting,
-  coordinates,
-  booleanSetting,
-} from '#protocols/two-phase/node/settings.ts';
+import { acceptorsIn, numberSetting, coordinates, booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import { NEW_DISK, opposite } from '#protocols/two-phase/node/state.ts';
 import type {
   CommitMessage,
@@ -41,6 +37,7 @@ import {
   isReadOnlyVoter,
   transactionOf,
   USUAL_LATENCY_MS,
+  type Answer,
   type KnownTransaction,
   type ClaimedFacts,
   type TwoPhaseObserved,
@@ -177,10 +174,10 @@ const PROPERTIES = {
   }),
   /**
    * Each part of a transaction sees the values written by committed transactions, both when it votes and when it
-   * commits. Its locks overlap in time, so all parts share one point in the serial order. This is not guaranteed after
-   * a heuristic decision, which `HeuristicDamage` covers instead.
+   * commits. Its locks overlap in time, so all parts share one point in the serial order. This is not guaranteed for
+   * the keys of a heuristic decision, which `HeuristicDamage` covers instead.
    */
-  Serializable: always('BHG chapter 3; CUBRID PR#7554', (_moment, _was, { odd, guessed }) => (guessed ? null : odd)),
+  Serializable: always('BHG chapter 3; CUBRID PR#7554', (_moment, _was, { odd }) => odd),
   /**
    * A participant that has voted yes does not decide unilaterally, and accepts a decision only from a node that can know it.
    */
@@ -213,14 +210,19 @@ const PROPERTIES = {
   BegunOnce: alwaysOf('BHG §7.4', ['begins'], ({ tid }, { begun: times }, { node }) =>
     times > 1 ? { tid, node, times } : null,
   ),
-  /** Replies to clients are final too. A read-only transaction may be repeated with a different result. */
+  /**
+   * Replies to clients are final too, and match the transaction's outcome and reads. A read-only transaction may be
+   * repeated with a different result.
+   */
   AnsweredOnce: always('BHG §7.3, AC2', ({ node, effects }, _was, observed) =>
     firstViolation(effects, (effect) => {
       const answer = answerIn(effect);
       const first = answer === null ? undefined : lookup(observed.answers, answer.request);
-      return answer === null || first === undefined || first === answer.outcome
-        ? null
-        : { node: node!, request: answer.request, first, second: answer.outcome };
+      if (answer === null) return null;
+      const params = { node: node!, request: answer.request, second: answer.outcome };
+      if (first !== undefined && first !== answer.outcome) return { ...params, first };
+      const untrue = findUntruth(observed, answer);
+      return untrue === null ? null : { ...params, untrue };
     }),
   ),
   /** Liveness: without faults, a coordinator gets all its acknowledgements and forgets the transaction. */
@@ -257,6 +259,22 @@ export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export type TwoPhaseProperty = keyof PropertyParams;
 
 export const TWO_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES, CASES);
+
+/** Compares a reply with the attempts at its request, unless the observer has dropped them. */
+function findUntruth(
+  { transactions }: TwoPhaseObserved,
+  { request, outcome, result }: Answer,
+): 'outcome' | 'reads' | null {
+  const attempts = transactions.filter(({ tid }) => tid === request || tid.startsWith(`${request}/`));
+  const committed = attempts.filter((known) => known.outcome === 'commit');
+  if (outcome === 'abort') return committed.some(({ ops }) => !readsOnly(ops)) ? 'outcome' : null;
+  if (committed.length === 0) return attempts.length > 0 ? 'outcome' : null;
+  const readsOf = ({ votes }: KnownTransaction): Reads =>
+    Object.values(votes)
+      .map(({ reads }) => reads)
+      .reduce(withReads, {});
+  return committed.some((known) => canonical(readsOf(known)) === canonical(result)) ? null : 'reads';
+}
 
 function firstBlocked(world: TwoPhaseWorld): { readonly tid: string; readonly node: NodeId } | null {
   const doubters = new Map(inDoubt(world).map(([node, { tid }]) => [tid, node]));
@@ -305,7 +323,7 @@ function uncommitted(
     const holders = acceptorsIn(env)
       .map(diskAt)
       .filter((own) => holdsAll(own, tid) || (hasDropped(own, tid) && isOver()));
-    return holders.length >= acceptorQuorum(env) ? null : 'acceptors';
+    return 2 * holders.length > acceptorsIn(env).length ? null : 'acceptors';
   }
   const over = coordinating[tid] === undefined;
   if (over && mustConfirm(env, 'commit')) return null;

@@ -83,7 +83,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     AC5: `故障修复后参与者都能做出决定
       所有故障都修复后，没有参与者会长时间存疑。协调者宕机算作尚未修复的故障。`,
     AnsweredOnce: `每个请求只有一个结果
-      对同一个客户端请求，所有响应给出的结果都相同。`,
+      对同一个客户端请求，所有响应给出的结果都相同，并且与事务的结果和它读到的值一致。`,
     EndInTime: `协调者会写入结束记录
       如果没有故障，协调者会在有限的时间内收齐确认并写入结束记录。`,
     WAL: `预写日志
@@ -91,7 +91,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     InDoubtLocks: `存疑的参与者持有锁
       参与者投赞成票后，在得知决定之前一直持有全部的锁，重启后也是如此。`,
     Serializable: `可串行化
-      事务只会读取和覆盖已提交事务写入的值。出现启发式决定后，不再检查这条性质。`,
+      事务只会读取和覆盖已提交事务写入的值。出现启发式决定后，不再对该决定涉及的键检查这条性质。`,
     NoUnilateral: `投赞成票后不单方面决定
       参与者投赞成票后会服从决定。只有其他参与者投了反对票，它才会在没有决定的情况下中止。`,
     ForgetSafe: `推定的结果正确
@@ -119,8 +119,13 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     AC3: ({ tid, node, yes }) => zh`${node} 中止了 ${tid}，但所有参与者（${list(yes)}）都投票同意提交。`,
     AC4: ({ tid, node, first, second }) => zh`${node} 之前${DONE[first]} ${tid}，现在却改成了${DECISIONS[second]}。`,
     AC5: ({ tid, node, since }) => zh`已经 ${since} ms 没有故障，${node} 却仍对 ${tid} 存疑。`,
-    AnsweredOnce: ({ node, request, first, second }) =>
-      zh`${node} 回复称 ${request} ${DONE[second]}，但之前的一条响应给出的结果是${DONE[first]}。`,
+    AnsweredOnce(params) {
+      const report = zh`${params.node} 回复称 ${params.request} ${DONE[params.second]}`;
+      if ('first' in params) return `${report}，但之前的一条响应给出的结果是${DONE[params.first]}。`;
+      return params.untrue === 'reads'
+        ? `${report}，但返回的值与参与者读到的不同。`
+        : `${report}，但并没有做出这样的决定。`;
+    },
     EndInTime: ({ tid, since }) => zh`已经 ${since} ms 没有故障，${tid} 也有了决定，却仍有参与者没有确认。`,
     WAL: ({ tid, node, said, lacks }) => zh`${node} 为 ${tid} 发送 ${said} 时，${LACKS[lacks]}。`,
     InDoubtLocks: ({ tid, node, key }) => zh`${node} 对 ${tid} 存疑，却没有为该事务锁住键 ${key}。`,
