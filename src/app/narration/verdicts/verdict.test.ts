@@ -127,11 +127,9 @@ test('playback also stops when a guarantee weaker than linearizability is violat
   const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), zab, scenario, {
     speed: Infinity,
   });
-  await lab.openShared(
-    zab,
-    { ...shared, trace: { ...shared.trace, length: violated - 20 }, position: violated - 20 },
-    null,
-  );
+  // The server's wrong data violates a property before any client reads it, and playback would stop there first.
+  const start = violated - 5;
+  await lab.openShared(zab, { ...shared, trace: { ...shared.trace, length: start }, position: start }, null);
   vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) =>
     setTimeout(() => frame(performance.now()), 1),
   );

@@ -104,6 +104,7 @@ describe.each([true, false])('a late copy of a membership command, with sessions
     expect(now.outcomes).toEqual(['ok', 'ok']);
     expect(now.servers['n1']).toMatchObject({ configuration: 'n1,n2,n3' });
     expect(old.servers['n1']).toMatchObject({ configuration: 'n1,n2' });
+    expect([now, old].map(({ properties }) => properties['ExactlyOnce'])).toEqual(['holds', 'violated']);
   });
 
   test('is recognised by the next leader after a restart', () => {
@@ -119,6 +120,7 @@ describe.each([true, false])('a late copy of a membership command, with sessions
     expect(now.outcomes).toEqual(['fail', 'ok']);
     expect(now.servers['n2']).toMatchObject({ configuration: 'n1,n2' });
     expect(old.servers['n2']).toMatchObject({ configuration: 'n2' });
+    expect(old.properties['ExactlyOnce']).toBe('violated');
   });
 });
 
@@ -143,6 +145,7 @@ test('a membership command that two proposers get decided takes effect once', ()
   );
   expect(now.servers['n1']).toMatchObject({ configuration: 'n1,n2,n3' });
   expect(old.servers['n1']).toMatchObject({ configuration: 'n1,n3' });
+  expect(old.properties['ExactlyOnce']).toBe('violated');
 });
 
 test('a membership command that is duplicated while it is pending takes effect once', () => {
@@ -153,6 +156,7 @@ test('a membership command that is duplicated while it is pending takes effect o
   );
   expect(now.servers['n1']).toMatchObject({ configuration: 'n1,n3' });
   expect(old.servers['n1']).toMatchObject({ configuration: 'n1' });
+  expect(old.properties['ExactlyOnce']).toBe('violated');
 });
 
 test('two removals through different proposers both take effect', () => {

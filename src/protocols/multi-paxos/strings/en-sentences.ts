@@ -7,6 +7,7 @@ import { inBallot, list } from '#protocols/shared/kit/strings/en-phrases.ts';
 import { propertyTexts, noteTexts } from '#protocols/shared/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/multi-paxos/verify/properties.ts';
 import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';
+import { changedTooLate, wrongValue } from '#protocols/shared/client/strings/en-violations.ts';
 
 type Off = readonly MultiPaxosRule[];
 
@@ -271,7 +272,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     PrefixExec: `Same commands in the same order
     All servers execute the same commands in the same order. Some may lag behind others.`,
     ExactlyOnce: `Exactly-once execution
-    A command that belongs to a session is executed in one slot only, even if it is decided in several.`,
+    A membership change or a command that belongs to a session is executed in one slot only, even if it is decided in several.`,
     ReadSafety: `Linearizable reads
     A read reflects all slots that were decided when the client sent it.`,
     Lease: `Only the newest leader serves lease reads
@@ -316,12 +317,20 @@ export const englishProperties = propertyTexts<PropertyParams>(
       `In slot ${slot} “${first}” was chosen in ${inBallot(firstBallot)}, and now “${second}” in ${inBallot(secondBallot)}.`,
     LogAgreement: ({ node, slot, value, first, firstValue }) =>
       `${node} learns “${value}” for slot ${slot}, but ${first} learned “${firstValue}”.`,
-    PrefixExec: ({ node, slot, value, first, firstValue }) =>
-      `${node} executes “${value}” in slot ${slot}, but ${first} executed “${firstValue}” there.`,
+    PrefixExec(params) {
+      if ('expected' in params) return wrongValue(params);
+      const { node, slot, value, first, firstValue } = params;
+      return `${node} executes “${value}” in slot ${slot}, but ${first} executed “${firstValue}” there.`;
+    },
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>
-      `${node} executes ${client}’s operation ${seq}, “${value}”, in slot ${again}, but it was already executed in slot ${first}.`,
-    ReadSafety: ({ op, node, slot, decided, isCurrent }) =>
-      `${node} serves read ${op} as of slot ${slot}, but slot ${decided} was decided before the client sent it.${ifCurrent(isCurrent)}`,
+      first === null
+        ? changedTooLate(node, client, seq, value)
+        : `${node} executes ${client}’s operation ${seq}, “${value}”, in slot ${again}, but it was already executed in slot ${first}.`,
+    ReadSafety(params) {
+      if ('expected' in params) return wrongValue(params);
+      const { op, node, slot, decided, isCurrent } = params;
+      return `${node} serves read ${op} as of slot ${slot}, but slot ${decided} was decided before the client sent it.${ifCurrent(isCurrent)}`;
+    },
     Lease: ({ node, ballot: own, leader, leaderBallot }) =>
       `${node} serves a read under its lease from ${inBallot(own)}, but ${leader} is already the leader with ${inBallot(leaderBallot)}.`,
     SlotValue: ({ slot, ballot: number, first, second, node }) =>

@@ -1,4 +1,5 @@
 /** When each property of Multi-Paxos has had a real case, unless its own definition says so. */
+import { hasChangedMembers } from '#protocols/shared/client/verify/membership-changes.ts';
 import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
 import { begunEpoch, hasSent, type Cases } from '#protocols/shared/kit/verify/properties.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
@@ -13,7 +14,8 @@ const unmetPremise = (world: PaxosWorld, { liveness }: PaxosObserved) => progres
 export const CASES: Cases<State, Message, Durable, PaxosObserved, PaxosProperty> = {
   Agreement: (moment, _was, observed) =>
     claimed(moment, 'votes').some(({ slot }) => recordAt(observed, slot).chosen !== null),
-  ExactlyOnce: (moment) =>
+  ExactlyOnce: (moment, _was, { changes }) =>
+    hasChangedMembers(changes) ||
     claimed(moment, 'applies').some(({ executed, session, seq }) => executed && session !== null && seq > 0),
   Lease: (moment) => claimed(moment, 'reads').some(({ mode }) => mode === 'lease'),
   ConfigWindow: (moment, _was, { configs }) =>

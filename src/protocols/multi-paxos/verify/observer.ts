@@ -10,13 +10,21 @@ import type { Scenario } from '#model/trace.ts';
 import { shallowEqual } from '#model/turn.ts';
 import type { Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { readMode } from '#protocols/shared/client/node/key-value.ts';
+import { NO_CHANGES, withChange, withClientEffect } from '#protocols/shared/client/verify/membership-changes.ts';
+import {
+  initialReference,
+  pendingCommand,
+  withCommand,
+  type ReferenceStore,
+} from '#protocols/shared/client/verify/reference-store.ts';
+import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { splitList } from '#protocols/shared/kit/node/settings.ts';
 import type { Claims, NamedValue, ProposedValue } from '#protocols/multi-paxos/node/notes.ts';
 import { MULTI_PAXOS_SETTINGS } from '#protocols/multi-paxos/node/settings.ts';
-import { knownSlots } from '#protocols/multi-paxos/node/slots.ts';
-import type { Durable, Message, State } from '#protocols/multi-paxos/node/state.ts';
-import { namedValue } from '#protocols/multi-paxos/node/value-text.ts';
-import { INITIAL_LIVENESS, isTrueQuorumOf, observeLiveness, type PaxosMoment } from './records.ts';
+import { inSlot, knownSlots } from '#protocols/multi-paxos/node/slots.ts';
+import type { Durable, Message, Reconfiguration, State, Value } from '#protocols/multi-paxos/node/state.ts';
+import { namedValue, valueKey } from '#protocols/multi-paxos/node/value-text.ts';
+import { INITIAL_LIVENESS, isTrueQuorumOf, observeLiveness, type PaxosMoment, type PaxosWorld } from './records.ts';
 import { NO_COST, observeAttempts, observeCost, type Attempt, type Cost } from './shown.ts';
 
 export type Votes = NamedValue & Readonly<{ voters: readonly NodeId[] }>;
@@ -65,6 +73,10 @@ export function initial({ config, servers, stopped }: Pick<Scenario, 'config' | 
     reads: {} as { readonly [op: OpId]: number },
     /** For each client, at index seq - 1, the slot in which the command was first executed, or 0 if it was not. */
     executed: {} as { readonly [client: NodeId]: Sequence<number> },
+    reference: null as ReferenceStore,
+    changes: NO_CHANGES,
+    /** For each client, the latest membership command that was executed or refused. */
+    lastChanges: {} as { readonly [client: NodeId]: number },
     attempts: [] as readonly Attempt[],
     cost: NO_COST as Cost,
     liveness: INITIAL_LIVENESS,
@@ -74,9 +86,9 @@ export function initial({ config, servers, stopped }: Pick<Scenario, 'config' | 
 type Config = { readonly slot: number; readonly members: readonly NodeId[] };
 
 export const paxosObserver: Observer<State, Message, Durable, PaxosObserved> = {
-  initial,
+  initial: (scenario) => ({ ...initial(scenario), reference: initialReference(scenario.disks) }),
   observe(observed, moment, was) {
-    const next: Next = { ...observeSlots(observed, moment) };
+    const next: Next = { ...observeSlots(observed, moment, was) };
     next.attempts = observeAttempts(observed.attempts, moment);
     next.cost = observeCost(observed.cost, moment, was);
     next.liveness = observeLiveness(observed.liveness, moment, was);
@@ -87,17 +99,18 @@ export const paxosObserver: Observer<State, Message, Durable, PaxosObserved> = {
 type Next = Draft<PaxosObserved>;
 
 /** Records everything that the safety properties need, but nothing for liveness or the panels. */
-export function observeSlots(observed: PaxosObserved, moment: PaxosMoment): PaxosObserved {
+export function observeSlots(observed: PaxosObserved, moment: PaxosMoment, was: PaxosWorld): PaxosObserved {
   const next: Next = { ...observed };
   const { node, world } = moment;
   const config = node === null ? {} : (world.nodes[node]?.state?.env.config ?? {});
   for (const effect of moment.effects) {
     if (effect.type === 'send') observeSend(next, moment, effect.message);
     else if (effect.type === 'fact' && effect.fact.type === 'claims')
-      OBSERVERS[effect.fact.claim as keyof Claims]?.(next, moment, effect.fact.with as never);
+      OBSERVERS[effect.fact.claim as keyof Claims]?.(next, moment, effect.fact.with as never, was);
     else if (effect.type === 'invoke' && readMode(effect.command, config) !== null)
       next.reads = { ...next.reads, [effect.op]: next.decidedUpTo };
     else if (effect.type === 'reply') next.reads = withoutKey(next.reads, effect.op);
+    next.changes = withClientEffect(next.changes, effect);
   }
   observeDisk(next, moment);
   return shallowEqual(observed, next) ? observed : next;
@@ -112,7 +125,9 @@ function observeSend(next: Next, moment: PaxosMoment, message: Message): void {
 }
 
 /** What each claim adds to what is known. */
-const OBSERVERS: { readonly [C in keyof Claims]?: (next: Next, moment: PaxosMoment, params: Claims[C]) => void } = {
+const OBSERVERS: {
+  readonly [C in keyof Claims]?: (next: Next, moment: PaxosMoment, params: Claims[C], was: PaxosWorld) => void;
+} = {
   prepares: withPrepare,
   proposes: withProposal,
   votes: withVote,
@@ -158,16 +173,53 @@ function withLearned(next: Next, { node }: PaxosMoment, { slot, key, value }: Cl
   if (members !== undefined) next.configs = [...next.configs, { slot, members }].toSorted((a, b) => a.slot - b.slot);
 }
 
-function withApplied(next: Next, { node }: PaxosMoment, params: Claims['applies']): void {
+function withApplied(next: Next, moment: PaxosMoment, params: Claims['applies'], was: PaxosWorld): void {
   const { slot, key, value, client, session, seq, executed } = params;
-  change(next, slot, ({ applied }) => (applied === null ? { applied: { key, value, by: node! } } : null));
-  // A membership command that the replicas skip changes nothing.
-  if (!executed && next.configs.some((config) => config.slot === slot))
-    next.configs = next.configs.filter((config) => config.slot !== slot);
+  const { applied } = recordAt(next, slot);
+  if (applied === null) {
+    change(next, slot, () => ({ applied: { key, value, by: moment.node! } }));
+    withFirstApplied(next, moment, params, was);
+  } else if (applied.key !== key) next.reference = null;
   if (!executed || session === null || client === null || seq < 1 || executedIn(next, client, seq) !== 0) return;
   let own = next.executed[client] ?? sequence<number>();
   while (own.length < seq) own = append(own, 0);
   next.executed = { ...next.executed, [client]: replace(own, seq - 1, slot) };
+}
+
+/** Passes a slot to the reference store and the membership changes when the first server executes it. */
+function withFirstApplied(next: Next, moment: PaxosMoment, params: Claims['applies'], was: PaxosWorld): void {
+  const { slot, client, seq, executed } = params;
+  const { reference, configs } = next;
+  const isConfig = configs.some((config) => config.slot === slot);
+  if (reference === null && !isConfig) return;
+  const value = findValue(moment, was, params);
+  // A single member can propose, execute and compact a slot in one step. Its client then still has the command.
+  const command =
+    value?.kind === 'command' ? value.command : seq > 0 ? pendingCommand(moment.world, client, seq) : null;
+  next.reference = reference?.upTo === slot - 1 ? withCommand(reference, slot, executed ? command : null) : null;
+  if (!isConfig) return;
+  const maySkip = value?.kind !== 'config' || observeChange(next, slot, value, executed);
+  if (!executed && maySkip) next.configs = configs.filter((config) => config.slot !== slot);
+}
+
+/** Returns true if replicas may skip the command, because it is outdated, a refusal or a late copy. */
+function observeChange(next: Next, slot: number, value: Reconfiguration, executed: boolean): boolean {
+  const { client, seq, basis, refusal } = value;
+  if (executed) next.changes = withChange(next.changes, client, seq, slot);
+  const { members } = next.configs.findLast((config) => config.slot < slot)!;
+  if (seq <= (next.lastChanges[client] ?? 0) || (basis !== undefined && basis.members.join() !== members.join()))
+    return true;
+  next.lastChanges = { ...next.lastChanges, [client]: seq };
+  return refusal !== undefined;
+}
+
+/** Looks in the acting server's state both after and before the step, which may have compacted the slot. */
+function findValue({ node, world }: PaxosMoment, was: PaxosWorld, { slot, key }: Claims['applies']): Value | null {
+  for (const state of [memoryOf(world.nodes[node!]), memoryOf(was.nodes[node!])]) {
+    const value = state && (inSlot(state.decided, slot) ?? state.proposals[slot]?.value);
+    if (value != null && valueKey(value) === key) return value;
+  }
+  return null;
 }
 
 /** Returns the slot in which a client's command was first executed, or 0 if it was not. */

@@ -2,6 +2,7 @@
 import type { NodeId } from '#model/protocol.ts';
 import { proposerOf, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { markIfCurrent } from '#protocols/shared/client/verify/current-value.ts';
+import { checkingResponses, findWrongData } from '#protocols/shared/client/verify/reference-store.ts';
 import { needsSessions } from '#protocols/shared/client/verify/sessions.ts';
 import { hasWrongServerClock, isStaleWithout } from '#protocols/shared/client/verify/stale-reads.ts';
 import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
@@ -25,7 +26,7 @@ import { CASES } from './cases.ts';
 import { executedIn, membersOf, recordAt, votersFor, type FirstProposal, type PaxosObserved } from './observer.ts';
 import { claimed, isTrueQuorumOf, leadersOf, type PaxosMoment, type PaxosWorld } from './records.ts';
 
-const { always, sometimes, withBystanders } = propertyMakers<State, Message, Durable, PaxosObserved>();
+const { always, sometimes, where, withBystanders } = propertyMakers<State, Message, Durable, PaxosObserved>();
 const inTime = timedProperties<State, Message, Durable, PaxosObserved>();
 const propertiesOn = propertiesOfEach<State, Message, Durable, PaxosObserved>();
 const onClaim = <C extends keyof Claims>(claim: C) => propertiesOn((moment) => claimed(moment, claim));
@@ -57,15 +58,26 @@ const PROPERTIES = {
     unlike(recordAt(observed, params.slot).learned!, node, params),
   ),
 
-  /** The sequences of executed slots are prefixes of one another. */
-  PrefixExec: onClaim('applies').always('PMMC, invariants of replicas', (params, node, observed) =>
-    unlike(recordAt(observed, params.slot).applied!, node, params),
+  /** The sequences of executed slots are prefixes of one another, and a replica's data follows from its sequence. */
+  PrefixExec: where(
+    (moment) => claimed(moment, 'applies').length + claimed(moment, 'installs').length > 0,
+    always('PMMC, invariants of replicas', 'facts', (moment, was, observed) => {
+      const node = moment.node!;
+      const other = firstViolation(claimed(moment, 'applies'), (params) =>
+        unlike(recordAt(observed, params.slot).applied!, node, params),
+      );
+      const state = memoryOf(moment.world.nodes[node]);
+      if (other !== null || state === null || state.applied === memoryOf(was.nodes[node])?.applied) return other;
+      return findWrongData(observed.reference, node, state.applied, state.machine.store);
+    }),
   ),
 
-  /** A command with a session is executed in one slot only, however often it is decided. */
+  /** A membership change, or a command with a session, is executed in one slot only, however often it is decided. */
   ExactlyOnce: needsSessions(
     onClaim('applies').always('PMMC, replica: perform', (params, node, observed) => {
       const { client, session, seq, slot, executed, value } = params;
+      const { repeated } = observed.changes;
+      if (repeated?.again === slot) return { node, ...repeated, value };
       if (!executed || session === null || client === null || seq < 1) return null;
       const first = executedIn(observed, client, seq);
       if (first === 0 || first === slot) return null;
@@ -75,14 +87,22 @@ const PROPERTIES = {
 
   /** A read reflects everything that was decided when it was sent. Local reads can violate this. */
   ReadSafety: withBystanders(
-    onClaim('reads').always('PML §5.2', ({ op, slot }, node, observed, { world }) => {
-      const decided = observed.reads[op];
-      if (decided === undefined || slot >= decided) return null;
-      const missed = Array.from({ length: decided - slot }, (_, i) => recordAt(observed, slot + i + 1).learned?.value);
-      const isUpToDate = ({ applied }: ServerState): boolean => applied >= decided;
-      return { op, node, slot, decided, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
-    }),
-    (disk, { op, node, decided }, _observed, moment) => {
+    checkingResponses(
+      onClaim('reads').always('PML §5.2', ({ op, slot }, node, observed, { world }) => {
+        const decided = observed.reads[op];
+        if (decided === undefined || slot >= decided) return null;
+        const missed = Array.from(
+          { length: decided - slot },
+          (_, i) => recordAt(observed, slot + i + 1).learned?.value,
+        );
+        const isUpToDate = ({ applied }: ServerState): boolean => applied >= decided;
+        return { op, node, slot, decided, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
+      }),
+      ({ op }, { reads }) => reads[op],
+    ),
+    (disk, params, _observed, moment) => {
+      if ('expected' in params) return false;
+      const { op, node, decided } = params;
       const { mode } = claimed(moment, 'reads').find((read) => read.op === op)!;
       const [latest] = leadersOf(moment.world).toSorted((a, b) => b.ballot - a.ballot);
       const leader = latest && { node: latest.env.self, isCurrent: latest.applied >= decided };

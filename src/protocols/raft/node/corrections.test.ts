@@ -61,6 +61,7 @@ describe.each([true, false])('a late copy of an admin command, with sessions=%s'
     expect(now.outcomes).toEqual(['ok', 'ok']);
     expect(now.servers['n1']).toMatchObject({ configuration: expected });
     expect(old.servers['n1']).toMatchObject({ configuration: undone });
+    expect([now, old].map(({ properties }) => properties['ExactlyOnce'])).toEqual(['holds', 'violated']);
   });
 
   test.each([0, 4])('is recognised by the next leader after a restart, with snapshotEvery=%i', (snapshotEvery) => {
@@ -69,6 +70,7 @@ describe.each([true, false])('a late copy of an admin command, with sessions=%s'
     });
     expect(now.servers['n2']).toMatchObject({ role: 'leader', configuration: 'n1,n2,n3' });
     expect(old.servers['n2']).toMatchObject({ configuration: 'n1,n2' });
+    expect(old.properties['ExactlyOnce']).toBe('violated');
   });
 
   test('does not transfer the leadership again', () => {
@@ -83,6 +85,7 @@ describe.each([true, false])('a late copy of an admin command, with sessions=%s'
     for (const { last } of [now, old]) expect(last).toMatchObject({ outcome: 'fail', result: 'too-slow' });
     expect(now.servers['n1']).toMatchObject({ configuration: 'n1,n2' });
     expect(old.servers['n1']).toMatchObject({ configuration: 'n1,n2,n3' });
+    expect(old.properties['ExactlyOnce']).toBe('violated');
   });
 });
 

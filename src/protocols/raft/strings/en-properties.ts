@@ -4,6 +4,7 @@ import { list } from '#protocols/shared/kit/strings/en-phrases.ts';
 import { propertyTexts } from '#protocols/shared/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/raft/verify/properties.ts';
 import { placeholderCommand } from '#protocols/raft/node/log.ts';
+import { changedTooLate, wrongValue } from '#protocols/shared/client/strings/en-violations.ts';
 
 const entryName = (value: string, index: number, term: number, bare = 'an entry'): string =>
   value === placeholderCommand(index, term) ? bare : `“${value}”`;
@@ -56,7 +57,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     Lease: `Only the newest leader serves lease reads
     A server that serves a read under a lease is the newest leader. This assumes that clocks stay within the drift bound and that no election timer is fired manually.`,
     ExactlyOnce: `Each command is executed once
-      A command of a session is executed once, even if it is sent several times.`,
+      A membership change or a command of a session is executed once, even if it is sent several times.`,
     NoNeedlessElection: `No election while the leader has a majority
     A leader that stays connected to a majority remains the leader.`,
     TimeoutSinceLeader: `Followers wait for an election timeout
@@ -86,8 +87,11 @@ export const englishProperties = propertyTexts<PropertyParams>(
       `${leader}, the leader of term ${term}, had an entry of term ${was} at index ${index}; now it has ${holds(now)}.`,
     LeaderCompleteness: ({ leader, term, index, entryTerm, commitTerm, found }) =>
       `Entry ${index} of term ${entryTerm} was committed in term ${commitTerm}, but ${leader}, the leader of term ${term}, has ${holds(found)}.`,
-    StateMachineSafety: ({ node, index, term, value, first, firstTerm, firstValue }) =>
-      `${node} has committed ${value === null ? 'a snapshot' : entryName(value, index, term)} of term ${term} at index ${index}, but ${first} committed ${entryName(firstValue, index, firstTerm)} of term ${firstTerm} there.`,
+    StateMachineSafety(params) {
+      if ('expected' in params) return wrongValue(params);
+      const { node, index, term, value, first, firstTerm, firstValue } = params;
+      return `${node} has committed ${value === null ? 'a snapshot' : entryName(value, index, term)} of term ${term} at index ${index}, but ${first} committed ${entryName(firstValue, index, firstTerm)} of term ${firstTerm} there.`;
+    },
     CommitInLog: ({ node, snapshotIndex, lastApplied, commitIndex, lastIndex }) =>
       `${node} has snapshot index ${snapshotIndex}, last applied index ${lastApplied}, commit index ${commitIndex} and last log index ${lastIndex}.`,
     CommittedOnQuorum: ({ index, term, leader, holders, voters }) =>
@@ -107,12 +111,17 @@ export const englishProperties = propertyTexts<PropertyParams>(
         return `At entry ${index} ${node} goes from configuration {${otherVoters.join(', ')}} to {${voters.join(', ')}}. Majorities of the two may not overlap.`;
       return `The snapshot of ${node} up to entry ${index} has configuration {${voters.join(', ')}}, but {${otherVoters.join(', ')}} was committed at entry ${other}.`;
     },
-    ReadSafety: ({ op, node, index, committed, isCurrent }) =>
-      `When the client sent ${op}, entries up to ${committed} were committed; ${node} reads its state at entry ${index}.${ifCurrent(isCurrent)}`,
+    ReadSafety(params) {
+      if ('expected' in params) return wrongValue(params);
+      const { op, node, index, committed, isCurrent } = params;
+      return `When the client sent ${op}, entries up to ${committed} were committed; ${node} reads its state at entry ${index}.${ifCurrent(isCurrent)}`;
+    },
     Lease: ({ node, term, leader, leaderTerm }) =>
       `${node} serves a read under its lease from term ${term}, but ${leader} is already the leader in term ${leaderTerm}.`,
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>
-      `${node} executes ${client}’s command ${seq}, “${value}”, at indices ${first} and ${again}.`,
+      first === null
+        ? changedTooLate(node, client, seq, value)
+        : `${node} executes ${client}’s command ${seq}, “${value}”, at indices ${first} and ${again}.`,
     NoNeedlessElection: ({ leader, term, node, newTerm, since }) =>
       `${leader} has been the leader in term ${term} with a reachable majority for ${since} ms, but ${node} moves to term ${newTerm}.`,
     TimeoutSinceLeader: ({ node, leader, term, left, timeout }) =>

@@ -1,4 +1,5 @@
 /** When each of Raft's properties has had a real case, unless its own definition says so. */
+import { hasChangedMembers } from '#protocols/shared/client/verify/membership-changes.ts';
 import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
 import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
 import { quorumPremise } from '#protocols/shared/kit/verify/premises.ts';
@@ -35,7 +36,8 @@ export const CASES: Cases<State, Message, Durable, RaftObserved, RaftProperty> =
     const { before, after } = memoryChange(moment, was) ?? {};
     return before?.role === 'leader' && after?.role === 'leader' && before.log !== after.log;
   },
-  ExactlyOnce: (moment) =>
+  ExactlyOnce: (moment, _was, { changes }) =>
+    hasChangedMembers(changes) ||
     claimed(moment, 'applies').some(({ executed, session, seq }) => executed && session !== null && seq > 0),
   Electable: commits,
   CommittedOnQuorum: commits,

@@ -33,6 +33,6 @@ export const CASES: Cases<State, Message, Durable, TwoPhaseObserved, TwoPhasePro
     meetsDeadline: (_moment, _was, { unended }, before) => unended.length < before.unended.length,
     unmetPremise,
   },
-  HeuristicDamage: (_moment, _was, { guessed, transactions }) =>
-    guessed && transactions.some(({ outcome, heuristics }) => outcome !== null && Object.keys(heuristics).length > 0),
+  HeuristicDamage: (_moment, _was, { transactions }) =>
+    transactions.some(({ outcome, heuristics }) => outcome !== null && Object.keys(heuristics).length > 0),
 };

@@ -44,7 +44,10 @@ describe('a delayed write does not overtake its client’s later requests', { ta
     const plan = `${faults}; 6s request c1>n2 get x`;
     const parts = { clients: ['c1', 'c2'], settings };
     expect(run(plan, parts)).toMatchObject({ last: { outcome: 'ok', result: value }, violated: [] });
-    expect(run(plan, parts, 'client-order').last.result).toBe('1');
+    const old = run(plan, parts, 'client-order');
+    expect(old.last.result).toBe('1');
+    // A new leader does not know of earlier syncs, so only the order of the writes is guaranteed.
+    expect(old.violated.some(({ property }) => property === 'ClientOrder')).toBe(value !== null);
   });
 });
 

@@ -5,6 +5,7 @@ import { epochOf, NO_ZXID } from '#protocols/zab/node/zxid.ts';
 import type { PropertyParams } from '#protocols/zab/verify/properties.ts';
 import { nodesHave, list, vote, zxid } from './en-phrases.ts';
 import { isPlaceholderText } from '#protocols/zab/node/txn.ts';
+import { wrongValue } from '#protocols/shared/client/strings/en-violations.ts';
 
 const withValue = (id: number, value: string): string =>
   isPlaceholderText(id, value) ? zxid(id) : `${zxid(id)} “${value}”`;
@@ -58,7 +59,9 @@ export const englishProperties = propertyTexts<PropertyParams>(
     SnapshotCommitted: `Snapshots contain only committed transactions
     A snapshot contains no transaction that could still be removed.`,
     SameState: `Equal histories lead to equal states
-    Servers that have delivered the same transactions have the same data.`,
+    Servers that have delivered the same transactions have the same data, and serve reads from it.`,
+    ClientOrder: `A client’s writes take effect in order
+    A client’s writes are delivered in the order in which it sent them, including those that timed out.`,
     ExactlyOnce: `Each command is executed once
     A command in a session is executed once, even if it is sent several times.`,
     SyncBarrier: `Reads after sync() are up to date
@@ -126,12 +129,20 @@ export const englishProperties = propertyTexts<PropertyParams>(
       `${node} elects ${vote(leader, peerEpoch, id)}, but ${vote(supporter, supporterEpoch, supporterZxid)}, which voted for it, is better.`,
     SnapshotCommitted: ({ node, zxid: id, committed }) =>
       `The snapshot of ${node} contains ${zxid(id)}, but ${committed === 0 ? 'nothing' : `only the history up to ${zxid(committed)}`} is committed.`,
-    SameState: ({ node, other, zxid: id, key, value, otherValue }) =>
-      `${node} and ${other} have both delivered up to ${zxid(id)}, but ${key} is ${quoted(value)} on ${node} and ${quoted(otherValue)} on ${other}.`,
+    SameState(params) {
+      if ('expected' in params) return wrongValue(params);
+      const { node, other, zxid: id, key, value, otherValue } = params;
+      return `${node} and ${other} have both delivered up to ${zxid(id)}, but ${key} is ${quoted(value)} on ${node} and ${quoted(otherValue)} on ${other}.`;
+    },
+    ClientOrder: ({ node, client, seq, zxid: id, value, later, laterZxid }) =>
+      `${node} delivers command ${seq} from ${client}, “${value}”, as ${zxid(id)}, but that client’s later command ${later} was already delivered as ${zxid(laterZxid)}.`,
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>
       `${node} executes command ${seq} from ${client}, “${value}”, as ${zxid(first)} and again as ${zxid(again)}.`,
-    SyncBarrier: ({ op, node, epoch, lastCommitted, committed, isCurrent }) =>
-      `When the client sent ${op}, ${zxid(committed)} was committed in epoch ${epoch}, but ${node} replies with its state as of ${lastCommitted === 0 ? 'the beginning' : zxid(lastCommitted)}.${ifCurrent(isCurrent)}`,
+    SyncBarrier(params) {
+      if ('expected' in params) return wrongValue(params);
+      const { op, node, epoch, lastCommitted, committed, isCurrent } = params;
+      return `When the client sent ${op}, ${zxid(committed)} was committed in epoch ${epoch}, but ${node} replies with its state as of ${lastCommitted === 0 ? 'the beginning' : zxid(lastCommitted)}.${ifCurrent(isCurrent)}`;
+    },
     BestElected: ({ node, leader, better, peerEpoch, zxid: id, betterEpoch, betterZxid }) =>
       `${node} elects ${vote(leader, peerEpoch, id)}, but ${vote(better, betterEpoch, betterZxid)}, which took part, is better.`,
     LeaderInTime: ({ voters, since }) =>

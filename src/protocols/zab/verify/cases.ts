@@ -1,4 +1,5 @@
 /** When each of ZAB's properties has had a real case, unless its own definition says so. */
+import { items } from '#base/sequence.ts';
 import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
 import { SLOW_NETWORK } from '#protocols/shared/kit/verify/premises.ts';
 import { hasSent, type Cases } from '#protocols/shared/kit/verify/properties.ts';
@@ -45,11 +46,16 @@ export const CASES: Cases<State, Message, Durable, ZabObserved, ZabProperty> = {
     const snapshot = diskOf(world.nodes[node ?? ''])?.snapshot;
     return snapshot !== undefined && snapshot.zxid > 0 && snapshot !== diskOf(was.nodes[node!])?.snapshot;
   },
-  SameState: (moment, _was, { deliveries }) =>
+  SameState: (moment, _was, { deliveries, reference }) =>
     deliveries.length > 0 &&
-    serversUp(moment.world).filter(
-      (one) => one.phase === 'BROADCAST' && one.lastCommitted === actor(moment)?.lastCommitted,
-    ).length > 1,
+    (reference !== null ||
+      serversUp(moment.world).filter(
+        (one) => one.phase === 'BROADCAST' && one.lastCommitted === actor(moment)?.lastCommitted,
+      ).length > 1),
+  ClientOrder: (_moment, _was, { deliveries, executed }) =>
+    deliveries.some(
+      ({ client, seq }) => client !== null && seq > 0 && items(executed[client]!).filter(Boolean).length > 1,
+    ),
   ExactlyOnce: (moment) => claims(moment, 'delivers').some(({ session, seq }) => session !== null && seq > 0),
   SyncBarrier: (moment) => claims(moment, 'reads').some(({ mode }) => mode === 'sync'),
   BestElected: {

@@ -10,12 +10,26 @@ import type { Observer } from '#model/property.ts';
 import type { Draft, Millis, NodeId, OpId } from '#model/protocol.ts';
 import { shallowEqual } from '#model/turn.ts';
 import { readMode } from '#protocols/shared/client/node/key-value.ts';
-import { deliveredBy, lastLogged, type Log } from '#protocols/zab/node/history.ts';
+import {
+  initialReference,
+  pendingCommand,
+  withCommand,
+  type ReferenceStore,
+} from '#protocols/shared/client/verify/reference-store.ts';
+import { deliveredBy, lastLogged, txnAt, type Log } from '#protocols/zab/node/history.ts';
 import type { ClaimParams, NoteParams } from '#protocols/zab/node/notes.ts';
 import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
 import { counterOf, epochOf, type Zxid } from '#protocols/zab/node/zxid.ts';
 import { observeLiveness, INITIAL_LIVENESS } from './liveness.ts';
-import { isBetterVote, memoryOf, writtenOf, type VoteRank, type ZabMoment, type ZabWorld } from './records.ts';
+import {
+  isBetterVote,
+  latestOf,
+  memoryOf,
+  writtenOf,
+  type VoteRank,
+  type ZabMoment,
+  type ZabWorld,
+} from './records.ts';
 
 /** `epoch` is the epoch of the leader that committed the transaction. Leaders of later epochs must have it. */
 export interface CommittedTxn {
@@ -29,9 +43,7 @@ export interface CommittedTxn {
  * A delivery in this event. `previous` is what this server delivered before it, and `expected` is what other servers
  * delivered next, if anything.
  */
-export interface Delivery {
-  readonly zxid: Zxid;
-  readonly value: string;
+export interface Delivery extends Readonly<ClaimParams['delivers']> {
   readonly previous: Zxid;
   readonly expected: CommittedTxn | null;
 }
@@ -65,6 +77,7 @@ export const NOTHING = {
   reads: {} as { readonly [op: OpId]: ByEpoch<Zxid> },
   /** For each client, the zxid under which each command was first executed, or 0 if it was not. Indexed by seq - 1. */
   executed: {} as ByNode<Sequence<Zxid>>,
+  reference: null as ReferenceStore,
   /** How each learner was last synchronised and by which leader, for the panels. */
   syncs: {} as ByNode<NoteParams['sync-chosen'] & { readonly leader: NodeId }>,
   liveness: INITIAL_LIVENESS,
@@ -73,7 +86,7 @@ export const NOTHING = {
 export type ZabObserved = Readonly<typeof NOTHING>;
 
 export const zabObserver: Observer<State, Message, Durable, ZabObserved> = {
-  initial: () => NOTHING,
+  initial: ({ disks }) => ({ ...NOTHING, reference: initialReference(disks) }),
   observe(observed, moment, was) {
     const next = observeClaims(observed, moment, was);
     const liveness = observeLiveness(observed.liveness, moment, was);
@@ -93,7 +106,8 @@ export function observeClaims(observed: ZabObserved, moment: ZabMoment, was: Zab
     if (effect.type === 'fact') {
       const { fact } = effect;
       if (fact.type === 'leads') observeLeader(next, node, fact.epoch, world);
-      else if (fact.type === 'claims') CLAIMS[fact.claim as keyof ClaimParams]?.(next, node, fact.with as never, world);
+      else if (fact.type === 'claims')
+        CLAIMS[fact.claim as keyof ClaimParams]?.(next, node, fact.with as never, world, was);
     } else if (effect.type === 'note' && effect.note === 'sync-chosen') {
       const chosen = effect.with as NoteParams['sync-chosen'];
       next.syncs = { ...next.syncs, [chosen.learner]: { ...chosen, leader: node } };
@@ -106,6 +120,8 @@ export function observeClaims(observed: ZabObserved, moment: ZabMoment, was: Zab
   const here = memoryOf(world.nodes[node])?.lastCommitted;
   if (here !== undefined && here !== (next.places[node]?.last ?? 0)) {
     if (next.committed.length === 0) next.given = Math.max(next.given, here);
+    // A snapshot of an uncommitted history takes a server past everything that was delivered.
+    if (here > (next.reference?.upTo ?? Infinity)) next.reference = null;
     deliveredUpTo(next, node, here);
   }
   return shallowEqual(observed, next) ? observed : next;
@@ -130,7 +146,7 @@ function observeLeader(observed: Draft<ZabObserved>, leader: NodeId, epoch: numb
     observed.initial = { ...observed.initial, [epoch]: { leader, lastZxid: lastLogged(state), log: state.log } };
 }
 
-type Observe<T> = (observed: Draft<ZabObserved>, node: NodeId, params: T, world: ZabWorld) => void;
+type Observe<T> = (observed: Draft<ZabObserved>, node: NodeId, params: T, world: ZabWorld, was: ZabWorld) => void;
 
 const CLAIMS: { readonly [C in keyof ClaimParams]?: Observe<ClaimParams[C]> } = {
   /** After a restart, a server may enter the same round again. The weaker of its two starting votes is kept. */
@@ -148,21 +164,46 @@ const CLAIMS: { readonly [C in keyof ClaimParams]?: Observe<ClaimParams[C]> } = 
   commits(observed, _node, { zxid, epoch }) {
     if ((observed.commits[epoch] ?? -1) < zxid) observed.commits = { ...observed.commits, [epoch]: zxid };
   },
-  delivers(observed, node, { zxid, value, client, session, seq }, world) {
+  delivers(observed, node, claim, world, was) {
+    const { zxid, value, client, session, seq } = claim;
     const { last, most } = observed.places[node] ?? { last: 0, most: 0 };
     const expected = committedAfter(observed, last);
     const epoch = memoryOf(world.nodes[node])?.currentEpoch ?? 0;
     if ((lastCommitted(observed)?.zxid ?? 0) < zxid)
       observed.committed = append(observed.committed, { zxid, value, epoch, by: node });
     observed.places = { ...observed.places, [node]: { last: zxid, most: Math.max(most, zxid) } };
-    observed.deliveries = [...observed.deliveries, { zxid, value, previous: last, expected }];
-    if (session === null || client === null || seq < 1) return;
+    const delivery = { zxid, value, client, session, seq, previous: last, expected };
+    observed.deliveries = [...observed.deliveries, delivery];
+    observed.reference = referenceAfter(observed.reference, delivery, node, world, was);
+    if (client === null || seq < 1) return;
     let own = observed.executed[client] ?? sequence<Zxid>();
     if ((at(own, seq - 1) ?? 0) !== 0) return;
     while (own.length < seq) own = append(own, 0);
     observed.executed = { ...observed.executed, [client]: replace(own, seq - 1, zxid) };
   },
 };
+
+/** The reference store executes the client's command, and not the change that the leader has derived from it. */
+function referenceAfter(
+  reference: ReferenceStore,
+  delivery: Delivery,
+  node: NodeId,
+  world: ZabWorld,
+  was: ZabWorld,
+): ReferenceStore {
+  const { zxid, value, client, seq, expected } = delivery;
+  if (reference === null) return null;
+  if (expected !== null) return expected.zxid === zxid && expected.value === value ? reference : null;
+  if (zxid <= reference.upTo) return null;
+  const txnIn = ({ nodes }: ZabWorld) => {
+    const log = latestOf(nodes[node])?.log;
+    return log === undefined ? null : txnAt(log, zxid);
+  };
+  // A single voter can log, deliver and purge a transaction in one step. Its client then still has the command.
+  const txn = txnIn(world) ?? txnIn(was);
+  const command = txn !== null && 'command' in txn ? txn.command : seq > 0 ? pendingCommand(world, client, seq) : null;
+  return withCommand(reference, zxid, command);
+}
 
 /** The position of the first transaction after `zxid` in the delivery order. */
 export function placeAfter({ committed }: ZabObserved, zxid: Zxid): number {

@@ -4,6 +4,7 @@ import { at, items } from '#base/sequence.ts';
 import { exemptionOf } from '#model/property.ts';
 import type { Params } from '#model/protocol.ts';
 import { markIfCurrent } from '#protocols/shared/client/verify/current-value.ts';
+import { checkingResponses, differingKey, findWrongData } from '#protocols/shared/client/verify/reference-store.ts';
 import { needsSessions } from '#protocols/shared/client/verify/sessions.ts';
 import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/shared/kit/verify/properties.ts';
 import { CASES } from './cases.ts';
@@ -12,9 +13,19 @@ import { isBetterVote, recordChange, leadersOf, memoryOf, isTrueQuorum, serversU
 import { lastLogged, txnAt } from '#protocols/zab/node/history.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 import { counterOf, epochOf, type Zxid } from '#protocols/zab/node/zxid.ts';
-import { always, claims, eachClaim, eachDelivery, newLeader, sometimes, timed, where } from './property.ts';
+import {
+  always,
+  claims,
+  eachClaim,
+  eachDelivery,
+  newLeader,
+  sometimes,
+  timed,
+  where,
+  withBystanders,
+} from './property.ts';
 import { clientAnswered } from '#protocols/shared/kit/verify/each.ts';
-import type { Store } from '#protocols/shared/client/node/key-value.ts';
+import { readMode } from '#protocols/shared/client/node/key-value.ts';
 import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
 import { timeToEstablish } from './liveness.ts';
 import { numberSetting, ticksToMillis, isVoter, votersOf } from '#protocols/zab/node/settings.ts';
@@ -148,20 +159,43 @@ const PROPERTIES = {
   ...DISK_PROPERTIES,
 
   // Guarantees that clients can observe
-  /** Serving servers that have delivered the same transactions have the same state. */
-  SameState: always('ZooKeeper (USENIX ATC 2010) §4.1', 'states', (moment, was) => {
-    const change = recordChange(moment, was);
-    const [before, own] = [memoryOf(change?.before), memoryOf(change?.after)];
-    if (own?.phase !== 'BROADCAST' || (before?.phase === 'BROADCAST' && before.machine === own.machine)) return null;
-    const { lastCommitted: zxid, machine } = own;
-    const other = serversUp(moment.world).find(
-      (one) => one !== own && one.phase === 'BROADCAST' && one.lastCommitted === zxid,
-    );
-    const key = other === undefined ? null : difference(machine.store, other.machine.store);
-    if (other === undefined || key === null) return null;
-    const [value = null, otherValue = null] = [getOwn(machine.store, key), getOwn(other.machine.store, key)];
-    return { node: own.env.self, other: other.env.self, zxid, key, value, otherValue };
-  }),
+  /** A serving server's data, and what it responds to a read, follow from the transactions that it has delivered. */
+  SameState: checkingResponses(
+    always('ZooKeeper (USENIX ATC 2010) §4.1', (moment, was, { reference }) => {
+      const change = recordChange(moment, was);
+      const [before, own] = [memoryOf(change?.before), memoryOf(change?.after)];
+      if (own?.phase !== 'BROADCAST') return null;
+      const { lastCommitted: zxid, machine } = own;
+      if (before?.phase === 'BROADCAST' && before.machine === machine && before.lastCommitted === zxid) return null;
+      const other = serversUp(moment.world).find(
+        (one) => one !== own && one.phase === 'BROADCAST' && one.lastCommitted === zxid,
+      );
+      const key = other === undefined ? null : differingKey(machine.store, other.machine.store);
+      if (other === undefined || key === null) return findWrongData(reference, own.env.self, zxid, machine.store);
+      const [value = null, otherValue = null] = [getOwn(machine.store, key), getOwn(other.machine.store, key)];
+      return { node: own.env.self, other: other.env.self, zxid, key, value, otherValue };
+    }),
+    ({ node, command }, _observed, { nodes }) => {
+      const state = memoryOf(nodes[node]);
+      return state === null || readMode(command, state.env.config) === 'sync' ? undefined : state.lastCommitted;
+    },
+  ),
+
+  /** This includes the writes that the client has given up on. A repeated command is left to `ExactlyOnce`. */
+  ClientOrder: withBystanders(
+    eachDelivery('ZooKeeper (USENIX ATC 2010) §2.3, FIFO client order', (delivery, node, { executed }) => {
+      const { zxid, value, client, session, seq, expected } = delivery;
+      const own = client === null || seq < 1 || expected !== null ? undefined : executed[client];
+      if (own === undefined || (session !== null && at(own, seq - 1) !== zxid)) return null;
+      for (let later = seq + 1; later <= own.length; later += 1) {
+        const laterZxid = at(own, later - 1)!;
+        if (laterZxid !== 0 && laterZxid < zxid) return { node, client: client!, seq, zxid, value, later, laterZxid };
+      }
+      return null;
+    }),
+    // A lost disk can explain this only if it has made the servers' histories differ.
+    (_disk, _params, { reference }) => reference !== null,
+  ),
 
   /** A command with a session is executed under one zxid only, however often it was sent. */
   ExactlyOnce: needsSessions(
@@ -178,16 +212,24 @@ const PROPERTIES = {
    * sync() guarantees only the commits of the current epoch, because a deposed leader that has not noticed yet also
    * completes it.
    */
-  SyncBarrier: eachClaim('ZooKeeper (USENIX ATC 2010) §4.4', 'reads', (read, node, observed, world) => {
-    const { op, mode, lastCommitted, epoch } = read;
-    const committed = mode === 'sync' ? (observed.reads[op]?.[epoch] ?? 0) : 0;
-    if (lastCommitted >= committed) return null;
-    const missed = items(observed.committed).flatMap(({ zxid, value }) =>
-      zxid > lastCommitted && zxid <= committed ? [value] : [],
-    );
-    const isUpToDate = (server: ServerState): boolean => server.lastCommitted >= committed;
-    return { op, node, epoch, lastCommitted, committed, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
-  }),
+  SyncBarrier: checkingResponses(
+    eachClaim('ZooKeeper (USENIX ATC 2010) §4.4', 'reads', (read, node, observed, world) => {
+      const { op, mode, lastCommitted, epoch } = read;
+      const committed = mode === 'sync' ? (observed.reads[op]?.[epoch] ?? 0) : 0;
+      if (lastCommitted >= committed) return null;
+      const missed = items(observed.committed).flatMap(({ zxid, value }) =>
+        zxid > lastCommitted && zxid <= committed ? [value] : [],
+      );
+      const isUpToDate = (server: ServerState): boolean => server.lastCommitted >= committed;
+      return { op, node, epoch, lastCommitted, committed, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
+    }),
+    ({ node, op, command }, { reads }, { nodes }) => {
+      const state = memoryOf(nodes[node]);
+      return state !== null && readMode(command, state.env.config) === 'sync'
+        ? Math.max(state.lastCommitted, reads[op]?.[state.currentEpoch] ?? 0)
+        : undefined;
+    },
+  ),
 
   // Liveness without faults
   /**
@@ -305,10 +347,4 @@ function missed(observed: ZabObserved, { env, currentEpoch: epoch, log, snapshot
 /** False for transactions that are hidden by a scenario's starting snapshot. */
 function isKnown({ given }: ZabObserved, { zxid }: Delivery): boolean {
   return zxid > given;
-}
-
-/** The first key at which two stores differ. */
-function difference(a: Store, b: Store): string | null {
-  if (a === b) return null;
-  return Object.keys({ ...a, ...b }).find((key) => getOwn(a, key) !== getOwn(b, key)) ?? null;
 }

@@ -7,7 +7,12 @@ import { memoryOf, type ZabMoment, type ZabWorld } from './records.ts';
 import type { ClaimParams } from '#protocols/zab/node/notes.ts';
 import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
 
-export const { always, timed, sometimes, where } = propertyMakers<State, Message, Durable, ZabObserved>();
+export const { always, timed, sometimes, where, withBystanders } = propertyMakers<
+  State,
+  Message,
+  Durable,
+  ZabObserved
+>();
 
 export const claims = claimsOf<ClaimParams>();
 export const eachClaim = propertiesOnClaims<State, Message, Durable, ZabObserved, ClaimParams>();

@@ -3,6 +3,7 @@ import { at, atAfterGap } from '#base/sequence.ts';
 import { exemptionOf } from '#model/property.ts';
 import type { Env } from '#model/protocol.ts';
 import { markIfCurrent } from '#protocols/shared/client/verify/current-value.ts';
+import { checkingResponses } from '#protocols/shared/client/verify/reference-store.ts';
 import { needsSessions } from '#protocols/shared/client/verify/sessions.ts';
 import { hasWrongServerClock, isStaleWithout } from '#protocols/shared/client/verify/stale-reads.ts';
 import { isHealthy } from '#protocols/shared/kit/verify/connectivity.ts';
@@ -15,10 +16,12 @@ import type { ServerState } from '#protocols/raft/node/state.ts';
 import { claimed, timedProperty, onClaims, sometimes, timed, withBystanders } from './property.ts';
 
 export const CLIENT_PROPERTIES = {
-  /** A command with a session is executed at only one log index, however often it was sent. */
+  /** A membership change, or a command with a session, is executed at only one log index, however often it was sent. */
   ExactlyOnce: needsSessions(
     onClaims('Raft §6.3', 'applies', (applied, node, observed) => {
       const { client, session, seq, index, executed, value } = applied;
+      const { repeated } = observed.changes;
+      if (repeated?.again === index) return { node, ...repeated, value };
       if (!executed || session === null || client == null || seq < 1) return null;
       const own = observed.executed[client];
       const first = own === undefined ? 0 : (at(own, seq - 1) ?? 0);
@@ -29,17 +32,22 @@ export const CLIENT_PROPERTIES = {
 
   /** A read reflects everything that was committed when it was sent. Local reads can violate this. */
   ReadSafety: withBystanders(
-    onClaims('Raft §6.4', 'reads', ({ op, index }, node, observed, world) => {
-      const committed = observed.reads[op];
-      if (committed === undefined || index >= committed) return null;
-      const missed = Array.from(
-        { length: committed - index },
-        (_, i) => atAfterGap(observed.committed, index + i)?.value,
-      );
-      const isUpToDate = ({ lastApplied }: ServerState): boolean => lastApplied >= committed;
-      return { op, node, index, committed, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
-    }),
-    (disk, { op, node, committed }, _observed, moment) => {
+    checkingResponses(
+      onClaims('Raft §6.4', 'reads', ({ op, index }, node, observed, world) => {
+        const committed = observed.reads[op];
+        if (committed === undefined || index >= committed) return null;
+        const missed = Array.from(
+          { length: committed - index },
+          (_, i) => atAfterGap(observed.committed, index + i)?.value,
+        );
+        const isUpToDate = ({ lastApplied }: ServerState): boolean => lastApplied >= committed;
+        return { op, node, index, committed, ...markIfCurrent(world, { op, node, missed, isUpToDate }) };
+      }),
+      ({ op }, { reads }) => reads[op],
+    ),
+    (disk, params, _observed, moment) => {
+      if ('expected' in params) return false;
+      const { op, node, committed } = params;
       const { mode } = claimed(moment, 'reads').find((read) => read.op === op)!;
       const [latest] = [...leadersOf(moment.world)].toSorted((a, b) => b.currentTerm - a.currentTerm);
       const leader = latest && { node: latest.env.self, isCurrent: latest.commitIndex >= committed };

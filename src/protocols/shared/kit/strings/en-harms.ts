@@ -16,8 +16,8 @@ export const harmStrings = defineStrings('harms', {
     `${first} and ${second} both won term ${term}, because ${node} voted for both.`,
   disrupted: ({ leader }: Failure) =>
     `A needless election disrupted the leader, ${leader}, although it could reach a majority.`,
-  executedTwice: ({ client }: Failure) =>
-    `${client}’s request was executed twice, because it was not recognised as a duplicate.`,
+  executedTwice: ({ client, first }: { client: string; first: number | null }) =>
+    `${client}’s request was executed ${first === null ? 'after it had finished' : 'twice'}, because it was not recognised as a duplicate.`,
   oldLease: ({ node, leader }: Failure) =>
     `${node} risked a stale read, because it trusted its lease when ${leader} was already the leader.`,
   olderLeader: ({ leader, follower }: Failure) =>
@@ -28,8 +28,10 @@ export const harmStrings = defineStrings('harms', {
     `${node} finished synchronising with the leader, ${leader}, although their histories differed.`,
   dirtySnapshot: ({ node }: Failure) =>
     `${node} saved an uncommitted write in its snapshot, where truncating the log cannot undo it.`,
-  differentData: ({ node, other, key }: Failure) =>
-    `${node} and ${other} had different values of ${key}, although they had applied the same writes.`,
+  differentData: ({ node, other, key }: { node: string; other?: string; key: string }) =>
+    other === undefined
+      ? `${node}’s value of ${key} did not match the writes that it had applied.`
+      : `${node} and ${other} had different values of ${key}, although they had applied the same writes.`,
   skippedSlot: ({ node, slot }: Failure) =>
     `The replicas could diverge, because ${node} executed slot ${slot} out of order.`,
   wrongMembers: ({ slot }: Failure) =>

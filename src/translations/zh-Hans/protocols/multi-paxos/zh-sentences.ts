@@ -6,6 +6,7 @@ import { noteTexts, propertyTexts } from '#translations/texts.ts';
 import { inBallot } from '#translations/zh-Hans/protocols/shared/kit/zh-ballots.ts';
 import { withSelf, ifCurrent } from '#translations/zh-Hans/zh-phrases.ts';
 import { joinList, list, zh } from '#translations/zh-Hans/zh-text.ts';
+import { changedTooLate, wrongValue } from '#translations/zh-Hans/protocols/shared/client/zh-violations.ts';
 
 type Off = readonly MultiPaxosRule[];
 
@@ -237,7 +238,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     PrefixExec: `命令相同，顺序相同
     所有节点按相同的顺序执行相同的命令，只是有些节点可能落后。`,
     ExactlyOnce: `恰好执行一次
-    属于某个会话的命令，即使在多个槽位上都被决定，也只在其中一个槽位执行。`,
+    成员变更和属于某个会话的命令，即使在多个槽位上都被决定，也只在其中一个槽位执行。`,
     ReadSafety: `线性一致读
     客户端发出读请求时已决定的所有槽位，都会反映在读取结果中。`,
     Lease: `只有最新的 Leader 处理租约读
@@ -282,12 +283,20 @@ export const chineseProperties = propertyTexts<PropertyParams>(
       zh`槽位 ${slot} 已在${inBallot(firstBallot)} 下选定“${first}”，现在又在${inBallot(secondBallot)} 下选定了“${second}”。`,
     LogAgreement: ({ node, slot, value, first, firstValue }) =>
       zh`${node} 获知槽位 ${slot} 的值是“${value}”，但 ${first} 获知的是“${firstValue}”。`,
-    PrefixExec: ({ node, slot, value, first, firstValue }) =>
-      zh`${node} 在槽位 ${slot} 执行“${value}”，但 ${first} 在该槽位执行的是“${firstValue}”。`,
+    PrefixExec(params) {
+      if ('expected' in params) return wrongValue(params);
+      const { node, slot, value, first, firstValue } = params;
+      return zh`${node} 在槽位 ${slot} 执行“${value}”，但 ${first} 在该槽位执行的是“${firstValue}”。`;
+    },
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>
-      zh`${node} 在槽位 ${again} 执行 ${client} 的操作 ${seq}（“${value}”），但这个操作已在槽位 ${first} 执行过。`,
-    ReadSafety: ({ op, node, slot, decided, isCurrent }) =>
-      zh`${node} 用截至槽位 ${slot} 的状态处理读操作 ${op}，但客户端发出请求之前，槽位 ${decided} 就已决定。${ifCurrent(isCurrent)}`,
+      first === null
+        ? changedTooLate(node, client, seq, value)
+        : zh`${node} 在槽位 ${again} 执行 ${client} 的操作 ${seq}（“${value}”），但这个操作已在槽位 ${first} 执行过。`,
+    ReadSafety(params) {
+      if ('expected' in params) return wrongValue(params);
+      const { op, node, slot, decided, isCurrent } = params;
+      return zh`${node} 用截至槽位 ${slot} 的状态处理读操作 ${op}，但客户端发出请求之前，槽位 ${decided} 就已决定。${ifCurrent(isCurrent)}`;
+    },
     Lease: ({ node, ballot: own, leader, leaderBallot }) =>
       zh`${node} 凭${inBallot(own)} 的租约处理读请求，但 ${leader} 已经是${inBallot(leaderBallot)} 的 Leader。`,
     SlotValue: ({ slot, ballot: number, first, second, node }) =>

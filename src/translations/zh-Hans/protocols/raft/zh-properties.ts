@@ -4,6 +4,7 @@ import { propertyTexts } from '#translations/texts.ts';
 import { ifCurrent } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 import { placeholderCommand } from '#protocols/raft/node/log.ts';
+import { changedTooLate, wrongValue } from '#translations/zh-Hans/protocols/shared/client/zh-violations.ts';
 
 const entryName = (value: string, index: number, term: number, bare = '条目'): string =>
   value === placeholderCommand(index, term) ? bare : `“${value}”`;
@@ -50,7 +51,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     Lease: `只有最新的 Leader 处理租约读
       凭租约处理读请求的节点一定是最新的 Leader。前提是时钟漂移不超过上限，而且没有手动触发选举定时器。`,
     ExactlyOnce: `每条命令只执行一次
-      会话中的命令即使发送多次，也只执行一次。`,
+      成员变更和会话中的命令即使发送多次，也只执行一次。`,
     NoNeedlessElection: `Leader 与多数派连通时不会改选
       Leader 只要与多数派保持连通，就一直是 Leader。`,
     TimeoutSinceLeader: `Follower 不会提前发起选举
@@ -80,8 +81,11 @@ export const chineseProperties = propertyTexts<PropertyParams>(
       zh`任期 ${term} 的 Leader ${leader} 在索引 ${index} 上原本是任期 ${was} 的条目，现在却${holds(now)}。`,
     LeaderCompleteness: ({ leader, term, index, entryTerm, commitTerm, found }) =>
       zh`任期 ${entryTerm} 的条目 ${index} 已在任期 ${commitTerm} 提交，但任期 ${term} 的 Leader ${leader} 在该位置上${holds(found)}。`,
-    StateMachineSafety: ({ node, index, term, value, first, firstTerm, firstValue }) =>
-      zh`${node} 在索引 ${index} 上提交了任期 ${term} 的${value === null ? '快照' : entryName(value, index, term)}，但 ${first} 在该位置上提交的是任期 ${firstTerm} 的${entryName(firstValue, index, firstTerm)}。`,
+    StateMachineSafety(params) {
+      if ('expected' in params) return wrongValue(params);
+      const { node, index, term, value, first, firstTerm, firstValue } = params;
+      return zh`${node} 在索引 ${index} 上提交了任期 ${term} 的${value === null ? '快照' : entryName(value, index, term)}，但 ${first} 在该位置上提交的是任期 ${firstTerm} 的${entryName(firstValue, index, firstTerm)}。`;
+    },
     CommitInLog: ({ node, snapshotIndex, lastApplied, commitIndex, lastIndex }) =>
       zh`${node} 的快照索引是 ${snapshotIndex}，已应用索引是 ${lastApplied}，提交索引是 ${commitIndex}，日志末尾索引是 ${lastIndex}。`,
     CommittedOnQuorum: ({ index, term, leader, holders, voters }) =>
@@ -101,12 +105,17 @@ export const chineseProperties = propertyTexts<PropertyParams>(
         return zh`${node} 在条目 ${index} 把成员配置从 ${set(otherVoters)} 改为 ${set(voters)}，两者的多数派可能不相交。`;
       return zh`${node} 截至条目 ${index} 的快照中，成员配置是 ${set(voters)}，但条目 ${other} 提交的是 ${set(otherVoters)}。`;
     },
-    ReadSafety: ({ op, node, index, committed, isCurrent }) =>
-      zh`客户端发出操作 ${op} 时，日志已提交到条目 ${committed}，而 ${node} 读取的是条目 ${index} 处的状态。${ifCurrent(isCurrent)}`,
+    ReadSafety(params) {
+      if ('expected' in params) return wrongValue(params);
+      const { op, node, index, committed, isCurrent } = params;
+      return zh`客户端发出操作 ${op} 时，日志已提交到条目 ${committed}，而 ${node} 读取的是条目 ${index} 处的状态。${ifCurrent(isCurrent)}`;
+    },
     Lease: ({ node, term, leader, leaderTerm }) =>
       zh`${node} 凭任期 ${term} 的租约处理了读请求，但 ${leader} 已经是任期 ${leaderTerm} 的 Leader。`,
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>
-      zh`${node} 在索引 ${first} 和 ${again} 上都执行了 ${client} 的命令 ${seq}（“${value}”）。`,
+      first === null
+        ? changedTooLate(node, client, seq, value)
+        : zh`${node} 在索引 ${first} 和 ${again} 上都执行了 ${client} 的命令 ${seq}（“${value}”）。`,
     NoNeedlessElection: ({ leader, term, node, newTerm, since }) =>
       zh`${leader} 是任期 ${term} 的 Leader，与多数派保持连通已有 ${since} ms，${node === leader ? '却' : `${node} 却`}进入了任期 ${newTerm}。`,
     TimeoutSinceLeader: ({ node, leader, term, left, timeout }) =>

@@ -5,6 +5,7 @@ import { ifCurrent } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 import { history, vote, zxid } from './zh-phrases.ts';
 import { isPlaceholderText } from '#protocols/zab/node/txn.ts';
+import { wrongValue } from '#translations/zh-Hans/protocols/shared/client/zh-violations.ts';
 
 const withValue = (id: number, value: string): string =>
   isPlaceholderText(id, value) ? zxid(id) : `${zxid(id)}“${value}”`;
@@ -56,7 +57,9 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     SnapshotCommitted: `快照只包含已提交的事务
       快照中没有任何仍可能被删除的事务。`,
     SameState: `事务历史相同，状态就相同
-      交付了相同事务的节点，数据也相同。`,
+      交付了相同事务的节点，数据也相同，并用这些数据处理读请求。`,
+    ClientOrder: `同一客户端的写入按顺序生效
+      客户端的写入按照发送的顺序交付，已超时的写入也不例外。`,
     ExactlyOnce: `每条命令只执行一次
       会话中的命令即使发送多次，也只执行一次。`,
     SyncBarrier: `sync() 之后能读到最新值
@@ -123,12 +126,20 @@ export const chineseProperties = propertyTexts<PropertyParams>(
       zh`${node} 选出了 ${vote(leader, peerEpoch, id)}，但投票给它的 ${vote(supporter, supporterEpoch, supporterZxid)}更优。`,
     SnapshotCommitted: ({ node, zxid: id, committed }) =>
       zh`${node} 的快照包含 ${zxid(id)}，但${committed === 0 ? '还没有任何事务提交' : zh`事务历史只提交到 ${zxid(committed)}`}。`,
-    SameState: ({ node, other, zxid: id, key, value, otherValue }) =>
-      zh`${node}、${other} 都已交付到 ${zxid(id)}，但 ${key} 在 ${node} 上${hasValue(value)}，在 ${other} 上却${hasValue(otherValue)}。`,
+    SameState(params) {
+      if ('expected' in params) return wrongValue(params);
+      const { node, other, zxid: id, key, value, otherValue } = params;
+      return zh`${node}、${other} 都已交付到 ${zxid(id)}，但 ${key} 在 ${node} 上${hasValue(value)}，在 ${other} 上却${hasValue(otherValue)}。`;
+    },
+    ClientOrder: ({ node, client, seq, zxid: id, value, later, laterZxid }) =>
+      zh`${node} 把 ${client} 的命令 ${seq}“${value}”作为 ${zxid(id)} 交付，但该客户端后发送的命令 ${later} 已经作为 ${zxid(laterZxid)} 交付了。`,
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>
       zh`${node} 把 ${client} 的命令 ${seq}“${value}”执行了两次，分别是 ${zxid(first)} 和 ${zxid(again)}。`,
-    SyncBarrier: ({ op, node, epoch, lastCommitted, committed, isCurrent }) =>
-      zh`客户端发送 ${op} 时，${zxid(committed)} 已在 epoch ${epoch} 中提交，${node} 却用${lastCommitted === 0 ? '初始' : zh`截至 ${zxid(lastCommitted)} 的`}状态回复。${ifCurrent(isCurrent)}`,
+    SyncBarrier(params) {
+      if ('expected' in params) return wrongValue(params);
+      const { op, node, epoch, lastCommitted, committed, isCurrent } = params;
+      return zh`客户端发送 ${op} 时，${zxid(committed)} 已在 epoch ${epoch} 中提交，${node} 却用${lastCommitted === 0 ? '初始' : zh`截至 ${zxid(lastCommitted)} 的`}状态回复。${ifCurrent(isCurrent)}`;
+    },
     BestElected: ({ node, leader, better, peerEpoch, zxid: id, betterEpoch, betterZxid }) =>
       zh`${node} 选出了 ${vote(leader, peerEpoch, id)}，但同样参选的 ${vote(better, betterEpoch, betterZxid)}更优。`,
     LeaderInTime: ({ voters, since }) =>

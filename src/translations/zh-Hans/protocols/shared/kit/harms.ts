@@ -9,13 +9,17 @@ export const table = translate<typeof harmStrings>('harms', {
   votedTwice: ({ first, second, term, node }) =>
     zh`${first} 和 ${second} 都赢得了任期 ${term}，因为 ${node} 给两者都投了票。`,
   disrupted: ({ leader }) => zh`Leader ${leader} 能联系到多数派，却被一次不必要的选举干扰。`,
-  executedTwice: ({ client }) => zh`${client} 的请求执行了两次，因为它没有被识别为重复请求。`,
+  executedTwice: ({ client, first }) =>
+    zh`${client} 的请求${first === null ? '在结束之后才被执行' : '执行了两次'}，因为它没有被识别为重复请求。`,
   oldLease: ({ node, leader }) => zh`${node} 可能返回过期的值，因为 ${leader} 已成为 Leader，它却仍相信自己的租约。`,
   olderLeader: ({ leader, follower }) => zh`写入有丢失的风险，因为历史比 ${follower} 旧的 ${leader} 成为了 Leader。`,
   diverged: ({ node }) => zh`历史出现了分叉：${node} 在已应用过另一个写入的位置应用了一个写入。`,
   badSync: ({ node, leader }) => zh`${node} 完成了与 Leader ${leader} 的同步，但两者的历史并不相同。`,
   dirtySnapshot: ({ node }) => zh`${node} 把未提交的写入存入了快照，截断日志也无法撤销它。`,
-  differentData: ({ node, other, key }) => zh`${node} 和 ${other} 应用了相同的写入，${key} 的值却不同。`,
+  differentData: ({ node, other, key }) =>
+    other === undefined
+      ? zh`${node} 上 ${key} 的值与它已应用的写入不符。`
+      : zh`${node} 和 ${other} 应用了相同的写入，${key} 的值却不同。`,
   skippedSlot: ({ node, slot }) => zh`副本可能出现分歧，因为 ${node} 没有按顺序执行槽位 ${slot}。`,
   wrongMembers: ({ slot }) => zh`槽位 ${slot} 可能出现两个值，因为决定它的不是应有的那组节点。`,
   unlocked: ({ key }) => zh`其他事务可能覆盖 ${key}，因为已准备的事务不再持有它的锁。`,
