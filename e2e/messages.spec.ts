@@ -71,6 +71,76 @@ test('a right click and Shift+F10 open the same menu', async ({ lab, page }) => 
   await expect(named(lab, name)).toHaveCount(2);
 });
 
+/** Plays so slowly that the messages stay where they are, and returns an empty spot this far from the nearest one. */
+async function playAndFindSpot(lab: Lab, least: number, most: number): Promise<{ x: number; y: number; name: string }> {
+  await lab.page.evaluate(() => {
+    window.lab.screen.store.setState({ speed: 1e-6 });
+    window.lab.play();
+  });
+  await lab.plays();
+  return lab.cluster.locator('svg[role=group]').evaluate(
+    (svg, [least, most]) => {
+      const marks = [...svg.querySelectorAll('[data-key^="packet "]')];
+      const stage = svg.getBoundingClientRect();
+      // The browser moves a tap to a control nearby, so the surroundings must be empty too.
+      const isEmpty = (x: number, y: number): boolean =>
+        [-12, 12].every((dx) => [-12, 12].every((dy) => document.elementFromPoint(x + dx, y + dy) === svg));
+      for (let y = stage.top; y < stage.bottom; y += 4)
+        for (let x = stage.left; x < stage.right; x += 4) {
+          const gaps = marks.map((mark) => {
+            const { left, right, top, bottom } = mark.getBoundingClientRect();
+            return Math.hypot(Math.max(0, left - x, x - right), Math.max(0, top - y, y - bottom));
+          });
+          const gap = Math.min(...gaps);
+          const name = marks[gaps.indexOf(gap)]!.ariaLabel!;
+          if (gap >= least! && gap <= most! && name.includes('AppendEntries from') && isEmpty(x, y))
+            return { x, y, name };
+        }
+      throw new Error('The stage has no such spot.');
+    },
+    [least, most],
+  );
+}
+
+for (const hasTouch of [false, true])
+  test.describe(hasTouch ? 'with touch' : 'with a mouse', () => {
+    test.use({ hasTouch });
+
+    test('a press near a moving message shows its fields, and one on a server still selects that', async ({
+      lab,
+      page,
+    }) => {
+      const press = ({ x, y }: { x: number; y: number }) =>
+        hasTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y);
+      await lab.openRun({ length: 150, open: 'none' });
+      await page.evaluate(() => {
+        const { moments } = window.lab.store.getState().branch;
+        window.lab.seek(
+          moments.findLastIndex(({ effects }) => effects.filter(({ type }) => type === 'send').length === 4),
+        );
+      });
+      await expect(lab.message('AppendEntries from').first()).toBeVisible();
+      await press(await playAndFindSpot(lab, 50, 70));
+      await expect(lab.selected).toHaveCount(0);
+      const spot = await playAndFindSpot(lab, 36, 42);
+      await press(spot);
+      await expect(lab.selected).toContainText(/AppendEntries from n4 to n\d/.exec(spot.name)![0]);
+      await expect(lab.selected.getByRole('term')).toHaveText([
+        'term',
+        'prevLogIndex',
+        'prevLogTerm',
+        'entries',
+        'leaderCommit',
+      ]);
+      await lab.press('Escape');
+      await playAndFindSpot(lab, 0, Infinity);
+      // The messages have just left n4, so they are all within reach of this press.
+      const { x, y, width, height } = (await lab.node('n4').boundingBox())!;
+      await press({ x: x + width / 2, y: y + height / 2 });
+      await expect(lab.selected).toContainText('Node n4');
+    });
+  });
+
 test('a message can be delayed', async ({ lab, page }) => {
   skipUnlessSampled();
   const name = await sent(lab);
