@@ -1,4 +1,5 @@
-/** The frame rate of the run screen while it plays Raft with five servers at the default speed. */
+/** The frame rate of the run screen while it plays Raft with five servers: continuously, and at 1× under Traffic. */
+import type { Page } from 'playwright';
 import { encodeLink } from '#app/share/codec.ts';
 import { freeClientNames } from '#model/clients.ts';
 import { parsePlan } from '#model/text.ts';
@@ -8,11 +9,27 @@ import { figure, type Figure } from './figures.ts';
 import { loadOf } from './playback.ts';
 import { SITE, withSite } from './site.ts';
 
-/** Playback starts at this event, when the cluster has a leader and a workload. */
+/** Playback starts at this event, when the cluster has a leader. */
 const START = 150;
 
 /** What is open, as a link says it. */
 const SCREENS = { 'drawers closed': 'none', 'Timeline and State open': 'timeline.state.n1' } as const;
+
+/** Under Traffic, each drawer is also measured on its own. */
+const DRAWERS = {
+  'Timeline open': 'timeline',
+  'State open': 'state.n1',
+  'Clients open': 'clients',
+  'Checks open': 'laws',
+} as const;
+
+type Screens = readonly (readonly [name: string, open: string])[];
+
+/** With the Timeline open or guides off, Play would otherwise be continuous. */
+async function startTraffic(page: Page): Promise<void> {
+  await page.evaluate(() => window.lab.screen.playRate.setState(1, true));
+  await page.getByRole('button', { name: 'Traffic', pressed: false }).click();
+}
 
 /** Adds clients up to the limit, as the actions on a card do, and keeps each of them busy. */
 function withFiveClients(scenario: Scenario): Scenario {
@@ -24,20 +41,25 @@ function withFiveClients(scenario: Scenario): Scenario {
 }
 
 export function full(): Promise<readonly Figure[]> {
-  return measureFrames(Object.entries(SCREENS));
+  return measureFrames(Object.entries(SCREENS), Object.entries({ ...SCREENS, ...DRAWERS }));
 }
 
 export function summary(): Promise<readonly Figure[]> {
-  return measureFrames(Object.entries(SCREENS).slice(0, 1));
+  const closed = Object.entries(SCREENS).slice(0, 1);
+  return measureFrames(closed, closed);
 }
 
-async function measureFrames(screens: readonly (readonly [name: string, open: string])[]): Promise<readonly Figure[]> {
+async function measureFrames(screens: Screens, underTraffic: Screens): Promise<readonly Figure[]> {
   const plugin = await loadProtocol('raft');
   const busy = busyCluster(plugin.protocol.name, 7);
-  const cases = screens.flatMap(([name, open]) => [
-    { name, open, scenario: busy },
-    { name: `five clients, ${name}`, open, scenario: withFiveClients(busy) },
-  ]);
+  const idle: Scenario = { ...busy, plan: [] };
+  const cases = [
+    ...screens.flatMap(([name, open]) => [
+      { name, open, scenario: busy },
+      { name: `five clients, ${name}`, open, scenario: withFiveClients(busy) },
+    ]),
+    ...underTraffic.map(([name, open]) => ({ name: `under Traffic, ${name}`, open, scenario: idle })),
+  ];
   return withSite(async (inPage) => {
     const figures: Figure[] = [];
     for (const { name, open, scenario } of cases) {
@@ -46,7 +68,7 @@ async function measureFrames(screens: readonly (readonly [name: string, open: st
       const { time, frames, movingPercent } = await inPage(async (page) => {
         await page.goto(`${SITE}#${fragment}&open=${open}`);
         await page.locator(`html[data-seq="${START}"]:not([data-loading]) [data-next]`).waitFor();
-        return loadOf(page);
+        return loadOf(page, scenario === idle ? startTraffic : undefined);
       });
       const details = `${frames.toFixed(0)} per second, ${(time / frames).toFixed(1)} ms of processor time each`;
       figures.push(figure(`moving frames with five servers, ${name} (${details})`, movingPercent, '%', 95, 'at least'));

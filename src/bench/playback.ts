@@ -14,11 +14,13 @@ export interface Load {
   readonly movingPercent: number;
 }
 
-export async function loadOf(page: Page): Promise<Load> {
+const playContinuously = (page: Page): Promise<void> => page.evaluate(() => window.lab.play());
+
+export async function loadOf(page: Page, play = playContinuously): Promise<Load> {
   const session = await page.context().browser()!.newBrowserCDPSession();
   const seconds = async (): Promise<number> =>
     (await session.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
-  await page.evaluate(() => window.lab.play());
+  await play(page);
   await page.waitForTimeout(1_000); // Let the workers start.
   const [before, start] = [await seconds(), performance.now()];
   const { moving, delivered } = await page.evaluate(countFrames, PLAYED_MS);
