@@ -9,6 +9,7 @@ import raft from '#protocols/raft/index.ts';
 import { MARKED, markedTranslation } from '#testing/pseudo-language.ts';
 import { scenarioBranch } from '#testing/scenario-branch.ts';
 import { Nodes } from './nodes.ts';
+import { Run } from './run.ts';
 
 addLanguage(MARKED, markedTranslation);
 
@@ -21,6 +22,21 @@ const copyingHost: Host = {
   living: () => [],
   dispose() {},
 };
+
+test('a frame moves up to its first event before it waits for a worker', async () => {
+  const { scenario } = raft.scenarios[0]!;
+  const run = new Run(async () => ({ host: copyingHost, fallback: null }), raft, scenario, null, {
+    replaced() {},
+    hostLost() {},
+  });
+  await run.restartFrom(scenario);
+  await run.reach(1);
+  const [{ cursor }, due] = [run.store.getState(), run.nextEvent()];
+  const frame = run.advance(due + 0.5);
+  expect(run.store.getState()).toMatchObject({ cursor, time: due });
+  await frame;
+  expect(run.store.getState()).toMatchObject({ cursor: cursor + 1, time: due + 0.5 });
+});
 
 test('the reason why a node in a worker rejected a command can be translated, and the run is the same', async () => {
   const branch = scenarioBranch(raft, raft.scenarios[0]!.id, 20);

@@ -1,13 +1,14 @@
 /** Returns whether a media query matches, and re-renders when that changes. */
-import { useSyncExternalStore } from 'react';
+import { useMemo, useSyncExternalStore } from 'react';
 
 export function useMedia(query: string): boolean {
-  return useSyncExternalStore(
-    (changed) => {
-      const list = matchMedia(query);
+  const { list, subscribe } = useMemo(() => {
+    const list = matchMedia(query);
+    const subscribe = (changed: () => void): (() => void) => {
       list.addEventListener('change', changed);
       return () => list.removeEventListener('change', changed);
-    },
-    () => matchMedia(query).matches,
-  );
+    };
+    return { list, subscribe };
+  }, [query]);
+  return useSyncExternalStore(subscribe, () => list.matches);
 }

@@ -3,6 +3,7 @@
  * listens to the lab, the window and the pointer directly, so playback causes no React renders.
  */
 import { select, zoom, zoomIdentity, type D3ZoomEvent, type ZoomBehavior } from 'd3';
+import { shallow } from 'zustand/vanilla/shallow';
 import { clientsOf, latestAt } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
@@ -134,6 +135,12 @@ export class Diagram {
 
   // Frames
 
+  /** Slow playback moves the diagram by less than a pixel in most frames, which is not worth a repaint. */
+  private isVisibleChange(state: LabState, was: LabState): boolean {
+    if (state.status !== 'playing' || !shallow({ ...state, time: was.time }, was)) return true;
+    return Math.abs(state.time - this.shown.time) * this.lab.timeline.getState().viewport.scale >= 1;
+  }
+
   private draw(): void {
     const { canvas } = this.parts;
     const { width, height } = (this.size ??= this.measure());
@@ -246,7 +253,7 @@ export class Diagram {
     size.observe(root);
     this.ends.push(
       () => size.disconnect(),
-      this.lab.store.subscribe(this.invalidate),
+      this.lab.store.subscribe((state, was) => this.isVisibleChange(state, was) && this.invalidate()),
       this.lab.timeline.subscribe(this.invalidate),
       onThemeChange(() => {
         this.palette = paletteOf(root);
