@@ -128,6 +128,14 @@ describe('a majority read with readYourWrites', () => {
     expect(run(3, settings, plan, 'majority-read-waits-at-primary').last).toBeNull();
   });
 
+  test('still waits for an earlier write if the primary has lost a later one', () => {
+    const plan = `500ms request c1 put x 1; 1s request c1 put y 2 w=1; 1060ms crash n1,n2,n3; 2s restart n1;
+      2100ms request c1>n1 get x; 2500ms restart n2; 3s heal`;
+    const config = { ...settings, failover: 'operator' };
+    expect(run(3, config, plan).last).toBe('1');
+    expect(run(3, config, plan, 'majority-read-waits-at-primary').last).toBeNull();
+  });
+
   test('does not wait for a write that the primary has lost', () => {
     const plan =
       '500ms request c1 put x 1; 1s request c1 put x 2 w=1; 1060ms crash n1; 2s restart n1; 3s request c1 get x';

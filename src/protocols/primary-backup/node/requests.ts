@@ -104,22 +104,23 @@ export function serveWaitingReads(turn: ServerTurn): void {
 }
 
 /**
- * A primary has the latest data, but may not yet know that a majority has it. It does not wait for entries of its own
- * epoch that a restart has lost.
+ * A primary has the latest data, but may not yet know that a majority has it. If a restart has lost the entry of
+ * its own epoch that the client has seen, it waits only for the entries that are left.
  */
-function waitsForSeen({ env, role, epoch, log }: ServerState, seen: number, majority: boolean): boolean {
+function waitsForSeen({ env, role, epoch, log }: ServerState, index: number, { seen, majority }: WaitingRead): boolean {
   if (role === 'replica') return true;
   const isLost = Math.floor(seen / EPOCH_STAMP) === epoch && seen % EPOCH_STAMP > lastIndex(log);
-  return majority && !isLost && !lacks(env, 'majority-read-waits-at-primary');
+  return majority && (!isLost || index < lastIndex(log)) && !lacks(env, 'majority-read-waits-at-primary');
 }
 
 /** Returns false if the server is behind what the client has seen, or no longer has the state that a majority had. */
-function tryRead(turn: ServerTurn, { client, seq, command, seen, majority }: WaitingRead): boolean {
+function tryRead(turn: ServerTurn, read: WaitingRead): boolean {
+  const { client, seq, command, seen, majority } = read;
   const { state, host } = turn;
   const { log, role, applied } = state;
   const index = majority ? Math.min(state.majority, applied) : applied;
   const stamp = stampOf(log, index);
-  if (index < log.base.index || (stamp < seen && waitsForSeen(state, seen, majority))) return false;
+  if (index < log.base.index || (stamp < seen && waitsForSeen(state, index, read))) return false;
   const ahead = role === 'primary' && !majority ? overtakers(state, lastIndex(log)) : [];
   const store = state.errant === null ? replay(turn, storeAt(turn, index), ahead) : dataOf(state);
   const { result } = host.application.apply(store, command, index, state.env);
