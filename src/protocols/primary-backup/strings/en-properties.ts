@@ -71,7 +71,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     AcknowledgedWritesSurvive: `Acknowledged writes survive
       Every write that was acknowledged to a client still exists somewhere, and the current primary has it. This is guaranteed only for a write that waited for replicas, and only if the failover must pick one that has it.`,
     OnePrimary: `Only one primary acknowledges writes
-      After a promotion, the old primary acknowledges no write that the new one lacks. This needs a lease, or writes that wait for replicas which reject the old primary.`,
+      After a promotion, the old primary acknowledges no write that the new one lacks. This needs a switchover, a lease, or writes that wait for replicas which reject the old primary. Automatic failover never gives one epoch to two servers.`,
     ReadValuesSurvive: `Values that were read survive
       The current primary has every write whose value a client has read. This needs a write to stay hidden until it is replicated.`,
     ReadYourWrites: `Clients read their own writes
@@ -79,7 +79,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     LogMatching: `Logs that share an entry are equal up to it
       If two servers have the same entry, they also have the same entries before it.`,
     StateMatchesLog: `The data matches the log
-      A server’s data, and any snapshot that it sends, is the result of applying its log up to the stated position.`,
+      A server’s data, and any snapshot or response that it sends, is the result of applying its log up to the stated position.`,
     ReplicasCatchUp: `Replicas catch up
       While there are no faults, every server soon applies what the primary has applied, so all copies converge.`,
     CopiesAgree: `No replica has errant writes
@@ -92,16 +92,20 @@ export const englishProperties = propertyTexts<PropertyParams>(
   {
     AcknowledgedWritesSurvive: ({ count, op, command, node, primary, cause }) =>
       `${node} acknowledged “${command}” (${op}), but ${causeText(primary, cause, 'it')}.${count > 1 ? ` In total, ${count} acknowledged writes are lost.` : ''}`,
-    OnePrimary: ({ node, primary, command }) =>
-      `${node} acknowledged “${command}” although ${primary} had replaced it as the primary.`,
+    OnePrimary: (params) =>
+      'epoch' in params
+        ? `${params.primary} and ${params.node} were both promoted in epoch ${params.epoch}.`
+        : `${params.node} acknowledged “${params.command}” although ${params.primary} had replaced it as the primary.`,
     ReadValuesSurvive: ({ op, command, node, primary, cause }) =>
       `“${command}” (${op}) read a value at ${node}, but ${causeText(primary, cause, 'that value')}.`,
     ReadYourWrites: ({ node, client, command }) =>
       `${node} answered a read by ${client} without that client’s “${command}”.`,
     LogMatching: ({ node, other, index }) =>
       `${node} and ${other} differ at position ${index}, although both have later entries from the same primary.`,
-    StateMatchesLog: ({ node, index, isSnapshot }) =>
-      `${isSnapshot ? `The snapshot that ${node} sent` : `The data on ${node}`} is not the result of the log up to position ${index}.`,
+    StateMatchesLog: (params) =>
+      'op' in params
+        ? `${params.node}’s response to “${params.command}” (${params.op}) does not match its log.`
+        : `${params.isSnapshot ? `The snapshot that ${params.node} sent` : `The data on ${params.node}`} is not the result of the log up to position ${params.index}.`,
     ReplicasCatchUp: ({ node, primary, index }) =>
       `${node} has not applied ${primary}’s entry ${index}, although there are no faults.`,
     CopiesAgree: ({ node, keys }) =>

@@ -1,27 +1,45 @@
 /** The faults that have done damage in a run, and which of them the loss of an entry can be traced to. */
-import { diskFaultIn, findCause, findPossibleCause, presumeCause } from '#model/cause.ts';
+import { diskFaultIn, findCause, findPossibleCause } from '#model/cause.ts';
 import type { Exemption } from '#model/property.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
 import type { Moment, World } from '#model/world.ts';
 import { lastIndex } from '#protocols/primary-backup/node/log.ts';
 import type { Durable, Log, Policy, State } from '#protocols/primary-backup/node/state.ts';
-import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
+import { diskOf, latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { hasEntry, lossReason, type Cause, type Reason, type Relied, type Risks } from './guarantees.ts';
 
 export type Fault = Exemption & { readonly at: Millis } &
-  /** A crash or a restart has removed entries from a server's log. `after` is null if nothing is left. */
+  /** Entries were removed from a server's log. `synced` is what its disk had, and `after` is null if nothing is left. */
   (
     | {
-        readonly kind: 'crash' | 'restart' | 'empty-disk' | 'older-disk';
+        readonly kind: 'crash' | 'restart' | 'rollback' | 'empty-disk' | 'older-disk';
         readonly before: Log;
+        readonly synced: Log | undefined;
         readonly after: Log | null;
+        /** The server's options, which may not outlast its crash. */
+        readonly policy: Policy | undefined;
       }
-    /** `epoch` is that of a promotion, and null for other commands. */
-    | { readonly kind: 'operator-command'; readonly epoch: number | null; readonly repoints: boolean }
-    /** `until` is when the clock's error no longer reaches new leases, or null while its rate is wrong. */
-    | { readonly kind: 'clock-fault'; readonly until: Millis | null }
+    /** The operator has promoted a server, which has started its epoch with this log. */
+    | { readonly kind: 'operator-command'; readonly epoch: number; readonly log: Log }
+    /** The operator has changed what a server follows, or what it keeps when it restarts. */
+    | { readonly kind: 'operator-command'; readonly log: null }
+    /** `until` is null while the clock's rate is wrong. `back` is how far it was set back. */
+    | { readonly kind: 'clock-fault'; readonly until: Millis | null; readonly back: Millis }
   );
+
+/** A server and the epoch in which it is, or was, the primary. */
+export interface Tenure {
+  readonly node: NodeId;
+  readonly epoch: number;
+}
+
+export interface Current extends Tenure {
+  readonly cause: Cause;
+  /** The primary that has handed over to it in a switchover, and the server to which it is handing over itself. */
+  readonly predecessor?: Tenure;
+  readonly successor?: NodeId;
+}
 
 type ClusterMoment = Moment<State, unknown, Durable>;
 type ClusterWorld = World<State, unknown, Durable>;
@@ -31,32 +49,43 @@ export interface Evidence {
   /** Null until the first server has started. */
   readonly policy: Policy | null;
   /** The server that was promoted last. Its log is the history that counts, even while an older primary is still running. */
-  readonly current: { readonly node: NodeId; readonly epoch: number; readonly cause: Cause } | null;
+  readonly current: Current | null;
+  readonly promotions: readonly (Tenure & { readonly isManual: boolean })[];
+  /** The fewest members that the settings allow a failover to hear from. */
+  readonly quorum: number;
   readonly risks: Risks;
   /** Null in model checking, which keeps only the `risks`. */
   readonly faults: readonly Fault[] | null;
   readonly off: readonly RuleId[];
 }
 
-const MAX_FAULTS = 64;
-
 export function withFault<O extends Evidence>(observed: O, fault: Fault): O {
   const { faults } = observed;
-  return faults === null ? observed : { ...observed, faults: [...faults.slice(1 - MAX_FAULTS), fault] };
+  return faults === null ? observed : { ...observed, faults: [...faults, fault] };
 }
 
-/** Records the entries that a crash, a restart or a purge of the relay log has removed, if there are any. */
+/** Records a replaced disk, or the entries that the event has removed from its server's log, if there are any. */
 export function withRemoval<O extends Evidence>(observed: O, moment: ClusterMoment, was: ClusterWorld): O {
-  const { node, world, choice } = moment;
-  const [before, after = null] = [was, world].map(({ nodes }) => latestOf(nodes[node!])?.log);
-  if (before == null || lastIndex(before) === 0) return observed;
-  if (after !== null && hasEntry(after, { index: lastIndex(before), branch: before.history.at(-1)?.id ?? '' }))
-    return observed;
-  const kind = (diskFaultIn(moment)?.kind ?? (choice?.type === 'restart' ? 'restart' : 'crash')) as 'crash';
-  return withFault(observed, { kind, node, at: world.now, before, after });
+  const { node, world, choice, effects } = moment;
+  const before = latestOf(was.nodes[node!])?.log;
+  const after = latestOf(world.nodes[node!])?.log ?? null;
+  if (before === undefined || before === after) return observed;
+  const disk = diskFaultIn(moment);
+  const last = { index: lastIndex(before), branch: before.history.at(-1)?.id ?? '' };
+  if (disk === null && (last.index === 0 || (after !== null && hasEntry(after, last)))) return observed;
+  const isPurge = effects.some((effect) => effect.type === 'note' && effect.with['how'] === 'relay-log');
+  const isCrash = isPurge || world.nodes[node!]!.state === null;
+  const kind = (disk?.kind ?? (choice?.type === 'restart' ? 'restart' : isCrash ? 'crash' : 'rollback')) as 'crash';
+  const logs = { before, synced: diskOf(was.nodes[node!])?.log, after };
+  const next = withFault(observed, { kind, node, at: world.now, ...logs, policy: memoryOf(was.nodes[node!])?.policy });
+  return isCrash || choice?.type === 'restart' ? withRisk(next, 'crashLoss') : next;
 }
 
-/** Setting a clock ends the earlier fault of its rate. A jump back prolongs a lease by its length. */
+export function withRisk<O extends Evidence>(observed: O, risk: keyof Risks): O {
+  return observed.risks[risk] ? observed : { ...observed, risks: { ...observed.risks, [risk]: true } };
+}
+
+/** Setting a clock ends the earlier fault of its rate. */
 export function withClockFault<O extends Evidence>(observed: O, { choice, world }: ClusterMoment): O {
   if (observed.faults === null || (choice?.type !== 'clock' && choice?.type !== 'fire')) return observed;
   const { node } = choice;
@@ -66,8 +95,8 @@ export function withClockFault<O extends Evidence>(observed: O, { choice, world 
     one.kind === 'clock-fault' && one.node === node && one.until === null ? { ...one, until: world.now } : one,
   );
   if (jump === 0 && !isRateWrong) return { ...observed, faults };
-  const until = isRateWrong ? null : world.now + Math.max(0, -(jump ?? 0));
-  return withFault({ ...observed, faults }, { kind: 'clock-fault', node, at: world.now, until });
+  const effect = { until: isRateWrong ? null : world.now, back: Math.max(0, -(jump ?? 0)) };
+  return withFault({ ...observed, faults }, { kind: 'clock-fault', node, at: world.now, ...effect });
 }
 
 /** Why a failure is not a violation. `reason` is null if it is one, and `fault` is null if a setting explains it. */
@@ -78,7 +107,7 @@ const excuseOf = (reason: Reason | null, fault: Exemption | null = null): Excuse
   fault: fault && reason && { ...fault, kind: reason },
 });
 
-const removes = (fault: Fault, entry: Relied): boolean =>
+const removes = (fault: Fault, entry: Relied): fault is Extract<Fault, { readonly before: Log }> =>
   'before' in fault && hasEntry(fault.before, entry) && (fault.after === null || !hasEntry(fault.after, entry));
 
 const isOfDisk = ({ kind }: Fault): boolean => kind.endsWith('-disk');
@@ -104,7 +133,7 @@ function erasedDisk({ faults, current }: Evidence, world: ClusterWorld, entry: R
   );
 }
 
-/** Whether the entry had reached a replica, and the failover left it behind only because a rule is off. */
+/** Whether the entry had reached a replica, and the promotion had no reason to leave it behind. */
 function wasPassedOver(
   { off, current }: Evidence,
   world: ClusterWorld,
@@ -112,11 +141,29 @@ function wasPassedOver(
   cause: Cause,
   policy: Policy,
 ): boolean {
-  if (cause === 'discarded') return policy.promotionApplies && off.includes('apply-before-promotion');
+  if (cause === 'discarded') return policy.promotionApplies || current!.cause !== 'operator';
   if (cause !== policy.failover || cause === 'operator' || !off.includes('promote-most-advanced')) return false;
   return contactsOf(world, current!.node, policy.members).some((node) => {
     const state = memoryOf(world.nodes[node]);
     return node !== entry.node && state !== null && state.role !== 'primary' && hasEntry(state.log, entry);
+  });
+}
+
+/**
+ * The operator's command that can have removed the entry or started a history without it. The promotion of the current
+ * primary counts only if it discarded the entry, because `lossReason` decides whether it was a safe one.
+ */
+export function commandBehind({ faults, current, promotions }: Evidence, entry: Relied): Exemption | null {
+  const commands = (faults ?? []).filter((fault) => fault.kind === 'operator-command');
+  const isShared = promotions.some(({ node, epoch }) => epoch === entry.epoch && node !== entry.node);
+  return findPossibleCause(commands, (command) => {
+    const { node, at } = command;
+    const removals = faults!.filter((one) => one.node === node && removes(one, entry));
+    if (command.log === null) return removals.some((one) => one.at >= at);
+    if (removals.some((one) => one.at === at && one.kind === 'rollback')) return true;
+    if (command.epoch === entry.epoch && isShared) return true;
+    const isCurrent = node === current!.node && command.epoch === current!.epoch;
+    return command.epoch > entry.epoch && !isCurrent && !hasEntry(command.log, entry);
   });
 }
 
@@ -128,38 +175,45 @@ export function explainLoss(
   cause: Cause,
   policy: Policy,
 ): Excuse {
-  const { faults, current, risks, off } = observed;
+  const { faults, current, risks, quorum } = observed;
   const disk = erasedDisk(observed, world, entry, cause);
   if (disk !== null) return excuseOf(disk.kind as Reason, disk);
   if (wasPassedOver(observed, world, entry, cause, policy)) return excuseOf(null);
   const removals = (faults ?? []).filter((fault) => removes(fault, entry));
-  const hasCrashed = removals.some(({ kind, node }) => kind === 'crash' && node === current!.node);
-  const reasonWith = (known: Risks) =>
-    lossReason(entry, current!.node, cause === 'no-copy' && hasCrashed ? 'restart' : cause, policy, known);
-  if (faults === null) return excuseOf(reasonWith(risks));
-  const commands = faults.filter((fault) => fault.kind === 'operator-command');
-  // The promotion that lost the entry is not a fault of its own: `lossReason` decides whether it was a safe one.
-  const command = findPossibleCause(commands, ({ epoch, repoints, at, node }) =>
-    epoch === null ? repoints && at >= entry.at : node !== current!.node && (at >= entry.at || epoch > entry.epoch),
-  );
-  const traced = reasonWith({ ...risks, operator: command !== null, crashLoss: removals.length > 0 });
-  if (traced !== null || off.length > 0) return excuseOf(traced, traced === 'operator-command' ? command : null);
-  const reason = reasonWith(risks);
-  return excuseOf(reason, reason === 'operator-command' ? presumeCause(commands, off) : null);
+  const isTorn = entry.hasCrashed === true && !entry.fsync;
+  const isHandedOver = entry.node === current!.predecessor?.node && entry.epoch === current!.predecessor.epoch;
+  if (isHandedOver && removals.length === 0 && !isTorn && entry.weakness !== 'replica-write') {
+    // A switchover loses nothing, whatever the settings, unless the old primary forgets that it has stepped down.
+    const forgotten = findCause(faults ?? [], (fault) => isOfDisk(fault) && fault.node === entry.node);
+    return excuseOf((forgotten?.kind as Reason | undefined) ?? null, forgotten);
+  }
+  const crash = removals.findLast(({ kind, node }) => kind === 'crash' && node === current!.node);
+  const hasCrashed = crash !== undefined || (isTorn && entry.node === current!.node);
+  const command = commandBehind(observed, entry);
+  const crashLoss = isTorn || removals.some(({ kind }) => kind !== 'rollback');
+  const traced = faults === null ? risks : { ...risks, operator: command !== null, crashLoss };
+  // The operator can make a server roll an entry back, and then promote it to the same epoch again.
+  const isRolledBack = cause === 'restart' && removals.length > 0 && !crashLoss;
+  const how = cause === 'no-copy' && hasCrashed ? 'restart' : isRolledBack ? current!.cause : cause;
+  const reason = lossReason(entry, current!.node, how, { ...(crash?.policy ?? policy), quorum }, traced);
+  return excuseOf(reason, reason === 'operator-command' ? command : null);
 }
 
-/** Explains why a lease has not stopped `stale` from acknowledging a write after its successor was promoted. */
-export function explainUnfenced(observed: Evidence, { now }: ClusterWorld, stale: NodeId): Excuse {
-  const { faults, current, risks, off } = observed;
+/** Explains why a lease has not stopped the `stale` primary from serving a client after its successor was promoted. */
+export function explainUnfenced(observed: Evidence, { now }: ClusterWorld, stale: Tenure): Excuse {
+  const { faults, current, promotions, risks } = observed;
   const { fencing, monitor, failoverTimeout } = observed.policy!;
-  if (fencing !== 'lease' || current!.cause === 'operator') return excuseOf('no-fencing');
-  const clocks = (faults ?? []).filter((fault) => fault.kind === 'clock-fault');
+  // A manual promotion does not wait for the lease to end.
+  const isRivalled = promotions.some(({ node, epoch }) => epoch === stale.epoch && node !== stale.node);
+  const isBypassed = promotions.some(({ isManual, epoch }) => isManual && epoch >= stale.epoch + (isRivalled ? 0 : 1));
+  if (fencing !== 'lease' || current!.cause === 'operator' || isBypassed) return excuseOf('no-fencing');
+  if (faults === null) return excuseOf(risks.clock ? 'clock-fault' : null);
+  const clocks = faults.filter((fault) => fault.kind === 'clock-fault');
+  // Setting the primary's clock back prolongs its lease by as much.
+  const reach = clocks.reduce((sum, { node, back }) => sum + (node === stale.node ? back : 0), 3 * failoverTimeout);
   const clock = findCause(
     clocks,
-    ({ node, until }) => (node === stale || node === monitor) && (until ?? now) >= now - 3 * failoverTimeout,
+    ({ node, until }) => (node === stale.node || node === monitor) && (until ?? now) >= now - reach,
   );
-  if (clock !== null) return excuseOf('clock-fault', clock);
-  if (faults !== null && off.length > 0) return excuseOf(null);
-  if (risks.operator) return excuseOf('no-fencing');
-  return excuseOf(risks.clock ? 'clock-fault' : null, presumeCause(clocks, off));
+  return excuseOf(clock && 'clock-fault', clock);
 }

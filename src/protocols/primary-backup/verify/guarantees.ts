@@ -2,7 +2,8 @@
 import type { Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
 import { locate } from '#protocols/primary-backup/node/log.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';
-import type { Level, Log, Policy } from '#protocols/primary-backup/node/state.ts';
+import type { Log, Policy } from '#protocols/primary-backup/node/state.ts';
+import type { Requirement } from './requirements.ts';
 
 /** Why a failure is not a violation. Each reason is an `Exemption.kind`, with its text in the strings' `conditions`. */
 export type Reason =
@@ -53,26 +54,24 @@ export function carries(message: Message, entry: Position): boolean {
 }
 
 /** An entry that a client relies on, because its write was acknowledged or because the client has read it. */
-export interface Relied extends Position {
+export interface Relied extends Position, Requirement {
   readonly op: OpId;
   readonly command: Plain;
   readonly epoch: number;
   /** The server that responded, and when. */
   readonly node: NodeId;
   readonly at: Millis;
-  /** What had to be true before the response: this many replicas had reached `level`, and the primary had synced it. */
-  readonly required: number;
-  readonly level: Level;
-  readonly fsync: boolean;
-  /** The replicas that had confirmed a write. */
+  /** The replicas that had confirmed a write, and really had it. */
   readonly confirmedBy?: readonly NodeId[];
+  /** Set if the server crashed in the step in which it responded, so that its log may never have shown the entry. */
+  readonly hasCrashed?: boolean;
   /** Set if the response did not wait for any replica. */
   readonly weakness: Reason | null;
 }
 
 /** The events of a run that can weaken the guarantees. `faults.ts` decides whether one matters to a given entry. */
 export interface Risks {
-  /** An operator has promoted a server or changed an option or what a replica follows, so a failover's quorum proves nothing. */
+  /** The operator has promoted or repointed a server without a failover, so a failover's quorum proves nothing. */
   readonly operator: boolean;
   /** A crash has removed entries from some server's log. */
   readonly crashLoss: boolean;
@@ -84,23 +83,28 @@ export interface Risks {
  * promoted, or it was promoted by the given means without ever having it. With `no-copy`, no primary has
  * started without it yet, but no server or message has it any more.
  */
-export type Cause = 'restart' | 'discarded' | 'no-copy' | Policy['failover'] | 'never-sent';
+export type Cause = 'restart' | 'discarded' | 'no-copy' | Policy['failover'] | 'switchover' | 'never-sent';
 
 /** `primary` is the server that lacks the entry. Returns null if the entry was guaranteed to survive. */
 export function lossReason(entry: Relied, primary: NodeId, cause: Cause, policy: Policy, risks: Risks): Reason | null {
   const { required, level, fsync, weakness } = entry;
   if (weakness === 'replica-write') return weakness;
+  // Not even asynchronous replication lets an entry disappear by itself.
+  const isUnexplained =
+    cause === 'restart' ? !risks.crashLoss : cause === 'no-copy' && !risks.crashLoss && !risks.operator;
+  if (isUnexplained) return null;
   if (cause === 'restart') return policy.unsynced === 'none' ? 'no-persistence' : fsync ? null : 'no-fsync';
   if (weakness !== null) return weakness;
   // The response came too early, so no choice of primary was safe.
   if ((entry.confirmedBy?.length ?? required) < required) return null;
   if (cause === 'no-copy') return risks.operator ? 'operator-command' : null;
-  if (cause === 'discarded') return policy.promotionApplies ? null : 'relay-log';
+  if (cause === 'discarded') return 'relay-log';
   const hadIt = required >= policy.members.length - 1 || entry.confirmedBy?.includes(primary) === true;
   if (cause === 'operator' && !hadIt) return 'manual-promotion';
   const isSynced = level === 'synced' || (level === 'applied' && policy.appliesAfterSync);
   if (!isSynced && risks.crashLoss) return policy.purgesRelayLog ? 'relay-log-purged' : 'replica-not-synced';
   if (risks.operator) return 'operator-command';
   // The servers that have the entry and those that take part in a failover must overlap.
-  return hadIt || required + 1 + policy.quorum > policy.members.length ? null : 'small-quorum';
+  const overlaps = policy.failover === 'operator' || required + 1 + policy.quorum > policy.members.length;
+  return hadIt || overlaps ? null : 'small-quorum';
 }

@@ -7,12 +7,14 @@ import { isKeyValue, mutates } from '#protocols/shared/client/node/key-value.ts'
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
 import { copiesIn, mayRemoveCopy } from '#protocols/shared/kit/verify/copies.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
-import { lastIndex } from '#protocols/primary-backup/node/log.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';
-import type { Claims, Durable, ServerState, State } from '#protocols/primary-backup/node/state.ts';
+import { configOf } from '#protocols/primary-backup/node/presets.ts';
+import type { Claims, Durable, Policy, State } from '#protocols/primary-backup/node/state.ts';
 import { observeCatchUp, type CatchUp } from './catch-up.ts';
-import { explainLoss, withClockFault, withFault, withRemoval, type Evidence, type Excuse } from './faults.ts';
-import { carries, hasEntry, type Cause, type Reason, type Relied, type Risks } from './guarantees.ts';
+import { explainLoss, withClockFault, withFault, withRemoval, withRisk, type Evidence, type Excuse } from './faults.ts';
+import { carries, hasEntry, type Cause, type Relied } from './guarantees.ts';
+import { acknowledgedEntry, clientOf, commandOf, observeWaivers, readEntry, type Waiver } from './replies.ts';
+import { requiredQuorum } from './requirements.ts';
 
 export type ClusterMoment = Moment<State, Message, Durable>;
 export type ClusterWorld = World<State, Message, Durable>;
@@ -36,12 +38,14 @@ export interface Observed extends Evidence {
   readonly pending: { readonly [client: NodeId]: Relied | null };
   readonly writes: Ledger;
   readonly reads: Ledger;
-  /** Each client's latest acknowledged write to each key, under `client key`. */
-  readonly own: { readonly [clientAndKey: string]: Relied };
+  /**
+   * The latest acknowledged write to each key in each client's session, under `client key`. One that has been lost keeps
+   * its excuse even if a later promotion brings it back.
+   */
+  readonly own: { readonly [clientAndKey: string]: Relied & Partial<Excuse> };
   /** The number of acknowledged writes at the time of each client's latest successful WAIT. */
   readonly waited: { readonly [client: NodeId]: number };
-  /** The reason for the first loss of the run, which a later promotion may have undone. */
-  readonly firstLoss: Reason | null;
+  readonly waivers: readonly Waiver[];
   readonly catchUp: CatchUp;
 }
 
@@ -50,18 +54,18 @@ const EMPTY: Ledger = { all: sequence(), lost: NONE, fresh: NONE };
 
 export const claimed = claimsOf<Claims>();
 
-export const clientOf = (op: OpId): NodeId => op.slice(0, op.lastIndexOf('.'));
-
 export const observer: Observer<State, Message, Durable, Observed> = {
   initial: ({ off }) => ({
     policy: null,
     current: null,
+    promotions: NONE,
+    quorum: 0,
     pending: {},
     writes: EMPTY,
     reads: EMPTY,
     own: {},
     waited: {},
-    firstLoss: null,
+    waivers: NONE,
     risks: { operator: false, crashLoss: false, clock: false },
     faults: NONE,
     off,
@@ -77,32 +81,44 @@ export const observer: Observer<State, Message, Durable, Observed> = {
 export function observeSafety(before: Observed, moment: ClusterMoment, was: ClusterWorld): Observed {
   let observed = withoutFresh(before);
   const { choice, node, effects, world } = moment;
-  if (observed.policy?.fencing === 'lease' && isClockFault(moment, was))
+  if (observed.policy?.fencing === 'lease' && isClockFault(moment, was, observed.policy))
     observed = withClockFault(withRisk(observed, 'clock'), moment);
   if (node === null) return observed;
   const record = world.nodes[node]!;
-  if (record.state === null || choice?.type === 'restart')
-    observed = afterRestartOrCrash(withRemoval(observed, moment, was), moment, was);
+  const [old, now] = [latestOf(was.nodes[node]), latestOf(record)];
+  if (record.state === null && was.nodes[node]?.state?.kind === 'client') observed = withoutSession(observed, node);
+  observed = withRemoval(observed, moment, was);
+  const primary = [was.nodes[node], record].map(memoryOf).find((state) => state?.role === 'primary');
+  if (primary != null) {
+    const waivers = observeWaivers(observed.waivers, moment, primary);
+    if (waivers !== observed.waivers) observed = { ...observed, waivers };
+  }
+  if (choice?.type === 'restart') observed = afterRestart(observed, moment);
+  else if (old?.role === 'replica' && now?.role === 'primary') observed = afterPromotion(observed, moment, was);
   for (const effect of effects) {
     if (effect.type === 'reply')
       observed = afterReply(observed, effect.op, effect.outcome === 'ok', effect.result, world);
-    else if (effect.type === 'note' && effect.note === 'command-done' && REPOINTS.test(String(effect.with['command'])))
-      observed = withCommand(observed, moment, null, !/^\s*set\b/i.test(String(effect.with['command'])));
-    else if (effect.type === 'note' && effect.with['how'] === 'relay-log')
-      observed = withRemoval(withRisk(observed, 'crashLoss'), moment, was);
+    else if (effect.type === 'note' && effect.note === 'command-done')
+      observed = afterCommand(observed, String(effect.with['command']), moment, was);
     else if (effect.type === 'note' && effect.note === 'follows') observed = withSuccessor(observed, world, node);
+    else if (effect.type === 'send' && effect.message.type === 'Takeover' && node === observed.current?.node)
+      observed = { ...observed, current: { ...observed.current, successor: effect.to } };
     else if (effect.type === 'fact' && effect.fact.type === 'claims')
       observed = afterClaim(observed, effect.fact.claim, effect.fact.with, moment, was);
   }
   return observed;
 }
 
-const REPOINTS = /^\s*(follow|rewind|rebuild|set|shutdown\s+follow)\b/i;
-
-/** A timeout that is fired early has the same effect as a fast clock. */
-function isClockFault({ choice, world }: ClusterMoment, was: ClusterWorld): boolean {
+/** A monitor whose timeout is fired early behaves as if its clock were fast. */
+function isClockFault({ choice, world }: ClusterMoment, was: ClusterWorld, { monitor }: Policy): boolean {
   if (choice?.type !== 'fire') return choice?.type === 'clock';
-  return (was.nodes[choice.node]!.timers[choice.timer]?.due ?? 0) > world.now;
+  const isTimeout = choice.node === monitor && choice.timer === 'election';
+  return isTimeout && (was.nodes[choice.node]!.timers[choice.timer]?.due ?? 0) > world.now;
+}
+
+function withoutSession(observed: Observed, client: NodeId): Observed {
+  const others = Object.entries(observed.own).filter(([, { op }]) => clientOf(op) !== client);
+  return { ...observed, own: Object.fromEntries(others) };
 }
 
 export function withoutFresh(observed: Observed): Observed {
@@ -111,12 +127,27 @@ export function withoutFresh(observed: Observed): Observed {
   return { ...observed, writes: { ...writes, fresh: NONE }, reads: { ...reads, fresh: NONE } };
 }
 
-function withRisk(observed: Observed, risk: keyof Risks): Observed {
-  return observed.risks[risk] ? observed : { ...observed, risks: { ...observed.risks, [risk]: true } };
+const REPOINTS = /^\s*(follow|rewind|rebuild|shutdown\s+follow)\b/i;
+
+/** With automatic failover, a repointed server keeps its epoch, so no older primary can make it give up an entry. */
+function afterCommand(before: Observed, command: string, { node, world }: ClusterMoment, was: ClusterWorld): Observed {
+  const old = memoryOf(was.nodes[node!])!;
+  const state = memoryOf(world.nodes[node!]) ?? old;
+  const { failover, restartsAs } = state.policy;
+  const quorum = Math.min(before.quorum, requiredQuorum(configOf(state), state.policy));
+  const observed = failover === 'election' ? { ...before, quorum } : before;
+  const fault = { kind: 'operator-command', node, at: world.now, log: null } as const;
+  if (failover === 'operator' && REPOINTS.test(command)) return withFault(withRisk(observed, 'operator'), fault);
+  return restartsAs === old.policy.restartsAs ? observed : withFault(observed, fault);
 }
 
-function withCommand(observed: Observed, { node, world }: ClusterMoment, epoch: number | null, repoints: boolean) {
-  return withFault(withRisk(observed, 'operator'), { kind: 'operator-command', node, at: world.now, epoch, repoints });
+function withLedgers(observed: Observed, writes: Ledger, reads: Ledger): Observed {
+  let { own } = observed;
+  for (const write of writes.fresh) {
+    const key = ownKey(write.op, write.command);
+    if (own[key]?.op === write.op) own = { ...own, [key]: write };
+  }
+  return { ...observed, writes, reads, own };
 }
 
 /** A running primary has everything that is not yet known to be lost. While there is none, the last copy can disappear. */
@@ -137,19 +168,17 @@ function withoutCopies(observed: Observed, moment: ClusterMoment): Observed {
   };
   const next = { writes: checked(writes), reads: checked(reads) };
   if (next.writes === writes && next.reads === reads) return observed;
-  return { ...observed, ...next, firstLoss: observed.firstLoss ?? next.writes.fresh[0]?.reason ?? null };
+  return withLedgers(observed, next.writes, next.reads);
 }
 
-function afterRestartOrCrash(before: Observed, { node, world }: ClusterMoment, was: ClusterWorld): Observed {
-  const [old, now] = [latestOf(was.nodes[node!]), latestOf(world.nodes[node!])];
-  const lostEntries = old !== null && lastIndex(old.log) > (now === null ? 0 : lastIndex(now.log));
-  const observed = lostEntries ? withRisk(before, 'crashLoss') : before;
+function afterRestart(observed: Observed, { node, world }: ClusterMoment): Observed {
   const state = memoryOf(world.nodes[node!]);
   if (state === null) return observed;
   const { policy, current } = observed;
   if (policy === null || current === null) {
     const first = state.role === 'primary' ? { node: node!, epoch: state.epoch, cause: 'restart' as const } : null;
-    return { ...observed, policy: policy ?? state.policy, current: first };
+    const quorum = requiredQuorum(state.env.config, policy ?? state.policy);
+    return { ...observed, policy: policy ?? state.policy, quorum, current: first };
   }
   const isCurrent = current.node === node && state.role === 'primary';
   return isCurrent ? withPrimary(observed, world, () => 'restart') : withSuccessor(observed, world, current.node);
@@ -173,8 +202,7 @@ function withSuccessor(observed: Observed, world: ClusterWorld, node: NodeId): O
 function afterClaim(observed: Observed, claim: string, params: object, moment: ClusterMoment, was: ClusterWorld) {
   const { world } = moment;
   const node = moment.node!;
-  if (claim === 'promoted') return afterPromotion(observed, params as Claims['promoted'], moment, was);
-  const { op } = params as { readonly op: OpId | null };
+  const { op = null } = params as { readonly op?: OpId | null };
   const command = op === null ? null : commandOf(world, op);
   const state = memoryOf(world.nodes[node]);
   if (op === null || command === null) return observed;
@@ -184,65 +212,25 @@ function afterClaim(observed: Observed, claim: string, params: object, moment: C
       ? { ...observed, waited: { ...observed.waited, [clientOf(op)]: observed.writes.all.length } }
       : observed;
   }
+  if (!isKeyValue(command)) return observed;
   const found =
     claim === 'acknowledged'
-      ? acknowledgedEntry(params as Claims['acknowledged'], command)
-      : state && readEntry(observed, params as Claims['read'], command, state);
+      ? acknowledgedEntry(
+          observed,
+          world,
+          params as Claims['acknowledged'],
+          command,
+          state ?? memoryOf(was.nodes[node])!,
+        )
+      : state && readEntry(observed, observed.writes.all, params as Claims['read'], command, state);
   if (found === null) return observed;
   return {
     ...observed,
-    pending: { ...observed.pending, [clientOf(op)]: { op, command, node, at: world.now, ...found } },
+    pending: {
+      ...observed.pending,
+      [clientOf(op)]: { op, command, node, at: world.now, ...found, ...(state === null && { hasCrashed: true }) },
+    },
   };
-}
-
-/** Returns null if the client is no longer waiting for this operation. */
-export function commandOf({ nodes }: ClusterWorld, op: OpId): Plain {
-  const client = nodes[clientOf(op)]?.state;
-  const current = client?.kind === 'client' ? client.current : null;
-  return current !== null && op.endsWith(`.${current.seq}`) ? current.command : null;
-}
-
-type Found = Omit<Relied, 'op' | 'command' | 'node' | 'at'>;
-
-function acknowledgedEntry(claim: Claims['acknowledged'], command: Plain): Found | null {
-  const { index, branch, epoch, required, confirmedBy, level, fsync, early } = claim;
-  if (!mutates(command)) return null;
-  const ended = early === null ? null : early === 'cancelled' ? 'wait-cancelled' : 'semi-sync-timeout';
-  const weakness = claim.atReplica ? 'replica-write' : required === 0 ? 'asynchronous' : ended;
-  return { index, branch, epoch, required, confirmedBy, level, fsync, weakness };
-}
-
-/** The write that produced the value which a read returns, or null if the key has never been written. */
-function readEntry({ writes, off }: Observed, read: Claims['read'], command: Plain, state: ServerState): Found | null {
-  if (!isKeyValue(command)) return null;
-  const { log, policy, role, waiting } = state;
-  const isWrite = (other: Plain) => isKeyValue(other) && other.key === command.key && other.op !== 'get';
-  const source =
-    log.entries.findLast(
-      (entry) => (entry.index <= read.index || read.also.includes(entry.index)) && isWrite(entry.command),
-    ) ??
-    (log.base.index === 0
-      ? undefined
-      : items(writes.all).findLast((one) => one.index <= log.base.index && isWrite(one.command) && hasEntry(log, one)));
-  if (source === undefined) return null;
-  const { index, branch, epoch } = source;
-  const entry = { index, branch, epoch };
-  if (read.concern === 'majority')
-    return { ...entry, required: Math.floor(policy.members.length / 2), level: 'synced', fsync: true, weakness: null };
-  // A write that is still waiting should have been hidden. Its readers are owed what its own client is owed.
-  const concern = policy.hidesWaiting ? waiting.find((waiter) => waiter.index === index)?.concern : undefined;
-  const early = off.includes('hide-until-acknowledged') && { confirmedBy: [] };
-  if (concern !== undefined && concern.replicas > 0)
-    return {
-      ...entry,
-      ...early,
-      required: concern.replicas,
-      level: concern.level,
-      fsync: concern.fsync,
-      weakness: null,
-    };
-  const weakness = role !== 'primary' ? 'replica-read' : policy.hidesWaiting ? 'visible-unconfirmed' : 'visible-early';
-  return { ...entry, required: 0, level: 'received', fsync: false, weakness };
 }
 
 /** A write counts as acknowledged once its client has the response. A `cas` or `delete` that changed nothing is left out. */
@@ -266,12 +254,7 @@ function afterReply(before: Observed, op: OpId, isOk: boolean, result: Plain, wo
   });
   if (!mutates(entry.command)) return { ...observed, reads: added(observed.reads) };
   const own = { ...observed.own, [ownKey(op, entry.command)]: entry };
-  return {
-    ...observed,
-    writes: added(observed.writes),
-    own,
-    firstLoss: observed.firstLoss ?? fresh[0]?.reason ?? null,
-  };
+  return withLedgers({ ...observed, own }, added(observed.writes), observed.reads);
 }
 
 const isPrimary = ({ nodes }: ClusterWorld, node: NodeId): boolean => memoryOf(nodes[node])?.role === 'primary';
@@ -280,15 +263,35 @@ export function ownKey(op: OpId, command: Plain): string {
   return `${clientOf(op)} ${isKeyValue(command) ? command.key : ''}`;
 }
 
-function afterPromotion(before: Observed, { epoch, by }: Claims['promoted'], moment: ClusterMoment, was: ClusterWorld) {
-  const node = moment.node!;
+/** Without automatic failover, a handover that another promotion has overtaken is as unsafe as a manual promotion. */
+function afterPromotion(before: Observed, { node: acting, packet, world }: ClusterMoment, was: ClusterWorld): Observed {
+  const node = acting!;
+  const { epoch, log: started } = latestOf(world.nodes[node])!;
+  const { failover } = before.policy!;
+  const last = before.current;
+  const isCommand = packet === null && failover !== 'election';
+  const isSwitchover = !isCommand && last?.successor === node && epoch === last.epoch + 1;
+  const isManual = isCommand || (failover === 'operator' && !isSwitchover);
+  let observed: Observed = { ...before, promotions: [...before.promotions, { node, epoch, isManual }] };
   // A delayed message can complete a failover that a later one has already replaced.
-  if (by !== 'operator' && epoch < (before.current?.epoch ?? 0)) return before;
-  const old = latestOf(was.nodes[node])!.log;
-  const next = withPrimary({ ...before, current: { node, epoch, cause: by } }, moment.world, (entry) =>
-    hasEntry(old, entry) ? 'discarded' : by,
-  );
-  return by === 'operator' ? withCommand(next, moment, epoch, false) : next;
+  if (!isManual && epoch < (last?.epoch ?? 0)) return observed;
+  const { log } = latestOf(was.nodes[node])!;
+  if (isManual)
+    observed = withFault(withRisk(observed, 'operator'), {
+      kind: 'operator-command',
+      node,
+      at: world.now,
+      epoch,
+      log: started,
+    });
+  const cause = isManual ? 'operator' : failover === 'operator' ? 'switchover' : failover;
+  const current = {
+    node,
+    epoch,
+    cause,
+    ...(isSwitchover && { predecessor: { node: last.node, epoch: last.epoch } }),
+  } as const;
+  return withPrimary({ ...observed, current }, world, (entry) => (hasEntry(log, entry) ? 'discarded' : cause));
 }
 
 /** Compares everything that clients rely on with the log of a primary that has just started. */
@@ -301,8 +304,7 @@ function withPrimary(observed: Observed, world: ClusterWorld, causeOf: (entry: R
     const now = missing.map((entry) => known.get(entry.op) ?? lostEntry(observed, world, entry, causeOf(entry)));
     return { all, lost: now, fresh: now.filter(({ op }) => !known.has(op)) };
   };
-  const [writes, reads] = [compared(observed.writes), compared(observed.reads)];
-  return { ...observed, writes, reads, firstLoss: observed.firstLoss ?? writes.fresh[0]?.reason ?? null };
+  return withLedgers(observed, compared(observed.writes), compared(observed.reads));
 }
 
 function lostEntry(observed: Observed, world: ClusterWorld, entry: Relied, cause: Cause): Lost {
@@ -312,7 +314,8 @@ function lostEntry(observed: Observed, world: ClusterWorld, entry: Relied, cause
   const place = all.findIndex(({ index, branch }) => index === entry.index && branch === entry.branch);
   // A value that was read has the guarantee of its write, if that is the stronger one.
   const write = entry.weakness === null ? entry : (all[place] ?? entry);
-  const { reason, fault } = explainLoss(observed, world, write, cause, policy!);
+  const { reason, fault } =
+    writes.lost.find(({ op }) => op === write.op) ?? explainLoss(observed, world, write, cause, policy!);
   const wasWaitedFor = reason === 'asynchronous' && place >= 0 && place < (waited[clientOf(write.op)] ?? 0);
   return {
     ...entry,

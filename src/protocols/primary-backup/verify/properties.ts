@@ -12,20 +12,26 @@ import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { errantKeys } from '#protocols/primary-backup/node/errant.ts';
 import {
   branchAt,
+  commonIndex,
   entriesBetween,
   EPOCH_STAMP,
   isInSpans,
+  lastIndex,
   locate,
   stampOf,
 } from '#protocols/primary-backup/node/log.ts';
+import type { DataCommand } from '#protocols/primary-backup/node/commands.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import { SOURCES } from '#protocols/primary-backup/node/notes.ts';
+import { configOf } from '#protocols/primary-backup/node/presets.ts';
 import { productOf, valuesOf } from '#protocols/primary-backup/node/settings.ts';
 import type { Durable, Log, ServerState, State } from '#protocols/primary-backup/node/state.ts';
 import { catchUpLimit, laggard, TOLERANCE } from './catch-up.ts';
-import { explainLoss, explainUnfenced } from './faults.ts';
-import { hasEntry, type Reason } from './guarantees.ts';
-import { claimed, clientOf, commandOf, ownKey, type ClusterMoment, type Ledger, type Observed } from './observer.ts';
+import { commandBehind, explainLoss, explainUnfenced } from './faults.ts';
+import { hasEntry, type Reason, type Relied } from './guarantees.ts';
+import { claimed, ownKey, type ClusterMoment, type ClusterWorld, type Ledger, type Observed } from './observer.ts';
+import { clientOf, commandOf, hasNote, isMajorityRead, wrongReply } from './replies.ts';
+import { allowsReplicaWrites, majorityAmong } from './requirements.ts';
 
 const { always, converges, sometimes, where } = propertyMakers<State, Message, Durable, Observed>();
 
@@ -58,7 +64,11 @@ const PROPERTIES = {
   OnePrimary: {
     ...where(
       (moment) => claimed(moment, 'acknowledged').length > 0,
-      always(SOURCES.standby, 'facts', staleAcknowledgement),
+      always(
+        SOURCES.standby,
+        'facts',
+        (moment, _was, observed) => sharedEpoch(moment, observed) ?? staleAcknowledgement(moment, observed),
+      ),
     ),
     ...BY_REASON,
     severity: 3,
@@ -88,20 +98,23 @@ const PROPERTIES = {
       return index === null ? null : { node: node!, other, index };
     });
   }),
-  StateMatchesLog: always(SOURCES.redis, 'states', (moment, was) => {
+  StateMatchesLog: always(SOURCES.redis, (moment, was) => {
     const state = moment.node === null ? null : memoryOf(moment.world.nodes[moment.node]);
-    return state && (wrongState(state, memoryOf(was.nodes[moment.node!])) ?? wrongSnapshot(moment, state));
+    return (
+      state &&
+      (wrongState(state, memoryOf(was.nodes[moment.node!])) ??
+        wrongSnapshot(moment, state) ??
+        wrongReply(moment, state))
+    );
   }),
   ReplicasCatchUp: {
-    ...converges(SOURCES.standby, ({ choice, node, world }, _was, { catchUp: { target }, risks, off }) => {
+    ...converges(SOURCES.standby, ({ choice, node, world }, _was, observed) => {
+      const { target } = observed.catchUp;
       if (target === null || (choice !== null && choice.type !== 'fire') || node !== target.primary) return null;
       const state = laggard(world, target);
       const waited = world.now - target.at;
       if (state === null || waited <= catchUpLimit(state.policy, latencyIn(world))) return null;
-      const isUnaware = state.role === 'primary' && state.policy.fencing === 'none';
-      const stray: Reason = state.role === 'primary' ? 'no-fencing' : 'not-repointed';
-      const isAstray = risks.operator && (state.primary !== target.primary || off.length === 0);
-      const reason = state.blocked ?? (isUnaware || isAstray ? stray : null);
+      const reason = whyBehind(state, memoryOf(world.nodes[target.primary])!, observed);
       return { node: state.env.self, primary: target.primary, index: target.index, reason };
     }),
     ...BY_REASON,
@@ -150,8 +163,17 @@ function appliesAtReplica(moment: ClusterMoment, was: ClusterMoment['world']): b
   return applier(moment, was)?.role === 'replica';
 }
 
+/** A failover or a switchover has promoted a server to an epoch that another one has already given to a different server. */
+function sharedEpoch(moment: ClusterMoment, { promotions, policy }: Observed) {
+  const last = promotions.at(-1);
+  if (claimed(moment, 'promoted').length === 0 || last?.isManual !== false || policy!.failover === 'operator')
+    return null;
+  const first = promotions.find(({ node, epoch, isManual }) => epoch === last.epoch && node !== last.node && !isManual);
+  return first === undefined ? null : { node: last.node, primary: first.node, epoch: last.epoch };
+}
+
 /** An old primary may still acknowledge a write that the new one has. */
-function staleAcknowledgement(moment: ClusterMoment, _was: unknown, observed: Observed) {
+function staleAcknowledgement(moment: ClusterMoment, observed: Observed) {
   const { current, pending, policy } = observed;
   if (current === null || current.node === moment.node) return null;
   const log = latestOf(moment.world.nodes[current.node])?.log;
@@ -159,55 +181,78 @@ function staleAcknowledgement(moment: ClusterMoment, _was: unknown, observed: Ob
     const write = op === null || atReplica ? null : pending[clientOf(op)];
     if (write?.op !== op || write == null || log === undefined || hasEntry(log, write)) return null;
     const isSafe = explainLoss(observed, moment.world, write, current.cause, policy!).reason === null;
-    const excuse = isSafe ? { reason: null, fault: null } : explainUnfenced(observed, moment.world, write.node);
+    const excuse = isSafe ? { reason: null, fault: null } : explainUnfenced(observed, moment.world, write);
     return { node: write.node, primary: current.node, command: keyValueText(write.command), ...excuse };
   });
 }
 
 function missedOwnWrite(moment: ClusterMoment, _was: unknown, observed: Observed) {
-  const { own, current, writes, firstLoss, off, risks } = observed;
+  const { own, current, off } = observed;
   const state = memoryOf(moment.world.nodes[moment.node ?? '']);
-  return firstViolation(claimed(moment, 'read'), ({ op, index, also, concern }) => {
-    const write = own[ownKey(op, commandOf(moment.world, op))];
+  return firstViolation(claimed(moment, 'read'), (read) => {
+    const { op, index, also } = read;
+    const command = commandOf(moment.world, op) as DataCommand;
+    const write = own[ownKey(op, command)];
     if (state === null || write === undefined) return null;
     const place = locate(state.log, write.index, write.branch);
     if (place !== null && (place <= index || also.includes(place))) return null;
     if (isInSpans(state.errant?.spans, write.index, write.branch)) return null;
-    const { role, env } = state;
-    const stale: Reason | null =
+    const { role, env, epoch } = state;
+    const failure = { node: env.self, client: clientOf(op), command: keyValueText(write.command) };
+    const isMajority = isMajorityRead(state, command, read);
+    const stale =
       role === 'primary' && env.self !== current?.node
-        ? 'no-fencing'
-        : role === 'primary'
-          ? concern === 'majority'
-            ? 'majority-read'
-            : null
-          : env.config['readYourWrites'] === true
-            ? null
-            : 'replica-read';
-    const lost = writes.lost.find((one) => one.op === write.op);
+        ? explainUnfenced(observed, moment.world, { node: env.self, epoch })
+        : { reason: whyLagging(state, write, isMajority, place !== null), fault: null };
+    if (stale.reason !== null) return { ...failure, ...stale };
+    if (write.reason !== undefined) return { ...failure, reason: write.reason, fault: write.fault ?? null };
     // A replica compares only positions, and a diverged log can pass the write's position without containing it.
     // Majority reads rule that out, unless the operator has bypassed the election.
     const hasPassed = place === null && stampOf(state.log, index) >= write.epoch * EPOCH_STAMP + write.index;
-    const isDiverged = role === 'replica' && hasPassed && (concern !== 'majority' || risks.operator);
-    const diverged: Reason | null = isDiverged && lost === undefined ? 'diverged-read' : null;
-    // A later promotion may have brought back a write that this server has missed.
-    const reason = stale ?? lost?.reason ?? (off.length === 0 ? (firstLoss ?? diverged) : null);
-    const fault = stale === null ? (lost?.fault ?? null) : null;
-    return { node: env.self, client: clientOf(op), command: keyValueText(write.command), reason, fault };
+    const isDiverged = role === 'replica' && hasPassed && (!isMajority || commandBehind(observed, write) !== null);
+    return { ...failure, reason: isDiverged && off.length === 0 ? 'diverged-read' : null, fault: null };
   });
 }
 
-function newErrantRow({ node, world, effects }: ClusterMoment) {
-  const state = memoryOf(world.nodes[node ?? '']);
-  if (state?.errant == null) return null;
-  const hasNote = (name: string) => effects.some((effect) => effect.type === 'note' && effect.note === name);
-  const reason: Reason | null = hasNote('written-at-replica')
-    ? 'replica-write'
-    : hasNote('keeps-extra-writes')
-      ? 'errant'
+/** Why the current primary or a replica may answer a read without the client's write. `hasIt` is true if its log has the write. */
+function whyLagging(state: ServerState, write: Relied, isMajority: boolean, hasIt: boolean): Reason | null {
+  const { role, env, branch, policy, paused } = state;
+  if (env.config['readYourWrites'] === true) return null;
+  if (role === 'primary') {
+    const isOnMajority = write.level === 'synced' && write.required >= majorityAmong(policy.members).required;
+    return isMajority && !(isOnMajority && write.branch === branch) ? 'majority-read' : null;
+  }
+  // PostgreSQL's `remote_apply` makes a write visible on the standbys that have confirmed it.
+  const wasApplied = write.level === 'applied' && write.fsync && write.confirmedBy?.includes(env.self) === true;
+  return wasApplied && hasIt && !paused.apply ? null : 'replica-read';
+}
+
+/** Why a server needs the operator before it can catch up. The logs must bear out the reason that it gives itself. */
+function whyBehind(state: ServerState, primary: ServerState, { promotions }: Observed): Reason | null {
+  const { role, policy, blocked, log, epoch } = state;
+  if (role === 'primary')
+    return policy.fencing === 'none' || promotions.some((one) => one.isManual && one.epoch >= epoch)
+      ? 'no-fencing'
       : null;
+  if (state.primary !== primary.env.self) {
+    const isLeftBehind =
+      !policy.repoints || state.left !== null || promotions.some((one) => one.isManual && one.epoch >= epoch);
+    return isLeftBehind ? (blocked ?? 'not-repointed') : null;
+  }
+  const common = commonIndex(primary.log, log.history, lastIndex(log));
+  if (blocked === 'log-removed') return common < primary.log.base.index ? blocked : null;
+  return common < lastIndex(log) || epoch > primary.epoch ? blocked : null;
+}
+
+function newErrantRow(moment: ClusterMoment) {
+  const state = memoryOf(moment.world.nodes[moment.node ?? '']);
+  if (state?.errant == null) return null;
+  const isWrite = hasNote(moment, 'written-at-replica');
   const keys = errantKeys(state);
-  return reason === null || keys.length === 0 ? null : { node: state.env.self, keys, reason };
+  if (keys.length === 0 || (!isWrite && !hasNote(moment, 'keeps-extra-writes'))) return null;
+  const isAllowed = isWrite ? allowsReplicaWrites(configOf(state)) : valuesOf(state.env.config).rejoin === 'continue';
+  const reason: Reason = isWrite ? 'replica-write' : 'errant';
+  return { node: state.env.self, keys, reason: isAllowed ? reason : null };
 }
 
 /** The first position at which two logs differ although they share a later entry. */
@@ -251,17 +296,20 @@ function wrongSnapshot({ effects }: ClusterMoment, { env, log }: ServerState) {
 }
 
 /** Only MongoDB's strongest settings make both writes and reads go through a majority. */
-export function guaranteeOf({ config }: Scenario): Guarantee | null {
+export function guaranteeOf({ config }: Pick<Scenario, 'config'>): Guarantee | null {
   const { w, readConcern, failover } = valuesOf(config);
   const isStrongest = unquote(w) === 'majority' && readConcern === 'linearizable' && failover === 'election';
   return productOf(config) === 'mongodb' && isStrongest ? 'linearizable' : null;
 }
 
-/** A command that overrides the settings ends the guarantee of linearizability. The properties consider each write by itself. */
+/** A command that weakens the settings ends the guarantee of linearizability. The properties consider each write by itself. */
 export const SAME_OPTIONS: Assumption = {
   kind: 'weaker-command',
   except: [...Object.keys(PROPERTIES), 'no-error'],
-  isBrokenBy: ({ choice }) =>
-    choice?.type === 'request' &&
-    /^\s*(set|follow|rebuild)\b|\bw=['"]?\d|^\s*get .*\b(local|majority)\b/i.test(choice.command),
+  isBrokenBy({ choice, world }) {
+    if (choice?.type !== 'request') return false;
+    const state = memoryOf((world as ClusterWorld).nodes[choice.node]);
+    if (state !== null) return guaranteeOf(state.env) !== null && guaranteeOf({ config: configOf(state) }) === null;
+    return /\bw=['"]?\d|^\s*get \S+ .*\b(local|majority)\b/i.test(choice.command);
+  },
 };

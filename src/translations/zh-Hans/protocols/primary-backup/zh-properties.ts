@@ -66,7 +66,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     AcknowledgedWritesSurvive: `已确认的写入不丢失
       向客户端确认过的每次写入都仍然存在，并且当前主节点上也有。只有写入等待过从节点，而且故障切换必定选中存有它的节点时，才有这项保证。`,
     OnePrimary: `只有一个主节点确认写入
-      提升之后，旧主节点不会确认新主节点上没有的写入。这需要租约，或者让写入等待那些会拒绝旧主节点的从节点。`,
+      提升之后，旧主节点不会确认新主节点上没有的写入。这需要计划内切换、租约，或者让写入等待那些会拒绝旧主节点的从节点。自动故障切换不会把同一个 epoch 分配给两个节点。`,
     ReadValuesSurvive: `读到过的值不丢失
       只要客户端读到过某次写入的值，当前主节点上就有这次写入。这要求写入在复制完成之前不可见。`,
     ReadYourWrites: `客户端能读到自己的写入
@@ -74,7 +74,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     LogMatching: `条目相同则此前的日志相同
       如果两个节点有同一个条目，那么它之前的条目也都相同。`,
     StateMatchesLog: `数据与日志相符
-      节点的数据及其发送的任何快照，都是把日志应用到相应位置的结果。`,
+      节点的数据及其发送的任何快照或响应，都是把日志应用到相应位置的结果。`,
     ReplicasCatchUp: `从节点能追上
       没有故障时，每个节点很快都会应用主节点已应用的条目，所以各副本会收敛。`,
     CopiesAgree: `从节点没有游离写入
@@ -87,16 +87,20 @@ export const chineseProperties = propertyTexts<PropertyParams>(
   {
     AcknowledgedWritesSurvive: ({ count, op, command, node, primary, cause }) =>
       zh`${node} 确认了“${command}”（${op}），但${causeText(primary, cause, '这次写入')}。${count > 1 ? zh`共丢失 ${count} 次已确认的写入。` : ''}`,
-    OnePrimary: ({ node, primary, command }) =>
-      zh`${primary} 已取代 ${node} 成为主节点，${node} 却仍确认了“${command}”。`,
+    OnePrimary: (params) =>
+      'epoch' in params
+        ? zh`${params.primary} 和 ${params.node} 都在 epoch ${params.epoch} 被提升为主节点。`
+        : zh`${params.primary} 已取代 ${params.node} 成为主节点，${params.node} 却仍确认了“${params.command}”。`,
     ReadValuesSurvive: ({ op, command, node, primary, cause }) =>
       zh`“${command}”（${op}）在 ${node} 上读到了一个值，但${causeText(primary, cause, '这个值')}。`,
     ReadYourWrites: ({ node, client, command }) =>
       zh`${node} 返回给 ${client} 的读取结果不包含该客户端自己的“${command}”。`,
     LogMatching: ({ node, other, index }) =>
       zh`${node}、${other} 的日志在位置 ${index} 不一致，但两者在此之后都有来自同一个主节点的条目。`,
-    StateMatchesLog: ({ node, index, isSnapshot }) =>
-      zh`${node} ${isSnapshot ? '发送的快照' : '上的数据'}不是把日志应用到位置 ${index} 的结果。`,
+    StateMatchesLog: (params) =>
+      'op' in params
+        ? zh`${params.node} 对“${params.command}”（${params.op}）的响应与它的日志不符。`
+        : zh`${params.node} ${params.isSnapshot ? '发送的快照' : '上的数据'}不是把日志应用到位置 ${params.index} 的结果。`,
     ReplicasCatchUp: ({ node, primary, index }) => zh`没有任何故障，${node} 却还没有应用 ${primary} 的条目 ${index}。`,
     CopiesAgree: ({ node, keys }) =>
       zh`${node} 是从节点，但它自己的写入导致 ${list(keys.slice(0, 5))} ${keys.length > 5 ? '等键' : ''}的值与主节点不一致。`,

@@ -1,0 +1,193 @@
+/** The checker trusts neither a server's own account of a write nor a fault that has nothing to do with the failure. */
+import { describe, expect, test } from 'vitest';
+import type { ScenarioParts } from '#app/share/scenario.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import plugin from '#protocols/primary-backup/index.ts';
+import type { Message } from '#protocols/primary-backup/node/messages.ts';
+import { membersOf, policyOf } from '#protocols/primary-backup/node/presets.ts';
+import { PRESET_SETTING } from '#protocols/primary-backup/node/settings.ts';
+import type { Durable, Policy, ServerState, State } from '#protocols/primary-backup/node/state.ts';
+import { planOutcome } from '#testing/plan-outcome.ts';
+import { withStep, withWrongResult } from '#testing/planted-effects.ts';
+import { sweep } from '#testing/sweep.ts';
+import { primaryBackupTests } from './random-tests.ts';
+import { requiredQuorum, requirementOf } from './requirements.ts';
+
+/** Maps each property that failed to the reason why that was allowed, or to 'violated'. */
+function failures(plan: string, parts: ScenarioParts, tested: ProtocolPlugin = plugin) {
+  const failed = Object.entries(planOutcome(tested, plan, parts).propertyDetails).filter(
+    ([, { failure }]) => failure !== null,
+  );
+  return Object.fromEntries(failed.map(([name, { cause }]) => [name, cause?.kind ?? 'violated']));
+}
+
+/** Changes a server's state before each of its steps. */
+const withState = (change: (state: ServerState) => Partial<ServerState>) =>
+  withStep<State, Message, Durable>(
+    plugin,
+    (step) => (state, input) => step(state.kind === 'server' ? { ...state, ...change(state) } : state, input),
+  );
+
+const withPolicy = (change: (policy: Policy) => Partial<Policy>) =>
+  withState(({ policy }) => ({ policy: { ...policy, ...change(policy) } }));
+
+const MONITORED = { preset: 'postgres-sync', failover: 'monitor' };
+const CUT_OFF = '1s cut n1-n2; 1s request c1 put x 1; 1200ms crash n1';
+
+describe('the requirement comes from the settings and the request', () => {
+  const impatient = withPolicy(({ concern }) => ({ concern: { ...concern, replicas: 0 } }));
+
+  test('a primary that never waits for replicas violates durability', () => {
+    const plan = `${CUT_OFF}; 5s request c1 get x`;
+    const parts = { servers: 3, settings: MONITORED };
+    expect(failures(plan, parts)).toEqual({});
+    expect(failures(plan, parts, impatient)['AcknowledgedWritesSurvive']).toBe('violated');
+  });
+
+  test.each([
+    ['a timeout that never expired', 'mysql-semisync', withState(({ role }) => ({ degraded: role === 'primary' }))],
+    [
+      'a cancellation that no client sent',
+      'postgres-sync',
+      withState(({ waiting }) => ({ waiting: waiting.map((waiter) => ({ ...waiter, ended: 'cancelled' })) })),
+    ],
+    [
+      'a confirmation from a replica without the write',
+      'postgres-sync',
+      withState(({ peers }) => ({ peers: { ...peers, ...(peers['n2'] && { n2: { ...peers['n2'], synced: 9 } }) } })),
+    ],
+  ])('%s excuses no loss', (_title, preset, tested) => {
+    const plan = '1s cut n1-n2,n1-n3; 1s request c1 put x 1; 1200ms crash n1; 1300ms request n3 promote';
+    expect(failures(plan, { servers: 3, settings: { preset } }, tested)['AcknowledgedWritesSurvive']).toBe('violated');
+  });
+
+  test('a monitor with too small a quorum violates durability', () => {
+    const parts = { servers: 4, settings: { ...MONITORED, synchronous_standby_names: 'ANY 1 (*)' } };
+    const hasty = withPolicy(() => ({ quorum: 1 }));
+    expect(failures(`${CUT_OFF}; 1200ms crash n3; 4s heal`, parts, hasty)['AcknowledgedWritesSurvive']).toBe(
+      'violated',
+    );
+  });
+
+  test('a write that the operator has released from its wait is asynchronous', () => {
+    const plan = `1s cut n1-n2; 1s request c1 put x 1; 1100ms request n1 set synchronous_standby_names='';
+      1200ms crash n1; 1300ms request n2 promote`;
+    const found = failures(plan, { servers: 2, settings: { preset: 'postgres-sync' } });
+    expect(found['AcknowledgedWritesSurvive']).toBe('asynchronous');
+  });
+
+  test('it agrees with the servers about the settings of the random tests', () => {
+    for (let seed = 1; seed <= 60; seed++) {
+      const { scenario } = primaryBackupTests(seed, []);
+      const policy = policyOf(scenario);
+      const { replicas: required, level, fsync } = policy.concern;
+      expect(requirementOf(scenario.config, membersOf(scenario))).toEqual({ required, level, fsync });
+      expect(requiredQuorum(scenario.config, policy)).toBe(policy.quorum);
+    }
+  });
+});
+
+test.each([
+  ['get x', '1', 'never-written', {}],
+  ['get x', '1', null, { preset: 'mongodb-majority', readConcern: 'linearizable' }],
+  ['cas x 1 2', true, false, {}],
+])('a wrong result of %s violates StateMatchesLog', (command, from, to, settings) => {
+  const plan = `100ms request c1 put x 1; 300ms request c1 ${command}`;
+  expect(failures(plan, { settings })).toEqual({});
+  expect(failures(plan, { settings }, withWrongResult(plugin, from, to))['StateMatchesLog']).toBe('violated');
+});
+
+describe('a switchover is not a manual promotion', () => {
+  test('a late successor that shares an epoch violates OnePrimary', () => {
+    const plan = '1s pause n2; 1s request n1 switchover n2; 4s request c1 put x 1; 5s resume n2';
+    const parts = { servers: 4, settings: { preset: 'mysql-semisync', failover: 'monitor', fencing: 'lease' } };
+    expect(failures(plan, parts)).toEqual({});
+    expect(failures(plan, { ...parts, uncorrected: ['switchover-epoch-from-monitor'] })).toMatchObject({
+      OnePrimary: 'violated',
+      AcknowledgedWritesSurvive: 'violated',
+    });
+  });
+
+  test('an old primary that takes writes again violates OnePrimary, even if they are asynchronous', () => {
+    const plan =
+      '1100ms request n1 switchover n2; 1140ms deliver n2>n1#3 cut 4; 2s restart n1; 3s request c2>n1 put x 1';
+    const parts = { servers: 2, clients: 2 };
+    expect(failures(plan, parts)).toEqual({});
+    expect(failures(plan, { ...parts, uncorrected: ['step-down-before-takeover'] })).toMatchObject({
+      OnePrimary: 'violated',
+      AcknowledgedWritesSurvive: 'violated',
+    });
+  });
+
+  sweep(PRESET_SETTING.options)('with %s, a switchover and a switch back fail nothing', (preset) => {
+    const plan = `100ms request c1 put x 1; 300ms request n1 switchover n2; 800ms request c1 put x 2;
+      1s request n2 switchover n1; 1500ms request c1 get x`;
+    expect(failures(plan, { servers: 2, settings: { preset } })).toEqual({});
+  });
+});
+
+describe('a harmless action excuses nothing', () => {
+  const LOSS = `1s request c1 put a 1 w=1; 1s request c1 put a 2 w=1; 1080ms crash n1; 2s cut n1-n2; 2s restart n1,n3;
+    3s request c1 put x 1; 4s crash n1; 8s request c1 get x`;
+
+  sweep([
+    '500ms request n2 set w=majority',
+    '500ms request n2 set wtimeout=5000',
+    '500ms request n2 follow n1',
+    '500ms request n2 rebuild',
+  ])('a majority write that a failover loses stays a violation after "%s"', (line) => {
+    const settings = { preset: 'mongodb-majority', failover: 'monitor' };
+    const found = failures(`0s crash n3; ${line}; ${LOSS}`, {
+      servers: 4,
+      settings,
+      uncorrected: ['new-epoch-after-restart'],
+    });
+    expect(found['AcknowledgedWritesSurvive']).toBe('violated');
+  });
+
+  sweep(['500ms clock n1 rate 1', '500ms fire n1 heartbeat', '500ms request n2 follow n1'])(
+    'a primary that ignores its lease violates OnePrimary after "%s"',
+    (line) => {
+      const plan = `${line}; 1s partition n1,c1 | n2,n3; 4s request c1 put x 1`;
+      const parts = { servers: 3, settings: { failover: 'monitor', fencing: 'lease' } };
+      const unfenced = withState(() => ({ leaseEnds: 60_000 }));
+      expect(failures(plan, parts, unfenced)['OnePrimary']).toBe('violated');
+    },
+  );
+
+  test('only a command that weakens the settings ends the guarantee of linearizability', () => {
+    const settings = { preset: 'mongodb-majority', readConcern: 'linearizable' };
+    const wrong = withStep<State, Message, Durable>(plugin, (step) => (state, input) => {
+      const isReply = input.type === 'message' && input.message.type === 'ClientReply' && input.message.status === 'ok';
+      return step(state, isReply ? { ...input, message: { ...input.message, result: null } as Message } : input);
+    });
+    const after = (command: string) =>
+      failures(`50ms request n2 ${command}; 100ms request c1 put x 1; 300ms request c1 get x`, { settings }, wrong);
+    expect(after('set w=majority')).toEqual({ linearizability: 'violated' });
+    expect(after('set w=1')).toEqual({ linearizability: 'weaker-command' });
+  });
+});
+
+test('asynchronous replication does not excuse a promotion that discards a write', () => {
+  const plan = '50ms request n2 pause-apply; 100ms request c1 put x 1; 500ms crash n1; 3s heal';
+  const parts = { servers: 3, settings: { failover: 'monitor' } };
+  const careless = withState(({ env }) => ({ env: { ...env, off: ['apply-before-promotion'] } }));
+  expect(failures(plan, parts)).toEqual({});
+  expect(failures(plan, parts, careless)['AcknowledgedWritesSurvive']).toBe('violated');
+});
+
+describe('read-your-writes', () => {
+  test('ends with the client’s session', () => {
+    const plan =
+      '50ms request n2 pause-apply; 100ms request c1 put x 1; 300ms crash c1; 400ms restart c1; 500ms request c1>n2 get x';
+    expect(failures(plan, { settings: { readYourWrites: true } })).toEqual({ linearizability: 'settings' });
+  });
+
+  test('is guaranteed at a standby that remote_apply has waited for', () => {
+    const settings = { preset: 'postgres-sync', synchronous_commit: 'remote_apply', applyDelay: 500 };
+    const plan = '100ms request c1 put x 1; 100ms request c1>n2 get x';
+    const early = withPolicy(({ concern }) => ({ concern: { ...concern, level: 'synced' } }));
+    expect(failures(plan, { servers: 2, settings })).toEqual({});
+    expect(failures(plan, { servers: 2, settings }, early)['ReadYourWrites']).toBe('violated');
+  });
+});
