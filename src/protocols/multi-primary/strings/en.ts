@@ -65,7 +65,7 @@ const en: Strings = {
       StrongConvergence: `The same updates give the same value
         Two servers that have received the same updates of a key have the same value, in whatever order the updates arrived.`,
       NoLostUpdate: `No update is lost
-        A server’s copy reflects every update that it has received, unless a later update was made on a server that had seen it. Last-writer-wins does not guarantee this.`,
+        A server’s copy and its responses reflect every update that it has received, unless a later update was made on a server that had seen it. Last-writer-wins does not guarantee this.`,
       AcknowledgedWritesSurvive: `Acknowledged writes survive crashes
         A crash never erases the last copy of an acknowledged update.`,
       NonNegativeCounters: `Counters stay at or above zero
@@ -80,7 +80,10 @@ const en: Strings = {
         `${node} and ${other} have different copies of ${key}, although there have been no faults and no writes for ${since} ms.`,
       StrongConvergence: ({ node, other, key, mine, theirs }) =>
         `${node} and ${other} have received the same updates of ${key}, but ${node} has ${valueOrNone(mine)} and ${other} has ${valueOrNone(theirs)}.`,
-      NoLostUpdate: describeLoss,
+      NoLostUpdate: (params) =>
+        'request' in params
+          ? `${params.node}’s response to ${params.op} (${params.request}) does not match its copy.`
+          : describeLoss(params),
       AcknowledgedWritesSurvive: ({ node, op, command }) =>
         `${op} (${command}) was acknowledged, but ${node} has lost it, and no other server has it.`,
       NonNegativeCounters: ({ node, key, total, known }) =>

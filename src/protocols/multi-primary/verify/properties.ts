@@ -14,7 +14,7 @@ import {
 } from '#protocols/shared/kit/verify/properties.ts';
 import { faultFreePremise, latencyIn } from '#protocols/shared/kit/verify/premises.ts';
 import { guarded, rulesIn, type RuleTable } from '#protocols/shared/kit/verify/rules.ts';
-import { commandText } from '#protocols/multi-primary/node/commands.ts';
+import { commandText, isCommand } from '#protocols/multi-primary/node/commands.ts';
 import { valueOf, valueText } from '#protocols/multi-primary/node/copy.ts';
 import { DEMERS, SHAPIRO, THOMAS } from '#protocols/multi-primary/node/notes.ts';
 import { keepsSiblings, numberSetting, type RuleName } from '#protocols/multi-primary/node/settings.ts';
@@ -56,10 +56,32 @@ function twinsOf(node: NodeId | null, world: ClusterWorld, { change, servers }: 
 
 type Entry<T> = PropertyEntry<State, Message, Durable, Observed, T>;
 
-const noLostUpdate: Entry<Loss> = {
-  ...always(SHAPIRO, 'states', (_moment, _was, { change }) => {
+/** A successful response must give the value of the server's copy, or acknowledge the update that it has just stored. */
+function wrongReply({ node, packet, effects, world }: ClusterMoment, { change }: Observed) {
+  const request = packet?.message;
+  if (request?.type !== 'ClientRequest' || !isCommand(request.command)) return null;
+  const { command, client, seq } = request;
+  return firstViolation(effects, (effect) => {
+    if (effect.type !== 'send' || effect.message.type !== 'ClientReply' || effect.message.status !== 'ok') return null;
+    const { result } = effect.message;
+    const value = valueOf(copyOn(world, node!, command.key));
+    const isRight =
+      command.op === 'get'
+        ? JSON.stringify(result) === JSON.stringify(value)
+        : result === false
+          ? command.op === 'decrement' && Number(value) < command.value
+          : commandText(change?.accepted?.write ?? null) === commandText(command);
+    // A crash in this step may have taken the copy that the response was based on.
+    if (isRight || world.nodes[node!]!.state === null) return null;
+    return { node: node!, op: `${client}.${seq}`, request: commandText(command), excuse: null };
+  });
+}
+
+const noLostUpdate: Entry<Loss | NonNullable<ReturnType<typeof wrongReply>>> = {
+  ...always(SHAPIRO, (moment, _was, observed) => {
+    const { change } = observed;
     const losses = change?.losses ?? [];
-    return losses.find(({ excuse }) => excuse === null) ?? losses[0] ?? null;
+    return wrongReply(moment, observed) ?? losses.find(({ excuse }) => excuse === null) ?? losses[0] ?? null;
   }),
   appliesTo: changesStore,
   severity: 2,

@@ -50,7 +50,7 @@ export const table = translate<typeof multiPrimaryStrings>('multiPrimary', {
       StrongConvergence: `更新相同，值就相同
         两个节点只要收到了对某个键的同一组更新，无论到达顺序如何，值都相同。`,
       NoLostUpdate: `更新不会丢失
-        节点收到的每次更新都体现在它的副本中，除非某个节点在收到这次更新之后又做了新的更新。“最后写入胜出”不保证这一点。`,
+        节点收到的每次更新都体现在它的副本和响应中，除非某个节点在收到这次更新之后又做了新的更新。“最后写入胜出”不保证这一点。`,
       AcknowledgedWritesSurvive: `已确认的写入不因崩溃丢失
         崩溃绝不会抹掉已确认更新的最后一个副本。`,
       NonNegativeCounters: `计数器不小于零
@@ -65,7 +65,10 @@ export const table = translate<typeof multiPrimaryStrings>('multiPrimary', {
         zh`已经 ${since} ms 没有故障和写入，${node} 和 ${other} 上 ${key} 的副本却仍不一致。`,
       StrongConvergence: ({ node, other, key, mine, theirs }) =>
         zh`${node} 和 ${other} 收到了对 ${key} 的同一组更新，但 ${node} 上是${valueOrNone(mine)}，${other} 上却是${valueOrNone(theirs)}。`,
-      NoLostUpdate: describeLoss,
+      NoLostUpdate: (params) =>
+        'request' in params
+          ? zh`${params.node} 对 ${params.op}（${params.request}）的响应与它的副本不符。`
+          : describeLoss(params),
       AcknowledgedWritesSurvive: ({ node, op, command }) =>
         zh`${op}（${command}）已经确认，但 ${node} 丢失了这次写入，其他节点上也都没有。`,
       NonNegativeCounters: ({ node, key, total, known }) =>
