@@ -60,6 +60,7 @@ export const CAUSES: { readonly [cause in LossCause]: string } = {
   replica: 'not applied by the replica',
   'other-timeline': 'committed on another timeline',
   'two-primaries': 'accepted by the old primary, which is still running',
+  'not-replayed': 'after an archived record that recovery did not replay',
   disk: 'no longer on the primary’s disk',
 };
 

@@ -112,7 +112,7 @@ const properties = propertyTexts<PropertyParams>(
     RecoverySucceeds: `Recovery succeeds
       A restore finds a backup or a snapshot to start from, and reaches its target.`,
     RestoredStateExisted: `The restored state existed
-      After a recovery, the rows are exactly those that the primary had when it committed the last replayed transaction.`,
+      After a recovery, the rows are exactly those that the primary had when it committed the last replayed transaction. Every read is compared with the primary’s rows in the same way.`,
     NoArchiveGap: `No gap in the archive
       No segment is missing between the oldest file in the archive and the newest.`,
     ArchiveNeverOverwritten: `Archived segments never change

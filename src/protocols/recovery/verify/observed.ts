@@ -4,11 +4,11 @@ import type { Exemption } from '#model/property.ts';
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { Store } from '#protocols/shared/client/node/key-value.ts';
 import type { NoteParams } from '#protocols/recovery/node/notes.ts';
-import type { Backup, RecoveryEnd, RecoveryProblem, Target } from '#protocols/recovery/node/state.ts';
+import type { Backup, RecoveryEnd, RecoveryProblem, Segment, Target } from '#protocols/recovery/node/state.ts';
 import type { Entries, Entry } from './history.ts';
 
-/** Why acknowledged writes were lost. `disk` means that the primary's own disk no longer has them. */
-export type LossCause = RecoveryEnd | 'other-timeline' | 'two-primaries' | 'disk';
+/** Why acknowledged writes were lost. `disk` means that the primary's own disk no longer has them, and `not-replayed` that a recovery stopped although the archive had the next record. */
+export type LossCause = RecoveryEnd | 'other-timeline' | 'two-primaries' | 'disk' | 'not-replayed';
 
 /** A restore, or a promotion of the replica. */
 export interface Attempt {
@@ -16,12 +16,19 @@ export interface Attempt {
   readonly node: NodeId;
   readonly target: Target;
   readonly chain: readonly Backup[];
+  /** The segments that the archive had when it started. */
+  readonly archived: readonly Segment[];
   readonly startedAt: Millis;
   readonly endedAt: Millis | null;
   readonly result: 'running' | 'paused' | 'opened' | 'failed' | 'abandoned';
   readonly problem: RecoveryProblem | null;
   /** Where replay ended, and the rows that it produced. */
-  readonly reached: { readonly tip: number; readonly rows: Store; readonly end: RecoveryEnd } | null;
+  readonly reached: {
+    readonly tip: number;
+    readonly rows: Store;
+    readonly end: RecoveryEnd;
+    readonly isPremature: boolean;
+  } | null;
   readonly opened: {
     readonly timeline: number;
     /** When the primary stopped or the rows were deleted, or null if the old primary was still serving them. */
@@ -35,6 +42,8 @@ export interface Attempt {
 /** What the latest event did, for the properties. */
 export interface News {
   readonly acknowledged?: true;
+  /** An acknowledged write for which no primary has stored a record. */
+  readonly unlogged?: OpId;
   readonly loss?: {
     readonly node: NodeId;
     readonly writes: readonly Entry[];

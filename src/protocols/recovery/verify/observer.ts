@@ -9,7 +9,16 @@ import { mayRemoveCopy } from '#protocols/shared/kit/verify/copies.ts';
 import { memoryOf, recordChange, writtenOf } from '#protocols/shared/kit/verify/records.ts';
 import type { NoteParams } from '#protocols/recovery/node/notes.ts';
 import { isRead } from '#protocols/recovery/node/queries.ts';
-import type { Archive, Database, Durable, Message, ServerDurable, State } from '#protocols/recovery/node/state.ts';
+import type {
+  Archive,
+  Database,
+  Durable,
+  Message,
+  Recovery,
+  Segment,
+  ServerDurable,
+  State,
+} from '#protocols/recovery/node/state.ts';
 import { applyChange, timelineOf } from '#protocols/recovery/node/wal.ts';
 import { writesWithoutCopy } from './copies.ts';
 import { findEntry, followsGap, indexOfRecord, isMistake, missingFrom, pathTo, type Entry } from './history.ts';
@@ -73,7 +82,7 @@ function observeReplies(observed: Observed, { node, effects }: Event, was: Clust
   const client = reply?.outcome === 'ok' ? was.nodes[node!]!.state : null;
   if (client?.kind !== 'client' || isRead(client.current!.command)) return observed;
   const index = findEntry(observed.entries, ({ record }) => record.op === reply!.op);
-  if (index < 0) return observed;
+  if (index < 0) return withNews(observed, { unlogged: reply!.op });
   const entry = { ...at(observed.entries, index)!, acknowledged: true };
   const next = { ...observed, entries: replace(observed.entries, index, entry), news: { acknowledged: true as const } };
   const isRecent = entry.era === observed.era;
@@ -111,16 +120,31 @@ function observeRecovery(before: Observed, moment: Event, was: Cluster): Observe
   const { id, options, chain, phase, end } = recovery;
   const known = attemptOf(id);
   const { last, rows } = state!.db;
+  const archived = known?.archived ?? segmentsIn(world);
+  const isPremature = () =>
+    (end === 'end-of-log' || end === 'gap') && hasNextRecord(archived, world, recovery, state!.db);
   const attempt: Attempt = {
-    ...(known ?? { id, node: node!, startedAt: world.now, endedAt: null, problem: null, opened: null }),
+    ...(known ?? { id, node: node!, archived, startedAt: world.now, endedAt: null, problem: null, opened: null }),
     target: options.target,
     chain,
     result: phase === 'paused' ? 'paused' : 'running',
-    reached: known?.reached ?? (end === null ? null : { tip: indexOfRecord(observed.entries, last.id), rows, end }),
+    reached:
+      known?.reached ??
+      (end === null ? null : { tip: indexOfRecord(observed.entries, last.id), rows, end, isPremature: isPremature() }),
   };
   if (attempt.reached === (known?.reached ?? null)) return withAttempt(observed, attempt);
   const paused = phase === 'paused' ? { finished: attempt } : {};
   return withNews(withAttempt(observed, attempt), { replayed: attempt, ...paused, ...mistakeNews(observed, attempt) });
+}
+
+const segmentsIn = ({ nodes }: Cluster): readonly Segment[] =>
+  Object.values(nodes).flatMap((record) => writtenOf(record)?.archive.segments ?? []);
+
+/** Whether the archive has had the next record of the recovery's timeline ever since it had the segments `archived`. */
+function hasNextRecord(archived: readonly Segment[], world: Cluster, { follows }: Recovery, db: Database): boolean {
+  const isNext = ({ timeline, number, records }: Segment) =>
+    timeline === timelineOf(follows) && number <= db.segment && records.some(({ prev }) => prev === db.last.id);
+  return archived.some(isNext) && segmentsIn(world).some(isNext);
 }
 
 function mistakeNews({ entries, mistakeAt }: Observed, { node, reached }: Attempt): News {
@@ -140,10 +164,10 @@ function moveTip(observed: Observed, primary: NodeId, tip: number): readonly [Ob
 
 function observeOpening(before: Observed, ended: Attempt, db: Database): Observed {
   const { node, reached } = ended;
-  const { tip, end } = reached!;
+  const { tip, end, isPremature } = reached!;
   const [observed, writes] = moveTip(before, node, tip);
   const isElsewhere = tip >= 0 && !pathTo(before.entries, before.tip).includes(at(before.entries, tip)!);
-  const cause: LossCause = isElsewhere ? 'other-timeline' : end;
+  const cause: LossCause = isElsewhere ? 'other-timeline' : isPremature ? 'not-replayed' : end;
   const incidents = [before.downSince, before.mistakeAt].filter((time) => time !== null);
   const opened = {
     timeline: timelineOf(db.history),

@@ -4,14 +4,17 @@ import { at } from '#base/sequence.ts';
 import { exemptionOf, type Exemption } from '#model/property.ts';
 import type { Params } from '#model/protocol.ts';
 import type { SearchConfig } from '#model/search-config.ts';
+import type { Moment } from '#model/world.ts';
 import { propertiesFromTable, propertyMakers, type PropertyParamsOf } from '#protocols/shared/kit/verify/properties.ts';
+import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { guarded, rulesIn, type RuleTable } from '#protocols/shared/kit/verify/rules.ts';
 import { setupsOf } from '#protocols/shared/kit/verify/search.ts';
 import { printTarget } from '#protocols/recovery/node/commands.ts';
 import { SOURCES, type RecoveryRule } from '#protocols/recovery/node/notes.ts';
+import { isRead, type Query } from '#protocols/recovery/node/queries.ts';
 import { booleanSetting } from '#protocols/recovery/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
-import { isMistake, pathTo } from './history.ts';
+import { indexOfRecord, isMistake, pathTo } from './history.ts';
 import type { News, Observed } from './observed.ts';
 
 const { always, sometimes, where } = propertyMakers<State, Message, Durable, Observed>();
@@ -36,9 +39,35 @@ const withoutArchiving = (cluster: Parameters<typeof booleanSetting>[0]): Exempt
 /** The most writes that a failure names. */
 const NAMED_WRITES = 5;
 
+function wrongRestore({ news, entries }: Observed) {
+  if (news?.replayed === undefined) return null;
+  const { tip, rows } = news.replayed.reached!;
+  const entry = at(entries, tip);
+  const key = Object.keys({ ...entry?.rows, ...rows }).find((one) => getOwn(rows, one) !== getOwn(entry?.rows, one));
+  if (key === undefined) return null;
+  const [found, expected] = [getOwn(rows, key) ?? null, getOwn(entry?.rows, key) ?? null];
+  return { node: news.replayed.node, xid: entry?.record.xid ?? 0, key, found, expected };
+}
+
+/** Compares the response to a read with the rows that the primary had after the server's last transaction. */
+function wrongRead({ node, packet, effects, world }: Moment<State, Message, Durable>, { entries }: Observed) {
+  if (packet?.message.type !== 'ClientRequest' || !isRead(packet.message.command)) return null;
+  const reply = effects.find((effect) => effect.type === 'send')?.message;
+  const last = memoryOf(world.nodes[node ?? ''])?.db.last;
+  if (last === undefined || reply?.type !== 'ClientReply' || reply.status !== 'ok') return null;
+  const query = packet.message.command as Query;
+  const rows = at(entries, indexOfRecord(entries, last.id))?.rows ?? {};
+  const expected = 'key' in query ? (getOwn(rows, query.key) ?? null) : String(Object.keys(rows).length);
+  const found = reply.result === null ? null : String(reply.result as string | number);
+  const key = 'key' in query ? query.key : query.op;
+  return found === expected ? null : { node: node!, xid: last.xid, key, found, expected };
+}
+
 const PROPERTIES = {
   AcknowledgedWritesSurvive: {
-    ...onNews(SOURCES.recovering, ['acknowledged', 'loss'], ({ loss }) => {
+    ...onNews(SOURCES.recovering, ['acknowledged', 'loss'], ({ loss, unlogged }, { primary }) => {
+      if (unlogged !== undefined)
+        return { node: primary, cause: 'disk' as const, fault: null, count: 1, ops: [unlogged] };
       if (loss === undefined) return null;
       const { node, writes, cause, fault = null } = loss;
       return {
@@ -50,7 +79,8 @@ const PROPERTIES = {
       };
     }),
     exemption: ({ cause, fault }: Params) =>
-      (fault as Exemption | null) ?? exemptUnless(cause === 'disk' ? null : `loss-${String(cause)}`),
+      (fault as Exemption | null) ??
+      exemptUnless(cause === 'disk' || cause === 'not-replayed' ? null : `loss-${String(cause)}`),
     lostWriteExemption: ({ attempts }: Observed) =>
       exemptionOf(`loss-${attempts.findLast(({ opened }) => opened !== null)?.opened!.cause ?? 'end-of-log'}`),
     severity: 2,
@@ -76,15 +106,10 @@ const PROPERTIES = {
     exemption: () => exemptionOf('unreachable-target'),
     severity: 1,
   },
-  RestoredStateExisted: onNews(SOURCES.backup, ['replayed'], ({ replayed }, { entries }) => {
-    if (replayed === undefined) return null;
-    const { tip, rows } = replayed.reached!;
-    const entry = at(entries, tip);
-    const key = Object.keys({ ...entry?.rows, ...rows }).find((one) => getOwn(rows, one) !== getOwn(entry?.rows, one));
-    if (key === undefined) return null;
-    const [found, expected] = [getOwn(rows, key) ?? null, getOwn(entry?.rows, key) ?? null];
-    return { node: replayed.node, xid: entry?.record.xid ?? 0, key, found, expected };
-  }),
+  RestoredStateExisted: where(
+    (_moment, _was, { news }) => news?.replayed !== undefined,
+    always(SOURCES.backup, (moment, _was, observed) => wrongRestore(observed) ?? wrongRead(moment, observed)),
+  ),
   NoArchiveGap: {
     ...onNews(SOURCES.archiving, ['archived'], ({ gap }) => gap ?? null),
     exemption: ({ cause }: Params) => exemptUnless(cause as string | null),

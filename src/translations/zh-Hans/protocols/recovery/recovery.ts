@@ -85,7 +85,7 @@ const properties = propertyTexts<PropertyParams>(
     RecoverySucceeds: `恢复成功
       恢复时能找到作为起点的备份或快照，并到达恢复目标。`,
     RestoredStateExisted: `恢复出的状态确实存在过
-      恢复后的各行数据，与主节点提交最后一个被重放的事务时完全相同。`,
+      恢复后的各行数据，与主节点提交最后一个被重放的事务时完全相同。每次读取的结果也以同样的方式与主节点的数据比较。`,
     NoArchiveGap: `归档没有空洞
       归档中最旧的文件和最新的文件之间，不缺任何日志段。`,
     ArchiveNeverOverwritten: `已归档的日志段不再改变

@@ -18,6 +18,7 @@ const CAUSES = {
   replica: '未被从节点应用',
   'other-timeline': '是在另一条时间线上提交的',
   'two-primaries': '是仍在运行的旧主节点接受的',
+  'not-replayed': '位于一条已归档却没有被重放的记录之后',
   disk: '已不在主节点的磁盘上',
 };
 

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import plugin from '#protocols/recovery/index.ts';
+import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
+import { planResults } from '#testing/correction-pair.ts';
+import { withStep, withWrongResult } from '#testing/planted-effects.ts';
+
+const WRITE = '100ms request c1 put a 1';
+
+test.each([
+  ['get a', '1', 'never-written'],
+  ['count', 1, 0],
+])('a wrong result of %s violates RestoredStateExisted', (query, from, to) => {
+  const plan = `${WRITE}; 300ms request c1 ${query}`;
+  expect(planResults(plugin, plan).violated).toEqual([]);
+  expect(planResults(withWrongResult(plugin, from, to), plan).violated).toEqual(['RestoredStateExisted']);
+});
+
+test('a write that is acknowledged but not logged violates AcknowledgedWritesSurvive', () => {
+  const forgetful = withStep<State, Message, Durable>(plugin, (step) => (state, input) => {
+    const [next, effects] = step(state, input);
+    if (input.type !== 'message' || input.message.type !== 'ClientRequest') return [next, effects];
+    return [state, effects.filter((effect) => effect.type === 'send' && effect.to === 'c1')];
+  });
+  expect(planResults(forgetful, WRITE).violated).toEqual(['AcknowledgedWritesSurvive']);
+});
+
+test('a recovery that ignores an archived segment violates AcknowledgedWritesSurvive', () => {
+  const plan = `${WRITE}; 300ms request n1 basebackup; 1s request c1 put b 2; 1500ms crash n1; 1600ms request n2 restore latest; 3s heal`;
+  const parts = { settings: { wal_segment_size: 1 } };
+  const blind = withStep<State, Message, Durable>(plugin, (step) => (state, input) => {
+    if (input.type !== 'message' || input.message.type !== 'SegmentFile') return step(state, input);
+    return step(state, { ...input, message: { ...input.message, segment: null } });
+  });
+  expect(planResults(plugin, plan, parts).violated).toEqual([]);
+  expect(planResults(blind, plan, parts).violated).toEqual(['AcknowledgedWritesSurvive']);
+});
