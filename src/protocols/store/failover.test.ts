@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import type { Scenario } from '#model/trace.ts';
+import { correctionPair } from '#testing/correction-pair.ts';
 import { playPlan } from '#testing/played-plan.ts';
 import { failuresOf, measureStore } from '#testing/store-run.ts';
 import { sweep } from '#testing/sweep.ts';
@@ -50,6 +51,13 @@ describe('an asynchronous failover', { tags: 'slow' }, () => {
     const plan = `100ms request c1 post /a; ${faults}; 7s request c1 get /a`;
     expect(values({ ...ASYNC, copies }, plan)).toEqual(['c1.1', 'c1.1']);
     expect(values({ ...ASYNC, copies }, plan, CORRECTION)).toEqual(['c1.1']);
+  });
+
+  test('violates RequestsSucceed if it leaves keys without an owner', () => {
+    const plan = `1s crash s2b; ${ADD}; 3s crash s2a; 3s restart s2b; 5s restart s2a; 7s request c1 post /a; 12s heal`;
+    const settings = { ...ASYNC, shards: 1, spareShards: 1 };
+    const { fixed, old } = correctionPair(plugin, CORRECTION, plan, { settings });
+    expect([fixed.violated, old.violated]).toEqual([[], ['RequestsSucceed']]);
   });
 
   test.each(['delete-keys *', 'restore to 50ms'])('does not undo %s', (command) => {

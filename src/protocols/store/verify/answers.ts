@@ -69,8 +69,10 @@ function observeFaults(before: Answers, { choice, refused, world }: Moment): Dra
   if ((world.network.duplicate > 0 || choice?.type === 'duplicate') && !before.circumstances.includes('duplicates'))
     next = remember(draftOf(before), 'duplicates');
   if (refused !== null) return next;
-  if (choice?.type === 'clock' && (choice.node === MONITOR || mayBeStorage(choice.node)))
-    return remember(next ?? draftOf(before), 'skew');
+  if (choice?.type === 'clock' && (choice.node === MONITOR || mayBeStorage(choice.node))) {
+    const isWrong = (choice.jump ?? 0) !== 0 || world.nodes[choice.node]!.clock.rate !== 1;
+    return isWrong ? remember(next ?? draftOf(before), 'skew') : next;
+  }
   if (choice?.type === 'restart' && choice.disk !== undefined && mayBeStorage(choice.node))
     forgetEpoch((next ??= draftOf(before)), shardOfNode(choice.node)!);
   return next;

@@ -36,6 +36,18 @@ export function settledOwner(context: Context, key: string): number | null {
   return disk?.move == null || ownerOf(disk.move.to, key) === owner ? owner : null;
 }
 
+/** Whether a shard's leader lacks a move that the monitor has finished. No retry or failover makes it serve those keys. */
+export function hasUnownedKeys(all: Answers, context: Context): boolean {
+  const disk = monitorDisk(context);
+  if (disk === null || disk.move !== null) return false;
+  return leadersOf(all, context.moment.world).some((leader) => {
+    const { move, awaited } = machineOf(leader);
+    const { version } = move?.to ?? initialLayout(context.config);
+    const isBehind = version < disk.layout.version || (version === disk.layout.version && awaited.length > 0);
+    return leader.shard < disk.layout.shards && isBehind;
+  });
+}
+
 /** A monitor that has lost its disk has forgotten the moves, so only the shards know where the keys are. */
 export function isResponsible(context: Context, replica: Replica, key: string): boolean {
   const [{ shard, env }, machine, disk] = [replica, machineOf(replica), monitorDisk(context)];
