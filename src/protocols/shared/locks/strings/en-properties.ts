@@ -24,6 +24,8 @@ export const englishDisturbances: { readonly [kind in DisturbanceKind]: (node: N
 
 export const englishConditions = {
   'no-lease': () => 'without a lease',
+  'too-few-replicas': () => 'when WAIT asks for more replicas than there are',
+  'slow-disks': () => 'when an fsync takes more than 100 ms',
   'leader-change': () => 'across a change of leader',
   ...Object.fromEntries(
     Object.entries(englishDisturbances).map(([kind, text]) => [kind, (node: NodeId | null) => `after ${text(node)}`]),

@@ -1,11 +1,12 @@
 /**
  * The lock properties. A property that assumes the absence of some disturbance is not violated if it fails after one.
  */
-import { exemptionOf, type Property, type Rule } from '#model/property.ts';
+import { exemptionOf, type Exemption, type Property, type Rule } from '#model/property.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
 import { LASTING_FAULT, SLOW_NETWORK } from '#protocols/shared/kit/verify/premises.ts';
 import { firstViolation, propertyMakers } from '#protocols/shared/kit/verify/properties.ts';
 import { clientOf, wantedBy, type LockMoment, type LockWorld } from './records.ts';
+import { lockServers } from '#protocols/shared/locks/node/cluster.ts';
 import { KLEPPMANN } from '#protocols/shared/locks/node/notes.ts';
 import type { DiskOf, MessageOf, ServiceTypes, StateOf } from '#protocols/shared/locks/node/service.ts';
 import { sureAmong } from './beliefs.ts';
@@ -162,6 +163,16 @@ function propertyNamed(name: LockProperty, checker: ServiceChecker): ServiceProp
   return name === 'HandedOn' ? withoutLease(property, checker) : property;
 }
 
+/** A grant takes several synced writes, for which `HAND_OVER_ALLOWANCE` has room only up to this latency. */
+const MOST_DISK_LATENCY_MS = 100;
+
+/** The setting with which a service cannot grant a lock in time, even if nothing fails. */
+function obstacleIn({ cluster }: LockObserved): Exemption | null {
+  const { diskLatency = 0, waitReplicas = 0 } = cluster.config;
+  if (Number(waitReplicas) >= lockServers(cluster).length) return exemptionOf('too-few-replicas');
+  return Number(diskLatency) > MOST_DISK_LATENCY_MS ? exemptionOf('slow-disks') : null;
+}
+
 /** Without a lease no handover time is guaranteed, so waiting for a crashed holder is a failure but not a violation. */
 function withoutLease(property: ServiceProperty, checker: ServiceChecker): ServiceProperty {
   const noLease = (observed: LockObserved) =>
@@ -176,7 +187,8 @@ function withoutLease(property: ServiceProperty, checker: ServiceChecker): Servi
   return {
     ...property,
     notApplicable: (_cluster, observed) => noLease(observed),
-    exemption: (params, observed, moment) => noLease(observed) ?? property.exemption!(params, observed, moment),
+    exemption: (params, observed, moment) =>
+      noLease(observed) ?? obstacleIn(observed) ?? property.exemption!(params, observed, moment),
     check: (moment, was, observed) => property.check(moment, was, observed) ?? abandoned(observed, moment.world),
   };
 }

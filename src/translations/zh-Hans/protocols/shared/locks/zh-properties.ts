@@ -25,6 +25,8 @@ export const chineseDisturbances: Record<DisturbanceKind, (node: NodeId | null) 
 
 export const chineseConditions = {
   'no-lease': () => '在没有租约时',
+  'too-few-replicas': () => '在 WAIT 要求的从节点个数超过实际个数时',
+  'slow-disks': () => '在一次刷盘超过 100 ms 时',
   'leader-change': () => '在 Leader 更换时',
   ...Object.fromEntries(
     Object.entries(chineseDisturbances).map(([kind, text]) => [kind, (node: NodeId | null) => zh`在${text(node)}后`]),
