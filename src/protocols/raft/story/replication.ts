@@ -46,13 +46,8 @@ function acceptedLine(
   };
 }
 
-export function appendLines(strings: RaftStoryStrings): RaftLines {
+function requestLines(strings: RaftStoryStrings): RaftLines {
   const { names } = strings;
-  const mismatch = {
-    name: names.check,
-    weight: 'detail',
-    same: ({ from, prevLogIndex }: { readonly from: NodeId; readonly prevLogIndex: number }) => [from, prevLogIndex],
-  } as const;
   return {
     redirected: {
       name: names.redirect,
@@ -77,6 +72,18 @@ export function appendLines(strings: RaftStoryStrings): RaftLines {
         return strings.appendsAll(node, entries, isSent);
       },
     },
+  };
+}
+
+export function appendLines(strings: RaftStoryStrings): RaftLines {
+  const { names } = strings;
+  const mismatch = {
+    name: names.check,
+    weight: 'detail',
+    same: ({ from, prevLogIndex }: { readonly from: NodeId; readonly prevLogIndex: number }) => [from, prevLogIndex],
+  } as const;
+  return {
+    ...requestLines(strings),
     'append-accepted': (params, scene) => acceptedLine(strings, params, scene),
     'answered-before-sync': {
       name: names.appendReply,

@@ -20,9 +20,8 @@ function isFirstAttempt(client: NodeId, { world }: ZabScene): boolean {
   return current?.attempts === 1;
 }
 
-export function broadcastLines(strings: ZabStoryStrings): ZabLines {
+function requestLines(strings: ZabStoryStrings): ZabLines {
   const { names } = strings;
-  const ackCount = shortCount(strings, names.ack, ({ acks }: { readonly acks: readonly NodeId[] }) => acks);
   return {
     'not-serving': {
       name: names.turnedAway,
@@ -48,6 +47,14 @@ export function broadcastLines(strings: ZabStoryStrings): ZabLines {
           all.map(({ client }) => client),
         ),
     },
+  };
+}
+
+export function broadcastLines(strings: ZabStoryStrings): ZabLines {
+  const { names } = strings;
+  const ackCount = shortCount(strings, names.ack, ({ acks }: { readonly acks: readonly NodeId[] }) => acks);
+  return {
+    ...requestLines(strings),
     proposed: {
       name: names.proposal,
       weight: 'step',
