@@ -37,7 +37,7 @@ const sized = (servers: number): SetupChange =>
 
 const VARIANTS = [
   { name: 'asynchronous', config: { preset: 'postgres-async' }, ...FEW_MESSAGES },
-  { name: 'election', config: { preset: 'mongodb-majority', failover: 'election' }, ...FEW_MESSAGES },
+  { name: 'election', config: { preset: 'mongodb-majority', failover: 'election' }, bounds: { inflight: 3 } },
 ];
 
 export const primaryBackupSearch: SearchConfig<State, Message, Durable, Observed> = {
