@@ -110,7 +110,7 @@ test('a rule on the Rules page shows where it is missing, what fails, and the sa
   await guide.getByRole('button', { name: 'Switch the rule on' }).click();
   await expect(guide).toHaveAttribute('data-phase', 'going');
   await stepTo(lab, 'Conclusion');
-  await expect(guide).toContainText(`“${properties['VoteOnce']!.title}” holds`);
+  await expect(guide).toContainText(`“${properties['VoteOnce']!.title}” is not violated`);
   await guide.getByRole('button', { name: 'See the rules' }).click();
   await expect(page).toHaveURL(/#\/tools\/safeguards$/);
 });

@@ -257,7 +257,7 @@ test(
     expect(lab.store.getState().status).toBe('violated');
     const said = (await pressUntil(lab, 'ended')).map(({ say, hint }) => say + hint).join();
     expect(said).toContain(refused);
-    expect(said).toContain(`“${properties['VoteOnce']!.title}” holds`);
+    expect(said).toContain(`“${properties['VoteOnce']!.title}” is not violated`);
     const { branch, cursor } = lab.store.getState();
     expect([branch.scenario.off, branch.checkStates[cursor]!.violated]).toEqual([[], []]);
   },

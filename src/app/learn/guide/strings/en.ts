@@ -38,9 +38,9 @@ const en = {
   tryRule: (rule: string) => `Switch on “${rule}” and watch again.`,
   ruleOn: 'Switch the rule on',
   now: 'Here is the same run from the start, with the rule on.',
-  holds: (property: string) => `This time “${property}” holds.`,
+  holds: (property: string) => `This time “${property}” is not violated.`,
   /** Shown at the end of the run with the rule on. */
-  heldWithRule: (property: string) => `With the rule on, “${property}” holds.`,
+  heldWithRule: (property: string) => `With the rule on, “${property}” is not violated.`,
   failedWithout: (rule: string, violation: string) => `Without the rule “${rule}”, it was violated. ${violation}`,
   allRules: 'See the rules',
 };

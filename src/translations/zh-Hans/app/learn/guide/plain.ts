@@ -30,8 +30,8 @@ export const table = translate<typeof plainStrings>('plain', {
   tryRule: (rule) => `开启“${rule}”，再看一遍。`,
   ruleOn: '开启规则',
   now: '规则已开启，下面从头重放同一次运行。',
-  holds: (property) => `这一次，“${property}”成立。`,
-  heldWithRule: (property) => `开启规则后，“${property}”成立。`,
+  holds: (property) => `这一次没有违反“${property}”。`,
+  heldWithRule: (property) => `开启规则后，没有违反“${property}”。`,
   failedWithout: (rule, violation) => `关闭规则“${rule}”时，违反了该性质。${violation}`,
   allRules: '查看规则',
 });
