@@ -1,5 +1,5 @@
 /** Tests that skipping a property never hides a result. */
-import { isAffected, changeKind, type ChangeKind } from './properties.ts';
+import { isAffected, changeKind, type ChangeKind } from './relevance.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { plugins } from '#protocols/index.ts';

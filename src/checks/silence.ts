@@ -21,7 +21,7 @@ export function checkSilence(
   world: World,
   until: Millis = Infinity,
 ): CheckState {
-  if (plugin.properties.every(({ meetsDeadline }) => meetsDeadline === undefined)) return checkState;
+  if (plugin.properties.every((property) => property.meetsDeadline === undefined)) return checkState;
   const end = Math.min(until, clockScheduler(scenario)(world)?.[0] ?? world.now + LONGEST_SILENCE_MS);
   const checkAt = (state: CheckState, now: Millis): CheckState => checkDeadlines(plugin, state, { ...world, now });
   const failures = ({ violated, excused }: CheckState): number => violated.length + excused.length;

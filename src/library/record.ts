@@ -12,11 +12,11 @@ import {
   hasEnded,
   PROMISES,
   initialCheckState,
-  propertiesWithoutCase,
   type HistoryPromise,
   type CheckState,
   type Verdict,
 } from '#checks/properties.ts';
+import { propertiesWithoutCase } from '#checks/relevance.ts';
 import { propertyResults, type PropertyResult } from '#checks/property-states.ts';
 import { checkSilence } from '#checks/silence.ts';
 import { lostValue, lostWrites, NO_WRITES, withObservedLosses, written, type Writes } from '#checks/lost-writes.ts';

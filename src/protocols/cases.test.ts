@@ -4,6 +4,7 @@ import { playRun } from '#library/run.ts';
 import type { PropertyStates, RunOptions } from '#library/types.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import { draftPlugins, plugins } from '#protocols/index.ts';
+import { planOutcome } from '#testing/plan-outcome.ts';
 import { sweep } from '#testing/sweep.ts';
 
 const subjects = await Promise.all([...plugins, ...draftPlugins()].map(({ load }) => load()));
@@ -125,12 +126,11 @@ describe('a deadline holds only once its outcome has happened', { tags: 'slow' }
 });
 
 test('a ZAB server that has accepted a later epoch is not guaranteed to join', { tags: 'slow' }, () => {
-  const { properties, propertyDetails } = run('zab', {
-    servers: 3,
-    disks: { n3: { acceptedEpoch: 5 } },
-    plan: '0s crash n3; 1s restart n3',
-    until: 16_000,
-  });
+  const { properties, propertyDetails } = planOutcome(
+    new Map(named).get('zab')!,
+    '0s crash n3; 1s restart n3; 15s request c1 get x',
+    { servers: 3, disks: { n3: { acceptedEpoch: 5 } } },
+  );
   expect(properties['JoinInTime']).toBe('failed-not-guaranteed');
   expect(propertyDetails['JoinInTime']!.cause).toMatchObject({ kind: 'later-epoch', node: 'n3' });
 });

@@ -10,10 +10,10 @@ import {
   NODE_THREW,
   PROMISES,
   initialCheckState,
-  propertiesWithoutCase,
   type CheckState,
   type Verdict,
 } from '#checks/properties.ts';
+import { propertiesWithoutCase } from '#checks/relevance.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply, initialMoment } from '#kernel/kernel.ts';
 import type { Next, Scheduler } from '#kernel/schedule.ts';

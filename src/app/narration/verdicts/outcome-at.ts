@@ -1,7 +1,8 @@
 /** The state of every property, and the outcome, at one event of a branch. */
 import { guaranteeOf, upcoming, type Branch } from '#app/run/branch.ts';
 import { lostValue } from '#checks/lost-writes.ts';
-import { brokenAssumption, NODE_THREW, PROMISES, propertiesWithoutCase, type Verdict } from '#checks/properties.ts';
+import { brokenAssumption, NODE_THREW, PROMISES, type Verdict } from '#checks/properties.ts';
+import { propertiesWithoutCase } from '#checks/relevance.ts';
 import { propertyResults, type HistoryResult, type PropertyResult } from '#checks/property-states.ts';
 import { checkSilence } from '#checks/silence.ts';
 import type { Language } from '#model/language.ts';

@@ -6,7 +6,7 @@
 import { Memo } from '#checks/explore/memo.ts';
 import { withCapacity } from '#checks/explore/pool.ts';
 import type { ViolatedProperty } from '#checks/explore/space.ts';
-import { changeKind, hasCase, isAffected } from '#checks/properties.ts';
+import { changeKind, hasCase, isAffected } from '#checks/relevance.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Exemption, Property } from '#model/property.ts';
 import type { Params } from '#model/protocol.ts';

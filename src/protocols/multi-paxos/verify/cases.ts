@@ -6,12 +6,11 @@ import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/multi-paxos/node/state.ts';
 import { recordAt, type PaxosObserved } from './observer.ts';
-import type { PaxosProperty } from './properties.ts';
 import { claimed, progressPremise, type PaxosWorld } from './records.ts';
 
 const unmetPremise = (world: PaxosWorld, { liveness }: PaxosObserved) => progressPremise(world, liveness);
 
-export const CASES: Cases<State, Message, Durable, PaxosObserved, PaxosProperty> = {
+export const CASES: Cases<State, Message, Durable, PaxosObserved> = {
   Agreement: (moment, _was, observed) =>
     claimed(moment, 'votes').some(({ slot }) => recordAt(observed, slot).chosen !== null),
   ExactlyOnce: (moment, _was, { changes }) =>

@@ -4,9 +4,8 @@ import { hasSent, type Cases } from '#protocols/shared/kit/verify/properties.ts'
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import type { Durable, Message, State } from '#protocols/paxos/node/state.ts';
 import { decisionPremise, newVotes, type PaxosObserved } from './observer.ts';
-import type { PaxosProperty } from './properties.ts';
 
-export const CASES: Cases<State, Message, Durable, PaxosObserved, PaxosProperty> = {
+export const CASES: Cases<State, Message, Durable, PaxosObserved> = {
   Agreement: (moment, was, { chosen }) => chosen !== null && newVotes(moment, was).length > 0,
   Learned: ({ effects }) => effects.some((effect) => effect.type === 'fact' && effect.fact.type === 'decides'),
   AccInv: (moment, was) => newVotes(moment, was).length > 0,

@@ -15,14 +15,13 @@ import {
   SETTLING_TIMEOUTS,
 } from './liveness.ts';
 import type { RaftObserved } from './observer.ts';
-import type { RaftProperty } from './properties.ts';
 import { claimed, memoryChange } from './properties/property.ts';
 import { latestOf, memoryOf, type RaftMoment } from './records.ts';
 
 const commits = (moment: RaftMoment): boolean => claimed(moment, 'commits').length > 0;
 const actor = ({ node, world }: RaftMoment) => memoryOf(world.nodes[node ?? '']);
 
-export const CASES: Cases<State, Message, Durable, RaftObserved, RaftProperty> = {
+export const CASES: Cases<State, Message, Durable, RaftObserved> = {
   LogMatching(moment, was) {
     const { id, before, after } = changedServer(moment, was) ?? {};
     if (after == null || after.log === before?.log || after.log.entries.length === 0) return false;

@@ -8,13 +8,11 @@ import type { Env, Millis, NodeId, Params } from '#model/protocol.ts';
 import { clientAnswered } from '#protocols/shared/kit/verify/each.ts';
 import {
   firstViolation,
-  hasSent,
   propertyMakers,
   propertiesFromTable,
   type PropertyParamsOf,
 } from '#protocols/shared/kit/verify/properties.ts';
 import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
-import { envOf, LASTING_FAULT, SLOW_NETWORK } from '#protocols/shared/kit/verify/premises.ts';
 import { unlockedKey } from '#protocols/shared/transactions/node/locks.ts';
 import {
   numberSetting,
@@ -35,13 +33,8 @@ import type {
 import { ruleOn } from '#protocols/three-phase/node/rules.ts';
 import { decisionOf } from '#protocols/three-phase/node/turn.ts';
 import { isBlocked } from './blocked.ts';
-import {
-  INITIAL_OBSERVED,
-  isFastEnough,
-  transactionSeen,
-  type NewDecision,
-  type ThreePhaseObserved,
-} from './observer.ts';
+import { CASES } from './cases.ts';
+import { INITIAL_OBSERVED, isTimely, transactionSeen, type NewDecision, type ThreePhaseObserved } from './observer.ts';
 import { recordChange, diskOf, latestOf, memoryOf, isOperational, type SiteMoment, type SiteWorld } from './records.ts';
 import type { SeenTransaction } from './seen.ts';
 
@@ -306,53 +299,7 @@ const PROPERTIES = {
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export type ThreePhaseProperty = keyof PropertyParams;
 
-const decides = (_moment: SiteMoment, _was: SiteWorld, { news }: ThreePhaseObserved): boolean => news.length > 0;
-const commits = (_moment: SiteMoment, _was: SiteWorld, { news }: ThreePhaseObserved): boolean =>
-  news.some(({ ending }) => ending.outcome === 'commit');
-const commitsWithoutQuorums = (moment: SiteMoment, was: SiteWorld, observed: ThreePhaseObserved): boolean =>
-  commits(moment, was, observed) && !usesQuorums(moment);
-
-function usesQuorums({ world }: SiteMoment): boolean {
-  const env = envOf(world);
-  return env !== null && countsVotes(env);
-}
-
-function unmetPremise(world: SiteWorld): Exemption | null {
-  const env = envOf(world);
-  if (env !== null && isTimely(world, env)) return null;
-  return env === null || isFastEnough(world.network.latency[1], env) ? LASTING_FAULT : SLOW_NETWORK;
-}
-
-export const THREE_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES, {
-  AC2: commits,
-  AC3: { appliesTo: commits, unmetPremise },
-  AC5: {
-    meetsDeadline: (_moment, _was, observed) =>
-      observed.news.some(({ ending: { tid } }) =>
-        Object.values(transactionSeen(observed, tid)?.letters ?? {}).every((state) => state === 'c' || state === 'a'),
-      ),
-    unmetPremise,
-  },
-  NB: { meetsDeadline: decides, unmetPremise },
-  NB1: commitsWithoutQuorums,
-  NB2: commitsWithoutQuorums,
-  Rank: (moment) => hasSent(moment, 'Ack', 'State'),
-  Quorum: (moment, was, observed) => commits(moment, was, observed) && usesQuorums(moment),
-  WAL: (moment) => hasSent(moment, 'Yes', 'No', 'DoCommit', 'Abort'),
-  InDoubtLocks: ({ node, world }) =>
-    Object.values(memoryOf(world.nodes[node ?? ''])?.live ?? {}).some(({ entry }) => entry.state !== 'q'),
-});
-
-/** True if messages arrive on time and clocks are correct, so that a timeout proves a crash. */
-function isTimely({ network, links, nodes, packets }: SiteWorld, env: Env): boolean {
-  return (
-    network.loss === 0 &&
-    isFastEnough(network.latency[1], env) &&
-    Object.values(links).every(({ cut, held, latency, loss }) => !cut && !held && loss === null && latency === null) &&
-    packets.every(({ held }) => !held) &&
-    env.servers.every((site) => nodes[site]?.clock.rate === 1 && nodes[site].clock.reading === nodes[site].clock.at)
-  );
-}
+export const THREE_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES, CASES);
 
 /** The quorums that the settings require among a transaction's sites. One that is not set just overlaps the other. */
 function requiredVotes(env: Env, sites: number): { readonly commit: number; readonly abort: number } {

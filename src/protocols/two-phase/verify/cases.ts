@@ -3,14 +3,13 @@ import { faultFreePremise } from '#protocols/shared/kit/verify/premises.ts';
 import { claims, hasSent, type Cases } from '#protocols/shared/kit/verify/properties.ts';
 import type { Durable, Message, State } from '#protocols/two-phase/node/state.ts';
 import { answerIn, TOLERANCE, type TwoPhaseObserved } from './observer.ts';
-import type { TwoPhaseProperty } from './properties.ts';
 import { memoryOf, type TwoPhaseMoment, type TwoPhaseWorld } from './records.ts';
 
 const commits = (moment: TwoPhaseMoment): boolean =>
   claims(moment, 'decides').some(({ decision }) => decision === 'commit');
 const unmetPremise = (world: TwoPhaseWorld) => faultFreePremise(world, TOLERANCE);
 
-export const CASES: Cases<State, Message, Durable, TwoPhaseObserved, TwoPhaseProperty> = {
+export const CASES: Cases<State, Message, Durable, TwoPhaseObserved> = {
   AC2: commits,
   AC3: commits,
   AC5: {

@@ -8,7 +8,6 @@ import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
 import { counterOf } from '#protocols/zab/node/zxid.ts';
 import { progressPremise } from './liveness.ts';
 import { lastCommitted, type ZabObserved } from './observer.ts';
-import type { ZabProperty } from './properties.ts';
 import { claims, newLeader } from './property.ts';
 import { diskOf, memoryOf, serversUp, type ZabMoment, type ZabWorld } from './records.ts';
 
@@ -23,7 +22,7 @@ const beginsToServe = (moment: ZabMoment, was: ZabWorld, role: string): boolean 
   actor(moment)!.role === role &&
   memoryOf(was.nodes[moment.node!])?.phase !== 'BROADCAST';
 
-export const CASES: Cases<State, Message, Durable, ZabObserved, ZabProperty> = {
+export const CASES: Cases<State, Message, Durable, ZabObserved> = {
   LeaderLogCompleteness: (moment, _was, observed) =>
     lastCommitted(observed) !== null && (newLeader(moment) !== null || observed.deliveries.length > 0),
   PrefixConsistency: delivers,

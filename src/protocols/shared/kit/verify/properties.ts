@@ -4,6 +4,7 @@
  * always('Raft §3.4', (moment) => …violation parameters, or null…)`, and `PropertyParamsOf<typeof PROPERTIES>` gives
  * the parameter types.
  */
+import { assert } from '#base/assert.ts';
 import type { Property, ReplacedDisk } from '#model/property.ts';
 import type { Params } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
@@ -58,7 +59,7 @@ export function propertyMakers<S, M, D, G>() {
 }
 
 /** Says when each property has had a real case, unless its entry does. A function is short for `{ appliesTo }`. */
-export type Cases<S, M, D, G, N extends string> = { readonly [name in N]?: Case<S, M, D, G> };
+export type Cases<S, M, D, G, N extends string = string> = { readonly [name in N]?: Case<S, M, D, G> };
 type Case<S, M, D, G> =
   | AppliesTo<S, M, D, G>
   | Pick<Property<S, M, D, G>, 'appliesTo' | 'meetsDeadline' | 'unmetPremise'>;
@@ -68,6 +69,7 @@ export function propertiesFromTable<S, M, D, G, N extends string>(
   table: { readonly [name in N]: PropertyEntry<S, M, D, G, Params> },
   cases: NoInfer<Cases<S, M, D, G, N>> = {},
 ): readonly (Property<S, M, D, G> & { readonly name: N })[] {
+  for (const name in cases) assert(name in table, `${name} has a case but is not a property`);
   return (Object.keys(table) as N[]).map((name) => {
     const entry: PropertyEntry<S, M, D, G, Params> = table[name];
     const own: Case<S, M, D, G> | undefined = cases[name];
