@@ -128,7 +128,9 @@ function failuresIn(plugin: ProtocolPlugin, scenario: Scenario, findings: Findin
   if (failures.every(({ state }) => state !== 'violated'))
     failures.push(...lostWriteFailure(plugin, scenario, findings));
   const guarantee = plugin.guarantee(scenario);
-  if (guarantee !== 'linearizable' && linearizable !== null && linearizable !== 'unknown')
+  if (guarantee === 'linearizable' || linearizable === null || linearizable === 'unknown') return failures;
+  // A weaker guarantee does not explain a result that violates one of the protocol's own properties.
+  if (guarantee === null || checkState.violated.every(({ seq }) => seq !== linearizable.seq))
     failures.push(failedResult(PROMISES.linearizable, linearizable, exemptionOf(guarantee ?? 'settings')));
   return failures;
 }

@@ -12,9 +12,6 @@ import { lostAt } from './verdict.ts';
  */
 export function resultStateAt(branch: Branch, seq: number, op: OpId, returnedAt: number): PropertyState {
   const wrong = branch.monitors[seq]?.wrong ?? null;
-  if (wrong?.op === op) return wrongResultState(branch, seq);
-  if (lostAt(branch, seq).includes(op))
-    return branch.checkStates[seq]!.violated.length > 0 ? 'violated' : wrongResultState(branch, seq);
   // For example, the request that made a client the second holder of a lock.
   const isInvolved = ({ seq: at, params }: Verdict) =>
     params['op'] === op ||
@@ -23,6 +20,8 @@ export function resultStateAt(branch: Branch, seq: number, op: OpId, returnedAt:
       pendingOperation(branch.histories[at - 1] ?? NO_HISTORY, op) !== undefined);
   const { violated, excused } = branch.checkStates[seq]!;
   if (violated.some(isInvolved)) return 'violated';
+  if (wrong?.op === op) return wrongResultState(branch, seq);
+  if (lostAt(branch, seq).includes(op)) return violated.length > 0 ? 'violated' : wrongResultState(branch, seq);
   if (excused.some(({ failure }) => isInvolved(failure))) return 'failed-not-guaranteed';
   return wrong !== null && returnedAt > wrong.seq ? 'not-checked' : 'holds';
 }

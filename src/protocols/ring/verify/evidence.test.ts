@@ -3,12 +3,15 @@
  * covers only the keys that it affects. With five servers, the replicas of x are n2, n3 and n4.
  */
 import { describe, expect, test } from 'vitest';
+import { resultStateAt } from '#app/narration/verdicts/client-result.ts';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Effect, Plain } from '#model/protocol.ts';
+import { parsePlan } from '#model/text.ts';
 import ring from '#protocols/ring/index.ts';
 import type { Durable, Message } from '#protocols/ring/node/state.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
+import { playedBranch } from '#testing/played-branch.ts';
 
 type RingEffect = Effect<Message, Durable>;
 
@@ -59,6 +62,19 @@ describe('a read is judged by its reply', () => {
     ['nothing', null, ['Fresh']],
   ])('%s', (_, result, violated) => {
     expect(run(PLAN, {}, readsReturning(result)).violated).toEqual(expect.arrayContaining(violated));
+  });
+
+  test('eventual consistency does not excuse a value that was never written', () => {
+    const plugin = readsReturning('never-written');
+    const plan = '0s request c1 put x 1; 200ms request c1 get x';
+    expect(run(plan, {}, plugin).resultOf('linearizability').state).toBeUndefined();
+    const branch = playedBranch(plugin, 'read-quorum-off', {
+      off: [],
+      plan: parsePlan(plan.replace(';', '\n')),
+      until: 500,
+    });
+    const { seq } = branch.monitors.at(-1)!.wrong!;
+    expect(resultStateAt(branch, seq, 'c1.2', seq)).toBe('violated');
   });
 
   test('a deleted value', () => {
