@@ -1,4 +1,4 @@
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import plugin from '#protocols/multi-primary/index.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
 import { sweep } from '#testing/sweep.ts';
@@ -18,4 +18,12 @@ sweep(CASES)('$second reaches every server after its own has restarted $disk', (
   };
   expect(read()).toEqual([value, value]);
   expect(read('count-under-new-name')[1]).not.toEqual(value);
+});
+
+test('an empty disk does not excuse copies that never converge', { tags: 'slow' }, () => {
+  const plan = `100ms request c1>n1 add x a; 300ms crash n1; 300ms restart n1 empty; 300ms request c1>n1 add x b;
+    9s request c1 get x`;
+  expect(planOutcome(plugin, plan).properties).toMatchObject({ Convergence: 'holds', StrongConvergence: 'holds' });
+  const { properties } = planOutcome(plugin, plan, { uncorrected: ['count-under-new-name'] });
+  expect(properties).toMatchObject({ Convergence: 'violated', StrongConvergence: 'violated' });
 });

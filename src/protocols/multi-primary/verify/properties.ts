@@ -32,7 +32,7 @@ import {
 } from './observer.ts';
 import { hasSeen, listUpdates, totalOf, type Loss } from './updates.ts';
 
-const { always, converges, sometimes, where } = propertyMakers<State, Message, Durable, Observed>();
+const { always, converges, sometimes, where, withBystanders } = propertyMakers<State, Message, Durable, Observed>();
 
 const COMMIT_LOG = 'Cassandra commitlog_sync';
 
@@ -128,7 +128,9 @@ const nonNegativeCounters: Entry<{ node: NodeId; key: string; total: number; kno
 };
 
 const PROPERTIES = {
+  // A replaced disk can lose updates, but the copies must still agree on the others.
   Convergence: {
+    isBystander: () => true,
     meetsDeadline: (_moment: unknown, _was: unknown, { updates, differing }: Observed) =>
       differing.length === 0 && !isEmpty(updates),
     unmetPremise: (world: ClusterWorld) => faultFreePremise(world, HEALTHY),
@@ -140,14 +142,17 @@ const PROPERTIES = {
       return since === null ? null : { key, node: servers[0]!, other: findDiffering(world, servers, key)!, since };
     }),
   },
-  StrongConvergence: where(
-    ({ node, world }, _was, observed) => twinsOf(node, world, observed).length > 0,
-    always(SHAPIRO, 'states', ({ node, world }, _was, observed) =>
-      firstViolation(twinsOf(node, world, observed), ({ key, other }) => {
-        const [mine, theirs] = [valueText(copyOn(world, node!, key)), valueText(copyOn(world, other, key))];
-        return mine === theirs ? null : { node: node!, other, key, mine, theirs };
-      }),
+  StrongConvergence: withBystanders(
+    where(
+      ({ node, world }, _was, observed) => twinsOf(node, world, observed).length > 0,
+      always(SHAPIRO, 'states', ({ node, world }, _was, observed) =>
+        firstViolation(twinsOf(node, world, observed), ({ key, other }) => {
+          const [mine, theirs] = [valueText(copyOn(world, node!, key)), valueText(copyOn(world, other, key))];
+          return mine === theirs ? null : { node: node!, other, key, mine, theirs };
+        }),
+      ),
     ),
+    () => true,
   ),
   NoLostUpdate: noLostUpdate,
   AcknowledgedWritesSurvive: acknowledgedWritesSurvive,
