@@ -13,7 +13,7 @@ import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
 
-export interface ViolatingRun {
+interface ViolatingRun {
   readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
   readonly violation: Verdict;
