@@ -2,7 +2,7 @@
 import { expect, test, type Lab } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';
 
-test('Play goes round by round, at the speed that is chosen beside it', async ({ lab, page }) => {
+test('Play tells each round, at the speed that is chosen beside it', async ({ lab, page }) => {
   await lab.open('#/raft/election-and-write');
   await lab.controls.getByRole('button', { name: 'Speed: 1×' }).click();
   await page.getByRole('menuitemradio', { name: '½×' }).click();
@@ -27,13 +27,15 @@ test('Play names heartbeats, goes on after a card’s action, and survives a rel
   await playAfterConclusion(lab);
   await expect(lab.sentence).toHaveText('n3 leads term 1, and n1 and n2 follow it.');
   await expect(lab.cluster).toContainText('heartbeat');
-  const before = page.url();
+  const namesCard = (url: URL): boolean => /open=[^&]*n3/.test(url.hash);
   await lab.node('n3').locator('circle').first().click();
   await expect(lab.playButton).toHaveText('Play');
+  await page.waitForURL(namesCard);
   await lab.selected.getByRole('button', { name: /^Crash/ }).click();
   await expect(page.locator('[data-part=announcer]')).toContainText('n3, the leader, crashes.');
   await expect(lab.playButton).toHaveText('Pause');
-  await page.waitForURL((url) => url.href !== before);
+  await page.waitForURL((url) => !namesCard(url));
+  await lab.plays();
   await page.reload();
   await expect(lab.node('n3')).toHaveAccessibleName(/, down/);
 });
