@@ -27,7 +27,7 @@ import { tellScenario } from '#testing/story.ts';
 import { controllerOf } from './controller.ts';
 import { finaleAt, startExperiment } from './experiments.ts';
 import { leadersAt } from './headlines.ts';
-import { offersTraffic, toggleTraffic } from './traffic.ts';
+import { offersTraffic, toggleTraffic } from './traffic-toggle.ts';
 
 beforeEach(stubFrames);
 afterEach(() => void vi.unstubAllGlobals());

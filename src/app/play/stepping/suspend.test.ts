@@ -39,11 +39,11 @@ test.each([
   ['Multi-Paxos', multiPaxos],
 ])('in %s, a card suspends Play until the user acts or closes it', async (_, plugin) => {
   const lab = await playing(plugin);
-  for (const end of [() => controllerOf(lab).act([CRASH]), () => lab.select(null)]) {
+  for (const end of [() => void controllerOf(lab).act([CRASH]), () => lab.select(null)]) {
     openCard(lab);
     openCard(lab, 'n2');
     expect(await statusOf(lab)).toBe('paused');
-    await end();
+    end();
     expect([await statusOf(lab), isPlayingRounds(lab)]).toEqual(['playing', true]);
   }
 });
