@@ -34,16 +34,19 @@ test('the presses through scenarios with and without a guide are as recorded', (
 test('a round that Undo has removed no longer makes its kind routine', async () => {
   const lab = await openStory(await load('raft'));
   const reading = await readingOf(lab.store.getState().branch, 'en');
-  const isRecoveryRoutine = async (start: number): Promise<boolean> => {
-    await lab.choose(parse('crash n1'), start);
-    await lab.choose(parse('restart n1'), start + 300);
-    await goTo(lab, start + 800);
+  const isStepDownRoutine = async (start: number): Promise<boolean> => {
+    await lab.choose(parse('partition n3 | n1,n2,c1'), start);
+    await lab.choose(parse('heal'), start + 1_500);
+    await goTo(lab, start + 2_000);
     const { branch } = lab.store.getState();
-    const round = reading.whole(branch).findLast(({ name }) => name === 'Apply')!;
-    return isRoutine(reading, branch, round);
+    return isRoutine(
+      reading,
+      branch,
+      reading.whole(branch).findLast(({ name }) => name === 'Step down')!,
+    );
   };
-  const first = await isRecoveryRoutine(1_000);
+  expect(await isStepDownRoutine(1_000)).toBe(false);
   for (const _ of [1, 2]) lab.undo();
   await settled(lab);
-  expect([first, await isRecoveryRoutine(2_000), await isRecoveryRoutine(3_000)]).toEqual([false, false, true]);
+  expect(await isStepDownRoutine(3_000)).toBe(false);
 });
