@@ -7,6 +7,8 @@ import type { FuzzRequest } from './random-tests.worker.ts';
 
 /** The target, in simulated hours of one cluster per minute on one core. */
 const HOURS_PER_MINUTE = 10;
+/** Random tests may take this many times as long with their audits. */
+const AUDIT_RATIO = 1.5;
 /** Disabling a rule must lead to a violation within this much real time. */
 const DETECTION_SECONDS = 60;
 
@@ -15,6 +17,13 @@ export async function full(): Promise<readonly Figure[]> {
   const rules = (await loadAllProtocols()).reduce((count, plugin) => count + plugin.rules.length, 0);
   return [
     speed,
+    figure(
+      'fuzz, Raft, time with the audit compared with the time without it',
+      await inWorker({ protocol: 'raft', rounds: 3, comparesAudit: true }),
+      'times',
+      AUDIT_RATIO,
+      'at most',
+    ),
     figure(
       `rules caught by model checking, random tests or a scenario within ${DETECTION_SECONDS} s`,
       VIOLATIONS.filter(({ found, seconds }) => found !== 'plan' && seconds <= DETECTION_SECONDS).length,
@@ -29,14 +38,17 @@ export async function summary(): Promise<readonly Figure[]> {
   return [await measureSpeed(1)];
 }
 
-/** Measures in a new thread that has run no other protocol, which is how random tests normally run. */
 async function measureSpeed(rounds: number): Promise<Figure> {
+  const name = 'fuzz, Raft with 5 servers, all properties on, one core';
+  return figure(name, await inWorker({ protocol: 'raft', rounds }), 'cluster-hours/min', HOURS_PER_MINUTE, 'at least');
+}
+
+/** Measures in a new thread that has run no other protocol, which is how random tests normally run. */
+function inWorker(request: FuzzRequest): Promise<number> {
   const worker = workerThread('bench/random-tests.worker.ts');
-  const hours = await new Promise<number>((resolve, reject) => {
+  return new Promise<number>((resolve, reject) => {
     worker.onmessage = ({ data }: MessageEvent<number>) => resolve(data);
     worker.onerror = ({ message }) => reject(new Error(message));
-    worker.postMessage({ protocol: 'raft', rounds } satisfies FuzzRequest);
+    worker.postMessage(request);
   }).finally(() => worker.terminate());
-  const name = 'fuzz, Raft with 5 servers, all properties on, one core';
-  return figure(name, hours, 'cluster-hours/min', HOURS_PER_MINUTE, 'at least');
 }

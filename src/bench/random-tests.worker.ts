@@ -1,5 +1,5 @@
 /** Runs random tests in their own thread, so that V8 optimizes the kernel for a single protocol. */
-import { Run } from '#checks/fuzz/run.ts';
+import { Run, type RunOptions } from '#checks/fuzz/run.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTests } from '#model/random-test.ts';
@@ -9,13 +9,15 @@ import { median } from './figures.ts';
 export interface FuzzRequest {
   readonly protocol: string;
   readonly rounds: number;
+  /** Asks for the time of the same tests with and without their audits, as a ratio. */
+  readonly comparesAudit?: boolean;
 }
 
 /** The number of tests per round. Only tests with five servers count, which is a third of Raft's random tests. */
 const RANDOM_TESTS = 120;
 
 /** Responds with the simulated hours per minute, as the median of the rounds that follow one warm-up round. */
-self.onmessage = async ({ data: { protocol, rounds } }: MessageEvent<FuzzRequest>) => {
+self.onmessage = async ({ data: { protocol, rounds, comparesAudit } }: MessageEvent<FuzzRequest>) => {
   const plugin = await loadProtocol(protocol);
   const randomTests = await plugin.randomTests();
   played(plugin, randomTests, 1);
@@ -23,7 +25,7 @@ self.onmessage = async ({ data: { protocol, rounds } }: MessageEvent<FuzzRequest
   self.postMessage(
     median(rounds, () => {
       from += 1_000;
-      return played(plugin, randomTests, from);
+      return comparesAudit ? auditRatio(plugin, randomTests, from) : played(plugin, randomTests, from);
     }),
   );
 };
@@ -41,4 +43,18 @@ function played(plugin: ProtocolPlugin, randomTests: RandomTests, from: number):
     runs += 1;
   }
   return millis / 60 / (performance.now() - begun);
+}
+
+function auditRatio(plugin: ProtocolPlugin, randomTests: RandomTests, from: number): number {
+  const timeOf = (seed: number, options: RunOptions): number => {
+    const [randomTest, begun] = [randomTests(seed, []), performance.now()];
+    new Run(plugin, randomTest, withTornSteps(randomTest), new Set(), options).advance(Infinity);
+    return performance.now() - begun;
+  };
+  let [plain, audited] = [0, 0];
+  for (let seed = from; seed < from + RANDOM_TESTS; seed += 1) {
+    plain += timeOf(seed, {});
+    audited += timeOf(seed, { audit: randomTests.audit });
+  }
+  return audited / plain;
 }

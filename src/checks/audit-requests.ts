@@ -4,7 +4,8 @@
  */
 import { canonical } from '#base/fingerprint.ts';
 import type { Expectation } from '#model/choice.ts';
-import type { NodeId, OpId, Params, Plain } from '#model/protocol.ts';
+import type { LoadClaims } from '#model/load.ts';
+import type { Effect, NodeId, OpId, Params, Plain } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 
 /** The name under which a failed audit is reported, like a property. */
@@ -16,7 +17,7 @@ export interface AuditRequest {
   readonly client: NodeId;
   readonly server: NodeId;
   readonly command: string;
-  /** Null if the client was too busy to begin. */
+  /** Null until the client begins it. */
   readonly op: OpId | null;
   readonly reply?: { readonly isOk: boolean; readonly result: Plain; readonly from: NodeId | null };
 }
@@ -30,6 +31,7 @@ export type AuditFailure = Pick<AuditRequest, 'client' | 'server' | 'command'> &
 };
 
 interface Checked {
+  readonly audit?: readonly AuditRequest[];
   readonly violated: readonly { readonly property: string; readonly seq: number; readonly params: Params }[];
 }
 
@@ -40,23 +42,37 @@ export function checkAudit<T extends Checked>(state: T, known: readonly AuditReq
   const audit = recordRequests(known ?? [], moment);
   const params = choice?.type === 'audit' && choice.expects ? checkExpectation(audit, choice.expects) : null;
   const violated = params === null ? state.violated : [...state.violated, { property: AUDIT, seq: world.seq, params }];
-  return { ...state, audit, violated };
+  return audit === state.audit && params === null ? state : { ...state, audit, violated };
 }
 
 export function recordRequests(known: readonly AuditRequest[], moment: Moment): readonly AuditRequest[] {
-  const { choice, effects, packet, world } = moment;
+  const { choice, effects, node, packet, world } = moment;
   let requests = known;
   if (choice?.type === 'request' && choice.to !== undefined) {
     const { node: client, to: server, command } = choice;
-    const op = effects.find((effect) => effect.type === 'invoke')?.op ?? null;
-    requests = [...requests, { seq: world.seq, client, server, command, op }];
+    requests = [...requests, { seq: world.seq, client, server, command, op: null }];
   }
-  for (const effect of effects) {
+  for (const given of effects) {
+    const effect = asOperation(given);
+    if (effect.type === 'invoke') {
+      const index = requests.findIndex(({ client, op }) => client === node && op === null);
+      if (index >= 0) requests = requests.with(index, { ...requests[index]!, op: effect.op });
+    }
     if (effect.type !== 'reply') continue;
     const reply = { isOk: effect.outcome === 'ok', result: effect.result, from: packet?.from ?? null };
     requests = requests.map((request) => (request.op === effect.op ? { ...request, reply } : request));
   }
   return requests;
+}
+
+/** A load generator whose requests carry no data records them only as claims. */
+function asOperation(effect: Effect<unknown, unknown>): Effect<unknown, unknown> {
+  if (effect.type !== 'fact' || effect.fact.type !== 'claims') return effect;
+  const { id, outcome } = effect.fact.with as LoadClaims['request-ended'];
+  if (effect.fact.claim === 'request-begun') return { type: 'invoke', op: id, command: null };
+  return effect.fact.claim === 'request-ended'
+    ? { type: 'reply', op: id, outcome: outcome === 'ok' ? 'ok' : 'fail', result: null }
+    : effect;
 }
 
 /** Returns the details of the failure, or null if the expectation is met or names no request. */

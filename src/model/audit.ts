@@ -23,8 +23,10 @@ export interface AuditedRun {
   readonly world: World;
   /** The clients' operations so far, including those of the audit. */
   readonly operations: readonly Operation[];
-  /** The faults, repairs and requests so far. */
+  /** The faults, repairs and requests before the audit. */
   readonly actions: readonly Choice[];
+  /** The last event before the audit. */
+  readonly began: number;
   /** Whether the network may have delivered a message twice. */
   readonly hasDuplicates: boolean;
   /** Whether the servers began with data that no client wrote. */
@@ -38,14 +40,18 @@ export interface AuditPlan {
   readonly patience: Millis;
   /** The servers through which clients must be able to read and write. */
   readonly servers: readonly NodeId[];
+  /** Set if every server passes a key's requests to the same place, so that one read per key is enough. */
+  readonly isRouted?: true;
+  /** Those of `servers` that accept `read` and `write`, if not all do. */
+  readonly primaries?: readonly NodeId[];
   /** The servers that are no longer needed, and are switched off. */
   readonly retired?: readonly NodeId[];
   /** Whether the subject must serve while these servers are down. By default it needs all of them. */
   readonly tolerates?: (down: readonly NodeId[]) => boolean;
   /** Set if servers may be switched off only after an audit with all of them has passed, as after a membership change. */
   readonly needsAllFirst?: boolean;
-  /** The command that stops a client's load. The default is `workload off`. */
-  readonly stop?: string;
+  /** The commands that stop the load and undo what an operator has done. By default, every client gets `workload off`. */
+  readonly resets?: readonly Choice[];
   /** What an operator or an application has to do now, besides repairing the network and restarting nodes. */
   readonly repairs?: readonly Choice[];
   /** False while these running servers are still recovering. Requests then wait, but no longer than `patience`. */

@@ -30,5 +30,10 @@ export function withStep<S, M>(
 ): ProtocolPlugin {
   const protocol = plugin.protocol as Protocol<S, M>;
   const step = (state: S, input: Input<M>) => wrap(state, input, (...given) => protocol.step(...given));
-  return { ...plugin, protocol: { ...protocol, step } as Protocol };
+  const { variant } = plugin;
+  return {
+    ...plugin,
+    protocol: { ...protocol, step } as Protocol,
+    ...(variant && { variant: (scenario) => withStep(variant(scenario), wrap) }),
+  };
 }

@@ -15,17 +15,22 @@ import type { Trace } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import paxos from '#protocols/paxos/index.ts';
+import primaryBackup from '#protocols/primary-backup/index.ts';
+import type { State as ReplicatedState } from '#protocols/primary-backup/node/state.ts';
 import raft from '#protocols/raft/index.ts';
 import type { Message as RaftMessage, State as RaftState } from '#protocols/raft/node/state.ts';
 import ring from '#protocols/ring/index.ts';
+import rowLock from '#protocols/row-lock/index.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';
 import { opOf } from '#protocols/shared/kit/node/command.ts';
+import store from '#protocols/store/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { auditPlan, withStep } from '#testing/audits.ts';
 import { gossipPlugin } from '#testing/gossip-plugin.ts';
 import '#testing/languages.ts';
-import { Fuzzer, type FuzzerOptions } from './fuzzer.ts';
+import { sample } from '#testing/sample.ts';
+import { Fuzzer, passesWithoutFaults, type FuzzerOptions } from './fuzzer.ts';
 import { Run } from './run.ts';
 import { withTornSteps } from './torn.ts';
 
@@ -72,6 +77,39 @@ describe('the audit alone catches', () => {
     expect((await auditPlan(raft, MISSED_WRITES, parts)).failure).toBeNull();
     const { failure } = await auditPlan(raftWithEmptySnapshots, MISSED_WRITES, parts);
     expect(failure).toMatchObject({ check: 'matches', server: 'n3', result: null, expected: '1' });
+  });
+
+  test('a primary that never waits for its replicas', async () => {
+    const hasty = withStep<ReplicatedState, unknown>(primaryBackup, (state, input, step) => {
+      if (state.kind !== 'server') return step(state, input);
+      const { policy } = state;
+      return step({ ...state, policy: { ...policy, concern: { ...policy.concern, replicas: 0 } } }, input);
+    });
+    const plan = '1s cut n1-n2; 1s request c1 put x 1; 1200ms crash n1; 5s request c1 get x';
+    const auditOf = async (plugin: ProtocolPlugin, preset: string) =>
+      (await auditPlan(plugin, plan, { servers: 3, settings: { preset, failover: 'monitor' } })).failure;
+    expect(await auditOf(primaryBackup, 'postgres-sync')).toBeNull();
+    expect(await auditOf(hasty, 'postgres-sync')).toMatchObject({ check: 'returns', result: null, expected: '1' });
+    expect(await auditOf(hasty, 'postgres-async')).toBeNull();
+  });
+
+  test.each([
+    {
+      plugin: rowLock,
+      correction: 'late-take-ignored',
+      plan: '100ms request c1 cycle x; 101ms delay c1>n1#1 1s; 2s request c2 workload off',
+      parts: { servers: 2, clients: 2, settings: { expiry: 'never' } },
+    },
+    {
+      plugin: store,
+      correction: 'failover-keeps-monitor-commands',
+      plan: '1s crash s2b; 2s request monitor add-shards 1; 3s crash s2a; 3s restart s2b; 5s restart s2a',
+      parts: { settings: { shards: 1, spareShards: 1, copies: 2, replication: 'primary-async', rate: 5 } },
+    },
+  ])('the lasting outage without $correction', async ({ plugin, correction, plan, parts }) => {
+    expect(await auditPlan(plugin, plan, parts)).toMatchObject({ failure: null, obstacle: null });
+    const { failure } = await auditPlan(plugin, plan, { ...parts, uncorrected: [correction] });
+    expect(failure).toMatchObject({ check: 'succeeds' });
   });
 
   test('ZAB reads that find nothing', async () => {
@@ -178,6 +216,24 @@ describe('a user’s permanent faults raise no false alarm', () => {
     const { found } = await fuzz(faulty, 1, { properties: [AUDIT], shape: { settings: { nack: false } } });
     expect(found?.verdict.property).toBe(AUDIT);
   });
+});
+
+const SUBJECTS = plugins.filter(({ unlisted }) => !unlisted);
+
+test.each(
+  sample(
+    'audits',
+    SUBJECTS.map(({ name }) => name),
+    { oneIn: 4 },
+  ),
+)('the audit of %s passes, unless the clients stop hearing from the servers', async (name) => {
+  const plugin = await SUBJECTS.find((one) => one.name === name)!.load();
+  const tests = await plugin.randomTests();
+  const { scenario } = tests(1, []);
+  const deaf = withStep<{ readonly kind: string }, unknown>(plugin, (state, input, step) =>
+    state.kind === 'client' && input.type === 'message' ? [state, []] : step(state, input),
+  );
+  expect([plugin, deaf].map((one) => passesWithoutFaults(one, scenario, tests.audit!))).toEqual([true, false]);
 });
 
 test('a protocol without an audit is counted as not audited', async () => {

@@ -8,6 +8,7 @@ import { layersOf, nodesFor } from '#protocols/balancer/node/settings.ts';
 import { testsInTurn, withFaults, type FaultName, type TestsByRule } from '#protocols/shared/kit/verify/faults.ts';
 import { roughNetwork, someClients } from '#protocols/shared/kit/verify/random-tests.ts';
 import type { BalancerRule } from './properties.ts';
+import { balancerAudit } from './audit.ts';
 
 type Config = Scenario['config'];
 
@@ -131,3 +132,4 @@ const BY_RULE: TestsByRule<BalancerRule> = {
 const usualTest: RandomTests = (seed, off) => (seed % 8 === 0 ? overloadTest : mixedTest)(seed, off);
 
 export const balancerTests: RandomTests = (seed, off) => testsInTurn(BY_RULE, usualTest, seed, off);
+balancerTests.audit = balancerAudit;

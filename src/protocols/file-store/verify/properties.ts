@@ -211,7 +211,7 @@ export const FILE_STORE_PROPERTIES = [...propertiesFromTable(PROPERTIES, CASES),
 export const FILE_STORE_ASSUMPTIONS: readonly Assumption<State, Message, Durable>[] = [
   {
     kind: 'md5-collision',
-    except: [...FILE_STORE_PROPERTIES.map(({ name }) => name), 'no-error'],
+    except: [...FILE_STORE_PROPERTIES.map(({ name }) => name), 'no-error', 'audit'],
     isBrokenBy: (moment, was) =>
       fileClaims(moment, 'reads-file').some(
         (read) => layoutOf(was.nodes[moment.node!]!.state!.env.config).hash === 'md5' && !isCorrectRead(read),

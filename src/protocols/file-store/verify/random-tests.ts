@@ -12,6 +12,7 @@ import { layoutOf, serversFor, type Layout } from '#protocols/file-store/node/se
 import { FAULT_NAMES, withFaults } from '#protocols/shared/kit/verify/faults.ts';
 import { roughNetwork, someClients } from '#protocols/shared/kit/verify/random-tests.ts';
 import { repairLimit } from './calm.ts';
+import { fileStoreAudit } from './audit.ts';
 
 /** Racks and servers per rack, with and without spare servers and enough racks. */
 const CLUSTERS = {
@@ -124,3 +125,4 @@ export const fileStoreTests: RandomTests = (seed, off) => {
     tearsUntil: stormMs,
   };
 };
+fileStoreTests.audit = fileStoreAudit;

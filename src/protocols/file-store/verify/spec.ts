@@ -8,7 +8,7 @@ import type { FileCommand } from '#protocols/file-store/node/state.ts';
 
 type Files = { readonly [name: string]: string };
 
-const valueOf = cachedPerObject((command: FileCommand): string | null =>
+export const valueOf = cachedPerObject((command: FileCommand): string | null =>
   command.op === 'upload' ? summarise(contentBytes(command.content)) : null,
 );
 

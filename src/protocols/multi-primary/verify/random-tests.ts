@@ -7,6 +7,7 @@ import { servers as serversOf } from '#protocols/shared/kit/scenarios/scenario-s
 import { FAULT_NAMES } from '#protocols/shared/kit/verify/faults.ts';
 import { roughNetwork, someClients, steadyLoads } from '#protocols/shared/kit/verify/random-tests.ts';
 import { randomTestWithRepair } from '#protocols/shared/kit/verify/repair.ts';
+import { multiPrimaryAudit } from './audit.ts';
 
 /** The run lasts long enough after the last write for the copies of five servers to converge. */
 const COURSE = { repairAt: 3_000, silent: 3_500, until: 7_000, tears: 100 };
@@ -42,3 +43,4 @@ export function randomTests(seed: number, off: readonly RuleId[]): RandomTest {
     COURSE,
   );
 }
+randomTests.audit = multiPrimaryAudit;

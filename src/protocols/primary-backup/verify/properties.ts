@@ -305,7 +305,7 @@ export function guaranteeOf({ config }: Pick<Scenario, 'config'>): Guarantee | n
 /** A command that weakens the settings ends the guarantee of linearizability. The properties consider each write by itself. */
 export const SAME_OPTIONS: Assumption = {
   kind: 'weaker-command',
-  except: [...Object.keys(PROPERTIES), 'no-error'],
+  except: [...Object.keys(PROPERTIES), 'no-error', 'audit'],
   isBrokenBy({ choice, world }) {
     if (choice?.type !== 'request') return false;
     const state = memoryOf((world as ClusterWorld).nodes[choice.node]);

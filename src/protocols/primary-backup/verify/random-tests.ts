@@ -10,6 +10,7 @@ import { randomTestOf, roughNetwork, someClients, steadyLoads } from '#protocols
 import { membersOf } from '#protocols/primary-backup/node/presets.ts';
 import { PRESET_SETTING, PRESETS, productOf, type Product } from '#protocols/primary-backup/node/settings.ts';
 import type { PrimaryBackupRule } from '#protocols/primary-backup/node/rules.ts';
+import { primaryBackupAudit } from './audit.ts';
 
 type Config = Scenario['config'];
 
@@ -198,3 +199,4 @@ const BY_RULE: TestsByRule<PrimaryBackupRule> = {
 };
 
 export const primaryBackupTests: RandomTests = (seed, off) => testsInTurn(BY_RULE, usualTest, seed, off);
+primaryBackupTests.audit = primaryBackupAudit;

@@ -6,6 +6,7 @@ import type { Planned } from '#model/trace.ts';
 import { servers as serverNames } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { FAULT_NAMES } from '#protocols/shared/kit/verify/faults.ts';
 import { randomTestOf, roughNetwork, someClients, steadyLoads } from '#protocols/shared/kit/verify/random-tests.ts';
+import { recoveryAudit } from './audit.ts';
 
 const UNTIL_MS = 8_000;
 const FAULTS = FAULT_NAMES.filter((name) => name !== 'timer');
@@ -70,3 +71,4 @@ export const recoveryTests: RandomTests = (seed, off) => {
     200,
   );
 };
+recoveryTests.audit = recoveryAudit;

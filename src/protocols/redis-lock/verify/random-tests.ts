@@ -1,4 +1,5 @@
 /** Random tests for a lock on one Redis master, with up to two replicas and failovers. */
+import { lockAudit } from '#protocols/shared/locks/verify/audit.ts';
 import { lockTests } from '#protocols/shared/locks/verify/random-tests.ts';
 import { randomTimes } from '#protocols/shared/redis/verify/random-cluster.ts';
 import { PROTECTIONS } from '#protocols/shared/redis/node/settings.ts';
@@ -15,6 +16,7 @@ export const randomRedisLock = lockTests({
     // WAIT adds a round trip, for which the shorter timeout leaves no room.
     waitReplicas: config['answerTimeout'] === 400 ? rng.below(servers) : 0,
   }),
+  audit: (run) => lockAudit(run, true),
   faults: {
     promote: ({ rng, lockServers }) => [[`request ${rng.pick(lockServers)} promote`], []],
     failover: ({ rng, lockServers }) => [

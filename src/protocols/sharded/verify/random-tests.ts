@@ -9,6 +9,7 @@ import { roughNetwork, someClients } from '#protocols/shared/kit/verify/random-t
 import { repairAll, stopLoads } from '#protocols/shared/kit/verify/repair.ts';
 import { FAULT_NAMES, withFaults } from '#protocols/shared/kit/verify/faults.ts';
 import { servers as serversOf } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
+import { shardedAudit } from './audit.ts';
 
 /** The faults end, then clients stop, and then all moves and transactions have time to finish. */
 const CALM_FROM = 4_000;
@@ -58,6 +59,7 @@ export function randomSharded(seed: number, off: readonly RuleId[] = []): Random
     tearsUntil: CALM_FROM - 300,
   };
 }
+randomSharded.audit = shardedAudit;
 
 /** Random administration: groups join and leave, shards move, and ranges split and merge. */
 function administration(rng: Rng, clients: readonly NodeId[], groups: number, placement: string): readonly Planned[] {

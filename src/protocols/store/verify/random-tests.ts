@@ -9,6 +9,7 @@ import { withFaults, type FaultName } from '#protocols/shared/kit/verify/faults.
 import { roughNetwork, someClients } from '#protocols/shared/kit/verify/random-tests.ts';
 import { hasPrimaries, REPLICATIONS, storeConfig, withDefaults } from '#protocols/store/node/settings.ts';
 import { electionTimes, shardName, topologyOf } from '#protocols/store/node/topology.ts';
+import { storeAudit } from './audit.ts';
 
 type Config = Scenario['config'];
 
@@ -268,3 +269,4 @@ function withSettings(settings: Config): RandomTests {
 }
 
 export const storeTests: RandomTests = Object.assign(withSettings({}), { withSettings });
+storeTests.audit = storeAudit;

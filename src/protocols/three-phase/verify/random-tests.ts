@@ -11,6 +11,7 @@ import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { repairAll, stopLoads } from '#protocols/shared/kit/verify/repair.ts';
 import { FAULT_NAMES, withFaults } from '#protocols/shared/kit/verify/faults.ts';
 import { VARIANTS, type Variant } from '#protocols/three-phase/node/settings.ts';
+import { threePhaseAudit } from './audit.ts';
 
 const ENDS = 14_000;
 /** When the faults end and all sites are restarted, so that all can decide. */
@@ -65,6 +66,7 @@ export function randomThreePhase(
   const tears = seed % 3 === 0 && variant !== 'naive' ? 60 : 0;
   return { scenario: { ...scenario, plan: all.toSorted(([a], [b]) => a - b) }, until: ENDS, tears };
 }
+randomThreePhase.audit = threePhaseAudit;
 
 /** Picks overlapping quorums of any size, often the defaults. */
 function quorumsOf(rng: Rng, count: number): Scenario['config'] {

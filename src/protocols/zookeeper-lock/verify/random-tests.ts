@@ -6,6 +6,7 @@ import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { lockTests, type Fault } from '#protocols/shared/locks/verify/random-tests.ts';
 import { PROTECTIONS } from '#protocols/zookeeper-lock/node/settings.ts';
+import { lockAudit } from '#protocols/shared/locks/verify/audit.ts';
 
 const FAULTS = {
   /** Crashes all servers. Afterwards a client keeps whatever lock it gets. */
@@ -117,3 +118,4 @@ export const randomZookeeperLock: RandomTests = (seed, off) => {
   const config = { ...scenario.config, snapshotEvery: 200 };
   return { ...test, scenario: { ...scenario, config }, tearsUntil: Math.min(test.tearsUntil ?? 0, 5_000) };
 };
+randomZookeeperLock.audit = lockAudit;

@@ -1,6 +1,7 @@
 /** Helpers for a subject's audit. */
 import type { AuditedRun } from '#model/audit.ts';
-import type { Millis } from '#model/protocol.ts';
+import type { Choice } from '#model/choice.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
 import type { ServerOrClient } from './records.ts';
 
 /** The states of the servers that are running. `S` is the protocol's state. */
@@ -15,8 +16,7 @@ export function timesLongest({ env }: AuditedRun, times: number, ...settings: re
 
 /** How many of the run's requests begin with one of these words. A busy client may not have sent them yet. */
 export function countRequests({ actions }: AuditedRun, ...verbs: readonly string[]): number {
-  return actions.filter((one) => one.type === 'request' && verbs.includes(one.command.split(' ')[0]!.toLowerCase()))
-    .length;
+  return actions.filter((one) => one.type === 'request' && verbs.includes(verbOf(one.command))).length;
 }
 
 /** An upper bound on the difference between any two clocks so far. */
@@ -24,4 +24,22 @@ export function clockSkew({ actions, world }: AuditedRun): Millis {
   const changes = actions.filter((choice) => choice.type === 'clock');
   const drift = Math.max(0, ...changes.map(({ rate = 1 }) => Math.abs(rate - 1)));
   return changes.reduce((skew, { jump = 0 }) => skew + Math.abs(jump), 1 + 2 * drift * world.now);
+}
+
+export function request(node: NodeId, command: string): Choice {
+  return { type: 'request', node, command };
+}
+
+/** Stops the load generators, and sends `off` after each of these operators' commands that a node has received. */
+export function loadResets({ env, actions }: AuditedRun, ...verbs: readonly string[]): readonly Choice[] {
+  const undone = actions.flatMap((one) =>
+    one.type === 'request' && verbs.includes(verbOf(one.command))
+      ? [request(one.node, `${verbOf(one.command)} off`)]
+      : [],
+  );
+  return [...env.clients.map((node) => request(node, 'load off')), ...undone];
+}
+
+function verbOf(command: string): string {
+  return command.split(' ')[0]!.toLowerCase();
 }

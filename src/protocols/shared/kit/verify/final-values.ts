@@ -73,3 +73,19 @@ export function possibleSums(
   for (const amount of uncertain) for (const sum of Array.from(sums)) sums.add(sum + amount);
   return sums;
 }
+
+/** For siblings or the elements of a set: a possible list, unless `found` has all `required` values and only `written` ones. */
+export function correctMembers(
+  found: readonly Plain[],
+  written: readonly Plain[],
+  required: readonly string[],
+): readonly string[] | undefined {
+  const known = found.filter((value) => written.includes(value));
+  const missing = required.filter((value) => !found.includes(value));
+  return missing.length === 0 && known.length === found.length ? undefined : [...known.map(String), ...missing].sort();
+}
+
+/** A register's siblings as a client receives them. */
+export function siblingsResult(values: readonly string[] | undefined): Plain | undefined {
+  return values && (values.length > 1 ? values : (values[0] ?? null));
+}

@@ -22,9 +22,10 @@ export const pauseUntilRestart: Fault = ({ rng, clients, resource }) => {
 
 /** A torn step may lose the claims of an entry, and after a snapshot no server would make them again. */
 export function withoutTornSnapshots(tests: RandomTests): RandomTests {
-  return (seed, off) => {
+  const changed: RandomTests = (seed, off) => {
     const test = tests(seed, off);
     const { scenario } = test;
     return test.tears ? { ...test, scenario: { ...scenario, config: { ...scenario.config, snapshotEvery: 0 } } } : test;
   };
+  return Object.assign(changed, tests);
 }

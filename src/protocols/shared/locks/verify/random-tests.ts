@@ -3,12 +3,14 @@
  * because some properties are guaranteed only until the first fault of a certain kind.
  */
 import { Rng } from '#base/rng.ts';
+import type { Audit } from '#model/audit.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { servers as serversUpTo } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import type { Protection } from '#protocols/shared/locks/node/settings.ts';
+import { lockAudit } from './audit.ts';
 import { MOST_LATENCY } from './disturbances.ts';
 import { protectionFor } from './rules.ts';
 
@@ -118,6 +120,8 @@ export interface ServiceTests<F extends string = never> {
   moreSettings?(rng: Rng, off: readonly RuleId[], drawn: DrawnCluster): Scenario['config'];
   /** Set if the service has no leader, so that no fault targets one. */
   readonly leaderless?: true;
+  /** The default is `lockAudit`. */
+  readonly audit?: Audit;
   readonly faults?: { readonly [name in F]: Fault };
   /** The faults that each rule protects against. While a rule is off, every other run uses only these. */
   readonly byRule?: { readonly [rule: RuleId]: readonly (FaultName | NoInfer<F>)[] };
@@ -137,7 +141,7 @@ const [TROUBLE, CALM] = [12, 6];
 
 export function lockTests<F extends string = never>(service: ServiceTests<F>): RandomTests {
   const faults: { readonly [name: string]: Fault } = { ...FAULTS, ...service.faults };
-  return (seed, off) => {
+  const tests: RandomTests = (seed, off) => {
     const rng = new Rng(seed);
     const drawn = service.cluster(rng, off);
     const { servers: count, term } = drawn;
@@ -171,6 +175,8 @@ export function lockTests<F extends string = never>(service: ServiceTests<F>): R
       tearsUntil: TROUBLE * term,
     };
   };
+  tests.audit = service.audit ?? lockAudit;
+  return tests;
 }
 
 /**

@@ -1,0 +1,48 @@
+/** The file store's audit: every file reads back as it was last uploaded, and can be uploaded again. */
+import type { AuditedRun, AuditPlan } from '#model/audit.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { layoutOf, type Layout } from '#protocols/file-store/node/settings.ts';
+import type { FileCommand } from '#protocols/file-store/node/state.ts';
+import { leavesMajority } from '#protocols/shared/client/verify/audit.ts';
+import { correctText, possibleEndings } from '#protocols/shared/kit/verify/final-values.ts';
+import { repairLimit } from './calm.ts';
+import { valueOf } from './spec.ts';
+
+export function fileStoreAudit(run: AuditedRun): AuditPlan {
+  const layout = layoutOf(run.env.config);
+  const commands = run.operations.map(({ command }) => command as FileCommand);
+  const mayCollide = (one: FileCommand) =>
+    layout.hash === 'md5' && one.op === 'upload' && one.content.kind.startsWith('md5');
+  const files = commands
+    .map(({ file }) => file)
+    .filter((file) => !commands.some((one) => one.file === file && mayCollide(one)));
+  const writesOf = (file: string) =>
+    run.operations.flatMap((operation, index) => {
+      const [command, outcome] = [commands[index]!, operation.returned?.outcome];
+      if (command.op === 'read' || command.file !== file || outcome === 'fail') return [];
+      return [{ operation, replaces: true, value: valueOf(command), isCertain: outcome === 'ok' }];
+    });
+  return {
+    patience: 10_000 + 2 * repairLimit(layout),
+    servers: layout.metadataNodes,
+    isRouted: true,
+    tolerates: (down) =>
+      leavesMajority(layout.metadataNodes, down) && layout.chunkServers.every((id) => !down.includes(id)),
+    // The stored files may be lost if more servers were damaged than a chunk has parity parts.
+    keys: [...new Set(['audit', ...(damagedServers(run, layout).size > layout.code.parity ? [] : files)])],
+    read: (file) => `read ${file}`,
+    write: (file, value) => `upload ${file} text ${value}`,
+    correctResult: (file, result) => correctText(possibleEndings(writesOf(file)), result),
+  };
+}
+
+function damagedServers({ actions }: AuditedRun, { rackServers, rackOf }: Layout): ReadonlySet<NodeId> {
+  return new Set(
+    actions.flatMap((one) => {
+      if (one.type === 'restart') return one.disk === undefined ? [] : [one.node];
+      const verb = one.type === 'request' ? one.command.split(' ')[0] : undefined;
+      if (one.type !== 'request' || !['corrupt', 'destroy', 'destroy-rack'].includes(verb!)) return [];
+      return verb === 'destroy-rack' ? (rackServers[rackOf[one.node]!] ?? []) : [one.node];
+    }),
+  );
+}

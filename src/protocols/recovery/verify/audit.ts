@@ -1,0 +1,29 @@
+/** The audit of backup and recovery: the latest primary serves, and has every write that no restore may have undone. */
+import type { AuditedRun, AuditPlan } from '#model/audit.ts';
+import type { ServerState } from '#protocols/recovery/node/state.ts';
+import { keyValueAudit } from '#protocols/shared/client/verify/audit.ts';
+import { countRequests, request, runningServers } from '#protocols/shared/kit/verify/audit.ts';
+
+export function recoveryAudit(run: AuditedRun): AuditPlan {
+  const states = runningServers<ServerState>(run);
+  const timelineOf = ({ db }: ServerState) => db.history.at(-1)?.timeline ?? 0;
+  const [primary] = states.filter(({ role }) => role === 'primary').sort((a, b) => timelineOf(b) - timelineOf(a));
+  const standby = states.find(({ role, recovery }) => role === 'replica' || recovery?.phase === 'paused');
+  const isRecovering = states.some(({ recovery }) => recovery !== null && recovery.phase !== 'paused');
+  const hasOneHistory = countRequests(run, 'restore', 'promote') === 0;
+  const isIntact = hasOneHistory && countRequests(run, 'delete-all') === 0;
+  const primaries = [primary?.env.self ?? run.env.servers[0]!];
+  const isHopeless = states.length === run.env.servers.length && !primary && !standby && !isRecovering;
+  return {
+    ...keyValueAudit(run, ({ invoked }) => isIntact || invoked.seq > run.began),
+    // Failed restores have erased every database.
+    obstacle: isHopeless && !hasOneHistory ? 'operator' : null,
+    patience: 10_000 + 2 * Number(run.env.config['recovery_min_apply_delay']),
+    // The replica does not follow every new timeline.
+    servers: hasOneHistory && standby ? [...primaries, standby.env.self] : primaries,
+    primaries,
+    repairs: !primary && standby && !isRecovering ? [request(standby.env.self, 'promote')] : [],
+    isReady: () => primary !== undefined && !isRecovering,
+    readCopy: (key) => `get ${key}`,
+  };
+}

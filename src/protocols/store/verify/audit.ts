@@ -1,0 +1,62 @@
+/** The store's audit: every key can be read and written through the balancer, and holds its last protected write. */
+import type { AuditedRun, AuditPlan } from '#model/audit.ts';
+import { leavesMajority } from '#protocols/shared/client/verify/audit.ts';
+import { countRequests, loadResets } from '#protocols/shared/kit/verify/audit.ts';
+import { possibleEndings } from '#protocols/shared/kit/verify/final-values.ts';
+import { RESEND_INTERVAL_MS, shardTimeout } from '#protocols/store/node/calls.ts';
+import { delayBetweenZones, hasPrimaries, storeConfig } from '#protocols/store/node/settings.ts';
+import { BALANCER, proxyConfigOf, roleOf, topologyOf } from '#protocols/store/node/topology.ts';
+import type { Item, Operation } from '#protocols/store/node/wire.ts';
+
+const LATENCY_MS = 2;
+
+export function storeAudit(run: AuditedRun): AuditPlan {
+  const { env, operations, began } = run;
+  const config = storeConfig(env);
+  const hasReset = countRequests(run, 'restore', 'delete-keys') > 0;
+  const writesOf = (key: string) =>
+    operations.flatMap((operation) => {
+      const command = operation.command as Operation;
+      if (command.op === 'get' || command.key !== key) return [];
+      const isProtected = !hasReset && (config.replication !== 'primary-async' || operation.invoked.seq > began);
+      return [
+        { operation, replaces: true, value: operation, isCertain: isProtected && operation.returned?.outcome === 'ok' },
+      ];
+    });
+  return {
+    obstacle: hasTightTimeouts(run) ? 'settings' : null,
+    patience: 10_000 + (config.cache ? 2 * config.cacheTtl : 0),
+    servers: [BALANCER],
+    tolerates: (down) =>
+      !hasPrimaries(config) &&
+      // A router leaves a silent copy only after its own timeout, which needs a request that lasts as long.
+      shardTimeout(env) + RESEND_INTERVAL_MS < Number(env.config['clientTimeout']) &&
+      down.every((id) => roleOf(id) === 'storage') &&
+      topologyOf(env.config).shards.every((copies) => leavesMajority(copies, down)),
+    resets: [{ type: 'latency', latency: [1, LATENCY_MS] }, ...loadResets(run, 'disk', 'slowdown', 'fail')],
+    keys: [...new Set(['k1', ...operations.map(({ command }) => (command as Operation).key)])],
+    read: (key) => `get /${key}`,
+    write: (key) => `post /${key}`,
+    correctResult(key, result) {
+      // A write stores its own id, and returns the item that it has stored.
+      const writes = possibleEndings(writesOf(key)).map(({ base }) => base);
+      return writes.some((write) => write?.op === (result as Item | null)?.value)
+        ? undefined
+        : (writes[0]?.returned?.result ?? null);
+    },
+  };
+}
+
+/** Whether the balancer or the client may give up on a write before an idle store has finished it. */
+function hasTightTimeouts({ env }: AuditedRun): boolean {
+  const config = storeConfig(env);
+  const { diskLatency, linger, deduplication, workload, locks } = config;
+  const call =
+    2 * (diskLatency + Number(env.config['serviceTime'])) +
+    linger +
+    6 * Math.max(LATENCY_MS, delayBetweenZones(config));
+  const calls = 1 + (deduplication ? 2 : 0) + (workload === 'ycsb-f' ? 1 : 0) + (locks === 'none' ? 0 : 2);
+  return (
+    calls * call > Math.min(proxyConfigOf(env).pool.responseTimeoutMs || Infinity, Number(env.config['clientTimeout']))
+  );
+}
