@@ -110,10 +110,23 @@ describe('a setting excuses only the failures that it can cause', () => {
     ['a stale read from any copy', { readFrom: 'any' }, STALE_READ, 'reads-from-any-copy'],
     ['an invented value from any copy', { readFrom: 'any' }, [...TWO_WRITES, ...get(3, item(9, 4))], null],
     [
-      'a stale read after a failover',
+      'a stale read of a write that a failover has rolled back',
       ASYNC,
-      [FAILOVER, FAILOVER, ...put(1, 7, 'second'), ...get(2, null)],
+      [takeover(1, 'first', {}), begin('put', 1), ...get(2, item(1, 7)), FAILOVER, ...get(3, null)],
       'asynchronous-replication',
+    ],
+    ['a stale read after a failover that lost nothing', ASYNC, [...TWO_WRITES, FAILOVER, ...get(3, item(1, 5))], null],
+    [
+      'a stale read after a failover that affected another key',
+      ASYNC,
+      [...TWO_WRITES, begin('put', 3, 'y'), FAILOVER, ...get(4, item(1, 5))],
+      null,
+    ],
+    [
+      'a lost update with fencing after a failover that lost nothing',
+      { ...ASYNC, locks: 'fenced' },
+      [...TWO_WRITES, FAILOVER, begin('put', 3), end(3, { ...item(3, 7, 'second'), update: { read: 5, replaced: 6 } })],
+      null,
     ],
     ['a stale read before any failover', ASYNC, STALE_READ, null],
     [

@@ -5,9 +5,9 @@ import type { StoreClaims } from '#protocols/store/node/notes.ts';
 import type { Replica } from '#protocols/store/node/replica.ts';
 import type { StoreConfig } from '#protocols/store/node/settings.ts';
 import { CACHE, mayBeStorage, MONITOR, shardOfNode } from '#protocols/store/node/topology.ts';
-import type { Item, Operation } from '#protocols/store/node/wire.ts';
+import type { Item, Message, Operation } from '#protocols/store/node/wire.ts';
 import { contradictionCause, damageCause, lostUpdateCause, staleReadCause } from './causes.ts';
-import { auditWrites, checkAcknowledged, forgetEpoch, recordTakeover } from './durability.ts';
+import { auditWrites, checkAcknowledged, forgetEpoch, observeSend, recordTakeover } from './durability.ts';
 import { auditFiles, checkChunks, checkReferences, releasedFiles } from './files.ts';
 import {
   draftOf,
@@ -19,7 +19,7 @@ import {
   type Problem,
   type ResetClaim,
 } from './findings.ts';
-import { leadersOf } from './leaders.ts';
+import { leadersOf, replicaAt } from './leaders.ts';
 import { recordOverwrites, reportOverwrite } from './overwrites.ts';
 import {
   abandonRequests,
@@ -43,10 +43,13 @@ export function observeAnswers(before: Answers, moment: Moment, was: World, conf
   const { node, effects, world } = moment;
   let next = observeFaults(before, moment);
   if (before.latest !== null) (next ??= draftOf(before)).latest = null;
+  const replica = config.replication === 'primary-async' && node !== null ? replicaAt(was, node) : null;
   for (const effect of effects) {
     if (effect.type === 'invoke')
       beginRequest((next ??= draftOf(before)), node!, effect.op, effect.command as Operation);
     else if (effect.type === 'reply') onReply((next ??= draftOf(before)), { moment, config }, effect);
+    else if (effect.type === 'send' && replica?.tenure != null)
+      observeSend((next ??= draftOf(before)), replica, effect.to, effect.message as Message);
     else if (effect.type === 'note') {
       if (isWatchedNote(effect.note, node)) onNote((next ??= draftOf(before)), { moment, config }, effect);
     } else if (effect.type === 'fact' && effect.fact.type === 'claims' && isWatchedClaim(effect.fact.claim))
@@ -110,7 +113,7 @@ function onClaim(all: Draft<Answers>, context: Context, claim: keyof StoreClaims
   if (claim === 'restores' || claim === 'deletes') observeReset(all, context, params as ResetClaim, was);
   else if (claim === 'overwrites') recordOverwrites(all, context, params as StoreClaims['overwrites']);
   else if (claim === 'chunk-missing') {
-    const [missing, cause] = [params as StoreClaims['chunk-missing'], damageCause(all, context.config)];
+    const [missing, cause] = [params as StoreClaims['chunk-missing'], damageCause(all)];
     // A request that reaches two routers is counted once.
     if (findRequest(all, missing.id)?.status === 'damaged') return;
     if (findRequest(all, missing.id) !== undefined) changeRequest(all, missing.id, { status: 'damaged' });
@@ -133,14 +136,14 @@ function onReply(all: Draft<Answers>, context: Context, reply: EffectOf<'reply'>
     report(all, moment, { problem, id, key, value: item?.value ?? null, newer: newer?.value ?? null, cause });
   const isRefusedButRead = outcome === 'fail' && item !== null;
   const wrong = outcome === 'ok' ? checkValue(all, id, request, item) : isRefusedButRead ? REFUSED_BUT_READ : null;
-  if (wrong !== null) fail(wrong.problem, contradictionCause(all, config, wrong, item), wrong.other);
+  if (wrong !== null) fail(wrong.problem, contradictionCause(all, config, key, wrong, item), wrong.other);
   const isKnown = wrong?.problem !== 'unknown-value';
   endRequest(all, moment.node!, request, outcome, isKnown ? item : request.item);
   if (outcome !== 'ok') return reportOverwrite(all, moment, id);
   if (!isKnown) return;
   if (config.deduplication && item !== null) checkChunks(all, context, id, key, item);
   if (isWrite) {
-    if (item!.update?.read !== item!.update?.replaced) fail('lost-update', lostUpdateCause(all, config, item!.shard));
+    if (item!.update?.read !== item!.update?.replaced) fail('lost-update', lostUpdateCause(all, config, key));
     checkAcknowledged(all, context, key, item!);
     if (config.deduplication) checkReferences(all, context, [key]);
   } else if (compareItems(item, floor) < 0) fail('stale-read', staleReadCause(all, config, request, item), floor);

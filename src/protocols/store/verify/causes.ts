@@ -19,14 +19,14 @@ export function undoes({ version, items }: Reset, key: string, write: Item): boo
 }
 
 /**
- * Asynchronous replication behaves like any other until a primary restarts or is replaced. That affects only its own
- * shard, unless keys have moved. A null `shard` stands for any.
+ * Asynchronous replication behaves like any other, except for the keys that a failover has exposed. After a failover, a
+ * backup may come from a replaced primary and a reset may be repeated, so the keys of a reset are affected too.
  */
-export function failoverCause(all: Answers, config: StoreConfig, shard: number | null): Cause | null {
+export function failoverCause(all: Answers, config: StoreConfig, key: string): Cause | null {
   if (config.replication !== 'primary-async') return null;
-  const isAny = shard === null || all.circumstances.includes('move');
-  const hasFailedOver = Object.values(all.takeovers).some((one) => one.isFailover && (isAny || one.shard === shard));
-  return hasFailedOver ? 'asynchronous-replication' : null;
+  const isReset = all.resets.some(({ items }) => lookUp(items, key) !== undefined);
+  const isAffected = lookUp(all.exposed, key) !== undefined || (isReset && all.circumstances.includes('failover'));
+  return isAffected ? 'asynchronous-replication' : null;
 }
 
 /** A reset does not explain a result that is even older than what it has left. */
@@ -44,11 +44,11 @@ export function staleReadCause(all: Answers, config: StoreConfig, read: Request,
   // No failover came between two writes of the current primary.
   const isCurrent = (one: Item | null) =>
     one?.shard === floor!.shard && one.tenure === all.takeovers[one.shard]?.tenure;
-  return isCurrent(item) && isCurrent(floor) ? null : failoverCause(all, config, floor!.shard);
+  return isCurrent(item) && isCurrent(floor) ? null : failoverCause(all, config, key);
 }
 
-export function lostUpdateCause(all: Answers, config: StoreConfig, shard: number): Cause | null {
-  if (config.locks === 'fenced') return failoverCause(all, config, shard);
+export function lostUpdateCause(all: Answers, config: StoreConfig, key: string): Cause | null {
+  if (config.locks === 'fenced') return failoverCause(all, config, key);
   return config.locks === 'none' ? 'no-locks' : 'no-fencing';
 }
 
@@ -59,13 +59,14 @@ export function lostUpdateCause(all: Answers, config: StoreConfig, shard: number
 export function contradictionCause(
   all: Answers,
   config: StoreConfig,
+  key: string,
   { problem, other }: Contradiction,
   item: Item | null,
 ): Cause | null {
   if (problem === 'refused-write-applied')
     return all.circumstances.includes('duplicates') ? 'duplicated-messages' : null;
   if (other === null || other.tenure === item!.tenure || !hasPrimaries(config)) return null;
-  return failoverCause(all, config, other.shard) ?? (config.readFrom === 'any' ? 'reads-from-any-copy' : null);
+  return failoverCause(all, config, key) ?? (config.readFrom === 'any' ? 'reads-from-any-copy' : null);
 }
 
 /** A backup cuts through all shards at one version, which is one instant only if the servers' clocks agree. */
@@ -74,6 +75,6 @@ export function skewCause(all: Answers): Cause | null {
 }
 
 /** A file and its chunks are in different shards, so it is damaged if one of them goes back further than another. */
-export function damageCause(all: Answers, config: StoreConfig): Cause | null {
-  return failoverCause(all, config, null) ?? skewCause(all);
+export function damageCause(all: Answers): Cause | null {
+  return all.circumstances.includes('failover') ? 'asynchronous-replication' : skewCause(all);
 }

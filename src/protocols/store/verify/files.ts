@@ -25,7 +25,7 @@ export function checkReferences(all: Draft<Answers>, context: Context, keys: Ite
     for (const chunk of file?.chunks ?? []) {
       const [other, { value }] = [machineFor(chunk), file!];
       if (other?.generation !== own!.generation || lookUp(other.chunks, chunk)?.holders.includes(value)) continue;
-      const cause = damageCause(all, context.config);
+      const cause = damageCause(all);
       report(all, context.moment, { problem: 'dangling-reference', id: value, key, value, newer: null, chunk, cause });
     }
   }

@@ -59,7 +59,8 @@ export type AnswerParams = {
   readonly cause: Cause | null;
 };
 
-export type Takeover = StoreClaims['takes-over'] & { readonly node: NodeId; readonly isFailover: boolean };
+/** `successor` is set once the leader has handed its shard over. */
+export type Takeover = StoreClaims['takes-over'] & { readonly node: NodeId; readonly successor?: NodeId };
 
 /** A restore or a deletion in one shard. */
 export interface Reset {
@@ -80,12 +81,14 @@ export interface UnconfirmedReset {
   readonly claim: ResetClaim;
 }
 
-/** What has happened in the run so far that can explain a failure. */
-export type Circumstance = 'duplicates' | 'skew' | 'move';
+/** What has happened in the run so far that can explain a failure. `failover` concerns only asynchronous primaries. */
+export type Circumstance = 'duplicates' | 'skew' | 'move' | 'failover';
 
 export interface Answers extends Responses {
   /** The latest takeover of each shard. */
   readonly takeovers: { readonly [shard: string]: Takeover };
+  /** The keys with a write that a failover may have rolled back, or that a replaced primary has served. */
+  readonly exposed: PersistentMap<true>;
   readonly resets: readonly Reset[];
   readonly unconfirmed: readonly UnconfirmedReset[];
   readonly circumstances: readonly Circumstance[];
@@ -103,6 +106,7 @@ export type Context = { readonly moment: Moment; readonly config: StoreConfig };
 export const NO_ANSWERS: Answers = {
   ...NO_RESPONSES,
   takeovers: {},
+  exposed: EMPTY_MAP,
   resets: [],
   unconfirmed: [],
   circumstances: [],
@@ -119,6 +123,7 @@ export function draftOf(answers: Answers): Draft<Answers> {
     highest,
     ledgers,
     takeovers,
+    exposed,
     resets,
     unconfirmed,
     circumstances,
@@ -132,6 +137,7 @@ export function draftOf(answers: Answers): Draft<Answers> {
     highest,
     ledgers,
     takeovers,
+    exposed,
     resets,
     unconfirmed,
     circumstances,

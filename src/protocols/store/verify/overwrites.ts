@@ -14,7 +14,7 @@ import { findRequest } from './responses.ts';
 export function recordOverwrites(all: Draft<Answers>, context: Context, claim: StoreClaims['overwrites']): void {
   for (const { id, key } of claim.writes) {
     if (lookUp(all.overwrites, id) !== undefined) continue;
-    const cause = lostUpdateCause(all, context.config, claim.shard);
+    const cause = lostUpdateCause(all, context.config, key);
     const params: AnswerParams = { problem: 'lost-update', id, key, value: id, newer: null, cause };
     all.overwrites = withEntry(all.overwrites, id, params);
     const status = findRequest(all, id)?.status;

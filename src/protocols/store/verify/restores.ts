@@ -91,7 +91,7 @@ function withResets(change: Change, resets: readonly Reset[], key: string): Chan
 function checkRestored(
   all: Draft<Answers>,
   { moment, config }: Context,
-  { shard, after }: StoreClaims['restores'],
+  { after }: StoreClaims['restores'],
   key: string,
   item: Item | null,
   last: Change,
@@ -101,7 +101,7 @@ function checkRestored(
   const [value, newer] = [item?.value ?? null, last.item?.value ?? null];
   const params = { id: (value ?? newer)!, key, value, newer };
   if (!isLater && compareItems(item, last.item) !== 0)
-    report(all, moment, { ...params, problem: 'wrong-restore', cause: failoverCause(all, config, shard) });
+    report(all, moment, { ...params, problem: 'wrong-restore', cause: failoverCause(all, config, key) });
   else if (write !== undefined && timeOfVersion(write.highest) > timeOfVersion(after))
     report(all, moment, { ...params, problem: 'skewed-restore', newer: null, cause: skewCause(all) });
 }
