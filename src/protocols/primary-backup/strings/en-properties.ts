@@ -104,7 +104,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
       `${node} and ${other} differ at position ${index}, although both have later entries from the same primary.`,
     StateMatchesLog: (params) =>
       'op' in params
-        ? `${params.node}’s response to “${params.command}” (${params.op}) does not match its log.`
+        ? `${params.node}’s response to “${params.command}” (${params.op}) does not match ${params.command === 'WAIT' ? 'the replicas’ logs' : 'its log'}.`
         : `${params.isSnapshot ? `The snapshot that ${params.node} sent` : `The data on ${params.node}`} is not the result of the log up to position ${params.index}.`,
     ReplicasCatchUp: ({ node, primary, index }) =>
       `${node} has not applied ${primary}’s entry ${index}, although there are no faults.`,

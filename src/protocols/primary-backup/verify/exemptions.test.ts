@@ -97,6 +97,13 @@ test.each([
   expect(failures(plan, { settings }, withWrongResult(plugin, from, to))['StateMatchesLog']).toBe('violated');
 });
 
+test('a WAIT that counts a replica without the write violates StateMatchesLog', () => {
+  const plan = '1s cut n1-n3; 1s request c1 put x 1; 1200ms request c1 WAIT 2 200';
+  const parts = { servers: 3, settings: { preset: 'redis' } };
+  expect(failures(plan, parts)).toEqual({});
+  expect(failures(plan, parts, withWrongResult(plugin, 1, 2))).toEqual({ StateMatchesLog: 'violated' });
+});
+
 describe('a switchover is not a manual promotion', () => {
   test('a late successor that shares an epoch violates OnePrimary', () => {
     const plan = '1s pause n2; 1s request n1 switchover n2; 4s request c1 put x 1; 5s resume n2';
@@ -155,16 +162,23 @@ describe('a harmless action excuses nothing', () => {
     },
   );
 
-  test('only a command that weakens the settings ends the guarantee of linearizability', () => {
+  test('weaker options end the guarantee of linearizability only for the keys that they are used for', () => {
     const settings = { preset: 'mongodb-majority', readConcern: 'linearizable' };
     const wrong = withStep<State, Message, Durable>(plugin, (step) => (state, input) => {
       const isReply = input.type === 'message' && input.message.type === 'ClientReply' && input.message.status === 'ok';
       return step(state, isReply ? { ...input, message: { ...input.message, result: null } as Message } : input);
     });
-    const after = (command: string) =>
-      failures(`50ms request n2 ${command}; 100ms request c1 put x 1; 300ms request c1 get x`, { settings }, wrong);
+    const after = (command: string, node = 'n2') =>
+      failures(
+        `50ms request ${node} ${command}; 100ms request c1 put x 1; 300ms request c1 get x`,
+        { settings },
+        wrong,
+      );
     expect(after('set w=majority')).toEqual({ linearizability: 'violated' });
-    expect(after('set w=1')).toEqual({ linearizability: 'weaker-command' });
+    expect(after('set w=1')).toEqual({ linearizability: 'violated' });
+    expect(after('set w=1', 'n1')).toEqual({ linearizability: 'weaker-command' });
+    expect(after('put x 0 w=1', 'c1')).toEqual({ linearizability: 'weaker-command' });
+    expect(after('put y 0 w=1', 'c1')).toEqual({ linearizability: 'violated' });
   });
 });
 
@@ -174,6 +188,22 @@ test('asynchronous replication does not excuse a promotion that discards a write
   const careless = withState(({ env }) => ({ env: { ...env, off: ['apply-before-promotion'] } }));
   expect(failures(plan, parts)).toEqual({});
   expect(failures(plan, parts, careless)['AcknowledgedWritesSurvive']).toBe('violated');
+});
+
+describe('an unsynced write may be lost only for a short time', () => {
+  const parts = { servers: 1, settings: { synchronous_commit: 'off' } };
+  const lazy = withPolicy(() => ({ syncInterval: 60_000 }));
+  const crashAt = (time: string) => `100ms request c1 put x 1; ${time} crash n1; 3s restart n1`;
+
+  test('a primary that never syncs violates durability', () => {
+    expect(failures(crashAt('2s'), parts)).toEqual({});
+    expect(failures(crashAt('200ms'), parts, lazy)['AcknowledgedWritesSurvive']).toBe('no-fsync');
+    expect(failures(crashAt('2s'), parts, lazy)['AcknowledgedWritesSurvive']).toBe('violated');
+  });
+
+  test.each(['50ms request n1 pause-fsync', '200ms pause n1', '50ms clock n1 rate 0.1'])('"%s" prolongs it', (line) => {
+    expect(failures(`${line}; ${crashAt('2s')}`, parts)['AcknowledgedWritesSurvive']).toBe('no-fsync');
+  });
 });
 
 describe('read-your-writes', () => {

@@ -5,9 +5,11 @@ import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
 import type { Moment, World } from '#model/world.ts';
 import { lastIndex } from '#protocols/primary-backup/node/log.ts';
+import { configOf } from '#protocols/primary-backup/node/presets.ts';
 import type { Durable, Log, Policy, State } from '#protocols/primary-backup/node/state.ts';
 import { diskOf, latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { hasEntry, lossReason, type Cause, type Reason, type Relied, type Risks } from './guarantees.ts';
+import { syncIntervalOf } from './requirements.ts';
 
 export type Fault = Exemption & { readonly at: Millis } &
   /** Entries were removed from a server's log. `synced` is what its disk had, and `after` is null if nothing is left. */
@@ -19,6 +21,8 @@ export type Fault = Exemption & { readonly at: Millis } &
         readonly after: Log | null;
         /** The server's options, which may not outlast its crash. */
         readonly policy: Policy | undefined;
+        /** What the server had before this time should have been synced, even if no client waited for that. */
+        readonly syncedUntil: Millis;
       }
     /** The operator has promoted a server, which has started its epoch with this log. */
     | { readonly kind: 'operator-command'; readonly epoch: number; readonly log: Log }
@@ -56,6 +60,8 @@ export interface Evidence {
   readonly risks: Risks;
   /** Null in model checking, which keeps only the `risks`. */
   readonly faults: readonly Fault[] | null;
+  /** When each server was last known to be unable to sync on time. */
+  readonly stalled: { readonly [node: NodeId]: Millis };
   readonly off: readonly RuleId[];
 }
 
@@ -77,12 +83,24 @@ export function withRemoval<O extends Evidence>(observed: O, moment: ClusterMome
   const isCrash = isPurge || world.nodes[node!]!.state === null;
   const kind = (disk?.kind ?? (choice?.type === 'restart' ? 'restart' : isCrash ? 'crash' : 'rollback')) as 'crash';
   const logs = { before, synced: diskOf(was.nodes[node!])?.log, after };
-  const next = withFault(observed, { kind, node, at: world.now, ...logs, policy: memoryOf(was.nodes[node!])?.policy });
+  const state = memoryOf(was.nodes[node!]);
+  // PostgreSQL allows three times `wal_writer_delay`, and the other products get the same margin.
+  const due = state === null ? 0 : world.now - 3 * (syncIntervalOf(configOf(state)) + state.policy.diskLatency);
+  const syncedUntil = due > (observed.stalled[node!] ?? 0) ? due : 0;
+  const next = withFault(observed, { kind, node, at: world.now, ...logs, policy: state?.policy, syncedUntil });
   return isCrash || choice?.type === 'restart' ? withRisk(next, 'crashLoss') : next;
 }
 
 export function withRisk<O extends Evidence>(observed: O, risk: keyof Risks): O {
   return observed.risks[risk] ? observed : { ...observed, risks: { ...observed.risks, [risk]: true } };
+}
+
+export function withStall<O extends Evidence>(observed: O, { node, world }: ClusterMoment, was: ClusterWorld): O {
+  const record = was.nodes[node!]!;
+  const isLate = record.status === 'paused' || (record.timers['fsync']?.due ?? Infinity) < world.now;
+  const isStalled = isLate || record.clock.rate < 1 || memoryOf(record)?.paused.fsync === true;
+  if (!isStalled || observed.faults === null) return observed;
+  return { ...observed, stalled: { ...observed.stalled, [node!]: world.now } };
 }
 
 /** Setting a clock ends the earlier fault of its rate. */
@@ -196,6 +214,8 @@ export function explainLoss(
   const isRolledBack = cause === 'restart' && removals.length > 0 && !crashLoss;
   const how = cause === 'no-copy' && hasCrashed ? 'restart' : isRolledBack ? current!.cause : cause;
   const reason = lossReason(entry, current!.node, how, { ...(crash?.policy ?? policy), quorum }, traced);
+  if (reason === 'no-fsync' && removals.some((one) => one.node === entry.node && entry.at < one.syncedUntil))
+    return excuseOf(null);
   return excuseOf(reason, reason === 'operator-command' ? command : null);
 }
 

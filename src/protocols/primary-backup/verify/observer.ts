@@ -11,7 +11,8 @@ import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import { configOf } from '#protocols/primary-backup/node/presets.ts';
 import type { Claims, Durable, Policy, State } from '#protocols/primary-backup/node/state.ts';
 import { observeCatchUp, type CatchUp } from './catch-up.ts';
-import { explainLoss, withClockFault, withFault, withRemoval, withRisk, type Evidence, type Excuse } from './faults.ts';
+import { explainLoss, withClockFault, withFault, withRemoval, withRisk, withStall } from './faults.ts';
+import type { Evidence, Excuse } from './faults.ts';
 import { carries, hasEntry, type Cause, type Relied } from './guarantees.ts';
 import { acknowledgedEntry, clientOf, commandOf, observeWaivers, readEntry, type Waiver } from './replies.ts';
 import { requiredQuorum } from './requirements.ts';
@@ -68,6 +69,7 @@ export const observer: Observer<State, Message, Durable, Observed> = {
     waivers: NONE,
     risks: { operator: false, crashLoss: false, clock: false },
     faults: NONE,
+    stalled: {},
     off,
     catchUp: { faultFreeSince: 0, target: null },
   }),
@@ -87,7 +89,7 @@ export function observeSafety(before: Observed, moment: ClusterMoment, was: Clus
   const record = world.nodes[node]!;
   const [old, now] = [latestOf(was.nodes[node]), latestOf(record)];
   if (record.state === null && was.nodes[node]?.state?.kind === 'client') observed = withoutSession(observed, node);
-  observed = withRemoval(observed, moment, was);
+  observed = withRemoval(withStall(observed, moment, was), moment, was);
   const primary = [was.nodes[node], record].map(memoryOf).find((state) => state?.role === 'primary');
   if (primary != null) {
     const waivers = observeWaivers(observed.waivers, moment, primary);

@@ -1,9 +1,10 @@
 /** The properties of primary-backup replication. Most can fail without being violated, depending on the configuration. */
 import { exemptionOf, type Assumption, type Exemption } from '#model/property.ts';
-import type { Params } from '#model/protocol.ts';
+import type { Params, Plain } from '#model/protocol.ts';
 import { unquote } from '#model/setting-value.ts';
 import type { Guarantee } from '#model/spec.ts';
 import type { Scenario } from '#model/trace.ts';
+import type { Moment } from '#model/world.ts';
 import { execute, isKeyValue, keyValueText, type Store } from '#protocols/shared/client/node/key-value.ts';
 import { firstViolation, propertiesFromTable, propertyMakers } from '#protocols/shared/kit/verify/properties.ts';
 import type { PropertyParamsOf } from '#protocols/shared/kit/verify/properties.ts';
@@ -98,13 +99,13 @@ const PROPERTIES = {
       return index === null ? null : { node: node!, other, index };
     });
   }),
-  StateMatchesLog: always(SOURCES.redis, (moment, was) => {
+  StateMatchesLog: always(SOURCES.redis, (moment, was, observed) => {
     const state = moment.node === null ? null : memoryOf(moment.world.nodes[moment.node]);
     return (
       state &&
       (wrongState(state, memoryOf(was.nodes[moment.node!])) ??
         wrongSnapshot(moment, state) ??
-        wrongReply(moment, state))
+        wrongReply(moment, state, observed, observed.own))
     );
   }),
   ReplicasCatchUp: {
@@ -302,14 +303,22 @@ export function guaranteeOf({ config }: Pick<Scenario, 'config'>): Guarantee | n
   return productOf(config) === 'mongodb' && isStrongest ? 'linearizable' : null;
 }
 
-/** A command that weakens the settings ends the guarantee of linearizability. The properties consider each write by itself. */
+const requestIn = ({ packet }: Moment): Plain => {
+  const message = packet?.message as Message | undefined;
+  return message?.type === 'ClientRequest' ? message.command : null;
+};
+
+/** A request with weaker options ends the guarantee of linearizability for its key. The properties consider each write by itself. */
 export const SAME_OPTIONS: Assumption = {
   kind: 'weaker-command',
   except: [...Object.keys(PROPERTIES), 'no-error', 'audit'],
-  isBrokenBy({ choice, world }) {
-    if (choice?.type !== 'request') return false;
-    const state = memoryOf((world as ClusterWorld).nodes[choice.node]);
-    if (state !== null) return guaranteeOf(state.env) !== null && guaranteeOf({ config: configOf(state) }) === null;
-    return /\bw=['"]?\d|^\s*get \S+ .*\b(local|majority)\b/i.test(choice.command);
+  keyOf: (moment) => (requestIn(moment) as DataCommand).key,
+  isBrokenBy(moment, was) {
+    const command = requestIn(moment);
+    const state = isKeyValue(command) ? memoryOf((was as ClusterWorld).nodes[moment.packet!.to]) : null;
+    if (state === null || guaranteeOf(state.env) === null) return false;
+    const { op, read, options } = command as DataCommand & { readonly read?: string };
+    const { w, readConcern } = valuesOf({ ...configOf(state), ...options });
+    return op === 'get' ? read === 'local' || readConcern !== 'linearizable' : unquote(w) !== 'majority';
   },
 };

@@ -5,7 +5,7 @@ import type { Moment, World } from '#model/world.ts';
 import { execute, isKeyValue, keyValueText, mutates, type Store } from '#protocols/shared/client/node/key-value.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
 import { diskOf, latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
-import type { DataCommand } from '#protocols/primary-backup/node/commands.ts';
+import type { DataCommand, WaitCommand } from '#protocols/primary-backup/node/commands.ts';
 import { entryAt, lastIndex } from '#protocols/primary-backup/node/log.ts';
 import type { Message } from '#protocols/primary-backup/node/messages.ts';
 import { configOf } from '#protocols/primary-backup/node/presets.ts';
@@ -166,11 +166,25 @@ function followsFromLog(moment: ClusterMoment, { log, errant }: ServerState, op:
   });
 }
 
+/** WAIT may count only the replicas that have had the writes of the client's connection to this primary. */
+function mostReplicas(observed: Evidence, own: readonly Relied[], world: ClusterWorld, state: ServerState, op: OpId) {
+  const client = world.nodes[clientOf(op)]!.state;
+  const offset = client?.kind === 'client' ? client.offset : 0;
+  const writes = own.filter(
+    (write) => clientOf(write.op) === clientOf(op) && write.branch === state.branch && write.index <= offset,
+  );
+  const hasAll = (node: NodeId) => writes.every((write) => hasHeld(observed, world, node, write, false));
+  return state.policy.members.filter((node) => node !== state.env.self && hasAll(node)).length;
+}
+
 /** A successful response that is not the result of the log at the position where the server has executed the request. */
-export function wrongReply(moment: ClusterMoment, state: ServerState) {
+export function wrongReply(moment: ClusterMoment, state: ServerState, observed: Evidence, own: Record<string, Relied>) {
   for (const effect of moment.effects) {
     if (effect.type !== 'send' || effect.message.type !== 'ClientReply' || effect.message.status !== 'ok') continue;
     const op = `${effect.to}.${effect.message.seq}`;
+    const isWait = (commandOf(moment.world, op) as WaitCommand | null)?.op === 'WAIT';
+    if (isWait && Number(effect.message.result) > mostReplicas(observed, Object.values(own), moment.world, state, op))
+      return { node: state.env.self, op, command: 'WAIT' };
     if (!followsFromLog(moment, state, op, effect.message.result))
       return { node: state.env.self, op, command: keyValueText(commandOf(moment.world, op)) };
   }

@@ -2,9 +2,10 @@
  * What the settings and a request entitle a client to, according to the products' documentation. This repeats parts of
  * `node/presets.ts` on purpose, so that a mistake there cannot lower the requirement.
  */
-import type { Env, NodeId } from '#model/protocol.ts';
+import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import { unquote } from '#model/setting-value.ts';
 import type { DataCommand } from '#protocols/primary-backup/node/commands.ts';
+import { parseDuration } from '#protocols/primary-backup/node/options.ts';
 import { productOf, valuesOf } from '#protocols/primary-backup/node/settings.ts';
 import type { Level, Policy } from '#protocols/primary-backup/node/state.ts';
 
@@ -60,6 +61,13 @@ export function requiredQuorum(config: Config, { members, failover }: Policy): n
   const overlapping = required === 0 ? 1 : members.length - required;
   if (failover !== 'election') return overlapping;
   return Math.max(majorityAmong(members).required + 1, productOf(config) === 'mongodb' ? 0 : overlapping);
+}
+
+/** How often writes that do not wait for an fsync are synced: by the WAL writer, the journal, or Redis or its kernel. */
+export function syncIntervalOf(config: Config): Millis {
+  const { wal_writer_delay: delay, appendfsync } = valuesOf(config);
+  if (productOf(config) === 'postgres') return parseDuration('wal_writer_delay', delay) ?? 1;
+  return productOf(config) === 'mongodb' ? 100 : appendfsync === 'no' ? 30_000 : 1_000;
 }
 
 export const isSemiSync = (config: Config): boolean => ['mysql', 'mariadb'].includes(productOf(config));

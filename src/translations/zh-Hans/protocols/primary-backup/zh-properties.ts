@@ -99,7 +99,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
       zh`${node}、${other} 的日志在位置 ${index} 不一致，但两者在此之后都有来自同一个主节点的条目。`,
     StateMatchesLog: (params) =>
       'op' in params
-        ? zh`${params.node} 对“${params.command}”（${params.op}）的响应与它的日志不符。`
+        ? zh`${params.node} 对“${params.command}”（${params.op}）的响应与${params.command === 'WAIT' ? '从节点' : '它'}的日志不符。`
         : zh`${params.node} ${params.isSnapshot ? '发送的快照' : '上的数据'}不是把日志应用到位置 ${params.index} 的结果。`,
     ReplicasCatchUp: ({ node, primary, index }) => zh`没有任何故障，${node} 却还没有应用 ${primary} 的条目 ${index}。`,
     CopiesAgree: ({ node, keys }) =>
