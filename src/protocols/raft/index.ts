@@ -1,5 +1,14 @@
 /** The Raft plugin: the protocol with its view, strings, properties, rules and scenarios. */
 import { definePlugin } from '#model/plugin.ts';
+import { keysAtRiskOfRepeat } from '#protocols/shared/client/verify/guarantee.ts';
+import { clientNotes } from '#protocols/shared/client/verify/notes.ts';
+import { sameInitialMembers } from '#protocols/shared/kit/verify/membership.ts';
+import { possibleStart } from '#protocols/shared/kit/verify/start.ts';
+import { raftDiskModel } from './verify/disk-model.ts';
+import { RAFT_PROPERTIES } from './verify/properties.ts';
+import { note, SERVER_NOTES } from './node/notes.ts';
+import { findContradiction } from './start/contradiction.ts';
+import { raft } from './raft.ts';
 import { raftIntro } from './intro.ts';
 import { RAFT_SCENARIOS } from './scenarios/scenarios.ts';
 import { raftActions } from './view/actions.ts';
@@ -10,6 +19,22 @@ import { unworkableSettings } from './verify/settings.ts';
 
 export default definePlugin({
   ...raftIntro,
+  notes: {
+    ...SERVER_NOTES,
+    ...clientNotes(note('Raft §6.3'), {
+      'client-not-understood': note('Raft §6.1'),
+      'client-sends': note('Raft §6.3', 'session-table'),
+      'client-follows': note('Raft §6.2'),
+      'client-pauses': note('Raft §6.2'),
+    }),
+  },
+  properties: RAFT_PROPERTIES,
+  assumptions: [
+    sameInitialMembers(raft, ({ snapshot }) => snapshot.config.voters),
+    possibleStart(raft, findContradiction),
+  ],
+  diskModel: raftDiskModel,
+  keysAtRiskOfRepeat,
   unworkableSettings,
   rules: RAFT_RULES,
   actions: raftActions,
