@@ -10,7 +10,7 @@ const partial = raftIntro as unknown as ProtocolPlugin;
 
 async function labAfterElection(plugin: ProtocolPlugin) {
   const { scenario, id } = plugin.scenarios[0]!;
-  const lab = new Lab(async () => ({ host: new InPlaceHost(raft.protocol), fallback: null }), plugin, scenario);
+  const lab = new Lab(async () => ({ host: new InPlaceHost(raft.protocol), fallback: null }), plugin, scenario, {});
   await lab.open(plugin, scenario, id);
   for (let event = 0; event < 30; event++) lab.step(1);
   await lab.choose(parse('crash n1'));
