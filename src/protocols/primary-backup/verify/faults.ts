@@ -96,11 +96,11 @@ export function withRisk<O extends Evidence>(observed: O, risk: keyof Risks): O 
 }
 
 export function withStall<O extends Evidence>(observed: O, { node, world }: ClusterMoment, was: ClusterWorld): O {
-  const record = was.nodes[node!]!;
+  const record = was.nodes[node!];
+  if (record === undefined || observed.faults === null) return observed;
   const isLate = record.status === 'paused' || (record.timers['fsync']?.due ?? Infinity) < world.now;
   const isStalled = isLate || record.clock.rate < 1 || memoryOf(record)?.paused.fsync === true;
-  if (!isStalled || observed.faults === null) return observed;
-  return { ...observed, stalled: { ...observed.stalled, [node!]: world.now } };
+  return isStalled ? { ...observed, stalled: { ...observed.stalled, [node!]: world.now } } : observed;
 }
 
 /** Setting a clock ends the earlier fault of its rate. */

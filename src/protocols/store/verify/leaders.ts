@@ -13,7 +13,7 @@ import type { Answers, Context } from './findings.ts';
 export const machineOf = ({ env, log }: Replica): Machine => logOf(env).machine(log);
 
 export function replicaAt({ nodes }: World, node: string): Replica | null {
-  return replicaIn(nodes[node]!.state as State | null);
+  return replicaIn((nodes[node]?.state ?? null) as State | null);
 }
 
 /** Null if the shard's latest leader is down or has stepped down. */
