@@ -89,7 +89,7 @@ export interface ExploreDocument extends PropertyStates {
   readonly laws: { readonly [property: string]: Plain };
   /** The number of interchangeable servers if there were too many for symmetry reduction, and otherwise 0. */
   readonly toldApart: number;
-  /** How many times each property had something to check. Properties without a count are listed in `nothingToJudge`. */
+  /** How many times each property had something to check. Those with 0 are also listed in `nothingToJudge`. */
   readonly cases: { readonly [property: string]: number };
   readonly nothingToJudge: readonly string[];
   /** The safety properties that depend on time, which the model checker does not model. */

@@ -198,7 +198,8 @@ export class Run {
   }
 
   private tried(moment: Moment, was: World, before: CheckState): void {
-    if (this.untried.length === 0) return;
+    // The audit ignores some properties, so its requests are not cases for them.
+    if (this.untried.length === 0 || this.auditor !== null) return;
     const left = propertiesWithoutCase(this.untried, moment, was, this.verdicts, before);
     if (left === this.untried) return;
     for (const { name } of this.untried) if (!left.some((property) => property.name === name)) this.fired.add(name);

@@ -55,7 +55,7 @@ export async function exploreDocument(
       states,
     ),
     ...states,
-    cases,
+    cases: { ...Object.fromEntries(nothing.map((property) => [property, 0])), ...cases },
     nothingToJudge: nothing,
     toldApart: plugin !== null && isSymmetric ? symmetricNodes(plugin, subject.setup).tooMany : 0,
     notTried: named(({ timed }) => timed === true) ?? [],
