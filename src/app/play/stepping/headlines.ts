@@ -3,7 +3,7 @@ import { beatsOfRounds } from '#app/narration/rounds/narrator.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { runningAmong } from '#model/reach.ts';
+import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Round } from '#model/story.ts';
 import type { NodeView } from '#model/view.ts';
 import { isRoutine } from './routine.ts';
@@ -33,10 +33,23 @@ export function isLeaderless(reading: Reading, branch: Branch, seq: number): boo
   return reading.voice.roundTable?.electsLeaders === true && leadersAt(reading, branch, seq).length === 0;
 }
 
+/** Whether there is a majority without a leader. It ignores changes of membership, which is good enough for pacing. */
+export function needsLeader(reading: Reading, branch: Branch, seq: number): boolean {
+  const { servers } = branch.scenario;
+  const { world } = branch.moments[seq]!;
+  const hasMajority = (node: NodeId): boolean => 2 * contactsOf(world, node, servers).length > servers.length;
+  const isLed = leadersAt(reading, branch, seq).some(({ node }) => hasMajority(node));
+  return reading.voice.roundTable?.electsLeaders === true && !isLed && runningAmong(world, servers).some(hasMajority);
+}
+
+export function hasAction({ script }: Branch, round: Round): boolean {
+  return script.some(([after]) => after + 1 >= round.from && after < round.to);
+}
+
 /** Under traffic, only the user's actions, faults, elections and new kinds of round are news. Otherwise, every round is. */
 export function isNews(reading: Reading, branch: Branch, round: Round): boolean {
   if (trafficIn(branch.moments[round.to]!.world).length === 0) return true;
-  if (branch.script.some(([after]) => after + 1 >= round.from && after < round.to)) return true;
+  if (hasAction(branch, round)) return true;
   // A candidate that is cut off keeps raising its term, so only its first attempt counts.
   const [before, after] = [round.from - 1, round.to].map((seq) =>
     JSON.stringify([leadersAt(reading, branch, seq), serversIn('seeking', reading, branch, seq).length > 0]),

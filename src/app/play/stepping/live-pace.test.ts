@@ -9,6 +9,7 @@ import { readingTime } from '#app/learn/guide/pace.ts';
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
 import { momentOf } from '#app/state.ts';
+import { items } from '#base/sequence.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import type { Round } from '#model/story.ts';
@@ -132,6 +133,35 @@ describe('after the leader crashes', () => {
       expect(ms).toBeLessThanOrEqual(15_000);
     },
   );
+});
+
+// ZAB's followers wait for a long timeout, and then synchronise with their new leader.
+test.each([
+  ['raft', 15_000],
+  ['zab', 30_000],
+] as const)('%s replaces an isolated leader within %i ms, and traffic recovers as quickly', async (name, mostMs) => {
+  const lab = await concluded(SUBJECTS[name]);
+  await toggleTraffic(controllerOf(lab));
+  await watch(lab, 8_000);
+  const leaders = await leadersOf(lab);
+  const [old] = leaders();
+  await lab.choose(parse(`partition ${old} | ${servers(3).filter((id) => id !== old)},c1`));
+  const election = await watch(lab, 60_000, () => leaders().some((id) => id !== old));
+  const successes = (): number => {
+    const { branch, cursor } = lab.store.getState();
+    return items(branch.histories[cursor]!.operations).filter(({ returned }) => returned?.outcome === 'ok').length;
+  };
+  const before = successes();
+  const recovery = await watch(lab, 90_000, () => successes() > before);
+  expect(election.ms).toBeLessThanOrEqual(mostMs);
+  expect(recovery.ms).toBeLessThanOrEqual(mostMs);
+});
+
+test('a change to the page while Play awaits a worker leaves the headline alone', async () => {
+  const lab = await concluded(raft);
+  controllerOf(lab).extendLull(lab.store.getState().cursor + 1);
+  lab.setPreferences({ motion: 'reduced' });
+  expect(isConcluded(lab)).toBe(true);
 });
 
 test('a round that is many heartbeats away comes within six seconds of the sentence before it', async () => {
