@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { findUnreadParts } from '#app/share/link-parts.ts';
 import { parseScreenPlace, printScreenPlace, type ScreenPlace } from './drawers.ts';
 
 const NOTHING = { timeline: false, tab: null, node: null, time: null, picture: null };
@@ -12,6 +13,20 @@ test.each<[Partial<ScreenPlace>, string]>([
   const place = { ...NOTHING, ...change };
   expect(printScreenPlace(place)).toBe(text);
   expect(parseScreenPlace(new URLSearchParams(`open=${text}`).get('open')!, ['n5'])).toEqual(place);
+});
+
+test('a link with every part of the screen is not reported as damaged', () => {
+  const place: Required<ScreenPlace> = {
+    timeline: true,
+    tab: 'state',
+    node: 'n5',
+    message: [7, 1],
+    time: 625,
+    isConcluded: true,
+    isPresent: true,
+    picture: 'logs',
+  };
+  expect(findUnreadParts(`#open=${printScreenPlace(place)}`, { events: 9, nodes: ['n5'] })).toEqual([]);
 });
 
 test('parts that a later release may add, and unknown nodes, are ignored', () => {
