@@ -62,6 +62,8 @@ const MAX_LABEL_PX = 80;
 /** On a narrow stage only a few keys have room for labels. */
 const NARROW_PX = 480;
 const FEW_KEYS = 6;
+/** The caption in the middle is wrapped if it is wider than this many radii. */
+const CAPTION_SHARE = 1.4;
 
 export function marksOf(dial: Dial, { seats, keys, walk, change }: RingFigure): RingMarks {
   const members = dial.seats.filter((_, index) => seats[index]!.isMember);
@@ -151,9 +153,12 @@ function labelsAt(dial: Dial, { label, at }: RingKey, radius: number): readonly 
 
 function middleOf({ centre: { x, y }, radius }: Dial, { count, caption }: RingChange): readonly Text[] {
   const [large, small] = [Math.round(radius * 0.19), Math.max(12, Math.round(radius * 0.08))];
+  const space = caption.indexOf(' ', caption.length / 3);
+  const isWrapped = space > 0 && textWidth(caption, small) > radius * CAPTION_SHARE;
+  const lines = isWrapped ? [caption.slice(0, space), caption.slice(space + 1)] : [caption];
   return [
     textAt({ x, y: y - large * 0.35 }, count, large),
-    textAt({ x, y: y + large * 0.3 + small * 0.6 }, caption, small),
+    ...lines.map((text, line) => textAt({ x, y: y + large * 0.3 + small * (0.6 + 1.15 * line) }, text, small)),
   ];
 }
 

@@ -71,6 +71,14 @@ test('a displaced server gets a tick, and its further tokens get discs', () => {
   expect([dial.seats[2]!.turn, tokens.map(({ node }) => node)]).toEqual([0.6, ['n3', 'n3']]);
 });
 
+test('the caption in the middle is wrapped on a phone', () => {
+  const change = { newcomer: 'n1', keys: [], count: '12 of 22', caption: 'keys have a new replica' };
+  const figure = { ...figureOf([[0], [0.25], [0.5]], [0.1]), change };
+  const linesAt = (size: typeof DESKTOP) => marksOf(dialOf(size, figure.seats), figure).middle.map(({ text }) => text);
+  expect(linesAt(DESKTOP)).toEqual(['12 of 22', 'keys have a new replica']);
+  expect(linesAt({ width: 366, height: 230 })).toEqual(['12 of 22', 'keys have', 'a new replica']);
+});
+
 test('no server hides a key, and no label covers a server or another label', () => {
   fc.assert(
     fc.property(oneTokenEach, fc.array(turn, { maxLength: 30 }), fc.constantFrom(...SIZES), (tokens, at, size) => {
