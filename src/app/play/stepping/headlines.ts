@@ -29,6 +29,11 @@ export function leadersAt(reading: Reading, branch: Branch, seq: number): readon
   return serversIn('leading', reading, branch, seq).toSorted((a, b) => b.epoch - a.epoch);
 }
 
+/** Whether an elected leader has yet to establish its epoch, as in ZAB's discovery phase. */
+export function isProspective({ plugin, moments }: Branch, seq: number, node: NodeId): boolean {
+  return plugin.protocol.leads(moments[seq]!.world.nodes[node]!.state) === null;
+}
+
 export function isLeaderless(reading: Reading, branch: Branch, seq: number): boolean {
   return reading.voice.roundTable?.electsLeaders === true && leadersAt(reading, branch, seq).length === 0;
 }

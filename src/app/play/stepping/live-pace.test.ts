@@ -27,7 +27,7 @@ import { sample } from '#testing/sample.ts';
 import { tellScenario } from '#testing/story.ts';
 import { controllerOf } from './controller.ts';
 import { finaleAt, startExperiment } from './experiments.ts';
-import { leadersAt } from './headlines.ts';
+import { isProspective, leadersAt } from './headlines.ts';
 import { offersTraffic, toggleTraffic } from './traffic-toggle.ts';
 
 beforeEach(stubFrames);
@@ -157,11 +157,31 @@ test.each([
   expect(recovery.ms).toBeLessThanOrEqual(mostMs);
 });
 
+test('ZAB’s elected leader is prospective until it has an epoch of its own', async () => {
+  const lab = await openStory(zab);
+  await goTo(lab, openingScenario(zab).until);
+  const [reading, { branch }] = [await readingIn(lab), lab.store.getState()];
+  const standings = branch.moments.flatMap((_, seq) =>
+    leadersAt(reading, branch, seq).map(({ node, epoch }) => (isProspective(branch, seq, node) ? 'elected' : epoch)),
+  );
+  expect([...new Set(standings)]).toEqual(['elected', 1]);
+});
+
 test('a change to the page while Play awaits a worker leaves the headline alone', async () => {
   const lab = await concluded(raft);
   controllerOf(lab).extendLull(lab.store.getState().cursor + 1);
   lab.setPreferences({ motion: 'reduced' });
   expect(isConcluded(lab)).toBe(true);
+});
+
+test('a long outlook does not hold up the next round', async () => {
+  const lab = await openStory(paxos);
+  controllerOf(lab).togglePlay();
+  await watch(lab, 4_000);
+  await lab.choose(parse('partition n1 | n2,n3,n4,n5,c1'));
+  const [first] = (await watch(lab, 20_000)).shown;
+  expect(readingTime((first!.headline as Round).outlook!)).toBeGreaterThan(8_000);
+  expect(first!.ms).toBeLessThan(9_000);
 });
 
 test('a round that is many heartbeats away comes within six seconds of the sentence before it', async () => {

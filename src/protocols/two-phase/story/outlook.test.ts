@@ -61,7 +61,7 @@ describe('when the coordinator crashes', () => {
       'Prepare is already on its way to n2, n3 and n4. A participant that votes yes must then wait for the decision.',
     ],
     [145, 'n2, n3 and n4 voted yes and cannot learn the outcome, so they are blocked. x, y and z stay locked.'],
-    [155, 'n2, n3 and n4 can still learn the outcome.'],
+    [155, 'n2, n3 and n4 are in doubt, but can still learn the outcome.'],
     [165, 'No new transaction can start without n1.'],
   ])('at %i ms, the outlook is “%s”', async (time, text) => expect(await outlookAt(time)).toBe(text));
 

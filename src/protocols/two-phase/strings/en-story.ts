@@ -82,7 +82,7 @@ const outlook = {
     `${does(nodes, 'has its', 'have their')} yes${mention('to', named)} on disk, and will ask for the outcome after a restart.`,
   /** `source` is null if some of them depend on another participant. */
   canLearn: (nodes: Nodes, named: Named, source: NodeId | null) =>
-    `${nodeList(nodes)} can ${source === null ? 'still ' : ''}learn the outcome${mention('of', named)}${source === null || nodes.includes(source) ? '' : ` from ${source}`}.`,
+    `${does(nodes, 'is', 'are')} in doubt, but can ${source === null ? 'still ' : ''}learn the outcome${mention('of', named)}${source === null || nodes.includes(source) ? '' : ` from ${source}`}.`,
   willGiveUp: (nodes: Nodes, named: Named) =>
     `${does(nodes, 'has', 'have')} not voted, and so can safely abort ${the(named)} after a timeout.`,
   prepareInFlight: (nodes: Nodes) =>

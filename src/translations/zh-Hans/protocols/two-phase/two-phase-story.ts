@@ -51,7 +51,7 @@ const outlook = {
     zh`${nodeList(nodes)} ${mention('对', named)}投了赞成票，又无法得知结果，因此陷入阻塞。${stayLocked(keys)}`,
   willRecover: (nodes, named) => zh`${nodeList(nodes)} ${mention('对', named)}投的赞成票已落盘，重启后会去询问结果。`,
   canLearn: (nodes, named, source) =>
-    zh`${nodeList(nodes)} ${source === null ? '仍然' : ''}可以${source === null || nodes.includes(source) ? '' : zh`从 ${source}`}得知${mention('', named, '的')}结果。`,
+    zh`${nodeList(nodes)} 处于存疑状态，但${source === null ? '仍然' : ''}可以${source === null || nodes.includes(source) ? '' : zh`从 ${source}`}得知${mention('', named, '的')}结果。`,
   willGiveUp: (nodes, named) => zh`${nodeList(nodes)} 还没有投票，所以超时后可以安全地中止${the(named)}。`,
   prepareInFlight: (nodes) => zh`发给 ${nodeList(nodes)} 的 Prepare 已在传输中。参与者一旦投了赞成票，就必须等待决定。`,
 } satisfies Translated<TwoPhaseStoryStrings['outlook']>;

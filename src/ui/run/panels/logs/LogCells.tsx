@@ -122,7 +122,7 @@ export const Empty = memo(function Empty({ row, node, index, heading, left, acti
       tabIndex={active ? 0 : -1}
       style={incoming === undefined ? { left } : { left, ...cellStyle(incoming, onItsWay) }}
     >
-      {incoming !== undefined && <span>{onItsWay}</span>}
+      {incoming !== undefined && <span className={styles.incoming}>{onItsWay}</span>}
     </div>
   );
 });

@@ -52,7 +52,7 @@ export const logs = {
     colour: (epoch: string) => `Colour: the ${epoch}`,
     number: (epoch: string) => `Number: the ${epoch}`,
   },
-  onItsWay: 'on its way',
+  onItsWay: 'in flight',
   newest: 'newest',
   empty: 'The logs are empty.',
 };
