@@ -11,6 +11,7 @@ import { resultText } from '#model/result.ts';
 import { parse, print } from '#model/text.ts';
 import { linkId, type NodeRecord } from '#model/world.ts';
 import { goalTest, textOf } from './goals.ts';
+import { gradedState, violatesGuarantee } from './graded.ts';
 import { actionKind, actionsBetween, type CheckedRun } from './checked-run.ts';
 import { goalError } from './syntax/errors.ts';
 import { compares, listedActions, type Condition, type ConditionKind } from './syntax/forms.ts';
@@ -65,17 +66,14 @@ export const MEANINGS: { readonly [kind in ConditionKind]: Meaning } = {
       return isEnough(Math.max(0, ...counts), servers);
     },
   broken:
-    ({ law: property }, { checkStates }) =>
+    ({ law: property }, run) =>
     (seq) =>
-      checkStates[seq]!.violated.some((verdict) => verdict.property === property),
+      gradedState(run, seq).violated.some((verdict) => verdict.property === property),
   seen:
-    ({ law: property }, { checkStates }) =>
+    ({ law: property }, run) =>
     (seq) =>
-      checkStates[seq]!.sighted.some((verdict) => verdict.property === property),
-  calm:
-    (_, { checkStates, promises }) =>
-    (seq) =>
-      checkStates[seq]!.violated.length === 0 && promises[seq] === null,
+      gradedState(run, seq).sighted.some((verdict) => verdict.property === property),
+  calm: (_, run) => (seq) => gradedState(run, seq).violated.length === 0 && !violatesGuarantee(run, seq),
   wrong:
     ({ op }, { monitors }) =>
     (seq) => {

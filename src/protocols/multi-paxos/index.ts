@@ -20,6 +20,7 @@ import { MULTI_PAXOS_TIMERS } from './node/state.ts';
 import { multiPaxosActions } from './view/actions.ts';
 import { multiPaxosReport, multiPaxosView } from './view/view.ts';
 import { multiPaxosStrings } from './strings/en.ts';
+import { olderChecks } from './verify/older-checks.ts';
 
 export default definePlugin({
   protocol: multiPaxos,
@@ -34,6 +35,7 @@ export default definePlugin({
   },
   observer: paxosObserver,
   properties: MULTI_PAXOS_PROPERTIES,
+  olderChecks,
   assumptions: [sameInitialMembers(multiPaxos, ({ snapshot }) => snapshot.configs[0]!.members)],
   diskModel: multiPaxosDiskModel,
   rules: MULTI_PAXOS_RULES,

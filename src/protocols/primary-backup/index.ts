@@ -20,6 +20,7 @@ import { primaryBackupSearch } from './verify/search.ts';
 import { unworkableSettings } from './verify/settings.ts';
 import { primaryBackupActions } from './view/actions.ts';
 import { primaryBackupReport, primaryBackupView } from './view/view.ts';
+import { olderChecks } from './verify/older-checks.ts';
 
 export default definePlugin({
   protocol: primaryBackup,
@@ -29,6 +30,7 @@ export default definePlugin({
   unworkableSettings,
   observer,
   properties: PRIMARY_BACKUP_PROPERTIES,
+  olderChecks,
   lostWrites: ({ writes }) =>
     writes.lost.map((write) => ({
       op: write.op,

@@ -16,6 +16,7 @@ import { raftReport } from './view/report.ts';
 import { RAFT_RULES } from './verify/rules.ts';
 import { raftSearch } from './verify/search.ts';
 import { unworkableSettings } from './verify/settings.ts';
+import { olderChecks } from './verify/older-checks.ts';
 
 export default definePlugin({
   ...raftIntro,
@@ -29,6 +30,7 @@ export default definePlugin({
     }),
   },
   properties: RAFT_PROPERTIES,
+  olderChecks,
   assumptions: [
     sameInitialMembers(raft, ({ snapshot }) => snapshot.config.voters),
     possibleStart(raft, findContradiction),

@@ -15,6 +15,7 @@ import { recoveryObserver } from './verify/observer.ts';
 import { RECOVERY_PROPERTIES, RECOVERY_RULES, recoverySearch } from './verify/properties.ts';
 import { lostWrites, measure, recoveryReport } from './view/measurements.ts';
 import { recoveryView } from './view/view.ts';
+import { withoutResponses } from '#protocols/shared/kit/verify/older-checks.ts';
 
 export default definePlugin({
   protocol: recovery,
@@ -22,6 +23,10 @@ export default definePlugin({
   notes: { ...RECOVERY_NOTES, ...clientNotes({ source: SOURCES.recovering, rule: null }) },
   observer: recoveryObserver,
   properties: RECOVERY_PROPERTIES,
+  olderChecks: {
+    missed: { AcknowledgedWritesSurvive: ({ cause }) => cause === 'not-replayed' },
+    partsOf: (property) => (property.name === 'RestoredStateExisted' ? withoutResponses(property) : {}),
+  },
   rules: RECOVERY_RULES,
   // A recovery takes the database back in time on purpose, so clients are guaranteed no consistency model.
   spec: null,

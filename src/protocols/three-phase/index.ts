@@ -15,6 +15,7 @@ import { SITE_TIMERS } from './node/state.ts';
 import { threePhaseActions } from './view/actions.ts';
 import { threePhaseReport, threePhaseView } from './view/view.ts';
 import { threePhaseStrings } from './strings/en.ts';
+import { olderChecks } from './verify/older-checks.ts';
 
 export default definePlugin({
   protocol: threePhase,
@@ -22,6 +23,7 @@ export default definePlugin({
   notes: { ...THREE_PHASE_NOTES, ...clientNotes({ source: 'BHG §7.1', rule: null }) },
   observer: threePhaseObserver,
   properties: THREE_PHASE_PROPERTIES,
+  olderChecks,
   rules: THREE_PHASE_RULES,
   spec: transactionSpec,
   actions: threePhaseActions,

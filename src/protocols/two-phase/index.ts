@@ -15,6 +15,7 @@ import { TIMERS } from './node/state.ts';
 import { twoPhaseActions } from './view/actions.ts';
 import { twoPhaseReport, twoPhaseView } from './view/view.ts';
 import { twoPhaseStrings } from './strings/en.ts';
+import { withOlderPremise } from '#protocols/shared/kit/verify/older-checks.ts';
 
 export default definePlugin({
   protocol: twoPhase,
@@ -22,6 +23,13 @@ export default definePlugin({
   notes: { ...TWO_PHASE_NOTES, ...clientNotes({ source: 'BHG §7.4', rule: null }) },
   observer: twoPhaseObserver,
   properties: TWO_PHASE_PROPERTIES,
+  olderChecks: {
+    missed: {
+      AnsweredOnce: (params) => 'untrue' in params,
+      Serializable: (_params, { guessedKeys }) => guessedKeys.length > 0,
+    },
+    adjust: withOlderPremise(100, 2),
+  },
   rules: TWO_PHASE_RULES,
   spec: transactionSpec,
   commands: twoPhaseCommands,

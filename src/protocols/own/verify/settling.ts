@@ -5,31 +5,22 @@ import type { Moment, World } from '#model/world.ts';
 import type { Description } from '#protocols/own/description.ts';
 import type { Durable, Message, State } from '#protocols/own/node/state.ts';
 import { firesEarly, isInterference } from '#protocols/shared/kit/interference.ts';
+import { isFaultFree } from '#protocols/shared/kit/verify/premises.ts';
 
 const DEFAULT_SETTLING_MS = 1_000;
 
 /** Slower messages and clocks that drift more than this count as faults. */
 const FAULT_FREE = { prompt: 20, drift: 1.1 };
 
-function isFaultFree({ nodes, links, network, packets }: World): boolean {
-  const { prompt, drift } = FAULT_FREE;
-  return (
-    network.loss === 0 &&
-    network.latency[1] <= prompt &&
-    Object.values(nodes).every(({ status, clock: { rate } }) => status === 'up' && rate < drift && rate * drift > 1) &&
-    Object.values(links).every(
-      ({ cut, held, loss, latency }) => !cut && !held && (loss ?? 0) === 0 && (latency?.[1] ?? 0) <= prompt,
-    ) &&
-    packets.every(({ held, due, sent }) => !held && due - sent <= prompt)
-  );
-}
-
 /** True if there is no fault, except that up to `maxDown` servers may have crashed. */
 export function isCalm(world: World, maxDown: number): boolean {
-  if (maxDown === 0) return isFaultFree(world);
+  const { prompt, drift } = FAULT_FREE;
+  if (maxDown === 0) return isFaultFree(world, prompt, drift);
   const all = Object.entries(world.nodes);
   const others = all.filter(([id, { status, boots }]) => status !== 'down' || boots === 0 || !id.startsWith('n'));
-  return all.length - others.length <= maxDown && isFaultFree({ ...world, nodes: Object.fromEntries(others) });
+  return (
+    all.length - others.length <= maxDown && isFaultFree({ ...world, nodes: Object.fromEntries(others) }, prompt, drift)
+  );
 }
 
 export interface Settling {

@@ -6,7 +6,7 @@ import type { RoundTable } from '#model/story.ts';
 import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
 import { propertiesOfGroup } from '#protocols/shared/kit/verify/group.ts';
 import { dependsOnDisk } from './verify/promises.ts';
-import { lockProperties, withAssumptions, type ServiceProperty } from './verify/properties.ts';
+import { lockProperties, withAssumptions, withoutObstacles, type ServiceProperty } from './verify/properties.ts';
 import type { LockFailure, LockObserved, ServiceChecker } from './verify/observed.ts';
 import { lockObserver } from './verify/observer.ts';
 import type { LockRecord } from './verify/records.ts';
@@ -96,6 +96,7 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
       ...logProperties,
     ].toSorted((a, b) => Number(a.kind === 'sometimes') - Number(b.kind === 'sometimes')),
     observer,
+    olderChecks: { partsOf: (property) => withoutObstacles(checker, property) },
     diskModel: {
       ...(log && lockLogDiskModel(log)),
       affects: (fault, failure) => dependsOnDisk(checker, fault, failure as LockFailure),

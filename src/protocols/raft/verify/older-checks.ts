@@ -1,0 +1,29 @@
+/** How the checks of format 7 differed. */
+import type { OlderChecks } from '#model/older-checks.ts';
+import { booleanSetting } from '#protocols/raft/node/settings.ts';
+import type { Durable, Message, State } from '#protocols/raft/node/state.ts';
+import { duplicatesWithoutSessions, isWrongValue } from '#protocols/shared/kit/verify/older-checks.ts';
+import { envOf } from '#protocols/shared/kit/verify/premises.ts';
+import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
+import { raftObserver, type RaftObserved } from './observer.ts';
+
+export const olderChecks: OlderChecks<State, Message, Durable, RaftObserved> = {
+  missed: {
+    StateMachineSafety: isWrongValue,
+    ExactlyOnce: ({ again }, { changes }) => again === changes.repeated?.again,
+    // A server was taken to have applied the index that the read had waited for.
+    ReadSafety: ({ op, node, committed, expected }, _observed, _moment, { nodes }) =>
+      expected !== undefined ||
+      memoryOf(nodes[String(node)])!.reads.some(
+        ({ client, seq, index }) => op === `${client}.${seq}` && (index ?? 0) >= Number(committed),
+      ),
+    LeaderInTime: (_params, _observed, { world }) =>
+      !booleanSetting(envOf(world)!, 'preVote') || !booleanSetting(envOf(world)!, 'checkQuorum'),
+  },
+  // The election that a late TimeoutNow starts counted as needless.
+  adjust: (observed, before, moment, was) =>
+    moment.packet?.message.type === 'TimeoutNow'
+      ? { ...observed, stable: raftObserver.observe(before, { ...moment, packet: null }, was).stable }
+      : observed,
+  lacksGuarantee: duplicatesWithoutSessions,
+};

@@ -1,0 +1,32 @@
+/** Hand-ins keep the grades that release 1.4.0 gave them, although the verdicts of their runs have been corrected since. */
+import { expect, test } from 'vitest';
+import { branchIn } from '#app/learn/exercises/link.ts';
+import { firstBranch, firstViolation } from '#app/run/branch.ts';
+import { playOn } from '#app/learn/exercises/play-on.ts';
+import { reachedAt } from '#checks/goals/evaluate.ts';
+import { assignmentIn } from '#cli/commands/grade/assignment.ts';
+import { withUncorrected } from '#model/corrections.ts';
+import { plugins } from '#protocols/index.ts';
+import { textOf } from './saved.ts';
+
+const HAND_INS = textOf('grades.txt')
+  .trim()
+  .split('\n')
+  .map((line) => line.split(' ') as [name: string, result: string, fragment: string]);
+
+test.each(HAND_INS)('%s has still %s', { tags: 'slow' }, async (_name, result, fragment) => {
+  const link = `#${fragment}`;
+  const assignment = await assignmentIn(plugins, link);
+  expect(await assignment!.grade(link)).toMatchObject({ result });
+  // The run itself shows the corrected verdict.
+  const branch = await branchIn(plugins, link);
+  expect(firstViolation(branch, 0, branch.moments.length - 1)).not.toBe(reachedAt('not calm', branch));
+});
+
+test('in the newest format, goals see the violations that older formats ignore', async () => {
+  const [, , fragment] = HAND_INS.find(([name]) => name === 'ring/unrelated-leave')!;
+  const old = await branchIn(plugins, `#${fragment}`);
+  const corrected = playOn(firstBranch(old.plugin, withUncorrected(old.scenario)), 3_000);
+  expect(reachedAt('broken Fresh', old)).toBeNull();
+  expect(reachedAt('broken Fresh', corrected)).toBe(corrected.checkStates.at(-1)!.violated[0]!.seq);
+});
