@@ -101,12 +101,7 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
       ...(log && lockLogDiskModel(log)),
       affects: (fault, failure) => dependsOnDisk(checker, fault, failure as LockFailure),
     },
-    async guides() {
-      const { commonGuides } = await import('./scenarios/guides.ts');
-      const common = commonGuides(protocol.name, tokens);
-      const written = await own.guides?.();
-      return inEachLanguage((language) => ({ ...common[language], ...written?.[language] }));
-    },
+    guides: () => loadGuides(own, tokens),
     async glossary() {
       const [first, second] = [await own.glossary?.(), await log?.glossary()];
       return inEachLanguage((language) => joinedGlossary(first?.[language] ?? [], second?.[language] ?? []));
@@ -127,6 +122,16 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
       );
     },
   });
+}
+
+async function loadGuides(
+  own: Pick<ServiceParts<ServiceTypes, unknown, unknown>, 'protocol' | 'guides'>,
+  tokens: boolean,
+) {
+  const { commonGuides } = await import('./scenarios/guides.ts');
+  const common = commonGuides(own.protocol.name, tokens);
+  const written = await own.guides?.();
+  return inEachLanguage((language) => ({ ...common[language], ...written?.[language] }));
 }
 
 /** A run concludes once the holders that its servers show on the stage have stopped changing. */

@@ -174,16 +174,13 @@ function obstacleIn({ cluster }: LockObserved): Exemption | null {
 }
 
 /** In format 7, those settings did not excuse a late grant. */
-export function withoutObstacles(
-  checker: ServiceChecker,
-  { name, exemption }: ServiceProperty,
-): Partial<ServiceProperty> {
-  if (name !== 'HandedOn') return {};
+export function withoutObstacles(checker: ServiceChecker, property: ServiceProperty): Partial<ServiceProperty> {
+  if (property.name !== 'HandedOn') return {};
   return {
     exemption(params, observed, moment) {
-      const found = exemption!(params, observed, moment);
+      const found = property.exemption!(params, observed, moment);
       if (found?.kind !== obstacleIn(observed)?.kind) return found;
-      return excuseFor(checker, { property: name, params, observed, world: moment.world });
+      return excuseFor(checker, { property: property.name, params, observed, world: moment.world });
     },
   };
 }
