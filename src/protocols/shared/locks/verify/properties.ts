@@ -180,7 +180,7 @@ export function withoutObstacles(checker: ServiceChecker, property: ServicePrope
     exemption(params, observed, moment) {
       const found = property.exemption!(params, observed, moment);
       if (found?.kind !== obstacleIn(observed)?.kind) return found;
-      return excuseFor(checker, { property: property.name, params, observed, world: moment.world });
+      return excuseFor(checker, { property: 'HandedOn', params, observed, world: moment.world });
     },
   };
 }
