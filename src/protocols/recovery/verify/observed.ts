@@ -4,7 +4,14 @@ import type { Exemption } from '#model/property.ts';
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { Store } from '#protocols/shared/client/node/key-value.ts';
 import type { NoteParams } from '#protocols/recovery/node/notes.ts';
-import type { Backup, RecoveryEnd, RecoveryProblem, Segment, Target } from '#protocols/recovery/node/state.ts';
+import type {
+  Backup,
+  RecoveryEnd,
+  RecoveryProblem,
+  RestoreOptions,
+  Segment,
+  Target,
+} from '#protocols/recovery/node/state.ts';
 import type { Entries, Entry } from './history.ts';
 
 /** Why acknowledged writes were lost. `disk` means that the primary's own disk no longer has them, and `not-replayed` that a recovery stopped although the archive had the next record. */
@@ -15,9 +22,12 @@ export interface Attempt {
   readonly id: string;
   readonly node: NodeId;
   readonly target: Target;
+  /** The options in the operator's command. */
+  readonly asked: RestoreOptions;
   readonly chain: readonly Backup[];
-  /** The segments that the archive had when it started. */
+  /** The segments and backups that the archive had when it started. */
   readonly archived: readonly Segment[];
+  readonly stored: readonly Backup[];
   readonly startedAt: Millis;
   readonly endedAt: Millis | null;
   readonly result: 'running' | 'paused' | 'opened' | 'failed' | 'abandoned';
@@ -54,6 +64,8 @@ export interface News {
   /** The recovery whose replay has ended, and the one that has opened, paused or failed. */
   readonly replayed?: Attempt;
   readonly finished?: Attempt;
+  /** Set if it has failed although the archive had what it needed. */
+  readonly isAvoidable?: boolean;
   /** Set when replay ends after a mistake. `xid` is null if the mistake was not replayed. */
   readonly mistake?: { readonly node: NodeId; readonly xid: number | null; readonly isReplica: boolean };
   readonly archived?: true;

@@ -7,22 +7,28 @@ import type { NodeId } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 import { mayRemoveCopy } from '#protocols/shared/kit/verify/copies.ts';
 import { memoryOf, recordChange, writtenOf } from '#protocols/shared/kit/verify/records.ts';
+import { parseOperation } from '#protocols/recovery/node/commands.ts';
 import type { NoteParams } from '#protocols/recovery/node/notes.ts';
 import { isRead } from '#protocols/recovery/node/queries.ts';
+import { booleanSetting } from '#protocols/recovery/node/settings.ts';
 import type {
   Archive,
+  Backup,
   Database,
   Durable,
   Message,
   Recovery,
+  RestoreOptions,
   Segment,
   ServerDurable,
+  ServerState,
   State,
 } from '#protocols/recovery/node/state.ts';
 import { applyChange, timelineOf } from '#protocols/recovery/node/wal.ts';
 import { writesWithoutCopy } from './copies.ts';
 import { findEntry, followsGap, indexOfRecord, isMistake, missingFrom, pathTo, type Entry } from './history.ts';
 import type { Attempt, LossCause, News, Observed } from './observed.ts';
+import { isAtTarget, mayLackBackup } from './targets.ts';
 
 type Event = Moment<State, Message, Durable>;
 type Cluster = World<State, Message, Durable>;
@@ -114,17 +120,23 @@ function observeRecovery(before: Observed, moment: Event, was: Cluster): Observe
     };
     const disk = writtenOf(world.nodes[node!]);
     if (old.phase === 'promoting' && disk?.role === 'primary') return observeOpening(observed, ended, disk.db);
-    observed = withAttempt(problem === null ? observed : withNews(observed, { finished: ended }), ended);
+    const isAvoidable = problem !== null && couldContinue(observed, ended, world, memoryOf(was.nodes[node!])!);
+    observed = withAttempt(problem === null ? observed : withNews(observed, { finished: ended, isAvoidable }), ended);
   }
   if (recovery === null) return observed;
   const { id, options, chain, phase, end } = recovery;
   const known = attemptOf(id);
   const { last, rows } = state!.db;
   const archived = known?.archived ?? segmentsIn(world);
+  const asked = known?.asked ?? optionsIn(moment, state!) ?? options;
   const isPremature = () =>
-    (end === 'end-of-log' || end === 'gap') && hasNextRecord(archived, world, recovery, state!.db);
+    end === 'end-of-log' || end === 'gap'
+      ? hasNextRecord(archived, world, recovery, state!.db)
+      : chain.length > 0 && !isAtTarget(observed.entries, { asked, chain }, indexOfRecord(observed.entries, last.id));
   const attempt: Attempt = {
     ...(known ?? { id, node: node!, archived, startedAt: world.now, endedAt: null, problem: null, opened: null }),
+    asked,
+    stored: known?.stored ?? backupsIn(world),
     target: options.target,
     chain,
     result: phase === 'paused' ? 'paused' : 'running',
@@ -136,6 +148,28 @@ function observeRecovery(before: Observed, moment: Event, was: Cluster): Observe
   const paused = phase === 'paused' ? { finished: attempt } : {};
   return withNews(withAttempt(observed, attempt), { replayed: attempt, ...paused, ...mistakeNews(observed, attempt) });
 }
+
+function optionsIn({ choice }: Event, { env }: ServerState): RestoreOptions | null {
+  const operation =
+    choice?.type === 'request' ? parseOperation(choice.command, booleanSetting(env, 'unquoteNames')) : null;
+  return operation?.op === 'restore' ? operation.options : null;
+}
+
+/** `state` is the server's state before the recovery failed. */
+function couldContinue({ backups }: Observed, failed: Attempt, world: Cluster, { recovery, db }: ServerState): boolean {
+  if (recovery!.phase === 'fetching')
+    return failed.problem !== 'not-consistent' && hasNextRecord(failed.archived, world, recovery!, db);
+  const kept = backupsIn(world).filter(({ id }) => failed.stored.some((one) => one.id === id));
+  return !mayLackBackup(
+    failed,
+    failed.problem!,
+    kept,
+    backups.map(({ backup }) => backup),
+  );
+}
+
+const backupsIn = ({ nodes }: Cluster): readonly Backup[] =>
+  Object.values(nodes).flatMap((record) => writtenOf(record)?.archive.backups ?? []);
 
 const segmentsIn = ({ nodes }: Cluster): readonly Segment[] =>
   Object.values(nodes).flatMap((record) => writtenOf(record)?.archive.segments ?? []);

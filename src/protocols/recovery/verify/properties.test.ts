@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import plugin from '#protocols/recovery/index.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
 import { planResults } from '#testing/correction-pair.ts';
@@ -33,4 +33,38 @@ test('a recovery that ignores an archived segment violates AcknowledgedWritesSur
   });
   expect(planResults(plugin, plan, parts).violated).toEqual([]);
   expect(planResults(blind, plan, parts).violated).toEqual(['AcknowledgedWritesSurvive']);
+});
+
+describe('a server cannot excuse its own recovery', () => {
+  const parts = { settings: { wal_segment_size: 1, recovery_target_action: 'promote' } };
+  const HISTORY = `${WRITE}; 300ms request n1 basebackup; 1s request c1 put b 2; 1100ms request c1 put c 3;
+    1200ms request c1 delete-all; 1500ms crash n1`;
+  const aiming =
+    (value: number) =>
+    (message: Message): Message =>
+      message.type === 'BackupFiles' ? { ...message, target: { kind: 'xid', value, inclusive: true } } : message;
+  const refusing =
+    (problem: 'no-backup' | 'broken-chain') =>
+    (message: Message): Message =>
+      message.type === 'BackupFiles' ? { type: 'BackupUnavailable', id: message.id, problem } : message;
+  const blind = (message: Message): Message =>
+    message.type === 'SegmentFile' ? { ...message, segment: null } : message;
+
+  test.each([
+    ['stopping before the target', 'xid=3', aiming(2), 'AcknowledgedWritesSurvive'],
+    ['replaying past the target', 'xid=3', aiming(4), 'MistakeUndone'],
+    ['replaying the delete', 'before-delete', aiming(4), 'MistakeUndone'],
+    ['ignoring an archived segment', 'xid=3', blind, 'RecoverySucceeds'],
+    ['ignoring a backup', 'xid=3', refusing('no-backup'), 'RecoverySucceeds'],
+    ['rejecting a complete chain', 'xid=3', refusing('broken-chain'), 'RecoverySucceeds'],
+  ])('%s is a violation', (_title, target, change, property) => {
+    const plan = `${HISTORY}; 1600ms request n2 restore ${target}; 3s heal`;
+    const faulty = withStep<State, Message, Durable>(
+      plugin,
+      (step) => (state, input) =>
+        step(state, input.type === 'message' ? { ...input, message: change(input.message) } : input),
+    );
+    expect(planResults(plugin, plan, parts).violated).toEqual([]);
+    expect(planResults(faulty, plan, parts).violated).toEqual([property]);
+  });
 });

@@ -16,6 +16,7 @@ import { booleanSetting } from '#protocols/recovery/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
 import { indexOfRecord, isMistake, pathTo } from './history.ts';
 import type { News, Observed } from './observed.ts';
+import { hasPassedTarget } from './targets.ts';
 
 const { always, sometimes, where } = propertyMakers<State, Message, Durable, Observed>();
 
@@ -89,7 +90,11 @@ const PROPERTIES = {
     ...onNews(SOURCES.recovering, ['mistake'], ({ mistake }) =>
       mistake?.xid == null ? null : { node: mistake.node, xid: mistake.xid, isReplica: mistake.isReplica },
     ),
-    exemption: ({ isReplica }: Params) => exemptionOf(isReplica === true ? 'replica-promoted' : 'late-target'),
+    exemption: ({ isReplica }: Params, { news, entries }: Observed) => {
+      const attempt = news!.replayed!;
+      if (isReplica === true) return exemptionOf('replica-promoted');
+      return exemptUnless(hasPassedTarget(entries, attempt, attempt.reached!.tip) ? null : 'late-target');
+    },
     outstanding({ entries, tip, primary, mistakeAt }: Observed) {
       if (mistakeAt === null) return null;
       const { xid } = pathTo(entries, tip).find(isMistake)!.record;
@@ -103,7 +108,7 @@ const PROPERTIES = {
         ? null
         : { node: finished.node, problem: finished.problem, target: printTarget(finished.target) },
     ),
-    exemption: () => exemptionOf('unreachable-target'),
+    exemption: (_params: Params, { news }: Observed) => exemptUnless(news!.isAvoidable ? null : 'unreachable-target'),
     severity: 1,
   },
   RestoredStateExisted: where(
