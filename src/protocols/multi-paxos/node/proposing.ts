@@ -92,7 +92,7 @@ export const NEW_PROPOSAL = { phase: 1, value: null, promises: [], reported: nul
 
 /**
  * Sends the proposal to every other member. With `thrifty`, it goes only to a quorum, preferring the servers that
- * replied most recently.
+ * replied most recently or, without a leader, those that have promised.
  */
 export function sendToMembers(turn: ServerTurn, proposal: Proposal, why: Why): void {
   const { state } = turn;

@@ -10,6 +10,10 @@ export const RECOVERY_CORRECTIONS = {
     since: 8,
     text: 'A replica tells the primary to stop streaming only once its promotion is on disk, so it still follows after a crash.',
   },
+  'replay-from-fork-segment': {
+    since: 8,
+    text: 'A recovery reads the first segment of a timeline that begins where the backup does, even if the backup’s own timeline had closed that segment.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof RECOVERY_CORRECTIONS>();

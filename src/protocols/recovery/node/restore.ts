@@ -1,5 +1,6 @@
 /** Point-in-time recovery: copy a backup, replay the archived log up to the target, and open on a new timeline. */
 import { printTarget } from './commands.ts';
+import { lacks } from './corrections.ts';
 import type { Rejection } from './notes.ts';
 import { startPrimary } from './primary.ts';
 import { booleanSetting, numberSetting, RESEND_MS } from './settings.ts';
@@ -97,8 +98,15 @@ function installBackup(turn: ServerTurn, { chain, options }: Recovery): void {
   turn.state.db = { ...turn.state.db, ...log, rows: combineBackups(chain), written, lastBackup };
   update(turn, { isConsistent: log.last.id === end.id });
   turn.note('backup-restored', { rows: rowCount(turn) });
-  if (options.target.kind !== 'immediate' || log.last.id !== end.id) fetchSegment(turn);
+  if (options.target.kind !== 'immediate' || log.last.id !== end.id) fetchSegment(turn, firstSegment(turn));
   else endReplay(turn, kind === 'snapshot' ? 'snapshot' : 'target');
+}
+
+/** A timeline that begins at the backup's last record may continue a segment that the backup's timeline had closed. */
+function firstSegment({ state: { env, db, recovery } }: ServerTurn): number {
+  if (lacks(env, 'replay-from-fork-segment')) return db.segment;
+  const forks = recovery!.follows.filter(({ timeline, lsn }) => timeline > recovery!.reads && lsn === db.last.lsn);
+  return Math.min(db.segment, ...forks.map(({ segment }) => segment));
 }
 
 function fetchSegment(turn: ServerTurn, number = turn.state.db.segment): void {
@@ -113,13 +121,14 @@ function timelinesAhead({ state: { recovery } }: ServerTurn): Recovery['follows'
 
 /** A missing segment looks like the end of the log. PostgreSQL does not look for later ones, and gives no warning. */
 export function onSegmentFile(turn: ServerTurn, { id, number, segment, later }: MessageOf<'SegmentFile'>): void {
-  const { recovery, env } = turn.state;
+  const { recovery, env, db } = turn.state;
   if (!awaits(turn, 'fetching', id) || (recovery!.request as MessageOf<'FetchSegment'>).number !== number) return;
   const found = findSegment([...recovery!.local, ...(segment === null ? [] : [segment])], timelinesAhead(turn), number);
   if (found !== null) {
     const duration = recordsToReplay(turn, found).records.length * numberSetting(env, 'replayTime');
     return work(turn, { phase: 'replaying', segment: found }, duration);
   }
+  if (number < db.segment) return fetchSegment(turn);
   if (later === null) return endReplay(turn, 'end-of-log');
   if (turn.follows('stop-at-gap')) return endReplay(turn, 'gap');
   turn.note('segment-skipped', { segment: number, later });
@@ -149,6 +158,10 @@ function replaySegment(turn: ServerTurn, segment: Segment): void {
   const { records, end } = recordsToReplay(turn, segment);
   const { chain, isConsistent, reads } = turn.state.recovery!;
   const { timeline, number } = segment;
+  const { db } = turn.state;
+  // A timeline that begins in a reopened segment needs a copy of the records that the backup already had.
+  if (number < db.segment && records.length > 0)
+    turn.state.db = { ...db, segment: number, open: segment.records.filter(({ lsn }) => lsn <= db.last.lsn) };
   turn.state.db = records.reduce(applyRecord, turn.state.db);
   update(turn, {
     isConsistent: isConsistent || records.some(({ id }) => id === chain.at(-1)!.end.id),

@@ -3,7 +3,7 @@ import { at, items, type Sequence } from '#base/sequence.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Store } from '#protocols/shared/client/node/key-value.ts';
 import type { Archive, History, Segment, WalRecord } from '#protocols/recovery/node/state.ts';
-import { chainOf, findSegment, isBackupOn, isOnHistory } from '#protocols/recovery/node/wal.ts';
+import { chainOf, findSegment, isBackupOn, isOnHistory, timelineOf } from '#protocols/recovery/node/wal.ts';
 
 export interface Entry {
   readonly record: WalRecord;
@@ -58,11 +58,12 @@ export function restorableLsn(archive: Archive, history: History): number | null
   if (backup === undefined) return null;
   const segments = [...backup.wal, ...archive.segments];
   let last = backup.start.last;
-  for (let number = backup.start.segment; ; number++) {
+  const forks = history.filter((fork) => fork.timeline > timelineOf(backup.start.history) && fork.lsn === last.lsn);
+  for (let number = Math.min(backup.start.segment, ...forks.map(({ segment }) => segment)); ; number++) {
     const { timeline, records } = findSegment(segments, history, number) ?? { timeline: 0, records: [] };
     for (const record of records)
       if (record.prev === last.id && isOnHistory(history, timeline, record.lsn)) last = record;
-    if (records.at(-1)?.id !== last.id) return last.lsn;
+    if (number >= backup.start.segment && records.at(-1)?.id !== last.id) return last.lsn;
   }
 }
 
