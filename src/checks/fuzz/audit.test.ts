@@ -6,6 +6,7 @@ import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { AUDIT } from '#checks/audit-requests.ts';
 import { replay } from '#kernel/replay.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
 import { shrinkRun } from '#library/fuzz.ts';
 import { replayRun } from '#library/run.ts';
 import type { Language } from '#model/language.ts';
@@ -161,6 +162,14 @@ describe('the course of an audit', () => {
         expect(lines).toContainEqual(expect.stringMatching(`>${server} ${command}`));
   });
 
+  test('the observers of primary-backup accept the client that it adds', async () => {
+    const { scenario } = assemble(primaryBackup, { settings: { failover: 'monitor' }, plan: [] });
+    const { audit } = await primaryBackup.randomTests();
+    const run = new Run(primaryBackup, { scenario, until: 200 }, clockScheduler(scenario), new Set(), { audit });
+    expect(run.advance(Infinity)!.violation).toBeNull();
+    expect(run.auditScript.map(([, , { type }]) => type)).toContain('client');
+  });
+
   test('some audits leave down as many servers as the subject tolerates, and the others restart all', async () => {
     const down = new Set<string>();
     for (const seed of [FULL_SEED, OUTAGE_SEED]) {
@@ -169,6 +178,23 @@ describe('the course of an audit', () => {
       down.add(statusesAfter(raft, trace).join());
     }
     expect([...down]).toEqual(['', 'n2,n3']);
+  });
+
+  test.each([
+    ['majority', []],
+    ['local', ['n2']],
+  ])('with w=1 and readConcern=%s, an outage of a pair leaves down %j', async (readConcern, down) => {
+    const settings = { preset: 'mongodb-majority', failover: 'monitor', w: '1', readConcern };
+    const { trace, failure } = await auditPlan(primaryBackup, WRITE, { servers: 3, seed: OUTAGE_SEED, settings });
+    expect(failure).toBeNull();
+    expect(statusesAfter(primaryBackup, trace)).toEqual(down);
+  });
+
+  test('it corrects a clock that makes a server of the store drop every request as expired', async () => {
+    const settings = { shards: 1, copies: 2, replication: 'primary-async', rate: 5, dropExpired: true };
+    const { trace, failure, obstacle } = await auditPlan(store, '100ms clock s1a jump 60s', { settings });
+    expect([failure, obstacle]).toEqual([null, null]);
+    expect(trace.script.map(([, , choice]) => choice)).toContainEqual({ type: 'clock', node: 's1a', jump: -60_000 });
   });
 
   test('a retired server is switched off', async () => {

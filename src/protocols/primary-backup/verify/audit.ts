@@ -7,7 +7,7 @@ import type { Choice } from '#model/choice.ts';
 import type { Operation } from '#model/operation.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { candidateOf, lastIndex, stampOf } from '#protocols/primary-backup/node/log.ts';
-import { policyOf } from '#protocols/primary-backup/node/presets.ts';
+import { majorityOf, policyOf } from '#protocols/primary-backup/node/presets.ts';
 import type { ClientState, Policy, ServerState } from '#protocols/primary-backup/node/state.ts';
 import { keyValueAudit } from '#protocols/shared/client/verify/audit.ts';
 import { countRequests, request, runningServers } from '#protocols/shared/kit/verify/audit.ts';
@@ -20,7 +20,9 @@ export function primaryBackupAudit(run: AuditedRun): AuditPlan {
   const isSafe = survivesFailover(run, policy);
   const isProtected = ({ command, invoked }: Operation) =>
     invoked.seq > run.began || (isSafe && !Object.hasOwn(command as object, 'options'));
-  const needed = Math.max(policy.quorum, concern.replicas + 1, policy.minReplicas + 1);
+  // Unless the read concern is local, a read returns a write only once a majority has it.
+  const neededToRead = policy.readConcern === 'local' ? 1 : majorityOf(members);
+  const needed = Math.max(policy.quorum, concern.replicas + 1, policy.minReplicas + 1, neededToRead);
   return {
     ...keyValueAudit(run, isProtected),
     // An option that is changed on one server may stop it from serving.

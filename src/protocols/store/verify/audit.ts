@@ -1,5 +1,6 @@
 /** The store's audit: every key can be read and written through the balancer, and holds its last protected write. */
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
+import type { Choice } from '#model/choice.ts';
 import { leavesMajority } from '#protocols/shared/client/verify/audit.ts';
 import { countRequests, loadResets } from '#protocols/shared/kit/verify/audit.ts';
 import { possibleEndings } from '#protocols/shared/kit/verify/final-values.ts';
@@ -34,6 +35,7 @@ export function storeAudit(run: AuditedRun): AuditPlan {
       down.every((id) => roleOf(id) === 'storage') &&
       topologyOf(env.config).shards.every((copies) => leavesMajority(copies, down)),
     resets: [{ type: 'latency', latency: [1, LATENCY_MS] }, ...loadResets(run, 'disk', 'slowdown', 'fail')],
+    repairs: clockCorrections(run),
     keys: [...new Set(['k1', ...operations.map(({ command }) => (command as Operation).key)])],
     read: (key) => `get /${key}`,
     write: (key) => `post /${key}`,
@@ -45,6 +47,13 @@ export function storeAudit(run: AuditedRun): AuditPlan {
         : (writes[0]?.returned?.result ?? null);
     },
   };
+}
+
+/** A request's deadline is a time on the sender's clock, so a server whose clock is far enough ahead drops every request. */
+function clockCorrections({ world }: AuditedRun): readonly Choice[] {
+  return Object.entries(world.nodes).flatMap(([node, { clock }]): Choice[] =>
+    clock.rate === 1 && clock.reading !== clock.at ? [{ type: 'clock', node, jump: clock.at - clock.reading }] : [],
+  );
 }
 
 /** Whether the balancer or the client may give up on a write before an idle store has finished it. */
