@@ -13,9 +13,9 @@ function isNoOp({ choice, refused, losses, world }: Moment, was: World): boolean
   return canonical([world.links, world.network]) === canonical([was.links, was.network]);
 }
 
-/** Returns the moment as observers should see it. In a no-op, only time passes. */
+/** Returns the moment as observers should see it. In a no-op, only the time and the plan advance. */
 export function withoutNoOp(moment: Moment, was: World): Moment {
   if (!isNoOp(moment, was)) return moment;
-  const { seq, now } = moment.world;
-  return { ...moment, choice: { type: 'skip' }, node: null, world: { ...was, seq, now } };
+  const { nodes, links, network } = was;
+  return { ...moment, choice: { type: 'skip' }, node: null, world: { ...moment.world, nodes, links, network } };
 }
