@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import type { Branch } from '#app/run/branch.ts';
 import type { Status } from '#app/state.ts';
-import { PACE_MS, pacedStoreOf } from './paced.ts';
+import { catchUp, PACE_MS, pacedStoreOf } from './paced.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -35,4 +35,10 @@ test.each([
   const { source, cursor } = lagging();
   source.setState(change);
   expect(cursor()).toBe(expected);
+});
+
+test('catching up shows the latest event at once', () => {
+  const { source, cursor } = lagging();
+  catchUp(source);
+  expect(cursor()).toBe(3);
 });

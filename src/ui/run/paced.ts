@@ -24,6 +24,11 @@ export const positionOf = ({ branch, cursor, checkRevision }: Position): Positio
 /** It lags behind the source only while the run plays forward on one branch. */
 export const pacedStoreOf = cachedPerObject(pace);
 
+/** Ends the lag, for a change of the page that belongs to the latest event. */
+export function catchUp(source: Source): void {
+  pacedStoreOf(source).setState(positionOf(source.getState()));
+}
+
 function pace(source: Source): StoreApi<Position> {
   const paced = createStore(() => positionOf(source.getState()));
   let waiting = false;
