@@ -202,6 +202,8 @@ describe('disks and memory', () => {
     const no = { type: 'VOTE', tid: 'c1.9', vote: 'no', reads: {}, participants: [] } as const;
     expect(said(no)).toEqual({ node: 'n3', tid: 'c1.9', said: 'VOTE no', lacks: 'vote' });
     expect(said(no, { finished: [['c1.9', 'abort']] })).toBeNull();
+    for (const earlier of ['readOnly', 'commit'] as const)
+      expect(said(no, { finished: [['c1.9', earlier]] })).toMatchObject({ said: 'VOTE no', lacks: 'vote' });
     const acceptor = (promised: number): Partial<ServerDurable> => ({
       acceptor: [
         ['c1.9', { promised, accepted: { n2: { ballot: promised, vote: 'yes', reads: {} } }, participants: ['n2'] }],

@@ -293,8 +293,10 @@ function unwritten({ env }: ServerState, disk: ServerDurable, message: CommitMes
   if (type === 'VOTE') {
     const yes = message.vote === 'yes';
     // Paxos Commit §4.1: a vote is phase 2a of ballot 0 and may be cast only once, so a no vote must survive a power
-    // failure too.
-    if ((!yes && !booleanSetting(env, 'paxosCommit')) || lookup(disk.finished, tid) !== undefined) return null;
+    // failure too, and must not follow another vote.
+    const finish = lookup(disk.finished, tid);
+    const isRecorded = message.vote === 'no' ? finish === 'abort' : finish !== undefined;
+    if ((!yes && !booleanSetting(env, 'paxosCommit')) || isRecorded) return null;
     return yes ? (isInDoubtOn(disk, tid) ? null : 'prepared') : 'vote';
   }
   if (type === 'ACK')
