@@ -50,6 +50,8 @@ export interface AuditPlan {
   readonly tolerates?: (down: readonly NodeId[]) => boolean;
   /** Set if servers may be switched off only after an audit with all of them has passed, as after a membership change. */
   readonly needsAllFirst?: boolean;
+  /** Set if the subject must recover, with its acknowledged writes, after all servers have lost power at once. */
+  readonly survivesPowerFailure?: true;
   /** The commands that stop the load and undo what an operator has done. By default, every client gets `workload off`. */
   readonly resets?: readonly Choice[];
   /** What an operator or an application has to do now, besides repairing the network and restarting nodes. */
@@ -66,6 +68,8 @@ export interface AuditPlan {
   readonly freshness?: string;
   /** The command that writes a key. Without it, the audit only reads. */
   readonly write?: (key: string, value: string) => string;
+  /** Commands that must succeed in this order, such as membership changes. */
+  readonly administration?: readonly string[];
   /** For a result that the acknowledged writes rule out, returns one that they allow. */
   readonly correctResult?: ((key: string, result: Plain) => Plain | undefined) | undefined;
 }

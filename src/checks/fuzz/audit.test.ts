@@ -13,6 +13,7 @@ import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan, print } from '#model/text.ts';
 import type { Trace } from '#model/trace.ts';
+import { Turn } from '#model/turn.ts';
 import { plugins } from '#protocols/index.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import paxos from '#protocols/paxos/index.ts';
@@ -134,6 +135,34 @@ describe('the audit alone catches', () => {
     expect((await auditPlan(multiPaxos, '0s crash n1', parts)).failure).toBeNull();
     const old = await auditPlan(multiPaxos, '0s crash n1', { ...parts, uncorrected: ['thrifty-follows-promises'] });
     expect(old.failure).toMatchObject({ check: 'succeeds' });
+  });
+});
+
+describe('random tests catch', () => {
+  test('a leadership transfer that never succeeds', async () => {
+    const deaf = withStep<RaftState, RaftMessage>(raft, (state, input, step) =>
+      input.type === 'message' && input.message.type === 'TimeoutNow' ? [state, []] : step(state, input),
+    );
+    const { found } = await fuzz(deaf, 1, { properties: [AUDIT] });
+    expect(found?.verdict.params).toMatchObject({ check: 'succeeds', command: expect.stringMatching(/^transfer/) });
+  });
+
+  test('a ring without anti-entropy, although hints and read repair usually hide that', async () => {
+    const idle = withStep(ring, (state, input, step) =>
+      input.type === 'timer' && input.timer === 'sync' ? [state, []] : step(state, input),
+    );
+    expect((await fuzz(ring, 2, { from: 2 })).found).toBeNull();
+    expect((await fuzz(idle, 2, { from: 2 })).found?.verdict.property).toMatch(/^(audit|TreesEqual)$/);
+  });
+
+  test('a timer that keeps time from passing', async () => {
+    const spinning = withStep<object, unknown>(paxos, (state, input, step) => {
+      if (input.type !== 'timer') return step(state, input);
+      const turn = new Turn<object, unknown, unknown>(state, input.clock);
+      turn.setTimer(input.timer, 0);
+      return turn.end();
+    });
+    await expect(fuzz(spinning, 1)).rejects.toThrow(/seed 1, the timers of \w+ keep time from passing/);
   });
 });
 

@@ -55,6 +55,8 @@ export interface RunOptions {
   readonly audit?: Audit | undefined;
 }
 
+const MAX_INSTANT_TIMERS = 10_000;
+
 export class Run {
   /** The clients' requests so far. */
   readonly requests = { sent: 0, ended: 0, succeeded: 0 };
@@ -78,6 +80,8 @@ export class Run {
   private untried: readonly Property[];
   private world: World;
   private outcome: Outcome | null = null;
+  /** How many timers have fired in a row without any time passing. */
+  private instantTimers = 0;
 
   /**
    * Notes, observed `sometimes` properties, and other properties that had something to check are added to `fired`.
@@ -166,6 +170,7 @@ export class Run {
     const { plugin, scenario, world } = this;
     const moment = apply(plugin.protocol, scenario, world, choice, at);
     this.world = moment.world;
+    this.watchClock(moment, world);
     this.note(moment);
     if (this.auditor !== null) this.auditor.see(moment);
     else {
@@ -185,6 +190,13 @@ export class Run {
     return threw == null
       ? null
       : this.ended({ property: NODE_THREW, seq: moment.world.seq, params: { node: moment.node, error: threw } });
+  }
+
+  /** A node that keeps setting a timer for the same instant would use up the run's events, and no deadline would expire. */
+  private watchClock({ choice, node, world }: Moment, was: World): void {
+    this.instantTimers = choice?.type === 'fire' && world.now === was.now ? this.instantTimers + 1 : 0;
+    if (this.audit !== undefined && this.instantTimers > MAX_INSTANT_TIMERS)
+      throw new Error(`in the run of seed ${this.scenario.seed}, the timers of ${node} keep time from passing`);
   }
 
   private missedDeadline(until: Millis): Verdict | null {

@@ -16,6 +16,7 @@ export function multiPaxosAudit(run: AuditedRun): AuditPlan {
     freshness: 'ReadSafety',
     patience: timesLongest(run, 50, 'electionTimeout'),
     servers: members,
+    survivesPowerFailure: true,
     retired: env.servers.filter((id) => !members.includes(id)),
     tolerates: (down) => leavesMajority(members, down),
     needsAllFirst: countRequests(run, 'add', 'remove', 'members') > 0,

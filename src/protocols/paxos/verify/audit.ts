@@ -14,6 +14,7 @@ export function paxosAudit(run: AuditedRun): AuditPlan {
   return {
     patience: timesLongest(run, 50, 'electionTimeout', 'phaseTimeout', 'backoff'),
     servers: env.servers,
+    survivesPowerFailure: true,
     tolerates(down) {
       const isUp = (id: string) => !down.includes(id);
       return roles.proposers.some(isUp) && isQuorum(roles, 1, isUp) && isQuorum(roles, 2, isUp);

@@ -13,15 +13,18 @@ export function raftAudit(run: AuditedRun): AuditPlan {
   const config = latest?.config ?? initialConfig(env);
   const members = membersOf(config);
   const end = leader && leader.log.base + leader.log.entries.length;
+  const follower = config.voters.find((id) => id !== leader?.env.self);
   return {
     ...keyValueAudit(run),
     readCopy: (key) => `get ${key} local`,
     freshness: 'ReadSafety',
     patience: timesLongest(run, 50, 'electionTimeout'),
     servers: members,
+    survivesPowerFailure: true,
     retired: env.servers.filter((id) => !members.includes(id)),
     tolerates: (down) => leavesMajority(config.voters, down),
     needsAllFirst: countRequests(run, 'add', 'learner', 'remove', 'members') > 0,
+    administration: follower === undefined ? [] : [`remove ${follower}`, `add ${follower}`, `transfer ${follower}`],
     isReady: (running) =>
       areClientsQuiet(run) && states.every((state) => !running.includes(state.env.self) || state.lastApplied === end),
   };

@@ -14,6 +14,7 @@ export function twoPhaseAudit(run: AuditedRun): AuditPlan {
     patience:
       timesLongest(run, 10, 'voteTimeout', 'prepareTimeout', 'lockTimeout', 'decisionTimeout', 'resendAfter') + 5_000,
     servers: coordinatorsIn(env),
+    survivesPowerFailure: true,
     // Only Paxos Commit can finish the transactions of a coordinator that stays down.
     tolerates: (down) =>
       env.config['paxosCommit'] === true &&

@@ -17,6 +17,7 @@ export function zabAudit(run: AuditedRun): AuditPlan {
     readCopy: (key) => `get ${key} sync`,
     patience: 10_000 + 10 * ticksToMillis(env, 'initLimit'),
     servers: env.servers.filter((id) => !refusing.some((state) => state.env.self === id)),
+    survivesPowerFailure: true,
     tolerates: (down) => leavesMajority(votersOf(env), down),
     isReady: (running) => states.every((state) => !running.includes(state.env.self) || state.phase === 'BROADCAST'),
   };
