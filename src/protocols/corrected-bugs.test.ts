@@ -1,0 +1,72 @@
+/**
+ * The checkers find the bugs that release 1.4.0 had: without its correction, each run fails a property or the audit.
+ * Only regression tests catch the bugs behind two corrections. The audit repeats a request that fails, which hides
+ * `registration-follows-redirects`, and it first restarts a server that has left, which hides `hand-over-everything`.
+ * @module-tag slow
+ */
+import { expect, test } from 'vitest';
+import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
+import { AUDIT } from '#checks/audit-requests.ts';
+import { NODE_THREW, Run } from '#checks/fuzz/run.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
+import { withUncorrected } from '#model/corrections.ts';
+import { sample } from '#testing/sample.ts';
+import { openSaved } from '#testing/saved-runs/replayed.ts';
+import { savedIn } from '#testing/saved-runs/saved.ts';
+
+/** A frozen run, the check that fails, and another scenario if the frozen one does not show the harm. */
+type Bug = readonly [run: string, check: string, parts?: ScenarioParts];
+
+const BUGS: readonly Bug[] = [
+  ['multi-paxos/step-down-when-overruled', 'LogAgreement'],
+  ['multi-paxos/reconfigure-once', 'ExactlyOnce'],
+  [
+    'multi-paxos/persist-members',
+    AUDIT,
+    { servers: 5, seed: 2, settings: { members: 'n1,n2,n3' }, plan: ['1s request c1 members n3,n4,n5'] },
+  ],
+  ['two-phase/acceptors-remember', 'AC1'],
+  ['two-phase/forgotten-work-refused', 'AC1'],
+  ['two-phase/readers-not-asked', 'AC1'],
+  ['raft/restart-reads-when-elected', 'ReadSafety'],
+  ['raft/log-admin-outcomes', 'ExactlyOnce'],
+  ['zab/client-order', 'ClientOrder'],
+  ['zab/replay-in-batches', NODE_THREW],
+  ['zab/register-after-expiry', AUDIT],
+  ['ring/name-after-restart', 'ExactSiblings'],
+  ['ring/transfer-replies', 'Durable'],
+  ['ring/ring-commands-once', 'RingForward'],
+  ['primary-backup/switchover-epoch-from-monitor', 'AcknowledgedWritesSurvive'],
+  ['primary-backup/new-epoch-after-restart', 'AcknowledgedWritesSurvive'],
+  ['primary-backup/step-down-before-takeover', 'OnePrimary'],
+  [
+    'store/failover-keeps-monitor-commands',
+    'AcknowledgedWritesSurvive',
+    {
+      settings: { shards: 1, spareShards: 1, copies: 2, replication: 'primary-async', rate: 5 },
+      plan: ['1s crash s2b', '2s request monitor add-shards 1', '3s crash s2a', '3s restart s2b', '5s restart s2a'],
+    },
+  ],
+  ['row-lock/late-take-ignored', AUDIT],
+  ['sharded/transactions-read-any-key', 'linearizability'],
+];
+
+/** The audit begins this long after the plan's last line. */
+const SETTLING_MS = 3_000;
+
+test.for(sample('corrected bugs', BUGS, { oneIn: 3, always: ([, check]) => check === AUDIT }))(
+  '%s: without the correction, %s fails',
+  async ([name, check, parts]) => {
+    const { plugin, trace } = await openSaved(savedIn('corrections.txt').find((saved) => saved.name === name)!);
+    const { audit } = await plugin.randomTests();
+    const given = parts === undefined ? trace.scenario : assemble(plugin, parts).scenario;
+    const failureWithout = (...corrections: string[]): string | undefined => {
+      const scenario = withUncorrected(given, corrections);
+      const until = scenario.plan.at(-1)![0] + SETTLING_MS;
+      const run = new Run(plugin, { scenario, until }, clockScheduler(scenario), new Set(), { audit });
+      return run.advance(Infinity)!.violation?.property;
+    };
+    expect(failureWithout(name.split('/')[1]!)).toBe(check);
+    expect(failureWithout()).toBeUndefined();
+  },
+);
