@@ -145,7 +145,8 @@ test.each([
   await watch(lab, 8_000);
   const leaders = await leadersOf(lab);
   const [old] = leaders();
-  await lab.choose(parse(`partition ${old} | ${servers(3).filter((id) => id !== old)},c1`));
+  const others = servers(3).filter((id) => id !== old);
+  await lab.choose(parse(`partition ${old} | ${others.join()},c1`));
   const election = await watch(lab, 60_000, () => leaders().some((id) => id !== old));
   const successes = (): number => {
     const { branch, cursor } = lab.store.getState();
