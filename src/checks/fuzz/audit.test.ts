@@ -256,6 +256,15 @@ describe('a user’s permanent faults raise no false alarm', () => {
       });
   });
 
+  test('a queued write that reaches a writable replica during the audit', async () => {
+    const settings = { preset: 'mysql-semisync', failover: 'operator', read_only: 'OFF', giveUpAfter: 60_000 };
+    const plan = `${WRITE}; 2s pause n1; 2s request c1 get x; 2s request c1>n2 delete x`;
+    expect(await auditPlan(primaryBackup, plan, { servers: 3, settings })).toMatchObject({
+      failure: null,
+      obstacle: null,
+    });
+  });
+
   test('an erased disk', async () => {
     const plan = `${WRITE}; 2s crash n1,n2,n3; 2s restart n1,n2,n3 empty`;
     expect(await auditPlan(raft, plan, { servers: 3 })).toMatchObject({ failure: null, obstacle: 'lost-disk' });

@@ -18,8 +18,10 @@ export function primaryBackupAudit(run: AuditedRun): AuditPlan {
   const states = runningServers<ServerState>(run).filter(({ role }) => role !== 'monitor');
   const [primary] = states.filter(({ role }) => role === 'primary').sort((a, b) => b.epoch - a.epoch);
   const isSafe = survivesFailover(run, policy);
-  const isProtected = ({ command, invoked }: Operation) =>
-    invoked.seq > run.began || (isSafe && !Object.hasOwn(command as object, 'options'));
+  const isProtected = (write: Operation) =>
+    write.invoked.seq > run.began
+      ? !(policy.writableReplicas && wasQueuedForServer(run, write))
+      : isSafe && !Object.hasOwn(write.command as object, 'options');
   // Unless the read concern is local, a read returns a write only once a majority has it.
   const neededToRead = policy.readConcern === 'local' ? 1 : majorityOf(members);
   const needed = Math.max(policy.quorum, concern.replicas + 1, policy.minReplicas + 1, neededToRead);
@@ -46,6 +48,14 @@ export function primaryBackupAudit(run: AuditedRun): AuditPlan {
       primary !== undefined &&
       states.every(({ env, applied }) => !running.includes(env.self) || applied === lastIndex(primary.log)),
   };
+}
+
+/** A client may begin a command for a chosen server, which can be a writable replica, only after the audit has begun. */
+function wasQueuedForServer({ actions }: AuditedRun, { client, command }: Operation): boolean {
+  const words = Object.values(command as object).join(' ');
+  return actions.some(
+    (one) => one.type === 'request' && one.node === client && one.to !== undefined && one.command === words,
+  );
 }
 
 /** Whether an acknowledged write is on a disk that every failover considers. */
