@@ -33,7 +33,7 @@ test.each([
     'a promise is lost after a liveness violation',
     'paxos',
     'duelling-proposers',
-    '164ms backup n3 / 2055ms crash n2 / 2085ms crash n3 / 2085ms restart n3 from backup',
+    '164ms backup n3 / 1965ms crash n2 / 1995ms crash n3 / 1995ms restart n3 from backup',
   ],
 ])('the page tells the truth when %s', async (_, protocol, id, lines) => {
   const plan = parsePlan(lines.replaceAll(' / ', '\n'));
