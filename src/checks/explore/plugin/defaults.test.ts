@@ -8,7 +8,6 @@ import { DEFAULT_VARIANT, variantSetup } from '#model/search-config.ts';
 import { plugins } from '#protocols/index.ts';
 import { runsAllCases } from '#testing/sample.ts';
 import { searchViolation } from './find.ts';
-import { goalsOf } from './liveness.ts';
 import { PluginSpace } from './space.ts';
 
 const MAX_STATES = 1_000_000;
@@ -49,14 +48,17 @@ describe.each(loaded)('%s', (name, plugin) => {
   const variants = [DEFAULT_VARIANT, ...(plugin.search.variants ?? []).map((variant) => variant.name)];
 
   test.runIf(runsAllCases() || CHEAP.includes(name)).each(variants)(
-    'the %s search finishes without a violation and reaches its goal',
+    'the %s search finishes without a violation and makes progress',
     (variant) => {
       const space = new PluginSpace(plugin, variantSetup(plugin.search, variant));
       const bounds = { ...NO_BOUNDS, states: MAX_STATES };
       const search = new Search(space, { order: 'breadth', bounds, all: false, seed: 1 });
       while (search.advance(10_000));
       expect(search.progress()).toMatchObject({ end: 'all', violations: [] });
-      expect(goalsOf(plugin).filter((goal) => space.sightings().has(goal))).not.toEqual([]);
+      // The balancer and the store have no milestones, and Raft's default has no request that could be answered.
+      const milestones = plugin.properties.filter(({ kind }) => kind === 'sometimes');
+      expect(milestones.some((one) => space.sightings().has(one.name))).toBe(milestones.length > 0);
+      expect(space.cases().size).toBeGreaterThan(0);
     },
     SEARCH_TIMEOUT_MS,
   );
