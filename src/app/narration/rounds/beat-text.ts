@@ -13,7 +13,7 @@ export type Wording = Omit<Round, 'from' | 'to' | 'at'>;
 
 /** Beyond this many characters, further sentences of each weight move to the details. Results are always told. */
 const ROOM = { detail: 120, step: 170, result: Infinity };
-/** In a longer round, only the first of several similar sentences is told. */
+/** In a longer round, only the first of several similar sentences is shown. */
 const MOST_WORDS = 30;
 
 interface Spoken {

@@ -86,15 +86,20 @@ test.each([
   expect(values.toSorted()).toEqual(['2', '3', '4', '5']);
 });
 
-test('steps without a common sentence are counted, and equal replies are told once', { tags: 'slow' }, async () => {
-  const texts = async (name: string) => roundsOf(writeFourTimes(await openWith(name, 9), 'n1')).map(({ text }) => text);
-  expect(await texts('two-phase')).toContain(
-    'n1 splits c1’s transaction (x = 4, y = 5 and 6 more) among 8 servers. 3 similar steps follow.',
-  );
-  expect(await texts('paxos')).toContain(
-    'c1 wanted cake, but receives the result: tea. c2, c3 and c4 get the same result.',
-  );
-});
+test(
+  'steps without a common sentence are counted, and equal replies are described once',
+  { tags: 'slow' },
+  async () => {
+    const texts = async (name: string) =>
+      roundsOf(writeFourTimes(await openWith(name, 9), 'n1')).map(({ text }) => text);
+    expect(await texts('two-phase')).toContain(
+      'n1 splits c1’s transaction (x = 4, y = 5 and 6 more) among 8 servers. 3 similar steps follow.',
+    );
+    expect(await texts('paxos')).toContain(
+      'c1 wanted cake, but receives the result: tea. c2, c3 and c4 get the same result.',
+    );
+  },
+);
 
 test.each([
   ['raft', 9],

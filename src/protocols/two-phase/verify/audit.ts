@@ -9,7 +9,7 @@ export function twoPhaseAudit(run: AuditedRun): AuditPlan {
   const { env } = run;
   return {
     ...transactionAudit(run),
-    // An operator's heuristic decision may contradict what the client was told.
+    // An operator's heuristic decision may contradict the response that the client received.
     ...(countRequests(run, 'heuristic') > 0 && { correctResult: undefined }),
     patience:
       timesLongest(run, 10, 'voteTimeout', 'prepareTimeout', 'lockTimeout', 'decisionTimeout', 'resendAfter') + 5_000,
