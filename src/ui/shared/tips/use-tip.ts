@@ -1,5 +1,5 @@
 /** Tracks which mark in a panel is hovered or focused, with one set of handlers for all marks. */
-import { useMemo, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 
 export interface TipTarget {
   readonly mark: Element | null;
@@ -11,7 +11,10 @@ export interface TipTarget {
 }
 
 export interface TipHandlers extends TipTarget {
-  readonly handlers: Pick<React.DOMAttributes<Element>, 'onPointerOver' | 'onPointerLeave' | 'onFocus' | 'onBlur'>;
+  readonly handlers: Pick<
+    React.DOMAttributes<Element>,
+    'onPointerOver' | 'onPointerMove' | 'onPointerDown' | 'onPointerLeave' | 'onFocus' | 'onBlur'
+  >;
 }
 
 /** The elements that have a tooltip: cells (`data-cell`) and anything with extra text (`data-tip`). */
@@ -25,9 +28,33 @@ export const ASKED = '[data-asks] :is([data-cell][data-subject], [data-subject] 
 
 export function useTip(): TipHandlers {
   const [mark, setMark] = useState<Element | null>(null);
+  // The browser also reports a resting pointer when the layout changes under it, which must not override the keyboard.
+  const followsKeyboard = useRef(false);
   return useMemo(() => {
-    const hide = () => setMark(null);
-    const show = (event: React.SyntheticEvent) => setMark((event.target as Element).closest(TIPPED));
-    return { mark, hide, handlers: { onPointerOver: show, onPointerLeave: hide, onFocus: show, onBlur: hide } };
+    const hide = () => {
+      followsKeyboard.current = false;
+      setMark(null);
+    };
+    const show = (event: React.SyntheticEvent) => {
+      const target = event.target as Element;
+      followsKeyboard.current = event.type === 'focus' && target.matches(':focus-visible');
+      setMark(target.closest(TIPPED));
+    };
+    const followPointer = (event: React.SyntheticEvent) => {
+      if (followsKeyboard.current) show(event);
+    };
+    const handlers: TipHandlers['handlers'] = {
+      onPointerOver: (event) => {
+        if (!followsKeyboard.current) show(event);
+      },
+      onPointerLeave: () => {
+        if (!followsKeyboard.current) hide();
+      },
+      onPointerMove: followPointer,
+      onPointerDown: followPointer,
+      onFocus: show,
+      onBlur: hide,
+    };
+    return { mark, hide, handlers };
   }, [mark]);
 }

@@ -107,6 +107,7 @@ function usePointed(tip: ReturnType<typeof useTip>['handlers']) {
   return {
     item: over ?? focused,
     handlers: {
+      ...tip,
       onPointerOver: (event: React.PointerEvent) => {
         tip.onPointerOver?.(event);
         setOver(itemOf(event.target));
