@@ -45,3 +45,15 @@ test('a commit releases a lock that hundreds of readers are waiting for', { tags
   expect(fixed.world.nodes['n2']!.state).toHaveProperty('locks', {});
   expect(old.world.nodes['n2']!.error).toContain('effects');
 });
+
+test('an abortable coordinator that commits returns what the transaction has read', () => {
+  const plan = `100ms request c1 get x; get y; 125ms cut n1>n2,n1>n3; 145ms crash n1; 600ms cut n2>n3; 650ms heal;
+    650ms restart n1; 650ms fire n2 wait:c1.1; 650ms fire n2 wait:c1.1`;
+  const { fixed, old } = correctionPair(threePhase, 'commit-keeps-reads', plan, {
+    network,
+    servers: 3,
+    settings: { variant: 'quorum' },
+  });
+  expect(fixed).toMatchObject({ results: [{ x: null, y: null }], violated: [] });
+  expect(old.results).toEqual([{}]);
+});

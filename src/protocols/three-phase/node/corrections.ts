@@ -14,6 +14,10 @@ export const THREE_PHASE_CORRECTIONS = {
     since: 8,
     text: 'When locks are released, a site resumes the waiting transactions in batches, however many there are.',
   },
+  'commit-keeps-reads': {
+    since: 8,
+    text: 'In quorum commit, an abortable coordinator that commits a transaction returns everything that the transaction has read.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof THREE_PHASE_CORRECTIONS>();

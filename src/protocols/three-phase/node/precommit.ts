@@ -4,6 +4,7 @@
 import { withLast } from '#base/copies.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Reads } from '#protocols/shared/transactions/node/operations.ts';
+import { lacks } from './corrections.ts';
 import { abortDecision, commitDecision, coordinates, decideForAll, sendKnownDecision } from './decision.ts';
 import { countsVotes, quorumsOf, variantOf } from './settings.ts';
 import type { Entry, ActiveTransaction, MessageOf, Rank } from './state.ts';
@@ -100,10 +101,16 @@ function conclude(
   live: ActiveTransaction,
   commit: 'all-acknowledged' | 'quorum-acknowledged' | 'commits-unacknowledged',
 ): void {
-  const { tid, sites, reads } = live.entry;
-  const commiting = live.goal === 'p';
-  turn.note(commiting ? commit : 'quorum-pre-aborted', { tid, said: live.said, of: sites });
-  decideForAll(turn, live, commiting ? commitDecision(reads) : abortDecision('pre-aborted'));
+  const { tid, sites } = live.entry;
+  const commits = live.goal === 'p';
+  turn.note(commits ? commit : 'quorum-pre-aborted', { tid, said: live.said, of: sites });
+  decideForAll(turn, live, commits ? commitDecision(readsOf(turn, live)) : abortDecision('pre-aborted'));
+}
+
+/** Only committable sites know all the reads. In Skeen '82, the coordinator may commit although it is abortable. */
+function readsOf(turn: SiteTurn, { entry, reported }: ActiveTransaction): Reads {
+  if (entry.state === 'p' || lacks(turn.state.env, 'commit-keeps-reads')) return entry.reads;
+  return (Object.values(reported).find(({ state }) => state === 'p') ?? entry).reads;
 }
 
 /**
