@@ -41,12 +41,20 @@ export function membersNow({ configs, commitUpTo }: ServerState): readonly NodeI
 }
 
 /**
- * Current and future members may start an election. So may the members before the last change, because they may be the
- * only ones that know about it. A leader that is not a member informs the new members and then steps down.
+ * Current and future members may start an election. So may former members, because they may be the only ones that know
+ * about the changes. A leader that is not a member informs the new members and then steps down.
  */
-export function mayCampaign({ configs, commitUpTo, env }: ServerState): boolean {
-  const now = configs.findLastIndex(({ from }, at) => at === 0 || from <= commitUpTo + 1);
-  return configs.slice(Math.max(0, now - 1)).some(({ members }) => members.includes(env.self));
+export function mayCampaign(state: ServerState): boolean {
+  return relevantConfigs(state).some(({ members }) => members.includes(state.env.self));
+}
+
+/** What a snapshot keeps: the previous, current and future configurations, and each former member's last one. */
+export function relevantConfigs({ configs, commitUpTo, env }: ServerState): readonly Configuration[] {
+  const now = configs.findLastIndex(({ from }) => from <= commitUpTo + 1);
+  if (lacks(env, 'former-members-campaign')) return configs.slice(Math.max(0, now - 1));
+  if (now < 2) return configs;
+  const lastOfEach = env.servers.map((id) => configs.findLastIndex(({ members }) => members.includes(id)));
+  return configs.filter((_, at) => at >= now - 1 || lastOfEach.includes(at));
 }
 
 /** More than half of the members. Any two such groups share a server. */

@@ -211,3 +211,49 @@ test('a thrifty proposer without a leader serves while the first server is down'
   expect(now.last).toMatchObject({ outcome: 'ok', result: '1' });
   expect(old.outcomes).not.toContain('ok');
 });
+
+test.each([
+  [
+    'a deposed leader, after a restart',
+    3,
+    `${N1_LEADS}; 100ms slow n1>n3 3s; 130ms slow n1>n3 off; 200ms crash n1,n3; 200ms restart n1; 1200ms fire n2 election;
+    1300ms cut n1-n2; 1300ms restart n3; 3100ms cut n2-n3; 3100ms crash n3; 3100ms restart n3; 3150ms fire n1 election;
+    3200ms request c1>n1 put x 1; 3300ms request c2>n2 get x`,
+  ],
+  [
+    'a leader that the former members have elected',
+    4,
+    `0s fire n3 election; 1s request c1>n3 members n1,n3,n4; 1025ms cut n3>n1,n3>n2; 2s cut n3-n4,n1-n3,n2-n3;
+    2030ms fire n1 election; 2200ms request c1>n1 put x 1; 2300ms request c2>n3 get x`,
+  ],
+])('a lease outlasts a heartbeat from %s', (_, servers, faults) => {
+  const plan = `${faults}; 7s request c1>n1 put y 1`;
+  const settings = { lease: true, reads: 'lease', sessions: false, electionTimeout: 1000, members: 'n1,n2,n3' };
+  const now = run(plan, { seed: 7, servers, settings });
+  const old = run(plan, { seed: 7, servers, settings, uncorrected: ['honour-earlier-lease'] });
+  expect(now.last).toMatchObject({ outcome: 'ok' });
+  expect([now, old].map(({ properties }) => properties['ReadSafety'])).toEqual(['holds', 'violated']);
+});
+
+test.each([
+  ['steps down', { variant: 'leader' }, `${N1_LEADS}; 1s cut n2>c1; 1050ms fire n2 election;`],
+  ['installs a snapshot', { variant: 'basic', snapshotEvery: 1 }, ''],
+])('a write without a session is executed once if its proposer %s', (_, settings, faults) => {
+  const [now, old] = runBoth(
+    'propose-unprotected-writes-once',
+    `${faults}1s request c1>n1 append x a; 1035ms cut n2>n1,n3>n1; 1060ms request c2>n2 get x; 1200ms heal; 2s request c2>n2 get x`,
+    { settings: { sessions: false, ...settings } },
+  );
+  expect([now.last?.result, old.last?.result]).toEqual(['a', 'aa']);
+});
+
+test('the cluster recovers if only the members before the last two changes know about them', () => {
+  const [now, old] = runBoth(
+    'former-members-campaign',
+    `${N1_LEADS}; 1s partition n1,n2 | n3,n4; 1s request c1>n1 members n3; 1s request c2>n1 members n4; 1200ms mend n1-n3;
+    1200ms fire n1 election; 1235ms cut n1>n3; 1500ms crash n1,n2; 1500ms restart n1,n2; 2s heal; 4s request c1 put x 1`,
+    { servers: 4, settings: { variant: 'multi', members: 'n1,n2' } },
+  );
+  expect(now.outcomes).toEqual(['ok', 'ok', 'ok']);
+  expect(old.outcomes).toEqual(['ok', 'ok', null]);
+});

@@ -42,6 +42,18 @@ export const MULTI_PAXOS_CORRECTIONS = {
     since: 8,
     text: 'A thrifty proposer in the basic variant of Multi-Paxos sends its proposal to the servers that have promised, so that one crashed server cannot block it.',
   },
+  'honour-earlier-lease': {
+    since: 8,
+    text: 'A Multi-Paxos server that hears from another leader makes it no promise until the previous leader’s lease has expired.',
+  },
+  'propose-unprotected-writes-once': {
+    since: 8,
+    text: 'Without sessions, the basic and leader variants of Multi-Paxos neither redirect nor propose again a write that may have been chosen.',
+  },
+  'former-members-campaign': {
+    since: 8,
+    text: 'Any former member of a Multi-Paxos cluster may start an election, because it may be the only server that knows the current members.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof MULTI_PAXOS_CORRECTIONS>();

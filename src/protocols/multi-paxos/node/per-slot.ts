@@ -6,6 +6,7 @@
 import { withoutKey } from '#base/table.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { ballotAbove, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
+import { mutates } from '#protocols/shared/client/node/key-value.ts';
 import { promise, promisedAt } from './acceptor.ts';
 import { isQuorum, membersAt } from './configuration.ts';
 import { lacks } from './corrections.ts';
@@ -99,6 +100,9 @@ function settlePhase1(turn: ServerTurn, slot: number): void {
     late: false,
   };
   state.nextSlot = slot + 1;
+  const [first] = queue;
+  if (reported === null && first?.kind === 'command' && first.session === null && mutates(first.command))
+    state.unprotectedSlot = slot;
   sendToMembers(
     turn,
     chosen,
