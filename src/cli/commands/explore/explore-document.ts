@@ -157,7 +157,8 @@ function coverageLines(document: ExploreDocument, plugin: ProtocolPlugin | null)
   const unseen = Object.keys(sometimes).filter((property) => sometimes[property] !== true);
   if (unseen.length > 0) lines.push(strings.unseen(unseen));
   if (toldApart > 0) lines.push(strings.toldApart(toldApart));
-  if (nothingToJudge.length > 0) lines.push(strings.nothingToJudge(nothingToJudge));
+  const untried = nothingToJudge.filter((name) => document.properties[name] !== 'not-applicable');
+  if (untried.length > 0) lines.push(strings.nothingToJudge(untried));
   if (notTried.length > 0) lines.push(strings.notTried(notTried));
   const histories = Object.values(PROMISES).filter((name) => document.properties[name] === 'not-checked');
   if (histories.length > 0) lines.push(strings.noHistory(histories));

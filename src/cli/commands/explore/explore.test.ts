@@ -58,6 +58,7 @@ test(
       'not checked, because the search does not model time: NoNeedlessElection, TimeoutSinceLeader, LeaderInReach, LeaderInTime, TransferInTime, OwnTermCommits',
       'not checked, because the search keeps no history of the clients’ operations: linearizability',
     ]);
+    expect(out.match(/ExactlyOnce/g)).toHaveLength(1);
   },
 );
 
