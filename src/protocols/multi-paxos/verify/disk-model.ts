@@ -18,6 +18,9 @@ function hasRegained(disk: Durable, lost: Durable): boolean | undefined {
 }
 
 export const multiPaxosDiskModel: LogDiskModel<Message, Durable> = {
+  // A server must get these right with any disk, and values are compared only while all servers share one history.
+  isIndependent: ({ property, params }) =>
+    ['MessageOnDisk', 'NoGapApply', 'VoteIsPromise'].includes(property) || ('key' in params && 'expected' in params),
   hasRegained,
   spreadsLoss(message, disk, lost) {
     if (message.type !== 'AcceptReply' && message.type !== 'HeartbeatReply')

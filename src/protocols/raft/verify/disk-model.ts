@@ -8,6 +8,8 @@ function isBehind({ log }: ServerDurable, lost: ServerDurable): boolean {
 }
 
 export const raftDiskModel: LogDiskModel<Message, Durable> = {
+  // A server must get these right with any disk, and values are compared only while all servers share one history.
+  isIndependent: ({ property, params }) => property === 'MessageOnDisk' || ('key' in params && 'expected' in params),
   hasRegained(disk, lost) {
     if (disk.kind !== 'server' || lost.kind !== 'server') return undefined;
     const votes = [disk.votedFor, lost.votedFor];

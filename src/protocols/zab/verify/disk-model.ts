@@ -4,6 +4,9 @@ import { lastLogged } from '#protocols/zab/node/history.ts';
 import type { Durable, Message } from '#protocols/zab/node/state.ts';
 
 export const zabDiskModel: LogDiskModel<Message, Durable> = {
+  // A server must get these right with any disk, and values are compared only while all servers share one history.
+  isIndependent: ({ property, params }) =>
+    ['MessageOnDisk', 'LeaderNewest'].includes(property) || ('key' in params && 'expected' in params),
   hasRegained(disk, lost) {
     if (disk.kind !== 'server' || lost.kind !== 'server') return undefined;
     const hasEpochs = disk.acceptedEpoch >= lost.acceptedEpoch && disk.currentEpoch >= lost.currentEpoch;
