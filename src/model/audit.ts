@@ -1,7 +1,9 @@
 /** What a subject says about the audit that ends each of its random tests. `checks/fuzz/auditor.ts` carries it out. */
+import type { Rng } from '#base/rng.ts';
 import type { Choice } from './choice.ts';
 import type { Operation } from './operation.ts';
 import type { Env, Millis, NodeId, Plain } from './protocol.ts';
+import type { Planned } from './trace.ts';
 import type { World } from './world.ts';
 
 /** Why a run was not audited. These strings appear in JSON and in the library. */
@@ -50,6 +52,8 @@ export interface AuditPlan {
   readonly tolerates?: (down: readonly NodeId[]) => boolean;
   /** Set if servers may be switched off only after an audit with all of them has passed, as after a membership change. */
   readonly needsAllFirst?: boolean;
+  /** The retired servers that are known to have finished their work. They stay off even if `needsAllFirst`. */
+  readonly departed?: readonly NodeId[];
   /** Set if the subject must recover, with its acknowledged writes, after all servers have lost power at once. */
   readonly survivesPowerFailure?: true;
   /** The commands that stop the load and undo what an operator has done. By default, every client gets `workload off`. */
@@ -70,6 +74,8 @@ export interface AuditPlan {
   readonly write?: (key: string, value: string) => string;
   /** Commands that must succeed in this order, such as membership changes. */
   readonly administration?: readonly string[];
+  /** Faults and requests that a seed's own run cannot have, because they may violate the property `risks` by design. */
+  readonly drill?: { readonly risks: string; readonly plan: (rng: Rng) => readonly Planned[] };
   /** For a result that the acknowledged writes rule out, returns one that they allow. */
   readonly correctResult?: ((key: string, result: Plain) => Plain | undefined) | undefined;
 }

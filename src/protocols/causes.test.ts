@@ -8,6 +8,7 @@ import { exemptionOf } from '#model/property.ts';
 import { parsePlan } from '#model/text.ts';
 import { excusedByMistake, failuresOf, hiddenViolations, withChange } from '#testing/fault-replays.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
+import { withWrongResults } from '#testing/planted-bug.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import chubby from '#protocols/chubby/index.ts';
@@ -235,6 +236,46 @@ describe('without sessions, a duplicate excuses only later results for its key',
     expect(propertyDetails['linearizability']!.cause).toEqual({ kind: 'duplicate-write', node: null, at });
     expect(record.verdicts().violated).toEqual([]);
   });
+});
+
+test('a leader that only former members have elected does not violate a Multi-Paxos lease', () => {
+  const plan = `0s fire n3 election; 1s request c1>n3 members n1,n3,n4; 1025ms cut n3>n1,n3>n2; 2s cut n3-n4,n1-n3,n2-n3;
+    2030ms fire n1 election; 2300ms request c2>n3 get x`;
+  const settings = { lease: true, reads: 'lease', sessions: false, electionTimeout: 1_000, members: 'n1,n2,n3' };
+  const { properties } = planOutcome(multiPaxos, plan, {
+    servers: 4,
+    clients: 2,
+    network: { latency: '10ms' },
+    settings,
+  });
+  expect(properties).toMatchObject({ Lease: 'holds', ReadSafety: 'holds' });
+});
+
+describe('Multi-Paxos without sessions', () => {
+  const parts = { servers: 3, clients: 2, network: { latency: '10ms' }, settings: { sessions: false } };
+  const TWICE = `0s fire n1 election; 400ms request c1 put x 1; 500ms request c2>n1 append y a; 501ms duplicate c2>n1#1;
+    502ms delay c2>n1#1 200ms`;
+
+  test('a duplicated write excuses the results for its key', () => {
+    const { propertyDetails, record } = planOutcome(multiPaxos, `${TWICE}; 1s request c1 get y`, parts);
+    expect(record.report().operations.at(-1)!.result).toBe('aa');
+    expect(propertyDetails['linearizability']!.cause).toMatchObject({ kind: 'duplicate-write' });
+  });
+
+  test('a wrong result for another key is a violation', () => {
+    const { properties } = planOutcome(withEmptyRead(multiPaxos, 'c1.2'), `${TWICE}; 1s request c1 get x`, parts);
+    expect(properties['linearizability']).toBe('violated');
+  });
+});
+
+test.each([
+  ['raft', 'ReadSafety', raft],
+  ['multi-paxos', 'ReadSafety', multiPaxos],
+  ['zab', 'SameState', zab],
+])('%s: a lost disk does not excuse a value that does not follow from the log', (_name, property, plugin) => {
+  const faulty = withWrongResults(plugin, (result) => (result === '1' ? 'never-written' : result));
+  const plan = '1s request c1 put x 1; 2s crash n2; 2s restart n2 empty; 2s crash n2; 4s request c1 get x';
+  expect(planOutcome(faulty, plan, { servers: 3 }).properties[property]).toBe('violated');
 });
 
 test('a disk that is lost later does not excuse a result that is not sequentially consistent', () => {

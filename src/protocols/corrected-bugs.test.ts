@@ -1,7 +1,7 @@
 /**
  * The checkers find the bugs that release 1.4.0 had: without its correction, each run fails a property or the audit.
- * Only regression tests catch the bugs behind two corrections. The audit repeats a request that fails, which hides
- * `registration-follows-redirects`, and it first restarts a server that has left, which hides `hand-over-everything`.
+ * Only a regression test catches the bug behind `registration-follows-redirects`, because the audit repeats a request
+ * that fails.
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
@@ -25,7 +25,9 @@ const BUGS: readonly Bug[] = [
     AUDIT,
     { servers: 5, seed: 2, settings: { members: 'n1,n2,n3' }, plan: ['1s request c1 members n3,n4,n5'] },
   ],
-  ['two-phase/acceptors-remember', 'AC1'],
+  ['multi-paxos/propose-unprotected-writes-once', 'linearizability'],
+  ['multi-paxos/former-members-campaign', AUDIT],
+  ['two-phase/acceptors-remember', 'ForgetSafe'],
   ['two-phase/forgotten-work-refused', 'AC1'],
   ['two-phase/readers-not-asked', 'AC1'],
   ['raft/restart-reads-when-elected', 'ReadSafety'],
@@ -35,6 +37,15 @@ const BUGS: readonly Bug[] = [
   ['zab/register-after-expiry', AUDIT],
   ['ring/name-after-restart', 'ExactSiblings'],
   ['ring/transfer-replies', 'Durable'],
+  [
+    'ring/hand-over-everything',
+    AUDIT,
+    {
+      servers: 3,
+      settings: { copies: 1, readQuorum: 1, writeQuorum: 1, positions: 'n1:300 n2:100 n3:200' },
+      plan: ['0s crash n2', '100ms request c1>n3 put x 1', '1s request c1 leave n3'],
+    },
+  ],
   ['ring/ring-commands-once', 'RingForward'],
   ['primary-backup/switchover-epoch-from-monitor', 'AcknowledgedWritesSurvive'],
   ['primary-backup/new-epoch-after-restart', 'AcknowledgedWritesSurvive'],

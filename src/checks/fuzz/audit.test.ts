@@ -25,12 +25,14 @@ import ring from '#protocols/ring/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';
 import { opOf } from '#protocols/shared/kit/node/command.ts';
+import type { Reads } from '#protocols/shared/transactions/node/operations.ts';
 import store from '#protocols/store/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { auditPlan, withStep } from '#testing/audits.ts';
 import { gossipPlugin } from '#testing/gossip-plugin.ts';
 import '#testing/languages.ts';
+import { withWrongResults } from '#testing/planted-bug.ts';
 import { sample } from '#testing/sample.ts';
 import { Fuzzer, passesWithoutFaults, type FuzzerOptions } from './fuzzer.ts';
 import { Run } from './run.ts';
@@ -151,8 +153,8 @@ describe('random tests catch', () => {
     const idle = withStep(ring, (state, input, step) =>
       input.type === 'timer' && input.timer === 'sync' ? [state, []] : step(state, input),
     );
-    expect((await fuzz(ring, 2, { from: 2 })).found).toBeNull();
-    expect((await fuzz(idle, 2, { from: 2 })).found?.verdict.property).toMatch(/^(audit|TreesEqual)$/);
+    expect((await fuzz(ring, 6, { from: 6 })).found).toBeNull();
+    expect((await fuzz(idle, 6, { from: 6 })).found?.verdict.property).toMatch(/^(audit|TreesEqual)$/);
   });
 
   test('a timer that keeps time from passing', async () => {
@@ -226,13 +228,39 @@ describe('the course of an audit', () => {
     expect(trace.script.map(([, , choice]) => choice)).toContainEqual({ type: 'clock', node: 's1a', jump: -60_000 });
   });
 
-  test('a retired server is switched off', async () => {
-    const { trace, failure } = await auditPlan(raft, `${WRITE}; 2s request c1 remove n3`, {
-      servers: 3,
-      seed: FULL_SEED,
-    });
+  test.each([
+    ['raft', 'remove', raft],
+    ['multi-paxos', 'remove', multiPaxos],
+    ['ring', 'leave', ring],
+  ])('%s: a retired server is switched off at once, and never restarted', async (_name, verb, plugin) => {
+    const plan = `${WRITE}; 2s request c1 ${verb} n3`;
+    const { trace, failure } = await auditPlan(plugin, plan, { servers: 3, seed: FULL_SEED });
     expect(failure).toBeNull();
-    expect(statusesAfter(raft, trace)).toEqual(['n3']);
+    expect(linesOf(trace).slice(0, 2)).toEqual(['audit', 'crash n3']);
+    expect(linesOf(trace)).not.toContain('restart n3');
+  });
+});
+
+describe('a heuristic decision excuses only the writes that it may have reversed', () => {
+  const plan = '100ms request c1 put x 1; put y 1; 145ms cut n1>n2; 160ms request n2 heuristic abort';
+  const parts = { seed: FULL_SEED, network: { latency: '10ms' } };
+
+  /** Reads of this key return `wrong` in place of the values that match. */
+  const misreading = (key: string, values: RegExp, wrong: string | null): ProtocolPlugin =>
+    withWrongResults(twoPhase, (result) =>
+      values.test(String((result as Reads | null)?.[key])) ? { [key]: wrong } : result,
+    );
+
+  test('the aborted part of a committed transaction may be missing', async () => {
+    expect(await auditPlan(twoPhase, plan, parts)).toMatchObject({ failure: null, obstacle: null });
+  });
+
+  test.each([
+    ['another participant’s part', misreading('y', /^1$/, null)],
+    ['a later write', misreading('x', /^audit/, null)],
+    ['a value that was never written', misreading('x', /^null$/, 'never-written')],
+  ])('%s is still checked', async (_what, plugin) => {
+    expect((await auditPlan(plugin, plan, parts)).failure).toMatchObject({ check: 'returns' });
   });
 });
 

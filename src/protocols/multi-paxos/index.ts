@@ -2,7 +2,7 @@
 import { ballotText } from '#protocols/shared/ballots/node/ballot.ts';
 import { definePlugin } from '#model/plugin.ts';
 import { clientNotes } from '#protocols/shared/client/verify/notes.ts';
-import { storeGuarantee } from '#protocols/shared/client/verify/guarantee.ts';
+import { keysAtRiskOfRepeat, storeGuarantee } from '#protocols/shared/client/verify/guarantee.ts';
 import { spec } from '#protocols/shared/client/node/key-value.ts';
 import { splitList } from '#protocols/shared/kit/node/settings.ts';
 import { timersOf } from '#protocols/shared/kit/view/timers.ts';
@@ -38,6 +38,7 @@ export default definePlugin({
   olderChecks,
   assumptions: [sameInitialMembers(multiPaxos, ({ snapshot }) => snapshot.configs[0]!.members)],
   diskModel: multiPaxosDiskModel,
+  keysAtRiskOfRepeat,
   rules: MULTI_PAXOS_RULES,
   spec,
   actions: multiPaxosActions,
@@ -46,10 +47,8 @@ export default definePlugin({
     listedIn: ({ config }) => splitList(config['members']),
     resize: (config, servers, size) => ({ ...config, members: servers.slice(0, size).join(' ') }),
   },
-  // A preempted proposer retries in another slot, so without sessions a command may be executed twice even on a perfect
-  // network.
-  guarantee: (scenario) => (scenario.config['sessions'] === false ? null : storeGuarantee(scenario, 'linearizable')),
-  randomTests: async () => (await import('./verify/random-tests.ts')).randomPaxos,
+  guarantee: (scenario) => storeGuarantee(scenario, 'linearizable'),
+  randomTests: async () => (await import('./verify/random-tests.ts')).multiPaxosTests,
   scenarios: MULTI_PAXOS_SCENARIOS,
   roundTable: async () => (await import('./story/story.ts')).multiPaxosRoundTable,
   stageView: async () => (await import('./view/stage.ts')).multiPaxosStageView,

@@ -37,7 +37,7 @@ export default definePlugin({
   diskModel: paxosDiskModel,
   // A starting disk may hold a vote that the history does not contain.
   guarantee: ({ disks }) => (Object.keys(disks).length === 0 ? 'linearizable' : null),
-  randomTests: async () => (await import('./verify/random-tests.ts')).randomPaxos,
+  randomTests: async () => (await import('./verify/random-tests.ts')).paxosTests,
   scenarios: PAXOS_SCENARIOS,
   questions: async () => (await import('./ask/questions.ts')).paxosQuestioner,
   startModel: async () => (await import('./start/model.ts')).paxosStart,

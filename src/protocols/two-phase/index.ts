@@ -6,7 +6,7 @@ import { stringsAndViews } from '#protocols/shared/kit/strings/protocol-strings.
 import { transactionSpec } from '#protocols/shared/transactions/node/operations.ts';
 import { twoPhaseCommands } from './text/commands.ts';
 import { twoPhaseObserver } from './verify/observer.ts';
-import { TWO_PHASE_PROPERTIES } from './verify/properties.ts';
+import { LOCAL_PROPERTIES, TWO_PHASE_PROPERTIES } from './verify/properties.ts';
 import { TWO_PHASE_SCENARIOS } from './scenarios/scenarios.ts';
 import { TWO_PHASE_NOTES } from './node/notes.ts';
 import { TWO_PHASE_RULES, twoPhaseSearch } from './verify/rules.ts';
@@ -25,9 +25,12 @@ export default definePlugin({
   properties: TWO_PHASE_PROPERTIES,
   olderChecks: {
     missed: {
-      AnsweredOnce: (params) => 'untrue' in params,
+      AnsweredOnce: (params) => !('first' in params),
+      DecidedOnce: (params) => 'voter' in params,
+      ForgetSafe: (params) => 'acceptor' in params,
       Serializable: (_params, { guessedKeys }) => guessedKeys.length > 0,
     },
+    partsOf: ({ name }) => (LOCAL_PROPERTIES.includes(name) ? { isBystander: () => false } : {}),
     adjust: withOlderPremise(100, 2),
   },
   rules: TWO_PHASE_RULES,
@@ -35,7 +38,7 @@ export default definePlugin({
   commands: twoPhaseCommands,
   actions: twoPhaseActions,
   guarantee: () => 'linearizable',
-  randomTests: async () => (await import('./verify/random-tests.ts')).randomTwoPhase,
+  randomTests: async () => (await import('./verify/random-tests.ts')).twoPhaseTests,
   scenarios: TWO_PHASE_SCENARIOS,
   questions: async () => (await import('./ask/questions.ts')).twoPhaseQuestioner,
   roundTable: async () => (await import('./story/story.ts')).twoPhaseRoundTable,

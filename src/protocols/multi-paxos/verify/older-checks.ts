@@ -10,4 +10,13 @@ export const olderChecks: OlderChecks<State, Message, Durable, PaxosObserved> = 
     ReadSafety: isWrongValue,
     ExactlyOnce: ({ again }, { changes }) => again === changes.repeated?.again,
   },
+  // `Lease` took no account of membership changes.
+  partsOf: (property) =>
+    property.name === 'Lease'
+      ? {
+          check: (moment, was, observed) =>
+            property.check(moment, was, { ...observed, configs: observed.configs.slice(0, 1) }),
+        }
+      : {},
+  lacksGuarantee: ({ config }) => config['sessions'] === false,
 };

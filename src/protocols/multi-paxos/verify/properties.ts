@@ -112,8 +112,13 @@ const PROPERTIES = {
 
   /** A server that serves a lease read is the leader with the highest ballot. */
   Lease: withBystanders(
-    onClaim('reads').always('PML §5.2', ({ mode, ballot }, node, _observed, { world }) => {
-      const newer = mode === 'lease' ? leadersOf(world).find((leader) => leader.ballot > ballot) : undefined;
+    onClaim('reads').always('PML §5.2', ({ mode, ballot, slot }, node, observed, { world }) => {
+      if (mode !== 'lease') return null;
+      const members = membersOf(observed, slot + 1);
+      const promisers = members.filter((id) => (latestOf(world.nodes[id])?.promised ?? 0) > ballot);
+      // Former members may elect a leader, but it can decide nothing new without promises from the present ones.
+      if (observed.configs.length > 1 && !isTrueQuorumOf(members, promisers)) return null;
+      const newer = leadersOf(world).find((leader) => leader.ballot > ballot);
       return newer === undefined ? null : { node, ballot, leader: newer.env.self, leaderBallot: newer.ballot };
     }),
     (_disk, _params, _observed, { world }) => hasWrongServerClock(world),

@@ -1,6 +1,6 @@
 /** Random tests for Multi-Paxos, with varied cluster sizes and variants, busy clients and membership changes. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/random-test.ts';
+import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import type { MultiPaxosRule } from '#protocols/multi-paxos/node/rules.ts';
@@ -9,6 +9,7 @@ import { roughNetwork, someClients, steadyLoads, randomTestOf } from '#protocols
 import { testsInTurn, withFaults, type TestsByRule } from '#protocols/shared/kit/verify/faults.ts';
 import { servers as serversUpTo } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { VARIANTS, type Variant } from '#protocols/multi-paxos/node/settings.ts';
+import { withRareCases, withRareSettings, type RareSettings } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { multiPaxosAudit } from './audit.ts';
 
 const TESTS_BY_RULE: TestsByRule<MultiPaxosRule> = { 'resend-proposals': lossyBeginning };
@@ -21,7 +22,22 @@ export function randomPaxos(
 ): RandomTest {
   return testsInTurn(TESTS_BY_RULE, () => usualTest(seed, off, variants), seed, off);
 }
-randomPaxos.audit = multiPaxosAudit;
+
+const RARE_SETTINGS: RareSettings = {
+  electionTimeout: [300],
+  heartbeat: [30],
+  backOff: [30, 120],
+  leaseDrift: [2],
+  sessions: [false],
+  retryAfter: [150],
+  giveUpAfter: [800],
+  rotateServers: [false],
+};
+
+const unusualTest = (seed: number): RandomTest => withRareSettings(randomPaxos(seed), RARE_SETTINGS);
+
+export const multiPaxosTests: RandomTests = withRareCases(randomPaxos, { 3: unusualTest });
+multiPaxosTests.audit = multiPaxosAudit;
 
 /** A cluster and its faults, drawn from the seed. */
 function usualTest(seed: number, off: readonly RuleId[], variants: readonly Variant[]): RandomTest {

@@ -1,10 +1,11 @@
 /** Paxos under random faults, with all variants of roles, quorums, learning and timeouts, and busy clients. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/random-test.ts';
+import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { roughNetwork, someClients, randomTestOf } from '#protocols/shared/kit/verify/random-tests.ts';
 import { servers as serversUpTo } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
+import { withRareCases, withRareSettings, type RareSettings } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { paxosAudit } from './audit.ts';
 
 /** A cluster and its faults, drawn from the seed. There is one decision, so runs are short. */
@@ -50,4 +51,16 @@ export function randomPaxos(seed: number, off: readonly RuleId[] = []): RandomTe
   const mix = { every: rng.pick([8, 25, 80]), until: 1_000, commands: ['read', 'propose x', 'propose y'] };
   return randomTestOf(scenario, mix, 2_500, 60);
 }
-randomPaxos.audit = paxosAudit;
+
+const RARE_SETTINGS: RareSettings = {
+  queryEvery: [0],
+  electionTimeout: [300],
+  heartbeat: [20],
+  giveUpAfter: [600],
+  rotateServers: [false],
+};
+
+const unusualTest = (seed: number): RandomTest => withRareSettings(randomPaxos(seed), RARE_SETTINGS);
+
+export const paxosTests: RandomTests = withRareCases(randomPaxos, { 3: unusualTest, 4: unusualTest });
+paxosTests.audit = paxosAudit;

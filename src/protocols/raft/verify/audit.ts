@@ -1,9 +1,11 @@
 /** Raft's audit: every member has the leader's values, and a majority of the voters is enough to serve. */
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
+import type { NodeId } from '#model/protocol.ts';
 import { initialConfig, membersOf } from '#protocols/raft/node/configuration.ts';
 import type { State } from '#protocols/raft/node/state.ts';
-import { areClientsQuiet, keyValueAudit, leavesMajority } from '#protocols/shared/client/verify/audit.ts';
-import { countRequests, runningServers, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
+import { isAdmin } from '#protocols/shared/client/node/members.ts';
+import { areClientsQuiet, OTHER_WRITES, replicatedLogAudit } from '#protocols/shared/client/verify/audit.ts';
+import { runningServers } from '#protocols/shared/kit/verify/audit.ts';
 
 export function raftAudit(run: AuditedRun): AuditPlan {
   const { env } = run;
@@ -14,18 +16,29 @@ export function raftAudit(run: AuditedRun): AuditPlan {
   const members = membersOf(config);
   const end = leader && leader.log.base + leader.log.entries.length;
   const follower = config.voters.find((id) => id !== leader?.env.self);
+  const changes = follower === undefined ? [] : [`remove ${follower}`, `add ${follower}`, `transfer ${follower}`];
   return {
-    ...keyValueAudit(run),
-    readCopy: (key) => `get ${key} local`,
-    freshness: 'ReadSafety',
-    patience: timesLongest(run, 50, 'electionTimeout'),
-    servers: members,
-    survivesPowerFailure: true,
-    retired: env.servers.filter((id) => !members.includes(id)),
-    tolerates: (down) => leavesMajority(config.voters, down),
-    needsAllFirst: countRequests(run, 'add', 'learner', 'remove', 'members') > 0,
-    administration: follower === undefined ? [] : [`remove ${follower}`, `add ${follower}`, `transfer ${follower}`],
+    ...replicatedLogAudit(run, members, config.voters),
+    departed: env.servers.filter((id) => wasRemoved(run, id)),
+    administration: [...OTHER_WRITES, ...changes],
+    // A membership change goes on even if its client has crashed.
     isReady: (running) =>
-      areClientsQuiet(run) && states.every((state) => !running.includes(state.env.self) || state.lastApplied === end),
+      areClientsQuiet(run) &&
+      leader?.leading?.change === null &&
+      states.every((state) => !running.includes(state.env.self) || state.lastApplied === end),
   };
+}
+
+/** §4.1: a server may be shut down once its removal is acknowledged, unless another command may have added it since. */
+function wasRemoved({ operations }: AuditedRun, id: NodeId): boolean {
+  let addedUntil = 0;
+  let removedFrom = 0;
+  for (const { command, invoked, returned } of operations) {
+    if (!isAdmin(command) || (command.op !== 'members' && command.node !== id)) continue;
+    const removes = command.op === 'members' ? !command.nodes.includes(id) : command.op === 'remove';
+    if (!removes)
+      addedUntil = Math.max(addedUntil, returned && returned.outcome !== 'unknown' ? returned.seq : Infinity);
+    else if (returned?.outcome === 'ok') removedFrom = invoked.seq;
+  }
+  return removedFrom > addedUntil;
 }

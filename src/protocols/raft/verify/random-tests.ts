@@ -1,12 +1,13 @@
 /** Random tests for Raft, with varied cluster sizes and settings, busy clients and membership changes. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/random-test.ts';
+import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import type { RaftRule } from '#protocols/raft/node/rules.ts';
 import { FAULT_NAMES, testsInTurn, withFaults, type TestsByRule } from '#protocols/shared/kit/verify/faults.ts';
 import { roughNetwork, someClients, steadyLoads } from '#protocols/shared/kit/verify/random-tests.ts';
 import { leasesInChain, membersWithoutLeader } from './short-tests.ts';
+import { withRareCases, withRareSettings, type RareSettings } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { raftAudit } from './audit.ts';
 
 const TESTS_BY_RULE: TestsByRule<RaftRule> = {
@@ -20,13 +21,35 @@ const TESTS_BY_RULE: TestsByRule<RaftRule> = {
  * With all rules on, half of the tests are short, and half of the rest use production-like timeouts. With a rule off,
  * short timeouts find the violation sooner.
  */
-export function raftTests(seed: number, off: readonly RuleId[]): RandomTest {
+function usualTest(seed: number, off: readonly RuleId[]): RandomTest {
   if (off.length === 0 && seed % 4 === 2) return membersWithoutLeader(seed, off);
   if (off.length === 0 && seed % 4 === 3) return leasesInChain(seed, off);
   const randomTest = testsInTurn(TESTS_BY_RULE, randomRaft, seed, off);
   return off.length === 0 && seed % 2 === 1 ? slowed(randomTest, new Rng(seed * 7919 + 2).pick([2, 4, 6])) : randomTest;
 }
+
+const RARE_SETTINGS: RareSettings = {
+  strictFsync: [false],
+  strictPreVote: [false],
+  answerAfter: [20, 100],
+  leaseDrift: [2],
+  retryAfter: [80],
+  giveUpAfter: [1_500],
+  rotateServers: [false],
+  waitForLeader: [true],
+};
+
+const unusualTest = (seed: number): RandomTest => withRareSettings(withLearners(randomRaft(seed)), RARE_SETTINGS);
+
+export const raftTests: RandomTests = withRareCases(usualTest, { 3: unusualTest });
 raftTests.audit = raftAudit;
+
+/** Makes learners of the servers that are not voters. */
+function withLearners({ scenario, ...test }: RandomTest): RandomTest {
+  const { servers, config } = scenario;
+  const learners = servers.filter((id) => !String(config['voters']).split(',').includes(id)).join();
+  return { ...test, scenario: { ...scenario, config: { ...config, learners } } };
+}
 
 /**
  * Slows a test's heartbeats, timeouts, faults and clients by a factor, leaving the network unchanged. A factor of 6

@@ -24,7 +24,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     GreatestStamp: `The greatest timestamp wins
       Under last-writer-wins, a copy is replaced only by one with a greater timestamp.`,
     RingForward: `Ring changes are not undone or repeated
-      A server never replaces its version of the ring with an older one, even after a crash. A join, leave or removal takes effect at most once, and not at all if it is reported as failed.`,
+      A server never replaces its version of the ring with an older one, even after a crash. A join, leave or removal takes effect at most once, and only if the ring allows it. Its client reports the true outcome.`,
     PreferenceList: `Requests go to the preference list
       A coordinator contacts the key’s replicas according to its ring: the next N distinct servers clockwise, in different racks if possible.`,
     QuorumMoved: `A write quorum survives membership changes
@@ -66,10 +66,19 @@ export const englishProperties = propertyTexts<PropertyParams>(
       `${operation(version)} of ${key} (${writtenValue(value)}) was acknowledged, but ${node} has lost the last copy on disk.`,
     GreatestStamp: ({ node, key, was, is }) =>
       `${node} replaces its copy of ${key} (timestamp ${was}) with ${is === null ? 'nothing' : `a version with timestamp ${is}`}.`,
-    RingForward: (params) =>
-      'op' in params
+    RingForward(params) {
+      if ('mistake' in params) {
+        const command = `${params.op} (${params.kind} ${params.target})`;
+        return {
+          'not-allowed': `${params.node} applies ${command}, which it should have refused.`,
+          'no-effect': `${params.node} reports that ${command} has succeeded, but no server has applied it.`,
+          misreported: `${params.node} reports an outcome for ${command} that does not match the response.`,
+        }[params.mistake];
+      }
+      return 'op' in params
         ? `${params.node} has applied ${params.op} (${params.kind} ${params.target})${params.isRepeated ? ' for the second time' : ', which was reported to its client as failed'}.`
-        : `${params.node} had ring version ${params.was}, and goes back to version ${params.is}.`,
+        : `${params.node} had ring version ${params.was}, and goes back to version ${params.is}.`;
+    },
     PreferenceList: ({ node, key, said, right }) =>
       `${node} asks ${list(said)} for ${key}, but according to its ring, the key belongs to ${list(right)}.`,
     QuorumMoved: ({ node, key, version, value, holders, list: all, needs }) =>

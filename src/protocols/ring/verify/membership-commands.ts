@@ -2,7 +2,7 @@
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { isAdmin, isRingCommand, type AdminCommand } from '#protocols/ring/node/commands.ts';
 import { statusOf, type Membership } from '#protocols/ring/node/membership.ts';
-import type { Changed, RingMoment } from './records.ts';
+import { changed, type Changed, type RingMoment, type RingWorld } from './records.ts';
 
 /** A command that has changed the ring of the server `by`. `stamp` is the one that it gave to the entry of `target`. */
 export interface AppliedCommand {
@@ -62,4 +62,51 @@ export function removedServer(
   if (command?.op === 'remove' && before?.ring !== after?.ring) return command.node;
   const hasNotRejoined = ({ stamp }: AppliedCommand): boolean => after !== null && stampOf(after.ring, id) <= stamp;
   return commands.some((one) => one.kind === 'remove' && one.target === id && hasNotRejoined(one)) ? id : null;
+}
+
+/** Whether the ring allows a command. One server moves at a time, but a removal cannot wait for that. */
+function isAllowed(ring: Membership, { op, node }: AdminCommand): boolean {
+  const status = ring[node]?.status ?? 'gone';
+  if (op === 'remove') return status !== 'gone';
+  const isMoving = Object.values(ring).some((member) => ['joining', 'leaving'].includes(member.status));
+  return !isMoving && status === (op === 'join' ? 'gone' : 'normal');
+}
+
+export type MishandledCommand = Pick<AppliedCommand, 'op' | 'kind' | 'target'> & {
+  readonly node: NodeId;
+  readonly mistake: 'not-allowed' | 'no-effect' | 'misreported';
+};
+
+/** Finds a command that a server should have refused, or whose client reports another outcome than it had. */
+export function findMishandled(
+  commands: readonly AppliedCommand[],
+  moment: RingMoment,
+  was: RingWorld,
+): MishandledCommand | null {
+  const { node, packet, effects } = moment;
+  if (node === null) return null;
+  const request = requestIn(moment);
+  if (request !== null) {
+    const { op, command } = request;
+    const { before, after } = changed(moment, was) ?? {};
+    if (before == null || after == null || stampOf(after.ring, command.node) <= stampOf(before.ring, command.node))
+      return null;
+    return isAllowed(before.ring, command)
+      ? null
+      : { node, op, kind: command.op, target: command.node, mistake: 'not-allowed' };
+  }
+  const client = was.nodes[node]?.state;
+  if (packet?.message.type !== 'ClientReply' || client?.kind !== 'client' || client.current === null) return null;
+  const { command, attempts, seq } = client.current;
+  const reply = effects.find((effect) => effect.type === 'reply');
+  if (reply === undefined || !isRingCommand(command) || !isAdmin(command)) return null;
+  const about = { node, op: reply.op, kind: command.op, target: command.node };
+  if (reply.outcome === 'ok')
+    return commands.length === MOST_COMMANDS || commands.some(({ op }) => op === reply.op)
+      ? null
+      : { ...about, mistake: 'no-effect' };
+  // Another server may have accepted an earlier attempt at a removal.
+  const mayBeUnknown = command.op === 'remove' && attempts > 1;
+  const isRefused = packet.message.status === 'refused' && packet.message.seq === seq;
+  return isRefused && (reply.outcome === 'fail' || mayBeUnknown) ? null : { ...about, mistake: 'misreported' };
 }

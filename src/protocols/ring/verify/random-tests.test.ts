@@ -15,7 +15,7 @@ import type { World } from '#model/world.ts';
 import type { RingObserved } from './observer.ts';
 import ring from '#protocols/ring/index.ts';
 import type { ServerState, State } from '#protocols/ring/node/state.ts';
-import { ringTests, randomRing } from './random-tests.ts';
+import { usualTest, randomRing } from './random-tests.ts';
 
 /** Lists nodes with unfinished work long after the faults have stopped. */
 function restless({ nodes }: World): readonly string[] {
@@ -52,7 +52,7 @@ test(
 test('properties also hold when a server is removed and may rejoin', { tags: 'slow' }, () => {
   const removed: unknown[] = [];
   for (let seed = 1; seed <= 36; seed += 5) {
-    const randomTest = ringTests(seed);
+    const randomTest = usualTest(seed);
     expectSettled(randomTest, seed);
     removed.push(
       ...randomTest.scenario.plan.filter(([, line]) => line.type === 'request' && line.command.startsWith('remove')),

@@ -2,14 +2,16 @@
  * Random tests of the ring, with varied cluster sizes and quorums, competing clients, and servers that join and leave.
  */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/random-test.ts';
+import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned } from '#model/trace.ts';
 import { roughNetwork } from '#protocols/shared/kit/verify/random-tests.ts';
 import { randomTestWithRepair } from '#protocols/shared/kit/verify/repair.ts';
 import { FAULT_NAMES } from '#protocols/shared/kit/verify/faults.ts';
 import { servers as serversOf } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
+import { withRareCases, withRareSettings, type RareSettings } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { ringAudit } from './audit.ts';
+import { departureWithHints, rivalAdministrators } from './rare-tests.ts';
 
 /** Faults stop first so that repair can work, and then clients stop so that the copies can converge. */
 const COURSE = { repairAt: 4_000, silent: 5_000, until: 11_500, tears: 150 };
@@ -18,12 +20,22 @@ const FAULTS = FAULT_NAMES.filter((name) => !['crashLeader', 'isolateLeader', 't
 const COMMANDS = ['put x 1 blind', 'put x 2', 'get x', 'delete x', 'put y 3 blind', 'get y'];
 
 /** With all rules on, every fifth test removes a server permanently, provided that enough remain for all copies. */
-export function ringTests(seed: number, off: readonly RuleId[] = []): RandomTest {
+export function usualTest(seed: number, off: readonly RuleId[] = []): RandomTest {
   const randomTest = randomRing(seed, off);
   const { servers, config } = randomTest.scenario;
   const isRemoved = off.length === 0 && seed % 5 === 1 && servers.length > Number(config['copies']);
   return isRemoved ? withRemoval(randomTest) : randomTest;
 }
+
+const RARE_SETTINGS: RareSettings = { failover: [false], retryAfter: [300], giveUpAfter: [1_000] };
+
+const unusualTest = (seed: number): RandomTest => withRareSettings(usualTest(seed), RARE_SETTINGS);
+
+export const ringTests: RandomTests = withRareCases(usualTest, {
+  1: departureWithHints,
+  3: rivalAdministrators,
+  6: unusualTest,
+});
 ringTests.audit = ringAudit;
 
 /** Asks another server to remove one, whether it is down, partitioned or running. It may come back and rejoin. */

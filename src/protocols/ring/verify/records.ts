@@ -1,7 +1,9 @@
 /** Accessors for a server's memory and disk, shared by properties and views. */
-import type { NodeId } from '#model/protocol.ts';
+import type { NodeId, Plain } from '#model/protocol.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 import { recordChange, diskOf, memoryOf, writtenOf } from '#protocols/shared/kit/verify/records.ts';
+import { opOf } from '#protocols/shared/kit/node/command.ts';
+import type { WriteCommand } from '#protocols/ring/node/commands.ts';
 import { versionOf, type Membership } from '#protocols/ring/node/membership.ts';
 import type { Durable, Message, ServerDurable, State } from '#protocols/ring/node/state.ts';
 
@@ -11,6 +13,11 @@ export type RingMoment = Moment<State, Message, Durable>;
 export type Disk = ServerDurable | null;
 
 export { diskOf, memoryOf };
+
+/** The checkers have their own definition, so that a mistake in the servers' does not hide itself. */
+export function changesKey(command: Plain): command is WriteCommand {
+  return ['put', 'delete'].includes(opOf(command));
+}
 
 /** A server's data. A restart would find the same, except on a server that has never written anything. */
 export function contents(record: RingRecord | undefined): Disk {

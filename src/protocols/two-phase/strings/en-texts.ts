@@ -88,7 +88,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     AC5: `Every participant decides after repair
       After all failures are repaired, no participant stays in doubt for long. A coordinator that is down counts as an unrepaired failure.`,
     AnsweredOnce: `One outcome per request
-      All replies to the same client request report the same outcome, which is that of its transaction, with the values that it read.`,
+      All replies to the same client request report the same outcome, which is that of its transaction, with the values that it read. A heuristic decision is applied once, as requested, or else refused.`,
     EndInTime: `The coordinator writes its end record
       If nothing fails, the coordinator receives all acknowledgements and writes the end record within a bounded time.`,
     WAL: `Write-ahead logging
@@ -100,11 +100,11 @@ export const englishProperties = propertyTexts<PropertyParams>(
     NoUnilateral: `No unilateral decision after a yes vote
       A participant that has voted yes follows the decision. It aborts without one only if another participant has voted no.`,
     ForgetSafe: `The presumed outcome is correct
-      If a coordinator forgets a transaction while a participant is in doubt about it, the presumed outcome matches the decision.`,
+      If a coordinator forgets a transaction while a participant is in doubt about it, the presumed outcome matches the decision. With Paxos Commit, the acceptors keep their votes until no participant is in doubt.`,
     EndSafe: `All yes voters have the decision before the end record
       When the coordinator writes the end record, every participant that voted yes has the decision on disk.`,
     DecidedOnce: `One decision per transaction
-      All servers that decide a transaction reach the same decision.`,
+      All servers that decide a transaction reach the same decision. With Paxos Commit, a server that takes over proposes the latest votes that the acceptors report.`,
     BegunOnce: `Transaction identifiers are unique
       No two transactions have the same identifier.`,
     HeuristicDamage: `Heuristic decisions match the outcome
@@ -126,6 +126,8 @@ export const englishProperties = propertyTexts<PropertyParams>(
     AC5: ({ tid, node, since }) =>
       `${node} is still in doubt about ${tid}, although there has been no failure for ${since} ms.`,
     AnsweredOnce(params) {
+      if ('heuristic' in params)
+        return `What ${params.node} does with the heuristic decision ${params.heuristic} does not match the request or its response.`;
       const report = `${params.node} reports that ${params.request} is ${DONE[params.second]}`;
       if ('first' in params) return `${report}, but an earlier reply said that it was ${DONE[params.first]}.`;
       return params.untrue === 'reads'
@@ -140,12 +142,20 @@ export const englishProperties = propertyTexts<PropertyParams>(
       `${tid} uses ${value(found)} for ${key} at ${node}, but the committed transactions left ${value(right)}.`,
     NoUnilateral: ({ tid, node, decision }) =>
       `${node} has ${DONE[decision]} ${tid} after a yes vote, but that was not the decision.`,
-    ForgetSafe: ({ tid, node, outcome, presumption }) =>
-      `${node} is in doubt about ${tid}, and the presumed outcome is ${presumption}, but ${outcome === null ? 'no decision has been made' : `the decision is ${outcome}`}.`,
+    ForgetSafe(params) {
+      if ('acceptor' in params)
+        return `${params.node} is in doubt about ${params.tid}, but the acceptor ${params.acceptor} drops a promise or a vote for it.`;
+      const { tid, node, outcome, presumption } = params;
+      return `${node} is in doubt about ${tid}, and the presumed outcome is ${presumption}, but ${outcome === null ? 'no decision has been made' : `the decision is ${outcome}`}.`;
+    },
     EndSafe: ({ tid, coordinator, node, outcome }) =>
       `${coordinator} writes the end record for ${tid}, but ${node} does not have the decision (${outcome}) on disk.`,
-    DecidedOnce: ({ tid, node, first, second }) =>
-      `The decision on ${tid} was ${first}, but ${node} now decides to ${second}.`,
+    DecidedOnce(params) {
+      if ('voter' in params)
+        return `${params.node} takes over ${params.tid}, and proposes a vote for ${params.voter} that does not follow from the acceptors’ reports.`;
+      const { tid, node, first, second } = params;
+      return `The decision on ${tid} was ${first}, but ${node} now decides to ${second}.`;
+    },
     BegunOnce: ({ tid, node, times }) => `${node} begins ${tid} for the ${nth(times)} time.`,
     HeuristicDamage: ({ tid, node, decided, outcome }) =>
       `An operator has ${DONE[decided]} ${tid} at ${node}, but the outcome is ${outcome}.`,

@@ -1,16 +1,23 @@
 /** The audit of two-phase commit: no key stays locked, and each has the value that the committed transactions give it. */
+import type { Rng } from '#base/rng.ts';
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
+import type { Operation } from '#model/operation.ts';
+import { parsePlan } from '#model/text.ts';
+import type { Planned } from '#model/trace.ts';
 import { leavesMajority } from '#protocols/shared/client/verify/audit.ts';
-import { countRequests, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
+import { timesLongest } from '#protocols/shared/kit/verify/audit.ts';
+import { keysAcross, ownerOf } from '#protocols/shared/transactions/node/placement.ts';
 import { transactionAudit } from '#protocols/shared/transactions/verify/audit.ts';
+import { heuristicIn, isHeuristic } from '#protocols/two-phase/node/operator.ts';
 import { acceptorsIn, coordinatorsIn, participantsIn } from '#protocols/two-phase/node/settings.ts';
 
 export function twoPhaseAudit(run: AuditedRun): AuditPlan {
   const { env } = run;
   return {
     ...transactionAudit(run),
-    // An operator's heuristic decision may contradict the response that the client received.
-    ...(countRequests(run, 'heuristic') > 0 && { correctResult: undefined }),
+    correctResult: (key, result) =>
+      transactionAudit({ ...run, operations: operationsOn(run, key) }).correctResult!(key, result),
+    drill: { risks: 'HeuristicDamage', plan: (rng) => heuristicDrill(rng, run) },
     patience:
       timesLongest(run, 10, 'voteTimeout', 'prepareTimeout', 'lockTimeout', 'decisionTimeout', 'resendAfter') + 5_000,
     servers: coordinatorsIn(env),
@@ -22,4 +29,51 @@ export function twoPhaseAudit(run: AuditedRun): AuditPlan {
       coordinatorsIn(env).some((id) => !down.includes(id)) &&
       leavesMajority(acceptorsIn(env), down),
   };
+}
+
+/** The outcome of a transaction counts as unknown if the key's owner may have been given the opposite heuristic decision. */
+function operationsOn({ env, operations, actions, began }: AuditedRun, key: string): readonly Operation[] {
+  const direct = actions.flatMap((action) => {
+    if (action.type !== 'request') return [];
+    const command = heuristicIn(action.command);
+    return command?.node === null ? { ...command, node: action.node, until: began } : [];
+  });
+  const requested = operations.flatMap(({ command, returned }) =>
+    isHeuristic(command) && returned?.outcome !== 'fail'
+      ? { ...command, until: returned?.outcome === 'ok' ? returned.seq : Infinity }
+      : [],
+  );
+  const guesses = [...direct, ...requested].filter(({ node }) => node === ownerOf(key, participantsIn(env)));
+  return operations.map((operation) => {
+    const { op, invoked, returned } = operation;
+    const opposite = returned?.outcome === 'ok' ? 'abort' : 'commit';
+    const mayDiffer = guesses.some(
+      ({ decision, tid, until }) => decision === opposite && invoked.seq <= until && (tid?.split('/')[0] ?? op) === op,
+    );
+    return mayDiffer ? { ...operation, returned: null } : operation;
+  });
+}
+
+/** The coordinator is cut off during each of a few transactions, and another client decides for a participant. */
+function heuristicDrill(rng: Rng, { env, world }: AuditedRun): readonly Planned[] {
+  const participants = participantsIn(env);
+  const [coordinator] = coordinatorsIn(env);
+  const links = participants.filter((id) => id !== coordinator).map((id) => `${coordinator}>${id}`);
+  if (links.length === 0) return [];
+  const [writer, operator = writer] = Object.keys(world.nodes).filter((id) => !env.servers.includes(id));
+  const lines = ['0 latency 10ms', '0 duplication 30%'];
+  for (let at = 0; at < 2_400; at += 600) {
+    const node = rng.pick(participants);
+    const writes = keysAcross(participants).map((key) => `put ${key} drill${at}`);
+    lines.push(
+      `${at} request ${writer}>${coordinator} ${writes.join('; ')}`,
+      // PREPARE has arrived by now.
+      `${at + 45} ${rng.once(3) ? `crash ${coordinator}` : `cut ${links.join()}`}`,
+      `${at + 45} request ${operator} heuristic ${node} ${rng.pick(['commit', 'abort'])}`,
+      ...(rng.once(3) ? [`${at + 150} crash ${node}`, `${at + 150} restart ${node}`] : []),
+      `${at + 350} heal`,
+      `${at + 350} restart ${coordinator}`,
+    );
+  }
+  return parsePlan(lines.join('\n'));
 }

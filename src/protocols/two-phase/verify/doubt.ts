@@ -11,7 +11,6 @@ import { packetsAbout } from '#protocols/shared/transactions/verify/in-flight.ts
 import { isComplete, lookup } from '#protocols/two-phase/node/recent.ts';
 import { ruleOn } from '#protocols/two-phase/node/rules.ts';
 import { acceptorsIn, booleanSetting } from '#protocols/two-phase/node/settings.ts';
-import { isDecided } from '#protocols/two-phase/node/state.ts';
 import type { Message, Nodes, Participation, ServerState } from '#protocols/two-phase/node/state.ts';
 
 /** The server must not be down. */
@@ -95,7 +94,9 @@ export function blockedIn(world: World, env: Env, tid: TransactionId): Nodes {
   const hasAcceptors = booleanSetting(env, 'paxosCommit');
   if (!hasAcceptors && doubters.every((node) => canTalk(world, node, coordinator))) return [];
   const running = runningAmong(world, env.servers);
-  const waiting = running.filter((node) => doubters.includes(node) || isDecided(partOf(world, node, tid)?.phase));
+  const waiting = running.filter((node) =>
+    ['prepared', 'committed', 'aborted'].includes(partOf(world, node, tid)?.phase ?? ''),
+  );
   const situation = { world, env, tid, coordinator, running, waiting };
   const announcing = running.filter((node) =>
     hasAcceptors ? mayConclude(situation, node) : stateOf(world, node).coordinating[tid] !== undefined,

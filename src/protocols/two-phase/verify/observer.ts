@@ -17,6 +17,7 @@ import { lookup, withRecent, type Recent } from '#protocols/two-phase/node/recen
 import { booleanSetting, coordinates, numberSetting } from '#protocols/two-phase/node/settings.ts';
 import { decisionIn } from '#protocols/two-phase/node/state.ts';
 import type { Decision, Durable, Message, Nodes, State, Vote } from '#protocols/two-phase/node/state.ts';
+import { NO_HEURISTIC_REQUESTS, observeHeuristics } from './heuristics.ts';
 import { memoryOf, type TwoPhaseMoment } from './records.ts';
 import { observeTimelines, type Timelines } from './timeline.ts';
 
@@ -76,6 +77,7 @@ function initial({ disks }: Pick<Scenario, 'disks'>) {
     /** Decisions that still need acknowledgements. */
     unended: [] as readonly Since[],
     faultFreeSince: 0 as FaultFreeSince,
+    heuristicRequests: NO_HEURISTIC_REQUESTS,
     timelines: [] as Timelines,
   };
 }
@@ -95,7 +97,11 @@ export const USUAL_LATENCY_MS: Millis = 100;
 export const twoPhaseObserver: Observer<State, Message, Durable, TwoPhaseObserved> = {
   initial,
   observe(observed, moment, was) {
-    const next = observeFacts(observed, moment);
+    const heuristicRequests = observeHeuristics(observed.heuristicRequests, moment, was);
+    const next = observeFacts(
+      heuristicRequests === observed.heuristicRequests ? observed : { ...observed, heuristicRequests },
+      moment,
+    );
     const faultFreeSince = observeFaultFree(observed.faultFreeSince, moment, TOLERANCE);
     const timelines = observeTimelines(
       observed.timelines,
@@ -115,8 +121,30 @@ type Next = Draft<TwoPhaseObserved>;
 
 /** Copies field by field, because this runs on most events and a spread is several times slower. */
 function draftOf(observed: TwoPhaseObserved): Next {
-  const { transactions, model, odd, guessedKeys, answers, doubts, unended, faultFreeSince, timelines } = observed;
-  return { transactions, model, odd, guessedKeys, answers, doubts, unended, faultFreeSince, timelines };
+  const {
+    transactions,
+    model,
+    odd,
+    guessedKeys,
+    answers,
+    doubts,
+    unended,
+    faultFreeSince,
+    heuristicRequests,
+    timelines,
+  } = observed;
+  return {
+    transactions,
+    model,
+    odd,
+    guessedKeys,
+    answers,
+    doubts,
+    unended,
+    faultFreeSince,
+    heuristicRequests,
+    timelines,
+  };
 }
 
 /** All parameters that a server's claim can have. Each claim uses some of them. */

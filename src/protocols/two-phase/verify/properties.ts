@@ -29,6 +29,7 @@ import type {
   State,
 } from '#protocols/two-phase/node/state.ts';
 import { mustConfirm, presumedDecision } from '#protocols/two-phase/node/settings.ts';
+import { findDroppedAcceptance, findUnsafeProposal } from './acceptors.ts';
 import { CASES } from './cases.ts';
 import { blockedIn } from './doubt.ts';
 import {
@@ -107,6 +108,10 @@ function late<W extends { readonly since: Millis }>(
     return since === null ? null : { ...one, since };
   });
 }
+
+const decidesAgain = alwaysOf('BHG §7.3, AC2', ['decides'], ({ tid, decision: second }, { outcome: first }, { node }) =>
+  first === null || first === second ? null : { tid, node, first, second },
+);
 
 const PROPERTIES = {
   /** No two nodes decide differently. Heuristic decisions have their own property. */
@@ -191,7 +196,10 @@ const PROPERTIES = {
   ForgetSafe: always(
     'R* §3',
     'states',
-    (moment, was, observed) => presumesWrongly.check(moment, was, observed) ?? forgot(moment, was, observed),
+    (moment, was, observed) =>
+      presumesWrongly.check(moment, was, observed) ??
+      forgot(moment, was, observed) ??
+      findDroppedAcceptance(moment, was, observed),
   ),
   /** The end record is written when every yes voter has the decision on disk. */
   EndSafe: alwaysOf('R* §3', ['logs'], ({ tid, record }, known, { node: coordinator, world }) => {
@@ -204,8 +212,12 @@ const PROPERTIES = {
     return node === undefined ? null : { tid, coordinator, node, outcome };
   }),
   /** The decision of a coordinator is final, too. */
-  DecidedOnce: alwaysOf('BHG §7.3, AC2', ['decides'], ({ tid, decision: second }, { outcome: first }, { node }) =>
-    first === null || first === second ? null : { tid, node, first, second },
+  DecidedOnce: where(
+    (moment) => claims(moment, 'decides').length > 0,
+    always(
+      decidesAgain.source,
+      (moment, was, observed) => decidesAgain.check(moment, was, observed) ?? findUnsafeProposal(moment, was),
+    ),
   ),
   BegunOnce: alwaysOf('BHG §7.4', ['begins'], ({ tid }, { begun: times }, { node }) =>
     times > 1 ? { tid, node, times } : null,
@@ -214,8 +226,10 @@ const PROPERTIES = {
    * Replies to clients are final too, and match the transaction's outcome and reads. A read-only transaction may be
    * repeated with a different result.
    */
-  AnsweredOnce: always('BHG §7.3, AC2', ({ node, effects }, _was, observed) =>
-    firstViolation(effects, (effect) => {
+  AnsweredOnce: always('BHG §7.3, AC2', ({ node, effects, world }, _was, observed) => {
+    const { mishandled } = observed.heuristicRequests;
+    if (mishandled?.seq === world.seq) return { node: mishandled.node, heuristic: mishandled.request };
+    return firstViolation(effects, (effect) => {
       const answer = answerIn(effect);
       const first = answer === null ? undefined : lookup(observed.answers, answer.request);
       if (answer === null) return null;
@@ -223,8 +237,8 @@ const PROPERTIES = {
       if (first !== undefined && first !== answer.outcome) return { ...params, first };
       const untrue = findUntruth(observed, answer);
       return untrue === null ? null : { ...params, untrue };
-    }),
-  ),
+    });
+  }),
   /** Liveness: without faults, a coordinator gets all its acknowledgements and forgets the transaction. */
   EndInTime: timed('R* §2.1', ({ node, world }, _was, observed) =>
     late(world, observed, observed.unended, node, (env) => MOST_WAITS * numberSetting(env, 'resendAfter')),
@@ -258,7 +272,12 @@ const PROPERTIES = {
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export type TwoPhaseProperty = keyof PropertyParams;
 
-export const TWO_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES, CASES);
+/** These concern only one server's memory, so no lost disk can explain their failure. */
+export const LOCAL_PROPERTIES: readonly string[] = ['AC3', 'InDoubtLocks'];
+
+export const TWO_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES, CASES).map((property) =>
+  LOCAL_PROPERTIES.includes(property.name) ? { ...property, isBystander: () => true } : property,
+);
 
 /** Compares a reply with the attempts at its request, unless the observer has dropped them. */
 function findUntruth(

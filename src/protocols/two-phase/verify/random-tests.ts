@@ -2,13 +2,15 @@
  * Two-phase commit under random faults: clusters of all sizes and variants, and clients with conflicting transactions.
  */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/random-test.ts';
+import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { roughNetwork, someClients, steadyLoads } from '#protocols/shared/kit/verify/random-tests.ts';
 import { randomTestWithRepair } from '#protocols/shared/kit/verify/repair.ts';
 import { FAULT_NAMES } from '#protocols/shared/kit/verify/faults.ts';
+import { withRareCases } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { twoPhaseAudit } from './audit.ts';
+import { longAbsence, rivalTakeovers } from './rare-tests.ts';
 
 /** Faults end, so that liveness can be checked; then clients stop, so that all transactions can finish. */
 const COURSE = { repairAt: 2_500, silent: 5_900, until: 9_000, tears: 150 };
@@ -79,4 +81,9 @@ export function randomTwoPhase(
   if (operators) commands.push(...servers.flatMap((id) => [`heuristic ${id} commit`, `heuristic ${id} abort`]));
   return randomTestWithRepair(scenario, { faults: FAULT_NAMES, every: rng.pick([30, 100, 300]), commands }, COURSE);
 }
-randomTwoPhase.audit = twoPhaseAudit;
+
+export const twoPhaseTests: RandomTests = withRareCases(randomTwoPhase, {
+  1: rivalTakeovers,
+  6: longAbsence,
+});
+twoPhaseTests.audit = twoPhaseAudit;

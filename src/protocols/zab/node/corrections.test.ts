@@ -46,8 +46,7 @@ describe('a delayed write does not overtake its client’s later requests', { ta
     expect(run(plan, parts)).toMatchObject({ last: { outcome: 'ok', result: value }, violated: [] });
     const old = run(plan, parts, 'client-order');
     expect(old.last.result).toBe('1');
-    // A new leader does not know of earlier syncs, so only the order of the writes is guaranteed.
-    expect(old.violated.some(({ property }) => property === 'ClientOrder')).toBe(value !== null);
+    expect(old.violated.some(({ property }) => property === 'ClientOrder')).toBe(true);
   });
 });
 

@@ -61,7 +61,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     SameState: `Equal histories lead to equal states
     Servers that have delivered the same transactions have the same data, and serve reads from it.`,
     ClientOrder: `A client’s writes take effect in order
-    A client’s writes are delivered in the order in which it sent them, including those that timed out.`,
+    A client’s writes are delivered in the order in which it sent them, including those that timed out. Within an epoch, none is delivered after that client’s later sync().`,
     ExactlyOnce: `Each command is executed once
     A command in a session is executed once, even if it is sent several times.`,
     SyncBarrier: `Reads after sync() are up to date
@@ -135,7 +135,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
       return `${node} and ${other} have both delivered up to ${zxid(id)}, but ${key} is ${quoted(value)} on ${node} and ${quoted(otherValue)} on ${other}.`;
     },
     ClientOrder: ({ node, client, seq, zxid: id, value, later, laterZxid }) =>
-      `${node} delivers command ${seq} from ${client}, “${value}”, as ${zxid(id)}, but that client’s later command ${later} was already delivered as ${zxid(laterZxid)}.`,
+      `${node} delivers command ${seq} from ${client}, “${value}”, as ${zxid(id)}, but that client’s later command ${later} was already ${laterZxid === null ? 'served after a sync()' : `delivered as ${zxid(laterZxid)}`}.`,
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>
       `${node} executes command ${seq} from ${client}, “${value}”, as ${zxid(first)} and again as ${zxid(again)}.`,
     SyncBarrier(params) {

@@ -16,7 +16,7 @@ import {
   withCommand,
   type ReferenceStore,
 } from '#protocols/shared/client/verify/reference-store.ts';
-import { deliveredBy, lastLogged, txnAt, type Log } from '#protocols/zab/node/history.ts';
+import { lastLogged, txnAt, type Log } from '#protocols/zab/node/history.ts';
 import type { ClaimParams, NoteParams } from '#protocols/zab/node/notes.ts';
 import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
 import { counterOf, epochOf, type Zxid } from '#protocols/zab/node/zxid.ts';
@@ -77,6 +77,8 @@ export const NOTHING = {
   reads: {} as { readonly [op: OpId]: ByEpoch<Zxid> },
   /** For each client, the zxid under which each command was first executed, or 0 if it was not. Indexed by seq - 1. */
   executed: {} as ByNode<Sequence<Zxid>>,
+  /** Each client's latest read after sync(), with the epoch and the position at which it was served. */
+  syncedReads: {} as ByNode<{ readonly seq: number; readonly epoch: number; readonly zxid: Zxid }>,
   reference: null as ReferenceStore,
   /** How each learner was last synchronised and by which leader, for the panels. */
   syncs: {} as ByNode<NoteParams['sync-chosen'] & { readonly leader: NodeId }>,
@@ -101,7 +103,7 @@ export function observeClaims(observed: ZabObserved, moment: ZabMoment, was: Zab
   const next: Draft<ZabObserved> = { ...observed, deliveries: NO_DELIVERIES };
   // A single server may deliver transactions in the same step in which it starts.
   const disk = choice?.type === 'restart' ? writtenOf(was.nodes[node]) : null;
-  if (disk !== null) observeStart(next, node, deliveredBy(disk.snapshot));
+  if (disk !== null) observeStart(next, node, Math.min(disk.snapshot.zxid, disk.snapshot.through));
   for (const effect of effects) {
     if (effect.type === 'fact') {
       const { fact } = effect;
@@ -160,6 +162,12 @@ const CLAIMS: { readonly [C in keyof ClaimParams]?: Observe<ClaimParams[C]> } = 
     const epoch = epochOf(zxid);
     const own = observed.proposed[epoch] ?? sequence<string>();
     if (counterOf(zxid) === own.length + 1) observed.proposed = { ...observed.proposed, [epoch]: append(own, value) };
+  },
+  reads(observed, _node, { op, mode, epoch, lastCommitted: zxid }) {
+    const [client = '', number] = op.split('.');
+    const seq = Number(number);
+    if (mode === 'sync' && seq > (observed.syncedReads[client]?.seq ?? 0))
+      observed.syncedReads = { ...observed.syncedReads, [client]: { seq, epoch, zxid } };
   },
   commits(observed, _node, { zxid, epoch }) {
     if ((observed.commits[epoch] ?? -1) < zxid) observed.commits = { ...observed.commits, [epoch]: zxid };

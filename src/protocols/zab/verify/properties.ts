@@ -183,7 +183,7 @@ const PROPERTIES = {
 
   /** This includes the writes that the client has given up on. A repeated command is left to `ExactlyOnce`. */
   ClientOrder: withBystanders(
-    eachDelivery('ZooKeeper (USENIX ATC 2010) §2.3, FIFO client order', (delivery, node, { executed }) => {
+    eachDelivery('ZooKeeper (USENIX ATC 2010) §2.3, FIFO client order', (delivery, node, { executed, syncedReads }) => {
       const { zxid, value, client, session, seq, expected } = delivery;
       const own = client === null || seq < 1 || expected !== null ? undefined : executed[client];
       if (own === undefined || (session !== null && at(own, seq - 1) !== zxid)) return null;
@@ -191,7 +191,10 @@ const PROPERTIES = {
         const laterZxid = at(own, later - 1)!;
         if (laterZxid !== 0 && laterZxid < zxid) return { node, client: client!, seq, zxid, value, later, laterZxid };
       }
-      return null;
+      // sync() is not logged, so only the leader that handled it can keep this order.
+      const read = syncedReads[client!];
+      const isOvertaken = read !== undefined && read.seq > seq && read.epoch === epochOf(zxid) && read.zxid < zxid;
+      return isOvertaken ? { node, client: client!, seq, zxid, value, later: read.seq, laterZxid: null } : null;
     }),
     // A lost disk can explain this only if it has made the servers' histories differ.
     (_disk, _params, { reference }) => reference !== null,

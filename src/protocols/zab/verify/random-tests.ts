@@ -1,6 +1,6 @@
 /** ZAB under random faults: ensembles of all sizes and settings, observers, small windows and counters, busy clients. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/random-test.ts';
+import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { linkId } from '#model/world.ts';
@@ -15,6 +15,7 @@ import {
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { roughNetwork, someClients } from '#protocols/shared/kit/verify/random-tests.ts';
 import type { ZabRule } from '#protocols/zab/node/rules.ts';
+import { withRareCases, withRareSettings, type RareSettings } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { zabAudit } from './audit.ts';
 
 const TESTS_BY_RULE: TestsByRule<ZabRule> = {
@@ -30,10 +31,22 @@ const USUAL_FAULTS = FAULT_NAMES.filter((name) => name !== 'timer');
  * Picks the dedicated random test for a rule that is off, or else a general one. Every fourth general test focuses on
  * elections. If all rules are on, every fifth resets connections.
  */
-export function zabTests(seed: number, off: readonly RuleId[]): RandomTest {
+function usualTest(seed: number, off: readonly RuleId[]): RandomTest {
   if (off.length === 0 && seed % 5 === 0) return resettingZab(seed);
   return testsInTurn(TESTS_BY_RULE, seed % 4 === 3 ? frequentElections : randomZab, seed, off);
 }
+
+const RARE_SETTINGS: RareSettings = {
+  strictFsync: [false],
+  clientConnections: [false],
+  retryAfter: [200],
+  giveUpAfter: [400],
+  waitForLeader: [true],
+};
+
+const unusualTest = (seed: number): RandomTest => withRareSettings(randomZab(seed), RARE_SETTINGS);
+
+export const zabTests: RandomTests = withRareCases(usualTest, { 1: unusualTest, 4: overtakenRequests });
 zabTests.audit = zabAudit;
 
 /** Resets server and client connections, with no session table, as in ZooKeeper. */
@@ -237,4 +250,35 @@ function lateWords(seed: number, off: readonly RuleId[]): RandomTest {
     { servers: all, config, network, plan: plan.toSorted(([x], [y]) => x - y) },
     null,
   );
+}
+
+/** Requests are held up on their way to the leader until their clients have given up and turned to other servers. */
+function overtakenRequests(seed: number): RandomTest {
+  const rng = new Rng(seed * 7919 + 29);
+  const until = 5_000;
+  const all = servers(3);
+  const clients = ['c1', 'c2'];
+  const config = {
+    reads: 'sync',
+    sessions: rng.once(3),
+    clientConnections: rng.once(2),
+    snapshotEvery: rng.pick([3, 150]),
+    retryAfter: 150,
+    giveUpAfter: 150,
+  };
+  const plan: Planned[] = [];
+  for (let at = 600; at < until - 600; at += 300 + rng.below(300)) {
+    const node = rng.pick(clients);
+    const slow = rng.pick(all);
+    const other = rng.pick(all.filter((id) => id !== slow));
+    const links = rng.once(2) ? [linkId(node, slow)] : all.filter((id) => id !== slow).map((id) => linkId(slow, id));
+    plan.push(
+      [at, { type: 'holdLink', links }],
+      [at, { type: 'request', node, to: slow, command: `append x ${at}` }],
+      [at, { type: 'request', node, to: other, command: rng.pick(['get x', `put x ${at}`]) }],
+      [at + 150 + rng.below(400), { type: 'releaseLink', links }],
+    );
+  }
+  const mix = { faults: ['crashLeader', 'reset'], every: 1_500, until, commands: [] } as const;
+  return randomTest(seed, [], until, { servers: all, clients, config, plan }, mix);
 }

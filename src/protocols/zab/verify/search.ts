@@ -33,5 +33,5 @@ export const zabSearch: SearchConfig<State, Message, Durable, ZabObserved> = {
   epochOf: (state) => (state.kind === 'server' ? Math.max(state.acceptedEpoch, state.round) : 0),
   plainer: withoutOwnServer,
   observe: observeClaims,
-  forget: (observed) => ({ ...observed, deliveries: [], syncs: {} }),
+  forget: (observed) => ({ ...observed, deliveries: [], syncs: {}, syncedReads: {} }),
 };

@@ -3,7 +3,11 @@ import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { Operation } from '#model/operation.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isKeyValue } from '#protocols/shared/client/node/key-value.ts';
+import { countRequests, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
 import { correctText, possibleEndings, type Write } from '#protocols/shared/kit/verify/final-values.ts';
+
+/** The kinds of writes that the other stages of an audit do not use. */
+export const OTHER_WRITES: readonly string[] = ['delete x', 'append x a', 'cas x a b'];
 
 /** `isProtected` says whether the settings guarantee that an acknowledged write survives. */
 export function keyValueAudit(
@@ -25,6 +29,21 @@ export function keyValueAudit(
     read: (key) => `get ${key}`,
     write: (key, value) => `put ${key} ${value}`,
     correctResult: (key, result) => (hasInitialDisks ? undefined : correctText(possibleEndings(writesOf(key)), result)),
+  };
+}
+
+/** The audit of a replicated log whose members can change. Every member has the same values. */
+export function replicatedLogAudit(run: AuditedRun, members: readonly NodeId[], voters: readonly NodeId[]): AuditPlan {
+  return {
+    ...keyValueAudit(run),
+    readCopy: (key) => `get ${key} local`,
+    freshness: 'ReadSafety',
+    patience: timesLongest(run, 50, 'electionTimeout'),
+    servers: members,
+    survivesPowerFailure: true,
+    retired: run.env.servers.filter((id) => !members.includes(id)),
+    tolerates: (down) => leavesMajority(voters, down),
+    needsAllFirst: countRequests(run, 'add', 'learner', 'remove', 'members') > 0,
   };
 }
 

@@ -9,6 +9,11 @@ export function runningServers<S extends ServerOrClient>({ env, world }: Audited
   return env.servers.flatMap((id) => (world.nodes[id]!.state as Extract<S, { kind: 'server' }> | null) ?? []);
 }
 
+/** What each server would find after a power failure, unless that is nothing. `D` is a server's disk. */
+export function syncedDisks<D>({ env, world: { nodes } }: AuditedRun): ReadonlyMap<NodeId, D> {
+  return new Map(env.servers.flatMap((id) => (nodes[id]!.durable === null ? [] : [[id, nodes[id]!.durable as D]])));
+}
+
 /** The multiple of the longest of these settings. */
 export function timesLongest({ env }: AuditedRun, times: number, ...settings: readonly string[]): Millis {
   return times * Math.max(...settings.map((key) => Number(env.config[key])));

@@ -25,7 +25,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     GreatestStamp: `时间戳最大者胜出
       采用最后写入胜出时，只有时间戳更大的副本才能取代现有副本。`,
     RingForward: `哈希环的变更不会撤销或重复
-      节点绝不会把自己的哈希环换成更旧的版本，即使崩溃过也不会。加入、退出或移除最多生效一次；若已报告失败，则不会生效。`,
+      节点绝不会把自己的哈希环换成更旧的版本，即使崩溃过也不会。加入、退出或移除最多生效一次，且只在哈希环允许时生效。客户端报告的结果与实际一致。`,
     PreferenceList: `请求发往首选列表
       协调节点按自己所知的哈希环联系该键的副本节点，即顺时针方向最近的 N 个不同节点，并且尽量位于不同的机架。`,
     QuorumMoved: `成员变更后仍满足写 Quorum
@@ -66,10 +66,19 @@ export const chineseProperties = propertyTexts<PropertyParams>(
       zh`${write(version, key, value)}已经确认，但 ${node} 丢失了磁盘上的最后一个副本。`,
     GreatestStamp: ({ node, key, was, is }) =>
       zh`${node} 把 ${key} 的副本（时间戳 ${was}）${is === null ? '清空了' : zh`换成了时间戳为 ${is} 的版本`}。`,
-    RingForward: (params) =>
-      'op' in params
+    RingForward(params) {
+      if ('mistake' in params) {
+        const command = `${params.op}（${params.kind} ${params.target}）`;
+        return {
+          'not-allowed': zh`${params.node} 执行了 ${command}，但它本应拒绝这条命令。`,
+          'no-effect': zh`${params.node} 报告 ${command}已成功，但没有任何节点执行过它。`,
+          misreported: zh`${params.node} 为 ${command}报告的结果与收到的响应不符。`,
+        }[params.mistake];
+      }
+      return 'op' in params
         ? zh`${params.node} 执行了 ${params.op}（${params.kind} ${params.target}），${params.isRepeated ? '而这已是第二次执行' : '但客户端得到的结果却是失败'}。`
-        : zh`${params.node} 的环版本从 ${params.was} 退回到了 ${params.is}。`,
+        : zh`${params.node} 的环版本从 ${params.was} 退回到了 ${params.is}。`;
+    },
     PreferenceList: ({ node, key, said, right }) =>
       zh`${node} 把 ${key} 的请求发给了 ${list(said)}，但按它所知的哈希环，这个键归 ${list(right)}。`,
     QuorumMoved: ({ node, key, version, value, holders, list: all, needs }) =>

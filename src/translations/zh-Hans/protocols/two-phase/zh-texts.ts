@@ -83,7 +83,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     AC5: `故障修复后参与者都能做出决定
       所有故障都修复后，没有参与者会长时间存疑。协调者宕机算作尚未修复的故障。`,
     AnsweredOnce: `每个请求只有一个结果
-      对同一个客户端请求，所有响应给出的结果都相同，并且与事务的结果和它读到的值一致。`,
+      对同一个客户端请求，所有响应给出的结果都相同，并且与事务的结果和它读到的值一致。启发式决定要么按请求执行一次，要么被拒绝。`,
     EndInTime: `协调者会写入结束记录
       如果没有故障，协调者会在有限的时间内收齐确认并写入结束记录。`,
     WAL: `预写日志
@@ -95,11 +95,11 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     NoUnilateral: `投赞成票后不单方面决定
       参与者投赞成票后会服从决定。只有其他参与者投了反对票，它才会在没有决定的情况下中止。`,
     ForgetSafe: `推定的结果正确
-      如果协调者清除某个事务的记录时还有参与者处于存疑状态，那么推定的结果与实际的决定一致。`,
+      如果协调者清除某个事务的记录时还有参与者处于存疑状态，那么推定的结果与实际的决定一致。使用 Paxos Commit 时，只要还有参与者存疑，Acceptor 就会保留投票。`,
     EndSafe: `写结束记录前，投赞成票者都已收到决定
       协调者写入结束记录时，每个投了赞成票的参与者都已把决定落盘。`,
     DecidedOnce: `每个事务只有一个决定
-      同一个事务不论由哪个节点来决定，结果都相同。`,
+      同一个事务不论由哪个节点来决定，结果都相同。使用 Paxos Commit 时，接管的节点会提议 Acceptor 报告的最新投票。`,
     BegunOnce: `事务 ID 唯一
       任意两个事务的 ID 都不相同。`,
     HeuristicDamage: `启发式决定与结果一致
@@ -120,6 +120,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     AC4: ({ tid, node, first, second }) => zh`${node} 之前${DONE[first]} ${tid}，现在却改成了${DECISIONS[second]}。`,
     AC5: ({ tid, node, since }) => zh`已经 ${since} ms 没有故障，${node} 却仍对 ${tid} 存疑。`,
     AnsweredOnce(params) {
+      if ('heuristic' in params) return zh`${params.node} 对启发式决定 ${params.heuristic} 的处理与请求或响应不符。`;
       const report = zh`${params.node} 回复称 ${params.request} ${DONE[params.second]}`;
       if ('first' in params) return `${report}，但之前的一条响应给出的结果是${DONE[params.first]}。`;
       return params.untrue === 'reads'
@@ -133,12 +134,20 @@ export const chineseProperties = propertyTexts<PropertyParams>(
       zh`${tid} 在 ${node} 上用到的 ${key} 是 ${value(found)}，但按已提交的事务，它应该是 ${value(right)}。`,
     NoUnilateral: ({ tid, node, decision }) =>
       zh`${node} 投赞成票后${DECISIONS[decision]}了 ${tid}，但事务的决定并非如此。`,
-    ForgetSafe: ({ tid, node, outcome, presumption }) =>
-      zh`${node} 对 ${tid} 存疑，推定的结果是${DECISIONS[presumption]}，但${outcome === null ? '该事务还没有决定' : zh`实际的决定是${DECISIONS[outcome]}`}。`,
+    ForgetSafe(params) {
+      if ('acceptor' in params)
+        return zh`${params.node} 对 ${params.tid} 存疑，但 Acceptor ${params.acceptor} 丢弃了该事务的承诺或投票。`;
+      const { tid, node, outcome, presumption } = params;
+      return zh`${node} 对 ${tid} 存疑，推定的结果是${DECISIONS[presumption]}，但${outcome === null ? '该事务还没有决定' : zh`实际的决定是${DECISIONS[outcome]}`}。`;
+    },
     EndSafe: ({ tid, coordinator, node, outcome }) =>
       zh`${coordinator} 为 ${tid} 写入了结束记录，但 ${node} 还没有把决定（${DECISIONS[outcome]}）落盘。`,
-    DecidedOnce: ({ tid, node, first, second }) =>
-      zh`${tid} 原先的决定是${DECISIONS[first]}，但 ${node} 现在决定${DECISIONS[second]}。`,
+    DecidedOnce(params) {
+      if ('voter' in params)
+        return zh`${params.node} 接管了 ${params.tid}，但它为 ${params.voter} 提议的投票与 Acceptor 报告的不符。`;
+      const { tid, node, first, second } = params;
+      return zh`${tid} 原先的决定是${DECISIONS[first]}，但 ${node} 现在决定${DECISIONS[second]}。`;
+    },
     BegunOnce: ({ tid, node, times }) => zh`${node} 第 ${times} 次开始事务 ${tid}。`,
     HeuristicDamage: ({ tid, node, decided, outcome }) =>
       zh`运维人员在 ${node} 上${DECISIONS[decided]}了 ${tid}，但实际结果是${DECISIONS[outcome]}。`,

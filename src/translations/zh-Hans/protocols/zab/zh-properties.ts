@@ -59,7 +59,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     SameState: `事务历史相同，状态就相同
       交付了相同事务的节点，数据也相同，并用这些数据处理读请求。`,
     ClientOrder: `同一客户端的写入按顺序生效
-      客户端的写入按照发送的顺序交付，已超时的写入也不例外。`,
+      客户端的写入按照发送的顺序交付，已超时的写入也不例外。在同一个 epoch 内，写入也不会晚于该客户端随后的 sync() 才交付。`,
     ExactlyOnce: `每条命令只执行一次
       会话中的命令即使发送多次，也只执行一次。`,
     SyncBarrier: `sync() 之后能读到最新值
@@ -132,7 +132,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
       return zh`${node}、${other} 都已交付到 ${zxid(id)}，但 ${key} 在 ${node} 上${hasValue(value)}，在 ${other} 上却${hasValue(otherValue)}。`;
     },
     ClientOrder: ({ node, client, seq, zxid: id, value, later, laterZxid }) =>
-      zh`${node} 把 ${client} 的命令 ${seq}“${value}”作为 ${zxid(id)} 交付，但该客户端后发送的命令 ${later} 已经作为 ${zxid(laterZxid)} 交付了。`,
+      zh`${node} 把 ${client} 的命令 ${seq}“${value}”作为 ${zxid(id)} 交付，但该客户端后发送的命令 ${later} 已经${laterZxid === null ? '在 sync() 之后得到了响应' : zh`作为 ${zxid(laterZxid)} 交付了`}。`,
     ExactlyOnce: ({ node, client, seq, first, again, value }) =>
       zh`${node} 把 ${client} 的命令 ${seq}“${value}”执行了两次，分别是 ${zxid(first)} 和 ${zxid(again)}。`,
     SyncBarrier(params) {
