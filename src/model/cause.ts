@@ -66,7 +66,7 @@ export interface DiskModel<M = unknown, D = unknown, G = unknown> {
   /** Whether a message can spread the loss, as a vote does. By default any can, until the server has caught up. */
   spreadsLoss?(message: M, disk: D, lost: D): boolean | undefined;
   /** Whether no disk can explain this failure, not even as a last resort. */
-  isIndependent?(failure: Pick<FoundFailure, 'property' | 'params'>): boolean;
+  isIndependent?(failure: FoundFailure): boolean;
   /** Returns false if this failure cannot depend on that disk. */
   affects?(fault: Exemption, failure: FoundFailure<G>): boolean;
 }

@@ -278,6 +278,12 @@ test.each([
   expect(planOutcome(faulty, plan, { servers: 3 }).properties[property]).toBe('violated');
 });
 
+test('a lost disk may still explain a read of an older value', () => {
+  const stale = withWrongResults(raft, () => null);
+  const plan = '1s request c1 put x 1; 2s crash n2; 2s restart n2 empty; 2s crash n2; 4s request c1 get x';
+  expect(planOutcome(stale, plan, { servers: 3 }).properties['ReadSafety']).toBe('failed-not-guaranteed');
+});
+
 test('a disk that is lost later does not excuse a result that is not sequentially consistent', () => {
   const plan = '1s request c1 put x 1; 1s request c1 get x; 2s crash n1; 2s restart n1 empty; 2s request c1 get y';
   const { properties, propertyDetails } = planOutcome(withEmptyRead(zab, 'c1.2'), plan, {

@@ -1,6 +1,7 @@
 /** When the loss of a Multi-Paxos server's disk can matter. */
 import { inSlot, knownSlots, lastSlot } from '#protocols/multi-paxos/node/slots.ts';
 import type { Durable, Message, Vote } from '#protocols/multi-paxos/node/state.ts';
+import { contradictsLog } from '#protocols/shared/client/verify/reference-store.ts';
 import type { LogDiskModel } from '#protocols/shared/kit/verify/group.ts';
 
 /** A new leader relies on the votes that an acceptor reports, and on its own. */
@@ -19,8 +20,8 @@ function hasRegained(disk: Durable, lost: Durable): boolean | undefined {
 
 export const multiPaxosDiskModel: LogDiskModel<Message, Durable> = {
   // A server must get these right with any disk, and values are compared only while all servers share one history.
-  isIndependent: ({ property, params }) =>
-    ['MessageOnDisk', 'NoGapApply', 'VoteIsPromise'].includes(property) || ('key' in params && 'expected' in params),
+  isIndependent: (failure) =>
+    ['MessageOnDisk', 'NoGapApply', 'VoteIsPromise'].includes(failure.property) || contradictsLog(failure),
   hasRegained,
   spreadsLoss(message, disk, lost) {
     if (message.type !== 'AcceptReply' && message.type !== 'HeartbeatReply')

@@ -1,6 +1,7 @@
 /** When the loss of a Raft server's disk can matter: when it votes, campaigns, responds to a client or follows an old leader. */
 import { lastIndex, lastTerm } from '#protocols/raft/node/log.ts';
 import type { Durable, Message, ServerDurable } from '#protocols/raft/node/state.ts';
+import { contradictsLog } from '#protocols/shared/client/verify/reference-store.ts';
 import type { LogDiskModel } from '#protocols/shared/kit/verify/group.ts';
 
 function isBehind({ log }: ServerDurable, lost: ServerDurable): boolean {
@@ -9,7 +10,7 @@ function isBehind({ log }: ServerDurable, lost: ServerDurable): boolean {
 
 export const raftDiskModel: LogDiskModel<Message, Durable> = {
   // A server must get these right with any disk, and values are compared only while all servers share one history.
-  isIndependent: ({ property, params }) => property === 'MessageOnDisk' || ('key' in params && 'expected' in params),
+  isIndependent: (failure) => failure.property === 'MessageOnDisk' || contradictsLog(failure),
   hasRegained(disk, lost) {
     if (disk.kind !== 'server' || lost.kind !== 'server') return undefined;
     const votes = [disk.votedFor, lost.votedFor];
