@@ -284,6 +284,13 @@ test('a lost disk may still explain a read of an older value', () => {
   expect(planOutcome(stale, plan, { servers: 3 }).properties['ReadSafety']).toBe('failed-not-guaranteed');
 });
 
+test('a lost disk excuses the different data of a Raft server that repeats a term', () => {
+  const plan = `1s request c1 put x 1; 1s request c1 put x 2; 2s crash n1; 2s restart n1 empty;
+    3s request c1 put y 1; 3s request c1 put y 2; 3s request c1 put y 3`;
+  const { outcome } = planOutcome(raft, plan, { servers: 1, settings: { sessions: false } });
+  expect(outcome.state).toBe('failed-not-guaranteed');
+});
+
 test('a disk that is lost later does not excuse a result that is not sequentially consistent', () => {
   const plan = '1s request c1 put x 1; 1s request c1 get x; 2s crash n1; 2s restart n1 empty; 2s request c1 get y';
   const { properties, propertyDetails } = planOutcome(withEmptyRead(zab, 'c1.2'), plan, {
