@@ -1,5 +1,6 @@
 /** Runs with random faults, generated from a seed. */
 import type { Audit } from './audit.ts';
+import type { DeepTests } from './deep-tests.ts';
 import type { Millis, RuleId } from './protocol.ts';
 import type { Scenario } from './trace.ts';
 
@@ -28,4 +29,6 @@ export interface RandomTests {
   readonly withSettings?: (settings: Scenario['config']) => RandomTests;
   /** What clients check at the end of each test. Users' own protocols have none. */
   audit?: Audit;
+  /** Without it, `fuzz --deep` refuses the protocol. */
+  deep?: DeepTests;
 }

@@ -2,6 +2,7 @@
 import { ALGORITHMS, PRODUCTS } from '#balancing/pool.ts';
 import { Rng } from '#base/rng.ts';
 import type { Plain, RuleId } from '#model/protocol.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { layersOf, nodesFor } from '#protocols/balancer/node/settings.ts';
@@ -133,3 +134,4 @@ const usualTest: RandomTests = (seed, off) => (seed % 8 === 0 ? overloadTest : m
 
 export const balancerTests: RandomTests = (seed, off) => testsInTurn(BY_RULE, usualTest, seed, off);
 balancerTests.audit = balancerAudit;
+balancerTests.deep = { faults: allFaults };

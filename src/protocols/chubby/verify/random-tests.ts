@@ -3,6 +3,7 @@
  * handles.
  */
 import { Rng } from '#base/rng.ts';
+import { DEEP_FAULTS } from '#model/deep-tests.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
@@ -98,4 +99,7 @@ randomChubby.audit = (run) => {
   const deleted = run.operations.map(({ command }) => command as LockCommand).filter(({ op }) => op === 'delete');
   const commands = ['workload off', ...new Set(deleted.map(({ lock }) => `close ${lock}`))];
   return { ...lockAudit(run), resets: run.env.clients.flatMap((node) => commands.map((one) => request(node, one))) };
+};
+randomChubby.deep = {
+  faults: ({ config }) => DEEP_FAULTS.filter((fault) => fault !== 'torn-step' || config['snapshotEvery'] === 0),
 };

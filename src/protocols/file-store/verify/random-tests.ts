@@ -4,6 +4,7 @@
  */
 import { Rng } from '#base/rng.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import { parse } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
@@ -126,3 +127,4 @@ export const fileStoreTests: RandomTests = (seed, off) => {
   };
 };
 fileStoreTests.audit = fileStoreAudit;
+fileStoreTests.deep = { faults: allFaults, earlyTimers: ['election'] };

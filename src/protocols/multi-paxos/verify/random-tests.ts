@@ -1,9 +1,11 @@
 /** Random tests for Multi-Paxos, with varied cluster sizes and variants, busy clients and membership changes. */
 import { Rng } from '#base/rng.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import type { MultiPaxosRule } from '#protocols/multi-paxos/node/rules.ts';
+import { anyCommandOf, MEMBERSHIP_CHANGES } from '#protocols/shared/kit/verify/administration.ts';
 import { stopLoads } from '#protocols/shared/kit/verify/repair.ts';
 import { roughNetwork, someClients, steadyLoads, randomTestOf } from '#protocols/shared/kit/verify/random-tests.ts';
 import { testsInTurn, withFaults, type TestsByRule } from '#protocols/shared/kit/verify/faults.ts';
@@ -38,6 +40,11 @@ const unusualTest = (seed: number): RandomTest => withRareSettings(randomPaxos(s
 
 export const multiPaxosTests: RandomTests = withRareCases(randomPaxos, { 3: unusualTest });
 multiPaxosTests.audit = multiPaxosAudit;
+multiPaxosTests.deep = {
+  faults: allFaults,
+  earlyTimers: ['election', 'heartbeat'],
+  administration: anyCommandOf(...MEMBERSHIP_CHANGES),
+};
 
 /** A cluster and its faults, drawn from the seed. */
 function usualTest(seed: number, off: readonly RuleId[], variants: readonly Variant[]): RandomTest {

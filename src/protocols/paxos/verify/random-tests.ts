@@ -1,5 +1,6 @@
 /** Paxos under random faults, with all variants of roles, quorums, learning and timeouts, and busy clients. */
 import { Rng } from '#base/rng.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
@@ -64,3 +65,4 @@ const unusualTest = (seed: number): RandomTest => withRareSettings(randomPaxos(s
 
 export const paxosTests: RandomTests = withRareCases(randomPaxos, { 3: unusualTest, 4: unusualTest });
 paxosTests.audit = paxosAudit;
+paxosTests.deep = { faults: allFaults, earlyTimers: ['election', 'prepare', 'accept', 'query'] };

@@ -1,10 +1,12 @@
 /** Random tests over all presets, their options, the three kinds of failover, the operator's commands and all faults. */
 import { Rng } from '#base/rng.ts';
 import type { Millis, NodeId, Plain, RuleId } from '#model/protocol.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { servers as serverNames } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
+import { anyCommandOf } from '#protocols/shared/kit/verify/administration.ts';
 import { FAULT_NAMES, testsInTurn, type TestsByRule } from '#protocols/shared/kit/verify/faults.ts';
 import { randomTestOf, roughNetwork, someClients, steadyLoads } from '#protocols/shared/kit/verify/random-tests.ts';
 import { membersOf } from '#protocols/primary-backup/node/presets.ts';
@@ -200,3 +202,14 @@ const BY_RULE: TestsByRule<PrimaryBackupRule> = {
 
 export const primaryBackupTests: RandomTests = (seed, off) => testsInTurn(BY_RULE, usualTest, seed, off);
 primaryBackupTests.audit = primaryBackupAudit;
+primaryBackupTests.deep = {
+  faults: allFaults,
+  earlyTimers: ['election'],
+  administration: anyCommandOf(
+    ['switchover', 'switchover abort'],
+    ['switchover SERVER', 'switchover abort'],
+    ['disconnect', 'connect'],
+    ['pause-apply', 'resume-apply'],
+    ['pause-fsync', 'resume-fsync'],
+  ),
+};

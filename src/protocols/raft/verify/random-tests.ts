@@ -1,9 +1,11 @@
 /** Random tests for Raft, with varied cluster sizes and settings, busy clients and membership changes. */
 import { Rng } from '#base/rng.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import type { RaftRule } from '#protocols/raft/node/rules.ts';
+import { anyCommandOf, MEMBERSHIP_CHANGES } from '#protocols/shared/kit/verify/administration.ts';
 import { FAULT_NAMES, testsInTurn, withFaults, type TestsByRule } from '#protocols/shared/kit/verify/faults.ts';
 import { roughNetwork, someClients, steadyLoads } from '#protocols/shared/kit/verify/random-tests.ts';
 import { leasesInChain, membersWithoutLeader } from './short-tests.ts';
@@ -43,6 +45,11 @@ const unusualTest = (seed: number): RandomTest => withRareSettings(withLearners(
 
 export const raftTests: RandomTests = withRareCases(usualTest, { 3: unusualTest });
 raftTests.audit = raftAudit;
+raftTests.deep = {
+  faults: allFaults,
+  earlyTimers: ['election', 'heartbeat'],
+  administration: anyCommandOf(...MEMBERSHIP_CHANGES, ['learner SERVER', 'add SERVER'], ['transfer SERVER']),
+};
 
 /** Makes learners of the servers that are not voters. */
 function withLearners({ scenario, ...test }: RandomTest): RandomTest {

@@ -1,5 +1,6 @@
 /** Random tests: an operator backs up, removes files and restores at random, while clients write and faults occur. */
 import { Rng } from '#base/rng.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Planned } from '#model/trace.ts';
@@ -72,3 +73,4 @@ export const recoveryTests: RandomTests = (seed, off) => {
   );
 };
 recoveryTests.audit = recoveryAudit;
+recoveryTests.deep = { faults: allFaults };

@@ -2,9 +2,11 @@
  * Random tests of the ring, with varied cluster sizes and quorums, competing clients, and servers that join and leave.
  */
 import { Rng } from '#base/rng.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned } from '#model/trace.ts';
+import { anyCommandOf } from '#protocols/shared/kit/verify/administration.ts';
 import { roughNetwork } from '#protocols/shared/kit/verify/random-tests.ts';
 import { randomTestWithRepair } from '#protocols/shared/kit/verify/repair.ts';
 import { FAULT_NAMES } from '#protocols/shared/kit/verify/faults.ts';
@@ -37,6 +39,15 @@ export const ringTests: RandomTests = withRareCases(usualTest, {
   6: unusualTest,
 });
 ringTests.audit = ringAudit;
+ringTests.deep = {
+  faults: allFaults,
+  earlyTimers: ['gossip', 'sync', 'probe', 'stream'],
+  administration: anyCommandOf(
+    ['join SERVER', 'leave SERVER'],
+    ['leave SERVER', 'join SERVER'],
+    ['remove SERVER', 'join SERVER'],
+  ),
+};
 
 /** Asks another server to remove one, whether it is down, partitioned or running. It may come back and rejoin. */
 function withRemoval({ scenario, ...randomTest }: RandomTest): RandomTest {

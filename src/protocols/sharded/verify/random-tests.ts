@@ -2,9 +2,11 @@
  * Random tests of the sharded store, with varied clusters and placements, busy clients, and groups that join and leave.
  */
 import { Rng } from '#base/rng.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTest } from '#model/random-test.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
+import { anyCommandOf } from '#protocols/shared/kit/verify/administration.ts';
 import { roughNetwork, someClients } from '#protocols/shared/kit/verify/random-tests.ts';
 import { repairAll, stopLoads } from '#protocols/shared/kit/verify/repair.ts';
 import { FAULT_NAMES, withFaults } from '#protocols/shared/kit/verify/faults.ts';
@@ -60,6 +62,11 @@ export function randomSharded(seed: number, off: readonly RuleId[] = []): Random
   };
 }
 randomSharded.audit = shardedAudit;
+randomSharded.deep = {
+  faults: allFaults,
+  earlyTimers: ['election'],
+  administration: anyCommandOf(['join g2', 'leave g2'], ['leave g1', 'join g1'], ['move 1 g2', 'move 1 g1']),
+};
 
 /** Random administration: groups join and leave, shards move, and ranges split and merge. */
 function administration(rng: Rng, clients: readonly NodeId[], groups: number, placement: string): readonly Planned[] {

@@ -2,6 +2,7 @@
 import { Rng } from '#base/rng.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Millis, Plain, RuleId } from '#model/protocol.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import { parse } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
@@ -270,3 +271,4 @@ function withSettings(settings: Config): RandomTests {
 
 export const storeTests: RandomTests = Object.assign(withSettings({}), { withSettings });
 storeTests.audit = storeAudit;
+storeTests.deep = { faults: allFaults };

@@ -4,6 +4,7 @@
  * variant tolerates only crashes of one site, between steps.
  */
 import { Rng } from '#base/rng.ts';
+import { DEEP_FAULTS, type DeepTests } from '#model/deep-tests.ts';
 import type { RandomTest } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { parse } from '#model/text.ts';
@@ -67,6 +68,13 @@ export function randomThreePhase(
   return { scenario: { ...scenario, plan: all.toSorted(([a], [b]) => a - b) }, until: ENDS, tears };
 }
 randomThreePhase.audit = threePhaseAudit;
+randomThreePhase.deep = {
+  faults({ config: { variant } }) {
+    if (variant === 'quorum' || variant === 'e3pc') return DEEP_FAULTS;
+    return variant === 'naive' ? ['client-crash'] : ['crash', 'torn-step', 'client-crash'];
+  },
+  administration: () => ['vote no'],
+} satisfies DeepTests;
 
 /** Picks overlapping quorums of any size, often the defaults. */
 function quorumsOf(rng: Rng, count: number): Scenario['config'] {

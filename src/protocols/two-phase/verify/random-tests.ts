@@ -2,6 +2,7 @@
  * Two-phase commit under random faults: clusters of all sizes and variants, and clients with conflicting transactions.
  */
 import { Rng } from '#base/rng.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
@@ -87,3 +88,8 @@ export const twoPhaseTests: RandomTests = withRareCases(randomTwoPhase, {
   6: longAbsence,
 });
 twoPhaseTests.audit = twoPhaseAudit;
+twoPhaseTests.deep = {
+  faults: allFaults,
+  earlyTimers: ['votes', 'resend', 'prepare', 'decision', 'locks'],
+  administration: () => ['vote no'],
+};

@@ -1,5 +1,6 @@
 /** ZAB under random faults: ensembles of all sizes and settings, observers, small windows and counters, busy clients. */
 import { Rng } from '#base/rng.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
@@ -48,6 +49,7 @@ const unusualTest = (seed: number): RandomTest => withRareSettings(randomZab(see
 
 export const zabTests: RandomTests = withRareCases(usualTest, { 1: unusualTest, 4: overtakenRequests });
 zabTests.audit = zabAudit;
+zabTests.deep = { faults: allFaults };
 
 /** Resets server and client connections, with no session table, as in ZooKeeper. */
 function resettingZab(seed: number): RandomTest {

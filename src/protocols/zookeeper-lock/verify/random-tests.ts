@@ -1,5 +1,6 @@
 /** Random tests for a ZooKeeper lock. */
 import { Rng } from '#base/rng.ts';
+import { DEEP_FAULTS } from '#model/deep-tests.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
@@ -119,3 +120,6 @@ export const randomZookeeperLock: RandomTests = (seed, off) => {
   return { ...test, scenario: { ...scenario, config }, tearsUntil: Math.min(test.tearsUntil ?? 0, 5_000) };
 };
 randomZookeeperLock.audit = lockAudit;
+randomZookeeperLock.deep = {
+  faults: ({ config }) => DEEP_FAULTS.filter((fault) => fault !== 'torn-step' || config['snapshotEvery'] === 200),
+};

@@ -4,6 +4,7 @@
  */
 import { Rng } from '#base/rng.ts';
 import type { Audit } from '#model/audit.ts';
+import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
@@ -176,6 +177,7 @@ export function lockTests<F extends string = never>(service: ServiceTests<F>): R
     };
   };
   tests.audit = service.audit ?? lockAudit;
+  tests.deep = { faults: allFaults };
   return tests;
 }
 
