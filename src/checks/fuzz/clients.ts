@@ -25,15 +25,15 @@ export class Clients {
   /** The guarantee to check, or null if there is none. */
   private readonly promise: Guarantee | null;
   private readonly disks: Scenario['disks'];
-  private readonly events: HistoryEvent[] = [];
+  private events: HistoryEvent[] = [];
   /** The moment of each event. */
-  private readonly seqs: number[] = [];
-  private readonly open = new Map<OpId, string>();
+  private seqs: number[] = [];
+  private open = new Map<OpId, string>();
   /**
    * The number of process ids that each client has used. After an operation with an unknown outcome, it continues under
    * a new id.
    */
-  private readonly lives = new Map<NodeId, number>();
+  private lives = new Map<NodeId, number>();
 
   private constructor(spec: Spec, promise: Guarantee | null, disks: Scenario['disks']) {
     this.spec = spec;
@@ -49,6 +49,15 @@ export class Clients {
     const { spec } = plugin;
     if (spec === null || !isStartKnown(spec, scenario.disks)) return null;
     return new Clients(spec, plugin.guarantee(scenario), scenario.disks);
+  }
+
+  copy(): Clients {
+    const copy = new Clients(this.spec, this.promise, this.disks);
+    copy.events = [...this.events];
+    copy.seqs = [...this.seqs];
+    copy.open = new Map(this.open);
+    copy.lives = new Map(this.lives);
+    return copy;
   }
 
   see({ effects, node, world: { seq } }: Moment): void {

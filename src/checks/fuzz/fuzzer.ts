@@ -15,7 +15,7 @@ import { splitAtAudit } from './auditor.ts';
 import { Run, type Outcome } from './run.ts';
 import { randomVariant } from './random-variant.ts';
 import { shaped, type Shape } from './shape.ts';
-import { addTallies, NO_RUNS, type Tally } from './tally.ts';
+import { addTallies, NO_RUNS, tallyOf, type Tally } from './tally.ts';
 import { withTornSteps } from './torn.ts';
 import { variation } from './variation.ts';
 
@@ -62,6 +62,9 @@ export function runOf(
     ? randomVariant({ ...plugin, scenarios }, odd / 3, off)
     : variation({ ...plugin, scenarios }, odd, off);
 }
+
+/** What the ordinary and the deep search have in common. */
+export type SeedSearch = Pick<Fuzzer, 'fired' | 'tally' | 'seed' | 'last' | 'advance'>;
 
 export class Fuzzer {
   /** Notes and `sometimes` properties seen so far, and other properties that had something to check. */
@@ -126,18 +129,12 @@ export class Fuzzer {
     }
   }
 
-  private ended({ events, now, violation, unguaranteed }: Outcome): FoundViolation | null {
+  private ended(outcome: Outcome): FoundViolation | null {
+    const { now, violation } = outcome;
     const { current, seed, tally } = this;
     const isUnworkable = violation?.property === AUDIT && this.hasUnworkableSettings(current!.randomTest.scenario);
     const obstacle = current === null || isUnworkable ? 'settings' : current.run.auditObstacle;
-    this.tally = addTallies(tally, {
-      runs: 1,
-      events,
-      millis: now,
-      unguaranteedRuns: Math.min(1, unguaranteed.length),
-      unguaranteed: unguaranteed.map((one) => ({ ...one, runs: 1 })),
-      audit: obstacle === null ? { audited: 1, notAudited: {} } : { audited: 0, notAudited: { [obstacle]: 1 } },
-    });
+    this.tally = addTallies(tally, tallyOf(outcome, obstacle));
     this.current = null;
     this.seed += this.options.step;
     if (violation === null || current === null || isUnworkable) return null;

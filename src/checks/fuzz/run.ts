@@ -64,14 +64,14 @@ export class Run {
   auditObstacle: AuditObstacle | null;
   private readonly plugin: ProtocolPlugin;
   private readonly scenario: Scenario;
-  private readonly until: Millis;
-  private readonly waitsUntil: Millis;
+  private until: Millis;
+  private waitsUntil: Millis;
   private readonly scheduler: Scheduler;
   private readonly properties: ReadonlySet<string> | null;
   private readonly most: number;
   private readonly clients: Clients | null;
   private readonly fired: Set<string>;
-  private readonly audit: Audit | undefined;
+  private audit: Audit | undefined;
   private auditor: Auditor | null = null;
   private beforeAudit: Outcome | null = null;
   private past: Past = NO_PAST;
@@ -135,6 +135,31 @@ export class Run {
     return this.auditor?.script ?? [];
   }
 
+  /** Returns an independent run that continues from here. The audit must not have begun. */
+  copy(): Run {
+    const own = { requests: { ...this.requests }, clients: this.clients?.copy() ?? null };
+    return Object.assign(Object.create(Run.prototype) as Run, this, own);
+  }
+
+  get isOver(): boolean {
+    return this.outcome !== null;
+  }
+
+  /** Plays the caller's event instead of the scheduler's. `world` is the current one, to which it may have added a packet. */
+  steer(world: World, [at, choice]: Next): Moment {
+    const moment = apply(this.plugin.protocol, this.scenario, world, choice, at);
+    this.outcome = this.check(moment, world);
+    return moment;
+  }
+
+  /** Ends a steered run at this time, with or without its audit. */
+  finish(until: Millis, isAudited: boolean): Outcome {
+    this.until = until;
+    this.waitsUntil = until;
+    if (!isAudited) this.audit = undefined;
+    return this.advance(Infinity)!;
+  }
+
   private next(): Outcome | null {
     if (this.auditor !== null) return this.continueAudit(this.auditor);
     const { world } = this;
@@ -168,7 +193,11 @@ export class Run {
 
   private play([at, choice]: Next): Outcome | null {
     const { plugin, scenario, world } = this;
-    const moment = apply(plugin.protocol, scenario, world, choice, at);
+    return this.check(apply(plugin.protocol, scenario, world, choice, at), world);
+  }
+
+  private check(moment: Moment, world: World): Outcome | null {
+    const { plugin } = this;
     this.world = moment.world;
     this.watchClock(moment, world);
     this.note(moment);

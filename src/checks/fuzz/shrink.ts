@@ -3,13 +3,14 @@
  * with all rules on. It is deterministic and works in slices.
  */
 import { canonical } from '#base/fingerprint.ts';
-import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
+import { scriptScheduler } from '#kernel/schedule.ts';
 import type { Audit } from '#model/audit.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Params } from '#model/protocol.ts';
 import { choicesOf, type Planned, type Scenario, type Trace } from '#model/trace.ts';
 import { splitAtAudit } from './auditor.ts';
 import { isDueToRules, passesWithoutFaults } from './fuzzer.ts';
+import { findNamedPackets, withMatchedPackets, type NamedPackets } from './packet-lines.ts';
 import { Run } from './run.ts';
 import { SHRINK_PASSES, type ShrinkCase } from './shrink-passes.ts';
 
@@ -39,6 +40,7 @@ export class Shrink {
   private best: ShrinkCase;
   /** The same run with the audit's own choices. */
   private shown: ShrinkCase;
+  private packets: NamedPackets;
   private params: Params | null = null;
   private tried = 0;
   private played = 0;
@@ -57,6 +59,7 @@ export class Shrink {
     this.audit = audit;
     this.shown = { scenario, script, length };
     this.best = withAuditInPlan(this.shown);
+    this.packets = findNamedPackets(plugin.protocol, this.shown);
     this.work = this.working();
   }
 
@@ -101,6 +104,7 @@ export class Shrink {
     if (found === null) return false;
     this.shown = found.cut;
     this.best = withAuditInPlan(found.cut);
+    if (this.packets.size > 0) this.packets = findNamedPackets(this.plugin.protocol, found.cut);
     this.params = found.params;
     return true;
   }
@@ -113,12 +117,13 @@ export class Shrink {
     const { script } = proposal;
     const auditAt = proposal.scenario.plan.find(([, { type }]) => type === 'audit')?.[0];
     const audit = auditAt === undefined ? undefined : this.audit;
-    const scenario = { ...proposal.scenario, plan: proposal.scenario.plan.filter(([, { type }]) => type !== 'audit') };
+    const plan = proposal.scenario.plan.filter(([, { type }]) => type !== 'audit');
+    const [scenario, clock] = withMatchedPackets({ ...proposal.scenario, plan }, this.packets);
     try {
       const run = new Run(
         this.plugin,
         { scenario, until: auditAt ?? Infinity },
-        scriptScheduler(script, clockScheduler(scenario)),
+        scriptScheduler(script, clock),
         new Set(),
         {
           properties: [this.property],

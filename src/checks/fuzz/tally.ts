@@ -2,6 +2,7 @@
 import { sumUnguaranteed, type UnguaranteedRuns } from '#checks/search-states.ts';
 import { AUDIT_OBSTACLES, type AuditObstacle } from '#model/audit.ts';
 import type { Millis } from '#model/protocol.ts';
+import type { Outcome } from './run.ts';
 
 export interface AuditTally {
   readonly audited: number;
@@ -35,6 +36,18 @@ export const NO_RUNS: Tally = {
   unguaranteed: [],
   audit: NO_AUDITS,
 };
+
+/** The tally of one run. `obstacle` is null if it was audited. */
+export function tallyOf({ events, now, unguaranteed }: Outcome, obstacle: AuditObstacle | null): Tally {
+  return {
+    runs: 1,
+    events,
+    millis: now,
+    unguaranteedRuns: Math.min(1, unguaranteed.length),
+    unguaranteed: unguaranteed.map((one) => ({ ...one, runs: 1 })),
+    audit: obstacle === null ? { audited: 1, notAudited: {} } : { audited: 0, notAudited: { [obstacle]: 1 } },
+  };
+}
 
 export function addTallies(a: Tally, b: Tally): Tally {
   return {

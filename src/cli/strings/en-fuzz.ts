@@ -28,6 +28,11 @@ export const fuzzEnglish = {
     `shrunk to ${events} events and ${choices} choices, from ${before} and ${choicesBefore}`,
   coverage: (fired: number, all: number, never: readonly string[]) =>
     `coverage: ${fired} of ${all} notes occurred${never.length === 0 ? '' : `; not covered: ${never.join(', ')}`}`,
+  deep: {
+    note: 'deep search: each seed has many runs, and a sample of them is audited',
+    notWith: (flag: string) => `--deep chooses its own faults and requests, so it cannot be combined with ${flag}`,
+    unsupported: '--deep works only with the built-in protocols; leave it out to run the ordinary random tests',
+  },
   // `its` describes the file in question, and `wanted` describes the majority of the files.
   shards: {
     part: ({ index, count }: Part, from: number, last: number) =>
@@ -45,6 +50,8 @@ export const fuzzEnglish = {
       `in this report ${rulesOff(its)}, but in the others ${rulesOff(wanted)}`,
     otherShape: (its: string | null, wanted: string | null) =>
       `this report was made with ${its ?? 'the default tests'}, but the others with ${wanted ?? 'the default tests'}`,
+    otherDepth: (isDeep: boolean) =>
+      `this report was made ${isDeep ? 'with' : 'without'} --deep, but the others ${isDeep ? 'without' : 'with'} it`,
     otherVersion: (its: string, wanted: string) =>
       `this report was written by a different version of the lab (${its}; the others: ${wanted})`,
     otherSeeds: (its: Part, wanted: Part) =>

@@ -1,5 +1,5 @@
 /** The main loop of a fuzzing worker. It works in slices, so that it can receive messages and report progress. */
-import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
+import { Fuzzer, type SeedSearch } from '#checks/fuzz/fuzzer.ts';
 import { Shrink } from '#checks/fuzz/shrink.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { atMostEvery, Pausable } from '#hosts/event-loop.ts';
@@ -17,11 +17,12 @@ export function fuzzLoop(
 ): (message: ToFuzzer) => void {
   const work = new Pausable();
   let last = Infinity;
-  let hunt: Fuzzer | null = null;
+  let hunt: SeedSearch | null = null;
 
-  const runHunt = async (plugin: ProtocolPlugin, { last: end, ...params }: SeedRange): Promise<void> => {
+  const runHunt = async (plugin: ProtocolPlugin, { last: end, deep, ...params }: SeedRange): Promise<void> => {
     last = Math.min(last, end ?? Infinity);
-    const running = new Fuzzer(plugin, await plugin.randomTests(), params);
+    const Search = deep ? (await import('#checks/fuzz/deep/deep-fuzzer.ts')).DeepFuzzer : Fuzzer;
+    const running = new Search(plugin, await plugin.randomTests(), params);
     hunt = running;
     const report = atMostEvery(REPORT_INTERVAL_MS, () => post({ type: 'hunting', state: stateOf(running) }));
     for (await work.nextSlice(); running.seed <= last; await work.nextSlice()) {
@@ -73,6 +74,6 @@ export function fuzzLoop(
   };
 }
 
-function stateOf({ tally, seed, fired }: Fuzzer): FuzzerState {
+function stateOf({ tally, seed, fired }: SeedSearch): FuzzerState {
   return { tally, next: seed, fired: [...fired] };
 }

@@ -8,6 +8,8 @@ import type { Trace } from '#model/trace.ts';
 export interface SeedRange extends FuzzerOptions {
   readonly protocol: string;
   readonly last: number | null;
+  /** Each seed is a deep search instead of a single run. */
+  readonly deep?: boolean;
 }
 
 /** The first message is `hunt` or `shrink`. The others may follow at any time. */

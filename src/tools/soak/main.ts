@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { plugins } from '#protocols/index.ts';
 import { soakSubject } from './soak.ts';
 
-const USAGE = 'Usage: npm run soak -- [SUBJECT…] [--minutes M] [--from SEED]';
+const USAGE = 'Usage: npm run soak -- [SUBJECT…] [--minutes M] [--from SEED] [--deep]';
 const ACTIONS_PER_MINUTE = 40;
 
 function readProcessorMinutes(): number {
@@ -24,7 +24,7 @@ function soakPage(seed: number, minutes: number): number {
 
 async function soak(): Promise<number> {
   const { values, positionals } = parseArgs({
-    options: { minutes: { type: 'string', default: '5' }, from: { type: 'string' } },
+    options: { minutes: { type: 'string', default: '5' }, from: { type: 'string' }, deep: { type: 'boolean' } },
     allowPositionals: true,
   });
   const minutes = Number(values.minutes);
@@ -39,10 +39,14 @@ async function soak(): Promise<number> {
   let failures = 0;
   for (const source of plugins.filter(({ name }) => positionals.length === 0 || positionals.includes(name))) {
     const plugin = await source.load();
-    const end = readProcessorMinutes() + minutes;
-    failures += await soakSubject(plugin, from, () => readProcessorMinutes() < end, console.log);
+    const hasDeep = (await plugin.randomTests()).deep !== undefined;
+    const stages = [...(values.deep ? [] : [false]), ...(hasDeep ? [true] : [])];
+    for (const isDeep of stages) {
+      const end = readProcessorMinutes() + minutes / stages.length;
+      failures += await soakSubject(plugin, from, () => readProcessorMinutes() < end, console.log, isDeep);
+    }
   }
-  if (positionals.length === 0 || positionals.includes('page')) failures += soakPage(from, minutes);
+  if ((positionals.length === 0 && !values.deep) || positionals.includes('page')) failures += soakPage(from, minutes);
   return failures;
 }
 

@@ -1,4 +1,5 @@
 /** Runs a subject's random tests for a given processor time. Unlike `fuzz`, it continues after a failure. */
+import { DeepFuzzer } from '#checks/fuzz/deep/deep-fuzzer.ts';
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -15,9 +16,9 @@ interface SoakedSeed {
   readonly failure: SoakFailure | null;
 }
 
-function soakSeed(plugin: ProtocolPlugin, tests: RandomTests, seed: number): SoakedSeed {
-  const command = `npm run lab -- fuzz ${plugin.protocol.name} --from ${seed} --seeds 1`;
-  const fuzzer = new Fuzzer(plugin, tests, { off: [], from: seed, step: 1 });
+function soakSeed(plugin: ProtocolPlugin, tests: RandomTests, seed: number, isDeep: boolean): SoakedSeed {
+  const command = `npm run lab -- fuzz ${plugin.protocol.name}${isDeep ? ' --deep' : ''} --from ${seed} --seeds 1`;
+  const fuzzer = new (isDeep ? DeepFuzzer : Fuzzer)(plugin, tests, { off: [], from: seed, step: 1 });
   fuzzer.last = seed;
   try {
     const found = fuzzer.advance(Infinity);
@@ -45,18 +46,21 @@ export async function soakSubject(
   from: number,
   hasTimeLeft: () => boolean,
   print: (line: string) => void,
+  isDeep = false,
 ): Promise<number> {
   const { name } = plugin.protocol;
   const tests = await plugin.randomTests();
   const total = { runs: 0, events: 0, failures: 0 };
   do {
-    const { events, failure } = soakSeed(plugin, tests, from + total.runs);
+    const { events, failure } = soakSeed(plugin, tests, from + total.runs, isDeep);
     total.runs += 1;
     total.events += events;
     if (failure === null) continue;
     total.failures += 1;
     print(`${name}: ${failure.what}\n  ${failure.command}`);
   } while (hasTimeLeft());
-  print(`${name}: ${total.runs} runs from seed ${from}, ${total.events} events, ${total.failures} failed`);
+  print(
+    `${name}: ${total.runs} ${isDeep ? 'deep searches' : 'runs'} from seed ${from}, ${total.events} events, ${total.failures} failed`,
+  );
   return total.failures;
 }

@@ -18,6 +18,8 @@ export const FuzzForm = v.object({
   off: texts,
   /** The flags that customised the random tests, or null if there were none. */
   shape: v.optional(v.nullable(v.string()), null),
+  /** Whether --deep was given. A seed then has many runs, and `audit` counts only a sample of them. */
+  deep: v.optional(v.boolean(), false),
   /** A hash that changes when the same seeds produce different runs, or when the properties change. */
   version: v.string(),
   /** The requested seeds. `last` is null if the only limit was time. */

@@ -25,7 +25,7 @@ import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 const { fuzz: strings } = cli;
 
 const FLAGS = {
-  seeds: { value: 'N', usage: 'optional', about: 'the number of runs' },
+  seeds: { value: 'N', usage: 'optional', about: 'the number of runs, or of searches with --deep' },
   from: { value: 'N', usage: 'optional', example: '1', about: 'the first seed (default: 1)' },
   minutes: {
     value: 'M',
@@ -35,6 +35,11 @@ const FLAGS = {
   off: {
     ...OFF_FLAG,
     about: 'switches a rule off (see: rules); every second run is then a variation of a built-in scenario',
+  },
+  deep: {
+    usage: 'optional',
+    about:
+      'makes each seed a search of many runs, which chooses faults from the running state, such as very late messages and long outages; not with --faults, --every or --plan',
   },
   ...SHAPE_FLAGS,
   workers: { value: 'N', usage: 'optional', about: 'the number of threads (default: one per core)' },
@@ -63,6 +68,7 @@ export const fuzz = defineCommand({
     if (protocol === undefined) throw new BadInput(cli.wrong.noProtocol(listedProtocols(context)));
     if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, 'fuzz'));
     const plugin = await pluginOf(context, protocol);
+    if (flags.deep === true) await checkDeep(plugin, flags);
     const { range: seeds, minutes, shard } = rangeOf(flags, plugin);
     const shape = await shapeOf(context, plugin, flags);
     const range = shape === null ? seeds : { ...seeds, shape };
@@ -84,6 +90,12 @@ export const fuzz = defineCommand({
 });
 
 type Flags = FlagValues<typeof FLAGS>;
+
+async function checkDeep(plugin: ProtocolPlugin, flags: Flags): Promise<void> {
+  const other = (['faults', 'every', 'plan'] as const).find((flag) => flags[flag] !== undefined);
+  if (other !== undefined) throw new BadInput(strings.deep.notWith(`--${other}`));
+  if ((await plugin.randomTests()).deep === undefined) throw new BadInput(strings.deep.unsupported);
+}
 
 /** Merges shard reports. A missing shard could hide a violation, so it causes a non-zero exit code. */
 async function merge(
@@ -126,7 +138,7 @@ function rangeOf(flags: Flags, plugin: ProtocolPlugin): Wanted {
   const last = seeds === undefined ? null : from + seeds - 1;
   const part = flags.shard === undefined ? null : shardOf(flags.shard, { from, last: last ?? MOST });
   return {
-    range: { protocol: plugin.protocol.name, off, ...(part?.seeds ?? { from, last }) },
+    range: { protocol: plugin.protocol.name, off, deep: flags.deep === true, ...(part?.seeds ?? { from, last }) },
     minutes,
     shard: part?.shard ?? null,
   };
@@ -137,7 +149,7 @@ const MOST = 999_999_999;
 
 async function documentOf(
   plugin: ProtocolPlugin,
-  { off, from, last, shape }: FuzzRange,
+  { off, from, last, shape, deep = false }: FuzzRange,
   shard: Shard | null,
   progress: FuzzProgress,
   small: Trace | null,
@@ -149,6 +161,7 @@ async function documentOf(
     protocol: shortName(plugin.protocol.name),
     off,
     shape: shape === undefined ? null : shapeText(shape),
+    deep,
     version: await versionOf(plugin),
     seeds: { from, last },
     shard,
@@ -184,6 +197,7 @@ function summary(name: string, document: FuzzDocument): string {
   const { off, seeds, shard, runs, events, virtualHours, seconds, violation } = document;
   const { fired, never } = document.coverage;
   const lines = [strings.title(name, off, runs, events, virtualHours, seconds)];
+  if (document.deep) lines.push(strings.deep.note);
   if (shard !== null) lines.push(strings.shards.part(shard, seeds.from, seeds.last!));
   lines.push(...describeAudits(document.audit, LANGUAGE));
   const { notGuaranteed } = document;

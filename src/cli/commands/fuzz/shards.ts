@@ -115,13 +115,14 @@ export function parsedJson(text: string): unknown {
 }
 
 /** Returns a key that is equal for all shards of the same job. */
-function fuzzOf({ protocol, off, shape, version, shard: { count, all } }: ShardDocument): string {
-  return JSON.stringify([protocol, off.toSorted(), shape, version, count, all.from, all.last]);
+function fuzzOf({ protocol, off, shape, deep, version, shard: { count, all } }: ShardDocument): string {
+  return JSON.stringify([protocol, off.toSorted(), shape, deep, version, count, all.from, all.last]);
 }
 
 function difference(its: ShardDocument, wanted: ShardDocument): string {
   if (its.protocol !== wanted.protocol) return strings.otherProtocol(its.protocol, wanted.protocol);
   if (its.off.toSorted().join() !== wanted.off.toSorted().join()) return strings.otherRules(its.off, wanted.off);
+  if (its.deep !== wanted.deep) return strings.otherDepth(its.deep);
   if (its.shape !== wanted.shape) return strings.otherShape(its.shape, wanted.shape);
   if (its.version !== wanted.version) return strings.otherVersion(its.version, wanted.version);
   return strings.otherSeeds(its.shard, wanted.shard);

@@ -1,0 +1,74 @@
+/** What clients and administrators do in the deep search. */
+import { envOf } from '#kernel/initial-world.ts';
+import { resolveLine, takesOperation } from '#kernel/plan.ts';
+import type { ChoiceOf } from '#model/choice.ts';
+import { clientsIn, freeClientNames } from '#model/clients.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { Cluster } from './cluster.ts';
+import { drawDuration, pickServer, type Search } from './search.ts';
+import type { Walk } from './walk.ts';
+
+type Request = ChoiceOf<'request'>;
+
+/** False if a plan could not contain the request, for example because it was meant for other settings. */
+function isValid({ plugin: { protocol }, scenario }: Cluster, { node, command }: Request): boolean {
+  if (scenario.servers.includes(node)) return takesOperation(protocol, scenario, node, command);
+  try {
+    protocol.checkCommand?.(command, envOf(protocol, scenario, node));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function send(walk: Walk, line: Request): void {
+  const { cluster, world } = walk;
+  for (const one of resolveLine(cluster.plugin.protocol, cluster.scenario, world, line))
+    if (isValid(cluster, one as Request)) walk.act(one);
+}
+
+/** Any client may send a command, through any server. */
+function fromClient(search: Search, walk: Walk, command: string, client?: NodeId): Request {
+  const node = client ?? search.rng.pick(clientsIn(walk.world, walk.cluster.scenario));
+  return { type: 'request', node, command, ...(search.rng.once(2) && { to: pickServer(search, walk) }) };
+}
+
+/** Sends one of the random test's requests. A transaction may be put together from the parts of others. */
+export function request(search: Search, walk: Walk, client?: NodeId): void {
+  const { rng } = search;
+  const { requests, scenario } = walk.cluster;
+  if (requests.length === 0) return;
+  const line = rng.pick(rng.pick(requests));
+  if (!scenario.clients.includes(line.node)) return send(walk, line);
+  let { command } = line;
+  if (command.includes('; ') && rng.once(2)) {
+    const parts = requests.flat().flatMap((other) => (other.command.includes('; ') ? other.command.split('; ') : []));
+    command = `${rng.pick(parts)}; ${rng.pick(parts)}`;
+  }
+  send(walk, fromClient(search, walk, command, client));
+}
+
+export function addClient(search: Search, walk: Walk): void {
+  const { scenario } = walk.cluster;
+  const [node] = freeClientNames({ ...scenario, clients: clientsIn(walk.world, scenario) });
+  const isAdded = node !== undefined && walk.act({ type: 'client', node, to: pickServer(search, walk) });
+  request(search, walk, isAdded ? node : undefined);
+}
+
+/** Gives an administrator's command. It may be repeated or undone later, whether or not it has finished. */
+export function administer(search: Search, walk: Walk): void {
+  const { rng } = search;
+  const { administration, plugin, scenario } = walk.cluster;
+  const commands = administration?.(rng, scenario) ?? [];
+  if (commands.length === 0) return request(search, walk);
+  const node = pickServer(search, walk);
+  const lineOf = (command: string): Request =>
+    plugin.protocol.operates?.(command) ? { type: 'request', node, command } : fromClient(search, walk, command);
+  send(walk, lineOf(commands[0]!));
+  for (const line of commands.map(lineOf))
+    if (rng.once(2) && isValid(walk.cluster, line)) walk.schedule(drawDuration(search, walk), line);
+}
+
+export function startLoads(walk: Walk): void {
+  for (const load of walk.cluster.loads) send(walk, load);
+}

@@ -1,0 +1,104 @@
+/**
+ * The state of one seed's search: how often it has seen each kind of step, and the runs that showed rare ones. Seeds
+ * share nothing, and only events are counted, so a seed gives the same result on any machine.
+ */
+import { Rng } from '#base/rng.ts';
+import { typeOfMessage } from '#checks/fuzz/packet-lines.ts';
+import type { Effect, Millis, NodeId } from '#model/protocol.ts';
+import type { Moment, World } from '#model/world.ts';
+import { drawCluster, type Subject } from './cluster.ts';
+import { Walk, type Watcher } from './walk.ts';
+
+interface StepKind {
+  /** How often it has occurred, or been continued from. */
+  uses: number;
+  /** A run that has just taken such a step. */
+  walk: Walk | null;
+}
+
+/** Longer runs are not kept, because their failures would be hard to shrink. */
+const MAX_KEPT_EVENTS = 3_000;
+
+export class Search implements Watcher {
+  readonly rng: Rng;
+  readonly fired: Set<string>;
+  /** The events and the virtual time of all runs. What several runs have in common counts once. */
+  events = 0;
+  millis: Millis = 0;
+  private readonly subject: Subject;
+  private readonly kinds = new Map<number, StepKind>();
+  private readonly kept: StepKind[] = [];
+  private readonly codes = new Map<string, number>();
+
+  constructor(subject: Subject, seed: number, fired: Set<string>) {
+    this.subject = subject;
+    this.rng = new Rng(seed);
+    this.fired = fired;
+  }
+
+  /** Starts a new cluster, which is the largest of this many. */
+  start(candidates = 1): Walk {
+    const clusters = Array.from({ length: candidates }, () => drawCluster(this.subject, this.rng));
+    const walk = new Walk(clusters.sort((a, b) => b.scenario.servers.length - a.scenario.servers.length)[0]!, this);
+    walk.catchUp();
+    return walk;
+  }
+
+  /** Continues a run from just after a rare step. */
+  resume(): Walk {
+    if (this.kept.length === 0) return this.start();
+    const rarest = Array.from({ length: 4 }, () => this.rng.pick(this.kept)).sort((a, b) => a.uses - b.uses)[0]!;
+    rarest.uses += 1;
+    return rarest.walk!.copy();
+  }
+
+  see(walk: Walk, { choice, node, packet, effects, world }: Moment, was: World): void {
+    this.events += 1;
+    this.millis += world.now - was.now;
+    if (effects.length === 0 || walk.isOver) return;
+    const kind = this.kindOf(walk, was, node!, packet === null ? choice!.type : typeOfMessage(packet.message), effects);
+    kind.uses += 1;
+    if (world.seq > MAX_KEPT_EVENTS || kind.uses > 8 || !this.rng.once(kind.uses)) return;
+    if (kind.walk === null) this.kept.push(kind);
+    kind.walk = walk.copy();
+  }
+
+  /** Steps are of one kind if they have the same input, notes and messages apart from their data, at a node in the same role. */
+  kindOf(walk: Walk, was: World, node: NodeId, input: string, effects: readonly Effect<unknown, unknown>[]): StepKind {
+    const seen: number[] = [];
+    for (const effect of effects) {
+      if (effect.type !== 'note' && effect.type !== 'send') continue;
+      const code = this.codeOf(effect.type === 'note' ? effect.note : typeOfMessage(effect.message));
+      if (!seen.includes(code)) seen.push(code);
+    }
+    const key = seen.reduce((all, code) => all ^ code, (this.codeOf(input) >> 1) + Number(walk.leads(node, was)));
+    if (!this.kinds.has(key)) this.kinds.set(key, { uses: 0, walk: null });
+    return this.kinds.get(key)!;
+  }
+
+  /** Draws a number so that each doubling of `min` is equally likely. It avoids `**`, whose rounding depends on the engine. */
+  span(min: number, max: number): number {
+    const low = min << this.rng.below(Math.max(1, 31 - Math.clz32(max / min)));
+    return low + this.rng.below(low + 1);
+  }
+
+  private codeOf(name: string): number {
+    if (!this.codes.has(name)) this.codes.set(name, this.rng.below(1 << 30));
+    return this.codes.get(name)!;
+  }
+}
+
+/** Something that the search does to a run. */
+export type Move = (search: Search, walk: Walk) => void;
+
+/** Prefers a leader and the server that has just acted. */
+export function pickServer({ rng }: Search, walk: Walk): NodeId {
+  const any = rng.pick(walk.cluster.scenario.servers);
+  const leaders = walk.leaders();
+  return rng.pick([any, walk.busy, leaders.length > 0 ? rng.pick(leaders) : any]);
+}
+
+/** How long a fault lasts: anything from one message delay to half of the subject's random test. */
+export function drawDuration(search: Search, { cluster }: Walk): Millis {
+  return search.span(20, cluster.duration / 2);
+}
