@@ -11,6 +11,7 @@ import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
+import { LIMITS } from '#model/world.ts';
 
 export interface Subject {
   readonly plugin: ProtocolPlugin;
@@ -32,18 +33,29 @@ export interface Cluster extends Omit<DeepTests, 'faults'> {
   readonly opening: readonly Planned[];
   /** The requests that start a steady workload. */
   readonly loads: readonly ChoiceOf<'request'>[];
-  /** The other requests, grouped by their first word, so that a rare kind is drawn as often as a common one. */
+  /** The clients' other requests, grouped by their first word, so that a rare kind is drawn as often as a common one. */
   readonly requests: readonly (readonly ChoiceOf<'request'>[])[];
+  /** The operators' commands to servers, grouped in the same way. */
+  readonly operations: Cluster['requests'];
+  /** Commands that read or write one key. */
+  readonly accesses: readonly string[];
 }
 
 type Change = (scenario: Scenario, rng: Rng, plugin: ProtocolPlugin) => Scenario;
 
 const withDefaults: Change = (scenario) => ({ ...scenario, config: {} });
 
-const withOneOrTwoServers: Change = (scenario, rng) =>
-  scenario.servers.slice(1 + rng.below(2)).reduce(withoutNode, scenario);
+/** Settings that count servers, such as quorums, shrink with the cluster. */
+const withOneOrTwoServers: Change = (scenario, rng, { protocol }) => {
+  const size = rng.pick([1, 2, 2]);
+  const small = scenario.servers.slice(size).reduce(withoutNode, scenario);
+  const most = 1 + rng.below(size);
+  const counts = protocol.settings.filter((setting) => setting.kind === 'number' && setting.max === LIMITS.servers);
+  const capped = counts.map(({ key, value }) => [key, Math.min(most, Number(small.config[key] ?? value))]);
+  return { ...small, config: { ...small.config, ...Object.fromEntries(capped) } };
+};
 
-const CHANGES: readonly Change[] = [withDefaults, withDefaults, withOneOrTwoServers];
+const CHANGES: readonly Change[] = [withDefaults, withOneOrTwoServers];
 const TEST_SEEDS = 1_000_000;
 
 export function drawCluster({ plugin: general, tests, off, settings }: Subject, rng: Rng): Cluster {
@@ -60,10 +72,8 @@ export function drawCluster({ plugin: general, tests, off, settings }: Subject, 
   const requests = chosen.plan
     .flatMap(([, choice]) => (choice.type === 'request' ? [choice] : []))
     .filter(({ command }) => !removed.some((id) => command.includes(id)));
-  const { workload: loads = [], ...others } = groupByVerb([
-    ...requests,
-    ...readsAndWrites(plugin, scenario, tests, rng),
-  ]);
+  const isOfClient = ({ node }: ChoiceOf<'request'>) => scenario.clients.includes(node);
+  const { workload: loads = [], ...others } = groupByVerb(requests.filter(isOfClient));
   return {
     ...tests.deep,
     plugin,
@@ -74,6 +84,8 @@ export function drawCluster({ plugin: general, tests, off, settings }: Subject, 
     opening: chosen === own ? own.plan : [],
     loads: scenario.clients.flatMap((id) => loads.find(({ node }) => node === id) ?? []),
     requests: Object.values(others),
+    operations: Object.values(groupByVerb(requests.filter((one) => !isOfClient(one)))),
+    accesses: readsAndWrites(plugin, scenario, tests, rng),
   };
 }
 
@@ -88,7 +100,7 @@ function readsAndWrites(
   scenario: Scenario,
   { audit }: RandomTests,
   rng: Rng,
-): readonly ChoiceOf<'request'>[] {
+): readonly string[] {
   const start = { env: envOf(protocol, scenario, scenario.servers[0]!), world: initialWorld(protocol, scenario) };
   const plan = audit?.({
     ...start,
@@ -104,7 +116,7 @@ function readsAndWrites(
     plan?.write?.(rng.pick(keys), `${100 + index}`),
   ])
     .flat()
-    .flatMap((command) => (command ? [{ type: 'request', node: rng.pick(scenario.clients), command } as const] : []));
+    .filter((command) => command !== undefined);
 }
 
 function groupByVerb(requests: readonly ChoiceOf<'request'>[]): { [verb: string]: ChoiceOf<'request'>[] } {

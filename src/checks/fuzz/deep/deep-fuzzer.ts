@@ -6,13 +6,14 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import type { Subject } from './cluster.ts';
 import { confirm } from './confirm.ts';
+import { repairAll } from './faults.ts';
 import { Search } from './search.ts';
 import { STYLES } from './styles.ts';
 
 /** A seed begins no further run after this many events. */
 const SEED_EVENTS = 20_000;
 /** An audit can be many times as long as its run, so runs are audited only while audits have less than this share of the events. */
-const AUDIT_SHARE = 0.3;
+const AUDIT_SHARE = 0.25;
 
 export class DeepFuzzer implements SeedSearch {
   readonly fired = new Set<string>();
@@ -52,13 +53,17 @@ export class DeepFuzzer implements SeedSearch {
     let auditEvents = 0;
     for (;;) {
       for (const walk of STYLES[(seed - 1) % STYLES.length]!(search)) {
-        const { run, world, cluster } = walk;
-        const isAudited = auditEvents < AUDIT_SHARE * search.events;
+        const { run, cluster } = walk;
+        const began = search.events;
+        const isAudited = auditEvents < AUDIT_SHARE * began;
+        if (isAudited && cluster.calmBeforeAudit !== undefined) {
+          repairAll(walk);
+          walk.wait(Infinity, cluster.calmBeforeAudit);
+        }
         const outcome = run.finish(walk.time, isAudited);
-        const finalEvents = Math.max(0, outcome.events - world.seq);
-        auditEvents += isAudited ? finalEvents : 0;
-        search.events += finalEvents;
-        search.millis += outcome.now - world.now;
+        search.events += Math.max(0, outcome.events - walk.world.seq);
+        search.millis += outcome.now - walk.world.now;
+        if (isAudited) auditEvents += search.events - began;
         const isUnworkable =
           outcome.violation?.property === AUDIT &&
           this.subject.settings !== undefined &&

@@ -35,17 +35,28 @@ function bounce(search: Search, walk: Walk): void {
   if (search.rng.once(2)) deliverLate(search, walk, node);
 }
 
-/** Crashes a server within the next step that writes to its disk, if one comes soon. */
+/** Only some clusters lose a disk, because their runs cannot be audited afterwards. */
+function eraseDisk(search: Search, walk: Walk): void {
+  if (walk.cluster.scenario.seed % 3 !== 0) return;
+  const node = pickServer(search, walk);
+  walk.act({ type: 'crash', node });
+  walk.act({ type: 'restart', node, disk: 'empty' });
+}
+
+/** Crashes a server within the next unusual step that writes to its disk, if one comes soon. */
 function tearStep(search: Search, walk: Walk): void {
   const { plugin, scenario } = walk.cluster;
-  for (let left = 12; left > 0; left -= 1, walk.wait(1)) {
+  for (let left = 30; left > 0; left -= 1, walk.wait(1)) {
     const [at, step] = walk.catchUp() ?? [];
     if (step?.type !== 'deliver' && step?.type !== 'fire') return;
-    const { node, effects } = apply(plugin.protocol, scenario, walk.world, step, at);
+    const moment = apply(plugin.protocol, scenario, walk.world, step, at);
+    const { node, effects } = moment;
     const writes = effects.some(({ type }) => type === 'persist' || type === 'write');
     if (node === null || !scenario.servers.includes(node) || !writes) continue;
+    if (!search.isUnusual(search.kindOfMoment(walk, walk.world, moment))) continue;
+    const cuts = effects.flatMap(({ type }, index) => (['persist', 'write', 'send'].includes(type) ? index : []));
     walk.time = at!;
-    const torn = { ...step, cut: search.rng.below(effects.length), lose: search.rng.below(3) };
+    const torn = { ...step, cut: search.rng.pick(cuts), lose: search.rng.below(3) };
     return inject(search, walk, torn, { type: 'restart', node });
   }
 }
@@ -110,6 +121,7 @@ const MOVES: { readonly [fault in DeepFault]: readonly Move[] } = {
   crash: [crash, bounce],
   'torn-step': [tearStep],
   'client-crash': [bounceClient],
+  'disk-loss': [eraseDisk],
   pause: [pause],
   network: [partition, intercept],
   'late-message': [deliverLate],

@@ -33,14 +33,18 @@ function fromClient(search: Search, walk: Walk, command: string, client?: NodeId
   return { type: 'request', node, command, ...(search.rng.once(2) && { to: pickServer(search, walk) }) };
 }
 
-/** Sends one of the random test's requests. A transaction may be put together from the parts of others. */
+/** Reads or writes one key. */
+export function access(search: Search, walk: Walk, client?: NodeId): void {
+  const { accesses } = walk.cluster;
+  if (accesses.length > 0) send(walk, fromClient(search, walk, search.rng.pick(accesses), client));
+}
+
+/** Usually sends one of the random test's requests. A transaction may be put together from the parts of others. */
 export function request(search: Search, walk: Walk, client?: NodeId): void {
   const { rng } = search;
-  const { requests, scenario } = walk.cluster;
-  if (requests.length === 0) return;
-  const line = rng.pick(rng.pick(requests));
-  if (!scenario.clients.includes(line.node)) return send(walk, line);
-  let { command } = line;
+  const { requests } = walk.cluster;
+  if (requests.length === 0 || rng.once(3)) return access(search, walk, client);
+  let { command } = rng.pick(rng.pick(requests));
   if (command.includes('; ') && rng.once(2)) {
     const parts = requests.flat().flatMap((other) => (other.command.includes('; ') ? other.command.split('; ') : []));
     command = `${rng.pick(parts)}; ${rng.pick(parts)}`;
@@ -58,7 +62,9 @@ export function addClient(search: Search, walk: Walk): void {
 /** Gives an administrator's command. It may be repeated or undone later, whether or not it has finished. */
 export function administer(search: Search, walk: Walk): void {
   const { rng } = search;
-  const { administration, plugin, scenario } = walk.cluster;
+  const { administration, operations, plugin, scenario } = walk.cluster;
+  if (operations.length > 0 && (administration === undefined || rng.once(3)))
+    return send(walk, rng.pick(rng.pick(operations)));
   const commands = administration?.(rng, scenario) ?? [];
   if (commands.length === 0) return request(search, walk);
   const node = pickServer(search, walk);

@@ -18,6 +18,8 @@ interface StepKind {
 
 /** Longer runs are not kept, because their failures would be hard to shrink. */
 const MAX_KEPT_EVENTS = 3_000;
+/** A kind of step is rare if it occurs at most once in this many events. */
+const RARE_STEP_ODDS = 300;
 
 export class Search implements Watcher {
   readonly rng: Rng;
@@ -25,6 +27,8 @@ export class Search implements Watcher {
   /** The events and the virtual time of all runs. What several runs have in common counts once. */
   events = 0;
   millis: Millis = 0;
+  /** The kind of the latest step, unless that did nothing. */
+  latest: StepKind | null = null;
   private readonly subject: Subject;
   private readonly kinds = new Map<number, StepKind>();
   private readonly kept: StepKind[] = [];
@@ -52,15 +56,27 @@ export class Search implements Watcher {
     return rarest.walk!.copy();
   }
 
-  see(walk: Walk, { choice, node, packet, effects, world }: Moment, was: World): void {
+  see(walk: Walk, moment: Moment, was: World): void {
+    const { effects, world } = moment;
+    this.latest = null;
     this.events += 1;
     this.millis += world.now - was.now;
     if (effects.length === 0 || walk.isOver) return;
-    const kind = this.kindOf(walk, was, node!, packet === null ? choice!.type : typeOfMessage(packet.message), effects);
+    const kind = this.kindOfMoment(walk, was, moment);
+    this.latest = kind;
     kind.uses += 1;
     if (world.seq > MAX_KEPT_EVENTS || kind.uses > 8 || !this.rng.once(kind.uses)) return;
     if (kind.walk === null) this.kept.push(kind);
     kind.walk = walk.copy();
+  }
+
+  /** Always true for a rare kind of step, and less often the more common it is. */
+  isUnusual(kind: StepKind | null): boolean {
+    return kind !== null && this.rng.below(kind.uses + 1) <= this.events / RARE_STEP_ODDS;
+  }
+
+  kindOfMoment(walk: Walk, was: World, { choice, node, packet, effects }: Moment): StepKind {
+    return this.kindOf(walk, was, node!, packet === null ? choice!.type : typeOfMessage(packet.message), effects);
   }
 
   /** Steps are of one kind if they have the same input, notes and messages apart from their data, at a node in the same role. */
@@ -91,11 +107,13 @@ export class Search implements Watcher {
 /** Something that the search does to a run. */
 export type Move = (search: Search, walk: Walk) => void;
 
-/** Prefers a leader and the server that has just acted. */
+/** Prefers a leader, the server that has just acted, and the one that the latest message is for. */
 export function pickServer({ rng }: Search, walk: Walk): NodeId {
-  const any = rng.pick(walk.cluster.scenario.servers);
+  const { servers } = walk.cluster.scenario;
+  const any = rng.pick(servers);
+  const receiver = walk.world.packets.findLast(({ to }) => servers.includes(to))?.to ?? any;
   const leaders = walk.leaders();
-  return rng.pick([any, walk.busy, leaders.length > 0 ? rng.pick(leaders) : any]);
+  return rng.pick([any, walk.busy, receiver, leaders.length > 0 ? rng.pick(leaders) : any]);
 }
 
 /** How long a fault lasts: anything from one message delay to half of the subject's random test. */

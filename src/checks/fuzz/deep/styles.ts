@@ -1,7 +1,7 @@
 /** The styles of the deep search. Each yields runs that are ready to end, and is called again until its seed is over. */
 import { drawBorder, drawCrash, faultsOf, repairAll } from './faults.ts';
 import { deliverLate } from './late.ts';
-import { addClient, administer, request, startLoads } from './requests.ts';
+import { access, addClient, administer, request, startLoads } from './requests.ts';
 import { drawDuration, pickServer, type Move, type Search } from './search.ts';
 import type { Walk } from './walk.ts';
 
@@ -20,7 +20,33 @@ function disturb(search: Search, walk: Walk, count: number, isPatient: boolean):
   for (let left = count; left > 0; left -= 1) {
     rng.pick(moves)(search, walk);
     if (isPatient && rng.once(3)) walk.wait(150, drawDuration(search, walk));
+    else if (rng.once(2)) waitForUnusualStep(search, walk);
     else walk.wait(rng.below(pace));
+  }
+}
+
+function waitForUnusualStep(search: Search, walk: Walk): void {
+  for (let left = 20; left > 0; left -= 1) {
+    walk.wait(1);
+    if (search.isUnusual(search.latest)) return;
+  }
+}
+
+/** Lets the faults outlast the timeouts and then ends them. Clients use the cluster before and after, to expose any harm. */
+function outlast(search: Search, walk: Walk): void {
+  const { duration } = walk.cluster;
+  walk.agenda = [];
+  walk.wait(120, duration / 4);
+  serve(search, walk, 2);
+  repairAll(walk);
+  walk.wait(20 + walk.world.packets.length, duration / 8);
+  serve(search, walk, 2);
+}
+
+function serve(search: Search, walk: Walk, requests: number): void {
+  for (let left = requests; left > 0; left -= 1) {
+    access(search, walk);
+    walk.wait(25, 200);
   }
 }
 
@@ -28,10 +54,7 @@ function disturb(search: Search, walk: Walk, count: number, isPatient: boolean):
 function warmUp(search: Search): Walk {
   const walk = search.start();
   walk.wait(150, 600);
-  for (let left = search.rng.below(4); left > 0; left -= 1) {
-    request(search, walk);
-    walk.wait(40, 200);
-  }
+  serve(search, walk, search.rng.below(5));
   return walk;
 }
 
@@ -39,13 +62,14 @@ function warmUp(search: Search): Walk {
 function* sprint(search: Search): ReturnType<Style> {
   const { rng } = search;
   const healthy = warmUp(search);
-  for (let left = 16; left > 0; left -= 1) {
+  for (let left = 12; left > 0; left -= 1) {
     const walk = healthy.copy();
     do rng.pick<Move>([request, request, administer])(search, walk);
     while (rng.once(3));
     walk.wait(rng.below(5 * walk.cluster.scenario.servers.length));
-    disturb(search, walk, 2 + rng.below(6), false);
-    walk.wait(25);
+    disturb(search, walk, 1 + rng.below(6), false);
+    if (rng.once(6)) outlast(search, walk);
+    else walk.wait(25);
     yield walk;
   }
 }
@@ -61,8 +85,9 @@ function* fork(search: Search, branches = 24): ReturnType<Style> {
   yield trunk;
   for (let left = branches; left > 0; left -= 1) {
     const walk = search.resume();
-    disturb(search, walk, 1 + rng.below(6), true);
-    walk.wait(search.span(15, 120));
+    disturb(search, walk, 1 + rng.below(5), rng.once(2));
+    if (rng.once(6)) outlast(search, walk);
+    else walk.wait(search.span(15, 60));
     yield walk;
   }
 }
@@ -125,5 +150,5 @@ function* storm(search: Search): ReturnType<Style> {
   yield walk;
 }
 
-/** Consecutive seeds take turns, starting with seed 1. */
-export const STYLES: readonly Style[] = [sprint, fork, age, storm];
+/** Consecutive seeds take turns, starting with seed 1. The styles with short runs find more, so they get two turns. */
+export const STYLES: readonly Style[] = [sprint, fork, age, storm, sprint, fork];

@@ -98,7 +98,7 @@ export class Walk {
   /** Lets the cluster and the agenda run for this many events or this long, whichever ends first. */
   wait(events: number, duration: Millis = Infinity): void {
     const { plugin, scenario } = this.cluster;
-    const end = this.time + duration;
+    const end = this.time + Math.ceil(duration);
     for (let left = events; left > 0 && !this.isOver; left -= 1) {
       const next = this.clock(this.world);
       const due = next?.[0] ?? Infinity;

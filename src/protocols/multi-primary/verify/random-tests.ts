@@ -1,7 +1,7 @@
 /** Random tests with all data types and settings, skewed clocks, and clients that write to any server. */
 import { Rng } from '#base/rng.ts';
 import type { RuleId } from '#model/protocol.ts';
-import { allFaults } from '#model/deep-tests.ts';
+import { DEEP_FAULTS, type DeepFault } from '#model/deep-tests.ts';
 import type { RandomTest } from '#model/random-test.ts';
 import { DEFAULT_NETWORK, type Planned } from '#model/trace.ts';
 import { servers as serversOf } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
@@ -45,4 +45,4 @@ export function randomTests(seed: number, off: readonly RuleId[]): RandomTest {
   );
 }
 randomTests.audit = multiPrimaryAudit;
-randomTests.deep = { faults: allFaults };
+randomTests.deep = { faults: (): DeepFault[] => [...DEEP_FAULTS, 'disk-loss'] };

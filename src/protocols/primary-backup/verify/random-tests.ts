@@ -204,6 +204,7 @@ export const primaryBackupTests: RandomTests = (seed, off) => testsInTurn(BY_RUL
 primaryBackupTests.audit = primaryBackupAudit;
 primaryBackupTests.deep = {
   faults: allFaults,
+  calmBeforeAudit: 1_500,
   earlyTimers: ['election'],
   administration: anyCommandOf(
     ['switchover', 'switchover abort'],

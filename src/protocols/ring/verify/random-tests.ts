@@ -2,7 +2,7 @@
  * Random tests of the ring, with varied cluster sizes and quorums, competing clients, and servers that join and leave.
  */
 import { Rng } from '#base/rng.ts';
-import { allFaults } from '#model/deep-tests.ts';
+import { DEEP_FAULTS, type DeepFault } from '#model/deep-tests.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned } from '#model/trace.ts';
@@ -40,7 +40,7 @@ export const ringTests: RandomTests = withRareCases(usualTest, {
 });
 ringTests.audit = ringAudit;
 ringTests.deep = {
-  faults: allFaults,
+  faults: (): DeepFault[] => [...DEEP_FAULTS, 'disk-loss'],
   earlyTimers: ['gossip', 'sync', 'probe', 'stream'],
   administration: anyCommandOf(
     ['join SERVER', 'leave SERVER'],
