@@ -59,7 +59,10 @@ function weigh(
   if ('error' in answer) return MAX_WEIGHT;
   const [, effects] = answer.step;
   if (effects.every(({ type }) => type === 'note')) return 0;
-  const own = Math.ceil(MAX_WEIGHT / (3 + search.kindOf(walk, world, to, typeOfMessage(message), effects).uses));
+  const { uses } = search.kindOf(walk, world, to, typeOfMessage(message), effects);
+  // An old message that still changes a disk is suspicious, however common its step is.
+  const writes = effects.some(({ type }) => type === 'persist' || type === 'write');
+  const own = Math.ceil(MAX_WEIGHT / (3 + (writes ? Math.min(uses, 3) : uses)));
   const response = withResponse ? effects.find((effect) => effect.type === 'send' && effect.to === from) : undefined;
   if (response?.type !== 'send') return own;
   return Math.max(own, weigh(search, walk, { from: to, to: from, message: response.message }, false));

@@ -21,10 +21,11 @@ function isValid({ plugin: { protocol }, scenario }: Cluster, { node, command }:
   }
 }
 
-function send(walk: Walk, line: Request): void {
+/** Returns false if no node could take the request. */
+export function send(walk: Walk, line: Request): boolean {
   const { cluster, world } = walk;
-  for (const one of resolveLine(cluster.plugin.protocol, cluster.scenario, world, line))
-    if (isValid(cluster, one as Request)) walk.act(one);
+  const requests = resolveLine(cluster.plugin.protocol, cluster.scenario, world, line) as readonly Request[];
+  return requests.map((one) => isValid(cluster, one) && walk.act(one)).includes(true);
 }
 
 /** Any client may send a command, through any server. */
@@ -59,20 +60,23 @@ export function addClient(search: Search, walk: Walk): void {
   request(search, walk, isAdded ? node : undefined);
 }
 
-/** Gives an administrator's command. It may be repeated or undone later, whether or not it has finished. */
-export function administer(search: Search, walk: Walk): void {
+/** An administrator's command and the one that undoes it, as far as the subject has them. */
+export function drawAdministration(search: Search, walk: Walk): readonly Request[] {
   const { rng } = search;
   const { administration, operations, plugin, scenario } = walk.cluster;
-  if (operations.length > 0 && (administration === undefined || rng.once(3)))
-    return send(walk, rng.pick(rng.pick(operations)));
-  const commands = administration?.(rng, scenario) ?? [];
-  if (commands.length === 0) return request(search, walk);
+  if (operations.length > 0 && (administration === undefined || rng.once(3))) return [rng.pick(rng.pick(operations))];
   const node = pickServer(search, walk);
-  const lineOf = (command: string): Request =>
-    plugin.protocol.operates?.(command) ? { type: 'request', node, command } : fromClient(search, walk, command);
-  send(walk, lineOf(commands[0]!));
-  for (const line of commands.map(lineOf))
-    if (rng.once(2) && isValid(walk.cluster, line)) walk.schedule(drawDuration(search, walk), line);
+  return (administration?.(rng, scenario) ?? []).map((command) =>
+    plugin.protocol.operates?.(command) ? { type: 'request', node, command } : fromClient(search, walk, command),
+  );
+}
+
+/** Gives an administrator's command. It may be repeated or undone later, whether or not it has finished. */
+export function administer(search: Search, walk: Walk): void {
+  const lines = drawAdministration(search, walk);
+  if (lines.length === 0) return request(search, walk);
+  if (!send(walk, lines[0]!)) return;
+  for (const line of lines) if (search.rng.once(2)) walk.schedule(drawDuration(search, walk), line);
 }
 
 export function startLoads(walk: Walk): void {

@@ -1,77 +1,71 @@
 /** The styles of the deep search. Each yields runs that are ready to end, and is called again until its seed is over. */
-import { drawBorder, drawCrash, faultsOf, repairAll } from './faults.ts';
+import { drawBorder, drawCrash, repairAll, restartAll, strikeNextStep } from './faults.ts';
 import { deliverLate } from './late.ts';
-import { access, addClient, administer, request, startLoads } from './requests.ts';
-import { drawDuration, pickServer, type Move, type Search } from './search.ts';
+import { administer, drawAdministration, request, send, startLoads } from './requests.ts';
+import { pickServer, type Move, type Search } from './search.ts';
+import { disturb, drawMoves, outlast, serve, waitForReplies } from './stretches.ts';
 import type { Walk } from './walk.ts';
 
 export type Style = (search: Search) => Generator<Walk, void>;
 
-/** Each stretch of a run uses only some of the moves, so that those occur often enough to interact. */
-function drawMoves({ rng }: Search, { cluster }: Walk): readonly Move[] {
-  return [request, ...[administer, addClient, ...faultsOf(cluster)].filter(() => rng.once(3))];
-}
-
-/** Makes moves that are a few events apart, so that they hit busy moments. A patient stretch also lets timeouts expire. */
-function disturb(search: Search, walk: Walk, count: number, isPatient: boolean): void {
-  const { rng } = search;
-  const moves = drawMoves(search, walk);
-  const pace = rng.pick([3, 6, 16]);
-  for (let left = count; left > 0; left -= 1) {
-    rng.pick(moves)(search, walk);
-    if (isPatient && rng.once(3)) walk.wait(150, drawDuration(search, walk));
-    else if (rng.once(2)) waitForUnusualStep(search, walk);
-    else walk.wait(rng.below(pace));
-  }
-}
-
-function waitForUnusualStep(search: Search, walk: Walk): void {
-  for (let left = 20; left > 0; left -= 1) {
-    walk.wait(1);
-    if (search.isUnusual(search.latest)) return;
-  }
-}
-
-/** Lets the faults outlast the timeouts and then ends them. Clients use the cluster before and after, to expose any harm. */
-function outlast(search: Search, walk: Walk): void {
-  const { duration } = walk.cluster;
-  walk.agenda = [];
-  walk.wait(120, duration / 4);
-  serve(search, walk, 2);
-  repairAll(walk);
-  walk.wait(20 + walk.world.packets.length, duration / 8);
-  serve(search, walk, 2);
-}
-
-function serve(search: Search, walk: Walk, requests: number): void {
-  for (let left = requests; left > 0; left -= 1) {
-    access(search, walk);
-    walk.wait(25, 200);
-  }
-}
-
-/** Starts a cluster, and gives it time to elect a leader and serve some requests. */
+/** Starts a cluster, and gives it time to elect a leader and serve some requests, sometimes with a server down. */
 function warmUp(search: Search): Walk {
   const walk = search.start();
-  walk.wait(150, 600);
+  if (walk.cluster.faults.includes('crash') && search.rng.once(4))
+    walk.act({ type: 'crash', node: pickServer(search, walk) });
+  walk.wait(100, 600);
   serve(search, walk, search.rng.below(5));
   return walk;
 }
 
-/** Many short runs from one healthy cluster, with dense faults while a request is in progress. */
+/** Carries out an administrator's command and undoes it. Returns a move that gives the command again. */
+function rehearse(search: Search, walk: Walk): Move {
+  const lines = drawAdministration(search, walk);
+  if (lines.length === 0) return request;
+  for (const line of lines) {
+    send(walk, line);
+    walk.wait(120, walk.cluster.duration / 4);
+    serve(search, walk, 1);
+  }
+  return (_, branch) => send(branch, lines[0]!);
+}
+
+/** Many short runs from one cluster, with dense faults while a request is in progress. */
 function* sprint(search: Search): ReturnType<Style> {
   const { rng } = search;
-  const healthy = warmUp(search);
+  const base = warmUp(search);
+  const openers: readonly Move[] = rng.once(4) ? [rehearse(search, base)] : [request, request, administer];
   for (let left = 12; left > 0; left -= 1) {
-    const walk = healthy.copy();
-    do rng.pick<Move>([request, request, administer])(search, walk);
-    while (rng.once(3));
-    walk.wait(rng.below(5 * walk.cluster.scenario.servers.length));
-    disturb(search, walk, 1 + rng.below(6), false);
-    if (rng.once(6)) outlast(search, walk);
-    else walk.wait(25);
+    const walk = base.copy();
+    rng.pick(openers)(search, walk);
+    while (rng.once(3)) request(search, walk);
+    if (rng.once(6)) waitForReplies(walk, 60);
+    else walk.wait(rng.below(5 * walk.cluster.scenario.servers.length));
+    if (rng.once(4)) deliverLate(search, walk);
+    disturb(search, walk, rng.below(6), false);
+    walk.wait(20);
     yield walk;
   }
+}
+
+/** Follows a few requests step by step, and tries a fault at each unusual step on a copy of the run. */
+function* probe(search: Search): ReturnType<Style> {
+  const { rng } = search;
+  const walk = warmUp(search);
+  for (let requests = 6; requests > 0; requests -= 1) {
+    if (rng.once(4)) disturb(search, walk, 1, false);
+    do rng.pick<Move>([request, administer])(search, walk);
+    while (rng.once(3));
+    for (let left = 25; left > 0; left -= 1, walk.wait(1)) {
+      const branch = strikeNextStep(search, walk);
+      if (branch === null) continue;
+      if (rng.once(3)) disturb(search, branch, 2, false);
+      if (branch.agenda.length > 0 && rng.once(2)) outlast(search, branch);
+      else branch.wait(25);
+      yield branch;
+    }
+  }
+  yield walk;
 }
 
 /** Begins a run, sometimes with the start of the subject's own random test, and then continues from rare steps. */
@@ -109,6 +103,7 @@ function* age(search: Search): ReturnType<Style> {
   repairAll(walk);
   for (let left = 4; left > 0; left -= 1) {
     const branch = walk.copy();
+    if (left === 1 && faults.includes('crash')) restartAll(search, branch);
     branch.wait(rng.below(50));
     disturb(search, branch, rng.below(6), true);
     branch.wait(100);
@@ -150,5 +145,5 @@ function* storm(search: Search): ReturnType<Style> {
   yield walk;
 }
 
-/** Consecutive seeds take turns, starting with seed 1. The styles with short runs find more, so they get two turns. */
-export const STYLES: readonly Style[] = [sprint, fork, age, storm, sprint, fork];
+/** Consecutive seeds take turns, starting with seed 1. */
+export const STYLES: readonly Style[] = [sprint, fork, age, storm, probe];
