@@ -1,7 +1,9 @@
 /** The table of benchmarks. To add one, write a module that exports `full` and `summary`, and list it here. */
 import type { Result } from './figures.ts';
+import { KNOWN_BUGS } from './known-bugs.ts';
 
-type Measure = () => readonly Result[] | Promise<readonly Result[]>;
+/** `cases` are those of the part's cases that are to be measured. */
+type Measure = (cases: readonly string[]) => readonly Result[] | Promise<readonly Result[]> | AsyncIterable<Result>;
 
 /** What the module of a part exports. */
 export interface Benchmark {
@@ -19,6 +21,10 @@ export interface Part {
   readonly description: string;
   /** Whether the part uses the built page (`dist`) or the built command line (`lib`). */
   readonly needsBuild?: boolean;
+  /** Set if the part takes too long for the summary and for `all`. */
+  readonly onlyByName?: boolean;
+  /** The names that may follow the part's own, to measure only those cases. */
+  readonly cases?: readonly string[];
   readonly load: () => Promise<Benchmark>;
 }
 
@@ -86,6 +92,13 @@ export const PARTS: readonly Part[] = [
     name: 'fuzz',
     description: 'simulated hours per minute of random tests',
     load: () => import('./fuzz.ts'),
+  },
+  {
+    name: 'bugs',
+    description: 'events that random tests need to find known bugs; runs only by name, for up to 50 minutes',
+    onlyByName: true,
+    cases: Object.keys(KNOWN_BUGS),
+    load: () => import('./bugs.ts'),
   },
   {
     name: 'own',

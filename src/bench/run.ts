@@ -21,11 +21,11 @@ export async function runParts(parts: readonly Part[], mode: keyof Benchmark): P
   return 0;
 }
 
-async function runPart({ name, description, load }: Part, mode: keyof Benchmark): Promise<void> {
+async function runPart({ name, description, cases = [], load }: Part, mode: keyof Benchmark): Promise<void> {
   const start = performance.now();
   print(`\n${name}: ${description}`);
   const benchmark = await load();
-  for (const result of await benchmark[mode]()) print(typeof result === 'string' ? result : line(result));
+  for await (const result of await benchmark[mode](cases)) print(typeof result === 'string' ? result : line(result));
   print(`${name} took ${formatElapsed(start)}`);
 }
 

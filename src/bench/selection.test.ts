@@ -3,6 +3,7 @@ import { PARTS } from './parts.ts';
 import { selectParts } from './selection.ts';
 
 const NAMES = PARTS.map(({ name }) => name);
+const USUAL = NAMES.filter((name) => name !== 'bugs');
 
 function select(...args: string[]) {
   const selection = selectParts(args, PARTS);
@@ -13,12 +14,12 @@ function select(...args: string[]) {
 
 describe('selectParts', () => {
   it('selects the summary of every part by default', () => {
-    expect(select()).toEqual({ mode: 'summary', names: NAMES });
+    expect(select()).toEqual({ mode: 'summary', names: USUAL });
   });
 
   it('selects every part in full for "all"', () => {
-    expect(select('all')).toEqual({ mode: 'full', names: NAMES });
-    expect(select('fuzz', 'all')).toEqual({ mode: 'full', names: NAMES });
+    expect(select('all')).toEqual({ mode: 'full', names: USUAL });
+    expect(select('fuzz', 'all')).toEqual({ mode: 'full', names: USUAL });
   });
 
   it('selects exactly one part for each name', () => {
@@ -32,7 +33,13 @@ describe('selectParts', () => {
     });
   });
 
-  it.each(['serach', '--full', ''])('rejects "%s" and lists the valid names', (arg) => {
+  it('selects single bugs after the name of their part', () => {
+    expect(selectParts(['bugs', 'persist-members'], PARTS)).toMatchObject({ parts: [{ cases: ['persist-members'] }] });
+    expect(selectParts(['bugs'], PARTS)).toMatchObject({ parts: [{ cases: { length: 19 } }] });
+    expect(select('bugs', 'persist')).toEqual({ type: 'error', text: expect.stringContaining('persist-members') });
+  });
+
+  it.each(['serach', 'persist-members', '--full', ''])('rejects "%s" and lists the valid names', (arg) => {
     expect(select('kernel', arg)).toEqual({
       type: 'error',
       text: `Unknown benchmark "${arg}". Valid names: ${NAMES.join(', ')}, all.`,

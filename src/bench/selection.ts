@@ -11,13 +11,19 @@ const HELP_FLAGS = ['--list', '--help', '-h'];
 
 /** Selected parts keep the order of `parts`, whatever the order of the arguments. */
 export function selectParts(args: readonly string[], parts: readonly Part[]): Selection {
-  if (args.length === 0) return { type: 'run', mode: 'summary', parts };
+  if (args.length === 0) return { type: 'run', mode: 'summary', parts: parts.filter(({ onlyByName }) => !onlyByName) };
   if (args.some((arg) => HELP_FLAGS.includes(arg))) return { type: 'help', text: formatHelp(parts) };
-  const names = [...parts.map(({ name }) => name), ALL];
+  const selected = parts.filter(({ name, onlyByName }) => args.includes(name) || (args.includes(ALL) && !onlyByName));
+  const names = [...parts.map(({ name }) => name), ALL, ...selected.flatMap(({ cases = [] }) => cases)];
   const unknown = args.find((arg) => !names.includes(arg));
   if (unknown !== undefined)
     return { type: 'error', text: `Unknown benchmark "${unknown}". Valid names: ${names.join(', ')}.` };
-  return { type: 'run', mode: 'full', parts: parts.filter(({ name }) => args.includes(ALL) || args.includes(name)) };
+  return { type: 'run', mode: 'full', parts: selected.map((part) => withNamedCases(part, args)) };
+}
+
+function withNamedCases(part: Part, args: readonly string[]): Part {
+  const cases = part.cases?.filter((name) => args.includes(name)) ?? [];
+  return cases.length === 0 ? part : { ...part, cases };
 }
 
 function formatHelp(parts: readonly Part[]): string {
@@ -27,6 +33,7 @@ function formatHelp(parts: readonly Part[]): string {
     '  npm run bench                  run a short summary of every part',
     '  npm run bench -- NAME [NAME…]  run the named parts in full',
     `  npm run bench -- ${ALL}           run every part in full`,
+    '  npm run bench -- bugs BUG      measure one bug, named by its correction',
     '  npm run bench -- --list        show this list',
     '',
     'Parts:',

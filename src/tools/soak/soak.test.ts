@@ -11,7 +11,7 @@ const plan = parsePlan('10ms request c1>n3 put x 1');
 const oneWrite: RandomTests = (seed) => ({ scenario: { ...scenario, seed, plan }, until: 100, tears: 0 });
 
 /** Soaks the seeds 7 and 8. */
-async function soak(tests: RandomTests, protocol: Protocol = ring.protocol) {
+async function soak(tests: RandomTests, protocol: Protocol = ring.protocol, isDeep = false) {
   const lines: string[] = [];
   let runs = 0;
   const plugin = { ...ring, protocol, randomTests: async () => tests };
@@ -20,6 +20,7 @@ async function soak(tests: RandomTests, protocol: Protocol = ring.protocol) {
     7,
     () => ++runs < 2,
     (line) => lines.push(line),
+    isDeep,
   );
   return { failures, lines };
 }
@@ -31,11 +32,20 @@ test('a correct protocol gets only a summary', async () => {
   });
 });
 
+const hasty: Protocol = {
+  ...ring.protocol,
+  boot: (env, disk, clock) => ring.protocol.boot({ ...env, off: ['write-quorum'] }, disk, clock),
+};
+
+test('the deep stage continues after a failure, and its commands include --deep', { tags: 'slow' }, async () => {
+  expect((await soak(await ring.randomTests(), hasty, true)).lines).toEqual([
+    'ring: WriteQuorum\n  npm run lab -- fuzz ring --deep --from 7 --seeds 1',
+    'ring: WriteQuorum\n  npm run lab -- fuzz ring --deep --from 8 --seeds 1',
+    expect.stringMatching(/^ring: 2 deep searches from seed 7, \d+ events, 2 failed$/),
+  ]);
+});
+
 test('a planted fault is reported with a command for every seed that finds it', async () => {
-  const hasty: Protocol = {
-    ...ring.protocol,
-    boot: (env, disk, clock) => ring.protocol.boot({ ...env, off: ['write-quorum'] }, disk, clock),
-  };
   expect(await soak(oneWrite, hasty)).toEqual({
     failures: 2,
     lines: [

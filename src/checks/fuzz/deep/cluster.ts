@@ -58,10 +58,16 @@ const withOneOrTwoServers: Change = (scenario, rng, { protocol }) => {
 const CHANGES: readonly Change[] = [withDefaults, withOneOrTwoServers];
 const TEST_SEEDS = 1_000_000;
 
-export function drawCluster({ plugin: general, tests, off, settings }: Subject, rng: Rng): Cluster {
+export function drawCluster(
+  { plugin: general, tests, off, settings }: Subject,
+  rng: Rng,
+  prefersDefaults = false,
+): Cluster {
   const test = (settings ? shaped(general, tests, { settings }) : tests)(1 + rng.below(TEST_SEEDS), off);
   const own = test.scenario;
-  const varied = general.protocol.nodes === undefined && rng.once(3) ? rng.pick(CHANGES)(own, rng, general) : own;
+  const change = prefersDefaults ? withDefaults : rng.once(3) ? rng.pick(CHANGES) : null;
+  // Where the nodes follow from the settings, the random tests already vary both together.
+  const varied = change === null || general.protocol.nodes !== undefined ? own : change(own, rng, general);
   const pinned = { ...varied, config: { ...varied.config, ...settings } };
   const chosen = varied !== own && isWorkable(general, pinned) ? pinned : own;
   const plugin = pluginFor(general, chosen);

@@ -31,7 +31,8 @@ export class Search implements Watcher {
   latest: StepKind | null = null;
   private readonly subject: Subject;
   private readonly kinds = new Map<number, StepKind>();
-  private readonly kept: StepKind[] = [];
+  /** The kinds that have a run. A single note counts as a kind too, because most rare combinations of notes are dull. */
+  private readonly kept: { readonly steps: StepKind[]; readonly notes: StepKind[] } = { steps: [], notes: [] };
   private readonly codes = new Map<string, number>();
 
   constructor(subject: Subject, seed: number, fired: Set<string>) {
@@ -40,9 +41,9 @@ export class Search implements Watcher {
     this.fired = fired;
   }
 
-  /** Starts a new cluster, which is the largest of this many. */
-  start(candidates = 1): Walk {
-    const clusters = Array.from({ length: candidates }, () => drawCluster(this.subject, this.rng));
+  /** Starts a new cluster. */
+  start({ largestOf = 1, prefersDefaults = false } = {}): Walk {
+    const clusters = Array.from({ length: largestOf }, () => drawCluster(this.subject, this.rng, prefersDefaults));
     const walk = new Walk(clusters.sort((a, b) => b.scenario.servers.length - a.scenario.servers.length)[0]!, this);
     walk.catchUp();
     return walk;
@@ -50,8 +51,9 @@ export class Search implements Watcher {
 
   /** Continues a run from just after a rare step. */
   resume(): Walk {
-    if (this.kept.length === 0) return this.start();
-    const rarest = Array.from({ length: 4 }, () => this.rng.pick(this.kept)).sort((a, b) => a.uses - b.uses)[0]!;
+    const kept = this.rng.once(3) ? this.kept.steps : this.kept.notes;
+    if (kept.length === 0) return this.start();
+    const rarest = Array.from({ length: 8 }, () => this.rng.pick(kept)).sort((a, b) => a.uses - b.uses)[0]!;
     rarest.uses += 1;
     return rarest.walk!.copy();
   }
@@ -62,11 +64,16 @@ export class Search implements Watcher {
     this.events += 1;
     this.millis += world.now - was.now;
     if (effects.length === 0 || walk.isOver) return;
-    const kind = this.kindOfMoment(walk, was, moment);
-    this.latest = kind;
+    this.latest = this.kindOfMoment(walk, was, moment);
+    this.count(this.latest, walk, this.kept.steps);
+    for (const effect of effects)
+      if (effect.type === 'note') this.count(this.kindAt(this.codeOf(effect.note)), walk, this.kept.notes);
+  }
+
+  private count(kind: StepKind, walk: Walk, kept: StepKind[]): void {
     kind.uses += 1;
-    if (world.seq > MAX_KEPT_EVENTS || kind.uses > 8 || !this.rng.once(kind.uses)) return;
-    if (kind.walk === null) this.kept.push(kind);
+    if (walk.world.seq > MAX_KEPT_EVENTS || !this.rng.once(kind.uses)) return;
+    if (kind.walk === null) kept.push(kind);
     kind.walk = walk.copy();
   }
 
@@ -87,7 +94,11 @@ export class Search implements Watcher {
       const code = this.codeOf(effect.type === 'note' ? effect.note : typeOfMessage(effect.message));
       if (!seen.includes(code)) seen.push(code);
     }
-    const key = seen.reduce((all, code) => all ^ code, (this.codeOf(input) >> 1) + Number(walk.leads(node, was)));
+    const situation = (this.codeOf(input) >> 1) + Number(walk.leads(node, was));
+    return this.kindAt(seen.reduce((all, code) => all ^ code, situation));
+  }
+
+  private kindAt(key: number): StepKind {
     if (!this.kinds.has(key)) this.kinds.set(key, { uses: 0, walk: null });
     return this.kinds.get(key)!;
   }

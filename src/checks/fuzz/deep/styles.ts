@@ -1,5 +1,5 @@
 /** The styles of the deep search. Each yields runs that are ready to end, and is called again until its seed is over. */
-import { drawBorder, drawCrash, repairAll, restartAll, strikeNextStep } from './faults.ts';
+import { drawBorder, drawCrash, faultsOf, repairAll, restartAll, strikeNextStep } from './faults.ts';
 import { deliverLate } from './late.ts';
 import { administer, drawAdministration, request, send, startLoads } from './requests.ts';
 import { pickServer, type Move, type Search } from './search.ts';
@@ -46,6 +46,7 @@ function* sprint(search: Search): ReturnType<Style> {
     walk.wait(20);
     yield walk;
   }
+  yield* branchOut(search, 3);
 }
 
 /** Follows a few requests step by step, and tries a fault at each unusual step on a copy of the run. */
@@ -69,17 +70,26 @@ function* probe(search: Search): ReturnType<Style> {
 }
 
 /** Begins a run, sometimes with the start of the subject's own random test, and then continues from rare steps. */
-function* fork(search: Search, branches = 24): ReturnType<Style> {
+function* fork(search: Search, branches = 12): ReturnType<Style> {
   const { rng } = search;
   const trunk = search.start();
   if (rng.once(3)) trunk.agenda = trunk.cluster.opening;
   else if (rng.once(2)) startLoads(trunk);
   trunk.wait(search.span(50, 400), trunk.cluster.duration / 4);
-  disturb(search, trunk, 6, true);
+  serve(search, trunk, 4);
+  disturb(search, trunk, 4, true);
   yield trunk;
+  yield* branchOut(search, branches);
+}
+
+/** Continues from rare steps. The faults often come at once, before the rare state is over. */
+function* branchOut(search: Search, branches: number): ReturnType<Style> {
+  const { rng } = search;
   for (let left = branches; left > 0; left -= 1) {
     const walk = search.resume();
-    disturb(search, walk, 1 + rng.below(5), rng.once(2));
+    const faults = faultsOf(walk.cluster);
+    while (faults.length > 0 && rng.once(2)) rng.pick(faults)(search, walk);
+    disturb(search, walk, rng.below(5), rng.once(3));
     if (rng.once(6)) outlast(search, walk);
     else walk.wait(search.span(15, 60));
     yield walk;
@@ -114,7 +124,7 @@ function* age(search: Search): ReturnType<Style> {
 /** Isolates one leader after another under load. Each partition takes long to set up, so its copies try several late messages. */
 function* storm(search: Search): ReturnType<Style> {
   const { rng } = search;
-  const walk = search.start(3);
+  const walk = search.start({ largestOf: 4, prefersDefaults: rng.once(2) });
   const { faults, duration } = walk.cluster;
   if (!faults.includes('network')) return yield* fork(search);
   const moves = drawMoves(search, walk);

@@ -201,3 +201,36 @@ test('shards with different test flags are not merged', { tags: 'slow' }, async 
   const { err } = await merge(files);
   expect(err).toMatch(/other\.json: this report was made with the default tests, but the others with --faults crash/);
 });
+
+const DEEP = 'fuzz paxos --deep --off record-promise --seeds 2';
+
+test('fuzz --deep shrinks its find, and the link replays to the violation', { tags: 'slow' }, async () => {
+  const { code, out } = await call(`${DEEP} --workers 1 --json`);
+  const { deep, violation } = JSON.parse(out) as FuzzDocument;
+  expect([code, deep]).toEqual([1, true]);
+  expect(violation!.events).toBeLessThan(violation!.found.events);
+  const replayed = await call(`replay ${violation!.link}`);
+  expect(replayed.out).toMatch(new RegExp(`VIOLATED +${violation!.law}: event ${violation!.events},`));
+});
+
+test('deep shards merge with each other, but not with ordinary ones', { tags: 'slow' }, async () => {
+  const whole = JSON.parse((await call(`${DEEP} --workers 1 --no-shrink --json`)).out) as FuzzDocument;
+  const files = await shardsOf(DEEP, 2);
+  const { deep: _, ...older } = JSON.parse(files['1.json']!) as FuzzDocument;
+  const { err, document } = await merge({ ...files, 'older.json': JSON.stringify(older) });
+  expect(document).toMatchObject({ deep: true, violation: whole.violation, shards: { missing: [], doubled: [] } });
+  expect(err).toContain('older.json: this report was made without --deep, but the others with it');
+});
+
+test.each(['--faults crash', '--every 1s', '--plan faults.txt'])('fuzz --deep rejects %s', async (flag) => {
+  const { code, err } = await call(`fuzz paxos --deep ${flag}`);
+  expect([code, err]).toEqual([2, expect.stringContaining(`cannot be combined with ${flag.split(' ')[0]}`)]);
+});
+
+test('fuzz --deep rejects a protocol that declares no faults for it', async () => {
+  const paxos = await plugins.find(({ name }) => name === 'paxos')!.load();
+  const tests = await paxos.randomTests();
+  const load = async () => ({ ...paxos, randomTests: async () => (seed: number) => tests(seed, []) });
+  const { code, err } = await commandLine('fuzz paxos --deep', { plugins: [{ name: 'paxos', load }] });
+  expect([code, err]).toEqual([2, expect.stringContaining('--deep works only with the built-in protocols')]);
+});

@@ -73,4 +73,4 @@ export const recoveryTests: RandomTests = (seed, off) => {
   );
 };
 recoveryTests.audit = recoveryAudit;
-recoveryTests.deep = { faults: allFaults };
+recoveryTests.deep = { faults: allFaults, calmBeforeAudit: 3_000 };

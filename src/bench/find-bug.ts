@@ -1,0 +1,62 @@
+/** Leaves one correction out of a subject's random tests, and searches for the bug that it fixed. */
+import { splitAtAudit } from '#checks/fuzz/auditor.ts';
+import { DeepFuzzer } from '#checks/fuzz/deep/deep-fuzzer.ts';
+import { Fuzzer, type FoundViolation } from '#checks/fuzz/fuzzer.ts';
+import { findNamedPackets, withMatchedPackets } from '#checks/fuzz/packet-lines.ts';
+import { Run } from '#checks/fuzz/run.ts';
+import { permittedScript } from '#kernel/schedule.ts';
+import { withUncorrected } from '#model/corrections.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { RandomTests } from '#model/random-test.ts';
+
+export interface BugSearch {
+  readonly found: FoundViolation | null;
+  readonly events: number;
+  /** The seeds that threw, or whose failure also occurs with the correction. */
+  readonly otherFailures: readonly number[];
+}
+
+export async function findBug(
+  plugin: ProtocolPlugin,
+  correction: string,
+  isDeep: boolean,
+  seeds: Iterable<number>,
+): Promise<BugSearch> {
+  const corrected = await plugin.randomTests();
+  const generate: RandomTests = (seed, off) => {
+    const test = corrected(seed, off);
+    return { ...test, scenario: withUncorrected(test.scenario, [correction]) };
+  };
+  const tests = Object.assign(generate, corrected);
+  const otherFailures: number[] = [];
+  let events = 0;
+  for (const seed of seeds) {
+    const fuzzer = new (isDeep ? DeepFuzzer : Fuzzer)(plugin, tests, { off: [], from: seed, step: 1 });
+    fuzzer.last = seed;
+    try {
+      const found = fuzzer.advance(Infinity);
+      if (found !== null && passesWhenCorrected(plugin, tests, found))
+        return { found, events: events + fuzzer.tally.events, otherFailures };
+      if (found !== null) otherFailures.push(seed);
+    } catch {
+      otherFailures.push(seed);
+    }
+    events += fuzzer.tally.events;
+  }
+  return { found: null, events, otherFailures };
+}
+
+/** Replays the same faults with all corrections. These may shift the failure, so the replay gets more events. */
+function passesWhenCorrected(
+  plugin: ProtocolPlugin,
+  { audit }: RandomTests,
+  { trace, verdict }: FoundViolation,
+): boolean {
+  const { protocol } = plugin;
+  const [script, auditAt] = splitAtAudit(trace.script);
+  const [scenario, clock] = withMatchedPackets(withUncorrected(trace.scenario), findNamedPackets(protocol, trace));
+  const scheduler = script.length === 0 ? clock : permittedScript(protocol, scenario, script);
+  const options = { properties: [verdict.property], ...(auditAt === null ? { most: 2 * trace.length } : { audit }) };
+  const run = new Run(plugin, { scenario, until: auditAt ?? Infinity }, scheduler, new Set(), options);
+  return run.advance(Infinity)!.violation === null;
+}
