@@ -5,7 +5,7 @@ import type { ChoiceOf } from '#model/choice.ts';
 import { clientsIn, freeClientNames } from '#model/clients.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Cluster } from './cluster.ts';
-import { drawDuration, pickServer, type Search } from './search.ts';
+import { drawDuration, pickLeader, pickServer, type Search } from './search.ts';
 import type { Walk } from './walk.ts';
 
 type Request = ChoiceOf<'request'>;
@@ -65,7 +65,7 @@ export function drawAdministration(search: Search, walk: Walk): readonly Request
   const { rng } = search;
   const { administration, operations, plugin, scenario } = walk.cluster;
   if (operations.length > 0 && (administration === undefined || rng.once(3))) return [rng.pick(rng.pick(operations))];
-  const node = pickServer(search, walk);
+  const node = (rng.once(2) ? pickLeader : pickServer)(search, walk);
   return (administration?.(rng, scenario) ?? []).map((command) =>
     plugin.protocol.operates?.(command) ? { type: 'request', node, command } : fromClient(search, walk, command),
   );

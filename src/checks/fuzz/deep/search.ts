@@ -127,6 +127,12 @@ export function pickServer({ rng }: Search, walk: Walk): NodeId {
   return rng.pick([any, walk.busy, receiver, leaders.length > 0 ? rng.pick(leaders) : any]);
 }
 
+/** Picks any server if there is no leader. */
+export function pickLeader(search: Search, walk: Walk): NodeId {
+  const leaders = walk.leaders();
+  return leaders.length > 0 ? search.rng.pick(leaders) : pickServer(search, walk);
+}
+
 /** How long a fault lasts: anything from one message delay to half of the subject's random test. */
 export function drawDuration(search: Search, { cluster }: Walk): Millis {
   return search.span(20, cluster.duration / 2);

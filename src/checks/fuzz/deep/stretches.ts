@@ -34,11 +34,17 @@ function waitForUnusualStep(search: Search, walk: Walk): void {
 export function outlast(search: Search, walk: Walk): void {
   const { duration } = walk.cluster;
   walk.agenda = [];
-  walk.wait(120, duration / 4);
+  walk.wait(80, duration / 4);
+  for (let left = 4; left > 0 && isLeaderless(walk); left -= 1) walk.wait(30, duration / 8);
   serve(search, walk, 2);
   repairAll(walk);
   walk.wait(20 + walk.world.packets.length, duration / 8);
   serve(search, walk, 2);
+}
+
+/** Whether the cluster has had a leader, and now has none that is running. */
+export function isLeaderless(walk: Walk): boolean {
+  return walk.hasHadLeader && walk.leaders().every((id) => walk.world.nodes[id]!.status !== 'up');
 }
 
 export function serve(search: Search, walk: Walk, requests: number): void {

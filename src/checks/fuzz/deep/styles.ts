@@ -2,8 +2,8 @@
 import { drawBorder, drawCrash, faultsOf, repairAll, restartAll, strikeNextStep } from './faults.ts';
 import { deliverLate } from './late.ts';
 import { administer, drawAdministration, request, send, startLoads } from './requests.ts';
-import { pickServer, type Move, type Search } from './search.ts';
-import { disturb, drawMoves, outlast, serve, waitForReplies } from './stretches.ts';
+import { pickLeader, pickServer, type Move, type Search } from './search.ts';
+import { disturb, drawMoves, isLeaderless, outlast, serve, waitForReplies } from './stretches.ts';
 import type { Walk } from './walk.ts';
 
 export type Style = (search: Search) => Generator<Walk, void>;
@@ -61,7 +61,7 @@ function* probe(search: Search): ReturnType<Style> {
       const branch = strikeNextStep(search, walk);
       if (branch === null) continue;
       if (rng.once(3)) disturb(search, branch, 2, false);
-      if (branch.agenda.length > 0 && rng.once(2)) outlast(search, branch);
+      if (branch.agenda.length > 0 && (isLeaderless(branch) || rng.once(3))) outlast(search, branch);
       else branch.wait(25);
       yield branch;
     }
@@ -73,9 +73,14 @@ function* probe(search: Search): ReturnType<Style> {
 function* fork(search: Search, branches = 12): ReturnType<Style> {
   const { rng } = search;
   const trunk = search.start();
-  if (rng.once(3)) trunk.agenda = trunk.cluster.opening;
-  else if (rng.once(2)) startLoads(trunk);
-  trunk.wait(search.span(50, 400), trunk.cluster.duration / 4);
+  const { opening, duration } = trunk.cluster;
+  if (opening.length > 0 && rng.once(2)) {
+    trunk.agenda = opening;
+    trunk.wait(search.span(200, 1_600), duration);
+  } else {
+    if (rng.once(2)) startLoads(trunk);
+    trunk.wait(search.span(50, 400), duration / 4);
+  }
   serve(search, trunk, 4);
   disturb(search, trunk, 4, true);
   yield trunk;
@@ -134,7 +139,7 @@ function* storm(search: Search): ReturnType<Style> {
     walk.act({ type: 'loss', probability: rng.pick([0.05, 0.15, 0.3]) });
     walk.wait(50 + rng.below(150) + walk.world.packets.length);
     walk.act({ type: 'loss', probability: 0 });
-    const isolated = walk.leaders().length > 0 ? rng.pick(walk.leaders()) : pickServer(search, walk);
+    const isolated = pickLeader(search, walk);
     const links = drawBorder(search, walk, isolated);
     if (links.length > 0) walk.act({ type: 'holdLink', links });
     for (let left = 3; left > 0; left -= 1) {

@@ -36,6 +36,7 @@ export class Walk {
   time: Millis;
   /** The server that did something last. */
   busy: NodeId;
+  hasHadLeader: boolean;
   private readonly watcher: Watcher;
   private readonly clock: Scheduler;
 
@@ -50,6 +51,7 @@ export class Walk {
     this.arrived = original?.arrived.slice() ?? [];
     this.agenda = original?.agenda ?? [];
     this.time = original?.time ?? 1;
+    this.hasHadLeader = original?.hasHadLeader ?? false;
     this.busy = original?.busy ?? scenario.servers[0]!;
   }
 
@@ -127,6 +129,7 @@ export class Walk {
       this.arrived.push(packet);
     if (world.links !== was.links || choice.type === 'reset') this.forgetDropped(choice);
     if (moment.effects.length > 0 && this.cluster.scenario.servers.includes(node!)) this.busy = node!;
+    this.hasHadLeader ||= this.leads(this.busy);
     this.watcher.see(this, moment, was);
   }
 
