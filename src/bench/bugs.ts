@@ -55,7 +55,7 @@ async function measure(
   function* seeds(): Generator<number> {
     for (let seed = FIRST_SEED; seconds() < limit; seed += 1) yield seed;
   }
-  const { found, events, otherFailures } = await findBug(plugin, bug, isDeep, seeds());
+  const { found, events, otherFailures } = await findBug(plugin, bug, seeds(), { isDeep });
   const count = `${events.toLocaleString(FIXED_LANGUAGE)} events`;
   const others = otherFailures.length === 0 ? '' : `; other failures with seeds ${otherFailures.join(', ')}`;
   if (found === null || seconds() > limit) return { isFound: false, text: `not found in ${count}${others}` };

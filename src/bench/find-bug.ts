@@ -1,7 +1,7 @@
 /** Leaves one correction out of a subject's random tests, and searches for the bug that it fixed. */
 import { splitAtAudit } from '#checks/fuzz/auditor.ts';
 import { DeepFuzzer } from '#checks/fuzz/deep/deep-fuzzer.ts';
-import { Fuzzer, type FoundViolation } from '#checks/fuzz/fuzzer.ts';
+import { Fuzzer, type FoundViolation, type FuzzerOptions } from '#checks/fuzz/fuzzer.ts';
 import { findNamedPackets, withMatchedPackets } from '#checks/fuzz/packet-lines.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { permittedScript } from '#kernel/schedule.ts';
@@ -19,8 +19,8 @@ export interface BugSearch {
 export async function findBug(
   plugin: ProtocolPlugin,
   correction: string,
-  isDeep: boolean,
   seeds: Iterable<number>,
+  { isDeep, ...options }: { readonly isDeep: boolean } & Pick<FuzzerOptions, 'shape'>,
 ): Promise<BugSearch> {
   const corrected = await plugin.randomTests();
   const generate: RandomTests = (seed, off) => {
@@ -31,7 +31,7 @@ export async function findBug(
   const otherFailures: number[] = [];
   let events = 0;
   for (const seed of seeds) {
-    const fuzzer = new (isDeep ? DeepFuzzer : Fuzzer)(plugin, tests, { off: [], from: seed, step: 1 });
+    const fuzzer = new (isDeep ? DeepFuzzer : Fuzzer)(plugin, tests, { ...options, off: [], from: seed, step: 1 });
     fuzzer.last = seed;
     try {
       const found = fuzzer.advance(Infinity);

@@ -116,7 +116,7 @@ function readsAndWrites(
     hasDuplicates: false,
     hasInitialDisks: false,
   });
-  const keys = plan?.keys?.length ? plan.keys : ['x', 'x', 'y', rng.pick([...'abcdefghijklmnopqrstuvwz'])];
+  const keys = plan?.keys?.length ? plan.keys : ['x', 'x', 'y', rng.pick('abcdefghijklmnopqrstuvwz'.split(''))];
   return Array.from({ length: 12 }, (_, index) => [
     plan?.read?.(rng.pick(keys)),
     plan?.write?.(rng.pick(keys), `${100 + index}`),
