@@ -34,6 +34,17 @@ sweep(['primary-sync', 'primary-async'])('with %s, a failover completes with the
   expect(values(settings, plan, 'failover-outlasts-timeout')).toEqual([]);
 });
 
+sweep([
+  ['cache', { cache: true }],
+  ['s1a', { replication: 'primary-sync' }],
+] as const)('a router leaves the crashed %s although its users give up first', (node, more) => {
+  const settings = { routers: 1, clientTimeout: 200, ...more };
+  const reads = [3, 4, 5].map((second) => `${second}s request c1 get /x`).join('; ');
+  const plan = `1s request c1 post /x; 1500ms crash ${node}; ${reads}`;
+  expect(values(settings, plan).slice(0, 2)).toEqual(['c1.1', 'c1.1']);
+  expect(values(settings, plan, 'timeout-outlasts-request')).toEqual(['c1.1']);
+});
+
 describe('an asynchronous failover', { tags: 'slow' }, () => {
   const CORRECTION = 'failover-keeps-monitor-commands';
   const ASYNC = { replication: 'primary-async', copies: 2, routers: 1 };

@@ -6,5 +6,5 @@ export const subject: SubjectDescription = {
   featured: ['leader-crash', 'hot-key', 'retry-storm', 'cold-cache', 'lost-write'],
   groups: { failures: ['hot-key', 'retry-storm'], advanced: ['restore-backup'] },
   guarantees: ['leader-crash', 'hot-key', 'retry-storm'],
-  limits: ['lost-write', 'hot-key', 'cold-cache', null, null],
+  limits: ['lost-write', 'hot-key', 'cold-cache', null],
 };

@@ -3,6 +3,7 @@ import { withField } from '#base/copies.ts';
 import { valuesOf, withoutValue, withValue } from '#base/sorted-map.ts';
 import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import { responseTo, type LoadResponse } from '#protocols/shared/load/node/wire.ts';
+import { lacks } from './corrections.ts';
 import { isChunkKey, ownerOf, slotOf } from './layout.ts';
 import type { Job, RouterTurn } from './router-state.ts';
 import { delayBetweenZones, storeConfig } from './settings.ts';
@@ -124,12 +125,12 @@ export function resendOverdue(turn: RouterTurn): void {
   const { state, clock } = turn;
   let [expired, denied, resent] = [0, 0, 0];
   for (const job of valuesOf(state.jobs)) {
-    if (job.request.deadline <= clock) {
-      endCall(turn, job);
-      if (!isChunkKey(job.call.command.key)) expired += 1;
+    if (job.isAbandoned || job.request.deadline <= clock) {
+      abandon(turn, job);
+      if (!job.isAbandoned && !isChunkKey(job.call.command.key)) expired += 1;
     } else if (job.due > clock || resent >= MOST_RESENDS) continue;
     else if (job.to === CACHE) {
-      state.avoided = withField(state.avoided, CACHE, clock + AVOID_MS);
+      leaveSilentNode(turn, job);
       nextCall(turn, job, { op: 'get', key: job.request.payload.key });
       resent += 1;
     } else if (job.isPaused || onTimeout(turn, job)) {
@@ -141,12 +142,27 @@ export function resendOverdue(turn: RouterTurn): void {
   if (denied > 0) turn.note('router-budget-spent', { count: denied });
 }
 
+/** A call's first attempt still runs to its timeout, because nothing else tells the router that a node is silent. */
+function abandon(turn: RouterTurn, job: Job): void {
+  const { state, clock } = turn;
+  if (job.sends !== 1 || job.isPaused || lacks(state.env, 'timeout-outlasts-request')) return endCall(turn, job);
+  if (job.due <= clock) {
+    leaveSilentNode(turn, job);
+    endCall(turn, job);
+  } else if (!job.isAbandoned) state.jobs = withValue(state.jobs, job.call.tag, { ...job, isAbandoned: true });
+}
+
+function leaveSilentNode(turn: RouterTurn, { to, call, shard }: Job): void {
+  const { state, clock } = turn;
+  if (to === CACHE || isLocalRead(turn, call)) state.avoided = withField(state.avoided, to, clock + AVOID_MS);
+  else replaceLeader(turn, shard, to, null);
+}
+
 /** Returns false if the budget allows no resend. The call then waits for another timeout. */
 function onTimeout(turn: RouterTurn, job: Job): boolean {
   const { state, clock } = turn;
   const { routerRetryBudget } = storeConfig(state.env);
-  if (isLocalRead(turn, job.call)) state.avoided = withField(state.avoided, job.to, clock + AVOID_MS);
-  else replaceLeader(turn, job.shard, job.to, null);
+  leaveSilentNode(turn, job);
   if (routerRetryBudget === 0) return true;
   const isAllowed = state.tokens >= RETRY_COST;
   if (isAllowed) state.tokens -= RETRY_COST;

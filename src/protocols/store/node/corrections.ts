@@ -14,6 +14,10 @@ export const STORE_CORRECTIONS = {
     since: 8,
     text: 'A leader answers a long backlog of calls in messages that keep it and the routers within the limit on the effects of one step.',
   },
+  'timeout-outlasts-request': {
+    since: 8,
+    text: 'A router leaves a silent copy or cache even if its users give up before its own timeout.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof STORE_CORRECTIONS>();

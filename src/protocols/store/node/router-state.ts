@@ -21,6 +21,8 @@ export interface Job {
   /** It waits either for a reply or for the end of a pause, until `due`. */
   readonly isPaused: boolean;
   readonly due: Millis;
+  /** Set once its user has stopped waiting. It is then neither resent nor answered. */
+  readonly isAbandoned?: true;
   /** Present while it waits for the calls for a file's chunks. `item` is the file that was read, or null for a write. */
   readonly file?: { readonly item: Item | null; readonly pending: number; readonly generation: number | null };
 }

@@ -112,6 +112,7 @@ function writeAfterRead(turn: RouterTurn, job: Job, token: number, item: Item | 
 function onReply(turn: RouterTurn, from: NodeId, { id, tag, outcome }: Reply): void {
   const job = valueAt(turn.state.jobs, tag);
   if (job === undefined || job.call.id !== id) return;
+  if (job.isAbandoned) return endCall(turn, job);
   const { command } = job.call;
   if (outcome.status === 'not-leader') {
     replaceLeader(turn, job.shard, from, outcome.leader);

@@ -37,7 +37,6 @@ const storeEnglish = {
     'with asynchronous replication, a failover loses acknowledged writes',
     'more shards do not help a single hot key',
     'retries or an empty cache can keep a healthy shard overloaded',
-    'if users give up before the router’s timeout, a router never leaves a copy that has crashed',
     'service times are settings, so latencies and capacities say nothing about a real product',
   ],
   rules: { ...rules, 'report-failures': proxyEnglish.rules['report-failures'], ...loadEnglish.rules },

@@ -36,7 +36,6 @@ export const table = translate<typeof storeStrings>('store', {
     '使用异步复制时，故障切换会丢失已确认的写入',
     '增加分片解决不了单个热点键的问题',
     '重试或空缓存可能让健康的分片持续过载',
-    '如果用户在路由器超时之前就放弃，路由器会一直访问已崩溃的副本',
     '处理时间是设定值，所以延迟和容量不代表任何真实产品',
   ],
   rules: { ...rules, 'report-failures': proxyChinese.rules['report-failures'], ...loadChinese.rules },
