@@ -74,8 +74,8 @@ export interface AuditPlan {
   readonly write?: (key: string, value: string) => string;
   /** Commands that must succeed in this order, such as membership changes. */
   readonly administration?: readonly string[];
-  /** Faults and requests that a seed's own run cannot have, because they may violate the property `risks` by design. */
-  readonly drill?: { readonly risks: string; readonly plan: (rng: Rng) => readonly Planned[] };
+  /** Further faults and requests, after which the audit must pass again. They may violate the property `risks` by design. */
+  readonly drill?: { readonly risks?: string; readonly plan: (rng: Rng) => readonly Planned[] };
   /** For a result that the acknowledged writes rule out, returns one that they allow. */
   readonly correctResult?: ((key: string, result: Plain) => Plain | undefined) | undefined;
 }

@@ -1,10 +1,11 @@
-/** Consensus and commit protocols are checked by their responses, data and settings, even if all their claims are correct. */
+/** Protocols are checked by their responses, data and settings, even if all their claims are correct. */
 import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import { PluginSpace } from '#checks/explore/plugin/space.ts';
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Params } from '#model/protocol.ts';
+import { plugins } from '#protocols/index.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import type { State as MultiPaxosState } from '#protocols/multi-paxos/node/state.ts';
 import paxos from '#protocols/paxos/index.ts';
@@ -12,6 +13,8 @@ import type { State as PaxosState } from '#protocols/paxos/node/state.ts';
 import raft from '#protocols/raft/index.ts';
 import type { Machine } from '#protocols/shared/client/node/machine.ts';
 import type { ClientMessage } from '#protocols/shared/client/node/wire.ts';
+import type { ResourceMessage } from '#protocols/shared/locks/node/resource.ts';
+import sharded from '#protocols/sharded/index.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
@@ -173,4 +176,30 @@ describe.each([
 test('a ZAB leader that snapshots its history instead of delivering it does not violate SameState', () => {
   const parts = { servers: 1, off: ['snapshot-only-committed'], disks: { n1: { log: ['1.1', '1.2'] } } };
   expect(violationsOf(zab, '500ms request c1 get x', parts)).not.toHaveProperty('SameState');
+});
+
+describe('the history of the clients exposes wrong data behind correct claims', { tags: 'slow' }, () => {
+  const isViolated = (plugin: ProtocolPlugin, plan: string): boolean =>
+    planOutcome(plugin, plan, { clients: 2 })
+      .record.verdicts()
+      .violated.some(({ property }) => property === 'linearizability');
+
+  test('in the sharded store', () => {
+    const plan = '1s request c1 put x 1; 3s request c2 get x';
+    expect([sharded, findingNothing(sharded)].map((plugin) => isViolated(plugin, plan))).toEqual([false, true]);
+  });
+
+  test.each(plugins.filter(({ family }) => family === 'locks'))('in $name', async (source) => {
+    const plugin = await source.load();
+    const planted = withBug<unknown, ResourceMessage>(plugin, ([state, effects]) => [
+      state,
+      effects.map((effect) =>
+        effect.type === 'send' && effect.message.type === 'ResourceWrite'
+          ? { ...effect, message: { ...effect.message, value: `${effect.message.value} extra` } }
+          : effect,
+      ),
+    ]);
+    const plan = '1s request c1 cycle x; 4s request c2 cycle x; 6s heal';
+    expect([plugin, planted].map((one) => isViolated(one, plan))).toEqual([false, true]);
+  });
 });

@@ -27,6 +27,7 @@ import type { ClientState } from '#protocols/shared/client/node/client.ts';
 import { opOf } from '#protocols/shared/kit/node/command.ts';
 import type { Reads } from '#protocols/shared/transactions/node/operations.ts';
 import store from '#protocols/store/index.ts';
+import type { Message as StoreMessage } from '#protocols/store/node/wire.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { auditPlan, withStep } from '#testing/audits.ts';
@@ -114,6 +115,22 @@ describe('the audit alone catches', () => {
     expect(await auditPlan(plugin, plan, parts)).toMatchObject({ failure: null, obstacle: null });
     const { failure } = await auditPlan(plugin, plan, { ...parts, uncorrected: [correction] });
     expect(failure).toMatchObject({ check: 'succeeds' });
+  });
+
+  test('a copy of a shard that would serve no data if it took over', async () => {
+    const empty = { status: 'ok', item: null } as const;
+    const planted = withStep<unknown, StoreMessage>(store, (state, input, step) => {
+      if (input.type !== 'message' || input.from === 's1a' || input.message.type !== 'Replies')
+        return step(state, input);
+      const replies = input.message.replies.map((one) =>
+        one.outcome.status === 'ok' ? { ...one, outcome: empty } : one,
+      );
+      return step(state, { ...input, message: { ...input.message, replies } });
+    });
+    const parts = { seed: 3, settings: { shards: 1, replication: 'primary-sync', rate: 1 } };
+    const plan = '1s request c1 post /x';
+    expect(await auditPlan(store, plan, parts)).toMatchObject({ failure: null, obstacle: null });
+    expect((await auditPlan(planted, plan, parts)).failure).toMatchObject({ check: 'returns', result: null });
   });
 
   test('ZAB reads that find nothing', async () => {
@@ -362,4 +379,11 @@ test('a replay checks the expectation again, instead of repeating the verdict', 
 test('a plan cannot contain audit lines', () => {
   expect(assemble(raft, { plan: ['1s audit'] }).loadErrors).toHaveLength(1);
   expect(() => parsePlan('1s audit 5 returns {')).toThrow(/only be written by random tests/);
+});
+
+test('a file that an asynchronous failover has damaged is written again, and does not fail the audit', async () => {
+  const settings = { shards: 2, copies: 2, replication: 'primary-async', deduplication: true, rate: 1 };
+  const writes = ['a', 'b', 'c', 'd'].map((key) => `1s request c1 post /${key}`).join('; ');
+  const plan = `1s cut s1a-s1b; ${writes}; 1200ms crash s1a; 4s heal`;
+  expect(await auditPlan(store, plan, { settings })).toMatchObject({ failure: null, obstacle: null });
 });

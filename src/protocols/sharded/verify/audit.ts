@@ -3,9 +3,10 @@ import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { Operation } from '#model/operation.ts';
 import { allGroups, membersOf } from '#protocols/sharded/node/layout.ts';
 import { keyValueAudit, leavesMajority } from '#protocols/shared/client/verify/audit.ts';
-import { timesLongest } from '#protocols/shared/kit/verify/audit.ts';
+import { failoverDrill, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
 import { isTransaction, type Reads } from '#protocols/shared/transactions/node/operations.ts';
 import { transactionAudit } from '#protocols/shared/transactions/verify/audit.ts';
+import { leaderIn, type ShardedWorld } from './records.ts';
 
 export function shardedAudit(run: AuditedRun): AuditPlan {
   const { env } = run;
@@ -25,6 +26,7 @@ export function shardedAudit(run: AuditedRun): AuditPlan {
     patience: 10_000 + timesLongest(run, 5, 'voteTimeout', 'poll'),
     servers: env.servers,
     isRouted: true,
+    drill: failoverDrill(() => allGroups(env).flatMap((group) => leaderIn(run.world as ShardedWorld, group) ?? [])),
     tolerates: (down) => allGroups(env).every((group) => leavesMajority(membersOf(env, group), down)),
     correctResult(key, result) {
       if (!uses(key, 'add')) return texts.correctResult!(key, result);

@@ -1,13 +1,16 @@
 /** The store's audit: every key can be read and written through the balancer, and holds its last protected write. */
+import { entriesOf, lookUp } from '#base/persistent-map.ts';
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { Choice } from '#model/choice.ts';
 import { leavesMajority } from '#protocols/shared/client/verify/audit.ts';
-import { countRequests, loadResets } from '#protocols/shared/kit/verify/audit.ts';
+import { countRequests, failoverDrill, loadResets, request } from '#protocols/shared/kit/verify/audit.ts';
 import { possibleEndings } from '#protocols/shared/kit/verify/final-values.ts';
-import { RESEND_INTERVAL_MS, shardTimeout } from '#protocols/store/node/calls.ts';
+import { workConfig } from '#protocols/shared/load/node/settings.ts';
+import type { Replica } from '#protocols/store/node/replica.ts';
 import { delayBetweenZones, hasPrimaries, storeConfig } from '#protocols/store/node/settings.ts';
 import { BALANCER, proxyConfigOf, roleOf, topologyOf } from '#protocols/store/node/topology.ts';
 import type { Item, Operation } from '#protocols/store/node/wire.ts';
+import { machineOf, replicaAt } from './leaders.ts';
 
 const LATENCY_MS = 2;
 
@@ -25,17 +28,16 @@ export function storeAudit(run: AuditedRun): AuditPlan {
       ];
     });
   return {
-    obstacle: hasTightTimeouts(run) ? 'settings' : null,
+    obstacle: hasTightTimeouts(run) || hasShortQueues(run) ? 'settings' : null,
     patience: 10_000 + (config.cache ? 2 * config.cacheTtl : 0),
     servers: [BALANCER],
     tolerates: (down) =>
       !hasPrimaries(config) &&
-      // A router leaves a silent copy only after its own timeout, which needs a request that lasts as long.
-      shardTimeout(env) + RESEND_INTERVAL_MS < Number(env.config['clientTimeout']) &&
       down.every((id) => roleOf(id) === 'storage') &&
       topologyOf(env.config).shards.every((copies) => leavesMajority(copies, down)),
     resets: [{ type: 'latency', latency: [1, LATENCY_MS] }, ...loadResets(run, 'disk', 'slowdown', 'fail')],
-    repairs: clockCorrections(run),
+    repairs: [...clockCorrections(run), ...repeatedUploads(run)],
+    drill: failoverDrill(() => currentLeaders(run).map((leader) => leader.env.self)),
     keys: [...new Set(['k1', ...operations.map(({ command }) => (command as Operation).key)])],
     read: (key) => `get /${key}`,
     write: (key) => `post /${key}`,
@@ -47,6 +49,27 @@ export function storeAudit(run: AuditedRun): AuditPlan {
         : (writes[0]?.returned?.result ?? null);
     },
   };
+}
+
+function currentLeaders({ env, world }: AuditedRun): readonly Replica[] {
+  return env.servers.flatMap((id) => replicaAt(world, id) ?? []).filter(({ tenure }) => tenure !== null);
+}
+
+/**
+ * An asynchronous failover or a restore with skewed clocks can take a chunk from a file, which must then be written again.
+ * With any other cause, `NoDanglingReferences` has already been violated.
+ */
+function repeatedUploads(run: AuditedRun): readonly Choice[] {
+  const { env } = run;
+  const { deduplication, replication } = storeConfig(env);
+  if (!deduplication || (replication !== 'primary-async' && countRequests(run, 'restore') === 0)) return [];
+  const machines = currentLeaders(run).map(machineOf);
+  const isSettled = machines.length === topologyOf(env.config).shards.length;
+  if (!isSettled || machines.some(({ awaited }) => awaited.length > 0)) return [];
+  const isIntact = ({ chunks = [], value }: Item): boolean =>
+    chunks.every((chunk) => machines.some((machine) => lookUp(machine.chunks, chunk)?.holders.includes(value)));
+  const files = machines.flatMap(({ items }) => entriesOf(items));
+  return files.filter(([, file]) => !isIntact(file)).map(([key]) => request(env.clients[0]!, `post /${key}`));
 }
 
 /** A request's deadline is a time on the sender's clock, so a server whose clock is far enough ahead drops every request. */
@@ -68,4 +91,11 @@ function hasTightTimeouts({ env }: AuditedRun): boolean {
   return (
     calls * call > Math.min(proxyConfigOf(env).pool.responseTimeoutMs || Infinity, Number(env.config['clientTimeout']))
   );
+}
+
+/** Whether the chunks of one file, which are sent together, can overflow an idle shard's queue. */
+function hasShortQueues({ env }: AuditedRun): boolean {
+  const { deduplication, chunksPerFile } = storeConfig(env);
+  const { workers, queueLimit } = workConfig(env);
+  return deduplication && queueLimit > 0 && chunksPerFile > workers + queueLimit;
 }
