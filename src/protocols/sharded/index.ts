@@ -16,7 +16,7 @@ import { sharded } from './sharded.ts';
 import { SHARDED_TIMERS } from './node/state.ts';
 import { shardedView } from './view/view.ts';
 import { shardedStrings } from './strings/en.ts';
-import { withOlderPremise } from '#protocols/shared/kit/verify/older-checks.ts';
+import { olderChecks } from './verify/older-checks.ts';
 
 export default definePlugin({
   protocol: sharded,
@@ -24,7 +24,7 @@ export default definePlugin({
   notes: SHARDED_NOTES,
   observer: shardedObserver,
   properties: SHARDED_PROPERTIES,
-  olderChecks: { adjust: withOlderPremise(100, 2) },
+  olderChecks,
   diskModel: shardedDiskModel,
   rules: SHARDED_RULES,
   spec: shardedSpec,

@@ -1,10 +1,12 @@
 /** The checker that a protocol imports when it uses Raft as its log. */
 import type { Plain } from '#model/protocol.ts';
+import type { Moment } from '#model/world.ts';
+import { claims } from '#protocols/shared/kit/verify/properties.ts';
 import { propertiesNamed, notesOfGroup, type GroupChecker } from '#protocols/shared/kit/verify/group.ts';
 import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';
 import { entryAt } from '#protocols/raft/node/log.ts';
 import { GROUP_NOTES } from '#protocols/raft/node/notes.ts';
-import { RAFT_TIMERS, type ServerState } from '#protocols/raft/node/state.ts';
+import { RAFT_TIMERS, type Claims, type ServerState } from '#protocols/raft/node/state.ts';
 import { raftDiskModel } from './disk-model.ts';
 import { RAFT_PROPERTIES } from './properties.ts';
 import { NOTHING, observeClaims, type RaftObserved } from './observer.ts';
@@ -43,4 +45,11 @@ export function appliedEntries(
     if (entry !== null) entries.push({ index, command: entry.kind === 'command' ? entry.command : null });
   }
   return entries;
+}
+
+/** For `appliedEntries`: a member that has crashed within this step may have acted on the entries that it committed in it. */
+export function memberAtCrash(moment: Moment<RaftState, RaftMessage, RaftDisk>): RaftState | undefined {
+  const log = moment.world.nodes[moment.node!]?.durable?.log;
+  const lastApplied = [...claims<Claims['commits']>(moment, 'commits')].at(-1)?.index;
+  return log === undefined || lastApplied === undefined ? undefined : ({ log, lastApplied } as RaftState);
 }

@@ -7,7 +7,7 @@ import type { NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { updateSince, type Since } from '#protocols/shared/kit/verify/liveness.ts';
-import { appliedEntries, raftGroupChecker, type RaftObserved } from '#protocols/raft/verify/group.ts';
+import { appliedEntries, memberAtCrash, raftGroupChecker, type RaftObserved } from '#protocols/raft/verify/group.ts';
 import { allGroups } from '#protocols/sharded/node/layout.ts';
 import { applied, emptyMachine } from '#protocols/sharded/node/machine.ts';
 import { isMoving } from '#protocols/sharded/node/shards.ts';
@@ -98,7 +98,7 @@ export function observeLogs(observed: ShardedObserved, moment: ShardedMoment, wa
       raftIn(group).moment(moment),
       raftIn(group).world(was),
     );
-  return groups.reduce((next, group) => observeApplied(next, moment, group), { ...begun, raft, fresh: NOTHING });
+  return groups.reduce((next, group) => observeApplied(next, moment, was, group), { ...begun, raft, fresh: NOTHING });
 }
 
 /** The observations of one group, for Raft's properties and log grid. */
@@ -115,9 +115,15 @@ function withGroups(observed: ShardedObserved, { world }: ShardedMoment): Sharde
 }
 
 /** Observes the entries that the acting server has applied before any other server. */
-function observeApplied(observed: ShardedObserved, { node, world }: ShardedMoment, group: GroupId): ShardedObserved {
-  const state = memoryOf(world.nodes[node!]);
-  const raft = state?.groups[group]?.raft;
+function observeApplied(
+  observed: ShardedObserved,
+  moment: ShardedMoment,
+  was: ShardedWorld,
+  group: GroupId,
+): ShardedObserved {
+  const after = memoryOf(moment.world.nodes[moment.node!]);
+  const state = after ?? memoryOf(was.nodes[moment.node!]);
+  const raft = after === null ? memberAtCrash(raftIn(group).moment(moment)) : after.groups[group]?.raft;
   const known = observed.groups[group];
   if (state === null || raft === undefined || known === undefined) return observed;
   let next = observed;

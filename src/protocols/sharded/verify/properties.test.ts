@@ -6,6 +6,7 @@ import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Effect, Fact, Plain } from '#model/protocol.ts';
 import type { Entry, ServerState as RaftState } from '#protocols/raft/node/state.ts';
+import { planResults } from '#testing/correction-pair.ts';
 import { describe, expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
 import type { NewEvent, ShardedObserved } from './observer.ts';
@@ -347,4 +348,12 @@ describe('each group is a Raft cluster', () => {
       firstValue: 'config 1',
     });
   });
+});
+
+test('a shard is not reported as lost if its new owner crashes in the step that installs it', () => {
+  const plan = '419ms fire n2 poll:g3; 555ms request c1 leave g2; 718ms deliver n3>n2#3 cut 6 lose 2';
+  const parts = { servers: 3, clients: 1, seed: 10, settings: { replicas: 1 }, network: { latency: '8-20ms' } };
+  const { violated, world } = planResults(sharded, plan, parts);
+  expect(world.nodes['n2']!.status).toBe('down');
+  expect(violated).toEqual([]);
 });
