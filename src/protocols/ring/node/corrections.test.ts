@@ -9,6 +9,7 @@ import plugin from '#protocols/ring/index.ts';
 import { answerOf } from '#protocols/shared/conflicts/node/items.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
 import { membersWith } from './membership.ts';
+import { CIRCLE, positionOf } from './routes.ts';
 import { foundersIn } from './settings.ts';
 import type { ServerDurable } from './state.ts';
 
@@ -25,6 +26,7 @@ function run(plan: string, parts: ScenarioParts = {}, ...uncorrected: string[]) 
     error: record.threw?.params['error'],
     members: membersWith(diskOf('n2')?.ring ?? {}, 'joining', 'normal', 'leaving').join(' '),
     valuesOn: (id: string) => [answerOf(diskOf(id)?.store['x']?.item ?? null) ?? []].flat().join(' '),
+    hintsFor: Object.keys(record.world.nodes).flatMap((id) => Object.keys(diskOf(id)?.hints ?? {})),
     keysOn: (id: string) => Object.keys(diskOf(id)?.store ?? {}).length,
   };
 }
@@ -180,4 +182,25 @@ test('with fewer than W replicas, QuorumMoved catches one that lacks a write', (
   const parts = { servers: 3, settings: { sloppy: false, writeQuorum: 3 } };
   expect(run(plan, parts).violated).toEqual([]);
   expect(run(plan, { ...parts, off: ['stream-before-serve'] }).violated).toContain('QuorumMoved');
+});
+
+describe('a key stays readable while one of two overlapping moves is stuck', () => {
+  // The first server clockwise from x is n3, the second n4 and the third n1.
+  const at = (degrees: number): number => Math.ceil((positionOf('x') / CIRCLE) * 360 + degrees) % 360;
+  const positions = `n3:${at(10)} n4:${at(20)} n1:${at(30)} n2:${at(40)}`;
+  test.each([
+    ['two joins', 'n1,n2', 'join n3', 'join n4', '500ms cut n1>n3; 545ms cut n1>n4'],
+    ['a departure and a join', 'n1,n2,n3', 'leave n3', 'join n4', '500ms cut n1>n4,n3>n1'],
+  ])('%s', (_, members, first, second, fault) => {
+    const plan = `100ms request c1 put x 1; 500ms request c1>n3 ${first}; 500ms request c2>n4 ${second}; ${fault}; 2s request c1>n2 get x`;
+    const parts = { servers: 4, settings: { ...ONE_COPY, sloppy: false, members, positions } };
+    expect(run(plan, parts)).toMatchObject({ result: '1', violated: [] });
+    expect(run(plan, parts, 'moves-take-turns').result).toBeNull();
+  });
+});
+
+test('no hint remains for a server that was removed while a write waited for it', () => {
+  const plan = '0s crash n3; 100ms request c1>n2 put x 1; 150ms request c2>n2 remove n3; 2s heal';
+  expect(run(plan).hintsFor).toEqual([]);
+  expect(run(plan, {}, 'late-hints-returned').hintsFor).toEqual(['n3']);
 });

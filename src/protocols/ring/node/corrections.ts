@@ -30,6 +30,14 @@ export const RING_CORRECTIONS = {
     since: 8,
     text: 'Replicas whose starting disks have different values for a key converge on one of them.',
   },
+  'moves-take-turns': {
+    since: 8,
+    text: 'Joins and departures that overlap take turns, so that a server has its keys before it becomes their replica.',
+  },
+  'late-hints-returned': {
+    since: 8,
+    text: 'A hint that is stored after its server has left the ring goes to the key’s new replicas.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof RING_CORRECTIONS>();

@@ -87,7 +87,7 @@ export function membersWith(ring: Membership, ...statuses: readonly Status[]): r
     .toSorted();
 }
 
-/** The server that is joining or leaving, if any. */
+/** The server that is joining or leaving, if any. Of several, it is the one whose turn it is. */
 export function memberInTransit(ring: Membership): NodeId | null {
-  return Object.keys(ring).find((node) => ring[node]!.status === 'joining' || ring[node]!.status === 'leaving') ?? null;
+  return membersWith(ring, 'joining')[0] ?? membersWith(ring, 'leaving')[0] ?? null;
 }

@@ -1,9 +1,10 @@
 /** Which servers store each key. A change of the ring excuses stale reads only of the keys that it moves. */
 import { getOwn } from '#base/own.ts';
 import { withKey, type Table } from '#base/table.ts';
-import type { Env, NodeId } from '#model/protocol.ts';
-import type { Membership, Status } from '#protocols/ring/node/membership.ts';
-import { CIRCLE, positionOf, routesOf, tokensOf } from '#protocols/ring/node/routes.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { lacks } from '#protocols/ring/node/corrections.ts';
+import { membersWith, type Membership } from '#protocols/ring/node/membership.ts';
+import { CIRCLE, positionOf, routesOf, tokensOf, type Cluster, type Replicas } from '#protocols/ring/node/routes.ts';
 import { numberSetting, racksIn } from '#protocols/ring/node/settings.ts';
 import { disksIn, memoryOf, type RingWorld } from './records.ts';
 
@@ -13,8 +14,6 @@ export interface Placement {
   /** Increases whenever `replicas` changes. */
   readonly era: number;
 }
-
-type Cluster = Pick<Env, 'config' | 'servers'>;
 
 /** Brings the placements of these keys up to date. Returns the same table if none has changed. */
 export function withPlacements(
@@ -47,12 +46,14 @@ export function expectedPreferenceList(
   env: Cluster,
   ring: Membership,
   key: string,
-  statuses: readonly Status[],
+  when: keyof Replicas,
 ): readonly NodeId[] {
+  const moving = [...membersWith(ring, 'joining'), ...membersWith(ring, 'leaving')];
+  const moved = when === 'natural' ? [] : lacks(env, 'moves-take-turns') ? moving : moving.slice(0, 1);
   const racks = racksIn(env);
   const from = positionOf(key);
   const tokens = Object.keys(ring)
-    .filter((node) => statuses.includes(ring[node]!.status))
+    .filter((node) => ['normal', moved.includes(node) ? 'joining' : 'leaving'].includes(ring[node]!.status))
     .flatMap((node) => tokensOf(env, node).map((token) => ({ node, distance: (token - from + CIRCLE) % CIRCLE })));
   const order = [...new Set(tokens.toSorted((a, b) => a.distance - b.distance).map(({ node }) => node))];
   const sharesRack = (node: NodeId, i: number) =>
