@@ -39,3 +39,23 @@ describe('a timeline that continues a segment which the backup had closed', () =
     expect([results.slice(-3), violated]).toEqual([['2', null, '4'], []]);
   });
 });
+
+const BACKUP = '100ms request c1 put x 1; 300ms request n1 basebackup';
+
+test.each([
+  ['paused', '1s request n1 restore immediate wal=keep'],
+  ['failed', '1s request n1 restore xid=9 wal=keep'],
+  ['crashed', '1s request n1 restore wal=keep; 1050ms crash n1; 1100ms restart n1'],
+])('a second restore with wal=keep has the unarchived log after the first has %s', (_, first) => {
+  const plan = `${BACKUP}; 600ms request c1 put x 2; ${first}; 2s request n1 restore wal=keep; 3s request c1 get x`;
+  const { fixed, old } = correctionPair(plugin, 'kept-wal-stays', plan, { servers: 4 });
+  expect(fixed).toMatchObject({ results: [null, null, '2'], violated: [] });
+  expect(old.results.at(-1)).toBe('1');
+});
+
+test('a client finds the new primary through a server that has missed the promotion', () => {
+  const writes = [3, 4, 5, 6].map((second) => `${second}s request c1 put x ${second}`).join('; ');
+  const plan = `${BACKUP}; 1s crash n1,n2; 1s request n4 restore; 2s restart n2; ${writes}`;
+  const { fixed, old } = correctionPair(plugin, 'ask-for-primary', plan, { servers: 4 });
+  expect([fixed.results.at(-1), old.results.at(-1)]).toEqual([null, 'unknown']);
+});

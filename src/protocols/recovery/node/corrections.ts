@@ -14,6 +14,14 @@ export const RECOVERY_CORRECTIONS = {
     since: 8,
     text: 'A recovery reads the first segment of a timeline that begins where the backup does, even if the backup’s own timeline had closed that segment.',
   },
+  'kept-wal-stays': {
+    since: 8,
+    text: 'The log that a restore keeps with wal=keep stays on disk until the promotion, so that another attempt can replay it.',
+  },
+  'ask-for-primary': {
+    since: 8,
+    text: 'A server that has to redirect the same client again asks who the primary is, because it may have missed or forgotten a promotion.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof RECOVERY_CORRECTIONS>();

@@ -51,11 +51,15 @@ function beginRecovery(turn: ServerTurn, options: RestoreOptions): string {
   return id;
 }
 
+function discardRestoredData({ state }: ServerTurn): void {
+  state.db = { ...EMPTY_DATABASE, unarchived: lacks(state.env, 'kept-wal-stays') ? [] : state.db.unarchived };
+}
+
 /** A new restore replaces one that is in progress or paused. */
 export function requestRestore(turn: ServerTurn, options: RestoreOptions): Rejection | null {
   const { role, recovery } = turn.state;
   if (role === 'replica' && recovery?.phase === 'promoting') return 'promotion-in-progress';
-  if (role === 'spare') turn.state.db = EMPTY_DATABASE;
+  if (role === 'spare') discardRestoredData(turn);
   ask(turn, 'requested', { type: 'FetchBackup', id: beginRecovery(turn, options), options });
   return null;
 }
@@ -70,9 +74,11 @@ export function onBackupFiles(turn: ServerTurn, { id, chain, history, target }: 
   const { db, env, recovery } = turn.state;
   const options = { ...recovery!.options, target };
   const { wal, start } = chain.at(-1)!;
-  const unarchived = options.keepsWal ? db.unarchived : [];
+  const closed = options.keepsWal ? db.unarchived : [];
   const open = { timeline: timelineOf(db.history), number: db.segment, records: db.open, isOpen: true as const };
-  const local = [...(options.keepsWal && db.open.length > 0 ? [open] : []), ...unarchived, ...wal];
+  const kept = options.keepsWal && db.open.length > 0 ? [open, ...closed] : closed;
+  const unarchived = lacks(env, 'kept-wal-stays') ? closed : kept;
+  const local = [...kept, ...wal];
   for (const timer of TIMERS) turn.cancelTimer(timer);
   Object.assign(turn.state, { role: 'spare', db: { ...EMPTY_DATABASE, unarchived }, backup: null, streams: false });
   turn.save();
@@ -193,7 +199,7 @@ function endReplay(turn: ServerTurn, end: RecoveryEnd): void {
 function fail(turn: ServerTurn, problem: RecoveryProblem): void {
   turn.note('recovery-failed', { problem, target: printTarget(turn.state.recovery!.options.target) });
   turn.state.recovery = null;
-  if (turn.state.role === 'spare') turn.state.db = EMPTY_DATABASE;
+  if (turn.state.role === 'spare') discardRestoredData(turn);
   turn.cancelTimer('recovery-step');
 }
 
@@ -231,7 +237,8 @@ export function onTimelineCreated(turn: ServerTurn, { id, history }: MessageOf<'
   const { env, db } = turn.state;
   const timeline = timelineOf(history);
   const primary = { node: env.self, timeline };
-  Object.assign(turn.state, { role: 'primary', db: { ...db, history }, recovery: null, primary });
+  const unarchived = db.unarchived.filter(({ isOpen }) => isOpen !== true);
+  Object.assign(turn.state, { role: 'primary', db: { ...db, history, unarchived }, recovery: null, primary });
   turn.cancelTimer('recovery-step');
   turn.save();
   turn.note('promoted', { timeline, rows: rowCount(turn) });

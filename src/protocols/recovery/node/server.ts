@@ -35,7 +35,7 @@ export function bootServer(env: Env, disk: ServerDurable | null, clock: Millis):
     jobs,
   } = disk ?? { role: firstRole(env, clock), db: EMPTY_DATABASE, archive: EMPTY_ARCHIVE, jobs: 0 };
   const known = { node: env.servers[0]!, timeline: role === 'primary' ? timelineOf(db.history) : 1 };
-  const memory = { backup: null, recovery: null, streams: false, primary: known, lastSeq: {} };
+  const memory = { backup: null, recovery: null, streams: false, primary: known, redirected: [], lastSeq: {} };
   const turn = new ServerTurn({ kind: 'server', env, role, db, archive: files, jobs, ...memory }, clock);
   if (disk === null) turn.save();
   if (role === 'primary') primary.startPrimary(turn);
@@ -59,7 +59,12 @@ const HANDLERS: Handlers<ServerTurn, Message, Timer> = {
     SegmentFile: (turn, _from, message) => restore.onSegmentFile(turn, message),
     CreateTimeline: archive.onCreateTimeline,
     TimelineCreated: (turn, _from, message) => restore.onTimelineCreated(turn, message),
+    FindPrimary(turn, from) {
+      const { role, db } = turn.state;
+      if (role === 'primary') turn.send(from, { type: 'NewPrimary', timeline: timelineOf(db.history) });
+    },
     NewPrimary({ state }, node, { timeline }) {
+      state.redirected = [];
       if (timeline >= state.primary.timeline) state.primary = { node, timeline };
     },
   },
@@ -123,6 +128,7 @@ function onClientCall(turn: ServerTurn, _from: NodeId, call: ClientCall): void {
   }
   if (role !== 'primary') {
     const { node } = turn.state.primary;
+    if (node !== env.self && !lacks(env, 'ask-for-primary')) checkPrimary(turn, client);
     if (node !== env.self) return reply({ status: 'redirect', leader: node });
     return reply(recovery === null ? { status: 'redirect', leader: null } : { status: 'busy' });
   }
@@ -132,6 +138,13 @@ function onClientCall(turn: ServerTurn, _from: NodeId, call: ClientCall): void {
   turn.state.lastSeq = withField(lastSeq, client, seq);
   primary.appendRecord(turn, changeOf(query, db), `${client}.${seq}`);
   turn.send(client, { type: 'ClientReply', seq, status: 'ok', result: null });
+}
+
+/** A client that comes back may have been sent to a server that is no longer the primary. */
+function checkPrimary(turn: ServerTurn, client: NodeId): void {
+  const { env, redirected } = turn.state;
+  if (redirected.includes(client)) turn.sendAll(env.servers, { type: 'FindPrimary' });
+  else turn.state.redirected = [...redirected, client];
 }
 
 function changeOf(query: Query, { rows }: Database): Change {

@@ -86,7 +86,7 @@ export interface Database extends Log {
   readonly changed: { readonly [key: string]: number };
   /** The sequence number of each client's latest write in the log. */
   readonly written: { readonly [client: NodeId]: number };
-  /** Closed segments that the archive has not confirmed. */
+  /** Closed segments that the archive has not confirmed. During a restore with `wal=keep`, the open one is here too. */
   readonly unarchived: readonly Segment[];
   /** On the primary, the records that the replica has not confirmed. */
   readonly unreplicated: readonly WalRecord[];
@@ -163,6 +163,8 @@ export interface ServerState extends ServerDurable {
   readonly streams: boolean;
   /** The newest primary that this server has heard of. Clients are redirected there. */
   readonly primary: { readonly node: NodeId; readonly timeline: number };
+  /** The clients that it has redirected since it last heard of a primary. */
+  readonly redirected: readonly NodeId[];
   /** Each client's latest write at this server since it started, even if a restore has undone it. */
   readonly lastSeq: { readonly [client: NodeId]: number };
 }
@@ -208,6 +210,7 @@ export type Message =
       readonly lsn: number;
     }
   | { readonly type: 'TimelineCreated'; readonly id: string; readonly history: History }
+  | { readonly type: 'FindPrimary' }
   | { readonly type: 'NewPrimary'; readonly timeline: number };
 
 export type MessageOf<T extends Message['type']> = Extract<Message, { readonly type: T }>;

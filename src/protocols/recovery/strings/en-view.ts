@@ -170,6 +170,7 @@ export const englishView = {
       segment === null ? 'not found' : `segment ${number}`,
     CreateTimeline: 'new timeline?',
     TimelineCreated: ({ history }: MessageOf<'TimelineCreated'>) => `timeline ${history.at(-1)!.timeline}`,
+    FindPrimary: 'find primary',
     NewPrimary: 'new primary',
   },
   legend: {

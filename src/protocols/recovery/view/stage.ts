@@ -46,7 +46,8 @@ export const recoveryStageView = defineStageView<State, Message, Durable, unknow
     },
     message(message): Label | null {
       if (isClientCall(message) || isClientAnswer(message)) return clientMessageLabel(words, operations, message);
-      if (message.type === 'WalReceived' || message.type === 'NewPrimary') return null;
+      if (message.type === 'WalReceived' || message.type === 'FindPrimary' || message.type === 'NewPrimary')
+        return null;
       const label = strings.labels[message.type];
       return { text: typeof label === 'string' ? label : label(message as never) };
     },

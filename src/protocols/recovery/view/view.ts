@@ -116,6 +116,7 @@ const messageView = messageViews<Message, ViewStrings>({
     SegmentFile: { ...reply, answer: ({ segment }) => (segment === null ? 'no' : 'yes') },
     CreateTimeline: {},
     TimelineCreated: { ...reply },
+    FindPrimary: {},
     NewPrimary: {},
   },
   fields: {

@@ -116,6 +116,7 @@ export const chineseView = {
     SegmentFile: ({ number, segment }) => (segment === null ? '未找到' : zh`日志段 ${number}`),
     CreateTimeline: '新时间线？',
     TimelineCreated: ({ history }) => zh`时间线 ${history.at(-1)!.timeline}`,
+    FindPrimary: '查找主节点',
     NewPrimary: '新主节点',
   },
   legend: {
