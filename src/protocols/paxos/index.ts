@@ -9,7 +9,7 @@ import { note, SERVER_NOTES } from './node/notes.ts';
 import { paxosCommands } from './text/commands.ts';
 import { paxosDiskModel } from './verify/disk-model.ts';
 import { paxosObserver } from './verify/observer.ts';
-import { PAXOS_PROPERTIES } from './verify/properties.ts';
+import { findOverdueProposer, PAXOS_PROPERTIES } from './verify/properties.ts';
 import { PAXOS_SCENARIOS } from './scenarios/scenarios.ts';
 import { paxos } from './paxos.ts';
 import { PAXOS_RULES, paxosSearch } from './verify/rules.ts';
@@ -28,6 +28,10 @@ export default definePlugin({
     ...clientNotes(note('§2.1'), { 'client-follows': note('§2.4'), 'client-pauses': note('§2.4') }),
   },
   observer: paxosObserver,
+  olderChecks: {
+    partsOf: ({ name }) =>
+      name === 'DecidedInTime' ? { check: ({ world }, _was, observed) => findOverdueProposer(world, observed, 0) } : {},
+  },
   properties: PAXOS_PROPERTIES,
   rules: PAXOS_RULES,
   spec,

@@ -5,7 +5,7 @@ import { timersOf } from '#protocols/shared/kit/view/timers.ts';
 import { stringsAndViews } from '#protocols/shared/kit/strings/protocol-strings.ts';
 import { transactionSpec } from '#protocols/shared/transactions/node/operations.ts';
 import { twoPhaseCommands } from './text/commands.ts';
-import { twoPhaseObserver } from './verify/observer.ts';
+import { hasUnreportedVote, twoPhaseObserver } from './verify/observer.ts';
 import { LOCAL_PROPERTIES, TWO_PHASE_PROPERTIES } from './verify/properties.ts';
 import { TWO_PHASE_SCENARIOS } from './scenarios/scenarios.ts';
 import { TWO_PHASE_NOTES } from './node/notes.ts';
@@ -31,7 +31,14 @@ export default definePlugin({
       Serializable: (_params, { guessedKeys }) => guessedKeys.length > 0,
     },
     partsOf: ({ name }) => (LOCAL_PROPERTIES.includes(name) ? { isBystander: () => false } : {}),
-    adjust: withOlderPremise(100, 2),
+    adjust(observed, before, moment) {
+      const transactions = observed.transactions.map((known) =>
+        known.presumed && hasUnreportedVote(before, known.tid, moment)
+          ? { ...known, outcome: null, presumed: false }
+          : known,
+      );
+      return withOlderPremise(100, 2)({ ...observed, transactions }, before, moment);
+    },
   },
   rules: TWO_PHASE_RULES,
   spec: transactionSpec,

@@ -27,6 +27,23 @@ const onEffect = propertiesOn(({ effects }) => effects);
 
 /** Each attempt waits longer than the last, so bad luck alone does not cause this many failures in a row. */
 const TRIES = 15;
+/** A proposer whose attempts failed during an outage pauses for up to this multiple of the setting `backoff`. */
+const LONGEST_BACKOFF = 64;
+
+export function findOverdueProposer(world: PaxosWorld, { waiting }: PaxosObserved, longestBackoff = LONGEST_BACKOFF) {
+  for (const node in waiting) {
+    const state = memoryOf(world.nodes[node]);
+    if (state === null) continue;
+    const { env, ballot } = state;
+    const since = world.now - waiting[node]!.since;
+    const rounds = roundOf(ballot) - roundOf(waiting[node]!.ballot);
+    const backoff = numberSetting(env, 'backoff');
+    const pauses = env.off.includes('back-off') ? 0 : Math.min(rounds + 1, TRIES);
+    const limit = TRIES * (numberSetting(env, 'phaseTimeout') + backoff) + pauses * longestBackoff * backoff;
+    if (since > limit) return { node, since, ballot, rounds };
+  }
+  return null;
+}
 
 const PROPERTIES = {
   /** All quorums vote for the same value, in whatever ballot. */
@@ -118,17 +135,7 @@ const PROPERTIES = {
    * Liveness: a proposer with a waiting client, quorums for both phases and no faults soon gets a value chosen, even
    * with rivals.
    */
-  DecidedInTime: timed('Paxos Made Simple §2.4', ({ world }, _was, { waiting }) => {
-    for (const node in waiting) {
-      const state = memoryOf(world.nodes[node]);
-      if (state === null) continue;
-      const { env, ballot } = state;
-      const since = world.now - waiting[node]!.since;
-      if (since > TRIES * (numberSetting(env, 'phaseTimeout') + numberSetting(env, 'backoff')))
-        return { node, since, ballot, rounds: roundOf(ballot) - roundOf(waiting[node]!.ballot) };
-    }
-    return null;
-  }),
+  DecidedInTime: timed('Paxos Made Simple §2.4', ({ world }, _was, observed) => findOverdueProposer(world, observed)),
 
   Chosen: onVote.sometimes('Paxos Made Simple §2.1', ({ ballot }, _node, observed) => {
     const record = recordOf(observed, ballot);

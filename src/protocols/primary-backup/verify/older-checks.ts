@@ -48,6 +48,14 @@ export const olderChecks: OlderChecks<State, Message, Durable, Older> = {
       return state.blocked !== null || isAstray || !isFaultFree(world, 100, 1.1);
     },
   },
+  partsOf({ name, exemption }) {
+    if (name !== 'ReadYourWrites') return {};
+    // A write at a replica excused a read only if that write had already been reported as lost.
+    return {
+      exemption: (params, observed, moment) =>
+        params['reason'] === 'replica-write' && !observed.hasLost ? null : exemption!(params, observed, moment),
+    };
+  },
   adjust(observed, before, moment) {
     const [promotion] = claimed(moment, 'promoted');
     const isManual = promotion === undefined ? before.isManual === true : promotion.by === 'operator';

@@ -218,7 +218,9 @@ function missedOwnWrite(moment: ClusterMoment, _was: unknown, observed: Observed
 /** Why the current primary or a replica may answer a read without the client's write. `hasIt` is true if its log has the write. */
 function whyLagging(state: ServerState, write: Relied, isMajority: boolean, hasIt: boolean): Reason | null {
   const { role, env, branch, policy, paused } = state;
-  if (env.config['readYourWrites'] === true) return null;
+  // A write at a replica has no position in the log that another replica could wait for.
+  if (env.config['readYourWrites'] === true)
+    return role === 'replica' && write.weakness === 'replica-write' ? write.weakness : null;
   if (role === 'primary') {
     const isOnMajority = write.level === 'synced' && write.required >= majorityAmong(policy.members).required;
     return isMajority && !(isOnMajority && write.branch === branch) ? 'majority-read' : null;

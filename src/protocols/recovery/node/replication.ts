@@ -8,7 +8,7 @@ import type { ServerTurn } from './turn.ts';
 import { applyRecord, timelineOf } from './wal.ts';
 
 /** A replica that misses more records than this cannot catch up. */
-const MAX_UNREPLICATED = 256;
+export const MAX_UNREPLICATED = 256;
 
 export function keepForReplica({ unreplicated }: Database, record: WalRecord): readonly WalRecord[] {
   return withLast(unreplicated.length < MAX_UNREPLICATED ? unreplicated : unreplicated.slice(1), record);

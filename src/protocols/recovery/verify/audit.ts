@@ -1,5 +1,6 @@
 /** The audit of backup and recovery: the latest primary serves, and has every write that no restore may have undone. */
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
+import { MAX_UNREPLICATED } from '#protocols/recovery/node/replication.ts';
 import type { ServerState } from '#protocols/recovery/node/state.ts';
 import { keyValueAudit } from '#protocols/shared/client/verify/audit.ts';
 import { countRequests, request, runningServers } from '#protocols/shared/kit/verify/audit.ts';
@@ -14,13 +15,15 @@ export function recoveryAudit(run: AuditedRun): AuditPlan {
   const isIntact = hasOneHistory && countRequests(run, 'delete-all') === 0;
   const primaries = [primary?.env.self ?? run.env.servers[0]!];
   const isHopeless = states.length === run.env.servers.length && !primary && !standby && !isRecovering;
+  const endOf = ({ db }: ServerState): number => (db.received.at(-1) ?? db.last).lsn;
+  const isLeftBehind = primary?.streams === false && standby && endOf(primary) - endOf(standby) > MAX_UNREPLICATED;
   return {
     ...keyValueAudit(run, ({ invoked }) => isIntact || invoked.seq > run.began),
     // Failed restores have erased every database.
     obstacle: isHopeless && !hasOneHistory ? 'operator' : null,
     patience: 10_000 + 2 * Number(run.env.config['recovery_min_apply_delay']),
     // The replica does not follow every new timeline.
-    servers: hasOneHistory && standby ? [...primaries, standby.env.self] : primaries,
+    servers: hasOneHistory && standby && !isLeftBehind ? [...primaries, standby.env.self] : primaries,
     primaries,
     repairs: !primary && standby && !isRecovering ? [request(standby.env.self, 'promote')] : [],
     isReady: () => primary !== undefined && !isRecovering,

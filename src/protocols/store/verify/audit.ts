@@ -3,7 +3,13 @@ import { entriesOf, lookUp } from '#base/persistent-map.ts';
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { Choice } from '#model/choice.ts';
 import { leavesMajority } from '#protocols/shared/client/verify/audit.ts';
-import { countRequests, failoverDrill, loadResets, request } from '#protocols/shared/kit/verify/audit.ts';
+import {
+  clockCorrections,
+  countRequests,
+  failoverDrill,
+  loadResets,
+  request,
+} from '#protocols/shared/kit/verify/audit.ts';
 import { possibleEndings } from '#protocols/shared/kit/verify/final-values.ts';
 import { workConfig } from '#protocols/shared/load/node/settings.ts';
 import type { Replica } from '#protocols/store/node/replica.ts';
@@ -70,13 +76,6 @@ function repeatedUploads(run: AuditedRun): readonly Choice[] {
     chunks.every((chunk) => machines.some((machine) => lookUp(machine.chunks, chunk)?.holders.includes(value)));
   const files = machines.flatMap(({ items }) => entriesOf(items));
   return files.filter(([, file]) => !isIntact(file)).map(([key]) => request(env.clients[0]!, `post /${key}`));
-}
-
-/** A request's deadline is a time on the sender's clock, so a server whose clock is far enough ahead drops every request. */
-function clockCorrections({ world }: AuditedRun): readonly Choice[] {
-  return Object.entries(world.nodes).flatMap(([node, { clock }]): Choice[] =>
-    clock.rate === 1 && clock.reading !== clock.at ? [{ type: 'clock', node, jump: clock.at - clock.reading }] : [],
-  );
 }
 
 /** Whether the balancer or the client may give up on a write before an idle store has finished it. */

@@ -168,7 +168,12 @@ const OBSERVED: { readonly [claim: string]: (next: Next, said: ClaimedFacts, mom
   presumes(next, said, moment) {
     // After a heuristic decision, a participant still waits for the outcome and then passes it on to peers.
     const guesses = transactionOf(next, said.tid)?.heuristics[said.to] !== undefined;
-    if (guesses || isInDoubt(next, said.tid, said.to)) decided(next, said, moment, true);
+    if (
+      guesses ||
+      isInDoubt(next, said.tid, said.to) ||
+      (said.to === moment.node && hasUnreportedVote(next, said.tid, moment))
+    )
+      decided(next, said, moment, true);
   },
   settles: (next, { tid, decision }, { node }) => markSettled(next, node!, tid, decision),
   heuristic: (next, { tid, decision }, { node }) => guessed(next, node!, tid, decision),
@@ -188,6 +193,16 @@ export function observeFacts(observed: TwoPhaseObserved, moment: TwoPhaseMoment)
   }
   if (moment.choice?.type === 'restart') reconcile((next ??= draftOf(observed)), moment);
   return next === null || shallowEqual(observed, next) ? observed : next;
+}
+
+/** Whether a server that is restarting may have crashed between logging its vote and reporting it. */
+export function hasUnreportedVote(
+  observed: TwoPhaseObserved,
+  tid: TransactionId,
+  { choice, node }: TwoPhaseMoment,
+): boolean {
+  const known = transactionOf(observed, tid);
+  return choice?.type === 'restart' && known?.outcome === null && known.votes[node!] === undefined;
 }
 
 /** Catches up at a restart, because a torn step may have changed the disk without emitting its claim. */

@@ -65,3 +65,10 @@ export function failoverDrill(findLeaders: () => readonly NodeId[]): NonNullable
     },
   };
 }
+
+/** A request's deadline is a time on the sender's clock, so a server whose clock is far enough ahead drops every request. */
+export function clockCorrections({ world }: AuditedRun): readonly Choice[] {
+  return Object.entries(world.nodes).flatMap(([node, { clock }]): Choice[] =>
+    clock.rate === 1 && clock.reading !== clock.at ? [{ type: 'clock', node, jump: clock.at - clock.reading }] : [],
+  );
+}
