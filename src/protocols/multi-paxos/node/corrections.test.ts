@@ -235,6 +235,15 @@ test.each([
   expect([now, old].map(({ properties }) => properties['ReadSafety'])).toEqual(['holds', 'violated']);
 });
 
+test('setting a clock back does not revive an earlier lease', () => {
+  const { outcomes } = run(
+    `0s fire n1 election; 1s crash n2; 1s restart n2; 3s clock n2 jump -60s; 4s crash n1;
+    6s request c1 put x 1; 15s request c1 put x 2`,
+    { settings: { lease: true } },
+  );
+  expect(outcomes).toEqual(['ok', 'ok']);
+});
+
 test.each([
   ['steps down', { variant: 'leader' }, `${N1_LEADS}; 1s cut n2>c1; 1050ms fire n2 election;`],
   ['installs a snapshot', { variant: 'basic', snapshotEvery: 1 }, ''],
