@@ -9,7 +9,7 @@ import { note, SERVER_NOTES } from './node/notes.ts';
 import { paxosCommands } from './text/commands.ts';
 import { paxosDiskModel } from './verify/disk-model.ts';
 import { paxosObserver } from './verify/observer.ts';
-import { findOverdueProposer, PAXOS_PROPERTIES } from './verify/properties.ts';
+import { olderDecidedInTime, PAXOS_PROPERTIES } from './verify/properties.ts';
 import { PAXOS_SCENARIOS } from './scenarios/scenarios.ts';
 import { paxos } from './paxos.ts';
 import { PAXOS_RULES, paxosSearch } from './verify/rules.ts';
@@ -28,10 +28,7 @@ export default definePlugin({
     ...clientNotes(note('§2.1'), { 'client-follows': note('§2.4'), 'client-pauses': note('§2.4') }),
   },
   observer: paxosObserver,
-  olderChecks: {
-    partsOf: ({ name }) =>
-      name === 'DecidedInTime' ? { check: ({ world }, _was, observed) => findOverdueProposer(world, observed, 0) } : {},
-  },
+  olderChecks: { partsOf: ({ name }) => (name === 'DecidedInTime' ? { check: olderDecidedInTime } : {}) },
   properties: PAXOS_PROPERTIES,
   rules: PAXOS_RULES,
   spec,

@@ -30,7 +30,7 @@ const TRIES = 15;
 /** A proposer whose attempts failed during an outage pauses for up to this multiple of the setting `backoff`. */
 const LONGEST_BACKOFF = 64;
 
-export function findOverdueProposer(world: PaxosWorld, { waiting }: PaxosObserved, longestBackoff = LONGEST_BACKOFF) {
+function findOverdueProposer(world: PaxosWorld, { waiting }: PaxosObserved, longestBackoff = LONGEST_BACKOFF) {
   for (const node in waiting) {
     const state = memoryOf(world.nodes[node]);
     if (state === null) continue;
@@ -43,6 +43,11 @@ export function findOverdueProposer(world: PaxosWorld, { waiting }: PaxosObserve
     if (since > limit) return { node, since, ballot, rounds };
   }
   return null;
+}
+
+/** Before format 8, the deadline did not allow for pauses. */
+export function olderDecidedInTime({ world }: { world: PaxosWorld }, _was: PaxosWorld, observed: PaxosObserved) {
+  return findOverdueProposer(world, observed, 0);
 }
 
 const PROPERTIES = {

@@ -48,12 +48,14 @@ export const olderChecks: OlderChecks<State, Message, Durable, Older> = {
       return state.blocked !== null || isAstray || !isFaultFree(world, 100, 1.1);
     },
   },
-  partsOf({ name, exemption }) {
-    if (name !== 'ReadYourWrites') return {};
+  partsOf(property) {
+    if (property.name !== 'ReadYourWrites') return {};
     // A write at a replica excused a read only if that write had already been reported as lost.
     return {
       exemption: (params, observed, moment) =>
-        params['reason'] === 'replica-write' && !observed.hasLost ? null : exemption!(params, observed, moment),
+        params['reason'] === 'replica-write' && !observed.hasLost
+          ? null
+          : property.exemption!(params, observed, moment),
     };
   },
   adjust(observed, before, moment) {
