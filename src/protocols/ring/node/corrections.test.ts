@@ -204,3 +204,19 @@ test('no hint remains for a server that was removed while a write waited for it'
   expect(run(plan).hintsFor).toEqual([]);
   expect(run(plan, {}, 'late-hints-returned').hintsFor).toEqual(['n3']);
 });
+
+test('a write reaches a server that finishes joining before it hears that it should wait', () => {
+  const plan = `500ms cut n3-n4,n2-n4; 500ms hold n1>n4; 500ms request c2>n4 join n4; 550ms cut n2>n3;
+    550ms request c2>n3 join n3; 600ms request c1>n1 put x 1; 700ms release n1>n4; 701ms request c1>n4 get x`;
+  const settings = { ...ONE_COPY, sloppy: false, members: 'n1,n2', positions: 'n4:100 n1:120 n3:200 n2:300' };
+  expect(run(plan, { servers: 4, settings })).toMatchObject({ result: '1', violated: [] });
+});
+
+test('a write reaches a joining server although its coordinator has only heard of another change', () => {
+  const plan = `500ms cut n1-n4,n1-n2,n1-n3,n1-n5; 500ms hold n2>n4; 500ms request c2>n4 join n4; 500ms request c1>n1 remove n5;
+    550ms mend n1-n2,n1-n4; 600ms request c1>n1 put x 1; 700ms release n2>n4; 701ms request c1>n4 get x`;
+  const ring = { members: 'n1,n2,n3,n5', positions: 'n1:100 n4:110 n2:120 n3:200 n5:300' };
+  const parts = { settings: { ...ring, copies: 2, readQuorum: 1, sloppy: false, gossipEvery: 5_000, syncEvery: 0 } };
+  expect(run(plan, parts)).toMatchObject({ result: '1', violated: [] });
+  expect(run(plan, parts, 'concurrent-rings')).toMatchObject({ result: null, violated: ['QuorumMoved'] });
+});

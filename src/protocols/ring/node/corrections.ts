@@ -38,6 +38,10 @@ export const RING_CORRECTIONS = {
     since: 8,
     text: 'A hint that is stored after its server has left the ring goes to the key’s new replicas.',
   },
+  'concurrent-rings': {
+    since: 8,
+    text: 'A replica tells a coordinator about changes to the ring even if the coordinator knows of as many other changes.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof RING_CORRECTIONS>();
