@@ -59,3 +59,28 @@ test('a client finds the new primary through a server that has missed the promot
   const { fixed, old } = correctionPair(plugin, 'ask-for-primary', plan, { servers: 4 });
   expect([fixed.results.at(-1), old.results.at(-1)]).toEqual([null, 'unknown']);
 });
+
+test('a former primary that is paused in a restore sends clients to a primary whose promotion it missed', () => {
+  const plan = `${BACKUP}; 1s crash n1; 1s request n2 promote; 2s restart n1; 2s request n1 restore immediate;
+    3s request c1 put x 2; 9s request c1>n2 get x`;
+  const { fixed, old } = correctionPair(plugin, 'ask-for-primary', plan, { servers: 4 });
+  expect([fixed.results.at(-1), old.results.at(-1)]).toEqual(['2', '1']);
+});
+
+test('a promoted server that restarts and begins a restore does not send clients to the first primary', () => {
+  const plan = `${BACKUP}; 1s request n2 promote; 2s crash n2; 2s restart n2; 2s crash n1; 2s request c1 get x;
+    5s restart n1; 5s request n2 restore immediate; 6s request c1 put x 2; 6200ms request n2 promote; 8s request c1>n2 get x`;
+  const { fixed, old } = correctionPair(plugin, 'ask-for-primary', plan, { servers: 4 });
+  expect([fixed.results.at(-1), old.results.at(-1)]).toEqual(['2', '1']);
+});
+
+test.each([
+  ['timeline', 'n2', 'promote', 'request n2 promote', 'switch-wal', 'latest'],
+  ['snapshot', 'n1', 'snapshot', 'heal', 'snapshot', 'snapshot'],
+])('a late %s from before a crash does not become the latest', (_, node, abandoned, resume, save, target) => {
+  const plan = `${BACKUP}; 1s slow ${node}>n3 3s; 1s request ${node} ${abandoned}; 1100ms crash ${node};
+    1100ms slow ${node}>n3 off; 1200ms restart ${node}; 1300ms ${resume}; 2s request c1>${node} put x 2;
+    2100ms request ${node} ${save}; 5s request n4 restore ${target}; 6s request c1>n4 get x`;
+  const { fixed, old } = correctionPair(plugin, 'abandoned-jobs-ignored', plan, { servers: 4 });
+  expect([fixed.results.at(-1), fixed.violated, old.results.at(-1)]).toEqual(['2', [], '1']);
+});

@@ -2,11 +2,12 @@
 import { withLast } from '#base/copies.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Removal } from './commands.ts';
+import { lacks } from './corrections.ts';
 import type { Rejection } from './notes.ts';
 import { booleanSetting } from './settings.ts';
 import type { Archive, Backup, History, MessageOf, RecoveryProblem, RestoreOptions, Target } from './state.ts';
 import type { WalRecord } from './state.ts';
-import type { ServerTurn } from './turn.ts';
+import { isEarlierJob, type ServerTurn } from './turn.ts';
 import { chainOf, findSegment, FIRST_HISTORY, isBackupOn, isOnHistory, megabytesOf } from './wal.ts';
 import { stopAt, targetBeforeDelete, timelineOf } from './wal.ts';
 
@@ -27,12 +28,18 @@ export function onArchiveSegment(turn: ServerTurn, from: NodeId, { segment }: Me
   turn.send(from, { type: 'SegmentArchived', timeline, number });
 }
 
+/** A server runs one backup and one recovery at a time, so a file from a later job means that it has given this one up. */
+function isAbandoned({ state: { env } }: ServerTurn, id: string, files: readonly { readonly id: string }[]): boolean {
+  return !lacks(env, 'abandoned-jobs-ignored') && files.some((file) => isEarlierJob(id, file.id));
+}
+
 export function onStoreBackup(turn: ServerTurn, from: NodeId, { backup }: MessageOf<'StoreBackup'>): void {
   const { backups, backupsTaken } = turn.state.archive;
   const { id, kind, parent } = backup;
   const known = backups.find((one) => one.id === id);
   const name = known?.name ?? `b${backupsTaken + 1}`;
   if (known === undefined) {
+    if (isAbandoned(turn, id, backups)) return;
     store(turn, { backups: withLast(backups, { ...backup, name }), backupsTaken: backupsTaken + 1 });
     turn.note('backup-stored', { name, kind, megabytes: megabytesOf([backup]), parent: parent?.name ?? null });
   }
@@ -83,6 +90,7 @@ export function onCreateTimeline(turn: ServerTurn, from: NodeId, request: Messag
   const { id, after, parent, segment, lsn } = request;
   let history = turn.follows('new-timeline') ? archive.histories.find((one) => one.id === id)?.history : parent;
   if (history === undefined) {
+    if (isAbandoned(turn, id, archive.histories)) return;
     history = [...parent, { timeline: newestTimeline(archive, after) + 1, segment, lsn }];
     store(turn, { histories: withLast(archive.histories, { id, history }) });
   }

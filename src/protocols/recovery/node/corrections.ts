@@ -20,7 +20,11 @@ export const RECOVERY_CORRECTIONS = {
   },
   'ask-for-primary': {
     since: 8,
-    text: 'A server that has to redirect the same client again asks who the primary is, because it may have missed or forgotten a promotion.',
+    text: 'A server that has to turn away the same client again asks who the primary is, because it may have missed or forgotten a promotion.',
+  },
+  'abandoned-jobs-ignored': {
+    since: 8,
+    text: 'The archive ignores a late backup or timeline from a server that has since stored a newer one, so that a restore does not take it for the latest.',
   },
 } as const satisfies Corrections;
 

@@ -34,7 +34,8 @@ export function bootServer(env: Env, disk: ServerDurable | null, clock: Millis):
     archive: files,
     jobs,
   } = disk ?? { role: firstRole(env, clock), db: EMPTY_DATABASE, archive: EMPTY_ARCHIVE, jobs: 0 };
-  const known = { node: env.servers[0]!, timeline: role === 'primary' ? timelineOf(db.history) : 1 };
+  const node = role === 'primary' && !lacks(env, 'ask-for-primary') ? env.self : env.servers[0]!;
+  const known = { node, timeline: role === 'primary' ? timelineOf(db.history) : 1 };
   const memory = { backup: null, recovery: null, streams: false, primary: known, redirected: [], lastSeq: {} };
   const turn = new ServerTurn({ kind: 'server', env, role, db, archive: files, jobs, ...memory }, clock);
   if (disk === null) turn.save();
@@ -128,7 +129,7 @@ function onClientCall(turn: ServerTurn, _from: NodeId, call: ClientCall): void {
   }
   if (role !== 'primary') {
     const { node } = turn.state.primary;
-    if (node !== env.self && !lacks(env, 'ask-for-primary')) checkPrimary(turn, client);
+    if (!lacks(env, 'ask-for-primary')) checkPrimary(turn, client);
     if (node !== env.self) return reply({ status: 'redirect', leader: node });
     return reply(recovery === null ? { status: 'redirect', leader: null } : { status: 'busy' });
   }
@@ -140,7 +141,7 @@ function onClientCall(turn: ServerTurn, _from: NodeId, call: ClientCall): void {
   turn.send(client, { type: 'ClientReply', seq, status: 'ok', result: null });
 }
 
-/** A client that comes back may have been sent to a server that is no longer the primary. */
+/** A client that comes back may be waiting for a server that is no longer the primary. */
 function checkPrimary(turn: ServerTurn, client: NodeId): void {
   const { env, redirected } = turn.state;
   if (redirected.includes(client)) turn.sendAll(env.servers, { type: 'FindPrimary' });

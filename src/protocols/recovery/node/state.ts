@@ -163,7 +163,7 @@ export interface ServerState extends ServerDurable {
   readonly streams: boolean;
   /** The newest primary that this server has heard of. Clients are redirected there. */
   readonly primary: { readonly node: NodeId; readonly timeline: number };
-  /** The clients that it has redirected since it last heard of a primary. */
+  /** The clients that it has turned away since it last heard of a primary. */
   readonly redirected: readonly NodeId[];
   /** Each client's latest write at this server since it started, even if a restore has undone it. */
   readonly lastSeq: { readonly [client: NodeId]: number };

@@ -26,3 +26,13 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
     return `${this.state.env.self}/${this.state.jobs}/${this.clock}`;
   }
 }
+
+/**
+ * Whether the same server began this job before the other. The count restarts on a new disk and the clock can be set
+ * back, so both have to agree.
+ */
+export function isEarlierJob(id: string, other: string): boolean {
+  const [node, count, clock] = id.split('/');
+  const [otherNode, otherCount, otherClock] = other.split('/');
+  return node === otherNode && Number(count) < Number(otherCount) && Number(clock) <= Number(otherClock);
+}
