@@ -7,6 +7,8 @@ import { playPlan } from '#testing/played-plan.ts';
 import { failuresOf, measureStore } from '#testing/store-run.ts';
 import { sweep } from '#testing/sweep.ts';
 import plugin from './index.ts';
+import type { RouterState } from './node/router-state.ts';
+import { routerCode } from './node/router.ts';
 import type { Item } from './node/wire.ts';
 import { storeScenario } from './scenarios/scenarios.ts';
 
@@ -43,6 +45,38 @@ sweep([
   const plan = `1s request c1 post /x; 1500ms crash ${node}; ${reads}`;
   expect(values(settings, plan).slice(0, 2)).toEqual(['c1.1', 'c1.1']);
   expect(values(settings, plan, 'timeout-outlasts-request')).toEqual(['c1.1']);
+});
+
+describe('a router', { tags: 'slow' }, () => {
+  const readsAt = (...seconds: number[]): string => seconds.map((second) => `${second}s request c1 get /x`).join('; ');
+
+  test('follows a redirect that arrives after its user has given up', () => {
+    const settings = { routers: 1, replication: 'primary-sync', clientTimeout: 180 };
+    const plan = `1s request c1 post /x; 1500ms request s1a transfer s1b; 2s slow s1a>r1 250ms; ${readsAt(3, 4)}`;
+    expect(values(settings, plan)).toEqual(['c1.1', 'c1.1']);
+    expect(values(settings, plan, 'timeout-outlasts-request')).toEqual(['c1.1']);
+  });
+
+  test.each([
+    [200, 0],
+    [2_000, 1],
+  ])('whose user waits %i ms reports a load of %i after a second', (clientTimeout, load) => {
+    const settings = { shards: 1, routers: 1, clientTimeout, routerTimeout: 3_000 };
+    const { world } = playPlan(plugin, `0s crash s1a; ${readsAt(0)}`, { settings });
+    const state = world.nodes['r1']!.state as RouterState;
+    const query = { type: 'message', from: 'lb1', message: { type: 'LoadQuery' }, clock: world.now } as const;
+    expect(state.jobs.size).toBe(1);
+    expect(routerCode.step(state, query)[1]).toMatchObject([{ message: { load } }]);
+  });
+
+  test('leaves a deposed leader whose queue stays full', () => {
+    const queue = { workers: 1, queueLimit: 1, serviceTime: 50, serviceDistribution: 'constant' };
+    const settings = { routers: 1, replication: 'multi-paxos', clientTimeout: 500, ...queue };
+    const plan = `0s fire s1a election; 1s request c1 post /x; 1500ms request s1a slowdown 1000; ${readsAt(2, 2, 3)};
+      4s cut s1a-s1b,s1a-s1c; ${readsAt(6, 7)}`;
+    expect(values(settings, plan)).toEqual(['c1.1', 'c1.1']);
+    expect(values(settings, plan, 'router-leaves-refusing-leader')).toEqual(['c1.1']);
+  });
 });
 
 describe('an asynchronous failover', { tags: 'slow' }, () => {

@@ -17,6 +17,7 @@ const RETRY_COST = 100;
 /** The budget starts full and holds at most 100 resends. */
 export const MAX_TOKENS = 100 * RETRY_COST;
 const AVOID_MS = 2_000;
+const LONGEST_REFUSAL_MS = 2_000;
 const LONGEST_LOCK_PAUSE_MS = 500;
 /** Keeps a step within `LIMITS.effects`. */
 const MOST_RESENDS = 300;
@@ -118,6 +119,17 @@ export function replaceLeader({ state }: RouterTurn, shard: number, node: NodeId
   if (state.leaders[shard] !== node) return;
   const copies = topologyOf(state.env.config).shards[shard]!;
   state.leaders = state.leaders.with(shard, hint ?? copies[(copies.indexOf(node) + 1) % copies.length]!);
+}
+
+/** A leader that refuses every call may have been replaced without knowing it. If not, the next copy redirects to it. */
+export function trackRefusals(turn: RouterTurn, { shard, call }: Job, from: NodeId, isRefused: boolean): void {
+  const { state, clock } = turn;
+  const since = state.refusedSince[shard] ?? null;
+  if ((since === null && !isRefused) || from !== state.leaders[shard] || isLocalRead(turn, call)) return;
+  if (lacks(state.env, 'router-leaves-refusing-leader')) return;
+  const isOverdue = isRefused && since !== null && clock - since >= LONGEST_REFUSAL_MS;
+  if (isOverdue) replaceLeader(turn, shard, from, null);
+  state.refusedSince = state.refusedSince.with(shard, isRefused && !isOverdue ? (since ?? clock) : null);
 }
 
 /** Drops the requests whose users have stopped waiting, and resends the calls that are due. */

@@ -16,7 +16,11 @@ export const STORE_CORRECTIONS = {
   },
   'timeout-outlasts-request': {
     since: 8,
-    text: 'A router leaves a silent copy or cache even if its users give up before its own timeout.',
+    text: 'A router leaves a silent copy or cache, and follows a redirect, even if its users give up before its own timeout.',
+  },
+  'router-leaves-refusing-leader': {
+    since: 8,
+    text: 'A router tries another copy if the leader that it knows has refused every call for two seconds.',
   },
 } as const satisfies Corrections;
 

@@ -43,6 +43,8 @@ export interface RouterState {
   readonly leaders: readonly NodeId[];
   /** Until when reads avoid a copy or a cache that did not reply. */
   readonly avoided: { readonly [node: NodeId]: Millis };
+  /** Since when each shard has answered nothing but `overloaded`, or null. */
+  readonly refusedSince: readonly (Millis | null)[];
   /** The retry budget, in hundredths of a retry. */
   readonly tokens: number;
   readonly isTimerSet: boolean;
@@ -63,6 +65,7 @@ function draftOf(state: RouterState): Draft<RouterState> {
     loads,
     leaders,
     avoided,
+    refusedSince,
     tokens,
     isTimerSet,
     chunksPut,
@@ -78,6 +81,7 @@ function draftOf(state: RouterState): Draft<RouterState> {
     loads,
     leaders,
     avoided,
+    refusedSince,
     tokens,
     isTimerSet,
     chunksPut,

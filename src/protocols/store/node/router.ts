@@ -1,5 +1,5 @@
 /** A router turns a user's request into calls to the shard that owns its key. Its own work takes no time. */
-import { EMPTY_SORTED, valueAt } from '#base/sorted-map.ts';
+import { EMPTY_SORTED, valueAt, valuesOf } from '#base/sorted-map.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { NodeCode } from '#protocols/shared/kit/node/code.ts';
 import { answerProbe, isProbe } from '#protocols/shared/proxy/node/wire.ts';
@@ -14,6 +14,7 @@ import {
   respondWith,
   retryCall,
   startCall,
+  trackRefusals,
   waitForLock,
 } from './calls.ts';
 import { getChunks, onChunkReply, putChunks, releaseChunks } from './files.ts';
@@ -35,6 +36,7 @@ export const routerCode: NodeCode<RouterState, Message, never> = {
     const idle = {
       jobs: EMPTY_SORTED,
       avoided: {},
+      refusedSince: shards.map(() => null),
       tokens: MAX_TOKENS,
       isTimerSet: false,
       chunksPut: 0,
@@ -64,7 +66,11 @@ function onMessage(turn: RouterTurn, from: NodeId, message: Message): void {
   if (message.type === 'Request') onRequest(turn, from, message as Job['request']);
   else if (message.type === 'Replies') for (const reply of message.replies) onReply(turn, from, reply);
   else if (message.type === 'Ping') onPing(turn, from, message.layout);
-  else if (isProbe(message)) turn.send(from, answerProbe(message, true, turn.state.jobs.size));
+  else if (isProbe(message)) turn.send(from, answerProbe(message, true, loadOf(turn.state)));
+}
+
+function loadOf({ jobs }: RouterState): number {
+  return valuesOf(jobs).filter(({ isAbandoned }) => !isAbandoned).length;
 }
 
 function learnLayout({ state }: RouterTurn, layout: Layout): void {
@@ -112,13 +118,14 @@ function writeAfterRead(turn: RouterTurn, job: Job, token: number, item: Item | 
 function onReply(turn: RouterTurn, from: NodeId, { id, tag, outcome }: Reply): void {
   const job = valueAt(turn.state.jobs, tag);
   if (job === undefined || job.call.id !== id) return;
+  trackRefusals(turn, job, from, outcome.status === 'overloaded');
+  if (outcome.status === 'not-leader') replaceLeader(turn, job.shard, from, outcome.leader);
+  else if (outcome.status === 'wrong-shard') learnLayout(turn, outcome.layout);
   if (job.isAbandoned) return endCall(turn, job);
   const { command } = job.call;
   if (outcome.status === 'not-leader') {
-    replaceLeader(turn, job.shard, from, outcome.leader);
     retryCall(turn, outcome.mayHaveRun ? job : { ...job, inDoubt: job.inDoubt - 1 }, outcome.leader !== null);
   } else if (outcome.status === 'wrong-shard') {
-    learnLayout(turn, outcome.layout);
     retryCall(turn, { ...job, inDoubt: job.inDoubt - 1 }, ownerOf(turn.state.layout, command.key) !== job.shard);
   } else if (command.op === 'put-chunk' || command.op === 'get-chunk' || command.op === 'release-chunk')
     onChunkReply(turn, job, command, outcome);
