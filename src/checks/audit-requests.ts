@@ -5,8 +5,9 @@
 import { canonical } from '#base/fingerprint.ts';
 import type { Expectation } from '#model/choice.ts';
 import type { LoadClaims } from '#model/load.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Effect, NodeId, OpId, Params, Plain } from '#model/protocol.ts';
-import type { Moment } from '#model/world.ts';
+import type { Moment, World } from '#model/world.ts';
 
 /** The name under which a failed audit is reported, like a property. */
 export const AUDIT = 'audit';
@@ -22,7 +23,7 @@ export interface AuditRequest {
   readonly reply?: { readonly isOk: boolean; readonly result: Plain; readonly from: NodeId | null };
 }
 
-/** `other` is the server through which the request that `matches` names was sent. */
+/** `other` is the server through which the request that `matches` names was sent. With `agrees`, only the servers are set. */
 export type AuditFailure = Pick<AuditRequest, 'client' | 'server' | 'command'> & {
   readonly check: Expectation['check'];
   readonly result?: Plain;
@@ -36,13 +37,29 @@ interface Checked {
 }
 
 /** Adds the audit's requests, and its failure if this moment shows one, to the results of the properties. */
-export function checkAudit<T extends Checked>(state: T, known: readonly AuditRequest[] | undefined, moment: Moment): T {
+export function checkAudit<T extends Checked>(
+  plugin: ProtocolPlugin,
+  state: T,
+  known: readonly AuditRequest[] | undefined,
+  moment: Moment,
+): T {
   const { choice, world } = moment;
   if (known === undefined && choice?.type !== 'audit') return state;
   const audit = recordRequests(known ?? [], moment);
-  const params = choice?.type === 'audit' && choice.expects ? checkExpectation(audit, choice.expects) : null;
+  const expects = choice?.type === 'audit' ? (choice.expects ?? null) : null;
+  const params =
+    expects?.check === 'agrees' ? compareCopies(plugin, world) : expects && checkExpectation(audit, expects);
   const violated = params === null ? state.violated : [...state.violated, { property: AUDIT, seq: world.seq, params }];
   return audit === state.audit && params === null ? state : { ...state, audit, violated };
+}
+
+/** Returns two servers whose copies differ, or null. */
+export function compareCopies({ copies }: ProtocolPlugin, world: World): Params | null {
+  for (const group of copies?.(world) ?? []) {
+    const odd = group.find(([, data]) => canonical(data) !== canonical(group[0]![1]));
+    if (odd !== undefined) return { check: 'agrees', server: odd[0], other: group[0]![0] };
+  }
+  return null;
 }
 
 export function recordRequests(known: readonly AuditRequest[], moment: Moment): readonly AuditRequest[] {

@@ -21,7 +21,7 @@ export type AuditObstacle = (typeof AUDIT_OBSTACLES)[number];
 export interface AuditedRun {
   /** The first server's environment, which has all the settings. */
   readonly env: Env;
-  /** It may decide whom to ask and when, but only the clients' replies are evidence. */
+  /** It may decide whom to ask and when, but only the clients' replies and the plugin's `copies` are evidence. */
   readonly world: World;
   /** The clients' operations so far, including those of the audit. */
   readonly operations: readonly Operation[];
@@ -76,6 +76,11 @@ export interface AuditPlan {
   readonly administration?: readonly string[];
   /** Further faults and requests, after which the audit must pass again. They may violate the property `risks` by design. */
   readonly drill?: { readonly risks?: string; readonly plan: (rng: Rng) => readonly Planned[] };
+  /** The nodes that crash before the audit must pass again. They stay down while `survives` allows, so that successors must serve. */
+  readonly failover?: {
+    readonly leaders: () => readonly NodeId[];
+    readonly survives: (down: readonly NodeId[]) => boolean;
+  };
   /** For a result that the acknowledged writes rule out, returns one that they allow. */
   readonly correctResult?: ((key: string, result: Plain) => Plain | undefined) | undefined;
 }

@@ -67,6 +67,8 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly toleratesDiskLoss?: (server: NodeId) => boolean;
   /** Tells which failures can depend on a disk that was erased or replaced. */
   readonly diskModel?: DiskModel<M, D, G>;
+  /** For an audit that cannot read a chosen copy: the data of the running servers, grouped by those that must agree. */
+  readonly copies?: (world: World) => readonly (readonly (readonly [server: NodeId, data: Plain])[])[];
   /** The keys that a write may change twice if this packet arrives twice. By default duplicates excuse nothing. */
   readonly keysAtRiskOfRepeat?: (packet: Packet, world: World) => readonly string[];
   /** Finds settings with which the cluster cannot serve. The scenario has all its settings, which may be invalid. */

@@ -4,6 +4,7 @@ import { explain } from '#app/share/strings/strings.ts';
 import { AUDIT } from '#checks/audit-requests.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
+import type { Audit, AuditPlan } from '#model/audit.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Input, Protocol, Step } from '#model/protocol.ts';
 import { traceUntil } from '#model/trace.ts';
@@ -20,6 +21,18 @@ export async function auditPlan(plugin: ProtocolPlugin, plan: string, parts: Sce
     failure: violation?.params ?? null,
     obstacle: run.auditObstacle,
     trace: traceUntil(scenario, run.auditScript, events),
+  };
+}
+
+/** Replaces parts of the subject's audit. */
+export function withAuditPlan(plugin: ProtocolPlugin, change: Partial<AuditPlan>): ProtocolPlugin {
+  return {
+    ...plugin,
+    async randomTests() {
+      const tests = await plugin.randomTests();
+      const audit: Audit = (run) => ({ ...tests.audit!(run), ...change });
+      return Object.assign(tests.bind(null), { audit });
+    },
   };
 }
 

@@ -53,6 +53,8 @@ const en = {
   audit: {
     title: 'The cluster passes a client’s audit',
     violation: ({ check, client, server, command, result, expected, other }: AuditFailure): string => {
+      if (check === 'agrees')
+        return `After the cluster had had time to recover, ${other} and ${server} still had different data.`;
       const sent = `After the cluster had had time to recover, ${client} sent “${command}” to ${server}`;
       return {
         succeeds: `${sent}, and the request did not succeed.`,

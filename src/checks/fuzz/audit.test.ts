@@ -30,7 +30,7 @@ import store from '#protocols/store/index.ts';
 import type { Message as StoreMessage } from '#protocols/store/node/wire.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { auditPlan, withStep } from '#testing/audits.ts';
+import { auditPlan, withAuditPlan, withStep } from '#testing/audits.ts';
 import { gossipPlugin } from '#testing/gossip-plugin.ts';
 import '#testing/languages.ts';
 import { withWrongResults } from '#testing/planted-bug.ts';
@@ -133,6 +133,12 @@ describe('the audit alone catches', () => {
     expect((await auditPlan(planted, plan, parts)).failure).toMatchObject({ check: 'returns', result: null });
   });
 
+  test('a cluster that names only servers which should be off', async () => {
+    const misled = withAuditPlan(raft, { patience: 500, servers: ['n3'], retired: ['n3'] });
+    const { failure } = await auditPlan(misled, WRITE, { servers: 3, seed: FULL_SEED });
+    expect(failure).toMatchObject({ server: 'n3' });
+  });
+
   test('ZAB reads that find nothing', async () => {
     const { failure } = await auditPlan(replyingAlways(zab, 'get', null), WRITE);
     expect(failure).toMatchObject({ check: 'returns', command: 'get x sync', result: null, expected: '1' });
@@ -209,6 +215,19 @@ describe('the course of an audit', () => {
       for (const command of ['get x local', 'put x'])
         expect(lines).toContainEqual(expect.stringMatching(`>${server} ${command}`));
   });
+
+  test.each([
+    [1, true],
+    [5, false],
+  ])(
+    'it skips a ZAB server only if that has accepted a later epoch than the leader’s (epoch %i)',
+    async (acceptedEpoch, isAsked) => {
+      const parts = { servers: 3, seed: 3, disks: { n3: { acceptedEpoch } } };
+      const { trace, failure } = await auditPlan(zab, `0s crash n3; ${WRITE}`, parts);
+      expect(failure).toBeNull();
+      expect(linesOf(trace).some((line) => line.includes('>n3 get'))).toBe(isAsked);
+    },
+  );
 
   test('the observers of primary-backup accept the client that it adds', async () => {
     const { scenario } = assemble(primaryBackup, { settings: { failover: 'monitor' }, plan: [] });

@@ -7,6 +7,7 @@ import { shardedCommands } from './text/commands.ts';
 import { shardedDiskModel } from './verify/disk-model.ts';
 import { shardedObserver } from './verify/observer.ts';
 import { SHARDED_PROPERTIES } from './verify/properties.ts';
+import { groupCopies } from './verify/records.ts';
 import { SHARDED_SCENARIOS } from './scenarios/scenarios.ts';
 import { shardedActions } from './view/actions.ts';
 import { shardedReport } from './view/report.ts';
@@ -26,6 +27,7 @@ export default definePlugin({
   properties: SHARDED_PROPERTIES,
   olderChecks,
   diskModel: shardedDiskModel,
+  copies: groupCopies,
   rules: SHARDED_RULES,
   spec: shardedSpec,
   commands: shardedCommands,

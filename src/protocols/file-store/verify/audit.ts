@@ -29,11 +29,21 @@ export function fileStoreAudit(run: AuditedRun): AuditPlan {
     tolerates: (down) =>
       leavesMajority(layout.metadataNodes, down) && layout.chunkServers.every((id) => !down.includes(id)),
     // The stored files may be lost if more servers were damaged than a chunk has parity parts.
-    keys: [...new Set(['audit', ...(damagedServers(run, layout).size > layout.code.parity ? [] : files)])],
+    keys: [...new Set([unusedName(run), ...(damagedServers(run, layout).size > layout.code.parity ? [] : files)])],
     read: (file) => `read ${file}`,
     write: (file, value) => `upload ${file} text ${value}`,
     correctResult: (file, result) => correctText(possibleEndings(writesOf(file)), result),
   };
+}
+
+/** The name of a file that the run has not touched, and so cannot have damaged. */
+function unusedName({ operations, began }: AuditedRun): string {
+  const used = new Set(
+    operations.flatMap(({ command, invoked }) => (invoked.seq <= began ? [(command as FileCommand).file] : [])),
+  );
+  let name = 'audit';
+  for (let number = 2; used.has(name); number += 1) name = `audit${number}`;
+  return name;
 }
 
 function damagedServers({ actions }: AuditedRun, { rackServers, rackOf }: Layout): ReadonlySet<NodeId> {

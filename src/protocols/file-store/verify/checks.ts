@@ -4,6 +4,7 @@ import { sentence } from '#model/sentence.ts';
 import type { RaftDisk, RaftMessage } from '#protocols/raft/node/group.ts';
 import { CLIENT_TIMERS } from '#protocols/shared/client/node/client.ts';
 import { clientNotes } from '#protocols/shared/client/verify/notes.ts';
+import { metadataLog } from '#protocols/file-store/node/metadata.ts';
 import { FILE_STORE_NOTES, type FileStoreNotes } from '#protocols/file-store/node/notes.ts';
 import { isChunkServer } from '#protocols/file-store/node/settings.ts';
 import { FILE_STORE_TIMERS, type Durable, type Message, type State } from '#protocols/file-store/node/state.ts';
@@ -29,6 +30,14 @@ export const FILE_STORE_CHECKS = {
     (disk) => (disk.kind === 'server' && disk.role === 'metadata' ? disk.log : undefined),
     (message) => (message.type === 'Log' ? message.message : undefined),
   ),
+  copies: ({ nodes }) => [
+    Object.entries(nodes).flatMap(([id, record]) => {
+      const state = record.state as State | null;
+      return state?.kind === 'server' && state.role === 'metadata'
+        ? [[id, metadataLog.machine(state.log).files] as const]
+        : [];
+    }),
+  ],
   rules: FILE_STORE_RULES,
   spec: fileSpec,
   exported: exportedOperation,

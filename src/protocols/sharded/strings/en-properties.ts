@@ -60,6 +60,12 @@ const WHY = {
   twice: 'it had already done so',
 } as const;
 
+const WRONG_REPLIES = {
+  unexecuted: 'succeeds, but no group has executed it',
+  result: 'returns a result that does not follow from the executed commands',
+  executed: 'fails, although a group has executed it',
+} as const;
+
 const promises = {
   ServedByOne: `At most one group serves a shard
     According to the groups’ logs, no shard is ever served by two groups at once.`,
@@ -106,7 +112,12 @@ export const englishProperties = {
   StateMachineSafety: inGroup('StateMachineSafety'),
   ...propertyTexts<Omit<PropertyParams, GroupProperty>>(promises, {
     ServedByOne: ({ shard, groups }) => `${list(groups, 'none')} serve shard ${shard} at the same time.`,
-    ShardKept: ({ shard }) => `No group has shard ${shard}’s data any more.`,
+    ShardKept: (params) => {
+      if ('shard' in params) return `No group has shard ${params.shard}’s data any more.`;
+      return 'key' in params
+        ? `${params.node} serves a value of ${params.key} that does not follow from the executed commands.`
+        : `${params.node} applies entry ${params.index} of ${params.group} before a majority has synced it to disk.`;
+    },
     MovedWhole: ({ group, shard, from, what }) =>
       `${group} has received shard ${shard} without the ${what} that ${from} has.`,
     OwnerExecutes: ({ group, shard, client, seq, owner }) =>
@@ -116,7 +127,10 @@ export const englishProperties = {
       `In configuration ${config}, ${most} has ${quantity(mostShards, 'shard')}, but ${least} has only ${leastShards}.`,
     FewestMoves: ({ config, moved, least }) =>
       `Configuration ${config} moves ${shardsText(moved)}, although ${quantity(least, 'move')} would be enough.`,
-    ExactlyOnce: ({ group, client, seq }) => `${group} executes ${client}’s operation ${seq} again.`,
+    ExactlyOnce: (params) =>
+      'reply' in params
+        ? `Operation ${params.op} ${WRONG_REPLIES[params.reply]}.`
+        : `${params.group} executes ${params.client}’s operation ${params.seq} again.`,
     MapForward: ({ client, config, was }) =>
       `${client} goes back from configuration ${was} to configuration ${config}.`,
     Atomic: ({ group, tid, outcome, why }) =>

@@ -6,7 +6,17 @@ import type { LogDiskModel } from '#protocols/shared/kit/verify/group.ts';
 const raft = raftGroupChecker.diskModel;
 const groupsOn = (disk: Durable) => (disk.kind === 'server' ? disk.groups : {});
 
+/** A client or a state machine must keep these whatever the logs contain. */
+const LOCAL_PROPERTIES: readonly string[] = [
+  'MapForward',
+  'ConfigsInOrder',
+  'Balanced',
+  'FewestMoves',
+  'PreparedLocked',
+];
+
 export const shardedDiskModel: LogDiskModel<Message, Durable> = {
+  isIndependent: ({ property }) => LOCAL_PROPERTIES.includes(property),
   hasRegained: (disk, lost) =>
     Object.entries(groupsOn(lost)).every(([group, then]) => {
       const now = groupsOn(disk)[group];

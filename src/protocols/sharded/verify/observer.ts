@@ -22,6 +22,7 @@ import type {
 } from '#protocols/sharded/node/state.ts';
 import { observeFaultFree, type FaultFreeSince, type Tolerance } from '#protocols/shared/kit/verify/premises.ts';
 import { numberSetting } from '#protocols/sharded/node/settings.ts';
+import { EMPTY_REFERENCE, observeReference, type Reference } from './evidence.ts';
 import { envIn, raftIn, changedGroups, type ShardedMoment, type ShardedWorld } from './records.ts';
 
 /**
@@ -54,6 +55,8 @@ export interface ShardedObserved {
   readonly moving: Since;
   readonly holding: Since;
   readonly faultFreeSince: FaultFreeSince;
+  /** Null while a rule is off, because the properties that the rule protects describe its failures better. */
+  readonly reference: Reference | null;
 }
 
 const NOTHING: readonly NewEvent[] = [];
@@ -77,16 +80,19 @@ export const shardedObserver = {
     moving: {},
     holding: {},
     faultFreeSince: null,
+    reference: scenario.off.length === 0 ? EMPTY_REFERENCE : null,
   }),
   observe(observed: ShardedObserved, moment: ShardedMoment, was: ShardedWorld): ShardedObserved {
     const next = observeLogs(observed, moment, was);
     const faultFreeSince = observeFaultFree(observed.faultFreeSince, moment, TOLERATED);
     const timed = next.fresh.length === 0 ? next : observeWaiting(next, moment);
-    return faultFreeSince === timed.faultFreeSince ? timed : { ...timed, faultFreeSince };
+    const reference = observeReference(observed.reference, moment, next.fresh);
+    const isSame = faultFreeSince === timed.faultFreeSince && reference === timed.reference;
+    return isSame ? timed : { ...timed, faultFreeSince, reference };
   },
 };
 
-/** Updates everything that the safety properties need. */
+/** Updates what the safety properties need, apart from the reference store. */
 export function observeLogs(observed: ShardedObserved, moment: ShardedMoment, was: ShardedWorld): ShardedObserved {
   const groups = changedGroups(moment, was);
   const begun = Object.keys(observed.groups).length === 0 ? withGroups(observed, moment) : observed;

@@ -1,6 +1,7 @@
 /** The sharded store's properties, checked at every event. The most important come first. */
 import { canonical } from '#base/fingerprint.ts';
 import { at } from '#base/sequence.ts';
+import type { ReplacedDisk } from '#model/property.ts';
 import type { Params } from '#model/protocol.ts';
 import { clientAnswered } from '#protocols/shared/kit/verify/each.ts';
 import {
@@ -15,7 +16,25 @@ import { hasEnded, overdue, type Since } from '#protocols/shared/kit/verify/live
 import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
 import { liveShards } from '#protocols/sharded/node/layout.ts';
 import { numberSetting } from '#protocols/sharded/node/settings.ts';
-import type { Config, Durable, Event, GroupId, Message, ShardId, State } from '#protocols/sharded/node/state.ts';
+import type {
+  Config,
+  Durable,
+  Event,
+  GroupId,
+  Message,
+  RequestId,
+  ServerDurable,
+  ShardId,
+  State,
+} from '#protocols/sharded/node/state.ts';
+import {
+  findUnsyncedEntry,
+  findWrongData,
+  findWrongReply,
+  type UnsyncedEntry,
+  type WrongData,
+  type WrongReply,
+} from './evidence.ts';
 import { groupMachines, holdersOf, TOLERATED, type NewEvent, type ShardedObserved } from './observer.ts';
 import { envIn, raftIn, changedGroups, type ShardedMoment, type ShardedWorld } from './records.ts';
 
@@ -44,6 +63,9 @@ const onEvents =
 const onEvent = onEvents(always);
 const eventSeen = onEvents(sometimes);
 
+type LostShard = { readonly shard: ShardId; readonly config: number };
+type Repeated = RequestId & { readonly group: GroupId };
+
 /**
  * Properties of shards and configurations: every shard exists, is served by one group, and moves intact and only when
  * necessary.
@@ -64,10 +86,15 @@ const SHARDS = {
     }),
   ),
 
-  /** The data of an assigned shard exists, either at its owner or at its previous owner. */
+  /** The data of an assigned shard exists, either at its owner or at its previous owner, and is what clients wrote. */
   ShardKept: where(
     (_moment, _was, observed) => movesShards(observed),
-    always(MOVES, (_moment, _was, observed) => {
+    always(MOVES, (moment, _was, observed): LostShard | UnsyncedEntry | WrongData | null => {
+      const { reference, fresh } = observed;
+      const damage =
+        reference &&
+        firstViolation(fresh, (one) => findUnsyncedEntry(moment, one) ?? findWrongData(reference, moment, one));
+      if (damage !== null) return damage;
       const controller = observed.groups['g0']?.machine;
       if (!movesShards(observed) || controller?.kind !== 'controller') return null;
       const { configs } = controller;
@@ -99,8 +126,19 @@ const SHARDS = {
       : { group, shard, client, seq, owner: machine.config.owners[shard] ?? null },
   ),
 
-  ExactlyOnce: onEvent('Raft §6.3; MIT 6.5840, lab 5B', 'executed', ({ client, seq }, { group }, { executed }) =>
-    (at(executed[client]!, seq - 1) ?? 0) > 1 ? { group, client, seq } : null,
+  ExactlyOnce: where(
+    (_moment, _was, { fresh }) => fresh.some(({ event }) => event.event === 'executed'),
+    always(
+      'Raft §6.3; MIT 6.5840, lab 5B',
+      (moment, _was, { fresh, executed, reference }): Repeated | WrongReply | null => {
+        for (const { event, group } of fresh) {
+          if (event.event !== 'executed') continue;
+          const { client, seq } = event;
+          if ((at(executed[client]!, seq - 1) ?? 0) > 1) return { group, client, seq };
+        }
+        return reference && findWrongReply(reference, moment);
+      },
+    ),
   ),
 
   ConfigsInOrder: onEvent(MOVES, 'config-applied', ({ config, was }, { group }) =>
@@ -108,24 +146,30 @@ const SHARDS = {
   ),
 
   /** Ring placement does not guarantee balance. */
-  Balanced: onDeal(CONTROLLER, (_was, made) => {
-    const counts = countsOf(made, liveShards(made));
-    const [most, mostShards] = counts[0]!;
-    const [least, leastShards] = counts.at(-1)!;
-    return made.placement === 'ring' || mostShards - leastShards <= 1
-      ? null
-      : { config: made.num, most, least, mostShards, leastShards };
-  }),
+  Balanced: onDeal(
+    CONTROLLER,
+    (made) => made.placement !== 'ring',
+    (_was, made) => {
+      const counts = countsOf(made, liveShards(made));
+      const [most, mostShards] = counts[0]!;
+      const [least, leastShards] = counts.at(-1)!;
+      return mostShards - leastShards <= 1 ? null : { config: made.num, most, least, mostShards, leastShards };
+    },
+  ),
 
-  FewestMoves: onDeal(`${CONTROLLER}; Karger 1997`, (was, made, observed) => {
-    const shards = liveShards(made);
-    const moved = shards.filter((shard) => was.owners[shard] !== made.owners[shard]);
-    const least =
-      made.placement === 'ring'
-        ? concerned(was, made, shards) + movedManually(observed, was)
-        : leastMoves(was, made, shards);
-    return moved.length > least ? { config: made.num, moved, least } : null;
-  }),
+  FewestMoves: onDeal(
+    `${CONTROLLER}; Karger 1997`,
+    () => true,
+    (was, made, observed) => {
+      const shards = liveShards(made);
+      const moved = shards.filter((shard) => was.owners[shard] !== made.owners[shard]);
+      const least =
+        made.placement === 'ring'
+          ? concerned(was, made, shards) + movedManually(observed, was)
+          : leastMoves(was, made, shards);
+      return moved.length > least ? { config: made.num, moved, least } : null;
+    },
+  ),
 
   MapForward: always('MIT 6.5840, lab 5', ({ node, world }, { nodes }) => {
     const [before, after] = node === null ? [] : [nodes[node]?.state, world.nodes[node]?.state];
@@ -146,12 +190,20 @@ function shardIn(machine: NewEvent['machine'] | undefined, shard: ShardId) {
 /** Makes a property that is checked for each configuration created by a Join or a Leave. */
 function onDeal<const T extends Params>(
   source: string,
+  isGuaranteed: (made: Config) => boolean,
   check: (was: Config, made: Config, observed: ShardedObserved) => T | null,
 ) {
-  return onEvent(source, 'config-made', ({ by, config }, { machine }, observed) =>
-    machine.kind === 'controller' && /^(join|leave) /.test(by)
-      ? check(machine.configs[config - 1]!, machine.configs[config]!, observed)
-      : null,
+  const dealIn = ({ event, machine }: NewEvent): readonly [was: Config, made: Config] | null => {
+    if (event.event !== 'config-made' || machine.kind !== 'controller') return null;
+    const made = machine.configs[event.config]!;
+    return /^(join|leave) /.test(event.by) && isGuaranteed(made) ? [machine.configs[event.config - 1]!, made] : null;
+  };
+  return where(
+    (_moment, _was, { fresh }) => fresh.some((one) => dealIn(one) !== null),
+    onEvent(source, 'config-made', (_event, fresh, observed) => {
+      const deal = dealIn(fresh);
+      return deal && check(...deal, observed);
+    }),
   );
 }
 
@@ -270,7 +322,9 @@ function perGroup(name: GroupProperty): PropertyEntry<State, Message, Durable, S
       const [own, before] = [raftIn(group).moment(moment), raftIn(group).world(was)];
       return raft[group] !== undefined && property.appliesTo?.(own, before, raft[group]) === true;
     });
-  return { kind: property.kind, source: property.source, of: 'moments', appliesTo, check };
+  const isBystander = ({ lost }: ReplacedDisk, { group }: Params): boolean =>
+    (lost as Partial<ServerDurable>).groups?.[String(group)] === undefined;
+  return { kind: property.kind, source: property.source, of: 'moments', appliesTo, check, isBystander };
 }
 
 /**

@@ -1,10 +1,12 @@
 /** Accessors for a server's state, and for projecting one group so that Raft's properties can check it. */
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Env, Fact, NodeId } from '#model/protocol.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 import { recordChange, diskOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { projectionOf, type Projection } from '#protocols/shared/kit/verify/group.ts';
 import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';
 import { isLeader, statusOf } from '#protocols/sharded/node/group-log.ts';
+import { allGroups } from '#protocols/sharded/node/layout.ts';
 import type { Config, Durable, GroupId, Message, Replica, State } from '#protocols/sharded/node/state.ts';
 
 export type ShardedRecord = NodeRecord<State, Durable>;
@@ -27,6 +29,16 @@ function partsOf({ nodes }: ShardedWorld, group: GroupId): readonly (readonly [N
     return replica === undefined ? [] : [[id, replica] as const];
   });
 }
+
+export const groupCopies: NonNullable<ProtocolPlugin['copies']> = (world) => {
+  const env = envIn(world as ShardedWorld);
+  return (env === null ? [] : allGroups(env)).map((group) =>
+    partsOf(world as ShardedWorld, group).map(([id, { machine }]) => [
+      id,
+      machine.kind === 'group' ? machine.shards : machine.configs,
+    ]),
+  );
+};
 
 /** The group's leader with the highest term, and its replica, or null if there is none. */
 export function leadingOf(world: ShardedWorld, group: GroupId): readonly [NodeId, Replica] | null {

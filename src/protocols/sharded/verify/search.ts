@@ -52,6 +52,9 @@ export const shardedSearch: SearchConfig<State, Message, Durable, ShardedObserve
     state.kind === 'server'
       ? Math.max(0, ...Object.values(state.groups).map(({ raft }) => raftGroupChecker.epochOf(raft)))
       : 0,
-  observe: observeLogs,
-  forget: (observed) => (observed.fresh.length === 0 ? observed : { ...observed, fresh: [] }),
+  // The reference store would distinguish states that are otherwise equal.
+  observe: (observed, moment, was) =>
+    observeLogs(observed.reference === null ? observed : { ...observed, reference: null }, moment, was),
+  forget: (observed) =>
+    observed.fresh.length === 0 && observed.reference === null ? observed : { ...observed, fresh: [], reference: null },
 };

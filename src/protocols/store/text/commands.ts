@@ -39,7 +39,7 @@ export function isOperation(text: string): boolean {
   return roleFor(text) !== null;
 }
 
-function monitorCommandIn(text: string): MonitorCommand | null {
+export function monitorCommandIn(text: string): MonitorCommand | null {
   const [op, ...words] = wordsOf(text);
   const rest = words.join(' ');
   if (op === 'add-shards') return /^[1-9]\d*$/.test(rest) ? { op, count: Number(rest) } : null;

@@ -2,20 +2,17 @@
 import { entriesOf, lookUp } from '#base/persistent-map.ts';
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { Choice } from '#model/choice.ts';
+import type { NodeId } from '#model/protocol.ts';
 import { leavesMajority } from '#protocols/shared/client/verify/audit.ts';
-import {
-  clockCorrections,
-  countRequests,
-  failoverDrill,
-  loadResets,
-  request,
-} from '#protocols/shared/kit/verify/audit.ts';
+import { clockCorrections, countRequests, loadResets, request } from '#protocols/shared/kit/verify/audit.ts';
 import { possibleEndings } from '#protocols/shared/kit/verify/final-values.ts';
 import { workConfig } from '#protocols/shared/load/node/settings.ts';
+import type { MonitorDisk } from '#protocols/store/node/monitor-state.ts';
 import type { Replica } from '#protocols/store/node/replica.ts';
 import { delayBetweenZones, hasPrimaries, storeConfig } from '#protocols/store/node/settings.ts';
-import { BALANCER, proxyConfigOf, roleOf, topologyOf } from '#protocols/store/node/topology.ts';
+import { BALANCER, CACHE, MONITOR, proxyConfigOf, roleOf, topologyOf } from '#protocols/store/node/topology.ts';
 import type { Item, Operation } from '#protocols/store/node/wire.ts';
+import { monitorCommandIn } from '#protocols/store/text/commands.ts';
 import { machineOf, replicaAt } from './leaders.ts';
 
 const LATENCY_MS = 2;
@@ -23,12 +20,15 @@ const LATENCY_MS = 2;
 export function storeAudit(run: AuditedRun): AuditPlan {
   const { env, operations, began } = run;
   const config = storeConfig(env);
-  const hasReset = countRequests(run, 'restore', 'delete-keys') > 0;
+  const mayHaveUndone = mayHaveUndoneWrites(run);
+  const leavesMajorities = (down: readonly NodeId[]): boolean =>
+    down.every((id) => roleOf(id) === 'storage') &&
+    topologyOf(env.config).shards.every((copies) => leavesMajority(copies, down));
   const writesOf = (key: string) =>
     operations.flatMap((operation) => {
       const command = operation.command as Operation;
       if (command.op === 'get' || command.key !== key) return [];
-      const isProtected = !hasReset && (config.replication !== 'primary-async' || operation.invoked.seq > began);
+      const isProtected = !mayHaveUndone || operation.invoked.seq > began;
       return [
         { operation, replaces: true, value: operation, isCertain: isProtected && operation.returned?.outcome === 'ok' },
       ];
@@ -37,24 +37,50 @@ export function storeAudit(run: AuditedRun): AuditPlan {
     obstacle: hasTightTimeouts(run) || hasShortQueues(run) ? 'settings' : null,
     patience: 10_000 + (config.cache ? 2 * config.cacheTtl : 0),
     servers: [BALANCER],
-    tolerates: (down) =>
-      !hasPrimaries(config) &&
-      down.every((id) => roleOf(id) === 'storage') &&
-      topologyOf(env.config).shards.every((copies) => leavesMajority(copies, down)),
+    tolerates: (down) => !hasPrimaries(config) && leavesMajorities(down),
     resets: [{ type: 'latency', latency: [1, LATENCY_MS] }, ...loadResets(run, 'disk', 'slowdown', 'fail')],
     repairs: [...clockCorrections(run), ...repeatedUploads(run)],
-    drill: failoverDrill(() => currentLeaders(run).map((leader) => leader.env.self)),
+    isReady: () => !isResetPending(run),
+    failover: {
+      // The cache would answer in place of the new leaders.
+      leaders: () => [...currentLeaders(run).map((leader) => leader.env.self), ...(config.cache ? [CACHE] : [])],
+      survives: (down) => config.replication === 'primary-async' || leavesMajorities(down),
+    },
     keys: [...new Set(['k1', ...operations.map(({ command }) => (command as Operation).key)])],
     read: (key) => `get /${key}`,
     write: (key) => `post /${key}`,
     correctResult(key, result) {
+      const all = writesOf(key);
+      const isRewritten = all.some(({ operation, isCertain }) => isCertain && operation.invoked.seq > began);
+      if (result === null && !isRewritten && mayHaveDeleted(run, key)) return undefined;
       // A write stores its own id, and returns the item that it has stored.
-      const writes = possibleEndings(writesOf(key)).map(({ base }) => base);
+      const writes = possibleEndings(all).map(({ base }) => base);
       return writes.some((write) => write?.op === (result as Item | null)?.value)
         ? undefined
         : (writes[0]?.returned?.result ?? null);
     },
   };
+}
+
+/** An asynchronous failover, or a restore that had a backup, may have undone the writes before the audit. */
+function mayHaveUndoneWrites(run: AuditedRun): boolean {
+  const { replication, backup } = storeConfig(run.env);
+  const hasBackup = backup !== 'none' || countRequests(run, 'backup') > 0;
+  return replication === 'primary-async' || (hasBackup && countRequests(run, 'restore') > 0);
+}
+
+function mayHaveDeleted({ actions }: AuditedRun, key: string): boolean {
+  return actions.some((action) => {
+    const command = action.type === 'request' ? monitorCommandIn(action.command) : null;
+    if (command?.op !== 'delete-keys') return false;
+    return command.pattern.endsWith('*') ? key.startsWith(command.pattern.slice(0, -1)) : key === command.pattern;
+  });
+}
+
+/** A restore or a deletion that the monitor has not finished could undo the audit's own writes. */
+function isResetPending({ world }: AuditedRun): boolean {
+  const disk = world.nodes[MONITOR]!.durable as MonitorDisk | null;
+  return disk?.queue.some(({ op }) => op === 'restore' || op === 'delete-keys') ?? false;
 }
 
 function currentLeaders({ env, world }: AuditedRun): readonly Replica[] {
@@ -67,8 +93,7 @@ function currentLeaders({ env, world }: AuditedRun): readonly Replica[] {
  */
 function repeatedUploads(run: AuditedRun): readonly Choice[] {
   const { env } = run;
-  const { deduplication, replication } = storeConfig(env);
-  if (!deduplication || (replication !== 'primary-async' && countRequests(run, 'restore') === 0)) return [];
+  if (!storeConfig(env).deduplication || !mayHaveUndoneWrites(run) || isResetPending(run)) return [];
   const machines = currentLeaders(run).map(machineOf);
   const isSettled = machines.length === topologyOf(env.config).shards.length;
   if (!isSettled || machines.some(({ awaited }) => awaited.length > 0)) return [];

@@ -11,6 +11,7 @@ import type { Durable, State } from '#protocols/store/node/state.ts';
 import { roleOf, type Role } from '#protocols/store/node/topology.ts';
 import type { Item, Message, Operation } from '#protocols/store/node/wire.ts';
 import { storeStrings } from '#protocols/store/strings/en.ts';
+import { shardCopies } from './copies.ts';
 import { isRecovered } from './durability.ts';
 import type { AnswerParams, Answers } from './findings.ts';
 import type { LogChecker } from './log-checkers.ts';
@@ -28,6 +29,7 @@ type Checks =
   | 'lostWrites'
   | 'toleratesDiskLoss'
   | 'diskModel'
+  | 'copies'
   | 'exported'
   | 'whyIgnored'
   | 'randomTests'
@@ -67,6 +69,7 @@ export function storeChecks(checker: LogChecker): Required<Pick<Plugin, Checks>>
       (disk) => ('layout' in disk ? undefined : disk),
       (message) => (message.type === 'Log' ? message.message : undefined),
     ),
+    copies: shardCopies,
     exported,
     whyIgnored({ choice, effects, node }) {
       if (choice?.type !== 'request') return null;

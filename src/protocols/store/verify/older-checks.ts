@@ -14,6 +14,7 @@ const followsTakeover: Missed<State, Message, Durable, Observed> = (_params, obs
   Object.values(observed.answers.takeovers).some(({ epoch }) => epoch > 1);
 
 export const olderChecks: OlderChecks<State, Message, Durable, Observed> = {
+  partsOf: () => ({ isBystander: () => false }),
   missed: {
     ...Object.fromEntries(Object.values(PROPERTY_OF).map((name) => [name, followsTakeover])),
     RequestsSucceed: () => true,

@@ -9,7 +9,8 @@ export function zabAudit(run: AuditedRun): AuditPlan {
   const { env } = run;
   const states = runningServers<State>(run);
   const leader = states.find(({ role, phase }) => role === 'LEADING' && phase === 'BROADCAST');
-  // As in ZooKeeper, a server that has accepted a later epoch refuses the leader for as long as it leads.
+  // A server that has accepted a later epoch refuses the leader for as long as it leads. In ZooKeeper,
+  // `Learner.registerWithLeader` throws, and `Leader.getEpochToPropose` keeps the epoch once a quorum has connected.
   const refusing = states.filter(({ acceptedEpoch }) => acceptedEpoch > (leader?.currentEpoch ?? Infinity));
   const { read: _, ...writes } = keyValueAudit(run);
   return {

@@ -41,6 +41,7 @@ export const table = translate<typeof appStrings>('app', {
   audit: {
     title: '集群通过客户端的验收',
     violation: ({ check, client, server, command, result, expected, other }) => {
+      if (check === 'agrees') return zh`留给集群足够的恢复时间后，${other} 与 ${server} 的数据仍不一致。`;
       const sent = zh`留给集群足够的恢复时间后，${client} 向 ${server} 发送了“${command}”`;
       return {
         succeeds: `${sent}，但请求没有成功。`,

@@ -1,8 +1,7 @@
 /** Helpers for a subject's audit. */
-import type { AuditedRun, AuditPlan } from '#model/audit.ts';
+import type { AuditedRun } from '#model/audit.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import type { Planned } from '#model/trace.ts';
 import type { ServerOrClient } from './records.ts';
 
 /** The states of the servers that are running. `S` is the protocol's state. */
@@ -48,22 +47,6 @@ export function loadResets({ env, actions }: AuditedRun, ...verbs: readonly stri
 
 function verbOf(command: string): string {
   return command.split(' ')[0]!.toLowerCase();
-}
-
-/** Long enough for the copies to catch up, and then for one of them to take over. */
-const FAILOVER_MS = 3_000;
-
-/** Where clients cannot choose a copy, the audit compares the copies by reading again after the leaders have been replaced. */
-export function failoverDrill(findLeaders: () => readonly NodeId[]): NonNullable<AuditPlan['drill']> {
-  return {
-    plan() {
-      const leaders = findLeaders();
-      return [
-        ...leaders.map((node): Planned => [FAILOVER_MS, { type: 'crash', node }]),
-        ...leaders.map((node): Planned => [2 * FAILOVER_MS, { type: 'restart', node }]),
-      ];
-    },
-  };
 }
 
 /** A request's deadline is a time on the sender's clock, so a server whose clock is far enough ahead drops every request. */

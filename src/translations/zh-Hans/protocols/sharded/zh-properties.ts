@@ -58,6 +58,12 @@ const WHY = {
   twice: '它之前已经这样做过一次',
 };
 
+const WRONG_REPLIES = {
+  unexecuted: '成功了，但没有副本组执行过它',
+  result: '返回的结果与已执行的命令不符',
+  executed: '失败了，但已有副本组执行了它',
+} as const;
+
 const promises = {
   ServedByOne: `一个分片最多由一个副本组服务
     以各副本组的日志为准，绝不会有两个副本组同时服务一个分片。`,
@@ -104,7 +110,12 @@ export const chineseProperties = {
   StateMachineSafety: inGroup('StateMachineSafety'),
   ...propertyTexts<Omit<PropertyParams, GroupProperty>>(promises, {
     ServedByOne: ({ shard, groups }) => zh`${list(groups)} 同时在为分片 ${shard} 提供服务。`,
-    ShardKept: ({ shard }) => zh`所有副本组都没有分片 ${shard} 的数据了。`,
+    ShardKept: (params) => {
+      if ('shard' in params) return zh`所有副本组都没有分片 ${params.shard} 的数据了。`;
+      return 'key' in params
+        ? zh`${params.node} 上 ${params.key} 的值与已执行的命令不符。`
+        : zh`多数派尚未将 ${params.group} 的条目 ${params.index} 刷盘，${params.node} 就应用了它。`;
+    },
     MovedWhole: ({ group, shard, from, what }) =>
       zh`${group} 收到了分片 ${shard}，却没有收到 ${from} 上的${what === 'data' ? '数据' : '会话'}。`,
     OwnerExecutes: ({ group, shard, client, seq, owner }) =>
@@ -114,7 +125,10 @@ export const chineseProperties = {
       zh`在配置 ${config} 中，${most} 有 ${mostShards} 个分片，${least} 却只有 ${leastShards} 个。`,
     FewestMoves: ({ config, moved, least }) =>
       zh`配置 ${config} 迁移了${shardsText(moved)}，其实迁移 ${least} 个就够了。`,
-    ExactlyOnce: ({ group, client, seq }) => zh`${group} 再次执行了 ${client} 的操作 ${seq}。`,
+    ExactlyOnce: (params) =>
+      'reply' in params
+        ? zh`操作 ${params.op} ${WRONG_REPLIES[params.reply]}。`
+        : zh`${params.group} 再次执行了 ${params.client} 的操作 ${params.seq}。`,
     MapForward: ({ client, config, was }) => zh`${client} 从配置 ${was} 退回了配置 ${config}。`,
     Atomic: ({ group, tid, outcome, why }) =>
       zh`${group} ${DECISIONS[outcome]}了 ${shortTid(tid)} 中自己负责的部分，但${WHY[why]}。`,

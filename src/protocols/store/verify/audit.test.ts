@@ -1,0 +1,77 @@
+/** @module-tag slow */
+import { expect, test } from 'vitest';
+import { AUDIT } from '#checks/audit-requests.ts';
+import { replayRun } from '#library/run.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import store from '#protocols/store/index.ts';
+import type { State } from '#protocols/store/node/state.ts';
+import type { Item, Message } from '#protocols/store/node/wire.ts';
+import { auditPlan, withStep } from '#testing/audits.ts';
+import { planResults } from '#testing/correction-pair.ts';
+
+const SMALL = { shards: 1, routers: 1, replication: 'primary-sync' };
+const WRITE = '300ms request c1 post /x';
+const PASSED = { failure: null, obstacle: null };
+
+/** These nodes ignore their log's messages from this time on. */
+const ignoringLog = (nodes: readonly string[], since: number): ProtocolPlugin =>
+  withStep<State, Message>(store, (state, input, step) =>
+    nodes.includes(state.env.self) && input.clock >= since && input.type === 'message' && input.message.type === 'Log'
+      ? [state, []]
+      : step(state, input),
+  );
+
+/** Reads find nothing in place of the items that match. */
+const losing = (matches: (item: Item) => boolean): ProtocolPlugin =>
+  withStep<State, Message>(store, (state, input, step) => {
+    if (input.type !== 'message' || input.message.type !== 'Replies') return step(state, input);
+    const replies = input.message.replies.map((one) => {
+      const item = one.outcome.status === 'ok' ? one.outcome.item : null;
+      return item !== null && item.value !== one.id && matches(item)
+        ? { ...one, outcome: { status: 'ok', item: null } as const }
+        : one;
+    });
+    return step(state, { ...input, message: { ...input.message, replies } });
+  });
+
+const losingFirstWrite = losing(({ value }) => value === 'c1.1');
+
+test.each([
+  ['serves', {}, null],
+  ['has queues that are too short for a file', { deduplication: true, workers: 1, queueLimit: 1 }, 'settings'],
+])('the audit finds a copy that never catches up in a store that %s', async (_, more, obstacle) => {
+  const parts = { settings: { ...SMALL, ...more }, seed: 2 };
+  const plugin = ignoringLog(['s1c'], 200);
+  expect(await auditPlan(store, WRITE, parts)).toMatchObject({ failure: null, obstacle });
+  const { failure, trace } = await auditPlan(plugin, WRITE, parts);
+  expect(failure).toEqual({ check: 'agrees', server: 's1c', other: 's1a' });
+  const shared = { trace, position: trace.length, checksum: null };
+  expect(replayRun({ plugin, shared }).properties[AUDIT]).toBe('violated');
+});
+
+test('the audit fails if no copy takes over from a crashed leader', async () => {
+  const idle = withStep<State, Message>(store, (state, input, step) =>
+    state.env.self === 'monitor' && input.type === 'timer' ? [state, []] : step(state, input),
+  );
+  const failureWith = async (seed: number) => (await auditPlan(idle, WRITE, { settings: SMALL, seed })).failure;
+  expect([await failureWith(2), await failureWith(3)]).toMatchObject([null, { check: 'succeeds' }]);
+});
+
+test.each([
+  ['the deletion of other keys', '500ms request monitor delete-keys k*', losingFirstWrite],
+  ['a restore without a backup', '500ms request monitor restore', losingFirstWrite],
+  ['an earlier deletion', '500ms request monitor delete-keys *', losing(() => true)],
+  ['an earlier restore', '100ms request monitor backup; 500ms request monitor restore', losing(() => true)],
+])('%s does not excuse a lost write in the audit', async (_, commands, planted) => {
+  const [plan, parts] = [`${WRITE}; ${commands}`, { settings: SMALL, seed: 2 }];
+  expect(await auditPlan(store, plan, parts)).toMatchObject(PASSED);
+  expect((await auditPlan(planted, plan, parts)).failure).toMatchObject({ check: 'returns', result: null });
+});
+
+test('an erased disk excuses a stale read only in its own shard', () => {
+  const violatedAfter = (node: string): readonly string[] => {
+    const plan = `${WRITE}; 1s crash ${node}; 1s restart ${node} empty; 1s crash ${node}; 1100ms request c1 get /x`;
+    return planResults(losingFirstWrite, plan, { settings: { shards: 2, routers: 1 } }).violated;
+  };
+  expect(['s1c', 's2c'].map(violatedAfter)).toEqual([['NoStaleReads'], []]);
+});
