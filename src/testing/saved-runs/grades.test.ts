@@ -30,3 +30,10 @@ test('in the newest format, goals see the violations that older formats ignore',
   expect(reachedAt('broken Fresh', old)).toBeNull();
   expect(reachedAt('broken Fresh', corrected)).toBe(corrected.checkStates.at(-1)!.violated[0]!.seq);
 });
+
+test('in the newest format, goals ignore the violations that have been withdrawn', async () => {
+  const [, , fragment] = HAND_INS.find(([name]) => name === 'paxos/long-back-off')!;
+  const old = await branchIn(plugins, `#${fragment}`);
+  const corrected = playOn(firstBranch(old.plugin, withUncorrected(old.scenario)), 20_000);
+  expect([old, corrected].map((run) => reachedAt('broken DecidedInTime', run))).toEqual([103, null]);
+});
