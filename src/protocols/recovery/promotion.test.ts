@@ -84,3 +84,10 @@ test.each([
   const { fixed, old } = correctionPair(plugin, 'abandoned-jobs-ignored', plan, { servers: 4 });
   expect([fixed.results.at(-1), fixed.violated, old.results.at(-1)]).toEqual(['2', [], '1']);
 });
+
+test('a primary that loses its disk does not serve an empty database, although its clock was set back', () => {
+  const plan =
+    '1s request c1 put x 1; 2s clock n1 jump -5s; 2s crash n1; 2s restart n1 empty; 3s request c1 get x; 4s heal';
+  const { fixed, old } = correctionPair(plugin, 'empty-disk-makes-spare', plan);
+  expect([fixed.results.at(-1), old.results.at(-1)]).toEqual(['1', null]);
+});

@@ -17,6 +17,7 @@ export const recovery: Protocol<State, Message, Durable> = protocolOf({
   name: 'recovery',
   settings: RECOVERY_SETTINGS,
   corrections: RECOVERY_CORRECTIONS,
+  usesRestartId: true,
   unmodelled: UNMODELLED,
   server: {
     boot: bootServer,

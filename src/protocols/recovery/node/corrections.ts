@@ -26,6 +26,10 @@ export const RECOVERY_CORRECTIONS = {
     since: 8,
     text: 'The archive ignores a late backup or timeline from a server that has since stored a newer one, so that a restore does not take it for the latest.',
   },
+  'empty-disk-makes-spare': {
+    since: 8,
+    text: 'A database server that restarts with an empty disk becomes a spare, even if its clock has been set back.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof RECOVERY_CORRECTIONS>();

@@ -23,7 +23,8 @@ type Result = Step<ServerState, Message, ServerDurable>;
 /** A database server that starts with an empty disk after the beginning of the run has lost its data, and is a spare. */
 function firstRole(env: Env, clock: Millis): ServerDurable['role'] {
   if (env.self === archiveOf(env)) return 'archive';
-  if (clock > 0) return 'spare';
+  const hasRestarted = lacks(env, 'empty-disk-makes-spare') ? clock > 0 : env.restartId !== undefined;
+  if (hasRestarted) return 'spare';
   return env.self === env.servers[0] ? 'primary' : env.self === replicaOf(env) ? 'replica' : 'spare';
 }
 
