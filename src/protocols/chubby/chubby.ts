@@ -2,6 +2,7 @@
 import { replicatedServer } from '#protocols/shared/locks/node/replicated.ts';
 import { lockProtocol } from '#protocols/shared/locks/protocol.ts';
 import { MULTI_PAXOS_CORRECTIONS } from '#protocols/multi-paxos/node/group.ts';
+import { withBoundedSteps } from '#protocols/shared/locks/node/step-limits.ts';
 import { CHUBBY_CORRECTIONS } from './node/corrections.ts';
 import { cell } from './node/database.ts';
 import { library } from './node/library.ts';
@@ -21,10 +22,10 @@ const service = lockProtocol<ChubbyTypes>({
   library,
 });
 
-export const chubby: typeof service = {
+export const chubby: typeof service = withBoundedSteps({
   ...service,
   step: (state, input) =>
     state.kind === 'resource' && booleanSetting(state.env, 'checkSequencers')
       ? stepCheckingResource(state, input)
       : service.step(state, input),
-};
+});

@@ -2,6 +2,7 @@
 import { leaderConnections } from '#protocols/shared/locks/node/leader-client.ts';
 import { lockProtocol } from '#protocols/shared/locks/protocol.ts';
 import { RAFT_CORRECTIONS } from '#protocols/raft/node/group.ts';
+import { withBoundedSteps } from '#protocols/shared/locks/node/step-limits.ts';
 import { CONSUL_CORRECTIONS } from './node/corrections.ts';
 import { library } from './node/library.ts';
 import { server } from './node/server.ts';
@@ -10,7 +11,7 @@ import type { ConsulTypes } from './node/state.ts';
 import { consulLog } from './node/store.ts';
 import { consulCommands } from './text/commands.ts';
 
-export const consulLock = lockProtocol<ConsulTypes>({
+const service = lockProtocol<ConsulTypes>({
   name: 'consul-lock',
   corrections: { ...RAFT_CORRECTIONS, ...CONSUL_CORRECTIONS },
   settings: [...CONSUL_SETTINGS, ...consulLog.settings],
@@ -22,3 +23,5 @@ export const consulLock = lockProtocol<ConsulTypes>({
     ...new Set(Object.values(local.forwarded).map(({ leader }) => leader)),
   ]),
 });
+
+export const consulLock = withBoundedSteps(service);

@@ -2,6 +2,7 @@
 import { leaderConnections } from '#protocols/shared/locks/node/leader-client.ts';
 import { lockProtocol } from '#protocols/shared/locks/protocol.ts';
 import { RAFT_CORRECTIONS } from '#protocols/raft/node/group.ts';
+import { withBoundedSteps } from '#protocols/shared/locks/node/step-limits.ts';
 import { ETCD_CORRECTIONS } from './node/corrections.ts';
 import { connects, library } from './node/mutex.ts';
 import { server } from './node/server.ts';
@@ -10,7 +11,7 @@ import type { EtcdTypes } from './node/state.ts';
 import { etcdLog } from './node/store.ts';
 import { etcdCommands } from './text/commands.ts';
 
-export const etcdLock = lockProtocol<EtcdTypes>({
+const service = lockProtocol<EtcdTypes>({
   name: 'etcd-lock',
   corrections: { ...RAFT_CORRECTIONS, ...ETCD_CORRECTIONS },
   settings: [...ETCD_SETTINGS, ...etcdLog.settings],
@@ -20,3 +21,5 @@ export const etcdLock = lockProtocol<EtcdTypes>({
   library,
   connections: leaderConnections<EtcdTypes['server']>(connects),
 });
+
+export const etcdLock = withBoundedSteps(service);

@@ -3,6 +3,7 @@ import { lockProtocol } from '#protocols/shared/locks/protocol.ts';
 import type { ZabMessage, ZabState } from '#protocols/zab/node/group.ts';
 import { ruleOn } from '#protocols/zookeeper-lock/node/notes.ts';
 import { ZAB_CORRECTIONS } from '#protocols/zab/node/group.ts';
+import { withBoundedSteps } from '#protocols/shared/locks/node/step-limits.ts';
 import { ZOOKEEPER_CORRECTIONS } from './node/corrections.ts';
 import { library } from './node/library.ts';
 import { server } from './node/server.ts';
@@ -13,7 +14,7 @@ import { zookeeperCommands } from './text/commands.ts';
 
 const ofLog = zookeeperLog.connections!;
 
-export const zookeeperLock = lockProtocol<ZookeeperTypes>({
+const service = lockProtocol<ZookeeperTypes>({
   name: 'zookeeper-lock',
   corrections: { ...ZAB_CORRECTIONS, ...ZOOKEEPER_CORRECTIONS },
   settings: [...ZOOKEEPER_SETTINGS, ...zookeeperLog.settings],
@@ -34,3 +35,5 @@ export const zookeeperLock = lockProtocol<ZookeeperTypes>({
     },
   },
 });
+
+export const zookeeperLock = withBoundedSteps(service);

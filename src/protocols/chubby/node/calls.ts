@@ -6,7 +6,7 @@ import type { NodeId, Plain } from '#model/protocol.ts';
 import { conflict } from '#protocols/shared/locks/node/commands.ts';
 import { admits, FREE, holderIn, wasExecuted, type LoggedCall } from './database.ts';
 import { notify, subscribers } from './events.ts';
-import { metadataOf, NO_FILE, refusalOf, rightsOf } from './files.ts';
+import { instanceCreatedBy, metadataOf, NO_FILE, refusalOf, rightsOf } from './files.ts';
 import { closeHandle, isUnused, keepHandle, recreateHandle } from './handles.ts';
 import { acquires, modifies } from './messages.ts';
 import type { Acquisition, Answer, Call, CallOf, Modification, Refusal } from './messages.ts';
@@ -145,10 +145,11 @@ function modify(turn: MasterTurn, call: Modification): void {
   } else if (block(turn, call)) turn.note('write-waits', { ...askerOf(turn, call), caches });
 }
 
-/** An Open goes through the log only to create the file or to follow a pending change to it. */
+/** An Open goes through the log only if it creates the file, has created it, or follows a pending change to it. */
 function open(turn: MasterTurn, call: CallOf<'Open'>): void {
   const found = metadataOf(turn.machine, call.file);
-  if (found === null || turn.local.writing.includes(call.file)) submit(turn, call);
+  const isRepeated = instanceCreatedBy(turn.machine, call) !== undefined;
+  if (found === null || isRepeated || turn.local.writing.includes(call.file)) submit(turn, call);
   else giveHandle(turn, call, found, false);
 }
 

@@ -10,6 +10,10 @@ export const CHUBBY_CORRECTIONS = {
     since: 8,
     text: 'The master deletes unused ephemeral files in batches, however many there are.',
   },
+  'open-creates-once': {
+    since: 8,
+    text: 'An Open that is repeated at a new master does not recreate a file that a client has deleted since.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof CHUBBY_CORRECTIONS>();

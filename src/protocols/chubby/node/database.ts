@@ -5,10 +5,12 @@ import type { Ending, LockChange } from '#protocols/shared/locks/node/claims.ts'
 import { conflict, type Mode } from '#protocols/shared/locks/node/commands.ts';
 import type { Log } from '#protocols/shared/locks/node/replicated.ts';
 import { multiPaxosGroup } from '#protocols/multi-paxos/node/group.ts';
+import { lacks } from './corrections.ts';
 import {
   create,
   createIfAbsent,
   isLocked,
+  instanceCreatedBy,
   metadataOf,
   NO_FILE,
   PLAIN_FILE,
@@ -76,7 +78,7 @@ function apply(state: Database, command: Command, index: number, env: Env): Resu
     case 'discard': {
       const { file, instance } = command;
       const goes = metadataOf(state, file)?.instance === instance && !isLocked(state, file);
-      return goes ? { ...remove(state, file), result: null } : only(state);
+      return goes ? { ...remove(forgetCreation(state, instance), file), result: null } : only(state);
     }
     case 'call': {
       const { call } = command;
@@ -87,7 +89,7 @@ function apply(state: Database, command: Command, index: number, env: Env): Resu
       if (refusal !== null) return only(state, refusal);
       if (acquires(call)) return acquire(state, call, index);
       if (modifies(call)) return modify(state, call, index);
-      return call.type === 'Release' ? release(state, call) : open(state, call, index);
+      return call.type === 'Release' ? release(state, call) : open(state, call, index, env);
     }
   }
 }
@@ -171,9 +173,23 @@ function endGrant({ state, events }: Result, file: string, holder: Holder, why: 
 }
 
 /** An Open creates the file if it does not exist, and returns its metadata. */
-function open(state: Database, { file, ephemeral }: CallOf<'Open'>, index: number): Result {
-  const opened = metadataOf(state, file) === null ? create(state, file, index, ephemeral) : only(state);
+function open(state: Database, call: CallOf<'Open'>, index: number, env: Env): Result {
+  const { session, seq, file, ephemeral } = call;
+  const instance = instanceCreatedBy(state, call);
+  if (instance !== undefined) return only(state, { ...PLAIN_FILE, instance, ephemeral });
+  const found = metadataOf(state, file);
+  if (found !== null) return only(state, found);
+  const sessions = { ...state.sessions, [session]: { ...state.sessions[session]!, created: { seq, instance: index } } };
+  const opened = create(lacks(env, 'open-creates-once') ? state : { ...state, sessions }, file, index, ephemeral);
   return { ...opened, result: metadataOf(opened.state, file) };
+}
+
+/** An ephemeral file may be discarded before its creator has received the handle. That Open must create it again. */
+function forgetCreation(state: Database, instance: number): Database {
+  const id = Object.keys(state.sessions).find((one) => state.sessions[one]!.created?.instance === instance);
+  if (id === undefined) return state;
+  const { created: _, ...session } = state.sessions[id]!;
+  return { ...state, sessions: { ...state.sessions, [id]: session } };
 }
 
 /** A new master must not execute a modification again. */

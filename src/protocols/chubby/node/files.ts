@@ -48,7 +48,9 @@ const NEEDS: { readonly [type in Call['type']]?: Right } = {
 /**
  * A handle keeps the rights that it had when it was opened. A call without a handle is checked against the current ACL.
  */
-export function refusalOf(state: Database, client: NodeId, { type, file, handle }: Call): Refusal | null {
+export function refusalOf(state: Database, client: NodeId, call: Call): Refusal | null {
+  if (instanceCreatedBy(state, call) !== undefined) return null;
+  const { type, file, handle } = call;
   const [found, needed] = [metadataOf(state, file), NEEDS[type]];
   const rights = handle?.rights ?? rightsOf(found ?? PLAIN_FILE, client);
   if (needed === undefined) return type === 'Open' && rights.length === 0 ? 'permission' : null;
@@ -97,4 +99,10 @@ export function setAcl(state: Database, { file, right, clients }: CallOf<'SetACL
     state: withMetadata(state, file, { ...found, acl, aclGeneration: found.aclGeneration + 1 }),
     events: [{ type: 'file', change: 'acl', file, instance: found.instance }],
   };
+}
+
+/** The instance of the file that an earlier copy of this Open has created. */
+export function instanceCreatedBy({ sessions }: Database, { session, seq }: Call): number | undefined {
+  const created = sessions[session]?.created;
+  return created?.seq === seq ? created.instance : undefined;
 }

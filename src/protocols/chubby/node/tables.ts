@@ -39,7 +39,13 @@ export type Database = {
   readonly epoch: number;
   /** `written` is the `seq` of the session's latest modification. */
   readonly sessions: {
-    readonly [id: SessionId]: { readonly client: NodeId; readonly key: string; readonly written: number };
+    readonly [id: SessionId]: {
+      readonly client: NodeId;
+      readonly key: string;
+      readonly written: number;
+      /** The latest Open that created a file, and that file's instance. */
+      readonly created?: { readonly seq: number; readonly instance: number };
+    };
   };
   readonly locks: { readonly [file: string]: Lock };
   readonly files: { readonly [file: string]: File };

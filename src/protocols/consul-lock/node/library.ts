@@ -6,7 +6,7 @@ import type { NodeId } from '#model/protocol.ts';
 import type { ClientTurn } from '#protocols/shared/locks/node/client-turn.ts';
 import { call, dropCall, isInSession, leaderLibrary, type Calls } from '#protocols/shared/locks/node/leader-client.ts';
 import { ruleOn, type NoteParams } from './notes.ts';
-import { numberSetting, booleanSetting, readsFail } from './settings.ts';
+import { numberSetting, booleanSetting, readsFail, mostFailedReads } from './settings.ts';
 import { grantOf, tokenOf, type Answer, type Key, type KeyRead, type Message, type Request } from './state.ts';
 
 type Turn = ClientTurn<Calls<Request>, Message, NoteParams, 'acquire'>;
@@ -48,8 +48,10 @@ export const library = {
   disconnected(turn: Turn, peer: NodeId) {
     if (peer !== turn.library.server) return;
     recipe.disconnected!(turn, peer);
+    let room = mostFailedReads(turn.env);
     for (const [purpose, { request, blocks }] of Object.entries(turn.library.calls)) {
-      if (request.type !== 'KeyRead' || blocks === 0) continue;
+      if (request.type !== 'KeyRead' || blocks === 0 || room === 0) continue;
+      room -= 1;
       dropCall(turn, purpose);
       onReadFailed(turn, purpose, request);
     }

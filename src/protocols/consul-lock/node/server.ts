@@ -18,11 +18,20 @@ import {
   sessionOpenedBy,
   sessionsIn,
   type SessionEnd,
+  proposeFor,
 } from '#protocols/shared/locks/node/raft-leader.ts';
 import { replicatedServer, type ReplicaRules, type ReplicaTurn } from '#protocols/shared/locks/node/replicated.ts';
 import { lacks } from './corrections.ts';
 import { ruleOn, type NoteParams } from './notes.ts';
-import { numberSetting, FAILS_AFTER, PROBE_EVERY, booleanSetting, readsFail, TTL_MULTIPLIER } from './settings.ts';
+import {
+  numberSetting,
+  FAILS_AFTER,
+  PROBE_EVERY,
+  booleanSetting,
+  readsFail,
+  TTL_MULTIPLIER,
+  mostFailedReads,
+} from './settings.ts';
 import {
   grantOf,
   SERVER_TIMERS,
@@ -60,7 +69,7 @@ const rules: ReplicaRules<Memory, Message, Event, Turn> = {
     if (asked.type === 'SessionRenew') renew(turn, asked);
     else if (asked.type === 'SessionCreate') createOnce(turn, asked);
     else if (asked.type === 'KeyRead') read(turn, asked);
-    else if (asked.type !== 'Acquire' || !refusesForDelay(turn, asked)) turn.propose(asked);
+    else if (asked.type !== 'Acquire' || !refusesForDelay(turn, asked)) proposeFor(turn, asked.client, asked);
   },
   timer(turn, kind, about) {
     if (kind === 'probe') probe(turn);
@@ -92,11 +101,11 @@ const rules: ReplicaRules<Memory, Message, Event, Turn> = {
   },
   overheard: answerConfirmed,
   disconnected(turn, peer) {
-    for (const [reader, { request, leader }] of Object.entries(turn.local.forwarded)) {
-      if (leader !== peer) continue;
-      turn.update({ forwarded: omit(turn.local.forwarded, reader) });
-      failRead(turn, request, leader);
-    }
+    const reads = Object.entries(turn.local.forwarded);
+    const broken = reads.filter(([, { leader }]) => leader === peer);
+    if (broken.length === 0) return;
+    turn.update({ forwarded: Object.fromEntries(reads.filter(([, { leader }]) => leader !== peer)) });
+    for (const [, { request }] of broken.slice(0, mostFailedReads(turn.env))) failRead(turn, request, peer);
   },
   changed(turn, before) {
     if (turn.status.ready) takeOver(turn);
@@ -137,7 +146,7 @@ function resumeBacklog(turn: Turn): void {
 
 function createOnce(turn: Turn, asked: Extract<Command, { readonly type: 'SessionCreate' }>): void {
   const session = sessionOpenedBy(turn.machine.sessions, asked);
-  if (session === undefined || turn.local.ending.includes(session)) turn.propose(asked);
+  if (session === undefined || turn.local.ending.includes(session)) proposeFor(turn, asked.client, asked);
   else renew(turn, { ...asked, session });
 }
 
@@ -161,13 +170,15 @@ function takeOver(turn: Turn): void {
 
 function stepDown(turn: Turn): void {
   for (const session of sessionsIn(turn.machine.sessions)) stopTimers(turn, session);
-  for (const [reader, open] of Object.entries(turn.local.blocked)) {
+  const most = mostFailedReads(turn.env);
+  const blocked = Object.entries(turn.local.blocked);
+  for (const [reader, open] of blocked.slice(0, most)) {
     turn.cancelTimer(`block:${reader}`);
     abandonRead(turn, open);
   }
-  for (const { request } of Object.values(turn.local.confirming)) abandonRead(turn, request);
+  for (const { request } of Object.values(turn.local.confirming).slice(0, most)) abandonRead(turn, request);
   turn.cancelTimer('probe');
-  turn.update({ ending: [], blocked: {}, confirming: {} });
+  turn.update({ ending: [], blocked: Object.fromEntries(blocked.slice(most)), confirming: {} });
 }
 
 /** A server that is no longer the leader cannot serve a consistent read. It forwards any other read. */

@@ -3,6 +3,7 @@ import type { Env, Setting } from '#model/protocol.ts';
 import { settingsOf } from '#protocols/shared/kit/node/settings.ts';
 import { FORWARDING } from '#protocols/shared/locks/node/forwarding.ts';
 import type { Protection } from '#protocols/shared/locks/node/settings.ts';
+import { stepLimit } from '#protocols/shared/locks/node/step-limits.ts';
 
 export const CONSUL_SETTINGS = [
   { key: 'ttl', kind: 'number', value: 1_500, min: 1_000, max: 8_640_000, unit: 'ms' },
@@ -36,3 +37,6 @@ export const TTL_MULTIPLIER = 2;
  * counts as failed.
  */
 export const [PROBE_EVERY, FAILS_AFTER] = [100, 500];
+
+/** How many blocking reads fail in one step. Any others time out and are repeated. */
+export const mostFailedReads = (env: Env): number => stepLimit(env, 64);

@@ -7,6 +7,7 @@ import {
   sessionsIn,
   type EntryEvent,
   type SessionEnd,
+  sessionOpenedBy,
 } from '#protocols/shared/locks/node/raft-leader.ts';
 import { lacks } from './corrections.ts';
 import { ruleOn, type NoteParams } from './notes.ts';
@@ -56,6 +57,9 @@ export const heldBy = ({ keys }: Store, session: number) =>
 export const hasDelay = (env: Env) => ruleOn(env, 'lock-delay') && numberSetting(env, 'lockDelay') > 0;
 
 function create(store: Store, { client, call }: Of<'SessionCreate'>, session: number, env: Env): Result {
+  // Several copies of the request may have been proposed before the first was applied.
+  if (sessionOpenedBy(store.sessions, { client, call }) !== undefined)
+    return { state: store, result: null, events: [] };
   const ttl = numberSetting(env, 'ttl');
   const opened = lacks(env, 'session-created-once') ? {} : { opened: call };
   return {
@@ -119,7 +123,7 @@ function write(store: Store, command: Of<'Acquire' | 'Release'>, index: number, 
   if (call < (known.latestByLock?.[lock] ?? known.latest)) return { state: store, result: null, events: [] };
   const record: Session = readsFail(env)
     ? { ...known, latestByLock: { ...known.latestByLock, [lock]: call } }
-    : { client, latest: call };
+    : { ...known, latest: call };
   const next = { ...store, sessions: { ...store.sessions, [session]: record } };
   return command.type === 'Acquire' ? acquire(next, command, index, env) : release(next, command, index);
 }

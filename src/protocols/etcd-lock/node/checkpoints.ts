@@ -3,6 +3,7 @@
  * measures the time since the latest renewal, because the wall clock may jump.
  */
 import type { Millis } from '#model/protocol.ts';
+import { proposeFor } from '#protocols/shared/locks/node/raft-leader.ts';
 import { checkpointEvery, ttlOf } from './settings.ts';
 import type { Countdown, KeepAlive, Turn } from './state.ts';
 
@@ -54,6 +55,6 @@ export function clearsCheckpoint(turn: Turn, keepAlive: KeepAlive): boolean {
   if (turn.machine.leases[lease]!.remaining === undefined && countdownOf(turn, lease).proposed === 0) return false;
   turn.note('checkpoint-cleared', { lease, client });
   stopCheckpoints(turn, lease);
-  turn.propose({ type: 'LeaseCheckpoint', lease, keepAlive });
+  proposeFor(turn, client, { type: 'LeaseCheckpoint', lease, keepAlive });
   return true;
 }

@@ -15,6 +15,7 @@ import {
   serves,
   sessionOpenedBy,
   sessionsIn,
+  proposeFor,
 } from '#protocols/shared/locks/node/raft-leader.ts';
 import { replicatedServer, type ReplicaRules } from '#protocols/shared/locks/node/replicated.ts';
 import {
@@ -55,7 +56,7 @@ const rules: ReplicaRules<Lessor, Message, Event, Turn> = {
     if (asked.type === 'LeaseKeepAlive') keepAlive(turn, asked, false);
     else if (asked.type === 'Watch') watch(turn, asked);
     else if (asked.type === 'LeaseGrant') grantOnce(turn, asked);
-    else turn.propose(asked);
+    else proposeFor(turn, asked.client, asked);
   },
   timer(turn, kind, lease) {
     if (kind === 'demote') demote(turn);
@@ -108,7 +109,7 @@ function follow(turn: Turn, events: readonly Event[]): void {
 
 function grantOnce(turn: Turn, asked: Extract<Command, { readonly type: 'LeaseGrant' }>): void {
   const lease = sessionOpenedBy(turn.machine.leases, asked);
-  if (lease === undefined || lease in turn.local.expired) turn.propose(asked);
+  if (lease === undefined || lease in turn.local.expired) proposeFor(turn, asked.client, asked);
   else keepAlive(turn, { ...asked, type: 'LeaseKeepAlive', lease }, false);
 }
 

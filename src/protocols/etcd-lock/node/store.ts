@@ -2,7 +2,7 @@
 import type { Application, Transition } from '#model/application.ts';
 import type { Env, Plain } from '#model/protocol.ts';
 import type { Ending } from '#protocols/shared/locks/node/claims.ts';
-import { omit, onRaft, type EntryEvent } from '#protocols/shared/locks/node/raft-leader.ts';
+import { omit, onRaft, type EntryEvent, sessionOpenedBy } from '#protocols/shared/locks/node/raft-leader.ts';
 import { NO_LISTS, serveInService } from '#protocols/shared/locks/node/resource.ts';
 import { lacks } from './corrections.ts';
 import { ruleOn, type NoteParams } from './notes.ts';
@@ -71,6 +71,8 @@ export function keyNamed({ keys }: Store, { lock, lease }: Pick<Key, 'lock' | 'l
 export const modRevisionOf = ({ modified }: Store, key: Key) => modified?.[nameOf(key)] ?? key.createRevision;
 
 function grant(store: Store, { client, call }: Of<'LeaseGrant'>, lease: number, env: Env): Result {
+  // Several copies of the request may have been proposed before the first was applied.
+  if (sessionOpenedBy(store.leases, { client, call }) !== undefined) return { state: store, result: null, events: [] };
   const ttl = ttlOf(env);
   const opened = lacks(env, 'lease-granted-once') ? {} : { opened: call };
   return {

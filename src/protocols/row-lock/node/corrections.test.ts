@@ -1,6 +1,6 @@
 /** What clients see with each correction, and without it. */
 import rowLock from '#protocols/row-lock/index.ts';
-import { correctionPair } from '#testing/correction-pair.ts';
+import { correctionPair, planResults } from '#testing/correction-pair.ts';
 import { expect, test } from 'vitest';
 
 const parts = { servers: 2, clients: 2, settings: { expiry: 'never', giveUpAfter: 900 } };
@@ -30,4 +30,14 @@ test('an unlock frees a row that a late request took again after the operator ha
   const { fixed, old } = correctionPair(rowLock, 'release-covers-attempt', plan, parts);
   expect(fixed).toMatchObject({ results: [1, null, 3], violated: [] });
   expect(old.results).toEqual([1, null, 'fail']);
+});
+
+test.each([
+  ['is ignored after a renewal', 300, 2],
+  ['otherwise takes the row for one lease', 0, 3],
+])('a late request for a lost lock %s', (_, renewEvery, token) => {
+  const plan = `100ms request c1 lock x; ${LATE_TAKE}; 400ms request n1 end-session c1;
+    2200ms request c2 lock x; 3s heal`;
+  const run = planResults(rowLock, plan, { ...parts, settings: { renewEvery } });
+  expect(run).toMatchObject({ results: [1, token], violated: [] });
 });

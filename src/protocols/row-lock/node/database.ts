@@ -9,6 +9,7 @@ import { changed, type Ending, type LockChange } from '#protocols/shared/locks/n
 import type { OperatorNotes } from '#protocols/shared/locks/node/notes.ts';
 import { NO_LISTS, serveInService, type ResourceRequest } from '#protocols/shared/locks/node/resource.ts';
 import type { LockServer } from '#protocols/shared/locks/node/service.ts';
+import { lacks as lacksShared } from '#protocols/shared/locks/node/corrections.ts';
 import { lacks } from './corrections.ts';
 import { ruleOn, type NoteParams } from './notes.ts';
 import { numberSetting, expiryOf, booleanSetting } from './settings.ts';
@@ -162,11 +163,15 @@ function ended(lock: string, { owner }: Row, why: Ending, by?: NodeId): readonly
 /** Frees all of the client's rows. Returns false if it has none. */
 function free(turn: Turn, owner: NodeId, why: NoteParams['row-freed']['why']): boolean {
   const owned = Object.entries(turn.state.rows).filter(([, row]) => row.owner?.client === owner);
-  for (const [lock, row] of owned) {
-    turn.note('row-freed', { lock, owner, why });
-    store(turn, lock, freed(row), ended(lock, row, why === 'operator' ? why : 'expired'));
+  if (owned.length === 0) return false;
+  const transactions = lacksShared(turn.state.env, 'lock-steps-bounded') ? owned.map((one) => [one]) : [owned];
+  for (const rows of transactions) {
+    for (const [lock] of rows) turn.note('row-freed', { lock, owner, why });
+    turn.state.rows = { ...turn.state.rows, ...Object.fromEntries(rows.map(([lock, row]) => [lock, freed(row)])) };
+    commit(turn);
+    turn.fact(changed(...rows.flatMap(([lock, row]) => ended(lock, row, why === 'operator' ? why : 'expired'))));
   }
-  return owned.length > 0;
+  return true;
 }
 
 function store(turn: Turn, lock: string, row: Row, changes: readonly LockChange[]): void {

@@ -4,6 +4,7 @@
  */
 import type { Connections, Env, Millis, NodeId } from '#model/protocol.ts';
 import { notable, noteSources, type ParamsOf } from '#protocols/shared/kit/node/notes.ts';
+import { stepLimit } from './step-limits.ts';
 import type { Attempt, ClientLibrary, ClientState, ClientTurn } from './client-turn.ts';
 import { lockServers, nextServer } from './cluster.ts';
 import { forwards } from './forwarding.ts';
@@ -48,6 +49,7 @@ const note = noteSources<never>();
 export function callNotes(source: string, server: string) {
   return {
     'not-the-leader': note<{ client: NodeId; leader: NodeId | null }>(server),
+    'too-many-requests': note<{ client: NodeId; pending: number }>(server),
     'forwards-request': note<{ client: NodeId; leader: NodeId }>(server),
     'relays-answer': note<{ client: NodeId; leader: NodeId }>(server),
     'asks-other-server': note<{ server: NodeId; named: boolean }>(source),
@@ -89,6 +91,9 @@ export interface Recipe<R, A, T> {
 const ELECTION_PAUSE = 50;
 
 const RECONNECT_PAUSE_MS = 50;
+
+/** How many calls move to a new server at once. The older ones follow when they time out. */
+const MOST_RESENT = 400;
 
 /**
  * Any forwarding server is as good as another, so a client stays with it for this many refusals, which is about one
@@ -212,7 +217,7 @@ function tryNextServer(turn: Turn, recipe: AnyRecipe): void {
 function turnTo(turn: Turn, recipe: AnyRecipe, server: NodeId): void {
   turn.update({ server, refusals: 0 });
   connect(turn, recipe);
-  for (const purpose in turn.library.calls) send(turn, purpose);
+  for (const purpose of Object.keys(turn.library.calls).slice(-stepLimit(turn.env, MOST_RESENT))) send(turn, purpose);
 }
 
 /** Only a request that should get an immediate response can show that a server has failed. */

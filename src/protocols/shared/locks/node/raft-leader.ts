@@ -7,6 +7,7 @@ import type { NodeId, Plain, Params } from '#model/protocol.ts';
 import type { Applied } from '#protocols/shared/kit/node/group.ts';
 import {
   isConfirmed,
+  lastIndex,
   raftGroup,
   withRound,
   withStore,
@@ -18,6 +19,7 @@ import { answerTo, forwards, type Forwarding, type Origin } from './forwarding.t
 import type { CallNotes, Called, NotLeader } from './leader-client.ts';
 import type { OperatorNotes } from './notes.ts';
 import type { Log, ReplicaTurn } from './replicated.ts';
+import { stepLimit } from './step-limits.ts';
 
 export function onRaft<S extends object, E>(application: Application<S, E>, fixed?: FixedSettings): Log<S, E> {
   return raftGroup(application, [], fixed) as unknown as Log<S, E>;
@@ -84,6 +86,17 @@ export function serves(server: Server, asked: Called<{ readonly type: string }> 
     answerTo(turn, asked, { type: 'NotLeader', call: request.call, leader: forwards(env) ? null : leader });
   }
   return false;
+}
+
+/** The pending entries may all be applied and answered in one step. */
+const MOST_PENDING = 32;
+
+/** Proposes a command for a client, unless too many are pending, as when retries have piled up during a pause. */
+export function proposeFor(server: Server, client: NodeId, command: Plain): void {
+  const turn = server as Turn;
+  const pending = lastIndex((turn.state.log as RaftState).log) - turn.status.applied;
+  if (pending < stepLimit(turn.env, MOST_PENDING)) turn.propose(command);
+  else turn.note('too-many-requests', { client, pending });
 }
 
 /** The leader that proposed an entry emits its notes and sends the result to the client. */

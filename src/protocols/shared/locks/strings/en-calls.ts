@@ -6,6 +6,8 @@ import type { CallNotes } from '#protocols/shared/locks/node/leader-client.ts';
 export const callNotesEnglish = noteTexts<CallNotes>({
   'not-the-leader': ({ client, leader }, node) => `${node} does not serve ${client}
     ${leader === null ? 'It does not know of a leader.' : leader === node ? 'It is the leader, but has not yet committed an entry in its term.' : `It redirects the client to the leader, ${leader}.`}`,
+  'too-many-requests': ({ client, pending }, node) => `${node} drops ${client}’s request
+    It already has ${pending} entries that are not committed. The client will retry.`,
   'forwards-request': ({ client, leader }, node) => `${node} forwards ${client}’s request to ${leader}
     It thinks ${leader} is the leader. The client does not need to know which server is the leader.`,
   'relays-answer': ({ client, leader }, node) => `${node} relays a response to ${client}

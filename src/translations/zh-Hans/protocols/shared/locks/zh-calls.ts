@@ -8,6 +8,8 @@ import { zh } from '#translations/zh-Hans/zh-text.ts';
 export const callNotesChinese = noteTexts<CallNotes>({
   'not-the-leader': ({ client, leader }, node) => zh`${node} 不处理 ${client} 的请求
     ${leader === null ? '它不知道谁是 Leader。' : leader === node ? '它是 Leader，但还没有在本任期内提交过条目。' : zh`它把客户端重定向到 Leader ${leader}。`}`,
+  'too-many-requests': ({ client, pending }, node) => zh`${node} 丢弃 ${client} 的请求
+    它已有 ${pending} 个条目尚未提交。客户端会重试。`,
   'forwards-request': ({ client, leader }, node) => zh`${node} 把 ${client} 的请求转发给 ${leader}
     它认为 ${leader} 是 Leader。客户端不需要知道哪个节点是 Leader。`,
   'relays-answer': ({ client, leader }, node) => zh`${node} 把响应转交给 ${client}

@@ -1,0 +1,20 @@
+import chubby from '#protocols/chubby/index.ts';
+import { correctionPair, planResults } from '#testing/correction-pair.ts';
+import { expect, test } from 'vitest';
+
+const parts = { servers: 2, clients: 2, network: { latency: '2ms' } };
+const FAILOVER = '1700ms crash n1; 1700ms mend n1>c1; 1750ms restart n1';
+
+test('an Open that is repeated at a new master does not bring back a deleted file', { tags: 'slow' }, () => {
+  const plan = `1500ms cut n1>c1; 1500ms request c1 open e; 1600ms request c2 delete e; ${FAILOVER};
+    4s request c2 delete e`;
+  const { fixed, old } = correctionPair(chubby, 'open-creates-once', plan, parts);
+  expect(fixed).toMatchObject({ results: ['read write acl', null, 'fail'], violated: [] });
+  expect(old.results).toEqual(['read write acl', null, null]);
+});
+
+test('a repeated Open gets a valid handle if the new master has discarded its ephemeral file', { tags: 'slow' }, () => {
+  const plan = `1500ms cut n1>c1; 1500ms request c1 open e ephemeral; ${FAILOVER}; 4s request c1 set e 1`;
+  const run = planResults(chubby, plan, { ...parts, clients: 1, settings: { refreshTime: 1 } });
+  expect(run).toMatchObject({ results: ['read write acl', null], violated: [] });
+});
