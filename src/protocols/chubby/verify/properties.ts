@@ -192,12 +192,12 @@ const PROPERTIES = {
     CLOCKS,
     where(
       (_moment, _was, { own }) => own.expected.denied.length > 0,
-      always(FILES, ({ effects }, _was, observed) =>
+      always(FILES, (moment, _was, observed) =>
         firstViolation(observed.own.expected.denied, ({ client, op, command, lacks }) => {
-          const reply = effects.find((effect) => effect.type === 'reply' && effect.op === op);
+          const reply = moment.effects.find((effect) => effect.type === 'reply' && effect.op === op);
           if (reply?.type !== 'reply' || reply.outcome !== 'ok') return null;
           // A read may come from the cache, which is only valid during a lease.
-          if (command.op === 'get' && latestDisturbance(observed, ['operator']) !== null) return null;
+          if (command.op === 'get' && hasLostSession(client, moment.world, observed)) return null;
           const used = command.op === 'open' ? (reply.result as string).split(' ') : [NEEDS[command.op]];
           const right = lacks.find((one) => used.includes(one));
           return right === undefined ? null : { client, file: command.lock, right };
@@ -267,3 +267,19 @@ function pendingInvalidations(world: World, observed: Observed): number {
   const sessions = Object.values(masterIn(world, observed)?.local.sessions ?? {});
   return sessions.flatMap(({ events }) => events).filter(({ kind, file }) => kind === undefined && file != null).length;
 }
+
+/** Whether an operator may have ended the session that the client is still using. */
+function hasLostSession(client: NodeId, world: World, observed: Observed): boolean {
+  const session = libraryOf(world, client)?.session ?? '';
+  return !(session in observed.own.database.sessions) && latestDisturbance(observed, ['operator']) !== null;
+}
+
+/** In format 7, an operator's command excused the reads of every client. */
+export const OLDER_PROPERTIES = CHUBBY_PROPERTIES.filter(({ name }) => name === 'AccessChecked').map((property) => ({
+  ...property,
+  check(moment: Moment, was: World, observed: Observed) {
+    const params = property.check(moment, was, observed);
+    const denied = observed.own.expected.denied.find(({ client }) => client === params?.['client']);
+    return denied?.command.op === 'get' && latestDisturbance(observed, ['operator']) !== null ? null : params;
+  },
+}));

@@ -10,10 +10,9 @@ import { parsePlan } from '#model/text.ts';
 import { RIGHTS } from '#protocols/chubby/node/messages.ts';
 import { PROTECTIONS } from '#protocols/chubby/node/settings.ts';
 import { request } from '#protocols/shared/kit/verify/audit.ts';
-import type { LockCommand } from '#protocols/shared/locks/node/commands.ts';
 import { lockTests } from '#protocols/shared/locks/verify/random-tests.ts';
 import { protectionFor } from '#protocols/shared/locks/verify/rules.ts';
-import { lockAudit } from '#protocols/shared/locks/verify/audit.ts';
+import { commandsIn, lockAudit } from '#protocols/shared/locks/verify/audit.ts';
 
 const locking = lockTests({
   protocol: 'chubby',
@@ -96,7 +95,7 @@ export const randomChubby: RandomTests = (seed, off) => {
 
 /** A handle is invalid once its file has been deleted, so the clients first close those to deleted files. */
 randomChubby.audit = (run) => {
-  const deleted = run.operations.map(({ command }) => command as LockCommand).filter(({ op }) => op === 'delete');
+  const deleted = commandsIn(run).filter(({ op }) => op === 'delete');
   const commands = ['workload off', ...new Set(deleted.map(({ lock }) => `close ${lock}`))];
   return { ...lockAudit(run), resets: run.env.clients.flatMap((node) => commands.map((one) => request(node, one))) };
 };

@@ -31,7 +31,13 @@ export interface ConsulObserved extends Sessions {
    * then are not refused.
    */
   readonly invalidations: {
-    readonly [lock: string]: { readonly at: Millis; readonly epoch: number; readonly proposed: number };
+    readonly [lock: string]: {
+      readonly at: Millis;
+      readonly epoch: number;
+      readonly proposed: number;
+      /** The entry that invalidated the session, or an earlier one. */
+      readonly index: number;
+    };
   };
 }
 
@@ -75,7 +81,12 @@ function withInvalidations(own: ConsulObserved, observed: LockObserved, { node, 
   const ended = endedGrants(observed).filter(({ end }) => end!.why !== 'released');
   const raft = ended.length === 0 ? undefined : (serverOf(world.nodes[node!])?.log as RaftState | undefined);
   if (raft === undefined) return own;
-  const record = { at: world.now, epoch: consulLog.status(raft).epoch, proposed: lastIndex(raft.log) };
+  const record = {
+    at: world.now,
+    epoch: consulLog.status(raft).epoch,
+    proposed: lastIndex(raft.log),
+    index: observed.before!.index + 1,
+  };
   const fresh = Object.fromEntries(ended.map(({ lock }) => [lock, record]));
   return { ...own, invalidations: { ...own.invalidations, ...fresh } };
 }

@@ -1,5 +1,5 @@
 /** Consul's properties, in addition to those shared by all lock services. */
-import { exemptionOf } from '#model/property.ts';
+import { exemptionOf, type Exemption } from '#model/property.ts';
 import type { Params } from '#model/protocol.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
 import { CLIENT, SERVER, SESSIONS } from '#protocols/consul-lock/node/notes.ts';
@@ -24,6 +24,7 @@ import { grantNamed } from '#protocols/shared/locks/verify/ledger.ts';
 import type { Cluster, LockMoment, LockWorld } from '#protocols/shared/locks/verify/records.ts';
 import { forwards } from '#protocols/shared/locks/node/forwarding.ts';
 import { allCopies, changedCopy, copyAt, hasTwin } from '#protocols/shared/locks/verify/sessions.ts';
+import type { RaftDisk } from '#protocols/raft/node/group.ts';
 import type { ConsulObserved } from './checker.ts';
 
 const { always, timed } = servicePropertyMakers<ConsulTypes, ConsulObserved>();
@@ -39,6 +40,22 @@ const wrongClocks = (cluster: Cluster): readonly DisturbanceKind[] =>
   booleanSetting(cluster, 'wallClockDelay') ? ['clock-rate', 'clock-jump'] : ['clock-rate'];
 
 const FAULTS = DISTURBANCES.filter((kind) => kind !== 'operator');
+
+function afterLeaderChange(
+  { lock }: Params,
+  { own }: LockObserved<ConsulObserved>,
+  { node, world }: LockMoment<ConsulTypes>,
+): Exemption | null {
+  const isSameTerm = own.invalidations[String(lock)]!.epoch === copyAt(consulLog, world, node)?.status.epoch;
+  return isSameTerm ? null : exemptionOf('leader-change');
+}
+
+/** Every server that applies an invalidation starts its lock-delay. Only one that loads a snapshot instead can miss it. */
+function isInSnapshot(index: number, { nodes }: LockWorld<ConsulTypes>): boolean {
+  return Object.values(nodes).some(
+    ({ durable }) => durable?.kind === 'server' && ((durable.log as RaftDisk).snapshot?.lastIndex ?? 0) >= index,
+  );
+}
 
 const PROPERTIES = {
   HolderExists: always(SESSIONS, (moment, was) => {
@@ -74,10 +91,10 @@ const PROPERTIES = {
     ),
     // It matters more than the former holder's late notice, which the lock-delay is meant to make harmless.
     severity: 4,
-    exemption: ({ lock }: Params, observed: LockObserved<ConsulObserved>, { node, world }: LockMoment<ConsulTypes>) =>
-      observed.own.invalidations[String(lock)]!.epoch === copyAt(consulLog, world, node)?.status.epoch
-        ? null
-        : exemptionOf('leader-change'),
+    exemption: (params: Params, observed: LockObserved<ConsulObserved>, moment: LockMoment<ConsulTypes>) =>
+      isInSnapshot(observed.own.invalidations[String(params['lock'])]!.index, moment.world)
+        ? afterLeaderChange(params, observed, moment)
+        : null,
   }),
 
   HolderTold: applicableUnless(
@@ -111,3 +128,9 @@ export const CONSUL_PROPERTIES = propertiesFromTable(PROPERTIES, {
   },
 });
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
+
+/** In format 7, any change of leader excused a short lock-delay. */
+export const OLDER_PROPERTIES = CONSUL_PROPERTIES.filter(({ name }) => name === 'DelayHeld').map((property) => ({
+  ...property,
+  exemption: afterLeaderChange,
+}));

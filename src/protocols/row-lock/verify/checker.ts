@@ -9,6 +9,8 @@ import type { LockChange } from '#protocols/shared/locks/node/claims.ts';
 import { granted } from '#protocols/row-lock/node/database.ts';
 import { numberSetting, expiryOf, hasLease, booleanSetting } from '#protocols/row-lock/node/settings.ts';
 import { databaseOf, grantOf, type DatabaseDisk, type RowTypes } from '#protocols/row-lock/node/state.ts';
+import { protectionOf } from '#protocols/shared/locks/node/settings.ts';
+import { isWithinReach } from '#protocols/shared/locks/verify/promises.ts';
 
 const unforced = (cluster: Cluster): readonly DisturbanceKind[] =>
   booleanSetting(cluster, 'synchronousCommit') ? [] : ['lost-write'];
@@ -55,6 +57,15 @@ export const rowChecker: ServiceChecker<RowTypes> = {
     BeliefInside: ofBelief,
     LeaseInside: ofBelief,
     HandedOn: (cluster) => (expiryOf(cluster) === 'database-clock' ? ['clock-jump'] : []),
+  },
+  canExplain(disturbance, failure): boolean {
+    const { cluster, disturbances } = failure.observed;
+    // A lost commit can repeat a token, but the other protections use none.
+    if (['NoLostUpdate', 'NoStaleWrite'].includes(failure.property)) return protectionOf(cluster) === 'token';
+    // A client whose clock jumps forward only stops relying on its lease early.
+    if (disturbance.kind === 'clock-jump' && cluster.clients.includes(disturbance.node!))
+      return disturbances.some(({ kind }) => kind === 'client-clock-back');
+    return isWithinReach(disturbance, rowChecker as ServiceChecker, failure);
   },
   noticesJump: (node, { packets }, cluster) =>
     cluster.clients.includes(node)

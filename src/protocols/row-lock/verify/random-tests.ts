@@ -1,8 +1,7 @@
 /** Random tests for all variants of the database lock. */
-import type { NodeRecord } from '#model/world.ts';
-import { lockAudit } from '#protocols/shared/locks/verify/audit.ts';
 import { lockTests } from '#protocols/shared/locks/verify/random-tests.ts';
 import { PROTECTIONS } from '#protocols/row-lock/node/settings.ts';
+import { rowAudit } from './audit.ts';
 
 export const randomRowLock = lockTests({
   protocol: 'row-lock',
@@ -21,13 +20,7 @@ export const randomRowLock = lockTests({
     const renewDeadline = off.length === 0 && config.poll % 3 === 0 ? Math.round(lease / 2) : 0;
     return { servers: 1, config: { ...config, renewDeadline }, term: lease };
   },
-  audit(run) {
-    // Without expiry, a client that crashes keeps its locks for good.
-    const { config, clients } = run.env;
-    const hasCrashed = ({ boots, status }: NodeRecord) => boots > 1 || status === 'down';
-    const isStuck = config['expiry'] === 'never' && clients.some((id) => hasCrashed(run.world.nodes[id]!));
-    return { ...lockAudit(run), ...(isStuck && { obstacle: 'settings' }) };
-  },
+  audit: rowAudit,
   byRule: {
     'renew-own-term': ['pauseClient'],
     'relative-lease': ['clockJump'],

@@ -5,8 +5,10 @@ import type { ProtocolStrings, GlossaryEntry } from '#model/protocol-strings.ts'
 import type { RoundTable } from '#model/story.ts';
 import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
 import { propertiesOfGroup } from '#protocols/shared/kit/verify/group.ts';
+import { withEvidence } from './verify/evidence.ts';
+import { olderPartsOf } from './verify/older-checks.ts';
 import { dependsOnDisk } from './verify/promises.ts';
-import { lockProperties, withAssumptions, withoutObstacles, type ServiceProperty } from './verify/properties.ts';
+import { lockProperties, withAssumptions, type ServiceProperty } from './verify/properties.ts';
 import type { LockFailure, LockObserved, ServiceChecker } from './verify/observed.ts';
 import { lockObserver } from './verify/observer.ts';
 import type { LockRecord } from './verify/records.ts';
@@ -46,6 +48,8 @@ export interface ServiceParts<T extends ServiceTypes, O, W>
   readonly checker: ServiceChecker<T, O>;
   /** Properties in addition to the shared lock properties. */
   readonly properties: readonly ServiceProperty<T, O>[];
+  /** Those of `properties` that were different in format 7. */
+  readonly olderProperties?: readonly ServiceProperty<T, O>[];
   readonly assumptions?: readonly Assumption<StateOf<T>, MessageOf<T>, DiskOf<T>>[];
   readonly search: ServiceSearch;
   readonly strings: Localized<W>;
@@ -60,11 +64,16 @@ type OwnStrings = Omit<ProtocolStrings, 'epoch' | 'epochText'> & { lockServers?(
 export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStrings, 'name'>>(
   parts: ServiceParts<T, O, W>,
 ): ProtocolPlugin {
-  const { checker, view, strings, log, report, search, ...own } = parts as unknown as ServiceParts<
-    ServiceTypes,
-    unknown,
-    OwnStrings
-  >;
+  const {
+    checker,
+    view,
+    strings,
+    log,
+    report,
+    search,
+    olderProperties = [],
+    ...own
+  } = parts as unknown as ServiceParts<ServiceTypes, unknown, OwnStrings>;
   const { protocol } = own;
   const tokens = hasTokens(protocol.settings);
   const rules = [...own.rules, ...sharedRules(tokens)];
@@ -91,12 +100,14 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
       notes.map(([name, note]) => [name, rules.some(({ id }) => id === note.rule) ? note : { ...note, rule: null }]),
     ),
     properties: [
-      ...lockProperties(checker),
+      ...lockProperties(checker).map(withEvidence),
       ...own.properties.map((one) => withAssumptions(checker, rules, one)),
       ...logProperties,
     ].toSorted((a, b) => Number(a.kind === 'sometimes') - Number(b.kind === 'sometimes')),
     observer,
-    olderChecks: { partsOf: (property) => withoutObstacles(checker, property) },
+    olderChecks: {
+      partsOf: (property) => olderPartsOf(property, checker, rules, [...olderProperties, ...own.properties]),
+    },
     diskModel: {
       ...(log && lockLogDiskModel(log)),
       affects: (fault, failure) => dependsOnDisk(checker, fault, failure as LockFailure),

@@ -8,10 +8,10 @@ import type { LockCommand } from '#protocols/shared/locks/node/commands.ts';
 
 /** `needsAll` is set for a service that does not fail over by itself. */
 export function lockAudit(run: AuditedRun, needsAll = false): AuditPlan {
-  const { env, world, operations } = run;
+  const { env } = run;
   const servers = lockServers(env);
-  const clients = env.clients.flatMap((id) => (world.nodes[id]!.state as ClientState | null) ?? []);
-  const commands = operations.map(({ command }) => command as LockCommand);
+  const clients = runningClients(run);
+  const commands = commandsIn(run);
   const used = commands.flatMap(({ op, lock }) => (['cycle', 'lock', 'rlock'].includes(op) ? lock : []));
   // An ACL may deny the lock to a client.
   const locks = [...new Set(['x', ...used])].filter(
@@ -31,4 +31,14 @@ export function lockAudit(run: AuditedRun, needsAll = false): AuditPlan {
     keys: locks.flatMap((lock) => [lock, lock]),
     write: (lock) => `cycle ${lock}`,
   };
+}
+
+function runningClients({ env, world }: AuditedRun): readonly ClientState[] {
+  return env.clients.flatMap((id) => (world.nodes[id]!.state as ClientState | null) ?? []);
+}
+
+/** Includes the queued commands, which take effect during the audit. */
+export function commandsIn(run: AuditedRun): readonly LockCommand[] {
+  const queued = runningClients(run).flatMap(({ queue }) => queue);
+  return [...run.operations, ...queued].map(({ command }) => command as LockCommand);
 }

@@ -100,6 +100,8 @@ export interface ServiceChecker<T extends ServiceTypes = ServiceTypes, O = unkno
    * service.
    */
   readonly assumes: { readonly [property in LockProperty]?: Assumed };
+  /** Returns false if a disturbance of an assumed kind cannot have caused the failure. Defaults to `isWithinReach`. */
+  canExplain?(disturbance: Disturbance, failure: LockFailure): boolean;
   /**
    * Returns false if the service's state shows that this damage left the grant intact, although it hit a lock server
    * while the grant was in force. Defaults to true.

@@ -7,7 +7,7 @@ import type { Damage } from './damage.ts';
 import { DISTURBANCES, type Disturbance, type DisturbanceKind } from './disturbances.ts';
 import { inForceAmong, isInForce, type GrantRecord } from './ledger.ts';
 import type { LockFailure, LockProperty, ServiceChecker } from './observed.ts';
-import type { Cluster } from './records.ts';
+import { REMEMBERED, type Cluster } from './records.ts';
 
 /** The disturbances under which no service can guarantee each property. */
 const ASSUMED_BY_ALL: { readonly [property in LockProperty]?: readonly DisturbanceKind[] } = {
@@ -59,8 +59,10 @@ export function causeAmong(
 ): Exemption | null {
   const { property, params, observed } = failure;
   const ofOneClient = property === 'BeliefInside' || property === 'LeaseInside';
-  const applies = ({ kind, node }: Disturbance) =>
-    kinds.includes(kind) && (kind !== 'client-pause' || !ofOneClient || node === params['client']);
+  const applies = (one: Disturbance) =>
+    kinds.includes(one.kind) &&
+    (one.kind !== 'client-pause' || !ofOneClient || one.node === params['client']) &&
+    (checker.canExplain?.(one, failure) ?? isWithinReach(one, checker, failure));
   if (observed.damage === null) return observed.disturbances.findLast(applies) ?? null;
   const suspects = observed.damage.damage.filter(applies);
   if (suspects.length === 0) return null;
@@ -93,6 +95,28 @@ export function causeAmong(
     findPossibleCause(suspects, isTraced) ??
     presumeCause(suspects, off)
   );
+}
+
+/** The properties that concern one client's lease, whatever happens to the other clients. */
+const OF_ONE_LEASE: readonly string[] = ['BeliefInside', 'LeaseInside', 'EndsRightly', 'HolderTold', 'CacheTrue'];
+
+/** Unlike a wrong clock or a lost write, these leave nothing behind once the leases have been renewed. */
+const TRANSIENT: readonly DisturbanceKind[] = ['client-pause', 'server-pause', 'client-cut', 'server-cut', 'delay'];
+
+/** Rules out, even as a presumed cause, what hit only another client or ended long before the lease did. */
+export function isWithinReach(one: Disturbance | Damage, checker: ServiceChecker, failure: LockFailure): boolean {
+  const { property, params, observed, world } = failure;
+  // A full list may have dropped the real cause.
+  if (!('last' in one) || !OF_ONE_LEASE.includes(property) || observed.damage!.damage.length >= REMEMBERED) return true;
+  const hitsParty = one.nodes.every((node) => isInvolved(node, [params['client'] as NodeId], failure));
+  // A timer that is fired manually counts as a fast clock, but only for that instant.
+  const isFiredTimer = one.kind === 'clock-rate' && one.last === one.at;
+  if (!isFiredTimer && !TRANSIENT.includes(one.kind)) return one.kind !== 'operator' || hitsParty;
+  const margin = 2 * checker.handOver(observed.cluster, observed);
+  const ends = victimsOf(failure).map(({ end }) => end?.at ?? world.now);
+  // The client may still rely on an older grant than its latest.
+  if ('ended' in params) ends.push(Number(params['ended']));
+  return (hitsParty || isFiredTimer) && (ends.length === 0 || one.last >= Math.min(...ends) - margin);
 }
 
 /** The clients that took the lock at the moment when one of these grants expired. */

@@ -40,7 +40,7 @@ export function trueTimeOf({ clock }: Pick<NodeRecord, 'clock'>, reading: Millis
 }
 
 /** The number of grants, beliefs and accesses to keep, which is enough for the properties and the chart. */
-const REMEMBERED = 64;
+export const REMEMBERED = 64;
 
 /** Appends an item. If the list is full, the oldest finished item is dropped. */
 export function remember<T>(list: readonly T[], item: T, isOver?: (old: T) => boolean): readonly T[] {

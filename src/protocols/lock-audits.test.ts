@@ -1,0 +1,24 @@
+/** @module-tag slow */
+import { expect, test } from 'vitest';
+import { auditPlan } from '#testing/audits.ts';
+import chubby from './chubby/index.ts';
+import rowLock from './row-lock/index.ts';
+
+const parts = { servers: 2, clients: 2 };
+const PASSED = { failure: null, obstacle: null };
+
+test.each([
+  ['a power failure has lost the unlock', '0s request c1 cycle x; 1s crash n1 lose 1', false],
+  ['its holder has crashed', '0s request c1 lock x; 1s crash c1', true],
+])('the audit has an operator free a row that never expires if %s', async (_, plan, synchronousCommit) => {
+  const audit = await auditPlan(rowLock, plan, { ...parts, settings: { expiry: 'never', synchronousCommit } });
+  expect(audit).toMatchObject(PASSED);
+  expect(audit.trace.script.map(([, , choice]) => choice)).toContainEqual(
+    expect.objectContaining({ command: 'end-session c1' }),
+  );
+});
+
+test('the audit does not take a Chubby lock that a queued command will deny', async () => {
+  const plan = '1s request c1 lock e; 2s request c2 lock e; 2s request c2 acl e write none';
+  expect(await auditPlan(chubby, plan, parts)).toMatchObject(PASSED);
+});
