@@ -49,6 +49,7 @@ const BUGS: readonly Bug[] = [
   ['ring/ring-commands-once', 'RingForward'],
   ['primary-backup/switchover-epoch-from-monitor', 'AcknowledgedWritesSurvive'],
   ['primary-backup/new-epoch-after-restart', 'AcknowledgedWritesSurvive'],
+  ['primary-backup/attempts-outlast-restart', 'LogMatching'],
   ['primary-backup/step-down-before-takeover', 'OnePrimary'],
   [
     'store/failover-keeps-monitor-commands',

@@ -142,3 +142,13 @@ describe('a majority read with readYourWrites', () => {
     expect(run(3, { ...settings, failover: 'operator' }, plan).last).toBe('1');
   });
 });
+
+test.each([
+  ['a power failure', { preset: 'mariadb-semisync', applyDelay: 200 }, 'crash n2 lose 1; 2s restart n2'],
+  ['the loss of its disk', { preset: 'postgres-async' }, 'crash n2; 2s restart n2 empty'],
+])('after %s, a replica ignores the response to its earlier connection attempt', (_, settings, fault) => {
+  const plan = `100ms request c1 put x 1; 1s pause n1; 1s request n2 disconnect; 1s request n2 connect; 2s ${fault};
+    2100ms resume n1; 3s request c1 put y 2; 5s request c2>n2 get x`;
+  expect(run(2, settings, plan).last).toBe('1');
+  expect(run(2, settings, plan, 'attempts-outlast-restart').last).not.toBe('1');
+});

@@ -53,6 +53,7 @@ export const primaryBackup: Protocol<State, Message, Durable> = protocolOf({
   corrections: PRIMARY_BACKUP_CORRECTIONS,
   settings: SETTINGS,
   addsClients: true,
+  usesRestartId: true,
   unmodelled: UNMODELLED,
   server: {
     boot: (env, disk: ServerDurable | null, clock) => bootServer(env, disk, clock, STANDALONE),

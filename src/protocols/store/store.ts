@@ -98,6 +98,7 @@ export const store: Protocol<State, Message, Durable> = {
     },
     settings: STORE_SETTINGS,
     usesSeed: true,
+    usesRestartId: true,
     // `checkSettings` applies the real limit on nodes, and explains it.
     limits: { servers: 2 * MAX_SHARDS * MAX_COPIES + MAX_ROUTERS + 3, clients: 5, inbox: LOAD_LIMITS.inbox },
     nodes: (config) => ({ servers: topologyOf(config).servers }),

@@ -30,6 +30,10 @@ export const PRIMARY_BACKUP_CORRECTIONS = {
     since: 8,
     text: 'A primary with a long backlog of waiting writes stays within the limit on the effects of one step.',
   },
+  'attempts-outlast-restart': {
+    since: 8,
+    text: 'A replica ignores the response to a connection attempt that it made before a restart, when its log may have been longer.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof PRIMARY_BACKUP_CORRECTIONS>();

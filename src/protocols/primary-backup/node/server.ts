@@ -39,6 +39,9 @@ import { ServerTurn, type Host } from './turn.ts';
 
 export type ServerStep = Step<ServerState, Message, ServerDurable>;
 
+/** Each start numbers its connection attempts in a range of its own. */
+const ATTEMPTS_PER_START = 1_000_000;
+
 /** At the start of a run, the first server is the primary and the others are already connected to it. */
 export function bootServer(env: Env, found: ServerDurable | null, clock: Millis, host: Host): ServerStep {
   const policy = host.policy({ servers: env.servers, config: { ...env.config, ...found?.overrides } });
@@ -151,7 +154,7 @@ function stateFrom(env: Env, policy: Policy, disk: ServerDurable, clock: Millis)
     degraded: false,
     leaseEnds: 0,
     link: 'closed',
-    attempt: 0,
+    attempt: lacks(env, 'attempts-outlast-restart') ? 0 : (env.restartId ?? 0) * ATTEMPTS_PER_START,
     heard: clock,
     blocked: null,
     repair: null,

@@ -108,8 +108,10 @@ function newSessions({ env, world }: AuditedRun, { log }: ServerState): readonly
   if (env.config['readYourWrites'] !== true) return [];
   const isAhead = (node: NodeId) =>
     ((world.nodes[node]!.state as ClientState | null)?.seen ?? 0) > stampOf(log, lastIndex(log));
-  return env.clients.filter(isAhead).flatMap((node): Choice[] => [
-    { type: 'crash', node },
-    { type: 'restart', node },
-  ]);
+  return Object.keys(world.nodes)
+    .filter(isAhead)
+    .flatMap((node): Choice[] => [
+      { type: 'crash', node },
+      { type: 'restart', node },
+    ]);
 }

@@ -190,6 +190,51 @@ test('asynchronous replication does not excuse a promotion that discards a write
   expect(failures(plan, parts, careless)['AcknowledgedWritesSurvive']).toBe('violated');
 });
 
+describe('each exemption needs the action that explains it', () => {
+  const LOSE = '2s crash n1; 2100ms request n2 promote';
+  const ALONE = '1s cut n1-n2,n1-n3; 1s request c1 put x 1';
+  const WRITE = '1s request c1 put x 1';
+  const SEMI_SYNC = { preset: 'mysql-semisync' };
+  const SYNC = { preset: 'postgres-sync', synchronous_standby_names: 'ANY 1 (*)' };
+  const REJOIN = `${LOSE}; 2200ms heal; 2200ms restart n1; 2300ms request n1 follow n2; 10s heal`;
+
+  sweep([
+    ['semi-sync-timeout', SEMI_SYNC, '0s request n1 set rpl_semi_sync_master_timeout=300', `${ALONE}; ${LOSE}`],
+    ['wait-cancelled', SYNC, '1500ms request c1 cancel', `${ALONE}; ${LOSE}`],
+    ['manual-promotion', SYNC, '500ms cut n1-n2', `${WRITE}; ${LOSE}`],
+    ['relay-log', SEMI_SYNC, '500ms request n2 pause-apply', `${WRITE}; ${LOSE}`],
+    ['redis-wait', { preset: 'redis' }, '500ms cut n1-n2', `${WRITE}; 1s request c1 WAIT 1 0; ${LOSE}`],
+    ['no-persistence', { preset: 'redis' }, '2s crash n1; 2s restart n1', WRITE],
+    [
+      'relay-log-purged',
+      { preset: 'mariadb-semisync', applyDelay: 500 },
+      '1200ms crash n2; 1200ms restart n2',
+      `500ms cut n1-n3; ${WRITE}; 1100ms cut n1-n2; ${LOSE}`,
+    ],
+    [
+      'replica-not-synced',
+      { ...SYNC, synchronous_commit: 'remote_write' },
+      '1200ms crash n2 lose 9; 1200ms restart n2',
+      `500ms cut n1-n3; 500ms request n2 pause-fsync; ${WRITE}; 1100ms cut n1-n2; ${LOSE}`,
+    ],
+    ['no-fencing', {}, '500ms request n2 promote', '1s request c1>n1 put x 1'],
+    ['replica-write', SEMI_SYNC, '1s request c1>n2 put y 1', WRITE],
+    ['replica-read', {}, '500ms request n2 pause-apply', `${WRITE}; 2s request c1>n2 get x`],
+    ['visible-early', { preset: 'mariadb-semisync' }, '1500ms request c2 get x', `${ALONE}; ${LOSE}`],
+    ['visible-unconfirmed', SYNC, '1200ms request n1 terminate', `${ALONE}; 1500ms request c2 get x; ${LOSE}`],
+    ['majority-read', { preset: 'mongodb-w1' }, '500ms cut n1-n2,n1-n3', `${WRITE}; 2s request c1 get x majority`],
+    ['errant', SEMI_SYNC, ALONE, REJOIN],
+    ['diverged', { preset: 'mariadb-semisync' }, ALONE, REJOIN],
+    ['log-removed', {}, '1500ms request n1 checkpoint', `500ms crash n2; ${WRITE}; 2s restart n2; 10s heal`],
+  ] as const)('%s', (reason, settings, action, plan) => {
+    const parts = { servers: 3, clients: 2, settings };
+    expect(failures(plan, parts)).toEqual({});
+    const reasons = Object.values(failures(`${action}; ${plan}`, parts));
+    expect(reasons).toContain(reason);
+    expect(reasons).not.toContain('violated');
+  });
+});
+
 describe('an unsynced write may be lost only for a short time', () => {
   const parts = { servers: 1, settings: { synchronous_commit: 'off' } };
   const lazy = withPolicy(() => ({ syncInterval: 60_000 }));

@@ -293,7 +293,10 @@ function afterPromotion(before: Observed, { node: acting, packet, world }: Clust
     cause,
     ...(isSwitchover && { predecessor: { node: last.node, epoch: last.epoch } }),
   } as const;
-  return withPrimary({ ...observed, current }, world, (entry) => (hasEntry(log, entry) ? 'discarded' : cause));
+  // A server without a log on disk loses its entries if it crashes in this very step.
+  const isForgotten = memoryOf(world.nodes[node]) === null && memoryOf(was.nodes[node])?.saved != null;
+  const ownLoss = isForgotten ? 'restart' : 'discarded';
+  return withPrimary({ ...observed, current }, world, (entry) => (hasEntry(log, entry) ? ownLoss : cause));
 }
 
 /** Compares everything that clients rely on with the log of a primary that has just started. */
