@@ -266,3 +266,25 @@ test('the cluster recovers if only the members before the last two changes know 
   expect(now.outcomes).toEqual(['ok', 'ok', 'ok']);
   expect(old.outcomes).toEqual(['ok', 'ok', null]);
 });
+
+test('a proposal whose decision arrives from another server does not block later membership changes', () => {
+  const [now, old] = runBoth(
+    'close-learned-proposals',
+    `0s fire n1 election; 1s cut n1>n2,n1>n4,n1>n5; 1s request c1>n1 members n1,n2,n4; 1025ms cut n1>n3; 1100ms mend n1>n2;
+    1135ms slow n1>n2 100ms; 1145ms crash n1; 1150ms fire n2 election; 1175ms crash n3; 2s heal; 2s request c1>n2 remove n1;
+    3s request c1>n2 add n5`,
+    { servers: 5, seed: 7, settings: { sessions: false, electionTimeout: 1000, members: 'n1,n2,n3' } },
+  );
+  expect(now.last?.outcome).toBe('ok');
+  expect(old.last?.outcome).not.toBe('ok');
+});
+
+test.each(['70ms', '110ms'])('a proposer without a leader succeeds with %s of latency', (latency) => {
+  const [now, old] = runBoth('attempts-wait-longer', '0s request c1>n1 put x 1; 4s heal', {
+    clients: 1,
+    network: { latency },
+    settings: { variant: 'basic', retryAfter: 2_000 },
+  });
+  expect(now.outcomes).toEqual(['ok']);
+  expect(old.outcomes).not.toContain('ok');
+});

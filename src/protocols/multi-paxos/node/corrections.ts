@@ -54,6 +54,14 @@ export const MULTI_PAXOS_CORRECTIONS = {
     since: 8,
     text: 'Any former member of a Multi-Paxos cluster may start an election, because it may be the only server that knows the current members.',
   },
+  'close-learned-proposals': {
+    since: 8,
+    text: 'A Multi-Paxos leader closes a proposal whose decision it learns from another server, so that it cannot block later membership changes.',
+  },
+  'attempts-wait-longer': {
+    since: 8,
+    text: 'Without a leader, a Multi-Paxos proposer waits longer after each attempt that times out, so that it also succeeds on a slow network.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof MULTI_PAXOS_CORRECTIONS>();

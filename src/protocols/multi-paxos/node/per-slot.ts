@@ -21,6 +21,8 @@ import { NO_OP, valueText } from './value-text.ts';
 
 /** The maximum number of times that the back-off is doubled. */
 const DOUBLINGS = 5;
+/** The same for an attempt's timeout. A longer one would delay the recovery from an outage. */
+const TIMEOUT_DOUBLINGS = 3;
 
 /** Starts the next slot if there is something to propose and nothing in progress. */
 export function startNextSlot(turn: ServerTurn): void {
@@ -41,7 +43,7 @@ function awaitsMembers({ env, configs, commitUpTo }: ServerState): boolean {
 }
 
 /** P1a: starts phase 1 for the first slot that is not known to be decided. */
-function attempt(turn: ServerTurn): void {
+function attempt(turn: ServerTurn, timeouts = 0): void {
   const { state } = turn;
   const { env, configs, accepted, seen } = state;
   const slot = state.commitUpTo + 1;
@@ -55,10 +57,12 @@ function attempt(turn: ServerTurn): void {
   const scope = { ballot, fromSlot: slot, toSlot: slot };
   promise(turn, scope);
   const promises = members.includes(env.self) ? [env.self] : [];
-  state.proposals = { [slot]: { ...NEW_PROPOSAL, slot, ballot, promises, reported: inSlot(accepted, slot) } };
+  const proposal = { ...NEW_PROPOSAL, slot, ballot, promises, reported: inSlot(accepted, slot) };
+  state.proposals = { [slot]: timeouts === 0 ? proposal : { ...proposal, timeouts } };
   state.nextSlot = slot;
   askForPromises(turn, scope, members);
-  if (!hasLeader(env)) turn.setTimer('retry', 2 * numberSetting(env, 'backOff'), 4 * numberSetting(env, 'backOff'));
+  const unit = numberSetting(env, 'backOff') * 2 ** timeouts;
+  if (!hasLeader(env)) turn.setTimer('retry', 2 * unit, 4 * unit);
   settlePhase1(turn, slot);
 }
 
@@ -155,5 +159,6 @@ export function onRetry(turn: ServerTurn): void {
     turn.note('tries-again', { slot, ballot, value: value === null ? '' : valueText(value) });
   }
   state.proposals = {};
-  attempt(turn);
+  const waitsLonger = open !== undefined && !lacks(state.env, 'attempts-wait-longer');
+  attempt(turn, waitsLonger ? Math.min((open.timeouts ?? 0) + 1, TIMEOUT_DOUBLINGS) : 0);
 }

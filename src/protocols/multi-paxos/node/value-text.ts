@@ -20,6 +20,11 @@ export const namedValue = cachedPerObject((value: Value): NamedValue => {
   return { value: text, key: numbered ? `${origin?.ballot ?? value.client}.${value.seq} ${text}` : text };
 });
 
+/** The sequence number in the key of a client's value. */
+export function seqOfKey(key: string): number {
+  return Number(/\.(\d+) /.exec(key)![1]);
+}
+
 function printed(value: Value): string {
   switch (value.kind) {
     case 'no-op':

@@ -23,7 +23,7 @@ import type { Claims, NamedValue, ProposedValue } from '#protocols/multi-paxos/n
 import { MULTI_PAXOS_SETTINGS } from '#protocols/multi-paxos/node/settings.ts';
 import { inSlot, knownSlots } from '#protocols/multi-paxos/node/slots.ts';
 import type { Durable, Message, Reconfiguration, State, Value } from '#protocols/multi-paxos/node/state.ts';
-import { namedValue, valueKey } from '#protocols/multi-paxos/node/value-text.ts';
+import { namedValue, seqOfKey, valueKey } from '#protocols/multi-paxos/node/value-text.ts';
 import { INITIAL_LIVENESS, isTrueQuorumOf, observeLiveness, type PaxosMoment, type PaxosWorld } from './records.ts';
 import { NO_COST, observeAttempts, observeCost, type Attempt, type Cost } from './shown.ts';
 
@@ -198,12 +198,19 @@ function withFirstApplied(next: Next, moment: PaxosMoment, params: Claims['appli
     value?.kind === 'command' ? value.command : seq > 0 ? pendingCommand(moment.world, client, seq) : null;
   next.reference = reference?.upTo === slot - 1 ? withCommand(reference, slot, executed ? command : null) : null;
   if (!isConfig) return;
-  const maySkip = value?.kind !== 'config' || observeChange(next, slot, value, executed);
+  // If the value is gone, its key still identifies the request, but nothing shows whether it had to be executed.
+  const request = value?.kind === 'config' ? value : { client: client!, seq: seqOfKey(params.key) };
+  const maySkip = observeChange(next, slot, request, executed) || value === null;
   if (!executed && maySkip) next.configs = configs.filter((config) => config.slot !== slot);
 }
 
 /** Returns true if replicas may skip the command, because it is outdated, a refusal or a late copy. */
-function observeChange(next: Next, slot: number, value: Reconfiguration, executed: boolean): boolean {
+function observeChange(
+  next: Next,
+  slot: number,
+  value: Omit<Reconfiguration, 'kind' | 'members'>,
+  executed: boolean,
+): boolean {
   const { client, seq, basis, refusal } = value;
   if (executed) next.changes = withChange(next.changes, client, seq, slot);
   const { members } = next.configs.findLast((config) => config.slot < slot)!;
