@@ -65,11 +65,11 @@ function follow(model: DiskModel, fault: DiskFault, { effects, world }: Moment, 
   const { node, lost } = fault;
   const [before, disk] = [diskOf(was.nodes[node]!), diskOf(world.nodes[node]!)];
   const used = fault.seq === world.seq ? disk : before;
-  const spreads = effects.some(
-    (one) =>
-      one.type === 'send' &&
-      ((used === null ? undefined : model.spreadsLoss?.(one.message, used, lost)) ?? fault.regained === null),
-  );
+  const spreads = effects.some((one) => {
+    // A single voter elects itself without sending anything.
+    if (one.type !== 'send') return one.type === 'fact' && one.fact.type === 'leads' && fault.regained === null;
+    return (used === null ? undefined : model.spreadsLoss?.(one.message, used, lost)) ?? fault.regained === null;
+  });
   if (!spreads && (fault.regained !== null || disk === before)) return fault;
   const hasRegained = disk !== null && (model.hasRegained?.(disk, lost) ?? covers(disk, lost));
   const spread = fault.spread ?? (spreads ? world.seq : null);

@@ -15,7 +15,7 @@ export interface DeepTests {
   /** The faults under which this cluster keeps its guarantees, or its checkers know that it need not. */
   readonly faults: (cluster: Scenario) => readonly DeepFault[];
   /** The kinds of timers that may fire early. */
-  readonly earlyTimers?: readonly string[];
+  readonly earlyTimers?: readonly string[] | ((cluster: Scenario) => readonly string[]);
   /** Set if the audit must not begin during a failover. The faults are then repaired this long before it. */
   readonly calmBeforeAudit?: Millis;
   /** Draws an administrator's command, followed by the one that undoes it, if there is one. */

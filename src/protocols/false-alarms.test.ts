@@ -1,12 +1,15 @@
 /** Runs in which the protocol is right, and that a checker could mistake for violations. */
 import { expect, test } from 'vitest';
 import balancer from '#protocols/balancer/index.ts';
+import fileStore from '#protocols/file-store/index.ts';
+import multiPaxos from '#protocols/multi-paxos/index.ts';
 import multiPrimary from '#protocols/multi-primary/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import primaryBackup from '#protocols/primary-backup/index.ts';
+import raft from '#protocols/raft/index.ts';
 import recovery from '#protocols/recovery/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { auditPlan } from '#testing/audits.ts';
+import { auditPlan, withAuditPlan } from '#testing/audits.ts';
 import { planResults } from '#testing/correction-pair.ts';
 
 const network = { latency: '10ms' };
@@ -36,7 +39,42 @@ test('a MySQL replica cannot wait for a write that the client made at another re
   });
 });
 
+test('a Redis replica without persistence may crash in the step in which it is promoted', () => {
+  const plan = '100ms request c1 put x 1; 200ms request n1 switchover; 202ms deliver n1>n2#3 cut 9';
+  const { world, violated } = planResults(primaryBackup, plan, { servers: 2, network, settings: { preset: 'redis' } });
+  expect([world.nodes['n2'], violated]).toMatchObject([{ status: 'down', durable: { role: 'primary' } }, []]);
+});
+
+test('Multi-Paxos may skip the copy of a membership change whose slot was compacted at once', () => {
+  const plan = `456ms request c1>n1 get x; 706ms request c1 get n; 706ms request c1 members n1,n2; 1039ms client c2 at n1;
+    1039ms request c2>n1 put y 2; 1045ms request c1>n1 remove n2; 1074ms request c1 remove n1; 1244ms request c2>n1 add n2;
+    1269ms request c2 remove n2; 1270ms request c1>n1 remove n2; 1270ms fire n1 heartbeat; 1318ms fire c1 retry;
+    1592ms fire c2 retry`;
+  const settings = { variant: 'basic', members: 'n1', window: 8, snapshotEvery: 4 };
+  expect(planResults(multiPaxos, plan, { servers: 2, clients: 1, seed: 3, settings }).violated).toEqual([]);
+});
+
+test.each(['empty', 'from backup'])('a single Raft server may rewrite its log after `restart n1 %s`', (disk) => {
+  const plan = `100ms backup n1; 1s crash n1; 1s restart n1 ${disk}; 3s request c1 put x 1; 4s request c1 get x`;
+  expect(planResults(raft, plan, { servers: 1, clients: 1, seed: 7 }).violated).toEqual([]);
+});
+
+test.each([{ rotateServers: false }, { giveUpAfter: 600 }])(
+  'the audit leaves all proposers up with %o',
+  { tags: 'slow' },
+  async (client) => {
+    const parts = { servers: 3, clients: 1, seed: 8, network, settings: { proposers: 'n2,n3', ...client } };
+    expect(await auditPlan(paxos, '0s crash n3', parts)).toMatchObject({ failure: null, obstacle: null });
+  },
+);
+
 test.each([
+  [
+    'an added client that has seen a lost write',
+    primaryBackup,
+    '0s client c4 at n1; 0s request c4 put x 1; 12ms crash n1',
+    { preset: 'redis', readYourWrites: true, giveUpAfter: 1_500 },
+  ],
   [
     'a queued write that gives a key its type',
     multiPrimary,
@@ -51,11 +89,20 @@ test.each([
     { servers: 1, dropExpired: true },
   ],
   [
-    'a lost request that holds the only connection',
-    balancer,
-    '0s request c1 get /a; 1s cut lb1>s1; 1s request c1 get /a; 2s heal',
-    { product: 'haproxy', servers: 1, maxConnections: 1 },
+    'a destroyed file with the name that it would use itself',
+    fileStore,
+    '500ms request c1 upload audit text 1; 1500ms request s1 destroy-rack',
+    { redundancy: 'copies', racks: 1, serversPerRack: 3 },
   ],
 ])('the audit allows for %s', { tags: 'slow' }, async (_, plugin, plan, settings) => {
   expect(await auditPlan(plugin, plan, { network, settings })).toMatchObject({ failure: null, obstacle: null });
+});
+
+test('the audit restarts a balancer whose only connection waits for a lost response', { tags: 'slow' }, async () => {
+  const plan = '0s request c1 get /a; 35ms cut s1>lb1; 1s heal';
+  const parts = { network, settings: { product: 'haproxy', servers: 1, maxConnections: 1 } };
+  expect(await auditPlan(balancer, plan, parts)).toMatchObject({ failure: null, obstacle: null });
+  expect((await auditPlan(withAuditPlan(balancer, { repairs: [] }), plan, parts)).failure).toMatchObject({
+    check: 'succeeds',
+  });
 });

@@ -21,12 +21,13 @@ export interface Subject {
   readonly settings: Scenario['config'] | undefined;
 }
 
-export interface Cluster extends Omit<DeepTests, 'faults'> {
+export interface Cluster extends Omit<DeepTests, 'faults' | 'earlyTimers'> {
   readonly plugin: ProtocolPlugin;
   /** Its plan is empty. */
   readonly scenario: Scenario;
   readonly audit: Audit | undefined;
   readonly faults: readonly DeepFault[];
+  readonly earlyTimers: readonly string[] | undefined;
   /** The length of the random test, which is the scale for the length of faults. */
   readonly duration: Millis;
   /** The plan of the random test, unless the cluster has been changed. */
@@ -71,7 +72,9 @@ export function drawCluster(
   const pinned = { ...varied, config: { ...varied.config, ...settings } };
   const chosen = varied !== own && isWorkable(general, pinned) ? pinned : own;
   const plugin = pluginFor(general, chosen);
-  const faults = tests.deep!.faults({ ...chosen, config: completeSettings(plugin.protocol, chosen.config) });
+  const complete = { ...chosen, config: completeSettings(plugin.protocol, chosen.config) };
+  const { earlyTimers } = tests.deep!;
+  const faults = tests.deep!.faults(complete);
   const reorder = chosen.network.reorder || faults.includes('late-message');
   const scenario = { ...chosen, plan: [], network: { ...chosen.network, loss: 0, duplicate: 0, reorder } };
   const removed = own.servers.filter((id) => !scenario.servers.includes(id));
@@ -86,6 +89,7 @@ export function drawCluster(
     scenario,
     audit: tests.audit,
     faults,
+    earlyTimers: typeof earlyTimers === 'function' ? earlyTimers(complete) : earlyTimers,
     duration: test.until,
     opening: chosen === own ? own.plan : [],
     loads: scenario.clients.flatMap((id) => loads.find(({ node }) => node === id) ?? []),

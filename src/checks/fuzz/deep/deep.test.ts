@@ -121,3 +121,9 @@ test('a plan line follows its packet when shrinking removes an earlier line', as
   expect(losses.map(({ packet }) => packet.id)).toEqual(['c1>n1#1']);
   expect(printPlan(shorter.plan)).toContain('drop c1>n1#1');
 });
+
+test('election timers fire early only in Raft clusters that use no lease', async () => {
+  const timersWith = async (reads: string) => drawCluster(await subjectOf('raft', { reads }), new Rng(1)).earlyTimers;
+  expect(await timersWith('log')).toContain('election');
+  expect(await timersWith('lease')).not.toContain('election');
+});

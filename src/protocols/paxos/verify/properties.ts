@@ -1,6 +1,6 @@
 /** All properties of Paxos, in the order of the properties panel: name, source in the papers, and check. */
 import { at, items } from '#base/sequence.ts';
-import type { NodeId, OpId } from '#model/protocol.ts';
+import type { Env, Millis, NodeId, OpId } from '#model/protocol.ts';
 import { roundOf, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
 import { clientAnswered, propertiesOfEach } from '#protocols/shared/kit/verify/each.ts';
@@ -27,27 +27,37 @@ const onEffect = propertiesOn(({ effects }) => effects);
 
 /** Each attempt waits longer than the last, so bad luck alone does not cause this many failures in a row. */
 const TRIES = 15;
-/** A proposer whose attempts failed during an outage pauses for up to this multiple of the setting `backoff`. */
-const LONGEST_BACKOFF = 64;
+/** After this many failed attempts, a proposer's pause and its timeouts stop doubling. */
+const [BACKOFF_DOUBLINGS, TIMEOUT_DOUBLINGS] = [6, 4];
 
-function findOverdueProposer(world: PaxosWorld, { waiting }: PaxosObserved, longestBackoff = LONGEST_BACKOFF) {
+/** The longest that a proposer may pause after each attempt so far, and wait for one that an outage has prolonged. */
+function longestPauses(env: Env, failures: number, rounds: number): Millis {
+  if (env.off.includes('back-off')) return 0;
+  let pauses = (2 ** Math.min(failures, TIMEOUT_DOUBLINGS) - 1) * numberSetting(env, 'phaseTimeout');
+  for (let round = 1; round <= Math.min(rounds + 1, TRIES); round += 1)
+    pauses += 2 ** Math.min(failures + round, BACKOFF_DOUBLINGS) * numberSetting(env, 'backoff');
+  return pauses;
+}
+
+function findOverdueProposer(world: PaxosWorld, { waiting }: PaxosObserved, allowsPauses = true) {
   for (const node in waiting) {
     const state = memoryOf(world.nodes[node]);
     if (state === null) continue;
     const { env, ballot } = state;
     const since = world.now - waiting[node]!.since;
-    const rounds = roundOf(ballot) - roundOf(waiting[node]!.ballot);
-    const backoff = numberSetting(env, 'backoff');
-    const pauses = env.off.includes('back-off') ? 0 : Math.min(rounds + 1, TRIES);
-    const limit = TRIES * (numberSetting(env, 'phaseTimeout') + backoff) + pauses * longestBackoff * backoff;
-    if (since > limit) return { node, since, ballot, rounds };
+    // Each failed attempt takes a round, so the round limits how many there were.
+    const earlier = roundOf(waiting[node]!.ballot);
+    const rounds = roundOf(ballot) - earlier;
+    const limit = TRIES * (numberSetting(env, 'phaseTimeout') + numberSetting(env, 'backoff'));
+    if (since > limit + (allowsPauses ? longestPauses(env, earlier, rounds) : 0))
+      return { node, since, ballot, rounds };
   }
   return null;
 }
 
 /** Before format 8, the deadline did not allow for pauses. */
 export function olderDecidedInTime({ world }: { world: PaxosWorld }, _was: PaxosWorld, observed: PaxosObserved) {
-  return findOverdueProposer(world, observed, 0);
+  return findOverdueProposer(world, observed, false);
 }
 
 const PROPERTIES = {

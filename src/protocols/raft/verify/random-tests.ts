@@ -47,7 +47,8 @@ export const raftTests: RandomTests = withRareCases(usualTest, { 3: unusualTest 
 raftTests.audit = raftAudit;
 raftTests.deep = {
   faults: allFaults,
-  earlyTimers: ['election', 'heartbeat'],
+  // An early election timeout is a fast clock, which no lease tolerates.
+  earlyTimers: ({ config }) => (config['reads'] === 'lease' ? ['heartbeat'] : ['election', 'heartbeat']),
   administration: anyCommandOf(...MEMBERSHIP_CHANGES, ['learner SERVER', 'add SERVER'], ['transfer SERVER']),
 };
 
