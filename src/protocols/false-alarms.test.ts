@@ -63,7 +63,13 @@ test.each([{ rotateServers: false }, { giveUpAfter: 600 }])(
   'the audit leaves all proposers up with %o',
   { tags: 'slow' },
   async (client) => {
-    const parts = { servers: 3, clients: 1, seed: 8, network, settings: { proposers: 'n2,n3', ...client } };
+    const parts = {
+      servers: 3,
+      clients: 1,
+      seed: 8,
+      network,
+      settings: { proposers: 'n2,n3', learners: 'n3', ...client },
+    };
     expect(await auditPlan(paxos, '0s crash n3', parts)).toMatchObject({ failure: null, obstacle: null });
   },
 );

@@ -243,7 +243,7 @@ test('ReadSafety detects a result that is not chosen and a missed chosen value',
 
 test('DecidedInTime is violated once the time limit passes', () => {
   const { observed } = endOf('duel').checkState;
-  const late = { ...GOOD.world, now: 20_000 };
+  const late = { ...GOOD.world, now: 17_500 };
   const waiting = {
     ...(CHECK_STATE.observed as PaxosObserved),
     waiting: { n1: { since: 0, ballot: ballot(1, 'n1') } },
