@@ -95,6 +95,12 @@ test.each([
     { servers: 1, dropExpired: true },
   ],
   [
+    'a weight that can only be reset to its configured value',
+    balancer,
+    '0s request lb1 weight s1 0',
+    { servers: 1, algorithm: 'source-hash', weights: '3' },
+  ],
+  [
     'a destroyed file with the name that it would use itself',
     fileStore,
     '500ms request c1 upload audit text 1; 1500ms request s1 destroy-rack',
@@ -104,11 +110,20 @@ test.each([
   expect(await auditPlan(plugin, plan, { network, settings })).toMatchObject({ failure: null, obstacle: null });
 });
 
-test('the audit restarts a balancer whose only connection waits for a lost response', { tags: 'slow' }, async () => {
-  const plan = '0s request c1 get /a; 35ms cut s1>lb1; 1s heal';
-  const parts = { network, settings: { product: 'haproxy', servers: 1, maxConnections: 1 } };
+test.each([
+  [
+    'only connection waits for a lost response',
+    '0s request c1 get /a; 35ms cut s1>lb1; 1s heal',
+    { product: 'haproxy', maxConnections: 1 },
+  ],
+  [
+    'breaker has doubled its pause',
+    '0s crash s1; 0s request c1 get /a; 31s request c1 get /a',
+    { maxFails: 1, failTimeout: 30_000 },
+  ],
+])('the audit restarts a balancer whose %s', { tags: 'slow' }, async (_, plan, settings) => {
+  const parts = { network, settings: { servers: 1, ...settings } };
   expect(await auditPlan(balancer, plan, parts)).toMatchObject({ failure: null, obstacle: null });
-  expect((await auditPlan(withAuditPlan(balancer, { repairs: [] }), plan, parts)).failure).toMatchObject({
-    check: 'succeeds',
-  });
+  const { failure } = await auditPlan(withAuditPlan(balancer, { repairs: [] }), plan, parts);
+  expect(failure).toMatchObject({ check: 'succeeds' });
 });

@@ -1,16 +1,22 @@
 /** The balancer's audit: once all servers are enabled, a request through each entry point succeeds. There is no data. */
-import { EMPTY_SORTED, valuesOf } from '#base/sorted-map.ts';
+import { valuesOf } from '#base/sorted-map.ts';
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { Choice } from '#model/choice.ts';
-import { entriesOf, layersOf } from '#protocols/balancer/node/settings.ts';
+import type { Millis } from '#model/protocol.ts';
+import { entriesOf, layersOf, proxyConfigOf } from '#protocols/balancer/node/settings.ts';
 import type { BalancerState } from '#protocols/shared/proxy/node/state.ts';
+import { isEjected } from '#protocols/shared/proxy/node/status.ts';
 import { clockCorrections, loadResets, request, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
 
 export function balancerAudit(run: AuditedRun): AuditPlan {
-  const { balancers, servers } = layersOf(run.env);
-  const restored = balancers.flatMap((balancer) =>
-    servers.flatMap((server) => [request(balancer, `enable ${server}`), request(balancer, `weight ${server} 1`)]),
-  );
+  const restored = layersOf(run.env).balancers.flatMap((self) => {
+    const { nodes, pool } = proxyConfigOf({ ...run.env, self });
+    // An algorithm with a fixed table accepts only the configured weight.
+    return nodes.flatMap((server, at) => [
+      request(self, `enable ${server}`),
+      request(self, `weight ${server} ${pool.servers[at]!.weight || 1}`),
+    ]);
+  });
   return {
     patience: 30_000 + timesLongest(run, 2, 'clientTimeout'),
     servers: entriesOf(run.env),
@@ -22,19 +28,30 @@ export function balancerAudit(run: AuditedRun): AuditPlan {
   };
 }
 
-/** The lab does not retransmit a lost message, so without a timeout its request keeps a connection until a restart. */
 function restartsOfStuck({ env, world }: AuditedRun): readonly Choice[] {
   return layersOf(env).balancers.flatMap((node): Choice[] => {
     const state = world.nodes[node]!.state as BalancerState | null;
-    const isStuck = valuesOf(state?.requests ?? EMPTY_SORTED).some(
-      ({ request: { deadline }, tries, due }) =>
-        deadline < world.now && due === null && tries.some(({ stage }) => stage === 'sent'),
-    );
-    return isStuck
-      ? [
-          { type: 'crash', node },
-          { type: 'restart', node },
-        ]
-      : [];
+    if (state === null || !(hasLostRequest(state, world.now) || isBackingOff(state, world.now))) return [];
+    return [
+      { type: 'crash', node },
+      { type: 'restart', node },
+    ];
   });
+}
+
+/** The lab does not retransmit a lost message, so without a timeout its request keeps a connection until a restart. */
+function hasLostRequest({ requests }: BalancerState, now: Millis): boolean {
+  return valuesOf(requests).some(
+    ({ request: { deadline }, tries, due }) =>
+      deadline < now && due === null && tries.some(({ stage }) => stage === 'sent'),
+  );
+}
+
+/** A trial can fail at a healthy server, because it is slow or has expired in a queue. Each failure doubles the breaker's pause. */
+function isBackingOff({ env, backends }: BalancerState, now: Millis): boolean {
+  const { pool } = proxyConfigOf(env);
+  return (
+    backends.every(({ health }, server) => isEjected(pool, server, health, now)) &&
+    backends.some(({ health }) => health.failedTrials > 0)
+  );
 }
