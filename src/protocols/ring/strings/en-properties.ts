@@ -28,7 +28,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     PreferenceList: `Requests go to the preference list
       A coordinator contacts the key’s replicas according to its ring: the next N distinct servers clockwise, in different racks if possible.`,
     QuorumMoved: `A write quorum survives membership changes
-      When a server has joined or left, W of the servers that now store a key have every acknowledged write, or all of them if fewer remain. This requires strict quorums, and does not cover writes that had a copy on a removed server.`,
+      When a server has joined or left, W of the servers that now store a key have every acknowledged write, or all of them if fewer remain. This requires strict quorums, and does not cover writes that had a copy on a removed server, or keys with a replica whose removal the moving server has not heard of.`,
     HintsHome: `Hints are delivered
       Once faults stop, every hint reaches its server within a bounded time.`,
     TreesEqual: `Replicas converge

@@ -18,3 +18,35 @@ test('the audit restarts a removed server while a client is waiting for it to jo
   const parts = { servers: 2, clients: 1, network, settings };
   expect(await auditPlan(plugin, plan, parts)).toMatchObject({ failure: null, obstacle: null });
 });
+
+test('QuorumMoved does not expect a write on a replica whose removal the leaving server has not heard of', () => {
+  const plan =
+    '0s cut n1-n2,n1-n3; 0s request c1>n1 remove n2; 100ms request c1>n1 put x 1; 200ms request c1>n3 leave n3';
+  const settings = { copies: 1, readQuorum: 1, writeQuorum: 1, sloppy: false, positions: 'n2:100 n1:200 n3:300' };
+  expect(planResults(plugin, plan, { servers: 3, network, settings })).toMatchObject({
+    results: [null, null, null],
+    violated: [],
+  });
+});
+
+const DUPLICATE = '1ms duplicate c1>n1#1; 1ms hold c1>n1#2';
+
+test('RingForward lets a server that has lost its disk accept the duplicate of a removal', () => {
+  const plan = `0s request c1>n1 remove n2; ${DUPLICATE}; 50ms crash n1; 50ms restart n1 empty; 80ms deliver c1>n1#2`;
+  expect(planResults(plugin, plan, { servers: 2, network }).violated).toEqual([]);
+});
+
+test('the audit lets a late duplicate win under last-writer-wins if it has another coordinator', async () => {
+  const plan = `0s request c1>n1 put x 1; ${DUPLICATE}; 100ms request c1>n2 put x 2; 200ms request c1>n2 leave n2`;
+  const settings = {
+    copies: 1,
+    readQuorum: 1,
+    writeQuorum: 1,
+    conflicts: 'last-writer-wins',
+    positions: 'n2:100 n1:200',
+  };
+  expect(await auditPlan(plugin, plan, { servers: 2, network, settings })).toMatchObject({
+    failure: null,
+    obstacle: null,
+  });
+});

@@ -2,7 +2,7 @@
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { isAdmin, isRingCommand, type AdminCommand } from '#protocols/ring/node/commands.ts';
 import { statusOf, type Membership } from '#protocols/ring/node/membership.ts';
-import { changed, type Changed, type RingMoment, type RingWorld } from './records.ts';
+import { changed, contents, type Changed, type RingMoment, type RingWorld } from './records.ts';
 
 /** A command that has changed the ring of the server `by`. `stamp` is the one that it gave to the entry of `target`. */
 export interface AppliedCommand {
@@ -44,9 +44,11 @@ export function withCommands(
   if (request === null) return commands;
   const { op, command } = request;
   const target = command.node;
-  // Two servers may accept the same removal independently. Gossip merges the two into one change.
+  const stamp = stampOf(before, target);
+  // Two servers, or one that has lost its disk, may accept the same removal twice.
+  // Gossip merges the two into one change.
   const isRepeated = commands.some(
-    (one) => one.op === op && (one.by === node || (one.isAdopted && stampOf(before, target) > one.stamp)),
+    (one) => one.op === op && (one.by === node ? stamp >= one.stamp : one.isAdopted && stamp > one.stamp),
   );
   const applied = { op, kind: command.op, target, by: node, stamp: stampOf(after, target) };
   return [...commands, { ...applied, isAdopted: false, isRepeated }].slice(-MOST_COMMANDS);
@@ -62,6 +64,18 @@ export function removedServer(
   if (command?.op === 'remove' && before?.ring !== after?.ring) return command.node;
   const hasNotRejoined = ({ stamp }: AppliedCommand): boolean => after !== null && stampOf(after.ring, id) <= stamp;
   return commands.some((one) => one.kind === 'remove' && one.target === id && hasNotRejoined(one)) ? id : null;
+}
+
+/** Whether one of these servers has been removed, and is still gone on the ring of the server that removed it. */
+export function includesRemoved(
+  commands: readonly AppliedCommand[],
+  nodes: readonly NodeId[],
+  world: RingWorld,
+): boolean {
+  return commands.some(
+    ({ kind, target, by }) =>
+      kind === 'remove' && nodes.includes(target) && contents(world.nodes[by])?.ring[target]?.status === 'gone',
+  );
 }
 
 /** Whether the ring allows a command. One server moves at a time, but a removal cannot wait for that. */
