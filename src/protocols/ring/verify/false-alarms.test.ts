@@ -36,6 +36,12 @@ test('RingForward lets a server that has lost its disk accept the duplicate of a
   expect(planResults(plugin, plan, { servers: 2, network }).violated).toEqual([]);
 });
 
+test('RingForward lets a server that has lost its disk accept a removal that it had refused', () => {
+  const plan = `0s request c1>n2 leave n2; 100ms request c1>n1 remove n2; 101ms duplicate c1>n1#2; 101ms hold c1>n1#3;
+    150ms crash n1; 150ms restart n1 empty; 160ms deliver c1>n1#3`;
+  expect(planResults(plugin, plan, { servers: 2, network })).toMatchObject({ results: [null, 'fail'], violated: [] });
+});
+
 test('the audit lets a late duplicate win under last-writer-wins if it has another coordinator', async () => {
   const plan = `0s request c1>n1 put x 1; ${DUPLICATE}; 100ms request c1>n2 put x 2; 200ms request c1>n2 leave n2`;
   const settings = {

@@ -2,7 +2,7 @@
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { isAdmin, isRingCommand, type AdminCommand } from '#protocols/ring/node/commands.ts';
 import { statusOf, type Membership } from '#protocols/ring/node/membership.ts';
-import { changed, contents, type Changed, type RingMoment, type RingWorld } from './records.ts';
+import { changed, contents, type Changed, type Disk, type RingMoment, type RingWorld } from './records.ts';
 
 /** A command that has changed the ring of the server `by`. `stamp` is the one that it gave to the entry of `target`. */
 export interface AppliedCommand {
@@ -76,6 +76,12 @@ export function includesRemoved(
     ({ kind, target, by }) =>
       kind === 'remove' && nodes.includes(target) && contents(world.nodes[by])?.ring[target]?.status === 'gone',
   );
+}
+
+/** Whether the disk records the refusal of this command, or of a later one from the same client. */
+export function hasRefused(disk: Disk, op: OpId): boolean {
+  const [client = '', seq] = op.split('.');
+  return (disk?.refused?.[client]?.seq ?? 0) >= Number(seq);
 }
 
 /** Whether the ring allows a command. One server moves at a time, but a removal cannot wait for that. */
