@@ -257,13 +257,6 @@ describe('the course of an audit', () => {
     expect(statusesAfter(primaryBackup, trace)).toEqual(down);
   });
 
-  test('it corrects a clock that makes a server of the store drop every request as expired', async () => {
-    const settings = { shards: 1, copies: 2, replication: 'primary-async', rate: 5, dropExpired: true };
-    const { trace, failure, obstacle } = await auditPlan(store, '100ms clock s1a jump 60s', { settings });
-    expect([failure, obstacle]).toEqual([null, null]);
-    expect(trace.script.map(([, , choice]) => choice)).toContainEqual({ type: 'clock', node: 's1a', jump: -60_000 });
-  });
-
   test.each([
     ['raft', 'remove', raft],
     ['multi-paxos', 'remove', multiPaxos],
@@ -398,11 +391,4 @@ test('a replay checks the expectation again, instead of repeating the verdict', 
 test('a plan cannot contain audit lines', () => {
   expect(assemble(raft, { plan: ['1s audit'] }).loadErrors).toHaveLength(1);
   expect(() => parsePlan('1s audit 5 returns {')).toThrow(/only be written by random tests/);
-});
-
-test('a file that an asynchronous failover has damaged is written again, and does not fail the audit', async () => {
-  const settings = { shards: 2, copies: 2, replication: 'primary-async', deduplication: true, rate: 1 };
-  const writes = ['a', 'b', 'c', 'd'].map((key) => `1s request c1 post /${key}`).join('; ');
-  const plan = `1s cut s1a-s1b; ${writes}; 1200ms crash s1a; 4s heal`;
-  expect(await auditPlan(store, plan, { settings })).toMatchObject({ failure: null, obstacle: null });
 });

@@ -75,3 +75,17 @@ test('an erased disk excuses a stale read only in its own shard', () => {
   };
   expect(['s1c', 's2c'].map(violatedAfter)).toEqual([['NoStaleReads'], []]);
 });
+
+test('a file that an asynchronous failover has damaged is written again, and does not fail the audit', async () => {
+  const settings = { shards: 2, copies: 2, replication: 'primary-async', deduplication: true, rate: 1 };
+  const writes = ['a', 'b', 'c', 'd'].map((key) => `1s request c1 post /${key}`).join('; ');
+  const plan = `1s cut s1a-s1b; ${writes}; 1200ms crash s1a; 4s heal`;
+  expect(await auditPlan(store, plan, { settings })).toMatchObject({ failure: null, obstacle: null });
+});
+
+test('the audit corrects a clock that makes a server of the store drop every request as expired', async () => {
+  const settings = { shards: 1, copies: 2, replication: 'primary-async', rate: 5, dropExpired: true };
+  const { trace, failure, obstacle } = await auditPlan(store, '100ms clock s1a jump 60s', { settings });
+  expect([failure, obstacle]).toEqual([null, null]);
+  expect(trace.script.map(([, , choice]) => choice)).toContainEqual({ type: 'clock', node: 's1a', jump: -60_000 });
+});
