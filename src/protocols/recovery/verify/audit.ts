@@ -1,5 +1,6 @@
 /** The audit of backup and recovery: the latest primary serves, and has every write that no restore may have undone. */
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
+import { opOf } from '#protocols/shared/kit/node/command.ts';
 import { MAX_UNREPLICATED } from '#protocols/recovery/node/replication.ts';
 import type { ServerState } from '#protocols/recovery/node/state.ts';
 import { keyValueAudit } from '#protocols/shared/client/verify/audit.ts';
@@ -13,12 +14,15 @@ export function recoveryAudit(run: AuditedRun): AuditPlan {
   const isRecovering = states.some(({ recovery }) => recovery !== null && recovery.phase !== 'paused');
   const hasOneHistory = countRequests(run, 'restore', 'promote') === 0;
   const isIntact = hasOneHistory && countRequests(run, 'delete-all') === 0;
+  // A client may still have had a `delete-all` in its queue when the audit began.
+  const mistakes = run.operations.filter(({ command }) => opOf(command) === 'delete-all');
+  const safeAfter = Math.max(run.began, ...mistakes.map(({ invoked, returned }) => (returned ?? invoked).seq));
   const primaries = [primary?.env.self ?? run.env.servers[0]!];
   const isHopeless = states.length === run.env.servers.length && !primary && !standby && !isRecovering;
   const endOf = ({ db }: ServerState): number => (db.received.at(-1) ?? db.last).lsn;
   const isLeftBehind = primary?.streams === false && standby && endOf(primary) - endOf(standby) > MAX_UNREPLICATED;
   return {
-    ...keyValueAudit(run, ({ invoked }) => isIntact || invoked.seq > run.began),
+    ...keyValueAudit(run, ({ invoked }) => isIntact || invoked.seq > safeAfter),
     // Failed restores have erased every database.
     obstacle: isHopeless && !hasOneHistory ? 'operator' : null,
     patience: 10_000 + 2 * Number(run.env.config['recovery_min_apply_delay']),
