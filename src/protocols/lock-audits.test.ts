@@ -22,3 +22,13 @@ test('the audit does not take a Chubby lock that a queued command will deny', as
   const plan = '1s request c1 lock e; 2s request c2 lock e; 2s request c2 acl e write none';
   expect(await auditPlan(chubby, plan, parts)).toMatchObject(PASSED);
 });
+
+test.each([
+  [6, null],
+  [300, 'settings'],
+])('after the database has lost %i commits, the audit’s obstacle is %s', async (lost, obstacle) => {
+  const plan = `0s request c1 workload 20ms; 3s request c1 workload off; 3100ms crash n1 lose ${lost}`;
+  const settings = { synchronousCommit: false, work: 1 };
+  const audit = await auditPlan(rowLock, plan, { ...parts, settings, network: { latency: '1ms' } });
+  expect(audit).toMatchObject({ failure: null, obstacle });
+});

@@ -12,20 +12,37 @@ export function rowAudit(run: AuditedRun): AuditPlan {
   const repairs = absentOwners(run).map((client) => request(databaseOf(run.env), `end-session ${client}`));
   return {
     ...plan,
+    // The audit is tried first, because its own attempts close a small gap.
+    ...(run.world.seq > run.began && areTokensBehind(run) && { obstacle: 'settings' }),
     repairs: [...plan.repairs!, ...repairs],
     isReady: (running) => repairs.length === 0 && plan.isReady!(running),
   };
 }
 
 /** Without expiry, a row stays locked if its client has crashed, or if an asynchronous commit has lost the unlock. */
-function absentOwners({ env, world }: AuditedRun): readonly NodeId[] {
+function absentOwners(run: AuditedRun): readonly NodeId[] {
+  const { env, world } = run;
   if (expiryOf(env) !== 'never') return [];
   const { nodes } = world as LockWorld<RowTypes>;
   const database = nodes[databaseOf(env)]!;
-  const mayHaveLostUnlock = database.boots > 1 && !booleanSetting(env, 'synchronousCommit');
   return Object.entries(serverOf(database)?.rows ?? {}).flatMap(([lock, { owner }]) => {
     const client = owner && clientOf(nodes[owner.client]);
     if (client === null || client.current !== null || lock in client.beliefs) return [];
-    return mayHaveLostUnlock || client.boots > 1 ? [client.env.self] : [];
+    return mayHaveLostCommits(run) || client.boots > 1 ? [client.env.self] : [];
   });
+}
+
+function mayHaveLostCommits({ env, world }: AuditedRun): boolean {
+  return world.nodes[databaseOf(env)]!.boots > 1 && !booleanSetting(env, 'synchronousCommit');
+}
+
+/** After lost commits, the resource refuses every holder until the tokens have caught up with those that it has seen. */
+function areTokensBehind(run: AuditedRun): boolean {
+  if (!mayHaveLostCommits(run)) return false;
+  const { nodes } = run.world as LockWorld<RowTypes>;
+  const rows = serverOf(nodes[databaseOf(run.env)])?.rows ?? {};
+  const items = Object.values(nodes).flatMap(({ durable }) =>
+    durable?.kind === 'resource' ? Object.entries(durable.items) : [],
+  );
+  return items.some(([lock, { highest }]) => (rows[lock]?.token ?? 0) < highest);
 }
