@@ -127,3 +127,9 @@ test.each([
   const { failure } = await auditPlan(withAuditPlan(balancer, { repairs: [] }), plan, parts);
   expect(failure).toMatchObject({ check: 'succeeds' });
 });
+
+test('the audit waits for a duel between its own requests to end', { tags: 'slow' }, async () => {
+  const settings = { variant: 'basic', sessions: false, retryAfter: 70, backOff: 30 };
+  const parts = { servers: 4, clients: 3, seed: 4, network, settings };
+  expect(await auditPlan(multiPaxos, '0s request c1 put x 1', parts)).toMatchObject({ failure: null, obstacle: null });
+});
