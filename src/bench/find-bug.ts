@@ -1,5 +1,5 @@
 /** Leaves one correction out of a subject's random tests, and searches for the bug that it fixed. */
-import { splitAtAudit } from '#checks/fuzz/auditor.ts';
+import { splitAtAudit } from '#checks/fuzz/past.ts';
 import { DeepFuzzer } from '#checks/fuzz/deep/deep-fuzzer.ts';
 import { Fuzzer, type FoundViolation, type FuzzerOptions } from '#checks/fuzz/fuzzer.ts';
 import { findNamedPackets, withMatchedPackets } from '#checks/fuzz/packet-lines.ts';

@@ -11,7 +11,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import { traceUntil, type Scenario, type Scripted, type Trace } from '#model/trace.ts';
-import { splitAtAudit } from './auditor.ts';
+import { splitAtAudit } from './past.ts';
 import { Run, type Outcome } from './run.ts';
 import { randomVariant } from './random-variant.ts';
 import { shaped, type Shape } from './shape.ts';

@@ -2,7 +2,8 @@
 import { items } from '#base/sequence.ts';
 import { NO_HISTORY, recordMoment, type History, type Operation } from '#checks/history.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
+import type { Scripted } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 
 /** An immutable fold over the moments, so a run can be audited from any of them. */
@@ -34,4 +35,10 @@ export function pendingOperations({ history, started }: Past): readonly Operatio
   return items(history.operations).filter(
     ({ client, invoked, returned }) => returned === null && invoked.seq > (started[client] ?? 0),
   );
+}
+
+/** Returns the part of a script before its audit, and the time at which the audit begins, if there is one. */
+export function splitAtAudit(script: readonly Scripted[]): readonly [readonly Scripted[], Millis | null] {
+  const index = script.findIndex(([, , { type }]) => type === 'audit');
+  return index < 0 ? [script, null] : [script.slice(0, index), script[index]![1]];
 }

@@ -8,7 +8,7 @@ import type { Audit } from '#model/audit.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Params } from '#model/protocol.ts';
 import { choicesOf, type Planned, type Scenario, type Trace } from '#model/trace.ts';
-import { splitAtAudit } from './auditor.ts';
+import { splitAtAudit } from './past.ts';
 import { isDueToRules, passesWithoutFaults } from './fuzzer.ts';
 import { findNamedPackets, withMatchedPackets, type NamedPackets } from './packet-lines.ts';
 import { Run } from './run.ts';
