@@ -77,13 +77,6 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
   const { protocol } = own;
   const tokens = hasTokens(protocol.settings);
   const rules = [...own.rules, ...sharedRules(tokens)];
-  const notes = Object.entries({
-    ...log?.checker.notes,
-    ...CYCLE_NOTES,
-    ...RESOURCE_NOTES,
-    ...OPERATOR_NOTES,
-    ...own.notes,
-  });
   const logProperties =
     log === undefined ? [] : propertiesOfGroup(log.checker, logProjection, (seen: LockObserved) => seen.log);
   const observer = lockObserver(checker, protocol.settings, log);
@@ -95,10 +88,7 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
     commands: lockCommands,
     ...own,
     rules,
-    // A service without tokens has no rule about them to point to.
-    notes: Object.fromEntries(
-      notes.map(([name, note]) => [name, rules.some(({ id }) => id === note.rule) ? note : { ...note, rule: null }]),
-    ),
+    notes: lockNotes(own.notes, rules, log),
     properties: [
       ...lockProperties(checker).map(withEvidence),
       ...own.properties.map((one) => withAssumptions(checker, rules, one)),
@@ -202,4 +192,12 @@ function withDefaultStrings(
 function joinedGlossary(own: readonly GlossaryEntry[], ofLog: readonly GlossaryEntry[]): readonly GlossaryEntry[] {
   const taken = new Set(own.flatMap(({ forms }) => forms.map((form) => form.toLowerCase())));
   return [...own, ...ofLog.filter(({ forms }) => forms.every((form) => !taken.has(form.toLowerCase())))];
+}
+
+function lockNotes(own: ProtocolPlugin['notes'], rules: readonly Rule[], log?: ServiceLog): ProtocolPlugin['notes'] {
+  const notes = Object.entries({ ...log?.checker.notes, ...CYCLE_NOTES, ...RESOURCE_NOTES, ...OPERATOR_NOTES, ...own });
+  // A service without tokens has no rule about them to point to.
+  return Object.fromEntries(
+    notes.map(([name, note]) => [name, rules.some(({ id }) => id === note.rule) ? note : { ...note, rule: null }]),
+  );
 }
