@@ -220,3 +220,9 @@ test('a write reaches a joining server although its coordinator has only heard o
   expect(run(plan, parts)).toMatchObject({ result: '1', violated: [] });
   expect(run(plan, parts, 'concurrent-rings')).toMatchObject({ result: null, violated: ['QuorumMoved'] });
 });
+
+test('a write succeeds while a departure that would leave fewer than W replicas waits for a join', () => {
+  const plan = '500ms request c1>n1 join n1; 500ms request c2>n3 leave n3; 515ms crash n1; 1s request c2>n2 put x 1';
+  const { outcomes, violated } = run(plan, { servers: 3, settings: { members: 'n2,n3' } });
+  expect([outcomes, violated]).toEqual([['ok', 'ok', 'ok'], []]);
+});
