@@ -66,8 +66,8 @@ function follow(model: DiskModel, fault: DiskFault, { effects, world }: Moment, 
   const [before, disk] = [diskOf(was.nodes[node]!), diskOf(world.nodes[node]!)];
   const used = fault.seq === world.seq ? disk : before;
   const spreads = effects.some((one) => {
-    // A single voter elects itself without sending anything.
-    if (one.type !== 'send') return one.type === 'fact' && one.fact.type === 'leads' && fault.regained === null;
+    if (one.type === 'fact') return model.electsSilently && one.fact.type === 'leads' && fault.regained === null;
+    if (one.type !== 'send') return false;
     return (used === null ? undefined : model.spreadsLoss?.(one.message, used, lost)) ?? fault.regained === null;
   });
   if (!spreads && (fault.regained !== null || disk === before)) return fault;

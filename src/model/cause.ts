@@ -65,6 +65,8 @@ export interface DiskModel<M = unknown, D = unknown, G = unknown> {
   hasRegained?(disk: D, lost: D): boolean | undefined;
   /** Whether a message can spread the loss, as a vote does. By default any can, until the server has caught up. */
   spreadsLoss?(message: M, disk: D, lost: D): boolean | undefined;
+  /** A single voter becomes the leader without sending a message, and spreads its loss by doing so. */
+  readonly electsSilently?: boolean;
   /** Whether no disk can explain this failure, not even as a last resort. */
   isIndependent?(failure: FoundFailure): boolean;
   /** Returns false if this failure cannot depend on that disk. */

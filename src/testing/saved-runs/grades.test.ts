@@ -3,10 +3,12 @@ import { expect, test } from 'vitest';
 import { branchIn } from '#app/learn/exercises/link.ts';
 import { firstBranch, firstViolation } from '#app/run/branch.ts';
 import { playOn } from '#app/learn/exercises/play-on.ts';
+import { assemble } from '#app/share/scenario.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
 import { assignmentIn } from '#cli/commands/grade/assignment.ts';
 import { withUncorrected } from '#model/corrections.ts';
 import { plugins } from '#protocols/index.ts';
+import raft from '#protocols/raft/index.ts';
 import { textOf } from './saved.ts';
 
 const HAND_INS = textOf('grades.txt')
@@ -36,4 +38,13 @@ test('in the newest format, goals ignore the violations that have been withdrawn
   const old = await branchIn(plugins, `#${fragment}`);
   const corrected = playOn(firstBranch(old.plugin, withUncorrected(old.scenario)), 20_000);
   expect([old, corrected].map((run) => reachedAt('broken DecidedInTime', run))).toEqual([103, null]);
+});
+
+test('the lost disk of a single Raft server excuses a violation only in the newest format', () => {
+  const plan = ['1s crash n1', '1s restart n1 empty', '3s request c1 put x 1'];
+  const isViolatedWithout = (uncorrected: string[]) => {
+    const { scenario } = assemble(raft, { servers: 1, clients: 1, seed: 7, plan, uncorrected });
+    return reachedAt('not calm', playOn(firstBranch(raft, scenario), 4_000)) !== null;
+  };
+  expect([Object.keys(raft.protocol.corrections!), []].map(isViolatedWithout)).toEqual([true, false]);
 });

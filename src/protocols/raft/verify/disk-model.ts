@@ -11,6 +11,7 @@ function isBehind({ log }: ServerDurable, lost: ServerDurable): boolean {
 export const raftDiskModel: LogDiskModel<Message, Durable> = {
   // A server must get these right with any disk, and values are compared only while all servers share one history.
   isIndependent: (failure) => failure.property === 'MessageOnDisk' || contradictsLog(failure),
+  electsSilently: true,
   hasRegained(disk, lost) {
     if (disk.kind !== 'server' || lost.kind !== 'server') return undefined;
     const votes = [disk.votedFor, lost.votedFor];
