@@ -37,6 +37,8 @@ export interface RoundsResult {
     readonly name: string;
     /** The headline. */
     readonly text: string;
+    /** In a headline that tells of harm, the end of `text` that gives the cause. */
+    readonly cause?: string;
     readonly rank: 'harm' | 'answer' | 'loss' | 'blocked' | 'result' | 'state' | 'detail';
     /** What the headline leaves out, with the most important first. */
     readonly facts: readonly { readonly rank: RoundsResult['ending']['rank']; readonly text: string }[];
@@ -63,5 +65,9 @@ export interface RoundsResult {
     }[];
     /** The names of the properties that have failed. */
     readonly failed: readonly string[];
+    /** The step by which the run survived the user's faults. `round` counts from 1. */
+    readonly turningPoint?: { readonly round: number; readonly event: number; readonly text: string };
+    /** The rule behind that step. `text` is the headline of the same run without it. */
+    readonly withoutRule?: { readonly rule: string; readonly title: string; readonly text: string };
   };
 }

@@ -3,6 +3,7 @@ import type { ActionKind } from './actions.ts';
 import type { Operation } from './operation.ts';
 import type { NodeId, OpId, Outcome, Params, Plain } from './protocol.ts';
 import type { Scenario } from './trace.ts';
+import type { Explained, Identified } from './wording.ts';
 import type { Moment, World } from './world.ts';
 
 /** `docs/rounds.md` defines these. The ring commits nothing, so its writes are `stored` or `overwritten` instead. */
@@ -26,7 +27,7 @@ export type Rank = (typeof RANKS)[number];
 /** Two sentences share a headline only up to this width. */
 export const WIDEST_HEADLINE = 90;
 
-export interface Statement {
+export interface Statement extends Explained {
   readonly rank: Rank;
   /** One outcome in about 80 characters, with its cause if the run establishes one. It must make sense on its own. */
   readonly text: string;
@@ -37,6 +38,8 @@ export interface Statement {
    * sentence of its own about them, and leaves out a statement whose topics have all been told.
    */
   readonly about?: readonly string[];
+  /** Marks a blockage that only a repair can end, so that it leads even if the run is cut short. */
+  readonly isLasting?: boolean;
   /** Chooses the icon when it is not the headline. */
   readonly kind?: ConclusionLine['kind'];
 }
@@ -61,7 +64,7 @@ export interface EndOfRun<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly world: World<S, M, D>;
   readonly observed: G;
   /** The predictions for `world`. */
-  readonly outlook: readonly { readonly text: string; readonly expects: unknown }[];
+  readonly outlook: readonly { readonly id?: string; readonly text: string; readonly expects: unknown }[];
   /** False after a disk was replaced or another assumption of the protocol was broken. */
   readonly isPredictable: boolean;
   readonly failures: readonly FailedProperty[];
@@ -92,7 +95,7 @@ export interface WriteStatus {
   /** The client's response has told it of the loss. */
   readonly isKnown?: boolean;
   /** Set if the write was lost although it was committed. */
-  readonly harm?: Pick<Statement, 'sequel'>;
+  readonly harm?: Pick<Statement, 'sequel'> & { readonly tell: (writes: readonly string[]) => Explained };
 }
 
 export interface Suggestion {
@@ -100,7 +103,7 @@ export interface Suggestion {
   readonly node: NodeId;
   /** An earlier event to branch from. */
   readonly at?: number;
-  readonly question: string;
+  readonly question: Identified;
   /**
    * Lets the lab answer yes or no: whether the request succeeds, or whether it reads a stale value. With `statusOf`, the
    * latter is suggested only if the server has an older value.
@@ -110,18 +113,21 @@ export interface Suggestion {
 
 /** A suggested experiment that was the user's last action. */
 export interface AskedQuestion {
-  readonly kind: Suggestion['kind'] | 'repair';
-  /** Null for a repair. */
+  readonly kind: Suggestion['kind'] | 'repair' | 'deliver';
+  /** Null for a repair or a delivery. */
   readonly node: NodeId | null;
   /** The event after which the user acted. */
   readonly at: number;
-  readonly question: string;
+  readonly questionId: string;
   readonly asksAbout?: Suggestion['asksAbout'] | 'survival' | 'recovery';
   /** The writes that a repair's question is about. */
   readonly ops?: readonly OpId[];
 }
 
-export type Answer = Omit<Statement, 'rank'>;
+export interface Answer extends Omit<Statement, 'rank'> {
+  /** The short answer, for which `text` gives the reason. Chinese has different words for `no` and `willNot`. */
+  readonly reply?: 'yes' | 'yesSoFar' | 'no' | 'willNot' | 'notYet' | 'unconfirmed';
+}
 
 export const hasSucceeded = (fate: WriteFate): boolean =>
   fate === 'committed' || fate === 'stored' || fate === 'overwritten';
@@ -137,7 +143,7 @@ export interface Summary {
   /** The best come first. Those that are not possible, or whose question was already asked, are left out later. */
   readonly suggestions?: readonly Suggestion[];
   /** Replaces the usual question of the experiment that repairs every fault. */
-  readonly repairQuestion?: string | undefined;
+  readonly repairQuestion?: Identified | undefined;
   /** Without an answer, the lab tells the result of the experiment's request, or else the usual headline. */
   readonly answer?: (asked: AskedQuestion) => Answer | null;
   /** Null if no server has accepted the write. Without it and `nameOf`, the lab says what each client received. */
@@ -145,7 +151,7 @@ export interface Summary {
 }
 
 /** By a property's name, what its violation means in plain words. Each function takes the failure's parameters. */
-export type Harms = { readonly [property: string]: (params: never) => string };
+export type Harms = { readonly [property: string]: (params: never) => string | Explained };
 
 export interface Concluder<S = unknown, M = unknown, D = unknown, G = unknown> {
   /**
@@ -175,7 +181,7 @@ export interface ConclusionLine {
   readonly text: string;
 }
 
-export interface Conclusion extends Required<Pick<Summary, 'details' | 'leader' | 'stuck'>> {
+export interface Conclusion extends Explained, Required<Pick<Summary, 'details' | 'leader' | 'stuck'>> {
   readonly name: string;
   /** The headline. */
   readonly text: string;

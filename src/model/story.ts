@@ -5,9 +5,9 @@
 import type { AccessesOf } from './accesses.ts';
 import type { Concluder } from './conclusion.ts';
 import type { Goal } from './guide.ts';
-import type { Millis, NodeId, OpId, Outcome, Params, Plain } from './protocol.ts';
+import type { Millis, NodeId, OpId, Outcome, Params, Plain, RuleId } from './protocol.ts';
 import type { Scenario } from './trace.ts';
-import type { Moment, World } from './world.ts';
+import type { Moment, Packet, World } from './world.ts';
 
 /**
  * - `detail`: a response or a count. It is left out if the node that asked has already moved on.
@@ -30,6 +30,10 @@ export interface Scene<N = AnyNotes, S = unknown, M = unknown, D = unknown> {
   readonly state: S;
   /** What the protocol's observer knows of the whole run after the event. */
   readonly observed: unknown;
+  /** The user is waiting for this event, such as the arrival of a message that they held. */
+  readonly isAwaited: boolean;
+  /** The messages from or to this node that the user has dropped or held, unless a retry was told since. */
+  readonly missed: readonly Packet<M>[];
   /** The parameters of another note of the same event, if it has that note. */
   also<K extends keyof N>(note: K): N[K] | undefined;
   /** The command of an operation that is in progress, as users type it. Takes the operation's id or its client. */
@@ -61,6 +65,8 @@ export interface Line<P = Params, E = Scene> {
   readonly weight: Weight;
   /** The step is narrated even if it repeats an earlier one. */
   readonly isAlwaysTold?: boolean;
+  /** A server takes this step in a separate role, so it is told even beside a heavier note of the same event. */
+  readonly isSeparateRole?: true;
   /** The node repeats this while it gets nowhere. Only its first two attempts are narrated. */
   readonly retry?: true;
   /** The note that shows that a retry has succeeded. An attempt that leads to it is narrated, however many came before. */
@@ -99,6 +105,8 @@ export type Reply = { readonly op: OpId; readonly command: string; readonly outc
 
 /** One sentence of an outlook. `expects` is what it predicts, in a form that tests check by simulation. */
 export interface Prediction<X = unknown> {
+  /** Lets a conclusion find it, or list it among the topics of a statement that includes it. */
+  readonly id?: string;
   readonly text: string;
   readonly expects: X | null;
 }
@@ -219,6 +227,21 @@ export interface Round {
   readonly invitation?: Chapter['invitation'];
   /** Set if it holds the scenario's main event, or an event that leads up to it. */
   readonly key?: 'event' | 'lead-up';
+}
+
+/** The step by which a run survived the user's faults. */
+export interface TurningPoint {
+  /** The number of its round, counting from 1. */
+  readonly round: number;
+  readonly event: number;
+  readonly text: string;
+}
+
+/** The rule behind a turning point. `text` is the headline of the same run without it. */
+export interface WithoutRule {
+  readonly rule: RuleId;
+  readonly title: string;
+  readonly text: string;
 }
 
 /** What is said when no further round follows. */

@@ -117,7 +117,7 @@ test.each([
 test.each(['raft', 'zab'])('%s concludes a compare-and-set with its result', async (name) => {
   const story = await openWith(name, 3);
   const conclude = (command: string): string => conclusionOf(send(story, conclusionOf(story).leader!, command)).text;
-  expect(conclude('cas x 5 9')).toBe('“cas x 5 9” is committed, and returned false to c1.');
+  expect(conclude('cas x 5 9')).toBe('“cas x 5 9” changed nothing and returned false, because x was not 5.');
   expect(conclude('cas x 1 9')).toBe('“cas x 1 9” is committed, and returned true to c1.');
   expect(conclude('put x 9')).toBe('x = 9 is committed, and c1 knows it.');
 });

@@ -14,6 +14,7 @@ import type { Language } from '#model/language.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import { runningAmong } from '#model/reach.ts';
 import type { Prediction } from '#model/story.ts';
+import { identify } from '#model/wording.ts';
 import { paxosQuestioner } from '#protocols/paxos/ask/questions.ts';
 import { isPaxosCommand } from '#protocols/paxos/node/commands.ts';
 import {
@@ -32,6 +33,7 @@ import { describeStopped, sentenceAbout } from '#protocols/shared/kit/story/conc
 import { keepsRules } from '#protocols/shared/kit/story/conditions.ts';
 import { argueFates } from '#protocols/shared/kit/story/initial-entries.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
+import { harmStrings } from '#protocols/shared/kit/strings/en-harms.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { causeOfSecondValue } from './causes.ts';
 import type { PaxosExpectation } from './outlook.ts';
@@ -43,6 +45,7 @@ const valueIn = (command: Plain): Value | null =>
   isPaxosCommand(command) && command.op === 'propose' ? command.value : null;
 
 export function paxosConcluder(language: Language): Concluder {
+  const harms = harmStrings[language];
   return defineConcluder<State, Message, Durable, PaxosObserved>({
     // In a duel, a minority's votes can change forever.
     progressOf: ({ chosen, vVal }) => [chosen?.value, vVal !== null],
@@ -50,6 +53,13 @@ export function paxosConcluder(language: Language): Concluder {
       const value = valueIn(command);
       return value === null ? null : paxosConclusionStrings[language].proposal(value);
     },
+    harmsIn: () => ({
+      Learned: harms.learnedEarly,
+      ReadSafety: harms.wrongChoice,
+      ShowsSafe: harms.unsafeValue,
+      VotesSafe: harms.unsafeValue,
+      PromiseMonotone: harms.forgotPromise,
+    }),
     summarise: (end) => summarise(end, language),
   });
 }
@@ -79,18 +89,21 @@ function summarise(end: End, language: Language): Summary {
   const aware = running.filter((node) => stateOf(node).chosen?.value === value);
   const decisive = ballots.find(({ chosen }) => chosen !== null);
   const voters = decisive?.votes.filter((vote) => vote.value === value).map(({ node }) => node) ?? [];
-  const obstacles = [
-    ...sentenceAbout(trying, isDuel ? strings.duel : strings.trying),
-    ...(obstacle === undefined ? [] : [obstacle.text]),
+  const troubles: readonly Statement[] = [
+    ...ranked('state', sentenceAbout(trying, isDuel ? strings.duel : strings.trying)),
+    ...(obstacle === undefined ? [] : [{ rank: 'state', text: obstacle.text, about: [obstacle.id!] } as const]),
+    ...ranked('state', describeStopped(end, language)),
   ];
-  const stopped = describeStopped(end, language);
+  // If nothing is chosen, the first trouble is part of the headline.
+  const reasons = value === undefined ? troubles.slice(0, 1) : [];
   const nothing = isDuel
     ? strings.endlessDuel(trying)
-    : joinSentences([strings.nothingChosen, ...[...obstacles, ...stopped].slice(0, 1)]);
+    : { text: joinSentences([strings.nothingChosen, ...reasons.map(({ text }) => text)]) };
+  const questions = identify(strings.questions);
   const isLate = end.failures.some(({ name, isViolated }) => isViolated && name === 'DecidedInTime');
   const main: Statement =
     value === undefined
-      ? { rank: isLate && isDuel ? 'harm' : ballots.length > 0 ? 'blocked' : 'state', text: nothing }
+      ? { ...reasons[0], ...nothing, rank: isLate && isDuel ? 'harm' : ballots.length > 0 ? 'blocked' : 'state' }
       : values.length > 1
         ? tellConflict(end, values, language)
         : tellChoice(end, value, aware, language);
@@ -98,12 +111,12 @@ function summarise(end: End, language: Language): Summary {
     statements: [
       main,
       ...(isLate && !isDuel ? [{ rank: 'detail', text: strings.wasLate, about: ['DecidedInTime'] } as const] : []),
-      ...ranked('state', [...obstacles.slice(isDuel && value === undefined ? 1 : 0), ...stopped]),
+      ...troubles.slice(reasons.length),
     ],
-    answer({ kind, question }) {
-      if (kind !== 'crash') return question === strings.questions.rival ? main : null;
-      const isYes = question === strings.questions.endDuel ? !isDuel : value !== undefined;
-      return { ...main, text: serverConclusionStrings[language].reply(isYes, main.text) };
+    answer({ kind, questionId }) {
+      if (kind !== 'crash') return questionId === questions.rival.id ? main : null;
+      const isYes = questionId === questions.endDuel.id ? !isDuel : value !== undefined;
+      return { ...main, reply: isYes ? 'yes' : 'no' };
     },
     details: [
       decisive === undefined ? strings.whyNot : strings.whyChosen(voters, value!, ballotLabel(decisive.ballot)),
@@ -111,7 +124,7 @@ function summarise(end: End, language: Language): Summary {
     leader: null,
     stuck: running.filter((node) => trying.includes(node) || unable.includes(node)),
     suggestions: [
-      ...(isDuel ? [{ kind: 'crash', node: trying[0]!, question: strings.questions.endDuel } as const] : []),
+      ...(isDuel ? [{ kind: 'crash', node: trying[0]!, question: questions.endDuel } as const] : []),
       ...suggestionsFor(end, language),
     ],
     statusOf: writeStatuses(end, values, language),
@@ -120,8 +133,8 @@ function summarise(end: End, language: Language): Summary {
 
 function tellConflict({ observed, moments, operations }: End, values: readonly Value[], language: Language): Statement {
   const cause = causeOfSecondValue(items(observed.ballots), moments, language);
-  const text = paxosConclusionStrings[language].severalChosen(values, cause);
-  return { rank: 'harm', text, about: operations.map(({ op }) => op) };
+  const sentence = paxosConclusionStrings[language].severalChosen(values, cause);
+  return { rank: 'harm', ...sentence, about: operations.map(({ op }) => op) };
 }
 
 /** If another value was proposed, it says why that one lost. */
@@ -180,7 +193,7 @@ function writeStatuses(end: End, chosen: readonly Value[], language: Language): 
 
 /** A rival and a crash matter only before a value is chosen, so they branch from the first ballot. */
 function suggestionsFor({ moments, observed, operations }: End, language: Language): readonly Suggestion[] {
-  const { questions } = paxosConclusionStrings[language];
+  const questions = identify(paxosConclusionStrings[language].questions);
   const proposers = observed.roles?.proposers ?? [];
   const firstIn = (phase: ProposerPhase): PaxosMoment | undefined =>
     moments.find(({ node, world }) => memoryOf(world.nodes[node ?? ''])?.phase === phase);

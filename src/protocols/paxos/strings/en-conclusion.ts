@@ -3,6 +3,7 @@ import { joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { does, nodeList, writesDo } from '#model/strings/en-phrases.ts';
+import { withCause } from '#model/wording.ts';
 
 type Nodes = readonly NodeId[];
 type Writes = readonly string[];
@@ -13,7 +14,10 @@ const en = {
   chosen: (value: string, aware: Nodes) =>
     `The value ${value} is chosen, ${aware.length === 0 ? 'but no running server knows' : `and ${does(aware, 'knows', 'know')}`} it.`,
   severalChosen: (values: readonly string[], cause: string | null) =>
-    `${values.length === 2 ? 'Both' : 'All of'} ${joinList(values)} are chosen${cause === null ? '' : `, because ${cause}`}.`,
+    withCause(
+      `${values.length === 2 ? 'Both' : 'All of'} ${joinList(values)} are chosen`,
+      cause && `, because ${cause}.`,
+    ),
   causes: {
     sameBallot: (node: NodeId) => `${node} proposed two values in one ballot`,
     disjoint: 'two quorums had no acceptor in common',
@@ -26,7 +30,8 @@ const en = {
     `The value ${value} is chosen, not ${other}, because a quorum accepted it first.`,
   adopted: (value: string, other: string, node: NodeId) =>
     `The value ${value} is chosen, not ${other}: ${node} found it in a promise and had to adopt it.`,
-  endlessDuel: (nodes: Nodes) => `No value is chosen, because ${nodeList(nodes)} keep preempting each other.`,
+  endlessDuel: (nodes: Nodes) =>
+    withCause(`No value is chosen`, `, because ${nodeList(nodes)} keep preempting each other.`),
   wasLate: 'Earlier, the proposers failed to choose a value in time.',
   duel: (nodes: Nodes) => `${nodeList(nodes)} keep trying, and preempt each other.`,
   trying: (nodes: Nodes) => `${does(nodes, 'keeps', 'keep')} trying.`,

@@ -20,6 +20,9 @@ export type FailoverExpectation = WriteExpectation | { readonly kind: 'fails-ove
 
 type Predictions = readonly Prediction<FailoverExpectation>[];
 
+/** The id of the prediction that a primary acknowledges writes that no replica receives. */
+export const UNREPLICATED = 'unreplicated';
+
 interface Situation {
   readonly world: ClusterWorld;
   readonly scenario: Scenario;
@@ -142,5 +145,6 @@ function outlookOfPrimary({ world, scenario, strings }: Situation, state: Server
     return [];
   if (isShort) return predict('writable', strings.degrades(self));
   const isAlone = members.length > 1 && !members.some((node) => node !== self && reaches(world, self, node));
-  return predict('writable', isAlone ? strings.alone(self) : strings.accepts(self));
+  if (isAlone) return [{ id: UNREPLICATED, text: strings.alone(self), expects: { kind: 'writable', nodes: [self] } }];
+  return predict('writable', strings.accepts(self));
 }

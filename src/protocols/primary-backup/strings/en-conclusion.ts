@@ -3,6 +3,7 @@ import { joinList, plural, quantity } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { does, nodeList, shortList, writesDo } from '#model/strings/en-phrases.ts';
 import { defineStrings } from '#model/language.ts';
+import { withCause } from '#model/wording.ts';
 import type { Lost } from '#protocols/primary-backup/verify/observer.ts';
 import { causeText } from './en-properties.ts';
 
@@ -56,13 +57,17 @@ export const failoverStrings = defineStrings('primary-backup-conclusion', {
   diverged: (nodes: Nodes, key: string, values: readonly (string | null)[]) =>
     `Split brain: ${joinList(nodes.map((node, i) => `the primary ${node} has ${values[i] === null ? `no ${key}` : `${key} = ${values[i]}`}`))}.`,
   lost: (writes: Writes, { primary, cause }: Lost) =>
-    `${wereLost(writes)}, because ${causeText(primary, cause, them(writes))}.`,
+    withCause(`${wereLost(writes)}`, `, because ${causeText(primary, cause, them(writes))}.`),
   lostLate: (writes: Writes, { node, primary }: Lost) =>
-    `${wereLost(writes)}, because ${node} accepted ${them(writes)} after ${primary} took over.`,
-  missing: (writes: Writes, { node, primary }: Lost) =>
-    `${node} acknowledged ${shortList(writes)}, but the current primary ${primary} does not have ${them(writes)}.`,
+    withCause(`${wereLost(writes)}`, `, because ${node} accepted ${them(writes)} after ${primary} took over.`),
+  missing: (writes: Writes, { node, primary }: Lost) => ({
+    text: `${node} acknowledged ${shortList(writes)}, but the current primary ${primary} does not have ${them(writes)}.`,
+  }),
   lostRead: (client: NodeId, key: string, value: string | null, { primary, cause }: Lost) =>
-    `${client} read ${value === null ? `the deletion of ${key}` : `${key} = ${value}`}, which was then lost, because ${causeText(primary, cause, 'it')}.`,
+    withCause(
+      `${client} read ${value === null ? `the deletion of ${key}` : `${key} = ${value}`}, which was then lost`,
+      `, because ${causeText(primary, cause, 'it')}.`,
+    ),
   keepsAll: (node: NodeId) => `The new primary ${node} has every acknowledged write.`,
   stored: (writes: Writes, nodes: Nodes) =>
     `${writesDo(writes)} stored ${nodes.length === 1 ? 'only ' : ''}on ${nodeList(nodes)}`,

@@ -28,7 +28,10 @@ export function withDisruptions<S extends Summary>(
   if (state !== null && mayCampaign(state) && !isVoter(observed.configs.at(-1)!.config, node))
     return {
       ...lead({ rank: 'blocked', text: strings.disrupts(node), sequel: strings.remedy(node) }),
-      suggestions: [{ kind: 'crash', node, question: strings.endDisruption }, ...(summary.suggestions ?? [])],
+      suggestions: [
+        { kind: 'crash', node, question: { id: 'endDisruption', text: strings.endDisruption } },
+        ...(summary.suggestions ?? []),
+      ],
     };
   if (!isRecurring(depositions, MOST_DEPOSED.byVoter, world.now)) return summary;
   return lead({ rank: 'blocked', text: strings.unstable(depositions.length) });

@@ -18,6 +18,8 @@ const en = {
     `${nodeList(voters)} had the write, and voted for ${leader} only because a rule is switched off.`,
   disrupts: (node: NodeId) => `${node} does not know that it was removed, so its elections keep deposing the leader.`,
   remedy: (node: NodeId) => `To stop this, shut ${node} down, or switch on pre-vote and check-quorum.`,
+  stalledChange: (need: number, voters: number, missing: Nodes) =>
+    `The membership change cannot commit: it needs ${need} of ${voters} voters, and ${does(missing, 'is', 'are')} out of reach.`,
   endDisruption: 'Does a leader last now?',
   unstable: (count: number) => `No leader lasts: new elections have deposed ${count} in a row.`,
   skipped: (writes: Writes) =>

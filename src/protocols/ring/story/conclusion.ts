@@ -13,10 +13,11 @@ import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Prediction } from '#model/story.ts';
 import { commandText } from '#model/strings/en-phrases.ts';
+import { identify } from '#model/wording.ts';
 import { isWrite, keyOf } from '#protocols/ring/node/commands.ts';
 import { operationOf } from '#protocols/ring/node/items.ts';
 import { memberInTransit, statusOf } from '#protocols/ring/node/membership.ts';
-import type { ClaimParams, NoteParams } from '#protocols/ring/node/notes.ts';
+import type { ClaimParams } from '#protocols/ring/node/notes.ts';
 import type { Durable, Message, State } from '#protocols/ring/node/state.ts';
 import { ringConclusionStrings } from '#protocols/ring/strings/en-conclusion.ts';
 import { ringStoryStrings } from '#protocols/ring/strings/en-story.ts';
@@ -28,6 +29,7 @@ import { describeStopped, joinIfShort, sentenceAbout } from '#protocols/shared/k
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
 import { harmStrings } from '#protocols/shared/kit/strings/en-harms.ts';
+import { tellMissedQuorum } from './missed-quorum.ts';
 import { describeChange, type RingExpectation } from './outlook.ts';
 import { situationOf, type Situation } from './situation.ts';
 import { tellVersions } from './versions.ts';
@@ -42,7 +44,16 @@ export function ringConcluder(language: Language): Concluder {
   return defineConcluder<State, Message, Durable, RingObserved>({
     progressOf: ({ disk }) => disk,
     nameOf: (command, text) => (isWrite(command) ? commandText(text) : null),
-    harmsIn: () => ({ Fresh: harms.missedWrite, Durable: harms.lastCopy }),
+    harmsIn: () => ({
+      Fresh: harms.missedWrite,
+      Durable: harms.lastCopy,
+      WriteQuorum: harms.fewCopies,
+      QuorumMoved: harms.movedEarly,
+      AckOnDisk: harms.unsynced,
+      GreatestStamp: harms.olderValue,
+      HintsHome: harms.keptHint,
+      RingForward: harms.wrongRing,
+    }),
     summarise: (end) => ({
       ...summarise(end, language),
       details: [],
@@ -74,8 +85,8 @@ function summarise(end: End, language: Language): Pick<Summary, 'statements' | '
         text,
         about: change,
       })),
+      ...tellMissedQuorum(end, language),
       ...statements,
-      ...tellFailedRead(end, language),
       ...ranked('state', [
         ...stopped,
         ...sentenceAbout(cutOff, shared.cutOff),
@@ -85,24 +96,6 @@ function summarise(end: End, language: Language): Pick<Summary, 'statements' | '
     stuck: cutOff,
     suggestions: suggestionsFor(end, situation, behind, language),
   };
-}
-
-function tellFailedRead({ lastRequest, moments }: End, language: Language): readonly Statement[] {
-  if (lastRequest?.returned?.outcome !== 'fail') return [];
-  const { op, client, invoked } = lastRequest;
-  for (const { node, effects } of moments.slice(invoked.seq))
-    for (const effect of effects) {
-      if (effect.type !== 'note' || effect.note !== 'read-failed' || effect.with['op'] !== op) continue;
-      const { nodes, needs } = effect.with as NoteParams['read-failed'];
-      return [
-        {
-          rank: 'result',
-          about: [op],
-          text: ringConclusionStrings[language].readFailed(client, node!, nodes.length, needs),
-        },
-      ];
-    }
-  return [];
 }
 
 function describeMembers(
@@ -136,7 +129,7 @@ function suggestionsFor(
   behind: Nodes,
   language: Language,
 ): readonly Suggestion[] {
-  const { questions } = ringConclusionStrings[language];
+  const questions = identify(ringConclusionStrings[language].questions);
   const requests = moments.flatMap(({ effects, world: { seq } }) =>
     effects.flatMap((effect) =>
       effect.type === 'invoke' && keyOf(effect.command) === key ? [{ at: seq, writes: isWrite(effect.command) }] : [],
@@ -150,7 +143,7 @@ function suggestionsFor(
     suggestions.push({
       kind: 'read',
       node: stale,
-      question: serverConclusionStrings[language].questions.read,
+      question: identify(serverConclusionStrings[language].questions).read,
       asksAbout: 'staleness',
     });
   if (request !== undefined && first !== undefined)

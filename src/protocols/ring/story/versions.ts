@@ -55,7 +55,9 @@ export function tellVersions(end: EndOfRun, situation: Situation, language: Lang
     sequel: strings.resolve,
   };
   const main: readonly Statement[] =
-    values.length > 1 ? [conflict, { rank: 'state', text: text! }] : [{ rank: 'state', about, text: text!, ...sequel }];
+    values.length > 1
+      ? [conflict, { rank: 'state', text: text! }]
+      : [{ rank: 'state', about: [...about, 'placement'], text: text!, ...sequel }];
   return { behind, statements: [...tellReturnedWrite(end, situation, language), ...main, ...ranked('state', rest)] };
 }
 
@@ -65,7 +67,5 @@ function tellReturnedWrite({ failures }: EndOfRun, { disks }: Situation, languag
   if (failure === undefined) return [];
   const { key, version, value, node } = failure.params as Record<'key' | 'version' | 'value' | 'node', string>;
   if (![...disks.values()].some((disk) => idsOn(disk, key, true).includes(version))) return [];
-  return [
-    { rank: 'harm', kind: 'violation', text: ringConclusionStrings[language].cameBack(`${key} = ${value}`, node) },
-  ];
+  return [{ rank: 'harm', kind: 'violation', ...ringConclusionStrings[language].cameBack(`${key} = ${value}`, node) }];
 }

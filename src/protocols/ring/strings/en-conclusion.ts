@@ -2,6 +2,7 @@
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { does, nodeList, shortList, writesDo } from '#model/strings/en-phrases.ts';
+import { withCause } from '#model/wording.ts';
 
 type Nodes = readonly NodeId[];
 type Writes = readonly string[];
@@ -27,9 +28,11 @@ const en = {
     `${shortList(values.map((value) => `${key} = ${value}`))} conflict${isCauseKnown ? `, because each was written without having read the ${values.length === 2 ? 'other' : 'others'}` : ''}.`,
   readFailed: (client: NodeId, node: NodeId, count: number, needs: number) =>
     `${client}’s read failed, because ${node} got ${count} of the R = ${needs} responses that it needs.`,
+  writeUnconfirmed: (client: NodeId, key: string, needs: number) =>
+    `${client}’s write to ${key} missed its quorum: fewer than W = ${needs} replicas confirmed it.`,
   resolve: 'They are all kept until a client reads them and writes a new value.',
   cameBack: (write: string, node: NodeId) =>
-    `The acknowledged write ${write} was on no disk for a while, after ${node} lost the last copy.`,
+    withCause(`The acknowledged write ${write} was on no disk for a while`, `, after ${node} lost the last copy.`),
   stored: (writes: Writes, owners: Nodes, hinted: Nodes) =>
     `${writesDo(writes)} stored ${[...(owners.length === 0 ? [] : [`on ${nodeList(owners)}`]), ...(hinted.length === 0 ? [] : [`as a hint on ${nodeList(hinted)}`])].join(', and ')}`,
   overwritten: (writes: Writes) => `${writesDo(writes, 'has', 'have')} been overwritten`,

@@ -10,6 +10,7 @@ import {
 } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { commandText } from '#model/strings/en-phrases.ts';
+import { identify } from '#model/wording.ts';
 import {
   adminText,
   commandText as printCommand,
@@ -92,7 +93,7 @@ function summarise(end: End, language: Language): Summary {
     suggestions:
       node === null
         ? []
-        : (['move', 'crash'] as const).map((kind) => ({ kind, node, question: strings.questions[kind] })),
+        : (['move', 'crash'] as const).map((kind) => ({ kind, node, question: identify(strings.questions)[kind] })),
     answer({ kind }) {
       if (kind === 'move')
         return moves.find(({ about }) => about?.includes(end.lastRequest?.op ?? '')) ?? obstacles[0] ?? null;
@@ -108,8 +109,8 @@ function tellHarm({ failures, operations }: End, language: Language): readonly S
     const { client, seq, group, shard } = params as RequestId & { group: string; shard: number };
     const request = operations.find(({ op }) => op === `${client}.${seq}`);
     if (request === undefined || (name !== 'ExactlyOnce' && name !== 'OwnerExecutes')) return [];
-    const text = harms[name](client, printCommand(request.command), group, shard);
-    return [{ rank: 'harm', kind: 'violation', about: [request.op], text }];
+    const harm = harms[name](client, printCommand(request.command), group, shard);
+    return [{ rank: 'harm', kind: 'violation', about: [request.op], ...harm }];
   });
 }
 

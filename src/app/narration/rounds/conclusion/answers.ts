@@ -4,11 +4,13 @@ import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.t
 import type { Voice } from '#app/narration/rounds/voice.ts';
 import { joinSentences } from '#base/prose.ts';
 import { hasSucceeded } from '#model/conclusion.ts';
-import type { Answer, AskedQuestion, EndOfRun, Statement, Suggestion, Summary } from '#model/conclusion.ts';
+import type { Answer, AskedQuestion, EndOfRun, Statement, Suggestion, Summary, WriteFate } from '#model/conclusion.ts';
+import type { Outcome } from '#model/protocol.ts';
+import { rankStatements, topicsOf } from './ranking.ts';
 import { findStale, tellRequest } from './requests.ts';
 import { writeStatements, type Account } from './writes.ts';
 
-export interface Known {
+export interface Findings {
   readonly end: EndOfRun;
   readonly summary: Summary;
   readonly accounts: readonly Account[];
@@ -16,23 +18,42 @@ export interface Known {
   readonly statements: readonly Statement[];
 }
 
-export function answerTo(voice: Voice, branch: Branch, asked: AskedQuestion, known: Known): Answer | null {
-  const { end, summary, accounts, statements } = known;
-  const strings = conclusionStrings[voice.language];
-  const own = summary.answer?.(asked);
-  if (own != null) return own;
-  const reply = (word: keyof typeof strings.replies, reason: Statement): Answer => ({
-    ...reason,
-    text: joinSentences([strings.replies[word], reason.text]),
-  });
-  const { asksAbout, ops, at } = asked;
-  if (asksAbout === 'survival') return tellSurvivors(voice, accounts);
-  if (asksAbout === 'recovery') {
-    const blocked = statements.find(({ rank, kind }) => rank === 'blocked' && kind !== 'open');
-    if (blocked !== undefined) return reply('no', blocked);
-    const state = summary.statements.find(({ rank }) => rank === 'state');
-    return state === undefined ? null : summary.stuck?.length === 0 ? reply('yes', state) : state;
-  }
+export function answerTo(voice: Voice, branch: Branch, asked: AskedQuestion, findings: Findings): Answer | null {
+  const subjectAnswer = findings.summary.answer?.(asked);
+  if (subjectAnswer != null) return subjectAnswer;
+  if (asked.asksAbout === 'survival') return tellSurvivors(voice, findings);
+  if (asked.asksAbout === 'recovery') return tellRecovery(findings);
+  return tellResult(voice, branch, asked, findings);
+}
+
+/** The answer replaces the statement that is its reason. If that is a harm, it stays, and only the yes or no follows. */
+export function insertAnswer(
+  { language }: Voice,
+  statements: readonly Statement[],
+  { reply, ...reason }: Answer,
+): readonly Statement[] {
+  const answer: Statement = { ...reason, rank: 'answer' };
+  const all = rankStatements([...statements, answer]);
+  if (reply === undefined) return all;
+  const word = conclusionStrings[language].replies[reply];
+  if (!all.includes(answer)) return rankStatements([...all, { rank: 'answer', text: word }]);
+  return all.map((one) => (one === answer ? { ...answer, text: joinSentences([word, answer.text]) } : one));
+}
+
+function tellRecovery({ summary, statements }: Findings): Answer | null {
+  const blocked = statements.find(({ rank, kind }) => rank === 'blocked' && kind !== 'open');
+  if (blocked !== undefined) return { ...blocked, reply: 'no' };
+  const state = summary.statements.find(({ rank }) => rank === 'state');
+  if (state === undefined) return null;
+  return summary.stuck?.length === 0 ? { ...state, reply: 'yes' } : state;
+}
+
+function tellResult(
+  voice: Voice,
+  branch: Branch,
+  { asksAbout, ops, at }: AskedQuestion,
+  { end, summary, accounts, statements }: Findings,
+): Answer | null {
   const sent = end.lastRequest !== null && end.lastRequest.invoked.seq > at ? end.lastRequest : undefined;
   // A fault's question is about the request that had just begun.
   const request =
@@ -42,26 +63,31 @@ export function answerTo(voice: Voice, branch: Branch, asked: AskedQuestion, kno
   const result =
     summary.statements.find(({ about }) => about?.includes(request.op)) ??
     (account === undefined ? tellRequest(voice, branch, end, request) : writeStatements(voice, [account], request)[0]!);
-  if (asksAbout === 'staleness') return reply(findStale(voice, branch, request) === null ? 'no' : 'yes', result);
-  if (asksAbout === undefined || account?.write.fate === 'unknown') return result;
-  const { outcome } = request.returned ?? {};
-  if (account === undefined)
-    return outcome === 'unknown'
-      ? result
-      : reply(outcome === undefined ? 'notYet' : outcome === 'ok' ? 'yes' : 'no', result);
-  const { fate } = account.write;
-  // A write can be stored on too few replicas for its request to succeed.
-  if (hasSucceeded(fate) && fate !== 'committed' && outcome !== 'ok') return reply('unconfirmed', result);
-  return reply(hasSucceeded(fate) ? 'yes' : fate === 'open' ? 'notYet' : 'no', result);
+  if (asksAbout === undefined) return result;
+  if (asksAbout === 'staleness') return { ...result, reply: findStale(voice, branch, request) === null ? 'no' : 'yes' };
+  const reply = replyAboutSuccess(account?.write.fate, request.returned?.outcome);
+  return reply === undefined ? result : { ...result, reply };
 }
 
-function tellSurvivors({ language }: Voice, accounts: readonly Account[]): Answer {
+/** Only writes have a fate. There is no reply if the lab cannot tell. */
+function replyAboutSuccess(fate: WriteFate | undefined, outcome: Outcome | undefined): Answer['reply'] {
+  if ((fate ?? outcome) === 'unknown') return undefined;
+  if (fate === undefined) return outcome === undefined ? 'notYet' : outcome === 'ok' ? 'yes' : 'no';
+  if (!hasSucceeded(fate)) return fate === 'open' ? 'notYet' : 'no';
+  // A write can be stored on too few replicas for its request to succeed.
+  return fate === 'committed' || outcome === 'ok' ? 'yes' : 'unconfirmed';
+}
+
+/** It leaves a lost write to the statement beside it, if there is one, because that also gives the cause. */
+function tellSurvivors({ language }: Voice, { accounts, statements }: Findings): Answer {
   const kept = accounts.filter(({ write }) => hasSucceeded(write.fate));
   const lost = accounts.filter(({ write, harm }) => write.fate === 'lost' || harm !== undefined);
+  const explained = topicsOf(statements.filter(({ rank }) => rank === 'harm' || rank === 'loss'));
+  const unexplained = lost.filter(({ write }) => !explained.has(write.op));
   const namesOf = (some: readonly Account[]): readonly string[] => some.map(({ name }) => name);
   return {
-    text: conclusionStrings[language].survivors(namesOf(kept), namesOf(lost)),
-    about: kept.map(({ write }) => write.op),
+    text: conclusionStrings[language].survivors(namesOf(kept), namesOf(unexplained), lost.length > unexplained.length),
+    about: [...kept, ...unexplained].map(({ write }) => write.op),
   };
 }
 

@@ -1,4 +1,13 @@
-/** The conclusion of a run. The page loads this folder only when a story ends. */
+/**
+ * The conclusion of a run. The page loads this folder only when a story ends or the user acts.
+ *
+ * It is built in four stages: gather and rank the statements, insert the answer to the user's question, choose the
+ * headline, and list the rest for readers who ask why. These invariants hold:
+ *
+ * - Harm always leads, even if the run is cut short or a question was asked.
+ * - A statement is left out if earlier ones have told all of its topics.
+ * - No stage looks inside a sentence. They decide by rank and topic.
+ */
 import { readable } from '#app/plugins/notation.ts';
 import { cutAfter, type Branch } from '#app/run/branch.ts';
 import { isPredictable, predictionsIn } from '#app/narration/rounds/outlook.ts';
@@ -11,6 +20,7 @@ import type { RunOutcome } from '#app/narration/verdicts/outcome.ts';
 import { joinSentences } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import type {
+  Answer,
   AskedQuestion,
   Concluder,
   Conclusion,
@@ -23,9 +33,10 @@ import type {
 } from '#model/conclusion.ts';
 import type { Ending } from '#model/story.ts';
 import type { World } from '#model/world.ts';
-import { answerTo, isWorthTrying, type Known } from './answers.ts';
+import { answerTo, insertAnswer, isWorthTrying, type Findings } from './answers.ts';
 import { clientLines, lastRequestIn } from './clients.ts';
 import { failuresIn, tellFailure } from './failures.ts';
+import { tellHeld } from './held.ts';
 import { rankStatements, topicsOf } from './ranking.ts';
 import { requestStatements } from './requests.ts';
 import { resultStatements } from './results.ts';
@@ -34,6 +45,8 @@ import { accountForWrites, writeStatements } from './writes.ts';
 
 /** How far `wasOver` looks for a further round. */
 const EVENTS_AHEAD = 300;
+
+type Headline = Pick<Conclusion, 'name' | 'text' | 'cause' | 'rank' | 'facts'>;
 
 export interface Concluded extends Pick<Summary, 'repairQuestion'> {
   readonly conclusion: Conclusion;
@@ -92,44 +105,29 @@ function conclude(
   const outcome = outcomeAt(branch, event, language);
   const end = endOfRun(voice, branch, event, outcome);
   const summary = concluder.summarise(end);
-  const { statements: own, leader = null, stuck = [], details = [], suggestions = [] } = summary;
+  const { leader = null, stuck = [], suggestions = [] } = summary;
   const account = summary.statusOf && accountForWrites(voice, concluder, summary, end.operations, end.moments);
-  const postponed = postponedLines(voice, end.world);
-  const { accounts = [] } = account ?? {};
-  const known = { end, summary, accounts };
-  const usual = gatherStatements(voice, branch, outcome, known, concluder.harmsIn?.(end));
-  const answer = asked && answerTo(voice, branch, asked, { ...known, statements: usual });
-  const statements = answer == null ? usual : rankStatements([...usual, { ...answer, rank: 'answer' }]);
-  const told = statements
-    .filter(({ rank }) => rank !== 'detail')
-    .flatMap(({ rank, text, kind, sequel }) => [
-      { rank, text, ...(kind && { kind }) },
-      ...(sequel ? [{ rank, text: sequel }] : []),
-    ]);
-  // If the run is cut short, only damage is final. A subject that tells no fates of writes describes the present anyway.
-  const isPremature = ending.isCutShort && (summary.statusOf !== undefined || own.length === 0);
-  const hasHeadline = told.some(({ rank }) =>
-    isPremature ? rank === 'harm' || rank === 'loss' : own.length > 0 || rank !== 'state',
-  );
-  const stock = { rank: 'state', text: ending.text } as const;
-  const { text, rank } = hasHeadline ? told[0]! : stock;
+  const accounts = account?.accounts ?? [];
+
+  const statements = gatherStatements(voice, branch, outcome, { end, summary, accounts }, concluder.harmsIn?.(end));
+  const findings: Findings = { end, summary, accounts, statements };
+  const answer = asked === undefined ? null : answerTo(voice, branch, asked, findings);
+  const answered = answer === null ? statements : insertAnswer(voice, statements, answer);
+  const headline = chooseHeadline(voice, answered, summary, ending);
+
   const verdict: ConclusionLine = {
     kind: outcome.state === 'violated' ? 'violation' : 'failure',
     text: nameOperations(outcome.text, branch, event, language),
   };
-  const further = [...own, ...end.outlook];
   const conclusion: Conclusion = {
-    name: hasHeadline && !ending.isCutShort ? conclusionStrings[language].name : ending.name,
-    text,
-    rank,
-    facts: hasHeadline ? [...told.slice(1), ...(ending.isCutShort ? [stock] : [])] : told,
+    ...headline,
     event,
     lines: [
       ...(account?.lines ?? clientLines(voice, end.operations, end.moments)),
-      ...postponed,
+      ...postponedLines(voice, end.world),
       ...(end.failures.length === 0 ? [] : [verdict]),
     ],
-    details: [...new Set([...details, ...further.map((one) => one.text)])].filter((one) => !text.includes(one)),
+    details: listDetails(findings, headline, answer),
     leader,
     stuck,
     writes: accounts.map(({ write }) => write),
@@ -147,14 +145,16 @@ function gatherStatements(
   voice: Voice,
   branch: Branch,
   outcome: RunOutcome,
-  { end, summary, accounts }: Omit<Known, 'statements'>,
+  { end, summary, accounts }: Omit<Findings, 'statements'>,
   harms: Harms = {},
 ): readonly Statement[] {
   const { operations, moments, world, lastRequest } = end;
-  const topics = topicsOf(summary.statements);
-  const told = [
+  const results = resultStatements(voice, accounts, lastRequest ?? operations.at(-1));
+  const topics = topicsOf([...summary.statements, ...results]);
+  const outcomes = [
     ...summary.statements,
-    ...resultStatements(voice, accounts, lastRequest),
+    ...tellHeld(voice, world),
+    ...results,
     ...writeStatements(
       voice,
       accounts.filter(({ write }) => !topics.has(write.op)),
@@ -162,19 +162,61 @@ function gatherStatements(
     ),
     ...requestStatements(voice, branch, end, new Set([...topics, ...accounts.map(({ write }) => write.op)])),
   ];
-  const covered = topicsOf(told);
+  const covered = topicsOf(outcomes);
   // A client's requests may be counted, so either all of them are included or none.
   const clients = new Set(operations.flatMap(({ op, client }) => (covered.has(op) ? [] : [client])));
   const untold = summary.statusOf === undefined ? operations.filter(({ client }) => clients.has(client)) : [];
   return rankStatements(
     [
-      ...told,
-      ...tellFailure(branch, world.seq, voice.language, outcome, told, harms),
+      ...outcomes,
+      ...tellFailure(branch, world.seq, voice.language, outcome, outcomes, harms),
       ...postponedLines(voice, world).map((line): Statement => ({ ...line, rank: 'blocked' })),
       ...clientLines(voice, untold, moments).map((line): Statement => ({ ...line, rank: 'state' })),
     ],
     lastRequest?.op,
   );
+}
+
+/** The first statement leads if it can. Otherwise, the headline only says how the run ended. */
+function chooseHeadline(
+  { language }: Voice,
+  statements: readonly Statement[],
+  summary: Summary,
+  ending: Ending,
+): Headline {
+  const visible = statements.filter(({ rank }) => rank !== 'detail');
+  const facts = visible.flatMap(({ rank, text, kind, sequel }) => [
+    { rank, text, ...(kind && { kind }) },
+    ...(sequel ? [{ rank, text: sequel }] : []),
+  ]);
+  const howItEnded = { text: ending.text, rank: 'state' } as const;
+  if (!visible.some((one) => canLead(one, summary, ending))) return { name: ending.name, ...howItEnded, facts };
+  const { text, cause, rank } = visible[0]!;
+  return {
+    name: ending.isCutShort ? ending.name : conclusionStrings[language].name,
+    text,
+    ...(rank === 'harm' && cause !== undefined && { cause }),
+    rank,
+    facts: [...facts.slice(1), ...(ending.isCutShort ? [howItEnded] : [])],
+  };
+}
+
+function canLead({ rank, isLasting }: Statement, { statements, statusOf }: Summary, { isCutShort }: Ending): boolean {
+  if (rank === 'harm' || rank === 'loss' || isLasting) return true;
+  if (statements.length === 0) return !isCutShort && rank !== 'state';
+  // The fates of writes may still change in a run that is cut short. Other subjects only describe the present.
+  return !isCutShort || statusOf === undefined;
+}
+
+/** Everything that the subject and its outlook say, except for the headline and the answer. */
+function listDetails({ end, summary }: Findings, headline: Headline, answer: Answer | null): readonly string[] {
+  const topics = topicsOf(summary.statements);
+  const predictions = end.outlook.filter(({ id }) => id === undefined || !topics.has(id));
+  const details = new Set(summary.details);
+  for (const { text } of [...summary.statements, ...predictions]) details.add(text);
+  details.delete(headline.text);
+  if (answer !== null) details.delete(answer.text);
+  return [...details];
 }
 
 /** A request that has never been sent is not in the clients' history. */

@@ -36,7 +36,8 @@ export function tellFailure(
   const text = nameOperations(failureText(branch.plugin, language, worst)!, branch, seq, language);
   if (worst.state === 'violated') {
     const harm = getOwn(harms, worst.name)?.(worst.failure!.params as never);
-    return [{ rank: 'harm', kind: 'violation', ...(harm === undefined ? { text } : { text: harm, sequel: text }) }];
+    if (harm === undefined) return [{ rank: 'harm', kind: 'violation', text }];
+    return [{ rank: 'harm', kind: 'violation', ...(typeof harm === 'string' ? { text: harm } : harm), sequel: text }];
   }
   return [{ rank: worst.name === PROMISES.linearizable ? 'detail' : 'loss', kind: 'failure', text }];
 }

@@ -9,6 +9,7 @@ import { isolate } from '#kernel/partitions.ts';
 import type { LogPanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import paxos from '#protocols/paxos/index.ts';
+import primaryBackup from '#protocols/primary-backup/index.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
@@ -42,8 +43,9 @@ const marksIn = ({ rows }: LogPanel): readonly string[] =>
 test('a committed write that is lost leads with its cause, and the picture marks it', async () => {
   const isolated = carryOn(await switchOff(raftStory, 'up-to-date'), 'partition n1 | n2,n3,c1');
   const leg = carryOn(clickCard(isolated, 'n3', 'write'), 'crash n3', 'heal', 'fire n1 election');
-  const { text, facts, event, lines } = finaleOf(leg).conclusion;
+  const { text, cause, facts, event, lines } = finaleOf(leg).conclusion;
   expect(text).toBe('The committed write x = 2 was lost, because n1 was elected without it.');
+  expect(cause).toBe(', because n1 was elected without it.');
   expect(facts[0]!.text).toBe('n2 had the write, and voted for n1 only because a rule is switched off.');
   expect(lines.map(({ kind }) => kind)).toEqual(['succeeded', 'open', 'violation']);
   expect(marksIn(screenAt(leg, event).picture as LogPanel)).toEqual(['n2 no-op: was x = 2', 'n3 x = 2: lost']);
@@ -72,7 +74,8 @@ test('a fault in the middle of a story is not taken for a suggested experiment',
 test('a lost write leads until the user sends another request', () => {
   const lost = clickCard(tryThis(raftStory, 'Isolate n3'), 'n3', 'write');
   expect(headlineOf(lost)).toBe('x = 2 is lost: n3 was cut off, and the new leader, n1, committed another entry.');
-  expect(headlineOf(tryThis(lost, labelsOf(lost)[0]!))).toBe('x = 1 survives. x = 2 is lost.');
+  const { text, facts } = finaleOf(tryThis(lost, labelsOf(lost)[0]!)).conclusion;
+  expect([text, facts[0]!.text]).toEqual(['Only x = 1 survives.', headlineOf(lost)]);
   expect(headlineOf(clickCard(lost, 'n1', 'read'))).toBe('c1 read x = 1 from n1.');
 });
 
@@ -172,6 +175,11 @@ test.each([
   ['split-grid-broken', paxos, 'Both tea and cake are chosen, because two quorums had no acceptor in common.'],
   ['epoch-ignored', zab, 'Writes were put at risk, because n1 became the leader with an older history than n2.'],
   ['zk-3911', zab, 'Committed data is no longer safe, because n1 was elected without it.'],
+  ['zk-2959', zab, 'The history could fork, because n3 and n2 both became leaders of epoch 1.'],
+  ['zk-1732', zab, 'n1 could not serve clients, because it failed to join the leader, n3.'],
+  ['refused-append', raft, 'n3 could depose a healthy leader, because a message from n1 did not reset its timer.'],
+  ['mixed-ballots', paxos, 'n7 treated tea as chosen, although no quorum had accepted it in that ballot.'],
+  ['serve-unready', ring, 'A read could miss an acknowledged write to w, because too few of its new replicas had it.'],
   ['deadlock', twoPhase, 'The last transaction is aborted, because n2 waited too long for a lock.'],
   ['locks-lost', twoPhase, 'Others could overwrite x, because a prepared transaction no longer had its lock.'],
   ['late-vote-broken', twoPhase, 'n1 committed a transaction that n2, n3 and n4 aborted.'],
@@ -184,4 +192,49 @@ test('two Multi-Paxos leaders that cannot hear each other do not take turns fore
   const leg = carryOn(await playStory('multi-paxos', 'one-write'), 'cut n1-n3');
   expect(headlineOf(leg)).toBe('No leader lasts: higher ballots have preempted 3 in a row.');
   expect(leg.stops.length).toBeLessThanOrEqual(30);
+});
+
+test.each([
+  ['raft', 'election-and-write', 'AppendEntries'],
+  ['paxos', 'choosing-a-value', 'Accept'],
+])('in %s, a held message is mentioned until the suggested experiment delivers it', async (protocol, id, type) => {
+  const story = await playStory(protocol, id);
+  const packetAt = (stop: number) =>
+    story.branch.moments[stop]!.world.packets.find(({ message }) => (message as { type: string }).type === type);
+  const stop = story.stops.find(packetAt)!;
+  const { id: packet, from, to } = packetAt(stop)!;
+  const held = act(story, stop, [{ type: 'hold', packet }]);
+  expect(finaleOf(held).conclusion.facts[0]!.text).toBe(`The ${type} message from ${from} to ${to} is still held.`);
+  const delivered = tryThis(held, 'Deliver the held message');
+  expect(delivered.branch.moments.map(({ choice }) => choice)).toContainEqual({ type: 'deliver', packet });
+  expect(finaleOf(delivered).question).toBe('How does the run end?');
+  expect(JSON.stringify(finaleOf(delivered))).not.toContain('held');
+});
+
+test('a membership change without its majority leads until the missing voter is back', () => {
+  const stalled = clickCard(carryOn(raftStory, 'crash n1'), 'n2', 'remove');
+  expect(headlineOf(stalled)).toBe(
+    'The membership change cannot commit: it needs 2 of 2 voters, and n1 is out of reach.',
+  );
+  expect(headlineOf(tryThis(stalled, 'Restart n1'))).not.toContain('cannot commit');
+});
+
+test('a ring write that misses its quorum says so before it says where the copies are', async () => {
+  const { scenario } = presetOf(ring, 'clockwise-write');
+  const plan = parsePlan('1s crash n2\n1100ms request c1>n1 put x 2');
+  const conclude = async (sloppy: boolean) => {
+    const config = { ...scenario.config, members: 'n1,n2,n3', copies: 2, sloppy };
+    return (await tell(ring, { ...scenario, servers: ['n1', 'n2', 'n3'], config, plan }, 9_000)).ending;
+  };
+  const { text, facts } = await conclude(false);
+  expect(text).toBe('c1’s write to x missed its quorum: fewer than W = 2 replicas confirmed it.');
+  expect(facts[0]!.text).toMatch(/^x = 2 is on n3, but not on n2/);
+  expect((await conclude(true)).text).toMatch(/^x = 2 is on n3, but not on n2/);
+});
+
+test('a paused primary leads, although the run is cut short', async () => {
+  const plan = parsePlan('1s pause n1\n2s request c1 put x 2');
+  const { ending } = await tell(primaryBackup, { ...primaryBackup.scenarios[0]!.scenario, plan }, 3_000);
+  expect(ending.text).toBe('Clients cannot write until the primary is back or you promote a replica.');
+  expect(ending.facts.at(-1)!.text).toMatch(/^The run stops here/);
 });

@@ -5,20 +5,19 @@ import type { OpId } from '#model/protocol.ts';
 export const topicsOf = (statements: readonly Statement[]): ReadonlySet<string> =>
   new Set(statements.flatMap(({ about = [] }) => about));
 
+/** Leaves out a statement if an earlier one is identical, or if earlier ones have told all of its topics. */
 export function rankStatements(statements: readonly Statement[], lastRequest?: OpId): readonly Statement[] {
   const promote = (one: Statement): Statement =>
     one.rank === 'state' && one.about?.some((topic) => topic === lastRequest) ? { ...one, rank: 'result' } : one;
   const sorted = statements.map(promote).toSorted((a, b) => RANKS.indexOf(a.rank) - RANKS.indexOf(b.rank));
   const topics = new Set<string>();
-  const told: Statement[] = [];
+  const told = new Map<string, Statement>();
   for (const statement of sorted) {
     const { rank, text, about = [] } = statement;
     const isKnown = about.length > 0 && about.every((topic) => topics.has(topic));
-    if ((isKnown && rank !== 'answer') || told.some((one) => one.text.includes(text))) continue;
+    if ((isKnown && rank !== 'answer') || told.has(text)) continue;
     for (const topic of about) topics.add(topic);
-    // If the headline is the reason for an answer, only its yes or no is left.
-    const reason = rank === 'answer' ? told.find((one) => text.endsWith(one.text)) : undefined;
-    told.push(reason === undefined ? statement : { rank, text: text.slice(0, -reason.text.length).trim() });
+    told.set(text, statement);
   }
-  return told;
+  return [...told.values()];
 }

@@ -50,14 +50,19 @@ export function tellRequest(voice: Voice, branch: Branch, end: EndOfRun, operati
   const read = { client, key, values, isInitial, server: serverOf(operation, end.moments) };
   const stale = findStale(voice, branch, operation);
   if (stale === null) return { ...plain, text: strings.read(read) };
-  const text =
+  const sentence =
     stale.kind === 'read'
       ? strings.staleAfterRead(read, stale.newer.client)
       : strings.staleAfterWrite(read, commands.print(stale.newer.command));
   const failures = end.failures.filter(({ name, params }) => name === PROMISES.linearizable || params['op'] === op);
   const about = [op, ...failures.map(({ name }) => name)];
-  if (failures.some(({ isViolated }) => isViolated)) return { rank: 'harm', kind: 'violation', about, text };
-  return { rank: returned.seq <= (end.lastRequest?.invoked.seq ?? 0) ? 'state' : 'loss', kind: 'failure', about, text };
+  if (failures.some(({ isViolated }) => isViolated)) return { rank: 'harm', kind: 'violation', about, ...sentence };
+  return {
+    rank: returned.seq <= (end.lastRequest?.invoked.seq ?? 0) ? 'state' : 'loss',
+    kind: 'failure',
+    about,
+    ...sentence,
+  };
 }
 
 function tellOutcome(voice: Voice, { moments }: EndOfRun, operation: Operation): string {

@@ -118,15 +118,39 @@ function groupByWording(accounts: readonly Account[]): readonly (readonly Accoun
 export const inLogOrder = (accounts: readonly Account[]): readonly Account[] =>
   accounts.toSorted((a, b) => (a.position ?? 0) - (b.position ?? 0));
 
-function sayFate(group: readonly Account[]): string {
-  return group[0]!.say([...new Set(inLogOrder(group).map(({ name }) => name))]);
+const namesOf = (group: readonly Account[]): readonly string[] => [
+  ...new Set(inLogOrder(group).map(({ name }) => name)),
+];
+
+/** The fate of these writes and what their clients know, in one sentence or two. */
+function describeGroup(group: readonly Account[], strings: ConclusionStrings): readonly string[] {
+  const { say, knowledge } = group[0]!;
+  const fate = say(namesOf(group));
+  const clients = group.map(({ write }) => write.client);
+  if (knowledge === 'knows' || knowledge === 'acknowledged') return [strings.knowledge[knowledge](fate, clients)];
+  return [withFullStop(fate), strings.knowledge[knowledge](clients)];
 }
 
-function describeGroup(group: readonly Account[], strings: ConclusionStrings): string {
-  return strings.knowledge[group[0]!.knowledge](
-    sayFate(group),
-    group.map(({ write }) => write.client),
-  );
+function tellGroup(group: readonly Account[], rank: Rank, strings: ConclusionStrings): Statement {
+  const {
+    write: { fate },
+    harm,
+  } = group[0]!;
+  const about = group.map(({ write }) => write.op);
+  if (harm !== undefined)
+    return {
+      rank,
+      about,
+      kind: 'violation',
+      ...harm.tell(namesOf(group)),
+      ...(harm.sequel && { sequel: harm.sequel }),
+    };
+  const kind = hasSucceeded(fate) ? 'succeeded' : fate === 'open' || fate === 'unknown' ? 'open' : 'lost';
+  const sentences = describeGroup(group, strings);
+  const [first, sequel] = sentences;
+  const text = joinSentences(sentences);
+  const isSplit = sequel !== undefined && rank !== 'state' && displayWidth(text) > WIDEST_HEADLINE;
+  return { rank, about, kind, ...(isSplit ? { text: first!, sequel } : { text }) };
 }
 
 /** A write that ended before the user's last request belongs to an earlier experiment. */
@@ -149,29 +173,13 @@ export function writeStatements(
     return groups
       .slice(-MOST_SENTENCES)
       .toReversed()
-      .map((group): Statement => {
-        const {
-          write: { fate },
-          harm,
-        } = group[0]!;
-        const about = group.map(({ write }) => write.op);
-        const [short, text] = [withFullStop(sayFate(group)), describeGroup(group, conclusionStrings[language])];
-        if (harm !== undefined) return { rank, about, kind: 'violation', text: short, ...harm };
-        const kind = hasSucceeded(fate) ? 'succeeded' : fate === 'open' || fate === 'unknown' ? 'open' : 'lost';
-        const isSplit = rank !== 'state' && displayWidth(text) > WIDEST_HEADLINE && text.startsWith(short);
-        return {
-          rank,
-          about,
-          kind,
-          ...(isSplit ? { text: short, sequel: text.slice(short.length).trim() } : { text }),
-        };
-      });
+      .map((group) => tellGroup(group, rank, conclusionStrings[language]));
   });
 }
 
 function describe(accounts: readonly Account[], strings: ConclusionStrings): string {
   const groups = groupByWording(accounts);
-  const sentences = groups.slice(-MOST_SENTENCES).map((group) => describeGroup(group, strings));
+  const sentences = groups.slice(-MOST_SENTENCES).flatMap((group) => describeGroup(group, strings));
   const rest = groups
     .slice(0, -MOST_SENTENCES)
     .flat()

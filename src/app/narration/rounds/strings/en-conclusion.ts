@@ -1,9 +1,10 @@
 /** The sentences of a conclusion that belong to no particular protocol, and the labels of its experiments. */
-import { capitalise, formatNumber, joinList } from '#base/english.ts';
+import { capitalise, formatNumber, joinList, plural } from '#base/english.ts';
 import type { WriteFate } from '#model/conclusion.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId, Outcome } from '#model/protocol.ts';
-import { does, nodeList, requestText, writesDo } from '#model/strings/en-phrases.ts';
+import { does, nodeList, requestText, writeList, writesDo } from '#model/strings/en-phrases.ts';
+import { withCause } from '#model/wording.ts';
 
 type Nodes = readonly NodeId[];
 type Writes = readonly string[];
@@ -45,19 +46,35 @@ const OUTCOMES = {
 
 const en = {
   name: 'Conclusion',
-  replies: { yes: 'Yes.', no: 'No.', notYet: 'Not yet.', unconfirmed: 'It is not acknowledged.' },
-  survivors: (kept: Writes, lost: Writes) =>
-    `${kept.length === 0 ? 'No write survives' : writesDo(kept, 'survives', 'survive')}.${lost.length === 0 ? '' : ` ${writesDo(lost)} lost.`}`,
+  replies: {
+    yes: 'Yes.',
+    yesSoFar: 'So far, yes.',
+    no: 'No.',
+    willNot: 'No.',
+    notYet: 'Not yet.',
+    unconfirmed: 'It is not acknowledged.',
+  },
+  survivors(kept: Writes, lost: Writes, areOthersLost: boolean) {
+    const survive = areOthersLost
+      ? `Only ${writeList(kept)} ${plural(kept.length, 'survives', 'survive')}`
+      : writesDo(kept, 'survives', 'survive');
+    return `${kept.length === 0 ? 'No write survives' : survive}.${lost.length === 0 ? '' : ` ${writesDo(lost)} lost.`}`;
+  },
   returned: (write: string, result: string, client: NodeId) =>
     `${write} is committed, and returned ${result} to ${client}.`,
+  unchanged: (write: string, key: string, expected: string) =>
+    `${write} changed nothing and returned false, because ${key} was not ${expected}.`,
   replaced: (key: string, value: string, write: string) =>
     `${key} is ${value}, because ${key} = ${value} was committed after ${write}.`,
   concurrent: 'The two writes were concurrent, so either order is correct.',
   read: (read: ToldRead) => `${readText(read)}.`,
   staleAfterWrite: (read: ToldRead, command: string) =>
-    `${readText(read, 'a stale ')}, although the ${requestText(command)} had already succeeded.`,
+    withCause(`${readText(read, 'a stale ')}`, `, although the ${requestText(command)} had already succeeded.`),
   staleAfterRead: (read: ToldRead, reader: NodeId) =>
-    `${readText(read, 'a stale ')}, although ${reader === read.client ? 'it' : reader} had already read a newer value.`,
+    withCause(
+      `${readText(read, 'a stale ')}`,
+      `, although ${reader === read.client ? 'it' : reader} had already read a newer value.`,
+    ),
   refused: (client: NodeId, command: string, reason: string) =>
     `${client}’s ${requestText(command)} failed, because ${reason}.`,
   unanswered: (client: NodeId, command: string, obstacle: Obstacle) =>
@@ -67,13 +84,13 @@ const en = {
   neverAccepted: (writes: Writes) => `${writesDo(writes, 'was', 'were')} never accepted by any server`,
   inFlight: (writes: Writes, to: NodeId) => `${writesDo(writes)} still open, because the request can still reach ${to}`,
   mayBeRetried: (writes: Writes) => `${writesDo(writes)} still open, and may be sent again`,
-  /** Each completes a sentence about some writes with what their clients know. */
+  /** What the clients know about their writes. The first two complete the sentence about those writes. */
   knowledge: {
     knows: (start: string, clients: Nodes) => `${start}, and ${does(clients, 'knows', 'know')} it.`,
     acknowledged: (start: string, clients: Nodes) => `${start} (acknowledged to ${nodeList(clients)}).`,
-    failed: (start: string, clients: Nodes) => `${start}. ${nodeList(clients)} saw the request fail.`,
-    unaware: (start: string, clients: Nodes) => `${start}. ${nodeList(clients)} got no result.`,
-    waiting: (start: string, clients: Nodes) => `${start}. ${does(clients, 'is', 'are')} still waiting.`,
+    failed: (clients: Nodes) => `${nodeList(clients)} saw the request fail.`,
+    unaware: (clients: Nodes) => `${nodeList(clients)} got no result.`,
+    waiting: (clients: Nodes) => `${does(clients, 'is', 'are')} still waiting.`,
   },
   otherWrites: (counts: readonly (readonly [WriteFate, number])[]) =>
     `Other writes: ${joinList(counts.map(([fate, count]) => `${formatNumber(count)} ${fate.replace('-', ' ')}`))}.`,
@@ -85,11 +102,14 @@ const en = {
       : `Of ${client}’s ${formatNumber(total)} requests, ${joinList(counts.map(([outcome, count]) => `${formatNumber(count)} ${OUTCOMES[outcome]}`))}.`,
   lastAsked: (client: NodeId, server: NodeId, obstacle: 'down' | 'paused' | 'cut') =>
     `${client} last contacted ${server}, which ${obstacle === 'cut' ? 'it cannot reach' : `is ${obstacle}`}.`,
+  held: (type: string, from: NodeId, to: NodeId) => `The ${type} message from ${from} to ${to} is still held.`,
+  severalHeld: (count: number) => `${formatNumber(count)} messages are still held.`,
   tryThis: 'Try this',
   nextStory: 'Next story',
   label: (action: string, goesBack: boolean) => (goesBack ? `Go back and ${action}` : capitalise(action)),
   actions: {
     heal: 'heal',
+    deliver: (count: number) => `deliver the held ${plural(count, 'message', 'messages')}`,
     restart: (nodes: Nodes) => `restart ${nodeList(nodes)}`,
     resume: (nodes: Nodes) => `resume ${nodeList(nodes)}`,
     crash: (node: NodeId) => `crash ${node}`,
@@ -106,6 +126,7 @@ const en = {
     promote: (node: NodeId) => `promote ${node}`,
     move: (_node: NodeId, shard: string) => `move shard ${shard}`,
   },
+  afterDelivery: 'How does the run end?',
   afterRepair: {
     survival: 'Which writes survive?',
     success: 'Does the write get through?',

@@ -17,5 +17,5 @@ export interface WriteExpectation {
 export function obstaclesIn(outlook: readonly Prediction<{ readonly kind: string }>[]): readonly Statement[] {
   return outlook
     .filter(({ expects }) => expects?.kind === 'unwritable' || expects?.kind === 'stalled')
-    .map(({ text }) => ({ rank: 'blocked', text }));
+    .map(({ text, expects }) => ({ rank: 'blocked', text, isLasting: expects?.kind === 'unwritable' }));
 }

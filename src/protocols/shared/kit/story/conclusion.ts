@@ -4,6 +4,7 @@ import { joinSentences } from '#base/prose.ts';
 import {
   ranked,
   WIDEST_HEADLINE,
+  type Answer,
   type EndOfRun,
   type Statement,
   type Suggestion,
@@ -15,6 +16,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Prediction } from '#model/story.ts';
 import type { Moment } from '#model/world.ts';
+import { identify } from '#model/wording.ts';
 import { opOf } from '#protocols/shared/kit/node/command.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import type { MajorityExpectation } from './majority-outlook.ts';
@@ -108,14 +110,14 @@ export function summariseLeadership(
   return {
     statements: [
       ...tellUnservedRead(end, leadership, stuck, language),
-      ...ranked(isBlocked ? 'blocked' : 'state', sentences.slice(0, 1)),
+      { rank: isBlocked ? 'blocked' : 'state', text: sentences[0]!, isLasting: standstill !== null },
       ...ranked('state', sentences.slice(1)),
     ],
     leader,
     stuck,
     suggestions: suggestionsFor(isBlocked ? null : leader, rivals[0] ?? stuck[0], leader ?? running[0], language),
     answer({ kind, node }) {
-      const reply = (isYes: boolean) => ({ text: strings.reply(isYes, sentences[0]!) });
+      const reply = (isYes: boolean): Answer => ({ reply: isYes ? 'yes' : 'no', text: sentences[0]! });
       if (kind === 'crash') return reply(!isBlocked);
       if (kind !== 'isolate') return null;
       if (rivals.length > 0 || leader === null || leader === node) return reply(rivals.length > 0);
@@ -131,13 +133,16 @@ function suggestionsFor(
   writer: NodeId | undefined,
   language: Language,
 ): readonly Suggestion[] {
-  const { questions, writeWithout } = serverConclusionStrings[language];
+  const strings = serverConclusionStrings[language];
+  const questions = identify(strings.questions);
   const suggestions: Suggestion[] = [];
   if (behind !== undefined)
     suggestions.push({ kind: 'read', node: behind, question: questions.read, asksAbout: 'staleness' });
   if (leader !== null) {
-    if (behind !== undefined)
-      suggestions.push({ kind: 'write', node: leader, question: writeWithout(behind), asksAbout: 'success' });
+    if (behind !== undefined) {
+      const question = { id: `writeWithout ${behind}`, text: strings.writeWithout(behind) };
+      suggestions.push({ kind: 'write', node: leader, question, asksAbout: 'success' });
+    }
     for (const kind of ['isolate', 'crash'] as const)
       suggestions.push({ kind, node: leader, question: questions[kind] });
   }

@@ -2,6 +2,7 @@
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { does, nodeList, writesDo } from '#model/strings/en-phrases.ts';
+import { withCause } from '#model/wording.ts';
 
 type Nodes = readonly NodeId[];
 type Writes = readonly string[];
@@ -13,7 +14,6 @@ export interface Absence {
 }
 
 const en = {
-  reply: (isYes: boolean, reason: string) => `${isYes ? 'Yes' : 'No'}. ${reason}`,
   steppedDown: (old: NodeId, leader: NodeId, epoch: string) =>
     `Only one remains: ${old} stepped down, and ${leader} leads ${epoch}.`,
   readUnconfirmed: (node: NodeId, client: NodeId) =>
@@ -24,7 +24,10 @@ const en = {
   lost: (writes: Writes, absence: Absence | null, cause: string) =>
     `${writesDo(writes)} lost${absence === null ? ', because' : `: ${absence.node} ${{ down: 'crashed', paused: 'was paused', cut: 'was cut off' }[absence.kind]}, and`} ${cause}`,
   lostCommit: (writes: Writes, leader: NodeId | null) =>
-    `The committed ${writes.length === 1 ? 'write' : 'writes'} ${writesDo(writes, 'was', 'were')} lost${leader === null ? '' : `, because ${leader} was elected without ${writes.length === 1 ? 'it' : 'them'}`}`,
+    withCause(
+      `The committed ${writes.length === 1 ? 'write' : 'writes'} ${writesDo(writes, 'was', 'were')} lost`,
+      leader && `, because ${leader} was elected without ${writes.length === 1 ? 'it' : 'them'}.`,
+    ),
   erased: (nodes: Nodes) =>
     `${does(nodes, 'had a copy, but its disk was', 'had copies, but their disks were')} replaced.`,
   unaware: (client: NodeId) => `${client} got no result.`,

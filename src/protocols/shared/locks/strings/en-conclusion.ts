@@ -4,6 +4,7 @@ import type { NodeStatus } from '#model/ids.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { nodeList } from '#model/strings/en-phrases.ts';
+import { withCause } from '#model/wording.ts';
 import type { Access } from '#protocols/shared/locks/node/claims.ts';
 import type { Protection } from '#protocols/shared/locks/node/settings.ts';
 import type { BreachParams } from '#protocols/shared/locks/verify/breaches.ts';
@@ -16,11 +17,18 @@ export type Silence = 'crashed' | 'paused' | 'cut' | 'outage';
 
 type Causes = readonly string[];
 
+type Names = Readonly<Record<'client' | 'lock' | 'file', string>>;
+
 const SILENCES = {
   crashed: ' after it crashed',
   paused: ' while it was paused',
   cut: ' while it was cut off',
   outage: ' while the service was unavailable',
+};
+const WRONG_ENDS = {
+  expired: ', although it had renewed its lease in time.',
+  removed: ', because another request removed its lock.',
+  lost: ', because the service forgot that it held the lock.',
 };
 const CHECKS = {
   token: 'Fencing',
@@ -59,6 +67,25 @@ const en = {
     operator: (client: NodeId, lock: string) => `${client}’s lock on ${lock} was taken away by force.`,
     removed: (client: NodeId, lock: string) => `Another request removed ${client}’s lock on ${lock}.`,
     lost: (client: NodeId, lock: string) => `The service forgot that ${client} held ${lock}.`,
+  },
+  lostWrongly: (client: NodeId, lock: string, why: keyof typeof WRONG_ENDS) =>
+    withCause(`${client} lost ${lock}`, WRONG_ENDS[why]),
+  /** By the name of the violated property. The checker's sentence follows with the figures. */
+  harms: {
+    BeliefInside: ({ client, lock }: Names) => `${client} relied on the lock ${lock} while it did not hold it.`,
+    LeaseInside: ({ client, lock }: Names) =>
+      withCause(`${client} could lose ${lock} without noticing`, ', because it expected its lease to last longer.'),
+    TokensRise: ({ client }: Names) =>
+      withCause('Fencing could let a former holder write', `, because ${client} did not get a higher token.`),
+    OneEntry: ({ client, lock }: Names) =>
+      withCause(`${client} could end up waiting for itself`, `, because it joined the queue for ${lock} twice.`),
+    Watched: ({ client }: Names) =>
+      withCause(`${client} could wait forever`, ', because nothing would tell it that the lock was free.'),
+    OneWake: ({ lock }: Names) => `Clients that were waiting for ${lock} were woken for nothing.`,
+    HandedOn: ({ client }: Names) =>
+      withCause(`${client} was kept waiting for the lock`, ', although no running client was using it.'),
+    DelayHeld: ({ client, lock }: Names) => `${client} got ${lock} while the previous holder could still be using it.`,
+    CacheTrue: ({ client, file }: Names) => `${client}’s cache had a stale copy of ${file}.`,
   },
 
   waited: (client: NodeId, lock: string, time: Millis, causes: Causes) =>
@@ -106,9 +133,7 @@ const en = {
     pause: 'Does it keep the lock?',
     crash: 'Does the lock stay taken?',
   },
-  yesSoFar: 'So far, yes.',
   harmed: 'Yes. Nothing at the resource stopped that write.',
-  no: 'No.',
 };
 
 export type LockConclusionStrings = typeof en;

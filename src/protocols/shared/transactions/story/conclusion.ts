@@ -73,7 +73,7 @@ function tellOutcome(
       rank: 'harm',
       kind: 'violation',
       about: [op],
-      text: strings.split(side('commit'), side('abort'), cause),
+      ...strings.split(side('commit'), side('abort'), cause),
     };
   }
   const text =

@@ -1,4 +1,5 @@
 import { translate } from '#model/translation.ts';
+import { withCause } from '#model/wording.ts';
 import type { paxosConclusionStrings } from '#protocols/paxos/strings/en-conclusion.ts';
 import { nodeList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { joinList, zh } from '#translations/zh-Hans/zh-text.ts';
@@ -8,7 +9,7 @@ export const table = translate<typeof paxosConclusionStrings>('paxos-conclusion'
   nothingChosen: '还没有选定任何值。',
   chosen: (value, aware) =>
     zh`${value} 已选定，${aware.length === 0 ? '但运行中的节点都不知道' : zh`${nodeList(aware)} 已获知`}。`,
-  severalChosen: (values, cause) => zh`${joinList(values)} 都被选定了${cause === null ? '' : zh`，因为 ${cause}`}。`,
+  severalChosen: (values, cause) => withCause(zh`${joinList(values)} 都被选定了`, cause && zh`，因为 ${cause}。`),
   causes: {
     sameBallot: (node) => zh`${node} 用同一个提案编号提出了两个值`,
     disjoint: '两个法定人数集合没有共同的节点',
@@ -19,7 +20,7 @@ export const table = translate<typeof paxosConclusionStrings>('paxos-conclusion'
   },
   chosenFirst: (value, other) => zh`选定的是 ${value} 而不是 ${other}，因为它先得到了 Quorum 的接受。`,
   adopted: (value, other, node) => zh`选定的是 ${value} 而不是 ${other}：${node} 在承诺中发现了它，必须沿用。`,
-  endlessDuel: (nodes) => zh`没有选定任何值，因为 ${nodeList(nodes)} 不断互相抢占。`,
+  endlessDuel: (nodes) => withCause(zh`没有选定任何值`, zh`，因为 ${nodeList(nodes)} 不断互相抢占。`),
   wasLate: '此前未能及时选定一个值。',
   duel: (nodes) => zh`${nodeList(nodes)} 不断重试，互相抢占。`,
   trying: (nodes) => zh`${nodeList(nodes)} 一直在尝试。`,

@@ -1,4 +1,5 @@
 import { translate } from '#model/translation.ts';
+import { withCause } from '#model/wording.ts';
 import type { failoverStrings } from '#protocols/primary-backup/strings/en-conclusion.ts';
 import { nodeList, shortList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
@@ -41,11 +42,17 @@ export const table = translate<typeof failoverStrings>('primary-backup-conclusio
   diverged: (nodes, key, values) =>
     `脑裂：${nodes.map((node, i) => zh`主节点 ${node} 上${values[i] === null ? `没有 ${key}` : `${key} = ${values[i]}`}`).join('，')}。`,
   lost: (writes, { primary, cause }) =>
-    zh`${wereLost(writes)}，因为 ${causeText(primary, cause, writes.length === 1 ? '它' : '它们')}。`,
-  lostLate: (writes, { node, primary }) => zh`${wereLost(writes)}，因为 ${node} 接受写入时 ${primary} 已经接管。`,
-  missing: (writes, { node, primary }) => zh`${node} 确认了 ${shortList(writes)}，但当前的主节点 ${primary} 上没有。`,
+    withCause(zh`${wereLost(writes)}`, zh`，因为 ${causeText(primary, cause, writes.length === 1 ? '它' : '它们')}。`),
+  lostLate: (writes, { node, primary }) =>
+    withCause(zh`${wereLost(writes)}`, zh`，因为 ${node} 接受写入时 ${primary} 已经接管。`),
+  missing: (writes, { node, primary }) => ({
+    text: zh`${node} 确认了 ${shortList(writes)}，但当前的主节点 ${primary} 上没有。`,
+  }),
   lostRead: (client, key, value, { primary, cause }) =>
-    zh`${client} 读到的 ${value === null ? `${key} 的删除` : `${key} = ${value}`} 随后丢失了，因为 ${causeText(primary, cause, '它')}。`,
+    withCause(
+      zh`${client} 读到的 ${value === null ? `${key} 的删除` : `${key} = ${value}`} 随后丢失了`,
+      zh`，因为 ${causeText(primary, cause, '它')}。`,
+    ),
   keepsAll: (node) => zh`新的主节点 ${node} 拥有全部已确认的写入。`,
   stored: (writes, nodes) => zh`${writeList(writes)} ${nodes.length === 1 ? '只' : ''}保存在 ${nodeList(nodes)} 上`,
   unacknowledged: (writes, nodes) => zh`${writeList(writes)} 已在 ${nodeList(nodes)} 上，但尚未确认`,

@@ -10,6 +10,8 @@ export const table = translate<typeof raftConclusionStrings>('raft-conclusion', 
   votedAnyway: (voters, leader) => zh`${nodeList(voters)} 有这次写入，只因一条规则已关闭才投票给 ${leader}。`,
   disrupts: (node) => zh`${node} 不知道自己已被移除，它发起的选举不断迫使 Leader 退位。`,
   remedy: (node) => zh`要制止它，请关停 ${node}，或开启 Pre-Vote 和 CheckQuorum。`,
+  stalledChange: (need, voters, missing) =>
+    zh`成员变更无法提交：它需要 ${voters} 个投票成员中的 ${need} 个，而 ${nodeList(missing)} 不可达。`,
   endDisruption: 'Leader 能稳定下来吗？',
   unstable: (count) => zh`Leader 无法稳定：新的选举已连续 ${count} 次迫使 Leader 退位。`,
   skipped: (writes) => zh`${writeList(writes)} 没有执行，因为会话已过期或已执行较新的命令`,

@@ -24,8 +24,10 @@ export const table = translate<typeof ringConclusionStrings>('ring-conclusion', 
     zh`${shortList(values.map((value) => `${key} = ${value}`))} 互相冲突${isCauseKnown ? '，因为写入时都没有读到过对方' : ''}。`,
   readFailed: (client, node, count, needs) =>
     zh`${client} 的读取失败了，因为 ${node} 需要 R = ${needs} 个响应，却只得到 ${count} 个。`,
+  writeUnconfirmed: (client, key, needs) =>
+    zh`${client} 对 ${key} 的写入没有达到 Quorum：确认的副本少于 W = ${needs} 个。`,
   resolve: '这些版本会一直保留，直到有客户端读取它们并写入新值。',
-  cameBack: (write, node) => zh`${node} 丢掉最后一个副本后，已确认的写入 ${write} 一度不在任何磁盘上。`,
+  cameBack: (write, node) => ({ text: zh`${node} 丢掉最后一个副本后，已确认的写入 ${write} 一度不在任何磁盘上。` }),
   stored: (writes, owners, hinted) =>
     zh`${writeList(writes)} ${[...(owners.length === 0 ? [] : [zh`保存在 ${nodeList(owners)} 上`]), ...(hinted.length === 0 ? [] : [zh`暂存在 ${nodeList(hinted)} 上`])].join('，并')}`,
   overwritten: (writes) => zh`${writeList(writes)} 已被覆盖`,

@@ -1,6 +1,7 @@
 import type { conclusionStrings, ToldRead } from '#app/narration/rounds/strings/en-conclusion.ts';
 import { formatNumber } from '#base/english.ts';
 import { translate } from '#model/translation.ts';
+import { withCause } from '#model/wording.ts';
 import { nodeList, requestText, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { joinList, zh } from '#translations/zh-Hans/zh-text.ts';
 
@@ -25,15 +26,24 @@ function readText({ client, server, key, values, isInitial }: ToldRead, adjectiv
 
 export const table = translate<typeof conclusionStrings>('conclusion', {
   name: '结论',
-  replies: { yes: '是的。', no: '没有。', notYet: '还没有。', unconfirmed: '请求没有得到确认。' },
-  survivors: (kept, lost) =>
-    zh`${kept.length === 0 ? '没有写入保留下来' : zh`${writeList(kept)} 保留了下来`}${lost.length === 0 ? '' : zh`，${writeList(lost)} 已丢失`}。`,
+  replies: {
+    yes: '是的。',
+    yesSoFar: '目前是的。',
+    no: '没有。',
+    willNot: '不会。',
+    notYet: '还没有。',
+    unconfirmed: '请求没有得到确认。',
+  },
+  survivors: (kept, lost, areOthersLost) =>
+    zh`${kept.length === 0 ? '没有写入保留下来' : zh`${areOthersLost ? zh`只有 ${writeList(kept)}` : writeList(kept)} 保留了下来`}${lost.length === 0 ? '' : zh`，${writeList(lost)} 已丢失`}。`,
   returned: (write, result, client) => zh`${write} 已提交，向 ${client} 返回了 ${result}。`,
+  unchanged: (write, key, expected) => zh`${write} 没有改变任何值并返回了 false，因为 ${key} 当时不是 ${expected}。`,
   replaced: (key, value, write) => zh`${key} 的值是 ${value}，因为 ${key} = ${value} 在 ${write} 之后提交。`,
   concurrent: '这两次写入是并发的，两种顺序都正确。',
   read: (read) => zh`${readText(read)}。`,
-  staleAfterWrite: (read, command) => zh`${readText(read, '旧值')}，而此前 ${requestText(command)} 已经成功。`,
-  staleAfterRead: (read, reader) => zh`${readText(read, '旧值')}，而此前 ${reader} 已经读到较新的值。`,
+  staleAfterWrite: (read, command) =>
+    withCause(zh`${readText(read, '旧值')}`, zh`，而此前 ${requestText(command)} 已经成功。`),
+  staleAfterRead: (read, reader) => withCause(zh`${readText(read, '旧值')}`, zh`，而此前 ${reader} 已经读到较新的值。`),
   refused: (client, command, reason) => zh`${client} ${requestText(command)} 失败，因为 ${reason}。`,
   unanswered: (client, command, { server, kind }) =>
     zh`${client} ${requestText(command)} 没有得到响应，${server} 当时${OBSTACLES[kind]}。`,
@@ -47,9 +57,9 @@ export const table = translate<typeof conclusionStrings>('conclusion', {
   knowledge: {
     knows: (start, clients) => zh`${start}，${nodeList(clients)} 已经知道。`,
     acknowledged: (start, clients) => zh`${start}（已向 ${nodeList(clients)} 确认）。`,
-    failed: (start, clients) => zh`${start}。${nodeList(clients)} 看到请求失败。`,
-    unaware: (start, clients) => zh`${start}。${nodeList(clients)} 没有得到结果。`,
-    waiting: (start, clients) => zh`${start}。${nodeList(clients)} 仍在等待。`,
+    failed: (clients) => zh`${nodeList(clients)} 看到请求失败。`,
+    unaware: (clients) => zh`${nodeList(clients)} 没有得到结果。`,
+    waiting: (clients) => zh`${nodeList(clients)} 仍在等待。`,
   },
   otherWrites: (counts) =>
     zh`其他写入：${counts.map(([fate, count]) => zh`${formatNumber(count)} 次${FATES[fate]}`).join('，')}。`,
@@ -60,11 +70,14 @@ export const table = translate<typeof conclusionStrings>('conclusion', {
       ? zh`${client} 的 ${formatNumber(total)} 个请求全部${OUTCOMES[counts[0]![0]]}。`
       : zh`${client} 的 ${formatNumber(total)} 个请求中，${counts.map(([outcome, count]) => zh`${formatNumber(count)} 个${OUTCOMES[outcome]}`).join('，')}。`,
   lastAsked: (client, server, obstacle) => zh`${client} 最后联系的是 ${server}，该节点${OBSTACLES[obstacle]}。`,
+  held: (type, from, to) => zh`${from} 发给 ${to} 的 ${type} 消息仍被扣留。`,
+  severalHeld: (count) => zh`还有 ${formatNumber(count)} 条消息被扣留。`,
   tryThis: '试一试',
   nextStory: '下一个故事',
   label: (action, goesBack) => (goesBack ? zh`回到之前，${action}` : action),
   actions: {
     heal: '全部恢复',
+    deliver: () => '放行被扣留的消息',
     restart: (nodes) => zh`重启 ${nodeList(nodes)}`,
     resume: (nodes) => zh`让 ${nodeList(nodes)} 继续`,
     crash: (node) => zh`让 ${node} 崩溃`,
@@ -81,5 +94,6 @@ export const table = translate<typeof conclusionStrings>('conclusion', {
     promote: (node) => zh`提升 ${node}`,
     move: (_node, shard) => zh`迁移分片 ${shard}`,
   },
+  afterDelivery: '最后的结果是什么？',
   afterRepair: { survival: '哪些写入会保留？', success: '写入能成功吗？', recovery: '集群能恢复吗？' },
 });

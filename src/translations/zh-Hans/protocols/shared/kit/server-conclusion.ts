@@ -1,10 +1,10 @@
 import { translate } from '#model/translation.ts';
+import { withCause } from '#model/wording.ts';
 import type { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import { nodeList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof serverConclusionStrings>('server-conclusion', {
-  reply: (isYes, reason) => `${isYes ? '是的' : '没有'}。${reason}`,
   steppedDown: (old, leader, epoch) => zh`最后只剩一个：${old} 已退位，${leader} 是 ${epoch} 的 Leader。`,
   readUnconfirmed: (node, client) => zh`${node} 无法确认自己仍是 Leader，所以一直没有响应 ${client} 的读取。`,
   readWithoutLeader: (node, client) => zh`${node} 与多数派不通，所以无法处理 ${client} 的读取。`,
@@ -13,7 +13,7 @@ export const table = translate<typeof serverConclusionStrings>('server-conclusio
       ? zh`${writeList(writes)} 已丢失，因为 ${cause}`
       : zh`${writeList(writes)} 已丢失：${absence.node} ${{ down: '崩溃', paused: '暂停', cut: '被隔离' }[absence.kind]}后，${cause}`,
   lostCommit: (writes, leader) =>
-    zh`已提交的写入 ${writeList(writes)} 丢失了${leader === null ? '' : zh`，因为缺少该写入的 ${leader} 当选了`}`,
+    withCause(zh`已提交的写入 ${writeList(writes)} 丢失了`, leader && zh`，因为缺少该写入的 ${leader} 当选了。`),
   erased: (nodes) => zh`${nodeList(nodes)} 曾有副本，但磁盘被替换了。`,
   unaware: (client) => zh`${client} 没有得到结果。`,
   writeWithout: (node) => zh`没有 ${node} 也能提交吗？`,

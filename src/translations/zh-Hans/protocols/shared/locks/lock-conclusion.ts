@@ -1,10 +1,16 @@
 import { translate } from '#model/translation.ts';
+import { withCause } from '#model/wording.ts';
 import type { lockConclusionStrings } from '#protocols/shared/locks/strings/en-conclusion.ts';
 import { nodeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
 import { chineseDisturbances } from './zh-properties.ts';
 
 const SILENCES = { crashed: '在它崩溃后', paused: '在它暂停期间', cut: '在它断开期间', outage: '在锁服务不可用期间' };
+const WRONG_ENDS = {
+  expired: '，尽管它已按时续约。',
+  removed: '，因为另一个请求删除了它的锁。',
+  lost: '，因为锁服务忘记了它持有这把锁。',
+};
 const CHECKS = { token: 'fencing', owner: '所有者检查', version: '版本检查', transaction: '持锁检查' };
 const STATUSES = { up: '', down: '已宕机，但仍', paused: '已暂停，但仍' };
 const ACCESSES = { read: '读取', write: '写入' };
@@ -38,6 +44,20 @@ export const table = translate<typeof lockConclusionStrings>('lock-conclusion', 
     operator: (client, lock) => zh`${client} 持有的 ${lock} 被强制收回了。`,
     removed: (client, lock) => zh`另一个请求删除了 ${client} 持有的锁 ${lock}。`,
     lost: (client, lock) => zh`锁服务忘记了 ${client} 持有 ${lock}。`,
+  },
+  lostWrongly: (client, lock, why) => withCause(zh`${client} 失去了 ${lock}`, WRONG_ENDS[why]),
+  harms: {
+    BeliefInside: ({ client, lock }) => zh`${client} 在并不持有锁 ${lock} 时仍依赖它。`,
+    LeaseInside: ({ client, lock }) => withCause(zh`${client} 可能失去 ${lock} 而不自知`, '，因为它高估了租约的时长。'),
+    TokensRise: ({ client }) =>
+      withCause('fencing 可能放行原持有者的写入', zh`，因为 ${client} 没有拿到更大的 token。`),
+    OneEntry: ({ client, lock }) =>
+      withCause(zh`${client} 可能会等待它自己`, zh`，因为它在 ${lock} 的队列中排了两次。`),
+    Watched: ({ client }) => withCause(zh`${client} 可能永远等下去`, '，因为锁空出来时它收不到通知。'),
+    OneWake: ({ lock }) => zh`等待 ${lock} 的客户端被白白唤醒了。`,
+    HandedOn: ({ client }) => withCause(zh`${client} 迟迟拿不到锁`, '，尽管没有运行中的客户端在使用它。'),
+    DelayHeld: ({ client, lock }) => zh`原持有者可能还在使用 ${lock}，${client} 就拿到了它。`,
+    CacheTrue: ({ client, file }) => zh`${client} 缓存的 ${file} 是旧值。`,
   },
 
   waited: (client, lock, time, causes) => zh`${client} 等了 ${duration(time)} 才拿到 ${lock}${because(causes)}。`,
@@ -79,7 +99,5 @@ export const table = translate<typeof lockConclusionStrings>('lock-conclusion', 
     pause: '它会一直持有锁吗？',
     crash: '锁会一直被占着吗？',
   },
-  yesSoFar: '目前是的。',
   harmed: '会。资源没有拦住那次写入。',
-  no: '不会。',
 });

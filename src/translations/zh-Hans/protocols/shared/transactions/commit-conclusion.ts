@@ -1,5 +1,6 @@
 import { assignmentsIn } from '#model/strings/en-phrases.ts';
 import { translate } from '#model/translation.ts';
+import { withCause } from '#model/wording.ts';
 import type { commitConclusionStrings } from '#protocols/shared/transactions/strings/en-conclusion.ts';
 import { assignmentList, nodeList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
@@ -16,9 +17,12 @@ export const table = translate<typeof commitConclusionStrings>('commit-conclusio
     open: (isOnly) => zh`${isOnly ? '事务' : '最后一个事务'}尚未决定。`,
   },
   split: (committed, aborted, cause) =>
-    committed.length === 0 || aborted.length === 0
-      ? zh`同一个事务既被提交，又被中止${because(cause)}。`
-      : zh`${nodeList(committed)} 提交了事务，${nodeList(aborted)} 却中止了它${because(cause)}。`,
+    withCause(
+      committed.length === 0 || aborted.length === 0
+        ? zh`同一个事务既被提交，又被中止`
+        : zh`${nodeList(committed)} 提交了事务，${nodeList(aborted)} 却中止了它`,
+      cause && `${because(cause)}。`,
+    ),
   blocked: (nodes, cause) => zh`${nodeList(nodes)} 陷入阻塞：已投赞成票，但 ${cause ?? '无法获知结果'}。`,
   unblocked: '运行中的参与者都已不再阻塞。',
   causes: {

@@ -1,0 +1,133 @@
+/** What became of a write in a replicated log. Raft, ZAB and Multi-Paxos report its history, and this decides its fate. */
+import { withoutFullStop } from '#base/prose.ts';
+import type { EndOfRun, Summary, WriteStatus } from '#model/conclusion.ts';
+import type { Language } from '#model/language.ts';
+import type { NodeId, OpId } from '#model/protocol.ts';
+import { contactsOf } from '#model/reach.ts';
+import type { Moment, World } from '#model/world.ts';
+import type { Explained } from '#model/wording.ts';
+import { serverConclusionStrings, type Absence } from '#protocols/shared/kit/strings/en-conclusion.ts';
+import { initialEntryStrings } from '#protocols/shared/kit/strings/en-initial-entries.ts';
+
+interface Commit<S, M, D> {
+  readonly stage: 'committed';
+  /** The epoch in which it was committed, and the event if that is known. */
+  readonly epoch: number;
+  readonly event?: number;
+  readonly position: number;
+  /** The leaders that proposed it and that committed it. */
+  readonly author: NodeId | undefined;
+  readonly committer: NodeId | null | undefined;
+  /** Another write has since been applied in its place. */
+  readonly isOverwritten?: boolean;
+  /** Whether the leader of this epoch gets it from the others, even if it was elected without it. */
+  readonly isRecoveredIn?: (epoch: number) => boolean;
+  /** Says why a server that had the write did not prevent this election. */
+  readonly explain?: (election: Moment<S, M, D>) => string | undefined;
+}
+
+/** How far a write got. A `safe` one is not committed yet, but every future leader will have it. */
+type Progress<S, M, D> =
+  | Commit<S, M, D>
+  | { readonly stage: 'proposed' | 'safe' | 'unknown' }
+  | { readonly stage: 'skipped'; readonly say: WriteStatus['say'] }
+  /** It was proposed in `epoch`, and `cause` is a clause about what a later leader did. */
+  | { readonly stage: 'displaced'; readonly epoch: number; readonly cause: WriteStatus['say'] };
+
+interface Copies<S, M, D> {
+  readonly holds: (world: World<S, M, D>, node: NodeId) => boolean;
+}
+
+export interface LogHistory<S, M, D> {
+  /** False if a safety rule is off or an assumption was broken, so that neither a commit nor a loss is final. */
+  readonly isSound: boolean;
+  /** Null if no leader has accepted the write. */
+  readonly trace: (op: OpId) => (Progress<S, M, D> & Copies<S, M, D>) | null;
+}
+
+const epochWonIn = ({ effects }: Moment): number | undefined =>
+  effects.flatMap((one) => (one.type === 'fact' && one.fact.type === 'leads' ? [one.fact.epoch] : []))[0];
+
+export function decideFates<S, M, D>(
+  end: EndOfRun<S, M, D>,
+  { isSound, trace }: LogHistory<S, M, D>,
+  leader: NodeId | null,
+  language: Language,
+): Summary['statusOf'] {
+  const strings = serverConclusionStrings[language];
+  const elections = end.moments.filter((moment) => epochWonIn(moment) !== undefined);
+  const leaderElection = elections.findLast(({ node }) => node === leader);
+  const leaderEpoch = (leaderElection && epochWonIn(leaderElection)) ?? -Infinity;
+  const mayLoseCommits = !isSound || end.failures.some(({ isViolated }) => isViolated);
+
+  function tellCommit(commit: Commit<S, M, D> & Copies<S, M, D>, servers: readonly NodeId[]): WriteStatus {
+    const { epoch, position, author, committer, isOverwritten, isRecoveredIn } = commit;
+    // A leader of an earlier epoch is only out of date.
+    const isLeaderWithout = leaderEpoch >= epoch && !servers.includes(leader!) && !isRecoveredIn?.(leaderEpoch);
+    if (isOverwritten || servers.length === 0 || (mayLoseCommits && isLeaderWithout))
+      return { fate: 'unknown', servers, ...tellLostCommit(end, elections, commit, language) };
+    if (!isSound) return { fate: 'committed', servers, say: strings.committed };
+    const hasSurvived = author !== undefined && (committer ?? author) !== author;
+    return {
+      fate: 'committed',
+      servers,
+      position,
+      say: hasSurvived ? (writes) => strings.survived(writes, author) : strings.committed,
+    };
+  }
+
+  return ({ op }) => {
+    const write = trace(op);
+    if (write === null) return null;
+    const servers = end.scenario.servers.filter((node) => write.holds(end.world, node));
+    switch (write.stage) {
+      case 'committed':
+        return tellCommit(write, servers);
+      case 'safe':
+        return { fate: 'open', servers, say: initialEntryStrings[language].safeWrites };
+      case 'proposed':
+        return { fate: 'open', servers, say: (writes) => strings.uncommitted(writes, servers) };
+      case 'skipped':
+        return { fate: 'lost', servers, say: write.say };
+      case 'unknown':
+        return { fate: 'unknown', servers, say: strings.unknown };
+      case 'displaced': {
+        if (!isSound && servers.length > 0) return { fate: 'unknown', servers, say: strings.unknown };
+        const absence = absenceAfter(elections, write.epoch);
+        return { fate: 'lost', servers, say: (writes) => strings.lost(writes, absence, write.cause(writes)) };
+      }
+    }
+  };
+}
+
+/** What kept the leader of `epoch` away when the next one was elected, if anything did. */
+function absenceAfter(elections: readonly Moment[], epoch: number): Absence | null {
+  const node = elections.find((one) => epochWonIn(one) === epoch)?.node;
+  const next = elections.find((one) => epochWonIn(one)! > epoch);
+  if (node == null || next === undefined) return null;
+  const { status } = next.world.nodes[node]!;
+  if (status !== 'up') return { node, kind: status };
+  return contactsOf(next.world, next.node!, [node]).length === 0 ? { node, kind: 'cut' } : null;
+}
+
+function tellLostCommit<S, M, D>(
+  { moments }: EndOfRun<S, M, D>,
+  elections: readonly Moment<S, M, D>[],
+  { event = 0, epoch, holds, isRecoveredIn, explain }: Commit<S, M, D> & Copies<S, M, D>,
+  language: Language,
+): Pick<WriteStatus, 'say' | 'harm'> {
+  const strings = serverConclusionStrings[language];
+  const election = elections.find((one) => {
+    const won = epochWonIn(one)!;
+    return one.world.seq >= event && won > epoch && !holds(one.world, one.node!) && !isRecoveredIn?.(won);
+  });
+  const erased = moments.flatMap(({ choice, world }, seq) => {
+    if (choice?.type !== 'restart' || choice.disk === undefined) return [];
+    return holds(moments[seq - 1]!.world, choice.node) && !holds(world, choice.node) ? [choice.node] : [];
+  });
+  // It may instead have been committed by mistake, after the others had moved on.
+  if (election === undefined && erased.length === 0) return { say: strings.contradicted };
+  const sequel = (election && explain?.(election)) ?? (erased.length === 0 ? undefined : strings.erased(erased));
+  const tell = (writes: readonly string[]): Explained => strings.lostCommit(writes, election?.node ?? null);
+  return { say: (writes) => withoutFullStop(tell(writes).text), harm: { tell, ...(sequel && { sequel }) } };
+}
