@@ -44,3 +44,20 @@ test('the answer to a suggested question survives a reload', async ({ lab, page 
   await expect(lab.sentence).toHaveText(answer);
   await expect(lab.narration).toContainText('Can the others decide?');
 });
+
+/** The leader commits x = 1 without n1 and crashes, and n1 times out first. */
+const SURVIVED_CRASH =
+  '#s=7._88bpk2RT2_bMAzFv4rBXrlBih1v9aFAgbanHFrsz8XIQVXoWqgjeZScNBj23UfZSVD4YPCnp6dHsgU2XQIsUeO60mqNrS5xpVHJl3iiLf4FGsgmF_xPt6cwJWgqpRB6MpxeyUit11KPTL9DImg6M0RCiImdTc8Xms0QbE_2_WUKPO2vQiazi9DM_y_O7-gDELowDOFIvBzsHEsEwQOZSA_suvzqV41gfBTVfZeIoZEU0Zsx9iE9HohP0NQVwqtJthd5jXAU-3Bc8M7F941J5K3otLoEfoonby9xI8UojW_c3qXF4SDNzKGWMOyv1VkbP_WV-HROVqo8sjd3oF_jGdVqZhyShPhBfJidlnePxqWnwBuZSJZm-A_bLbZtPd-hPxPFVFh9N8ySYpxS8VFo2Mq-RNmuFNar3CSHsfDlndc330DuV1iqT3R1o1XGed9g2cRe8BV0MvXC6-Ky_-xe3SKUtjPr75UI_wM&t=49&open=conclusion';
+
+test('a survived fault links to its turning point, and offers the run without the rule', async ({ lab, page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.open(SURVIVED_CRASH);
+  const line = lab.narration.locator('[data-line=turning-point]');
+  await expect(line).toContainText('n2 refuses to vote for n1');
+  await line.getByRole('button', { name: /^Round/ }).click();
+  await expect(lab.sentence).toContainText('n2 refuses to vote for n1');
+  await conclude(lab);
+  await lab.narration.getByRole('button', { name: 'Without this rule' }).click();
+  await expect(lab.sentence).toContainText('The committed write x = 1 was lost');
+  await expect(line).toHaveCount(0);
+});

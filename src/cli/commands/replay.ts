@@ -3,7 +3,7 @@ import { encodeLink } from '#app/share/codec.ts';
 import { replaying } from '#app/share/replaying.ts';
 import { signature } from '#app/share/signature.ts';
 import { explain } from '#app/share/strings/strings.ts';
-import { tellRun } from '#app/narration/rounds/tell-run.ts';
+import { explainRun } from '#app/play/turning-point/explain-run.ts';
 import { withResult } from '#library/ask.ts';
 import { badInputOf } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
@@ -46,7 +46,7 @@ export const replay = defineCommand({
       const { pageOfInput, saveWebPage } = await import('#cli/web-page.ts');
       await saveWebPage(context, flags, await pageOfInput(context, { ...opened, shared: same }, link));
     }
-    const told = flags.rounds === true ? await tellRun(plugin, trace, LANGUAGE) : null;
+    const told = flags.rounds === true ? await explainRun(plugin, trace, LANGUAGE) : null;
     const story = told && (await withResult(told, plugin, trace, opened.link));
     const code = printReport(context, plugin, scenario, record, { link, json: flags.json === true, story });
     if (loadError === null) return code;

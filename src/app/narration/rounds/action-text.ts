@@ -11,7 +11,7 @@ import { reaches } from '#model/reach.ts';
 import { keyReadBy } from '#model/strings/en-phrases.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { Wording } from './beat-text.ts';
-import { CLIENT_SENDS } from './common-lines.ts';
+import { CLIENT_SENDS, reasonSentence } from './common-lines.ts';
 import { tellFault } from './fault-text.ts';
 import { tellSends } from './step-text.ts';
 import type { Voice } from './voice.ts';
@@ -84,8 +84,11 @@ function tellRequest(voice: Voice, { node, command }: ChoiceOf<'request'>, momen
   return { name, text: strings.actions.isGiven(node, command) };
 }
 
-/** Tells an event's choice and the node's reaction, from its note if it left one and otherwise from its messages. */
-export function wordAction(voice: Voice, moment: Moment, was: World): Wording {
+/**
+ * Tells an event's choice and the node's reaction, from its note if it left one and otherwise from its messages. If the user
+ * is waiting for a message that changes nothing, it also gives the reason.
+ */
+export function wordAction(voice: Voice, moment: Moment, was: World, isAwaited = false): Wording {
   const { plugin, language, scenario, strings } = voice;
   const { name, text, isComplete = false } = tellChoice(voice, moment, was);
   const { node, effects } = moment;
@@ -98,13 +101,19 @@ export function wordAction(voice: Voice, moment: Moment, was: World): Wording {
     return { kind: 'protocol', name, text: joinSentences([text, ...reactionIn(voice, node, moment, was)]) };
   const title = strings.noteTitle(explained.title);
   const details = explained.text === '' ? {} : { details: [explained.text] };
-  return { kind: 'protocol', name, text: joinSentences([text, title]), ...details };
+  const isIgnored = moment.packet !== null && explained.text !== '' && keepsState(node, moment, was);
+  const told =
+    isAwaited && isIgnored ? reasonSentence(voice, note!.note, node, note!.with) : joinSentences([text, title]);
+  return { kind: 'protocol', name, text: told, ...details };
 }
+
+const keepsState = (node: NodeId, { world }: Moment, was: World): boolean =>
+  canonical(world.nodes[node]!.state) === canonical(was.nodes[node]!.state);
 
 function reactionIn(voice: Voice, node: NodeId, moment: Moment, was: World): readonly string[] {
   const { strings } = voice;
   const sends = tellSends(voice, moment.effects);
   if (sends.length > 0) return sends;
-  const isSame = canonical(moment.world.nodes[node]!.state) === canonical(was.nodes[node]!.state);
+  const isSame = keepsState(node, moment, was);
   return [isSame && moment.effects.length === 0 ? strings.actions.noEffect : strings.actions.sendsNothing];
 }

@@ -20,6 +20,8 @@ export interface Beat extends ChosenLine {
   readonly scene: Scene;
   /** It is a main event or fails a check, so its sentence is never left out. */
   readonly isDecisive?: true;
+  /** What the server did in another of its roles in the same event. */
+  readonly otherRole?: Beat;
 }
 
 /** The clients' operations in progress. It is replaced instead of changed, because scenes refer to it. */
@@ -35,6 +37,9 @@ export interface Recorded {
   readonly history: History;
   readonly checkState: CheckState;
 }
+
+/** How the user's actions bear on an event. */
+export type Attention = Pick<Scene, 'isAwaited' | 'missed'>;
 
 export const RANK: { readonly [weight in Weight]: number } = { detail: 1, step: 2, result: 3 };
 
@@ -52,9 +57,10 @@ export function beatOf(
   was: World,
   pending: Pending,
   { history, checkState }: Recorded,
+  attention: Attention,
 ): Beat | null {
-  const { roundTable, plugin, language } = voice;
-  const { effects, packet, world } = moment;
+  const { roundTable } = voice;
+  const { effects, world } = moment;
   if (roundTable !== null && !effects.some(({ type }) => type === 'note' || type === 'reply')) return null;
   const node = moment.node!;
   const scene: Scene = {
@@ -65,14 +71,21 @@ export function beatOf(
     node,
     state: world.nodes[node]!.state ?? was.nodes[node]!.state,
     observed: checkState.observed,
+    ...attention,
     also: (note) => effects.flatMap((one) => (one.type === 'note' && one.note === note ? [one.with] : []))[0],
     commandOf: (id) => pending.findLast(({ op, client }) => op === id || client === id)?.command ?? null,
   };
-  const chosen =
-    replyIn(voice, scene, history) ??
-    (roundTable === null ? fallbackLine(voice, scene) : listedLine(voice, roundTable, scene));
-  if (chosen === null) return null;
-  const { note, params, line } = chosen;
+  const only = replyIn(voice, scene, history) ?? (roundTable === null ? fallbackLine(voice, scene) : null);
+  if (only !== null || roundTable === null) return only && toBeat(voice, only, scene);
+  const [main, ...others] = listedLines(voice, roundTable, scene);
+  if (main === undefined) return null;
+  const other = others.find(({ line }) => line.isSeparateRole);
+  return { ...toBeat(voice, main, scene), ...(other && { otherRole: toBeat(voice, other, scene) }) };
+}
+
+function toBeat({ plugin, language }: Voice, { note, params, line }: ChosenLine, scene: Scene): Beat {
+  const { node, world } = scene;
+  const { packet } = scene.moment;
   const kind = packet === null || packet.reset === true ? null : viewOf(plugin, language).message(packet.message).kind;
   const isResponse = line.weight === 'detail' && (kind === 'request' || kind === 'heartbeat' || kind === 'snapshot');
   const key = `${note} ${JSON.stringify(line.same === undefined ? params : line.same(params, scene))}`;
@@ -95,16 +108,16 @@ function replyIn(voice: Voice, scene: Scene, history: History): ChosenLine | nul
   return null;
 }
 
-function listedLine(voice: Voice, roundTable: RoundTable, scene: Scene): ChosenLine | null {
-  let best: ChosenLine | null = null;
+/** The lines for an event's notes, with the heaviest first. */
+function listedLines(voice: Voice, roundTable: RoundTable, scene: Scene): readonly ChosenLine[] {
+  const lines: ChosenLine[] = [];
   for (const effect of scene.moment.effects) {
     if (effect.type !== 'note') continue;
     const { note, with: params } = effect;
     const line = lineOf(voice, roundTable, note, params, scene);
-    if (line === null || (best !== null && RANK[line.weight] <= RANK[best.line.weight])) continue;
-    if (line.skip?.(params, scene) !== true) best = { note, params, line };
+    if (line !== null && line.skip?.(params, scene) !== true) lines.push({ note, params, line });
   }
-  return best;
+  return lines.toSorted((a, b) => RANK[b.line.weight] - RANK[a.line.weight]);
 }
 
 function lineOf(voice: Voice, roundTable: RoundTable, note: string, params: Params, scene: Scene): Line | null {

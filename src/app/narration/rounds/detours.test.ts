@@ -112,7 +112,9 @@ describe('an action', () => {
     await act(lab, 'fire n3 election', 'hold n3>n1#1', 'fire n3 election');
     await goTo(lab, 100);
     await act(lab, `${verb} n3>n1#1`);
-    expect(await textsOf(lab, 150)).toContain('n1 receives RequestVote from n3. n1 refuses to vote for n3: old term.');
+    expect(await textsOf(lab, 150)).toContain(
+      'n1 refuses to vote for n3: old term. n3 asks for a vote in term 1, but n1 is already in term 2.',
+    );
   });
 
   test.each([

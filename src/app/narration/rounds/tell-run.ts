@@ -5,7 +5,7 @@ import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';
 import type { Conclusion } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Ending, Round } from '#model/story.ts';
+import type { Ending, Round, TurningPoint, WithoutRule } from '#model/story.ts';
 import type { Trace } from '#model/trace.ts';
 import { loadConclusions } from './conclusion/conclude.ts';
 import { Reading } from './reading.ts';
@@ -13,7 +13,7 @@ import { loadVoice } from './voice.ts';
 
 export interface ToldRun {
   readonly rounds: readonly Round[];
-  readonly ending: Conclusion;
+  readonly ending: Conclusion & { readonly turningPoint?: TurningPoint; readonly withoutRule?: WithoutRule };
 }
 
 export async function tellRun(plugin: ProtocolPlugin, trace: Trace, language: Language): Promise<ToldRun> {

@@ -23,6 +23,12 @@ export function transcriptOf({ rounds, ending }: ToldRun, language: Language): s
       ...(outlook === undefined ? [] : [`${indent}=> ${outlook}`]),
     ];
   });
-  const conclusion = [`${ending.name} | ${ending.text}`, ...ending.facts.map(({ text }) => `=> ${text}`)];
+  const { turningPoint, withoutRule } = ending;
+  const facts = [
+    ...(turningPoint ? [`${strings.inRound(turningPoint.round)} ${turningPoint.text}`] : []),
+    ...ending.facts.map(({ text }) => text),
+    ...(withoutRule ? [strings.withoutRule(withoutRule.title, withoutRule.text)] : []),
+  ];
+  const conclusion = [`${ending.name} | ${ending.text}`, ...facts.map((text) => `=> ${text}`)];
   return [...lines, ...conclusion.map((line) => indent + line)].map((line) => `${line}\n`).join('');
 }

@@ -4,11 +4,11 @@ import { yieldToEventLoop } from '#hosts/event-loop.ts';
 const SLICE_MS = 12;
 
 /** Keeps the page responsive during long asynchronous work. Call and await the returned function after each step. */
-export function slices(): () => Promise<void> {
-  let deadline = performance.now() + SLICE_MS;
+export function slices(sliceMs: number = SLICE_MS): () => Promise<void> {
+  let deadline = performance.now() + sliceMs;
   return async () => {
     if (performance.now() < deadline) return;
     await yieldToEventLoop();
-    deadline = performance.now() + SLICE_MS;
+    deadline = performance.now() + sliceMs;
   };
 }

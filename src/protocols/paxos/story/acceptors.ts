@@ -12,6 +12,7 @@ const isOwn = ({ from }: { readonly from: string }, { node }: PaxosScene): boole
 
 const response = {
   weight: 'detail',
+  isSeparateRole: true,
   skip: isOwn,
   same: ({ ballot }: { readonly ballot: number }) => ballot,
 } as const;
@@ -21,12 +22,13 @@ export function promiseLines(strings: PaxosStoryStrings): PaxosLines {
   const promise: Line<NoteParams['promise-repeated'], PaxosScene> = {
     ...response,
     name: names.promise,
-    say: ({ ballot }, { nodes, all }) =>
-      strings.promises(
-        nodes,
-        ballot,
-        all.flatMap(({ by, vBal, vVal }) => (vVal === null ? [] : [{ by, ballot: vBal, value: vVal }])),
-      ),
+    say({ ballot }, group) {
+      const votes = group.all.flatMap(({ by, vBal, vVal }) =>
+        vVal === null ? [] : [{ by, ballot: vBal, value: vVal }],
+      );
+      const tell = group.also('promise-repeated') === undefined ? strings.promises : strings.repeatsPromise;
+      return tell(group.nodes, ballot, votes);
+    },
     why: () => strings.whyPromises,
     quorum({ ballot }, group) {
       const bound = group.state.roles.acceptors.filter((node) => recordOf(group.world, node).promised === ballot);

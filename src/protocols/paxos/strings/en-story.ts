@@ -77,6 +77,8 @@ const en = {
   whyBallot: WHY_BALLOT,
   promises: (nodes: Nodes, number: Ballot, votes: readonly Report[]) =>
     `${does(nodes, 'promises', 'promise')} to reject ballots below ${ballotLabel(number)}${reports(nodes, votes)}.`,
+  repeatsPromise: (nodes: Nodes, number: Ballot, votes: readonly Report[]) =>
+    `Asked again, ${does(nodes, 'repeats its', 'repeat their')} promise for ${ballot(number)}${reports(nodes, votes)}.`,
   whyPromises: 'A promise reports the acceptor’s latest vote, so that the proposer finds any value that may be chosen.',
   /** `promised` is null if they have promised different ballots. */
   refusesPrepare: (nodes: Nodes, number: Ballot, promised: Ballot | null, responds: boolean) =>

@@ -3,7 +3,7 @@ import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import type { Line } from '#model/story.ts';
-import { entryAt, entryText, lastIndex } from '#protocols/raft/node/log.ts';
+import { entryAt, entryText, lastIndex, termAt } from '#protocols/raft/node/log.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import { numberSetting } from '#protocols/raft/node/settings.ts';
 import type { ServerState } from '#protocols/raft/node/state.ts';
@@ -20,7 +20,52 @@ function describe({ log }: ServerState, index: number): Described | null {
     : { entry, command: entry.kind === 'command' && !isPlaceholder(entry) ? entryText(entry) : null };
 }
 
-/** Resent entries that the follower already has are not narrated. */
+/** Entries that the follower already has are narrated only if the user is waiting for their message. */
+function repeatedLine(
+  strings: RaftStoryStrings,
+  { isAwaited, moment, state }: RaftScene,
+): Line<unknown, RaftScene> | null {
+  const { message, from: leader } = moment.packet!;
+  if (!isAwaited || message.type !== 'AppendEntries') return null;
+  const { index, term } = message.entries.at(-1)!;
+  // With a rule off, the follower may have kept a different entry at that index.
+  if (termAt(state.log, index) !== term) return null;
+  return {
+    name: strings.names.appendReply,
+    weight: 'detail',
+    same: (_, { world }) => world.seq,
+    say: (_, { node }) =>
+      strings.alreadyHas(node, leader, message.prevLogIndex + 1, index, describe(state, index), lastIndex(state.log)),
+  };
+}
+
+/** Resending is routine, unless it makes up for a message that the user dropped or held. */
+function resendLine(strings: RaftStoryStrings, { moment, missed }: RaftScene): Line<unknown, RaftScene> | null {
+  const followers = moment.effects
+    .flatMap((one) => (one.type === 'note' && one.note === 'sends-again' ? [one.with['follower'] as NodeId] : []))
+    .filter((follower) => missed.some(({ from, to }) => from === follower || to === follower));
+  if (followers.length === 0) return null;
+  return {
+    name: strings.names.retry,
+    weight: 'step',
+    retry: true,
+    isAlwaysTold: true,
+    say: (_, { node }) => strings.resends(node, followers),
+  };
+}
+
+/** A leader that is probing resends without a note, so that retry can only be told when entry `index` arrives. */
+function isResent(index: number, { missed, moment: { packet } }: RaftScene): boolean {
+  return missed.some(
+    ({ from, seq, message }) =>
+      from === packet!.from &&
+      seq < packet!.seq &&
+      message !== packet!.message &&
+      message.type === 'AppendEntries' &&
+      message.entries.some((entry) => entry.index === index),
+  );
+}
+
 function acceptedLine(
   strings: RaftStoryStrings,
   { from: leader, entries }: NoteParams['append-accepted'],
@@ -29,7 +74,8 @@ function acceptedLine(
   const { names } = strings;
   const { state, was, node } = scene;
   const [before, last] = [lastIndex(was.nodes[node]!.state!.log), lastIndex(state.log)];
-  if (last === before || scene.also('log-truncated') !== undefined) return null;
+  if (scene.also('log-truncated') !== undefined) return null;
+  if (last === before) return repeatedLine(strings, scene);
   const same = () => [leader, state.currentTerm, before, last];
   if (last < before)
     return {
@@ -37,6 +83,13 @@ function acceptedLine(
       weight: 'step',
       same,
       say: (_, { nodes }) => strings.cutsAfterMessage(nodes, leader, last + 1, before, discardedWrites(scene)),
+    };
+  if (isResent(before + 1, scene))
+    return {
+      name: names.retry,
+      weight: 'step',
+      same: () => [...same(), 'resent'],
+      say: (_, { nodes }) => strings.storesResent(nodes, leader, before + 1, last, describe(state, last)),
     };
   return {
     name: entries > 1 ? names.catchUp : names.appendReply,
@@ -85,6 +138,7 @@ export function appendLines(strings: RaftStoryStrings): RaftLines {
   return {
     ...requestLines(strings),
     'append-accepted': (params, scene) => acceptedLine(strings, params, scene),
+    'sends-again': (_, scene) => resendLine(strings, scene),
     'answered-before-sync': {
       name: names.appendReply,
       weight: 'step',

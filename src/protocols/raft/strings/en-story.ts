@@ -56,6 +56,7 @@ const en = {
   heartbeats: 'Each heartbeat resets a follower’s election timer.',
   names: {
     refused: 'Request refused',
+    retry: 'Retry',
     preVote: 'PreVote',
     preVoteReply: 'PreVote reply',
     requestVote: 'RequestVote',
@@ -159,6 +160,13 @@ const en = {
     `${node} appends ${writeList(all.map(content))} to its log as ${entries(all[0]!.entry.index, all.at(-1)!.entry.index)}${hasFollowers ? ' and sends them to its followers' : ''}.`,
   stores: (nodes: Nodes, leader: NodeId, from: number, to: number, last: Described | null) =>
     `${does(nodes, 'stores', 'store')} ${range(from, to, last)} from ${leader}.`,
+  storesResent: (nodes: Nodes, leader: NodeId, from: number, to: number, last: Described | null) =>
+    `${leader} has sent AppendEntries again, and this time ${does(nodes, 'stores', 'store')} ${range(from, to, last)}.`,
+  /** `end` is the last index of the follower's log. */
+  alreadyHas: (node: NodeId, leader: NodeId, from: number, to: number, last: Described | null, end: number) =>
+    `${node} already has ${range(from, to, last)} from ${leader}${end > to ? `. Nothing conflicts, so it keeps ${entries(to + 1, end)}` : ', so its log stays the same'}.`,
+  resends: (node: NodeId, followers: Nodes) =>
+    `${node} has no acknowledgement from ${nodeList(followers, 'or')}, so it sends AppendEntries again.`,
   lacks: (nodes: Nodes, leader: NodeId, index: number) =>
     `${does(nodes, 'lacks', 'lack')} entry ${index}, so ${leader} must go further back in its log.`,
   differs: (nodes: Nodes, leader: NodeId, index: number) =>

@@ -64,6 +64,8 @@ export const table = translate<typeof paxosStoryStrings>('paxosStory', {
   whyBallot: WHY_BALLOT,
   promises: (nodes, number, votes) =>
     zh`${nodeList(nodes)} 承诺拒绝小于 ${ballotLabel(number)} 的编号${reports(nodes, votes)}。`,
+  repeatsPromise: (nodes, number, votes) =>
+    zh`${nodeList(nodes)} 再次收到请求，重申对${ballot(number)} 的承诺${reports(nodes, votes)}。`,
   whyPromises: 'Acceptor 承诺时会报告最近一次的投票，这样 Proposer 就不会漏掉可能已被选定的值。',
   refusesPrepare: (nodes, number, promised, responds) =>
     zh`${nodeList(nodes)} 已承诺 ${higherBallot(promised)}，因此${responds ? '拒绝' : '忽略'}${ballot(number)}。`,

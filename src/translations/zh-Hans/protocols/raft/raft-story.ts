@@ -48,6 +48,7 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
   heartbeats: '每次心跳都会重置 Follower 的选举计时器。',
   names: {
     refused: '请求被拒绝',
+    retry: '重试',
     preVote: 'PreVote',
     preVoteReply: 'PreVote 响应',
     requestVote: 'RequestVote',
@@ -126,6 +127,11 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
   appendsAll: (node, all, hasFollowers) =>
     zh`${node} 把 ${writeList(all.map(content))} 追加到日志，记为${entries(all[0]!.entry.index, all.at(-1)!.entry.index)}${hasFollowers ? '，并发给各 Follower' : ''}。`,
   stores: (nodes, leader, from, to, last) => zh`${nodeList(nodes)} 保存了 ${leader} 发来的${range(from, to, last)}。`,
+  storesResent: (nodes, leader, from, to, last) =>
+    zh`${leader} 重发了 AppendEntries，这次 ${nodeList(nodes)} 保存了${range(from, to, last)}。`,
+  alreadyHas: (node, leader, from, to, last, end) =>
+    zh`${node} 已有 ${leader} 发来的${range(from, to, last)}${end > to ? `。没有冲突，所以它保留${range(to + 1, end, null)}` : '，所以日志保持不变'}。`,
+  resends: (node, followers) => zh`${node} 没有收到 ${nodeList(followers)} 的确认，于是重发 AppendEntries。`,
   lacks: (nodes, leader, index) => zh`${nodeList(nodes)} 缺少条目 ${index}，${leader} 只好从日志中更早的位置开始发送。`,
   differs: (nodes, leader, index) =>
     zh`双方的日志在条目 ${index} 处不一致，${nodeList(nodes)} 拒绝了 ${leader} 的 AppendEntries。`,

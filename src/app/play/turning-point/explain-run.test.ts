@@ -1,0 +1,139 @@
+/**
+ * What the rounds and the conclusion tell about the faults that a user makes in a subject's first story.
+ *
+ * @module-tag slow
+ */
+import { describe, expect, test } from 'vitest';
+import type { ToldRun } from '#app/narration/rounds/tell-run.ts';
+import { transcriptOf } from '#app/narration/rounds/transcript.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import { nextRound } from '#app/play/stepping/step-round.ts';
+import { momentOf } from '#app/state.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { openingScenario } from '#model/scenario-preset.ts';
+import { parse } from '#model/text.ts';
+import paxos from '#protocols/paxos/index.ts';
+import raft from '#protocols/raft/index.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
+import { idleLab } from '#testing/idle-lab.ts';
+import { explainRun } from './explain-run.ts';
+
+const ALL_ROUNDS = 40;
+
+/** A number is that many presses of Next round. In an action, `n1>n2` is the held or else the latest message on that link. */
+async function explain(plugin: ProtocolPlugin, ...steps: readonly (number | string)[]): Promise<ToldRun> {
+  const lab = await idleLab(plugin, openingScenario(plugin).scenario);
+  const controller = controllerOf(lab);
+  const messageOn = (link: string): string => {
+    const packets = momentOf(lab.store.getState()).world.packets.filter(({ from, to }) => `${from}>${to}` === link);
+    return (packets.find(({ held }) => held) ?? packets.at(-1)!).id;
+  };
+  for (const step of [...steps, ALL_ROUNDS]) {
+    if (typeof step === 'string') expect(await lab.choose(parse(step.replace(/n\d>n\d$/, messageOn)))).toBe(true);
+    else
+      for (let left = step; left > 0 && !controller.isConcluded; left--)
+        await nextRound(controller, { isAnimated: false });
+  }
+  const trace = lab.trace();
+  lab.dispose();
+  return explainRun(plugin, trace, 'en');
+}
+
+const textsOf = ({ rounds }: ToldRun): readonly string[] => rounds.map(({ text }) => text);
+
+describe('the turning point', () => {
+  test('is printed as the first fact, and its rule as the last', async () => {
+    const told = await explain(raft, 6, 'drop n3>n1#7', 2, 'drop n3>n2', 'crash n3', 'fire n1 election');
+    const { round, text } = told.ending.turningPoint!;
+    expect(text).toBe('n2 refuses to vote for n1, whose log is less up to date.');
+    expect(told.rounds[round - 1]!.text).toContain(text);
+    const [, first, ...others] = transcriptOf(told, 'en')
+      .split('Conclusion |')[1]!
+      .trim()
+      .split(/\n +=> /);
+    expect(first).toBe(`Round ${round}: ${text}`);
+    expect(others.at(-1)).toMatch(/^Without the rule “Only up-to-date candidates”: The committed write x = 1 was lost/);
+  });
+
+  test('follows the latest action', async () => {
+    const { ending } = await explain(raft, ALL_ROUNDS, 'partition n1 | n2,n3,c1', ALL_ROUNDS, 'heal');
+    expect(ending.turningPoint?.text).toMatch(/^n3 hears of term \d+ from n1 and stops being the leader/);
+    expect(ending.withoutRule).toBeUndefined();
+  });
+
+  test('can be a step that the undisturbed run took only before the fault', async () => {
+    const { ending } = await explain(raft, ALL_ROUNDS, 'crash n3');
+    expect(ending.turningPoint?.text).toContain('becomes a candidate for term 2');
+  });
+
+  test('can be a step that no round tells', async () => {
+    const { ending } = await explain(raft, ALL_ROUNDS, 'crash n1', 'request c1>n3 put x 2', ALL_ROUNDS, 'restart n1');
+    expect(ending.turningPoint?.text).toBe('n3 resends entries to n1.');
+  });
+
+  test('is absent without a fault, and if the servers are blocked', async () => {
+    expect((await explain(twoPhase, ALL_ROUNDS, 'request c1>n1 put x 4')).ending.turningPoint).toBeUndefined();
+    const { ending } = await explain(twoPhase, 4, 'crash n1');
+    expect([ending.rank, ending.turningPoint]).toEqual(['blocked', undefined]);
+  });
+
+  test.each([
+    [[5, 'drop n1>n3', 'crash n1'], 'may not decide alone', 'no-unilateral-abort-after-yes'],
+    [[2, 'crash n3', 'restart n3'], 'has no record of the transaction', 'late-prepare-refused'],
+    [[4, 'drop n2>n1'], 'may not decide alone', undefined],
+  ])('has a rule unless the transaction aborts either way: %j', async (steps, text, rule) => {
+    const { ending } = await explain(twoPhase, ...steps);
+    expect(ending.turningPoint?.text).toContain(text);
+    expect(ending.withoutRule?.rule).toBe(rule);
+  });
+});
+
+describe('a late message', () => {
+  test('leaves a Raft follower’s later entries alone', async () => {
+    const { ending } = await explain(
+      raft,
+      6,
+      'hold n3>n1#7',
+      ALL_ROUNDS,
+      'request c1>n3 put x 2',
+      ALL_ROUNDS,
+      'deliver n3>n1',
+    );
+    expect(ending.turningPoint?.text).toBe(
+      'n1 already has entry 2 (x = 1) from n3. Nothing conflicts, so it keeps entry 3.',
+    );
+    expect(ending.withoutRule?.rule).toBe('keep-matching-suffix');
+  });
+
+  test('makes an acceptor repeat its promise', async () => {
+    const { ending } = await explain(paxos, 1, 'duplicate n1>n2');
+    expect(ending.turningPoint?.text).toContain('n2 repeats its promise for ballot 1:n1');
+  });
+
+  test('is ignored for a stated reason', async () => {
+    const { ending } = await explain(twoPhase, 5, 'hold n1>n2', ALL_ROUNDS, 'release n1>n2');
+    expect(ending.turningPoint?.text).toMatch(/^n2 ignores a decision.* c1’s transaction, but it is already committed/);
+  });
+});
+
+describe('the rounds', () => {
+  test.each([
+    [6, 'drop', 'n3 has no acknowledgement from n1 or n2, so it sends AppendEntries again.'],
+    [6, 'hold', 'n3 has no acknowledgement from n1 or n2, so it sends AppendEntries again.'],
+    [3, 'drop', 'n3 has sent AppendEntries again, and this time n1 and n2 store entries 1 and 2.'],
+  ])('tell one retry after round %i and a %s', async (presses, verb, retry) => {
+    const told = await explain(raft, presses, `${verb} n3>n1`, `${verb} n3>n2`);
+    expect(textsOf(told).filter((text) => text.includes('AppendEntries again'))).toEqual([retry]);
+  });
+
+  test('leave out further retries', async () => {
+    const told = await explain(raft, 6, 'drop n3>n1#7', 'crash n1');
+    expect(textsOf(told).filter((text) => text.includes('AppendEntries again'))).toHaveLength(1);
+  });
+
+  test('tell both the vote and the abandoned ballot of a server with two roles', async () => {
+    const drops = ['n2', 'n3', 'n4', 'n5'].map((node) => `drop n1>${node}`);
+    const told = await explain(paxos, 3, ...drops, 'client c2 at n3', 'request c2>n3 propose cake', 1, 'drop n3>n1');
+    expect(textsOf(told).find((text) => text.includes('abandons 1:n1'))).toMatch(/n1[^.]* accepts? cake/);
+  });
+});

@@ -1,0 +1,23 @@
+/** Tells a saved run together with its turning point, for the command line and the library. */
+import { replayToBranch, tellBranch, type ToldRun } from '#app/narration/rounds/tell-run.ts';
+import { loadVoice } from '#app/narration/rounds/voice.ts';
+import { cutAfter } from '#app/run/branch.ts';
+import type { Language } from '#model/language.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Trace } from '#model/trace.ts';
+import { findProtectingRule } from './find-rule.ts';
+import { findTurningPoint, mayHaveTurningPoint } from './find-step.ts';
+import type { Pause } from './replay.ts';
+
+const noPause: Pause = () => Promise.resolve();
+
+export async function explainRun(plugin: ProtocolPlugin, trace: Trace, language: Language): Promise<ToldRun> {
+  const branch = replayToBranch(plugin, trace);
+  const { rounds, ending } = await tellBranch(branch, language);
+  if (!mayHaveTurningPoint(branch, ending)) return { rounds, ending };
+  const run = cutAfter(branch, ending.event);
+  const point = await findTurningPoint(await loadVoice(run.plugin, run.scenario, language), run, rounds, noPause);
+  if (point === null) return { rounds, ending };
+  const withoutRule = await findProtectingRule(run, ending, point.event, language, noPause);
+  return { rounds, ending: { ...ending, turningPoint: point, ...(withoutRule && { withoutRule }) } };
+}
