@@ -14,14 +14,12 @@ function row(node: string, labels: readonly string[], committed: number): LogRow
 }
 
 test.each([
-  ['n3 appends x = 1 and sends it to n1.', ['n3 x = 1 appended']],
-  ['n3 追加 x = 1，并发给 n1。', ['n3 x = 1 appended']],
-  ['n1 learns that entry 1 is committed.', ['n1 no-op committed']],
-  ['c1 sends x = 12 to n10.', []],
-])('“%s” emphasises %j', (sentence, expected) => {
-  const before = [row('n1', ['no-op'], 0), row('n3', ['no-op'], 1)];
-  const rows = [row('n1', ['no-op'], 1), row('n3', ['no-op', 'x = 1'], 1)];
-  expect([...emphasise(rows, before, [1, 2, 3], sentence)].map(([{ text }, how]) => `${text} ${how}`)).toEqual(
-    expected,
-  );
+  [['n3'], ['n3 x = 1 appended']],
+  [['n1'], ['n1 no-op committed']],
+  [['n2'], ['n2 x = 1 appended']],
+  [['c1'], []],
+])('a round about %j emphasises %j', (actors, expected) => {
+  const before = [row('n1', ['no-op'], 0), row('n2', ['no-op'], 0), row('n3', ['no-op'], 1)];
+  const rows = [row('n1', ['no-op'], 1), row('n2', ['no-op', 'x = 1'], 1), row('n3', ['no-op', 'x = 1'], 1)];
+  expect([...emphasise(rows, before, [1, 2, 3], actors)].map(([{ text }, how]) => `${text} ${how}`)).toEqual(expected);
 });
