@@ -5,9 +5,16 @@ import type { Language } from '#model/language.ts';
 import { isOwnName } from '#model/own-name.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { StageView } from '#model/stage-view.ts';
-import { rewriteNotation, showValues, showValuesAmongIds } from '#model/workload-values.ts';
+import {
+  CLIENT_AND_NUMBER,
+  rewriteNotation,
+  showValues,
+  showValuesAmongIds,
+  WORD_END,
+  WORD_START,
+} from '#model/workload-values.ts';
 
-const OPERATION_ID = /\b(c\d)\.(\d+)(?![\w/])/g;
+const OPERATION_ID = new RegExp(WORD_START + CLIENT_AND_NUMBER + WORD_END, 'g');
 
 /** The texts of users' own protocols and programs are shown as they were written. */
 export function isBuiltIn({ protocol }: ProtocolPlugin): boolean {

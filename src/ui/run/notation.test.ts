@@ -15,3 +15,8 @@ test.each([
 test('every put in a field is shown as an assignment', () => {
   expect(valueInPageNotation('2:1 put x 1; put y 2, get x')).toBe('2:1 x = 1; y = 2, get x');
 });
+
+test.each(['a←b', 'put', 're-put'])('the typed value %s is unchanged in a field', (value) => {
+  for (const write of [`x←${value}`, `x = ${value}`, `put x ${value}`])
+    expect(valueInPageNotation(`${write} · 1.2 y ← 2`)).toBe(`x = ${value} · 1.2 y = 2`);
+});

@@ -4,13 +4,17 @@
  */
 import { withAssignments } from '#model/strings/en-phrases.ts';
 
+/** An arrow or a `put` that is part of an assigned value was typed by the user, and does not match. */
+const ARROW = /(?<=[\p{L}\d]) ?(?=←)(?<!(?:[=←] ?|\bput \S+ )[^\s,;]+)← ?(?=\S)/gu;
+const PUT = /\bput (?<!= ?[^\s,;]*put )([^\s,;=]+) ([^\s,;]+)/g;
+
 export function inPageNotation(text: string): string {
   return withAssignments(text)
-    .replaceAll(/(?<=[\p{L}\d]) ?← ?(?=\S)/gu, ' = ')
+    .replaceAll(ARROW, ' = ')
     .replace(/(?<=^\d+: )∅$/, 'no-op');
 }
 
-/** The same for a field or a label. It is not a sentence, so `put` is always the command. */
+/** The same for a field or a label. It is not a sentence, so `put` is not an ordinary verb. */
 export function valueInPageNotation(text: string): string {
-  return inPageNotation(text).replaceAll(/\bput ([^\s,;]+) (?=[^\s,;])/g, '$1 = ');
+  return inPageNotation(text).replaceAll(PUT, '$1 = $2');
 }

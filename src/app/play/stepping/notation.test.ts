@@ -8,6 +8,7 @@ import { readableStage } from '#app/plugins/notation.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { mainPanelOf } from '#model/main-panel.ts';
+import { parsePlan } from '#model/text.ts';
 import { showValuesAmongIds } from '#model/workload-values.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
@@ -76,6 +77,29 @@ test('a workload’s value has one form on screen, and is unchanged in the data'
 });
 
 test.for([
+  ['raft', 'put x'],
+  ['paxos', 'propose'],
+  ['ring', 'put x'],
+  ['two-phase', 'put x'],
+  ['multi-primary', 'put x'],
+] as const)(
+  '%s shows typed values that resemble its own notation unchanged',
+  { tags: 'slow' },
+  async ([name, write]) => {
+    const plugin = await plugins.find((one) => one.name === name)!.load();
+    for (const value of ['c5.2xlarge', 'c1.1-beta', 'db.c1.1', 'c1.01']) {
+      const plan = parsePlan(`1s request c1 ${write} ${value}`);
+      const shown = await shownIn(playedBranch(plugin, plugin.scenarios[0]!.id, { plan, until: 2_000 }));
+      for (const part of [shown.rounds, shown.panels, shown.stage]) expect(textsIn(part).join()).toContain(value);
+      expect(textsIn(shown).filter((text) => /v\d{3}|(?<!c1\.1)-beta|db\.c1[^.]|(#|request )01/.test(text))).toEqual(
+        [],
+      );
+    }
+  },
+);
+
+test.for([
+  ['x = c1.2/24, y = c1.2.large, z = c1.2:80', 'x = c1.2/24, y = c1.2.large, z = c1.2:80'],
   ['y = 1c1.2c2.114.', 'y = 1v102v2114.'],
   ['“put a c1.3 (c1.4)”', '“put a v103 (c1.4)”'],
   ['“prepare c1.14/g1.9”', '“prepare c1.14/g1.9”'],

@@ -1,6 +1,7 @@
 /** The Redis lock's additions to the lock view: the keys on the master and replicas, and the replication messages. */
 import type { Panel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { showLockValue } from '#model/workload-values.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';
 import { titled } from '#protocols/shared/kit/view/view.ts';
 import { serverOf, type LockRecord, type LockWorld } from '#protocols/shared/locks/verify/records.ts';
@@ -85,7 +86,7 @@ function serverRow(world: LockWorld<RedisLockTypes>, node: NodeId, strings: Stri
   if (own === null) return [];
   const master = latestOf(world.nodes[own.master]!);
   const role = strings.roles[world.nodes[node]!.state === null ? 'down' : own.master === node ? 'master' : 'replica'];
-  const keys = Object.entries(own.keys).map(([lock, { value }]) => `${lock} = ${value}`);
+  const keys = Object.entries(own.keys).map(([lock, { value }]) => `${lock} = ${showLockValue(value)}`);
   const missing = master?.stream === own.stream ? Math.max(0, master.offset - own.offset) : null;
   const behind =
     own.master === node

@@ -21,6 +21,7 @@ test.each([
   ['n1 acknowledged “put x 1” (c1.1), but lost it.', 'n1 acknowledged c1’s write x = 1, but lost it.'],
   ['n3 no longer has version c1.1 of x.', 'n3 no longer has the version x = 1.'],
   ['Read c2.1 returned no value.', 'c2’s read of x returned no value.'],
+  ['n2 has c1.1-beta and db.c1.1.', 'n2 has c1.1-beta and db.c1.1.'],
   ['n2 has aborted c1.2.', 'n2 has aborted c1’s transaction.'],
   ['Operation c2.2 succeeded.', 'c2’s “cas x 1 2” succeeded.'],
   ['n3 learns “put x stale” for slot 3.', 'n3 learns “x = stale” for slot 3.'],

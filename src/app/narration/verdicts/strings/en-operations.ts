@@ -2,6 +2,7 @@
 import { defineStrings } from '#model/language.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { commandText, requestText, withAssignments } from '#model/strings/en-phrases.ts';
+import { WORD_END, WORD_START } from '#model/workload-values.ts';
 
 export interface NamedOperation {
   readonly client: NodeId;
@@ -17,7 +18,7 @@ const MENTION = new RegExp(
   [
     String.raw`“[^”]+”(?: \((?<aside>[a-z]+\d+\.\d+)\))?|`,
     String.raw`\b(?<lead>the client sent |version |(?:[Tt]he )?(?:[Rr]equest|[Oo]peration|[Rr]ead|[Ww]rite) )?`,
-    String.raw`(?<!= )(?<id>[a-z]+\d+\.\d+)(?:/\w+(?:\.\d+)?)?(?![\w/]|\.\d)(?: of (?<key>[\w-]+))?(?: \((?:“[^”]*”|(?:put|add|remove|increment|decrement) [^)]*)\))?`,
+    String.raw`(?<!= )${WORD_START}(?<id>[a-z]+\d+\.\d+)(?:/\w+(?:\.\d+)?)?${WORD_END}(?: of (?<key>[\w-]+))?(?: \((?:“[^”]*”|(?:put|add|remove|increment|decrement) [^)]*)\))?`,
   ].join(''),
   'g',
 );
