@@ -1,17 +1,21 @@
 /**
  * In every scenario of every protocol, the outcome is never `holds` once the run has shown a failure. Failures are detected here
- * from the histories, ledgers and notes, without the code that decides the states.
+ * from the histories, ledgers and notes, without the code that decides the states. The conclusion must show the harm too.
  *
  * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
 import type { Branch } from '#app/run/branch.ts';
+import { loadConclusions } from '#app/narration/rounds/conclusion/conclude.ts';
+import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { lostWrites } from '#checks/lost-writes.ts';
+import type { Conclusion } from '#model/conclusion.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { PropertyState } from '#model/property.ts';
 import { plugins } from '#protocols/index.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
+import { hiddenHarms } from '#testing/hidden-harms.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { sample } from '#testing/sample.ts';
 import { RunRecord } from './record.ts';
@@ -37,6 +41,11 @@ const DETECTORS: { readonly [failure: string]: (branch: Branch, seq: number) => 
     if (scenario.protocol === 'sharded' || decisionsIn(moments.slice(seq, seq + 1)).length === 0) return false;
     const shardOf = ({ node }: Branch['moments'][number]) => node && plugin.protocol.shardOf?.(node);
     const inShard = moments.slice(0, seq + 1).filter((moment) => shardOf(moment) === shardOf(moments[seq]!));
+    async function conclusionOf(branch: Branch): Promise<Conclusion> {
+      const conclusions = await loadConclusions(await loadVoice(branch.plugin, branch.scenario, 'en'));
+      return conclusions.at(branch, branch.moments.length - 1, { name: '', text: '' }).conclusion;
+    }
+
     const all = decisionsIn(inShard);
     return (
       new Set(all.map(({ slot, value }) => JSON.stringify([slot, value]))).size >
@@ -75,9 +84,10 @@ describe.each(all.filter(([, { scenarios }]) => scenarios.length > 0))('%s', (su
     groups: ({ violates }) => [violates === null ? 'holds' : 'violated'],
   });
 
-  test.each(presets.map(({ id }) => id))('%s', (id) => {
+  test.each(presets.map(({ id }) => id))('%s', async (id) => {
     const branch = playedBranch(plugin, id);
     expect(unreported(branch)).toEqual([]);
+    expect(hiddenHarms(branch, await conclusionOf(branch))).toEqual([]);
 
     const record = new RunRecord(plugin, branch.scenario);
     for (const moment of branch.moments) record.add(moment);
@@ -109,4 +119,18 @@ test.each([
     })),
   };
   expect(unreported(playedBranch(hiding, id))).toContain(failure);
+});
+
+test.each([
+  ['chubby', 'old-packet', 'a violation'],
+  ['primary-backup', 'replication-lag', 'an excused loss'],
+  ['redis-lock', 'paused-holder', 'two lock holders'],
+  ['row-lock', 'no-expiry', 'a lasting blockage'],
+])('the conclusion of %s/%s shows %s, and is caught if that moves out of sight', async (protocol, id, harm) => {
+  const branch = playedBranch(all.find(([name]) => name === protocol)![1], id);
+  const conclusion = await conclusionOf(branch);
+  expect(hiddenHarms(branch, conclusion)).toEqual([]);
+  const calm = { rank: 'state', text: 'n1 is running.' } as const;
+  const facts = [calm, calm, conclusion, ...conclusion.facts];
+  expect(hiddenHarms(branch, { ...conclusion, ...calm, facts })).toContain(harm);
 });

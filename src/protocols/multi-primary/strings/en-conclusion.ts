@@ -3,6 +3,7 @@ import { joinList } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { does, nodeList, shortList, writesDo } from '#model/strings/en-phrases.ts';
 import { defineStrings } from '#model/language.ts';
+import { withCause, type Explained } from '#model/wording.ts';
 import type { Loss } from '#protocols/multi-primary/verify/updates.ts';
 
 type Nodes = readonly NodeId[];
@@ -34,15 +35,21 @@ export const conflictStrings = defineStrings('multi-primary-conclusion', {
   behind: (nodes: Nodes, keys: readonly string[]) =>
     `${does(nodes, 'is', 'are')} missing updates of ${shortList(keys)}.`,
   lost: (write: string, node: NodeId, loss: Loss | null) =>
-    `The acknowledged write ${write} was lost, because ${whyLost(node, loss)}.`,
-  conflict(key: string, copies: readonly { readonly node: NodeId; readonly value: Value }[], isFinal: boolean) {
+    withCause(`The acknowledged write ${write} was lost`, `, because ${whyLost(node, loss)}.`),
+  conflict(
+    key: string,
+    copies: readonly { readonly node: NodeId; readonly value: Value }[],
+    isFinal: boolean,
+  ): Explained {
     const values = joinList(copies.map(({ node, value }) => `${node} has ${copy(key, value)}`));
-    return isFinal ? `${values}, although both received the same writes.` : `Concurrent writes conflict: ${values}.`;
+    return isFinal
+      ? withCause(values, ', although both received the same writes.')
+      : { text: `Concurrent writes conflict: ${values}.` };
   },
   siblings: (key: string, values: readonly string[]) =>
     `Concurrent writes conflict, so ${key} keeps ${shortList(values)} as siblings.`,
   overdrawn: (key: string, total: number) =>
-    `The counter ${key} falls to ${total}, because each server checked only its own copy.`,
+    withCause(`The counter ${key} falls to ${total}`, ', because each server checked only its own copy.'),
   stale: (client: NodeId, node: NodeId, key: string, value: Value) =>
     `${client} ${value === null ? `found no value for ${key}` : `read the stale ${key} = ${value}`}, because ${node} had missed an acknowledged write.`,
   stored: (writes: Writes, nodes: Nodes) =>

@@ -1,6 +1,8 @@
 /** What the latest recovery restored and lost, from the same figures as the picture. */
-import { defineConcluder, ranked, type Concluder, type Statement } from '#model/conclusion.ts';
+import { defineConcluder, ranked, type Concluder, type EndOfRun, type Statement } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
+import { isLinkOpen } from '#model/reach.ts';
+import { archiveOf } from '#protocols/recovery/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
 import { recoveryStrings } from '#protocols/recovery/strings/en.ts';
 import type { ViewStrings } from '#protocols/recovery/strings/en-view.ts';
@@ -14,12 +16,12 @@ export function recoveryConcluder(language: Language): Concluder {
   const { view } = recoveryStrings[language];
   const strings = view.conclusion;
   return defineConcluder<State, Message, Durable, Observed>({
-    summarise({ observed, world, operations, lastRequest }) {
+    summarise(end) {
+      const { observed, operations, lastRequest } = end;
       const { attempts, primary, downSince, mistakeAt } = observed;
       const latest = attempts.at(-1);
       const lost = lostWrites(observed);
       const isLossTold = lost.length <= (latest?.opened?.lost.length ?? 0);
-      const { hasBackup, writes, newTimeline } = exposedWrites(observed, world);
       const succeeded = operations.filter((one) => one !== lastRequest && one.returned?.outcome === 'ok');
       const troubles = [
         ...(downSince === null ? [] : [strings.down(primary)]),
@@ -30,14 +32,34 @@ export function recoveryConcluder(language: Language): Concluder {
         ...(latest === undefined ? [] : [tellAttempt(latest, view, troubles.length > 0)]),
         ...ranked('blocked', troubles),
         {
-          rank: 'state',
-          text: view.exposure(hasBackup, writes.length, newTimeline),
+          ...tellArchive(end, view),
           about: [...TOLD_PROPERTIES, ...succeeded.map(({ op }) => op)],
         },
       ];
       return { statements };
     },
   });
+}
+
+/** What the archive has on its disk is of use only if another server can fetch it. */
+function tellArchive(
+  { observed, world, scenario }: EndOfRun<State, Message, Durable, Observed>,
+  view: ViewStrings,
+): Statement {
+  const { hasBackup, writes, newTimeline } = exposedWrites(observed, world);
+  const exposure = view.exposure(hasBackup, writes.length, newTimeline);
+  const archive = archiveOf(scenario);
+  if (archive === null) return { rank: 'state', text: exposure };
+  const { status } = world.nodes[archive]!;
+  const isConnected = scenario.servers.some(
+    (node) => node !== archive && isLinkOpen(world, node, archive) && isLinkOpen(world, archive, node),
+  );
+  if (status === 'up' && isConnected) return { rank: 'state', text: exposure };
+  return {
+    rank: 'blocked',
+    text: view.conclusion.archiveUnavailable(archive, status === 'up' ? 'cut off' : status),
+    ...((!hasBackup || writes.length > 0) && { sequel: exposure }),
+  };
 }
 
 /** A finished recovery gives way to any trouble that has come since. */

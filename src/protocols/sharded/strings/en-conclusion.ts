@@ -2,6 +2,7 @@
 import { capitalise, joinList, plural } from '#base/english.ts';
 import { does, requestText, shortList, writesDo } from '#model/strings/en-phrases.ts';
 import { defineStrings } from '#model/language.ts';
+import { withCause } from '#model/wording.ts';
 import { CONTROLLER } from '#protocols/sharded/node/layout.ts';
 import type { GroupId, ShardId } from '#protocols/sharded/node/state.ts';
 
@@ -45,9 +46,14 @@ export const availabilityStrings = defineStrings('sharded-conclusion', {
     `${does(to, 'is', 'are')} still waiting for ${shardsText(keys, shards)}.`,
   committed: (transaction: string) => `The transaction ${transaction} is committed in every group that it involves.`,
   harms: {
-    ExactlyOnce: (client: string, command: string) => `${client}’s ${requestText(command)} was executed twice.`,
+    ExactlyOnce: (client: string, command: string) => ({
+      text: `${client}’s ${requestText(command)} was executed twice.`,
+    }),
     OwnerExecutes: (client: string, command: string, group: GroupId, shard: ShardId) =>
-      `${group} executed ${client}’s ${requestText(command)}, although it was not serving shard ${shard}.`,
+      withCause(
+        `${group} executed ${client}’s ${requestText(command)}`,
+        `, although it was not serving shard ${shard}.`,
+      ),
   },
   refused: (writes: Keys) => `${writesDo(writes, 'was', 'were')} refused`,
   notExecuted: (writes: Keys) => `${writesDo(writes, 'has', 'have')} not been executed`,

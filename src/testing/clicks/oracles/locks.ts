@@ -102,6 +102,7 @@ const CLAIMS: readonly (readonly [RegExp, (run: Run, ...words: string[]) => bool
     /(c\d) was granted x while (c\d)/,
     ({ worlds }, ...ids) => ids.every((id) => worlds.some((one) => believes(one, id))),
   ],
+  [/(c\d) and (c\d) both thought/, ({ worlds }, ...ids) => worlds.some((one) => ids.every((id) => believes(one, id)))],
   // A key on a minority of Redlock's masters, or on a replica without its master, is not a lock.
   [
     /No client holds x/,

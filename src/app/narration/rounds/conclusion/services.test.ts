@@ -1,5 +1,5 @@
 /**
- * The conclusions of the locks, recovery, the file store, the balancer and the store.
+ * The conclusions of the locks, multi-primary replication, recovery, the file store, the balancer and the store.
  *
  * @module-tag slow
  */
@@ -11,16 +11,30 @@ import chubby from '#protocols/chubby/index.ts';
 import consulLock from '#protocols/consul-lock/index.ts';
 import etcdLock from '#protocols/etcd-lock/index.ts';
 import fileStore from '#protocols/file-store/index.ts';
+import multiPrimary from '#protocols/multi-primary/index.ts';
 import recovery from '#protocols/recovery/index.ts';
 import redisLock from '#protocols/redis-lock/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
 import store from '#protocols/store/index.ts';
+import zookeeperLock from '#protocols/zookeeper-lock/index.ts';
 import { goldenAsync, playVariation } from '#testing/golden-runs.ts';
 import { Future } from '#testing/outlook-check.ts';
 import { sample } from '#testing/sample.ts';
 import { loadConclusions } from './conclude.ts';
 
-const PLUGINS = [balancer, chubby, consulLock, etcdLock, fileStore, recovery, redisLock, rowLock, store];
+const PLUGINS = [
+  balancer,
+  chubby,
+  consulLock,
+  etcdLock,
+  fileStore,
+  multiPrimary,
+  recovery,
+  redisLock,
+  rowLock,
+  store,
+  zookeeperLock,
+];
 
 async function conclude(plugin: ProtocolPlugin, run: string) {
   const branch = playVariation(plugin, run);

@@ -24,6 +24,15 @@ export function silenceOf(end: LockEnding, { client, from, end: ended }: GrantRe
   return obstacleFor(end.service, world, end.observed.cluster, client);
 }
 
+/** The grant whose early end violated the service's guarantee, if any. */
+export function wronglyEnded({ failures, moments, observed }: LockEnding): GrantRecord | undefined {
+  const failure = failures.find(({ name, isViolated }) => name === 'EndsRightly' && isViolated);
+  if (failure === undefined) return undefined;
+  const { client, lock } = failure.params;
+  const { now } = moments[failure.seq!]!.world;
+  return observed.ledger.grants.find((one) => one.client === client && one.lock === lock && one.end?.at === now);
+}
+
 /** How a client lost a grant. Null if it still has it, or released it. */
 export function tellLoss(end: LockEnding, grant: GrantRecord | undefined): string | null {
   if (grant?.end == null || grant.end.why === 'released') return null;
@@ -34,6 +43,7 @@ export function tellLoss(end: LockEnding, grant: GrantRecord | undefined): strin
     end: { why, at },
   } = grant;
   if (why === 'expired' && service.hasLease?.(observed.cluster) === false) return strings.disconnected(client, lock);
+  if (grant === wronglyEnded(end) && why !== 'operator') return strings.lostWrongly(client, lock, why).text;
   const early = observed.unpromised.find(({ property }) => property === 'EndsRightly');
   if (early?.at === at && early.params['client'] === client) return strings.endedEarly(client, lock, early.because);
   return strings.lostLock[why](client, lock, silenceOf(end, grant));

@@ -1,11 +1,12 @@
 /** Who holds each lock at the end of a run, and who only thinks or thought so. */
 import type { Statement } from '#model/conclusion.ts';
-import { conflict } from '#protocols/shared/locks/node/commands.ts';
-import { sureAmong } from '#protocols/shared/locks/verify/beliefs.ts';
+import { isSure, sureAmong } from '#protocols/shared/locks/verify/beliefs.ts';
 import type { BreachParams } from '#protocols/shared/locks/verify/breaches.ts';
+import { rivals } from '#protocols/shared/locks/verify/counts.ts';
 import { grantNamed, inForceAmong } from '#protocols/shared/locks/verify/ledger.ts';
-import { rankAt, silenceOf, tellLoss, worldBefore, type LockEnding } from './ending.ts';
+import { rankAt, silenceOf, tellLoss, worldBefore, wronglyEnded, type LockEnding } from './ending.ts';
 import { leadersIn } from './service.ts';
+import type { WaitStatement } from './waits.ts';
 
 export function tellHolders({ observed: { ledger, periods, beliefs }, world, strings }: LockEnding): readonly string[] {
   const locks = new Set([...ledger.grants, ...periods].flatMap(({ lock }) => lock ?? []));
@@ -37,14 +38,48 @@ export function tellMistaken(end: LockEnding): readonly Statement[] {
   });
 }
 
-/** The latest grant that ended without an unlock. It is only a detail if one of the `waits` already says as much. */
-export function tellLatestLoss(end: LockEnding, waits: readonly Statement[]): readonly Statement[] {
-  const grant = end.observed.ledger.grants.findLast((one) => one.end !== null && one.end.why !== 'released');
+/**
+ * The latest grant that ended without an unlock. It is only a detail if one of the `waits` already says as much, or if its
+ * client never learned of it and has got another since.
+ */
+export function tellLatestLoss(end: LockEnding, waits: readonly WaitStatement[]): readonly Statement[] {
+  const { ledger, beliefs } = end.observed;
+  const grant = ledger.grants.findLast((one) => one.end !== null && one.end.why !== 'released');
   if (grant === undefined) return [];
-  const silence = silenceOf(end, grant);
-  const isTold =
-    silence !== 'cut' && waits.some(({ text }) => text.includes(end.strings.causes.expiry(grant.client, silence)));
-  return [{ rank: isTold ? 'detail' : rankAt(end, grant.end!.at), text: tellLoss(end, grant)! }];
+  const isTold = silenceOf(end, grant) !== 'cut' && waits.some(({ expired }) => expired === grant);
+  const own = beliefs.filter(({ client, lock }) => client === grant.client && lock === grant.lock);
+  const isReplaced = own.every((one) => one.grant !== grant.id) && own.some(({ from }) => from > grant.from);
+  return [{ rank: isTold || isReplaced ? 'detail' : rankAt(end, grant.end!.at), text: tellLoss(end, grant)! }];
+}
+
+export function tellWrongEnd(end: LockEnding): readonly Statement[] {
+  const grant = wronglyEnded(end);
+  const why = grant?.end?.why;
+  if (grant === undefined || (why !== 'expired' && why !== 'removed' && why !== 'lost')) return [];
+  return [{ rank: 'harm', kind: 'violation', ...end.strings.lostWrongly(grant.client, grant.lock, why) }];
+}
+
+/**
+ * The latest time that two clients relied on one lock, even if the service never ruled that out. While both still do,
+ * `tellMistaken` says so. If the resource has just refused an access and nothing was violated, that `verdict` comes first.
+ */
+export function tellOverlap(end: LockEnding, verdict: Statement | undefined): readonly Statement[] {
+  const { beliefs, ledger } = end.observed;
+  const sure = beliefs.filter(({ doubt }) => !doubt);
+  const pairs = sure.flatMap((later, index) =>
+    sure
+      .slice(0, index)
+      .filter((earlier) => rivals(earlier, later) && later.from < (earlier.to ?? Infinity))
+      .map((earlier) => [earlier, later] as const),
+  );
+  const pair = pairs.at(-1);
+  if (pair === undefined || pair.every(isSure)) return [];
+  const [first, second] = pair;
+  const text = end.strings.overlapped(first.client, second.client, first.lock);
+  const isContained = verdict?.rank === 'result' && !end.failures.some(({ isViolated }) => isViolated);
+  if (isContained) return [{ rank: 'result', kind: 'failure', text }];
+  const sequel = tellLoss(end, grantNamed(ledger, first.grant));
+  return [{ rank: 'loss', kind: 'failure', text, ...(sequel && { sequel }) }];
 }
 
 /** Two holders according to the service, or else according to the clients if the run guarantees that they notice. */
@@ -61,8 +96,7 @@ export function tellTwoHolders({ failures, observed, strings, moments }: LockEnd
   const { now } = moments[stale.seq!]!.world;
   const sure = observed.beliefs.filter((one) => one.lock === lock && !one.doubt && (one.to ?? now) >= now);
   const own = sure.find((one) => one.client === client && one.from <= now);
-  const rival =
-    own && sure.find((one) => one.client !== client && conflict(one.mode, own.mode) && one.from < (own.to ?? Infinity));
+  const rival = own && sure.find((one) => rivals(one, own) && one.from < (own.to ?? Infinity));
   return rival ? [{ rank: 'harm', kind: 'violation', text: strings.overlapped(client, rival.client, lock) }] : [];
 }
 

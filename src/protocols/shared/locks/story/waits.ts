@@ -2,13 +2,25 @@
 import type { Statement } from '#model/conclusion.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
+import type { GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
 import type { Period } from '#protocols/shared/locks/verify/periods.ts';
-import { rankAt, silenceOf, worldBefore, type LockEnding } from './ending.ts';
+import { rankAt, silenceOf, worldBefore, wronglyEnded, type LockEnding } from './ending.ts';
 import { clientIn } from './scene.ts';
 import { leadersIn, obstacleFor } from './service.ts';
 
+export interface WaitStatement extends Statement {
+  /** The grant whose expiry it gives as a cause. */
+  readonly expired?: GrantRecord | undefined;
+}
+
+interface Explanation extends Pick<WaitStatement, 'expired'> {
+  readonly causes: readonly string[];
+  /** An ordinary wait is one behind a holder that unlocked. */
+  readonly isOrdinary?: boolean;
+}
+
 /** Tells each client's latest wait, newest first. A request that was granted at once is not a wait. */
-export function tellWaits(end: LockEnding): readonly Statement[] {
+export function tellWaits(end: LockEnding): readonly WaitStatement[] {
   const { cluster, periods } = end.observed;
   return cluster.clients
     .flatMap((client) => periods.findLast(({ node, kind }) => node === client && kind === 'waiting') ?? [])
@@ -16,23 +28,27 @@ export function tellWaits(end: LockEnding): readonly Statement[] {
     .flatMap((wait) => tellWait(end, wait) ?? []);
 }
 
-function tellWait(end: LockEnding, wait: Period): Statement | null {
+function tellWait(end: LockEnding, wait: Period): WaitStatement | null {
   const { strings, world, observed } = end;
   const { node, from, to } = wait;
   const isGranted = observed.beliefs.some((belief) => belief.client === node && belief.from === to);
   const hasCrashed = observed.periods.some((one) => one.node === node && one.kind === 'down' && one.from === to);
   if (hasCrashed && !isGranted) return null;
-  const { causes, isOrdinary } = explainWait(end, wait, isGranted);
+  const { causes, isOrdinary, expired } = explainWait(end, wait, isGranted);
   const facts = [node, wait.lock!, (to ?? world.now) - from, causes] as const;
   if (to === null) return { rank: 'blocked', kind: 'open', text: strings.stillWaits(...facts) };
   const rank = rankAt(end, to);
   if (!isGranted) return { rank, kind: 'lost', text: strings.gaveUp(...facts) };
   if (causes.length === 0) return null;
-  return { rank: isOrdinary && rank === 'result' ? 'state' : rank, kind: 'clients', text: strings.waited(...facts) };
+  return {
+    rank: isOrdinary && rank === 'result' ? 'state' : rank,
+    kind: 'clients',
+    text: strings.waited(...facts),
+    expired,
+  };
 }
 
-/** An ordinary wait is one behind a holder that unlocked. */
-function explainWait(end: LockEnding, wait: Period, isGranted: boolean) {
+function explainWait(end: LockEnding, wait: Period, isGranted: boolean): Explanation {
   const {
     service,
     observed: { cluster },
@@ -51,15 +67,11 @@ function explainWait(end: LockEnding, wait: Period, isGranted: boolean) {
   const leaders = new Set(during.map((world) => leadersIn(service, world, cluster)[0]));
   const hadElection = isGranted && service.grantor === 'log' && leaders.size > 1;
   const delays = obstacle ? [words[obstacle](false, node)] : hadElection ? [words.election] : [];
-  const { causes, isOrdinary = false } = blameHolder(end, wait, isGranted);
-  return { causes: [...causes, ...delays], isOrdinary: isOrdinary && delays.length === 0 };
+  const { causes, isOrdinary = false, expired } = blameHolder(end, wait, isGranted);
+  return { causes: [...causes, ...delays], isOrdinary: isOrdinary && delays.length === 0, expired };
 }
 
-function blameHolder(
-  end: LockEnding,
-  { node, lock, from, to }: Period,
-  isGranted: boolean,
-): { readonly causes: readonly string[]; readonly isOrdinary?: boolean } {
+function blameHolder(end: LockEnding, { node, lock, from, to }: Period, isGranted: boolean): Explanation {
   const {
     observed: { cluster, ledger },
     strings: { causes: words },
@@ -78,11 +90,15 @@ function blameHolder(
   const holder = ended.findLast((one) => one.end!.why === 'expired') ?? ended.at(-1);
   if (holder === undefined) return { causes: [] };
   const { why, at } = holder.end!;
-  const held =
-    why === 'expired' && end.service.hasLease?.(cluster) !== false
-      ? words.expiry(holder.client, silenceOf(end, holder))
-      : words.holder(holder.client, 'up', false);
+  const hadToExpire = why === 'expired' && end.service.hasLease?.(cluster) !== false && holder !== wronglyEnded(end);
+  const held = hadToExpire
+    ? words.expiry(holder.client, silenceOf(end, holder))
+    : words.holder(holder.client, 'up', false);
   const delay = Number(cluster.config['lockDelay'] ?? 0);
   const wasDelayed = why !== 'released' && delay > 0 && until - at >= delay;
-  return { causes: wasDelayed ? [held, words.lockDelay] : [held], isOrdinary: why === 'released' };
+  return {
+    causes: wasDelayed ? [held, words.lockDelay] : [held],
+    isOrdinary: why === 'released',
+    expired: hadToExpire ? holder : undefined,
+  };
 }

@@ -1,4 +1,5 @@
 import { translate } from '#model/translation.ts';
+import { withCause } from '#model/wording.ts';
 import type { conflictStrings } from '#protocols/multi-primary/strings/en-conclusion.ts';
 import type { Loss } from '#protocols/multi-primary/verify/updates.ts';
 import { nodeList, shortList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
@@ -23,13 +24,13 @@ export const table = translate<typeof conflictStrings>('multi-primary-conclusion
       ? '所有节点都没有数据。'
       : zh`所有节点的数据一致：${shortList(values.map((one) => copy(...one)))}。`,
   behind: (nodes, keys) => zh`${nodeList(nodes)} 缺少 ${shortList(keys)} 的更新。`,
-  lost: (write, node, loss) => zh`已确认的写入 ${write} 丢失了，因为${whyLost(node, loss)}。`,
+  lost: (write, node, loss) => withCause(zh`已确认的写入 ${write} 丢失了`, zh`，因为${whyLost(node, loss)}。`),
   conflict(key, copies, isFinal) {
     const values = copies.map(({ node, value }) => zh`${node} 上是 ${copy(key, value)}`).join('，');
-    return isFinal ? `${values}，尽管两者收到了相同的写入。` : `并发写入发生冲突：${values}。`;
+    return isFinal ? withCause(values, '，尽管两者收到了相同的写入。') : { text: `并发写入发生冲突：${values}。` };
   },
   siblings: (key, values) => zh`并发写入发生冲突，因此 ${key} 把 ${shortList(values)} 保留为并存版本。`,
-  overdrawn: (key, total) => zh`计数器 ${key} 降到了 ${total}，因为每个节点只检查了自己的副本。`,
+  overdrawn: (key, total) => withCause(zh`计数器 ${key} 降到了 ${total}`, '，因为每个节点只检查了自己的副本。'),
   stale: (client, node, key, value) =>
     zh`${client} ${value === null ? `没有读到 ${key} 的值` : `读到了旧值 ${key} = ${value}`}，因为 ${node} 错过了一次已确认的写入。`,
   stored: (writes, nodes) => zh`${writeList(writes)} ${nodes.length === 1 ? '只' : ''}保存在 ${nodeList(nodes)} 上`,

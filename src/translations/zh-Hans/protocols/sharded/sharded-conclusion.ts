@@ -1,4 +1,5 @@
 import { translate } from '#model/translation.ts';
+import { withCause } from '#model/wording.ts';
 import type { availabilityStrings } from '#protocols/sharded/strings/en-conclusion.ts';
 import { nodeList, requestText, shortList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
@@ -30,9 +31,9 @@ export const table = translate<typeof availabilityStrings>('sharded-conclusion',
   assigned: (shards, keys, to) => zh`${nodeList(to)} 仍在等待${shardsText(keys, shards)}。`,
   committed: (transaction) => zh`事务 ${transaction} 已在涉及的每个副本组中提交。`,
   harms: {
-    ExactlyOnce: (client, command) => zh`${client} 的${requestText(command)} 执行了两次。`,
+    ExactlyOnce: (client, command) => ({ text: zh`${client} 的${requestText(command)} 执行了两次。` }),
     OwnerExecutes: (client, command, group, shard) =>
-      zh`${group} 当时并不负责分片 ${shard}，却执行了 ${client} 的${requestText(command)}。`,
+      withCause(zh`${group} 执行了 ${client} 的${requestText(command)}`, zh`，尽管它当时并不负责分片 ${shard}。`),
   },
   refused: (writes) => zh`${writeList(writes)} 被拒绝`,
   notExecuted: (writes) => zh`${writeList(writes)} 尚未执行`,
