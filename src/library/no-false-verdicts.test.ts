@@ -41,11 +41,6 @@ const DETECTORS: { readonly [failure: string]: (branch: Branch, seq: number) => 
     if (scenario.protocol === 'sharded' || decisionsIn(moments.slice(seq, seq + 1)).length === 0) return false;
     const shardOf = ({ node }: Branch['moments'][number]) => node && plugin.protocol.shardOf?.(node);
     const inShard = moments.slice(0, seq + 1).filter((moment) => shardOf(moment) === shardOf(moments[seq]!));
-    async function conclusionOf(branch: Branch): Promise<Conclusion> {
-      const conclusions = await loadConclusions(await loadVoice(branch.plugin, branch.scenario, 'en'));
-      return conclusions.at(branch, branch.moments.length - 1, { name: '', text: '' }).conclusion;
-    }
-
     const all = decisionsIn(inShard);
     return (
       new Set(all.map(({ slot, value }) => JSON.stringify([slot, value]))).size >
@@ -74,6 +69,11 @@ function unreported(branch: Branch): readonly string[] {
     const events = [first, last].filter((seq) => first >= 0 && isShown(branch, seq));
     return events.every((seq) => FAILED.includes(outcomeAt(branch, seq, 'en').state)) ? [] : [failure];
   });
+}
+
+async function conclusionOf(branch: Branch): Promise<Conclusion> {
+  const conclusions = await loadConclusions(await loadVoice(branch.plugin, branch.scenario, 'en'));
+  return conclusions.at(branch, branch.moments.length - 1, { name: '', text: '' }).conclusion;
 }
 
 const all = await Promise.all(plugins.map(async ({ name, load }) => [name, await load()] as const));

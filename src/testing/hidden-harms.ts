@@ -23,9 +23,13 @@ export function hiddenHarms(branch: Branch, conclusion: Conclusion): readonly st
   const { plugin, scenario, moments, checkStates, histories, writes } = branch;
   const { world } = moments[event]!;
   const { observed } = checkStates[event]!;
+  const locks = observed as Partial<LockObserved> | null;
   const { state, results } = outcomeAt(branch, event, 'en');
   const visible = [conclusion, ...conclusion.facts].slice(0, VISIBLE_LINES);
   const shows = (pattern: RegExp): boolean => visible.some(({ text }) => pattern.test(text));
+  // A violation and its evidence take two of the visible lines, so a stuck server may come further down.
+  const tellsStuckServer =
+    shows(STUCK_SERVER) || (state === 'violated' && conclusion.facts.some(({ text }) => STUCK_SERVER.test(text)));
   const showsBlockage = visible.some(({ rank }) => rank === 'blocked');
 
   const hasLoss =
@@ -33,9 +37,10 @@ export function hiddenHarms(branch: Branch, conclusion: Conclusion): readonly st
     (plugin.lostWrites?.(observed).length ?? 0) > 0 ||
     results.some(({ name, failure }) => failure !== null && LOSS_PROPERTIES.includes(name));
   const hadTwoHolders =
-    ((observed as Partial<LockObserved> | null)?.counts?.overlaps ?? 0) > 0 ||
-    results.some(({ name, failure }) => failure !== null && name === 'OneHolder');
+    (locks?.counts?.overlaps ?? 0) > 0 || results.some(({ name, failure }) => failure !== null && name === 'OneHolder');
   const hasLongWait = items(histories[event]!.operations).some(({ client, invoked, returned }) => {
+    // A client that is working under its lock is not waiting.
+    if (locks?.ledger && locks.beliefs?.some((one) => one.client === client && one.to === null)) return false;
     const then = moments[invoked.seq]!.world;
     const { status, boots } = world.nodes[client]!;
     const isWaiting = returned === null && status === 'up' && boots === then.nodes[client]!.boots;
@@ -46,7 +51,7 @@ export function hiddenHarms(branch: Branch, conclusion: Conclusion): readonly st
     'a violation': state === 'violated' && conclusion.rank !== 'harm',
     'an excused loss': state !== 'violated' && hasLoss && !shows(LOSS),
     'two lock holders': hadTwoHolders && !shows(TWO_HOLDERS),
-    'a lasting blockage': !showsBlockage && (hasLongWait || (stuck.length > 0 && !shows(STUCK_SERVER))),
+    'a lasting blockage': !showsBlockage && (hasLongWait || (stuck.length > 0 && !tellsStuckServer)),
   };
   return Object.entries(isHidden).flatMap(([harm, hidden]) => (hidden ? [harm] : []));
 }
