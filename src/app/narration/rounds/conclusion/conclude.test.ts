@@ -88,7 +88,7 @@ test.each([
 
 test('a ZAB server that cannot join is named', async () => {
   const { ending } = await tellScenario(zab, 'zk-1732');
-  expect(ending).toMatchObject({ leader: 'n3', stuck: ['n1'], text: expect.stringContaining('n1 has been looking') });
+  expect(ending).toMatchObject({ leader: 'n3', stuck: ['n1'], text: expect.stringContaining('n1 could not serve') });
 });
 
 test.each([

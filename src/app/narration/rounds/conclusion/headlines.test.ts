@@ -221,15 +221,15 @@ test('a membership change without its majority leads until the missing voter is 
 
 test('a ring write that misses its quorum says so before it says where the copies are', async () => {
   const { scenario } = presetOf(ring, 'clockwise-write');
-  const plan = parsePlan('1s crash n2\n1100ms request c1>n1 put x 2');
+  const plan = parsePlan('1s crash n4\n1100ms request c1>n1 put x 2');
   const conclude = async (sloppy: boolean) => {
-    const config = { ...scenario.config, members: 'n1,n2,n3', copies: 2, sloppy };
-    return (await tell(ring, { ...scenario, servers: ['n1', 'n2', 'n3'], config, plan }, 9_000)).ending;
+    const config = { ...scenario.config, copies: 2, sloppy };
+    return (await tell(ring, { ...scenario, config, plan }, 9_000)).ending;
   };
   const { text, facts } = await conclude(false);
   expect(text).toBe('c1’s write to x missed its quorum: fewer than W = 2 replicas confirmed it.');
-  expect(facts[0]!.text).toMatch(/^x = 2 is on n3, but not on n2/);
-  expect((await conclude(true)).text).toMatch(/^x = 2 is on n3, but not on n2/);
+  expect(facts[0]!.text).toMatch(/^x = 2 is on n3, but not on n4/);
+  expect((await conclude(true)).text).toMatch(/^x = 2 is on n3, but not on n4/);
 });
 
 test('a paused primary leads, although the run is cut short', async () => {

@@ -4,13 +4,14 @@
  * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
+import { loadVoice } from '#app/narration/rounds/voice.ts';
 import type { WriteFate } from '#model/conclusion.ts';
 import { parsePlan } from '#model/text.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { presetOf } from '#testing/scenario-run.ts';
-import { tell } from '#testing/story.ts';
+import { playedBranch } from '#testing/played-branch.ts';
+import { loadConclusions } from './conclude.ts';
 
 /** In all three scenarios, n3 is the leader by then. */
 const FIRST_WRITE = '2s request c1>n3 put x 1';
@@ -25,7 +26,8 @@ const CASES: readonly (readonly [title: string, plan: readonly string[], WriteFa
   ],
   [
     'is left behind with its leader',
-    ['3s partition n3,c1 | n1,n2,c2', '3s request c1>n3 put x 2', '6s request c2>n2 put x 3'],
+    // As long as it runs, a Multi-Paxos proposer may try again in another slot.
+    ['3s partition n3,c1 | n1,n2,c2', '3s request c1>n3 put x 2', '6s request c2>n2 put x 3', '7s crash n3'],
     'lost',
     /^x = 2 is lost: n3 was cut off, and /,
   ],
@@ -58,7 +60,9 @@ describe.each([
 ] as const)('%s', (_name, plugin, id) => {
   test.each(CASES)('tells of a write that %s', async (_title, lines, fate, sentence) => {
     const plan = parsePlan([FIRST_WRITE, ...lines].join('\n'));
-    const { ending } = await tell(plugin, { ...presetOf(plugin, id).scenario, clients: ['c1', 'c2'], plan }, 9_000);
+    const branch = playedBranch(plugin, id, { clients: ['c1', 'c2'], plan, until: 8_500 });
+    const conclusions = await loadConclusions(await loadVoice(branch.plugin, branch.scenario, 'en'));
+    const ending = conclusions.at(branch, branch.moments.length - 1, { name: '', text: '' }).conclusion;
     expect([ending, ...ending.facts].map(({ text }) => text)).toContainEqual(expect.stringMatching(sentence));
     expect(ending.writes.findLast(({ client }) => client === 'c1')!.fate).toBe(fate);
   });
