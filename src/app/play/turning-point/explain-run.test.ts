@@ -8,10 +8,12 @@ import type { ToldRun } from '#app/narration/rounds/tell-run.ts';
 import { transcriptOf } from '#app/narration/rounds/transcript.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { nextRound } from '#app/play/stepping/step-round.ts';
+import { assemble } from '#app/share/scenario.ts';
 import { momentOf } from '#app/state.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { parse } from '#model/text.ts';
+import { traceUntil } from '#model/trace.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
@@ -53,6 +55,15 @@ describe('the turning point', () => {
       .split(/\n +=> /);
     expect(first).toBe(`Round ${round}: ${text}`);
     expect(others.at(-1)).toMatch(/^Without the rule “Only up-to-date candidates”: The committed write x = 1 was lost/);
+  });
+
+  test('counts the faults in a user’s plan, but not those of a built-in scenario', async () => {
+    const plan = ['0s fire n3 election', '300ms crash n1', '400ms request c1>n3 put x 2', '600ms restart n1'];
+    const { scenario } = assemble(raft, { servers: 3, plan });
+    const own = await explainRun(raft, traceUntil(scenario, [], 200), 'en');
+    expect(own.ending.turningPoint?.text).toBe('n3 resends entries to n1.');
+    const listing = { ...raft, scenarios: [{ ...openingScenario(raft), scenario }] };
+    expect((await explainRun(listing, traceUntil(scenario, [], 200), 'en')).ending.turningPoint).toBeUndefined();
   });
 
   test('follows the latest action', async () => {

@@ -7,6 +7,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Trace } from '#model/trace.ts';
 import { findProtectingRule } from './find-rule.ts';
 import { findTurningPoint, mayHaveTurningPoint } from './find-step.ts';
+import { withPlanAsActions } from './own-plan.ts';
 import type { Pause } from './replay.ts';
 
 const noPause: Pause = () => Promise.resolve();
@@ -14,9 +15,9 @@ const noPause: Pause = () => Promise.resolve();
 export async function explainRun(plugin: ProtocolPlugin, trace: Trace, language: Language): Promise<ToldRun> {
   const branch = replayToBranch(plugin, trace);
   const { rounds, ending } = await tellBranch(branch, language);
-  if (!mayHaveTurningPoint(branch, ending)) return { rounds, ending };
-  const run = cutAfter(branch, ending.event);
-  const point = await findTurningPoint(await loadVoice(run.plugin, run.scenario, language), run, rounds, noPause);
+  const run = withPlanAsActions(cutAfter(branch, ending.event));
+  if (!mayHaveTurningPoint(run, ending)) return { rounds, ending };
+  const point = await findTurningPoint(await loadVoice(branch.plugin, branch.scenario, language), run, rounds, noPause);
   if (point === null) return { rounds, ending };
   const withoutRule = await findProtectingRule(run, ending, point.event, language, noPause);
   return { rounds, ending: { ...ending, turningPoint: point, ...(withoutRule && { withoutRule }) } };
