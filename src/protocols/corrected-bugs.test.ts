@@ -60,7 +60,7 @@ const BUGS: readonly Bug[] = [
     },
   ],
   ['row-lock/late-take-ignored', AUDIT],
-  ['sharded/transactions-read-any-key', 'linearizability'],
+  ['sharded/transactions-read-any-key', 'ExactlyOnce'],
 ];
 
 /** The audit begins this long after the plan's last line. */
