@@ -6,7 +6,7 @@ import type { Scenario } from './trace.ts';
 import type { Explained, Identified } from './wording.ts';
 import type { Moment, World } from './world.ts';
 
-/** `docs/rounds.md` defines these. The ring commits nothing, so its writes are `stored` or `overwritten` instead. */
+/** See `docs/rounds-reference.md`. The ring commits nothing, so its writes are `stored` or `overwritten` instead. */
 export type WriteFate = 'committed' | 'stored' | 'overwritten' | 'lost' | 'open' | 'never-received' | 'unknown';
 
 /**
