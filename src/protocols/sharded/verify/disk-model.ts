@@ -17,6 +17,7 @@ const LOCAL_PROPERTIES: readonly string[] = [
 
 export const shardedDiskModel: LogDiskModel<Message, Durable> = {
   isIndependent: ({ property }) => LOCAL_PROPERTIES.includes(property),
+  electsSilently: true,
   hasRegained: (disk, lost) =>
     Object.entries(groupsOn(lost)).every(([group, then]) => {
       const now = groupsOn(disk)[group];

@@ -34,6 +34,7 @@ export function diskModelOfGroup<M, D, GM, GD>(
   messageOf: (message: M) => GM | undefined,
 ): LogDiskModel<M, D> {
   return {
+    electsSilently: model.electsSilently === true,
     hasRegained(disk, lost) {
       const [now, then] = [diskOf(disk), diskOf(lost)];
       return now === undefined || then === undefined ? undefined : model.hasRegained?.(now, then);
