@@ -32,7 +32,7 @@ export interface Scene<N = AnyNotes, S = unknown, M = unknown, D = unknown> {
   readonly observed: unknown;
   /** The user is waiting for this event, such as the arrival of a message that they held. */
   readonly isAwaited: boolean;
-  /** The messages from or to this node that the user has dropped or held, unless a retry was told since. */
+  /** The messages from or to this node that the user has dropped or held, until a round reports a retry. */
   readonly missed: readonly Packet<M>[];
   /** The parameters of another note of the same event, if it has that note. */
   also<K extends keyof N>(note: K): N[K] | undefined;
@@ -65,7 +65,7 @@ export interface Line<P = Params, E = Scene> {
   readonly weight: Weight;
   /** The step is narrated even if it repeats an earlier one. */
   readonly isAlwaysTold?: boolean;
-  /** A server takes this step in a separate role, so it is told even beside a heavier note of the same event. */
+  /** A server takes this step in a separate role, so it is narrated even beside a heavier note of the same event. */
   readonly isSeparateRole?: true;
   /** The node repeats this while it gets nowhere. Only its first two attempts are narrated. */
   readonly retry?: true;

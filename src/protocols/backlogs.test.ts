@@ -73,7 +73,7 @@ describe('a backlog', { tags: 'slow' }, () => {
   });
 });
 
-/** Gives the table at this path a thousand copies of its entry for the lock x. Taking so many locks would be slow. */
+/** Gives the table at this path a thousand copies of its entry for the lock x. Taking that many locks would be slow. */
 function inflate(state: object, [field, ...path]: readonly string[]): object {
   const table = state as Record<string, object>;
   if (field !== undefined) return field in table ? { ...table, [field]: inflate(table[field]!, path) } : table;

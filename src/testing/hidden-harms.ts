@@ -14,7 +14,7 @@ const LOSS_PROPERTIES = ['AcknowledgedWritesSurvive', 'ReadValuesSurvive', 'NoLo
 
 const LOSS = /\blost\b|cannot be restored|different bytes|acknowledge.* but /;
 const TWO_HOLDERS = /at the same time|while c\d still held|still thinks it holds \S+, but the lock belongs to/;
-/** A server that is stuck while the others work is told as part of the state. In the ring, it cannot hand over a copy. */
+/** A server that is stuck while the others work counts as part of the state. In the ring, it cannot hand over a copy. */
 const STUCK_SERVER = /cut off|keeps? trying|acts as a leader|LOOKING|but not on/;
 
 /** The kinds of harm that the run has, but its conclusion leaves out. */

@@ -1,4 +1,4 @@
-/** Finds the failures that wrong claims would hide, in the resource's disk and in what the clients were told. */
+/** Finds the failures that wrong claims would hide, in the resource's disk and in what the clients received. */
 import type { NodeId } from '#model/protocol.ts';
 import { firstViolation } from '#protocols/shared/kit/verify/properties.ts';
 import { conflict } from '#protocols/shared/locks/node/commands.ts';
