@@ -2,7 +2,7 @@
 import { Search } from 'lucide-react';
 import { useEffect } from 'react';
 import { commandOf } from '#ui/root/commands/commands.ts';
-import { LanguageSwitch } from '#ui/root/navigation/LanguageSwitch.tsx';
+import { LanguageSwitch } from '#ui/shared/page/LanguageSwitch.tsx';
 import { Brand, Links, SiteMenu } from '#ui/root/navigation/Navigation.tsx';
 import { navigationStrings } from '#ui/root/navigation/strings/en.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';

@@ -11,7 +11,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { MenuPopup } from '#ui/shared/theme/MenuPopup.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
-import { LanguageSwitch } from './LanguageSwitch.tsx';
+import { LanguageSwitch } from '#ui/shared/page/LanguageSwitch.tsx';
 import { PreferenceItems } from './PreferenceItems.tsx';
 import styles from './navigation.module.css';
 import { useSections, type SectionLink } from './sections.ts';

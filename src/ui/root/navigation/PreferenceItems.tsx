@@ -7,7 +7,7 @@ import type { Language } from '#model/language.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { downloadStrings } from '#ui/root/strings/downloads.ts';
-import { ownNameOf } from './LanguageSwitch.tsx';
+import { ownNameOf } from '#ui/shared/page/LanguageSwitch.tsx';
 import styles from './navigation.module.css';
 import { navigationStrings } from './strings/en.ts';
 

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useRef, useState, type RefObject } from 'react'
 import { useStore } from 'zustand';
 import type { IntroPlayer } from '#app/learn/guide/intro-player.ts';
 import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
-import { LanguageSwitch } from '#ui/root/navigation/LanguageSwitch.tsx';
+import { LanguageSwitch } from '#ui/shared/page/LanguageSwitch.tsx';
 import { LaterWordTips } from '#ui/shared/glossary/LaterWordTips.tsx';
 import { useReducedMotion } from '#ui/run/stage/motion.ts';
 import { keepFocus } from '#ui/shared/keyboard/focus.ts';

@@ -2,7 +2,7 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import { isAttached } from '#app/run/branch.ts';
 import { LoadTestButton } from '#ui/pages/load/LoadTestButton.tsx';
-import { LanguageSwitch } from '#ui/root/navigation/LanguageSwitch.tsx';
+import { LanguageSwitch } from '#ui/shared/page/LanguageSwitch.tsx';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { Pictures } from '#ui/run/panels/Pictures.tsx';
 import { RuleLabel } from '#ui/run/panels/rules/RuleLabel.tsx';
