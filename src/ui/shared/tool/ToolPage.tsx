@@ -1,0 +1,49 @@
+/** The layout of a tool page: stage, headline, chart and toolbar, with one panel for settings and drawers. */
+import { useRef, type KeyboardEvent, type ReactNode } from 'react';
+import { usePageFrame } from '#ui/shared/page/ViewFrame.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
+import { Panel, type PanelProps } from './Panel.tsx';
+import styles from './tool.module.css';
+import { Toolbar, type ToolbarProps } from './Toolbar.tsx';
+
+interface Props extends PanelProps, ToolbarProps {
+  readonly title: string;
+  readonly stage?: ReactNode;
+  readonly headline: ReactNode;
+  /** What the headline rests on, such as a chart. */
+  readonly children: ReactNode;
+  /** Describes the selected time of the chart. */
+  readonly moment?: ReactNode;
+}
+
+export function ToolPage({ title, stage, headline, children, moment, ...parts }: Props) {
+  const frame = usePageFrame(title);
+  const opener = useRef<HTMLElement | null>(null);
+  const onOpen = (id: string | null): void => {
+    const focused = document.activeElement as HTMLElement | null;
+    if (id === null) opener.current?.focus();
+    else if (parts.open === null || focused?.closest('[data-part=panel]') === null) opener.current = focused;
+    parts.onOpen(id);
+  };
+  const closeOnEscape = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape' || event.defaultPrevented || parts.open === null) return;
+    // Escape first closes a popup or leaves a text field.
+    const own = '[role=dialog], [role=menu], textarea, input:not([type=checkbox], [type=radio])';
+    if ((event.target as Element).closest(own) !== null) return;
+    event.preventDefault();
+    onOpen(null);
+  };
+  return (
+    <main {...frame} className={styles.tool} aria-label={title} onKeyDown={closeOnEscape}>
+      <h1 className={controls.hidden}>{title}</h1>
+      <div className={styles.body} data-open={parts.open}>
+        {stage !== undefined && <div className={styles.stage}>{stage}</div>}
+        {headline}
+        <div className={styles.chart}>{children}</div>
+        {moment !== undefined && <div className={styles.moment}>{moment}</div>}
+        <Panel {...parts} onOpen={onOpen} />
+      </div>
+      <Toolbar {...parts} onOpen={onOpen} />
+    </main>
+  );
+}

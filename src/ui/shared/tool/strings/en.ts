@@ -1,0 +1,11 @@
+import { defineStrings } from '#model/language.ts';
+
+const en = {
+  why: 'Why?',
+  allSettings: 'All settings',
+  controls: 'Controls',
+  moreActions: 'More actions',
+  details: 'Details',
+};
+
+export const toolStrings = defineStrings('tool', en);
