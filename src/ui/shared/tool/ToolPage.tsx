@@ -1,8 +1,9 @@
 /** The layout of a tool page: stage, headline, chart and toolbar, with one panel for settings and drawers. */
 import { useRef, type KeyboardEvent, type ReactNode } from 'react';
+import { LanguageSwitch } from '#ui/shared/page/LanguageSwitch.tsx';
 import { usePageFrame } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
-import { Panel, type PanelProps } from './Panel.tsx';
+import { Panel, usePhone, type PanelProps } from './Panel.tsx';
 import styles from './tool.module.css';
 import { Toolbar, type ToolbarProps } from './Toolbar.tsx';
 
@@ -18,6 +19,8 @@ interface Props extends PanelProps, ToolbarProps {
 
 export function ToolPage({ title, stage, headline, children, moment, ...parts }: Props) {
   const frame = usePageFrame(title);
+  // A phone's header has no room for the name and the language switch. A stage shows them in its title row.
+  const showsName = usePhone() && stage === undefined;
   const opener = useRef<HTMLElement | null>(null);
   const onOpen = (id: string | null): void => {
     const focused = document.activeElement as HTMLElement | null;
@@ -35,7 +38,10 @@ export function ToolPage({ title, stage, headline, children, moment, ...parts }:
   };
   return (
     <main {...frame} className={styles.tool} aria-label={title} onKeyDown={closeOnEscape}>
-      <h1 className={controls.hidden}>{title}</h1>
+      <div className={showsName ? styles.name : controls.hidden}>
+        <h1>{title}</h1>
+        {showsName && <LanguageSwitch />}
+      </div>
       <div className={styles.body} data-open={parts.open}>
         {stage !== undefined && <div className={styles.stage}>{stage}</div>}
         {headline}
