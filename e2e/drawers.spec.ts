@@ -57,12 +57,11 @@ const MENUS = {
     /^Presentation mode/,
     /^Help and shortcuts/,
     /^Tour of the lab/,
-    /^Build a store/,
     /^Tools/,
     /^Dark/,
   ],
   'More faults': [/^Pause n1/, /^Partition the cluster/, /^Network: latency and loss/, /^Redo/],
-  'More subjects': [/^About Raft/, /^Multi-Paxos/],
+  'More subjects and tools': [/^About Raft/, /^Multi-Paxos/, /^Build a store/, /^Find violations/, /^Make an exercise/],
   '5 servers': [/^9/],
   Branches: [/original run/, /^Compare with/, /^Rename/],
 };

@@ -313,9 +313,9 @@ export class Lab extends ScreenParts {
     await this.page.locator('header:visible').first().dispatchEvent('drop', { dataTransfer });
   }
 
-  /** The navigation bar. */
+  /** The site's header. */
   get site(): Locator {
-    return this.page.getByRole('navigation', { name: 'Site' });
+    return this.page.getByRole('banner').filter({ has: this.page.getByRole('navigation', { name: 'Site' }) });
   }
 
   /** The open page, by its title. */
@@ -327,20 +327,16 @@ export class Lab extends ScreenParts {
     return this.titled('See how distributed systems work, and how they fail');
   }
 
-  /** Follows a link of the navigation bar, which on a phone is in its menu. */
+  /** Follows a link of the header's menu. */
   async goTo(section: 'Learn' | 'Tools' | 'Docs'): Promise<void> {
-    await expect(this.site).toBeVisible();
-    const menu = this.site.getByRole('button', { name: 'Menu' });
-    if (await menu.isVisible()) {
-      await menu.click();
-      await this.page.getByRole('menuitem', { name: section }).click();
-    } else await this.site.getByRole('link', { name: section }).click();
+    await this.site.getByRole('button', { name: 'Menu' }).click();
+    await this.page.getByRole('menuitem', { name: section }).click();
     await expect(this.titled(section)).toBeVisible();
   }
 
   /** Changes a preference, and leaves the menu open. */
   async fromSettings(role: 'menuitemcheckbox' | 'menuitemradio', name: string): Promise<void> {
-    await this.site.getByRole('button', { name: /^(Settings|Menu)$/ }).click();
+    await this.site.getByRole('button', { name: 'Menu' }).click();
     await this.page.getByRole(role, { name }).click();
   }
 

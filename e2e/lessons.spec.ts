@@ -88,7 +88,7 @@ test('the lesson on placement follows a presenter’s keys, and its link holds t
   await expect(page.getByRole('button', { name: 'Add the node' })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(page.getByText('When N went from 4 to 5')).toBeVisible();
-  await page.getByRole('button', { name: 'Copy the link with your answer' }).click();
+  await page.getByRole('button', { name: 'Copy link' }).click();
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
   await expect.poll(copied).toMatch(/#lesson=adding-a-node\.answer-2\.task-1$/);
   await page.goto((await copied()).replace('?present', ''));

@@ -1,4 +1,4 @@
-// Addresses, the browser's history and the navigation bar.
+// Addresses, the browser's history and the header.
 import { expect, linkTo, test } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';
 
@@ -73,7 +73,7 @@ test('the addresses of earlier releases open the same pages', async ({ lab, page
     ['#learn', 'Learn'],
     ['#learn?claim=all-acceptors', 'Myths'],
     ['#rules', 'Rules'],
-    ['#placement', 'Placement lab'],
+    ['#placement', 'Key placement'],
     ['#history', 'Check a history'],
     ['#trace', 'Open a log or trace'],
     ['#locks', 'Compare lock services'],
@@ -95,7 +95,7 @@ test('an unknown page and an unknown scenario are reported', async ({ lab, page 
   await expect(page.getByText('Raft has no scenario named')).toHaveCount(0);
 });
 
-test('search opens on top of a page by key and by its field, and closing it keeps the page', async ({ lab, page }) => {
+test('search opens on top of a page by key and by its button, and closing it keeps the page', async ({ lab, page }) => {
   skipUnlessSampled();
   await lab.open('#/tools');
   await lab.press('Control+k');
@@ -111,7 +111,7 @@ test('search opens on top of a page by key and by its field, and closing it keep
   await expect(page).toHaveURL(/#\/tools\/history$/);
 });
 
-test('a run can be opened from the navigation bar by keyboard', async ({ lab, page }) => {
+test('a run can be opened from the header by keyboard', async ({ lab, page }) => {
   skipUnlessSampled();
   const tabTo = async (name: string): Promise<void> => {
     const link = page.getByRole('link', { name, exact: true }).first();
@@ -136,14 +136,33 @@ test('a link to the placement lesson shows its question and starts no run', asyn
   await expect(page.getByRole('button', { name: 'Back to the run' })).toHaveCount(0);
 });
 
-test('settings apply on a page and are kept', async ({ lab, page }) => {
-  await lab.open('#/');
+test('on a page, the header opens tools and subjects, copies the link and keeps settings', async ({ lab, page }) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  const button = (name: string) => lab.site.getByRole('button', { name });
+  const current = lab.site.locator('[aria-current]');
+  await lab.open('#/learn');
+  await expect(current).toHaveText('Learn');
+  const place = await current.boundingBox();
+  await button('More').click();
+  await page.getByRole('menuitem', { name: 'Check a history' }).click();
+  await expect(current).toHaveText('Check a history');
+  await button('Copy link').click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/tools\/history$/);
+  await expect(lab.root).not.toHaveAttribute('data-host', 'workers');
+
+  await button('Raft').click();
+  await expect(current).toHaveText('Raft');
+  await expect(page).toHaveTitle('An election and a write · Raft · Consensus Lab');
+  await expect(page).toHaveURL(/#s=/);
+  expect(await lab.site.getByRole('link', { name: 'Learn' }).boundingBox()).toEqual(place);
+  await page.goBack();
+  await expect(lab.titled('Check a history')).toBeVisible();
   await lab.fromSettings('menuitemradio', 'Dark');
   await page.reload();
   await expect(lab.root).toHaveAttribute('data-theme', 'dark');
 });
 
-test('a presentation has no navigation bar', async ({ lab, page }) => {
+test('a presentation has no header', async ({ lab, page }) => {
   await lab.open(`?present${await linkTo({ length: 20 })}`);
   await lab.rests(20);
   await expect(page.locator('main[tabindex]')).toBeVisible();

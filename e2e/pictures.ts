@@ -46,7 +46,7 @@ const view =
     await covered(lab);
   };
 
-/** Opens the placement lab without its timings, which depend on the machine. */
+/** Opens the placement tool without its timings, which depend on the machine. */
 async function placement(lab: Lab): Promise<void> {
   await view('placement')(lab);
   const times = lab.page.locator('dd', { hasText: /\d ms/ });

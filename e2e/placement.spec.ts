@@ -1,11 +1,11 @@
-// Tests the placement lab by mouse, by keyboard and on a phone.
+// Tests the placement tool by mouse, by keyboard and on a phone.
 import type { Locator, Page } from '@playwright/test';
 import { geometryOf, RING_WIDTH } from '#ui/pages/placement/geometry.ts';
 import { findings, findingsLightAndDark } from './axe.ts';
 import { expect, test } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';
 
-const view = (page: Page): Locator => page.getByRole('main', { name: 'Placement lab' });
+const view = (page: Page): Locator => page.getByRole('main', { name: 'Key placement' });
 const pane = (page: Page, name: string): Locator => view(page).getByRole('region', { name, exact: true });
 const ring = (page: Page): Locator => pane(page, 'Consistent hashing');
 const modulo = (page: Page): Locator => pane(page, 'Hash modulo n');
@@ -162,7 +162,7 @@ test('a node can be selected and failed by keyboard alone', async ({ lab, page }
   await expect(view(page).getByRole('listitem').filter({ hasText: 'n3 fails' })).toBeVisible();
 });
 
-test('the placement lab is accessible in light and dark', async ({ lab, page }) => {
+test('the placement tool is accessible in light and dark', async ({ lab, page }) => {
   skipUnlessSampled();
   await lab.open('#placement');
   await add(page);

@@ -112,13 +112,13 @@ test.describe('with reduced motion', () => {
     await lab.open('#/');
     const pages = ['Check a history', 'Open a log or trace', 'Command line and attach', 'Find violations', 'Rules'];
     for (const title of [...pages, 'Compare lock services']) {
-      await lab.goTo('Tools');
-      await page.getByRole('link', { name: title }).click();
+      await lab.site.getByRole('button', { name: 'More' }).click();
+      await page.getByRole('menuitem', { name: title }).click();
       await expect(lab.titled(title)).toBeVisible();
     }
     // The first of these has no run to work on yet.
     for (const [title, dialog] of [
-      ['Compare', /^Compare/],
+      ['Compare with…', /^Compare/],
       ['Make an exercise', /exercise/i],
     ] as const) {
       await lab.goTo('Tools');
@@ -236,13 +236,22 @@ test.describe('on a phone', () => {
     contextOptions: { reducedMotion: 'reduce' },
   });
 
-  test('the bar has the logo, the search, the language switch and one menu, and no page scrolls sideways', async ({
+  test('the header has the logo, the core subjects, Copy link and one menu, and no page scrolls sideways', async ({
     lab,
     page,
   }) => {
     skipUnlessSampled();
     await lab.open('#/');
-    await expect(lab.site.locator('a, button')).toHaveText(['Consensus Lab', /^Search/, '中文', '']);
+    await expect(lab.site.locator('a, button')).toHaveText([
+      'Consensus Lab',
+      'Raft',
+      'Paxos',
+      'ZAB',
+      '2PC',
+      'Ring',
+      'Copy link',
+      '',
+    ]);
     expect(await findings(lab)).toEqual([]);
     await lab.goTo('Docs');
     for (const path of new Set([...PAGES, ...subjects.map(({ name }) => name)])) {

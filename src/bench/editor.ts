@@ -28,7 +28,7 @@ async function measure(page: Page, edits: number): Promise<readonly Result[]> {
   await page.locator('html[data-protocol^=own] .cm-content').waitFor();
   await page.getByRole('button', { name: 'Files and examples' }).click();
   await page.getByRole('menuitem', { name: 'Raft', exact: true }).click();
-  await page.getByRole('button', { name: /^More subjects: .*Raft/ }).waitFor();
+  await page.getByRole('button', { name: /^More subjects and tools: .*Raft/ }).waitFor();
   await page.evaluate(
     (time) => window.lab.screen.act(window.lab.run, () => window.lab.run.reach(time), 'stuck'),
     PLAYED_MS,

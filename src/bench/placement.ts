@@ -29,7 +29,7 @@ export function summary(): readonly Figure[] {
   return placementFigures(HEADLINE_SCHEMES.map((name) => schemeNamed(name)!));
 }
 
-/** Every scheme must place 100,000 keys on 1,000 nodes within a second, because the placement lab shows that many. */
+/** Every scheme must place 100,000 keys on 1,000 nodes within a second, because the placement tool shows that many. */
 function placementFigures(schemes: readonly Scheme[]): readonly Figure[] {
   const keys = keysOf(100_000);
   return schemes.map((scheme) => {

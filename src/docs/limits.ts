@@ -186,7 +186,7 @@ export function limitsPage(): string {
     {
       title: 'Placement',
       text:
-        'These limits apply only to the placement lab in the web page, not to the `place` and `move` commands or the library.\n\n' +
+        'These limits apply only to the key placement tool in the web page, not to the `place` and `move` commands or the library.\n\n' +
         table(heads, [
           ['nodes', number(PLAN_LIMITS.members), 'refused'],
           ['keys', number(PLAN_LIMITS.keys), 'refused; a pasted list is truncated'],

@@ -23,7 +23,7 @@ const RUN_SCREEN = [
   ...readdirSync(join(root, 'src/protocols')).map((folder) => `protocols/${folder}/subject.ts`),
   'ui/root/App.tsx',
   'ui/root/routes.ts',
-  'ui/root/header/RunHeader.tsx',
+  'ui/root/header/SiteHeader.tsx',
   'ui/root/notices/ScenarioLine.tsx',
   'ui/root/screen/RunScreen.tsx',
   'ui/run/guide/open-next.ts',

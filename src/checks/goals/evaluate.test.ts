@@ -114,7 +114,7 @@ test.each([
   ['c1 = ok', "write it like 'c1.1 = ok 7'"],
   ['hand only crahs', 'did you mean crash?'],
   ['leaders 6', 'the number of servers is 5'],
-  ['moved <= 25%', 'a goal of the placement lab'],
+  ['moved <= 25%', 'a goal of the key placement tool'],
   ['('.repeat(501), 'at most 500 characters'],
 ])('mistake %# is explained', (goal, message) => {
   expect(() => checkGoal(goal, run)).toThrow(message);

@@ -1,4 +1,4 @@
-/** Computes the placement lab's statistics in a worker, because 100,000 keys on 1,000 members take a while. */
+/** Computes the placement tool's statistics in a worker, because 100,000 keys on 1,000 members take a while. */
 import type { Answer, Question } from '#placement/lab/stats.ts';
 import { startJobRunner, type JobRunner } from '#hosts/latest-job.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';

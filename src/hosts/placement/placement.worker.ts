@@ -1,4 +1,4 @@
-/** The entry point of the worker that computes the placement lab's statistics. */
+/** The entry point of the worker that computes the placement tool's statistics. */
 import { StatsCalculator, type Question } from '#placement/lab/stats.ts';
 import type { FromPlacementWorker } from './placement-worker.ts';
 

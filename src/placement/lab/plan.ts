@@ -1,5 +1,5 @@
 /**
- * * A plan is everything that the placement lab shows, as plain data: the members, a sequence of changes to them, the
+ * * A plan is everything that the placement tool shows, as plain data: the members, a sequence of changes to them, the
  * keys, and one or two schemes. The statistics depend only on the plan and on how many changes have been applied. A
  * link contains the whole plan. It lists changes instead of members, because load-aware schemes depend on the previous
  * placement.

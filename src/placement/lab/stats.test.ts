@@ -1,4 +1,4 @@
-/** Tests the placement lab's statistics for every scheme, and their caching. */
+/** Tests the placement tool's statistics for every scheme, and their caching. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { member } from '#placement/placement.ts';

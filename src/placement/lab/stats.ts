@@ -1,4 +1,4 @@
-/** Computes what the placement lab shows for a plan after some of its changes. */
+/** Computes what the placement tool shows for a plan after some of its changes. */
 import { built } from '#placement/build.ts';
 import { expectedShares, type ShareForm } from '#placement/closed-forms.ts';
 import {

@@ -1,4 +1,4 @@
-/** The root component. It shows the navigation bar, the run or the open page, and the open dialog. */
+/** The root component. It shows the header, the run or the open page, and the open dialog. */
 import { useEffect, useState, type DragEvent } from 'react';
 import { useRootAttributes } from '#ui/shared/hooks/use-root-attributes.ts';
 import { takeKeyboard } from '#ui/shared/keyboard/keyboard-owner.ts';
@@ -11,8 +11,7 @@ import { recoverFromFailedDownloads } from './notices/recovery.ts';
 import { shellStrings } from './strings/en.ts';
 
 const RunScreen = lazyPart(async () => (await import('./screen/RunScreen.tsx')).RunScreen);
-const RunHeader = lazyPart(async () => (await import('./header/RunHeader.tsx')).RunHeader);
-const Navigation = lazyPart(async () => (await import('./navigation/Navigation.tsx')).Navigation);
+const SiteHeader = lazyPart(async () => (await import('./header/SiteHeader.tsx')).SiteHeader);
 const OpenPage = lazyPart(async () => (await import('./navigation/OpenPage.tsx')).OpenPage);
 const Search = lazyPart(async () => (await import('./search/Search.tsx')).Search);
 const Dialogs = lazyPart(async () => (await import('./Dialogs.tsx')).Dialogs);
@@ -29,22 +28,16 @@ export function App({ onWhole }: { readonly onWhole?: (() => void) | undefined }
   const presenting = useLabState((state) => state.presenting);
   useRootAttributes(lab);
   useEffect(() => recoverFromFailedDownloads(lab), [lab]);
-  const space = <div className={styles.barSpace} />;
   return (
     <FileDrop>
-      {page !== null && (
-        <>
-          <LazyPart fallback={space}>
-            <Navigation />
-          </LazyPart>
-          <LazyPart>
-            <OpenPage page={page} />
-          </LazyPart>
-        </>
+      {(page !== null || (!embedded && !presenting)) && (
+        <LazyPart fallback={<div className={styles.barSpace} />}>
+          <SiteHeader />
+        </LazyPart>
       )}
-      {page === null && !embedded && !presenting && (
-        <LazyPart fallback={space}>
-          <RunHeader />
+      {page !== null && (
+        <LazyPart>
+          <OpenPage page={page} />
         </LazyPart>
       )}
       {(hasRun || page === null) && (

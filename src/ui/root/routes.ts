@@ -29,8 +29,8 @@ import { isSavedPage } from '#ui/shared/saved-page.ts';
 
 /** A page. The inherited options apply to the command that opens it, whose id is the page's name. */
 export interface Route<Name extends string = PageName> extends PagePath<Name>, CommandOptions {
-  /** The link of the navigation bar that is highlighted on this page. */
-  readonly section?: 'store' | 'learn' | 'tools' | 'docs';
+  /** The part of the header that is highlighted on this page. For a tool, More shows its title. */
+  readonly section?: 'learn' | 'tools' | 'docs';
   /** `title` is the page's heading. `label` is the label of its command, and defaults to the title. */
   readonly strings: Localized<{ readonly title: string; readonly label?: string }>;
   readonly load: () => Promise<ComponentType<PageProps>>;
@@ -71,6 +71,7 @@ const table = [
   route({
     name: 'placement',
     path: 'placement',
+    section: 'tools',
     strings: placementRouteStrings,
     load: async () => (await import('#ui/pages/placement/Placement.tsx')).Placement,
     keys: ['p'],
@@ -79,7 +80,7 @@ const table = [
   route({
     name: 'store',
     path: 'store',
-    section: 'store',
+    section: 'tools',
     strings: storeRouteStrings,
     load: async () => (await import('#ui/pages/store/StorePage.tsx')).StorePage,
     unavailableIn: ['embedded', 'live'],

@@ -19,7 +19,7 @@ export interface RunEvidence {
   readonly at: Goal;
 }
 
-/** An example from the placement lab. If `joins` is set, that node is added first. */
+/** An example from the placement tool. If `joins` is set, that node is added first. */
 export interface PlacementEvidence {
   readonly example: ExampleId;
   readonly joins?: string;

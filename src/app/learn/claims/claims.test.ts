@@ -275,7 +275,7 @@ const paneStats = (evidence: PlacementEvidence) =>
     PlacementStats,
   ];
 
-test('nearest-node: the placement lab shows what the card says', { tags: 'slow' }, () => {
+test('nearest-node: the placement tool shows what the card says', { tags: 'slow' }, () => {
   const [nearest, { owners, before, members }] = paneStats(CLAIMS['nearest-node'].runs.rings);
   const differing = owners.filter((owner, key) => owner !== nearest.owners[key]).length / owners.length;
   const receivers = [...new Set(owners.filter((owner, key) => owner !== before![key]))].map((i) => members[i]!.id);
@@ -284,7 +284,7 @@ test('nearest-node: the placement lab shows what the card says', { tags: 'slow' 
   );
 });
 
-test('modulo-grows: the placement lab shows what the card says', { tags: 'slow' }, () => {
+test('modulo-grows: the placement tool shows what the card says', { tags: 'slow' }, () => {
   const [{ balance, members, moves }, jump] = paneStats(CLAIMS['modulo-grows'].runs.grown);
   expect(claimStrings.en['modulo-grows'].runs['grown']!.shows).toBe(
     text`The fullest node is only ${percent(balance.maxOverMean - 1)} above the mean, but going from ${members.length - 1} to ${members.length} nodes moves ${percent(moves!.share)} of the keys. Jump hash moves ${percent(jump.moves!.share)}.`,

@@ -1,4 +1,4 @@
-/** Builds what a myth card opens: a run up to the relevant event, or a plan for the placement lab. */
+/** Builds what a myth card opens: a run up to the relevant event, or a plan for the placement tool. */
 import { firstBranch, type Branch } from '#app/run/branch.ts';
 import { playOn } from '#app/learn/exercises/play-on.ts';
 import { firstEvent } from '#app/run/first-event.ts';

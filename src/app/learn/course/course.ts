@@ -18,7 +18,7 @@ export type PartId =
 
 interface Outline {
   readonly part: PartId;
-  /** A scenario such as `raft/figure-8`, or null if the lesson uses the placement lab. */
+  /** A scenario such as `raft/figure-8`, or null if the lesson uses the placement tool. */
   readonly opens: string | null;
   /** Changes to apply to that scenario. */
   readonly changes?: Variation;

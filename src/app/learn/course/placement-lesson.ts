@@ -1,4 +1,4 @@
-/** The lesson in the placement lab. It has no run; the share of keys that move answers its question. */
+/** The lesson in the placement tool. It has no run; the share of keys that move answers its question. */
 import type { Language } from '#model/language.ts';
 import type { Plan } from '#placement/lab/plan.ts';
 import { StatsCalculator, type Answer } from '#placement/lab/stats.ts';
@@ -50,7 +50,7 @@ function movedIn(paneStats: Answer['paneStats']): Moved | null {
   return ring === undefined || modulo === undefined ? null : [ring * 100, modulo * 100];
 }
 
-/** Returns the figures shown in the placement lab, if it shows the lesson's two schemes after one node has joined. */
+/** Returns the figures shown in the placement tool, if it shows the lesson's two schemes after one node has joined. */
 export function movedOnScreen(answer: Answer | null): { readonly nodes: number; readonly moved: Moved } | null {
   if (answer === null) return null;
   const { plan, at } = answer.question;

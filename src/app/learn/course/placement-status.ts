@@ -11,7 +11,7 @@ export interface PlacementLessonState {
   readonly answer: number | null;
 }
 
-/** The active lesson in the placement lab. Like that lab, there is one per page. */
+/** The active lesson in the placement tool. Like that tool, there is one per page. */
 export const placementLesson = createStore<PlacementLessonState | null>(() => null);
 
 export function stepAt({ task }: GuidePlace): PlacementLessonState['step'] {

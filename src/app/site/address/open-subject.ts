@@ -11,9 +11,9 @@ const comparisonLinks = new WeakMap<Branch, string>();
 /** What a subject's tab does: it returns to the run that the user left there, or opens the subject's first story. */
 export async function openSubject(lab: Lab, plugins: readonly PluginSource[], name: string): Promise<void> {
   const controller = controllerOf(lab);
-  const { plugin, branch } = lab.store.getState();
+  const { plugin, branch, hasRun } = lab.store.getState();
   lab.screen.store.setState({ fetching: null }); // A subject that is still loading must not replace this one.
-  if (name === plugin.protocol.name) return;
+  if (hasRun && name === plugin.protocol.name) return lab.closePage();
   if (controller.mode.kind === 'comparison') comparisonLinks.set(branch, (await linkTo(lab)).fragment);
   const left = controller.bookmarkOfSubject(name);
   if (left === undefined) return openScenario(lab, plugins, name);

@@ -4,7 +4,7 @@ import type { PluginSource } from '#model/plugin.ts';
 import { FAMILIES, type Family, type Subject } from '#model/subject.ts';
 import { subjectStrings } from './strings/en.ts';
 
-/** The only subject that is not a protocol. Its scenarios are the examples of the placement lab. */
+/** The only subject that is not a protocol. Its scenarios are the examples of the placement tool. */
 export const KEY_PLACEMENT: Subject = {
   name: 'key-placement',
   family: 'partitioning',

@@ -1,4 +1,4 @@
-/** The readable addresses of the placement lab. Links need them without the lab's code. */
+/** The readable addresses of the placement tool. Links need them without the lab's code. */
 import type { ExampleId } from './examples.ts';
 
 export const PLACEMENT_ADDRESS = '#/placement';

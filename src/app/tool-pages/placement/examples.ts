@@ -1,4 +1,4 @@
-/** Example plans for the placement lab. Their descriptions are in the strings file, keyed by id. */
+/** Example plans for the placement tool. Their descriptions are in the strings file, keyed by id. */
 import { newMembers, type Plan } from '#placement/lab/plan.ts';
 import { member, type Member } from '#placement/placement.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';

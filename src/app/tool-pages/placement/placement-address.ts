@@ -1,5 +1,5 @@
 /**
- * Syncs the plan with the URL while the placement lab is open. The URL is written when the plan is idle, and read when
+ * Syncs the plan with the URL while the placement tool is open. The URL is written when the plan is idle, and read when
  * a link is pasted.
  */
 import type { Language } from '#model/language.ts';

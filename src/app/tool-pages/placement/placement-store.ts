@@ -1,5 +1,5 @@
 /**
- * The state of the placement lab: the plan, how many of its changes are applied, and the resulting statistics. There is
+ * The state of the placement tool: the plan, how many of its changes are applied, and the resulting statistics. There is
  * one per page, because the plan is stored in the URL.
  */
 import { createStore } from 'zustand/vanilla';

@@ -3,7 +3,7 @@ import { useEffect, useId, useLayoutEffect, useRef, type ReactNode } from 'react
 import type { Language } from '#model/language.ts';
 import { GLOSSARY_PATH, addressInManual } from '#model/manual.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
-import { usePageFrame } from '#ui/shared/page/ViewFrame.tsx';
+import { PhoneLanguageSwitch, usePageFrame } from '#ui/shared/page/ViewFrame.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './docs.module.css';
 import { contents, languageOfPage } from './manual.ts';
@@ -37,10 +37,13 @@ export function DocsFrame({ name, title, language, section, aside, children }: P
   return (
     <main {...frame} className={styles.frame} aria-labelledby={heading}>
       {narrow ? (
-        <details className={styles.folded}>
-          <summary>{strings.contents}</summary>
-          <Contents current={name} />
-        </details>
+        <div className={styles.top}>
+          <details className={styles.folded}>
+            <summary>{strings.contents}</summary>
+            <Contents current={name} />
+          </details>
+          <PhoneLanguageSwitch />
+        </div>
       ) : (
         <Contents current={name} />
       )}

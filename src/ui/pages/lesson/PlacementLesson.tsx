@@ -1,5 +1,5 @@
 /**
- * The lesson in the placement lab. It has a question and a result like the others, but uses a placement plan instead of
+ * The lesson in the placement tool. It has a question and a result like the others, but uses a placement plan instead of
  * a run.
  */
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';

@@ -5,17 +5,18 @@ import { followKey, placement } from '#app/tool-pages/placement/placement-store.
 import { rosterOf } from '#placement/lab/plan.ts';
 import type { Followed } from '#placement/lab/stats.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
-import { placementStrings, stepText } from '#placement/strings/strings.ts';
+import { stepText } from '#placement/strings/strings.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
+import { paneTitle } from './pane-title.ts';
 import styles from './placement.module.css';
 import { placementViewStrings } from './strings/en.ts';
 
 export function KeyLookup() {
   const strings = useStrings(placementViewStrings).follow;
-  const schemes = useStrings(placementStrings).schemes;
+  const language = useLabState((state) => state.language);
   const { follow, answer } = useStore(placement);
   const panes = answer?.question.plan.panes ?? [];
   return (
@@ -49,7 +50,7 @@ export function KeyLookup() {
                 <Steps
                   key={index}
                   scheme={panes[index]!.scheme}
-                  title={panes.length > 1 ? schemes[panes[index]!.scheme]!.name : null}
+                  title={panes.length > 1 ? paneTitle(answer.question.plan.panes, index, language) : null}
                   followed={stats.followed}
                   roster={rosterOf(answer.question.plan)}
                 />

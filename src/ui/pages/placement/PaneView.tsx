@@ -11,17 +11,19 @@ import styles from './placement.module.css';
 import { placementViewStrings } from './strings/en.ts';
 
 export function PaneView({
+  name,
   pane,
   index,
   answer,
 }: {
+  readonly name: string;
   /** The pane that the answer belongs to, once there is an answer. */
   readonly pane: Pane;
   readonly index: number;
   readonly answer: Answer | null;
 }) {
   const schemes = useStrings(placementStrings);
-  const { name, text } = schemes.schemes[pane.scheme]!;
+  const { text } = schemes.schemes[pane.scheme]!;
   const stats: PlacementStats | StatsError | undefined = answer?.paneStats[index];
   return (
     <section className={styles.pane} aria-label={name}>

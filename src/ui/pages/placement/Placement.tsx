@@ -1,8 +1,7 @@
 /**
- * The placement lab. It places any keys on any nodes with any scheme, shows which keys a change moves, and traces the
+ * The placement tool. It places any keys on any nodes with any scheme, shows which keys a change moves, and traces the
  * lookup of a key.
  */
-import { Check, Link2 } from 'lucide-react';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { placementLesson, placementLessonLink } from '#app/learn/course/placement-status.ts';
@@ -15,10 +14,11 @@ import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import page from '#ui/shared/page/page.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
-import { useCopy } from '#ui/shared/copy/use-copy.tsx';
+import { usePageLink } from '#ui/shared/copy/page-link.ts';
 import { SelectedNode } from './SelectedNode.tsx';
 import { KeyLookup } from './KeyLookup.tsx';
 import { Members } from './Members.tsx';
+import { paneTitle } from './pane-title.ts';
 import { PaneView } from './PaneView.tsx';
 import styles from './placement.module.css';
 import { PlanForm } from './PlanForm.tsx';
@@ -31,13 +31,15 @@ const PlacementFigure = lazyPart(async () => (await import('#ui/pages/lesson/Pla
 export function Placement({ title }: PageProps) {
   const strings = useStrings(placementViewStrings);
   const language = useLabState((state) => state.language);
-  const isLesson = useStore(placementLesson, (state) => state !== null);
+  const lesson = useStore(placementLesson);
+  // The lesson's link holds the answer, so a student can hand it in.
+  usePageLink(() => (lesson === null ? placementLink() : `#${placementLessonLink(lesson)}`));
   useEffect(() => startPlacementStats(), []);
   useEffect(() => followPlacement(language), [language]);
   return (
-    <ViewFrame title={title} text={strings.text} fill actions={<CopyLink />}>
+    <ViewFrame title={title} text={strings.text} fill>
       <Lesson />
-      {isLesson ? (
+      {lesson !== null ? (
         <LazyPart>
           <PlacementFigure />
         </LazyPart>
@@ -131,38 +133,15 @@ function Examples() {
   );
 }
 
-/** During the lesson, this copies the lesson's link, which a student hands in. */
-function CopyLink() {
-  const strings = useStrings(placementViewStrings);
-  const lesson = useStore(placementLesson);
-  const label = lesson === null ? strings.copy : strings.copyLesson;
-  const { isCopied, copyLink, notice } = useCopy();
-  const createFragment = () => (lesson === null ? placementLink() : `#${placementLessonLink(lesson)}`);
-  return (
-    <>
-      <button
-        type="button"
-        className={controls.button}
-        aria-label={isCopied ? strings.copied : label}
-        title={label}
-        onClick={({ currentTarget }) => void copyLink(currentTarget, createFragment())}
-      >
-        {isCopied ? <Check size={16} aria-hidden /> : <Link2 size={16} aria-hidden />}
-        <span className={styles.wide}>{isCopied ? strings.copied : label}</span>
-      </button>
-      {notice}
-    </>
-  );
-}
-
 /** While a new plan is being computed, the previous names, charts and figures all stay on screen. */
 function Panes() {
   const { plan, answer, working } = useStore(placement);
   const { panes } = answer?.question.plan ?? plan;
+  const language = useLabState((state) => state.language);
   return (
     <div className={styles.panes} data-two={panes[1] !== undefined || undefined} aria-busy={working}>
       {panes.map((pane, index) => (
-        <PaneView key={index} pane={pane!} index={index} answer={answer} />
+        <PaneView key={index} name={paneTitle(panes, index, language)} pane={pane!} index={index} answer={answer} />
       ))}
     </div>
   );

@@ -3,6 +3,7 @@ import { useDeferredValue, useState } from 'react';
 import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import { groupByFamily, KEY_PLACEMENT } from '#app/site/subjects/subjects.ts';
+import { usePageLink } from '#ui/shared/copy/page-link.ts';
 import { usePlugins, type LoadedPlugin } from '#ui/shared/loading/plugins.ts';
 import { useSubjects } from '#ui/shared/loading/subjects.ts';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
@@ -24,6 +25,7 @@ export function RuleLab({ title, path, query }: PageProps) {
   const isChoice = (name: string): boolean => name === ALL || subjects.some((subject) => subject.name === name);
   const [chosen, setChosen] = useState([path, current].find(isChoice) ?? ALL);
   const [typed, setTyped] = useState(new URLSearchParams(query).get('find') ?? '');
+  usePageLink(() => `#/tools/safeguards/${chosen}${typed === '' ? '' : `?${new URLSearchParams({ find: typed })}`}`);
   const choose = (name: string): void => {
     setChosen(name);
     history.replaceState(null, '', `#/tools/safeguards/${name}`);

@@ -31,7 +31,7 @@ export interface Outline {
   readonly summary: string;
   /** The address of the first scenario. */
   readonly start: string;
-  /** The address of the placement lab, for key placement. */
+  /** The address of the placement tool, for key placement. */
   readonly lab?: string;
   readonly featured: readonly Link[];
   /** The other scenarios. */

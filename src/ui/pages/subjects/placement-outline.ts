@@ -1,4 +1,4 @@
-/** The outline of key placement, whose scenarios are the examples of the placement lab. */
+/** The outline of key placement, whose scenarios are the examples of the placement tool. */
 import { EXAMPLE_IDS, type ExampleId } from '#app/tool-pages/placement/examples.ts';
 import { addressOfExample } from '#app/tool-pages/placement/example-address.ts';
 import type { Language } from '#model/language.ts';

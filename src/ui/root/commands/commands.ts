@@ -156,6 +156,9 @@ export type CommandId = (typeof table)[number]['id'];
 
 export const commands: readonly Command<CommandId>[] = table;
 
+/** The commands that the menu and the search offer while a page covers the run. */
+export const COMMANDS_WITHOUT_RUN: ReadonlySet<string> = new Set(['help', 'opening', 'references', 'open']);
+
 export function commandOf(id: CommandId): Command {
   return commands.find((other) => other.id === id)!;
 }

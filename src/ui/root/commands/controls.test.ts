@@ -194,6 +194,16 @@ describe('the user’s work', () => {
     expect(screenOf(await reload(controller))).toEqual(before);
   });
 
+  test('a tab on a page returns to the run that was left there', async () => {
+    const controller = await open(STORY, next);
+    const before = screenOf(controller);
+    for (const covered of ['raft', 'paxos']) {
+      await take(controller, visit(covered), ({ lab }) => lab.openDialog({ type: 'tools' }), visit('raft'));
+      expect(controller.lab.store.getState().page).toBeNull();
+      expect(screenOf(controller)).toEqual(before);
+    }
+  });
+
   test('a comparison survives Undo of a rule, and another tab', async () => {
     const controller = await open(STORY, next, compare);
     const before = screenOf(controller);

@@ -11,7 +11,8 @@ export function CommandItem({ command }: { readonly command: Command }) {
   const strings = useStrings(shellStrings);
   const label = useStrings(command.label);
   const available = useLabState((state) => isAvailable(command, state));
-  const key = command.keys?.[0];
+  // The run's shortcuts are disabled while a page is open.
+  const key = useLabState(({ page }) => (page === null ? command.keys?.[0] : undefined));
   if (command.hidden === true) return null;
   return (
     <Menu.Item className={controls.item} disabled={!available} onClick={() => command.run(lab)}>

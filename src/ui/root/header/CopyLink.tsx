@@ -1,12 +1,13 @@
-/** Copies the link to the moment on screen with one click. If the run is too long for a link, the Share dialog says so. */
+/** Copies the link to the open page, or to the moment on screen. If the run is too long for a link, the Share dialog says so. */
 import { Check, Link2 } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { linkTo } from '#app/site/address/address.ts';
 import type { Lab } from '#app/lab.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
+import { linkToPage } from '#ui/shared/copy/page-link.ts';
 import { useCopy } from '#ui/shared/copy/use-copy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './header.module.css';
 
 async function createFragment(lab: Lab): Promise<string> {
@@ -18,9 +19,12 @@ async function createFragment(lab: Lab): Promise<string> {
 export function CopyLink() {
   const lab = useLab();
   const { copyLink: label, copied } = useStrings(shellStrings);
-  const { isCopied, copyLink, notice } = useCopy({ offersFile: true });
-  const copy = ({ currentTarget }: MouseEvent): void =>
-    void copyLink(currentTarget, createFragment(lab)).catch(() => lab.openDialog({ type: 'share' }));
+  const isRun = useLabState(({ page }) => page === null);
+  const { isCopied, copyLink, notice } = useCopy({ offersFile: isRun });
+  const copy = ({ currentTarget }: MouseEvent): void => {
+    if (isRun) void copyLink(currentTarget, createFragment(lab)).catch(() => lab.openDialog({ type: 'share' }));
+    else void copyLink(currentTarget, linkToPage(lab));
+  };
   const Icon = isCopied ? Check : Link2;
   return (
     <>

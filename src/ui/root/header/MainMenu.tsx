@@ -4,7 +4,7 @@ import { Ellipsis } from 'lucide-react';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { MenuPopup } from '#ui/shared/theme/MenuPopup.tsx';
-import { isOffered, menuSections } from '#ui/root/commands/commands.ts';
+import { COMMANDS_WITHOUT_RUN, isOffered, menuSections } from '#ui/root/commands/commands.ts';
 import { PreferenceItems } from '#ui/root/navigation/PreferenceItems.tsx';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { CommandItem } from './CommandItem.tsx';
@@ -26,7 +26,11 @@ export function MainMenu() {
 }
 
 export function MenuSections() {
-  const offered = useLabState((state) => menuSections.flat().filter((command) => isOffered(command, state)));
+  const offered = useLabState((state) =>
+    menuSections
+      .flat()
+      .filter((command) => isOffered(command, state) && (state.page === null || COMMANDS_WITHOUT_RUN.has(command.id))),
+  );
   const sections = menuSections
     .map((section) => section.filter((command) => offered.includes(command)))
     .filter((section) => section.length > 0);

@@ -6,13 +6,13 @@ import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './header.module.css';
-import { ProtocolMenu } from './ProtocolMenu.tsx';
+import { MoreMenu } from './MoreMenu.tsx';
 
 export function SubjectTabs() {
   const lab = useLab();
   const { subjects } = useStrings(shellStrings);
   const core = useStrings(coreSubjectStrings);
-  const current = useLabState(({ plugin }) => plugin.protocol.name);
+  const current = useLabState(({ page, plugin }) => (page === null ? plugin.protocol.name : null));
   const [isNarrow, isPhone] = [useMedia('(width < 1000px)'), useMedia('(width < 700px)')];
   const tabs = Object.entries(core).filter(([name]) => plugins().some((source) => source.name === name));
   return (
@@ -29,7 +29,7 @@ export function SubjectTabs() {
           {isNarrow ? short : title}
         </button>
       ))}
-      {!isPhone && <ProtocolMenu isCurrent={!Object.hasOwn(core, current)} />}
+      {!isPhone && <MoreMenu />}
     </div>
   );
 }

@@ -10,7 +10,7 @@ import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
-import styles from './navigation.module.css';
+import styles from './OpenPage.module.css';
 
 /**
  * The shortcuts that work on every page. The run's shortcuts are disabled while a page is open. Returns a function

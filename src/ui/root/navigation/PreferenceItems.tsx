@@ -8,7 +8,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { downloadStrings } from '#ui/root/strings/downloads.ts';
 import { ownNameOf } from '#ui/shared/page/LanguageSwitch.tsx';
-import styles from './navigation.module.css';
+import styles from './PreferenceItems.module.css';
 import { navigationStrings } from './strings/en.ts';
 
 const TOGGLES = ['guides', 'skipQuiet', 'foldHeartbeats', 'stopAtViolation', 'keys'] as const;

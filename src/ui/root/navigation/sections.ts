@@ -8,10 +8,15 @@ export interface SectionLink {
   readonly title: string;
 }
 
-/** The links of the navigation bar. Each leads to the page whose path is the name of its section. */
+/** The links of the header. Each leads to the page whose path is the name of its section. */
 export function useSections(): readonly SectionLink[] {
   const { language, isLive } = useLabState(({ language, live }) => ({ language, isLive: live !== undefined }));
   return routes
     .filter(({ path, section }) => path === section && !isLive && !isSavedPage)
     .map(({ section, path, strings }) => ({ section, href: `#/${path}`, title: strings[language].title }));
+}
+
+/** The route of the open page, or undefined on the run screen. */
+export function useOpenRoute(): Route | undefined {
+  return useLabState(({ page }) => routes.find(({ name }) => name === page?.type));
 }

@@ -1,4 +1,4 @@
-/** The search during the introduction, which has no navigation bar. Closing the search returns to the introduction. */
+/** The search during the introduction, which has a header of its own. Closing the search returns to the introduction. */
 import { useEffect, type ComponentType } from 'react';
 import { keptForDialog } from '#ui/shared/keyboard/typed-ahead.ts';
 import { LazyPart } from '#ui/shared/loading/lazy.tsx';

@@ -10,7 +10,7 @@ import type { Language } from '#model/language.ts';
 import { print } from '#model/text.ts';
 import { openRunDialog } from '#ui/pages/tools/open-run-dialog.ts';
 import { toolsStrings } from '#ui/pages/tools/strings/en.ts';
-import { commands, isAvailable } from '#ui/root/commands/commands.ts';
+import { commands, COMMANDS_WITHOUT_RUN, isAvailable } from '#ui/root/commands/commands.ts';
 import { routes } from '#ui/root/routes.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { perform } from '#ui/run/faults/perform.ts';
@@ -20,9 +20,6 @@ import { shownKey } from '#ui/shared/command.ts';
 import { createEntry, type Entry } from './entry.ts';
 import { propertyEntries } from './protocol-entries.ts';
 import { searchStrings } from './strings/en.ts';
-
-/** A page hides the run, so it offers only the commands that do not act on one. */
-const COMMANDS_WITHOUT_RUN: ReadonlySet<string> = new Set(['help', 'opening', 'references', 'open']);
 
 export function runEntries(state: LabState): readonly Entry[] {
   const { language, plugin } = state;
@@ -43,6 +40,7 @@ function commandEntries(state: LabState): readonly Entry[] {
   };
   return commands
     .filter((command) => command.id !== 'palette' && isAvailable(command, state))
+    .filter(({ id }) => id !== 'compare' || state.embedded) // Elsewhere it is listed as a tool.
     .flatMap(({ id, label, keys: [key] = [], run }) => {
       const route = routes.find(({ name }) => name === id);
       if (route === undefined && state.page !== null && !COMMANDS_WITHOUT_RUN.has(id)) return [];

@@ -17,7 +17,7 @@ const keyNames: { readonly [key: string]: string } = {
 
 const en = {
   subjects: 'Subjects',
-  moreSubjects: 'More subjects',
+  moreSubjects: 'More subjects and tools',
   copyLink: 'Copy link',
   copied: 'Copied',
   /** Shown while a search is running. */

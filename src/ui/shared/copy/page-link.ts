@@ -1,6 +1,7 @@
 /** How a page tells the header what Copy link should copy. By default, that is the page's address. */
 import { useEffect } from 'react';
 import type { Lab } from '#app/lab.ts';
+import { splitLanguage } from '#app/site/address/link-language.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
 
 /** Returns the fragment of a link, including its `#`. */
@@ -19,5 +20,5 @@ export function usePageLink(createFragment: CreateFragment | null): void {
 }
 
 export async function linkToPage(lab: Lab): Promise<string> {
-  return offers.get(lab)?.() ?? location.hash;
+  return offers.get(lab)?.() ?? splitLanguage(location.hash).rest;
 }

@@ -1,8 +1,10 @@
 /** The frame of a page: its heading, the title of the browser's tab, the focus and the scroll position. */
 import { useEffect, useId, useLayoutEffect, useRef, type MouseEvent, type ReactNode } from 'react';
+import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { commonStrings } from '#ui/shared/strings/en.ts';
-import { useStrings } from '#ui/shared/use-lab.ts';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './frame.module.css';
+import { LanguageSwitch } from './LanguageSwitch.tsx';
 
 /** The props of a page's component. They come from its entry in the table of routes and from the address. */
 export interface PageProps {
@@ -39,10 +41,18 @@ export function ViewFrame({ title, text, above, actions, picture, fill = false, 
         </div>
         {actions !== undefined && <div className={styles.actions}>{actions}</div>}
         {picture !== undefined && <div className={styles.picture}>{picture}</div>}
+        <PhoneLanguageSwitch />
       </header>
       {children}
     </main>
   );
+}
+
+/** A phone's header has no room for the language switch, so the page shows it. */
+export function PhoneLanguageSwitch() {
+  const isPhone = useMedia('(width < 700px)');
+  const embedded = useLabState((state) => state.embedded);
+  return isPhone && !embedded && <LanguageSwitch />;
 }
 
 /** Returns the props of a page's `main` element. A page with a layout of its own uses this instead of `ViewFrame`. */

@@ -17,7 +17,7 @@ const en = {
     systems: 'Whole systems',
   } satisfies Record<PartId, string>,
   lessons,
-  /** The lesson in the placement lab. Shares are percentages. */
+  /** The lesson in the placement tool. Shares are percentages. */
   placement: {
     before: 'Four nodes hold twenty keys. The same keys are placed with a hash ring and with hash mod N.',
     ask: 'A fifth node joins. About how many of the keys move?',

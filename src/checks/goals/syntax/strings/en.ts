@@ -29,7 +29,7 @@ const en = {
   otherVerb: (typed: string, meant: string) => `'${typed}' never comes true; write '${meant}'`,
   tooManyServers: (condition: string, servers: number) =>
     `'${condition}' never comes true: the number of servers is ${servers}`,
-  onlyPlacement: "'moved' is a goal of the placement lab, not of a run",
+  onlyPlacement: "'moved' is a goal of the key placement tool, not of a run",
 };
 
 export type SyntaxStrings = typeof en;

@@ -4,7 +4,7 @@ import type { shellStrings } from '#ui/root/strings/en.ts';
 
 export const table = translate<typeof shellStrings>('shell', {
   subjects: '专题',
-  moreSubjects: '更多专题',
+  moreSubjects: '更多专题和工具',
   copyLink: '复制链接',
   copied: '已复制',
   searches: '查找反例：正在检查',

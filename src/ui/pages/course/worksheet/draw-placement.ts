@@ -1,5 +1,5 @@
 /**
- * Draws a plan's schemes side by side with the placement lab's painters. They draw on a canvas, so the picture embeds a
+ * Draws a plan's schemes side by side with the placement tool's painters. They draw on a canvas, so the picture embeds a
  * PNG.
  */
 import type { Language } from '#model/language.ts';

@@ -8,9 +8,6 @@ const percent = (share: number): string => `${(100 * share).toFixed(share > 0 &&
 
 const en = {
   text: 'See how real systems assign keys to nodes with hash rings, tables and ranges. Add a node and watch which keys move.',
-  copy: 'Copy the link',
-  copyLesson: 'Copy the link with your answer',
-  copied: 'Copied',
   /** `why` is a clause that follows a colon. */
   badLink: (why: string) =>
     `The link could not be opened: ${why}. Nothing on screen has changed. Ask the sender for the link again.`,

@@ -1,6 +1,3 @@
 import { defineStrings } from '#model/language.ts';
 
-export const placementRouteStrings = defineStrings('placementRoute', {
-  title: 'Placement lab',
-  label: 'Placement lab: hash rings, slots and ranges',
-});
+export const placementRouteStrings = defineStrings('placementRoute', { title: 'Key placement' });

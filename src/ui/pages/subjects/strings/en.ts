@@ -4,7 +4,7 @@ import { defineStrings } from '#model/language.ts';
 const en = {
   breadcrumb: 'Breadcrumb',
   start: 'Start',
-  openInLab: 'Placement lab',
+  openInLab: 'Open the tool',
   scenarios: { title: 'Scenarios', text: 'Open one to watch it, then change it yourself.' },
   guarantees: { title: 'Guarantees', text: 'What it tolerates.' },
   /** The link from a guarantee to a run in which the rule behind it is switched off. */

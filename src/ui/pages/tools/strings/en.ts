@@ -1,9 +1,16 @@
 import { defineStrings } from '#model/language.ts';
 
 const en = {
-  text: 'Check your own system or test the protocols. Files that you open stay in your browser.',
-  sections: { own: 'Check your own system', protocols: 'Test the protocols', run: 'Work with a run' },
+  text: 'Try a design, check your own system or test the protocols. Files that you open stay in your browser.',
+  sections: {
+    design: 'Try a design',
+    own: 'Check your own system',
+    protocols: 'Test the protocols',
+    run: 'Work with a run',
+  },
   pages: {
+    placement: 'Add and remove nodes, and see which keys move.',
+    store: 'Design a sharded, replicated store, load it with 1,000 users, and crash its nodes.',
     history:
       'Find out whether a history from Jepsen, Porcupine or Elle is linearizable or serializable, and if not, why.',
     trace: 'See server logs, or a trace from etcd, TLC, Apalache or Quint, as a timeline of events and messages.',
@@ -18,7 +25,7 @@ const en = {
   },
   dialogs: {
     compare: {
-      title: 'Compare',
+      title: 'Compare with…',
       text: 'Play two runs side by side: with and without a rule, or two protocols under the same faults.',
     },
     exercise: {

@@ -13,7 +13,7 @@ const en = {
     'To open its context menu, right-click it, press and hold it, or press Shift+F10.',
     'Drag from one node to another to cut the link between them.',
     'Drag along a link to cut it in that direction only.',
-    'Draw a loop around some nodes, starting on the background, to partition them from the rest.',
+    'To partition the network, start on the background and draw a line between the nodes, or a loop around some of them.',
   ],
   timelineLines: [
     'Click or drag on the timeline to move through the run. If you change something in the past, the original run is kept as a branch.',

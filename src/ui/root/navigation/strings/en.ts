@@ -1,11 +1,10 @@
 import { defineStrings } from '#model/language.ts';
 
 const en = {
-  /** The name of the navigation bar for screen readers. */
+  /** The name of the header's links for screen readers. */
   site: 'Site',
   search: 'Search or ask…',
   backToRun: 'Back to the run',
-  settings: 'Settings',
   menu: 'Menu',
   language: 'Language',
   theme: 'Theme',

@@ -116,7 +116,7 @@ export const keywords: { readonly [id: string]: string | undefined } = {
     'Byzantine, Byzantine fault tolerance, BFT, Byzantine generals, lying server, malicious node, equivocation, 3f+1',
   'example:kafka':
     'Kafka, ISR, in-sync replicas, high watermark, acks=all, min.insync.replicas, unclean leader election, can Kafka lose messages',
-  'page:store':
+  'tool:store':
     'capacity planning, size a sharded database, how many shards, system design, find the bottleneck, test a design with 1000 users',
   'page:learn/misconceptions': 'misconceptions, common claims, false beliefs',
   'page:home': 'subjects, list of protocols, all algorithms',

@@ -43,8 +43,6 @@ const en = {
   /** Descriptions of the pages that are not tools, by path. */
   pages: {
     home: 'The five core protocols, common questions and all subjects.',
-    placement: 'Add and remove nodes, and see which keys move.',
-    store: 'Design a sharded, replicated store, load it with 1,000 users, and crash its nodes.',
     learn: 'A course of short lessons, each with one question.',
     tools: 'Check your own system, or test the protocols.',
     docs: 'The manual, the glossary and the references.',

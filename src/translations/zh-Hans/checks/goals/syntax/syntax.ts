@@ -30,5 +30,5 @@ export const table = translate<typeof syntaxStrings>('syntax', {
     `没有${KINDS[kind]}“${typed}”，${known.length === 0 ? `本次运行没有任何${KINDS[kind]}` : `可用的有：${list(known)}`}`,
   otherVerb: (typed, meant) => `“${typed}”永远不会成立，请写成“${meant}”`,
   tooManyServers: (condition, servers) => zh`“${condition}”永远不会成立：集群共有 ${servers} 个节点`,
-  onlyPlacement: '“moved”只能用作数据分布实验室的目标，运行协议时不能使用',
+  onlyPlacement: '“moved”只能用作数据分布工具的目标，运行协议时不能使用',
 });

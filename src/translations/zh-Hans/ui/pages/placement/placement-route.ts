@@ -1,7 +1,4 @@
 import { translate } from '#model/translation.ts';
 import type { placementRouteStrings } from '#ui/pages/placement/strings/route.ts';
 
-export const table = translate<typeof placementRouteStrings>('placementRoute', {
-  title: '数据分布实验室',
-  label: '数据分布实验室：哈希环、槽位和区间',
-});
+export const table = translate<typeof placementRouteStrings>('placementRoute', { title: '数据分布' });

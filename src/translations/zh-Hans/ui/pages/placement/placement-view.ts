@@ -9,9 +9,6 @@ const load = (keys: number, times: string): string => zh`${formatNumber(keys)} �
 
 export const table = translate<typeof placementViewStrings>('placementView', {
   text: '看看真实系统如何用哈希环、映射表和区间把键分配给节点。添加一个节点，观察哪些键会迁移。',
-  copy: '复制链接',
-  copyLesson: '复制带答案的链接',
-  copied: '已复制',
   badLink: (why) => zh`无法打开链接：${why}。页面内容没有改变。请让对方重新发送链接。`,
   exampleTitle: (title) => `${title}。`,
   examples: '打开示例',

@@ -2,9 +2,11 @@ import { translate } from '#model/translation.ts';
 import type { toolsStrings } from '#ui/pages/tools/strings/en.ts';
 
 export const table = translate<typeof toolsStrings>('tools', {
-  text: '检查你自己的系统，或测试各个协议。你打开的文件只会留在浏览器中。',
-  sections: { own: '检查你自己的系统', protocols: '测试协议', run: '使用当前运行' },
+  text: '试验设计方案，检查你自己的系统，或测试各个协议。你打开的文件只会留在浏览器中。',
+  sections: { design: '试验设计方案', own: '检查你自己的系统', protocols: '测试协议', run: '使用当前运行' },
   pages: {
+    placement: '增删节点，看看哪些键会迁移。',
+    store: '设计带分片和副本的存储系统，用 1,000 个用户施压，再让节点崩溃。',
     history: '检查 Jepsen、Porcupine 或 Elle 的操作历史是否线性一致或可串行化；如果不是，找出原因。',
     trace: '把节点日志，或 etcd、TLC、Apalache、Quint 的轨迹，显示为由事件和消息组成的时间线。',
     load: '压测你的 nginx 或 HAProxy 配置，让某个节点变慢，观察吞吐量和延迟。',
@@ -16,7 +18,7 @@ export const table = translate<typeof toolsStrings>('tools', {
     locks: '看看各个锁服务如何应对相同的崩溃、暂停和网络分区。',
   },
   dialogs: {
-    compare: { title: '对比', text: '并排播放两次运行：对比某条规则开启与关闭，或对比相同故障下的两个协议。' },
+    compare: { title: '选择对比对象…', text: '并排播放两次运行：对比某条规则开启与关闭，或对比相同故障下的两个协议。' },
     exercise: { title: '创建练习', text: '把当前运行做成一道题或一项任务，再用链接分享。' },
   },
   commandLine: {

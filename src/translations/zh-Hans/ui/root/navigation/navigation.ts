@@ -5,7 +5,6 @@ export const table = translate<typeof navigationStrings>('navigation', {
   site: '站点导航',
   search: '搜索或提问…',
   backToRun: '返回运行',
-  settings: '设置',
   menu: '菜单',
   language: '语言',
   theme: '外观',

@@ -38,8 +38,6 @@ export const table = translate<typeof searchStrings>('siteSearch', {
   themes: { light: '使用浅色外观', dark: '使用深色外观', system: '外观跟随系统' },
   pages: {
     home: '五个核心协议、常见问题和全部专题。',
-    placement: '增删节点，看看哪些键会迁移。',
-    store: '设计带分片和副本的存储系统，用 1,000 个用户施压，再让节点崩溃。',
     learn: '一套简短的课程，每节课讲一个问题。',
     tools: '检查你自己的系统，或测试各个协议。',
     docs: '手册、术语表和参考文献。',

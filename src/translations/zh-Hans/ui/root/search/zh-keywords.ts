@@ -100,7 +100,7 @@ export const keywords = {
   'example:counter': '只增计数器',
   'example:pbft': '拜占庭, 拜占庭容错, 拜占庭将军, 恶意节点',
   'example:kafka': '同步副本集合, 高水位, Kafka 会不会丢消息',
-  'page:store': '容量规划, 分片数据库的规模, 需要多少分片, 系统设计, 查找瓶颈',
+  'tool:store': '容量规划, 分片数据库的规模, 需要多少分片, 系统设计, 查找瓶颈',
   'page:learn/misconceptions': '误区, 常见说法, 错误认识',
   'page:home': '专题, 协议列表, 全部算法',
   'command:theme-dark': '深色模式, 深色主题',

@@ -1,14 +1,16 @@
-/** The menu of all subjects. */
+/** The items of the More menu: all subjects, and beside them all tools. */
 import { Menu } from '@base-ui/react/menu';
-import { Check, ChevronDown, ChevronRight } from 'lucide-react';
+import { Check, ChevronRight } from 'lucide-react';
 import { addressOfSubject } from '#app/tool-pages/load/load-address.ts';
 import { isAttached } from '#app/run/branch.ts';
 import { openSubject } from '#app/site/address/open-subject.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
-import { withLabel } from '#base/prose.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { FAMILIES } from '#model/subject.ts';
 import { isOwnName } from '#model/own-name.ts';
+import { openRunDialog } from '#ui/pages/tools/open-run-dialog.ts';
+import { toolsStrings } from '#ui/pages/tools/strings/en.ts';
+import { TOOL_DIALOGS } from '#ui/pages/tools/tool-pages.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { MenuPopup } from '#ui/shared/theme/MenuPopup.tsx';
 import { useLab, useLabState, useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
@@ -16,52 +18,54 @@ import { commandOf } from '#ui/root/commands/commands.ts';
 import { CommandItem } from './CommandItem.tsx';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { useSubjects } from '#ui/shared/loading/subjects.ts';
-import styles from './ProtocolMenu.module.css';
-import header from './header.module.css';
+import styles from './MoreItems.module.css';
+import { ToolItems } from './ToolItems.tsx';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
 
-/** `isCurrent` is true if the subject on screen has no tab of its own, so that this button shows its name. */
-export function ProtocolMenu({ isCurrent }: { readonly isCurrent: boolean }) {
-  const strings = useStrings(shellStrings);
-  const { name: title } = useProtocolStrings();
-  const current = useLabState(({ plugin }) => plugin.protocol.name);
+export function MoreItems() {
+  const current = useLabState(({ page, plugin }) => (page === null ? plugin.protocol.name : null));
   const attached = useLabState(isAttached);
   return (
-    <Menu.Root>
-      <Menu.Trigger
-        className={header.tab}
-        aria-current={isCurrent || undefined}
-        aria-label={isCurrent ? withLabel(strings.moreSubjects, title) : strings.moreSubjects}
-      >
-        <span data-name>{isCurrent ? title : strings.more}</span>
-        <ChevronDown size={14} aria-hidden />
-      </Menu.Trigger>
-      <MenuPopup align="start" className={styles.popup}>
-        {!attached && (
-          <>
-            {!isOwnName(current) && !isSavedPage && (
-              <Menu.LinkItem
-                className={`${controls.item} ${styles.about}`}
-                href={addressOfSubject(current)}
-                closeOnClick
-              >
-                {strings.aboutSubject(title)}
-              </Menu.LinkItem>
-            )}
-            <CommandItem command={commandOf('scenario')} />
-          </>
-        )}
-        <CommandItem command={commandOf('code')} />
-        <div className={controls.separator} />
+    <>
+      <div className={styles.subjects}>
+        {current !== null && <RunItems subject={current} attached={attached} />}
         <Protocols current={current} />
-      </MenuPopup>
-    </Menu.Root>
+      </div>
+      {!isSavedPage && <ToolItems>{!attached && <DialogTools />}</ToolItems>}
+    </>
   );
 }
 
+function RunItems({ subject, attached }: { readonly subject: string; readonly attached: boolean }) {
+  const { aboutSubject } = useStrings(shellStrings);
+  const { name: title } = useProtocolStrings();
+  return (
+    <>
+      {!attached && !isOwnName(subject) && !isSavedPage && (
+        <Menu.LinkItem className={`${controls.item} ${styles.member}`} href={addressOfSubject(subject)} closeOnClick>
+          {aboutSubject(title)}
+        </Menu.LinkItem>
+      )}
+      {!attached && <CommandItem command={commandOf('scenario')} />}
+      <CommandItem command={commandOf('code')} />
+      <div className={controls.separator} />
+    </>
+  );
+}
+
+function DialogTools() {
+  const lab = useLab();
+  const { dialogs } = useStrings(toolsStrings);
+  return TOOL_DIALOGS.map(({ type }) => (
+    <Menu.Item key={type} className={controls.item} onClick={() => void openRunDialog(lab, { type })}>
+      {dialogs[type].title}
+    </Menu.Item>
+  ));
+}
+
 /** The protocols by family. As on the home page, the lock services share one entry. */
-function Protocols({ current }: { readonly current: string }) {
+function Protocols({ current }: { readonly current: string | null }) {
   const { families } = useStrings(subjectStrings);
   return FAMILIES.map((family) => {
     const members = plugins().filter((source) => source.family === family);
@@ -78,7 +82,7 @@ function Protocols({ current }: { readonly current: string }) {
 
 interface MembersProps {
   readonly members: readonly PluginSource[];
-  readonly current: string;
+  readonly current: string | null;
 }
 
 /** Choosing a protocol opens its first story. */

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import type { Pane } from '#placement/lab/plan.ts';
+import { paneTitle } from './pane-title.ts';
+
+const ring = (points: number): Pane => ({ scheme: 'ring', settings: { points } });
+
+test.each<[Pane, string, string]>([
+  [{ scheme: 'mod', settings: {} }, 'Consistent hashing', 'Hash modulo n'],
+  [ring(100), 'Consistent hashing (Virtual nodes: 1)', 'Consistent hashing (Virtual nodes: 100)'],
+  [ring(1), 'Consistent hashing (A)', 'Consistent hashing (B)'],
+])('a ring and %j have different titles', (other, ...titles) => {
+  expect([0, 1].map((index) => paneTitle([ring(1), other], index, 'en'))).toEqual(titles);
+});
