@@ -84,10 +84,36 @@ interface Traffic {
   readonly unmarked: number;
 }
 
+/** A period in which a shard, or every node of another part, could not serve. */
+interface Outage {
+  readonly part: 'shard' | 'balancers' | 'routers' | 'servers' | 'clients';
+  /** The shard, or the only node of another part. */
+  readonly name: string | null;
+  readonly nodes: readonly string[];
+  /** How many of the nodes were running. */
+  readonly running: number;
+  /** Such as `no-majority` or `leader-crashed`. */
+  readonly cause: string;
+  /** True if the shard's copies could still answer reads. */
+  readonly isWritesOnly: boolean;
+  readonly from: number;
+  /** The end of the run if the outage is ongoing. */
+  readonly to: number;
+  readonly isOngoing: boolean;
+}
+
 /** The counts cover the whole run, and `begun` is the sum of `ok`, `refused`, `failed`, `unknown` and `open`. */
 export interface MeasureResult extends RequestCounts, PropertyStates {
   readonly protocol: string;
   readonly seed: number;
+  /** What the page leads with, and the sentences below it. */
+  readonly headline: {
+    readonly kind: 'wrong' | 'outage' | 'overload' | 'failures' | 'healthy';
+    readonly text: string;
+    readonly lines: readonly string[];
+  };
+  /** The longest comes first. At most 100 that have ended are listed. */
+  readonly outages: readonly Outage[];
   /** If `varies` is true, the other fields describe the highest load. */
   readonly load: {
     readonly loop: 'open' | 'closed' | 'paced';

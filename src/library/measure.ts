@@ -1,4 +1,5 @@
 /** Sets up a measured run and builds its result, for both the library and the command line. */
+import { headlineOfReport } from '#app/narration/verdicts/load-headline.ts';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import { assembleNew } from '#app/share/start-problem.ts';
 import { splitLines } from '#base/lines.ts';
@@ -185,8 +186,10 @@ export function measureSetup(
 export function measureResult(plugin: ProtocolPlugin, scenario: Scenario, report: Report): MeasureResult {
   const timeOf = (event: number) => report.properties.find(({ failure }) => failure?.seq === event)!.at!;
   const { causes, warnings } = findingFields(pluginFor(plugin, scenario).measurable!, scenario, report);
+  const { kind, text, lines } = headlineOfReport(plugin, scenario, report, LANGUAGE);
   return {
     ...reportFields(scenario, report),
+    headline: { kind, text, lines: lines.map((line) => line.text) },
     ...(causes && { causes }),
     ...statesOf(pluginFor(plugin, scenario), report.properties, timeOf),
     warnings: [...warningsOf(scenario, report), ...ignoredCommands(plugin, report), ...warnings],

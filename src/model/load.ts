@@ -5,6 +5,8 @@
 import type { Bottleneck, ChecklistItemOf, Design, DesignWarning } from './design-review.ts';
 import type { Localized } from './language.ts';
 import type { HoldUps, LatencyParts, LatencyTracer, TracedRequests } from './latency-parts.ts';
+import type { Course, HeadlineWriter, Overload, PlanMark } from './load-headline.ts';
+import type { Outage, OutageLog, OutageWatch } from './outage.ts';
 import type { Exemption, PropertyState } from './property.ts';
 import type { Millis, NodeId, OpId, Params } from './protocol.ts';
 import type { Choice } from './choice.ts';
@@ -85,6 +87,8 @@ export interface Bucket extends Counts, Partial<TracedRequests> {
   readonly marks: readonly Mark[];
   /** Present if the run was measured for a plugin's live picture. */
   readonly frame?: Frame;
+  /** The outages since the start of the run. Present if they changed in this bucket. */
+  readonly outageLog?: OutageLog;
 }
 
 /** The state at the end of a bucket that gauges do not show. A plugin adds its own fields; see `live-picture.ts`. */
@@ -100,7 +104,7 @@ export type IgnoredCommand = { readonly note: string; readonly params: Params };
 export type Mark = { readonly at: Millis } &
   /** A line that names a zone or several nodes is in `line`, and can have one mark per node. */
   (
-    | { readonly kind: 'plan'; readonly choice: Choice; readonly skipped: boolean; readonly line?: Choice }
+    | (PlanMark & { readonly line?: Choice })
     | { readonly kind: 'leader'; readonly node: NodeId }
     | HealthMark
     /** The node's own code threw. */
@@ -203,6 +207,9 @@ export interface Report extends Counts {
   /** Present if the plugin exports its history and the run had at most `LOAD_LIMITS.historyRequests` requests. */
   readonly linearizability?: Linearizability;
   readonly marks: readonly Mark[];
+  /** The longest comes first. */
+  readonly outages: readonly Outage[];
+  readonly course: Course;
   readonly events: number;
   /** Eight hex digits that depend on the time, outcome and latency of every request. */
   readonly checksum: string;
@@ -289,6 +296,10 @@ export interface Measurable<S = unknown> {
   startUp?(scenario: Scenario): Millis;
   /** What the counts show about the run's errors. */
   explain?(scenario: Scenario, report: Report): readonly Finding[];
+  watchOutages?(scenario: Scenario): OutageWatch;
+  /** Returns null if nothing was overloaded, and undefined to let the queues decide. */
+  overload?(scenario: Scenario, report: Report): Overload | null | undefined;
+  readonly writer: Localized<HeadlineWriter>;
   load(scenario: Scenario): LoadSummary;
   /** The same system under a steady open load, without the plan's later faults. */
   atRate(scenario: Scenario, rate: number): Scenario;

@@ -85,7 +85,7 @@ export function sweepCsv(points: readonly SweepPoint[]): string {
 /** The fields that the page's export, the command line and the library have in common. */
 export function reportFields(
   scenario: Scenario,
-  { properties, marks, histogram, wrongAnswers: _, holdUps: _holdUps, ...report }: Report,
+  { properties, marks, histogram, wrongAnswers: _, holdUps: _holdUps, course: _course, ...report }: Report,
 ) {
   return {
     protocol: scenario.protocol,
@@ -111,7 +111,7 @@ export function wrongAnswerFields({ wrongAnswers }: Report) {
   return { wrongAnswers: total, wrongAnswersByProperty: byProperty, missingWrites };
 }
 
-export function bucketFields(bucket: Bucket) {
+export function bucketFields({ outageLog: _, ...bucket }: Bucket) {
   const { latency, intendedLatency, partTotals, holdUps: _holdUps, marks: _marks, frame: _frame, ...others } = bucket;
   const parts = partTotals && { latencyParts: meanParts([bucket]) };
   return { ...others, latency: summarise(latency), intendedLatency: summarise(intendedLatency), ...parts };

@@ -17,6 +17,7 @@ import { TextError } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
 import { CheckedRun } from './checked-run.ts';
 import type { Checkpoints } from './checkpoints.ts';
+import { CourseRecorder } from './course.ts';
 import { ShortHistory } from './history.ts';
 import { defaultWarmUp, measureProblem } from './limits.ts';
 import { Meter, noCounts } from './meter.ts';
@@ -58,6 +59,7 @@ export function* measuring(
   const meter = new Meter(measurable, scenario, from);
   const history = new ShortHistory(from === undefined ? run.plugin : {});
   const [warming, steady] = [new Totals(), new Totals()];
+  const recorder = new CourseRecorder(warmUp);
   const total = (count: keyof Totals['counts']) => warming.counts[count] + steady.counts[count];
   const [queued, opens]: [number[], number[]] = [[], []];
   const marks: Mark[] = [];
@@ -74,6 +76,7 @@ export function* measuring(
     const isComplete = at < resumeAt || fill(run, meter, history, at + BUCKET_MS, mostSeq, mostBegun);
     const bucket = at < resumeAt ? earlier[at / BUCKET_MS]! : close(run, meter, at, picture);
     (at < warmUp ? warming : steady).add(bucket);
+    recorder.add(bucket);
     queued.push(queuedIn(bucket));
     opens.push(bucket.open);
     for (const mark of bucket.marks) marks.push(mark);
@@ -103,6 +106,8 @@ export function* measuring(
     ...(measurable.wrongAnswers && { wrongAnswers: measurable.wrongAnswers(run.checkState.observed) }),
     ...history.check(),
     marks,
+    outages: meter.outages(at),
+    course: recorder.course(),
     events: run.world.seq,
     checksum: meter.checksum(run.world),
   };

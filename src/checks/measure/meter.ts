@@ -17,6 +17,7 @@ import {
   type Measurable,
   type TrafficCounter,
 } from '#model/load.ts';
+import { NO_OUTAGES, type Outage, type OutageLog, type OutageWatch } from '#model/outage.ts';
 import type { Draft, Fact, Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { wasPlanned, type Moment, type World } from '#model/world.ts';
@@ -35,6 +36,7 @@ interface SavedMeter {
   readonly previous: readonly (readonly [NodeId, Gauges])[];
   readonly traffic: unknown;
   readonly tracer: unknown;
+  readonly outageLog: OutageLog;
 }
 
 export class Meter {
@@ -43,6 +45,10 @@ export class Meter {
   overflowed = 0;
   readonly traffic: TrafficCounter | undefined;
   readonly tracer: LatencyTracer | undefined;
+  private readonly watch: OutageWatch | undefined;
+  private outageLog = NO_OUTAGES;
+  /** The log at the end of the previous bucket. */
+  private previousLog = NO_OUTAGES;
   private hash = 0;
   private latencies: Millis[] = [];
   private intended: Millis[] = [];
@@ -59,7 +65,9 @@ export class Meter {
     const saved = from?.meter as SavedMeter | undefined;
     this.traffic = measurable.countTraffic?.(scenario, (mark) => this.mark(mark), saved?.traffic);
     this.tracer = measurable.traceLatency?.(scenario, saved?.tracer);
+    this.watch = measurable.watchOutages?.(scenario);
     if (saved === undefined) return;
+    this.outageLog = this.previousLog = saved.outageLog;
     this.hash = saved.hash;
     this.overflowed = saved.overflowed;
     for (const [node, gauges] of saved.previous) this.previous.set(node, gauges);
@@ -73,6 +81,7 @@ export class Meter {
       previous: [...this.previous],
       traffic: this.traffic?.save(),
       tracer: this.tracer?.save(),
+      outageLog: this.outageLog,
     };
   }
 
@@ -84,6 +93,7 @@ export class Meter {
     if (wasPlanned(world, was)) this.markPlanLine(moment);
     this.traffic?.add(moment, was);
     this.tracer?.add(moment, was);
+    if (this.watch !== undefined) this.outageLog = this.watch.step(this.outageLog, moment, was);
     if (node === null || world.nodes[node]!.state !== null) return;
     // The node has stopped, so its open requests will never end and its counters start again.
     const { state } = was.nodes[node]!;
@@ -159,7 +169,9 @@ export class Meter {
       gauges,
       marks: this.marks,
       ...this.tracer?.close(),
+      ...(this.outageLog !== this.previousLog && { outageLog: this.outageLog }),
     };
+    this.previousLog = this.outageLog;
     this.counts = noCounts();
     this.latencies = [];
     this.intended = [];
@@ -176,6 +188,10 @@ export class Meter {
       if (name in read) gauges[name] = Math.round((read[name]! - (before?.[name] ?? 0)) * 1_000) / 1_000;
     this.previous.set(node, read);
     return gauges;
+  }
+
+  outages(now: Millis): readonly Outage[] {
+    return this.watch?.list(this.outageLog, now) ?? [];
   }
 
   checksum({ seq, prng }: World): string {

@@ -33,6 +33,10 @@ export function title(
   return `${strings.title(own[LANGUAGE].name, load, texts.time(duration), warmUp === 0 ? null : texts.time(warmUp), seed, seeds)}\n`;
 }
 
+export function headlineLines({ headline }: Result): readonly string[] {
+  return [headed(heads.result, headline.text), ...headline.lines.map((line) => headed('', line))];
+}
+
 export function violationLines(result: Result, prefix = ''): readonly string[] {
   return namesIn(result, 'violated').map((name) => {
     const { event, at, failure } = result.propertyDetails[name]!;
@@ -48,6 +52,7 @@ interface RunDocument extends MeasureResult {
 export function runText(plugin: ProtocolPlugin, result: RunDocument): string {
   return [
     title(plugin, result, texts.load(result.load)),
+    ...headlineLines(result),
     headed(heads.requests, strings.requests(result)),
     ...trafficLines(result),
     ...figureLines(result),

@@ -28,6 +28,7 @@ export const measureEnglish = {
   title: (name: string, load: string, duration: string, warmUp: string | null, seed: number, seeds: number) =>
     `${name}: ${load}; ${duration} ${warmUp === null ? 'without a warm-up' : `including a warm-up of ${warmUp}`}; ${seeds === 1 ? `seed ${seed}` : `seeds ${seed} to ${seed + seeds - 1}`}`,
   heads: {
+    result: 'result',
     requests: 'requests',
     responses: 'responses',
     balancer: 'balancer',

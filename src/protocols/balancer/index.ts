@@ -10,7 +10,8 @@ import { PROXY_NOTES } from '#protocols/shared/proxy/node/notes.ts';
 import { PROXY_TIMERS } from '#protocols/shared/proxy/node/state.ts';
 import { balancer } from './balancer.ts';
 import { BalancerCounter } from './measured/counter.ts';
-import { explainRun } from './measured/findings.ts';
+import { explainRun, poolOverload } from './measured/findings.ts';
+import { watchBalancer } from './measured/outages.ts';
 import { SERVER_NOTES, type State } from './node/state.ts';
 import { balancerPresets } from './presets.ts';
 import { BALANCER_EXPERIMENTS } from './scenarios/experiments.ts';
@@ -40,6 +41,8 @@ export default pluginWithDefaults({
     counters: ['failed'],
     countTraffic: (scenario, mark, saved) => new BalancerCounter(scenario, mark, saved),
     explain: explainRun,
+    overload: poolOverload,
+    watchOutages: watchBalancer,
     queueModel: balancerQueueModel,
     experiments: BALANCER_EXPERIMENTS,
     titles: experimentStrings,

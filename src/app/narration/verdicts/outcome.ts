@@ -115,7 +115,7 @@ function ruleTitles(plugin: ProtocolPlugin, language: Language, { rules = [] }: 
 }
 
 /** The fault or setting as the end of a sentence: 'after a failover'. */
-function conditionText(
+export function conditionText(
   plugin: ProtocolPlugin,
   language: Language,
   { kind, node }: Pick<Exemption, 'kind' | 'node'>,

@@ -2,6 +2,7 @@
 import { mergeHistograms, percentile } from '#model/histogram.ts';
 import { BUCKET_MS, CHECKPOINT_MS, type Bucket } from '#model/load.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
+import { areHeldUp } from '#model/stuck-requests.ts';
 import { errorsIn } from './columns.ts';
 
 /** A second is a spike if its p99 is more than this many times the usual one. */
@@ -16,6 +17,10 @@ export interface SecondSummary {
   readonly usual: Millis | null;
   readonly ok: number;
   readonly errors: number;
+  /** The requests that were open at its end. */
+  readonly open: number;
+  /** True if they are far more than the usual latency explains. */
+  readonly isWaiting: boolean;
   readonly wrongAnswers: number;
   readonly longestQueue: { readonly node: NodeId; readonly length: number } | null;
 }
@@ -44,7 +49,11 @@ export function summariseSecond(buckets: readonly Bucket[], time: Millis, warmUp
   const queues = own.flatMap(({ gauges }) =>
     Object.entries(gauges).map(([node, { queue = 0 }]) => ({ node, length: queue })),
   );
+  const open = own.at(-1)?.open ?? 0;
+  const begun = own.reduce((sum, bucket) => sum + bucket.begun, 0);
   return {
+    open,
+    isWaiting: areHeldUp(open, begun / (own.length * BUCKET_MS), usual),
     from: first * BUCKET_MS,
     p99,
     usual: (first > 0 || warmUp === 0) && p99 !== null && p99 > SPIKE_FACTOR * usual ? usual : null,

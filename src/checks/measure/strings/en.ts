@@ -48,6 +48,8 @@ export const measureEnglish = {
       `${perSecond(rate)} for ${time(until)} is more than the limit of ${formatNumber(LOAD_LIMITS.requests)} requests per run; lower the rate or shorten the run`,
     noLoad: 'there is no load to measure; set a request rate, or a closed loop with users',
   },
+  errorCount: (count: number, outcome: 'refused' | 'failed' | 'unknown') =>
+    `${formatNumber(count)} ${{ refused: 'rejected', failed: 'failed', unknown: 'timed out' }[outcome]}`,
   stopped: {
     cancelled: 'The run was stopped before its end.',
     backlog: `The run stopped because more than ${formatNumber(LOAD_LIMITS.backlog)} requests were waiting. They arrive faster than the servers can serve them.`,

@@ -6,6 +6,7 @@ import { table } from '#cli/command.ts';
 import {
   figureLines,
   headed,
+  headlineLines,
   pointCells,
   propertyLines,
   serverTable,
@@ -41,7 +42,7 @@ function wrongAnswerLines(plugin: ProtocolPlugin, result: LinkedResult): readonl
   ];
 }
 
-/** These are already named in the first two lines. */
+/** These are already named in the title and the design. */
 const NAMED_SETTINGS = ['loop', 'rate', 'users', 'think', 'shards', 'copies', 'replication'];
 
 function changedSettings({ protocol }: ProtocolPlugin, { config }: Scenario): readonly string[] {
@@ -54,6 +55,7 @@ function summaryLines(general: ProtocolPlugin, scenario: Scenario, result: Linke
   const plugin = pluginFor(general, scenario);
   return [
     title(plugin, result, texts.load(result.load)),
+    ...headlineLines(result),
     headed(heads.design, strings.design(scenario, changedSettings(plugin, scenario))),
     headed(shared.heads.requests, strings.requests(result)),
     ...figureLines(result),

@@ -1,4 +1,5 @@
 /** Explains a measured run from its counts alone. What they do not show gets no explanation. */
+import type { Overload } from '#model/load-headline.ts';
 import type { Report } from '#model/load.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { sentence } from '#model/sentence.ts';
@@ -80,6 +81,14 @@ function overload(config: ProxyConfig, report: Report, traffic: Traffic): Findin
     ...(overloaded.length === 0 ? [] : [finding('overload', false, (strings) => strings.overloaded(overloaded))]),
     ...(behind.length === 0 ? [] : [finding('backlog', false, (strings) => strings.fellBehind(behind))]),
   ];
+}
+
+/** Returns undefined unless some servers were over their capacity throughout. */
+export function poolOverload(scenario: Scenario, report: Report): Overload | undefined {
+  const servers = overloadedServers(mainConfig(scenario), report, report.traffic!);
+  if (servers.length === 0) return undefined;
+  const cause = sentence((language) => findingStrings[language].overCapacity(servers));
+  return { nodes: servers.map(({ node }) => node), cause };
 }
 
 function earlyTimeouts(scenario: Scenario, { pool }: ProxyConfig, { cutShort }: Traffic): Finding[] {

@@ -1,8 +1,10 @@
 /** How the balancer's runs are told in rounds: a few requests from beginning to end, and what goes wrong under load. */
 import { inEachLanguage } from '#model/language.ts';
 import { defineRoundTable } from '#model/story.ts';
+import { watchBalancer } from '#protocols/balancer/measured/outages.ts';
 import type { ServerNoteParams } from '#protocols/balancer/node/state.ts';
 import { balancerStoryStrings } from '#protocols/balancer/strings/en-story.ts';
+import { gaugesOf } from '#protocols/balancer/verify/measurable.ts';
 import { titled } from '#protocols/shared/kit/story/notes.ts';
 import { ifFollowed } from '#protocols/shared/load/story/followed.ts';
 import { generatorLines, workLines, type LoadNotes } from '#protocols/shared/load/story/lines.ts';
@@ -11,10 +13,12 @@ import type { ProxyNoteParams } from '#protocols/shared/proxy/node/notes.ts';
 import { proxyLines } from '#protocols/shared/proxy/story/lines.ts';
 import { proxyStoryStrings } from '#protocols/shared/proxy/strings/en-story.ts';
 
+const PROBES = { gauges: gaugesOf, watchOutages: watchBalancer };
+
 export const balancerRoundTable = inEachLanguage((language) => {
   const strings = balancerStoryStrings[language];
   return defineRoundTable<LoadNotes & ProxyNoteParams & ServerNoteParams, unknown, unknown, unknown>({
-    concluder: async () => (await import('#protocols/shared/load/story/conclusion.ts')).loadConcluder(language),
+    concluder: async () => (await import('#protocols/shared/load/story/conclusion.ts')).loadConcluder(PROBES, language),
     lines: {
       ...generatorLines(loadStoryStrings[language]),
       ...workLines(loadStoryStrings[language]),

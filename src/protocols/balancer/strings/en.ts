@@ -73,7 +73,7 @@ const balancerEnglish = {
   conditions: {
     ...loadEnglish.conditions,
     ...proxyEnglish.conditions,
-    fault: () => 'after a fault or an operator’s change',
+    fault: () => 'under faults, overload or changes to the pool',
     overload: () => 'when the servers are too slow, too busy or unavailable',
     'no-load-shedding': () => 'when servers neither limit their queues nor drop expired requests',
     'no-server': () => 'while the balancer keeps its servers out of the pool after earlier failures',

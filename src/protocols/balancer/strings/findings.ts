@@ -32,16 +32,20 @@ interface Stage {
   readonly limit: Millis;
 }
 
+const total = (servers: readonly Overloaded[], figure: 'sent' | 'served'): number =>
+  servers.reduce((sum, one) => sum + one[figure], 0);
+
 export const findingStrings = defineStrings('balancerFindings', {
   overloaded(servers: readonly Overloaded[]): string {
-    const mean = (figure: 'sent' | 'served') =>
-      rate(servers.reduce((sum, one) => sum + one[figure], 0) / servers.length);
+    const mean = (figure: 'sent' | 'served') => rate(total(servers, figure) / servers.length);
     const figures = `sent ${mean('sent')} requests per second and could serve only ${mean('served')}`;
     const names = joinList(servers.map(({ label }) => label));
     return servers.length === 1
       ? `${names} was over its capacity: it was ${figures}.`
       : `${names} were over their capacity: on average, each was ${figures}.`;
   },
+  overCapacity: (servers: readonly Overloaded[]) =>
+    `because ${plural(servers.length, 'it', 'they')} got ${rate(total(servers, 'sent'))} requests per second and could serve ${rate(total(servers, 'served'))}`,
   fellBehind(servers: readonly (ServerTraffic & { readonly label: string })[]): string {
     const tries = servers.reduce((sum, one) => sum + one.backlogTimeouts, 0);
     const longest = Math.max(...servers.map((one) => one.longestBacklog));

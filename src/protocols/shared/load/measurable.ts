@@ -2,6 +2,7 @@
 import type { LoadSummary, Measurable, QueueModel, TheoryCaveat } from '#model/load.ts';
 import type { Env, Plain } from '#model/protocol.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
+import { headlineWriter } from './headline/headline.ts';
 import type { GeneratorState, LoadCommand, Schedule } from './node/generator-state.ts';
 import { initialSchedule, scheduleAfter } from './node/schedule.ts';
 import { VARIATION } from './node/service-time.ts';
@@ -12,7 +13,7 @@ import { parseLoadCommand } from './text/commands.ts';
 /** Below this, rounding to whole milliseconds adds more than about 5 % to the latency. */
 const SHORT_SERVICE_MS = 4;
 
-type Derived = 'counters' | 'openRequests' | 'load' | 'atRate';
+type Derived = 'counters' | 'openRequests' | 'load' | 'atRate' | 'writer';
 
 /** `counters` lists the protocol's own counters, in addition to those of `workGauges`. */
 export function measurableWith<S extends { readonly kind: string }>(
@@ -24,6 +25,7 @@ export function measurableWith<S extends { readonly kind: string }>(
     openRequests: (state) => (state.kind === 'client' ? (state as unknown as GeneratorState).open.size : 0),
     load: summariseLoad,
     atRate,
+    writer: headlineWriter,
   };
 }
 

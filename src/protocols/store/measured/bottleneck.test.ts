@@ -59,7 +59,13 @@ sweep<[string, Scenario['config'], string, RegExp]>([
   ],
   ['a lock', { ...CROWD, serviceTime: 1, workload: 'ycsb-f', locks: 'fenced', keys: 1 }, '', /lock contention/],
   ['the balancer', { ...CROWD, serviceTime: 1, maxConnections: 1 }, '', /connection limit of lb1/],
-  ['a shard without a leader', { rate: 20 }, '0ms crash s2a\n0ms crash s2b', /s2, which had no leader for 100 %/],
+  ['a shard without a leader', { rate: 20 }, '0ms partition s2a | s2b | s2c', /s2, which had no leader for 100 %/],
+  [
+    'a shard without a majority',
+    { rate: 20 },
+    '0ms crash s2a\n0ms crash s2b',
+    /s2, which had too few running copies for 100 %/,
+  ],
   [
     'a paused shard',
     { rate: 20 },
@@ -76,7 +82,7 @@ sweep<[string, Scenario['config'], string, RegExp]>([
     'an added shard',
     { rate: 20 },
     '500ms request monitor add-shards 1\n1750ms crash s3a\n1750ms crash s3b\n1750ms crash s3c',
-    /s3, which had no leader/,
+    /s3, which had too few running copies/,
   ],
   ['a crashed client', { rate: 20 }, '1750ms crash c1', /is c1, which was down or paused for 50 %/],
   ['a crashed balancer', { rate: 20 }, '0ms crash lb1', /is lb1, which was down or paused for 100 %/],

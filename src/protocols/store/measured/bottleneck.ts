@@ -1,6 +1,7 @@
 /** Names what limited a run, from its gauges and the parts of its latency. Routers and the cache take no time, so they are never saturated. */
 import { joinSentences } from '#base/prose.ts';
 import type { Bottleneck } from '#model/design-review.ts';
+import type { Overload } from '#model/load-headline.ts';
 import type { Report } from '#model/load.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { stuckRequests } from '#model/stuck-requests.ts';
@@ -9,7 +10,7 @@ import { parseSlowdown } from '#protocols/shared/load/text/commands.ts';
 import { BALANCER, shardName, topologyOf } from '#protocols/store/node/topology.ts';
 import { reviewSentence, type ReviewStrings } from '#protocols/store/strings/review.ts';
 import { blameRouters, explainFaults, explainLatency, type Explain } from './explanations.ts';
-import { faultPeriods } from './fault-periods.ts';
+import { faultPeriods } from '#protocols/shared/load/headline/fault-periods.ts';
 import { electionsEndOf, errorShare, gaugeOf, hotKeyShare, perShard, settingsOf, sumOf } from './figures.ts';
 
 /** A node that works for this share of the time is saturated. */
@@ -39,13 +40,29 @@ export function storeBottleneck(scenario: Scenario, report: Report): Bottleneck 
   if (blocked !== null) return blocked;
   const busiest = findBusiest(scenario, report);
   const { node, busy, queue } = busiest;
-  const outage = busy < SATURATED ? (missingLeader(scenario, report) ?? missingCopies(scenario, report)) : null;
+  const outage = busy < SATURATED ? (missingCopies(scenario, report) ?? missingLeader(scenario, report)) : null;
   const waiting = outage ?? lockContention(scenario, report);
   if (waiting !== null) return waiting;
   if (busy < SATURATED && !hasHarmfulQueue(report, busiest))
     return connectionLimit(report) ?? failures(scenario, report, busiest) ?? loadLimit(report, busiest);
   const why = explainSaturation(scenario, report, busiest);
   return found(node, true, (strings) => strings.saturated(node, busy, queue, why(strings)));
+}
+
+/** Unlike the bottleneck, an overloaded node is also found beside an outage. */
+export function storeOverload(scenario: Scenario, report: Report): Overload | null | undefined {
+  const at = (nodes: readonly NodeId[], say: Say): Overload => ({
+    nodes,
+    cause: reviewSentence(({ bottleneck }) => say(bottleneck)),
+  });
+  // Requests also pile up behind locks and connections while a shard is down.
+  const isUp = report.outages.every(({ from, to }) => to - from < NOTABLE.outage * (report.duration - report.warmUp));
+  if (isUp && lockContention(scenario, report) !== null) return at([], ({ causes }) => causes.locks);
+  const busiest = findBusiest(scenario, report);
+  if (busiest.busy >= SATURATED || (isUp && hasHarmfulQueue(report, busiest)))
+    return at([busiest.node], explainSaturation(scenario, report, busiest));
+  if (isUp && connectionLimit(report) !== null) return at([BALANCER], ({ causes }) => causes.connections);
+  return isUp || report.backlog.growing ? undefined : null;
 }
 
 /** A queue that fills and empties with every batch can be long, although requests spend their time elsewhere. */

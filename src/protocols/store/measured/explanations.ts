@@ -10,7 +10,7 @@ import type { Tally } from '#model/traffic.ts';
 import { shardTimeout } from '#protocols/store/node/calls.ts';
 import { CACHE, topologyOf } from '#protocols/store/node/topology.ts';
 import { reviewSentence, type ReviewStrings } from '#protocols/store/strings/review.ts';
-import { faultPeriods } from './fault-periods.ts';
+import { faultPeriods } from '#protocols/shared/load/headline/fault-periods.ts';
 import { settingsOf } from './figures.ts';
 
 export type Explain = (strings: ReviewStrings['explanations']) => string;

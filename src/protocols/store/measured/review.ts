@@ -1,12 +1,13 @@
 /** The parts of the store's `Measurable` that propose runs and draw conclusions from them. */
 import { experimentStrings } from '#protocols/store/strings/experiments.ts';
-import { storeBottleneck } from './bottleneck.ts';
+import { storeBottleneck, storeOverload } from './bottleneck.ts';
 import { storeChecklist } from './checklist.ts';
 import { STORE_DESIGNS } from './designs.ts';
 import { STORE_EXPERIMENTS } from './experiments.ts';
 import { explainSpike } from './explanations.ts';
 import { startUpOf } from './figures.ts';
 import { findIdleFaults } from './idle-faults.ts';
+import { watchStore } from './outages.ts';
 import { storeWarnings } from './warnings.ts';
 
 export const storeReview = {
@@ -17,6 +18,8 @@ export const storeReview = {
   startUp: startUpOf,
   checklist: storeChecklist,
   bottleneck: storeBottleneck,
+  overload: storeOverload,
+  watchOutages: watchStore,
   explain: findIdleFaults,
   explainSpike,
 };

@@ -2,14 +2,19 @@
 import { defineConcluder, type Concluder, type Statement } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { tellRequests } from '#protocols/shared/load/story/conclusion.ts';
+import { watchStore } from '#protocols/store/measured/outages.ts';
 import { storeStoryStrings } from '#protocols/store/strings/en-story.ts';
+import { gaugesOf } from '#protocols/store/verify/gauges.ts';
 import { wrongAnswersIn, type Observed } from '#protocols/store/verify/observer.ts';
 
 const DURABILITY = 'AcknowledgedWritesSurvive';
+const PROBES = { gauges: gaugesOf, watchOutages: watchStore };
 
 export function storeConcluder(language: Language): Concluder {
   return defineConcluder<unknown, unknown, unknown, Observed>({
-    summarise: (end) => ({ statements: [...tellLosses(end.observed, language), ...tellRequests(end, language)] }),
+    summarise: (end) => ({
+      statements: [...tellLosses(end.observed, language), ...tellRequests(PROBES, end, language)],
+    }),
   });
 }
 

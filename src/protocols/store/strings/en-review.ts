@@ -201,6 +201,8 @@ export const reviewEnglish = {
         `because ${shard} served ${percent(share)} of all calls, where an even share is ${percent(even)}`,
       moved: 'over a period in which keys moved between shards',
       even: 'although the load is spread evenly, so more shards would help',
+      locks: 'because most open requests were waiting for a lock',
+      connections: 'because it had reached its limit of connections to the routers',
       onlyShard: 'because its shard is the only one',
     },
     noLeader: (shard: string, share: number) =>

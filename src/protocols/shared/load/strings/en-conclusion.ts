@@ -27,5 +27,6 @@ export const loadConclusionStrings = defineStrings('load-conclusion', {
     `${isServing ? 'All' : 'None'} of the last ${formatNumber(count)} succeeded.`,
   latency: (median: Millis, most: Millis) =>
     `The median successful request took ${median} ms, and the slowest ${most} ms.`,
+  waiting: (count: number) => `${groupedQuantity(count, 'request is', 'requests are')} still waiting.`,
   open: (count: number) => `${groupedQuantity(count, 'request is', 'requests are')} still in progress.`,
 });

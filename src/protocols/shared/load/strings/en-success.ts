@@ -1,5 +1,6 @@
 /** English strings for the property that every request succeeds. */
 import type { RequestOutcome } from '#model/load.ts';
+import type { Params } from '#model/protocol.ts';
 import { propertyTexts } from '#protocols/shared/kit/strings/texts.ts';
 import type { FailedRequest } from '#protocols/shared/load/verify/properties.ts';
 
@@ -10,13 +11,20 @@ const ENDINGS: { readonly [outcome in RequestOutcome]: string } = {
   unknown: 'timed out',
 };
 
+const describe = ({ id, outcome }: FailedRequest): string => `Request ${id} ${ENDINGS[outcome]}.`;
+
 export const successEnglish = {
   properties: propertyTexts<{ RequestsSucceed: FailedRequest }>(
     {
       RequestsSucceed: `Requests succeed
       Every request of a user ends with a successful response, if necessary after retries.`,
     },
-    { RequestsSucceed: ({ id, outcome }) => `Request ${id} ${ENDINGS[outcome]}.` },
+    { RequestsSucceed: describe },
   ),
-  failures: { RequestsSucceed: { what: 'A request failed.', guarantee: 'that every request succeeds' } },
+  failures: {
+    RequestsSucceed: {
+      what: (params: Params) => describe(params as FailedRequest),
+      guarantee: 'that every request succeeds',
+    },
+  },
 };

@@ -43,6 +43,8 @@ export const table = translate<typeof measureStrings>('measuredRun', {
       zh`以${perSecond(rate)}的速率运行 ${time(until)}，会超过每次运行 ${formatNumber(LOAD_LIMITS.requests)} 个请求的上限，请降低速率或缩短时长`,
     noLoad: '没有可测量的负载，请设置请求速率，或使用闭环并设置用户数',
   },
+  errorCount: (count, outcome) =>
+    `${formatNumber(count)} 个${{ refused: '被拒绝', failed: '失败', unknown: '超时' }[outcome]}`,
   stopped: {
     cancelled: '运行还没结束就被停止了。',
     backlog: zh`等待中的请求超过 ${formatNumber(LOAD_LIMITS.backlog)} 个，运行已停止。请求到达的速度超过了节点的处理速度。`,

@@ -27,6 +27,10 @@ export const table = translate<typeof findingStrings>('balancerFindings', {
       rate(servers.reduce((sum, one) => sum + one[figure], 0) / servers.length);
     return zh`${list(servers.map(({ label }) => label))} 的负载超出了处理能力：${servers.length === 1 ? '' : '平均每个节点'}每秒有 ${mean('sent')} 个请求发来，却只能处理 ${mean('served')} 个。`;
   },
+  overCapacity(servers) {
+    const total = (figure: 'sent' | 'served') => rate(servers.reduce((sum, one) => sum + one[figure], 0));
+    return zh`因为每秒收到 ${total('sent')} 个请求，却只能处理 ${total('served')} 个`;
+  },
   fellBehind(servers) {
     const tries = servers.reduce((sum, one) => sum + one.backlogTimeouts, 0);
     const longest = Math.max(...servers.map((one) => one.longestBacklog));

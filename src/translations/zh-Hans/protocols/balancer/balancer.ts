@@ -72,7 +72,7 @@ export const table = translate<typeof balancerStrings>('balancer', {
   conditions: {
     ...loadChinese.conditions,
     ...proxyChinese.conditions,
-    fault: () => '在发生故障或运维变更后',
+    fault: () => '在发生故障、过载或运维变更时',
     overload: () => '在节点太慢、太忙或不可用时',
     'no-load-shedding': () => '在节点既不限制队列长度、也不丢弃过期请求时',
     'no-server': () => '在负载均衡器还没把先前失败的节点加回节点池时',

@@ -115,6 +115,8 @@ export const table = translate<typeof reviewStrings>('store-review', {
         zh`原因是 ${shard} 处理了全部调用的 ${percent(share)}，而平均分配时应为 ${percent(even)}`,
       moved: '这段时间内有键在分片之间迁移',
       even: '负载已经分布均匀，所以增加分片会有帮助',
+      locks: '原因是多数未完成的请求都在等待锁',
+      connections: '原因是它到路由节点的连接数已达上限',
       onlyShard: '原因是系统只有这一个分片',
     },
     noLeader: (shard, share) => zh`瓶颈是 ${shard}：它有 ${percent(share)} 的时间没有 Leader。`,

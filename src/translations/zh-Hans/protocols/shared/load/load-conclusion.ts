@@ -15,5 +15,6 @@ export const table = translate<typeof loadConclusionStrings>('load-conclusion', 
   },
   streak: (count, isServing) => `最后结束的 ${formatNumber(count)} 个请求都${isServing ? '成功了' : '没有成功'}。`,
   latency: (median, most) => `成功请求的耗时中位数为 ${median} ms，最长 ${most} ms。`,
+  waiting: (count) => `还有 ${formatNumber(count)} 个请求在等待。`,
   open: (count) => `还有 ${formatNumber(count)} 个请求在处理中。`,
 });

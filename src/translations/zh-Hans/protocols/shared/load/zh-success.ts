@@ -13,13 +13,15 @@ const ENDINGS: { readonly [outcome in RequestOutcome]: string } = {
   unknown: '已超时',
 };
 
+const describe = ({ id, outcome }: FailedRequest): string => zh`请求 ${id} ${ENDINGS[outcome]}。`;
+
 export const successChinese = {
   properties: propertyTexts<{ RequestsSucceed: FailedRequest }>(
     {
       RequestsSucceed: `请求都能成功
       用户的每个请求最终都得到成功的响应，必要时可以重试。`,
     },
-    { RequestsSucceed: ({ id, outcome }) => zh`请求 ${id} ${ENDINGS[outcome]}。` },
+    { RequestsSucceed: describe },
   ),
-  failures: { RequestsSucceed: { what: '有请求失败了。', guarantee: '每个请求都成功' } },
+  failures: { RequestsSucceed: { what: (params) => describe(params as FailedRequest), guarantee: '每个请求都成功' } },
 } satisfies Translated<typeof successEnglish>;

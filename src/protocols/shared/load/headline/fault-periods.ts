@@ -4,7 +4,7 @@ import type { Mark } from '#model/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import { linkId } from '#model/world.ts';
 
-interface FaultPeriod {
+export interface FaultPeriod {
   readonly choice: Choice;
   readonly from: Millis;
   /** It is Infinity if no later line has ended the fault. */
@@ -22,9 +22,9 @@ const onLinks = (kind: string, links: readonly string[], isFault: boolean): Chan
 function changeOf(choice: Choice, current: readonly string[]): Change | null {
   switch (choice.type) {
     case 'crash':
-      return { targets: ['node', 'slowdown', 'disk'].map((kind) => `${kind} ${choice.node}`), isFault: true };
+      return { targets: ['node', 'slowdown', 'disk', 'fail'].map((kind) => `${kind} ${choice.node}`), isFault: true };
     case 'restart':
-      return { targets: ['node', 'slowdown', 'disk'].map((kind) => `${kind} ${choice.node}`), isFault: false };
+      return { targets: ['node', 'slowdown', 'disk', 'fail'].map((kind) => `${kind} ${choice.node}`), isFault: false };
     case 'pause':
     case 'resume':
       return { targets: [`node ${choice.node}`], isFault: choice.type === 'pause' };
@@ -55,6 +55,7 @@ function changeOf(choice: Choice, current: readonly string[]): Change | null {
       return { targets: [choice.type], isFault: true };
     case 'request': {
       const [verb, value] = choice.command.trim().split(/\s+/);
+      if (verb === 'fail') return { targets: [`fail ${choice.node}`], isFault: !/^(?:off|0%?)$/.test(value ?? '') };
       if (verb !== 'slowdown' && verb !== 'disk') return null;
       return { targets: [`${verb} ${choice.node}`], isFault: !/^(?:off|1x?)$/.test(value ?? '') };
     }
