@@ -132,7 +132,7 @@ test('the protocol menu offers the other protocols', async ({ lab, page }) => {
   await lab.settles();
   const protocol = moreSubjects(lab);
   await protocol.click();
-  const locks = page.getByRole('menuitem', { name: 'Lock services' });
+  const locks = page.getByRole('menuitem', { name: 'Lock services', exact: true });
   await locks.press('ArrowRight');
   for (const { strings } of loaded)
     await expect(
@@ -179,11 +179,12 @@ test.describe('without a connection', () => {
     await page.route('**/*.js', (route) => (connected ? route.continue() : route.abort()));
     await lab.open();
     await lab.play();
-    await expect(moreSubjects(lab)).toBeEnabled();
-    connected = false;
     const last = plugins.at(-1)!.name;
     await moreSubjects(lab).click();
-    await page.getByRole('menuitemradio', { name: loaded.at(-1)!.strings.en.name, exact: true }).click();
+    const item = page.getByRole('menuitemradio', { name: loaded.at(-1)!.strings.en.name, exact: true });
+    await expect(item).toBeVisible();
+    connected = false;
+    await item.click();
     await expect(page.getByRole('alert')).toContainText(/This protocol could not be opened.*Try again/);
     await expect(lab.root).toHaveAttribute('data-protocol', 'raft');
     await lab.plays();

@@ -206,7 +206,7 @@ test('the lock services share one entry in the menu of subjects', async ({ lab, 
   skipUnlessSampled();
   await lab.openAt(20);
   await page.getByRole('button', { name: /^More subjects/ }).click();
-  await page.getByRole('menuitem', { name: 'Lock services' }).click();
+  await page.getByRole('menuitem', { name: 'Lock services', exact: true }).click();
   await page.getByRole('menuitemradio', { name: 'Redlock' }).click();
   await expect(lab.root).toHaveAttribute('data-protocol', 'redlock');
   await expect(page.getByRole('menu')).toHaveCount(0);
@@ -253,7 +253,11 @@ test.describe('on a phone', () => {
       '',
     ]);
     expect(await findings(lab)).toEqual([]);
-    await lab.goTo('Docs');
+    await lab.site.getByRole('button', { name: 'Menu' }).tap();
+    await expect(page.getByRole('menuitem', { name: 'Build a store' })).toBeInViewport();
+    expect(await findings(lab, '[role=menu]')).toEqual([]);
+    await page.getByRole('menuitem', { name: 'Docs' }).tap();
+    await expect(lab.titled('Docs')).toBeVisible();
     for (const path of new Set([...PAGES, ...subjects.map(({ name }) => name)])) {
       const main = await show(lab, path);
       for (const part of [main, lab.site, page.locator('html')])

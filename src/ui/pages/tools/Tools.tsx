@@ -1,4 +1,5 @@
 /** The list of tools. */
+import type { CSSProperties } from 'react';
 import { Card } from '#ui/shared/page/Card.tsx';
 import content from '#ui/shared/page/content.module.css';
 import { Section } from '#ui/shared/page/Section.tsx';
@@ -8,6 +9,8 @@ import { openRunDialog } from './open-run-dialog.ts';
 import { toolsStrings } from './strings/en.ts';
 import { TOOL_DIALOGS, TOOL_PAGES } from './tool-pages.ts';
 
+const FOUR_COLUMNS = { '--card-width': '260px' } as CSSProperties;
+
 export function Tools({ title }: PageProps) {
   const lab = useLab();
   const strings = useStrings(toolsStrings);
@@ -16,7 +19,7 @@ export function Tools({ title }: PageProps) {
     <ViewFrame title={title} text={strings.text}>
       {(['design', 'own', 'protocols'] as const).map((section) => (
         <Section key={section} title={strings.sections[section]}>
-          <ul className={content.cards}>
+          <ul className={content.cards} style={FOUR_COLUMNS}>
             {TOOL_PAGES[section].map(({ id, path, route, Icon }) => (
               <Card
                 key={id}
@@ -30,7 +33,7 @@ export function Tools({ title }: PageProps) {
         </Section>
       ))}
       <Section title={strings.sections.run}>
-        <ul className={content.cards}>
+        <ul className={content.cards} style={FOUR_COLUMNS}>
           {TOOL_DIALOGS.map(({ type, Icon }) => (
             <Card
               key={type}

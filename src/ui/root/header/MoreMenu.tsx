@@ -29,7 +29,7 @@ export function MoreMenu() {
         <span data-name>{title ?? more}</span>
         <ChevronDown size={14} aria-hidden />
       </Menu.Trigger>
-      <MenuPopup align="start" className={styles.more}>
+      <MenuPopup align="start" className={styles.more} isLong>
         <LazyPart fallback={<div className={styles.moreSpace} />}>
           <MoreItems />
         </LazyPart>

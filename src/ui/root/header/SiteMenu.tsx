@@ -26,7 +26,7 @@ export function SiteMenu({ isPhone }: { readonly isPhone: boolean }) {
       <Menu.Trigger className={`${controls.icon} ${styles.trigger}`} aria-label={menu} title={menu}>
         <MenuIcon size={18} aria-hidden />
       </Menu.Trigger>
-      <MenuPopup sideOffset={6} align="end" zIndex={40} className={styles.menu}>
+      <MenuPopup sideOffset={6} align="end" zIndex={40} className={styles.menu} isLong>
         {isPhone && coversRun && (
           <Menu.Item className={controls.item} onClick={() => lab.closePage()}>
             {backToRun}
