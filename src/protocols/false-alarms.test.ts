@@ -133,3 +133,11 @@ test('the audit waits for a duel between its own requests to end', { tags: 'slow
   const parts = { servers: 4, clients: 3, seed: 4, network, settings };
   expect(await auditPlan(multiPaxos, '0s request c1 put x 1', parts)).toMatchObject({ failure: null, obstacle: null });
 });
+
+test('a Raft server may win a pre-vote just after the leader has regained its majority', () => {
+  const plan = '10ms fire n1 election; 100ms cut n1-n3; 158ms cut n1>n2; 231ms mend n1>n2; 520ms heal';
+  const settings = { electionTimeout: 100, heartbeat: 33 };
+  const options = { servers: 3, clients: 0, seed: 145_511, settings, network: { latency: '3-8ms', reorder: true } };
+  const { world, violated } = planResults(raft, plan, options);
+  expect([world.nodes['n1'], violated]).toMatchObject([{ durable: { currentTerm: 3 } }, []]);
+});

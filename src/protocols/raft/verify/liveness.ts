@@ -112,10 +112,12 @@ function observeStable(
   // §3.10: the target of an aborted transfer may still cause one election, even from outside the leader's quorum.
   if (moment.packet?.message.type === 'TimeoutNow') return stableLeaderIn(world, null);
   const state = memoryOf(world.nodes[node ?? '']);
-  if (last !== null && state !== null && last.group.includes(node!) && state.currentTerm > last.term) {
+  if (last !== null && state !== null && state.currentTerm > last.term) {
     const settled =
       overdue(world.now, SETTLING_TIMEOUTS * numberSetting(state.env, 'electionTimeout'), last.since) !== null;
-    if (settled) return { ...last, ended: { node: node!, term: state.currentTerm } };
+    if (settled && last.group.includes(node!)) return { ...last, ended: { node: node!, term: state.currentTerm } };
+    // Until they hear from the leader again, its followers may grant a pre-vote to a server outside the quorum.
+    if (!settled && moment.packet?.message.type === 'PreVoteResponse') return stableLeaderIn(world, null);
   }
   return stableLeaderIn(world, last);
 }

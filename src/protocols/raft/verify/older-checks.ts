@@ -20,9 +20,9 @@ export const olderChecks: OlderChecks<State, Message, Durable, RaftObserved> = {
     LeaderInTime: (_params, _observed, { world }) =>
       !booleanSetting(envOf(world)!, 'preVote') || !booleanSetting(envOf(world)!, 'checkQuorum'),
   },
-  // The election that a late TimeoutNow starts counted as needless.
+  // The election that a late TimeoutNow or an early pre-vote starts counted as needless.
   adjust: (observed, before, moment, was) =>
-    moment.packet?.message.type === 'TimeoutNow'
+    moment.packet?.message.type === 'TimeoutNow' || moment.packet?.message.type === 'PreVoteResponse'
       ? { ...observed, stable: raftObserver.observe(before, { ...moment, packet: null }, was).stable }
       : observed,
   lacksGuarantee: duplicatesWithoutSessions,
