@@ -29,8 +29,8 @@ export function raftView(strings: RaftStrings): View<State, Message, Durable, Ra
 export function serverView(record: RaftRecord, strings: ViewStrings, text?: CommandTexts['text']): NodeView {
   const state = memoryOf(record);
   const disk = state?.disk ?? writtenOf(record);
-  const onDisk = disk === null ? [] : diskFields(disk, strings, text);
-  if (state === null) return downNode(strings.roles.down, onDisk, disk?.currentTerm ?? null);
+  const onDisk = (): readonly Field[] => (disk === null ? [] : diskFields(disk, strings, text));
+  if (state === null) return downNode(strings.roles.down, onDisk(), disk?.currentTerm ?? null);
   const { votes, config, currentTerm } = state;
   const standing = shownRole(state);
   const voters = votersOf(config);
@@ -41,7 +41,10 @@ export function serverView(record: RaftRecord, strings: ViewStrings, text?: Comm
     timer: 'election',
     ...(votes && { votes: { have: voters.filter((id) => votes.granted.includes(id)).length, of: voters.length } }),
     badges: badgesOf(state, strings),
-    fields: [...onDisk, ...memoryFields(state, strings)],
+    // The timeline asks for the role after every event, and never reads these.
+    get fields() {
+      return [...onDisk(), ...memoryFields(state, strings)];
+    },
     acts: state.stopping === true ? [] : ['stop'],
   };
 }
