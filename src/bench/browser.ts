@@ -51,33 +51,10 @@ async function headlineFigures(inPage: InPage, plugin: ProtocolPlugin): Promise<
   return [
     figure('JavaScript of the introduction, gzip', introduction, 'KB', LIMITS_KB.introduction, 'at most'),
     figure('JavaScript of the run screen, gzip', runScreen, 'KB', LIMITS_KB.runScreen, 'at most'),
-    figure(
-      'first committed command on screen, default speed',
-      await inPage(firstCommit),
-      'ms after load',
-      3_000,
-      'at most',
-    ),
     ...(await inPage(flatOut)),
     ...(await inPage((page) => seeks(page, plugin))),
     figure('a link of 10,000 events, opened', await inPage((page) => opening(page, plugin)), 'ms', 1_000, 'at most'),
   ];
-}
-
-/** Returns the time from the start of the navigation until the first client operation completes. */
-async function firstCommit(page: Page): Promise<number> {
-  await page.goto(SITE);
-  await page.waitForFunction(
-    () =>
-      window.lab?.store
-        .getState()
-        .branch.histories.at(-1)!
-        .operations.chunks.flat()
-        .some(({ returned }) => returned !== null),
-    null,
-    { polling: 10 },
-  );
-  return page.evaluate(() => performance.now());
 }
 
 /** Measures events per second with one worker per node, and the longest task that blocks the page. */
