@@ -11,62 +11,69 @@ const { properties, rules } = raft.strings.en;
 async function openSearch(lab: Lab, off: readonly string[] = []): Promise<void> {
   await lab.open('#search');
   await expect(lab.titled('Find violations')).toBeVisible();
-  if (off.length === 0) return;
-  await lab.page.locator('summary', { hasText: 'Rules' }).click();
-  for (const rule of off) await lab.page.getByLabel(rules[rule]!.title, { exact: true }).uncheck();
+  for (const rule of off) await switchOff(lab, rules[rule]!.title);
 }
 
-const start = (lab: Lab) => lab.page.getByRole('button', { name: 'Search', exact: true }).click();
+async function switchOff(lab: Lab, rule: string): Promise<void> {
+  await button(lab, 'Rules: all on').click();
+  await lab.page.getByRole('menuitemcheckbox', { name: rule, exact: true }).click();
+}
+
+const button = (lab: Lab, name: string) => lab.page.getByRole('main').getByRole('button', { name, exact: true });
+const start = (lab: Lab) => button(lab, 'Search').click();
+const headline = (lab: Lab) => lab.page.locator('[data-part=headline]').getByRole('status');
 const status = (lab: Lab, text: string) =>
-  expect(lab.page.getByRole('main').getByRole('status')).toHaveText(text, { timeout: 60_000 });
+  expect(lab.page.locator('[data-part=headline] h2')).toHaveText(text, { timeout: 60_000 });
+const result = (lab: Lab) => lab.page.getByRole('region', { name: 'Result', exact: true });
 
 test('model checking tries all schedules within small bounds, and the result states the bounds', async ({
   lab,
   page,
 }) => {
   await openSearch(lab);
+  await button(lab, 'All settings').click();
   await page.getByRole('combobox', { name: 'Variant' }).selectOption('crash');
   await page.getByLabel('Crashes').fill('0');
   await start(lab);
-  await status(lab, 'Done');
-  await expect(
-    page.getByText(
-      /^Every schedule with 3 servers, term up to 1, 1 timeout, .*states\. (All )?\d+ properties hold[^.]*\. Linearizability was not checked\.$/,
-    ),
-  ).toBeVisible();
-  await expect(
-    page.getByRole('main').getByRole('listitem').filter({ hasText: properties['ElectionSafety']!.title }),
-  ).toContainText('holds');
-  await expect(page.getByText(/12 properties hold, and 3 had nothing to check\./)).toBeVisible();
-  await expect(
-    page.getByRole('main').getByRole('listitem').filter({ hasText: properties['ReadSafety']!.title }),
-  ).toContainText('nothing to check');
-  await expect(
-    page.getByRole('main').getByRole('listitem').filter({ hasText: properties['LeaderInTime']!.title }),
-  ).toContainText('not checked: the search does not model time');
-  await expect(page.getByText('vote granted', { exact: true })).toBeVisible();
-  await page.getByText('What this does not cover').click();
-  await expect(page.getByText(/There were no crashes, /)).toBeVisible();
+  await status(lab, 'Search complete');
+  await expect(headline(lab)).toHaveText(
+    'With 3 servers, terms up to 1 and at most 1 timeout and 1 command, no schedule violates the 12 properties that were checked.',
+  );
+  await expect(result(lab).getByRole('list').first().getByRole('listitem')).toHaveCount(12);
+  for (const gap of ['The limits allow no crashes, ', '3 properties had nothing to check', 'the clients’ history'])
+    await expect(result(lab)).toContainText(gap);
+  await expect(page.getByRole('main')).not.toContainText(/Frontier|vote granted/);
+  await button(lab, 'Properties').click();
+  const drawer = page.getByRole('region', { name: 'Properties' });
+  await expect(drawer).toBeFocused();
+  const row = (name: string) => drawer.getByRole('listitem').filter({ hasText: properties[name]!.title });
+  await expect(row('ElectionSafety')).toContainText('holds');
+  await expect(row('ReadSafety')).toContainText('nothing to check');
+  await expect(row('LeaderInTime')).toContainText('not checked: the search does not model time');
+  await lab.press('Escape');
+  await expect(button(lab, 'Properties')).toBeFocused();
+  await page.getByLabel('Crashes').fill('1');
+  await expect(page.getByText('This result is for Raft with the earlier settings.')).toBeVisible();
 });
 
 test('two-phase commit is searched with two coordinators', async ({ lab, page }) => {
   skipUnlessSampled();
   await openSearch(lab);
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('two-phase');
+  await button(lab, 'All settings').click();
   await page.getByRole('combobox', { name: 'Variant' }).selectOption('Other coordinators: n2');
   await expect(page.getByRole('spinbutton', { name: 'Clients' })).toHaveValue('2');
   for (const bound of ['Timeouts', 'Crashes']) await page.getByLabel(bound).fill('0');
   await start(lab);
-  await status(lab, 'Done');
-  await expect(
-    page.getByText(/^Every schedule with 3 servers, .*2 commands: .*states\. (All )?\d+ properties hold[^.]*\./),
-  ).toBeVisible();
+  await status(lab, 'Search complete');
+  await expect(headline(lab)).toHaveText(/^With 3 servers, .*2 commands, no schedule violates the \d+ properties/);
 });
 
 test('a bound can be retyped, and the search cannot start until all bounds are valid', async ({ lab, page }) => {
   await openSearch(lab);
+  await button(lab, 'All settings').click();
   const timeouts = page.getByLabel('Timeouts');
-  const begin = page.getByRole('button', { name: 'Search', exact: true });
+  const begin = button(lab, 'Search');
   await timeouts.focus();
   await lab.press('Control+a', 'Backspace');
   await expect(timeouts).toHaveValue('');
@@ -83,13 +90,17 @@ test('a bound can be retyped, and the search cannot start until all bounds are v
 test('a small state space is drawn and can be navigated by keyboard', async ({ lab, page }) => {
   skipUnlessSampled();
   await openSearch(lab);
-  await page.getByLabel('Client commands, in order').fill('');
+  await page.getByRole('textbox', { name: 'Commands' }).fill('');
   await page.getByLabel('Timeouts').fill('1');
   await page.getByLabel('Crashes').fill('0');
   await start(lab);
   await page.getByRole('button', { name: 'Draw all states' }).click({ timeout: 30_000 });
   const graph = page.getByRole('application', { name: 'All states' });
-  const [states] = /\d+/.exec((await page.getByRole('heading', { name: 'All states' }).textContent())!)!;
+  const [states] = /\d+/.exec(
+    (await result(lab)
+      .getByText(/^\d+ states, /)
+      .textContent())!,
+  )!;
   await expect(graph.locator('circle')).toHaveCount(Number(states));
   await graph.focus();
   await page.keyboard.press('ArrowRight');
@@ -114,6 +125,7 @@ test('a small state space is drawn and can be navigated by keyboard', async ({ l
 test('symmetry reduction is unavailable for nine servers, and the form explains why', async ({ lab, page }) => {
   await openSearch(lab);
   await page.getByRole('spinbutton', { name: 'Servers' }).fill('9');
+  await button(lab, 'All settings').click();
   await expect(
     page.getByText('Not possible here: 9 identical servers have 362,880 permutations, which is too many to try.'),
   ).toBeVisible();
@@ -130,20 +142,20 @@ test('the liveness check either reports that every run ends or offers an endless
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('paxos');
   await page.getByRole('spinbutton', { name: 'Servers' }).fill('2');
   for (const bound of ['Timeouts', 'Crashes']) await page.getByLabel(bound).fill('0');
-  await page.getByLabel('Client commands, in order').fill('propose x');
+  await page.getByRole('textbox', { name: 'Commands' }).fill('propose x');
   await start(lab);
-  await status(lab, 'Done');
+  await status(lab, 'Search complete');
   const ask = page.getByRole('button', { name: 'Can it run forever without a result?' });
   await ask.click();
-  await expect(page.getByText(/^Every fair run reaches: /)).toBeVisible({ timeout: 60_000 });
-  await page.locator('summary', { hasText: 'Rules' }).click();
-  await page.getByLabel(paxos.strings.en.rules['back-off']!.title, { exact: true }).uncheck();
+  await expect(page.getByText(/^Within these limits, every fair run reaches /)).toBeVisible({ timeout: 60_000 });
+  await switchOff(lab, paxos.strings.en.rules['back-off']!.title);
+  await button(lab, 'All settings').click();
   await page.getByRole('spinbutton', { name: 'Clients' }).fill('2');
-  await page.getByLabel('Client commands, in order').fill('propose x\npropose y');
+  await page.getByRole('textbox', { name: 'Commands' }).fill('propose x\npropose y');
   await start(lab);
-  await status(lab, 'Done');
+  await status(lab, 'Search complete');
   await ask.click();
-  await expect(page.getByRole('heading', { name: /^It can loop forever without reaching: / })).toBeVisible({
+  await expect(headline(lab)).toHaveText(/^It can loop forever without reaching /, {
     timeout: 60_000,
   });
   expect(await findingsLightAndDark(lab, 'main')).toEqual([]);
@@ -156,12 +168,16 @@ test('with a rule off, the search finds the shortest run that violates a propert
   page,
 }) => {
   await lab.prefer({ guides: false });
-  await openSearch(lab, ['vote-once']);
+  await openSearch(lab);
+  await switchOff(lab, 'Only up-to-date candidates');
   await start(lab);
-  await status(lab, 'Done');
-  const finding = page.getByRole('heading', { name: /is violated$/ });
-  const property = (await finding.textContent())!.replace(' is violated', '');
-  await expect(page.getByText('No shorter schedule within these bounds violates a property.')).toBeVisible();
+  await status(lab, 'Violation found');
+  await expect(headline(lab)).toHaveText(/^Committed entry 1 was lost, because n\d was elected without it\.$/);
+  const property = properties['LeaderCompleteness']!.title;
+  await expect(page.getByText(`This violates “${property}”.`)).toBeVisible();
+  await expect(page.getByText('Rule off: Only up-to-date candidates')).toBeVisible();
+  await expect(result(lab).getByRole('heading')).toHaveText('The shortest schedule');
+  await expect(result(lab).getByRole('listitem')).toHaveCount(8);
   expect(await findingsLightAndDark(lab, 'main')).toEqual([]);
   await page.getByRole('button', { name: 'Watch it' }).click();
   await expect(lab.picker).toBeVisible();
@@ -175,8 +191,9 @@ test('random tests can be paused, and keep running in the background until they 
   await lab.open();
   await lab.settles();
   await lab.press('e');
-  await page.getByText('Random tests', { exact: true }).click();
+  await page.getByRole('combobox', { name: 'Method' }).selectOption('Random tests');
   await start(lab);
+  await button(lab, 'Figures').click();
   const runs = page.locator('dt', { hasText: 'Runs' }).locator('+ dd');
   await expect(runs).toHaveText(/[1-9]/, { timeout: 30_000 });
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
@@ -184,7 +201,8 @@ test('random tests can be paused, and keep running in the background until they 
   const rested = await runs.textContent();
   await page.getByRole('button', { name: 'Resume', exact: true }).click();
   await expect(runs).not.toHaveText(rested!, { timeout: 30_000 });
-  await page.keyboard.press('Escape');
+  // The first press closes the drawer.
+  await lab.press('Escape', 'Escape');
   await expect(lab.picker).toBeVisible();
   await page.getByRole('button', { name: 'Find violations: a check is running' }).click();
   await page.getByRole('button', { name: 'Stop', exact: true }).click();
@@ -193,9 +211,9 @@ test('random tests can be paused, and keep running in the background until they 
 
 test('an unknown command is reported and disables the search', async ({ lab, page }) => {
   await openSearch(lab);
-  await page.getByLabel('Client commands, in order').fill('put x 1\nfly away');
+  await page.getByRole('textbox', { name: 'Commands' }).fill('put x 1\nfly away');
   await expect(page.getByText(/“fly away”: /)).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Search', exact: true })).toBeDisabled();
+  await expect(button(lab, 'Search')).toBeDisabled();
 });
 
 test('Rules opens on the current subject, filters rules, shows a violation and searches for another', async ({
@@ -220,8 +238,7 @@ test('Rules opens on the current subject, filters rules, shows a violation and s
   await expect(rows.first()).toContainText(rules['vote-once']!.text);
   expect(await findingsLightAndDark(lab, 'main')).toEqual([]);
   await page.getByRole('button', { name: `Find violations without “${rules['vote-once']!.title}”` }).click();
-  await status(lab, 'Done');
-  await expect(page.getByRole('heading', { name: /is violated$/ })).toBeVisible();
+  await status(lab, 'Violation found');
   await page.goBack();
   await expect(lab.titled('Rules')).toBeVisible();
   await page.getByRole('button', { name: `Watch it fail without “${rules['vote-once']!.title}”` }).click();
@@ -236,7 +253,8 @@ test('the rules that applied keep their places during a search, and are sorted b
   await openSearch(lab);
   for (const bound of ['Crashes', 'Timeouts']) await page.getByLabel(bound).fill('3');
   await start(lab);
-  const rows = page.locator('section', { has: page.getByRole('heading', { name: 'Rule coverage' }) }).locator('li');
+  await button(lab, 'Rule coverage').click();
+  const rows = page.getByRole('region', { name: 'Rule coverage' }).locator('li');
   await expect(rows.filter({ hasText: /^vote granted/ })).toContainText(/\d/, { timeout: 30_000 });
   await expect(rows.locator('code')).toHaveText(Object.keys(raft.notes).map((note) => note.replaceAll('-', ' ')));
   await page.getByRole('button', { name: 'Stop', exact: true }).click();
@@ -246,24 +264,18 @@ test('the rules that applied keep their places during a search, and are sorted b
   }).toPass();
 });
 
-test('on a phone, a search scrolls into view when it starts', async ({ lab, page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await openSearch(lab);
-  await start(lab);
-  await expect(page.getByRole('main').getByRole('status')).toBeInViewport();
-  await expect(page.getByLabel('Treat identical servers as one')).not.toBeInViewport();
-});
-
-test('random tests describe the shrunk run, and the result’s buttons fit on a phone', async ({ lab, page }) => {
-  await openSearch(lab, ['vote-once']);
-  await page.getByRole('radio', { name: 'Random tests' }).check();
-  await start(lab);
-  await expect(page.getByText('Done', { exact: true })).toBeVisible({ timeout: 60_000 });
-  const told = (await page.getByRole('main').getByRole('alert').locator('p').textContent())!;
+test('on a phone, random tests replace the settings with the shrunk run, which opens', async ({ lab, page }) => {
   const size = page.viewportSize()!;
-  await page.setViewportSize({ width: 390, height: 844 });
-  const { x, width } = (await page.getByRole('button', { name: /^Copy/ }).boundingBox())!;
-  expect.soft(x + width).toBeLessThan(390);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openSearch(lab);
+  await button(lab, 'Settings').click();
+  await switchOff(lab, rules['vote-once']!.title);
+  await page.getByRole('combobox', { name: 'Method' }).selectOption('Random tests');
+  await start(lab);
+  await expect(result(lab).getByRole('heading')).toHaveText(['The schedule'], { timeout: 60_000 });
+  await expect(result(lab)).toContainText('A shorter one may exist.');
+  const told = (await result(lab).getByRole('listitem').last().locator('p').textContent())!;
+  await expect(button(lab, 'Open at the violation')).toBeInViewport({ ratio: 1 });
   await page.setViewportSize(size);
   await page.getByRole('button', { name: 'Open at the violation' }).click();
   await lab.openTab('Timeline');

@@ -201,13 +201,15 @@ test('model checking and random tests find a violation, and no attribute has the
   }
   await page.evaluate(() => window.lab.openDialog({ type: 'search' }));
   await expect(page.getByRole('combobox', { name: 'Protocol' }).locator(':checked')).toHaveText('Counter');
-  await page.getByLabel('Client commands, in order').fill('put x 1\nput x 2');
+  await page.getByLabel('Commands').fill('put x 1\nput x 2');
   for (const kind of ['Every schedule', 'Random tests']) {
-    await page.getByRole('radio', { name: kind }).check();
-    await page.getByRole('button', { name: /^Search( again)?$/ }).click();
-    await expect(page.getByRole('term').filter({ hasText: /^Runs$/ })).toHaveCount(kind === 'Random tests' ? 1 : 0);
-    await expect(page.getByRole('main').getByRole('status')).toHaveText('Done');
-    await expect(page.getByRole('main').getByRole('alert')).toContainText('Small');
+    const main = page.getByRole('main');
+    await main.getByRole('combobox', { name: 'Method' }).selectOption(kind);
+    await main.getByRole('button', { name: 'Search', exact: true }).click();
+    const title = kind === 'Random tests' ? 'The schedule' : 'The shortest schedule';
+    await expect(main.getByRole('heading', { name: title, exact: true })).toBeVisible();
+    await expect(main.getByRole('region', { name: 'Violation found' })).toContainText('Small');
+    await expect(main.getByRole('listitem').last()).toContainText('Violation');
   }
   expect(await leaks()).toEqual([]);
   await button(page, 'Open at the violation').click();

@@ -191,7 +191,7 @@ async function panning(page: Page, plugin: ProtocolPlugin): Promise<number> {
 /** Returns the longest task that blocks the page during the first eight seconds of a long search. */
 async function searching(page: Page, kind: 'Every schedule' | 'Random tests'): Promise<number> {
   await page.goto(`${SITE}#search`);
-  await page.getByRole('radio', { name: kind }).check();
+  await page.getByRole('combobox', { name: 'Method' }).selectOption(kind);
   if (kind === 'Every schedule') for (const bound of ['Crashes', 'Timeouts']) await page.getByLabel(bound).fill('3');
   await page.waitForTimeout(1_000);
   await page.evaluate(() => {
@@ -201,7 +201,7 @@ async function searching(page: Page, kind: 'Every schedule' | 'Random tests'): P
     });
     Object.assign(window, { tasks });
   });
-  await page.getByRole('button', { name: 'Search', exact: true }).click();
+  await page.getByRole('main').getByRole('button', { name: 'Search', exact: true }).click();
   await page.waitForTimeout(8_000);
   await page.getByRole('button', { name: 'Stop', exact: true }).click();
   return page.evaluate(() => Math.max(...(window as unknown as { readonly tasks: readonly number[] }).tasks));

@@ -227,7 +227,8 @@ test('model checking, its violations and random tests are translated', async () 
   await until(() => expect(job()?.status).toBe('done'));
   expect(job()).toMatchObject({ why: null, figures: { complete: true } });
   await drawn();
-  await clickAll('[data-page] summary');
+  await clickAll('[data-part=headline] button, [data-part=panel] > div > button, [data-page] [aria-pressed]');
+  await userEvent.keyboard('{Escape}');
   await button(strings.graph.draw).click();
   await until(() => expect(all('[role=application] circle').length).toBeGreaterThan(5));
   for (const state of document.querySelectorAll('[role=application] circle:nth-child(9n)')) {
@@ -242,7 +243,8 @@ test('model checking, its violations and random tests are translated', async () 
     exploration.change({ kind });
     await drawn();
     await exploration.start(lab.store.getState().plugin);
-    await until(() => expect(job()?.finding ?? null).not.toBe(null));
+    await until(() => expect(job()?.status).toBe('done'));
+    await until(() => expect(all('[data-page] li[data-kind=violation]')).not.toHaveLength(0));
     await drawn();
   }
   exploration.stop();

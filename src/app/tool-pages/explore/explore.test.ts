@@ -1,8 +1,11 @@
 /** The search uses exactly the commands that the form shows, which match the command line's defaults. */
 import { DEFAULT_VARIANT, startingBounds } from '#model/search-config.ts';
 import { plugins } from '#protocols/index.ts';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { exploration, setupOf } from './explore.ts';
+import { startSearch } from './work.ts';
+
+vi.mock('./work.ts', () => ({ startSearch: vi.fn() }));
 
 afterEach(() => exploration.turnTo(''));
 
@@ -20,6 +23,16 @@ test.each(plugins.map((source) => [source.name, source] as const))(
     }
   },
 );
+
+test('a search that is stopped while its code loads starts no workers', async () => {
+  const plugin = await plugins[0]!.load();
+  const starting = exploration.start(plugin);
+  exploration.stop();
+  await starting;
+  expect(startSearch).not.toHaveBeenCalled();
+  await exploration.start(plugin);
+  expect(startSearch).toHaveBeenCalledOnce();
+});
 
 test('commands added in the form are included in the search', async () => {
   const paxos = await plugins.find(({ name }) => name === 'paxos')!.load();

@@ -7,7 +7,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { FaultKind, Shape } from '#checks/fuzz/shape.ts';
 import type { Millis, Plain, RuleId } from '#model/protocol.ts';
 import { DEFAULT_VARIANT, startingBounds, type Bounds, type Setup } from '#model/search-config.ts';
-import type { Job, Order, SearchRequest, RunningSearch } from './job.ts';
+import { isActive, type Job, type Order, type SearchRequest, type RunningSearch } from './job.ts';
 import { isSearchRunning } from './search-status.ts';
 import type { readShape } from './shape.ts';
 
@@ -46,6 +46,13 @@ export interface ShapeDraft {
 export interface SearchState {
   readonly draft: ExploreDraft;
   readonly job: Job | null;
+  /** The form's contents when the job started. */
+  readonly searched: ExploreDraft;
+}
+
+/** Whether the form has changed since the job started. */
+export function isOutdated({ draft, job, searched }: SearchState): boolean {
+  return job !== null && JSON.stringify(draft) !== JSON.stringify(searched);
 }
 
 /** On most machines, two workers leave a core free for the page and the system. */
@@ -93,7 +100,11 @@ export async function shapeOf(
 }
 
 class Exploration {
-  readonly store: StoreApi<SearchState> = createStore<SearchState>(() => ({ draft: DRAFT, job: null }));
+  readonly store: StoreApi<SearchState> = createStore<SearchState>(() => ({
+    draft: DRAFT,
+    job: null,
+    searched: DRAFT,
+  }));
   private work: RunningSearch | null = null;
 
   /** Updates the form. A running job is not affected. */
@@ -128,11 +139,19 @@ class Exploration {
     const { draft } = this.store.getState();
     const request = requestOf(plugin, draft, shape);
     if (request === null) return;
-    this.store.setState({ job: begun(request) });
+    this.store.setState({ job: begun(request), searched: draft });
     const { startSearch } = await import('./work.ts');
     const { job } = this.store.getState();
-    if (job?.request !== request) return; // The job was replaced or stopped while its code was loading.
+    // The job may have been replaced, stopped or paused while its code was loading.
+    if (job?.request !== request || !isActive(job)) return;
     this.work = startSearch(request, (change) => this.updateFor(request, change));
+    if (job.status === 'paused') this.work.pause();
+  }
+
+  /** Starts the job that the form describes, including its options for random tests. */
+  async submit(plugin: ProtocolPlugin): Promise<void> {
+    const { kind, shape } = this.store.getState().draft;
+    await this.start(plugin, kind === 'fuzz' ? (await shapeOf(plugin, shape)).shape : null);
   }
 
   pause(): void {
@@ -200,6 +219,12 @@ function requestOf(plugin: ProtocolPlugin, draft: ExploreDraft, shape: Shape | n
   if (kind === 'fuzz') return { kind, protocol, off, seed, workers, shape };
   const setup = setupOf(plugin, draft);
   return setup === null ? null : { kind, protocol, setup, variant: draft.variant, order, symmetry, workers };
+}
+
+/** The job that the form describes, before it has examined anything. */
+export function plannedJob(plugin: ProtocolPlugin, draft: ExploreDraft): Job | null {
+  const request = requestOf(plugin, draft, null);
+  return request && begun(request);
 }
 
 function begun(request: SearchRequest): Job {

@@ -68,6 +68,8 @@ function soFar(progress: Omit<ExploreProgress, 'violations'>, complete: boolean)
 function ended({ end, error, violations: [first] }: ExploreResult): Partial<Job> {
   const finding = first === undefined ? null : findingOf(first.property, first.proof as unknown as Proof | null);
   if (end === 'failed') return { status: 'failed', why: error, finding };
+  if (first !== undefined && finding === null)
+    return { status: 'failed', why: `a violation of ${first.property} could not be replayed` };
   return { status: 'done', finding, full: end === 'bytes' };
 }
 

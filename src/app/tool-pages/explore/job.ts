@@ -100,6 +100,15 @@ export interface Job {
   readonly forever: LivenessResult | 'asking' | { readonly why: string } | null;
 }
 
+export function isActive(job: Job | null): boolean {
+  return job?.status === 'running' || job?.status === 'paused';
+}
+
+/** Only a breadth-first search that was not cut short has ruled out every shorter schedule. */
+export function foundShortest({ request, status, full }: Job): boolean {
+  return request.kind === 'explore' && request.order === 'breadth' && status === 'done' && !full;
+}
+
 /** The workers of a job. */
 export interface RunningSearch {
   pause(): void;

@@ -69,7 +69,7 @@ export async function openAtEnd(lab: Lab, plugin: ProtocolPlugin, { trace }: Pic
   await lab.openShared(plugin, shared(plugin, trace), null);
 }
 
-export async function linkOf(plugin: ProtocolPlugin, { trace }: Finding): Promise<string> {
+export async function linkOf(plugin: ProtocolPlugin, trace: Trace): Promise<string> {
   const { fragment } = await encodeLink(plugin, shared(plugin, trace));
   return `#${fragment}`;
 }

@@ -1,6 +1,6 @@
 /** A number field of the search form. An invalid value stays as typed and prevents the form from being submitted. */
 import { ValidNumberInput } from '#ui/shared/dialog/NumberInput.tsx';
-import page from '#ui/shared/page/page.module.css';
+import { Field } from '#ui/shared/tool/Panel.tsx';
 
 export function CountField({
   label,
@@ -16,9 +16,8 @@ export function CountField({
   readonly change: (value: number) => void;
 }) {
   return (
-    <label className={page.field}>
-      {label}
+    <Field label={label}>
       <ValidNumberInput value={value} min={min} max={max} onChange={change} />
-    </label>
+    </Field>
   );
 }

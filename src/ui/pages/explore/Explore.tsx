@@ -1,16 +1,17 @@
-/** The Find violations page, with the search form on one side and the progress and results on the other. */
-import { useEffect, useRef } from 'react';
+/** The Find violations page. This part holds the form, so that a running search does not render that again. */
+import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { exploration } from '#app/tool-pages/explore/explore.ts';
-import { pluginForSearch } from '#model/plugin.ts';
 import { isOwnName } from '#model/own-name.ts';
-import { usePluginsWithOwn, type LoadedPlugin } from '#ui/shared/loading/plugins.ts';
-import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
+import { usePluginsWithOwn } from '#ui/shared/loading/plugins.ts';
+import type { PageProps } from '#ui/shared/page/ViewFrame.tsx';
+import { usePhone } from '#ui/shared/tool/Panel.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
-import { Progress } from './Progress.tsx';
 import { ExploreForm } from './ExploreForm.tsx';
-import styles from './explore.module.css';
+import { Results } from './Results.tsx';
+import { SearchButtons } from './SearchButtons.tsx';
 import { exploreStrings } from './strings/en.ts';
+import { useFormError } from './use-form-error.ts';
 
 export function Explore({ title }: PageProps) {
   const lab = useLab();
@@ -26,38 +27,41 @@ export function Explore({ title }: PageProps) {
     if (isOwnName(searched) && searched !== current) exploration.stop();
     exploration.turnTo(current, lab.store.getState().branch.scenario.off);
   }, [lab, current]);
-  const chosen = known.find(({ name }) => name === draft.protocol)?.plugin ?? null;
-  return (
-    <ViewFrame title={title} text={strings.text} fill>
-      <div className={styles.search}>
-        <ExploreForm draft={draft} plugin={chosen} known={known} />
-        <Results known={known} />
-      </div>
-    </ViewFrame>
+  const plugin = known.find(({ name }) => name === draft.protocol)?.plugin ?? null;
+  const error = useFormError(plugin, draft);
+  const [open, setOpen] = useState<string | null>(null);
+  const form = useRef<HTMLFormElement>(null);
+  const isPhone = usePhone();
+  const showsForm = open === 'main' || open === 'all' || (open === null && !isPhone);
+  const start = (): void => {
+    if (error !== null && !showsForm) setOpen('all');
+    if (plugin === null || error !== null || form.current?.reportValidity() === false) return;
+    if (isPhone) setOpen(null);
+    void exploration.submit(plugin);
+  };
+  const buttons = <SearchButtons start={start} disabled={plugin === null || (error !== null && showsForm)} />;
+  const hasButtonsInForm = showsForm && !isPhone;
+  const fields = showsForm && (
+    <ExploreForm
+      ref={form}
+      draft={draft}
+      plugin={plugin}
+      known={known}
+      showsAll={open === 'all'}
+      error={error}
+      start={start}
+    >
+      {hasButtonsInForm && buttons}
+    </ExploreForm>
   );
-}
-
-/** The only part of the page that re-renders while the search runs. */
-function Results({ known }: { readonly known: readonly LoadedPlugin[] }) {
-  const strings = useStrings(exploreStrings);
-  const job = useStore(exploration.store, (state) => state.job);
-  const side = useRef<HTMLDivElement>(null);
-  // When the form is above the results, a search that has just started would be off screen.
-  const request = job?.request ?? null;
-  useEffect(() => {
-    if (request === null) return undefined;
-    // Scrolling immediately would force a layout inside the click handler.
-    const frame = requestAnimationFrame(() => side.current?.scrollIntoView({ block: 'start' }));
-    return () => cancelAnimationFrame(frame);
-  }, [request]);
-  const searched = known.find(({ name }) => name === request?.protocol)?.plugin ?? null;
   return (
-    <div ref={side} className={styles.side}>
-      {job === null || searched === null ? (
-        <p className={styles.idle}>{strings.idle}</p>
-      ) : (
-        <Progress job={job} plugin={job.request.kind === 'explore' ? pluginForSearch(searched) : searched} />
-      )}
-    </div>
+    <Results
+      title={title}
+      known={known}
+      settings={{ label: strings.settings, title: strings.form, main: fields, all: fields }}
+      primary={!hasButtonsInForm && buttons}
+      open={open}
+      onOpen={setOpen}
+    />
   );
 }

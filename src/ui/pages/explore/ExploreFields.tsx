@@ -1,56 +1,54 @@
 /** The model checking options: the cluster, the client commands, the bounds and the search order. */
-import { useId } from 'react';
+import { useId, useState } from 'react';
 import { symmetricNodes } from '#app/tool-pages/explore/fits.ts';
 import { ORDERS } from '#app/tool-pages/explore/job.ts';
 import { exploration, setupOf, type ExploreDraft } from '#app/tool-pages/explore/explore.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { DEFAULT_VARIANT, type Bounds, type Setup } from '#model/search-config.ts';
+import { DEFAULT_VARIANT, type Setup } from '#model/search-config.ts';
 import { LIMITS } from '#model/world.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { Select } from '#ui/shared/theme/Select.tsx';
-import page from '#ui/shared/page/page.module.css';
-import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { Field } from '#ui/shared/tool/Panel.tsx';
+import tool from '#ui/shared/tool/tool.module.css';
+import { useStrings } from '#ui/shared/use-lab.ts';
 import { CountField } from './CountField.tsx';
 import styles from './explore.module.css';
 import { exploreStrings } from './strings/en.ts';
 import { useVariants } from './use-variants.ts';
 import { WorkersField } from './WorkersField.tsx';
 
-const BOUNDS = [
-  'epochs',
-  'timeouts',
-  'crashes',
-  'tears',
-  'drops',
-  'duplicates',
-  'partitions',
-  'inflight',
-] as const satisfies readonly (keyof Bounds)[];
+const MAIN_BOUNDS = ['epochs', 'timeouts', 'crashes', 'drops', 'partitions'] as const;
+const ALL_BOUNDS = [...MAIN_BOUNDS, 'tears', 'duplicates', 'inflight'] as const;
 /** The maximum of each individual bound. `fits` checks whether the combination is possible. */
 const MOST = 99;
 
 interface Props {
   readonly draft: ExploreDraft;
   readonly plugin: ProtocolPlugin;
-  /** The error message for an invalid command. */
-  readonly error: string | null;
 }
 
-export function ExploreFields({ draft, plugin, error }: Props) {
+/** `errorId` is the id of the message about an invalid command, if there is one. */
+export function ExploreFields({
+  draft,
+  plugin,
+  showsAll,
+  errorId,
+}: Props & { readonly showsAll: boolean; readonly errorId: string | undefined }) {
   const strings = useStrings(exploreStrings);
+  const { epoch } = useStrings(plugin.strings);
   const setup = setupOf(plugin, draft);
-  if (setup === null) return <p className={styles.soft}>{strings.notSearchable}</p>;
+  if (setup === null) return null;
   return (
     <>
-      <VariantField draft={draft} plugin={plugin} />
-      <div className={styles.pairs}>
-        <CountField
-          label={strings.servers}
-          value={setup.scenario.servers.length}
-          min={1}
-          max={LIMITS.servers}
-          change={(servers) => exploration.change({ servers })}
-        />
+      {(showsAll || draft.variant !== DEFAULT_VARIANT) && <VariantField draft={draft} plugin={plugin} />}
+      <CountField
+        label={strings.servers}
+        value={setup.scenario.servers.length}
+        min={1}
+        max={LIMITS.servers}
+        change={(servers) => exploration.change({ servers })}
+      />
+      {showsAll && (
         <CountField
           label={strings.clients}
           value={setup.scenario.clients.length}
@@ -58,29 +56,44 @@ export function ExploreFields({ draft, plugin, error }: Props) {
           max={LIMITS.clients}
           change={(clients) => exploration.change({ clients })}
         />
-      </div>
-      <CommandsField
-        key={`${draft.protocol} ${draft.off.join()} ${draft.variant}`}
-        commands={setup.commands}
-        error={error}
-      />
-      <BoundFields draft={draft} plugin={plugin} bounds={setup.bounds} />
-      <div className={styles.pairs}>
-        <OrderField order={draft.order} />
-        <WorkersField workers={draft.workers} />
-      </div>
-      <SymmetryField draft={draft} plugin={plugin} setup={setup} />
+      )}
+      <CommandsField key={`${draft.off.join()} ${draft.variant}`} commands={setup.commands} errorId={errorId} />
+      <h3>{strings.bounds}</h3>
+      {(showsAll ? ALL_BOUNDS : MAIN_BOUNDS).map((bound) => (
+        <CountField
+          key={bound}
+          label={strings.bound[bound](epoch)}
+          value={setup.bounds[bound]}
+          min={bound === 'epochs' || bound === 'inflight' ? 1 : 0}
+          max={bound === 'inflight' ? 1_000 : MOST}
+          change={(value) => exploration.change({ bounds: { ...draft.bounds, [bound]: value } })}
+        />
+      ))}
+      <p className={tool.note}>{strings.boundsText}</p>
+      {showsAll && (
+        <>
+          <h3>{strings.howToSearch}</h3>
+          <Field label={strings.order}>
+            <Select
+              value={draft.order}
+              options={ORDERS.map((one) => [one, strings.orders[one]])}
+              onChange={(order) => exploration.change({ order })}
+            />
+          </Field>
+          <WorkersField workers={draft.workers} />
+          <SymmetryField draft={draft} plugin={plugin} setup={setup} />
+        </>
+      )}
     </>
   );
 }
 
-function VariantField({ draft, plugin }: Omit<Props, 'error'>) {
+function VariantField({ draft, plugin }: Props) {
   const strings = useStrings(exploreStrings);
   const variants = useVariants(plugin);
   if (variants.length === 0) return null;
   return (
-    <label className={page.field}>
-      {strings.variant}
+    <Field label={strings.variant}>
       <Select
         value={draft.variant}
         options={[[DEFAULT_VARIANT, strings.usualVariant], ...variants]}
@@ -89,73 +102,35 @@ function VariantField({ draft, plugin }: Omit<Props, 'error'>) {
           exploration.change({ variant, servers: null, clients: null, bounds: {}, commands: null })
         }
       />
-    </label>
+    </Field>
   );
 }
 
-function CommandsField({ commands, error }: { readonly commands: readonly string[]; readonly error: string | null }) {
+function CommandsField({ commands, errorId }: Pick<Setup, 'commands'> & { readonly errorId: string | undefined }) {
   const strings = useStrings(exploreStrings);
-  const hint = useId();
+  const [text, setText] = useState(commands.join('\n'));
   return (
-    <label className={page.field}>
-      {strings.commands}
+    <Field label={strings.commands} hint={strings.commandsText}>
       <textarea
         className={controls.field}
-        rows={Math.max(2, commands.length)}
-        defaultValue={commands.join('\n')}
-        aria-invalid={error !== null}
-        aria-describedby={hint}
-        onChange={(event) => {
-          const lines = event.target.value.split('\n').map((line) => line.trim());
+        rows={text.split('\n').length}
+        value={text}
+        placeholder={strings.noCommands}
+        spellCheck={false}
+        aria-invalid={errorId !== undefined}
+        aria-describedby={errorId}
+        onChange={({ target: { value } }) => {
+          setText(value);
+          const lines = value.split('\n').map((line) => line.trim());
           exploration.change({ commands: lines.filter((line) => line !== '') });
         }}
       />
-      <small id={hint} className={error === null ? undefined : styles.error}>
-        {error ?? strings.commandsText}
-      </small>
-    </label>
-  );
-}
-
-function BoundFields({ draft, plugin, bounds }: Omit<Props, 'error'> & { readonly bounds: Bounds }) {
-  const strings = useStrings(exploreStrings);
-  const epoch = useLabState(({ language }) => plugin.strings[language].epoch);
-  return (
-    <fieldset className={styles.bounds}>
-      <legend>{strings.bounds}</legend>
-      <div className={styles.pairs}>
-        {BOUNDS.map((bound) => (
-          <CountField
-            key={bound}
-            label={strings.bound[bound](epoch)}
-            value={bounds[bound]}
-            min={bound === 'epochs' || bound === 'inflight' ? 1 : 0}
-            max={bound === 'inflight' ? 1_000 : MOST}
-            change={(value) => exploration.change({ bounds: { ...draft.bounds, [bound]: value } })}
-          />
-        ))}
-      </div>
-      <small>{strings.boundsText}</small>
-    </fieldset>
-  );
-}
-
-function OrderField({ order }: Pick<ExploreDraft, 'order'>) {
-  const strings = useStrings(exploreStrings);
-  return (
-    <label className={page.field}>
-      {strings.order}
-      <Select
-        value={order}
-        options={ORDERS.map((one) => [one, strings.orders[one]])}
-        onChange={(chosen) => exploration.change({ order: chosen })}
-      />
-    </label>
+    </Field>
   );
 }
 
 /** The checkbox for symmetry reduction. */
-function SymmetryField({ draft, plugin, setup }: Omit<Props, 'error'> & { readonly setup: Setup }) {
+function SymmetryField({ draft, plugin, setup }: Props & { readonly setup: Setup }) {
   const strings = useStrings(exploreStrings);
   const hint = useId();
   const { tooMany } = symmetricNodes(plugin, setup);

@@ -1,17 +1,17 @@
 /** Lists the protocol's properties: whether each is violated, and whether each expected situation has been seen. */
 import { CircleDashed, TimerOff } from 'lucide-react';
 import { memo } from 'react';
-import { isTried, type Job } from '#app/tool-pages/explore/job.ts';
+import { isTried } from '#app/tool-pages/explore/job.ts';
 import { jobResults } from '#app/tool-pages/explore/job-results.ts';
 import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Property } from '#model/property.ts';
 import { PropertyIcon, type IconState } from '#ui/run/panels/properties/PropertyIcon.tsx';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './explore.module.css';
+import type { JobProps } from './job-props.ts';
 import { exploreStrings } from './strings/en.ts';
 
-export function PropertyList({ job, plugin }: { readonly job: Job; readonly plugin: ProtocolPlugin }) {
+export function PropertyList({ job, plugin }: JobProps) {
   const { request, finding, sighted, figures, cases } = job;
   const results = jobResults(plugin, job);
   const { states } = useStrings(outcomeStrings);
@@ -30,17 +30,14 @@ export function PropertyList({ job, plugin }: { readonly job: Job; readonly plug
     return tried === undefined ? [null, strings.nothingToJudge] : ['holds', holds(tried)];
   };
   return (
-    <section>
-      <h3 className={styles.heading}>{strings.properties}</h3>
-      <ul className={styles.properties}>
-        {plugin.properties.map((property) => {
-          const [state, text] = standingOf(property);
-          return (
-            <PropertyRow key={property.name} property={property} said={said[property.name]} state={state} text={text} />
-          );
-        })}
-      </ul>
-    </section>
+    <ul className={styles.checks}>
+      {plugin.properties.map((property) => {
+        const [state, text] = standingOf(property);
+        return (
+          <PropertyRow key={property.name} property={property} said={said[property.name]} state={state} text={text} />
+        );
+      })}
+    </ul>
   );
 }
 
@@ -55,9 +52,11 @@ const PropertyRow = memo(function PropertyRow({ property, said, state, text }: R
   const Untried = property.timed === true ? TimerOff : CircleDashed;
   return (
     <li data-state={state} title={said?.text}>
-      {state === null ? <Untried size={15} className={styles.untried} aria-hidden /> : <PropertyIcon state={state} />}
-      <span>{said?.title ?? property.name}</span>
-      <span className={styles.soft}>{text}</span>
+      {state === null ? <Untried size={15} className={styles.soft} aria-hidden /> : <PropertyIcon state={state} />}
+      <div>
+        {said?.title ?? property.name}
+        <p className={styles.soft}>{text}</p>
+      </div>
     </li>
   );
 });

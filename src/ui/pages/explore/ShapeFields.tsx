@@ -1,58 +1,75 @@
 /**
  * The options for random tests: which faults occur and how often, fixed settings, and the plan that starts every run.
  */
-import { ChevronDown, X } from 'lucide-react';
-import { useId } from 'react';
+import { X } from 'lucide-react';
 import { exploration, type ExploreDraft, type FaultKind, type ShapeDraft } from '#app/tool-pages/explore/explore.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { SettingField } from '#ui/run/dialogs/scenario/ScenarioFields.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import page from '#ui/shared/page/page.module.css';
+import { Field } from '#ui/shared/tool/Panel.tsx';
+import tool from '#ui/shared/tool/tool.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { valueText } from '#ui/shared/format/value-text.ts';
+import { CountField } from './CountField.tsx';
 import styles from './explore.module.css';
 import { exploreStrings } from './strings/en.ts';
+import { WorkersField } from './WorkersField.tsx';
 
 interface Props {
   readonly draft: ExploreDraft;
   readonly plugin: ProtocolPlugin;
-  readonly error: string | null;
+  readonly showsAll: boolean;
+  /** The id of the message about an invalid option, if there is one. */
+  readonly errorId: string | undefined;
 }
 
-export function ShapeFields({ draft: { shape }, plugin, error }: Props) {
-  const strings = useStrings(exploreStrings).shape;
+/** Whatever the user has chosen is shown among the main settings too. */
+export function ShapeFields({ draft: { shape, seed, workers }, plugin, showsAll, errorId }: Props) {
+  const { shape: strings, seed: seedLabel } = useStrings(exploreStrings);
   const change = (part: Partial<ShapeDraft>): void => exploration.change({ shape: { ...shape, ...part } });
-  const chosen =
-    shape.faults.length +
-    Object.keys(shape.settings).length +
-    (shape.every === null ? 0 : 1) +
-    (shape.plan.trim() === '' ? 0 : 1);
   return (
-    <details className={styles.fold}>
-      <summary>
-        <ChevronDown size={14} aria-hidden />
-        {strings.title}
-        <span className={styles.state}>{strings.state(chosen)}</span>
-      </summary>
-      <div className={styles.shape}>
-        <FaultChoices faults={shape.faults} change={(faults) => change({ faults })} />
-        <label className={page.field}>
-          {strings.every}
-          <input
-            type="number"
+    <>
+      <CountField
+        label={seedLabel}
+        value={seed}
+        min={0}
+        max={1_000_000_000}
+        change={(value) => exploration.change({ seed: value })}
+      />
+      {showsAll && <WorkersField workers={workers} />}
+      <Field label={strings.every}>
+        <input
+          type="number"
+          className={controls.field}
+          min={1}
+          value={shape.every ?? ''}
+          placeholder={strings.bySeed}
+          onChange={({ target: { valueAsNumber: every } }) =>
+            change({ every: Number.isInteger(every) && every > 0 ? every : null })
+          }
+        />
+      </Field>
+      <FaultChoices faults={shape.faults} change={(faults) => change({ faults })} />
+      {(showsAll || Object.keys(shape.settings).length > 0) && (
+        <FixedSettings plugin={plugin} settings={shape.settings} change={(settings) => change({ settings })} />
+      )}
+      {(showsAll || shape.plan !== '') && (
+        <label className={`${page.field} ${styles.choices}`}>
+          {strings.plan}
+          <textarea
             className={controls.field}
-            min={1}
-            value={shape.every ?? ''}
-            placeholder={strings.bySeed}
-            onChange={({ target: { valueAsNumber: every } }) =>
-              change({ every: Number.isInteger(every) && every > 0 ? every : null })
-            }
+            rows={3}
+            value={shape.plan}
+            placeholder={strings.planHint}
+            spellCheck={false}
+            aria-invalid={errorId !== undefined}
+            aria-describedby={errorId}
+            onChange={({ target }) => change({ plan: target.value })}
           />
         </label>
-        <FixedSettings plugin={plugin} settings={shape.settings} change={(settings) => change({ settings })} />
-        <PlanField plan={shape.plan} error={error} change={(plan) => change({ plan })} />
-      </div>
-    </details>
+      )}
+    </>
   );
 }
 
@@ -63,9 +80,9 @@ function FaultChoices({
   readonly faults: readonly FaultKind[];
   readonly change: (faults: readonly FaultKind[]) => void;
 }) {
-  const { faults: title, kinds } = useStrings(exploreStrings).shape;
+  const { faults: title, kinds, anyFault } = useStrings(exploreStrings).shape;
   return (
-    <fieldset className={styles.bounds}>
+    <fieldset className={styles.choices}>
       <legend>{title}</legend>
       <div className={styles.pairs}>
         {(Object.keys(kinds) as readonly FaultKind[]).map((kind) => (
@@ -81,6 +98,7 @@ function FaultChoices({
           </label>
         ))}
       </div>
+      <p className={tool.note}>{anyFault}</p>
     </fieldset>
   );
 }
@@ -100,7 +118,7 @@ function FixedSettings({
   const all = plugin.protocol.settings;
   const titleOf = (key: string): string => protocolStrings.settings[key]?.title ?? key;
   return (
-    <fieldset className={styles.bounds}>
+    <fieldset className={styles.choices}>
       <legend>{strings.settings}</legend>
       {all
         .filter(({ key }) => key in settings)
@@ -145,36 +163,5 @@ function FixedSettings({
           ))}
       </select>
     </fieldset>
-  );
-}
-
-function PlanField({
-  plan,
-  error,
-  change,
-}: {
-  readonly plan: string;
-  readonly error: string | null;
-  readonly change: (plan: string) => void;
-}) {
-  const strings = useStrings(exploreStrings).shape;
-  const hint = useId();
-  return (
-    <label className={page.field}>
-      {strings.plan}
-      <textarea
-        className={controls.field}
-        rows={3}
-        value={plan}
-        placeholder={strings.planHint}
-        spellCheck={false}
-        aria-invalid={error !== null}
-        aria-describedby={hint}
-        onChange={(event) => change(event.target.value)}
-      />
-      <small id={hint} className={styles.error} role="status">
-        {error}
-      </small>
-    </label>
   );
 }

@@ -6,6 +6,7 @@ import { useMemo, useState, type KeyboardEvent } from 'react';
 import type { StateGraph as Graph } from '#app/tool-pages/explore/graph.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { ZoomButtons } from '#ui/shared/drawing/ZoomButtons.tsx';
+import tool from '#ui/shared/tool/tool.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { layoutGraph, type GraphLayout } from './graph-layout.ts';
 import { useGraphZoom } from './graph-zoom.ts';
@@ -42,12 +43,10 @@ export function StateGraph({ graph, plugin }: { readonly graph: Graph; readonly 
     else choose(next);
   };
   return (
-    <section className={styles.graph} aria-label={strings.title}>
-      <div className={styles.graphHead}>
-        <h3 className={styles.heading}>
-          {strings.title}
-          <span className={styles.soft}>{strings.size(graph.states.length, graph.edges.length)}</span>
-        </h3>
+    <>
+      <div className={tool.row}>
+        <h3>{strings.title}</h3>
+        <span className={`${styles.soft} ${tool.end}`}>{strings.size(graph.states.length, graph.edges.length)}</span>
         <ZoomButtons strings={strings} factor={ZOOM} zoom={by} fit={fit} size={15} />
       </div>
       <div className={styles.graphBody}>
@@ -72,7 +71,7 @@ export function StateGraph({ graph, plugin }: { readonly graph: Graph; readonly 
           )}
         </div>
       </div>
-    </section>
+    </>
   );
 }
 

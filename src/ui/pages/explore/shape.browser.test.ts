@@ -27,12 +27,12 @@ test('the form takes faults, settings and a plan, and a violation opens in one c
   exploration.turnTo('raft', ['vote-once']);
   exploration.change({ kind: 'fuzz', workers: 1 });
   lab.openDialog({ type: 'search' });
-  await page.getByText('Test options').click(PATIENT);
+  await page.getByRole('button', { name: 'All settings' }).click(PATIENT);
   await page.getByRole('checkbox', { name: 'Partitions' }).click();
   await page.getByRole('combobox', { name: 'Add a fixed setting…' }).selectOptions('Reads');
   await page.getByRole('combobox', { name: 'Reads' }).selectOptions('lease');
   const plan = page.getByRole('textbox', { name: 'Start every run with this plan' });
-  const start = page.getByRole('button', { name: exploreStrings.en.start, exact: true });
+  const start = page.getByRole('main').getByRole('button', { name: exploreStrings.en.start, exact: true });
   await plan.fill('20ms fire n1 election\n300ms crash n9');
   await expect.element(page.getByText('line 2 of the plan: there is no node n9'), PATIENT).toBeVisible();
   await expect.element(start, PATIENT).toBeDisabled();

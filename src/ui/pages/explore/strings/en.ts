@@ -1,4 +1,4 @@
-import { formatNumber, groupedQuantity } from '#base/english.ts';
+import { formatNumber, groupedQuantity, joinList } from '#base/english.ts';
 import type { FaultKind } from '#app/tool-pages/explore/explore.ts';
 import type { Job, Order, SearchRequest } from '#app/tool-pages/explore/job.ts';
 import { defineStrings } from '#model/language.ts';
@@ -12,7 +12,9 @@ function inCases(cases: number | true): string {
     : `, in ${groupedQuantity(cases, 'case')}`;
 }
 
-const FAULTS = {
+const EVENTS = {
+  timeouts: 'timeouts',
+  requests: 'client commands',
   crashes: 'crashes',
   tears: 'torn steps',
   drops: 'lost messages',
@@ -32,27 +34,45 @@ const bound: { readonly [bound in keyof Bounds]: (epoch: string) => string } = {
   inflight: () => 'Messages in flight',
 };
 
+function listLimits(bounds: Bounds): readonly string[] {
+  const some = (count: number, one: string, other?: string) => (count > 0 ? [groupedQuantity(count, one, other)] : []);
+  return [
+    ...some(bounds.timeouts, 'timeout'),
+    ...some(bounds.requests, 'command'),
+    ...some(bounds.crashes, 'crash', 'crashes'),
+    ...some(bounds.tears, 'torn step'),
+    ...some(bounds.drops, 'lost message'),
+    ...some(bounds.duplicates, 'duplicated message'),
+    ...some(bounds.partitions, 'partition'),
+    ...(bounds.inflight < NO_FAULTS.inflight ? some(bounds.inflight, 'message in flight', 'messages in flight') : []),
+  ];
+}
+
+const anyOf = (goal: readonly string[]): string => goal.map((title) => `“${title}”`).join(' or ');
+
 const en = {
-  text: 'Run the model checker or random tests on the code that runs in the lab. Any schedule that violates a property opens as a run.',
+  settings: 'Settings',
+  howToSearch: 'How to search',
   form: 'What to search',
   protocol: 'Protocol',
   kind: 'Method',
   kinds: {
     explore: {
       name: 'Every schedule',
-      text: 'Model checking tries every order of messages, timers and faults within the bounds. It either proves the properties within those bounds or finds the shortest run that violates one.',
+      text: 'Model checking tries every order of messages, timers and faults within the limits that you set.',
     },
     fuzz: {
       name: 'Random tests',
-      text: 'Runs random clusters with random faults until you stop it. This can find bugs but cannot prove that there are none. A run that violates a property is shrunk as far as possible.',
+      text: 'Random tests run random clusters with random faults, until they find a violation or you stop them.',
     },
   } satisfies Record<SearchRequest['kind'], { readonly name: string; readonly text: string }>,
   variant: 'Variant',
   usualVariant: 'Default',
   servers: 'Servers',
   clients: 'Clients',
-  commands: 'Client commands, in order',
-  commandsText: 'Enter one command per line.',
+  commands: 'Commands',
+  commandsText: 'The clients send these commands in order. Enter one per line.',
+  noCommands: 'none',
   noCommand: (command: string, why: string) => `“${command}”: ${why}`,
   bounds: 'Limits per schedule',
   boundsText: 'Raising any limit multiplies the number of states.',
@@ -72,8 +92,7 @@ const en = {
   rulesState: (off: number) => (off === 0 ? 'all on' : `${off} off`),
   /** The options for random tests. The seed decides whatever is left empty. */
   shape: {
-    title: 'Test options',
-    state: (shaped: number) => (shaped === 0 ? 'all random' : `${shaped} chosen`),
+    anyFault: 'If you choose none, each test picks its own.',
     faults: 'Only these faults',
     kinds: {
       crash: 'Crashes',
@@ -103,15 +122,23 @@ const en = {
   pause: 'Pause',
   resume: 'Resume',
   stop: 'Stop',
-  idle: 'Choose what to check, then press Search. The search runs in the background, so the page stays responsive.',
+  question: (protocol: string) => `${protocol}: can any schedule violate a property?`,
+  invitation: 'Press Search to find out. Any violation opens as a run that you can step through.',
+  changed: (protocol: string) => `This result is for ${protocol} with the earlier settings.`,
+  switchOnHint: 'Search again with this rule on',
+  back: 'Back to the result',
   status: {
+    ready: 'Ready to search',
     running: 'Searching',
     paused: 'Paused',
-    done: 'Done',
+    complete: 'Search complete',
+    done: 'Search incomplete',
     stopped: 'Stopped',
-    failed: 'Failed',
-  } satisfies Record<Job['status'], string>,
+    failed: 'Search failed',
+    found: 'Violation found',
+  } satisfies Record<Job['status'] | 'ready' | 'complete' | 'found', string>,
   figures: {
+    title: 'Figures',
     distinct: 'Distinct states',
     perSecond: 'States per second',
     depth: 'Depth',
@@ -127,60 +154,84 @@ const en = {
   perState: (bytes: number) => `${formatNumber(Math.round(bytes))} bytes per state`,
   count: formatNumber,
   ...units,
-  /** What was covered, as a sentence. */
-  covered: (bounds: string, states: number) => `Every schedule with ${bounds}: ${formatNumber(states)} states.`,
-  sofar: (bounds: string, states: number) =>
-    `Checking schedules with ${bounds}: ${formatNumber(states)} states so far.`,
-  within: (
-    servers: number,
-    { epochs, timeouts, crashes, tears, drops, duplicates, partitions, requests, inflight }: Bounds,
-    epoch: string,
-  ) =>
-    [
-      groupedQuantity(servers, 'server'),
-      `${epoch} up to ${epochs}`,
-      groupedQuantity(timeouts, 'timeout'),
-      groupedQuantity(requests, 'command'),
-      ...(crashes > 0 ? [groupedQuantity(crashes, 'crash', 'crashes')] : []),
-      ...(tears > 0 ? [groupedQuantity(tears, 'torn step')] : []),
-      ...(drops > 0 ? [groupedQuantity(drops, 'lost message')] : []),
-      ...(duplicates > 0 ? [groupedQuantity(duplicates, 'duplicated message')] : []),
-      ...(partitions > 0 ? [groupedQuantity(partitions, 'partition')] : []),
-      ...(inflight < NO_FAULTS.inflight ? [`at most ${groupedQuantity(inflight, 'message')} in flight`] : []),
-    ].join(', '),
-  randomTests: (runs: number, events: number) =>
-    `${groupedQuantity(runs, 'random test')}, ${groupedQuantity(events, 'event')}.`,
-  /** `untried` counts the properties that had nothing to check. */
-  allHold: (properties: number, untried: number) =>
-    untried === 0
-      ? `All ${properties} properties hold.`
-      : `${groupedQuantity(properties, 'property holds', 'properties hold')}, and ${untried} had nothing to check.`,
-  unguaranteed: (outcome: string) => `No guarantee was violated, but some runs show a failure. ${outcome}`,
-  noHistory: 'Linearizability was not checked.',
-  otherVariants: (labels: readonly string[]) =>
-    `Also try, under Variant: ${labels.map((one) => `“${one}”`).join(' and ')}.`,
-  /** What “every schedule” leaves out. */
-  uncovered: {
-    title: 'What this does not cover',
-    time: 'The model checker does not model time: clocks do not advance, and a timer can fire at any point. Properties that depend on leases, clocks or durations are not checked here. Use random tests for those.',
+  within: (servers: number, bounds: Bounds, epoch: string | null) => {
+    const epochs = epoch === null ? [] : [`${epoch}s up to ${bounds.epochs}`];
+    const limits = listLimits(bounds);
+    const most = limits.length === 0 ? [] : [`at most ${joinList(limits)}`];
+    return joinList([groupedQuantity(servers, 'server'), ...epochs, ...most]);
+  },
+  /** The result of a search that has found no violation. `limits` comes from `within`. */
+  summary: {
+    clean: (limits: string, properties: number) =>
+      properties === 0
+        ? `With ${limits}, no property had anything to check.`
+        : `With ${limits}, no schedule violates the ${groupedQuantity(properties, 'property that was', 'properties that were')} checked.`,
+    allowedFailure: (limits: string) => `With ${limits}, no guarantee is violated, but some schedules show a failure.`,
+    covered: (states: number) =>
+      `The search covered ${states === 1 ? 'the only state' : `all ${formatNumber(states)} states`} within these limits.`,
+    beyond: (properties: number) =>
+      `It says nothing about higher limits${properties === 0 ? '' : `, or about ${groupedQuantity(properties, 'other property', 'other properties')}`}.`,
+    noneYet: 'No violation has been found so far.',
+    stopped: 'The search stopped before it had tried every schedule.',
+    full: 'The search ran out of memory before it had tried every schedule.',
+    unproven: 'It found no violation, but the remaining schedules may have one. Lower the limits to let it finish.',
+    failed: (why: string) => `The search failed: ${why}.`,
+    states: (limits: string, states: number, seconds: number) =>
+      `With ${limits}, the search checked ${groupedQuantity(states, 'state')} in ${units.seconds(seconds)}.`,
+    tests: (runs: number, simulatedMs: number) =>
+      `${groupedQuantity(runs, 'test')} covered ${units.hours(simulatedMs)} of simulated time.`,
+    passed: (runs: number) =>
+      runs === 0
+        ? 'The search stopped before any test had finished.'
+        : `In ${groupedQuantity(runs, 'random test')}, no guarantee was violated.`,
+    noProof: 'Random tests can find bugs, but cannot prove that there are none.',
+  },
+  scope: {
+    checks: 'What the search checks',
+    soFar: 'What has held so far',
+    proven: 'What holds within these limits',
+    uncovered: 'What this does not cover',
+    beyond: 'Schedules beyond the limits',
+    untried: 'Schedules that are not tried',
+    absent: (events: readonly (keyof typeof EVENTS)[]) =>
+      `The limits allow no ${joinList(
+        events.map((event) => EVENTS[event]),
+        'or',
+      )}.`,
+    variants: 'Other searches, under Variant in All settings',
+    groups: {
+      'failed-not-guaranteed': (count: number) =>
+        `${groupedQuantity(count, 'property', 'properties')} failed without being guaranteed`,
+      'no-case': (count: number) => `${groupedQuantity(count, 'property', 'properties')} had nothing to check`,
+      timed: (count: number) =>
+        `${groupedQuantity(count, 'property depends on time, so it needs', 'properties depend on time, so they need')} random tests`,
+      'no-history': (): string => 'Only random tests check the clients’ history',
+      'not-applicable': (count: number) =>
+        `${groupedQuantity(count, 'property does', 'properties do')} not apply with these settings`,
+    },
+    time: 'The model checker does not model time: clocks do not advance, and a timer can fire at any point.',
     timers: (kinds: readonly string[]) =>
       kinds.length === 0 ? 'Server timers never fire.' : `Only these server timers fire: ${kinds.join(', ')}.`,
-    /** `absent` lists the faults that the bounds rule out. */
-    bounds: (absent: readonly ('crashes' | 'tears' | 'drops' | 'duplicates' | 'partitions')[]) =>
-      absent.length === 0
-        ? 'Schedules that exceed the bounds were not checked.'
-        : `Schedules that exceed the bounds were not checked. There were no ${absent.map((fault) => FAULTS[fault]).join(', no ')}.`,
     symmetry: 'States that differ only in the names of identical servers were counted as one.',
   },
-  found: (property: string) => `${property} is violated`,
+  result: 'Result',
+  foundOne: 'The search has found a schedule that fails.',
+  ruleOff: (title: string, text: string) => `The rule “${title}” is off. It says: ${text}`,
+  violates: (property: string) => `This violates “${property}”.`,
   length: (events: number, choices: number) =>
     `${groupedQuantity(events, 'event')}, ${groupedQuantity(choices, 'choice')}`,
-  shrinking: 'shrinking',
-  shortest: 'No shorter schedule within these bounds violates a property.',
+  schedule: {
+    title: 'The schedule',
+    shortest: 'The shortest schedule',
+    noShorter: 'No shorter one within these limits violates a property.',
+    maybeShorter: 'A shorter one may exist.',
+    shrinking: 'Shrinking the schedule…',
+    replaying: 'Replaying the schedule…',
+    failed: 'The rounds could not be loaded.',
+    unfold: (first: number, last: number) => `Show rounds ${formatNumber(first)} to ${formatNumber(last)}`,
+  },
   watch: 'Watch it',
   openAt: 'Open at the violation',
-  copyLink: 'Copy link',
-  copied: 'Copied',
   properties: 'Properties',
   /** `cases` is the number of cases that were checked, or true if they were not counted. */
   holds: (cases: number | true) => `holds so far${inCases(cases)}`,
@@ -193,9 +244,8 @@ const en = {
   /** Shown for a timed property in an exhaustive search. */
   notTried: 'not checked: the search does not model time',
   coverage: 'Rule coverage',
-  coverageText:
-    'These are the notes that nodes recorded during the search. If a note never appears, the search did not exercise its rule.',
-  fired: (fired: number, of: number) => `${fired} of ${of}`,
+  coverageText: (recorded: number, all: number) =>
+    `The nodes recorded ${recorded} of their ${all} notes. If a note never appears, the search did not exercise its rule.`,
   never: 'never',
   times: (times: number) => `${formatNumber(times)} ×`,
   graph: {
@@ -214,21 +264,23 @@ const en = {
     choose: 'Select a state to inspect it and see which steps are possible from it.',
     breaks: 'violates a property',
     draw: 'Draw all states',
-    drawing: 'Drawing',
+    drawing: 'Drawing…',
     failed: (why: string) => `The graph could not be drawn: ${why}.`,
     final: 'No further steps are possible from this state.',
   },
   /** `goal` holds the titles of properties, any one of which is enough. */
   forever: {
     ask: 'Can it run forever without a result?',
-    asking: 'Checking',
+    asking: 'Checking…',
     failed: (why: string) => `The liveness check failed: ${why}.`,
-    reached: (goal: readonly string[], states: number) =>
-      `Every fair run reaches: ${goal.join(' or ')}. All ${formatNumber(states)} states were checked. Timers fire only when nothing else can happen, and faults are limited by the bounds.`,
-    unknown: (goal: readonly string[], states: number) =>
-      `It is unknown whether every fair run reaches: ${goal.join(' or ')}. No run loops without reaching it in the ${formatNumber(states)} states checked, but more states remain.`,
-    lasso: (goal: readonly string[]) => `It can loop forever without reaching: ${goal.join(' or ')}`,
-    ends: (goal: readonly string[]) => `It can stop without reaching: ${goal.join(' or ')}`,
+    reached: (goal: readonly string[]) => `Within these limits, every fair run reaches ${anyOf(goal)}.`,
+    allChecked: (states: number) =>
+      `All ${formatNumber(states)} states were checked. Timers fire only when nothing else can happen.`,
+    unknown: (goal: readonly string[]) => `It is unknown whether every fair run reaches ${anyOf(goal)}.`,
+    someChecked: (states: number) =>
+      `No run loops without reaching it in the ${formatNumber(states)} states checked, but more states remain.`,
+    lasso: (goal: readonly string[]) => `It can loop forever without reaching ${anyOf(goal)}.`,
+    ends: (goal: readonly string[]) => `It can stop without reaching ${anyOf(goal)}.`,
     patient:
       'Every message is delivered, and every running timer eventually fires, but only when nothing else can happen.',
     early:
@@ -238,8 +290,6 @@ const en = {
         ? `${groupedQuantity(stem, 'step')}, after which nothing more has to happen`
         : `${groupedQuantity(stem, 'step')}, then a loop of ${groupedQuantity(loop, 'step')}, which the run shows twice`,
   },
-  full: 'The search reached its memory limit. The results so far are listed below. Lower the bounds to let it finish.',
-  failed: (why: string) => `The search failed: ${why}. The results so far have been kept.`,
   coming: 'Loading this protocol…',
 };
 

@@ -3,6 +3,7 @@ import { Menu } from '@base-ui/react/menu';
 import { ChevronDown, ToggleLeft } from 'lucide-react';
 import { describeRulesOff, rulesOff, type RuleOff } from '#app/narration/rules/rules-off.ts';
 import { rulesOffStrings } from '#app/narration/rules/strings/en.ts';
+import type { RuleId } from '#model/protocol.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { MenuPopup } from '#ui/shared/theme/MenuPopup.tsx';
@@ -11,6 +12,7 @@ import styles from './RulesOff.module.css';
 import { canSwitchOn, switchRule } from './switch-rule.ts';
 
 export function RulesOff() {
+  const lab = useLab();
   const strings = useStrings(rulesOffStrings);
   const run = useLabState(({ branch: { plugin, scenario, checkStates }, cursor, language }) => ({
     plugin,
@@ -22,8 +24,12 @@ export function RulesOff() {
   const rules = all.filter(({ kind }) => kind !== 'omitted');
   // The row has room for only one label, so a warning mentions the omitted no-op in its tooltip.
   const tip = describeRulesOff(all, run.language);
-  if (rules.length > 1) return <RuleMenu rules={rules} tip={tip} />;
-  if (rules.length === 1) return <OneRule {...rules[0]!} tip={tip} />;
+  const canSwitch = useControl((controller) => rules.map(({ id }) => canSwitchOn(controller, id)));
+  const switchOn = (id: RuleId): void => void switchRule(lab, id);
+  if (rules.length > 0)
+    return (
+      <RulesOffLabel rules={rules} tip={tip} hint={strings.switchOnHint} canSwitch={canSwitch} switchOn={switchOn} />
+    );
   return (
     all.length > 0 && (
       <span className={styles.omitted} data-part="rule-omitted" title={tip}>
@@ -33,23 +39,29 @@ export function RulesOff() {
   );
 }
 
-function OneRule({ id, title, kind, tip }: RuleOff & { readonly tip: string }) {
-  const lab = useLab();
+interface LabelProps {
+  /** At least one. */
+  readonly rules: readonly RuleOff[];
+  readonly tip: string;
+  /** Says what `switchOn` does. */
+  readonly hint: string;
+  readonly canSwitch: readonly boolean[];
+  readonly switchOn: (rule: RuleId) => void;
+}
+
+export function RulesOffLabel(props: LabelProps) {
   const strings = useStrings(rulesOffStrings);
-  const hasButton = useControl((controller) => canSwitchOn(controller, id));
+  const { rules, tip, hint, canSwitch, switchOn } = props;
+  if (rules.length > 1) return <RuleMenu {...props} />;
+  const { id, title, kind } = rules[0]!;
   return (
     <div className={styles.label} data-part="rules-off" title={tip}>
       <ToggleLeft size={16} aria-hidden />
       <span className={styles.text}>
         {strings.labels[kind]} <b>{title}</b>
       </span>
-      {hasButton && (
-        <button
-          type="button"
-          className={controls.button}
-          title={strings.switchOnHint}
-          onClick={() => void switchRule(lab, id)}
-        >
+      {canSwitch[0] && (
+        <button type="button" className={controls.button} title={hint} onClick={() => switchOn(id)}>
           {strings.switchOn}
         </button>
       )}
@@ -57,10 +69,8 @@ function OneRule({ id, title, kind, tip }: RuleOff & { readonly tip: string }) {
   );
 }
 
-function RuleMenu({ rules, tip }: { readonly rules: readonly RuleOff[]; readonly tip: string }) {
-  const lab = useLab();
+function RuleMenu({ rules, tip, canSwitch, switchOn }: LabelProps) {
   const strings = useStrings(rulesOffStrings);
-  const canSwitch = useControl((controller) => rules.map(({ id }) => canSwitchOn(controller, id)));
   return (
     <Menu.Root>
       <Menu.Trigger className={styles.label} data-part="rules-menu" title={tip}>
@@ -70,12 +80,7 @@ function RuleMenu({ rules, tip }: { readonly rules: readonly RuleOff[]; readonly
       </Menu.Trigger>
       <MenuPopup align="end">
         {rules.map(({ id, title }, index) => (
-          <Menu.Item
-            key={id}
-            className={controls.item}
-            disabled={!canSwitch[index]}
-            onClick={() => void switchRule(lab, id)}
-          >
+          <Menu.Item key={id} className={controls.item} disabled={!canSwitch[index]} onClick={() => switchOn(id)}>
             <span className={styles.name}>{title}</span>
             {canSwitch[index] && <span className={styles.action}>{strings.switchOn}</span>}
           </Menu.Item>

@@ -12,7 +12,9 @@ function inCases(cases: number | true): string {
     : zh`，已检查 ${formatNumber(cases)} 种情况`;
 }
 
-const FAULTS = {
+const EVENTS = {
+  timeouts: '超时',
+  requests: '客户端命令',
   crashes: '崩溃',
   tears: '执行中途崩溃',
   drops: '消息丢失',
@@ -25,26 +27,28 @@ const times = (count: number, what: string): readonly string[] =>
   count > 0 ? [zh`${formatNumber(count)} 次${what}`] : [];
 
 export const table = translate<typeof exploreStrings>('explore', {
-  text: '对实验室中运行的代码做模型检查或随机测试。只要找到违反性质的调度，就可以打开重放。',
+  settings: '设置',
+  howToSearch: '搜索方式',
   form: '搜索内容',
   protocol: '协议',
   kind: '方法',
   kinds: {
     explore: {
       name: '穷举调度',
-      text: '模型检查会在给定范围内尝试消息、定时器和故障的每一种顺序。它要么证明性质在该范围内成立，要么找出最短的反例。',
+      text: '模型检查会在给定范围内尝试消息、定时器和故障的每一种顺序。',
     },
     fuzz: {
       name: '随机测试',
-      text: '不断运行随机生成的集群并注入随机故障，直到你手动停止。这样能发现缺陷，但不能证明没有缺陷。找到的反例会尽量精简。',
+      text: '随机测试会不断运行随机生成的集群并注入随机故障，直到找到反例或你手动停止。',
     },
   },
   variant: '检查方案',
   usualVariant: '默认',
   servers: '节点',
   clients: '客户端',
-  commands: '客户端命令（按顺序）',
-  commandsText: '每行输入一条命令。',
+  commands: '命令',
+  commandsText: '客户端按顺序发送这些命令，每行输入一条。',
+  noCommands: '无',
   noCommand: (command, why) => `“${command}”：${why}`,
   bounds: '每个调度的上限',
   boundsText: '提高任何一项上限，状态数都会成倍增长。',
@@ -52,11 +56,11 @@ export const table = translate<typeof exploreStrings>('explore', {
   bound: {
     epochs: (epoch) => zh`最大 ${epoch}`,
     timeouts: () => '超时',
-    crashes: () => FAULTS.crashes,
-    tears: () => FAULTS.tears,
-    drops: () => FAULTS.drops,
-    duplicates: () => FAULTS.duplicates,
-    partitions: () => FAULTS.partitions,
+    crashes: () => EVENTS.crashes,
+    tears: () => EVENTS.tears,
+    drops: () => EVENTS.drops,
+    duplicates: () => EVENTS.duplicates,
+    partitions: () => EVENTS.partitions,
     requests: () => '命令',
     inflight: () => '在途消息',
   },
@@ -71,8 +75,7 @@ export const table = translate<typeof exploreStrings>('explore', {
   rules: '规则',
   rulesState: (off) => (off === 0 ? '全部开启' : zh`已关闭 ${off} 条`),
   shape: {
-    title: '测试选项',
-    state: (shaped) => (shaped === 0 ? '全部随机' : zh`已指定 ${shaped} 项`),
+    anyFault: '如果都不选，每次测试会自行选择。',
     faults: '只注入这些故障',
     kinds: {
       crash: '崩溃',
@@ -102,9 +105,23 @@ export const table = translate<typeof exploreStrings>('explore', {
   pause: '暂停',
   resume: '继续',
   stop: '停止',
-  idle: '选好要检查的内容，然后点击“搜索”。搜索在后台运行，页面不会卡顿。',
-  status: { running: '搜索中', paused: '已暂停', done: '已完成', stopped: '已停止', failed: '失败' },
+  question: (protocol) => zh`${protocol}：是否存在违反性质的调度？`,
+  invitation: '点击“搜索”开始检查。找到的反例可以打开后逐步查看。',
+  changed: (protocol) => zh`这是 ${protocol} 在修改设置之前的结果。`,
+  switchOnHint: '开启这条规则并重新搜索',
+  back: '返回搜索结果',
+  status: {
+    ready: '准备搜索',
+    running: '搜索中',
+    paused: '已暂停',
+    complete: '搜索完成',
+    done: '搜索未完成',
+    stopped: '已停止',
+    failed: '搜索失败',
+    found: '找到反例',
+  },
   figures: {
+    title: '数据',
     distinct: '不同状态数',
     perSecond: '每秒状态数',
     depth: '深度',
@@ -120,44 +137,80 @@ export const table = translate<typeof exploreStrings>('explore', {
   perState: (bytes) => zh`每个状态 ${formatNumber(Math.round(bytes))} 字节`,
   count: formatNumber,
   ...units,
-  covered: (bounds, states) => zh`已穷举范围内（${bounds}）的所有调度，共 ${formatNumber(states)} 个状态。`,
-  sofar: (bounds, states) => zh`正在检查范围内（${bounds}）的调度，目前有 ${formatNumber(states)} 个状态。`,
-  within: (servers, { epochs, timeouts, crashes, tears, drops, duplicates, partitions, requests, inflight }, epoch) =>
-    list([
-      zh`${servers} 个节点`,
-      zh`${formatNumber(timeouts)} 次超时`,
-      zh`${formatNumber(requests)} 条命令`,
-      ...times(crashes, FAULTS.crashes),
-      ...times(tears, FAULTS.tears),
-      ...times(drops, FAULTS.drops),
-      ...times(duplicates, FAULTS.duplicates),
-      ...times(partitions, FAULTS.partitions),
-      ...(inflight < NO_FAULTS.inflight ? [zh`最多 ${inflight} 条在途消息`] : []),
-    ]) + zh`，${epoch} 不超过 ${epochs}`,
-  randomTests: (runs, events) => zh`${formatNumber(runs)} 次随机测试，${formatNumber(events)} 个事件。`,
-  allHold: (properties, untried) =>
-    untried === 0
-      ? zh`${properties} 条性质全部成立。`
-      : zh`${properties} 条性质成立，另有 ${untried} 条没有遇到需要检查的情况。`,
-  noHistory: '没有检查线性一致性。',
-  otherVariants: (labels) => `还可以在“检查方案”中选择${labels.map((one) => `“${one}”`).join('和')}。`,
-  unguaranteed: (outcome) => `没有违反任何保证，但部分测试中出现了问题。${outcome}`,
-  uncovered: {
-    title: '未覆盖的情况',
-    time: '模型检查器不模拟时间：时钟不会走动，定时器可能在任何时刻触发。依赖租约、时钟或时长的性质不在这里检查，请改用随机测试。',
+  within: (servers, { epochs, timeouts, crashes, tears, drops, duplicates, partitions, requests, inflight }, epoch) => {
+    const limits = [
+      ...times(timeouts, EVENTS.timeouts),
+      ...(requests > 0 ? [zh`${requests} 条命令`] : []),
+      ...times(crashes, EVENTS.crashes),
+      ...times(tears, EVENTS.tears),
+      ...times(drops, EVENTS.drops),
+      ...times(duplicates, EVENTS.duplicates),
+      ...times(partitions, EVENTS.partitions),
+      ...(inflight < NO_FAULTS.inflight ? [zh`${inflight} 条在途消息`] : []),
+    ];
+    const most = limits.length === 0 ? [] : [zh`最多 ${joinList(limits)}`];
+    return list([zh`${servers} 个节点`, ...(epoch === null ? [] : [zh`${epoch} 不超过 ${epochs}`]), ...most]);
+  },
+  summary: {
+    clean: (limits, properties) =>
+      properties === 0
+        ? zh`在 ${limits} 的范围内，所有性质都没有遇到可检查的情况。`
+        : zh`在 ${limits} 的范围内，任何调度都不违反已检查的 ${properties} 条性质。`,
+    allowedFailure: (limits) => zh`在 ${limits} 的范围内，没有违反任何保证，但部分调度出现了问题。`,
+    covered: (states) => zh`搜索覆盖了此范围内的全部 ${formatNumber(states)} 个状态。`,
+    beyond: (properties) =>
+      properties === 0
+        ? '这个结论不适用于更大的范围。'
+        : zh`这个结论不适用于更大的范围，也不涉及另外 ${properties} 条性质。`,
+    noneYet: '目前还没有找到反例。',
+    stopped: '搜索已停止，还没有试完所有调度。',
+    full: '搜索达到了内存上限，还没有试完所有调度。',
+    unproven: '没有找到反例，但其余调度中仍可能存在。调低上限可以让搜索完成。',
+    failed: (why) => `搜索失败：${why}。`,
+    states: (limits, states, seconds) =>
+      zh`在 ${limits} 的范围内，已检查 ${formatNumber(states)} 个状态，用时 ${units.seconds(seconds)}。`,
+    tests: (runs, simulatedMs) => zh`${formatNumber(runs)} 次测试共覆盖 ${units.hours(simulatedMs)} 的模拟时间。`,
+    passed: (runs) =>
+      runs === 0 ? '搜索已停止，还没有完成任何测试。' : zh`在 ${formatNumber(runs)} 次随机测试中，没有违反任何保证。`,
+    noProof: '随机测试能发现缺陷，但不能证明没有缺陷。',
+  },
+  scope: {
+    checks: '要检查的性质',
+    soFar: '目前成立的性质',
+    proven: '在此范围内成立的性质',
+    uncovered: '未覆盖的情况',
+    beyond: '超出范围的调度',
+    untried: '没有尝试的调度',
+    absent: (events) => `此范围不包含${joinList(events.map((event) => EVENTS[event]))}。`,
+    variants: '其他检查方案（见“全部设置”）',
+    groups: {
+      'failed-not-guaranteed': (count) => zh`${count} 条性质不成立，但本来就没有保证`,
+      'no-case': (count) => zh`${count} 条性质没有遇到可检查的情况`,
+      timed: (count) => zh`${count} 条性质依赖时间，需要用随机测试检查`,
+      'no-history': () => '只有随机测试会检查客户端的操作历史',
+      'not-applicable': (count) => zh`${count} 条性质不适用于当前设置`,
+    },
+    time: '模型检查器不模拟时间：时钟不会走动，定时器可能在任何时刻触发。',
     timers: (kinds) => (kinds.length === 0 ? '节点的定时器都不会触发。' : `节点只有这些定时器会触发：${list(kinds)}。`),
-    bounds: (absent) =>
-      `超出范围的调度没有检查。${absent.length === 0 ? '' : `检查中不包含${joinList(absent.map((fault) => FAULTS[fault]))}。`}`,
     symmetry: '只是对称节点互换了名字的几个状态，已算作同一个状态。',
   },
-  found: (property) => `违反了性质“${property}”`,
+  result: '结果',
+  foundOne: '搜索找到了一个会出错的调度。',
+  ruleOff: (title, text) => `规则“${title}”已关闭。它的内容是：${text}`,
+  violates: (property) => `这违反了性质“${property}”。`,
   length: (events, choices) => zh`${formatNumber(events)} 个事件，${formatNumber(choices)} 次选择`,
-  shrinking: '正在精简',
-  shortest: '在此范围内，更短的调度都不会违反性质。',
+  schedule: {
+    title: '调度过程',
+    shortest: '最短的调度',
+    noShorter: '在此范围内，更短的调度都不会违反性质。',
+    maybeShorter: '可能还有更短的调度。',
+    shrinking: '正在精简调度…',
+    replaying: '正在重放调度…',
+    failed: '无法加载各轮的内容。',
+    unfold: (first, last) => zh`显示第 ${formatNumber(first)} 至 ${formatNumber(last)} 轮`,
+  },
   watch: '观看过程',
   openAt: '跳到出错处',
-  copyLink: '复制链接',
-  copied: '已复制',
   properties: '性质',
   holds: (cases) => `目前成立${inCases(cases)}`,
   proven: (cases) => `成立${inCases(cases)}`,
@@ -167,8 +220,8 @@ export const table = translate<typeof exploreStrings>('explore', {
   unseen: '尚未出现',
   notTried: '未检查：搜索不模拟时间',
   coverage: '规则覆盖率',
-  coverageText: '这些是节点在搜索期间记录的说明。某条说明从未出现，就表示搜索没有触及对应的规则。',
-  fired: (fired, of) => `${fired}/${of}`,
+  coverageText: (recorded, all) =>
+    zh`节点记录了 ${all} 种说明中的 ${recorded} 种。某条说明从未出现，就表示搜索没有触及对应的规则。`,
   never: '从未出现',
   times: (count) => zh`${formatNumber(count)} 次`,
   graph: {
@@ -186,20 +239,21 @@ export const table = translate<typeof exploreStrings>('explore', {
     choose: '选中一个状态，查看详情和下一步的各种可能。',
     breaks: '违反了性质',
     draw: '画出全部状态',
-    drawing: '正在绘制',
+    drawing: '正在绘制…',
     failed: (why) => `无法画出状态图：${why}。`,
     final: '这个状态没有后继状态。',
   },
   forever: {
     ask: '会不会一直运行却没有结果？',
-    asking: '正在检查',
+    asking: '正在检查…',
     failed: (why) => `活性检查未能完成：${why}。`,
-    reached: (goal, states) =>
-      zh`只要调度公平，每次运行都能达成${anyOf(goal)}。${formatNumber(states)} 个状态已全部检查。定时器只在没有其他事件可发生时才触发，故障次数不超过设定的范围。`,
-    unknown: (goal, states) =>
-      zh`尚不能确定在公平调度下是否每次运行都能达成${anyOf(goal)}。在已检查的 ${formatNumber(states)} 个状态中，没有发现陷入循环而无法达成目标的情况，但还有状态没有检查。`,
-    lasso: (goal) => `可能无限循环，始终无法达成${anyOf(goal)}`,
-    ends: (goal) => `可能还没达成${anyOf(goal)}就停止`,
+    reached: (goal) => `在此范围内，只要调度公平，每次运行都能达成${anyOf(goal)}。`,
+    allChecked: (states) => zh`${formatNumber(states)} 个状态已全部检查。定时器只在没有其他事件可发生时才触发。`,
+    unknown: (goal) => `尚不能确定在公平调度下是否每次运行都能达成${anyOf(goal)}。`,
+    someChecked: (states) =>
+      zh`在已检查的 ${formatNumber(states)} 个状态中，没有发现陷入循环而无法达成目标的情况，但还有状态没有检查。`,
+    lasso: (goal) => `可能无限循环，始终无法达成${anyOf(goal)}。`,
+    ends: (goal) => `可能还没达成${anyOf(goal)}就停止。`,
     patient: '每条消息都会送达；已启动的定时器最终都会触发，但只在没有其他事件可发生时才触发。',
     early:
       '每条消息都会送达，但定时器可能在任何时刻触发。延迟没有上限时，任何协议都无法保证终止。若限定定时器只在其他事件都发生后才触发，则没有发现这种情况。',
@@ -208,7 +262,5 @@ export const table = translate<typeof exploreStrings>('explore', {
         ? zh`共 ${formatNumber(stem)} 步，此后不再有必须发生的事件`
         : zh`先走 ${formatNumber(stem)} 步，再进入 ${formatNumber(loop)} 步的循环，重放时循环会演示两遍`,
   },
-  full: '搜索达到了内存上限，目前的结果如下。缩小范围才能完成搜索。',
-  failed: (why) => `搜索失败：${why}。目前的结果已保留。`,
   coming: '正在加载协议…',
 });

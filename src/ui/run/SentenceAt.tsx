@@ -1,0 +1,42 @@
+/** A sentence in which servers have the colour of their term, ballot or arc, and writes look like the cells of a log. */
+import type { ReactNode } from 'react';
+import type { NodeId } from '#model/protocol.ts';
+import { seatColour } from '#model/server-ring.ts';
+import type { View } from '#model/view.ts';
+import type { World } from '#model/world.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { epochColour, paletteColour } from '#ui/shared/theme/epochs.ts';
+import { lookOfNode } from './looks.ts';
+
+/** An assignment, or a node's name unless it is part of a ballot such as 1:n5. */
+const MARKED = /(\b[a-z]\w* = \w+(?:\.\w+)*|(?<!:)\b[a-z]+\d+[a-z]?\b)/;
+
+interface Props {
+  readonly text: string;
+  readonly view: View;
+  readonly servers: readonly NodeId[];
+  readonly world: World;
+}
+
+export function SentenceAt({ text, view, servers, world: { nodes } }: Props): ReactNode {
+  return text.split(MARKED).map((piece, index) => {
+    if (index % 2 === 0) return piece;
+    if (piece.includes(' = '))
+      return (
+        <span key={index} className={controls.value}>
+          {piece}
+        </span>
+      );
+    const record = Object.hasOwn(nodes, piece) ? nodes[piece]! : null;
+    if (record?.status !== 'up') return piece;
+    const seat = servers.indexOf(piece);
+    const epoch = lookOfNode(view, record, piece).epoch ?? 0;
+    if (epoch <= 0) return piece;
+    const color = view.coloursMeanServers === true && seat >= 0 ? paletteColour(seatColour(seat)) : epochColour(epoch);
+    return (
+      <span key={index} style={{ color }}>
+        {piece}
+      </span>
+    );
+  });
+}
