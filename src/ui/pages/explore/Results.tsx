@@ -18,7 +18,7 @@ import { ToolPage } from '#ui/shared/tool/ToolPage.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { Coverage } from './Coverage.tsx';
 import styles from './explore.module.css';
-import { Figures } from './Figures.tsx';
+import { Statistics } from './Statistics.tsx';
 import type { JobProps } from './job-props.ts';
 import { PropertyList } from './PropertyList.tsx';
 import { Schedule } from './Schedule.tsx';
@@ -134,7 +134,7 @@ function listDrawers({ job, plugin }: JobProps, strings: ExplorePageStrings): re
   const harm = states.has('violated') ? 'bad' : states.has('failed-not-guaranteed') ? 'warn' : undefined;
   const isProven = job.figures.kind === 'explore' && job.figures.complete;
   return [
-    { id: 'figures', label: strings.figures.title, icon: Gauge, content: <Figures job={job} /> },
+    { id: 'figures', label: strings.figures.title, icon: Gauge, content: <Statistics job={job} /> },
     { id: 'coverage', label: strings.coverage, icon: ListChecks, content: <Coverage job={job} plugin={plugin} /> },
     {
       id: 'properties',

@@ -4,7 +4,7 @@ import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './explore.module.css';
 import { exploreStrings, type ExplorePageStrings } from './strings/en.ts';
 
-export function Figures({ job }: { readonly job: Job }) {
+export function Statistics({ job }: { readonly job: Job }) {
   const strings = useStrings(exploreStrings);
   return (
     <dl className={styles.list}>
