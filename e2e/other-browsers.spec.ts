@@ -47,7 +47,7 @@ async function expectLoadTestsToMatchNode(browser: OtherBrowser, site: string): 
     settings: { serviceDistribution: 'lognormal', algorithm: 'peak-ewma', keyDistribution: 'zipf' },
   });
   await browser.open(`${site}#/load?${await encodeLoadTest(balancer, spec)}`);
-  const checksum = () => browser.evaluate(`document.querySelector('[data-checksum]')?.textContent ?? null`);
+  const checksum = () => browser.evaluate(`document.querySelector('[data-checksum]')?.dataset.checksum ?? null`);
   await expect.poll(checksum, { timeout: 15_000 }).toBe(reportOf(spec).checksum);
   await browser.open(`${site}#/store?${await encodeLoadTest(store, smallStoreTest())}`);
   await expect.poll(checksum, { timeout: 15_000 }).toBe(reportOf(smallStoreTest()).checksum);

@@ -6,14 +6,12 @@ import store from '#protocols/store/index.ts';
 import { reportOf, smallStoreTest } from '#testing/load-tests.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test } from './lab.ts';
+import { button, clickChart, expectMeasured, field, region, slider } from './measured-page.ts';
 import { skipUnlessSampled } from './sampled.ts';
 
 const spec = smallStoreTest();
 const addressOf = async (run: RunSpec, page = 'store'): Promise<string> =>
   `#/${page}?${await encodeLoadTest(store, run)}`;
-const checksum = (page: Page): Locator => page.locator('[data-checksum]');
-const region = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
-const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true });
 const select = (page: Page, name: string): Locator => page.getByRole('combobox', { name, exact: true });
 
 test.beforeEach(({ page }) => page.setViewportSize({ width: 1440, height: 900 }));
@@ -21,11 +19,9 @@ test.beforeEach(({ page }) => page.setViewportSize({ width: 1440, height: 900 })
 test('a link gives the same checksum as Node, and a spike names its cause and opens', async ({ lab, page }) => {
   await lab.open(await addressOf(spec, 'load'));
   await expect(page).toHaveURL(/#\/store\?/);
-  await expect(checksum(page)).toHaveText(reportOf(spec).checksum);
-  await expect(region(page, 'Bottleneck')).not.toContainText('when the run has ended');
-  const charts = page.getByRole('slider', { name: 'Time in the charts' });
-  await charts.click({ position: { x: (await charts.boundingBox())!.width * (2_150 / 5_000), y: 100 } });
-  await expect(region(page, 'What happened')).toContainText(/^2–3 s p99 rose to .*Crash s1. .*s1. takes over/);
+  await expectMeasured(page, reportOf(spec).checksum);
+  await clickChart(page, 2_150 / 5_000);
+  await expect(region(page, 'What happened')).toContainText(/^2–3 s.* p99 rose to .*Crash s1. .*s1. takes over/);
   await expect(button(page, /^monitor/)).toHaveAccessibleName(/Thinks s1. is the leader, but it is down/);
   expect(await findingsLightAndDark(lab, '[data-page]')).toEqual([]);
   await button(page, 'Open this second').click();
@@ -45,8 +41,8 @@ test('a link gives the same checksum as Node, and a spike names its cause and op
 test('a node is crashed with the keyboard, and the address replays the run', async ({ lab, page }) => {
   skipUnlessSampled();
   await lab.open(await addressOf(smallStoreTest({ plan: [] })));
-  await expect(checksum(page)).toBeAttached();
-  await page.getByRole('slider', { name: 'Time in the picture' }).fill('1500');
+  await expectMeasured(page);
+  await slider(page).fill('1500');
   await button(page, /^s2., the leader/).press('Enter');
   await expect(page.getByRole('menuitem', { name: /^Crash s2/ })).toBeFocused();
   expect(await findingsLightAndDark(lab, '[role=menu]')).toEqual([]);
@@ -56,12 +52,13 @@ test('a node is crashed with the keyboard, and the address replays the run', asy
   const linked = async () => (await decodeLoadTest(sources, page.url().replace(/^.*\?/, ''))) as LoadTest;
   await expect.poll(async () => (await linked()).setup.plan).toBe('1.5s crash leader:s2');
   const [run] = specsOf(await linked()) as readonly RunSpec[];
-  await expect(checksum(page)).toHaveText(reportOf(run!).checksum);
+  await expectMeasured(page, reportOf(run!).checksum);
 });
 
 test('an impossible design is refused, and a risky one leads to a run with wrong answers', async ({ lab, page }) => {
   skipUnlessSampled();
   await lab.open(await addressOf(spec));
+  await button(page, 'All settings').click();
   await select(page, 'Locks').selectOption('fenced');
   await expect(page.getByRole('alert')).toContainText('ycsb-f');
   await expect(select(page, 'Locks')).toHaveValue('fenced');
@@ -69,8 +66,7 @@ test('an impossible design is refused, and a risky one leads to a run with wrong
   await select(page, 'Replication').selectOption('primary-async');
   await button(page, 'Show me').first().click();
   await expect(page).toHaveURL(/experiment=async-failover$/);
-  await page.getByText(/^List the [\d,]+ wrong answers$/).click();
-  await page.getByRole('button', { name: /^Lost writes/ }).click();
+  await button(page, 'Figures').click();
   const open = page.getByRole('list', { name: 'Lost writes' }).getByRole('button').first();
   const second = Number(/\d+/.exec((await open.textContent())!)![0]);
   const write = /c1\.\d+/.exec((await open.locator('..').textContent())!)![0];
@@ -86,30 +82,37 @@ test('an impossible design is refused, and a risky one leads to a run with wrong
 test('a check runs, opens, and loses its result when the design changes', async ({ lab, page }) => {
   skipUnlessSampled();
   await lab.open(await addressOf(spec));
+  await button(page, 'Checklist').click();
   const line = region(page, 'Checklist').getByRole('listitem').first();
   await line.getByRole('button', { name: /^Run:/ }).click();
   await expect(line.getByRole('img')).toHaveAccessibleName('Passed');
   await line.getByRole('button', { name: 'Open the run' }).click();
   await button(page, 'Back to your design').click();
   await expect(line.getByRole('img')).toHaveAccessibleName('Passed');
+  await button(page, 'Compare').click();
   await button(page, 'Pin').click();
+  await button(page, 'Close').click();
   await select(page, 'Replication').selectOption('zab');
+  await button(page, 'Checklist').click();
   await expect(line.getByRole('img')).toHaveAccessibleName('Not run yet');
+  await button(page, 'Compare').click();
   await expect(page.getByRole('table', { name: 'Runs side by side' })).toContainText('Pinned A Replication: Raft');
-  await expect(region(page, 'Summary')).toContainText('Current settings:');
+  await expect(region(page, 'Conclusion')).toContainText('Current settings 1 of 2');
 });
 
 test('a click takes a zone down and brings it back, here and in an opened second', async ({ lab, page }) => {
   skipUnlessSampled();
   await lab.open(await addressOf(smallStoreTest({ plan: [] })));
+  await button(page, 'All settings').click();
   await select(page, 'Placement').selectOption('Three zones');
-  await expect(checksum(page)).toBeAttached();
-  const time = page.getByRole('slider', { name: 'Time in the picture' });
+  await expectMeasured(page);
+  await button(page, 'Close').click();
+  const time = slider(page);
   const down = page.getByRole('button', { name: /down, in zone z2$/ });
   await time.fill('1000');
   await button(page, 'Crash zone z2').click();
   await expect(down).toHaveCount(3);
-  await expect(checksum(page)).toBeAttached();
+  await expectMeasured(page);
   await time.fill('1900');
   await expect(page.getByRole('list', { name: 'Events on the time axis' })).toContainText('Crash zone z2');
   expect(await findingsLightAndDark(lab, '[data-live]')).toEqual([]);
@@ -123,42 +126,56 @@ test('a click takes a zone down and brings it back, here and in an opened second
   await expect(down).toHaveCount(0);
 });
 
-test('the latency chart stays in view with 12 shards and a comparison, and its parts add up', async ({ lab, page }) => {
+test('the chart’s menu shows the parts of the latency, which add up, also with 12 shards', async ({ lab, page }) => {
   skipUnlessSampled();
   await page.setViewportSize({ width: 1100, height: 700 });
   await lab.open(await addressOf({ ...smallStoreTest({ settings: { shards: 12 } }), duration: 3_000 }));
-  await expect(checksum(page)).toBeAttached();
+  await expectMeasured(page);
+  await button(page, 'Requests per second').click();
+  await page.getByRole('menuitemradio', { name: /^Where the time goes/ }).click();
+  await button(page, 'Figures').click();
   const parts = page.locator('[data-chart=stack]');
   const means = await parts.locator('figcaption b').allTextContents();
-  const mean = await region(page, 'Summary').locator('dd strong').nth(2).textContent();
+  const mean = await region(page, 'Figures').locator('dd strong').nth(2).textContent();
   expect(means.reduce((sum, text) => sum + Number.parseFloat(text), 0)).toBeCloseTo(Number.parseFloat(mean!), 0);
-  await select(page, 'Compare with').selectOption({ index: 2 });
+  await button(page, 'Compare').click();
+  await select(page, 'Compare with').selectOption({ index: 1 });
   await expect(parts).toHaveCount(2);
-  await parts.last().scrollIntoViewIfNeeded();
-  await expect(region(page, 'Charts').locator('figure')).toBeInViewport({ ratio: 1 });
+  await expect(region(page, 'Charts')).toBeInViewport({ ratio: 1 });
 });
 
 test('a fault that is scheduled for a role says when it has no effect', async ({ lab, page }) => {
   await lab.open(await addressOf(smallStoreTest({ plan: [], settings: { replication: 'zab' } })));
   await button(page, 'Schedule a fault').click();
-  await expect(select(page, 'Fault')).toBeFocused();
+  await expect(region(page, 'Schedule a fault')).toBeFocused();
   await select(page, 'Fault').selectOption('Slow down 10×');
   await select(page, 'Server').selectOption('a follower of s1');
   await page.getByRole('textbox', { name: /^Start of the fault/ }).fill('2');
   await button(page, 'Add').click();
   await expect(region(page, 'Faults')).toContainText('Slow down a follower of s1 10×');
-  await expect(region(page, 'Summary')).toContainText(/no effect/);
+  await expect(region(page, 'Conclusion')).toContainText(/no effect/);
+  await button(page, 'Undo').click();
+  await expect(region(page, 'Faults').getByRole('listitem')).toHaveCount(0);
 });
 
-test('a phone shows the page in four tabs', async ({ lab, page }) => {
-  skipUnlessSampled();
-  await page.setViewportSize({ width: 390, height: 844 });
-  await lab.open(await addressOf(spec));
-  await expect(region(page, 'Live picture')).toContainText(/p99 \d+ ms · 0 errors\/s/);
-  const parts = { Live: 'Live picture', Charts: 'More charts', Design: 'Settings', Checks: 'Checklist' };
-  for (const [tab, shown] of Object.entries(parts)) {
-    await button(page, tab).click();
-    for (const name of Object.values(parts)) await expect(region(page, name)).toHaveCount(name === shown ? 1 : 0);
+test('an outage leads the page, is shaded and is where the run opens, also on a phone', async ({ lab, page }) => {
+  await lab.open('#/store');
+  await field(page, 'Copies').fill('2');
+  await lab.press('Enter');
+  await expectMeasured(page);
+  const headline = region(page, 'Conclusion').getByRole('status');
+  await expect(headline).toHaveText('Shard s1 was down for 6.3 s, because 1 of 2 copies is not a majority.');
+  await expect(page.locator('[data-band]')).toHaveText(['s1 down for 6.3 s']);
+  await expect(slider(page)).toHaveAttribute('aria-valuetext', /^12 s\. Requests per second/);
+  await expect(region(page, 'Live picture')).toContainText('no majority');
+  await expect(region(page, 'What happened')).toContainText('718 requests were waiting. 242 succeeded');
+  await page.setViewportSize({ width: 390, height: 664 });
+  for (const part of [headline, region(page, 'Charts'), button(page, 'Open this second')])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  for (const [name, shown] of Object.entries({ Design: 'Design', Fault: 'Schedule a fault', Details: 'Figures' })) {
+    await button(page, name).click();
+    await expect(region(page, shown)).toBeInViewport();
+    await expect(region(page, 'Charts')).toHaveCount(0);
     expect(await page.locator('[data-page]').evaluate((main) => main.scrollWidth)).toBe(390);
   }
 });

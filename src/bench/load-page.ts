@@ -28,6 +28,7 @@ async function measurePage(page: Page, seconds: number): Promise<readonly Figure
   await page.goto(`${SITE}#/load`);
   const firstPoint = await timeWhen(page, '[data-chart=lines] path[d*="M"]:not([aria-hidden] *)');
   await page.locator('[data-checksum]').waitFor();
+  await page.getByRole('button', { name: 'All settings' }).click();
   await page.evaluate(() => {
     const tasks: number[] = [0];
     new PerformanceObserver((list) => tasks.push(...list.getEntries().map(({ duration }) => duration))).observe({
@@ -55,8 +56,7 @@ async function measureStorePage(page: Page): Promise<readonly Figure[]> {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const openCrash = async (): Promise<number> => {
     await page.locator('[data-checksum]').waitFor({ state: 'attached', timeout: 120_000 });
-    await page.getByRole('slider', { name: 'Time in the picture' }).fill('8500');
-    await button('Open this second').focus();
+    await page.getByRole('slider', { name: 'Time in the charts' }).fill('8500');
     const pressed = await page.evaluate(() => performance.now());
     await page.keyboard.press('Enter');
     return (await timeWhen(page, 'body:not(:has([data-page])) section[aria-label="Load test"]')) - pressed;
@@ -65,6 +65,7 @@ async function measureStorePage(page: Page): Promise<readonly Figure[]> {
   const firstPoint = await timeWhen(page, '[data-chart=lines] path[d*="M"]:not([aria-hidden] *)');
   const usual = await openCrash();
   await button('Back to the charts').click();
+  await page.getByRole('button', { name: 'All settings' }).click();
   await page.getByRole('textbox', { name: 'Think time' }).fill('0');
   await page.keyboard.press('Enter');
   return [

@@ -15,7 +15,16 @@ export interface TimeCharts {
   /** The time before this is shaded, and its values do not stretch the scales. */
   readonly warmUp?: Millis;
   readonly marks: readonly TimeMark[];
+  /** The most important band comes first, and only its label is drawn. */
+  readonly bands?: readonly TimeBand[];
   readonly charts: readonly Chart[];
+}
+
+/** A shaded interval, such as an outage. */
+export interface TimeBand {
+  readonly from: Millis;
+  readonly to: Millis;
+  readonly label: string;
 }
 
 /** An event that is drawn as a vertical line through all charts. */
@@ -32,8 +41,10 @@ export interface Series {
   readonly label: string;
   /** A number selects a colour of the palette, for series that stand for nodes or variants. */
   readonly tone: 'plain' | 'accent' | 'good' | 'warn' | 'bad' | number;
-  /** `area` also shades the space below the line. */
-  readonly stroke?: 'dashed' | 'dotted' | 'area';
+  /** `area` also shades the space below the line. So does `bursts`, which is not drawn while it stays at zero. */
+  readonly stroke?: 'dashed' | 'dotted' | 'area' | 'bursts';
+  /** Written beside the peak. */
+  readonly note?: string | null;
   /** One value per column. Null leaves a gap, such as the latency of an interval without responses. */
   readonly values: readonly (number | null)[];
 }

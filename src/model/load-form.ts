@@ -5,6 +5,8 @@ import type { NodeId } from './protocol.ts';
 import type { Scenario } from './trace.ts';
 
 export interface LoadForm {
+  /** The keys of the few settings that are shown beside the results. */
+  main(settings: Scenario['config']): readonly string[];
   /** Settings that are in no group are listed last. Those that `ProtocolPlugin.presets` leaves out are hidden. */
   readonly groups: readonly SettingGroup[];
   /** False for a setting that has no effect with these other settings. The form then hides it. */

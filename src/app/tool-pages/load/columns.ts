@@ -4,7 +4,7 @@ import { meanParts, type LatencyParts } from '#model/latency-parts.ts';
 import { BUCKET_MS, CHECKPOINT_MS, type Bucket, type Histogram } from '#model/load.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 
-const MAX_COLUMNS = 100;
+const MAX_COLUMNS = 60;
 const STEPS_MS = [100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 60_000];
 
 export function columnWidth(duration: Millis): Millis {

@@ -80,6 +80,12 @@ export function openTest(test: LoadTest, query?: string): void {
   runTest(test, query);
 }
 
+/** Measures a test that has gained a variant, and charts all of its runs together. */
+export function compareRuns(test: LoadTest): void {
+  runTest(test);
+  loadPage.setState({ selected: null, overlay: true });
+}
+
 /** A query that spells out the measured test, so that it does not depend on the ready-made experiments. */
 export function fullQuery(): Promise<string> {
   const { test, runs } = loadPage.getState().measured!;

@@ -1,24 +1,46 @@
-/** The time that the live picture shows, and the actions that the user takes at that time. */
+/** The time that the chart and the live picture show, and the actions that the user takes at that time. */
 import { createStore } from 'zustand/vanilla';
+import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { LiveAction } from '#model/live-picture.ts';
-import { BUCKET_MS } from '#model/load.ts';
+import { BUCKET_MS, CHECKPOINT_MS } from '#model/load.ts';
+import type { Outage } from '#model/outage.ts';
 import type { Millis } from '#model/protocol.ts';
 import { withLines } from './fault-plan.ts';
-import { loadPage, runTest, selectedRun } from './load-store.ts';
+import { outagesOf } from './headline.ts';
+import { changeSetup, loadPage, runTest, selectedRun } from './load-store.ts';
 import { changedSetup, parseSeconds, type LoadTest } from './load-test.ts';
 import { isRunning, measurements, type Measurement } from './measurements.ts';
 
 export interface Playhead {
-  /** A multiple of `BUCKET_MS`. If it is null, the picture shows the latest time that has been measured. */
+  /** A multiple of `BUCKET_MS`. If it is null, the user has not selected a time. */
   readonly at: Millis | null;
   readonly isPlaying: boolean;
 }
 
 export const playhead = createStore<Playhead>(() => ({ at: null, isPlaying: false }));
 
+const openingTimes = new WeakMap<Measurement, Millis | null>();
+
+/** A finished run opens in the middle of its longest outage, at a whole second if possible. */
+function selectedTime({ at }: Playhead, measurement: Measurement): Millis | null {
+  if (at !== null || isRunning(measurement)) return at;
+  if (!openingTimes.has(measurement)) {
+    const [longest] = outagesOf(loadPage.getState().measured!.test.plugin, measurement, FIXED_LANGUAGE);
+    openingTimes.set(measurement, longest === undefined ? null : timeInside(longest));
+  }
+  return openingTimes.get(measurement) ?? null;
+}
+
+/** An outage that lies within one bucket gets the end of that bucket. */
+function timeInside({ from, to }: Outage): Millis {
+  const after = (step: Millis): Millis => Math.ceil((from + to) / 2 / step) * step;
+  const times = [after(CHECKPOINT_MS), after(BUCKET_MS), after(BUCKET_MS) - BUCKET_MS];
+  return times.find((time) => time > from && time <= to) ?? after(BUCKET_MS);
+}
+
 /** The picture waits at the latest measured time until the run reaches the playhead. */
-export function shownTime({ at }: Playhead, { items }: Pick<Measurement, 'items'>): Millis {
-  return Math.min(at ?? Infinity, items.length * BUCKET_MS);
+export function shownTime(position: Playhead, measurement: Measurement): Millis {
+  return Math.min(selectedTime(position, measurement) ?? Infinity, measurement.items.length * BUCKET_MS);
 }
 
 const shownMeasurement = (): Measurement => measurements.getState().measure.get(selectedRun(loadPage.getState()).key)!;
@@ -31,7 +53,7 @@ export function showTime(at: Millis = shownTime(playhead.getState(), shownMeasur
   playhead.setState({ at, isPlaying: false });
 }
 
-/** Plays from the time that is shown, or from the start if the picture is at the latest one. */
+/** Plays from the time that the user selected, unless that is the end, or else from the start. */
 export function play(): void {
   const { at } = playhead.getState();
   const measurement = shownMeasurement();
@@ -49,8 +71,9 @@ export function advance(): void {
 
 /** The latest action, with the tests before and after it, so that it can be undone. */
 export const lastAction = createStore<{
-  readonly label: string;
-  readonly at: Millis;
+  /** These two are absent if the plan was edited in the form. */
+  readonly label?: string;
+  readonly at?: Millis;
   readonly before: LoadTest;
   readonly after: LoadTest;
 } | null>(() => null);
@@ -72,11 +95,17 @@ export function act({ lines, label }: LiveAction): void {
   playhead.setState({ at, isPlaying: loadPage.getState().problem === null });
 }
 
+export function changePlan(plan: string): void {
+  const before = loadPage.getState().test!;
+  changeSetup({ plan });
+  lastAction.setState({ before, after: loadPage.getState().test! }, true);
+}
+
 export function undoAction(): void {
   const { before, at } = lastAction.getState()!;
   runTest(before);
-  showTime(at);
+  if (at !== undefined) showTime(at);
 }
 
-// A time in one test means nothing in an unrelated one.
-loadPage.subscribe((now, before) => now.test?.base !== before.test?.base && followRun());
+// A changed run opens at its own outage.
+loadPage.subscribe((now, before) => now.test?.setup !== before.test?.setup && followRun());

@@ -22,7 +22,7 @@ import {
   type Setup,
 } from './load-test.ts';
 import { isRunning, measurements, type Measurement } from './measurements.ts';
-import { act, advance, play, playhead, showTime, undoAction } from './playhead.ts';
+import { act, advance, play, playhead, shownTime, showTime, undoAction } from './playhead.ts';
 import { wrongCountsOf } from './results.ts';
 import { slowestTime, summariseSecond } from './second-summary.ts';
 import { cancelTrials, keepTrialsOf, runsOf, runTrials, statusOf, trials } from './trials.ts';
@@ -74,6 +74,9 @@ async function take(
 
 test('the form lists every setting once', () => {
   const keys = store.loadForm!.en.groups.flatMap(({ common, rare }) => [...common, ...rare]);
+  for (const { loadForm, protocol } of [store, balancer])
+    for (const loop of ['open', 'closed'])
+      expect(protocol.settings.map(({ key }) => key)).toEqual(expect.arrayContaining([...loadForm!.en.main({ loop })]));
   expect(keys.toSorted()).toEqual(store.protocol.settings.map(({ key }) => key).toSorted());
 });
 
@@ -95,6 +98,19 @@ test('an action resumes from a checkpoint, and gives the same report as its link
   expect(after.items.map(({ at }) => at)).toEqual(Array.from({ length: 140 }, (_, index) => index * 100));
   undoAction();
   expect((await finished()).result).toEqual(before.result);
+});
+
+test('a finished run opens inside its longest outage, or at its end if it has none', async () => {
+  const opensAt = async (plan: string) => {
+    showTime(500);
+    changeSetup({ plan });
+    return shownTime(playhead.getState(), await finished());
+  };
+  await open({ settings: { users: 20 } });
+  expect(await opensAt('1s crash leader:s2\n3s crash s1a\n3s crash s1b')).toBe(4_000);
+  const brief = await opensAt('2s crash leader:s1');
+  expect(pictureAt(await finished(), brief).system.shards[0]!.mood).toBe('bad');
+  expect(await opensAt('')).toBe(5_000);
 });
 
 test('the picture shows a crash at once, and the monitor only after its timeout', async () => {

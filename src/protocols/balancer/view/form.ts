@@ -26,6 +26,14 @@ export const balancerForm = inEachLanguage((language): LoadForm => {
   const { load, clients, requests } = loadGroups(language);
   const routing = SETTINGS.filter((setting) => !isAboutFailures(setting));
   return {
+    main: ({ loop }) => [
+      loop === 'closed' ? 'users' : 'rate',
+      'servers',
+      'serviceTime',
+      'product',
+      'algorithm',
+      'check',
+    ],
     groups: [
       load,
       settingGroup(strings.groups.balancer, routing, ['product', 'algorithm']),

@@ -41,6 +41,14 @@ export const storeForm = inEachLanguage((language): LoadForm => {
     settings,
   }));
   return {
+    main: ({ loop }) => [
+      loop === 'closed' ? 'users' : 'rate',
+      'shards',
+      'copies',
+      'replication',
+      'readFrom',
+      'workload',
+    ],
     groups: [
       { ...settingGroup(groups.users, [...LOAD_SETTINGS, ...REQUEST_SETTINGS], load), isLoad: true },
       {

@@ -1,91 +1,77 @@
-/** The store's page: the design on the left, the live picture and its charts in the middle, and the checks on the right. */
-import { useState } from 'react';
-import { flushSync } from 'react-dom';
+/** The store's page: a measured run with a live picture, an operator's actions, and the checks of its design. */
+import { Plus, Undo2, Wrench } from 'lucide-react';
+import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { addressOfSubject, STORE } from '#app/tool-pages/load/load-address.ts';
+import { STORE } from '#app/tool-pages/load/load-address.ts';
 import { openTest } from '#app/tool-pages/load/load-store.ts';
-import { Actions } from '#ui/pages/load/Actions.tsx';
-import { LinkProblem } from '#ui/pages/load/LinkProblem.tsx';
-import { Segments } from '#ui/pages/load/Segments.tsx';
-import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
+import type { LoadTest } from '#app/tool-pages/load/load-test.ts';
+import { lastAction, undoAction } from '#app/tool-pages/load/playhead.ts';
+import { MeasuredPage, UnmeasuredPage } from '#ui/pages/load/MeasuredPage.tsx';
 import { useLoadTest } from '#ui/pages/load/use-load-test.ts';
-import { useMedia } from '#ui/shared/hooks/use-media.ts';
-import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
-import content from '#ui/shared/page/content.module.css';
-import page from '#ui/shared/page/page.module.css';
-import controls from '#ui/shared/theme/controls.module.css';
+import { useShownRun } from '#ui/pages/load/use-shown-run.ts';
+import type { PageProps } from '#ui/shared/page/ViewFrame.tsx';
+import { usePhone } from '#ui/shared/tool/Panel.tsx';
+import tool from '#ui/shared/tool/tool.module.css';
+import type { ToolAction } from '#ui/shared/tool/Toolbar.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
-import { ChecksPane } from './checks/ChecksPane.tsx';
-import { DesignForm } from './DesignForm.tsx';
+import { useChecks } from './checks/use-checks.tsx';
+import { CompareWith, DesignMenu, useDesignNotes } from './designs.tsx';
 import { activeDetour, detours } from './detour.ts';
-import { RunPane } from './run/RunPane.tsx';
-import styles from './store.module.css';
+import { Live, PlayButton, useLivePicture } from './run/Live.tsx';
+import { WrongAnswerList } from './run/WrongAnswerList.tsx';
 import { storePageStrings } from './strings/en.ts';
 
-const TABS = ['live', 'charts', 'design', 'checks'] as const;
-
 export function StorePage({ title, query }: PageProps) {
+  const { test, measured } = useLoadTest(STORE, query);
+  return measured === null ? <UnmeasuredPage title={title} test={test} /> : <Store title={title} test={test!} />;
+}
+
+function Store({ title, test }: { readonly title: string; readonly test: LoadTest }) {
   const strings = useStrings(storePageStrings);
-  const { tabs } = useStrings(loadPageStrings);
-  const { test, problem, measured } = useLoadTest(STORE, query);
+  const { test: measured, plugin, measurement } = useShownRun();
+  const { spec, result } = measurement;
+  const [open, setOpen] = useState<string | null>(null);
   const detour = activeDetour(useStore(detours), test);
-  const isNarrow = useMedia('(width < 900px)');
-  const [chosen, setTab] = useState<(typeof TABS)[number]>('live');
-  const [visited, setVisited] = useState(detour);
-  if (visited !== detour) {
-    setVisited(detour);
-    if (isNarrow && detour !== null) setTab('charts');
-  }
-  // On a wider screen the run is always visible, so the tabs only choose what is beside it.
-  const offered = isNarrow ? TABS : TABS.slice(2);
-  const tab = measured !== null && offered.includes(chosen) ? chosen : 'design';
-  const scheduleFault = (): void => {
-    flushSync(() => setTab('design'));
-    const field = document.querySelector<HTMLElement>('[data-new-fault] select');
-    field?.scrollIntoView({ block: 'center' });
-    field?.focus();
+  const isPhone = usePhone();
+  useEffect(() => (isPhone ? detours.subscribe(() => setOpen(null)) : undefined), [isPhone]);
+  const { drawers, startSweep } = useChecks(detour?.keepsChecks && detour.to === test ? detour.from : measured);
+  const bottleneck = useMemo(
+    () => result && plugin.measurable!.bottleneck?.(spec.scenario, result),
+    [plugin, spec, result],
+  );
+  const live = useLivePicture();
+  const canUndo = useStore(lastAction, (action) => action?.after === test);
+  const actions = live.picture.actions.map((action, index): ToolAction => ({
+    label: action.label,
+    run: () => live.perform(action),
+    ...(index === 0
+      ? { icon: Plus }
+      : { icon: Wrench, place: 'menu', disabled: action.obstacle !== undefined, hint: action.obstacle }),
+  }));
+  const sweep = (): void => {
+    setOpen('sweep');
+    startSweep();
   };
-  const actions = (
-    <>
-      <a className={`${controls.plain} ${content.link} ${page.wideOnly}`} href={addressOfSubject(STORE)}>
-        {strings.scenarios}
-      </a>
-      {measured !== null && <Actions />}
-    </>
+  const link = (label: string, run: () => void) => (
+    <button type="button" className={tool.link} onClick={run}>
+      {label}
+    </button>
   );
   return (
-    <ViewFrame title={title} text={strings.text} fill actions={actions}>
-      <LinkProblem />
-      {detour !== null && (
-        <p className={styles.detour}>
-          <span role="status">{strings.detour.text(detour.title)}</span>
-          <button type="button" className={controls.button} onClick={() => openTest(detour.from)}>
-            {strings.detour.back}
-          </button>
-        </p>
-      )}
-      {test !== null && (
-        <div className={styles.body} data-tab={tab}>
-          <div className={styles.tabs}>
-            <Segments
-              label={tabs.label}
-              options={offered.map((value) => [value, strings.tabs[value]])}
-              value={tab}
-              onChange={setTab}
-            />
-          </div>
-          <div className={styles.design}>
-            <DesignForm test={test} problem={problem} />
-          </div>
-          {measured !== null && <RunPane {...measured} isOutdated={problem !== null} scheduleFault={scheduleFault} />}
-          {measured !== null && (
-            <ChecksPane
-              test={measured.test}
-              checked={detour?.keepsChecks && detour.to === test ? detour.from : measured.test}
-            />
-          )}
-        </div>
-      )}
-    </ViewFrame>
+    <MeasuredPage
+      title={title}
+      stage={<Live {...live} name={title} title={detour?.title} />}
+      aside={detour && link(strings.back, () => openTest(detour.from))}
+      why={bottleneck?.suggestsSweep && link(strings.sweep.capacity, sweep)}
+      panel={{ label: strings.design.label, title: <DesignMenu /> }}
+      notes={useDesignNotes()}
+      figures={<WrongAnswerList />}
+      compare={<CompareWith />}
+      primary={<PlayButton />}
+      actions={[...actions, { label: strings.live.undo, icon: Undo2, run: undoAction, disabled: !canUndo }]}
+      drawers={drawers}
+      open={open}
+      onOpen={setOpen}
+    />
   );
 }

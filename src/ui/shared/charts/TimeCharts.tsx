@@ -1,7 +1,7 @@
 /** Charts on one time axis, with marked events and a cursor that the pointer or the keyboard moves. */
 import { scaleLinear } from 'd3';
 import { useId, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react';
-import { joinPhrases, withLabel } from '#base/prose.ts';
+import { withLabel } from '#base/prose.ts';
 import type { TimeCharts as Data } from '#model/charts.ts';
 import type { Millis } from '#model/protocol.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
@@ -9,7 +9,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './charts.module.css';
 import { Figure } from './Figure.tsx';
-import { countColumns, formatSeconds, readColumn } from './read-out.ts';
+import { countColumns, describeColumn, formatSeconds } from './read-out.ts';
 import { MARGIN, placeMarks, type Scale } from './scales.ts';
 import { chartStrings } from './strings/en.ts';
 
@@ -23,20 +23,13 @@ interface Props {
   readonly data: Data;
   readonly plotHeight: number;
   readonly action: Action;
-  /** A time to mark with a line, such as the one that a picture beside the charts shows. */
-  readonly playhead?: Millis | undefined;
-  /** The column under the cursor, if it is shared with other charts on the same axis. */
-  readonly cursor?: readonly [column: number | null, setColumn: (column: number | null) => void];
-  /** These charts are below others, which have the labels of the marks and the button. */
-  readonly isContinued?: boolean;
 }
 
-export function TimeCharts({ data: given, plotHeight, action, playhead, cursor, isContinued = false }: Props) {
+export function TimeCharts({ data: given, plotHeight, action }: Props) {
   const strings = useStrings(chartStrings);
   const ref = useRef<HTMLDivElement>(null);
   const width = useSize(ref)?.width ?? 0;
-  const own = useState<number | null>(null);
-  const [wanted, setColumn] = cursor ?? own;
+  const [wanted, setColumn] = useState<number | null>(null);
   const data = useMemo(
     () => ({ ...given, marks: given.marks.filter(({ at }) => at >= given.from && at <= given.to) }),
     [given],
@@ -46,18 +39,16 @@ export function TimeCharts({ data: given, plotHeight, action, playhead, cursor, 
   const leave = ({ pointerType }: PointerEvent): void => {
     if (pointerType === 'mouse') setColumn(null);
   };
-  const label = isContinued ? strings.timeInMore : strings.time;
   return (
-    <div ref={ref} className={styles.charts} data-continued={isContinued} onPointerLeave={leave}>
+    <div ref={ref} className={styles.charts} onPointerLeave={leave}>
       {width > 0 && (
         <>
-          {!isContinued && <Marks data={data} x={x} width={width} />}
+          <Marks data={data} x={x} width={width} />
           {data.charts.map((chart) => (
             <Figure key={chart.title} chart={chart} data={data} width={width} plotHeight={plotHeight} column={column} />
           ))}
-          {playhead !== undefined && <i className={styles.playhead} style={{ left: x(playhead) }} />}
-          <Cursor {...{ data, x, column, setColumn, action, label }} />
-          <TimeAxis data={data} x={x} width={width} column={isContinued ? null : column} action={action} />
+          <Cursor {...{ data, x, column, setColumn, action }} />
+          <TimeAxis data={data} x={x} width={width} column={column} action={action} />
         </>
       )}
     </div>
@@ -69,7 +60,7 @@ interface PartProps {
   readonly x: Scale;
 }
 
-function Marks({ data, x, width }: PartProps & { readonly width: number }) {
+export function Marks({ data, x, width }: PartProps & { readonly width: number }) {
   const strings = useStrings(chartStrings);
   const { from, warmUp = from } = data;
   const start = warmUp > from ? [{ at: from, kind: 'change', label: strings.warmUp } as const] : [];
@@ -77,11 +68,11 @@ function Marks({ data, x, width }: PartProps & { readonly width: number }) {
   if (labels.length === 0) return null;
   return (
     <ul className={styles.marks} aria-label={strings.marks} data-two-rows={labels.some(({ row }) => row === 1)}>
-      {labels.map(({ marks, left, row }, index) => {
+      {labels.map(({ marks, left, length, row }, index) => {
         const { label, kind } = marks[0]!;
         const all = marks.map((mark) => withLabel(strings.seconds(formatSeconds(mark.at)), mark.label)).join('\n');
         return (
-          <li key={index} style={{ left }} data-row={row} data-kind={kind} title={all}>
+          <li key={index} style={{ left, width: length }} data-row={row} data-kind={kind} title={all}>
             <span aria-hidden>{marks.length === 1 ? label : strings.andMore(label, marks.length - 1)}</span>
             <span className={controls.hidden}>{all}</span>
           </li>
@@ -111,8 +102,7 @@ function Cursor({
   column,
   setColumn,
   action,
-  label,
-}: CursorProps & { readonly label: string; readonly setColumn: (column: number | null) => void }) {
+}: CursorProps & { readonly setColumn: (column: number | null) => void }) {
   const strings = useStrings(chartStrings);
   const hint = useId();
   const isTouch = useRef(false);
@@ -137,22 +127,18 @@ function Cursor({
     if (!isTouch.current && clicked <= last) action.open(from + clicked * step);
   };
   const at = from + (column ?? 0) * step;
-  const values = data.charts.map((chart) => {
-    const parts = readColumn(chart, column ?? 0, strings).map((one) => `${one.label} ${one.value}`);
-    return withLabel(chart.title, joinPhrases(parts));
-  });
   return (
     <div
       className={styles.cursor}
       style={{ left: MARGIN.left, right: MARGIN.right }}
       role="slider"
       tabIndex={0}
-      aria-label={label}
+      aria-label={strings.time}
       aria-describedby={hint}
       aria-valuemin={from}
       aria-valuemax={to}
       aria-valuenow={at}
-      aria-valuetext={[strings.seconds(formatSeconds(at)), ...values].join('. ')}
+      aria-valuetext={describeColumn(data, at, column ?? 0, strings)}
       data-active={column !== null}
       onPointerDown={({ pointerType }) => (isTouch.current = pointerType === 'touch')}
       onPointerMove={(event) => setColumn(columnAt(event))}
@@ -176,13 +162,7 @@ function TimeAxis({ data, x, width, column, action }: CursorProps & { readonly w
   const at = column === null ? null : data.from + column * data.step;
   return (
     <div className={styles.axis}>
-      <svg width={width} height={20} className={styles.tick} aria-hidden>
-        {x.ticks(Math.max(2, width / 90)).map((tick) => (
-          <text key={tick} x={x(tick)} y={15} textAnchor="middle">
-            {strings.seconds(formatSeconds(tick))}
-          </text>
-        ))}
-      </svg>
+      <Ticks x={x} width={width} />
       {at !== null && (
         <button
           type="button"
@@ -194,5 +174,18 @@ function TimeAxis({ data, x, width, column, action }: CursorProps & { readonly w
         </button>
       )}
     </div>
+  );
+}
+
+export function Ticks({ x, width }: { readonly x: Scale; readonly width: number }) {
+  const { seconds } = useStrings(chartStrings);
+  return (
+    <svg width={width} height={20} className={styles.tick} aria-hidden>
+      {x.ticks(Math.max(2, width / 90)).map((tick) => (
+        <text key={tick} x={x(tick)} y={15} textAnchor="middle">
+          {seconds(formatSeconds(tick))}
+        </text>
+      ))}
+    </svg>
   );
 }

@@ -1,5 +1,5 @@
 /** The SVG content of each kind of chart. `x` maps a column number, which may be fractional, to pixels. */
-import { area, extent, line, max, range } from 'd3';
+import { area, extent, line, max, maxIndex, range } from 'd3';
 import { useId, type ReactNode } from 'react';
 import { cutToColumns } from '#base/display-width.ts';
 import type { HeatMap, LineChart, RowChart, Series } from '#model/charts.ts';
@@ -37,13 +37,23 @@ export function Clipped({ height, children }: { readonly height: number; readonl
   );
 }
 
+/** Leaves room above the lines for a band's label. */
+const HEADROOM = 1.15;
+
 /** The scale covers the columns from `first` on. */
-export function Lines({ chart, x, height, first }: PlotProps<LineChart> & { readonly first: number }) {
+export function Lines({
+  chart,
+  x,
+  height,
+  first,
+  hasHeadroom,
+}: PlotProps<LineChart> & { readonly first: number; readonly hasHeadroom: boolean }) {
   const [low = 1, high = 0] = extent(
     chart.series.flatMap(({ values }) => values.slice(first)),
     (value) => value ?? undefined,
   );
-  const axis = chart.scale === 'log' ? logAxis(low, high, height) : linearAxis(high, height);
+  const axis =
+    chart.scale === 'log' ? logAxis(low, high, height) : linearAxis(high * (hasHeadroom ? HEADROOM : 1), height);
   const [y, least] = [axis.y.copy().clamp(false), chart.scale === 'log' ? 1 : 0];
   type Value = Series['values'][number];
   const [across, up] = [(_: Value, column: number) => x(column + 0.5), (value: Value) => y(Math.max(least, value!))];
@@ -53,13 +63,33 @@ export function Lines({ chart, x, height, first }: PlotProps<LineChart> & { read
     <>
       <Grid axis={axis} right={x.range()[1]!} />
       <Clipped height={height}>
-        {chart.series.map((series) => (
-          <g key={series.label} style={{ color: colourOf(series.tone) }}>
-            {series.stroke === 'area' && <path className={styles.area} d={fill(series.values) ?? ''} />}
-            <path className={styles.line} data-stroke={series.stroke} d={stroke(series.values) ?? ''} />
-          </g>
-        ))}
-      </Clipped>{' '}
+        {chart.series.map(({ label, tone, stroke: kind, values, note }) => {
+          const drawn =
+            kind === 'bursts'
+              ? values.map((one, at) => (one || values[at - 1] || values[at + 1] ? one : null))
+              : values;
+          const peak = maxIndex(values);
+          const isLate = peak > x.domain()[1]! * 0.7;
+          return (
+            <g key={label} style={{ color: colourOf(tone) }}>
+              {(kind === 'area' || kind === 'bursts') && (
+                <path className={styles.area} data-stroke={kind} d={fill(drawn) ?? ''} />
+              )}
+              <path className={styles.line} data-stroke={kind} d={stroke(drawn) ?? ''} />
+              {note && values[peak]! > 0 && (
+                <text
+                  className={styles.note}
+                  x={x(peak + (isLate ? 0 : 1))}
+                  y={Math.max(40, up(values[peak]!) - 6)}
+                  textAnchor={isLate ? 'end' : 'start'}
+                >
+                  {note}
+                </text>
+              )}
+            </g>
+          );
+        })}
+      </Clipped>
     </>
   );
 }

@@ -1,7 +1,8 @@
 /** What a chart says in words: its values in one column, and a summary for people who cannot see it. */
 import { extent, maxIndex } from 'd3';
-import { joinSentences } from '#base/prose.ts';
+import { joinPhrases, joinSentences, withLabel } from '#base/prose.ts';
 import type { Chart, HeatMap, Series, TimeCharts } from '#model/charts.ts';
+import type { Millis } from '#model/protocol.ts';
 import { formatIn, formatNumber, formatValue } from './scales.ts';
 import type { chartStrings } from './strings/en.ts';
 
@@ -53,6 +54,13 @@ export function readColumn(
   if (!(counts[bin]! > 0)) return [];
   const value = `${formatNumber(chart.edges[bin]!)}–${formatValue(chart.edges[bin + 1], chart.unit)}`;
   return [{ label: strings.mostCommon, value }];
+}
+
+export function describeColumn({ charts }: TimeCharts, at: Millis, column: number, strings: Strings): string {
+  const values = charts.map((chart) =>
+    withLabel(chart.title, joinPhrases(readColumn(chart, column, strings).map((one) => `${one.label} ${one.value}`))),
+  );
+  return [strings.seconds(formatSeconds(at)), ...values].join('. ');
 }
 
 export function summarise(chart: Chart, axis: Axis, strings: Strings): string {

@@ -64,24 +64,25 @@ export interface MarkLabel {
   /** The marks that share the label. It shows the first of them. */
   readonly marks: readonly TimeMark[];
   readonly left: number;
+  readonly length: number;
   readonly row: 0 | 1;
 }
 
 const COLUMN_WIDTH_PX = 6.2;
 
-/** Places the labels of marks in two rows. A mark joins the previous label if it has the same time or finds no room. */
+/** Centres the labels over their marks, in two rows. A mark joins the previous label if it has the same time or finds no room. */
 export function placeMarks(marks: readonly TimeMark[], x: (at: number) => number, width: number): readonly MarkLabel[] {
   const labels: MarkLabel[] = [];
   const ends = [-Infinity, -Infinity];
   for (const mark of marks) {
-    const length = (displayWidth(mark.label) + 5) * COLUMN_WIDTH_PX;
-    const left = Math.max(0, Math.min(x(mark.at), width - length));
+    const length = (displayWidth(mark.label) + 3) * COLUMN_WIDTH_PX;
+    const left = Math.max(0, Math.min(x(mark.at) - length / 2, width - length));
     const row = ([0, 1] as const).find((candidate) => ends[candidate]! <= left);
     const last = labels.at(-1);
     if (last !== undefined && (row === undefined || last.marks[0]!.at === mark.at))
       labels[labels.length - 1] = { ...last, marks: [...last.marks, mark] };
     else {
-      labels.push({ marks: [mark], left, row: row! });
+      labels.push({ marks: [mark], left, length, row: row! });
       ends[row!] = left + length;
     }
   }

@@ -14,6 +14,8 @@ export interface ToolDrawer {
   readonly label: string;
   readonly icon: LucideIcon;
   readonly tone?: Tone | undefined;
+  /** Puts the drawer's button among the actions. A phone shows this label. */
+  readonly short?: string;
   readonly content: ReactNode;
 }
 
@@ -43,7 +45,7 @@ export function Panel({ settings, drawers, open, onOpen }: PanelProps) {
   return (
     <section ref={panel} className={styles.panel} aria-label={label} tabIndex={-1} data-part="panel">
       <div className={styles.row}>
-        {isPhone && drawer !== undefined ? (
+        {isPhone && drawer !== undefined && !drawer.short ? (
           <DrawerButtons drawers={drawers} open={open} onOpen={onOpen} />
         ) : (
           <h2>{isMain ? settings.title : (drawer?.label ?? strings.allSettings)}</h2>
@@ -66,19 +68,21 @@ export function Panel({ settings, drawers, open, onOpen }: PanelProps) {
 export function DrawerButtons({ drawers, open, onOpen }: Omit<PanelProps, 'settings'>) {
   return (
     <div className={styles.drawers} role="group" aria-label={useStrings(toolStrings).details}>
-      {drawers.map(({ id, label, icon: Icon, tone }) => (
-        <button
-          key={id}
-          type="button"
-          className={controls.plain}
-          title={label}
-          aria-pressed={open === id}
-          onClick={() => onOpen(open === id ? null : id)}
-        >
-          <Icon size={16} className={tone && styles[tone]} aria-hidden />
-          <span>{label}</span>
-        </button>
-      ))}
+      {drawers
+        .filter(({ short }) => !short)
+        .map(({ id, label, icon: Icon, tone }) => (
+          <button
+            key={id}
+            type="button"
+            className={controls.plain}
+            title={label}
+            aria-pressed={open === id}
+            onClick={() => onOpen(open === id ? null : id)}
+          >
+            <Icon size={16} className={tone && styles[tone]} aria-hidden />
+            <span>{label}</span>
+          </button>
+        ))}
     </div>
   );
 }

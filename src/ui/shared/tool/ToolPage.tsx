@@ -46,8 +46,10 @@ export function ToolPage({ title, stage, headline, children, moment, ...parts }:
         {stage !== undefined && <div className={styles.stage}>{stage}</div>}
         {headline}
         <div className={styles.chart}>{children}</div>
-        {moment !== undefined && <div className={styles.moment}>{moment}</div>}
-        <Panel {...parts} onOpen={onOpen} />
+        <div className={styles.side}>
+          <Panel {...parts} onOpen={onOpen} />
+          {moment !== undefined && <div className={styles.moment}>{moment}</div>}
+        </div>
       </div>
       <Toolbar {...parts} onOpen={onOpen} />
     </main>

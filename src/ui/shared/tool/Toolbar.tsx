@@ -18,8 +18,10 @@ export interface ToolAction {
   readonly place?: 'bar' | 'group' | 'menu';
   /** Keeps the action in a phone's bar, under this label. */
   readonly short?: string;
-  readonly tone?: Tone;
+  readonly tone?: Tone | undefined;
   readonly disabled?: boolean;
+  /** Shown below the label in the menu, such as why the action is disabled. */
+  readonly hint?: string | undefined;
   readonly pressed?: boolean;
 }
 
@@ -38,17 +40,20 @@ export function Toolbar({ primary, actions, settings, drawers, open, onOpen }: T
     actionsAt(place).map((one, index) => (
       <ActionButton key={index} {...one} label={isPhone ? one.short! : one.label} />
     ));
-  const toggle = (label: string, icon: LucideIcon, ids: readonly string[]) => {
+  const toggle = (label: string, icon: LucideIcon, ids: readonly string[], tone?: Tone) => {
     const pressed = ids.some((id) => id === open);
-    return <ActionButton label={label} icon={icon} pressed={pressed} run={() => onOpen(pressed ? null : ids[0]!)} />;
+    return (
+      <ActionButton key={ids[0]} {...{ label, icon, tone, pressed }} run={() => onOpen(pressed ? null : ids[0]!)} />
+    );
   };
-  const drawerIds = drawers.map(({ id }) => id);
+  const drawerIds = drawers.flatMap(({ id, short }) => (short ? [] : id));
   return (
     <div className={styles.bar} role="group" aria-label={strings.controls}>
       {primary}
       {buttonsAt('bar')}
       <div className={styles.group}>
         {isPhone && toggle(settings.label, SlidersHorizontal, ['main', 'all'])}
+        {drawers.map(({ id, label, short, icon, tone }) => short && toggle(isPhone ? short : label, icon, [id], tone))}
         {buttonsAt('group')}
         <ActionMenu actions={actionsAt('menu')} />
         {isPhone && drawers.length > 0 && toggle(strings.details, PanelBottomOpen, drawerIds)}
@@ -83,10 +88,13 @@ function ActionMenu({ actions }: Pick<ToolbarProps, 'actions'>) {
         <Ellipsis size={16} aria-hidden />
       </Menu.Trigger>
       <MenuPopup side="top" align="end">
-        {actions.map(({ label, icon: Icon, run, disabled = false }) => (
+        {actions.map(({ label, icon: Icon, run, hint, disabled = false }) => (
           <Menu.Item key={label} className={controls.item} disabled={disabled} onClick={() => run()}>
             <Icon size={16} aria-hidden />
-            {label}
+            <div>
+              {label}
+              {hint && <div className={styles.note}>{hint}</div>}
+            </div>
           </Menu.Item>
         ))}
       </MenuPopup>

@@ -3,23 +3,31 @@ import { Plus, X } from 'lucide-react';
 import { useState, type SubmitEvent } from 'react';
 import { useStore } from 'zustand';
 import { describeChoice, withFault } from '#app/tool-pages/load/fault-plan.ts';
+import { loadPage } from '#app/tool-pages/load/load-store.ts';
+import { parseSeconds, type LoadTest } from '#app/tool-pages/load/load-test.ts';
+import { changePlan } from '#app/tool-pages/load/playhead.ts';
+import { toHalfWidth } from '#base/half-width.ts';
 import { withRemark } from '#base/prose.ts';
+import type { LoadForm } from '#model/load-form.ts';
 import { translateIfClear } from '#model/plan-words.ts';
 import { readPlanned } from '#model/text.ts';
-import { changeSetup, loadPage } from '#app/tool-pages/load/load-store.ts';
-import { parseSeconds, type LoadTest } from '#app/tool-pages/load/load-test.ts';
-import type { LoadForm } from '#model/load-form.ts';
 import type { Scenario } from '#model/trace.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { chartStrings } from '#ui/shared/charts/strings/en.ts';
-import { toHalfWidth } from '#base/half-width.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { Select } from '#ui/shared/theme/Select.tsx';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
+import { Select } from '#ui/shared/theme/Select.tsx';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './form.module.css';
 
-export function Faults({ test, isWrong }: { readonly test: LoadTest; readonly isWrong: boolean }) {
+interface Props {
+  readonly test: LoadTest;
+  readonly isWrong: boolean;
+  /** Otherwise, faults can only be removed. */
+  readonly isEditable: boolean;
+}
+
+export function Faults({ test, isWrong, isEditable }: Props) {
   const strings = useStrings(loadPageStrings).faults;
   const { seconds } = useStrings(chartStrings);
   const form = test.plugin.loadForm?.[useLabState((state) => state.language)];
@@ -32,18 +40,18 @@ export function Faults({ test, isWrong }: { readonly test: LoadTest; readonly is
   });
   return (
     <section className={styles.group} aria-label={strings.title}>
-      <h2>{strings.title}</h2>
+      <h3>{strings.title}</h3>
       {entries.length > 0 && (
         <ul className={styles.faults}>
-          {entries.map(({ index, at, kind, label }) => (
-            <li key={index} data-kind={kind}>
+          {entries.map(({ index, at, label }) => (
+            <li key={index}>
               <b>{seconds(String(at / 1000))}</b>
               <span>
                 {label} {at >= parseSeconds(test.duration) && <small>{strings.tooLate}</small>}
               </span>
               <IconButton
                 label={strings.remove(label)}
-                onClick={() => changeSetup({ plan: lines.toSpliced(index, 1).join('\n') })}
+                onClick={() => changePlan(lines.toSpliced(index, 1).join('\n'))}
               >
                 <X size={14} aria-hidden />
               </IconButton>
@@ -51,11 +59,13 @@ export function Faults({ test, isWrong }: { readonly test: LoadTest; readonly is
           ))}
         </ul>
       )}
-      {form !== undefined && scenario !== undefined && <NewFault test={test} form={form} scenario={scenario} />}
-      <details>
-        <summary>{strings.asText}</summary>
-        <PlanText key={plan} plan={plan} isWrong={isWrong} />
-      </details>
+      {isEditable && form && scenario && <NewFault test={test} form={form} scenario={scenario} />}
+      {isEditable && (
+        <details>
+          <summary>{strings.asText}</summary>
+          <PlanText key={plan} plan={plan} isWrong={isWrong} />
+        </details>
+      )}
     </section>
   );
 }
@@ -71,7 +81,7 @@ function PlanText({ plan, isWrong }: { readonly plan: string; readonly isWrong: 
       spellCheck={false}
       rows={4}
       defaultValue={plan}
-      onBlur={({ target }) => target.value !== plan && changeSetup({ plan: target.value })}
+      onBlur={({ target }) => target.value !== plan && changePlan(target.value)}
     />
   );
 }
@@ -117,13 +127,10 @@ function NewFault({ test, form, scenario }: NewFaultProps) {
     const length = fault.end === undefined || read('for').trim() === '' ? null : parseSeconds(read('for'), 1);
     const isValid = at < parseSeconds(test.duration) && (length === null || length > 0);
     setWrong(!isValid);
-    if (isValid)
-      changeSetup({
-        plan: withFault(test.setup.plan, scenario, { fault, node: read('node'), at, length }),
-      });
+    if (isValid) changePlan(withFault(test.setup.plan, scenario, { fault, node: read('node'), at, length }));
   };
   return (
-    <form className={styles.newFault} onSubmit={add} data-new-fault>
+    <form className={styles.newFault} onSubmit={add}>
       <div>
         <Select
           aria-label={strings.kind}

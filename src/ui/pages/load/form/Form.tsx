@@ -1,17 +1,9 @@
 /** The settings of a load test. Every change is measured as soon as it is entered. */
-import { FileCode } from 'lucide-react';
-import { Fragment, type ReactNode } from 'react';
-import { configDraftOf } from '#app/site/files/config-draft.ts';
-import { changeSetup, runTest } from '#app/tool-pages/load/load-store.ts';
-import {
-  formValues,
-  isCopy,
-  isUnchangedExperiment,
-  titleOf,
-  type LoadTest,
-  type TestProblem,
-} from '#app/tool-pages/load/load-test.ts';
+import { Fragment, memo, useMemo, type ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { appStrings } from '#app/strings/en.ts';
+import { changeSetup, loadPage, runTest } from '#app/tool-pages/load/load-store.ts';
+import { formValues, isCopy, isUnchangedExperiment, titleOf, type LoadTest } from '#app/tool-pages/load/load-test.ts';
 import { withoutFullStop } from '#base/prose.ts';
 import type { SettingGroup } from '#model/load-form.ts';
 import type { Plain } from '#model/protocol.ts';
@@ -19,39 +11,76 @@ import { sentenceIn } from '#model/sentence.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { openExperiment } from '#ui/pages/load/use-load-test.ts';
 import page from '#ui/shared/page/page.module.css';
-import controls from '#ui/shared/theme/controls.module.css';
+import { usePhone } from '#ui/shared/tool/Panel.tsx';
+import { Choices, TitleMenu } from '#ui/shared/tool/TitleMenu.tsx';
+import tool from '#ui/shared/tool/tool.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { Faults } from './Faults.tsx';
 import { PresetField, SettingField, SwitchField, TextField } from './fields.tsx';
 import styles from './form.module.css';
 
+/** A remark that appears below the first of its settings that is in view. */
+export interface SettingNote {
+  readonly settings: readonly string[];
+  readonly node: ReactNode;
+}
+
 interface Props {
-  readonly test: LoadTest;
-  readonly problem: TestProblem | null;
+  readonly notes?: readonly SettingNote[] | undefined;
 }
 
-interface FormProps extends Props {
-  /** Replaces the list of experiments. The faults then come after the design's main settings. */
-  readonly head?: ReactNode;
-  /** Returns what to show below a setting. */
-  readonly below?: (key: string) => ReactNode;
+/** Returns the notes below a setting. Without a key, it returns those whose settings are not in view. */
+type NotesBelow = (key?: string) => ReactNode;
+
+function placeNotes(notes: readonly SettingNote[], visible: readonly string[]): NotesBelow {
+  return (key) =>
+    notes.filter(({ settings }) => settings.find((one) => visible.includes(one)) === key).map(({ node }) => node);
 }
 
-export function Form({ test, problem, head, below }: FormProps) {
+function useForm() {
+  const test = useStore(loadPage, (state) => state.test!);
+  const wrong = useStore(loadPage, ({ problem }) => problem?.field ?? null);
+  const form = test.plugin.loadForm?.[useLabState((state) => state.language)];
+  return { test, wrong, form, values: formValues(test) };
+}
+
+export const MainSettings = memo(function MainSettings({ notes = [] }: Props) {
+  const { test, wrong, form, values } = useForm();
+  const keys = (form?.main(test.setup.settings) ?? []).filter((key) => values.has(key));
+  const below = placeNotes(notes, keys);
+  return (
+    <>
+      <Problem />
+      <div className={tool.fields}>
+        <Fields {...{ keys, test, values, wrong, below }} />
+        {below()}
+      </div>
+      {test.setup.plan.trim() !== '' && <Faults test={test} isWrong={false} isEditable={false} />}
+    </>
+  );
+});
+
+export const FaultSettings = memo(function FaultSettings() {
+  const { test, wrong } = useForm();
+  return (
+    <>
+      <Problem />
+      <Faults test={test} isWrong={wrong === 'plan'} isEditable />
+    </>
+  );
+});
+
+export const AllSettings = memo(function AllSettings({ notes = [] }: Props) {
   const strings = useStrings(loadPageStrings);
-  const language = useLabState((state) => state.language);
-  const draft = configDraftOf(useLab());
+  const { test, wrong, form, values } = useForm();
   const { plugin } = test;
-  const form = plugin.loadForm?.[language];
   const grouped = form?.groups.flatMap(({ common, rare }) => [...common, ...rare]) ?? [];
   const others = plugin.protocol.settings.map(({ key }) => key).filter((key) => !grouped.includes(key));
   const [first, ...rest] = [...(form?.groups ?? []), { title: strings.form.other, common: [], rare: others }];
-  const values = formValues(test);
-  const wrong = problem?.field ?? null;
-  const shared = { test, values, wrong, below };
-  const faults = <Faults test={test} isWrong={wrong === 'plan'} />;
-  const groups = rest.map((group) => <Group key={group.title} group={group} {...shared} />);
-  const beforeFaults = head === undefined ? 0 : 2;
+  const visible = form?.groups
+    .flatMap(({ common }) => common)
+    .filter((key) => form.applies?.(key, test.setup.settings) ?? true);
+  const shared = { test, values, wrong, below: placeNotes(notes, visible ?? []) };
   const timeField = (field: 'duration' | 'warmUp') => (
     <TextField
       {...strings.form[field]}
@@ -62,17 +91,9 @@ export function Form({ test, problem, head, below }: FormProps) {
     />
   );
   return (
-    <section className={styles.form} aria-label={strings.tabs.settings}>
-      {problem !== null && <Problem test={test} problem={problem} />}
-      <div className={styles.group}>
-        {head ?? <ExperimentPicker test={test} />}
-        {form?.acceptsConfigFile && (
-          <button type="button" className={controls.button} onClick={() => draft.setState({ isOpen: true })}>
-            <FileCode size={14} aria-hidden />
-            {strings.config.open}
-          </button>
-        )}
-      </div>
+    <div className={styles.form}>
+      <Problem />
+      {shared.below()}
       <Group group={first!} {...shared} always={timeField('duration')}>
         {timeField('warmUp')}
         <TextField
@@ -83,17 +104,20 @@ export function Form({ test, problem, head, below }: FormProps) {
           commit={(seed) => changeSetup({ seed: seed.trim() })}
         />
       </Group>
-      {groups.slice(0, beforeFaults)}
-      {faults}
-      {groups.slice(beforeFaults)}
+      {rest.map((group) => (
+        <Group key={group.title} group={group} {...shared} />
+      ))}
+      <Faults test={test} isWrong={wrong === 'plan'} isEditable />
       <Rules test={test} />
-    </section>
+    </div>
   );
-}
+});
 
-function Problem({ test, problem }: Props & { readonly problem: TestProblem }) {
+function Problem() {
+  const { test, problem } = useStore(loadPage);
   const { badValue } = useStrings(loadPageStrings).form;
   const language = useLabState((state) => state.language);
+  if (test === null || problem === null) return null;
   const clause = withoutFullStop(sentenceIn(problem.text, language));
   const whole = appStrings[language].sentence(clause);
   // The name of a setting keeps its spelling at the start of a sentence.
@@ -106,40 +130,59 @@ function Problem({ test, problem }: Props & { readonly problem: TestProblem }) {
   );
 }
 
-export function ExperimentPicker({ test }: Pick<Props, 'test'>) {
+/** `title` replaces the name of the test. The children come before the experiments. */
+export function ExperimentMenu({
+  title,
+  children,
+}: {
+  readonly title?: string | undefined;
+  readonly children?: ReactNode;
+}) {
   const strings = useStrings(loadPageStrings);
   const language = useLabState((state) => state.language);
   const lab = useLab();
+  const test = useStore(loadPage, (state) => state.test!);
   const { plugin, experiment } = test;
-  const { experiments } = plugin.measurable!;
-  const isUnchanged = isUnchangedExperiment(test);
+  const isChanged = useMemo(() => test.experiment !== null && !isUnchangedExperiment(test), [test]);
   return (
-    <select
-      className={`${controls.field} ${styles.experiment}`}
-      aria-label={strings.experiment}
-      value={isUnchanged ? experiment! : ''}
-      onChange={({ target }) => openExperiment(lab, plugin, target.value)}
+    <TitleMenu
+      title={title ?? (experiment === null ? strings.custom : titleOf(plugin, experiment, language))}
+      remark={isChanged && strings.changed}
     >
-      {!isUnchanged && (
-        <option value="">
-          {experiment === null ? strings.custom : strings.changed(titleOf(plugin, experiment, language))}
-        </option>
-      )}
-      {experiments.map(({ id }) => (
-        <option key={id} value={id}>
-          {titleOf(plugin, id, language)}
-        </option>
-      ))}
-    </select>
+      {children}
+      <Choices
+        label={strings.experiments}
+        options={plugin.measurable!.experiments.map(({ id }) => [id, titleOf(plugin, id, language)])}
+        value={isChanged ? '' : (experiment ?? '')}
+        onChange={(id) => openExperiment(lab, plugin, id)}
+      />
+    </TitleMenu>
   );
 }
 
-interface GroupProps {
-  readonly group: SettingGroup;
+interface FieldsProps {
   readonly test: LoadTest;
   readonly values: ReadonlyMap<string, Plain>;
   readonly wrong: string | null;
-  readonly below: FormProps['below'];
+  readonly below: NotesBelow;
+}
+
+function Fields({ keys, test: { plugin }, values, wrong, below }: FieldsProps & { readonly keys: readonly string[] }) {
+  return keys.map((key) => (
+    <Fragment key={key}>
+      <SettingField
+        plugin={plugin}
+        setting={plugin.protocol.settings.find((setting) => setting.key === key)!}
+        value={values.get(key)!}
+        isWrong={key === wrong}
+      />
+      {below(key)}
+    </Fragment>
+  ));
+}
+
+interface GroupProps extends FieldsProps {
+  readonly group: SettingGroup;
   /** Further fields. The children are folded away with the rare settings. */
   readonly always?: ReactNode;
   readonly children?: ReactNode;
@@ -147,6 +190,8 @@ interface GroupProps {
 
 function Group({ group, test, values, wrong, below, always, children }: GroupProps) {
   const strings = useStrings(loadPageStrings).form;
+  // A phone takes one more tap to get here, so nothing is folded there.
+  const isPhone = usePhone();
   const { plugin, base, variants } = test;
   const applies = (key: string) => plugin.loadForm?.en.applies?.(key, test.setup.settings) ?? true;
   const settings = [...group.common, ...group.rare]
@@ -160,27 +205,18 @@ function Group({ group, test, values, wrong, below, always, children }: GroupPro
       variants.some((variant) => !isCopy(variant) && variant.changes.settings?.[key] !== undefined),
   );
   const folded = settings.filter((setting) => !shown.includes(setting));
-  const fields = (list: typeof settings) =>
-    list.map((setting) => (
-      <Fragment key={setting.key}>
-        <SettingField
-          plugin={plugin}
-          setting={setting}
-          value={values.get(setting.key)!}
-          isWrong={setting.key === wrong}
-        />
-        {below?.(setting.key)}
-      </Fragment>
-    ));
+  const fields = (list: typeof settings) => (
+    <Fields keys={list.map(({ key }) => key)} {...{ test, values, wrong, below }} />
+  );
   if (settings.length === 0 && always === undefined) return null;
   return (
     <section className={styles.group} aria-label={group.title}>
-      {(shown.length > 0 || always !== undefined) && <h2>{group.title}</h2>}
+      {(shown.length > 0 || always !== undefined) && <h3>{group.title}</h3>}
       {group.presets !== undefined && <PresetField presets={group.presets} values={values} />}
       {fields(shown)}
       {always}
       {(folded.length > 0 || children !== undefined) && (
-        <details>
+        <details open={isPhone}>
           <summary data-heading={shown.length === 0 && always === undefined}>
             {shown.length > 0 || always !== undefined ? strings.more : group.title}
           </summary>
@@ -192,14 +228,15 @@ function Group({ group, test, values, wrong, below, always, children }: GroupPro
   );
 }
 
-function Rules({ test: { plugin, setup } }: Pick<Props, 'test'>) {
+function Rules({ test: { plugin, setup } }: Pick<FieldsProps, 'test'>) {
   const strings = useStrings(loadPageStrings).form;
   const { rules } = useStrings(plugin.strings);
+  const isPhone = usePhone();
   if (plugin.rules.length === 0) return null;
   const toggle = (rule: string): void =>
     changeSetup({ off: plugin.rules.map(({ id }) => id).filter((id) => setup.off.includes(id) !== (id === rule)) });
   return (
-    <details className={styles.group}>
+    <details className={styles.group} open={isPhone}>
       <summary data-heading>{strings.rules}</summary>
       {plugin.rules.map(({ id }) => (
         <SwitchField key={id} {...rules[id]!} on={!setup.off.includes(id)} toggle={() => toggle(id)} />

@@ -10,6 +10,7 @@ import { SettingInput } from '#ui/shared/dialog/SettingInput.tsx';
 import { TextInput } from '#ui/shared/dialog/TextInput.tsx';
 import { valueText } from '#ui/shared/format/value-text.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import tool from '#ui/shared/tool/tool.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './form.module.css';
 
@@ -27,7 +28,7 @@ function Row({
 }: Titled & { readonly kind: string; readonly control: (label: string, description: string) => ReactNode }) {
   const [label, description] = [useId(), useId()];
   return (
-    <div className={styles.row} data-kind={kind} title={text}>
+    <div className={`${tool.field} ${styles.row}`} data-kind={kind} title={text}>
       <span id={label}>{title}</span>
       <span id={description} hidden>
         {text}

@@ -1,30 +1,24 @@
 /** Latency against throughput: a sweep of the selected system, with the curve of queueing theory behind it. */
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { measurements, measureOnly, type Measurement } from '#app/tool-pages/load/measurements.ts';
+import { measurements, measureOnly } from '#app/tool-pages/load/measurements.ts';
 import { curveOf } from '#app/tool-pages/load/results.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { SweepPoint } from '#model/load.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
+import { useShownRun } from '#ui/pages/load/use-shown-run.ts';
 import { Curve, type CurveSeries } from '#ui/shared/charts/Curve.tsx';
 import { colourOf, formatIn, formatValue } from '#ui/shared/charts/scales.ts';
 import { chartStrings } from '#ui/shared/charts/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './results.module.css';
 
 const TONES = { mean: 'accent', p99: 2 } as const;
 
-export function CurveCard({
-  plugin,
-  measurement,
-}: {
-  readonly plugin: ProtocolPlugin;
-  readonly measurement: Measurement;
-}) {
+export function CurveCard() {
   const strings = useStrings(loadPageStrings).curve;
-  const language = useLabState((state) => state.language);
+  const { plugin, measurement, language } = useShownRun();
   const { scenario } = measurement.spec;
   const { spec, key, isAutomatic, theory } = useMemo(
     () => curveOf(plugin, scenario, language),
@@ -52,7 +46,7 @@ export function CurveCard({
   });
   return (
     <section className={styles.card} aria-label={strings.title}>
-      <h2>{strings.title}</h2>
+      <h3>{strings.title}</h3>
       <Key theory={theory?.name} />
       <Curve series={series} units={['/s', 'ms']} description={strings.describe(points.length)} />
       <p className={styles.note}>{joinSentences([sweep?.error ?? strings.text, theory?.fit ?? ''])}</p>

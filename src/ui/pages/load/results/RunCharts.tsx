@@ -1,77 +1,80 @@
 /** The charts of the selected run, or of all runs together. */
-import { useMemo } from 'react';
+import { memo, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { timeToOpen } from '#app/tool-pages/load/columns.ts';
-import { loadPage, selectedRun, type ShownRun } from '#app/tool-pages/load/load-store.ts';
-import type { LoadTest } from '#app/tool-pages/load/load-test.ts';
+import { loadPage } from '#app/tool-pages/load/load-store.ts';
 import { measurements } from '#app/tool-pages/load/measurements.ts';
+import { playhead, shownTime, showTime } from '#app/tool-pages/load/playhead.ts';
+import { BUCKET_MS, CHECKPOINT_MS } from '#model/load.ts';
 import type { Millis } from '#model/protocol.ts';
-import { Segments } from '#ui/pages/load/Segments.tsx';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
-import { TimeCharts } from '#ui/shared/charts/TimeCharts.tsx';
-import { useMedia } from '#ui/shared/hooks/use-media.ts';
-import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useShownRun } from '#ui/pages/load/use-shown-run.ts';
+import { SliderChart } from '#ui/shared/charts/SliderChart.tsx';
+import { useSize } from '#ui/shared/hooks/use-size.ts';
+import { Choices, TitleMenu } from '#ui/shared/tool/TitleMenu.tsx';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { openMoment } from './Moment.tsx';
 import styles from './results.module.css';
-import { chartsOfAllRuns, chartsOfRun } from './time-charts.ts';
+import { axisOf, chartsOfAllRuns, chartsOfRun } from './time-charts.ts';
 import { runTitle } from './Variants.tsx';
 
-/** Returns the charts, and the time to open for a column that starts at `at`. */
-export function useCharts(test: LoadTest, runs: readonly ShownRun[]) {
-  const language = useLabState((state) => state.language);
-  const run = useStore(loadPage, selectedRun);
+/** From this height on, there is room for a second chart. */
+const TALL_PX = 420;
+
+export const RunCharts = memo(function RunCharts() {
+  const lab = useLab();
+  const { charts: strings, variants } = useStrings(loadPageStrings);
+  const { test, plugin, runs, run, measurement, language } = useShownRun();
   const overlay = useStore(loadPage, (state) => state.overlay) && runs.length > 1;
-  const all = useStore(measurements, ({ measure }) => measure);
-  const { plugin } = test;
-  const measurement = all.get(run.key)!;
+  const all = useStore(measurements, ({ measure }) => (runs.length > 1 ? measure : null));
+  const time = shownTime(useStore(playhead), measurement);
+  const ref = useRef<HTMLElement>(null);
+  const isTall = (useSize(ref)?.height ?? 0) >= TALL_PX;
+  const [wanted, setWanted] = useState('requests');
+  const titles = useMemo(() => runs.map(({ variant }) => runTitle(test, variant, language)), [test, runs, language]);
+  const own = useMemo(() => chartsOfRun(plugin, measurement, language), [plugin, measurement, language]);
+  const joint = useMemo(() => {
+    const titled = all && runs.map(({ key }, index) => ({ title: titles[index]!, measurement: all.get(key)! }));
+    return titled ? chartsOfAllRuns(titled, language) : [];
+  }, [all, runs, titles, language]);
+  const choices = overlay ? joint : own;
+  const chosen = choices.find(({ id }) => id === wanted) ?? choices[0]!;
   const data = useMemo(() => {
-    if (!overlay) return chartsOfRun(plugin, measurement, language);
-    const titled = runs.map(({ variant, key }) => ({
-      title: runTitle(test, variant, language),
-      measurement: all.get(key)!,
-    }));
-    return chartsOfAllRuns(plugin, titled, measurement, language);
-  }, [overlay, plugin, measurement, language, runs, test, all]);
-  return { data, overlay, timeOf: (at: Millis) => timeToOpen(measurement.items, at, data.step) };
-}
-
-interface Props {
-  readonly test: LoadTest;
-  readonly runs: readonly ShownRun[];
-}
-
-/** Chooses between the charts of the selected run and those of all runs. */
-export function ChartsSwitch({ test, runs }: Props) {
-  const strings = useStrings(loadPageStrings).variants;
-  const language = useLabState((state) => state.language);
-  const run = useStore(loadPage, selectedRun);
-  const overlay = useStore(loadPage, (state) => state.overlay);
-  if (runs.length === 1) return null;
-  const views = [
-    [false, runTitle(test, run.variant, language)],
-    [true, strings.all(runs.length)],
-  ] as const;
-  return (
-    <Segments
-      label={strings.view}
-      options={views}
-      value={overlay}
-      onChange={(value) => loadPage.setState({ overlay: value })}
+    const isFirst = chosen === choices[0];
+    const charts = [...chosen.build(), ...(isTall && isFirst ? choices[1]!.build() : [])];
+    return { ...axisOf(plugin, measurement, language, isFirst), charts };
+  }, [plugin, measurement, language, choices, chosen, isTall]);
+  const select = (at: Millis, isByPointer: boolean): void => {
+    const isCoarse = isByPointer && data.step > CHECKPOINT_MS;
+    const exact = isCoarse ? timeToOpen(measurement.items, at - (at % data.step), data.step) + BUCKET_MS : at;
+    showTime(Math.min(exact, measurement.items.length * BUCKET_MS));
+  };
+  const group = (list: typeof own, label: string | undefined) => (
+    <Choices
+      label={label}
+      options={list.map(({ id, title }) => [id, title])}
+      value={list === choices ? chosen.id : ''}
+      onChange={(id) => {
+        setWanted(id);
+        loadPage.setState({ overlay: list === joint });
+      }}
     />
   );
-}
-
-export function RunCharts({ test, runs, open }: Props & { readonly open: (time: Millis) => void }) {
-  const strings = useStrings(loadPageStrings).charts;
-  const isTall = useMedia('(height >= 1000px)');
-  const { data, overlay, timeOf } = useCharts(test, runs);
+  const title = (
+    <TitleMenu title={data.charts[0]!.title}>
+      {group(own, all ? titles[runs.indexOf(run)] : undefined)}
+      {all && group(joint, variants.all(runs.length))}
+    </TitleMenu>
+  );
+  const action = { label: strings.open, run: () => openMoment(lab, plugin, measurement, time) };
   return (
-    <section className={styles.card} aria-label={strings.label}>
-      <ChartsSwitch test={test} runs={runs} />
-      <TimeCharts
-        data={data}
-        plotHeight={isTall || overlay ? 120 : 84}
-        action={{ label: strings.open, open: (at) => open(timeOf(at)) }}
-      />
+    <section
+      ref={ref}
+      className={styles.charts}
+      aria-label={strings.label}
+      data-checksum={measurement.result?.checksum}
+    >
+      <SliderChart data={data} title={title} time={time} onChange={select} action={action} />
     </section>
   );
-}
+});

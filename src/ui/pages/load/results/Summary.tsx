@@ -1,54 +1,58 @@
-/** The headline figures of one run, with its errors beside its latency, and its verdict. */
-import type { ReactNode } from 'react';
-import { isRunning, type Measurement } from '#app/tool-pages/load/measurements.ts';
-import { warningsOf, wrongCountsOf } from '#app/tool-pages/load/results.ts';
-import { describeOutcome } from '#app/narration/verdicts/outcome.ts';
-import { joinSentences } from '#base/prose.ts';
-import { BUCKET_MS } from '#model/load.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
-import { sentenceIn } from '#model/sentence.ts';
+/** The Figures drawer: the totals of the selected run, and its files. */
+import { Download } from 'lucide-react';
+import { useMemo, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { measurements } from '#app/tool-pages/load/measurements.ts';
+import { curveOf, exportsOf, wrongCountsOf } from '#app/tool-pages/load/results.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
-import { OutcomeLabel } from '#ui/run/strip/Outcome.tsx';
+import { useShownRun } from '#ui/pages/load/use-shown-run.ts';
 import { formatIn, formatValue } from '#ui/shared/charts/scales.ts';
 import { chartStrings } from '#ui/shared/charts/strings/en.ts';
-import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { download } from '#ui/shared/files.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { Servers } from './details.tsx';
 import { figuresOf } from './figures.ts';
-import { withoutEffect } from './marks.ts';
 import styles from './results.module.css';
+import { TrafficCard } from './TrafficCard.tsx';
 
-interface Props {
-  readonly plugin: ProtocolPlugin;
-  readonly measurement: Measurement;
-}
-
-interface SummaryProps extends Props {
-  /** The run's name if several runs are shown side by side, so that its verdict is not taken for theirs. */
-  readonly title: string | null;
-  /** Replaces the figures if several runs are shown. */
-  readonly children: ReactNode;
-}
-
-export function Summary({ plugin, measurement, title, children }: SummaryProps) {
-  const strings = useStrings(loadPageStrings).summary;
+export function Summary({ children }: { readonly children: ReactNode }) {
+  const strings = useStrings(loadPageStrings);
+  const { plugin, run, measurement, language } = useShownRun();
+  const { scenario } = run.spec;
+  const curve = useMemo(() => curveOf(plugin, scenario, language).key, [plugin, scenario, language]);
+  const points = useStore(measurements, ({ sweep }) => sweep.get(curve)?.items);
+  const report = measurement.result;
+  const files = exportsOf(measurement, points ?? [], run.variant).filter(
+    ({ id }) => id !== 'sweep' || plugin.livePicture === undefined,
+  );
   return (
-    <section className={styles.card} aria-label={strings.label}>
-      {children || <Tiles plugin={plugin} measurement={measurement} />}
-      <div className={styles.verdict}>
-        {title !== null && <span>{strings.verdictOf(title)}</span>}
-        <Verdict plugin={plugin} measurement={measurement} />
-        <small>{strings.basis}</small>
-      </div>
-    </section>
+    <div className={styles.card}>
+      <Tiles />
+      {children}
+      {report?.traffic && <TrafficCard traffic={report.traffic} />}
+      {report && <Servers report={report} targets={plugin.loadForm?.[language].targets(scenario) ?? []} />}
+      <h3>{strings.export}</h3>
+      {files.map(({ id, file, write }) => (
+        <button
+          key={id}
+          type="button"
+          className={controls.button}
+          disabled={write === null}
+          onClick={() => download(write!(), file, id === 'json' ? 'application/json' : 'text/csv')}
+        >
+          <Download size={14} aria-hidden />
+          {strings.exports[id]}
+        </button>
+      ))}
+    </div>
   );
 }
 
-function Tiles({ plugin, measurement }: Props) {
+function Tiles() {
   const formats = useStrings(chartStrings);
-  const wrong = wrongCountsOf(
-    plugin,
-    measurement,
-    useLabState((state) => state.language),
-  );
+  const { plugin, measurement, language } = useShownRun();
+  const wrong = wrongCountsOf(plugin, measurement, language);
   const strings = useStrings(loadPageStrings).summary;
   const { offered, throughput, errors, errorPercent, latency } = figuresOf(measurement);
   const percentiles = wrong.length > 0 ? (['p99'] as const) : (['p50', 'p95', 'p99'] as const);
@@ -84,39 +88,5 @@ function Tiles({ plugin, measurement }: Props) {
         </div>
       ))}
     </dl>
-  );
-}
-
-function Verdict({ plugin, measurement }: Props) {
-  const strings = useStrings(loadPageStrings).summary;
-  const language = useLabState((state) => state.language);
-  const { items, spec, result: report } = measurement;
-  if (isRunning(measurement)) {
-    const text = strings.measuring(Math.floor((items.length * BUCKET_MS) / 1000), spec.duration / 1000);
-    return (
-      <>
-        <progress value={items.length * BUCKET_MS} max={spec.duration} aria-label={text} />
-        <span>{text}</span>
-      </>
-    );
-  }
-  if (report === null) return null;
-  const { stopped, latency, intendedLatency: intended } = report;
-  const findings = plugin.measurable!.explain?.(spec.scenario, report) ?? [];
-  const said = (isWarning: boolean) =>
-    findings.filter((one) => one.isWarning === isWarning).map(({ text }) => sentenceIn(text, language));
-  const warnings = [
-    stopped !== null && strings.stopped(report.duration / 1000),
-    ...warningsOf(report, language),
-    ...withoutEffect(plugin, measurement, language),
-    ...said(true),
-    intended !== null && intended.p99 !== latency?.p99 && strings.omission(formatValue(intended.p99, 'ms')),
-  ].filter((text) => text !== false);
-  return (
-    <div role="status">
-      <OutcomeLabel {...describeOutcome(plugin, language, report.properties)} />
-      {said(false).length > 0 && <span>{joinSentences(said(false))}</span>}
-      {warnings.length > 0 && <strong>{joinSentences(warnings)}</strong>}
-    </div>
   );
 }

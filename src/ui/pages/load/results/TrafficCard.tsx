@@ -12,7 +12,7 @@ export function TrafficCard({ traffic }: { readonly traffic: Traffic }) {
   const rows = [[strings.clients, responses], [strings.balancer, balancer], ...servers] as const;
   return (
     <section className={styles.card} aria-label={strings.title}>
-      <h2>{strings.title}</h2>
+      <h3>{strings.title}</h3>
       <dl className={styles.traffic}>
         {rows.map(([name, text]) => (
           <div key={name}>

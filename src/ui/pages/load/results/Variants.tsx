@@ -1,27 +1,31 @@
-/** A table with one row per run. Selecting a row shows that run's details. */
+/** The Compare drawer, with one row per run. Selecting a row shows that run's details. */
 import { area, max, scaleLinear } from 'd3';
-import { Trash2 } from 'lucide-react';
+import { Pin, Trash2 } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { describeOutcome } from '#app/narration/verdicts/outcome.ts';
+import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import { columnWidth, type Column } from '#app/tool-pages/load/columns.ts';
 import { designOf, variantNameOf } from '#app/tool-pages/load/designs.ts';
-import { loadPage, runTest, type ShownRun } from '#app/tool-pages/load/load-store.ts';
+import { compareRuns, loadPage, runTest, type ShownRun } from '#app/tool-pages/load/load-store.ts';
 import {
   changesBetween,
   isPinned,
   isUnchangedExperiment,
+  MAX_RUNS,
   titleOf,
   withChanges,
+  withPinnedRun,
   type LoadTest,
 } from '#app/tool-pages/load/load-test.ts';
 import { measurements } from '#app/tool-pages/load/measurements.ts';
 import { wrongCountsOf } from '#app/tool-pages/load/results.ts';
 import { wrongAnswersBefore } from '#app/tool-pages/load/second-summary.ts';
-import { describeOutcome } from '#app/narration/verdicts/outcome.ts';
-import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
 import { withLabel } from '#base/prose.ts';
 import { percentile } from '#model/histogram.ts';
 import type { Language } from '#model/language.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
+import { useShownRun } from '#ui/pages/load/use-shown-run.ts';
 import { PropertyIcon } from '#ui/run/panels/properties/PropertyIcon.tsx';
 import { colourOf, formatIn, formatValue } from '#ui/shared/charts/scales.ts';
 import { chartStrings } from '#ui/shared/charts/strings/en.ts';
@@ -67,13 +71,27 @@ function describeVariant({ plugin, setup, variants }: LoadTest, name: string, la
 
 const p99Of = ({ latency }: Column): number => percentile(latency, 99) ?? 0;
 
-interface Props {
-  readonly test: LoadTest;
-  readonly runs: readonly ShownRun[];
-  readonly selected: ShownRun;
+/** The children offer other runs to compare with. */
+export function Compare({ children }: { readonly children: ReactNode }) {
+  const strings = useStrings(loadPageStrings);
+  const { test, problem, measured } = useStore(loadPage);
+  return (
+    <div className={styles.card}>
+      {measured!.runs.length > 1 && <Variants />}
+      <fieldset className={styles.compare} disabled={problem !== null || test!.variants.length + 1 >= MAX_RUNS}>
+        {children}
+        <button type="button" className={controls.button} onClick={() => compareRuns(withPinnedRun(test!))}>
+          <Pin size={14} aria-hidden />
+          {strings.pin}
+        </button>
+        <small>{strings.pinHint}</small>
+      </fieldset>
+    </div>
+  );
 }
 
-export function Variants({ test, runs, selected }: Props) {
+function Variants() {
+  const { test, runs, run: selected } = useShownRun();
   const { variants: strings, summary } = useStrings(loadPageStrings);
   const all = useStore(measurements, ({ measure }) => measure);
   const allColumns = [...all.values()].flatMap(columnsIn);

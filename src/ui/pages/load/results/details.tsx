@@ -1,20 +1,22 @@
 /** The cards with the totals of each server and the state of each property. */
 import { sum } from 'd3';
-import { propertyTitle } from '#app/plugins/property-strings.ts';
-import { describeLoad } from '#app/tool-pages/load/results.ts';
 import { failureText, reasonText } from '#app/narration/verdicts/outcome.ts';
 import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
+import { propertyTitle } from '#app/plugins/property-strings.ts';
+import { followRequest } from '#app/tool-pages/load/follow-request.ts';
+import { openSecond } from '#app/tool-pages/load/open-second.ts';
+import { describeLoad } from '#app/tool-pages/load/results.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { LoadForm } from '#model/load-form.ts';
 import type { Report } from '#model/load.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
+import { useShownRun } from '#ui/pages/load/use-shown-run.ts';
 import { PropertyIcon } from '#ui/run/panels/properties/PropertyIcon.tsx';
 import { formatIn, formatValue } from '#ui/shared/charts/scales.ts';
 import { chartStrings } from '#ui/shared/charts/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './results.module.css';
 
 export function Servers({
@@ -34,7 +36,7 @@ export function Servers({
   if (servers.length === 0) return null;
   return (
     <section className={styles.card} aria-label={strings.title}>
-      <h2>{strings.title}</h2>
+      <h3>{strings.title}</h3>
       <table className={styles.table}>
         <thead>
           <tr>
@@ -66,19 +68,19 @@ export function Servers({
   );
 }
 
-interface ChecksProps {
-  readonly plugin: ProtocolPlugin;
-  readonly report: Report;
-  readonly open: (time: Millis, event: number | undefined, property: string) => void;
-}
-
-export function Checks({ plugin, report, open }: ChecksProps) {
+export function Checks() {
+  const lab = useLab();
   const { checks: strings, summary } = useStrings(loadPageStrings);
   const { states } = useStrings(outcomeStrings);
-  const language = useLabState((state) => state.language);
+  const { plugin, measurement, language } = useShownRun();
+  const { spec, result: report } = measurement;
+  if (report === null) return <p className={controls.soft}>{strings.pending}</p>;
+  const open = (time: Millis, event: number | undefined, property: string): void => {
+    const wrong = report.wrongAnswers?.listed.find((one) => one.seq === event && one.property === property);
+    void (wrong ? followRequest(lab, plugin, spec, time, wrong) : openSecond(lab, plugin, spec, time, event));
+  };
   return (
-    <section className={styles.card} aria-label={strings.title}>
-      <h2>{strings.title}</h2>
+    <section className={styles.card}>
       <ul className={styles.checks}>
         {report.properties.map((result) => {
           const { name, state, at } = result;
@@ -109,7 +111,7 @@ export function Checks({ plugin, report, open }: ChecksProps) {
           ...(report.warmUp > 0 ? [summary.warmUp(report.warmUp / 1000)] : []),
           summary.checksum,
         ])}{' '}
-        <code data-checksum>{report.checksum}</code>
+        <code>{report.checksum}</code>
       </p>
     </section>
   );

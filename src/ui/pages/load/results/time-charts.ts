@@ -1,5 +1,6 @@
 /** Builds the data of the charts from measurements. */
 import { columnsOf, columnWidth, type Column } from '#app/tool-pages/load/columns.ts';
+import { errorsLabel, outagesOf } from '#app/tool-pages/load/headline.ts';
 import { isRunning, type Measurement } from '#app/tool-pages/load/measurements.ts';
 import { partNames, wrongCountsOf } from '#app/tool-pages/load/results.ts';
 import { wrongAnswersBefore } from '#app/tool-pages/load/second-summary.ts';
@@ -30,7 +31,7 @@ function heatCounts({ latency: { values, counts } }: Column): readonly number[] 
   return Array.from(bins, (count) => count ?? 0);
 }
 
-/** The number of wrong answers in each column. There is no chart if there are none. */
+/** The number of wrong answers in each column. */
 function wrongAnswerCharts(plugin: ProtocolPlugin, measurement: Measurement, language: Language): readonly Chart[] {
   const size = columnWidth(measurement.spec.duration) / BUCKET_MS;
   const series = wrongCountsOf(plugin, measurement, language)
@@ -40,14 +41,12 @@ function wrongAnswerCharts(plugin: ProtocolPlugin, measurement: Measurement, lan
       return {
         label: title,
         tone: index === 0 ? 'warn' : index === 1 ? 'bad' : index,
-        stroke: 'area',
+        stroke: 'bursts',
         values,
       } as const;
     })
     .filter(({ values }) => values.length > 0);
-  return series.length === 0
-    ? []
-    : [{ type: 'lines', title: loadPageStrings[language].charts.wrong, unit: '', series }];
+  return [{ type: 'lines', title: loadPageStrings[language].charts.wrong, unit: '', series }];
 }
 
 type TitledRun = { readonly title: string; readonly measurement: Measurement };
@@ -69,7 +68,6 @@ function partCharts(runs: readonly TitledRun[], language: Language): readonly St
   const used = LATENCY_PARTS.filter((part) =>
     all.some(({ columns }) => columns.some(({ parts }) => (parts?.[part] ?? 0) > 0)),
   );
-  if (used.length === 0) return [];
   return all.map(({ title, means, columns }) => ({
     type: 'stack',
     title,
@@ -87,20 +85,54 @@ function partCharts(runs: readonly TitledRun[], language: Language): readonly St
 
 const roundPart = (ms: number): number => Math.round(ms * 100) / 100;
 
-/** The plan's lines are marked before the run reaches them, so that the charts do not move when it does. */
-function axisOf(plugin: ProtocolPlugin, measurement: Measurement, language: Language): Omit<TimeCharts, 'charts'> {
+/**
+ * The plan's lines are marked before the run reaches them, so that the charts do not move when it does. A brief axis leaves
+ * out elections and allowed failures.
+ */
+export function axisOf(
+  plugin: ProtocolPlugin,
+  measurement: Measurement,
+  language: Language,
+  isBrief: boolean,
+): Omit<TimeCharts, 'charts'> {
   const { spec, items } = measurement;
-  const reached = items.flatMap(({ marks }) => marks);
+  const reached = items
+    .flatMap(({ marks }) => marks)
+    .filter((mark) => !isBrief || (mark.kind === 'property' ? mark.guaranteed : mark.kind !== 'leader'));
   const ahead = spec.scenario.plan
-    .filter(([at]) => at >= items.length * BUCKET_MS)
+    .filter(([at]) => at >= items.length * BUCKET_MS && at <= spec.duration)
     .map(([at, choice]): Mark => ({ at, kind: 'plan', choice, skipped: false }));
   const marks = notableMarks([...reached, ...ahead], firstElections(plugin, measurement, language)).map((mark) =>
     markOf(mark, plugin, measurement, language),
   );
-  return { from: 0, to: spec.duration, step: columnWidth(spec.duration), warmUp: spec.warmUp, marks };
+  const bands = outagesOf(plugin, measurement, language);
+  return { from: 0, to: spec.duration, step: columnWidth(spec.duration), warmUp: spec.warmUp, marks, bands };
 }
 
-export function chartsOfRun(plugin: ProtocolPlugin, measurement: Measurement, language: Language): TimeCharts {
+/** An entry of the chart's menu. Only the chosen one is built. */
+interface ChartChoice {
+  readonly id: string;
+  readonly title: string;
+  readonly build: () => readonly Chart[];
+}
+
+function lines(id: string, title: string, series: () => readonly Series[]): ChartChoice {
+  const axis = id === 'latency' ? ({ unit: 'ms', scale: 'log' } as const) : { unit: '' };
+  return { id, title, build: () => [{ type: 'lines', title, ...axis, series: series() }] };
+}
+
+function partsChoice(runs: readonly TitledRun[], language: Language): readonly ChartChoice[] {
+  const hasParts = runs.some(({ measurement }) => columnsIn(measurement).some(({ parts }) => parts !== null));
+  const title = loadPageStrings[language].charts.parts;
+  return hasParts ? [{ id: 'parts', title, build: () => partCharts(runs, language) }] : [];
+}
+
+/** Throughput comes first and latency second, here and in `chartsOfAllRuns`. */
+export function chartsOfRun(
+  plugin: ProtocolPlugin,
+  measurement: Measurement,
+  language: Language,
+): readonly ChartChoice[] {
   const strings = loadPageStrings[language].charts;
   const columns = columnsIn(measurement);
   const line = (
@@ -108,90 +140,64 @@ export function chartsOfRun(plugin: ProtocolPlugin, measurement: Measurement, la
     tone: Series['tone'],
     read: (column: Column) => number | null,
     stroke?: Series['stroke'],
-  ): Series => ({
-    label,
-    tone,
-    values: columns.map(read),
-    ...(stroke && { stroke }),
-  });
-  const servers = measurement.spec.scenario.servers.filter((id) => columns.some(({ nodes }) => nodes.has(id)));
+  ): Series => ({ label, tone, values: columns.map(read), ...(stroke && { stroke }) });
   const perServer = (read: (node: { busy: number; queue: number }) => number) =>
-    servers.map((id, index) =>
-      line(id, serverTone(index), ({ nodes }) => (nodes.has(id) ? read(nodes.get(id)!) : null)),
-    );
+    measurement.spec.scenario.servers
+      .filter((id) => columns.some(({ nodes }) => nodes.has(id)))
+      .map((id, index) => line(id, serverTone(index), ({ nodes }) => (nodes.has(id) ? read(nodes.get(id)!) : null)));
   const startsLate = columns.some(({ latency, intendedLatency }) => latency.sum !== intendedLatency.sum);
-  const [requests, latency, heat, busy, queues]: readonly Chart[] = [
-    {
-      type: 'lines',
-      title: strings.requests,
-      unit: '',
-      series: [
-        line(strings.offered, 'plain', ({ offered }) => offered, 'dashed'),
-        line(strings.sent, 'warn', ({ sent }) => sent, 'dotted'),
-        line(strings.ok, 'good', ({ ok }) => ok, 'area'),
-        line(strings.errors, 'bad', ({ errors }) => errors),
-      ],
-    },
-    {
-      type: 'lines',
-      title: strings.latency,
-      unit: 'ms',
-      scale: 'log',
-      series: [
-        line('p50', 'accent', ({ latency }) => percentile(latency, 50)),
-        line('p95', 5, ({ latency }) => percentile(latency, 95), 'dashed'),
-        line('p99', 2, ({ latency }) => percentile(latency, 99)),
-        ...(startsLate ? [line(strings.intended, 'bad', (one) => percentile(one.intendedLatency, 99), 'dotted')] : []),
-      ],
-    },
-    { type: 'heat', title: strings.heat, unit: 'ms', edges: EDGES, counts: columns.map(heatCounts) },
-    { type: 'rows', title: strings.busy, unit: '%', max: 100, rows: perServer(({ busy }) => Math.round(busy * 100)) },
-    { type: 'lines', title: strings.queues, unit: '', series: perServer(({ queue }) => queue) },
+  const outcomes = (): readonly Series[] => [
+    line(strings.ok, 'good', ({ ok }) => ok, 'area'),
+    { ...line(strings.errors, 'bad', ({ errors }) => errors, 'bursts'), note: errorsLabel(measurement, language) },
   ];
-  // Below a live picture there is little room, so the charts that show trouble come first.
-  const charts =
-    plugin.livePicture === undefined
-      ? [requests!, latency!, heat!, busy!, queues!]
-      : [
-          latency!,
-          ...wrongAnswerCharts(plugin, measurement, language),
-          ...partCharts([{ title: strings.parts, measurement }], language),
-          requests!,
-          busy!,
-          heat!,
-          queues!,
-        ];
-  return { ...axisOf(plugin, measurement, language), charts };
+  const wrong = { id: 'wrong', title: strings.wrong, build: () => wrongAnswerCharts(plugin, measurement, language) };
+  return [
+    lines('requests', strings.requests, outcomes),
+    lines('latency', strings.latency, () => [
+      line('p50', 'accent', ({ latency }) => percentile(latency, 50)),
+      line('p95', 5, ({ latency }) => percentile(latency, 95), 'dashed'),
+      line('p99', 2, ({ latency }) => percentile(latency, 99)),
+      ...(startsLate ? [line(strings.intended, 'bad', (one) => percentile(one.intendedLatency, 99), 'dotted')] : []),
+    ]),
+    lines('offered', strings.offeredAndSent, () => [
+      ...outcomes(),
+      line(strings.offered, 'plain', ({ offered }) => offered, 'dashed'),
+      line(strings.sent, 'warn', ({ sent }) => sent, 'dotted'),
+    ]),
+    ...(wrongAnswersBefore(measurement.items, Infinity) > 0 ? [wrong] : []),
+    ...partsChoice([{ title: strings.parts, measurement }], language),
+    {
+      id: 'heat',
+      title: strings.heat,
+      build: () => [{ type: 'heat', title: strings.heat, unit: 'ms', edges: EDGES, counts: columns.map(heatCounts) }],
+    },
+    {
+      id: 'busy',
+      title: strings.busy,
+      build: () => [
+        {
+          type: 'rows',
+          title: strings.busy,
+          unit: '%',
+          max: 100,
+          rows: perServer(({ busy }) => Math.round(busy * 100)),
+        },
+      ],
+    },
+    lines('queues', strings.queues, () => perServer(({ queue }) => queue)),
+  ];
 }
 
-/** One line per run. The marks are those of `selected`. */
-export function chartsOfAllRuns(
-  plugin: ProtocolPlugin,
-  runs: readonly TitledRun[],
-  selected: Measurement,
-  language: Language,
-): TimeCharts {
+/** One line per run. */
+export function chartsOfAllRuns(runs: readonly TitledRun[], language: Language): readonly ChartChoice[] {
   const strings = loadPageStrings[language].charts;
-  const series = (read: (column: Column) => number | null) =>
-    runs.map(({ title, measurement }, tone): Series => ({
-      label: title,
-      tone,
-      values: columnsIn(measurement).map(read),
-    }));
-  const errors = series((column) => column.errors);
-  const charts: Chart[] = [
-    {
-      type: 'lines',
-      title: strings.p99ByRun,
-      unit: 'ms',
-      scale: 'log',
-      series: series(({ latency }) => percentile(latency, 99)),
-    },
-    { type: 'lines', title: strings.okByRun, unit: '', series: series(({ ok }) => ok) },
-  ];
+  const series = (read: (column: Column) => number | null): readonly Series[] =>
+    runs.map(({ title, measurement }, tone) => ({ label: title, tone, values: columnsIn(measurement).map(read) }));
   const titled = runs.map(({ title, measurement }) => ({ title: strings.partsOf(title), measurement }));
-  charts.splice(1, 0, ...partCharts(titled, language));
-  if (errors.some(({ values }) => values.some(Boolean)))
-    charts.push({ type: 'lines', title: strings.errorsByRun, unit: '', series: errors });
-  return { ...axisOf(plugin, selected, language), charts };
+  return [
+    lines('requests', strings.okByRun, () => series(({ ok }) => ok)),
+    lines('latency', strings.p99ByRun, () => series(({ latency }) => percentile(latency, 99))),
+    lines('errors', strings.errorsByRun, () => series(({ errors }) => errors)),
+    ...partsChoice(titled, language),
+  ];
 }

@@ -36,16 +36,13 @@ export function Checklist({ test, scenario }: { readonly test: LoadTest; readonl
     lines.filter(({ status }) => states.includes(status.state)).length;
   const [pending, left] = [count('running', 'waiting'), count('running', 'waiting', 'not-run', 'error')];
   return (
-    <section className={results.card} aria-label={strings.title}>
+    <section className={results.card}>
       <header className={styles.head}>
-        <div>
-          <h2>{strings.title}</h2>
-          <p role="status">
-            {pending + count('passed', 'failed') === 0
-              ? strings.text
-              : strings.tally(count('passed'), count('failed'), left)}
-          </p>
-        </div>
+        <p role="status">
+          {pending + count('passed', 'failed') === 0
+            ? strings.text
+            : strings.tally(count('passed'), count('failed'), left)}
+        </p>
         <button
           type="button"
           className={pending > 0 || left === 0 ? controls.button : controls.primary}

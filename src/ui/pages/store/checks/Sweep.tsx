@@ -49,7 +49,7 @@ export function Sweep({ test, designs }: Props) {
   const error = all.map((run) => trialOf(run, known)?.error).find(Boolean);
   return (
     <section className={results.card} aria-label={strings.title}>
-      <h2>{strings.title}</h2>
+      <h3>{strings.title}</h3>
       {done > 0 && curves.length > 1 && (
         <p className={results.key}>
           {curves.map(({ title }, tone) => (

@@ -1,163 +1,111 @@
-/** The live picture with its controls: the time that it shows, and what an operator can do at that time. */
-import { ChevronDown, ChevronUp, Pause, Play } from 'lucide-react';
+/** The stage: the system at the selected time, and what an operator can do at that time. */
+import { Menu } from '@base-ui/react/menu';
+import { Pause, Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { errorsIn } from '#app/tool-pages/load/columns.ts';
-import { loadPage } from '#app/tool-pages/load/load-store.ts';
-import { isRunning, type Measurement } from '#app/tool-pages/load/measurements.ts';
-import { act, advance, lastAction, play, playhead, showTime, undoAction } from '#app/tool-pages/load/playhead.ts';
+import { addressOfSubject, STORE } from '#app/tool-pages/load/load-address.ts';
+import { isRunning } from '#app/tool-pages/load/measurements.ts';
+import { act, advance, lastAction, play, playhead, shownTime, showTime } from '#app/tool-pages/load/playhead.ts';
 import { joinSentences } from '#base/prose.ts';
-import { mergeHistograms, percentile } from '#model/histogram.ts';
 import type { LiveAction } from '#model/live-picture.ts';
-import { BUCKET_MS, type Bucket } from '#model/load.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Millis } from '#model/protocol.ts';
+import { BUCKET_MS } from '#model/load.ts';
+import { ExperimentMenu } from '#ui/pages/load/form/Form.tsx';
 import { withoutEffect } from '#ui/pages/load/results/marks.ts';
+import { useShownRun } from '#ui/pages/load/use-shown-run.ts';
 import { storePageStrings } from '#ui/pages/store/strings/en.ts';
 import { formatSeconds } from '#ui/shared/charts/read-out.ts';
-import { formatValue } from '#ui/shared/charts/scales.ts';
-import { chartStrings } from '#ui/shared/charts/strings/en.ts';
+import { LanguageSwitch } from '#ui/shared/page/LanguageSwitch.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { usePhone } from '#ui/shared/tool/Panel.tsx';
+import tool from '#ui/shared/tool/tool.module.css';
+import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './live.module.css';
 import { Picture } from './Picture.tsx';
 
 /** Rates are averaged over this many buckets, so that they do not flicker. */
 const RECENT_BUCKETS = 5;
 
-interface Props {
-  readonly plugin: ProtocolPlugin;
-  readonly measurement: Measurement;
-  readonly time: Millis;
-  /** The name of the run, if several are being compared. */
-  readonly title: string | null;
-  /** Goes to the form for faults. */
-  readonly scheduleFault: () => void;
-}
-
-export function Live({ plugin, measurement, time, title, scheduleFault }: Props) {
+export function useLivePicture() {
+  const { plugin, measurement, language } = useShownRun();
   const { items, spec, job } = measurement;
-  const strings = useStrings(storePageStrings).live;
-  const view = plugin.livePicture!.views[useLabState((state) => state.language)];
-  const [isFolded, setFolded] = useState(false);
+  const time = shownTime(useStore(playhead), measurement);
   const [notice, setNotice] = useState<{ readonly text: string; readonly job: number } | null>(null);
   const end = time / BUCKET_MS;
   const recent = items.slice(Math.max(0, end - RECENT_BUCKETS), end);
-  const picture = view.draw(spec.scenario, recent);
+  const picture = plugin.livePicture!.views[language].draw(spec.scenario, recent);
   const perform = (action: LiveAction): void => {
     if (action.obstacle === undefined) act(action);
     else setNotice({ text: action.obstacle, job });
   };
-  const facts = [
-    ...(title === null ? [] : [strings.showing(title)]),
-    ...picture.facts,
-    ...describeRecent(recent, strings),
-  ];
+  return { picture, time, perform, obstacle: notice?.job === job ? notice.text : null };
+}
+
+interface Props extends ReturnType<typeof useLivePicture> {
+  /** The name of the tool, which a phone's header leaves out. */
+  readonly name: string;
+  readonly title: string | undefined;
+}
+
+export function Live({ name, title, obstacle, ...shown }: Props) {
+  const { live: strings, scenarios } = useStrings(storePageStrings);
+  const isPhone = usePhone();
+  const [isFolded, setFolded] = useState(false);
   return (
-    <section className={styles.live} data-live aria-label={strings.label}>
-      <div className={styles.toolbar}>
-        <Player measurement={measurement} time={time} />
-        {picture.actions.map((action) => (
-          <button
-            key={action.id}
-            type="button"
-            className={controls.button}
-            aria-disabled={action.obstacle !== undefined}
-            title={action.obstacle}
-            onClick={() => perform(action)}
-          >
-            {action.label}
-          </button>
-        ))}
-        <button
-          type="button"
-          className={`${controls.icon} ${styles.fold}`}
-          aria-label={strings.picture}
-          title={isFolded ? strings.unfold : strings.fold}
-          aria-expanded={!isFolded}
-          onClick={() => setFolded(!isFolded)}
-        >
-          {isFolded ? <ChevronDown size={16} aria-hidden /> : <ChevronUp size={16} aria-hidden />}
-        </button>
+    <section className={styles.live} data-folded={isFolded} aria-label={strings.label}>
+      <div className={tool.row}>
+        {isPhone && <span>{name}</span>}
+        <ExperimentMenu title={title}>
+          <Menu.Item className={controls.item} onClick={() => location.assign(addressOfSubject(STORE))}>
+            {scenarios}
+          </Menu.Item>
+          <Menu.Item className={controls.item} onClick={() => setFolded(!isFolded)}>
+            {isFolded ? strings.unfold : strings.fold}
+          </Menu.Item>
+          <Menu.Separator className={controls.separator} />
+        </ExperimentMenu>
+        <span className={tool.end}>{isPhone ? <LanguageSwitch /> : strings.time((shown.time / 1000).toFixed(1))}</span>
       </div>
-      {!isFolded && <Picture picture={picture} time={time} perform={perform} />}
+      {!isFolded && <Picture {...shown} />}
       <p className={styles.hint}>
-        <Status
-          measurement={measurement}
-          obstacle={notice?.job === job ? notice.text : null}
-          scheduleFault={scheduleFault}
-        />
-        <span>{facts.join(' · ')}</span>
+        <Status obstacle={obstacle} hasHint={!isPhone && !isFolded} />
+        <span>{shown.picture.facts.join(' · ')}</span>
       </p>
     </section>
   );
 }
 
-function describeRecent(recent: readonly Bucket[], strings: (typeof storePageStrings.en)['live']): readonly string[] {
-  if (recent.length === 0) return [];
-  const p99 = percentile(mergeHistograms(recent.map(({ latency }) => latency)), 99);
-  const errors = (recent.reduce((sum, bucket) => sum + errorsIn(bucket), 0) * 1000) / (recent.length * BUCKET_MS);
-  return [strings.now(formatValue(p99, 'ms'), formatValue(errors, ''))];
-}
-
-function Player({ measurement: { items, spec }, time }: Pick<Props, 'measurement' | 'time'>) {
+export function PlayButton() {
   const strings = useStrings(storePageStrings).live;
-  const { seconds } = useStrings(chartStrings);
   const isPlaying = useStore(playhead, (state) => state.isPlaying);
   useEffect(() => {
     const timer = isPlaying ? setInterval(advance, BUCKET_MS) : undefined;
     return () => clearInterval(timer);
   }, [isPlaying]);
-  const clock = seconds((time / 1000).toFixed(1));
-  const [Icon, label] = isPlaying ? [Pause, strings.pause] : [Play, strings.play];
+  const Icon = isPlaying ? Pause : Play;
   return (
-    <div className={styles.player}>
-      <button
-        type="button"
-        className={controls.button}
-        aria-label={label}
-        title={label}
-        onClick={() => (isPlaying ? showTime() : play())}
-      >
-        <Icon size={14} aria-hidden />
-      </button>
-      <input
-        type="range"
-        aria-label={strings.time}
-        aria-valuetext={clock}
-        max={spec.duration}
-        step={BUCKET_MS}
-        value={time}
-        onChange={({ target }) => showTime(Math.min(target.valueAsNumber, items.length * BUCKET_MS))}
-      />
-      <b aria-hidden>{clock}</b>
-    </div>
+    <button type="button" className={controls.primary} onClick={() => (isPlaying ? showTime() : play())}>
+      <Icon size={16} aria-hidden />
+      {isPlaying ? strings.pause : strings.play}
+    </button>
   );
 }
 
 /** Says what the latest action did or why it was not possible, or else how to take one. */
-function Status({
-  measurement,
-  obstacle,
-  scheduleFault,
-}: Pick<Props, 'measurement' | 'scheduleFault'> & { readonly obstacle: string | null }) {
+function Status({ obstacle, hasHint }: { readonly obstacle: string | null; readonly hasHint: boolean }) {
   const strings = useStrings(storePageStrings).live;
-  const test = useStore(loadPage, (state) => state.test);
-  const last = useStore(lastAction, (action) => (action?.after === test && obstacle === null ? action : null));
+  const { test, measurement, language } = useShownRun();
+  const { label, at: addedAt } = useStore(lastAction, (action) => (action?.after === test ? action : null)) ?? {};
   const isBehind = useStore(
     playhead,
     ({ at }) => isRunning(measurement) && (at ?? 0) > (measurement.items.length + 1) * BUCKET_MS,
   );
-  const language = useLabState((state) => state.language);
-  const effects = last === null ? [] : withoutEffect(test!.plugin, measurement, language, last.at);
+  const effects = label === undefined ? [] : withoutEffect(test.plugin, measurement, language, addedAt);
   const hint = Number(measurement.spec.scenario.config['zones']) > 1 ? strings.hintWithZones : strings.hint;
-  const done = last === null ? hint : joinSentences([strings.added(last.label, formatSeconds(last.at)), ...effects]);
+  const done =
+    label === undefined ? hasHint && hint : joinSentences([strings.added(label, formatSeconds(addedAt!)), ...effects]);
   return (
-    <span data-notice={obstacle !== null || effects.length > 0}>
-      <span role="status">{obstacle ?? (isBehind ? strings.restarts : done)}</span>{' '}
-      <button type="button" className={controls.link} onClick={last === null ? scheduleFault : undoAction}>
-        {last === null ? strings.schedule : strings.undo}
-      </button>
+    <span role="status" className={obstacle !== null || effects.length > 0 ? tool.warn : undefined}>
+      {obstacle ?? (isBehind ? strings.restarts : done)}
     </span>
   );
 }

@@ -12,8 +12,8 @@ import { useSize } from '#ui/shared/hooks/use-size.ts';
 import styles from './live.module.css';
 import { NodeMenu } from './NodeMenu.tsx';
 
-/** The picture shrinks from its wanted size to make room for the charts, and scrolls below its least size. In px. */
-const WANTED = { pitch: 64, height: 220 } as const;
+/** The picture is magnified above its full size, and scrolls below its least size. In px. */
+const FULL = { pitch: 64, height: 240, width: 830 } as const;
 const LEAST = { pitch: 24, height: 104 } as const;
 const MARGIN_PX = 4;
 
@@ -27,22 +27,24 @@ export function Picture({ picture, time, perform }: Props) {
   const { system, nodes, zoneActions } = picture;
   const ref = useRef<HTMLDivElement>(null);
   const size = useSize(ref);
-  const heightOf = ({ pitch, height }: typeof WANTED | typeof LEAST) =>
+  const heightOf = ({ pitch, height }: typeof FULL | typeof LEAST) =>
     Math.max(height, heightFor(system, pitch) + 2 * MARGIN_PX);
+  const scale = size === null ? 1 : Math.max(1, Math.min(size.width / FULL.width, size.height / heightOf(FULL)));
   const room = size && {
-    ...size,
-    scale: 1,
+    width: size.width / scale,
+    height: size.height / scale,
+    scale,
     top: MARGIN_PX,
-    bottom: size.height - MARGIN_PX,
+    bottom: size.height / scale - MARGIN_PX,
     type: SMALL_TYPE,
     hasHint: false,
   };
   const layout = room && room.width > 0 ? layoutSystem(room, system) : null;
   return (
-    <div className={styles.scroller} style={{ flexBasis: heightOf(WANTED) }}>
+    <div className={styles.scroller}>
       <div ref={ref} className={styles.picture} style={{ minHeight: heightOf(LEAST) }}>
         {layout !== null && (
-          <>
+          <div style={{ scale }}>
             <svg width={layout.width} height={layout.height}>
               <Backdrop {...{ system, layout }} />
               <Zones {...{ system, layout }} toggle={({ name }) => perform(zoneActions[name]!)} />
@@ -54,7 +56,7 @@ export function Picture({ picture, time, perform }: Props) {
             {nodes.map((node) => (
               <NodeMenu key={node.id} place={layout.places[node.id]!} {...{ node, time, perform }} />
             ))}
-          </>
+          </div>
         )}
       </div>
     </div>

@@ -2,7 +2,6 @@ import { defineStrings } from '#model/language.ts';
 
 const en = {
   time: 'Time in the charts',
-  timeInMore: 'Time in the other charts',
   warmUp: 'Warm-up',
   keys: (action: string) => `Use the arrow keys to read values. Enter: ${action}.`,
   goTo: 'Go to this time',

@@ -4,7 +4,6 @@ import type { chartStrings } from '#ui/shared/charts/strings/en.ts';
 
 export const table = translate<typeof chartStrings>('charts', {
   time: '图表中的时间',
-  timeInMore: '其他图表中的时间',
   warmUp: '预热',
   keys: (action) => zh`用方向键查看数值。Enter：${action}。`,
   goTo: '跳到此时刻',
