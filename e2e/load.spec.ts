@@ -70,7 +70,7 @@ test('a long run can be stopped, and too much load is refused without losing the
   await lab.open(await addressOf({ ...spec, duration: 3_000_000 }));
   await expect(page.getByRole('progressbar')).not.toHaveAttribute('value', '0');
   await button(page, 'Stop').click();
-  await expect(region(page, 'Conclusion')).toContainText(/Stopped at [\d.]+ s\./);
+  await expect(region(page, 'Conclusion')).toContainText(/stopped early, at [\d.]+ s\./);
   await field(page, 'Request rate').fill('50000');
   await field(page, 'Request rate').press('Enter');
   await expect(page.getByRole('alert')).toContainText('10000');

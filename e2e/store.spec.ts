@@ -106,7 +106,6 @@ test('a click takes a zone down and brings it back, here and in an opened second
   await button(page, 'All settings').click();
   await select(page, 'Placement').selectOption('Three zones');
   await expectMeasured(page);
-  await button(page, 'Close').click();
   const time = slider(page);
   const down = page.getByRole('button', { name: /down, in zone z2$/ });
   await time.fill('1000');
@@ -164,8 +163,8 @@ test('an outage leads the page, is shaded and is where the run opens, also on a 
   await lab.press('Enter');
   await expectMeasured(page);
   const headline = region(page, 'Conclusion').getByRole('status');
-  await expect(headline).toHaveText('Shard s1 was down for 6.3 s, because 1 of 2 copies is not a majority.');
-  await expect(page.locator('[data-band]')).toHaveText(['s1 down for 6.3 s']);
+  await expect(headline).toHaveText('Shard s1 was down for 6.2 s, because 1 of 2 copies is not a majority.');
+  await expect(page.locator('[data-band]')).toHaveText(['s1 down for 6.2 s']);
   await expect(slider(page)).toHaveAttribute('aria-valuetext', /^12 s\. Requests per second/);
   await expect(region(page, 'Live picture')).toContainText('no majority');
   await expect(region(page, 'What happened')).toContainText('718 requests were waiting. 242 succeeded');

@@ -67,7 +67,7 @@ export function MeasuredPage({ panel, notes, figures, compare, aside, why, child
     <ToolPage
       {...page}
       headline={!children && <Conclusion aside={aside} why={why} />}
-      moment={children ? undefined : <Moment />}
+      moment={children ? undefined : <Moment isCrowded={page.open !== null} />}
       settings={{ ...panel, main: <MainSettings notes={notes} />, all: <AllSettings notes={notes} /> }}
       primary={page.primary ?? runButton}
       actions={[

@@ -25,7 +25,7 @@ interface Props {
   readonly action: { readonly label: string; readonly run: () => void };
 }
 
-const CAPTION_PX = 52;
+const CAPTION_PX = 54;
 const PADDING_PX = 12;
 const MIN_PLOT_PX = 48;
 
@@ -88,7 +88,7 @@ export function SliderChart({ data, title, time, onChange, action }: Props) {
         )}
       </div>
       <div {...track} className={styles.clock} aria-hidden>
-        <Ticks x={x} width={width} />
+        <Ticks except={time} x={x} width={width} />
         <b style={centre(time, 26)}>{strings.seconds((time / 1000).toFixed(1))}</b>
       </div>
     </figure>

@@ -64,7 +64,7 @@ export function Marks({ data, x, width }: PartProps & { readonly width: number }
   const strings = useStrings(chartStrings);
   const { from, warmUp = from } = data;
   const start = warmUp > from ? [{ at: from, kind: 'change', label: strings.warmUp } as const] : [];
-  const labels = placeMarks([...start, ...data.marks], x, width);
+  const labels = placeMarks([...start, ...data.marks], (at) => Math.max(x(at), MARGIN.left + 26), width);
   if (labels.length === 0) return null;
   return (
     <ul className={styles.marks} aria-label={strings.marks} data-two-rows={labels.some(({ row }) => row === 1)}>
@@ -177,15 +177,19 @@ function TimeAxis({ data, x, width, column, action }: CursorProps & { readonly w
   );
 }
 
-export function Ticks({ x, width }: { readonly x: Scale; readonly width: number }) {
+/** Leaves out the labels that are close to the time `except`. */
+export function Ticks({ x, width, except }: { readonly except?: Millis; readonly x: Scale; readonly width: number }) {
   const { seconds } = useStrings(chartStrings);
   return (
     <svg width={width} height={20} className={styles.tick} aria-hidden>
-      {x.ticks(Math.max(2, width / 90)).map((tick) => (
-        <text key={tick} x={x(tick)} y={15} textAnchor="middle">
-          {seconds(formatSeconds(tick))}
-        </text>
-      ))}
+      {x
+        .ticks(Math.max(2, width / 90))
+        .filter((tick) => except === undefined || Math.abs(x(tick) - x(except)) > 44)
+        .map((tick) => (
+          <text key={tick} x={x(tick)} y={15} textAnchor="middle">
+            {seconds(formatSeconds(tick))}
+          </text>
+        ))}
     </svg>
   );
 }

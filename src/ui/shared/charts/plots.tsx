@@ -1,7 +1,7 @@
 /** The SVG content of each kind of chart. `x` maps a column number, which may be fractional, to pixels. */
 import { area, extent, line, max, maxIndex, range } from 'd3';
 import { useId, type ReactNode } from 'react';
-import { cutToColumns } from '#base/display-width.ts';
+import { cutToColumns, displayWidth } from '#base/display-width.ts';
 import type { HeatMap, LineChart, RowChart, Series } from '#model/charts.ts';
 import styles from './charts.module.css';
 import { spreadOf } from './read-out.ts';
@@ -38,7 +38,7 @@ export function Clipped({ height, children }: { readonly height: number; readonl
 }
 
 /** Leaves room above the lines for a band's label. */
-const HEADROOM = 1.15;
+const HEADROOM = 1.2;
 
 /** The scale covers the columns from `first` on. */
 export function Lines({
@@ -56,7 +56,10 @@ export function Lines({
     chart.scale === 'log' ? logAxis(low, high, height) : linearAxis(high * (hasHeadroom ? HEADROOM : 1), height);
   const [y, least] = [axis.y.copy().clamp(false), chart.scale === 'log' ? 1 : 0];
   type Value = Series['values'][number];
-  const [across, up] = [(_: Value, column: number) => x(column + 0.5), (value: Value) => y(Math.max(least, value!))];
+  // A line spans the whole of its first and last columns.
+  const across = (_: Value, column: number, all: readonly Value[]) =>
+    x(column + (all[column - 1] == null ? 0 : column === all.length - 1 ? Math.min(1, x.domain()[1]! - column) : 0.5));
+  const up = (value: Value) => y(Math.max(least, value!));
   const isDefined = (value: Value) => value !== null;
   const [stroke, fill] = [line(across, up).defined(isDefined), area(across, height, up).defined(isDefined)];
   return (
@@ -64,33 +67,40 @@ export function Lines({
       <Grid axis={axis} right={x.range()[1]!} />
       <Clipped height={height}>
         {chart.series.map(({ label, tone, stroke: kind, values, note }) => {
-          const drawn =
-            kind === 'bursts'
-              ? values.map((one, at) => (one || values[at - 1] || values[at + 1] ? one : null))
-              : values;
-          const peak = maxIndex(values);
-          const isLate = peak > x.domain()[1]! * 0.7;
+          const isDrawn = (at: number) =>
+            kind === 'bursts' ? values[at] || values[at - 1] || values[at + 1] : kind !== 'area' || at >= first;
+          const drawn = values.map((value, at) => (isDrawn(at) ? value : null));
           return (
             <g key={label} style={{ color: colourOf(tone) }}>
               {(kind === 'area' || kind === 'bursts') && (
                 <path className={styles.area} data-stroke={kind} d={fill(drawn) ?? ''} />
               )}
               <path className={styles.line} data-stroke={kind} d={stroke(drawn) ?? ''} />
-              {note && values[peak]! > 0 && (
-                <text
-                  className={styles.note}
-                  x={x(peak + (isLate ? 0 : 1))}
-                  y={Math.max(40, up(values[peak]!) - 6)}
-                  textAnchor={isLate ? 'end' : 'start'}
-                >
-                  {note}
-                </text>
-              )}
+              {note && <Note text={note} values={values} x={x} y={axis.y} />}
             </g>
           );
         })}
       </Clipped>
     </>
+  );
+}
+
+/** It goes where the peak has fallen to a half, or above the peak if there is no room on the right. */
+function Note({
+  text,
+  values,
+  x,
+  y,
+}: Pick<Series, 'values'> & { readonly text: string; readonly x: Scale; readonly y: Scale }) {
+  const peak = maxIndex(values);
+  if (!values[peak]) return null;
+  const fallen = values.findIndex((value, column) => column > peak && value! < values[peak]! / 2);
+  const limit = x.range()[1]! - 7.5 * displayWidth(text);
+  const [column, level] = fallen > 0 && x(fallen + 0.5) < limit ? [fallen, values[peak] / 2] : [peak, values[peak]];
+  return (
+    <text className={styles.note} x={Math.min(x(column + 0.5), limit)} y={Math.max(38, y(level) - 6)}>
+      {text}
+    </text>
   );
 }
 

@@ -53,9 +53,9 @@ export const MainSettings = memo(function MainSettings({ notes = [] }: Props) {
       <Problem />
       <div className={tool.fields}>
         <Fields {...{ keys, test, values, wrong, below }} />
-        {below()}
       </div>
       {test.setup.plan.trim() !== '' && <Faults test={test} isWrong={false} isEditable={false} />}
+      {below()}
     </>
   );
 });

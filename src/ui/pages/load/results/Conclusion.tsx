@@ -37,6 +37,7 @@ export function Conclusion({ aside, why }: ConclusionProps) {
   const intended = report?.intendedLatency?.p99;
   const warnings = [
     ...(problem === null ? [] : [outdated]),
+    ...(report?.stopped && report.stopped !== 'cancelled' ? warningsOf(report, language) : []),
     ...(report === null ? [] : withoutEffect(plugin, measurement, language)),
     ...(intended === undefined || intended === report!.latency?.p99
       ? []

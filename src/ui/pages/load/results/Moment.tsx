@@ -90,19 +90,17 @@ export function openMoment(lab: Lab, plugin: ProtocolPlugin, measurement: Measur
 
 const isIn = ({ from }: SecondSummary, at: Millis): boolean => at >= from && at < from + CHECKPOINT_MS;
 
-/** A phone shows one line, until the user unfolds it. */
-export function Moment() {
+/** On a phone and below a drawer, it takes one line, until the user unfolds it. */
+export function Moment({ isCrowded }: { readonly isCrowded: boolean }) {
   const lab = useLab();
   const { moment: strings, charts } = useStrings(loadPageStrings);
   const { interval } = useStrings(chartStrings);
   const { plugin, measurement, watch } = useShownRun();
   const { items, spec, result } = measurement;
   const position = useStore(playhead);
-  const isPhone = usePhone();
+  const canFold = usePhone() || isCrowded;
   const [isUnfolded, setUnfolded] = useState(false);
-  const isBrief = isPhone && !isUnfolded;
-  if (position.at === null && result === null)
-    return <p className={styles.watch}>{isPhone ? strings.hint : (watch ?? strings.hint)}</p>;
+  const isBrief = canFold && !isUnfolded;
   const time = shownTime(position, measurement);
   const second = summariseSecond(items, time, spec.warmUp);
   const title = <b>{interval(formatSeconds(second.from), formatSeconds(second.from + CHECKPOINT_MS))}</b>;
@@ -114,9 +112,21 @@ export function Moment() {
       {label}
     </button>
   );
+  const toSlowest = slowest !== null && offer(Gauge, strings.slowest, () => showTime(slowest));
+  if (position.at === null && !result?.outages?.length)
+    return (
+      <section className={styles.moment} aria-label={strings.label} data-brief={isBrief}>
+        {!canFold && (
+          <p className={styles.second} tabIndex={0}>
+            {watch ?? strings.hint}
+          </p>
+        )}
+        {toSlowest}
+      </section>
+    );
   return (
     <section className={styles.moment} aria-label={strings.label} data-brief={isBrief}>
-      {isPhone ? (
+      {canFold ? (
         <button type="button" className={tool.link} aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
           {title} <span>{strings.brief(second.ok, second.isWaiting ? second.open : 0)}</span>
           <ChevronDown size={14} aria-hidden />
@@ -129,7 +139,7 @@ export function Moment() {
       {!isBrief &&
         wrong &&
         offer(CircleX, strings.openWrong, () => void followRequest(lab, plugin, spec, wrong.at, wrong))}
-      {!isBrief && slowest !== null && offer(Gauge, strings.slowest, () => showTime(slowest))}
+      {!isBrief && toSlowest}
     </section>
   );
 }

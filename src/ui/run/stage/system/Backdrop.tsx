@@ -4,7 +4,7 @@ import type { ShardRow, SystemCard, SystemView } from '#model/system-view.ts';
 import type { Box } from '#ui/run/stage/geometry/labels.ts';
 import type { Point } from '#ui/run/stage/geometry/lane.ts';
 import type { RowBox, SystemLayout } from './layout.ts';
-import { FittedText, QueueBlocks } from './parts.tsx';
+import { FittedText, QueueBlocks, wrapLine } from './parts.tsx';
 import styles from './system.module.css';
 
 interface Props {
@@ -92,11 +92,19 @@ function Shard({ shard, box }: { readonly shard: ShardRow; readonly box: RowBox 
   const { left, right, top, bottom, copiesLeft, stateLeft } = box;
   const [height, middle, x] = [bottom - top, (top + bottom) / 2, stateLeft + 5];
   const [nameWidth, width] = [copiesLeft - left - 10, right - x - 6];
+  const lines = height >= 32 && mood === 'bad' ? wrapLine(state, width) : [state];
   // A narrow box has no room for its contents under its name, so they go above its state.
-  const place = height < 32 || contents === '' ? null : nameWidth >= 38 ? 'name' : height >= 40 ? 'state' : null;
+  const place =
+    height < 32 || contents === ''
+      ? null
+      : nameWidth >= 38
+        ? 'name'
+        : height >= 40 && lines.length === 1
+          ? 'state'
+          : null;
   const hasQueue = waiting > 0 && (busy === null || mood === 'warn');
   const hasMeter = height >= 24 && (hasQueue || busy !== null);
-  const stateY = middle + (place === 'state' ? 7 : 0) - (hasMeter ? 5 : 0);
+  const stateY = middle + (place === 'state' || lines.length > 1 ? 7 : 0) - (hasMeter ? 5 : 0);
   return (
     <g
       className={styles.shard}
@@ -123,9 +131,18 @@ function Shard({ shard, box }: { readonly shard: ShardRow; readonly box: RowBox 
           {contents}
         </FittedText>
       )}
-      <FittedText className={styles.state} x={x} y={stateY} width={width} size={12}>
-        {state}
-      </FittedText>
+      {lines.map((line, i) => (
+        <FittedText
+          key={i}
+          className={styles.state}
+          x={x}
+          y={stateY + 13 * (i + 1 - lines.length)}
+          width={width}
+          size={12}
+        >
+          {line}
+        </FittedText>
+      ))}
       {hasMeter && hasQueue && <QueueBlocks x={x} y={stateY + 12} width={width} count={waiting} />}
       {hasMeter && !hasQueue && (
         <>

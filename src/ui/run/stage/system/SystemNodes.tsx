@@ -9,7 +9,7 @@ import { keyOf } from '#ui/run/stage/interaction/stops.ts';
 import stage from '#ui/run/stage/stage.module.css';
 import { epochInk } from '#ui/shared/theme/epochs.ts';
 import { CROWNED_ROW, type SystemLayout } from './layout.ts';
-import { FittedText, QueueBlocks } from './parts.tsx';
+import { FittedText, QueueBlocks, wrapLine } from './parts.tsx';
 import styles from './system.module.css';
 
 interface Props {
@@ -109,7 +109,7 @@ function Card({ card, zone, place: { halfWidth, halfHeight } }: CardProps) {
   });
   const width = 2 * halfWidth - 8;
   const room = width < 30 ? 0 : Math.max(0, Math.floor((2 * halfHeight - 4) / LINE) - 1);
-  const lines = card.lines.slice(0, room);
+  const lines = card.lines.flatMap((line) => (width < 50 ? wrapLine(line, width) : line)).slice(0, room);
   const hasQueue = card.waiting > 0 && lines.length < room;
   const below = lines.length + (hasQueue ? 1 : 0);
   const scale = width >= 70 && 2 * halfHeight - 4 >= 3 * LINE * ROOMY_TEXT ? ROOMY_TEXT : 1;

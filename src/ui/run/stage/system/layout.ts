@@ -145,9 +145,14 @@ export function layoutSystem(whole: Room, system: SystemView): SystemLayout {
   const top = stage.top + TITLE + zoneRoom + (room - block) / 2;
   const middle = top + block / 2;
   const spread = (count: number, index: number, pitch: number) => middle + (index - (count - 1) / 2) * pitch;
-  const column = (cards: readonly { readonly id: NodeId }[], x: number, cardWidth: number): Place[] => {
+  const column = (
+    cards: readonly { readonly id: NodeId }[],
+    x: number,
+    cardWidth: number,
+    most = CARD_HEIGHT,
+  ): Place[] => {
     const pitch = Math.min(MAX.cardPitch, block / cards.length);
-    const cardHeight = Math.min(CARD_HEIGHT, pitch - 4);
+    const cardHeight = Math.min(most, pitch - 4);
     return cards.map(({ id }, i) => card(id, x, spread(cards.length, i, pitch), cardWidth, cardHeight));
   };
   const frontHeight = Math.min(CARD_HEIGHT, block / 3 - 8);
@@ -157,7 +162,7 @@ export function layoutSystem(whole: Room, system: SystemView): SystemLayout {
     ? clients.map(({ id }, i) =>
         card(id, clientsX - front / 2 + share * (i + 0.5), top + userHeight / 2, share - 2, userHeight),
       )
-    : column(clients, clientsX, front);
+    : column(clients, clientsX, front, clients.length === 1 ? CARD_HEIGHT + 12 : CARD_HEIGHT);
   const pitch = Math.min(rowCount === 1 ? 1.4 * MAX.rowPitch : MAX.rowPitch, block / rowCount);
   const rowHeight = pitch - clamp(pitch * 0.12, 2, 10);
   const rowY = (index: number) => spread(rowCount, index + rowCount - shards.length, pitch);

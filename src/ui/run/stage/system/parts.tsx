@@ -26,6 +26,11 @@ export function FittedText({ x = 0, y, width, size, className, children }: TextP
   );
 }
 
+/** Breaks a text at its first space if it would otherwise be cut. */
+export function wrapLine(text: string, width: number): readonly string[] {
+  return textWidth(text, MIN_FONT_SIZE) > width ? text.split(/ (.*)/, 2) : [text];
+}
+
 /** The width of a waiting request's block, with its gap. */
 const BLOCK = 5;
 
