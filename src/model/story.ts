@@ -141,6 +141,8 @@ export interface Reason {
   readonly rule?: string;
   /** The cells that the explanation speaks of. */
   readonly cells?: readonly CellPlace[];
+  /** The note's text is unclear without its title, even after the round's sentence. */
+  readonly needsTitle?: boolean;
 }
 
 export type Reasons<N> = { readonly [K in keyof N]?: (params: N[K], node: NodeId) => Reason };

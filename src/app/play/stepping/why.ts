@@ -3,8 +3,7 @@ import { choiceText } from '#app/play/choices/choice-text.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { nameOperations, nameRecordedOperations } from '#app/narration/verdicts/operation-names.ts';
 import { getOwn } from '#base/own.ts';
-import { firstSentence, joinSentences, withFullStop, withoutFullStop } from '#base/prose.ts';
-import type { NodeId } from '#model/protocol.ts';
+import { joinSentences, withFullStop, withoutFullStop } from '#base/prose.ts';
 import type { CellPlace, Reply, Round } from '#model/story.ts';
 import type { Why } from '#model/view.ts';
 import { mainBeatOf, speak } from '#app/narration/rounds/beat-text.ts';
@@ -22,9 +21,6 @@ export interface WhyAnswer {
 
 type Noted = Pick<Beat, 'node' | 'note' | 'params'>;
 
-/** What the sentence on screen is about: exactly this note, its event or round, or a fault that led to it. */
-type Context = 'note' | 'event' | 'fault';
-
 /** The round may still be playing, so its events need not be in the branch yet. */
 export function explainRound(voice: Voice, branch: Branch, round: Round): WhyAnswer {
   const { from, to, details = [], outlook = '' } = round;
@@ -38,7 +34,7 @@ export function explainRound(voice: Voice, branch: Branch, round: Round): WhyAns
   const fault = branch.moments
     .slice(from, to)
     .find(({ choice, world }) => choice!.type === round.action && world.now === round.at);
-  const [cause = '', rule = ''] = explainEvent(voice, branch, fault?.world.seq ?? to, 'fault').lines;
+  const [cause = '', rule = ''] = explainEvent(voice, branch, fault?.world.seq ?? to).lines;
   return answerOf([cause, join([outlook, ...details]) || rule]);
 }
 
@@ -58,11 +54,11 @@ function explainBeats(
   );
   const isRetry = main.note === CLIENT_SENDS && main.scene.moment.choice!.type === 'fire';
   const reason = why ?? (isRetry ? answerStrings[voice.language].retries : join(details));
-  return named(voice, branch, explainNote(voice, main, beats.length === 1 ? 'note' : 'event', reason), main);
+  return named(voice, branch, explainNote(voice, main, beats.length === 1, reason), main);
 }
 
 /** Explains the event of a caption by its own note. */
-export function explainEvent(voice: Voice, branch: Branch, seq: number, context: Context = 'event'): WhyAnswer {
+export function explainEvent(voice: Voice, branch: Branch, seq: number): WhyAnswer {
   const { plugin, language, roundTable } = voice;
   const moment = branch.moments[seq]!;
   if (seq === 0) return answerOf([answerStrings[language].nothingYet]);
@@ -73,7 +69,7 @@ export function explainEvent(voice: Voice, branch: Branch, seq: number, context:
     notes.find(({ note }) => getOwn(roundTable?.reasons ?? {}, note) !== undefined) ??
     notes.find(({ note }) => plugin.notes[note]?.notable) ??
     notes.at(-1);
-  if (main !== undefined) return named(voice, branch, explainNote(voice, main, context, ''));
+  if (main !== undefined) return named(voice, branch, explainNote(voice, main, false, ''));
   const { title, text } = choiceText(plugin, language, moment, branch.moments[seq - 1]!.world);
   return answerOf([join([withFullStop(withoutFullStop(title)), text ?? ''])]);
 }
@@ -83,16 +79,12 @@ function textOf({ plugin, language, scenario }: Voice, { node, note, params }: N
   return why === undefined || why.text === '' ? null : why;
 }
 
-/** A note's text continues its title, which is left out if it is clear which server the text is about. */
-function explainNote(voice: Voice, noted: Noted, context: Context, reason: string): WhyAnswer {
+/** A note's text continues its title, which is left out if the sentence on screen tells exactly this note. */
+function explainNote(voice: Voice, noted: Noted, isTold: boolean, reason: string): WhyAnswer {
   const { node, note, params } = noted;
   const { title, text, then = '' } = textOf(voice, noted)!;
-  const { rule, cells = [] } = getOwn(voice.roundTable?.reasons ?? {}, note)?.(params, node) ?? {};
-  const isClear =
-    context === 'note'
-      ? voice.scenario.servers.some((server) => mentions(text, server))
-      : context === 'event' && mentions(firstSentence(text), node);
-  const facts = isClear ? text : join([voice.strings.noteTitle(title), text]);
+  const { rule, cells = [], needsTitle = false } = getOwn(voice.roundTable?.reasons ?? {}, note)?.(params, node) ?? {};
+  const facts = isTold && !needsTitle ? text : join([voice.strings.noteTitle(title), text]);
   return answerOf([facts, rule !== undefined && isSafe(voice) ? rule : reason || then], cells);
 }
 
@@ -124,8 +116,6 @@ function named({ language }: Voice, branch: Branch, { lines, cells }: WhyAnswer,
     );
   return { lines: lines.map(name), cells };
 }
-
-const mentions = (text: string, node: NodeId): boolean => text.split(/[^\w:]+/).includes(node);
 
 const join = (sentences: readonly string[]): string => joinSentences(sentences.filter((one) => one !== ''));
 

@@ -17,7 +17,7 @@ export function ringReasons(language: Language): Reasons<NoteParams> {
     'delivers-hints': ({ keys }, node) => ({ rule: strings.hints, cells: cellsAt([node], ...keys) }),
     'hint-delivered': ({ home, key }) => ({ rule: strings.deletion, cells: cellsAt([home], key) }),
     streams: () => ({ rule: strings.arcs }),
-    serves: () => ({ rule: strings.serves }),
+    serves: () => ({ rule: strings.serves, needsTitle: true }),
     'hands-over': ({ keys }, node) => ({ cells: cellsAt([node], ...keys) }),
     'handed-over': ({ to, key }) => ({ rule: strings.deletion, cells: cellsAt(to, key) }),
   };

@@ -24,11 +24,12 @@ export function twoPhaseReasons(language: Language): Reasons<NoteParams> {
     'peer-in-doubt-too': ({ tid, to }, node) => ({ cells: spans(tid, 'inDoubt', node, to) }),
     commits: ({ tid }, node) => ({ rule: strings.commits, cells: spans(tid, 'committed', node) }),
     aborts: ({ tid }, node) => ({ rule: strings.aborts, cells: spans(tid, 'aborted', node) }),
-    forgets: () => ({ rule: strings.forgets }),
+    forgets: () => ({ rule: strings.forgets, needsTitle: true }),
     'ack-counted': () => ({ rule: strings.acknowledgements }),
     'resends-decision': () => ({ rule: strings.acknowledgements }),
     'inquiry-answered': ({ tid, decision }, node) => ({
       rule: strings.final,
+      needsTitle: true,
       cells: spans(tid, DECIDED[decision], node),
     }),
     'request-lost-in-crash': () => ({ rule: strings.noRecord }),
