@@ -7,6 +7,13 @@ async function conclude(lab: Lab): Promise<void> {
   while (await lab.canGoOn()) await lab.press('ArrowRight');
 }
 
+async function reload(lab: Lab): Promise<void> {
+  const seq = await lab.seq();
+  await expect(lab.page).toHaveURL(new RegExp(`&t=${seq}\\b`));
+  await lab.page.reload();
+  await lab.rests(seq);
+}
+
 test('a story ends with a conclusion, and one click starts an experiment or the next story', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('#/raft/election-and-write');
@@ -33,14 +40,13 @@ test('the answer to a suggested question survives a reload', async ({ lab, page 
   await lab.narration.getByRole('button', { name: 'Go back and crash n1' }).click();
   await expect(lab.next).toBeEnabled();
   await expect(lab.narration).toContainText('Can the others decide?');
+  await reload(lab);
+  await expect(lab.narration.locator('[data-line=asked]')).toHaveText('Can the others decide?');
   await conclude(lab);
   const answer = 'No. n2, n3 and n4 are blocked: they voted yes, and n1 crashed before it decided.';
   await expect(lab.sentence).toHaveText(answer);
-  const seq = await lab.seq();
-  await expect(page).toHaveURL(new RegExp(`&t=${seq}\\b`));
   await expect(page).toHaveURL(/conclusion/);
-  await page.reload();
-  await lab.rests(seq);
+  await reload(lab);
   await expect(lab.sentence).toHaveText(answer);
   await expect(lab.narration).toContainText('Can the others decide?');
 });
@@ -60,4 +66,9 @@ test('a survived fault links to its turning point, and offers the run without th
   await lab.narration.getByRole('button', { name: 'Without this rule' }).click();
   await expect(lab.sentence).toContainText('The committed write x = 1 was lost');
   await expect(line).toHaveCount(0);
+  await expect(page).toHaveURL(/conclusion/);
+  await reload(lab);
+  await expect(lab.sentence).toContainText('The committed write x = 1 was lost');
+  await page.getByRole('button', { name: 'Switch on' }).click();
+  await expect(line).toContainText('n2 refuses to vote for n1');
 });

@@ -8,7 +8,7 @@ import type { RoundsResult } from '#library/types.ts';
 import { isOwnName, shortName } from '#model/own-name.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
-import type { Scenario } from '#model/trace.ts';
+import type { Scenario, Trace } from '#model/trace.ts';
 import { EXIT, firstRunOf, writeJson, type Context } from './command.ts';
 import type { RunDocument } from './documents.ts';
 import { namesIn, stateCounts, unguaranteedLines, unmetPremiseLines } from './state-lines.ts';
@@ -25,10 +25,11 @@ interface Output {
 export function printReport(
   context: Context,
   plugin: ProtocolPlugin,
-  scenario: Scenario,
+  trace: Trace,
   record: RunRecord,
   { link, json, story }: Output,
 ): number {
+  const { scenario } = trace;
   const { violated, laws: properties, nothingToJudge, linearizable, undecided, lostWrites, states } = record.verdicts();
   const { now, leaders, committed, ...report } = record.report();
   const said = Object.entries(properties).map(([property, state]) => {
@@ -64,14 +65,18 @@ export function printReport(
   if (json) writeJson(context, document);
   else
     context.write(
-      (story === null ? '' : `${preface}${transcriptOf(story, LANGUAGE)}\n`) +
-        summary(plugin, scenario, document, record),
+      (story === null ? '' : `${preface}${transcriptOf(story, LANGUAGE)}\n`) + summary(plugin, trace, document, record),
     );
   const hasThrown = isOwnName(scenario.protocol) && record.threw !== null;
   return violated.length > 0 || hasThrown ? EXIT.broken : EXIT.ok;
 }
 
-function summary(plugin: ProtocolPlugin, scenario: Scenario, document: RunDocument, record: RunRecord): string {
+function summary(
+  plugin: ProtocolPlugin,
+  { scenario, script }: Trace,
+  document: RunDocument,
+  record: RunRecord,
+): string {
   const { events, now, leaders, committed, nodes, messages, forcedWrites, operations, link } = document;
   const { name, epoch } = pluginFor(plugin, scenario).strings[LANGUAGE];
   const cluster = plugin.strings[LANGUAGE].cluster?.(scenario);
@@ -81,7 +86,7 @@ function summary(plugin: ProtocolPlugin, scenario: Scenario, document: RunDocume
   const named = (line: string): string =>
     nameRecordedOperations(
       line,
-      { plugin, scenario },
+      { plugin, scenario, script },
       LANGUAGE,
       (id) => operations.find(({ op }) => op === id)?.command,
     );

@@ -27,4 +27,6 @@ export interface PanelBase {
   readonly title: string;
   /** The title of a group of panels that are shown as one picture. Tables and statements without a drawing go to the State tab. */
   readonly tab?: string;
+  /** A word such as `c1.2` in this panel is a value, and never the id of an operation. */
+  readonly hasNoIds?: boolean;
 }

@@ -4,7 +4,6 @@
  */
 import type { NodeId, Plain } from './protocol.ts';
 import type { Tally } from './story.ts';
-import { showValues } from './workload-values.ts';
 import type { NodeRecord } from './world.ts';
 
 /** A few words in a box, such as "x = 1". About 16 characters fit. */
@@ -81,8 +80,7 @@ export interface StageView<S = unknown, M = unknown, D = unknown, G = unknown> {
 const VALUE_COLOURS = [2, 0, 1, 4, 5];
 
 /** Consecutive numbers, and words that differ only in their last letter, get different colours. */
-export function colourOfValue(stored: string): number {
-  const value = showValues(stored);
+export function colourOfValue(value: string): number {
   const sum = /^\d+$/.test(value)
     ? Number(value.at(-1))
     : Array.from(value).reduce((total, letter) => total + letter.codePointAt(0)!, 0) + 2 * value.length;

@@ -1,5 +1,5 @@
 /** Collects what the run screen says about a run, and pairs English texts with their translations. */
-import { viewOf } from '#app/plugins/plugin-view.ts';
+import { panelsOf, viewOf } from '#app/plugins/plugin-view.ts';
 import { violationText } from '#app/plugins/property-strings.ts';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { loadConclusions } from '#app/narration/rounds/conclusion/conclude.ts';
@@ -79,6 +79,6 @@ export async function textsOf(branch: Branch, language: Language): Promise<Recor
     ].map(named),
     messages: moments.map(({ packet }) => packet && view.message(packet.message)),
     nodes: pictured.map(({ world }) => Object.entries(world.nodes).map(([id, record]) => view.node(record, id))),
-    panels: pictured.map((moment) => view.panels(moment, checkStates[moment.world.seq]!.observed, moments)),
+    panels: pictured.map(({ world }) => panelsOf(branch, world.seq, language)),
   };
 }

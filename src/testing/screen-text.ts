@@ -1,6 +1,6 @@
 /** The English words that the run screen shows, from the functions that its components call. */
 import type { Lab } from '#app/lab.ts';
-import { viewOf } from '#app/plugins/plugin-view.ts';
+import { panelsOf, viewOf } from '#app/plugins/plugin-view.ts';
 import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
@@ -26,7 +26,7 @@ export async function screenTextSince(lab: Lab, from: number): Promise<string> {
       packets
         .filter(({ reset }) => reset !== true)
         .map(({ message }) => [(message as { readonly type: string }).type, stage.message(message)]),
-      drawnPartOf(mainPanelOf(view, view.panels(moment, observed, branch.moments))!),
+      drawnPartOf(mainPanelOf(view, panelsOf(branch, seq, 'en'))!),
     ];
   });
   const shown = [

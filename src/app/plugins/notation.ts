@@ -1,55 +1,92 @@
-/** Replaces the lab's internal notation in what a plugin draws and says. */
+/** Names the ids of operations in what a plugin draws and says. Keys and values are always shown as they are stored. */
+import type { Branch } from '#app/run/branch.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { getOwn } from '#base/own.ts';
+import type { Choice } from '#model/choice.ts';
 import type { Language } from '#model/language.ts';
+import { ID, ID_START, WORD_END, WORD_START } from '#model/operation-ids.ts';
 import { isOwnName } from '#model/own-name.ts';
+import type { Panel } from '#model/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { StageView } from '#model/stage-view.ts';
-import {
-  CLIENT_AND_NUMBER,
-  rewriteNotation,
-  showValues,
-  showValuesAmongIds,
-  WORD_END,
-  WORD_START,
-} from '#model/workload-values.ts';
+import type { Trace } from '#model/trace.ts';
 
-const OPERATION_ID = new RegExp(WORD_START + CLIENT_AND_NUMBER + WORD_END, 'g');
+const CLIENT_AND_NUMBER = String.raw`(c\d)\.(0|[1-9]\d*)${WORD_END}`;
+const ANY_ID = new RegExp(WORD_START + CLIENT_AND_NUMBER, 'g');
+const ID_AMONG_VALUES = new RegExp(ID_START + CLIENT_AND_NUMBER, 'g');
+const LIKE_AN_ID = new RegExp(WORD_START + ID + WORD_END, 'g');
+
+/** The fields that hold values, identify something or are sent as commands. */
+const DATA_FIELDS = new Set(['value', 'copies', 'id', 'subject', 'op', 'command', 'choices']);
+
+export type RunInput = Pick<Branch, 'plugin'> & Pick<Trace, 'scenario' | 'script'>;
 
 /** The texts of users' own protocols and programs are shown as they were written. */
 export function isBuiltIn({ protocol }: ProtocolPlugin): boolean {
   return protocol.attached === undefined && !isOwnName(protocol.name);
 }
 
-/** For rounds, conclusions and labels. Only subjects under load have ids in those, and they have no workload values. */
-export function readable<T>(plugin: ProtocolPlugin, shown: T): T {
-  if (!isBuiltIn(plugin)) return shown;
-  return rewriteNotation(shown, plugin.measurable ? (text) => text.replaceAll(OPERATION_ID, '$1 #$2') : showValues);
-}
-
-/** For panels, which have both values and ids. A view that shows a value on its own calls `showValues` itself. */
-export function readablePicture<T>(plugin: ProtocolPlugin, language: Language, shown: T): T {
-  if (!isBuiltIn(plugin) || plugin.measurable) return readable(plugin, shown);
-  return rewriteNotation(shown, (text, field) =>
-    field === 'value'
-      ? showValues(text)
-      : showValuesAmongIds(text).replaceAll(OPERATION_ID, (_, client: string, number: string) =>
-          field === 'title' || /[.。]$/.test(text)
-            ? appStrings[language].request(client, number)
-            : `${client} #${number}`,
-        ),
+/** Whether the user has typed this id as a key or a value. A text could then mean either, so it must stay as it is. */
+export function wasTyped({ scenario, script }: RunInput, id: string): boolean {
+  // The store shows the key of a path without its slash, and an id can have a suffix after one.
+  const isIn = (text: string): boolean =>
+    text.includes(id) && text.replaceAll('/', ' ').match(LIKE_AN_ID)?.includes(id) === true;
+  // A heuristic decision is the only command that refers to an operation.
+  const hasIt = (choice: Choice): boolean =>
+    choice.type === 'request' && isIn(choice.command) && !choice.command.startsWith('heuristic ');
+  return (
+    scenario.plan.some(([, choice]) => hasIt(choice)) ||
+    script.some(([, , choice]) => hasIt(choice)) ||
+    isIn(JSON.stringify(scenario.disks))
   );
 }
 
-export function readableStage(plugin: ProtocolPlugin, stage: StageView): StageView {
+/** For rounds, conclusions and labels. Only subjects under load have ids in those. */
+export function readable<T>(run: RunInput, shown: T): T {
+  if (!run.plugin.measurable) return shown;
+  return rewriteIds(shown, (text) => text.replaceAll(ANY_ID, (id) => (wasTyped(run, id) ? id : id.replace('.', ' #'))));
+}
+
+export function readablePanel(run: RunInput, language: Language, panel: Panel): Panel {
+  if (!isBuiltIn(run.plugin) || panel.hasNoIds) return panel;
+  if (run.plugin.measurable) return readable(run, panel);
+  return rewriteIds(panel, (text, field) =>
+    text.replaceAll(ID_AMONG_VALUES, (id, client: string, number: string) => {
+      if (wasTyped(run, id)) return id;
+      const isProse = field === 'title' || /[.。]$/.test(text);
+      return isProse ? appStrings[language].request(client, number) : `${client} #${number}`;
+    }),
+  );
+}
+
+export function readableStage(run: RunInput, stage: StageView): StageView {
+  if (!run.plugin.measurable) return stage;
   return {
     ...stage,
-    ...(stage.client && { client: (...args) => readable(plugin, stage.client!(...args)) }),
-    server: (...args) => readable(plugin, stage.server(...args)),
-    message: (message) => readable(plugin, stage.message(message)),
-    request: (command) => readable(plugin, stage.request(command)),
-    result: (...args) => readable(plugin, stage.result(...args)),
+    ...(stage.client && { client: (...args) => readable(run, stage.client!(...args)) }),
+    server: (...args) => readable(run, stage.server(...args)),
+    message: (message) => readable(run, stage.message(message)),
+    result: (...args) => readable(run, stage.result(...args)),
   };
+}
+
+/** Changes the texts that may have an id. The other parts are not copied, because caches are keyed by them. */
+function rewriteIds<T>(value: T, change: (text: string, field: string) => string, field = ''): T {
+  if (typeof value === 'string') return /c\d\.\d/.test(value) ? (change(value, field) as T) : value;
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) {
+    const items = value.map((item: unknown) => rewriteIds(item, change, field));
+    return items.every((item, index) => item === value[index]) ? value : (items as T);
+  }
+  let result = value;
+  for (const key in value) {
+    const before = value[key];
+    const after = DATA_FIELDS.has(key) ? before : rewriteIds(before, change, key);
+    if (after === before) continue;
+    if (result === value) result = { ...value };
+    result[key] = after;
+  }
+  return result;
 }
 
 /** What a sentence calls a message. Those between clients and servers have no name in any paper. */

@@ -2,15 +2,16 @@
  * Wraps a plugin's view for use by the rest of the lab. Messages that the kernel sends are described here, so that a
  * plugin is never asked about a message that is not its own.
  */
+import type { Branch } from '#app/run/branch.ts';
 import type { CheckState } from '#checks/properties.ts';
+import type { Panel } from '#model/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Cluster, MessageView, View } from '#model/view.ts';
-import { showValuesAmongIds } from '#model/workload-values.ts';
 import { RESET } from '#model/world.ts';
 import { appStrings } from '#app/strings/en.ts';
-import { isBuiltIn, readable, readablePicture } from './notation.ts';
+import { readablePanel } from './notation.ts';
 
 const known = new WeakMap<ProtocolPlugin, Map<Language, View>>();
 
@@ -36,15 +37,25 @@ function answering(plugin: ProtocolPlugin, language: Language): View {
   };
   return {
     ...view,
-    message(message) {
-      const shown = message === RESET ? look : view.message(message);
-      const label = isBuiltIn(plugin) ? showValuesAmongIds(shown.label) : shown.label;
-      return label === shown.label ? shown : { ...shown, label };
-    },
-    panels: (...args) => readablePicture(plugin, language, view.panels(...args)),
-    ...(view.system && { system: (...args) => readable(plugin, view.system!(...args)) }),
+    message: (message) => (message === RESET ? look : view.message(message)),
     epochsRise: view.epochsRise ?? true,
   };
+}
+
+/** The panels at event `seq`, as they are shown. Some views search the run's history, for example for lost entries. */
+export function panelsOf(
+  branch: Branch,
+  seq: number,
+  language: Language,
+  { usesHistory = true } = {},
+): readonly Panel[] {
+  const { plugin, moments, checkStates } = branch;
+  const panels = plugin.views[language].panels(
+    moments[seq]!,
+    checkStates[seq]!.observed,
+    usesHistory ? moments : undefined,
+  );
+  return panels.map((panel) => readablePanel(branch, language, panel));
 }
 
 interface CheckedRun {

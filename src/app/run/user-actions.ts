@@ -1,6 +1,10 @@
 /** One click can make several choices. A saved run lists only the choices, so they are grouped again here. */
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
+import type { Moment } from '#model/world.ts';
+
+/** The events of the choices that were made since their run was opened, as opposed to those from a link or a replay. */
+export const madeOnPage = new WeakSet<Moment>();
 
 /** Whether a server's card may make this choice before it sends a request: `vote no`, giving up, or placing a client. */
 function mayPrecedeRequest({ servers }: Scenario, choice: Choice): boolean {

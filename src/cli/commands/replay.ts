@@ -48,7 +48,7 @@ export const replay = defineCommand({
     }
     const told = flags.rounds === true ? await explainRun(plugin, trace, LANGUAGE) : null;
     const story = told && (await withResult(told, plugin, trace, opened.link));
-    const code = printReport(context, plugin, scenario, record, { link, json: flags.json === true, story });
+    const code = printReport(context, plugin, trace, record, { link, json: flags.json === true, story });
     if (loadError === null) return code;
     context.warn(explain(loadError, LANGUAGE));
     return EXIT.broken;

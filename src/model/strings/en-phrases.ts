@@ -1,7 +1,6 @@
 /** English phrases that the stories of all protocols share, so that nodes and values are written the same way. */
 import { joinList } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { showValuesAmongIds } from '#model/workload-values.ts';
 
 export const inOrder = (nodes: readonly NodeId[]): readonly NodeId[] =>
   [...new Set(nodes)].toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1));
@@ -60,7 +59,7 @@ export function commandText(command: string): string {
 
 /** Like `commandText`, but for a label or a table, where any other command needs no quotes. */
 export function commandLabel(command: string): string {
-  return showValuesAmongIds(assignmentsIn(command)?.join(', ') ?? command);
+  return assignmentsIn(command)?.join(', ') ?? command;
 }
 
 /** Rewrites the puts that a sentence quotes: “put x 1” becomes “x = 1”. */

@@ -1,7 +1,7 @@
 /** What the page shows at one stop, from the functions that its components call. Checks compare it with the `Evidence`. */
 import { fateOf, type CellFate } from '#app/play/ask/fate.ts';
 import { Inquiry } from '#app/play/ask/inquiry.ts';
-import { viewOf } from '#app/plugins/plugin-view.ts';
+import { panelsOf, viewOf } from '#app/plugins/plugin-view.ts';
 import { predictionsIn } from '#app/narration/rounds/outlook.ts';
 import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import type { RunOutcome } from '#app/narration/verdicts/outcome.ts';
@@ -57,7 +57,7 @@ export function screenAt(leg: Leg, stop: number): Screen {
   const { story, branch, stops } = leg;
   const view = viewOf(branch.plugin, 'en');
   const [moment, checkState] = [branch.moments[stop]!, branch.checkStates[stop]!];
-  const picture = mainPanelOf(view, view.panels(moment, checkState.observed, branch.moments))!;
+  const picture = mainPanelOf(view, panelsOf(branch, stop, 'en'))!;
   const inquiry = story.questioner === undefined ? null : new Inquiry(story.questioner, branch, stop);
   return {
     outlook: predictionsIn(story.voice, moment.world, checkState),

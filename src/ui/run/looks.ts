@@ -7,7 +7,7 @@ import type { NodeId } from '#model/protocol.ts';
 import type { MessageView, NodeView, View } from '#model/view.ts';
 import type { NodeRecord, Packet } from '#model/world.ts';
 import { epochColour } from '#ui/shared/theme/epochs.ts';
-import { valueInPageNotation } from './notation.ts';
+import { labelInPageNotation } from './notation.ts';
 
 interface Known {
   readonly nodes: WeakMap<NodeRecord, NodeView>;
@@ -23,12 +23,15 @@ export function lookOfNode(view: View, record: NodeRecord, id: NodeId): NodeView
 
 export function lookOfMessage(view: View, packet: Packet): MessageView {
   const { messages } = knownTo(view);
-  const look = messages.get(packet) ?? withPageLabel(view.message(packet.message));
+  const look = messages.get(packet) ?? withPageLabel(view.message(packet.message), packet);
   messages.set(packet, look);
   return look;
 }
 
-const withPageLabel = (look: MessageView): MessageView => ({ ...look, label: valueInPageNotation(look.label) });
+const withPageLabel = (look: MessageView, { message }: Packet): MessageView => ({
+  ...look,
+  label: labelInPageNotation(look.label, message),
+});
 
 /** The colour of a node or message. It is grey if the subject's picture uses the same colours for its servers. */
 export function markColour(view: View, epoch: number | null): string {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { inPageNotation, valueInPageNotation } from './notation.ts';
+import { inPageNotation, labelInPageNotation, valueInPageNotation } from './notation.ts';
 
 test.each([
-  ['4: x←1', '4: x = 1'],
+  ['c1 reads a←b.', 'c1 reads a←b.'],
   ['1.1 x ← 1 · 1.2 y ← 2', '1.1 x = 1 · 1.2 y = 2'],
   ['4: ∅', '4: no-op'],
   ['n1 put it in “put x 1”.', 'n1 put it in “x = 1”.'],
@@ -17,6 +17,11 @@ test('every put in a field is shown as an assignment', () => {
 });
 
 test.each(['a←b', 'put', 're-put'])('the typed value %s is unchanged in a field', (value) => {
-  for (const write of [`x←${value}`, `x = ${value}`, `put x ${value}`])
+  for (const write of [`x ← ${value}`, `x = ${value}`, `put x ${value}`])
     expect(valueInPageNotation(`${write} · 1.2 y ← 2`)).toBe(`x = ${value} · 1.2 y = 2`);
+});
+
+test('a label’s arrow becomes an equals sign, unless the user typed one', () => {
+  expect(labelInPageNotation('4: x←1', { key: 'x', value: '1' })).toBe('4: x = 1');
+  expect(labelInPageNotation('4: a←b←1', { key: 'a←b', value: '1' })).toBe('4: a←b←1');
 });

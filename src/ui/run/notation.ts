@@ -4,8 +4,8 @@
  */
 import { withAssignments } from '#model/strings/en-phrases.ts';
 
-/** An arrow or a `put` that is part of an assigned value was typed by the user, and does not match. */
-const ARROW = /(?<=[\p{L}\d]) ?(?=←)(?<!(?:[=←] ?|\bput \S+ )[^\s,;]+)← ?(?=\S)/gu;
+/** An arrow or a `put` that is part of a key or a value was typed by the user, and does not match. */
+const ARROW = /(?<=[\p{L}\d]) ← (?=[^\s=])(?<!\b(?:put|append|cas) \S+ ← )/gu;
 const PUT = /\bput (?<!= ?[^\s,;]*put )([^\s,;=]+) ([^\s,;]+)/g;
 
 export function inPageNotation(text: string): string {
@@ -17,4 +17,10 @@ export function inPageNotation(text: string): string {
 /** The same for a field or a label. It is not a sentence, so `put` is not an ordinary verb. */
 export function valueInPageNotation(text: string): string {
   return inPageNotation(text).replaceAll(PUT, '$1 = $2');
+}
+
+/** A message's label writes `x←1`. If the message itself has an arrow, the user typed it, and the label keeps all of them. */
+export function labelInPageNotation(label: string, message: unknown): string {
+  const hasOwnArrows = label.includes('←') && !JSON.stringify(message).includes('←');
+  return valueInPageNotation(hasOwnArrows ? label.replaceAll(/(?<=\S)←(?=\S)/g, ' = ') : label);
 }

@@ -12,13 +12,13 @@ const loading = new WeakMap<ProtocolPlugin, Promise<Localized<StageView>>>();
 
 /** Suspends while the view is loading. */
 export function useStageView(): StageView {
-  const { plugin, language } = useLabState(({ plugin, language }) => ({ plugin, language }));
+  const { plugin, branch, language } = useLabState(({ plugin, branch, language }) => ({ plugin, branch, language }));
   const views =
     loading.get(plugin) ??
     awaited(plugin.stageView?.() ?? Promise.resolve(defaultStageView(plugin)), () => loading.delete(plugin));
   loading.set(plugin, views);
   const view = use(views)[language];
-  return useMemo(() => readableStage(plugin, view), [plugin, view]);
+  return useMemo(() => readableStage(branch, view), [branch, view]);
 }
 
 const DEFAULT_FIELDS = 2;

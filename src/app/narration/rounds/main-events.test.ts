@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Round } from '#model/story.ts';
-import { showValues } from '#model/workload-values.ts';
 import { plugins } from '#protocols/index.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { tellScenario } from '#testing/story.ts';
@@ -25,12 +24,10 @@ function tells(voice: Voice, round: Round, goal: string): boolean {
     .filter((beat) => (kind === 'note' ? beat.note === name : isReply(beat) && beat.params['op'] === name))
     .some(({ key }) =>
       round.text.includes(
-        showValues(
-          speak(
-            voice,
-            beats.filter((beat) => beat.key === key),
-          ).text,
-        ),
+        speak(
+          voice,
+          beats.filter((beat) => beat.key === key),
+        ).text,
       ),
     );
 }

@@ -1,5 +1,4 @@
 /** What the line under a round's sentence says: only what has changed since the round began. */
-import { readable } from '#app/plugins/notation.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
 import { resultsAt } from '#app/narration/verdicts/outcome-at.ts';
@@ -37,5 +36,5 @@ export function outlookSince(voice: Voice, { moments, checkStates }: Branch, sin
   const sentencesAt = (event: number) =>
     predictionsIn(voice, moments[event]!.world, checkStates[event]!).map(({ text }) => text);
   const known = sentencesAt(since);
-  return readable(voice.plugin, joinSentences(sentencesAt(seq).filter((text) => !known.includes(text))));
+  return joinSentences(sentencesAt(seq).filter((text) => !known.includes(text)));
 }

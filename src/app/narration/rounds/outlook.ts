@@ -1,5 +1,4 @@
 /** The outlook of a run: the protocol's predictions, as long as its assumptions hold, and what applies to every subject. */
-import { readable } from '#app/plugins/notation.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { CheckState } from '#checks/properties.ts';
 import { clientsIn } from '#model/clients.ts';
@@ -30,5 +29,5 @@ export function predictionsIn(voice: Voice, world: World, checkState: CheckState
 
 /** What is still possible in this world, or '' if nothing can be said. */
 export function outlookIn(voice: Voice, world: World, checkState: CheckState): string {
-  return joinSentences(predictionsIn(voice, world, checkState).map(({ text }) => readable(voice.plugin, text)));
+  return joinSentences(predictionsIn(voice, world, checkState).map(({ text }) => text));
 }

@@ -78,6 +78,16 @@ export class Reading {
     this.checkpoints = [copyOf(this.position)];
   }
 
+  /** Returns an independent reading that need not read the same events again. */
+  copy(): Reading {
+    return Object.assign(new Reading(this.voice, this.moments[0]!), {
+      moments: [...this.moments],
+      rounds: [...this.rounds],
+      checkpoints: [...this.checkpoints],
+      position: copyOf(this.position),
+    });
+  }
+
   /**
    * The first round that ends after event `seq`, which may lie beyond the end of the branch. One whose first beat comes
    * after event `limit`, or after the time `until`, is not searched for.

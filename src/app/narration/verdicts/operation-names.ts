@@ -1,10 +1,9 @@
 /** Puts a checker's sentence into the words of the rounds. Verdicts in JSON and in exports keep the ids of operations. */
-import { isBuiltIn } from '#app/plugins/notation.ts';
+import { wasTyped, type RunInput } from '#app/plugins/notation.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
 import type { Language } from '#model/language.ts';
 import type { OpId } from '#model/protocol.ts';
-import { showValuesAmongIds } from '#model/workload-values.ts';
 import { operationStrings } from './strings/en-operations.ts';
 
 /** Replaces ids such as `c2.1` with “c2’s read of x”. Only operations that began by event `seq` are known. */
@@ -18,16 +17,17 @@ export function nameOperations(text: string, branch: Branch, seq: number, langua
 /** The same for any record of a run. An operation whose command is not recorded is named by its number. */
 export function nameRecordedOperations(
   text: string,
-  { plugin, scenario }: Pick<Branch, 'plugin' | 'scenario'>,
+  run: RunInput,
   language: Language,
   commandOf: (op: OpId) => string | undefined,
 ): string {
+  const { plugin, scenario } = run;
   // The logs of attached programs are searched by these ids, and their clients repeat the same commands.
   if (plugin.protocol.attached !== undefined) return text;
-  const named = operationStrings[language].named(isBuiltIn(plugin) ? showValuesAmongIds(text) : text, (id) => {
+  return operationStrings[language].named(text, (id) => {
+    if (wasTyped(run, id)) return null;
     const [client, command] = [id.split('.')[0]!, commandOf(id) ?? null];
     const isGenerator = plugin.measurable !== undefined && scenario.clients.includes(client);
     return command !== null || isGenerator ? { client, command } : null;
   });
-  return isBuiltIn(plugin) ? showValuesAmongIds(named) : named;
 }

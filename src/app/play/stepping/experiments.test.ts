@@ -1,9 +1,14 @@
 /** @module-tag slow */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Lab } from '#app/lab.ts';
+import { lessonNamed } from '#app/learn/course/course.ts';
+import { openExercise } from '#app/learn/open/exercise.ts';
+import { openLesson } from '#app/learn/open/lesson.ts';
 import { momentOf } from '#app/state.ts';
 import type { Concluded } from '#app/narration/rounds/conclusion/conclude.ts';
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
+import { parsePlan } from '#model/text.ts';
+import { plugins } from '#protocols/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
@@ -12,7 +17,7 @@ import zab from '#protocols/zab/index.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { controllerOf } from './controller.ts';
-import { experimentsAfter, startExperiment } from './experiments.ts';
+import { experimentsAfter, findOpenQuestion, offersRule, startExperiment } from './experiments.ts';
 import { nextStory } from './next-story.ts';
 import { nextRound, previousRound } from './step-round.ts';
 
@@ -68,4 +73,37 @@ test('the last press settles the picture, a further one does nothing, and Back s
 test('the next story follows in order, and then the next subject', () => {
   expect(nextStory(raft, 'election-and-write')).toEqual({ subject: 'raft', scenarioId: 'new-leader' });
   expect(nextStory(raft, 'figure-8-panels')).toEqual({ subject: 'paxos' });
+});
+
+test('a long run keeps its open question, and only a reopened one is searched for it', async () => {
+  const { scenario } = presetOf(raft, 'election-and-write');
+  const lab = await idleLab(raft, { ...scenario, plan: [...scenario.plan, ...parsePlan('40s request c1 put x 2')] });
+  const concluded = await finish(lab);
+  expect(concluded.conclusion.event).toBeGreaterThan(1_200);
+  const { branch } = lab.store.getState();
+  const conclusions = await conclusionsOf(await readingOf(branch, 'en'));
+  const passes = vi.spyOn(conclusions, 'at');
+  const experiment = experimentsAfter(branch, concluded, 'en')[0]!;
+  await startExperiment(lab, experiment);
+  expect(await findOpenQuestion(controllerOf(lab), conclusions)).toBe(experiment.question);
+  const trace = lab.trace();
+  await lab.choose({ type: 'crash', node: 'n1' });
+  expect(await findOpenQuestion(controllerOf(lab), conclusions)).toBeUndefined();
+  expect(passes).not.toHaveBeenCalled();
+
+  await lab.openShared(raft, { trace, position: trace.length, checksum: null }, null);
+  const reopened = await conclusionsOf(await readingOf(lab.store.getState().branch, 'en'));
+  expect(await findOpenQuestion(controllerOf(lab), reopened)).toBe(experiment.question);
+});
+
+test('“Without this rule” is offered in free play, but not in a lesson, after it or in an exercise', async () => {
+  const lab = await idleLab(raft, presetOf(raft, 'election-and-write').scenario);
+  const controller = controllerOf(lab);
+  expect(offersRule(controller)).toBe(true);
+  await openLesson(lab, plugins, lessonNamed('no-vote')!);
+  expect(offersRule(controller)).toBe(false);
+  controller.guide!.store.setState({ phase: 'ended' });
+  expect(offersRule(controller)).toBe(false);
+  await openExercise(lab, plugins, '#challenge=first-leader');
+  expect([controller.activity.kind, offersRule(controller)]).toEqual(['exercise', false]);
 });

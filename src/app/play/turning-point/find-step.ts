@@ -16,7 +16,7 @@ import type { Scripted } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { replayWith, type Pause } from './replay.ts';
 
-const MOST_EVENTS = 1_200;
+export const MOST_EVENTS = 1_200;
 /** The replay runs on for this long, so that a step which merely comes later does not count as new. */
 const EXTRA_TIME_MS = 300;
 const NOT_SURVIVED: ReadonlySet<Rank> = new Set(['harm', 'loss', 'blocked']);
@@ -57,12 +57,12 @@ export async function findTurningPoint(
   const { seq, node, note, params, beats } = step;
   const text =
     beats.length > 0
-      ? quote(voice, beats)
+      ? quote(voice, run, beats)
       : nameOperations(titleSentence(voice, note, [[node, params]]), run, seq, voice.language);
   return { round: indexOfRound(rounds, seq) + 1, event: seq, text };
 }
 
-const quote = (voice: Voice, beats: readonly Beat[]): string => readable(voice.plugin, speak(voice, beats).text);
+const quote = (voice: Voice, run: Branch, beats: readonly Beat[]): string => readable(run, speak(voice, beats).text);
 
 const indexOfRound = (rounds: readonly Round[], seq: number): number => rounds.findIndex(({ to }) => to >= seq);
 
@@ -84,7 +84,7 @@ function lateArrival(voice: Voice, run: Branch, rounds: readonly Round[]): Turni
   if (round === undefined) return null;
   const beat = beatsOfRounds.get(round)?.findLast((one) => one.seq === seq);
   if (beat === undefined && round.to !== seq) return null;
-  const text = beat === undefined ? round.text : quote(voice, [beat]);
+  const text = beat === undefined ? round.text : quote(voice, run, [beat]);
   return { round: index + 1, event: seq, text };
 }
 

@@ -1,4 +1,4 @@
-/** On the command line, users make their faults with a plan instead of with clicks. */
+/** Users can make their faults with a plan instead of with clicks. */
 import type { Branch } from '#app/run/branch.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import { printPlan } from '#model/text.ts';

@@ -4,7 +4,6 @@ import { joinClauses, withRemark } from '#base/prose.ts';
 import type { CopyValue, ShownCopy } from '#model/copies-panel.ts';
 import { colourOfValue } from '#model/stage-view.ts';
 import type { Panel, Statement } from '#model/panels.ts';
-import { showValues } from '#model/workload-values.ts';
 import type { Item } from '#protocols/shared/conflicts/node/items.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import { TYPE_OF } from '#protocols/multi-primary/node/commands.ts';
@@ -62,7 +61,7 @@ export function copiesPanel(world: ClusterWorld, observed: Observed, strings: St
   };
 }
 
-const shown = (text: string): CopyValue => ({ text: showValues(text), colour: colourOfValue(text) });
+const shown = (text: string): CopyValue => ({ text, colour: colourOfValue(text) });
 
 function describeCopy(copy: Copy | undefined, strings: Strings): Omit<ShownCopy, 'lag'> {
   const orPlaceholder = (values: readonly CopyValue[], text: string) =>

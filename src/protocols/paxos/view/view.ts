@@ -5,7 +5,6 @@
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Field } from '#model/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
-import { rewriteNotation, showValues } from '#model/workload-values.ts';
 import { ballotLabel, ballotText, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { diskOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { messageViews } from '#protocols/shared/kit/view/message-view.ts';
@@ -36,7 +35,7 @@ export function paxosView(strings: PaxosStrings): View<State, Message, Durable, 
         up: (state) => upView(state, view),
       }),
     message: (message) => messageView(message, strings),
-    panels: (moment, observed) => rewriteNotation(paxosPanels(moment, observed, view), showValues),
+    panels: (moment, observed) => paxosPanels(moment, observed, view).map((panel) => ({ ...panel, hasNoIds: true })),
   });
 }
 

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { showValues } from '#model/workload-values.ts';
 import recovery from '#protocols/recovery/index.ts';
 import type { ServerState } from '#protocols/recovery/node/state.ts';
 import { disturbedScenarios } from '#testing/fault-schedules.ts';
@@ -14,7 +13,7 @@ const CLAIMS: readonly Claim<ServerState>[] = [
   [
     `${NODE} commits (\\w+) = (\\S+) as transaction (\\d+)`,
     ({ during }, node, key, value, xid) =>
-      during(node, ({ db }) => db.last.xid === +xid && showValues(db.rows[key] ?? '') === value),
+      during(node, ({ db }) => db.last.xid === +xid && db.rows[key] ?? '' === value),
   ],
   [
     `${NODE}, the replica, applies transaction (\\d+) and deletes`,

@@ -1,7 +1,7 @@
 /** The Redis lock's additions to the lock view: the keys on the master and replicas, and the replication messages. */
 import type { Panel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { showLockValue } from '#model/workload-values.ts';
+import { showLockValue } from '#protocols/shared/redis/strings/lock-value.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';
 import { titled } from '#protocols/shared/kit/view/view.ts';
 import { serverOf, type LockRecord, type LockWorld } from '#protocols/shared/locks/verify/records.ts';

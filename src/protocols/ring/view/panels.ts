@@ -3,7 +3,6 @@ import { getOwn } from '#base/own.ts';
 import { joinClauses } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Panel, Statement, TableCell } from '#model/panels.ts';
-import { rewriteNotation, showValues } from '#model/workload-values.ts';
 import type { Moment } from '#model/world.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import type { RingObserved } from '#protocols/ring/verify/observer.ts';
@@ -43,11 +42,9 @@ export function panelsOf(
     {
       type: 'table',
       ...titles('copies', 'copies'),
+      hasNoIds: true,
       columns: [key, agreement, ...(contents?.observed.servers ?? [])],
-      rows:
-        contents === null
-          ? []
-          : contents.keys.map((name) => rewriteNotation(copiesOf(contents, name, view.copies), showValues)),
+      rows: contents === null ? [] : contents.keys.map((name) => copiesOf(contents, name, view.copies)),
     },
     { type: 'statements', ...titles('requests', 'requests'), statements: requestLines(moment, observed, view) },
     { type: 'statements', ...titles('staleness', 'requests'), statements: stalenessLines(observed, view) },

@@ -7,22 +7,20 @@ import { useReading } from '#ui/run/use-round.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
 import styles from './narration.module.css';
 
-/** Recognising an experiment takes a pass over the run, which would make a long one stutter at every click. */
-const MOST_EVENTS = 1_200;
-
 export function OpenQuestion() {
   const controller = useController();
   const reading = useReading();
   const action = useLabState(({ branch, cursor }) => branch.script.findLast(([at]) => at < cursor));
   const [open, setOpen] = useState<{ readonly action: Scripted; readonly question: string | undefined }>();
   useEffect(() => {
-    if (action === undefined || action[0] > MOST_EVENTS || reading?.voice.roundTable?.concluder === undefined) return;
+    if (action === undefined || reading?.voice.roundTable?.concluder === undefined) return;
     let isCurrent = true;
     void Promise.all([import('./Conclusion.tsx'), conclusionsOf(reading)]).then(
-      ([{ findOpenQuestion }, conclusions]) => {
+      async ([{ findOpenQuestion }, conclusions]) => {
         const { script } = controller.lab.store.getState().branch;
-        if (isCurrent && script.includes(action))
-          setOpen({ action, question: findOpenQuestion(controller, conclusions) });
+        if (!isCurrent || !script.includes(action)) return;
+        const question = await findOpenQuestion(controller, conclusions);
+        if (isCurrent) setOpen({ action, question });
       },
       // The conclusion needs the same code, and reports a failed download.
       () => {},

@@ -2,7 +2,7 @@
 import { marksToExplain } from '#app/play/ask/fate.ts';
 import type { Inquiry } from '#app/play/ask/inquiry.ts';
 import { hasQuestions, loadInquire } from '#app/play/ask/load-inquiry.ts';
-import { viewOf } from '#app/plugins/plugin-view.ts';
+import { panelsOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
 import { logsAmong, type LogEntry, type LogRows } from '#ui/run/panels/logs/log-table.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
@@ -20,7 +20,7 @@ const FONT_SIZE_PX = 13;
 
 /** Returns null if the subject has no logs that fit in one table. */
 export function logsOf({ plugin, branch, cursor, language }: LabState, inquiry: Inquiry | null = null): LogRows | null {
-  const panels = viewOf(plugin, language).panels(branch.moments[cursor]!, branch.checkStates[cursor]!.observed);
+  const panels = panelsOf(branch, cursor, language, { usesHistory: false });
   return logsAmong(panels, plugin.strings[language], inquiry);
 }
 

@@ -64,14 +64,18 @@ export interface Conclusions {
   at(branch: Branch, seq: number, ending: Ending, asked?: AskedQuestion): Concluded;
 }
 
-/** Rejects if the subject's code cannot be fetched. */
-export async function loadConclusions(voice: Voice): Promise<Conclusions> {
+/** Rejects if the subject's code cannot be fetched. A `reading` of the run saves `wasOver` from reading it again. */
+export async function loadConclusions(voice: Voice, reading?: Reading): Promise<Conclusions> {
   const concluder: Concluder = (await voice.roundTable?.concluder?.()) ?? { summarise: () => ({ statements: [] }) };
   const settles = concluder.progressOf !== undefined;
   return {
     settles,
     wasOver: (branch, seq) =>
-      new Reading(voice, branch.moments[0]!).after(cutAfter(branch, seq), seq, seq + EVENTS_AHEAD) === null,
+      (reading?.copy() ?? new Reading(voice, branch.moments[0]!)).after(
+        cutAfter(branch, seq),
+        seq,
+        seq + EVENTS_AHEAD,
+      ) === null,
     settle: (branch, seq) => (settles ? settledEvent(concluder, branch, seq) : seq),
     at: (branch, seq, ending, asked) => conclude(voice, concluder, branch, seq, { ...ending, asked }),
   };
@@ -134,7 +138,7 @@ function conclude(
     failed: end.failures.map(({ name }) => name),
   };
   return {
-    conclusion: readable(voice.plugin, conclusion),
+    conclusion: readable(branch, conclusion),
     repairQuestion: summary.repairQuestion,
     suggestions: suggestions.filter((one) => account === undefined || isWorthTrying(one, accounts)),
   };

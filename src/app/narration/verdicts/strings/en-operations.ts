@@ -2,7 +2,7 @@
 import { defineStrings } from '#model/language.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { commandText, requestText, withAssignments } from '#model/strings/en-phrases.ts';
-import { WORD_END, WORD_START } from '#model/workload-values.ts';
+import { ID, ID_START, WORD_END } from '#model/operation-ids.ts';
 
 export interface NamedOperation {
   readonly client: NodeId;
@@ -16,9 +16,9 @@ export interface NamedOperation {
  */
 const MENTION = new RegExp(
   [
-    String.raw`“[^”]+”(?: \((?<aside>[a-z]+\d+\.\d+)\))?|`,
+    String.raw`“[^”]+”(?: \((?<aside>${ID})\))?|`,
     String.raw`\b(?<lead>the client sent |version |(?:[Tt]he )?(?:[Rr]equest|[Oo]peration|[Rr]ead|[Ww]rite) )?`,
-    String.raw`(?<!= )${WORD_START}(?<id>[a-z]+\d+\.\d+)(?:/\w+(?:\.\d+)?)?${WORD_END}(?: of (?<key>[\w-]+))?(?: \((?:“[^”]*”|(?:put|add|remove|increment|decrement) [^)]*)\))?`,
+    String.raw`${ID_START}(?<id>${ID})(?:/\w+(?:\.\d+)?)?${WORD_END}(?: of (?<key>[\w-]+))?(?: \((?:“[^”]*”|(?:put|add|remove|increment|decrement) [^)]*)\))?`,
   ].join(''),
   'g',
 );

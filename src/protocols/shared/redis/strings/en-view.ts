@@ -1,6 +1,6 @@
 /** English labels for keys and commands. */
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { showLockValue } from '#model/workload-values.ts';
+import { showLockValue } from './lock-value.ts';
 
 /** Every translation must have the same shape as the English strings. */
 export type RedisViewStrings = typeof redisViewEnglish;

@@ -1,7 +1,7 @@
 /** English strings shared by both Redis-based locks: notes, settings and timers. */
 import { plural } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
-import { showLockValue } from '#model/workload-values.ts';
+import { showLockValue } from './lock-value.ts';
 import { list } from '#protocols/shared/kit/strings/en-phrases.ts';
 import { noteTexts, titledTexts } from '#protocols/shared/kit/strings/texts.ts';
 import type { Failure, KeyNotes, LibraryNotes } from '#protocols/shared/redis/node/notes.ts';

@@ -1,7 +1,7 @@
 /** Draws a sheet's pictures: the run at the question, the run at the answer, and the QR code. */
 import { beginning } from '#app/run/beginning.ts';
 import type { Branch } from '#app/run/branch.ts';
-import { viewOf } from '#app/plugins/plugin-view.ts';
+import { panelsOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
 import type { Plan } from '#placement/lab/plan.ts';
 import { logsAmong } from '#ui/run/panels/logs/log-table.ts';
@@ -40,7 +40,7 @@ async function drawPlan(plan: Plan, { language }: LabState): Promise<Pick<DrawnS
 }
 
 async function drawRun(branch: Branch, parts: 'stage' | 'both', screen: LabState): Promise<readonly Block[]> {
-  const { plugin, scenario, moments, checkStates } = branch;
+  const { plugin, scenario, moments } = branch;
   const strings = worksheetStrings[screen.language];
   const protocolStrings = plugin.strings[screen.language];
   const moment = moments.at(-1)!;
@@ -56,10 +56,7 @@ async function drawRun(branch: Branch, parts: 'stage' | 'both', screen: LabState
     caption: '',
     link: null,
   });
-  const logs = logsAmong(
-    viewOf(plugin, screen.language).panels(moment, checkStates[cursor]!.observed),
-    protocolStrings,
-  );
+  const logs = logsAmong(panelsOf(branch, cursor, screen.language, { usesHistory: false }), protocolStrings);
   const blocks: Block[] = [{ type: 'picture', text: strings.pictures[parts], picture }];
   if (logs?.rows.some(({ entries }) => entries.some(Boolean)))
     blocks.push({ type: 'logs', text: strings.logs(logs.title, logs.epochWord), logs });

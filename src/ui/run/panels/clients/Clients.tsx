@@ -8,7 +8,6 @@ import type { PropertyState } from '#model/property.ts';
 import { lostAt } from '#app/narration/verdicts/verdict.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
-import { showValues } from '#model/workload-values.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -165,7 +164,7 @@ const OperationRow = memo(function OperationRow({
       <Glyph state={alarm === null ? state : 'wrong'} />
       <code className={styles.command}>
         {commandLabel(commands.print(operation.command))}
-        {result !== '' && ` → ${showValues(result)}`}
+        {result !== '' && ` → ${result}`}
       </code>
       {alarm !== null && <span className={styles.wrong}>{strings.verdict[alarm]}</span>}
       <span className={styles.outcome}>

@@ -1,7 +1,6 @@
 /** Describes what the first wrong operation returned, and what it should have returned. */
 import type { WrongOperation } from '#app/narration/verdicts/verdict.ts';
 import { resultText } from '#model/result.ts';
-import { showValues } from '#model/workload-values.ts';
 import type { VerdictStrings } from '#ui/run/panels/strings/drawers.ts';
 
 export function wrongText(
@@ -10,5 +9,5 @@ export function wrongText(
 ): string {
   return refused
     ? strings.refused(client, command)
-    : showValues(strings.returned(client, command, resultText(result), instead.map(resultText)));
+    : strings.returned(client, command, resultText(result), instead.map(resultText));
 }

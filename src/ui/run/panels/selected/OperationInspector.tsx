@@ -2,7 +2,6 @@
 import { withLabel } from '#base/prose.ts';
 import type { OpId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
-import { showValues } from '#model/workload-values.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { verdictAt } from '#app/narration/verdicts/verdict.ts';
 import { OperationEvents } from '#ui/run/panels/clients/OperationEvents.tsx';
@@ -54,7 +53,7 @@ export function OperationInspector({ op, short = false }: { readonly op: OpId; r
           <Pair name={selected.result}>
             <code>
               {typeof returned.result === 'object'
-                ? showValues(resultText(returned.result)) || '–'
+                ? resultText(returned.result) || '–'
                 : JSON.stringify(returned.result)}
             </code>
           </Pair>

@@ -8,7 +8,6 @@ import { timerText, type ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
 import type { View, Why } from '#model/view.ts';
-import { showValues } from '#model/workload-values.ts';
 import { wasPlanned, type Packet } from '#model/world.ts';
 import { operationOf } from '#ui/run/panels/clients/operations.ts';
 import { changedFields } from '#ui/run/panels/selected/changed.ts';
@@ -152,7 +151,7 @@ function resultsOf({ moment, history }: Now, { plugin, strings }: Speech): reado
     const operation = effect.type === 'reply' ? operationOf(history, effect.op) : null;
     if (effect.type !== 'reply' || operation === null) return [];
     const command = commandLabel(plugin.commands.print(operation.command));
-    return strings.returned(operation.client, command, effect.outcome, showValues(resultText(effect.result)));
+    return strings.returned(operation.client, command, effect.outcome, resultText(effect.result));
   });
 }
 

@@ -1,5 +1,6 @@
 /** The run on screen as a whole system, for plugins whose view has `system`. */
 import { useMemo } from 'react';
+import { readable } from '#app/plugins/notation.ts';
 import { latestAt } from '#app/run/branch.ts';
 import type { SystemView } from '#model/system-view.ts';
 import { useNow } from '#ui/run/now.ts';
@@ -19,5 +20,5 @@ export function useSystem(): SystemView {
   const view = useView();
   const { branch, world } = useNow();
   const earlier = branch.moments[Math.max(0, latestAt(branch, world.now - RATE_WINDOW_MS))]!;
-  return view.system!(branch.scenario, world, earlier.world);
+  return readable(branch, view.system!(branch.scenario, world, earlier.world));
 }

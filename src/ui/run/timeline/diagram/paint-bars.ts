@@ -7,7 +7,6 @@ import { resultStateAt, wrongResultState } from '#app/narration/verdicts/client-
 import { lostAt } from '#app/narration/verdicts/verdict.ts';
 import type { PropertyState } from '#model/property.ts';
 import { resultText } from '#model/result.ts';
-import { showValues } from '#model/workload-values.ts';
 import { fading, hatch } from '#ui/shared/drawing/strokes.ts';
 import type { TimelineStrings } from '#ui/run/timeline/strings/en.ts';
 import { laneAt } from '#ui/shared/drawing/layout.ts';
@@ -32,10 +31,7 @@ export function textOf(strings: TimelineStrings, { command: typed, returned }: B
   if (outcome !== 'ok') return strings.operation(command, strings.outcomes[outcome]);
   if (result === null)
     return strings.operation(command, /^get\b/.test(command) ? strings.nothing : strings.outcomes.ok);
-  return strings.operation(
-    command,
-    showValues(typeof result === 'string' ? result : resultText(result) || strings.outcomes.ok),
-  );
+  return strings.operation(command, typeof result === 'string' ? result : resultText(result) || strings.outcomes.ok);
 }
 
 /** The length over which an open-ended bar fades out, in px. */

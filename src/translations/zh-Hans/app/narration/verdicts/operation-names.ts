@@ -1,11 +1,10 @@
 import type { operationStrings } from '#app/narration/verdicts/strings/en-operations.ts';
 import { withAssignments } from '#model/strings/en-phrases.ts';
 import { translate } from '#model/translation.ts';
-import { WORD_END, WORD_START } from '#model/workload-values.ts';
+import { ID, ID_START, WORD_END } from '#model/operation-ids.ts';
 import { commandText, keyReadBy, requestText } from '#translations/zh-Hans/zh-phrases.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
 
-const ID = String.raw`[a-z]+\d+\.\d+`;
 const NOUN = '(?:[读写]?(?:请求|操作)|读取|写入|删除|事务)';
 
 /**
@@ -16,7 +15,7 @@ const MENTION = new RegExp(
   [
     `(?:${NOUN})?“[^”]+”（(?<aside>${ID})）|“[^”]+”|`,
     String.raw`(?:(?<sender>客户端发[送出])${NOUN}? |(?<owner>(?:对 )?\b(?<key>[\w-]+) 的)?(?<noun>版本|${NOUN}) )?`,
-    String.raw`(?<!= )${WORD_START}(?<id>${ID})(?:/\w+(?:\.\d+)?)?${WORD_END}(?<object> 对 (?<objectKey>[\w-]+) 的${NOUN})?(?:（(?:“[^”]*”|(?:put|add|remove|increment|decrement) [^）]*)）)?`,
+    String.raw`${ID_START}(?<id>${ID})(?:/\w+(?:\.\d+)?)?${WORD_END}(?<object> 对 (?<objectKey>[\w-]+) 的${NOUN})?(?:（(?:“[^”]*”|(?:put|add|remove|increment|decrement) [^）]*)）)?`,
   ].join(''),
   'g',
 );

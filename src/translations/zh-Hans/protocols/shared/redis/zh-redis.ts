@@ -1,6 +1,6 @@
 /** The notes, settings and timers of both Redis-based locks. */
 import type { NodeId } from '#model/protocol.ts';
-import { showLockValue } from '#model/workload-values.ts';
+import { showLockValue } from '#protocols/shared/redis/strings/lock-value.ts';
 import type { Failure, KeyNotes, LibraryNotes } from '#protocols/shared/redis/node/notes.ts';
 import { noteTexts, titledTexts } from '#translations/texts.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';

@@ -1,5 +1,5 @@
 import type { Translated } from '#model/translation.ts';
-import { showLockValue } from '#model/workload-values.ts';
+import { showLockValue } from '#protocols/shared/redis/strings/lock-value.ts';
 import type { RedisViewStrings } from '#protocols/shared/redis/strings/en-view.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
 
