@@ -1,5 +1,4 @@
 /** Names the ids of operations in what a plugin draws and says. Keys and values are always shown as they are stored. */
-import type { Branch } from '#app/run/branch.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { getOwn } from '#base/own.ts';
 import type { Choice } from '#model/choice.ts';
@@ -19,7 +18,9 @@ const LIKE_AN_ID = new RegExp(WORD_START + ID + WORD_END, 'g');
 /** The fields that hold values, identify something or are sent as commands. */
 const DATA_FIELDS = new Set(['value', 'copies', 'id', 'subject', 'op', 'command', 'choices']);
 
-export type RunInput = Pick<Branch, 'plugin'> & Pick<Trace, 'scenario' | 'script'>;
+export interface RunInput extends Pick<Trace, 'scenario' | 'script'> {
+  readonly plugin: ProtocolPlugin;
+}
 
 /** The texts of users' own protocols and programs are shown as they were written. */
 export function isBuiltIn({ protocol }: ProtocolPlugin): boolean {

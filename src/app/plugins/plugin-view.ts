@@ -2,16 +2,15 @@
  * Wraps a plugin's view for use by the rest of the lab. Messages that the kernel sends are described here, so that a
  * plugin is never asked about a message that is not its own.
  */
-import type { Branch } from '#app/run/branch.ts';
 import type { CheckState } from '#checks/properties.ts';
 import type { Panel } from '#model/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Cluster, MessageView, View } from '#model/view.ts';
-import { RESET } from '#model/world.ts';
+import { RESET, type Moment } from '#model/world.ts';
 import { appStrings } from '#app/strings/en.ts';
-import { readablePanel } from './notation.ts';
+import { readablePanel, type RunInput } from './notation.ts';
 
 const known = new WeakMap<ProtocolPlugin, Map<Language, View>>();
 
@@ -44,7 +43,7 @@ function answering(plugin: ProtocolPlugin, language: Language): View {
 
 /** The panels at event `seq`, as they are shown. Some views search the run's history, for example for lost entries. */
 export function panelsOf(
-  branch: Branch,
+  branch: RunInput & CheckedRun & { readonly moments: readonly Moment[] },
   seq: number,
   language: Language,
   { usesHistory = true } = {},

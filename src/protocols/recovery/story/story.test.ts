@@ -13,7 +13,7 @@ const CLAIMS: readonly Claim<ServerState>[] = [
   [
     `${NODE} commits (\\w+) = (\\S+) as transaction (\\d+)`,
     ({ during }, node, key, value, xid) =>
-      during(node, ({ db }) => db.last.xid === +xid && db.rows[key] ?? '' === value),
+      during(node, ({ db }) => db.last.xid === +xid && (db.rows[key] ?? '') === value),
   ],
   [
     `${NODE}, the replica, applies transaction (\\d+) and deletes`,
