@@ -172,7 +172,7 @@ test('with a rule off, the search finds the shortest run that violates a propert
   await switchOff(lab, 'Only up-to-date candidates');
   await start(lab);
   await status(lab, 'Violation found');
-  await expect(headline(lab)).toHaveText(/^Committed entry 1 was lost, because n\d was elected without it\.$/);
+  await expect(headline(lab)).toHaveText(/^Committed data is no longer safe, because n\d was elected without it\.$/);
   const property = properties['LeaderCompleteness']!.title;
   await expect(page.getByText(`This violates “${property}”.`)).toBeVisible();
   await expect(page.getByText('Rule off: Only up-to-date candidates')).toBeVisible();

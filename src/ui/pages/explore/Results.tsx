@@ -115,7 +115,9 @@ function listActions({ job, plugin }: JobProps, strings: ExplorePageStrings, vie
       show(target);
       compute();
     };
-    return view === target ? { label: strings.back, icon: ArrowLeft, run: () => show('search') } : { label, icon, run };
+    return view === target
+      ? { label: strings.back, short: strings.result, icon: ArrowLeft, run: () => show('search') }
+      : { label, icon, run };
   };
   // Without a goal, every run would count as a failure.
   const hasGoal = plugin.properties.some(({ kind }) => kind === 'sometimes');

@@ -1,5 +1,5 @@
 /** What a search checks, beside what it leaves out. */
-import { Check, Circle, CircleDashed, History, Minus, TimerOff, TriangleAlert, type LucideIcon } from 'lucide-react';
+import { Check, CircleDashed, History, Minus, Shield, TimerOff, TriangleAlert, type LucideIcon } from 'lucide-react';
 import { propertyTitle } from '#app/plugins/property-strings.ts';
 import { jobResults } from '#app/tool-pages/explore/job-results.ts';
 import { isActive } from '#app/tool-pages/explore/job.ts';
@@ -56,7 +56,7 @@ export function Scope({ job, plugin }: JobProps) {
               {group === 'holds' ? (
                 <Check size={16} className={tool.good} />
               ) : (
-                <Circle size={16} className={tool.note} />
+                <Shield size={16} className={tool.note} />
               )}
               {title}
             </li>

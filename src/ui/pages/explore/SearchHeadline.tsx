@@ -1,5 +1,5 @@
 /** The headline of a search: its progress or limits, the violation that it found, or the result of the liveness check. */
-import { LogIn, Play } from 'lucide-react';
+import { LoaderCircle, LogIn, Play } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { useStore } from 'zustand';
 import type { Lab } from '#app/lab.ts';
@@ -12,6 +12,7 @@ import type { Language } from '#model/language.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { RulesOffLabel } from '#ui/run/panels/rules/RulesOff.tsx';
 import { Fact, Headline } from '#ui/shared/tool/Headline.tsx';
+import { usePhone } from '#ui/shared/tool/Panel.tsx';
 import tool from '#ui/shared/tool/tool.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './explore.module.css';
@@ -34,6 +35,7 @@ type Parts = ComponentProps<typeof Headline>;
 export function SearchHeadline(props: Props) {
   const { job, plugin, about } = props;
   const lab = useLab();
+  const isPhone = usePhone();
   const language = useLabState((state) => state.language);
   const hasChanged = useStore(exploration.store, isOutdated) && about !== 'plan';
   const { children, ...parts } =
@@ -43,9 +45,10 @@ export function SearchHeadline(props: Props) {
         ? tellSearch(props, language)
         : tellViolation(props, job.finding, language, lab);
   return (
-    <Headline {...parts} aside={<SearchedRules {...props} />}>
+    <Headline {...parts} aside={!isPhone && <SearchedRules {...props} />}>
       {hasChanged && <Fact tone="warn">{exploreStrings[language].changed(plugin.strings[language].name)}</Fact>}
       {children}
+      {isPhone && <SearchedRules {...props} />}
     </Headline>
   );
 }
@@ -67,16 +70,12 @@ function tellSearch({ job, plugin, about }: Props, language: Language): Parts {
   return {
     ...summary,
     why: paragraphs(explainSearch({ job, plugin }, language)),
-    children: (
-      <>
-        {facts.map(([text, tone], index) => (
-          <Fact key={index} tone={tone}>
-            {text}
-          </Fact>
-        ))}
-        {job.status === 'running' && <progress className={styles.progress} aria-label={summary.name} />}
-      </>
-    ),
+    children: facts.map(([text, tone], index) => (
+      <Fact key={index} tone={tone}>
+        {index === 0 && job.status === 'running' && <LoaderCircle size={16} className={styles.spinner} aria-hidden />}
+        {text}
+      </Fact>
+    )),
   };
 }
 

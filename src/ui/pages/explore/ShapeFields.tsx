@@ -2,6 +2,7 @@
  * The options for random tests: which faults occur and how often, fixed settings, and the plan that starts every run.
  */
 import { X } from 'lucide-react';
+import { useState } from 'react';
 import { exploration, type ExploreDraft, type FaultKind, type ShapeDraft } from '#app/tool-pages/explore/explore.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { SettingField } from '#ui/run/dialogs/scenario/ScenarioFields.tsx';
@@ -27,6 +28,8 @@ interface Props {
 /** Whatever the user has chosen is shown among the main settings too. */
 export function ShapeFields({ draft: { shape, seed, workers }, plugin, showsAll, errorId }: Props) {
   const { shape: strings, seed: seedLabel } = useStrings(exploreStrings);
+  const [hasHadPlan, setHadPlan] = useState(false);
+  if (shape.plan !== '' && !hasHadPlan) setHadPlan(true);
   const change = (part: Partial<ShapeDraft>): void => exploration.change({ shape: { ...shape, ...part } });
   return (
     <>
@@ -54,7 +57,7 @@ export function ShapeFields({ draft: { shape, seed, workers }, plugin, showsAll,
       {(showsAll || Object.keys(shape.settings).length > 0) && (
         <FixedSettings plugin={plugin} settings={shape.settings} change={(settings) => change({ settings })} />
       )}
-      {(showsAll || shape.plan !== '') && (
+      {(showsAll || hasHadPlan) && (
         <label className={`${page.field} ${styles.choices}`}>
           {strings.plan}
           <textarea
