@@ -62,6 +62,10 @@ function checklistTable(measurable: Measurable): string {
 const STORE_FIELDS = table(
   ['field', 'meaning'],
   [
+    [
+      '`headline`, `outages`',
+      'What happened in one sentence, and what was down. See [the headline](../store-checks.md#the-headline).',
+    ],
     ['`begun`', 'The requests that users started. It is exactly `ok` + `refused` + `unknown` + `open`.'],
     ['`refused`', 'Rejected without taking effect.'],
     [

@@ -3,9 +3,10 @@ import store from '#protocols/store/index.ts';
 import { replicaIn, type State } from '#protocols/store/node/state.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { REPLICATIONS } from '#protocols/store/node/settings.ts';
+import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
 import { disturbedScenarios } from '#testing/fault-schedules.ts';
 import { checkSentences, NODE, type Claim } from '#testing/sentence-claims.ts';
-import { scenarioTranscript, tell, tellScenario } from '#testing/story.ts';
+import { scenarioTranscript, tell } from '#testing/story.ts';
 
 test('the opening scenario reads as recorded', async () => {
   await expect(await scenarioTranscript(store, 'one-request')).toMatchFileSnapshot('testdata/one-request.txt');
@@ -20,8 +21,9 @@ test.each(REPLICATIONS)('with %s, a failover is told and the load is not', { tag
   expect(after.length).toBeLessThan(8);
 });
 
-test('a client whose load is being served is not said to be waiting', { tags: 'slow' }, async () => {
-  expect((await tellScenario(store, 'leader-crash')).ending.text).toBe('All 132 finished requests succeeded.');
+test('a shard without a majority leads, although every finished request succeeded', { tags: 'slow' }, async () => {
+  const { ending } = await tell(store, storeScenario({ rate: 10, loop: 'open' }, '1s crash s1a,s1b'), 4_000);
+  expect(ending.text).toBe('Shard s1 has been down for 3 s, because 1 of 3 copies is not a majority.');
 });
 
 const CLAIMS: readonly Claim<State>[] = [

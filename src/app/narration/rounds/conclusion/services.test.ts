@@ -99,7 +99,7 @@ test.each(UNDER_LOAD)('%s/%s counts the requests as their clients noted them', a
     effects.flatMap((one) => (one.type === 'note' && one.note === 'load-ends' ? [one.with['outcome']] : [])),
   );
   expect([
-    said.includes('Both requests') ? 2 : count(/(?:All|requests,) (\d+) /),
+    said.includes('Both requests') ? 2 : count(/(?:All|requests,) (\d+) (?:finished|requests|succeeded)/),
     count(/(\d+) \w+ rejected/),
     count(/(\d+) got an error/),
     count(/(\d+) got no response/),

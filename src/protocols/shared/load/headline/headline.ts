@@ -5,7 +5,7 @@ import type { HeadlineWriter, LoadHeadline, MeasuredFacts } from '#model/load-he
 import type { Outage } from '#model/outage.ts';
 import { headlineStrings, type HeadlineStrings } from '#protocols/shared/load/strings/en-headline.ts';
 import { faultPeriods } from './fault-periods.ts';
-import { findTroubles, isHarmed, stopIn, tellOutage, textOf, type Trouble } from './troubles.ts';
+import { findTroubles, isHarmed, stopIn, tellPeriod, textOf, type Trouble } from './troubles.ts';
 
 /** A second with more than this share of the earlier throughput is not worth mentioning. */
 const NOTABLE_DROP = 0.8;
@@ -37,7 +37,7 @@ function writeHeadline(facts: MeasuredFacts, language: Language): LoadHeadline {
       kind === 'wrong'
         ? [...line([...restored, ...wrong], wrong.length > 0 ? 'bad' : null), ...further, ...impact]
         : [...impact, ...further, ...line(isCorrect ? [strings.correct] : [], 'good')],
-    why: facts.outages.slice(0, LISTED_OUTAGES).map((one) => strings.period(one, textOf(tellOutage(one, strings)))),
+    why: facts.outages.slice(0, LISTED_OUTAGES).map((one) => tellPeriod(one, strings)),
   };
 }
 

@@ -80,7 +80,7 @@ export function obstacleAt(world: World, node: NodeId, callers: readonly NodeId[
   return callers.length === 0 || callers.some((caller) => areConnected(world, caller, node)) ? null : 'unreachable';
 }
 
-export interface Tier {
+interface Tier {
   readonly usable: readonly NodeId[];
   /** It has one entry if no node is usable. */
   readonly stoppages: readonly Stoppage[];

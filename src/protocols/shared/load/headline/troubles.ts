@@ -1,4 +1,5 @@
 /** What stopped, was overloaded or failed in a run under load, with the most important first. */
+import { joinSentences } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
 import type { LoadHeadline, ServiceFacts } from '#model/load-headline.ts';
 import { BUCKET_MS } from '#model/load.ts';
@@ -28,7 +29,11 @@ export const textOf = ({ lead, rest }: Trouble): string => lead + rest;
 export const isHarmed = ({ refused, failed, unknown, waiting }: ServiceFacts): boolean =>
   refused + failed + unknown + waiting > 0;
 
-export function tellOutage(outage: Outage, strings: HeadlineStrings): Trouble {
+export function tellPeriod(outage: Outage, strings: HeadlineStrings): string {
+  return strings.period(outage, textOf(tellOutage(outage, strings)));
+}
+
+function tellOutage(outage: Outage, strings: HeadlineStrings): Trouble {
   return { kind: 'outage', lead: strings.outage(outage), rest: strings.rest(strings.outageCause(outage)) };
 }
 
@@ -63,9 +68,14 @@ export function findTroubles(facts: ServiceFacts, language: Language): Troubles 
     .sort((a, b) => b.length - a.length);
   const asides = longestStop === undefined ? [] : [strings.stop(longestStop) + strings.rest(null)];
   if (outage !== undefined) {
-    const more =
-      others.length > 1 ? [strings.moreOutages(others)] : others.map((one) => textOf(tellOutage(one, strings)));
-    return { troubles: [tellOutage(outage, strings), ...overloads], asides: [...more, ...asides] };
+    const more = others.length > 1 ? [strings.moreOutages(others)] : others.map((one) => tellPeriod(one, strings));
+    const told = tellOutage(outage, strings);
+    // An overload can do far more harm than a short outage, as in a retry storm.
+    const also = overload !== null && isHarmed(facts) ? [strings.alsoOverloaded(overload.nodes)] : [];
+    return {
+      troubles: [{ ...told, rest: joinSentences([told.rest, ...also]) }, ...overloads],
+      asides: [...more, ...asides],
+    };
   }
   if (!isHarmed(facts)) return { troubles: overloads, asides };
 

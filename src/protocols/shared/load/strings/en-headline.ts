@@ -108,6 +108,7 @@ export const headlineStrings = defineStrings('load-headline', {
 
   overloaded: (nodes: readonly NodeId[], isHarmful: boolean) =>
     `${nodes.length === 0 ? 'The system' : names(nodes)} ${nodes.length > 1 ? 'were' : 'was'} ${isHarmful ? 'overloaded' : 'saturated'}`,
+  alsoOverloaded: (nodes: readonly NodeId[]) => `${nodes.length === 1 ? nodes[0] : 'The system'} was also overloaded.`,
   slowed: (factor: number, length: Millis) => `after running ${formatNumber(factor)} times slower for ${time(length)}`,
   shed: (count: number) => `and turned away ${groupedQuantity(count, 'attempt')}`,
   queued: (longest: number) => `with a queue of up to ${groupedQuantity(longest, 'request')}`,

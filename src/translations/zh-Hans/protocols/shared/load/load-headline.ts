@@ -84,6 +84,7 @@ export const table = translate<typeof headlineStrings>('load-headline', {
   },
 
   overloaded: (nodes, isHarmful) => zh`${nodes.length === 0 ? '系统' : names(nodes)}${isHarmful ? '过载' : '达到饱和'}`,
+  alsoOverloaded: (nodes) => zh`${nodes.length === 1 ? nodes[0] : '系统'}还出现了过载。`,
   slowed: (factor, length) => zh`它有 ${time(length)} 的处理耗时是平时的 ${formatNumber(factor)} 倍`,
   shed: (count) => zh`拒绝了 ${formatNumber(count)} 次尝试`,
   queued: (longest) => zh`队列最长时有 ${formatNumber(longest)} 个请求`,

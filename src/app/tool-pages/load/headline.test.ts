@@ -1,0 +1,86 @@
+/** @module-tag slow */
+import { expect, test } from 'vitest';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import balancer from '#protocols/balancer/index.ts';
+import store from '#protocols/store/index.ts';
+import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
+import { balancerScenario } from '#testing/balancer-run.ts';
+import { countBetween, measuredRun } from '#testing/measured-run.ts';
+import { errorsLabel, headlineOf, outagesOf } from './headline.ts';
+import { summariseSecond } from './second-summary.ts';
+
+function measure(plugin: ProtocolPlugin, scenario: Scenario, duration: Millis = 4_000) {
+  const result = measuredRun(plugin, scenario, { until: duration, warmUp: 1_000, withFrames: true });
+  const run = { spec: { scenario, duration, warmUp: 1_000 }, items: result.buckets, result };
+  const until = (time: Millis) => ({ ...run, items: run.items.filter(({ at }) => at < time), result: null });
+  return { run, result, until, headline: headlineOf(plugin, run, 'en') };
+}
+
+test('a shard without a majority leads while it is down and afterwards', () => {
+  const config = { rate: 60, shards: 1, copies: 2, clientTimeout: 1_500 };
+  const { run, result, until, headline } = measure(store, storeScenario(config, '2s crash s1a\n4s restart s1a'), 6_000);
+  expect(headline.lead).toMatch(/^Shard s1 was down for 2\.\d s$/);
+  expect(headline.rest).toBe(', because 1 of 2 copies is not a majority.');
+  const before = countBetween(result, 'ok', 1_000, 2_000);
+  expect(headline.lines[0]!.text).toContain(
+    `After s1a crashed, throughput fell from ${before} to 0 per second, and ${result.unknown} requests (`,
+  );
+  expect(headline.lines[1]).toEqual({ text: 'No read was stale, and no write was lost.', mark: 'good' });
+  expect(errorsLabel(run, 'en')).toBe(`${result.unknown} timed out`);
+  expect(headlineOf(store, until(6_000), 'en')).toMatchObject({ text: headline.text, lines: headline.lines });
+
+  const { open, isWaiting, errors } = summariseSecond(run.items, 3_000);
+  const waiting = countBetween(result, 'begun', 0, 3_000) - countBetween(result, 'ok', 0, 3_000);
+  expect({ open, isWaiting, errors }).toEqual({ open: waiting, isWaiting: true, errors: 0 });
+  expect(summariseSecond(run.items, 2_000).isWaiting).toBe(false);
+  expect(headlineOf(store, until(3_000), 'en').lines[0]!.text).toContain(`${waiting} requests are still waiting`);
+  expect(outagesOf(store, until(3_000), 'en')).toMatchObject([{ label: 's1 down for 1 s', isOngoing: true }]);
+  expect(headlineOf(store, until(0), 'en').text).toBe('No request has finished yet.');
+  for (let time = 100; time <= 2_000; time += 100) expect(headlineOf(store, until(time), 'en').kind).toBe('healthy');
+});
+
+test('an overloaded pool is not blamed on a fault that came later', () => {
+  const scenario = balancerScenario({ rate: 200, clientTimeout: 500 }, '2s request s2 slowdown 2');
+  const { result, headline, until } = measure(balancer, scenario);
+  expect(headline.text).toMatch(
+    /^s1, s2 and s3 were overloaded, because they got \d+ requests per second and could serve/,
+  );
+  expect(headline.lines[0]!.text).toMatch(
+    new RegExp(`^${result.unknown} requests .* with ${result.open} more still waiting`),
+  );
+  expect(JSON.stringify(headline)).not.toMatch(/fault|operator|A request failed/);
+  expect(headlineOf(balancer, until(3_000), 'en').lead).toBe(headline.lead);
+});
+
+test('lost writes come before the outage, which is still told', () => {
+  const config = { rate: 60, shards: 1, replication: 'primary-async' };
+  const { result, headline } = measure(store, storeScenario(config, '1900ms crash s1a'));
+  expect(headline.tone).toBe('bad');
+  expect(headline.text).toBe(
+    `${result.wrongAnswers!.missingWrites} acknowledged writes were lost, which can happen with asynchronous replication.`,
+  );
+  expect(headline.lines.find(({ mark }) => mark === 'warn')!.text).toMatch(/^Shard s1 was down for \d+ ms/);
+  expect(headline.lines.map(({ mark }) => mark)).not.toContain('good');
+});
+
+test.each<[string, RegExp]>([
+  ['', /^\d+ requests per second succeeded, with a p99 latency of \d+ ms\.$/],
+  ['2s crash s2\n3s restart s2', /^s2 was down for 1 s, and \d+ requests \(.* %\) /],
+  ['2s pause s2', /^s2 has been paused for 2 s, and \d+ requests are still waiting\.$/],
+  ['2s request s2 fail 50%', /^\d+ requests \(.* %\) failed, after “request s2 fail 50%” at 2 s\.$/],
+  ['2s pause lb1\n2003ms resume lb1', /^Balancer lb1 was down for 3 ms, because it was paused\.$/],
+])('a pool with the plan %j gets the headline %s', (plan, text) => {
+  expect(measure(balancer, balancerScenario({ rate: 40 }, plan)).headline.text).toMatch(text);
+});
+
+test('a violation leads, and a run that was stopped says so', () => {
+  const { run, result } = measure(
+    balancer,
+    balancer.measurable!.experiments.find(({ id }) => id === 'stale-load')!.scenario,
+  );
+  const { text, lines } = headlineOf(balancer, { ...run, result: { ...result, stopped: 'cancelled' } }, 'en');
+  expect(text).toBe('The property “No herding” was violated.');
+  expect(lines.at(-1)!.text).toContain('The run stopped early, at 4 s.');
+});
