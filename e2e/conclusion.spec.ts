@@ -57,9 +57,11 @@ const SURVIVED_CRASH =
 
 test('a survived fault links to its turning point, and offers the run without the rule', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 390, height: 664 });
   await lab.open(SURVIVED_CRASH);
   const line = lab.narration.locator('[data-line=turning-point]');
   await expect(line).toContainText('n2 refuses to vote for n1');
+  await expect(page.locator('[data-part=picture] [aria-rowindex="4"]')).toBeInViewport({ ratio: 0.99 });
   await line.getByRole('button', { name: /^Round/ }).click();
   await expect(lab.sentence).toContainText('n2 refuses to vote for n1');
   await conclude(lab);
@@ -71,4 +73,14 @@ test('a survived fault links to its turning point, and offers the run without th
   await expect(lab.sentence).toContainText('The committed write x = 1 was lost');
   await page.getByRole('button', { name: 'Switch on' }).click();
   await expect(line).toContainText('n2 refuses to vote for n1');
+});
+
+/** The plan crashes n1, writes c1.1 = c1.2 and restarts n1. */
+const OWN_PLAN =
+  '#s=8.2o-tKFVRy07DMBD8lWjPS5WkD1AOSEjQUw8gHpcoh62zIVZTu6w3DRXi35GTFoQs2bvjmfGsXIJQo4BzzPAayxvMU4xLpecKv4A7Nmq9e7F79r1CkS1ThJZJdMukUMT2IPzmlaGIKoSgYo0-_gdNy2b31Hvp9xdImOoAxXheWVfzJyA0vuv8wDJd1FbYKCB0TIHvxTYxwixDIBcGlrtGWaBIEYKjQ2i9PhxZTlCsFghbUtNCka0QButqP0xwbcNuQ8rOnKBYXuKuw8mZ3wk4BOvdxu6tTgZHr1OmKYu43-7MDX9TqZzOueZpivBuj_x6OCPLNELilZSfWY6jzSQcyOray4apjsyGusDfWFZYlilCY4UTN08uHwIVlqO9EQpt4rIIZKM5f_QcNDHZrZsnhz5WsyxueeTkEycoiY6yCr_GZ_LFEmG1XeRMKUH1Aw&t=245&open=conclusion';
+
+test('the faults of a typed plan have a turning point, and its values are unchanged', async ({ lab }) => {
+  await lab.open(OWN_PLAN);
+  await expect(lab.narration.locator('[data-line=turning-point]')).toContainText('n3 resends entries to n1.');
+  await expect(lab.narration).toContainText('c1.1 = c1.2 is committed');
 });
