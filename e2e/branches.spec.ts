@@ -19,8 +19,8 @@ test('the original branch is kept, and can be reopened and compared', async ({ l
 
   await lab.fromMenu('menuitem', 'Compare with');
   await page.getByRole('dialog', { name: 'Compare with' }).getByRole('button', { name: 'Compare' }).click();
-  await expect(page.getByRole('region', { name: 'Comparison' })).toContainText(`in B: ${leader} crashed`);
   await page.getByRole('button', { name: 'First difference' }).click();
+  await expect(lab.narration).toContainText(`in B: ${leader} crashed`);
   await expect(lab.root).not.toHaveAttribute('data-status', 'playing');
   await page.getByRole('button', { name: 'Only B' }).click();
   await expect(branches).toHaveText('2/2');

@@ -6,12 +6,13 @@ import { skipUnlessSampled } from './sampled.ts';
 
 const run = ({ page }: Lab, letter: string) => page.getByRole('region', { name: `Run ${letter}` });
 const node = (lab: Lab, letter: string, id: string) => run(lab, letter).locator(lab.node(id));
+const headline = (lab: Lab) => lab.narration.locator('[data-line=say]');
 
 /** Opens two runs, paused at event 150. Later, n2 crashes in run B only. */
 async function openPair(lab: Lab, open = 'timeline'): Promise<void> {
   const [a, b] = [await linkTo({ length: 150, plan: '' }), await linkTo({ length: 150, plan: '2s crash n2' })];
   await lab.open(`${a}${b.replace('#s=', '&b=').replace('&t=', '&bt=')}&open=${open}`);
-  await expect(lab.page.getByRole('region', { name: 'Comparison' })).toContainText('in B: n2 crashed');
+  await expect(run(lab, 'B').getByRole('heading').first()).toContainText('crash n2 at 2,000 ms');
   await expect(node(lab, 'B', 'n1')).toBeAttached();
 }
 
@@ -31,25 +32,42 @@ test('by keyboard: a rule offers a comparison, and the changed run can continue 
   await expect(page.getByRole('radio', { name: 'Rule' })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(run(lab, 'B').getByRole('heading').first()).toContainText('without “Sync to disk before acknowledging”');
-  await expect(page.getByRole('region', { name: 'Comparison' })).toContainText('First difference. At ');
+  await page.getByRole('button', { name: 'First difference' }).press('Enter');
+  await expect(headline(lab)).toHaveText(/^At /);
   await page.getByRole('button', { name: 'Only B' }).press('Enter');
   await expect(rule).not.toBeChecked();
 });
 
-test('the default comparison shows a difference, and a ready-made pair replaces it', async ({ lab, page }) => {
+test('the default comparison shows a difference, and a ready-made pair plays until both runs conclude', async ({
+  lab,
+  page,
+}) => {
   await lab.openAt(20);
-  const comparison = page.getByRole('region', { name: 'Comparison' });
+  const firstDifference = page.getByRole('button', { name: 'First difference' });
   const compare = page.getByRole('dialog').getByRole('button', { name: 'Compare', exact: true });
   await lab.command('Compare with');
   await expect(page.locator('optgroup[label="Rules that change this run"] option:checked')).toHaveCount(1);
   await compare.click();
-  await expect(comparison).toContainText('First difference. At ');
+  await firstDifference.click();
+  await expect(headline(lab)).toHaveText(/^At /);
   await lab.command('Compare with');
   await page.getByRole('radio', { name: 'Ready-made pair' }).check();
   await page.getByRole('combobox', { name: 'Ready-made pair' }).selectOption('figure-8-broken');
   await compare.click();
-  await expect(comparison).toContainText('At 80 ms');
-  await expect(run(lab, 'B').getByRole('heading').first()).toContainText('without');
+  await expect(run(lab, 'B').getByRole('heading').first()).toContainText(/without .*term/);
+  await firstDifference.click();
+  await expect(headline(lab)).toContainText('At 80 ms');
+  await page.evaluate(() => {
+    window.lab.setPreferences({ stopAtViolation: false });
+    window.lab.setSpeed(1);
+  });
+  await lab.playButton.click();
+  await expect(headline(lab)).toContainText('held in run A, but was violated in run B.');
+  await expect(lab.narration.locator('[data-side]')).toHaveText([
+    /^A .*cannot be lost/,
+    /^B Committed entry 2 was lost/,
+  ]);
+  await expect(lab.next).toBeDisabled();
 });
 
 test('a file holds both runs, and an export the one that is chosen', async ({ lab, page }) => {
@@ -101,6 +119,7 @@ test.describe('on a phone', () => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPair(lab, 'none');
     await page.getByRole('button', { name: 'Next difference' }).tap();
+    await expect(headline(lab)).toContainText('in B: n2 crashed');
     await expect(node(lab, 'B', 'n2')).toHaveAccessibleName(/, down/);
     await expect(node(lab, 'B', 'n2')).not.toBeInViewport();
     expect(await findings(lab)).toEqual([]);

@@ -38,6 +38,11 @@ export function joinList(items: readonly (string | number)[], conjunction: 'and'
   return items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1)}`;
 }
 
+/** '640 ms' or '1.7 s'. */
+export function roughDuration(millis: number): string {
+  return millis < 1_000 ? `${millis} ms` : `${Math.round(millis / 100) / 10} s`;
+}
+
 export function capitalise(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -117,8 +117,11 @@ export interface MainPicture {
 export interface View<S = unknown, M = unknown, D = unknown, G = unknown> {
   node(record: NodeRecord<S, D>, id: NodeId): NodeView;
   message(message: M): MessageView;
-  /** `run` has all known moments by their seq, including later ones. It is absent where only one moment is kept. */
-  panels(moment: Moment<S, M, D>, observed: G, run?: readonly Moment[]): readonly Panel[];
+  /**
+   * `run` has all known moments by their seq, including later ones. It is absent where only one moment is kept. A chart
+   * that scrolls with time includes at least the last `spanMs`.
+   */
+  panels(moment: Moment<S, M, D>, observed: G, run?: readonly Moment[], spanMs?: number): readonly Panel[];
   /** Which of the panels is the subject's main picture. By default it is the first. */
   readonly main?: MainPicture;
   /** By default, all servers of the scenario are drawn. */

@@ -47,7 +47,6 @@ export async function openSecondRun(
     // The event positions take priority: the time is clamped between the later of them and the next event.
     const next = Math.min(second.time ?? 0, ...comparison.labs.map(({ run }) => run.nextEvent()));
     await comparison.show([states[0].cursor, states[1].cursor], Math.max(next, states[0].time, states[1].time));
-    await comparison.findFirst();
     lab.showProblem(problem);
     report(lab, kind, loadError ?? opened.loadError);
   };

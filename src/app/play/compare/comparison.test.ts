@@ -55,18 +55,18 @@ test('comparing a rule on and off lists the first difference, then the later one
   const { a, b, comparison, sentence } = await beside(lab, {
     off: [...at(lab).branch.scenario.off, 'current-term-commit'],
   });
-  await comparison.findFirst();
+  expect(momentOf(at(a)).effects).toEqual(momentOf(at(b)).effects);
+  await comparison.toNextDifference();
   expect(sentence()).toBe(
     'At 80 ms, in A: n1 does not commit entry 2 yet; in B: n1 commits entries 1 to 2 from an older term.',
   );
-  expect(momentOf(at(a)).effects).toEqual(momentOf(at(b)).effects);
-  await comparison.toNextDifference();
   expect([at(a).time, at(b).time, at(a).cursor]).toEqual([80, 80, at(b).cursor]);
   expect(momentOf(at(a)).effects).not.toEqual(momentOf(at(b)).effects);
   await comparison.toNextDifference();
   expect(sentence()).toBe('At 390 ms, only in B: “New leaders have every committed entry” was violated.');
   expect([at(a).time, at(a).status, at(b).status]).toEqual([390, 'paused', 'violated']);
   await goTo(a, 900);
+  expect(sentence()).toBeUndefined();
   await comparison.toNextDifference();
   expect(comparison.store.getState().finding).toMatchObject({ isFirst: false, difference: null });
   expect(at(a).time).toBe(900);
@@ -78,7 +78,8 @@ test('a rule that changes only a node’s internal state still produces a first 
   await openFragment(lab, plugins, `#${fragment}`);
   const { cursor } = at(lab);
   const { comparison } = await beside(lab, { off: at(lab).branch.scenario.off.filter((id) => id !== 'retake-locks') });
-  expect((await comparison.findFirst())?.events[0]).toBeLessThanOrEqual(cursor);
+  await comparison.toFirstDifference();
+  expect(comparison.store.getState().finding?.difference?.events[0]).toBeLessThanOrEqual(cursor);
 });
 
 test('with different settings, manual actions are repeated in B at the same time or reported', async () => {
@@ -89,7 +90,7 @@ test('with different settings, manual actions are repeated in B at the same time
   const { b, comparison, sentence } = await beside(lab, { config: { electionTimeout: 900 } });
   expect(done(b)).toEqual(['100 crash n2', '600 restart n2']);
   expect(at(lab).problem?.detail).toMatch(/not possible in [AB]: “500ms fire n\d heartbeat”/);
-  await comparison.findFirst();
+  await comparison.toFirstDifference();
   expect(sentence()).toMatch(/^At 0 ms, in A: n1 set .* 150–\d+ ms; in B: n1 set .* 900–\d+ ms\.$/);
   expect(runTitles(comparison.branches, 'en')[1]).toMatch(/^Raft · .*: 900 ms$/);
 });
@@ -173,8 +174,8 @@ test(
       'Raft · crash n2 at 300 ms',
       'Raft · without crash n2 at 300 ms',
     ]);
-    expect((await comparison.findFirst())?.sentence).toBe('At 300 ms, only in A: n2 crashed.');
     await comparison.toFirstDifference();
+    expect(comparison.store.getState().finding?.difference?.sentence).toBe('At 300 ms, only in A: n2 crashed.');
     // Losing all memory counts as one difference, not one per field.
     expect(nodeDifferences(at(a), at(comparison.labs[1]), 'en')).toEqual([
       { node: 'n2', field: 'status', here: 'down', there: 'up' },

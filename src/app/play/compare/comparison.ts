@@ -7,12 +7,15 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Branch } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { whyOf } from '#app/play/stepping/why-state.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
+import { contrastOf, type Contrast } from './contrast.ts';
 import { differences, type Difference } from './differences.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
+import { PairedRounds } from './paired-rounds.ts';
 import { PairedRuns } from './paired-runs.ts';
 import { comparisonStrings } from './strings/en.ts';
 
@@ -52,8 +55,11 @@ export interface ComparisonState {
   readonly locked: boolean;
   /** The run that shortcuts and dialogs act on. */
   readonly active: Side;
-  /** Null while the search is in progress. */
+  /** What a difference button has found, until either run moves. */
   readonly finding: Finding | null;
+  readonly isSearching: boolean;
+  /** Set while both runs are at their conclusion. */
+  readonly ending: Contrast | null;
 }
 
 /** How far past the runs' current end to search for a difference, in virtual ms. */
@@ -64,12 +70,15 @@ let made = 0;
 export class Comparison {
   readonly id = ++made;
   readonly labs: Pair<Lab>;
-  readonly store = createStore<ComparisonState>(() => ({ locked: true, active: 0, finding: null }));
+  readonly store = createStore<ComparisonState>(() => ({
+    locked: true,
+    active: 0,
+    finding: null,
+    isSearching: false,
+    ending: null,
+  }));
   private readonly runs: PairedRuns;
   private readonly ends: readonly (() => void)[];
-  /** Counts searches, so that only the latest one reports its result. */
-  private searches = 0;
-  private stale = false;
   private isReplacing = false;
 
   /** `ended` is called once, when the comparison ends. */
@@ -91,10 +100,15 @@ export class Comparison {
         },
       },
     );
-    for (const side of SIDES) labs[side].paired = this.runs.controlsOf(side);
+    const rounds = new PairedRounds(labs, (task) => this.act(task));
+    for (const side of SIDES) labs[side].paired = { ...this.runs.controlsOf(side), rounds };
+    labs[0].storyEnd.setState(null, true);
+    whyOf(labs[0]).setState({ isOpen: false });
     const timelines = mapPair(labs, ({ timeline }) => timeline);
     this.ends = [
       ...labs.map((lab) => this.watch(lab)),
+      ...labs.map(({ storyEnd }) => storyEnd.subscribe((end) => end === null && this.reopen())),
+      labs[1].storyEnd.subscribe((end) => end !== null && this.contrast()),
       joinTimelines(timelines),
       controllerOf(labs[0]).store.subscribe(({ activity }) => 'player' in activity && this.end()),
       ended,
@@ -115,20 +129,12 @@ export class Comparison {
     this.store.setState({ active: side });
   }
 
-  /** Finds the first difference without moving to it. */
-  findFirst(): Promise<Difference | null> {
-    return this.search(() => true);
-  }
-
   toFirstDifference(): Promise<void> {
-    return this.goTo(() => this.findFirst());
+    return this.goTo(() => true);
   }
 
   toNextDifference(): Promise<void> {
-    return this.goTo(() => {
-      const [a, b] = mapPair(this.labs, (lab) => lab.store.getState());
-      return this.search(({ events }) => events[0] > a.cursor || events[1] > b.cursor);
-    });
+    return this.goTo(({ events }) => SIDES.some((side) => events[side] > this.labs[side].store.getState().cursor));
   }
 
   /** Moves each run to its event and both to the given time. Call only from the screen's queue. */
@@ -174,8 +180,6 @@ export class Comparison {
 
   /** Call only from the screen's queue, so that none of B's nodes is running. */
   end(): void {
-    this.searches += 1;
-    this.stale = false;
     for (const lab of this.labs) lab.paired = null;
     for (const end of this.ends) end();
     this.labs[1].dispose();
@@ -186,18 +190,20 @@ export class Comparison {
     return a.screen.act(a.run, () => (b.paired === null ? undefined : task()), undefined);
   }
 
-  private goTo(find: () => Promise<Difference | null>): Promise<void> {
+  private goTo(wanted: (difference: Difference) => boolean): Promise<void> {
     return this.act(async () => {
-      const difference = await find();
-      if (difference === null) return;
-      this.labs[0].timeline.setState({ follow: true });
-      await this.show(difference.events, difference.at);
+      this.store.setState({ isSearching: true });
+      const finding = await this.search(wanted).finally(() => this.store.setState({ isSearching: false }));
+      if (finding.difference !== null) {
+        this.reopen();
+        this.labs[0].timeline.setState({ follow: true });
+        await this.show(finding.difference.events, finding.difference.at);
+      }
+      this.store.setState({ finding });
     });
   }
 
-  private async search(wanted: (difference: Difference) => boolean): Promise<Difference | null> {
-    const search = ++this.searches;
-    this.stale = false;
+  private async search(wanted: (difference: Difference) => boolean): Promise<Finding> {
     const { branches } = this;
     const until = HORIZON_MS + Math.max(...branches.map(({ moments }) => moments.at(-1)!.world.now));
     let finding: Finding = { isFirst: true, difference: null, until };
@@ -205,8 +211,7 @@ export class Comparison {
       finding = wanted(difference) ? { ...finding, difference } : { ...finding, isFirst: false };
       if (finding.difference !== null) break;
     }
-    if (search === this.searches) this.store.setState({ finding });
-    return finding.difference;
+    return finding;
   }
 
   private watch(lab: Lab): () => void {
@@ -216,22 +221,26 @@ export class Comparison {
       const first = state.branches[0]!.moments[0]!;
       if (this.isReplacing) compared.add(first);
       if (lab === this.labs[0] && !compared.has(first)) this.end();
-      else if (state.branch !== before.branch || state.undoable !== before.undoable) this.searchAgain();
-      else if (state.language !== before.language) this.searchAgain();
+      else if (state.branch !== before.branch || state.cursor !== before.cursor) this.reopen();
+      else if (state.language !== before.language) this.contrast();
     });
   }
 
-  /**
-   * Restarts the search after the future has changed. It starts once both runs have applied the action, and does not
-   * block frames.
-   */
-  private searchAgain(): void {
-    this.searches += 1;
-    this.stale = true;
-    this.store.setState({ finding: null });
-    void this.labs[0].screen.queue(async () => {
-      if (this.stale) void this.findFirst();
-    });
+  /** When one run leaves the conclusion or a difference, both do. */
+  private reopen(): void {
+    const { finding, ending } = this.store.getState();
+    if (finding !== null || ending !== null) this.store.setState({ finding: null, ending: null });
+    for (const { storyEnd } of this.labs) storyEnd.setState(null, true);
+  }
+
+  private contrast(): void {
+    const [{ screen }] = this.labs;
+    const task = async (): Promise<void> => {
+      const states = mapPair(this.labs, ({ store }) => store.getState());
+      const isOver = this.labs.every((lab) => controllerOf(lab).isConcluded);
+      this.store.setState({ finding: null, ending: isOver ? await contrastOf(states, states[0].language) : null });
+    };
+    screen.queue(task).catch((error: unknown) => screen.fail(error));
   }
 }
 

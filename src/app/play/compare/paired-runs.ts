@@ -28,7 +28,7 @@ export class PairedRuns {
     this.listener = listener;
   }
 
-  controlsOf(side: Side): PairedControls {
+  controlsOf(side: Side): Omit<PairedControls, 'rounds'> {
     return {
       step: (direction) => this.step(direction),
       seek: (cursor, time) => {
@@ -37,7 +37,6 @@ export class PairedRuns {
         return outcome;
       },
       leap: (direction, stops) => this.leap(direction, stops),
-      active: () => this.runs[this.listener.active()],
       choose: (choice, at, continues) => this.recorded(() => this.choose(side, choice, at, continues)),
       reschedule: (seq, to, nameOf) => this.recorded(() => this.reschedule(side, seq, to, nameOf)),
       undo: () => this.affected(side, 0).forEach((run) => run.undo()),
@@ -73,7 +72,7 @@ export class PairedRuns {
     return outcome;
   }
 
-  /** Uses the key events and rounds of the active run. */
+  /** Uses the stops of the active run. */
   private async leap(direction: Direction, stops: Stops): Promise<Outcome> {
     const side = this.listener.active();
     const outcome = await this.runs[side].leap(direction, stops);

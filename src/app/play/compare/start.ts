@@ -40,12 +40,9 @@ export function compareWith(lab: Lab, other: Setup | Branch): Promise<void> {
     const { trace, leftOut } =
       'moments' in other ? { trace: traceOf(other), leftOut: [] } : await carryOver(branch, other);
     const { comparison } = await openBeside(lab, other.plugin, atStart(trace));
-    // Only the past is searched here, so that playback does not wait for the full search.
-    const past = await differences(comparison.branches, time, language).next();
-    void comparison.findFirst();
-    const first = past.done === true ? Infinity : Math.max(...past.value.events);
-    const common = other.plugin === branch.plugin ? first - 1 : 0;
-    const seq = Math.min(cursor, common);
+    const isSame = other.plugin === branch.plugin;
+    const past = isSame ? await differences(comparison.branches, time, language).next() : null;
+    const seq = past === null ? 0 : past.done === true ? cursor : Math.min(cursor, Math.max(...past.value.events) - 1);
     await comparison.show([seq, seq], branch.moments[seq]!.world.now);
     reportLeftOut(lab, 1, leftOut);
   };

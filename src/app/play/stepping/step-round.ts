@@ -13,7 +13,7 @@ import { pressAfter, pressBefore } from './presses.ts';
 import { RoundPace } from './round-pace.ts';
 
 /** More events than this cannot be followed within a second, so the round is shown at once. */
-const MOST_ANIMATED_EVENTS = 400;
+export const MOST_ANIMATED_EVENTS = 400;
 
 interface Options {
   readonly isAnimated: boolean;

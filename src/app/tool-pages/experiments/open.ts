@@ -20,7 +20,6 @@ export async function openCells(lab: Lab, first: Cell, second: Cell, about: stri
   await lab.openShared(first.plugin, sharedOf(first, 0, about), null);
   const task = async (): Promise<void> => {
     const { comparison } = await openBeside(lab, second.plugin, sharedOf(second, 0, about));
-    void comparison.findFirst();
     await comparison.show([0, 0], 0);
   };
   await lab.screen.act(lab.run, task, undefined);

@@ -31,9 +31,13 @@ function* columnOf(suite: Suite, plugin: ProtocolPlugin, system: string): Genera
  * Runs every experiment of a suite on every loaded system, in short time slices. Returns the columns by system. A
  * system is missing until its experiments have run. `suite` must not change.
  */
-function useColumns(suite: Suite, pluginOf: (system: string) => ProtocolPlugin | null): Columns {
+function useColumns(
+  suite: Suite,
+  systems: readonly string[],
+  pluginOf: (system: string) => ProtocolPlugin | null,
+): Columns {
   const [columns, setColumns] = useState<Columns>(() => played.get(suite) ?? new Map());
-  const next = suite.systems.find((system) => pluginOf(system) !== null && !columns.has(system));
+  const next = systems.find((system) => pluginOf(system) !== null && !columns.has(system));
   const plugin = next === undefined ? null : pluginOf(next);
   useEffect(() => {
     if (next === undefined || plugin === null) return undefined;
@@ -85,15 +89,17 @@ export function ExperimentTable({ suite, plugins, texts }: Props) {
   const strings = useStrings(experimentTableStrings);
   const language = useLabState((state) => state.language);
   const loadedFor = (system: string) => plugins.find(({ name }) => name === suite.protocolOf(system));
-  const columns = useColumns(suite, (system) => loadedFor(system)?.plugin ?? null);
-  const heading = useId();
   const [chosen, setChosen] = useState(suite.pair);
+  const order = [...new Set([...chosen, ...suite.systems])];
+  const columns = useColumns(suite, order, (system) => loadedFor(system)?.plugin ?? null);
+  const heading = useId();
   const systems = suite.systems.map((name): System => {
     const { plugin = null, failed = true } = loadedFor(name) ?? {};
     return { name, title: suite.titleOf(name, plugin, language), column: columns.get(name), failed };
   });
   const rows = suite.experiments.map((id): Row => ({ ...suite.describe(id, language), id }));
-  const pair = chosen.flatMap((name) => systems.filter((system) => system.name === name));
+  const named = (name: string): System => systems.find((system) => system.name === name)!;
+  const shown = order.map(named);
   return (
     <section className={styles.section} aria-labelledby={heading}>
       <h3 id={heading}>{texts.title}</h3>
@@ -118,8 +124,8 @@ export function ExperimentTable({ suite, plugins, texts }: Props) {
           <thead>
             <tr>
               <th scope="col">{strings.experiment}</th>
-              {systems.map(({ name, title }) => (
-                <th key={name} scope="col">
+              {shown.map(({ name, title }) => (
+                <th key={name} scope="col" data-chosen={chosen.includes(name) || undefined}>
                   {title}
                 </th>
               ))}
@@ -128,8 +134,8 @@ export function ExperimentTable({ suite, plugins, texts }: Props) {
           <tbody>
             {rows.map((row) => (
               <tr key={row.id}>
-                <RowHead row={row} pair={pair} />
-                {systems.map((system) => (
+                <RowHead row={row} pair={chosen.map(named)} />
+                {shown.map((system) => (
                   <td key={system.name}>
                     {system.column === undefined ? (
                       <span className={styles.coming}>{system.failed ? strings.notLoaded : strings.coming}</span>

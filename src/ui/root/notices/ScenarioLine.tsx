@@ -3,6 +3,7 @@ import { Eye, X } from 'lucide-react';
 import { useState } from 'react';
 import { shownClaims } from '#ui/pages/course/claims/shown-claims.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
+import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
 import { lazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -20,7 +21,8 @@ function AboutLine() {
   const strings = useStrings(commonStrings);
   const about = useLabState((state) => state.about);
   const [read, setRead] = useState('');
-  if (about === '' || about === read) return null;
+  // A comparison has the description as its title.
+  if (useComparison() !== null || about === '' || about === read) return null;
   return (
     <div className={styles.scenarioLine} data-result>
       <Eye size={15} aria-hidden />

@@ -70,12 +70,12 @@ export function PictureArea() {
 }
 
 /** The stage with one pane for the text and the picture. On a page that scrolls, the text comes first. */
-export function Column({ narration, isTitled = true }: { readonly narration: ReactNode; readonly isTitled?: boolean }) {
+export function Column({ narration }: { readonly narration: ReactNode }) {
   const isTextFirst = useLayout() === 'page';
   return (
     <>
       {isTextFirst && narration}
-      <StageArea isTitled={isTitled} />
+      <StageArea />
       <Pane>
         {!isTextFirst && narration}
         <PictureArea />

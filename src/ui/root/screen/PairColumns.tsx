@@ -2,33 +2,42 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { LETTERS, SIDES, type Side } from '#app/play/compare/pair.ts';
-import { RoundNarration } from '#ui/root/narration/RoundNarration.tsx';
+import { PairNarration } from '#ui/root/narration/PairNarration.tsx';
 import compare from '#ui/run/compare/compare.module.css';
 import { ComparisonBar } from '#ui/run/compare/ComparisonBar.tsx';
 import { RunFrame } from '#ui/run/compare/RunFrame.tsx';
 import { compareStrings } from '#ui/run/compare/strings/en.ts';
+import { useSmallWindow } from '#ui/run/use-layout.ts';
 import type { ComparisonProps } from '#ui/shared/hooks/use-comparison.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
-import { Column } from './Areas.tsx';
+import { PictureArea, StageArea } from './Areas.tsx';
+import { Pane } from './Pane.tsx';
 import styles from './screen.module.css';
 
 export function PairColumns({ comparison }: ComparisonProps) {
   const { drawers } = useLab().screen;
   const isPhone = useMedia('(width < 700px)');
+  const isSmall = useSmallWindow();
   // The table of both runs exists only during a comparison.
   useEffect(() => () => drawers.setState(({ tab }) => ({ tab: tab === 'table' ? null : tab })), [drawers]);
   const runs = SIDES.map((side) => (
     <RunFrame key={side} comparison={comparison} side={side}>
-      <Column narration={<RoundNarration />} isTitled={false} />
+      <StageArea isTitled={false} />
+      <Pane>
+        <PictureArea />
+      </Pane>
     </RunFrame>
   ));
+  const narration = <PairNarration comparison={comparison} />;
   return (
     <>
       <div data-result>
         <ComparisonBar comparison={comparison} />
       </div>
+      {isSmall && narration}
       {isPhone ? <Pages comparison={comparison}>{runs}</Pages> : <div className={styles.pair}>{runs}</div>}
+      {!isSmall && <Pane>{narration}</Pane>}
     </>
   );
 }

@@ -1,49 +1,38 @@
-/**
- * The bar above both runs. It describes the difference, links to the next one and sets whether faults apply to both
- * runs.
- */
+/** The bar above both runs: their title, the buttons that find differences, and whether faults apply to both. */
 import { ChevronFirst, ChevronRight, Lock, LockOpen, X } from 'lucide-react';
 import { useStore } from 'zustand';
-import { comparisonStrings } from '#app/play/compare/strings/en.ts';
-import { joinSentences } from '#base/prose.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
-import { useStrings } from '#ui/shared/use-lab.ts';
+import { useLabState, useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './compare.module.css';
 import type { ComparisonProps } from '#ui/shared/hooks/use-comparison.ts';
 import { compareStrings } from './strings/en.ts';
 
 export function ComparisonBar({ comparison }: ComparisonProps) {
   const strings = useStrings(compareStrings);
-  const { noDifference } = useStrings(comparisonStrings);
-  const { finding, locked } = useStore(comparison.store);
+  const { scenarios } = useProtocolStrings();
+  const title = useLabState(({ about, scenarioId }) => about || scenarios[scenarioId ?? '']?.title);
+  const locked = useStore(comparison.store, (state) => state.locked);
   return (
     <section className={styles.bar} aria-label={strings.comparison}>
-      <p className={styles.sentence} role="status" tabIndex={0}>
-        {finding?.difference != null && (
-          <strong>{joinSentences([finding.isFirst ? strings.isFirst : strings.isLater, ''])}</strong>
-        )}
-        {finding === null
-          ? strings.searching
-          : (finding.difference?.sentence ?? noDifference(finding.until, finding.isFirst))}
-      </p>
+      <p className={styles.about}>{title ?? strings.comparison}</p>
       <div className={styles.tools}>
         <button
           type="button"
-          className={controls.button}
+          className={controls.plain}
           aria-label={strings.first}
           onClick={() => void comparison.toFirstDifference()}
         >
           <ChevronFirst size={16} aria-hidden />
           <span className={styles.long}>{strings.first}</span>
         </button>
-        <button type="button" className={controls.button} onClick={() => void comparison.toNextDifference()}>
+        <button type="button" className={controls.plain} onClick={() => void comparison.toNextDifference()}>
           {strings.next}
           <ChevronRight size={16} className={styles.long} aria-hidden />
         </button>
         <button
           type="button"
-          className={`${controls.button} ${styles.lock}`}
+          className={`${controls.plain} ${styles.lock}`}
           aria-pressed={locked}
           title={locked ? strings.lockedHint : strings.unlockedHint}
           onClick={() => comparison.setLocked(!locked)}

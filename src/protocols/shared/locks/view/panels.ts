@@ -14,10 +14,10 @@ const AROUND_HAND_OVER_MS: Millis = 2_400;
 /** These marks are always in the legend. Others are added once they appear in the chart. */
 const ALWAYS_EXPLAINED = ['granted', 'believed', 'accepted', 'refused'];
 
-export function lockPanel(scene: Scene): LockPanel {
+export function lockPanel(scene: Scene, spanMs: Millis = 0): LockPanel {
   const { strings } = scene;
   const window = windowOf(scene);
-  const since = (window.quietSince ?? scene.moment.world.now) - window.length;
+  const since = (window.quietSince ?? scene.moment.world.now) - Math.max(window.length, spanMs);
   const lanes = lanesOf(scene, since);
   const drawn = lanes.flatMap(({ rows }) =>
     rows.flatMap(({ bars, marks, lines = [] }) => [...bars, ...marks, ...lines]),

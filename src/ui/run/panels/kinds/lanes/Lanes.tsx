@@ -7,6 +7,7 @@ import { useRef, useState } from 'react';
 import type { Millis } from '#model/protocol.ts';
 import type { LaneMark, LanesPanel } from '#model/panels.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
+import { useOtherPanel } from '#ui/run/compare/use-other-panel.ts';
 import { useNow } from '#ui/run/now.ts';
 import { Concluded } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { RowName } from '#ui/run/panels/kinds/parts/RowName.tsx';
@@ -121,9 +122,15 @@ function Chart({ panel, before, head, places, width, detailed }: ChartProps) {
   // Until there is a decision, the line marks the first crash.
   const crashes = lanes.flatMap(({ spans }) => spans.flatMap((span) => (span.kind === 'down' ? [span.from] : [])));
   const lineAt = decision?.at ?? (crashes.length === 0 ? null : Math.min(...crashes));
+  // Two compared runs share an axis that has room for the phases of both.
+  const other = useOtherPanel(panel);
+  const range =
+    other === undefined
+      ? panel
+      : { from: Math.min(from, other.from), to: Math.max(to, endOf(other)), lanes: [...lanes, ...other.lanes] };
   const axis = detailed
-    ? { times: [from, Math.max(from + SHORTEST_MS, to)], places: [0, width - 2 * INSET] }
-    : phaseAxis(panel, lineAt, width - 2 * INSET);
+    ? { times: [range.from, Math.max(range.from + SHORTEST_MS, range.to)], places: [0, width - 2 * INSET] }
+    : phaseAxis(range, other === undefined ? lineAt : null, width - 2 * INSET);
   const scale = scaleLinear(
     axis.times,
     axis.places.map((place) => place + INSET),

@@ -2,6 +2,7 @@
 import { ChevronRight, Lock } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import type { LockPanel } from '#model/panels.ts';
+import { useOtherPanel } from '#ui/run/compare/use-other-panel.ts';
 import { Lines, SeverityIcon, Summary } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { TableView } from '#ui/run/panels/kinds/table/TableView.tsx';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
@@ -9,6 +10,7 @@ import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
 import { useTip } from '#ui/shared/tips/use-tip.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { Chart, ChartKey, Legend } from './Chart.tsx';
+import { ComparedChart } from './ComparedChart.tsx';
 import styles from './Locks.module.css';
 import { colourOf, Sign } from './marks.tsx';
 
@@ -67,12 +69,13 @@ export function SentenceAndBars({
   readonly explained?: boolean;
 }) {
   const { legend } = useStrings(kindStrings);
+  const other = useOtherPanel(panel);
   return (
     <div className={styles.picture} data-facts>
-      <Summary statement={panel.summary} />
+      {other === undefined && <Summary statement={panel.summary} />}
       {panel.queuesFirst && <Queues panel={panel} />}
-      <Chart panel={panel} />
-      {explained ? <Legend legend={panel.legend} label={legend} /> : <ChartKey {...panel} />}
+      {other === undefined ? <Chart panel={panel} /> : <ComparedChart panel={panel} other={other} />}
+      {explained ? <Legend legend={panel.legend} label={legend} /> : other === undefined && <ChartKey {...panel} />}
     </div>
   );
 }

@@ -23,6 +23,12 @@ export function shownAt({ length, ahead, quietSince }: LockPanel['window'], now:
   return { from: Math.max(0, to - length), to, now };
 }
 
+/** A window that shows as much of the past as either of these. */
+export function sharedWindow(a: LockPanel['window'], b: LockPanel['window']): LockPanel['window'] {
+  const quietSince = a.quietSince === null || b.quietSince === null ? null : Math.max(a.quietSince, b.quietSince);
+  return { length: Math.max(a.length, b.length), ahead: Math.min(a.ahead, b.ahead), quietSince };
+}
+
 /** Returns the position of a time as a percentage of the width. */
 export function placeOf({ from, to }: Shown, time: Millis): number {
   return (100 * (time - from)) / (to - from);

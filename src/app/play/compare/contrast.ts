@@ -1,0 +1,211 @@
+/** The headline of two concluded runs. It tells the gravest way in which they differ, and names the worse run last. */
+import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
+import { propertyTitle } from '#app/plugins/property-strings.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { valueText } from '#app/site/exports/events.ts';
+import type { Operation } from '#checks/history.ts';
+import type { Conclusion } from '#model/conclusion.ts';
+import type { Language } from '#model/language.ts';
+import { presetIn } from '#model/presets.ts';
+import type { PropertyState } from '#model/property.ts';
+import { resultText } from '#model/result.ts';
+import { LETTERS, mapPair, SIDES, type Pair } from './pair.ts';
+import { contrastStrings, type Clauses } from './strings/en-contrast.ts';
+import { summaryAt, type Position, type Summary } from './summary.ts';
+
+export interface Contrast {
+  readonly conclusions: Pair<Conclusion>;
+  readonly kind: keyof typeof FINDERS | 'same';
+  readonly clauses: Clauses;
+}
+
+interface Result extends Summary {
+  readonly conclusion: Conclusion;
+  readonly sighted: readonly string[];
+  /** Names the run in a sentence: 'with Raft' or 'in run A'. */
+  readonly where: string;
+}
+
+/** Returns null unless the second run is the worse one. */
+type Finder = (better: Result, worse: Result, language: Language) => Clauses | null;
+
+/** Random message delays alone cause smaller differences between two waits. */
+const NOTABLE_RATIO = 1.25;
+const NOTABLE_MS = 200;
+const OUTCOMES = ['ok', 'fail', 'unknown', 'pending'] as const;
+
+/** The gravest comes first. */
+const FINDERS = {
+  violation: findViolation,
+  loss: findLoss,
+  result: findResult,
+  failure: findFailure,
+  outcome: findOutcome,
+  stuck: findStuck,
+  wait: findWait,
+  order: findOrder,
+  sighting: findSighting,
+} satisfies Record<string, Finder>;
+
+/** Returns null if either run has a round left. */
+export async function contrastOf(ends: Pair<Position>, language: Language): Promise<Contrast | null> {
+  const [first, second] = await Promise.all(mapPair(ends, (end) => conclude(end, language)));
+  if (first === null || second === null) return null;
+  const conclusions = [first, second] as const;
+  const strings = contrastStrings[language];
+  const names = mapPair(ends, ({ branch }) => systemName(branch, language));
+  const [a, b] = mapPair(ends, (end, side): Result => {
+    const summary = summaryAt(end, end.branch.moments[end.cursor]!.world.now);
+    const where = names[0] === names[1] ? strings.inRun(LETTERS[side]) : strings.withSystem(names[side]);
+    const violated = [...namesIn(summary, 'violated'), ...summary.violated];
+    const sighted = end.branch.checkStates[end.cursor]!.sighted.map(({ property }) => property);
+    return { ...summary, violated, sighted, conclusion: conclusions[side], where };
+  });
+  for (const [kind, find] of Object.entries(FINDERS)) {
+    const clauses = find(a, b, language) ?? find(b, a, language);
+    if (clauses !== null) return { conclusions, kind: kind as Contrast['kind'], clauses };
+  }
+  return { conclusions, kind: 'same', clauses: [tellSame(a, b, language), ''] };
+}
+
+async function conclude({ branch, cursor }: Position, language: Language): Promise<Conclusion | null> {
+  const reading = await readingOf(branch, language);
+  const conclusions = await conclusionsOf(reading);
+  const ending = reading.ending(branch, cursor);
+  return ending && conclusions.at(branch, cursor, ending).conclusion;
+}
+
+function systemName({ plugin, scenario }: Branch, language: Language): string {
+  const { name, values } = plugin.strings[language];
+  return (plugin.presets && values[presetIn(plugin.presets, scenario.config)]) ?? name;
+}
+
+const namesIn = ({ results }: Summary, wanted: PropertyState): readonly string[] =>
+  results.flatMap(({ name, state }) => (state === wanted ? [name] : []));
+
+const failedIn = (result: Result): readonly string[] => [
+  ...result.violated,
+  ...namesIn(result, 'failed-not-guaranteed'),
+];
+
+function findViolation(better: Result, worse: Result, language: Language): Clauses | null {
+  const held = worse.violated.find((one) => namesIn(better, 'holds').includes(one));
+  // A property that the other run does not check is a difference only if nothing like it went wrong there.
+  const isAlone = better.violated.length === 0 && !worse.violated.some((one) => failedIn(better).includes(one));
+  const name = held ?? (isAlone ? worse.violated[0] : undefined);
+  if (name === undefined) return null;
+  const title = propertyTitle(worse.plugin, language, name);
+  return contrastStrings[language].violation(title, held === undefined ? null : better.where, worse.where);
+}
+
+function findLoss(better: Result, worse: Result, language: Language): Clauses | null {
+  const [few, many] = [better.lostWrites.length, worse.lostWrites.length];
+  return many > few ? contrastStrings[language].loss(few, better.where, many, worse.where) : null;
+}
+
+function findFailure(better: Result, worse: Result, language: Language): Clauses | null {
+  const name = namesIn(worse, 'failed-not-guaranteed').find((one) => namesIn(better, 'holds').includes(one));
+  if (name === undefined) return null;
+  return contrastStrings[language].failure(propertyTitle(worse.plugin, language, name), better.where, worse.where);
+}
+
+/** The requests that both runs have. Two reads of the same keys match even if their options differ. */
+function commonRequests(a: Result, b: Result): readonly Pair<Operation>[] {
+  const keyOf = ({ plugin }: Result, { op, command }: Operation): string =>
+    JSON.stringify([
+      op,
+      (plugin.spec?.reads?.(command) && plugin.spec.touches?.(command)) || valueText(plugin, command),
+    ]);
+  const others = new Map(b.operations.map((one) => [keyOf(b, one), one]));
+  return a.operations.flatMap((one) => {
+    const other = others.get(keyOf(a, one));
+    return other === undefined ? [] : [[one, other] as const];
+  });
+}
+
+const outcomeOf = ({ returned }: Operation): (typeof OUTCOMES)[number] => returned?.outcome ?? 'pending';
+
+const hasSucceeded = (operation: Operation): boolean => outcomeOf(operation) === 'ok';
+
+function nameRequest({ plugin }: Result, { client, command }: Operation, language: Language): string {
+  return contrastStrings[language].request(client, valueText(plugin, command));
+}
+
+function findOutcome(better: Result, worse: Result, language: Language): Clauses | null {
+  const pair = commonRequests(better, worse).find(([one, other]) => outcomeOf(one) !== outcomeOf(other));
+  if (pair === undefined) return null;
+  const [good, bad] = mapPair(pair, outcomeOf);
+  if (OUTCOMES.indexOf(good) > OUTCOMES.indexOf(bad)) return null;
+  return contrastStrings[language].outcome(
+    nameRequest(better, pair[0], language),
+    good,
+    better.where,
+    bad,
+    worse.where,
+  );
+}
+
+/** Only reads are comparable across protocols. A number that another request returns is a token or a position. */
+function findResult(a: Result, b: Result, language: Language): Clauses | null {
+  for (const pair of commonRequests(a, b)) {
+    const [{ command, returned }] = pair;
+    const isComparable =
+      a.plugin.spec?.reads?.(command) ||
+      (a.plugin.protocol === b.plugin.protocol && typeof returned?.result !== 'number');
+    const [one, other] = mapPair(pair, (operation) => resultText(operation.returned?.result ?? null));
+    if (isComparable && pair.every(hasSucceeded) && one !== other)
+      return contrastStrings[language].result(nameRequest(a, pair[0], language), one, a.where, other, b.where);
+  }
+  return null;
+}
+
+function findStuck(better: Result, worse: Result, language: Language): Clauses | null {
+  const isOnlyOne = better.conclusion.stuck.length === 0 && worse.conclusion.stuck.length > 0;
+  return isOnlyOne ? contrastStrings[language].stuck(worse.conclusion.stuck, worse.where) : null;
+}
+
+/** The longest wait is not known while a request is pending. */
+function findWait(better: Result, worse: Result, language: Language): Clauses | null {
+  const [short, long] = mapPair([better, worse], ({ operations }) =>
+    operations.reduce((most, { invoked, returned }) => Math.max(most, (returned?.at ?? Infinity) - invoked.at), 0),
+  );
+  const isNotable =
+    better.operations.length > 0 && Number.isFinite(long) && long > Math.min(short * NOTABLE_RATIO, short + NOTABLE_MS);
+  return isNotable ? contrastStrings[language].wait(short, better.where, long, worse.where) : null;
+}
+
+function findOrder(a: Result, b: Result, language: Language): Clauses | null {
+  const served = commonRequests(a, b).filter((pair) => pair.every(hasSucceeded));
+  const [here, there] = mapPair(SIDES, (side) =>
+    served.toSorted((x, y) => x[side].returned!.seq - y[side].returned!.seq),
+  );
+  const place = here.findIndex(([{ client }], index) => client !== there[index]![0].client);
+  return place < 0
+    ? null
+    : contrastStrings[language].order(here[place]![0].client, there[place]![0].client, a.where, b.where);
+}
+
+/** A situation, such as a blocked participant, counts only if both protocols look for it. */
+function findSighting(without: Result, { sighted, plugin, where }: Result, language: Language): Clauses | null {
+  const seen = without.plugin.properties.find(({ name }) => sighted.includes(name) && !without.sighted.includes(name));
+  return seen === undefined
+    ? null
+    : contrastStrings[language].sighting(propertyTitle(plugin, language, seen.name), where);
+}
+
+/** Harm that both runs share still leads. */
+function tellSame(a: Result, b: Result, language: Language): string {
+  const { same } = contrastStrings[language];
+  const isHarmful = [a, b].some(({ conclusion }) => conclusion.rank === 'harm');
+  const name = [...a.violated, ...b.violated, ...(isHarmful ? failedIn(a) : [])].find(
+    (one) => failedIn(a).includes(one) && failedIn(b).includes(one),
+  );
+  const requests = commonRequests(a, b);
+  const [pending] = requests.find(([{ returned }]) => returned === null) ?? [];
+  if (a.lostWrites.length > 0) return same.loss(a.lostWrites.length);
+  if (name !== undefined) return same.failure(propertyTitle(a.plugin, language, name));
+  if (a.violated.length > 0) return same.violation;
+  if (pending !== undefined) return same.pending(nameRequest(a, pending, language));
+  if (requests.length < Math.max(a.operations.length, b.operations.length)) return same.otherRequests;
+  return requests.length === 0 ? same.noRequests : same.outcomes;
+}
