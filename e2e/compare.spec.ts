@@ -62,8 +62,8 @@ test('the default comparison shows a difference, and a ready-made pair plays unt
     window.lab.setSpeed(1);
   });
   await lab.playButton.click();
-  await expect(headline(lab)).toContainText('held in run A, but was violated in run B.');
-  await expect(lab.narration.locator('[data-side]')).toHaveText([
+  await expect(headline(lab)).toContainText('committed entry” was violated in run B.');
+  await expect(lab.narration.locator('[data-letter]')).toHaveText([
     /^A .*cannot be lost/,
     /^B Committed entry 2 was lost/,
   ]);

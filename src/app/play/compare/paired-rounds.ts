@@ -9,7 +9,7 @@ import type { Lab } from '#app/lab.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import { conclusionsOf, endOfStart, readingOf, stopAt } from '#app/narration/rounds/stops.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import { RoundPace } from '#app/play/stepping/round-pace.ts';
+import { RoundPace, SETTING_OFF_MS } from '#app/play/stepping/round-pace.ts';
 import { MOST_ANIMATED_EVENTS } from '#app/play/stepping/step-round.ts';
 import { restingTime } from '#app/run/resting-time.ts';
 import type { LabState } from '#app/state.ts';
@@ -79,6 +79,7 @@ export class PairedRounds {
     if (controllerOf(lab).isConcluded) return;
     let due = 0;
     const check = async (): Promise<void> => {
+      if (lab.paired?.rounds !== this) return;
       const stop = this.stopAfter(await this.read());
       if (stop === null) void this.next(false);
       else due = stop.at;
@@ -125,20 +126,22 @@ export class PairedRounds {
     return null;
   }
 
-  /** Moves the runs to these events, and both clocks to the later of them. */
   private async show(events: Stop['events']): Promise<void> {
+    if (events.every((seq) => seq === null)) return;
+    const rest = await this.moveTo(events);
+    for (const { run, store } of this.labs) if (rest > store.getState().time) await run.reach(rest);
+  }
+
+  /**
+   * Moves the runs to these events, and both clocks to the later of them. Returns the time at which to rest, when the new
+   * messages are on their way but neither run has had another event.
+   */
+  private async moveTo(events: Stop['events']): Promise<Millis> {
     const moved = SIDES.filter((side) => events[side] !== null);
-    if (moved.length === 0) return;
     for (const side of moved) this.labs[side].screen.note(await this.labs[side].run.leap(1, stopAt(events[side]!)));
     const time = Math.max(...moved.map((side) => this.states[side].time));
     for (const side of SIDES)
       if (events[side] === null || this.states[side].time !== time) await this.labs[side].run.reach(time);
-    const rest = this.restAfter(time);
-    if (rest > time) for (const { run } of this.labs) await run.reach(rest);
-  }
-
-  /** The time at which the new messages are on their way, but neither run has had another event. */
-  private restAfter(time: Millis): Millis {
     const wanted = Math.max(...this.states.map(({ branch, cursor }) => restingTime(branch, cursor)));
     return Math.max(time, Math.min(wanted, ...this.labs.map(({ run }) => run.nextEvent() - 1)));
   }
@@ -148,11 +151,23 @@ export class PairedRounds {
     const side = events[0] === null ? 1 : 0;
     const { branch, time } = this.states[side];
     const pace = new RoundPace(branch, time, events[side]!, at, () => lab.pause());
-    lab.screen.playAt({
-      frame: (now, elapsed) => pace.frame(now, elapsed),
+    const { screen } = lab;
+    let rest: Millis | null = null;
+    screen.playAt({
+      frame: (now, elapsed) => {
+        if (rest === null) return pace.frame(now, elapsed);
+        if (now >= rest) lab.pause();
+        return { until: Math.min(rest, now + ((rest - at) * elapsed) / SETTING_OFF_MS), rushing: false };
+      },
       stops: (one, seq) => seq === events[one === this.states[0].branch ? 0 : 1],
-      // A press that has interrupted the round finishes it by itself.
-      arrive: () => void (lab.screen.passingPace !== null && this.act(() => this.show(events))),
+      arrive: () => {
+        const land = async (): Promise<void> => {
+          rest = rest === null ? await this.moveTo(events) : at;
+          if (rest === at) lab.pause();
+        };
+        // A press that has interrupted the round finishes it by itself.
+        if (screen.passingPace !== null) screen.queue(land).catch((error: unknown) => screen.fail(error));
+      },
     });
     for (const each of SIDES) controllerOf(this.labs[each]).setRoundTarget(events[each]);
   }

@@ -7,7 +7,7 @@ import type { Millis } from '#model/protocol.ts';
 /** The real time for the silence before a round, for its messages, and for the new messages to set off. */
 const SILENCE_MS = 350;
 const MESSAGES_MS = 550;
-const SETTING_OFF_MS = 300;
+export const SETTING_OFF_MS = 300;
 
 export class RoundPace implements FramePace {
   private readonly branch: Branch;

@@ -80,7 +80,7 @@ function Line({ side, conclusion, isExplained }: LineProps) {
   const round = conclusion === undefined ? current?.round : undefined;
   const { text = strings.noRound, verdict = '' }: { text?: string; verdict?: string } = conclusion ?? round ?? {};
   return (
-    <div className={own.line} data-side={LETTERS[side]} data-kind={conclusion?.rank ?? round?.kind}>
+    <div className={own.line} data-letter={LETTERS[side]} data-kind={conclusion?.rank ?? round?.kind}>
       <p>
         <span className={own.letter}>{LETTERS[side]}</span>{' '}
         <span>

@@ -1,6 +1,6 @@
 import type { LockBar } from '#model/lock-chart.ts';
 import { expect, test } from 'vitest';
-import { extentsOf, shownAt } from './window.ts';
+import { extentsOf, sharedWindow, shownAt } from './window.ts';
 
 const window = { length: 4_000, ahead: 1_000, quietSince: null };
 
@@ -34,4 +34,11 @@ test('a bar is split at the current time and clipped at the edges', () => {
 
 test('an open bar extends to the current time, even past its planned end', () => {
   expect(extents({ from: 1_100, to: null, until: 1_200 })).toEqual([[10, 40], null]);
+});
+
+test('two compared charts get the same window, which scrolls while either run is active', () => {
+  const short = { length: 4_000, ahead: 900, quietSince: 1_000 };
+  const long = { length: 10_000, ahead: 4_000, quietSince: null };
+  for (const window of [sharedWindow(short, long), sharedWindow(long, short)])
+    expect(shownAt(window, 12_000)).toEqual({ from: 2_900, to: 12_900, now: 12_000 });
 });
