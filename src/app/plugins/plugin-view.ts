@@ -46,13 +46,14 @@ export function panelsOf(
   branch: RunInput & CheckedRun & { readonly moments: readonly Moment[] },
   seq: number,
   language: Language,
-  { usesHistory = true } = {},
+  { usesHistory = true, spanMs = 0 } = {},
 ): readonly Panel[] {
   const { plugin, moments, checkStates } = branch;
   const panels = plugin.views[language].panels(
     moments[seq]!,
     checkStates[seq]!.observed,
     usesHistory ? moments : undefined,
+    spanMs,
   );
   return panels.map((panel) => readablePanel(branch, language, panel));
 }

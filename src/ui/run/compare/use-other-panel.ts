@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { viewOf } from '#app/plugins/plugin-view.ts';
+import { panelsOf } from '#app/plugins/plugin-view.ts';
 import type { Panel } from '#model/panels.ts';
 import { pacedStoreOf } from '#ui/run/paced.ts';
 import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
@@ -15,8 +15,6 @@ export function useOtherPanel<P extends Panel>({ id, type }: P): P | undefined {
   return useMemo(() => {
     if (position === undefined) return undefined;
     const { branch, cursor } = position;
-    return viewOf(branch.plugin, language)
-      .panels(branch.moments[cursor]!, branch.checkStates[cursor]!.observed)
-      .find((panel): panel is P => panel.id === id && panel.type === type);
+    return panelsOf(branch, cursor, language).find((panel): panel is P => panel.id === id && panel.type === type);
   }, [position, language, id, type]);
 }

@@ -1,5 +1,5 @@
 /** The English sentences with which the runs of all lock services conclude. */
-import { formatNumber, joinList } from '#base/english.ts';
+import { formatNumber, joinList, roughDuration as duration } from '#base/english.ts';
 import type { NodeStatus } from '#model/ids.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
@@ -37,7 +37,6 @@ const CHECKS = {
   transaction: 'The lock check',
 };
 
-const duration = (time: Millis): string => (time < 1_000 ? `${time} ms` : `${Math.round(time / 100) / 10} s`);
 const because = (causes: Causes): string => (causes.length === 0 ? '' : `, because ${joinList(causes)}`);
 const is = (isNow: boolean): string => (isNow ? 'is' : 'was');
 

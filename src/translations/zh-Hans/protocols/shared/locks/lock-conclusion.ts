@@ -1,3 +1,4 @@
+import { roughDuration as duration } from '#base/english.ts';
 import { translate } from '#model/translation.ts';
 import { withCause } from '#model/wording.ts';
 import type { lockConclusionStrings } from '#protocols/shared/locks/strings/en-conclusion.ts';
@@ -15,7 +16,6 @@ const CHECKS = { token: 'fencing', owner: '所有者检查', version: '版本检
 const STATUSES = { up: '', down: '已宕机，但仍', paused: '已暂停，但仍' };
 const ACCESSES = { read: '读取', write: '写入' };
 
-const duration = (time: number): string => (time < 1_000 ? `${time} ms` : `${Math.round(time / 100) / 10} s`);
 const because = (causes: readonly string[]): string =>
   causes.length === 0 ? '' : zh`，因为${causes.reduce((all, next) => zh`${all}，而且${next}`)}`;
 

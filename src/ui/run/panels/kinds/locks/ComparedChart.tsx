@@ -1,10 +1,11 @@
 /** The lock chart of one of two runs. Both have the same time axis, omit empty lanes and say how long each wait took. */
+import { panelsOf } from '#app/plugins/plugin-view.ts';
 import { roughDuration } from '#base/english.ts';
 import type { LockBar, LockLane } from '#model/lock-chart.ts';
 import type { LockPanel } from '#model/panels.ts';
 import { useNow } from '#ui/run/now.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
-import { useStrings, useView } from '#ui/shared/use-lab.ts';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { Chart } from './Chart.tsx';
 import { sharedWindow } from './window.ts';
 
@@ -13,11 +14,10 @@ const isUsed = ({ rows, outages }: LockLane): boolean =>
 
 export function ComparedChart({ panel, other }: { readonly panel: LockPanel; readonly other: LockPanel }) {
   const { waited } = useStrings(kindStrings);
-  const { moment, checkState, branch } = useNow();
+  const { branch, cursor } = useNow();
+  const language = useLabState((state) => state.language);
   const window = sharedWindow(panel.window, other.window);
-  const whole = useView()
-    .panels(moment, checkState.observed, branch.moments, window.length)
-    .find((one) => one.type === 'locks')!;
+  const whole = panelsOf(branch, cursor, language, { spanMs: window.length }).find((one) => one.type === 'locks')!;
   const labelWait = (bar: LockBar): LockBar => {
     if (bar.kind !== 'waiting' || bar.to === null) return bar;
     const short = roughDuration(bar.to - bar.from);
