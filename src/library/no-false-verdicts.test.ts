@@ -6,11 +6,10 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { Branch } from '#app/run/branch.ts';
-import { loadConclusions } from '#app/narration/rounds/conclusion/conclude.ts';
+import { loadConclusions, type Concluded } from '#app/narration/rounds/conclusion/conclude.ts';
 import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { lostWrites } from '#checks/lost-writes.ts';
-import type { Conclusion } from '#model/conclusion.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { PropertyState } from '#model/property.ts';
 import { plugins } from '#protocols/index.ts';
@@ -71,9 +70,9 @@ function unreported(branch: Branch): readonly string[] {
   });
 }
 
-async function conclusionOf(branch: Branch): Promise<Conclusion> {
+async function conclusionOf(branch: Branch): Promise<Concluded> {
   const conclusions = await loadConclusions(await loadVoice(branch.plugin, branch.scenario, 'en'));
-  return conclusions.at(branch, branch.moments.length - 1, { name: '', text: '' }).conclusion;
+  return conclusions.at(branch, branch.moments.length - 1, { name: '', text: '' });
 }
 
 const all = await Promise.all(plugins.map(async ({ name, load }) => [name, await load()] as const));
@@ -125,12 +124,16 @@ test.each([
   ['chubby', 'old-packet', 'a violation'],
   ['primary-backup', 'replication-lag', 'an excused loss'],
   ['redis-lock', 'paused-holder', 'two lock holders'],
+  ['zab', 'zk-1732', 'a lasting blockage'],
+  ['ring', 'write-quorum-off', 'a lasting blockage'],
   ['row-lock', 'no-expiry', 'a lasting blockage'],
 ])('the conclusion of %s/%s shows %s, and is caught if that moves out of sight', async (protocol, id, harm) => {
   const branch = playedBranch(all.find(([name]) => name === protocol)![1], id);
-  const conclusion = await conclusionOf(branch);
-  expect(hiddenHarms(branch, conclusion)).toEqual([]);
+  const concluded = await conclusionOf(branch);
+  expect(hiddenHarms(branch, concluded)).toEqual([]);
+  const { conclusion, topics } = concluded;
   const calm = { rank: 'state', text: 'n1 is running.' } as const;
   const facts = [calm, calm, conclusion, ...conclusion.facts];
-  expect(hiddenHarms(branch, { ...conclusion, ...calm, facts })).toContain(harm);
+  const hiding = { ...concluded, conclusion: { ...conclusion, ...calm, facts }, topics: [[], [], [], ...topics] };
+  expect(hiddenHarms(branch, hiding)).toContain(harm);
 });

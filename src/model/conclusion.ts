@@ -90,6 +90,8 @@ export interface WriteStatus {
   readonly say: (writes: readonly string[]) => string;
   /** Where a committed write is in a log whose order decides the keys' values. */
   readonly position?: number | undefined;
+  /** The servers that were out of reach when it was committed, and have received it since. */
+  readonly caughtUp?: () => readonly NodeId[];
   /** A lost write would stay lost even if its request arrived again. */
   readonly isFinal?: boolean;
   /** The client's response has told it of the loss. */
@@ -150,7 +152,7 @@ export interface Summary {
   readonly statusOf?: ((write: Write) => WriteStatus | null) | undefined;
 }
 
-/** By a property's name, what its violation means in plain words. Each function takes the failure's parameters. */
+/** By a property's name, what its failure means in plain words. Each function takes the failure's parameters. */
 export type Harms = { readonly [property: string]: (params: never) => string | Explained };
 
 export interface Concluder<S = unknown, M = unknown, D = unknown, G = unknown> {
@@ -161,7 +163,7 @@ export interface Concluder<S = unknown, M = unknown, D = unknown, G = unknown> {
   progressOf?(state: Extract<S, { readonly kind: 'server' }>): unknown;
   /** What sentences call a write, or null for any other command. `text` is the command as users type it. */
   nameOf?(command: Plain, text: string): string | null;
-  /** Used if no statement tells any harm. The checker's own sentence follows. */
+  /** Used if no statement tells any harm, whether or not the run guarantees the property. */
   harmsIn?(end: EndOfRun<S, M, D, G>): Harms;
   summarise(end: EndOfRun<S, M, D, G>): Summary;
 }

@@ -29,3 +29,7 @@ export function serverOf(operation: Operation, moments: readonly Moment[]): Node
   const asked = serversAsked(operation, moments);
   return asked.length === 1 ? asked[0]! : null;
 }
+
+export function areConcurrent(a: Operation, b: Operation): boolean {
+  return a.invoked.seq < (b.returned?.seq ?? Infinity) && b.invoked.seq < (a.returned?.seq ?? Infinity);
+}

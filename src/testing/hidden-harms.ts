@@ -1,9 +1,10 @@
-/** Compares what went wrong in a run with the part of its English conclusion that the page shows without *Why?*. */
+/** Compares what went wrong in a run with the part of its conclusion that the page shows without *Why?*. */
+import type { Concluded } from '#app/narration/rounds/conclusion/conclude.ts';
 import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
 import { lostWrites } from '#checks/lost-writes.ts';
-import type { Conclusion } from '#model/conclusion.ts';
+import { TWO_HOLDERS } from '#protocols/shared/locks/story/holders.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
 
 /** The headline and two facts. */
@@ -12,13 +13,8 @@ const VISIBLE_LINES = 3;
 const LASTING_MS = 2_000;
 const LOSS_PROPERTIES = ['AcknowledgedWritesSurvive', 'ReadValuesSurvive', 'NoLostUpdate', 'Durable', 'FilesSurvive'];
 
-const LOSS = /\blost\b|cannot be restored|different bytes|acknowledge.* but /;
-const TWO_HOLDERS = /at the same time|while c\d still held|still thinks it holds \S+, but the lock belongs to/;
-/** A server that is stuck while the others work counts as part of the state. In the ring, it cannot hand over a copy. */
-const STUCK_SERVER = /cut off|keeps? trying|acts as a leader|LOOKING|but not on/;
-
 /** The kinds of harm that the run has, but its conclusion leaves out. */
-export function hiddenHarms(branch: Branch, conclusion: Conclusion): readonly string[] {
+export function hiddenHarms(branch: Branch, { conclusion, topics }: Concluded): readonly string[] {
   const { event, stuck } = conclusion;
   const { plugin, scenario, moments, checkStates, histories, writes } = branch;
   const { world } = moments[event]!;
@@ -26,16 +22,15 @@ export function hiddenHarms(branch: Branch, conclusion: Conclusion): readonly st
   const locks = observed as Partial<LockObserved> | null;
   const { state, results } = outcomeAt(branch, event, 'en');
   const visible = [conclusion, ...conclusion.facts].slice(0, VISIBLE_LINES);
-  const shows = (pattern: RegExp): boolean => visible.some(({ text }) => pattern.test(text));
-  // A violation and its evidence take two of the visible lines, so a stuck server may come further down.
-  const tellsStuckServer =
-    shows(STUCK_SERVER) || (state === 'violated' && conclusion.facts.some(({ text }) => STUCK_SERVER.test(text)));
+  const shown = topics.slice(0, VISIBLE_LINES).flat();
+  const shownAsLoss = visible.flatMap(({ rank }, line) => (rank === 'harm' || rank === 'loss' ? topics[line]! : []));
   const showsBlockage = visible.some(({ rank }) => rank === 'blocked');
 
-  const hasLoss =
-    lostWrites(writes[event]!, scenario.servers, world).length > 0 ||
-    (plugin.lostWrites?.(observed).length ?? 0) > 0 ||
-    results.some(({ name, failure }) => failure !== null && LOSS_PROPERTIES.includes(name));
+  const losses = [
+    ...lostWrites(writes[event]!, scenario.servers, world),
+    ...(plugin.lostWrites?.(observed) ?? []).map(({ op }) => op),
+    ...results.flatMap(({ name, failure }) => (failure !== null && LOSS_PROPERTIES.includes(name) ? [name] : [])),
+  ];
   const hadTwoHolders =
     (locks?.counts?.overlaps ?? 0) > 0 || results.some(({ name, failure }) => failure !== null && name === 'OneHolder');
   const hasLongWait = items(histories[event]!.operations).some(({ client, invoked, returned }) => {
@@ -49,9 +44,9 @@ export function hiddenHarms(branch: Branch, conclusion: Conclusion): readonly st
 
   const isHidden = {
     'a violation': state === 'violated' && conclusion.rank !== 'harm',
-    'an excused loss': state !== 'violated' && hasLoss && !shows(LOSS),
-    'two lock holders': hadTwoHolders && !shows(TWO_HOLDERS),
-    'a lasting blockage': !showsBlockage && (hasLongWait || (stuck.length > 0 && !tellsStuckServer)),
+    'an excused loss': state !== 'violated' && losses.length > 0 && !losses.some((one) => shownAsLoss.includes(one)),
+    'two lock holders': hadTwoHolders && !shown.includes(TWO_HOLDERS),
+    'a lasting blockage': !showsBlockage && (hasLongWait || stuck.some((node) => !shown.includes(node))),
   };
   return Object.entries(isHidden).flatMap(([harm, hidden]) => (hidden ? [harm] : []));
 }

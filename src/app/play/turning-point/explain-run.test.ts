@@ -121,10 +121,23 @@ describe('a late message', () => {
     expect(ending.turningPoint?.text).toContain('n2 repeats its promise for ballot 1:n1');
   });
 
+  test('does not choose a value that is already chosen', async () => {
+    const { ending } = await explain(paxos, 3, 'hold n1>n2', ALL_ROUNDS, 'release n1>n2');
+    expect(ending.turningPoint?.text).toContain('That value was already chosen');
+  });
+
   test('is ignored for a stated reason', async () => {
     const { ending } = await explain(twoPhase, 5, 'hold n1>n2', ALL_ROUNDS, 'release n1>n2');
     expect(ending.turningPoint?.text).toMatch(/^n2 ignores a decision.* c1’s transaction, but it is already committed/);
   });
+});
+
+test.each([
+  [1, 'promise'],
+  [3, 'vote'],
+])('messages that Paxos loses after round %i leave a trace, although it takes no new step', async (presses, word) => {
+  const { ending } = await explain(paxos, presses, 'drop n1>n2', 'drop n1>n3');
+  expect(ending.facts[0]!.text).toBe(`No ${word} was needed from n2 or n3, because n1, n4 and n5 form a quorum.`);
 });
 
 describe('the rounds', () => {

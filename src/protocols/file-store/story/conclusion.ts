@@ -35,8 +35,9 @@ function tellFiles(end: End, language: Language): readonly Statement[] {
   const margin = Math.min(...readable.map((file) => marginOf(file, end)));
   const names = readable.map(({ name }) => name);
   const succeeded = operations.filter((one) => one !== lastRequest && one.returned?.outcome === 'ok');
+  const rank = failures.some(({ isViolated }) => isViolated) ? 'harm' : 'loss';
   return [
-    ...ranked(failures.some(({ isViolated }) => isViolated) ? 'harm' : 'loss', damage === null ? [] : [damage.text]),
+    ...(damage === null ? [] : [{ rank, text: damage.text, about: ['FilesSurvive'] } as const]),
     ...ranked('blocked', cutOff.length === 0 ? [] : [strings.conclusion.cutOff(cutOff)]),
     {
       rank: names.length === 0 && files.length > 0 ? 'detail' : 'state',

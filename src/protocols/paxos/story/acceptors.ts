@@ -65,8 +65,10 @@ export function voteLines(strings: PaxosStoryStrings): PaxosLines {
     accepted: {
       ...vote,
       isEssential: true,
-      say: (proposal, { nodes, world, state: { roles } }) =>
-        strings.accepts(nodes, proposal, hasQuorum(world, roles, proposal), usesMajorities(roles)),
+      say: (proposal, { nodes, world, scenes, state: { roles } }) =>
+        hasQuorum(scenes[0]!.was, roles, proposal)
+          ? strings.acceptsLate(nodes, proposal)
+          : strings.accepts(nodes, proposal, hasQuorum(world, roles, proposal), usesMajorities(roles)),
       why: (_, { state }) => strings.whyAccepts(usesMajorities(state.roles)),
     },
     'accepted-again': { ...vote, say: (proposal, { nodes }) => strings.acceptsAgain(nodes, proposal) },

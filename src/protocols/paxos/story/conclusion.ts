@@ -29,7 +29,7 @@ import {
 import { paxosConclusionStrings } from '#protocols/paxos/strings/en-conclusion.ts';
 import { isChosenBy, votersFor, type PaxosMoment, type PaxosObserved } from '#protocols/paxos/verify/observer.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
-import { describeStopped, sentenceAbout } from '#protocols/shared/kit/story/conclusion.ts';
+import { describeStopped, statementAbout } from '#protocols/shared/kit/story/conclusion.ts';
 import { keepsRules } from '#protocols/shared/kit/story/conditions.ts';
 import { argueFates } from '#protocols/shared/kit/story/initial-entries.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
@@ -40,6 +40,11 @@ import type { PaxosExpectation } from './outlook.ts';
 import { recordOf } from './scene.ts';
 
 type End = EndOfRun<State, Message, Durable, PaxosObserved>;
+
+const PHASES = [
+  { request: 'Accept', response: 'Accepted', endsWith: ['learned'], counts: 'accepts' },
+  { request: 'Prepare', response: 'Promise', endsWith: ['value-free', 'value-forced'], counts: 'promises' },
+] as const;
 
 const valueIn = (command: Plain): Value | null =>
   isPaxosCommand(command) && command.op === 'propose' ? command.value : null;
@@ -59,6 +64,11 @@ export function paxosConcluder(language: Language): Concluder {
       ShowsSafe: harms.unsafeValue,
       VotesSafe: harms.unsafeValue,
       PromiseMonotone: harms.forgotPromise,
+      Validity: harms.invented,
+      OneValuePerBallot: harms.sharedBallot,
+      OneVote: harms.sharedBallot,
+      AccInv: harms.wrongRecord,
+      MsgInv: harms.wrongRecord,
     }),
     summarise: (end) => summarise(end, language),
   });
@@ -90,8 +100,10 @@ function summarise(end: End, language: Language): Summary {
   const decisive = ballots.find(({ chosen }) => chosen !== null);
   const voters = decisive?.votes.filter((vote) => vote.value === value).map(({ node }) => node) ?? [];
   const troubles: readonly Statement[] = [
-    ...ranked('state', sentenceAbout(trying, isDuel ? strings.duel : strings.trying)),
-    ...(obstacle === undefined ? [] : [{ rank: 'state', text: obstacle.text, about: [obstacle.id!] } as const]),
+    ...statementAbout(trying, isDuel ? strings.duel : strings.trying),
+    ...(obstacle === undefined
+      ? []
+      : [{ rank: 'state', text: obstacle.text, about: [obstacle.id!, ...unable] } as const]),
     ...ranked('state', describeStopped(end, language)),
   ];
   // If nothing is chosen, the first trouble is part of the headline.
@@ -112,6 +124,7 @@ function summarise(end: End, language: Language): Summary {
       main,
       ...(isLate && !isDuel ? [{ rank: 'detail', text: strings.wasLate, about: ['DecidedInTime'] } as const] : []),
       ...troubles.slice(reasons.length),
+      ...(decisive && values.length === 1 ? tellQuorum(end, decisive.ballot, language) : []),
     ],
     answer({ kind, questionId }) {
       if (kind !== 'crash') return questionId === questions.rival.id ? main : null;
@@ -129,6 +142,23 @@ function summarise(end: End, language: Language): Summary {
     ],
     statusOf: writeStatuses(end, values, language),
   };
+}
+
+/** Names the acceptors whose messages were lost in a phase of the winning ballot that succeeded without them. */
+function tellQuorum({ moments }: End, ballot: number, language: Language): readonly Statement[] {
+  const lost = moments.flatMap(({ losses }) => losses.map(({ packet }) => packet));
+  const notes = moments.flatMap(({ effects }) => effects.filter((effect) => effect.type === 'note'));
+  for (const { request, response, endsWith, counts } of PHASES) {
+    const last = notes.find((one) => endsWith.some((note) => note === one.note) && one.with['ballot'] === ballot);
+    const quorum = (last?.with[counts] ?? []) as readonly NodeId[];
+    const missing = lost
+      .filter(({ message }) => 'ballot' in message && message.ballot === ballot)
+      .flatMap(({ from, to, message: { type } }) => (type === request ? [to] : type === response ? [from] : []))
+      .filter((node) => !quorum.includes(node));
+    if (quorum.length > 0 && missing.length > 0)
+      return ranked('state', [paxosConclusionStrings[language].wasEnough(counts, quorum, missing)]);
+  }
+  return [];
 }
 
 function tellConflict({ observed, moments, operations }: End, values: readonly Value[], language: Language): Statement {

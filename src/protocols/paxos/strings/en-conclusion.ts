@@ -30,6 +30,8 @@ const en = {
     `The value ${value} is chosen, not ${other}, because a quorum accepted it first.`,
   adopted: (value: string, other: string, node: NodeId) =>
     `The value ${value} is chosen, not ${other}: ${node} found it in a promise and had to adopt it.`,
+  wasEnough: (kind: 'promises' | 'accepts', quorum: Nodes, missing: Nodes) =>
+    `No ${kind === 'promises' ? 'promise' : 'vote'} was needed from ${nodeList(missing, 'or')}, because ${does(quorum, 'forms', 'form')} a quorum.`,
   endlessDuel: (nodes: Nodes) =>
     withCause(`No value is chosen`, `, because ${nodeList(nodes)} keep preempting each other.`),
   wasLate: 'Earlier, the proposers failed to choose a value in time.',

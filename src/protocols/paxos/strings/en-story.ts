@@ -108,6 +108,8 @@ const en = {
 
   accepts: (nodes: Nodes, vote: Proposal, isChosen: boolean, isMajority: boolean) =>
     `${does(nodes, 'accepts', 'accept')} ${proposal(vote)}.${isChosen ? ` With ${quorum(isMajority)} behind it, ${vote.value} is chosen.` : ''}`,
+  acceptsLate: (nodes: Nodes, vote: Proposal) =>
+    `${does(nodes, 'accepts', 'accept')} ${proposal(vote)}. That value was already chosen, so the outcome is the same.`,
   whyAccepts: (isMajority: boolean) =>
     `A value is chosen as soon as ${quorum(isMajority)} has accepted it in one ballot, even if no server knows that yet.`,
   acceptsAgain: (nodes: Nodes, vote: Proposal) =>

@@ -33,6 +33,11 @@ export function withDisruptions<S extends Summary>(
         ...(summary.suggestions ?? []),
       ],
     };
-  if (!isRecurring(depositions, MOST_DEPOSED.byVoter, world.now)) return summary;
-  return lead({ rank: 'blocked', text: strings.unstable(depositions.length) });
+  if (isRecurring(depositions, MOST_DEPOSED.byVoter, world.now))
+    return lead({ rank: 'blocked', text: strings.unstable(depositions.length) });
+  if (depositions.length === 1) return summary;
+  return {
+    ...summary,
+    statements: [...summary.statements, { rank: 'state', text: strings.wasUnstable(depositions.length) }],
+  };
 }

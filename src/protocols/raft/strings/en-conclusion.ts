@@ -22,6 +22,7 @@ const en = {
     `The membership change cannot commit: it needs ${need} of ${voters} voters, and ${does(missing, 'is', 'are')} out of reach.`,
   endDisruption: 'Does a leader last now?',
   unstable: (count: number) => `No leader lasts: new elections have deposed ${count} in a row.`,
+  wasUnstable: (count: number) => `Earlier, new elections deposed ${count} leaders in a row.`,
   skipped: (writes: Writes) =>
     `${writesDo(writes, 'was', 'were')} not executed, because the session had expired or moved on`,
   why: (count: number) =>

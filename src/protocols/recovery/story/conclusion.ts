@@ -1,16 +1,21 @@
 /** What the latest recovery restored and lost, from the same figures as the picture. */
 import { defineConcluder, ranked, type Concluder, type EndOfRun, type Statement } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
-import { isLinkOpen } from '#model/reach.ts';
-import { archiveOf } from '#protocols/recovery/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
 import { recoveryStrings } from '#protocols/recovery/strings/en.ts';
 import type { ViewStrings } from '#protocols/recovery/strings/en-view.ts';
 import type { Attempt, Observed } from '#protocols/recovery/verify/observed.ts';
-import { costOf, describeAttempt, exposedWrites, lostWrites } from '#protocols/recovery/view/measurements.ts';
+import {
+  costOf,
+  describeArchive,
+  describeAttempt,
+  exposedWrites,
+  lostWrites,
+} from '#protocols/recovery/view/measurements.ts';
 
+const LOSS = 'AcknowledgedWritesSurvive';
 /** A later recovery can make up for these failures, so the conclusion tells the present state instead. */
-const TOLD_PROPERTIES = ['AcknowledgedWritesSurvive', 'MistakeUndone', 'RecoverySucceeds', 'NoArchiveGap'];
+const TOLD_PROPERTIES = [LOSS, 'MistakeUndone', 'RecoverySucceeds', 'NoArchiveGap'];
 
 export function recoveryConcluder(language: Language): Concluder {
   const { view } = recoveryStrings[language];
@@ -28,7 +33,7 @@ export function recoveryConcluder(language: Language): Concluder {
         ...(mistakeAt === null || latest?.opened?.keepsMistake ? [] : [strings.deleted]),
       ];
       const statements: readonly Statement[] = [
-        ...ranked('loss', isLossTold ? [] : [strings.lost(lost.length)]),
+        ...(isLossTold ? [] : [{ rank: 'loss', text: strings.lost(lost.length), about: [LOSS] } as const]),
         ...(latest === undefined ? [] : [tellAttempt(latest, view, troubles.length > 0)]),
         ...ranked('blocked', troubles),
         {
@@ -41,25 +46,10 @@ export function recoveryConcluder(language: Language): Concluder {
   });
 }
 
-/** What the archive has on its disk is of use only if another server can fetch it. */
-function tellArchive(
-  { observed, world, scenario }: EndOfRun<State, Message, Durable, Observed>,
-  view: ViewStrings,
-): Statement {
-  const { hasBackup, writes, newTimeline } = exposedWrites(observed, world);
-  const exposure = view.exposure(hasBackup, writes.length, newTimeline);
-  const archive = archiveOf(scenario);
-  if (archive === null) return { rank: 'state', text: exposure };
-  const { status } = world.nodes[archive]!;
-  const isConnected = scenario.servers.some(
-    (node) => node !== archive && isLinkOpen(world, node, archive) && isLinkOpen(world, archive, node),
-  );
-  if (status === 'up' && isConnected) return { rank: 'state', text: exposure };
-  return {
-    rank: 'blocked',
-    text: view.conclusion.archiveUnavailable(archive, status === 'up' ? 'cut off' : status),
-    ...((!hasBackup || writes.length > 0) && { sequel: exposure }),
-  };
+function tellArchive({ observed, world }: EndOfRun<State, Message, Durable, Observed>, view: ViewStrings): Statement {
+  const { isAvailable, sentences } = describeArchive(exposedWrites(observed, world), world, view);
+  const [text, sequel] = sentences;
+  return { rank: isAvailable ? 'state' : 'blocked', text: text!, ...(sequel && { sequel }) };
 }
 
 /** A finished recovery gives way to any trouble that has come since. */
@@ -72,6 +62,7 @@ function tellAttempt(attempt: Attempt, view: ViewStrings, hasTrouble: boolean): 
   return {
     rank: !hasTrouble && (keepsMistake || lost.length > 0) ? 'loss' : 'state',
     text: view.conclusion.recovered({ node, rows, lost: lost.length, cause, keepsMistake }),
+    about: lost.length > 0 ? [LOSS, node] : [],
     ...(rtoMs ? { sequel: view.conclusion.downtime(rtoMs) } : {}),
   };
 }

@@ -1,12 +1,27 @@
 import { expect, test } from 'vitest';
+import { parsePlan } from '#model/text.ts';
 import recovery from '#protocols/recovery/index.ts';
 import type { ServerState } from '#protocols/recovery/node/state.ts';
 import { disturbedScenarios } from '#testing/fault-schedules.ts';
+import { playedBranch } from '#testing/played-branch.ts';
 import { checkSentences, NODE, type Claim } from '#testing/sentence-claims.ts';
 import { scenarioTranscript } from '#testing/story.ts';
 
 test('the opening scenario reads as recorded', async () => {
   await expect(await scenarioTranscript(recovery, 'point-in-time')).toMatchFileSnapshot('testdata/point-in-time.txt');
+});
+
+test.each([
+  ['crash n3', 'down'],
+  ['pause n3', 'paused'],
+  ['partition n3 | n1,n2,n4', 'cut off'],
+])('after “%s”, neither the chart nor the report says that the archive can restore', (fault, why) => {
+  const plan = parsePlan(`100ms request n1 basebackup\n1s ${fault}`);
+  const { moments, checkStates } = playedBranch(recovery, 'point-in-time', { plan, until: 1_100 });
+  const { observed } = checkStates.at(-1)!;
+  const text = `Nothing can be archived or restored while the archive, n3, is ${why}.`;
+  expect(recovery.views.en.panels(moments.at(-1)!, observed, moments)[0]).toMatchObject({ summary: { text } });
+  expect(recovery.measurements!(observed, moments.at(-1)!.world, 'en')?.lines.at(-1)?.text).toBe(text);
 });
 
 const CLAIMS: readonly Claim<ServerState>[] = [

@@ -11,7 +11,7 @@ import type { ViewStrings } from '#protocols/recovery/strings/en-view.ts';
 import { indexOfRecord, isMistake, missingFrom, pathTo, type Entry } from '#protocols/recovery/verify/history.ts';
 import type { Observed } from '#protocols/recovery/verify/observed.ts';
 import { archiveIn, costOf, describeAttempt, diskWithRole, downPeriod, exposedWrites } from './measurements.ts';
-import { lengthOf, lossPeriod, outageSince, type Cluster } from './measurements.ts';
+import { describeArchive, lengthOf, lossPeriod, outageSince, type Cluster } from './measurements.ts';
 
 type Chart = RecoveryChart<Statement>;
 type Row = Chart['rows'][number];
@@ -193,10 +193,11 @@ function targetOf({ observed: { attempts, entries }, strings, margin }: Scene): 
   return { kind: 'target', at: time, label: target!.kind === 'latest' ? strings.chart.endOfLog : strings.chart.target };
 }
 
-function summaryOf({ observed, strings, exposed }: Scene): Statement {
+function summaryOf({ observed, world, strings, exposed }: Scene): Statement {
   const { attempts, entries, tip, downSince, mistakeAt, primary } = observed;
   const attempt = attempts.at(-1);
-  const exposure = strings.exposure(exposed.hasBackup, exposed.writes.length, exposed.newTimeline);
+  const { isAvailable, sentences } = describeArchive(exposed, world, strings);
+  const exposure = joinSentences(sentences);
   if (attempt !== undefined && (attempt.endedAt ?? Infinity) >= (outageSince(observed) ?? 0)) {
     const { result, opened } = attempt;
     const isBad = result === 'failed' || (opened !== null && (opened.lost.length > 0 || opened.keepsMistake));
@@ -208,7 +209,7 @@ function summaryOf({ observed, strings, exposed }: Scene): Statement {
       strings.chart.deleted(pathTo(entries, tip).findLast(isMistake)!.record.xid, exposed.hasBackup),
     );
   if (downSince !== null) return statement('warn', joinSentences([strings.chart.down(primary), exposure]));
-  return statement(exposed.writes.length > 0 ? 'warn' : exposed.hasBackup ? 'good' : 'plain', exposure);
+  return statement(!isAvailable || exposed.writes.length > 0 ? 'warn' : exposed.hasBackup ? 'good' : 'plain', exposure);
 }
 
 function figuresOf({ observed, strings: { chart }, lost, exposed }: Scene): Chart['figures'] {

@@ -1,7 +1,9 @@
 /** Data loss (RPO) and downtime (RTO) as measured in the run, for the picture, the command line and the library. */
+import { joinSentences } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import type { Measurements } from '#model/plugin.ts';
 import type { Millis, OpId, Plain } from '#model/protocol.ts';
+import { isLinkOpen } from '#model/reach.ts';
 import type { NodeRecord, World } from '#model/world.ts';
 import { latestOf, writtenOf } from '#protocols/shared/kit/verify/records.ts';
 import { printTarget } from '#protocols/recovery/node/commands.ts';
@@ -38,6 +40,25 @@ export function exposedWrites({ entries, tip, attempts }: Observed, world: Clust
   // After a loss, the current timeline is not everything that was ever acknowledged.
   const newTimeline = missingFrom(entries, tip).length > 0 ? timeline : null;
   return { hasBackup: lsn !== null, writes: path.slice(lsn ?? 0).filter(mustSurvive), newTimeline };
+}
+
+/** What the archive could restore. Its disk is of use only while another server can fetch from it. */
+export function describeArchive(
+  { hasBackup, writes, newTimeline }: ReturnType<typeof exposedWrites>,
+  world: Cluster,
+  strings: ViewStrings,
+): { readonly isAvailable: boolean; readonly sentences: readonly string[] } {
+  const exposure = strings.exposure(hasBackup, writes.length, newTimeline);
+  const servers = Object.keys(world.nodes).filter((node) => latestOf(world.nodes[node]) !== null);
+  const archive = servers.find((node) => latestOf(world.nodes[node])!.role === 'archive');
+  if (archive === undefined) return { isAvailable: true, sentences: [exposure] };
+  const { status } = world.nodes[archive]!;
+  const isConnected = servers.some(
+    (node) => node !== archive && isLinkOpen(world, node, archive) && isLinkOpen(world, archive, node),
+  );
+  if (status === 'up' && isConnected) return { isAvailable: true, sentences: [exposure] };
+  const obstacle = strings.conclusion.archiveUnavailable(archive, status === 'up' ? 'cut off' : status);
+  return { isAvailable: false, sentences: hasBackup && writes.length === 0 ? [obstacle] : [obstacle, exposure] };
 }
 
 export type Period = readonly [from: Millis, to: Millis];
@@ -145,7 +166,7 @@ export function measure(observed: Observed, world: Cluster, strings: ViewStrings
       ...backups.map((one) => ({ label: labels.backup, text: strings.backup(one, megabytesOf([one])) })),
       ...attempts.map((one) => ({ label: labels.recovery, text: describeAttempt(one, strings) })),
       ...(since === null ? [] : [{ label: labels.outage, text: strings.report.outage(since) }]),
-      { label: labels.archive, text: strings.exposure(exposed.hasBackup, exposed.writes.length, exposed.newTimeline) },
+      { label: labels.archive, text: joinSentences(describeArchive(exposed, world, strings).sentences) },
     ],
   };
 }

@@ -25,7 +25,7 @@ import { holders, idsOn, versionNamed } from '#protocols/ring/verify/causal-hist
 import type { RingObserved } from '#protocols/ring/verify/observer.ts';
 import { disksIn, memoryOf } from '#protocols/ring/verify/records.ts';
 import { idsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
-import { describeStopped, joinIfShort, sentenceAbout } from '#protocols/shared/kit/story/conclusion.ts';
+import { describeStopped, joinIfShort, sentenceAbout, statementAbout } from '#protocols/shared/kit/story/conclusion.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
 import { harmStrings } from '#protocols/shared/kit/strings/en-harms.ts';
@@ -44,8 +44,10 @@ export function ringConcluder(language: Language): Concluder {
   return defineConcluder<State, Message, Durable, RingObserved>({
     progressOf: ({ disk }) => disk,
     nameOf: (command, text) => (isWrite(command) ? commandText(text) : null),
-    harmsIn: () => ({
-      Fresh: harms.missedWrite,
+    harmsIn: ({ failures }) => ({
+      Fresh: failures.some(({ name, isViolated }) => name === 'Fresh' && isViolated)
+        ? harms.missedWrite
+        : harms.staleRead,
       Durable: harms.lastCopy,
       WriteQuorum: harms.fewCopies,
       QuorumMoved: harms.movedEarly,
@@ -53,6 +55,14 @@ export function ringConcluder(language: Language): Concluder {
       GreatestStamp: harms.olderValue,
       HintsHome: harms.keptHint,
       RingForward: harms.wrongRing,
+      Stale: harms.staleRead,
+      AcknowledgedLost: harms.outdated,
+      Resurrection: harms.resurrected,
+      Genuine: harms.invented,
+      ExactSiblings: harms.wrongSiblings,
+      PreferenceList: harms.wrongReplicas,
+      TreesEqual: harms.unsynchronised,
+      ReadRepaired: harms.unrepaired,
     }),
     summarise: (end) => ({
       ...summarise(end, language),
@@ -71,7 +81,7 @@ function summarise(end: End, language: Language): Pick<Summary, 'statements' | '
   if (situation === null || situation.replicas.length === 0)
     return { statements: ranked('state', stopped.length > 0 ? stopped : [strings.noRing]), stuck: [], suggestions: [] };
   const { members } = situation;
-  const { statements, behind } = tellVersions(end, situation, language);
+  const { statements, hints, behind } = tellVersions(end, situation, language);
   const reach = (node: NodeId): number => contactsOf(world, node, members).length;
   const cutOff = members.filter((node) => (reach(node) === 1 ? members.length > 1 : 2 * reach(node) < members.length));
   const obstacle = (end.outlook as readonly Prediction<RingExpectation>[]).find(
@@ -87,11 +97,8 @@ function summarise(end: End, language: Language): Pick<Summary, 'statements' | '
       })),
       ...tellMissedQuorum(end, language),
       ...statements,
-      ...ranked('state', [
-        ...stopped,
-        ...sentenceAbout(cutOff, shared.cutOff),
-        ...(obstacle === undefined ? [] : [obstacle.text]),
-      ]),
+      ...statementAbout(cutOff, shared.cutOff),
+      ...ranked('state', [...hints, ...stopped, ...(obstacle === undefined ? [] : [obstacle.text])]),
     ],
     stuck: cutOff,
     suggestions: suggestionsFor(end, situation, behind, language),

@@ -1,5 +1,5 @@
 /** What a conclusion says about the versions of the user's key: where they are, and whether they conflict. */
-import { ranked, type EndOfRun, type Statement } from '#model/conclusion.ts';
+import type { EndOfRun, Statement } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { mergedItem, operationOf } from '#protocols/ring/node/items.ts';
@@ -13,6 +13,8 @@ import type { Situation } from './situation.ts';
 
 interface Versions {
   readonly statements: readonly Statement[];
+  /** The sentences about hints for which the statements had no room. */
+  readonly hints: readonly string[];
   /** The replicas that lack a current version. */
   readonly behind: readonly NodeId[];
 }
@@ -46,7 +48,10 @@ export function tellVersions(end: EndOfRun, situation: Situation, language: Lang
   );
   const about = writes.map(({ op }) => op);
   const unaware = writes.find(({ returned }) => returned?.outcome === 'unknown');
-  const sequel = unaware && { sequel: serverConclusionStrings[language].unaware(unaware.client) };
+  const own = behind.length === 0 ? undefined : writes.find((write) => write === end.lastRequest);
+  const outcome = unaware
+    ? serverConclusionStrings[language].unaware(unaware.client)
+    : own && strings.succeeded(own.client);
   const conflict: Statement = {
     rank: 'loss',
     kind: 'failure',
@@ -57,8 +62,8 @@ export function tellVersions(end: EndOfRun, situation: Situation, language: Lang
   const main: readonly Statement[] =
     values.length > 1
       ? [conflict, { rank: 'state', text: text! }]
-      : [{ rank: 'state', about: [...about, 'placement'], text: text!, ...sequel }];
-  return { behind, statements: [...tellReturnedWrite(end, situation, language), ...main, ...ranked('state', rest)] };
+      : [{ rank: 'state', about: [...about, 'placement'], text: text!, ...(outcome && { sequel: outcome }) }];
+  return { behind, hints: rest, statements: [...tellReturnedWrite(end, situation, language), ...main] };
 }
 
 /** A write that was on no disk comes back if a message still carries it. */

@@ -30,6 +30,7 @@ const en = {
     `${client}’s read failed, because ${node} got ${count} of the R = ${needs} responses that it needs.`,
   writeUnconfirmed: (client: NodeId, key: string, needs: number) =>
     `${client}’s write to ${key} missed its quorum: fewer than W = ${needs} replicas confirmed it.`,
+  succeeded: (client: NodeId) => `${client}’s write succeeded all the same.`,
   resolve: 'They are all kept until a client reads them and writes a new value.',
   cameBack: (write: string, node: NodeId) =>
     withCause(`The acknowledged write ${write} was on no disk for a while`, `, after ${node} lost the last copy.`),

@@ -37,6 +37,10 @@ export function causeOfAbort(end: End, transaction: Begun, language: Language): 
   );
   // A participant that aborts alone also claims a No, without having been asked.
   const refusers = refusals.filter(({ moment }) => moment.packet?.message.type === 'PREPARE').map(({ by }) => by);
+  const obstacle = refusals
+    .flatMap(({ moment }) => moment.effects.filter((effect) => effect.type === 'note'))
+    .find(({ note }) => note === 'votes-no')?.with as { operation: string; found: string | null } | undefined;
+  if (refusers.length === 1 && obstacle) return causes.refused(refusers[0]!, obstacle.operation, obstacle.found);
   if (refusers.length > 0) return causes.votedNo(refusers);
   const impatient = refusals.find(({ moment }) =>
     moment.effects.some((one) => one.type === 'note' && one.note === 'gives-up-locks'),

@@ -50,6 +50,8 @@ type Headline = Pick<Conclusion, 'name' | 'text' | 'cause' | 'rank' | 'facts'>;
 
 export interface Concluded extends Pick<Summary, 'repairQuestion'> {
   readonly conclusion: Conclusion;
+  /** The topics of the headline, followed by those of each fact. */
+  readonly topics: readonly (readonly string[])[];
   readonly suggestions: readonly Suggestion[];
 }
 
@@ -117,7 +119,7 @@ function conclude(
   const findings: Findings = { end, summary, accounts, statements };
   const answer = asked === undefined ? null : answerTo(voice, branch, asked, findings);
   const answered = answer === null ? statements : insertAnswer(voice, statements, answer);
-  const headline = chooseHeadline(voice, answered, summary, ending);
+  const { topics, ...headline } = chooseHeadline(voice, answered, summary, ending);
 
   const verdict: ConclusionLine = {
     kind: outcome.state === 'violated' ? 'violation' : 'failure',
@@ -139,6 +141,7 @@ function conclude(
   };
   return {
     conclusion: readable(branch, conclusion),
+    topics,
     repairQuestion: summary.repairQuestion,
     suggestions: suggestions.filter((one) => account === undefined || isWorthTrying(one, accounts)),
   };
@@ -153,7 +156,7 @@ function gatherStatements(
   harms: Harms = {},
 ): readonly Statement[] {
   const { operations, moments, world, lastRequest } = end;
-  const results = resultStatements(voice, accounts, lastRequest ?? operations.at(-1));
+  const results = resultStatements(voice, accounts, end);
   const topics = topicsOf([...summary.statements, ...results]);
   const outcomes = [
     ...summary.statements,
@@ -166,6 +169,7 @@ function gatherStatements(
     ),
     ...requestStatements(voice, branch, end, new Set([...topics, ...accounts.map(({ write }) => write.op)])),
   ];
+  const hasStuckServer = (summary.stuck ?? []).length > 0;
   const covered = topicsOf(outcomes);
   // A client's requests may be counted, so either all of them are included or none.
   const clients = new Set(operations.flatMap(({ op, client }) => (covered.has(op) ? [] : [client])));
@@ -173,7 +177,7 @@ function gatherStatements(
   return rankStatements(
     [
       ...outcomes,
-      ...tellFailure(branch, world.seq, voice.language, outcome, outcomes, harms),
+      ...tellFailure(branch, world.seq, voice.language, outcome, outcomes, { harms, hasStuckServer }),
       ...postponedLines(voice, world).map((line): Statement => ({ ...line, rank: 'blocked' })),
       ...clientLines(voice, untold, moments).map((line): Statement => ({ ...line, rank: 'state' })),
     ],
@@ -187,20 +191,23 @@ function chooseHeadline(
   statements: readonly Statement[],
   summary: Summary,
   ending: Ending,
-): Headline {
+): Headline & Pick<Concluded, 'topics'> {
   const visible = statements.filter(({ rank }) => rank !== 'detail');
   const facts = visible.flatMap(({ rank, text, kind, sequel }) => [
     { rank, text, ...(kind && { kind }) },
     ...(sequel ? [{ rank, text: sequel }] : []),
   ]);
+  const topics = visible.flatMap(({ about = [], sequel }) => (sequel ? [about, []] : [about]));
   const howItEnded = { text: ending.text, rank: 'state' } as const;
-  if (!visible.some((one) => canLead(one, summary, ending))) return { name: ending.name, ...howItEnded, facts };
+  if (!visible.some((one) => canLead(one, summary, ending)))
+    return { name: ending.name, ...howItEnded, facts, topics: [[], ...topics] };
   const { text, cause, rank } = visible[0]!;
   return {
     name: ending.isCutShort ? ending.name : conclusionStrings[language].name,
     text,
     ...(rank === 'harm' && cause !== undefined && { cause }),
     rank,
+    topics,
     facts: [...facts.slice(1), ...(ending.isCutShort ? [howItEnded] : [])],
   };
 }

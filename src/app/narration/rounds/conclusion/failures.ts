@@ -1,7 +1,8 @@
 /** What a conclusion says about the failed properties that its subject has not put into its own words. */
 import type { Branch } from '#app/run/branch.ts';
+import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
 import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
-import { failureText, type RunOutcome } from '#app/narration/verdicts/outcome.ts';
+import { conditionText, failureText, type RunOutcome } from '#app/narration/verdicts/outcome.ts';
 import { getOwn } from '#base/own.ts';
 import { PROMISES } from '#checks/properties.ts';
 import { worstResult } from '#checks/property-states.ts';
@@ -15,14 +16,17 @@ export function failuresIn({ results }: RunOutcome): readonly FailedProperty[] {
   );
 }
 
-/** One fault usually makes several properties fail, so at most one of them is reported. */
+/**
+ * One fault usually makes several properties fail, so at most one of them is reported. Its evidence or excuse follows at
+ * once, unless that would push a stuck server out of sight.
+ */
 export function tellFailure(
   branch: Branch,
   seq: number,
   language: Language,
   { results }: RunOutcome,
   told: readonly Statement[],
-  harms: Harms,
+  { harms, hasStuckServer }: { readonly harms: Harms; readonly hasStuckServer: boolean },
 ): readonly Statement[] {
   if (told.some(({ rank }) => rank === 'harm')) return [];
   const topics = topicsOf(told);
@@ -34,10 +38,17 @@ export function tellFailure(
   const worst = untold.find(({ state }) => state === 'violated') ?? worstResult(branch.plugin.properties, untold);
   if (worst === null) return [];
   const text = nameOperations(failureText(branch.plugin, language, worst)!, branch, seq, language);
-  if (worst.state === 'violated') {
-    const harm = getOwn(harms, worst.name)?.(worst.failure!.params as never);
-    if (harm === undefined) return [{ rank: 'harm', kind: 'violation', text }];
-    return [{ rank: 'harm', kind: 'violation', ...(typeof harm === 'string' ? { text: harm } : harm), sequel: text }];
-  }
-  return [{ rank: worst.name === PROMISES.linearizable ? 'detail' : 'loss', kind: 'failure', text }];
+  const { name, state, failure, exemption } = worst;
+  const base: Omit<Statement, 'text'> =
+    state === 'violated'
+      ? { rank: 'harm', kind: 'violation' }
+      : { rank: name === PROMISES.linearizable ? 'detail' : 'loss', kind: 'failure', about: [name] };
+  const harm = getOwn(harms, failure!.property)?.(failure!.params as never);
+  if (harm === undefined) return [{ ...base, text }];
+  const plain = { ...base, ...(typeof harm === 'string' ? { text: harm } : harm) };
+  const evidence: Statement = { rank: 'state', text };
+  if (hasStuckServer) return [plain, evidence];
+  if (state === 'violated') return [{ ...plain, sequel: text }];
+  const sequel = conclusionStrings[language].canHappen(conditionText(branch.plugin, language, exemption!));
+  return [{ ...plain, sequel }, evidence];
 }

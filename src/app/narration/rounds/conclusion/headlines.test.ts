@@ -232,6 +232,34 @@ test('a ring write that misses its quorum says so before it says where the copie
   expect((await conclude(true)).text).toMatch(/^x = 2 is on n3, but not on n4/);
 });
 
+const SENT_ON = 'x = 2 was never accepted: the request was sent on to n3, which was';
+
+test.each([
+  [
+    'raft/election-and-write',
+    ['crash n3', 'request c1>n1 put x 2'],
+    `${SENT_ON} down. c1 got no result, and did not retry`,
+  ],
+  ['zab/epoch-and-write', ['partition n3 | n1,n2,c1', 'request c1>n1 put x 2'], `${SENT_ON} out of reach.`],
+  ['raft/election-and-write', ['cut n1-n3'], 'Earlier, new elections deposed 2 leaders in a row.'],
+  [
+    'paxos/choosing-a-value',
+    ['crash n2', 'restart n2 empty'],
+    'or a vote. This can happen after n2 restarts with an empty disk.',
+  ],
+  ['two-phase/all-or-nothing', ['request c1 check x 7; put x 8'], 'n2 voted no: “check x 7” found the value 1.'],
+  [
+    'two-phase/all-or-nothing',
+    ['client c2 at n1', 'request c1>n1 put x 5', 'request c2>n1 put x 6'],
+    'x is 6, because c2’s transaction was committed after c1’s.',
+  ],
+  ['ring/clockwise-write', ['crash n3', 'request c1>n1 put x 2'], 'c1’s write succeeded all the same.'],
+])('the first two lines of %s tell the point of %j', async (name, lines, point) => {
+  const [protocol, id] = name.split('/');
+  const { text, facts } = finaleOf(carryOn(await playStory(protocol!, id!), ...lines)).conclusion;
+  expect(`${text} ${facts[0]!.text}`).toContain(point);
+});
+
 test('a paused primary leads, although the run is cut short', async () => {
   const plan = parsePlan('1s pause n1\n2s request c1 put x 2');
   const { ending } = await tell(primaryBackup, { ...primaryBackup.scenarios[0]!.scenario, plan }, 3_000);

@@ -44,6 +44,18 @@ const CASES: readonly (readonly [title: string, plan: readonly string[], WriteFa
     /^The committed write x = 2 was lost, because n\d was elected without it\.$/,
   ],
   ['outlasts a replaced disk', ['3s crash n1,n3', '3100ms restart n1 empty'], 'committed', /^x = 1 is committed/],
+  [
+    'a follower missed',
+    ['3s crash n1', '3100ms request c1>n3 put x 2', '4s restart n1'],
+    'committed',
+    /^n1 has caught up after missing x = 2\.$/,
+  ],
+  [
+    'loses a race to compare',
+    ['3s request c2>n3 cas x 1 8', '3001ms request c1>n3 cas x 1 9', '4s request c2>n3 put y 1'],
+    'committed',
+    /^“cas x 1 9” changed nothing/,
+  ],
   ['fails its comparison', ['3s request c1>n3 cas x 5 9'], 'committed', /changed nothing .* because x was not 5\.$/],
   [
     'races with another',

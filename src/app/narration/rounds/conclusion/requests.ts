@@ -7,7 +7,7 @@ import { isMadeUp } from '#app/narration/rounds/made-up-value.ts';
 import { PROMISES } from '#checks/properties.ts';
 import type { StaleRead } from '#checks/stale-reads.ts';
 import { keyValueAccesses } from '#model/accesses.ts';
-import type { EndOfRun, Statement } from '#model/conclusion.ts';
+import type { EndOfRun, FailedProperty, Statement } from '#model/conclusion.ts';
 import { serverOf, type Operation } from '#model/operation.ts';
 import { resultText } from '#model/result.ts';
 import { keyReadBy } from '#model/strings/en-phrases.ts';
@@ -54,7 +54,12 @@ export function tellRequest(voice: Voice, branch: Branch, end: EndOfRun, operati
     stale.kind === 'read'
       ? strings.staleAfterRead(read, stale.newer.client)
       : strings.staleAfterWrite(read, commands.print(stale.newer.command));
-  const failures = end.failures.filter(({ name, params }) => name === PROMISES.linearizable || params['op'] === op);
+  // The checker keeps only the first excused stale read, and this sentence tells the same harm.
+  const isRepeated = ({ isViolated, params }: FailedProperty): boolean =>
+    !isViolated && end.operations.some((one) => one.op === params['op'] && findStale(voice, branch, one) !== null);
+  const failures = end.failures.filter(
+    (one) => one.name === PROMISES.linearizable || one.params['op'] === op || isRepeated(one),
+  );
   const about = [op, ...failures.map(({ name }) => name)];
   if (failures.some(({ isViolated }) => isViolated)) return { rank: 'harm', kind: 'violation', about, ...sentence };
   return {

@@ -15,37 +15,22 @@ import type {
   Summary,
   WriteStatus,
 } from '#model/conclusion.ts';
-import type { NodeId, OpId, Outcome } from '#model/protocol.ts';
-import type { Moment, Packet } from '#model/world.ts';
+import type { NodeId, Outcome } from '#model/protocol.ts';
+import type { Moment } from '#model/world.ts';
 import { countEach, isAwaited, obstacleTo } from './clients.ts';
+import { findDeadEnd, hasAvoidedRetry, requestIn } from './request-path.ts';
 
 type Knowledge = keyof ConclusionStrings['knowledge'];
 
-export interface Account {
+export interface Account extends Pick<WriteStatus, 'say' | 'harm' | 'position' | 'caughtUp'> {
   readonly write: ConcludedWrite;
   readonly name: string;
-  readonly say: WriteStatus['say'];
   readonly knowledge: Knowledge;
-  readonly harm: WriteStatus['harm'];
-  readonly position: WriteStatus['position'];
   readonly operation: Operation;
-}
-
-interface Request {
-  readonly client?: NodeId;
-  readonly seq?: number;
-  readonly command?: unknown;
-  readonly request?: Request;
 }
 
 /** A line has room for this many sentences. The writes of earlier ones are only counted. */
 const MOST_SENTENCES = 4;
-
-/** The operation whose request a packet carries, either from its client or forwarded by a server. */
-function requestIn({ message }: Packet): OpId | null {
-  const { client, seq, command } = (message as Request | null)?.request ?? (message as Request | null) ?? {};
-  return command === undefined ? null : `${client}.${seq}`;
-}
 
 export function accountForWrites(
   { plugin, language }: Voice,
@@ -75,13 +60,14 @@ export function accountForWrites(
       fate: 'never-received',
       servers: [],
       say: hasReachedServer
-        ? strings.neverAccepted
+        ? (writes) => strings.neverAccepted(writes, findDeadEnd(operation, moments))
         : (writes) => strings.neverReceived(writes, obstacleTo(operation, moments)),
     };
     const status = withRetries(found, inFlight.get(op), isWaiting, strings);
-    const { fate, servers, say, harm, position } = status;
-    const knowledge = isWaiting ? 'waiting' : knowledgeOf(status, told);
-    return [{ write: { op, client, command, fate, servers, told }, name, say, knowledge, harm, position, operation }];
+    const { fate, servers } = status;
+    const isAbandoned = fate === 'never-received' && hasReachedServer && hasAvoidedRetry(operation, moments);
+    const knowledge = isWaiting ? 'waiting' : isAbandoned ? 'abandoned' : knowledgeOf(status, told);
+    return [{ ...status, write: { op, client, command, fate, servers, told }, name, knowledge, operation }];
   });
   const succeeded = accounts.filter(({ write }) => hasSucceeded(write.fate));
   const others = accounts.filter(({ write }) => !hasSucceeded(write.fate));
@@ -150,7 +136,10 @@ function tellGroup(group: readonly Account[], rank: Rank, strings: ConclusionStr
   const [first, sequel] = sentences;
   const text = joinSentences(sentences);
   const isSplit = sequel !== undefined && rank !== 'state' && displayWidth(text) > WIDEST_HEADLINE;
-  return { rank, about, kind, ...(isSplit ? { text: first!, sequel } : { text }) };
+  if (isSplit) return { rank, about, kind, text: first!, sequel };
+  const latest = group.at(-1)!;
+  const caughtUp = latest.caughtUp?.() ?? [];
+  return { rank, about, kind, text, ...(caughtUp.length > 0 && { sequel: strings.caughtUp(caughtUp, latest.name) }) };
 }
 
 /** A write that ended before the user's last request belongs to an earlier experiment. */

@@ -21,6 +21,11 @@ export interface Obstacle {
   readonly kind: 'down' | 'paused' | 'cut';
 }
 
+export interface DeadEnd {
+  readonly server: NodeId;
+  readonly kind: Obstacle['kind'] | 'dropped' | 'reset' | 'redirect' | 'busy';
+}
+
 export interface ToldRead {
   readonly client: NodeId;
   readonly server: NodeId | null;
@@ -30,6 +35,13 @@ export interface ToldRead {
 }
 
 const which = ({ server, kind }: Obstacle): string => `${server}, which was ${kind === 'cut' ? 'out of reach' : kind}`;
+
+function deadEndText({ server, kind }: DeadEnd): string {
+  if (kind === 'reset') return `the connection to ${server} was closed`;
+  if (kind === 'dropped') return `the request was lost on its way to ${server}`;
+  if (kind !== 'redirect' && kind !== 'busy') return `the request was sent on to ${which({ server, kind })}`;
+  return `the last server that was asked, ${server}, was not ${kind === 'busy' ? 'ready' : 'the leader'}`;
+}
 
 function readText({ client, server, key, values, isInitial }: ToldRead, adjective = ''): string {
   if (values.length === 0) return `${client} found no value for ${key}${server === null ? '' : ` on ${server}`}`;
@@ -81,7 +93,9 @@ const en = {
     `${client}’s ${requestText(command)} got no response from ${which(obstacle)}.`,
   neverReceived: (writes: Writes, obstacle: Obstacle | null) =>
     `${writesDo(writes, 'was', 'were')} never received by ${obstacle === null ? 'any server' : which(obstacle)}`,
-  neverAccepted: (writes: Writes) => `${writesDo(writes, 'was', 'were')} never accepted by any server`,
+  neverAccepted: (writes: Writes, end: DeadEnd | null) =>
+    `${writesDo(writes, 'was', 'were')} never accepted${end === null ? ' by any server' : `: ${deadEndText(end)}`}`,
+  caughtUp: (nodes: Nodes, write: string) => `${does(nodes, 'has', 'have')} caught up after missing ${write}.`,
   inFlight: (writes: Writes, to: NodeId) => `${writesDo(writes)} still open, because the request can still reach ${to}`,
   mayBeRetried: (writes: Writes) => `${writesDo(writes)} still open, and may be sent again`,
   /** What the clients know about their writes. The first two complete the sentence about those writes. */
@@ -90,6 +104,8 @@ const en = {
     acknowledged: (start: string, clients: Nodes) => `${start} (acknowledged to ${nodeList(clients)}).`,
     failed: (clients: Nodes) => `${nodeList(clients)} saw the request fail.`,
     unaware: (clients: Nodes) => `${nodeList(clients)} got no result.`,
+    abandoned: (clients: Nodes) =>
+      `${nodeList(clients)} got no result, and did not retry, because that could apply a write twice.`,
     waiting: (clients: Nodes) => `${does(clients, 'is', 'are')} still waiting.`,
   },
   otherWrites: (counts: readonly (readonly [WriteFate, number])[]) =>
@@ -102,6 +118,7 @@ const en = {
       : `Of ${client}’s ${formatNumber(total)} requests, ${joinList(counts.map(([outcome, count]) => `${formatNumber(count)} ${OUTCOMES[outcome]}`))}.`,
   lastAsked: (client: NodeId, server: NodeId, obstacle: 'down' | 'paused' | 'cut') =>
     `${client} last contacted ${server}, which ${obstacle === 'cut' ? 'it cannot reach' : `is ${obstacle}`}.`,
+  canHappen: (condition: string) => `This can happen ${condition}.`,
   held: (type: string, from: NodeId, to: NodeId) => `The ${type} message from ${from} to ${to} is still held.`,
   severalHeld: (count: number) => `${formatNumber(count)} messages are still held.`,
   tryThis: 'Try this',

@@ -34,6 +34,18 @@ export function sentenceAbout(nodes: Nodes, say: (nodes: Nodes) => string): read
   return nodes.length === 0 ? [] : [say(nodes)];
 }
 
+/** The same as a statement about the state, with the nodes as its topics. */
+export function statementAbout(nodes: Nodes, say: (nodes: Nodes) => string): readonly Statement[] {
+  return sentenceAbout(nodes, say).map((text) => ({ rank: 'state', text, about: nodes }));
+}
+
+function joinStatements(statements: readonly Statement[]): readonly Statement[] {
+  const texts = joinIfShort(statements.map(({ text }) => text));
+  if (texts.length === statements.length) return statements;
+  const about = statements.slice(0, 2).flatMap((one) => one.about ?? []);
+  return [{ rank: 'state', text: texts[0]!, about }, ...statements.slice(2)];
+}
+
 export function describeStopped({ world, scenario }: EndOfRun, language: Language): readonly string[] {
   return (['down', 'paused'] as const).flatMap((status) =>
     sentenceAbout(
@@ -81,21 +93,19 @@ export function summariseLeadership(
   const seeking = running.filter((node) => leadership.isSeeking(node));
   const members = leader === null ? [] : runningAmong(world, leadership.membersOf(leader));
   const others = members.filter((node) => ![leader, ...rivals, ...seeking].includes(node));
-  const troubles = [
-    ...rivals.map((node) =>
+  const rivalries = rivals.flatMap((node) =>
+    statementAbout([node], () =>
       unable.includes(node) && isCutOff(node) ? strings.strandedLeader(node) : strings.rivalLeader(node, epochOf(node)),
     ),
-    ...(standstill === null
-      ? [
-          ...sentenceAbout(seeking.filter(isCutOff), (nodes) => leadership.describeSeeking(nodes, true)),
-          ...sentenceAbout(
-            seeking.filter((node) => !isCutOff(node)),
-            (nodes) => leadership.describeSeeking(nodes, false),
-          ),
-          ...sentenceAbout(others.filter(isCutOff), (nodes) => strings.outOfTouch(nodes, leader!)),
-          ...describeStopped(end, language),
-        ]
-      : [standstill]),
+  );
+  const troubles = [
+    ...statementAbout(seeking.filter(isCutOff), (nodes) => leadership.describeSeeking(nodes, true)),
+    ...statementAbout(
+      seeking.filter((node) => !isCutOff(node)),
+      (nodes) => leadership.describeSeeking(nodes, false),
+    ),
+    ...statementAbout(others.filter(isCutOff), (nodes) => strings.outOfTouch(nodes, leader!)),
+    ...ranked('state', describeStopped(end, language)),
   ];
   const describeLeader = (node: NodeId): string => {
     if (standstill === null && unable.includes(node)) return strings.strandedLeader(node);
@@ -104,20 +114,22 @@ export function summariseLeadership(
   };
   const stuck = running.filter((node) => [...unable, ...rivals, ...seeking, ...others.filter(isCutOff)].includes(node));
   const led = running.length === 0 ? [] : [leader === null ? strings.noLeader : describeLeader(leader)];
-  const sentences =
-    standstill === null ? joinIfShort([...led, ...troubles]) : [standstill, ...led, ...troubles.slice(0, -1)];
+  const [main, ...rest] =
+    standstill === null
+      ? joinStatements([...ranked('state', led), ...rivalries, ...troubles])
+      : [...ranked('state', [standstill, ...led]), ...rivalries];
   const isBlocked = standstill !== null || leader === null || unable.includes(leader);
   return {
     statements: [
       ...tellUnservedRead(end, leadership, stuck, language),
-      { rank: isBlocked ? 'blocked' : 'state', text: sentences[0]!, isLasting: standstill !== null },
-      ...ranked('state', sentences.slice(1)),
+      { ...main!, rank: isBlocked ? 'blocked' : 'state', isLasting: standstill !== null },
+      ...rest,
     ],
     leader,
     stuck,
     suggestions: suggestionsFor(isBlocked ? null : leader, rivals[0] ?? stuck[0], leader ?? running[0], language),
     answer({ kind, node }) {
-      const reply = (isYes: boolean): Answer => ({ reply: isYes ? 'yes' : 'no', text: sentences[0]! });
+      const reply = (isYes: boolean): Answer => ({ reply: isYes ? 'yes' : 'no', text: main!.text });
       if (kind === 'crash') return reply(!isBlocked);
       if (kind !== 'isolate') return null;
       if (rivals.length > 0 || leader === null || leader === node) return reply(rivals.length > 0);

@@ -72,6 +72,7 @@ export function decideFates<S, M, D>(
       fate: 'committed',
       servers,
       position,
+      caughtUp: () => servers.filter((node) => hasMissed(end, commit, node)),
       say: hasSurvived ? (writes) => strings.survived(writes, author) : strings.committed,
     };
   }
@@ -98,6 +99,20 @@ export function decideFates<S, M, D>(
       }
     }
   };
+}
+
+/** Whether the server lacked the write when it was committed, and was out of the committer's reach. */
+function hasMissed<S, M, D>(
+  { moments }: EndOfRun<S, M, D>,
+  { event, position, holds }: Commit<S, M, D> & Copies<S, M, D>,
+  server: NodeId,
+): boolean {
+  const isDecision = ({ effects }: Moment): boolean =>
+    effects.some((one) => one.type === 'fact' && one.fact.type === 'decides' && one.fact.slot === position);
+  const commit = event === undefined ? moments.find(isDecision) : moments[event];
+  if (commit === undefined) return false;
+  const { world, node } = commit;
+  return !holds(world, server) && contactsOf(world, node!, [server]).length === 0;
 }
 
 /** What kept the leader of `epoch` away when the next one was elected, if anything did. */

@@ -89,6 +89,52 @@ export const harmStrings = defineStrings('harms', {
   olderValue: ({ node, key }: Failure) => `${node} discarded its newest version of ${key}.`,
   keptHint: ({ home, key, node }: Failure) =>
     withCause(`${home} could miss a write to ${key}`, `, because ${node} did not hand over its hint.`),
+  twoLeaders: ({ first, second, term }: Failure) =>
+    withCause('The logs could diverge', `, because ${first} and ${second} both won term ${term}.`),
+  secondVote: ({ node, term }: Failure) =>
+    withCause(`Term ${term} could have two leaders`, `, because ${node} voted twice.`),
+  wrongLog: ({ node }: Failure) =>
+    withCause('The replicas could diverge', `, because ${node}’s log had a wrong or missing entry.`),
+  rewroteLog: ({ leader }: Failure) =>
+    withCause('Writes were put at risk', `, because the leader, ${leader}, lost an entry of its own log.`),
+  miscounted: ({ leader, follower }: Failure) =>
+    withCause('A write could commit with too few copies', `, because ${leader} counted one that ${follower} lacked.`),
+  wentBack: ({ node }: Failure) =>
+    withCause('Earlier decisions were put at risk', `, because ${node} forgot what it had recorded.`),
+  unsafeChange: ({ node }: Failure) =>
+    withCause('The cluster could split in two', `, because ${node} mishandled a membership change.`),
+  noCommit: ({ leader }: Failure) =>
+    withCause('Writes could not commit', `, although the leader, ${leader}, could reach a majority.`),
+  wrongRead: ({ node }: Failure) => `A client could get an outdated or wrong value from ${node}.`,
+  outOfOrder: ({ node }: Failure) =>
+    withCause('The data could be wrong', `, because ${node} handled writes out of order.`),
+  worseLeader: ({ leader }: Failure) =>
+    withCause('Writes were put at risk', `, because ${leader} was preferred to a better candidate.`),
+  invented: () => 'The servers used a value that no client had sent.',
+  sharedBallot: ({ first, second }: Failure) =>
+    withCause('Two values could be chosen', `, because ${first} and ${second} shared one ballot.`),
+  wrongRecord: ({ node }: Failure) =>
+    withCause('Two values could be chosen', `, because ${node}’s record of its promises and votes was wrong.`),
+  wrongDecision: ({ node }: Failure) =>
+    withCause('A transaction could be split', `, because ${node} went against a vote or a decision.`),
+  needlessAbort: ({ node }: Failure) => `${node} aborted a transaction that could have committed.`,
+  wrongInput: ({ key }: Failure) => `A transaction worked with a wrong value of ${key}.`,
+  forgotEarly: ({ node }: Failure) =>
+    withCause('A transaction could be split', `, because it was forgotten before ${node} had the outcome.`),
+  misinformed: ({ node }: Failure) => `${node} misled a client about the outcome of its request.`,
+  neverEnded: () => withCause('A transaction stayed unfinished', ', although every failure had been repaired.'),
+  staleRead: ({ key }: Failure) => `A read of ${key} missed an acknowledged write.`,
+  outdated: ({ key }: Failure) =>
+    withCause(`An acknowledged write to ${key} was lost`, ', because another had a greater timestamp.'),
+  resurrected: ({ key }: Failure) => `A deleted value of ${key} came back.`,
+  wrongSiblings: ({ node, key }: Failure) =>
+    withCause(`Reads of ${key} could be wrong`, `, because ${node} kept the wrong versions.`),
+  wrongReplicas: ({ node, key }: Failure) =>
+    withCause(`A read could miss a write to ${key}`, `, because ${node} asked the wrong servers.`),
+  unsynchronised: ({ key }: Failure) =>
+    withCause(`A stale copy of ${key} could stay forever`, ', because the servers did not reconcile their data.'),
+  unrepaired: ({ home, key }: Failure) =>
+    withCause(`${home} kept a stale value of ${key}`, ', because the read that found it did not repair it.'),
   wrongRing: ({ node }: Failure) =>
     withCause('Requests could go to the wrong replicas', `, because ${node} mishandled a membership change.`),
 });

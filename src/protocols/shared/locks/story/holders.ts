@@ -8,6 +8,9 @@ import { rankAt, silenceOf, tellLoss, worldBefore, wronglyEnded, type LockEnding
 import { leadersIn } from './service.ts';
 import type { WaitStatement } from './waits.ts';
 
+/** The topic of every statement that two clients hold one lock, or think so. */
+export const TWO_HOLDERS = 'two holders';
+
 export function tellHolders({ observed: { ledger, periods, beliefs }, world, strings }: LockEnding): readonly string[] {
   const locks = new Set([...ledger.grants, ...periods].flatMap(({ lock }) => lock ?? []));
   return [...locks].map((lock) => {
@@ -34,7 +37,8 @@ export function tellMistaken(end: LockEnding): readonly Statement[] {
     const holder = inForceAmong(ledger.grants).find((one) => one.lock === lock && one.client !== client);
     const text = end.strings.mistaken(client, lock, holder?.client ?? null);
     const sequel = tellLoss(end, grant);
-    return [{ rank: 'blocked', kind: 'failure', text, ...(sequel && { sequel }) }];
+    const about = holder === undefined ? [] : [TWO_HOLDERS, `${client} ${lock}`];
+    return [{ rank: 'blocked', kind: 'failure', text, about, ...(sequel && { sequel }) }];
   });
 }
 
@@ -76,10 +80,11 @@ export function tellOverlap(end: LockEnding, verdict: Statement | undefined): re
   if (pair === undefined || pair.every(isSure)) return [];
   const [first, second] = pair;
   const text = end.strings.overlapped(first.client, second.client, first.lock);
+  const about = [TWO_HOLDERS, 'overlap'];
   const isContained = verdict?.rank === 'result' && !end.failures.some(({ isViolated }) => isViolated);
-  if (isContained) return [{ rank: 'result', kind: 'failure', text }];
+  if (isContained) return [{ rank: 'result', kind: 'failure', text, about }];
   const sequel = tellLoss(end, grantNamed(ledger, first.grant));
-  return [{ rank: 'loss', kind: 'failure', text, ...(sequel && { sequel }) }];
+  return [{ rank: 'loss', kind: 'failure', text, about, ...(sequel && { sequel }) }];
 }
 
 /** Two holders according to the service, or else according to the clients if the run guarantees that they notice. */
@@ -88,7 +93,7 @@ export function tellTwoHolders({ failures, observed, strings, moments }: LockEnd
   if (twice !== undefined) {
     const cause = twice.isViolated ? undefined : observed.unpromised.find(({ property }) => property === twice.name);
     const text = strings.grantedTwice(twice.params as BreachParams['OneHolder'], cause?.because ?? null);
-    return [{ rank: 'harm', kind: 'violation', text }];
+    return [{ rank: 'harm', kind: 'violation', text, about: [TWO_HOLDERS] }];
   }
   const stale = failures.find(({ name, isViolated }) => name === 'BeliefInside' && isViolated);
   if (stale === undefined) return [];
@@ -97,7 +102,9 @@ export function tellTwoHolders({ failures, observed, strings, moments }: LockEnd
   const sure = observed.beliefs.filter((one) => one.lock === lock && !one.doubt && (one.to ?? now) >= now);
   const own = sure.find((one) => one.client === client && one.from <= now);
   const rival = own && sure.find((one) => rivals(one, own) && one.from < (own.to ?? Infinity));
-  return rival ? [{ rank: 'harm', kind: 'violation', text: strings.overlapped(client, rival.client, lock) }] : [];
+  if (rival === undefined) return [];
+  const text = strings.overlapped(client, rival.client, lock);
+  return [{ rank: 'harm', kind: 'violation', text, about: [TWO_HOLDERS] }];
 }
 
 /** A lock-delay that a change of leader cut short. */

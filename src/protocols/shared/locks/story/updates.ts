@@ -60,7 +60,7 @@ function tellHarm(end: LockEnding, lost: readonly Access[], writes: readonly Tim
   const eraser = writes.findLast(({ overwritten }) => overwritten.includes(op));
   const sequel = eraser && lossBefore(end, eraser);
   const text = end.strings.lostUpdate(client, eraser?.client ?? null, Boolean(sequel), lost.length);
-  return { rank: 'harm', kind: 'lost', text, ...(sequel && { sequel }) };
+  return { rank: 'harm', kind: 'lost', text, about: ['NoLostUpdate'], ...(sequel && { sequel }) };
 }
 
 function tellRefusal(end: LockEnding, access: TimedAccess): Statement {

@@ -17,7 +17,7 @@ export type Silence = 'crashed' | 'paused' | 'cut' | 'outage';
 
 type Causes = readonly string[];
 
-type Names = Readonly<Record<'client' | 'lock' | 'file', string>>;
+type Names = Readonly<Record<'client' | 'lock' | 'file' | 'server' | 'node' | 'other' | 'owner', string>>;
 
 const SILENCES = {
   crashed: ' after it crashed',
@@ -84,6 +84,26 @@ const en = {
     HandedOn: ({ client }: Names) =>
       withCause(`${client} was kept waiting for the lock`, ', although no running client was using it.'),
     DelayHeld: ({ client, lock }: Names) => `${client} got ${lock} while the previous holder could still be using it.`,
+    NoOlderView: ({ client, server }: Names) =>
+      withCause(`${client} could see the lock go back in time`, `, because ${server} served it from older data.`),
+    LeaderKnows: ({ client }: Names) => `${client} relied on a leader that had not started to lead.`,
+    OwnSession: ({ client, owner }: Names) =>
+      `${client} took over ${owner}’s session, and with it any locks that ${owner} held.`,
+    EventBeforeData: ({ client }: Names) =>
+      withCause(`${client} could act on outdated information`, ', because its notification came too late.'),
+    StopsWhenLost: ({ client, lock }: Names) =>
+      withCause(`${client} put the resource at risk`, `, because it wrote when it could no longer rely on ${lock}.`),
+    RevisionRises: ({ node }: Names) =>
+      withCause('The servers could disagree about a lock', `, because ${node}’s data did not follow the log.`),
+    HolderTold: ({ client, lock }: Names) =>
+      withCause(`${client} kept relying on ${lock}`, ', because it was not told that it had lost the lock.'),
+    HolderExists: ({ lock }: Names) =>
+      withCause(`The lock ${lock} could stay taken forever`, ', because it outlived its holder’s session.'),
+    SameKeys: ({ node, other, lock }: Names) => `${node} and ${other} disagreed about the state of the lock ${lock}.`,
+    PromptInvalidation: ({ client, file }: Names) =>
+      withCause(`A write to ${file} was held up`, `, because ${client}’s cached copy was not dropped in time.`),
+    NoKeyLeft: ({ client, lock }: Names) =>
+      withCause(`${client} was refused ${lock}`, ', because an abandoned attempt had left its key behind.'),
     CacheTrue: ({ client, file }: Names) => `${client}’s cache had a stale copy of ${file}.`,
   },
 

@@ -28,7 +28,7 @@ export function resultOf({ outcomes }: Transaction): Decision | 'open' | 'mixed'
   return outcomes.size > 1 ? 'mixed' : ([...outcomes][0] ?? 'open');
 }
 
-export function operationOf({ tid }: Transaction): OpId {
+export function operationOf({ tid }: Pick<Transaction, 'tid'>): OpId {
   const { client, seq } = requestOf(tid);
   return `${client}.${seq}`;
 }

@@ -20,6 +20,8 @@ export const table = translate<typeof paxosConclusionStrings>('paxos-conclusion'
   },
   chosenFirst: (value, other) => zh`选定的是 ${value} 而不是 ${other}，因为它先得到了 Quorum 的接受。`,
   adopted: (value, other, node) => zh`选定的是 ${value} 而不是 ${other}：${node} 在承诺中发现了它，必须沿用。`,
+  wasEnough: (kind, quorum, missing) =>
+    zh`${nodeList(quorum)} 已构成 Quorum，所以不需要 ${nodeList(missing)} 的${kind === 'promises' ? '承诺' : '选票'}。`,
   endlessDuel: (nodes) => withCause(zh`没有选定任何值`, zh`，因为 ${nodeList(nodes)} 不断互相抢占。`),
   wasLate: '此前未能及时选定一个值。',
   duel: (nodes) => zh`${nodeList(nodes)} 不断重试，互相抢占。`,

@@ -92,6 +92,7 @@ export const table = translate<typeof paxosStoryStrings>('paxosStory', {
 
   accepts: (nodes, vote, isChosen, isMajority) =>
     zh`${nodeList(nodes)} 接受${proposal(vote)}。${isChosen ? zh`${vote.value} 得到${quorum(isMajority)}的支持，因此被选定。` : ''}`,
+  acceptsLate: (nodes, vote) => zh`${nodeList(nodes)} 接受${proposal(vote)}。该值此前已被选定，所以结果不变。`,
   whyAccepts: (isMajority) =>
     zh`只要${quorum(isMajority)}在同一编号下接受了某个值，这个值就已被选定，哪怕还没有节点知道。`,
   acceptsAgain: (nodes, vote) => zh`${nodeList(nodes)} 确认已接受${proposal(vote)}。`,

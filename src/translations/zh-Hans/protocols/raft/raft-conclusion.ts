@@ -14,6 +14,7 @@ export const table = translate<typeof raftConclusionStrings>('raft-conclusion', 
     zh`成员变更无法提交：它需要 ${voters} 个投票成员中的 ${need} 个，而 ${nodeList(missing)} 不可达。`,
   endDisruption: 'Leader 能稳定下来吗？',
   unstable: (count) => zh`Leader 无法稳定：新的选举已连续 ${count} 次迫使 Leader 退位。`,
+  wasUnstable: (count) => zh`此前，新的选举接连迫使 ${count} 任 Leader 退位。`,
   skipped: (writes) => zh`${writeList(writes)} 没有执行，因为会话已过期或已执行较新的命令`,
   why: (count) => (count === 0 ? '还没有条目提交。' : zh`日志已提交到条目 ${count}，与这部分冲突的条目都会丢失。`),
 });

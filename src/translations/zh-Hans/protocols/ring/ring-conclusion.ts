@@ -26,6 +26,7 @@ export const table = translate<typeof ringConclusionStrings>('ring-conclusion', 
     zh`${client} 的读取失败了，因为 ${node} 需要 R = ${needs} 个响应，却只得到 ${count} 个。`,
   writeUnconfirmed: (client, key, needs) =>
     zh`${client} 对 ${key} 的写入没有达到 Quorum：确认的副本少于 W = ${needs} 个。`,
+  succeeded: (client) => zh`尽管如此，${client} 的写入仍然成功了。`,
   resolve: '这些版本会一直保留，直到有客户端读取它们并写入新值。',
   cameBack: (write, node) => ({ text: zh`${node} 丢掉最后一个副本后，已确认的写入 ${write} 一度不在任何磁盘上。` }),
   stored: (writes, owners, hinted) =>

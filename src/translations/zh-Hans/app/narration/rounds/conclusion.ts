@@ -1,4 +1,4 @@
-import type { conclusionStrings, ToldRead } from '#app/narration/rounds/strings/en-conclusion.ts';
+import type { conclusionStrings, DeadEnd, ToldRead } from '#app/narration/rounds/strings/en-conclusion.ts';
 import { formatNumber } from '#base/english.ts';
 import { translate } from '#model/translation.ts';
 import { withCause } from '#model/wording.ts';
@@ -16,6 +16,13 @@ const FATES = {
   'never-received': '未被接收',
   unknown: '结果未知',
 };
+
+function deadEndText({ server, kind }: DeadEnd): string {
+  if (kind === 'reset') return zh`与 ${server} 的连接已关闭`;
+  if (kind === 'dropped') return zh`请求在发往 ${server} 的途中丢失了`;
+  if (kind !== 'redirect' && kind !== 'busy') return zh`请求被转给了 ${server}，而它当时${OBSTACLES[kind]}`;
+  return zh`最后收到请求的 ${server} ${kind === 'busy' ? '尚未就绪' : '不是 Leader'}`;
+}
 
 function readText({ client, server, key, values, isInitial }: ToldRead, adjective = ''): string {
   const reader = server === null ? client : zh`${client} 从 ${server}`;
@@ -51,7 +58,8 @@ export const table = translate<typeof conclusionStrings>('conclusion', {
     obstacle === null
       ? zh`没有节点收到过 ${writeList(writes)}`
       : zh`${obstacle.server} 当时${OBSTACLES[obstacle.kind]}，没有收到 ${writeList(writes)}`,
-  neverAccepted: (writes) => zh`没有节点接受过 ${writeList(writes)}`,
+  neverAccepted: (writes, end) => zh`没有节点接受过 ${writeList(writes)}${end === null ? '' : `：${deadEndText(end)}`}`,
+  caughtUp: (nodes, write) => zh`${nodeList(nodes)} 曾错过 ${write}，现已追上。`,
   inFlight: (writes, to) => zh`${writeList(writes)} 尚无定论，因为请求仍可能到达 ${to}`,
   mayBeRetried: (writes) => zh`${writeList(writes)} 尚无定论，可能还会重发`,
   knowledge: {
@@ -59,6 +67,7 @@ export const table = translate<typeof conclusionStrings>('conclusion', {
     acknowledged: (start, clients) => zh`${start}（已向 ${nodeList(clients)} 确认）。`,
     failed: (clients) => zh`${nodeList(clients)} 看到请求失败。`,
     unaware: (clients) => zh`${nodeList(clients)} 没有得到结果。`,
+    abandoned: (clients) => zh`${nodeList(clients)} 没有得到结果，也没有重试，因为重试可能使写入执行两次。`,
     waiting: (clients) => zh`${nodeList(clients)} 仍在等待。`,
   },
   otherWrites: (counts) =>
@@ -70,6 +79,7 @@ export const table = translate<typeof conclusionStrings>('conclusion', {
       ? zh`${client} 的 ${formatNumber(total)} 个请求全部${OUTCOMES[counts[0]![0]]}。`
       : zh`${client} 的 ${formatNumber(total)} 个请求中，${counts.map(([outcome, count]) => zh`${formatNumber(count)} 个${OUTCOMES[outcome]}`).join('，')}。`,
   lastAsked: (client, server, obstacle) => zh`${client} 最后联系的是 ${server}，该节点${OBSTACLES[obstacle]}。`,
+  canHappen: (condition) => zh`${condition}，可能出现这种情况。`,
   held: (type, from, to) => zh`${from} 发给 ${to} 的 ${type} 消息仍被扣留。`,
   severalHeld: (count) => zh`还有 ${formatNumber(count)} 条消息被扣留。`,
   tryThis: '试一试',

@@ -57,6 +57,21 @@ export const table = translate<typeof lockConclusionStrings>('lock-conclusion', 
     OneWake: ({ lock }) => zh`等待 ${lock} 的客户端被白白唤醒了。`,
     HandedOn: ({ client }) => withCause(zh`${client} 迟迟拿不到锁`, '，尽管没有运行中的客户端在使用它。'),
     DelayHeld: ({ client, lock }) => zh`原持有者可能还在使用 ${lock}，${client} 就拿到了它。`,
+    NoOlderView: ({ client, server }) =>
+      withCause(zh`${client} 可能看到锁的状态倒退`, zh`，因为 ${server} 用较旧的数据为它服务。`),
+    LeaderKnows: ({ client }) => zh`${client} 依赖了一个尚未开始工作的 Leader。`,
+    OwnSession: ({ client, owner }) => zh`${client} 接管了 ${owner} 的会话，连同该会话持有的锁。`,
+    EventBeforeData: ({ client }) => withCause(zh`${client} 可能依据过时的信息行动`, '，因为给它的通知来得太晚。'),
+    StopsWhenLost: ({ client, lock }) =>
+      withCause(zh`${client} 危及了资源`, zh`，因为它在不能再依赖 ${lock} 时仍然写入。`),
+    RevisionRises: ({ node }) => withCause('各节点对锁的看法可能不一致', zh`，因为 ${node} 的数据与日志不符。`),
+    HolderTold: ({ client, lock }) => withCause(zh`${client} 仍在依赖 ${lock}`, '，因为它没有收到失去锁的通知。'),
+    HolderExists: ({ lock }) => withCause(zh`锁 ${lock} 可能永远被占用`, '，因为持有者的会话结束后它仍然存在。'),
+    SameKeys: ({ node, other, lock }) => zh`${node} 和 ${other} 对锁 ${lock} 的状态看法不一致。`,
+    PromptInvalidation: ({ client, file }) =>
+      withCause(zh`对 ${file} 的写入被耽搁了`, zh`，因为 ${client} 的缓存没有及时失效。`),
+    NoKeyLeft: ({ client, lock }) =>
+      withCause(zh`${client} 对 ${lock} 的请求被拒绝`, '，因为一次已放弃的尝试留下了它的键。'),
     CacheTrue: ({ client, file }) => zh`${client} 缓存的 ${file} 是旧值。`,
   },
 

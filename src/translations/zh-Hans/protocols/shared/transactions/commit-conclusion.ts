@@ -24,9 +24,12 @@ export const table = translate<typeof commitConclusionStrings>('commit-conclusio
       cause && `${because(cause)}。`,
     ),
   blocked: (nodes, cause) => zh`${nodeList(nodes)} 陷入阻塞：已投赞成票，但 ${cause ?? '无法获知结果'}。`,
+  raced: (key, value, later, earlier) => zh`${key} 的值是 ${value}，因为 ${later} 的事务在 ${earlier} 的事务之后提交。`,
   unblocked: '运行中的参与者都已不再阻塞。',
   causes: {
     votedNo: (nodes) => zh`${nodeList(nodes)} 投了反对票`,
+    refused: (node, operation, found) =>
+      zh`${node} 投了反对票：“${operation}”${found === null ? '没有找到值' : zh`找到的值是 ${found}`}`,
     crashed: (node, hasDecided) => zh`${node} 在${hasDecided ? '决定送达' : '作出决定'}之前崩溃了`,
     timedOut: (node, silent) => zh`${node} 等待 ${nodeList(silent)} 超时`,
     paused: (node) => zh`协调者 ${node} 已暂停`,
