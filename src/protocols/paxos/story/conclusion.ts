@@ -59,16 +59,12 @@ export function paxosConcluder(language: Language): Concluder {
       return value === null ? null : paxosConclusionStrings[language].proposal(value);
     },
     harmsIn: () => ({
-      Learned: harms.learnedEarly,
+      ...harms,
       ReadSafety: harms.wrongChoice,
-      ShowsSafe: harms.unsafeValue,
-      VotesSafe: harms.unsafeValue,
-      PromiseMonotone: harms.forgotPromise,
-      Validity: harms.invented,
-      OneValuePerBallot: harms.sharedBallot,
-      OneVote: harms.sharedBallot,
-      AccInv: harms.wrongRecord,
-      MsgInv: harms.wrongRecord,
+      VotesSafe: harms.ShowsSafe,
+      Validity: harms.Integrity,
+      OneVote: harms.OneValuePerBallot,
+      MsgInv: harms.AccInv,
     }),
     summarise: (end) => summarise(end, language),
   });

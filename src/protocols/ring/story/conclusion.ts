@@ -45,24 +45,10 @@ export function ringConcluder(language: Language): Concluder {
     progressOf: ({ disk }) => disk,
     nameOf: (command, text) => (isWrite(command) ? commandText(text) : null),
     harmsIn: ({ failures }) => ({
-      Fresh: failures.some(({ name, isViolated }) => name === 'Fresh' && isViolated)
-        ? harms.missedWrite
-        : harms.staleRead,
-      Durable: harms.lastCopy,
-      WriteQuorum: harms.fewCopies,
-      QuorumMoved: harms.movedEarly,
-      AckOnDisk: harms.unsynced,
-      GreatestStamp: harms.olderValue,
-      HintsHome: harms.keptHint,
-      RingForward: harms.wrongRing,
-      Stale: harms.staleRead,
-      AcknowledgedLost: harms.outdated,
-      Resurrection: harms.resurrected,
-      Genuine: harms.invented,
-      ExactSiblings: harms.wrongSiblings,
-      PreferenceList: harms.wrongReplicas,
-      TreesEqual: harms.unsynchronised,
-      ReadRepaired: harms.unrepaired,
+      ...harms,
+      Fresh: failures.some(({ name, isViolated }) => name === 'Fresh' && isViolated) ? harms.missedWrite : harms.Stale,
+      AckOnDisk: harms.MessageOnDisk,
+      Genuine: harms.Integrity,
     }),
     summarise: (end) => ({
       ...summarise(end, language),

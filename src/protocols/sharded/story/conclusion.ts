@@ -50,7 +50,7 @@ export function shardedConcluder(language: Language): Concluder {
   return defineConcluder<State, Message, Durable, ShardedObserved>({
     progressOf: ({ groups }) => Object.values(groups).map((replica) => statusOf(replica).applied),
     nameOf: (command, text) => (isClientCommand(command) && !shardedSpec.reads!(command) ? commandText(text) : null),
-    harmsIn: () => ({ PreparedLocked: harms.unlocked, VoteIsLogged: harms.unlogged, ToldIsDecided: harms.unlogged }),
+    harmsIn: () => ({ PreparedLocked: harms.InDoubtLocks, VoteIsLogged: harms.WAL, ToldIsDecided: harms.WAL }),
     summarise: (end) => summarise(end, language),
   });
 }
