@@ -14,12 +14,13 @@ import type { Scenario } from '#model/trace.ts';
 import { conditionText, describeOutcome } from './outcome.ts';
 
 const LOST_WRITES = 'AcknowledgedWritesSurvive';
+const LONG_BACKLOG = 20;
 
 const offeredBy = ({ loop, rate, varies }: LoadSummary): number | null =>
   loop === 'closed' || varies || rate === 0 ? null : rate;
 
-function waitingIn(run: Parameters<typeof stuckRequests>[0], outages: readonly Outage[], isGrowing = false): number {
-  return isGrowing || outages.some(({ isOngoing }) => isOngoing) ? run.open : stuckRequests(run);
+function waitingIn(run: Parameters<typeof stuckRequests>[0], outages: readonly Outage[], isBacklogged = false): number {
+  return isBacklogged || outages.some(({ isOngoing }) => isOngoing) ? run.open : stuckRequests(run);
 }
 
 /** A plugin lists its most important properties first. */
@@ -55,12 +56,15 @@ export function headlineOfReport(
   const findings = measurable.explain?.(scenario, report) ?? [];
   const cause = findings.find(({ isWarning }) => !isWarning);
   const bottleneck = measurable.bottleneck?.(scenario, report);
+  // In a steady overload, the latency is so high that it explains any number of open requests.
+  const isQueueing =
+    report.ok + report.open < report.begun && backlog.queued >= Math.max(LONG_BACKLOG, report.open / 2);
   const headline = measurable.writer[language].headline({
     ...report,
     ...report.course,
     marks: report.marks.filter((mark) => mark.kind === 'plan'),
     offered: offeredBy(report.load),
-    waiting: waitingIn(report, outages, backlog.growing || openGrowing),
+    waiting: waitingIn(report, outages, backlog.growing || openGrowing || isQueueing),
     overload: measurable.overload?.(scenario, report),
     isCutShort: report.stopped !== null,
     wrong: countWrong(plugin, wrongAnswers?.byProperty, properties, language),

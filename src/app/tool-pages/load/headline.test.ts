@@ -54,12 +54,28 @@ test('an overloaded pool is not blamed on a fault that came later', () => {
   expect(headlineOf(balancer, until(3_000), 'en').lead).toBe(headline.lead);
 });
 
+test('a steady overload names all full shards, and counts the requests in their queues', () => {
+  const config = {
+    loop: 'closed',
+    users: 60,
+    think: 0,
+    shards: 2,
+    serviceTime: 50,
+    keyDistribution: 'uniform',
+    clientTimeout: 2_000,
+  };
+  const { result, headline } = measure(store, storeScenario(config));
+  expect(headline.text).toBe('The system was overloaded, because both shards were working at capacity.');
+  expect(headline.lines[0]!.text).toContain(`with ${result.open} more still waiting`);
+});
+
 test('lost writes come before the outage, which is still told', () => {
   const config = { rate: 60, shards: 1, replication: 'primary-async' };
   const { result, headline } = measure(store, storeScenario(config, '1900ms crash s1a'));
+  const { from, to } = result.outages[0]!;
   expect(headline.tone).toBe('bad');
   expect(headline.text).toBe(
-    `${result.wrongAnswers!.missingWrites} acknowledged writes were lost, which can happen with asynchronous replication.`,
+    `${result.wrongAnswers!.missingWrites} acknowledged writes were lost, which can happen with asynchronous replication. Shard s1 was down for ${to - from} ms.`,
   );
   expect(headline.lines.find(({ mark }) => mark === 'warn')!.text).toMatch(/^Shard s1 was down for \d+ ms/);
   expect(headline.lines.map(({ mark }) => mark)).not.toContain('good');

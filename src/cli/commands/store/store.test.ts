@@ -192,6 +192,14 @@ test('progress goes to the terminal, and is removed at the end', async () => {
 const runReal = (line: string) =>
   commandLine(`store ${line}`, { plugins: [{ name: 'store', load: async () => store }] });
 
+test('the text and the JSON tell an outage in the same words', async () => {
+  const options = '--scenario too-few-copies --rate 5 --for 5s';
+  const { headline, outages } = JSON.parse((await runReal(`${options} --json`)).out);
+  expect(outages).toMatchObject([{ name: 's1', cause: 'no-majority', to: 5_000, isOngoing: true }]);
+  expect(headline.text).toMatch(/^Shard s1 has been down for /);
+  expect((await runReal(options)).out).toContain(`\nresult      ${headline.text}\n`);
+});
+
 test('without options, 1,000 users who think for a second meet no faults', async () => {
   expect((await runReal('--for 100ms')).out).toMatch(/1,000 users, think time 1 s;.*\n.*no faults/);
 });

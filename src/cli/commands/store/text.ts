@@ -42,7 +42,7 @@ function wrongAnswerLines(plugin: ProtocolPlugin, result: LinkedResult): readonl
   ];
 }
 
-/** These are already named in the title and the design. */
+/** These are already named in the first two lines. */
 const NAMED_SETTINGS = ['loop', 'rate', 'users', 'think', 'shards', 'copies', 'replication'];
 
 function changedSettings({ protocol }: ProtocolPlugin, { config }: Scenario): readonly string[] {
@@ -55,8 +55,8 @@ function summaryLines(general: ProtocolPlugin, scenario: Scenario, result: Linke
   const plugin = pluginFor(general, scenario);
   return [
     title(plugin, result, texts.load(result.load)),
-    ...headlineLines(result),
     headed(heads.design, strings.design(scenario, changedSettings(plugin, scenario))),
+    ...headlineLines(result),
     headed(shared.heads.requests, strings.requests(result)),
     ...figureLines(result),
     ...(result.latencyParts === null ? [] : [headed(heads.parts, strings.latencyParts(result.latencyParts))]),

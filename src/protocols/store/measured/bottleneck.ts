@@ -58,6 +58,8 @@ export function storeOverload(scenario: Scenario, report: Report): Overload | nu
   // Requests also pile up behind locks and connections while a shard is down.
   const isUp = report.outages.every(({ from, to }) => to - from < NOTABLE.outage * (report.duration - report.warmUp));
   if (isUp && lockContention(scenario, report) !== null) return at([], ({ causes }) => causes.locks);
+  const full = busiestPerShard(scenario, report).filter(({ busy }) => busy >= SATURATED).length;
+  if (full > 1) return at([], ({ causes }) => causes.fullShards(full, shardsInUse(scenario, report)));
   const busiest = findBusiest(scenario, report);
   if (busiest.busy >= SATURATED || (isUp && hasHarmfulQueue(report, busiest)))
     return at([busiest.node], explainSaturation(scenario, report, busiest));
@@ -74,18 +76,22 @@ function hasHarmfulQueue(report: Report, { node, queue }: Busiest): boolean {
   return parts.queue >= Math.max(parts.network, parts.groupCommit, parts.fsync, parts.replication, parts.lock);
 }
 
-/** The node with the longest of the long queues, or else the busiest. Successive leaders of a shard count as one. */
-function findBusiest(scenario: Scenario, report: Report): Busiest {
+/** Successive leaders of a shard count as one. */
+function busiestPerShard(scenario: Scenario, report: Report): readonly Busiest[] {
   const isLeaderOnly = settingsOf(scenario).readFrom !== 'any';
   const busyMs = (node: NodeId) => gaugeOf(report, node, 'busyMs');
-  const shards = topologyOf(scenario.config).shards.map((copies, shard) => {
+  return topologyOf(scenario.config).shards.map((copies, shard) => {
     const node = copies.reduce((a, b) => (busyMs(b) > busyMs(a) ? b : a));
     const members = isLeaderOnly ? copies : [node];
     const busy = Math.min(1, sumOf(report, members, 'busyMs') / (report.duration - report.warmUp));
     return { node, shard, busy, queue: sumOf(report, members, 'queue') };
   });
+}
+
+/** The node with the longest of the long queues, or else the busiest. */
+function findBusiest(scenario: Scenario, report: Report): Busiest {
   const rank = ({ busy, queue }: Busiest) => (queue >= LONG_QUEUE ? queue : busy);
-  return shards.reduce((a, b) => (rank(b) > rank(a) ? b : a));
+  return busiestPerShard(scenario, report).reduce((a, b) => (rank(b) > rank(a) ? b : a));
 }
 
 function explainSaturation(scenario: Scenario, report: Report, { node, shard }: Busiest): Say {

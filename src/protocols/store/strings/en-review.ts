@@ -203,6 +203,8 @@ export const reviewEnglish = {
       even: 'although the load is spread evenly, so more shards would help',
       locks: 'because most open requests were waiting for a lock',
       connections: 'because it had reached its limit of connections to the routers',
+      fullShards: (full: number, all: number) =>
+        `because ${full < all ? `${full} of its ${all}` : all === 2 ? 'both' : `all ${all}`} shards were working at capacity`,
       onlyShard: 'because its shard is the only one',
     },
     noLeader: (shard: string, share: number) =>

@@ -20,7 +20,10 @@ function writeHeadline(facts: MeasuredFacts, language: Language): LoadHeadline {
   const strings = headlineStrings[language];
   const { troubles, asides } = findTroubles(facts, language);
   const [first = tellSpeed(facts, strings), ...others] = [...tellWrong(facts, strings), ...troubles];
-  const { kind, lead, rest } = first;
+  const { kind, lead } = first;
+  // Some designs give wrong answers in every run, which must not hide what else happened.
+  const next = kind === 'wrong' ? troubles.slice(0, 1).map((one) => one.lead + strings.rest(null)) : [];
+  const rest = joinSentences([first.rest, ...next]);
   const wrong = others.filter((one) => one.kind === 'wrong').map(textOf);
   const restored = facts.restoredWrites > 0 ? [strings.restored(facts.restoredWrites)] : [];
   const further = line([...others.filter((one) => one.kind !== 'wrong').map(textOf), ...asides], 'warn');
@@ -32,7 +35,7 @@ function writeHeadline(facts: MeasuredFacts, language: Language): LoadHeadline {
     tone: kind === 'wrong' ? 'bad' : kind === 'healthy' && facts.ok > 0 ? 'good' : 'warn',
     lead,
     rest,
-    text: textOf(first),
+    text: lead + rest,
     lines:
       kind === 'wrong'
         ? [...line([...restored, ...wrong], wrong.length > 0 ? 'bad' : null), ...further, ...impact]

@@ -117,6 +117,7 @@ export const table = translate<typeof reviewStrings>('store-review', {
       even: '负载已经分布均匀，所以增加分片会有帮助',
       locks: '原因是多数未完成的请求都在等待锁',
       connections: '原因是它到路由节点的连接数已达上限',
+      fullShards: (full, all) => zh`原因是 ${all} 个分片中有 ${full} 个已满负荷`,
       onlyShard: '原因是系统只有这一个分片',
     },
     noLeader: (shard, share) => zh`瓶颈是 ${shard}：它有 ${percent(share)} 的时间没有 Leader。`,
