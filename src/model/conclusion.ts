@@ -40,6 +40,8 @@ export interface Statement extends Explained {
   readonly about?: readonly string[];
   /** Marks a blockage that only a repair can end, so that it leads even if the run is cut short. */
   readonly isLasting?: boolean;
+  /** Marks a checker's own sentence, for which the subject has no plainer words. */
+  readonly quotesChecker?: boolean;
   /** Chooses the icon when it is not the headline. */
   readonly kind?: ConclusionLine['kind'];
 }

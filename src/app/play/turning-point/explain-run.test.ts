@@ -10,6 +10,7 @@ import { controllerOf } from '#app/play/stepping/controller.ts';
 import { nextRound } from '#app/play/stepping/step-round.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { momentOf } from '#app/state.ts';
+import type { Concluder, EndOfRun } from '#model/conclusion.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { parse } from '#model/text.ts';
@@ -55,6 +56,26 @@ describe('the turning point', () => {
       .split(/\n +=> /);
     expect(first).toBe(`Round ${round}: ${text}`);
     expect(others.at(-1)).toMatch(/^Without the rule “Only up-to-date candidates”: The committed write x = 1 was lost/);
+  });
+
+  test.each([
+    [['up-to-date'], 'up-to-date-length'],
+    [['up-to-date', 'up-to-date-length'], 'up-to-date'],
+  ])('prefers a rule with a plain harm: if only the checker speaks without %j, it names %s', async (rules, rule) => {
+    const tables = await raft.roundTable!();
+    const own = await tables.en.concluder!();
+    const isSilent = ({ scenario }: EndOfRun): boolean => rules.some((one) => scenario.off.includes(one));
+    const concluder: Concluder = {
+      ...own,
+      harmsIn: () => ({}),
+      summarise: (end) => (isSilent(end) ? { statements: [] } : own.summarise(end)),
+    };
+    const plugin = {
+      ...raft,
+      roundTable: async () => ({ ...tables, en: { ...tables.en, concluder: async () => concluder } }),
+    };
+    const { ending } = await explain(plugin, 6, 'drop n3>n1#7', 2, 'drop n3>n2', 'crash n3', 'fire n1 election');
+    expect(ending.withoutRule?.rule).toBe(rule);
   });
 
   test('counts the faults in a user’s plan, but not those of a built-in scenario', async () => {

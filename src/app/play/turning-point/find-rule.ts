@@ -1,5 +1,5 @@
 /** Finds the rule that decides a run's turning point, and what would have gone wrong without it. */
-import { loadConclusions } from '#app/narration/rounds/conclusion/conclude.ts';
+import { loadConclusions, type Concluded } from '#app/narration/rounds/conclusion/conclude.ts';
 import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { resultsAt } from '#app/narration/verdicts/outcome-at.ts';
 import { carriedMoments } from '#app/play/compare/carry-over.ts';
@@ -17,7 +17,7 @@ import { replayWith, type Pause } from './replay.ts';
 /** Without the rule, a property must fail within this time after the run's end. */
 const EXTRA_TIME_MS = 1_000;
 
-/** `run` ends at its `conclusion`, and `event` is its turning point. */
+/** `run` ends at its `conclusion`, and `event` is its turning point. A rule with a plainly worded harm is preferred. */
 export async function findProtectingRule(
   run: Branch,
   conclusion: Conclusion,
@@ -28,6 +28,7 @@ export async function findProtectingRule(
   const { plugin, script } = run;
   const { off } = run.scenario;
   if (hasFailed(run)) return null;
+  let first: WithoutRule | null = null;
   for (const { id } of plugin.rules.filter((rule) => !off.includes(rule.id))) {
     const scenario = { ...run.scenario, off: [...off, id] };
     if (!(await firstDiffersAt(run, scenario, event, pause))) continue;
@@ -36,11 +37,13 @@ export async function findProtectingRule(
     // The failure must depend on both the user's actions and the missing rule.
     if (hasFailed(await replayWith(run, { scenario, script: [] }, EXTRA_TIME_MS, pause))) continue;
     if (hasFailed(await replayWith(run, {}, EXTRA_TIME_MS, pause))) return null;
-    const outcome = await conclusionOf(unprotected, language);
+    const { conclusion: outcome, isHarmPlain } = await conclusionOf(unprotected, language);
     if (abortsEitherWay(run, event, [conclusion, outcome])) continue;
-    return { rule: id, title: plugin.strings[language].rules[id]?.title ?? id, text: outcome.text };
+    const found = { rule: id, title: plugin.strings[language].rules[id]?.title ?? id, text: outcome.text };
+    if (isHarmPlain) return found;
+    first ??= found;
   }
-  return null;
+  return first;
 }
 
 /** Notes are left out, because a rule that changes only a note has not changed what the node does. */
@@ -69,9 +72,9 @@ function hasFailed(branch: Branch): boolean {
   );
 }
 
-async function conclusionOf(branch: Branch, language: Language): Promise<Conclusion> {
+async function conclusionOf(branch: Branch, language: Language): Promise<Concluded> {
   const conclusions = await loadConclusions(await loadVoice(branch.plugin, branch.scenario, language));
-  return conclusions.at(branch, branch.moments.length - 1, { name: '', text: '' }).conclusion;
+  return conclusions.at(branch, branch.moments.length - 1, { name: '', text: '' });
 }
 
 /** The rule is a side issue if the requests that are in progress at `event` are lost both with and without it. */

@@ -53,6 +53,8 @@ export interface Concluded extends Pick<Summary, 'repairQuestion'> {
   /** The topics of the headline, followed by those of each fact. */
   readonly topics: readonly (readonly string[])[];
   readonly suggestions: readonly Suggestion[];
+  /** Whether the headline tells a harm or a loss in the subject's own words. */
+  readonly isHarmPlain: boolean;
 }
 
 export interface Conclusions {
@@ -144,6 +146,7 @@ function conclude(
     topics,
     repairQuestion: summary.repairQuestion,
     suggestions: suggestions.filter((one) => account === undefined || isWorthTrying(one, accounts)),
+    isHarmPlain: (headline.rank === 'harm' || headline.rank === 'loss') && answered[0]?.quotesChecker !== true,
   };
 }
 
