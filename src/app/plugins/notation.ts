@@ -7,6 +7,7 @@ import { ID, ID_START, WORD_END, WORD_START } from '#model/operation-ids.ts';
 import { isOwnName } from '#model/own-name.ts';
 import type { Panel } from '#model/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import { timerText } from '#model/protocol-strings.ts';
 import type { StageView } from '#model/stage-view.ts';
 import type { Trace } from '#model/trace.ts';
 
@@ -88,6 +89,11 @@ function rewriteIds<T>(value: T, change: (text: string, field: string) => string
     result[key] = after;
   }
   return result;
+}
+
+/** What a round calls a timer, whose name may end in the id of a request. */
+export function timerName(plugin: ProtocolPlugin, language: Language, timer: string): string {
+  return timerText(plugin.strings[language], isBuiltIn(plugin) ? timer.replace(/(?<=:c\d)\./, ' #') : timer);
 }
 
 /** What a sentence calls a message. Those between clients and servers have no name in any paper. */

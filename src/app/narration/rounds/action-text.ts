@@ -1,11 +1,10 @@
 /** Words for what the user did and for what came of it, where the protocol's round table has nothing to say. */
-import { messageName } from '#app/plugins/notation.ts';
+import { messageName, timerName } from '#app/plugins/notation.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { ChoiceOf } from '#model/choice.ts';
 import type { PacketId } from '#model/ids.ts';
-import { timerText } from '#model/protocol-strings.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import { keyReadBy } from '#model/strings/en-phrases.ts';
@@ -40,7 +39,7 @@ export function tellChoice(voice: Voice, moment: Moment, was: World): Told {
   const choice = moment.choice!;
   if (choice.type === 'request') return tellRequest(voice, choice, moment, was);
   if (choice.type === 'fire' && choice.cut === undefined)
-    return { name: names.timeout, text: actions.fires(choice.node, timerText(plugin.strings[language], choice.timer)) };
+    return { name: names.timeout, text: actions.fires(choice.node, timerName(plugin, language, choice.timer)) };
   if (choice.type === 'deliver' && choice.cut === undefined) {
     const { from, to, message, reset } = was.packets.find(({ id }) => id === choice.packet)!;
     const type = reset ? names.connectionLost : viewOf(plugin, language).message(message).type;

@@ -1,7 +1,6 @@
 /** Tells a step by its input and its messages, where its notes say nothing. */
-import { messagePhrase } from '#app/plugins/notation.ts';
+import { messagePhrase, timerName } from '#app/plugins/notation.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
-import { timerText } from '#model/protocol-strings.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import type { Voice } from './voice.ts';
@@ -19,7 +18,7 @@ export function tellSends({ plugin, language, strings }: Voice, effects: Moment[
 
 function tellInput({ plugin, language, strings: { actions } }: Voice, { node, choice, packet }: Moment): string | null {
   if (node === null) return null;
-  if (choice?.type === 'fire') return actions.fires(node, timerText(plugin.strings[language], choice.timer));
+  if (choice?.type === 'fire') return actions.fires(node, timerName(plugin, language, choice.timer));
   if (choice?.type === 'request') return actions.isGiven(node, choice.command);
   if (packet === null) return null;
   if (packet.reset) return actions.disconnected(node, packet.from);

@@ -89,7 +89,6 @@ test.for([
   ['ring', 'put x $', 'get x'],
   ['two-phase', 'put x $', 'get x'],
   ['multi-primary', 'put $ $', 'get $'],
-  ['store', 'post /$', 'get /$'],
 ] as const)(
   '%s shows a typed word that resembles an id like any other word',
   { tags: 'slow' },
@@ -111,6 +110,14 @@ test.for([
     }
   },
 );
+
+test('the store shows a typed key that is also the id of its request', { tags: 'slow' }, async () => {
+  const store = await plugins.find(({ name }) => name === 'store')!.load();
+  const plan = parsePlan('1s request c1 post /c1.1');
+  const shown = await shownIn(playedBranch(store, store.scenarios[0]!.id, { plan, until: 1_500 }));
+  for (const part of [shown.rounds, shown.why]) expect(textsIn(part).join()).toContain('The key c1.1 belongs');
+  expect(textsIn(shown).join()).not.toContain('c1 #1');
+});
 
 test('a word from a click or a starting state is not taken for the id of a request', () => {
   const branch = playedBranch(raft, 'election-and-write');
