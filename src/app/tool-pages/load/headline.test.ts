@@ -73,11 +73,11 @@ test('lost writes come before the outage, which is still told', () => {
   const config = { rate: 60, shards: 1, replication: 'primary-async' };
   const { result, headline } = measure(store, storeScenario(config, '1900ms crash s1a'));
   const { from, to } = result.outages[0]!;
-  expect(headline.tone).toBe('bad');
+  expect(headline.tone).toBe('warn');
   expect(headline.text).toBe(
     `${result.wrongAnswers!.missingWrites} acknowledged writes were lost, which can happen with asynchronous replication. Shard s1 was down for ${to - from} ms.`,
   );
-  expect(headline.lines.find(({ mark }) => mark === 'warn')!.text).toMatch(/^Shard s1 was down for \d+ ms/);
+  expect(headline.lines.findLast(({ mark }) => mark === 'warn')!.text).toMatch(/^Shard s1 was down for \d+ ms/);
   expect(headline.lines.map(({ mark }) => mark)).not.toContain('good');
 });
 
@@ -96,7 +96,8 @@ test('a violation leads, and a run that was stopped says so', () => {
     balancer,
     balancer.measurable!.experiments.find(({ id }) => id === 'stale-load')!.scenario,
   );
-  const { text, lines } = headlineOf(balancer, { ...run, result: { ...result, stopped: 'cancelled' } }, 'en');
+  const { text, tone, lines } = headlineOf(balancer, { ...run, result: { ...result, stopped: 'cancelled' } }, 'en');
   expect(text).toBe('The property “No herding” was violated.');
+  expect(tone).toBe('bad');
   expect(lines.at(-1)!.text).toContain('The run stopped early, at 4 s.');
 });

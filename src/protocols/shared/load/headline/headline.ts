@@ -29,16 +29,17 @@ function writeHeadline(facts: MeasuredFacts, language: Language): LoadHeadline {
   const further = line([...others.filter((one) => one.kind !== 'wrong').map(textOf), ...asides], 'warn');
   const cutShort = facts.isCutShort ? [strings.cutShort(facts.duration)] : [];
   const impact = line([...tellImpact(facts, troubles, kind, strings), ...cutShort], null);
+  const tone = facts.violation !== null ? 'bad' : kind === 'healthy' && facts.ok > 0 ? 'good' : 'warn';
   const isCorrect = facts.wrong !== null && facts.ok > 0;
   return {
     kind,
-    tone: kind === 'wrong' ? 'bad' : kind === 'healthy' && facts.ok > 0 ? 'good' : 'warn',
+    tone,
     lead,
     rest,
     text: lead + rest,
     lines:
       kind === 'wrong'
-        ? [...line([...restored, ...wrong], wrong.length > 0 ? 'bad' : null), ...further, ...impact]
+        ? [...line([...restored, ...wrong], wrong.length > 0 ? tone : null), ...further, ...impact]
         : [...impact, ...further, ...line(isCorrect ? [strings.correct] : [], 'good')],
     why: facts.outages.slice(0, LISTED_OUTAGES).map((one) => tellPeriod(one, strings)),
   };
