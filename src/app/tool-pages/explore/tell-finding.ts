@@ -44,7 +44,7 @@ export async function tellFinding(
   const to = branch.moments.length - 1;
   const name = reading.voice.strings.names.violation;
   const checked = nameOperations(violationText(plugin, language, property, params), branch, to, language);
-  const verdict = readable(branch.plugin, checked);
+  const verdict = readable(branch, checked);
   // Some violations, such as a failed audit, are known only to the search, so no round or conclusion tells them.
   const text = rows.at(-1)?.to === to ? rows.pop()!.text : '';
   const { conclusion } = (await conclusionsOf(reading)).at(branch, to, { name, text: verdict });

@@ -16,7 +16,10 @@ export function useTold(plugin: ProtocolPlugin | null, trace: Trace | null, find
     if (plugin !== null && trace !== null && !finding?.shrinking)
       void import('#app/tool-pages/explore/tell-finding.ts')
         .then(({ tellFinding }) => tellFinding(plugin, trace, finding, language))
-        .catch((): Told => 'failed')
+        .catch((error: unknown): Told => {
+          reportError(error);
+          return 'failed';
+        })
         .then((told) => isWanted && setLatest({ trace, told }));
     return () => {
       isWanted = false;
