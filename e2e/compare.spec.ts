@@ -59,7 +59,7 @@ test('the default comparison shows a difference, and a ready-made pair plays unt
   await expect(headline(lab)).toContainText('At 80 ms');
   await page.evaluate(() => {
     window.lab.setPreferences({ stopAtViolation: false });
-    window.lab.setSpeed(1);
+    window.lab.setSpeed(2);
   });
   await lab.playButton.click();
   await expect(headline(lab)).toContainText('committed entry” was violated in run B.');
@@ -119,6 +119,7 @@ test.describe('on a phone', () => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPair(lab, 'none');
     await page.getByRole('button', { name: 'Next difference' }).tap();
+    await page.evaluate(() => window.lab.screen.queue(async () => {}));
     await expect(headline(lab)).toContainText('in B: n2 crashed');
     await expect(node(lab, 'B', 'n2')).toHaveAccessibleName(/, down/);
     await expect(node(lab, 'B', 'n2')).not.toBeInViewport();

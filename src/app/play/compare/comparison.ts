@@ -193,13 +193,17 @@ export class Comparison {
   private goTo(wanted: (difference: Difference) => boolean): Promise<void> {
     return this.act(async () => {
       this.store.setState({ isSearching: true });
-      const finding = await this.search(wanted).finally(() => this.store.setState({ isSearching: false }));
-      if (finding.difference !== null) {
-        this.reopen();
-        this.labs[0].timeline.setState({ follow: true });
-        await this.show(finding.difference.events, finding.difference.at);
+      try {
+        const finding = await this.search(wanted);
+        if (finding.difference !== null) {
+          this.reopen();
+          this.labs[0].timeline.setState({ follow: true });
+          await this.show(finding.difference.events, finding.difference.at);
+        }
+        this.store.setState({ finding });
+      } finally {
+        this.store.setState({ isSearching: false });
       }
-      this.store.setState({ finding });
     });
   }
 

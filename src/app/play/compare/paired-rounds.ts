@@ -88,7 +88,7 @@ export class PairedRounds {
       const isPaused = screen.store.getState().mode !== 'playing';
       if (isPaused) unsubscribe();
       // Playback pauses by itself when neither run has an event left.
-      if (isPaused ? this.states.some(({ rest }) => rest !== 'stuck') : time < due) return;
+      if (isPaused ? this.labs.some(({ run }) => run.nextEvent() < Infinity) : time < due) return;
       due = Infinity;
       screen.queue(check).catch((error: unknown) => screen.fail(error));
     });
