@@ -151,6 +151,7 @@ test('the liveness check either reports that every run ends or offers an endless
   await switchOff(lab, paxos.strings.en.rules['back-off']!.title);
   await button(lab, 'All settings').click();
   await page.getByRole('spinbutton', { name: 'Clients' }).fill('2');
+  await page.getByLabel('Timeouts').fill('0');
   await page.getByRole('textbox', { name: 'Commands' }).fill('propose x\npropose y');
   await start(lab);
   await status(lab, 'Search complete');

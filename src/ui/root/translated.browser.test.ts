@@ -228,7 +228,6 @@ test('model checking, its violations and random tests are translated', async () 
   expect(job()).toMatchObject({ why: null, figures: { complete: true } });
   await drawn();
   await clickAll('[data-part=headline] button, [data-part=panel] > div > button, [data-page] [aria-pressed]');
-  await userEvent.keyboard('{Escape}');
   await button(strings.graph.draw).click();
   await until(() => expect(all('[role=application] circle').length).toBeGreaterThan(5));
   for (const state of document.querySelectorAll('[role=application] circle:nth-child(9n)')) {
@@ -247,7 +246,7 @@ test('model checking, its violations and random tests are translated', async () 
     await until(() => expect(all('[data-page] li[data-kind=violation]')).not.toHaveLength(0));
     await drawn();
   }
-  exploration.stop();
+  await button(strings.properties).click();
   exploration.change({ kind: 'explore', commands: ['nonsense'] });
   await drawn();
   expect(seen.untranslated()).toEqual([]);

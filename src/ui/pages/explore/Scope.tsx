@@ -26,6 +26,7 @@ export function Scope({ job, plugin }: JobProps) {
   const language = useLabState((state) => state.language);
   const variants = useVariants(plugin);
   const { request, figures } = job;
+  const isComplete = figures.kind === 'explore' && figures.complete;
   const results = jobResults(plugin, job).map(({ name, state, unchecked }) => ({
     title: propertyTitle(plugin, language, name),
     // Until the search ends, a property may still get something to check.
@@ -41,9 +42,10 @@ export function Scope({ job, plugin }: JobProps) {
     const absent = LIMITED.filter((bound) => request.setup.bounds[bound] === 0);
     const others = variants.filter(([name]) => name !== request.variant).map(([, label]) => label);
     gaps.unshift([Minus, strings.beyond, absent.length > 0 ? [strings.absent(absent)] : []]);
+    if (!isComplete && !isActive(job)) gaps.unshift([TriangleAlert, strings.untried, []]);
     if (others.length > 0) gaps.push([Minus, strings.variants, others]);
   }
-  const ended = figures.kind === 'explore' && figures.complete ? strings.proven : strings.soFar;
+  const ended = isComplete ? strings.proven : strings.soFar;
   return (
     <div className={styles.scope}>
       <section>

@@ -2,8 +2,8 @@
 import type { Round } from '#model/story.ts';
 
 /** A schedule of at most this many rounds is shown whole. */
-const WHOLE_ROUNDS = 10;
-const LAST_ROUNDS = 4;
+const WHOLE_ROUNDS = 12;
+const LAST_ROUNDS = 5;
 const LAST_FAULTS = 2;
 /** One click reveals at most this many rounds. */
 const FOLD_ROUNDS = 200;

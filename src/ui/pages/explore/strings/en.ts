@@ -192,7 +192,7 @@ const en = {
     proven: 'What holds within these limits',
     uncovered: 'What this does not cover',
     beyond: 'Schedules beyond the limits',
-    untried: 'Schedules that are not tried',
+    untried: 'Schedules that the search has not tried',
     absent: (events: readonly (keyof typeof EVENTS)[]) =>
       `The limits allow no ${joinList(
         events.map((event) => EVENTS[event]),
