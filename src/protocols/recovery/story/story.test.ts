@@ -14,7 +14,7 @@ test('the opening scenario reads as recorded', async () => {
 test.each([
   ['crash n3', 'down'],
   ['pause n3', 'paused'],
-  ['partition n3 | n1,n2,n4', 'cut off'],
+  ['partition n3 | n1,n2', 'cut off'],
 ])('after “%s”, neither the chart nor the report says that the archive can restore', (fault, why) => {
   const plan = parsePlan(`100ms request n1 basebackup\n1s ${fault}`);
   const { moments, checkStates } = playedBranch(recovery, 'point-in-time', { plan, until: 1_100 });

@@ -44,7 +44,7 @@ export function tellFailure(
       ? { rank: 'harm', kind: 'violation' }
       : { rank: name === PROMISES.linearizable ? 'detail' : 'loss', kind: 'failure', about: [name] };
   const harm = getOwn(harms, failure!.property)?.(failure!.params as never);
-  if (harm === undefined) return [{ ...base, text, quotesChecker: true }];
+  if (harm === undefined || base.rank === 'detail') return [{ ...base, text, quotesChecker: true }];
   const plain = { ...base, ...(typeof harm === 'string' ? { text: harm } : harm) };
   const evidence: Statement = { rank: 'state', text };
   if (hasStuckServer) return [plain, evidence];

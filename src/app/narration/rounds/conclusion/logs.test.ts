@@ -51,8 +51,8 @@ const CASES: readonly (readonly [title: string, plan: readonly string[], WriteFa
     /^n1 has caught up after missing x = 2\.$/,
   ],
   [
-    'loses a race to compare',
-    ['3s request c2>n3 cas x 1 8', '3001ms request c1>n3 cas x 1 9', '4s request c2>n3 put y 1'],
+    'fails its comparison before another write',
+    ['3s request c2>n3 cas x 1 8', '3500ms request c1>n3 cas x 1 9', '4s request c2>n3 put y 1'],
     'committed',
     /^“cas x 1 9” changed nothing/,
   ],

@@ -13,6 +13,9 @@ type Failure = Record<
   Record<'index' | 'slot' | 'term' | 'epoch', number>;
 
 export const harmStrings = defineStrings('harms', {
+  durability: () => withCause('An acknowledged write was lost', ', because no server kept a copy.'),
+  linearizability: () => 'The clients got results that a single server could not have given.',
+  'sequential-consistency': () => 'The clients got results that contradict each other.',
   lostEntry: ({ index, leader }: Failure) =>
     withCause(`Committed entry ${index} was lost`, `, because ${leader} was elected without it.`),
   LeaderLogCompleteness: ({ leader }: Failure) =>

@@ -4,6 +4,9 @@ import type { harmStrings } from '#protocols/shared/kit/strings/en-harms.ts';
 import { zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof harmStrings>('harms', {
+  durability: () => withCause('一个已确认的写入丢失了', '，因为没有节点保留它的副本。'),
+  linearizability: () => '客户端得到了单个节点不可能给出的结果。',
+  'sequential-consistency': () => '客户端得到了互相矛盾的结果。',
   lostEntry: ({ index, leader }) =>
     withCause(zh`已提交的条目 ${index} 丢失了`, zh`，因为没有该条目的 ${leader} 当选了。`),
   LeaderLogCompleteness: ({ leader }) =>
