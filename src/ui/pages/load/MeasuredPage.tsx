@@ -37,6 +37,12 @@ interface Props extends ConclusionProps, ToolbarProps, Omit<PanelProps, 'setting
   readonly children?: ReactNode;
 }
 
+function useLinkProblem(): string | null {
+  const language = useLabState((state) => state.language);
+  const problem = useStore(loadPage, ({ linkProblem }) => linkProblem);
+  return problem && loadPageStrings[language].badLink(sentenceIn(problem, language));
+}
+
 function runAgain(): void {
   const { test, problem } = loadPage.getState();
   const isComplete = [...measurements.getState().measure.values()].every(({ status }) => status === 'done');
@@ -66,6 +72,7 @@ export function MeasuredPage({ panel, notes, figures, compare, aside, why, child
   return (
     <ToolPage
       {...page}
+      problem={useLinkProblem()}
       headline={!children && <Conclusion aside={aside} why={why} />}
       moment={children ? undefined : <Moment isCrowded={page.open !== null} />}
       settings={{ ...panel, main: <MainSettings notes={notes} />, all: <AllSettings notes={notes} /> }}
@@ -94,16 +101,11 @@ export function UnmeasuredPage({
   test,
   children,
 }: Pick<Props, 'title' | 'children'> & { readonly test: LoadTest | null }) {
-  const { unmeasurable, badLink } = useStrings(loadPageStrings);
-  const language = useLabState((state) => state.language);
-  const problem = useStore(loadPage, ({ linkProblem }) => linkProblem);
+  const { unmeasurable } = useStrings(loadPageStrings);
+  const problem = useLinkProblem();
   if (test === null && problem === null) return null;
   return (
-    <ViewFrame
-      title={title}
-      text={problem ? badLink(sentenceIn(problem, language)) : unmeasurable}
-      actions={test && <ExperimentMenu />}
-    >
+    <ViewFrame title={title} text={problem ?? unmeasurable} actions={test && <ExperimentMenu />}>
       {children || (test && <AllSettings />)}
     </ViewFrame>
   );

@@ -25,7 +25,7 @@ interface Props {
   readonly action: { readonly label: string; readonly run: () => void };
 }
 
-const CAPTION_PX = 54;
+const CAPTION_PX = { plain: 54, stack: 92 };
 const PADDING_PX = 12;
 const MIN_PLOT_PX = 48;
 
@@ -39,7 +39,8 @@ export function SliderChart({ data, title, time, onChange, action }: Props) {
   const band = first!.type === 'lines' ? data.bands?.[0] : undefined;
   const x = scaleLinear([data.from, data.to], [MARGIN.left, width - MARGIN.right]).clamp(true);
   const columnAt = (at: Millis): number => Math.max(0, Math.ceil((at - data.from) / data.step) - 1);
-  const plotHeight = Math.max(MIN_PLOT_PX, (height - PADDING_PX - others.length * CAPTION_PX) / data.charts.length);
+  const captions = PADDING_PX + others.length * CAPTION_PX[first!.type === 'stack' ? 'stack' : 'plain'];
+  const plotHeight = Math.max(MIN_PLOT_PX, (height - captions) / data.charts.length);
   const plot = { data, width, plotHeight };
   const point = ({ clientX, currentTarget, pointerId }: PointerEvent): void => {
     const at = Math.ceil(x.invert(clientX - currentTarget.getBoundingClientRect().left) / BUCKET_MS) * BUCKET_MS;
@@ -60,7 +61,7 @@ export function SliderChart({ data, title, time, onChange, action }: Props) {
     <figure className={`${styles.charts} ${styles.figure} ${styles.slider}`} data-chart={first!.type}>
       <Caption {...plot} chart={first!} column={column} title={title} />
       {width > 0 && <Marks data={data} x={x} width={width} />}
-      <div ref={ref} className={styles.plots}>
+      <div ref={ref} className={styles.plots} style={{ minHeight: captions + data.charts.length * MIN_PLOT_PX }}>
         <input
           ref={input}
           type="range"

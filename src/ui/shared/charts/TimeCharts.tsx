@@ -26,7 +26,6 @@ interface Props {
 }
 
 export function TimeCharts({ data: given, plotHeight, action }: Props) {
-  const strings = useStrings(chartStrings);
   const ref = useRef<HTMLDivElement>(null);
   const width = useSize(ref)?.width ?? 0;
   const [wanted, setColumn] = useState<number | null>(null);

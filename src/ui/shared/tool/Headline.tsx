@@ -1,6 +1,6 @@
 /** The result of a tool page in one sentence, with the facts that support it and an answer to Why? */
 import { Check, ChevronDown, TriangleAlert, X } from 'lucide-react';
-import { useState, type ReactNode } from 'react';
+import { useState, type KeyboardEvent, type ReactNode } from 'react';
 import { displayWidth } from '#base/display-width.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { toolStrings } from './strings/en.ts';
@@ -28,8 +28,14 @@ interface Props {
 export function Headline({ name, text, marked, why, aside, children }: Props) {
   const strings = useStrings(toolStrings);
   const [isOpen, setOpen] = useState(false);
+  const closeOnEscape = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape' || !isOpen) return;
+    event.preventDefault();
+    event.currentTarget.querySelector<HTMLElement>('h2 + button')?.focus();
+    setOpen(false);
+  };
   return (
-    <section className={styles.say} aria-label={name} data-part="headline">
+    <section className={styles.say} aria-label={name} data-part="headline" onKeyDown={closeOnEscape}>
       <div className={styles.row}>
         <h2>{name}</h2>
         {why && (

@@ -1,6 +1,7 @@
 /** The layout of a tool page: stage, headline, chart and toolbar, with one panel for settings and drawers. */
 import { useRef, type KeyboardEvent, type ReactNode } from 'react';
 import { LanguageSwitch } from '#ui/shared/page/LanguageSwitch.tsx';
+import page from '#ui/shared/page/page.module.css';
 import { usePageFrame } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { Panel, usePhone, type PanelProps } from './Panel.tsx';
@@ -9,6 +10,8 @@ import { Toolbar, type ToolbarProps } from './Toolbar.tsx';
 
 interface Props extends PanelProps, ToolbarProps {
   readonly title: string;
+  /** An error about the page as a whole, such as its address. */
+  readonly problem?: string | null;
   readonly stage?: ReactNode;
   readonly headline: ReactNode;
   /** What the headline rests on, such as a chart. */
@@ -17,7 +20,7 @@ interface Props extends PanelProps, ToolbarProps {
   readonly moment?: ReactNode;
 }
 
-export function ToolPage({ title, stage, headline, children, moment, ...parts }: Props) {
+export function ToolPage({ title, problem, stage, headline, children, moment, ...parts }: Props) {
   const frame = usePageFrame(title);
   // A phone's header has no room for the name and the language switch. A stage shows them in its title row.
   const showsName = usePhone() && stage === undefined;
@@ -42,6 +45,11 @@ export function ToolPage({ title, stage, headline, children, moment, ...parts }:
         <h1>{title}</h1>
         {showsName && <LanguageSwitch />}
       </div>
+      {problem && (
+        <p className={page.problem} role="alert">
+          {problem}
+        </p>
+      )}
       <div className={styles.body} data-open={parts.open}>
         {stage !== undefined && <div className={styles.stage}>{stage}</div>}
         {headline}

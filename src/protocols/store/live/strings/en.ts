@@ -80,7 +80,7 @@ const en = {
   },
   obstacles: {
     noTransfer: 'In this store, only Raft leaders and primaries can transfer their leadership.',
-    noCache: 'This design has no cache. Turn it on under Services.',
+    noCache: 'This design has no cache. Turn it on in All settings.',
     noMonitor: 'The monitor does this, and it is not running.',
     noBackup: 'There is no backup at this time. Back up first.',
     tooManyNodes: 'There is no room for more nodes. Use fewer shards or copies.',

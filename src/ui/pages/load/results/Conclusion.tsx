@@ -6,7 +6,6 @@ import { loadPage } from '#app/tool-pages/load/load-store.ts';
 import { isRunning } from '#app/tool-pages/load/measurements.ts';
 import { warningsOf } from '#app/tool-pages/load/results.ts';
 import { BUCKET_MS } from '#model/load.ts';
-import { sentenceIn } from '#model/sentence.ts';
 import { NotModelled } from '#ui/pages/balancer-config/NotModelled.tsx';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { useShownRun } from '#ui/pages/load/use-shown-run.ts';
@@ -25,9 +24,9 @@ export interface ConclusionProps {
 }
 
 export function Conclusion({ aside, why }: ConclusionProps) {
-  const { summary: strings, outdated, failed, badLink } = useStrings(loadPageStrings);
+  const { summary: strings, outdated, failed } = useStrings(loadPageStrings);
   const { test, plugin, measurement, language, watch } = useShownRun();
-  const { problem, linkProblem } = useStore(loadPage);
+  const { problem } = useStore(loadPage);
   const { items, spec, result: report, error } = measurement;
   const headline = useMemo(
     () => measurement.result && headlineOf(plugin, measurement, language),
@@ -73,11 +72,6 @@ export function Conclusion({ aside, why }: ConclusionProps) {
         )
       }
     >
-      {linkProblem !== null && (
-        <Fact tone="bad">
-          <span role="alert">{badLink(sentenceIn(linkProblem, language))}</span>
-        </Fact>
-      )}
       {isRunning(measurement) && (
         <Fact>
           <progress value={items.length * BUCKET_MS} max={spec.duration} aria-label={strings.measuring} /> {progress}

@@ -88,6 +88,8 @@ export function openMoment(lab: Lab, plugin: ProtocolPlugin, measurement: Measur
   void followRequest(lab, plugin, spec, first?.at ?? start);
 }
 
+const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+
 const isIn = ({ from }: SecondSummary, at: Millis): boolean => at >= from && at < from + CHECKPOINT_MS;
 
 /** On a phone and below a drawer, it takes one line, until the user unfolds it. */
@@ -125,7 +127,7 @@ export function Moment({ isCrowded }: { readonly isCrowded: boolean }) {
       </section>
     );
   return (
-    <section className={styles.moment} aria-label={strings.label} data-brief={isBrief}>
+    <section ref={isUnfolded ? reveal : null} className={styles.moment} aria-label={strings.label} data-brief={isBrief}>
       {canFold ? (
         <button type="button" className={tool.link} aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
           {title} <span>{strings.brief(second.ok, second.isWaiting ? second.open : 0)}</span>

@@ -11,7 +11,7 @@ export interface Figures {
   readonly offered: number | null;
   readonly throughput: number | null;
   readonly errors: number;
-  /** The errors as a percentage of the requests that ended. */
+  /** The errors as a percentage of all requests, as in the headline. */
   readonly errorPercent: number | null;
   readonly latency: LatencySummary | null;
 }
@@ -21,7 +21,7 @@ export function figuresOf(measurement: Measurement): Figures {
   const warm = items.filter(({ at }) => at >= (result?.warmUp ?? spec.warmUp));
   const rate = (count: number) => (warm.length === 0 ? null : (count * 1000) / (warm.length * BUCKET_MS));
   const errors = sum(items, errorsIn);
-  const ended = errors + sum(items, ({ ok }) => ok);
+  const requests = sum(items, ({ begun }) => begun);
   const skipped = warm.length === 0 ? 0 : Math.floor(spec.warmUp / columnWidth(spec.duration));
   const soFar = () =>
     summarise(
@@ -35,7 +35,7 @@ export function figuresOf(measurement: Measurement): Figures {
     offered: rate(sum(warm, ({ begun }) => begun)),
     throughput: result?.throughput ?? rate(sum(warm, ({ ok }) => ok)),
     errors,
-    errorPercent: ended === 0 ? null : (errors * 100) / ended,
+    errorPercent: requests === 0 ? null : (errors * 100) / requests,
     latency: result === null ? soFar() : result.latency,
   };
 }

@@ -18,7 +18,9 @@ import { firstElections, markOf, notableMarks } from './marks.ts';
 const EDGES = [...new Set(Array.from({ length: 85 }, (_, index) => Math.round(1.2 ** index)))];
 
 export function columnsIn(measurement: Measurement): readonly Column[] {
-  return columnsOf(measurement.items, columnWidth(measurement.spec.duration), !isRunning(measurement));
+  const width = columnWidth(measurement.spec.duration);
+  // The first column is drawn before it is complete, so that the chart starts at once.
+  return columnsOf(measurement.items, width, !isRunning(measurement) || measurement.items.length * BUCKET_MS < width);
 }
 
 function heatCounts({ latency: { values, counts } }: Column): readonly number[] {

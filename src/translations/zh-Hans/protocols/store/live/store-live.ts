@@ -78,7 +78,7 @@ export const table = translate<typeof storeLiveStrings>('storeLive', {
   },
   obstacles: {
     noTransfer: '在这个系统中，只有 Raft 的 Leader 和主从复制的主节点支持 Leader 转移。',
-    noCache: '这个设计没有缓存，可以在“服务”中开启。',
+    noCache: '这个设计没有缓存，可以在“全部设置”中开启。',
     noMonitor: '这项操作由监控节点执行，但它没有在运行。',
     noBackup: '此刻还没有备份，请先备份。',
     tooManyNodes: '无法容纳更多节点，请减少分片或副本。',
