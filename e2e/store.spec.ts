@@ -114,7 +114,7 @@ test('a click takes a zone down and brings it back, here and in an opened second
   await expectMeasured(page);
   await time.fill('1900');
   await expect(page.getByRole('list', { name: 'Events on the time axis' })).toContainText('Crash zone z2');
-  expect(await findingsLightAndDark(lab, '[data-live]')).toEqual([]);
+  expect(await findingsLightAndDark(lab, '[data-page]')).toEqual([]);
   await button(page, 'Open this second').click();
   await expect(region(page, 'Load test')).toContainText('The slowest request');
   await button(page, 'Crash zone z1').press('Enter');
@@ -140,6 +140,8 @@ test('the chart’s menu shows the parts of the latency, which add up, also with
   await button(page, 'Compare').click();
   await select(page, 'Compare with').selectOption({ index: 1 });
   await expect(parts).toHaveCount(2);
+  await button(page, /^Where the time goes/).click();
+  await page.getByRole('menuitemradio', { name: 'Successful per second' }).click();
   await expect(region(page, 'Charts')).toBeInViewport({ ratio: 1 });
 });
 

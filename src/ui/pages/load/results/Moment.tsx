@@ -88,7 +88,9 @@ export function openMoment(lab: Lab, plugin: ProtocolPlugin, measurement: Measur
   void followRequest(lab, plugin, spec, first?.at ?? start);
 }
 
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
 
 const isIn = ({ from }: SecondSummary, at: Millis): boolean => at >= from && at < from + CHECKPOINT_MS;
 
