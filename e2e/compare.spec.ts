@@ -62,6 +62,7 @@ test('the default comparison shows a difference, and a ready-made pair plays unt
     window.lab.setSpeed(2);
   });
   await lab.playButton.click();
+  await lab.narration.getByRole('heading', { name: 'Conclusion' }).waitFor();
   await expect(headline(lab)).toContainText('committed entry” was violated in run B.');
   await expect(lab.narration.locator('[data-letter]')).toHaveText([
     /^A .*cannot be lost/,
