@@ -46,7 +46,7 @@ function isHeartbeat(message: Message, from: NodeId, to: NodeId, { world, observ
   const kind = kindOf(message);
   const origin = world.nodes[kind === 'heartbeat' ? from : to]!.state;
   const timer = heartbeatTimers.get(message) ?? '';
-  const runsAlways = /heartbeat/i.test(timer) || (observed as Observed).story!.startTimers.includes(timer);
+  const runsAlways = /heartbeat/i.test(timer) || (observed as Observed).story?.startTimers.includes(timer) === true;
   return kind.startsWith('heartbeat') && (runsAlways || (origin?.kind === 'server' && origin.leads !== null));
 }
 

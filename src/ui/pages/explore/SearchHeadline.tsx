@@ -86,13 +86,14 @@ function tellViolation({ job, plugin, told }: Props, finding: Finding, language:
   const run = typeof told === 'string' ? null : told;
   const interim = told === 'failed' ? violationText(plugin, language, property, params) : strings.foundOne;
   const { text, cause = '' } = run?.harm ?? { text: interim };
+  const harm = text.slice(0, text.length - cause.length);
   return {
     name: strings.status.found,
     text,
     marked: (
       <>
-        <span className={tool.bad}>{text.slice(0, text.length - cause.length)}</span>
-        {run && <RunSentence text={cause} branch={run.branch} seq={-1} />}
+        <span className={tool.bad}>{harm}</span>
+        {run && <RunSentence text={text.slice(harm.length)} branch={run.branch} seq={-1} />}
       </>
     ),
     why: paragraphs([
