@@ -99,4 +99,5 @@ test('the table of services is computed in the page, a cell opens its run and a 
   const charts = page.getByRole('figure', { name: 'Locks' });
   await expect(charts).toHaveCount(2);
   await expect(charts.getByRole('button', { name: 'c2' })).toHaveCount(0);
+  expect(await findingsLightAndDark(lab, 'main')).toEqual([]);
 });
