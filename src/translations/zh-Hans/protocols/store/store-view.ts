@@ -48,7 +48,7 @@ export const table = translate<typeof storeViewStrings>('storeView', {
     allUp: '节点全部正常',
     seesDown: (nodes) => (nodes.length === 1 ? zh`${nodes[0]} 已宕机` : zh`${nodes.length} 个节点宕机`),
     thinks: (node, isUp) => zh`以为 ${node} ${isUp ? '正常' : '已宕机'}`,
-    thinksLeads: (node) => zh`以为 ${node} 是 Leader`,
+    thinksLeads: (node) => zh`以为 ${node} 在任`,
     actually: (status) => zh`实际${isIn(status)}`,
     tasks: { backup: '正在备份', restore: '正在恢复', 'delete-keys': '正在删除键' },
     moving: (count) => (count === 0 ? '开始迁移' : zh`迁移 ${keys(count)}`),

@@ -11,6 +11,7 @@ import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { useShownRun } from '#ui/pages/load/use-shown-run.ts';
 import { formatValue } from '#ui/shared/charts/scales.ts';
 import { Fact, Headline } from '#ui/shared/tool/Headline.tsx';
+import { usePhone } from '#ui/shared/tool/Panel.tsx';
 import { Choices, TitleMenu } from '#ui/shared/tool/TitleMenu.tsx';
 import tool from '#ui/shared/tool/tool.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -42,9 +43,12 @@ export function Conclusion({ aside, why }: ConclusionProps) {
       ? []
       : [strings.omission(formatValue(intended, 'ms'))]),
   ];
+  // Below a phone's stage there is room for one line, so the others move into Why?
+  const room = usePhone() && plugin.livePicture && !report?.stopped ? 1 : Infinity;
+  const moved = headline?.lines.slice(room).map(({ text }) => text) ?? [];
   const reasons =
     headline &&
-    new Set([...headline.why, ...warningsOf(report!, language), ...warnings.slice(1), watch, strings.basis]);
+    new Set([...moved, ...headline.why, ...warningsOf(report!, language), ...warnings.slice(1), watch, strings.basis]);
   return (
     <Headline
       name={strings.conclusion}
@@ -77,7 +81,7 @@ export function Conclusion({ aside, why }: ConclusionProps) {
           <progress value={items.length * BUCKET_MS} max={spec.duration} aria-label={strings.measuring} /> {progress}
         </Fact>
       )}
-      {headline?.lines.map(({ text, mark }) => (
+      {headline?.lines.slice(0, room).map(({ text, mark }) => (
         <Fact key={text} tone={mark ?? undefined}>
           {text}
         </Fact>

@@ -1,6 +1,7 @@
 /** A system's nodes: a card for each part in front of the shards, and a circle for each copy of a shard. */
 import { EyeOff } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { isUnspaced } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { ShardCopy, SystemCard, SystemNode, SystemView } from '#model/system-view.ts';
 import type { Place } from '#ui/run/stage/geometry/lane.ts';
@@ -109,7 +110,9 @@ function Card({ card, zone, place: { halfWidth, halfHeight } }: CardProps) {
   });
   const width = 2 * halfWidth - 8;
   const room = width < 30 ? 0 : Math.max(0, Math.floor((2 * halfHeight - 4) / LINE) - 1);
-  const lines = card.lines.flatMap((line) => (width < 50 ? wrapLine(line, width) : line)).slice(0, room);
+  const lines = card.lines
+    .flatMap((line) => (width < 50 && !isUnspaced(line) ? wrapLine(line, width) : line))
+    .slice(0, room);
   const hasQueue = card.waiting > 0 && lines.length < room;
   const below = lines.length + (hasQueue ? 1 : 0);
   const scale = width >= 70 && 2 * halfHeight - 4 >= 3 * LINE * ROOMY_TEXT ? ROOMY_TEXT : 1;

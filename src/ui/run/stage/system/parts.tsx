@@ -1,5 +1,4 @@
 /** Small parts of the system diagram. */
-import { isUnspaced } from '#base/prose.ts';
 import { cutToWidth, textWidth } from '#ui/run/stage/geometry/text-width.ts';
 import styles from './system.module.css';
 
@@ -29,7 +28,7 @@ export function FittedText({ x = 0, y, width, size, className, children }: TextP
 
 /** Breaks a text at its first space if it would otherwise be cut. */
 export function wrapLine(text: string, width: number): readonly string[] {
-  return textWidth(text, MIN_FONT_SIZE) > width && !isUnspaced(text) ? text.split(/ (.*)/, 2) : [text];
+  return textWidth(text, MIN_FONT_SIZE) > width ? text.split(/ (.*)/, 2) : [text];
 }
 
 /** The width of a waiting request's block, with its gap. */
