@@ -7,7 +7,7 @@ import { useRef, useState } from 'react';
 import type { Millis } from '#model/protocol.ts';
 import type { LaneMark, LanesPanel } from '#model/panels.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
-import { useOtherPanel } from '#ui/run/compare/use-other-panel.ts';
+import { useOtherPanel } from '#ui/run/panels/use-other-panel.ts';
 import { useNow } from '#ui/run/now.ts';
 import { Concluded } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { RowName } from '#ui/run/panels/kinds/parts/RowName.tsx';

@@ -2,7 +2,7 @@
 import { ChevronRight, Lock } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import type { LockPanel } from '#model/panels.ts';
-import { useOtherPanel } from '#ui/run/compare/use-other-panel.ts';
+import { useOtherPanel } from '#ui/run/panels/use-other-panel.ts';
 import { Lines, SeverityIcon, Summary } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { TableView } from '#ui/run/panels/kinds/table/TableView.tsx';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
