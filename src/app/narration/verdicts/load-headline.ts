@@ -1,13 +1,10 @@
 /** Gathers the facts for the headline of a measured run, for the page, the command line and the library. */
 import { propertyTitle } from '#app/plugins/property-strings.ts';
-import { CourseRecorder } from '#checks/measure/course.ts';
-import { mergeHistograms, summarise } from '#model/histogram.ts';
 import type { Language } from '#model/language.ts';
 import type { LoadHeadline, WrongCount } from '#model/load-headline.ts';
-import { BUCKET_MS, type Bucket, type Counts, type LoadSummary, type Report, type WrongAnswers } from '#model/load.ts';
+import { BUCKET_MS, type Bucket, type LoadSummary, type Report, type WrongAnswers } from '#model/load.ts';
 import { NO_OUTAGES, type Outage } from '#model/outage.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
-import type { Millis } from '#model/protocol.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { stuckRequests } from '#model/stuck-requests.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -85,52 +82,4 @@ export function outagesSoFar(
 ): readonly Outage[] {
   const log = buckets.findLast(({ outageLog }) => outageLog !== undefined)?.outageLog ?? NO_OUTAGES;
   return measurable!.watchOutages?.(scenario).list(log, buckets.length * BUCKET_MS) ?? [];
-}
-
-export const totalOf = (buckets: readonly Bucket[], count: keyof Counts): number =>
-  buckets.reduce((sum, bucket) => sum + bucket[count], 0);
-
-/** The headline of a run that has no report yet. */
-export function headlineSoFar(
-  general: ProtocolPlugin,
-  { scenario, warmUp }: { readonly scenario: Scenario; readonly warmUp: Millis },
-  buckets: readonly Bucket[],
-  language: Language,
-): LoadHeadline {
-  const plugin = pluginFor(general, scenario);
-  const measurable = plugin.measurable!;
-  const duration = buckets.length * BUCKET_MS;
-  const isWarm = duration > warmUp;
-  const measured = isWarm ? buckets.filter(({ at }) => at >= warmUp) : buckets;
-  const recorder = new CourseRecorder(warmUp);
-  for (const bucket of buckets) recorder.add(bucket);
-  const run = {
-    duration,
-    begun: totalOf(buckets, 'begun'),
-    open: buckets.at(-1)?.open ?? 0,
-    load: measurable.load(scenario),
-    latency: summarise(mergeHistograms(measured.map(({ latency }) => latency))),
-  };
-  const marks = buckets.flatMap((bucket) => bucket.marks);
-  const outages = outagesSoFar(plugin, scenario, buckets);
-  const [property] = marks.flatMap((mark) => (mark.kind === 'property' && mark.guaranteed ? mark.property : []));
-  return measurable.writer[language].headline({
-    ...run,
-    ...recorder.course(),
-    ok: totalOf(buckets, 'ok'),
-    refused: totalOf(buckets, 'refused'),
-    failed: totalOf(buckets, 'failed'),
-    unknown: totalOf(buckets, 'unknown'),
-    warmUp,
-    marks: marks.filter((mark) => mark.kind === 'plan'),
-    outages,
-    throughput: (1_000 * totalOf(measured, 'ok')) / Math.max(1, measured.length * BUCKET_MS),
-    offered: offeredBy(run.load),
-    waiting: isWarm ? waitingIn(run, outages) : 0,
-    isCutShort: false,
-    wrong: countWrong(plugin, buckets.at(-1)?.frame?.wrongAnswers, [], language),
-    restoredWrites: 0,
-    violation: property === undefined ? null : { property, title: propertyTitle(plugin, language, property) },
-    explanation: null,
-  });
 }

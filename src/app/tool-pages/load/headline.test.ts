@@ -1,5 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
+import { headlineOfReport } from '#app/narration/verdicts/load-headline.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -8,17 +9,17 @@ import store from '#protocols/store/index.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
 import { balancerScenario } from '#testing/balancer-run.ts';
 import { countBetween, measuredRun } from '#testing/measured-run.ts';
-import { errorsLabel, headlineOf, outagesOf } from './headline.ts';
+import { errorsLabel, outagesOf } from './chart-labels.ts';
 import { summariseSecond } from './second-summary.ts';
 
 function measure(plugin: ProtocolPlugin, scenario: Scenario, duration: Millis = 4_000) {
   const result = measuredRun(plugin, scenario, { until: duration, warmUp: 1_000, withFrames: true });
   const run = { spec: { scenario, duration, warmUp: 1_000 }, items: result.buckets, result };
   const until = (time: Millis) => ({ ...run, items: run.items.filter(({ at }) => at < time), result: null });
-  return { run, result, until, headline: headlineOf(plugin, run, 'en') };
+  return { run, result, until, headline: headlineOfReport(plugin, scenario, result, 'en') };
 }
 
-test('a shard without a majority leads while it is down and afterwards', () => {
+test('a shard without a majority leads the headline, and is shaded while it is down', () => {
   const config = { rate: 60, shards: 1, copies: 2, clientTimeout: 1_500 };
   const { run, result, until, headline } = measure(store, storeScenario(config, '2s crash s1a\n4s restart s1a'), 6_000);
   expect(headline.lead).toMatch(/^Shard s1 was down for 2\.\d s$/);
@@ -29,21 +30,17 @@ test('a shard without a majority leads while it is down and afterwards', () => {
   );
   expect(headline.lines[1]).toEqual({ text: 'No read was stale, and no write was lost.', mark: 'good' });
   expect(errorsLabel(run, 'en')).toBe(`${result.unknown} timed out`);
-  expect(headlineOf(store, until(6_000), 'en')).toMatchObject({ text: headline.text, lines: headline.lines });
 
   const { open, isWaiting, errors } = summariseSecond(run.items, 3_000);
   const waiting = countBetween(result, 'begun', 0, 3_000) - countBetween(result, 'ok', 0, 3_000);
   expect({ open, isWaiting, errors }).toEqual({ open: waiting, isWaiting: true, errors: 0 });
   expect(summariseSecond(run.items, 2_000).isWaiting).toBe(false);
-  expect(headlineOf(store, until(3_000), 'en').lines[0]!.text).toContain(`${waiting} requests are still waiting`);
   expect(outagesOf(store, until(3_000), 'en')).toMatchObject([{ label: 's1 down for 1 s', isOngoing: true }]);
-  expect(headlineOf(store, until(0), 'en').text).toBe('No request has finished yet.');
-  for (let time = 100; time <= 2_000; time += 100) expect(headlineOf(store, until(time), 'en').kind).toBe('healthy');
 });
 
 test('an overloaded pool is not blamed on a fault that came later', () => {
   const scenario = balancerScenario({ rate: 200, clientTimeout: 500 }, '2s request s2 slowdown 2');
-  const { result, headline, until } = measure(balancer, scenario);
+  const { result, headline } = measure(balancer, scenario);
   expect(headline.text).toMatch(
     /^s1, s2 and s3 were overloaded, because they got \d+ requests per second and could serve/,
   );
@@ -51,7 +48,6 @@ test('an overloaded pool is not blamed on a fault that came later', () => {
     new RegExp(`^${result.unknown} requests .* with ${result.open} more still waiting`),
   );
   expect(JSON.stringify(headline)).not.toMatch(/fault|operator|A request failed/);
-  expect(headlineOf(balancer, until(3_000), 'en').lead).toBe(headline.lead);
 });
 
 test('a steady overload names all full shards, and counts the requests in their queues', () => {
@@ -96,7 +92,12 @@ test('a violation leads, and a run that was stopped says so', () => {
     balancer,
     balancer.measurable!.experiments.find(({ id }) => id === 'stale-load')!.scenario,
   );
-  const { text, tone, lines } = headlineOf(balancer, { ...run, result: { ...result, stopped: 'cancelled' } }, 'en');
+  const { text, tone, lines } = headlineOfReport(
+    balancer,
+    run.spec.scenario,
+    { ...result, stopped: 'cancelled' },
+    'en',
+  );
   expect(text).toBe('The property “No herding” was violated.');
   expect(tone).toBe('bad');
   expect(lines.at(-1)!.text).toContain('The run stopped early, at 4 s.');

@@ -6,7 +6,7 @@ import { BUCKET_MS, CHECKPOINT_MS } from '#model/load.ts';
 import type { Outage } from '#model/outage.ts';
 import type { Millis } from '#model/protocol.ts';
 import { withLines } from './fault-plan.ts';
-import { outagesOf } from './headline.ts';
+import { outagesOf } from './chart-labels.ts';
 import { changeSetup, loadPage, runTest, selectedRun } from './load-store.ts';
 import { changedSetup, parseSeconds, type LoadTest } from './load-test.ts';
 import { isRunning, measurements, type Measurement } from './measurements.ts';

@@ -1,7 +1,7 @@
 /** The headline of the selected run, with the caveats that only the page knows. */
 import { memo, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { headlineOf } from '#app/tool-pages/load/headline.ts';
+import { headlineOfReport } from '#app/narration/verdicts/load-headline.ts';
 import { loadPage } from '#app/tool-pages/load/load-store.ts';
 import { isRunning } from '#app/tool-pages/load/measurements.ts';
 import { warningsOf } from '#app/tool-pages/load/results.ts';
@@ -30,8 +30,8 @@ export function Conclusion({ aside, why }: ConclusionProps) {
   const { problem } = useStore(loadPage);
   const { items, spec, result: report, error } = measurement;
   const headline = useMemo(
-    () => measurement.result && headlineOf(plugin, measurement, language),
-    [plugin, measurement, language],
+    () => report && headlineOfReport(plugin, spec.scenario, report, language),
+    [plugin, spec, report, language],
   );
   const progress = strings.progress(Math.floor((items.length * BUCKET_MS) / 1000), spec.duration / 1000);
   const intended = report?.intendedLatency?.p99;

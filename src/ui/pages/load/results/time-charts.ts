@@ -1,6 +1,6 @@
 /** Builds the data of the charts from measurements. */
 import { columnsOf, columnWidth, type Column } from '#app/tool-pages/load/columns.ts';
-import { errorsLabel, outagesOf } from '#app/tool-pages/load/headline.ts';
+import { errorsLabel, outagesOf } from '#app/tool-pages/load/chart-labels.ts';
 import { isRunning, type Measurement } from '#app/tool-pages/load/measurements.ts';
 import { partNames, wrongCountsOf } from '#app/tool-pages/load/results.ts';
 import { wrongAnswersBefore } from '#app/tool-pages/load/second-summary.ts';
