@@ -26,6 +26,8 @@ export interface ProtocolStrings {
   readonly name: string;
   /** The protocol's word for an epoch, such as 'term'. */
   readonly epoch: string;
+  /** What the model checker's bound on epochs limits, if the pictures colour by something else. */
+  readonly searchEpoch?: string;
   /** Formats an epoch, for example as '3' or as the ballot '3:n2'. */
   epochText(epoch: number): string;
   /** Formats a decision's slot if it is not a plain number, such as the zxid '2.5'. */

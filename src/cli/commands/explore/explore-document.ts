@@ -115,7 +115,7 @@ function answerOf(
       : protocolStrings.properties[first.property]?.violation(proof?.verdict.params ?? first.params);
   return strings.answer(
     protocolStrings.name,
-    protocolStrings.epoch,
+    protocolStrings.searchEpoch ?? protocolStrings.epoch,
     // The lab cannot tell the terms of a user's protocol, so that bound has no effect.
     within !== null && isOwnPlugin(plugin) ? { ...within, epochs: 0 } : within,
     result,
@@ -164,7 +164,8 @@ function coverageLines(document: ExploreDocument, plugin: ProtocolPlugin | null)
   if (histories.length > 0) lines.push(strings.noHistory(histories));
   if (coverage.never.length > 0)
     lines.push(strings.coverage(coverage.fired.length, coverage.fired.length + coverage.never.length, coverage.never));
-  return [...lines, ...otherVariants.map((other) => strings.otherVariant(other, plugin!.strings[LANGUAGE].epoch))];
+  const { epoch = '', searchEpoch = epoch } = plugin?.strings[LANGUAGE] ?? {};
+  return [...lines, ...otherVariants.map((other) => strings.otherVariant(other, searchEpoch))];
 }
 
 function ownCoverageLines(

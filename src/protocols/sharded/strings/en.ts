@@ -32,6 +32,7 @@ const { retryAfter, giveUpAfter } = clientEnglish.settings;
 const english: ShardedStrings = {
   name: 'Sharded store',
   epoch: 'group',
+  searchEpoch: 'term',
   epochText: (epoch) => String(numberIn(epoch)),
   promise:
     'A single store spread over several groups of servers. It is linearizable for every key, even while shards move.',

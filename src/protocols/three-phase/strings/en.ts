@@ -28,6 +28,7 @@ export type ThreePhaseStrings = StringsOf<{
 const english: ThreePhaseStrings = {
   name: 'Three-phase commit',
   epoch: 'transaction',
+  searchEpoch: 'rank',
   epochText: nameOf,
   slotText: nameOf,
   promise:

@@ -28,6 +28,7 @@ export type TwoPhaseStrings = StringsOf<{
 const english: TwoPhaseStrings = {
   name: 'Two-phase commit',
   epoch: 'transaction',
+  searchEpoch: 'ballot',
   epochText: nameOf,
   promise: 'A transaction that spans several servers commits on all of them or on none.',
   survives: [

@@ -35,7 +35,7 @@ export function ExploreFields({
   errorId,
 }: Props & { readonly showsAll: boolean; readonly errorId: string | undefined }) {
   const strings = useStrings(exploreStrings);
-  const { epoch } = useStrings(plugin.strings);
+  const { epoch, searchEpoch = epoch } = useStrings(plugin.strings);
   const setup = setupOf(plugin, draft);
   if (setup === null) return null;
   return (
@@ -62,7 +62,7 @@ export function ExploreFields({
       {(showsAll ? ALL_BOUNDS : MAIN_BOUNDS).map((bound) => (
         <CountField
           key={bound}
-          label={strings.bound[bound](epoch)}
+          label={strings.bound[bound](searchEpoch)}
           value={setup.bounds[bound]}
           min={bound === 'epochs' || bound === 'inflight' ? 1 : 0}
           max={bound === 'inflight' ? 1_000 : MOST}

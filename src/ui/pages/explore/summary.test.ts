@@ -2,6 +2,9 @@ import { expect, test } from 'vitest';
 import { exploration, plannedJob } from '#app/tool-pages/explore/explore.ts';
 import { foundShortest, type ExploreFigures, type Job } from '#app/tool-pages/explore/job.ts';
 import raft from '#protocols/raft/index.ts';
+import redlock from '#protocols/redlock/index.ts';
+import sharded from '#protocols/sharded/index.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
 import { summariseSearch } from './summary.ts';
 
 const { draft } = exploration.store.getState();
@@ -37,4 +40,13 @@ test('only a breadth-first search that was not cut short has found the shortest 
   const deep = plannedJob(raft, { ...draft, order: 'depth' })!;
   const jobs = [planned, { ...planned, full: true }, deep, fuzz];
   expect(jobs.map((job) => foundShortest({ ...job, status: 'done' }))).toEqual([true, false, false, false]);
+});
+
+test.each([
+  ['servers, terms up to', sharded],
+  ['servers, ballots up to', twoPhase],
+  ['servers and at most', redlock],
+])('the limits name what the search really bounds: %s', (words, plugin) => {
+  const job = { ...plannedJob(plugin, draft)!, ...complete };
+  expect(summariseSearch({ job, plugin }, 'en').text).toContain(words);
 });

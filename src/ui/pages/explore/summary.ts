@@ -53,8 +53,9 @@ export function describeProgress({ job, plugin }: JobProps, language: Language):
 function describeLimits({ job: { request }, plugin }: JobProps, language: Language): string {
   if (request.kind === 'fuzz') return '';
   const { scenario, bounds } = request.setup;
+  const own = plugin.strings[language];
   // An epoch that does not depend on the state limits nothing.
-  const epoch = plugin.search.epochOf.length === 0 ? null : plugin.strings[language].epoch;
+  const epoch = plugin.search.epochOf.length === 0 ? null : (own.searchEpoch ?? own.epoch);
   return exploreStrings[language].within(scenario.servers.length, bounds, epoch);
 }
 

@@ -15,6 +15,6 @@ export function useVariants(plugin: ProtocolPlugin): readonly (readonly [name: s
     );
     if (settings.length > 0) return [name, joinPhrases(settings)];
     const { scenario, bounds } = variantSetup(plugin.search, name);
-    return [name, strings.within(scenario.servers.length, bounds, own.epoch)];
+    return [name, strings.within(scenario.servers.length, bounds, own.searchEpoch ?? own.epoch)];
   });
 }

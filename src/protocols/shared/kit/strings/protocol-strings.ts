@@ -37,7 +37,7 @@ type Unit<S> = S extends { readonly unit: infer U extends string } ? U : never;
 
 export interface StringsOf<A extends ProtocolVocabulary> extends Pick<
   ProtocolStrings,
-  'cluster' | 'leaderLabel' | 'system' | 'differences' | 'failures' | 'conditions' | 'presets'
+  'searchEpoch' | 'cluster' | 'leaderLabel' | 'system' | 'differences' | 'failures' | 'conditions' | 'presets'
 > {
   readonly name: string;
   readonly epoch: string;

@@ -59,8 +59,9 @@ export function lockSearch(
     sets: [],
     epochs,
     goals: ['Granted'],
-    epochOf: (state) =>
-      state.kind === 'server' ? (log?.checker.epochOf((state as ReplicaState<unknown>).log) ?? 0) : 0,
+    epochOf: log
+      ? (state) => (state.kind === 'server' ? log.checker.epochOf((state as ReplicaState<unknown>).log) : 0)
+      : () => 0,
     observe: (observed, moment, was) =>
       observeLedger(
         checker,

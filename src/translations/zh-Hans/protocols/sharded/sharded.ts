@@ -14,6 +14,7 @@ const { retryAfter, giveUpAfter } = clientChinese.settings;
 export const table = translate<typeof shardedStrings>('sharded', {
   name: '分片存储',
   epoch: '副本组',
+  searchEpoch: '任期',
   epochText: (epoch) => String(numberIn(epoch)),
   promise: '多个副本组共同构成一个存储系统。每个键都满足线性一致性，分片迁移期间也不例外。',
   survives: [

@@ -10,6 +10,7 @@ import { chineseView } from './zh-view.ts';
 export const table = translate<typeof threePhaseStrings>('threePhase', {
   name: '三阶段提交',
   epoch: '事务',
+  searchEpoch: '序号',
   epochText: nameOf,
   slotText: nameOf,
   promise: '只要没有响应的节点确实都已崩溃，事务就要么在所有节点上提交，要么全都不提交，而且节点崩溃不会阻塞其他节点。',

@@ -10,6 +10,7 @@ import { chineseView } from './zh-view.ts';
 export const table = translate<typeof twoPhaseStrings>('twoPhase', {
   name: '两阶段提交',
   epoch: '事务',
+  searchEpoch: '编号',
   epochText: nameOf,
   promise: '跨多个节点的事务，要么在这些节点上全部提交，要么全都不提交。',
   survives: [
