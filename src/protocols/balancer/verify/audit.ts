@@ -2,21 +2,14 @@
 import { valuesOf } from '#base/sorted-map.ts';
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Millis } from '#model/protocol.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
 import { entriesOf, layersOf, proxyConfigOf } from '#protocols/balancer/node/settings.ts';
 import type { BalancerState } from '#protocols/shared/proxy/node/state.ts';
 import { isEjected } from '#protocols/shared/proxy/node/status.ts';
 import { clockCorrections, loadResets, request, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
 
 export function balancerAudit(run: AuditedRun): AuditPlan {
-  const restored = layersOf(run.env).balancers.flatMap((self) => {
-    const { nodes, pool } = proxyConfigOf({ ...run.env, self });
-    // An algorithm with a fixed table accepts only the configured weight.
-    return nodes.flatMap((server, at) => [
-      request(self, `enable ${server}`),
-      request(self, `weight ${server} ${pool.servers[at]!.weight || 1}`),
-    ]);
-  });
+  const restored = layersOf(run.env).balancers.flatMap((self) => enableServers(run.env, self));
   return {
     patience: 30_000 + timesLongest(run, 2, 'clientTimeout'),
     servers: entriesOf(run.env),
@@ -28,14 +21,21 @@ export function balancerAudit(run: AuditedRun): AuditPlan {
   };
 }
 
+function enableServers(env: AuditedRun['env'], self: NodeId): readonly Choice[] {
+  const { nodes, pool } = proxyConfigOf({ ...env, self });
+  // An algorithm with a fixed table accepts only the configured weight.
+  return nodes.flatMap((server, at) => [
+    request(self, `enable ${server}`),
+    request(self, `weight ${server} ${pool.servers[at]!.weight || 1}`),
+  ]);
+}
+
+/** A balancer forgets the operator's commands when it restarts, so they are repeated. */
 function restartsOfStuck({ env, world }: AuditedRun): readonly Choice[] {
   return layersOf(env).balancers.flatMap((node): Choice[] => {
     const state = world.nodes[node]!.state as BalancerState | null;
     if (state === null || !(hasLostRequest(state, world.now) || isBackingOff(state, world.now))) return [];
-    return [
-      { type: 'crash', node },
-      { type: 'restart', node },
-    ];
+    return [{ type: 'crash', node }, { type: 'restart', node }, ...enableServers(env, node)];
   });
 }
 
