@@ -25,8 +25,11 @@ export function nameRecordedOperations(
   // The logs of attached programs are searched by these ids, and their clients repeat the same commands.
   if (plugin.protocol.attached !== undefined) return text;
   return operationStrings[language].named(text, (id) => {
-    if (wasTyped(run, id)) return null;
     const [client, command] = [id.split('.')[0]!, commandOf(id) ?? null];
+    // Random tests often write a request's own id. Its name then contains that value, so both readings stay true.
+    const [verb, key, value] = command?.split(' ') ?? [];
+    const writesOwnId = verb === 'put' && key !== id && value === id;
+    if (!writesOwnId && wasTyped(run, id)) return null;
     const isGenerator = plugin.measurable !== undefined && scenario.clients.includes(client);
     return command !== null || isGenerator ? { client, command } : null;
   });
