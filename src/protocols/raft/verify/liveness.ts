@@ -113,11 +113,13 @@ function observeStable(
   if (moment.packet?.message.type === 'TimeoutNow') return stableLeaderIn(world, null);
   const state = memoryOf(world.nodes[node ?? '']);
   if (last !== null && state !== null && state.currentTerm > last.term) {
-    const settled =
-      overdue(world.now, SETTLING_TIMEOUTS * numberSetting(state.env, 'electionTimeout'), last.since) !== null;
+    const timeout = numberSetting(state.env, 'electionTimeout');
+    const settled = overdue(world.now, SETTLING_TIMEOUTS * timeout, last.since) !== null;
     if (settled && last.group.includes(node!)) return { ...last, ended: { node: node!, term: state.currentTerm } };
     // Until they hear from the leader again, its followers may grant a pre-vote to a server outside the quorum.
-    if (!settled && moment.packet?.message.type === 'PreVoteResponse') return stableLeaderIn(world, null);
+    const { packet } = moment;
+    if (packet?.message.type === 'PreVoteResponse' && packet.sent < last.since + timeout)
+      return stableLeaderIn(world, null);
   }
   return stableLeaderIn(world, last);
 }
