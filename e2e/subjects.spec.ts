@@ -84,12 +84,7 @@ test.describe('with reduced motion', () => {
     await lab.open('#/');
     for (const { name, family, strings } of subjects) {
       const { title } = strings.en;
-      const path =
-        family === 'locks'
-          ? ['Lock services', title]
-          : name === 'store'
-            ? ['Build a store', 'Guided scenarios']
-            : [title];
+      const path = family === 'locks' ? ['Lock services', title] : [title];
       for (const link of path) await page.getByRole('main').getByRole('link', { name: link, exact: true }).click();
       const main = lab.titled(strings.en.title);
       await expect(page).toHaveURL(new RegExp(`${addressOfSubject(name)}$`));

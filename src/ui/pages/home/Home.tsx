@@ -89,15 +89,14 @@ const OWN_SYSTEM_TOOLS = [
   ['#/tools/command-line', commandLineRouteStrings],
 ] as const;
 
-/** The lock services share one entry, and the store's entry opens the page on which it is built. */
+/** The lock services share one entry, and the store has a second one for the page on which it is built. */
 function entriesOf({ family, members }: FamilyMembers, language: Language): RowProps['links'] {
   if (family === 'locks')
     return [{ address: addressOfSubject(members[0]!.name), title: subjectStrings[language].lockServices }];
-  return members.map(({ name, strings }) => ({
-    ...strings[language],
-    address: addressOfSubject(name),
-    ...(name === STORE && { address: `#/${STORE}`, title: storeRouteStrings[language].title }),
-  }));
+  return members.flatMap(({ name, strings }) => [
+    { ...strings[language], address: addressOfSubject(name) },
+    ...(name === STORE ? [{ address: `#/${STORE}`, title: storeRouteStrings[language].title }] : []),
+  ]);
 }
 
 function Families({ subjects, wanted }: { readonly subjects: readonly Subject[]; readonly wanted: string | null }) {
