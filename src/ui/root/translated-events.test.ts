@@ -2,7 +2,7 @@
  * Explains and exports runs in the pseudo-language of translated.browser.test.ts, and reports unmarked texts.
  * @module-tag slow
  */
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { runOf } from '#app/site/exports/events.ts';
 import { mermaid } from '#app/site/exports/mermaid.ts';
 import { text } from '#app/site/exports/text.ts';
@@ -23,33 +23,31 @@ const EVENTS = 400;
 
 addLanguage(MARKED, markedTranslation);
 
-beforeEach(() => {
+beforeAll(() => {
   textsGiven.clear(); // Test files share their modules.
   vi.stubGlobal('location', { origin: 'https://lab.example' });
 });
-afterEach(() => void vi.unstubAllGlobals());
+afterAll(() => void vi.unstubAllGlobals());
 
-test('the explanation of every event and the text and diagram exports are translated', async () => {
+test.each(plugins)('$name translates every event’s explanation and its exports', async ({ name, load }) => {
   const seen = new SeenTexts();
-  for (const { name, load } of plugins) {
-    seen.place = name;
-    const plugin = await load();
-    const { scenario: first } = plugin.scenarios[0]!;
-    const scenario = name === 'raft' ? { ...first, plan: parsePlan(EVERYTHING) } : first;
-    const branch = firstBranch(plugin, scenario);
-    for (const moment of play(plugin.protocol, scenario, clockScheduler(scenario), EVENTS))
-      if (moment.choice !== null) extend(branch, moment);
-    learnNames(plugin, branch.moments);
-    for (const { world } of branch.moments) {
-      const { said, notes, sent, lost, changes } = describeMoment(nowOf(branch, world.seq), MARKED);
-      for (const one of [said, ...notes]) seen.see(`${one.title} ${one.text ?? ''}`, 'why');
-      for (const line of [...sent, ...lost, ...(changes ?? [])]) seen.see(line, 'why');
-    }
-    const exported = runOf(plugin, scenario, branch.moments, MARKED);
-    for (const line of text(exported)) seen.see(line, 'line');
-    for (const line of mermaid(exported))
-      seen.see(line.replace(/-x|->>/, ' ').replace(/^sequence.*|^ *(?:actor|participant|Note over) /, ''), 'line');
+  seen.place = name;
+  const plugin = await load();
+  const { scenario: first } = plugin.scenarios[0]!;
+  const scenario = name === 'raft' ? { ...first, plan: parsePlan(EVERYTHING) } : first;
+  const branch = firstBranch(plugin, scenario);
+  for (const moment of play(plugin.protocol, scenario, clockScheduler(scenario), EVENTS))
+    if (moment.choice !== null) extend(branch, moment);
+  learnNames(plugin, branch.moments);
+  for (const { world } of branch.moments) {
+    const { said, notes, sent, lost, changes } = describeMoment(nowOf(branch, world.seq), MARKED);
+    for (const one of [said, ...notes]) seen.see(`${one.title} ${one.text ?? ''}`, 'why');
+    for (const line of [...sent, ...lost, ...(changes ?? [])]) seen.see(line, 'why');
   }
+  const exported = runOf(plugin, scenario, branch.moments, MARKED);
+  for (const line of text(exported)) seen.see(line, 'line');
+  for (const line of mermaid(exported))
+    seen.see(line.replace(/-x|->>/, ' ').replace(/^sequence.*|^ *(?:actor|participant|Note over) /, ''), 'line');
   expect(seen.untranslated()).toEqual([]);
 });
 
