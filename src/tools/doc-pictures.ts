@@ -1,7 +1,6 @@
 /** `npm run docs:pictures` regenerates the pictures of the README and the manual from the built page. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { encode } from 'modern-gif';
 import type { Page } from 'playwright';
 import { encodeLink } from '#app/share/codec.ts';
 import { SITE, withSite } from '#bench/site.ts';
@@ -9,8 +8,9 @@ import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import raft from '#protocols/raft/index.ts';
 import { root } from '#setup/dependencies.mjs';
+import { recordLiveCluster } from './live-animation.ts';
 
-/** n1 leads five servers and takes two writes. The pictures cut it off between them, as a user would. */
+/** n1 leads five servers and takes two writes. The screenshot cuts it off between them, as a user would. */
 const CLUSTER: Scenario = {
   protocol: 'raft',
   servers: ['n1', 'n2', 'n3', 'n4', 'n5'],
@@ -33,8 +33,6 @@ const CLUSTER: Scenario = {
     120ms  request c1>n1 put x 1
     260ms  request c1>n1 put y 2`),
 };
-const ANIMATION_SIZE = { width: 1_100, height: 700 };
-const FRAME_MS = 1_900;
 
 const pathOf = (name: string): string => join(root, 'docs', name);
 
@@ -44,25 +42,24 @@ async function press(page: Page, name: string): Promise<void> {
   await page.locator('html:not([data-loading])').waitFor();
 }
 
-/** Presses Next round until the narration matches, and calls `each` at every round. */
-async function stepUntil(page: Page, text: RegExp, each?: () => Promise<void>): Promise<void> {
+/** Presses Next round until the narration matches. */
+async function stepUntil(page: Page, text: RegExp): Promise<void> {
   for (let presses = 0; presses < 20; presses++) {
     await press(page, 'Next round');
-    await each?.();
     if (text.test(await page.locator('[data-part=round]').innerText())) return;
   }
   throw new Error(`no round matches ${text}`);
 }
 
-/** Tells the story up to the election of a new leader. `each` is called at every round that is worth a frame. */
-async function partition(page: Page, each?: () => Promise<void>): Promise<void> {
+/** Tells the story up to the election of a new leader. */
+async function partition(page: Page): Promise<void> {
   const trace = { version: 1 as const, scenario: CLUSTER, script: [], length: 0 };
   const { fragment } = await encodeLink(raft, { trace, position: 0, checksum: null });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`${SITE}#${fragment}&open=none`);
   await page.locator('html[data-workers]:not([data-loading]) [data-part=round]').waitFor();
   await stepUntil(page, /commits it/);
-  await stepUntil(page, /x = 1 succeeded/, each);
+  await stepUntil(page, /x = 1 succeeded/);
   await page.evaluate(() =>
     window.lab.choose({
       type: 'partition',
@@ -72,8 +69,7 @@ async function partition(page: Page, each?: () => Promise<void>): Promise<void> 
       ],
     }),
   );
-  await each?.();
-  await stepUntil(page, /becomes the leader/, each);
+  await stepUntil(page, /becomes the leader/);
 }
 
 async function saveScreenshot(page: Page, name: string): Promise<void> {
@@ -87,39 +83,8 @@ async function runScreen(page: Page): Promise<void> {
   await saveScreenshot(page, 'screenshot.png');
 }
 
-/** Node has no PNG decoder, so the browser decodes its own screenshot. */
-async function pixelsOf(page: Page): Promise<Uint8ClampedArray<ArrayBuffer>> {
-  const png = (await page.screenshot({ animations: 'disabled' })).toString('base64');
-  const text = await page.evaluate(async (encoded) => {
-    const bytes = Uint8Array.from(atob(encoded), (letter) => letter.codePointAt(0)!);
-    const image = await createImageBitmap(new Blob([bytes]));
-    const context = new OffscreenCanvas(image.width, image.height).getContext('2d')!;
-    context.drawImage(image, 0, 0);
-    const reader = new FileReader();
-    reader.readAsDataURL(new Blob([context.getImageData(0, 0, image.width, image.height).data]));
-    await new Promise((resolve) => reader.addEventListener('load', resolve));
-    return reader.result as string;
-  }, png);
-  return new Uint8ClampedArray(Buffer.from(text.slice(text.indexOf(',') + 1), 'base64'));
-}
-
-/** One frame per round. */
 async function animation(page: Page): Promise<void> {
-  const frames: { readonly data: Uint8ClampedArray<ArrayBuffer>; readonly delay: number }[] = [];
-  const record = async (): Promise<void> => void frames.push({ data: await pixelsOf(page), delay: FRAME_MS });
-  await page.setViewportSize(ANIMATION_SIZE);
-  await partition(page, record);
-  // Ask about the write that the old leader could not commit.
-  await page.locator('[data-subject="3@1"]').first().click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Show me' }).first().waitFor();
-  await record();
-  await record();
-  await page.keyboard.press('Escape');
-  await stepUntil(page, /commits it/, record);
-  await press(page, 'Heal');
-  await record();
-  await stepUntil(page, /Log repair/, record);
-  writeFileSync(pathOf('partition.gif'), Buffer.from(await encode({ ...ANIMATION_SIZE, frames })));
+  writeFileSync(pathOf('partition.gif'), await recordLiveCluster(page));
 }
 
 async function placement(page: Page): Promise<void> {
