@@ -16,7 +16,8 @@ export default defineConfig({
   workers: 2,
   timeout: 60_000,
   expect: { timeout: 15_000 },
-  globalTimeout: 60 * 60_000,
+  // Running every case takes more than twice as long as the sample.
+  globalTimeout: (process.env['LAB_CASES'] === 'all' ? 120 : 60) * 60_000,
   reporter: [
     ['list'],
     [
