@@ -1,5 +1,5 @@
 /** Runs in which the protocol is right, and that a checker could mistake for violations. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import balancer from '#protocols/balancer/index.ts';
 import fileStore from '#protocols/file-store/index.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
@@ -139,10 +139,22 @@ test('the audit waits for a duel between its own requests to end', { tags: 'slow
   expect(await auditPlan(multiPaxos, '0s request c1 put x 1', parts)).toMatchObject({ failure: null, obstacle: null });
 });
 
-test('a Raft server may win a pre-vote just after the leader has regained its majority', () => {
-  const plan = '10ms fire n1 election; 100ms cut n1-n3; 158ms cut n1>n2; 231ms mend n1>n2; 520ms heal';
+describe('a pre-vote just after a Raft leader has regained its majority', () => {
   const settings = { electionTimeout: 100, heartbeat: 33 };
-  const options = { servers: 3, clients: 0, seed: 145_511, settings, network: { latency: '3-8ms', reorder: true } };
-  const { world, violated } = planResults(raft, plan, options);
-  expect([world.nodes['n1'], violated]).toMatchObject([{ durable: { currentTerm: 3 } }, []]);
+  const options = { servers: 3, clients: 0, settings, network: { latency: '3-8ms', reorder: true } };
+  const planWith = (faults: string, repairAt: number) =>
+    `10ms fire n1 election; ${faults}; 158ms cut n1>n2; ${repairAt}ms mend n1>n2; 520ms heal`;
+
+  test.each([
+    ['is granted before the next heartbeat', 3, 145_511, '100ms cut n1-n3'],
+    ['is completed by a slow response', 5, 3, '100ms partition n1 | n4,n5; 100ms slow n4>n5 110ms'],
+  ])('may depose the leader if it %s', (_, servers, seed, faults) => {
+    const { world, violated } = planResults(raft, planWith(faults, 231), { ...options, servers, seed });
+    expect([world.nodes['n1'], violated]).toMatchObject([{ durable: { currentTerm: 3 } }, []]);
+  });
+
+  test('is not excused if it is granted after the next heartbeat', () => {
+    const faulty = { ...options, seed: 3, off: ['pre-vote-heeds-leader'] };
+    expect(planResults(raft, planWith('100ms cut n1-n3', 160), faulty).violated).toEqual(['NoNeedlessElection']);
+  });
 });

@@ -43,6 +43,8 @@ export interface StableLeader extends ConnectedGroup {
    * first.
    */
   readonly caughtUp: Millis;
+  /** Candidates that have received a pre-vote from a member of the quorum that should already have heard the leader. */
+  readonly wronglyGranted: readonly NodeId[];
   /** The server that needlessly ended the stable period in this event, and its new term. */
   readonly ended: { readonly node: NodeId; readonly term: number } | null;
 }
@@ -69,7 +71,8 @@ export function changesLeadership(moment: RaftMoment, was: RaftWorld): boolean {
 /** The fast path for events that change neither connectivity nor leadership. */
 export function observeProgress<G extends Liveness>(observed: G, moment: RaftMoment, was: RaftWorld): G {
   if (observed.stable === null) return observed;
-  const stable = observed.stable.ended === null ? observeCatchUp(observed.stable, moment, was) : null;
+  const stable =
+    observed.stable.ended === null ? observeCatchUp(observePreVote(observed.stable, moment), moment, was) : null;
   return stable === observed.stable ? observed : { ...observed, stable };
 }
 
@@ -106,7 +109,7 @@ function observeStable(
   changed: boolean,
 ): StableLeader | null {
   const { world, node } = moment;
-  const last = known?.ended === null ? known : null;
+  const last = known?.ended === null ? observePreVote(known, moment) : null;
   if (last !== null && changesTiming(moment, was)) return null;
   if (!changed) return last;
   // §3.10: the target of an aborted transfer may still cause one election, even from outside the leader's quorum.
@@ -116,12 +119,30 @@ function observeStable(
     const timeout = numberSetting(state.env, 'electionTimeout');
     const settled = overdue(world.now, SETTLING_TIMEOUTS * timeout, last.since) !== null;
     if (settled && last.group.includes(node!)) return { ...last, ended: { node: node!, term: state.currentTerm } };
-    // Until they hear from the leader again, its followers may grant a pre-vote to a server outside the quorum.
-    const { packet } = moment;
-    if (packet?.message.type === 'PreVoteResponse' && packet.sent < last.since + timeout)
-      return stableLeaderIn(world, null);
+    if (winsWithEarlyPreVote(last, moment, was)) return stableLeaderIn(world, null);
   }
   return stableLeaderIn(world, last);
+}
+
+/** A member of the quorum may grant pre-votes only until the first heartbeat of the stable period must have arrived. */
+function observePreVote(stable: StableLeader, { packet, world }: RaftMoment): StableLeader {
+  if (packet?.message.type !== 'PreVoteResponse' || !packet.message.granted) return stable;
+  const { group, since, wronglyGranted } = stable;
+  const env = envOf(world);
+  if (env === null || !group.includes(packet.from) || wronglyGranted.includes(packet.to)) return stable;
+  const heardBy = since + numberSetting(env, 'heartbeat') + world.network.latency[1];
+  return packet.sent <= heardBy ? stable : { ...stable, wronglyGranted: [...wronglyGranted, packet.to] };
+}
+
+/** Whether the server that has raised its term won a pre-vote with the help of members that had not yet heard the leader. */
+function winsWithEarlyPreVote(
+  { group, wronglyGranted }: StableLeader,
+  { packet }: RaftMoment,
+  was: RaftWorld,
+): boolean {
+  if (packet?.message.type !== 'PreVoteResponse' || !packet.message.granted) return false;
+  const voters = [packet.from, ...(memoryOf(was.nodes[packet.to])?.votes?.granted ?? [])];
+  return !wronglyGranted.includes(packet.to) && voters.some((id) => group.includes(id));
 }
 
 function stableLeaderIn(world: RaftWorld, last: StableLeader | null): StableLeader | null {
@@ -134,7 +155,9 @@ function stableLeaderIn(world: RaftWorld, last: StableLeader | null): StableLead
   // A server that is already in a higher term may legitimately depose this leader. One that raises its term later does
   // so needlessly.
   const overtaken = Object.values(world.nodes).some((record) => (latestOf(record)?.currentTerm ?? 0) > term);
-  return overtaken ? null : { leader, term, group, since: world.now, caughtUp: world.now, ended: null };
+  return overtaken
+    ? null
+    : { leader, term, group, since: world.now, caughtUp: world.now, wronglyGranted: [], ended: null };
 }
 
 function observeCatchUp(stable: StableLeader | null, { world, node }: RaftMoment, was: RaftWorld): StableLeader | null {
