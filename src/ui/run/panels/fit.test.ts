@@ -21,6 +21,18 @@ test('a picture that is too tall packs its rows before it is scaled down', () =>
   expect(nextFit({ scale: 1, spread: 0 }, 330, 300)).toEqual({ scale: 0.95, spread: 0 });
 });
 
+test.each([
+  { compact: 400, expected: { scale: 0.8, spread: 0 }, layouts: 4 },
+  { compact: 170, expected: { scale: 1, spread: 0.3 }, layouts: 9 },
+])(
+  'a very tall picture that packs into $compact px gets the largest fit in $layouts layouts',
+  ({ compact, expected, layouts }) => {
+    const tried = new Set([{ scale: 1, spread: 1 }]);
+    for (const fit of tried) tried.add(nextFit(fit, fit.scale * (compact + 250 * fit.spread), 250));
+    expect([[...tried].at(-1), tried.size]).toEqual([expected, layouts]);
+  },
+);
+
 test('fitting ends when the picture fits or cannot shrink any further', () => {
   const [roomy, smallest] = [
     { scale: 1, spread: 0.5 },

@@ -10,6 +10,8 @@ const MIN_SCALE = 0.8;
 /** Scales are multiples of 1/STEPS, so that one more line of text does not always change the scale. */
 const STEPS = 20;
 const SPREAD_STEP = 0.1;
+/** A picture that is more than this many times as tall as its room is unlikely to fit with any spread. */
+const FAR_TOO_TALL = 1.5;
 const PADDING_PX = 16;
 
 const roundDown = (scale: number): number => Math.floor(scale * STEPS + 1e-6) / STEPS;
@@ -32,11 +34,16 @@ export interface Fit {
   readonly scale: number;
   /** See spread.ts. */
   readonly spread: number;
+  /** Set while the compact layout is tried first. If even that is too tall, the spreads in between need no layout. */
+  readonly isTrial?: true;
 }
 
 /** The next fit to try, or `fit` itself if it is final. A picture that is too tall gives up its spread before its scale. */
 export function nextFit(fit: Fit, height: number, room: number): Fit {
-  if (height <= room || room === 0) return fit;
+  const fits = height <= room || room === 0;
+  if (fit.isTrial) return { scale: fit.scale, spread: fits ? 1 - SPREAD_STEP : 0 };
+  if (fits) return fit;
+  if (fit.spread === 1 && height > FAR_TOO_TALL * room) return { ...fit, spread: 0, isTrial: true };
   if (fit.spread > 0) return { ...fit, spread: roundDown(fit.spread - SPREAD_STEP) };
   const scale = scaleToFit(fit.scale, height, room);
   return scale === fit.scale ? fit : { ...fit, scale };
