@@ -18,6 +18,9 @@ import type {
   Trace,
 } from './types.ts';
 
+/** Without this, a schema that lacks an optional field would compile, and then reject a valid call. */
+type Fields<Options> = Record<keyof Options, unknown>;
+
 const count = v.optional(v.pipe(v.number(), v.integer(), v.minValue(0)));
 const text = v.optional(v.string());
 const texts = v.optional(v.array(v.string()));
@@ -42,7 +45,7 @@ export const RunForm: v.GenericSchema<unknown, RunOptions> = v.strictObject({
   ...SCENARIO_FIELDS,
   until: count,
   events: count,
-});
+} satisfies Fields<RunOptions>);
 
 const MEASURE_FIELDS = {
   ...SCENARIO_FIELDS,
@@ -57,17 +60,20 @@ const MEASURE_FIELDS = {
 export const MeasureForm: v.GenericSchema<unknown, MeasureOptions> = v.strictObject({
   ...MEASURE_FIELDS,
   buckets: v.optional(v.boolean()),
-});
+} satisfies Fields<MeasureOptions>);
 
 export const SweepForm: v.GenericSchema<unknown, SweepOptions> = v.strictObject({
   ...MEASURE_FIELDS,
   vary: v.optional(v.record(v.string(), v.array(v.union([v.string(), v.number(), v.boolean()])))),
   seeds: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1))),
-});
+} satisfies Fields<SweepOptions>);
 
-export const ChecklistForm: v.GenericSchema<unknown, ChecklistOptions> = v.strictObject(MEASURE_FIELDS);
+export const ChecklistForm: v.GenericSchema<unknown, ChecklistOptions> = v.strictObject(
+  MEASURE_FIELDS satisfies Fields<ChecklistOptions>,
+);
 
 export const ExploreForm: v.GenericSchema<unknown, ExploreOptions> = v.strictObject({
+  variant: text,
   off: texts,
   settings,
   servers: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1))),
@@ -83,7 +89,7 @@ export const ExploreForm: v.GenericSchema<unknown, ExploreOptions> = v.strictObj
   partitions: count,
   inflight: count,
   states: count,
-});
+} satisfies Fields<ExploreOptions>);
 
 export const FuzzForm: v.GenericSchema<unknown, FuzzOptions> = v.strictObject({
   off: texts,
@@ -93,9 +99,11 @@ export const FuzzForm: v.GenericSchema<unknown, FuzzOptions> = v.strictObject({
   every: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1))),
   settings,
   plan: text,
-});
+} satisfies Fields<FuzzOptions>);
 
-export const ShrinkForm: v.GenericSchema<unknown, ShrinkOptions> = v.strictObject({ law: text });
+export const ShrinkForm: v.GenericSchema<unknown, ShrinkOptions> = v.strictObject({
+  law: text,
+} satisfies Fields<ShrinkOptions>);
 
 const fieldNames = v.optional(v.union([v.string(), v.array(v.string())]));
 
@@ -109,7 +117,7 @@ export const JudgeForm: v.GenericSchema<unknown, JudgeOptions> = v.strictObject(
   returns: v.optional(v.picklist(RETURNED_VALUES)),
   ignore: fieldNames,
   budget: count,
-});
+} satisfies Fields<JudgeOptions>);
 
 export const PlaceForm: v.GenericSchema<unknown, PlaceOptions> = v.strictObject({
   nodes: v.array(
@@ -127,9 +135,11 @@ export const PlaceForm: v.GenericSchema<unknown, PlaceOptions> = v.strictObject(
   keys: v.array(v.string()),
   replicas: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1))),
   settings,
-});
+} satisfies Fields<PlaceOptions>);
 
-export const DedupForm: v.GenericSchema<unknown, DedupOptions> = v.strictObject({ chunker: text });
+export const DedupForm: v.GenericSchema<unknown, DedupOptions> = v.strictObject({
+  chunker: text,
+} satisfies Fields<DedupOptions>);
 
 /** The fields that every trace has. The remaining fields are validated in the same way as a link. */
 export const TraceForm: v.GenericSchema<unknown, Pick<Trace, 'version' | 'length'>> = v.looseObject({
@@ -140,4 +150,6 @@ export const TraceForm: v.GenericSchema<unknown, Pick<Trace, 'version' | 'length
   length: v.number(),
 });
 
-export const VerifyForm: v.GenericSchema<unknown, VerifyOptions> = v.strictObject({ graded: v.optional(v.boolean()) });
+export const VerifyForm: v.GenericSchema<unknown, VerifyOptions> = v.strictObject({
+  graded: v.optional(v.boolean()),
+} satisfies Fields<VerifyOptions>);

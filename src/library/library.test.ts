@@ -180,6 +180,7 @@ describe('bad input gets a one-line message', () => {
     [() => judge([] as never), /^judge: the history must be a string; /],
     [() => judge('Dear diary'), /^this is not a history /],
     [() => explore('raft', { requests: ['sing'] }), /^'sing' is not a command; /],
+    [() => explore('raft', { variant: 'storm' }), /'storm'.*default, crash/],
     [() => fuzz('raft', { runs: 0 }), /^fuzz: runs is 0, but should be >=1$/],
     [() => replay('hello'), /^it cannot be read: /],
     [() => replay(any(null)), /^this is not a run; /],
