@@ -38,6 +38,7 @@ test.each([
   ['#lesson=majority', 1, 'crash n2'],
   ['#lesson=majority', 3, 'request c1>n1 remove n5'],
   ['#/sharded/two-groups', 4, 'partition n3 | n1,n2,c1,c2'],
+  ['#/balancer/three-users', 5, 'pause lb1'],
 ])('%s gives no false caption or impossible task after %i presses and “%s”', async (...click) => {
   expect(await inspectGuide(clickOf(...click))).toEqual([]);
 });

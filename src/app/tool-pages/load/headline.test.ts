@@ -82,7 +82,7 @@ test.each<[string, RegExp]>([
   ['2s crash s2\n3s restart s2', /^s2 was down for 1 s, and \d+ requests \(.* %\) /],
   ['2s pause s2', /^s2 has been paused for 2 s, and \d+ requests are still waiting\.$/],
   ['2s request s2 fail 50%', /^\d+ requests \(.* %\) failed, after “request s2 fail 50%” at 2 s\.$/],
-  ['2s pause lb1\n2003ms resume lb1', /^Balancer lb1 was down for 3 ms, because it was paused\.$/],
+  ['2s pause lb1\n2003ms resume lb1', /^Balancer lb1 was unavailable for 3 ms, because it was paused\.$/],
 ])('a pool with the plan %j gets the headline %s', (plan, text) => {
   expect(measure(balancer, balancerScenario({ rate: 40 }, plan)).headline.text).toMatch(text);
 });

@@ -22,6 +22,12 @@ function wasFor(count: number, state: string, length: Millis, isOngoing: boolean
 
 const PARTS = { shard: 'shard', balancers: 'balancer', routers: 'router', servers: 'server', clients: 'client' };
 
+/** Throughout the lab, a node is "down" only if it has crashed. */
+function outageState({ part, cause, isWritesOnly }: Outage): string {
+  if (isWritesOnly) return 'read-only';
+  return part === 'shard' || cause === 'crashed' ? 'down' : 'unavailable';
+}
+
 function outageCause({ part, nodes, running, cause, isOngoing }: Outage): string {
   const { length } = nodes;
   const they = part === 'shard' ? plural(length, 'its only copy', 'all its copies') : plural(length, 'it', 'they');
@@ -80,14 +86,15 @@ export const headlineStrings = defineStrings('load-headline', {
   restored: (count: number) => `A restore brought back ${groupedQuantity(count, 'lost write')}.`,
   correct: 'No read was stale, and no write was lost.',
 
-  outage({ part, name, nodes, from, to, isOngoing, isWritesOnly }: Outage): string {
+  outage(outage: Outage): string {
+    const { part, name, nodes, from, to, isOngoing } = outage;
     const all = nodes.length === 2 ? `Both ${part}` : `All ${nodes.length} ${part}`;
     const subject = name === null ? all : `${capitalise(PARTS[part])} ${name}`;
-    return `${subject} ${wasFor(name === null ? nodes.length : 1, isWritesOnly ? 'read-only' : 'down', to - from, isOngoing)}`;
+    return `${subject} ${wasFor(name === null ? nodes.length : 1, outageState(outage), to - from, isOngoing)}`;
   },
   outageCause,
-  outageLabel: ({ part, name, from, to, isWritesOnly }: Outage) =>
-    `${name ?? capitalise(part)} ${isWritesOnly ? 'read-only' : 'down'} for ${time(to - from)}`,
+  outageLabel: (outage: Outage) =>
+    `${outage.name ?? capitalise(outage.part)} ${outageState(outage)} for ${time(outage.to - outage.from)}`,
   period: ({ from, to, isOngoing }: Outage, sentence: string) =>
     `${isOngoing ? `Since ${instant(from)}` : `From ${instant(from)} to ${instant(to)}`}: ${sentence}`,
   moreOutages(outages: readonly Outage[]): string {
