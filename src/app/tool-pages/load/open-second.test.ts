@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { linkTo, openFileText, openFragment, sharedRun } from '#app/site/address/address.ts';
 import { exportNames, exportRun } from '#app/site/exports/export-run.ts';
 import { Lab } from '#app/lab.ts';
@@ -45,6 +45,12 @@ sweep([2_000, 0, 1_000])('the second that starts at %i ms ends in the next check
   expect(second.moments.length).toBeGreaterThan(200);
   expect(checksum(inWholeRun(second.moments.at(-1)!.world, second.origin!))).toBe(checksum(next.origin!.checkpoint));
   expect(second.checkStates.at(-1)!.observed).toEqual(next.checkStates[0]!.observed);
+});
+
+test('opening a second starts a single worker in advance', async () => {
+  const openHost = vi.fn(inPlace);
+  await openSecond(new Lab(openHost, balancer, spec.scenario, {}), balancer, spec, 300);
+  expect(openHost).toHaveBeenLastCalledWith(balancer.protocol, 1);
 });
 
 test('the first second comes from its own run, not from the one that was measured before it', async () => {
