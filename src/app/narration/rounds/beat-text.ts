@@ -69,9 +69,10 @@ function similarityOf({ first, isDecisive, name }: Spoken): string {
 /** Replaces one node's similar sentences by a single one, if their line has one. */
 function mergeSimilar(voice: Voice, all: readonly Spoken[]): readonly Spoken[] {
   const merged = [...groupBy(all, similarityOf).values()].flatMap((similar) => {
+    if (similar.length === 1) return similar;
     const beats = similar.flatMap((one) => one.beats);
     const group = groupOf(beats);
-    const text = similar.length > 1 && group.nodes.length === 1 ? beats[0]!.line.sayAll?.(group) : undefined;
+    const text = group.nodes.length === 1 ? beats[0]!.line.sayAll?.(group) : undefined;
     if (text === undefined) return similar;
     return { ...similar.at(-1)!, first: beats[0]!, text: withUnreached(voice, text, beats) };
   });
@@ -80,6 +81,7 @@ function mergeSimilar(voice: Voice, all: readonly Spoken[]): readonly Spoken[] {
 
 /** The sentences that are `told`. If they are too long, the first of each kind stands for the others, which are counted. */
 function summariseSimilar({ strings }: Voice, all: readonly Spoken[], told: ReadonlySet<Spoken>): readonly string[][] {
+  if (told.size === 1) return [...told].map(({ text }) => [text]);
   const textsOf = (some: readonly Spoken[]): readonly string[] => [...new Set(some.map(({ text }) => text))];
   const shown = all.filter((spoken) => told.has(spoken));
   const isLong = countWords(joinSentences(textsOf(shown))) > MOST_WORDS;

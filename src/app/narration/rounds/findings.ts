@@ -17,20 +17,22 @@ export function findingsAt(voice: Voice, branch: Branch, index: number, isManual
   return { failure, checkState, isManual, inWords, history: branch.histories[index]! };
 }
 
-function violationAt({ plugin, language, strings }: Voice, branch: Branch, index: number): Findings['failure'] {
+function describeViolation(
+  { plugin, language, strings }: Voice,
+  property: string,
+  params: Params,
+): Findings['failure'] {
+  const title = propertyTitle(plugin, language, property);
+  return { kind: 'violation', text: strings.violated(title, violationText(plugin, language, property, params)) };
+}
+
+function violationAt(voice: Voice, branch: Branch, index: number): Findings['failure'] {
   const { checkStates, promises } = branch;
-  const tell = (property: string, params: Params): Findings['failure'] => ({
-    kind: 'violation',
-    text: strings.violated(
-      propertyTitle(plugin, language, property),
-      violationText(plugin, language, property, params),
-    ),
-  });
   const fresh = checkStates[index]!.violated[checkStates[index - 1]!.violated.length];
-  if (fresh !== undefined) return tell(fresh.property, fresh.params);
+  if (fresh !== undefined) return describeViolation(voice, fresh.property, fresh.params);
   // Weaker guarantees are checked in the background, so their verdicts come too late to end a round.
   const isWrong = promises[index] !== null && promises[index - 1] === null && guaranteeOf(branch) === 'linearizable';
-  return isWrong ? tell(PROMISES.linearizable, {}) : null;
+  return isWrong ? describeViolation(voice, PROMISES.linearizable, {}) : null;
 }
 
 function failureAt(
