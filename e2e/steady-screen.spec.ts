@@ -58,9 +58,11 @@ const isSampled = samplePairs(
   WINDOWS.map(({ width }) => width),
   20,
 );
+/** This conclusion has a turning point, above a picture that cannot shrink. */
+const isTightest = (story: string, width: number) => story.startsWith('paxos/') && width === 390;
 
 for (const story of STORIES)
-  for (const { stage, ...size } of WINDOWS.filter(({ width }) => isSampled(story, width)))
+  for (const { stage, ...size } of WINDOWS.filter(({ width }) => isSampled(story, width) || isTightest(story, width)))
     test(`the stage and the bar stay in place in ${story} at ${size.width}×${size.height}`, async ({ lab, page }) => {
       await page.setViewportSize(size);
       await lab.open(`#/${story}`);
