@@ -158,3 +158,17 @@ describe('a pre-vote just after a Raft leader has regained its majority', () => 
     expect(planResults(raft, planWith('100ms cut n1-n3', 160), faulty).violated).toEqual(['NoNeedlessElection']);
   });
 });
+
+test.each([
+  [1, 80, 'settings'],
+  [2, 80, null],
+  [1, 300, null],
+])(
+  'a Raft audit with %i sessions and retries after %i ms has the obstacle %s',
+  { tags: 'slow' },
+  async (sessionLimit, retryAfter, obstacle) => {
+    const settings = { sessionLimit, retryAfter, followers: 'forward', diskLatency: 40 };
+    const parts = { servers: 2, clients: 1, seed: 1, network: { latency: '16ms' }, settings };
+    expect(await auditPlan(raft, '500ms request c1 put x 1', parts)).toMatchObject({ failure: null, obstacle });
+  },
+);

@@ -2,7 +2,7 @@
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { initialConfig, membersOf } from '#protocols/raft/node/configuration.ts';
-import type { State } from '#protocols/raft/node/state.ts';
+import type { ServerState, State } from '#protocols/raft/node/state.ts';
 import { isAdmin } from '#protocols/shared/client/node/members.ts';
 import { areClientsQuiet, OTHER_WRITES, replicatedLogAudit } from '#protocols/shared/client/verify/audit.ts';
 import { runningServers } from '#protocols/shared/kit/verify/audit.ts';
@@ -19,6 +19,7 @@ export function raftAudit(run: AuditedRun): AuditPlan {
   const changes = follower === undefined ? [] : [`remove ${follower}`, `add ${follower}`, `transfer ${follower}`];
   return {
     ...replicatedLogAudit(run, members, config.voters),
+    obstacle: leader !== undefined && evictsOwnSession(run, leader) ? 'settings' : null,
     departed: env.servers.filter((id) => wasRemoved(run, id)),
     administration: [...OTHER_WRITES, ...changes],
     // A membership change goes on even if its client has crashed.
@@ -27,6 +28,21 @@ export function raftAudit(run: AuditedRun): AuditPlan {
       leader?.leading?.change === null &&
       states.every((state) => !running.includes(state.env.self) || state.lastApplied === end),
   };
+}
+
+/**
+ * Every registration opens a new session (§6.3). With room for only one, a client that retries before the response
+ * arrives evicts the session that it is about to use. Returns true if that is why the audit's latest write failed.
+ */
+function evictsOwnSession({ env, operations, began }: AuditedRun, { log, machine }: ServerState): boolean {
+  const latest = operations.at(-1);
+  const entry = log.entries.at(-1);
+  if (env.config['sessionLimit'] !== 1 || latest?.returned?.outcome !== 'unknown' || latest.invoked.seq <= began)
+    return false;
+  if (entry?.kind !== 'command' || entry.client !== latest.client) return false;
+  return Object.entries(machine.sessions).some(
+    ([id, { client }]) => client === entry.client && Number(id) > (entry.session ?? Infinity),
+  );
 }
 
 /** §4.1: a server may be shut down once its removal is acknowledged, unless another command may have added it since. */
