@@ -183,10 +183,10 @@ test.each([
   ['s=hello', 'damaged: it cannot be read: s= does not begin with a version, as in s=1.…'],
   ['s=0.AAAA', 'damaged: it cannot be read: s= does not begin with a version, as in s=1.…'],
   [
-    's=9.AAAA&t=5',
-    'newer-version: it was created by a newer version of the lab (format 9; this one reads formats up to 8)',
+    's=10.AAAA&t=5',
+    'newer-version: it was created by a newer version of the lab (format 10; this one reads formats up to 9)',
   ],
-  ['s=17.', 'newer-version: it was created by a newer version of the lab (format 17; this one reads formats up to 8)'],
+  ['s=17.', 'newer-version: it was created by a newer version of the lab (format 17; this one reads formats up to 9)'],
   ['s=1.', 'damaged: it cannot be read: characters are missing or changed'],
   ['s=1.!!!!', 'damaged: it cannot be read: characters are missing or changed'],
   ['s=1.AAAAAAAAAAAA', 'damaged: it cannot be read: characters are missing or changed'],

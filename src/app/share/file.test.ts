@@ -64,8 +64,8 @@ test.each([
   ['hello', /^damaged: it cannot be read: it is not JSON \(Unexpected token/],
   ['{}', "damaged: it cannot be read: the field 'consensusLab' is missing"],
   [
-    '{"consensusLab": 9, "new": true}',
-    'newer-version: it was created by a newer version of the lab (format 9; this one reads formats up to 8)',
+    '{"consensusLab": 10, "new": true}',
+    'newer-version: it was created by a newer version of the lab (format 10; this one reads formats up to 9)',
   ],
   ['{"consensusLab": 1}', "damaged: it cannot be read: the field 'protocol' is missing"],
   [
