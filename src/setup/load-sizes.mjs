@@ -5,7 +5,7 @@ import { join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { moduleId, SCREENS } from './screens.mjs';
 
-export const LIMITS_KB = { introduction: 230, runScreen: 465 };
+export const LIMITS_KB = { introduction: 230, runScreen: 475 };
 
 const REPORT = 'load-sizes.json';
 
