@@ -7,6 +7,11 @@ export interface Correction {
   readonly since: number;
   /** One sentence that says what the corrected code does. */
   readonly text: string;
+  /**
+   * The checks that the bug is known to fail, each with a run in `corrected-bugs.test.ts`. The lab blames the bug for no
+   * other failure. Linearizability is never listed, because many settings violate it by design.
+   */
+  readonly protects?: readonly string[];
 }
 
 /** The names are unique across all protocols, because one protocol can embed another. */

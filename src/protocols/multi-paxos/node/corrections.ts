@@ -4,6 +4,7 @@ import { correctionChecker, type Corrections } from '#model/corrections.ts';
 export const MULTI_PAXOS_CORRECTIONS = {
   'step-down-when-overruled': {
     since: 8,
+    protects: ['LogAgreement'],
     text: 'A Multi-Paxos leader steps down when it learns that one of its proposals may have lost, so that its followers do not take that proposal as decided.',
   },
   'persist-members': {
@@ -20,6 +21,7 @@ export const MULTI_PAXOS_CORRECTIONS = {
   },
   'reconfigure-once': {
     since: 8,
+    protects: ['ExactlyOnce'],
     text: 'Multi-Paxos records the outcome of each membership command, so that a late copy of the request is not executed.',
   },
   'skip-stale-reconfigurations': {

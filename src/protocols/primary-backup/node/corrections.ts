@@ -4,6 +4,7 @@ import { correctionChecker, type Corrections } from '#model/corrections.ts';
 export const PRIMARY_BACKUP_CORRECTIONS = {
   'switchover-epoch-from-monitor': {
     since: 8,
+    protects: ['AcknowledgedWritesSurvive'],
     text: 'With a monitor, the successor in a switchover gets its epoch from the monitor instead of choosing one.',
   },
   'monitor-ends-shared-epoch': {
@@ -12,10 +13,12 @@ export const PRIMARY_BACKUP_CORRECTIONS = {
   },
   'step-down-before-takeover': {
     since: 8,
+    protects: ['OnePrimary'],
     text: 'In a switchover, the primary stores its new role before it asks its successor to take over.',
   },
   'new-epoch-after-restart': {
     since: 8,
+    protects: ['AcknowledgedWritesSurvive'],
     text: 'With a monitor, a MongoDB primary restarts as a replica, so it never writes two entries at one position of an epoch.',
   },
   'failover-outlasts-timeout': {
@@ -32,6 +35,7 @@ export const PRIMARY_BACKUP_CORRECTIONS = {
   },
   'attempts-outlast-restart': {
     since: 8,
+    protects: ['LogMatching'],
     text: 'A replica ignores the response to a connection attempt that it made before a restart, when its log may have been longer.',
   },
 } as const satisfies Corrections;

@@ -4,10 +4,12 @@ import { correctionChecker, type Corrections } from '#model/corrections.ts';
 export const RAFT_CORRECTIONS = {
   'restart-reads-when-elected': {
     since: 8,
+    protects: ['ReadSafety'],
     text: 'A new Raft leader starts again on the reads that it received as a follower, so that it cannot serve them before it has applied every committed entry.',
   },
   'log-admin-outcomes': {
     since: 8,
+    protects: ['ExactlyOnce'],
     text: 'Raft records the outcome of each membership change and leadership transfer in the log, so that a late copy of the request is not executed.',
   },
   'hold-changes-during-transfer': {

@@ -4,14 +4,17 @@ import { correctionChecker, type Corrections } from '#model/corrections.ts';
 export const RING_CORRECTIONS = {
   'name-after-restart': {
     since: 8,
+    protects: ['ExactSiblings'],
     text: 'A server of the ring numbers its versions under a new name after each restart, because its disk may have been replaced.',
   },
   'transfer-replies': {
     since: 8,
+    protects: ['Durable'],
     text: 'A reply to a handover or a fetch counts only if its sender had the same ring as its receiver.',
   },
   'ring-commands-once': {
     since: 8,
+    protects: ['RingForward'],
     text: 'A join, leave or removal takes effect once, and a retry gets the original response.',
   },
   'hand-over-everything': {

@@ -4,6 +4,7 @@ import { correctionChecker, type Corrections } from '#model/corrections.ts';
 export const SHARDED_CORRECTIONS = {
   'transactions-read-any-key': {
     since: 8,
+    protects: ['ExactlyOnce'],
     text: 'A transaction can read every key, whatever its name.',
   },
   'sharded-polls-in-batches': {

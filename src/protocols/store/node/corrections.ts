@@ -4,6 +4,7 @@ import { correctionChecker, type Corrections } from '#model/corrections.ts';
 export const STORE_CORRECTIONS = {
   'failover-keeps-monitor-commands': {
     since: 8,
+    protects: ['AcknowledgedWritesSurvive'],
     text: 'With asynchronous replication, the monitor promotes only a copy that has every confirmed move, restore and deletion.',
   },
   'backup-restarts-after-failover': {

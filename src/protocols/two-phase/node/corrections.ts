@@ -4,14 +4,17 @@ import { correctionChecker, type Corrections } from '#model/corrections.ts';
 export const TWO_PHASE_CORRECTIONS = {
   'acceptors-remember': {
     since: 8,
+    protects: ['ForgetSafe'],
     text: 'In Paxos Commit, an acceptor keeps a transaction’s votes until no participant can still need them.',
   },
   'forgotten-work-refused': {
     since: 8,
+    protects: ['AC1'],
     text: 'A participant ignores late messages about a transaction whose record it may have dropped.',
   },
   'readers-not-asked': {
     since: 8,
+    protects: ['AC1'],
     text: 'A participant in doubt does not ask read-only participants, which keep no record of their votes.',
   },
   'prepare-names-incarnation': {

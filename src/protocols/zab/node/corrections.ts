@@ -4,6 +4,7 @@ import { correctionChecker, type Corrections } from '#model/corrections.ts';
 export const ZAB_CORRECTIONS = {
   'client-order': {
     since: 8,
+    protects: ['ClientOrder'],
     text: 'A ZAB leader refuses a delayed write once it has handled a later write or sync of the same client.',
   },
   'replay-in-batches': {
