@@ -18,7 +18,7 @@ import { BadInput } from './bad-input.ts';
 import { throwFirstLoadError, knownRules, LANGUAGE, strings } from './input.ts';
 import { propertiesOf } from './result.ts';
 import { replayRun } from './run.ts';
-import { statesOf, withUnjudged } from './states.ts';
+import { statesOf, withSearchError, withUnjudged } from './states.ts';
 import type { FuzzOptions, FuzzResult, PropertyStates } from './types.ts';
 
 const RUNS = 200;
@@ -37,9 +37,9 @@ export async function fuzzProtocol(
   const seeds = { protocol: plugin.protocol.name, off, from, last: from + runs - 1 };
   const params = shape === null ? seeds : { ...seeds, shape };
   const progress = await runFuzzer(params, 1, Infinity, spawn);
-  const { state, found, failures, tally, fired } = progress;
+  const { found, error, tally, fired } = progress;
   const counts = { notGuaranteed: notGuaranteedOf(plugin, tally), audit: tally.audit };
-  if (state === 'failed') throw new Error(failures.join('; '));
+  if (error !== null) throw new Error(error);
   const examined = tally.runs;
   if (found !== null) {
     const trace = await shrinkViolation(found, plugin, spawn);
@@ -67,14 +67,14 @@ export async function fuzzProtocol(
 }
 
 /** The state of each property over all runs. */
-export function fuzzedStates(plugin: ProtocolPlugin, { found, tally, fired }: FuzzProgress): PropertyStates {
+export function fuzzedStates(plugin: ProtocolPlugin, { found, tally, fired, error }: FuzzProgress): PropertyStates {
   const results = searchResults(plugin, {
     violated: found === null ? [] : [found.verdict],
     unguaranteed: tally.unguaranteed,
     wasTried: (property) => fired.has(property),
     scenario: null,
   });
-  return statesOf(plugin, results);
+  return withSearchError(statesOf(plugin, results), error);
 }
 
 export function notGuaranteedOf(plugin: ProtocolPlugin, tally: Tally): FuzzResult['notGuaranteed'] {

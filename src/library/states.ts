@@ -3,7 +3,7 @@ import { describeOutcome, failureText, reasonText } from '#app/narration/verdict
 import type { PropertyResult } from '#checks/property-states.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
-import { LANGUAGE } from './input.ts';
+import { LANGUAGE, strings } from './input.ts';
 import type { PropertyDetail, PropertyStates } from './types.ts';
 
 /** `timeOf` returns the virtual time of an event. It is given only if the results come from a single run. */
@@ -43,4 +43,20 @@ export function withUnjudged<T>(
       properties[name] === 'failed-not-guaranteed' ? 'unjudged' : value,
     ]),
   );
+}
+
+/** After a search has failed with this error, no property is known to hold. The failures that it found still count. */
+export function withSearchError<
+  T extends Pick<PropertyStates, 'properties'> & { readonly outcome?: PropertyStates['outcome'] | undefined },
+>(states: T, error: string | null): T {
+  if (error === null) return states;
+  const properties = Object.fromEntries(
+    Object.entries(states.properties).map(([name, state]) => [name, state === 'holds' ? 'not-checked' : state]),
+  );
+  if (states.outcome?.state === 'violated') return { ...states, properties };
+  return {
+    ...states,
+    properties,
+    outcome: { state: 'not-checked', property: null, text: strings.searchFailed(error) },
+  };
 }

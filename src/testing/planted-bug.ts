@@ -24,3 +24,12 @@ export function withWrongResults(plugin: ProtocolPlugin, change: (result: Plain)
     ),
   ]);
 }
+
+/** The observer throws the error `planted` when a run with one of these seeds begins. */
+export function withThrowingCheck<P extends ProtocolPlugin>(plugin: P, isHit: (seed: number) => boolean): P {
+  const initial: ProtocolPlugin['observer']['initial'] = (scenario, ...rest) => {
+    if (isHit(scenario.seed)) throw new Error('planted');
+    return plugin.observer.initial(scenario, ...rest);
+  };
+  return { ...plugin, observer: { ...plugin.observer, initial } };
+}

@@ -14,6 +14,7 @@ import { traceUntil, type Scenario, type Scripted, type Trace } from '#model/tra
 import { splitAtAudit } from './past.ts';
 import { Run, type Outcome } from './run.ts';
 import { randomVariant } from './random-variant.ts';
+import { isRejected } from './settings-error.ts';
 import { shaped, type Shape } from './shape.ts';
 import { addTallies, NO_RUNS, tallyOf, type Tally } from './tally.ts';
 import { withTornSteps } from './torn.ts';
@@ -106,7 +107,7 @@ export class Fuzzer {
     return outcome === null ? null : this.ended(outcome);
   }
 
-  /** Starts the current seed's run. Returns null if the protocol rejects the generated scenario. */
+  /** Starts the current seed's run. Returns null if a variation or the user's shape has made its scenario impossible. */
   private begun(): typeof this.current {
     const {
       plugin,
@@ -114,19 +115,13 @@ export class Fuzzer {
       options: { off, properties, shape },
     } = this;
     const randomTest = runOf(plugin, randomTests, this.seed, off, shape);
+    if ((off.length > 0 || shape !== undefined) && isRejected(plugin, randomTest.scenario)) return null;
     const script: Scripted[] = [];
-    try {
-      return {
-        randomTest,
-        script,
-        run: new Run(plugin, randomTest, withTornSteps(randomTest, script), this.fired, {
-          ...(properties && { properties }),
-          audit: (properties?.includes(AUDIT) ?? true) ? randomTests.audit : undefined,
-        }),
-      };
-    } catch {
-      return null;
-    }
+    const run = new Run(plugin, randomTest, withTornSteps(randomTest, script), this.fired, {
+      ...(properties && { properties }),
+      audit: (properties?.includes(AUDIT) ?? true) ? randomTests.audit : undefined,
+    });
+    return { randomTest, script, run };
   }
 
   private ended(outcome: Outcome): FoundViolation | null {

@@ -1,4 +1,4 @@
-import { envOf } from '#kernel/initial-world.ts';
+import { envOf, initialWorld } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 
@@ -9,5 +9,15 @@ export function settingsError({ protocol }: ProtocolPlugin, scenario: Scenario):
     return null;
   } catch (error) {
     return error;
+  }
+}
+
+/** Whether the protocol refuses the scenario's settings or starting disks. */
+export function isRejected({ protocol }: ProtocolPlugin, scenario: Scenario): boolean {
+  try {
+    initialWorld(protocol, scenario);
+    return false;
+  } catch {
+    return true;
   }
 }

@@ -6,6 +6,7 @@ import { verifyInWorker } from '#hosts/own/verifier.ts';
 import { replayRun } from '#library/run.ts';
 import type { Test } from '#model/own-tests.ts';
 import { copiesFile, ownFile, STALE_READ, storeFile } from '#testing/own-files.ts';
+import { withThrowingCheck } from '#testing/planted-bug.ts';
 import { verify } from './verify.ts';
 
 /** The failure of one test as a sentence, or null. A violation must also be found when its trace is replayed. */
@@ -36,6 +37,11 @@ test('random runs pass a correct store, and find and shrink a stale read', async
   expect(await outcomeOf(storeFile(), { random: 12 })).toBeNull();
   const { failure } = [...verify(await loadOwnPlugin(copiesFile()), { one: { random: 12 } })][0]!;
   expect([failure?.property, failure?.trace?.scenario.plan.length]).toEqual(['linearizability', 2]);
+});
+
+test('an error in the lab’s own checks ends the tests, and names the run', async () => {
+  const plugin = withThrowingCheck(await loadOwnPlugin(storeFile()), (seed) => seed === 2);
+  expect(() => [...verify(plugin, { one: { random: 3 } })]).toThrow('run 2 could not be tested: Error: planted');
 });
 
 const ping = (handler: string): string =>

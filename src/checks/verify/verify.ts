@@ -8,6 +8,7 @@ import { NODE_THREW, PROMISES, type Verdict } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, scriptScheduler, type Scheduler } from '#kernel/schedule.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
+import { CodeError } from '#model/own-name.ts';
 import {
   RANDOM_RUNS,
   REPLY_WAIT_MS,
@@ -163,13 +164,23 @@ function runSeries(
   for (let run = runs.claim(); run <= series.count; run = runs.claim()) {
     const report = (): void => onProgress?.(run - 1);
     const overruns = countOverruns?.();
-    const failure = series.play(run, report);
+    const failure = playRun(series, run, report);
     if (failure === null) continue;
     runs.cancel();
     if (countOverruns?.() !== overruns) return { ...failure, run, isEndless: true };
     return { ...(series.shrinks && failure.kind === 'violation' ? shrink(plugin, failure, report) : failure), run };
   }
   return null;
+}
+
+/** Adds the number of the run, which is a random test's seed, to an error in the lab's own code. */
+function playRun(series: Series, run: number, onSlice: () => void): TestFailure | null {
+  try {
+    return series.play(run, onSlice);
+  } catch (error) {
+    if (error instanceof CodeError) throw error;
+    throw new Error(`run ${run} could not be tested: ${String(error)}`, { cause: error });
+  }
 }
 
 function testSeries(

@@ -8,6 +8,7 @@ function rulesOff(rules: readonly string[]): string {
 export const fuzzEnglish = {
   title: (name: string, off: readonly string[], runs: number, events: number, hours: number, seconds: number) =>
     `${name}${off.length === 0 ? '' : ` without ${off.join(', ')}`}: ${runs} runs, ${events} events, ${hours.toFixed(1)} cluster-hours in ${seconds.toFixed(1)} s`,
+  noVerdict: 'the tests did not finish, so there is no verdict',
   holds: 'no violation was found',
   guaranteesHold: 'no guaranteed property was violated',
   unguaranteedRuns: (failed: number, runs: number) =>

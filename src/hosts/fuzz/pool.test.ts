@@ -6,6 +6,7 @@ import type { Trace } from '#model/trace.ts';
 import raft from '#protocols/raft/index.ts';
 import { raftTests } from '#protocols/raft/verify/random-tests.ts';
 import { gossipPlugin, gossipTests } from '#testing/gossip-plugin.ts';
+import { withThrowingCheck } from '#testing/planted-bug.ts';
 import { expect, test } from 'vitest';
 import { fuzzerInPlace } from './in-place.ts';
 import { FuzzPool, shrinkInWorker, type FuzzProgress, type FuzzRange } from './pool.ts';
@@ -13,6 +14,7 @@ import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 
 const QUIET: FuzzRange = { protocol: 'gossip', off: [], from: 1, last: 12, properties: [] };
 const PLANTED: FuzzRange = { ...QUIET, properties: ['Short Lists'] };
+const THROWING: FuzzRange = { ...QUIET, last: 6 };
 const inPlace = () => fuzzerInPlace(async () => gossipPlugin);
 
 /** Runs a pool until it ends. `each` receives every progress report and may control the pool. */
@@ -108,37 +110,41 @@ test('without a last seed it runs until stopped, and keeps its results', { tags:
   expect(tally.runs).toBeGreaterThan(0);
 });
 
-test('a failed worker is replaced, and its seed is retried once and then skipped', async () => {
-  const clumsy: typeof gossipPlugin = {
-    ...gossipPlugin,
-    observer: { initial: ({ seed }) => seed, observe: (observed) => observed },
-    properties: [
-      {
-        name: 'clumsy',
-        kind: 'always',
-        source: 'here',
-        check(_moment, _was, seed) {
-          if (seed === 5) throw new Error('not judged');
-          return null;
-        },
-      },
-    ],
-  };
-  const { state, tally, failures } = await fuzzed({ ...QUIET, properties: ['clumsy'] }, 2, () =>
-    fuzzerInPlace(async () => clumsy),
-  );
-  expect([state, tally.runs, failures]).toEqual([
-    'ended',
-    11,
-    ['a worker failed: not judged', 'a worker failed: not judged'],
-  ]);
+const SEED_5_FAILED = 'seed 5 could not be tested, because a worker failed: planted';
+
+test.each([1, 2, 5])('with %i workers, the lowest seed that throws twice ends an endless search', async (workers) => {
+  const plugin = withThrowingCheck(gossipPlugin, (seed) => seed === 5 || seed === 6);
+  const progress = await fuzzed({ ...THROWING, last: null }, workers, () => fuzzerInPlace(async () => plugin));
+  expect(progress).toMatchObject({ state: 'failed', error: SEED_5_FAILED });
 });
 
-test('a protocol that cannot be loaded fails the pool after three attempts, with the reason', async () => {
-  const { state, failures } = await fuzzed(QUIET, 1, () =>
+test('seeds that throw only once are repeated, and none is lost', async () => {
+  const flaky = new Set([1, 2, 3, 5]);
+  const plugin = withThrowingCheck(gossipPlugin, (seed) => flaky.delete(seed));
+  const { state, tally, failures, error } = await fuzzed(THROWING, 1, () => fuzzerInPlace(async () => plugin));
+  expect([state, tally.runs, failures.length, error]).toEqual(['ended', 6, 4, null]);
+});
+
+test('a pool that is stopped before it has repeated a failed seed fails', async () => {
+  const plugin = withThrowingCheck(gossipPlugin, (seed) => seed === 5);
+  const spawn = () => fuzzerInPlace(async () => plugin);
+  const progress = await fuzzed(THROWING, 1, spawn, (pool, { failures }) => {
+    if (failures.length > 0) pool.stop();
+  });
+  expect(progress).toMatchObject({ state: 'failed', error: SEED_5_FAILED, failures: { length: 1 } });
+});
+
+test('a violation is reported although a higher seed throws', async () => {
+  const plugin = withThrowingCheck(gossipPlugin, (seed) => seed === 2);
+  const progress = await fuzzed(PLANTED, 2, () => fuzzerInPlace(async () => plugin));
+  expect(progress).toMatchObject({ state: 'found', found: { seed: 1 }, error: null });
+});
+
+test('a protocol that cannot be loaded fails the pool, with the reason', async () => {
+  const { state, error } = await fuzzed(QUIET, 1, () =>
     fuzzerInPlace(() => Promise.reject(new Error('no such protocol'))),
   );
-  expect([state, failures]).toEqual(['failed', Array.from({ length: 3 }, () => 'a worker failed: no such protocol')]);
+  expect([state, error]).toEqual(['failed', 'seed 1 could not be tested, because a worker failed: no such protocol']);
 });
 
 test('the pool fails with a message where workers are forbidden', async () => {

@@ -80,3 +80,16 @@ test('several workers report the earliest failing run of each test, and all stop
   ]);
   expect([a, b].map(({ terminate }) => terminate.mock.calls.length)).toEqual([1, 1]);
 });
+
+test('a worker that fails rejects the tests, although the other has passed them', async () => {
+  const [passing, failing] = [fakeWorker(), fakeWorker()];
+  const unused = [passing, failing];
+  const onResult = vi.fn();
+  const done = verifyInWorkers({ source: '' }, 2, { spawn: () => unused.shift()!.spawn(), onResult });
+  passing.post({ type: 'started', titles: ['a'] });
+  passing.post({ type: 'result', result: { title: 'a', hint: null, failure: null } });
+  passing.post({ type: 'finished' });
+  failing.post({ type: 'failed', message: 'planted' });
+  await expect(done).rejects.toThrow('planted');
+  expect(onResult).not.toHaveBeenCalled();
+});

@@ -4,6 +4,7 @@ const GIVE_ENDS = 'give only their ends, from the last entry that all servers sh
 
 export const en = {
   didYouMean: (name: string) => `did you mean ${name}?`,
+  searchFailed: (why: string) => `The search failed: ${why}.`,
   nothingViolated: 'this run does not violate any property',
   attachedShrink:
     'a run of attached programs cannot be shrunk without running the programs; use consensus-lab attach --test',

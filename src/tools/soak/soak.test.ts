@@ -3,6 +3,7 @@ import type { Protocol } from '#model/protocol.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import { parsePlan } from '#model/text.ts';
 import ring from '#protocols/ring/index.ts';
+import { withThrowingCheck } from '#testing/planted-bug.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { soakSubject } from './soak.ts';
 
@@ -60,7 +61,7 @@ test('a scenario that the protocol rejects is a failure', async () => {
   const rejected = { ...oneWrite(8, []), scenario: { ...scenario, config: { members: 'n9' }, disks: { n1: {} } } };
   const { failures, lines } = await soak((seed) => (seed === 8 ? rejected : oneWrite(seed, [])));
   expect(failures).toBe(1);
-  expect(lines[0]).toMatch(/rejected .*n9.*\n {2}npm run soak -- ring --from 8 --minutes 0$/);
+  expect(lines[0]).toMatch(/n9.*\n {2}npm run lab -- fuzz ring --from 8 --seeds 1$/);
 });
 
 test('a generator that throws is a failure', async () => {
@@ -69,4 +70,18 @@ test('a generator that throws is a failure', async () => {
   });
   expect(failures).toBe(2);
   expect(lines[0]).toContain('no cluster');
+});
+
+test('a checker that throws is a failure of its seed', async () => {
+  const lines: string[] = [];
+  const plugin = withThrowingCheck(ring, () => true);
+  expect(
+    await soakSubject(
+      plugin,
+      7,
+      () => false,
+      (line) => lines.push(line),
+    ),
+  ).toBe(1);
+  expect(lines[0]).toBe('ring: Error: planted\n  npm run lab -- fuzz ring --from 7 --seeds 1');
 });

@@ -1,7 +1,6 @@
 /** Runs a subject's random tests for a given processor time. Unlike `fuzz`, it continues after a failure. */
 import { DeepFuzzer } from '#checks/fuzz/deep/deep-fuzzer.ts';
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
-import { initialWorld } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTests } from '#model/random-test.ts';
 
@@ -22,21 +21,10 @@ function soakSeed(plugin: ProtocolPlugin, tests: RandomTests, seed: number, isDe
   fuzzer.last = seed;
   try {
     const found = fuzzer.advance(Infinity);
-    if (fuzzer.tally.events === 0) return { events: 0, failure: explainEmptyRun(plugin, tests, seed) };
+    if (fuzzer.tally.events === 0) return { events: 0, failure: { what: 'the run has no events', command } };
     return { events: fuzzer.tally.events, failure: found === null ? null : { what: found.verdict.property, command } };
   } catch (error) {
     return { events: 0, failure: { what: String(error), command } };
-  }
-}
-
-/** `fuzz` skips a scenario that the protocol rejects, so only the soak can reproduce this failure. */
-function explainEmptyRun({ protocol }: ProtocolPlugin, tests: RandomTests, seed: number): SoakFailure {
-  const command = `npm run soak -- ${protocol.name} --from ${seed} --minutes 0`;
-  try {
-    initialWorld(protocol, tests(seed, []).scenario);
-    return { what: 'the run has no events', command };
-  } catch (error) {
-    return { what: `the scenario was rejected (${String(error)})`, command };
   }
 }
 

@@ -18,7 +18,7 @@ export function startFuzzing(
       worked,
       fired,
       found,
-      failures,
+      error,
       state,
     } = progress;
     update({
@@ -30,7 +30,7 @@ export function startFuzzing(
       sighted: [...fired],
       unguaranteed,
     });
-    if (state === 'failed') update({ status: 'failed', why: failures.at(-1) ?? null });
+    if (state === 'failed') update({ status: 'failed', why: error });
     if (state !== 'found' || found === null || reported) return;
     reported = true;
     shrink(protocol, found, update, shrinking.signal);

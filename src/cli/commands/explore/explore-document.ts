@@ -12,7 +12,7 @@ import type { ExploreDocument } from '#cli/documents.ts';
 import { namesIn } from '#cli/state-lines.ts';
 import { exploredStates, variantNames } from '#library/explore.ts';
 import { linkOf } from '#library/run.ts';
-import { withUnjudged } from '#library/states.ts';
+import { withSearchError, withUnjudged } from '#library/states.ts';
 import type { PropertyStates } from '#library/types.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
@@ -38,7 +38,10 @@ export async function exploreDocument(
   const sometimes = named(({ kind }) => kind === 'sometimes') ?? Object.keys(sightings);
   const nothing =
     plugin === null ? [] : always.filter((property) => cases[property] === undefined && !violated.has(property));
-  const states = plugin === null || setup === null ? modelStates(result) : exploredStates(plugin, setup, result);
+  const states = withSearchError(
+    plugin === null || setup === null ? modelStates(result) : exploredStates(plugin, setup, result),
+    result.error,
+  );
   const isSymmetric = subject.type === 'plugin' && subject.symmetric;
   return {
     subject: name,
@@ -51,7 +54,9 @@ export async function exploreDocument(
     complete,
     end,
     laws: withUnjudged(
-      Object.fromEntries(always.map((property) => [property, violated.get(property) ?? 'holds'])),
+      Object.fromEntries(
+        always.map((property) => [property, violated.get(property) ?? (end === 'failed' ? 'unjudged' : 'holds')]),
+      ),
       states,
     ),
     ...states,
@@ -106,6 +111,7 @@ function answerOf(
 ): string {
   const [first] = result.violations;
   const property = first?.property ?? null;
+  if (result.error !== null && property === null) return states.outcome.text;
   if (plugin === null) return strings.answer(name, '', within, result, null, property, null);
   const protocolStrings = plugin.strings[LANGUAGE];
   const proof = (first?.proof ?? null) as unknown as Proof | null;
@@ -131,8 +137,8 @@ export function exploreSummary(document: ExploreDocument, plugin: ProtocolPlugin
     answer,
     strings.figures(generated, depth, seconds, statesPerSecond, bytesPerState),
     ...stateLines(document, 'failed-not-guaranteed'),
-    // A search that stops at a violation has not tried to cover anything else.
-    ...(violation !== null
+    // A search that stops at a violation or an error has not tried to cover anything else.
+    ...(violation !== null || document.end === 'failed'
       ? []
       : plugin !== null && isOwnPlugin(plugin)
         ? ownCoverageLines(document, plugin)

@@ -74,6 +74,8 @@ export const FuzzForm = v.object({
   coverage: v.object({ fired: texts, never: texts }),
   /** The error messages of threads that failed. */
   failures: texts,
+  /** Which seed could not be tested and why, or null. Documents of older releases lack it. */
+  error: v.optional(v.nullable(v.string())),
 });
 
 export type FuzzDocument = Readonly<v.InferOutput<typeof FuzzForm>>;

@@ -77,14 +77,14 @@ export const fuzz = defineCommand({
     const spawn =
       workers === 1 ? () => fuzzerInPlace(async () => plugin) : () => workerThread('hosts/fuzz/fuzz.worker.ts');
     const progress = await runFuzzer(range, workers, minutes, spawn);
-    const { found, failures } = progress;
-    for (const failure of failures) context.warn(failure);
-    if (progress.state === 'failed') return EXIT.failure;
+    const { found, failures, error } = progress;
+    for (const failure of error === null ? failures : [error]) context.warn(failure);
     const small =
       found === null ? null : flags['no-shrink'] === true ? found.trace : await shrinkViolation(found, plugin, spawn);
     const document = await documentOf(plugin, range, shard, progress, small);
     if (flags.json === true) writeJson(context, document);
     else context.write(summary(plugin.strings[LANGUAGE].name, document));
+    if (error !== null) return EXIT.failure;
     return found === null ? EXIT.ok : EXIT.broken;
   },
 });
@@ -115,9 +115,11 @@ async function merge(
   for (const { file, why } of refused) context.warn(`${file}: ${why}`);
   if (doubled.length > 0) context.warn(strings.shards.doubled(doubled));
   if (missing.length > 0) context.warn(strings.shards.missing(missing, document.shards.count));
+  if (document.error) context.warn(document.error);
   if (json === true) writeJson(context, document);
   else context.write(summary(name, document));
   if (document.violation !== null) return EXIT.broken;
+  if (document.error) return EXIT.failure;
   return missing.length + refused.length > 0 ? EXIT.badInput : EXIT.ok;
 }
 
@@ -154,7 +156,7 @@ async function documentOf(
   progress: FuzzProgress,
   small: Trace | null,
 ): Promise<FuzzDocument> {
-  const { tally, worked, fired, found, failures } = progress;
+  const { tally, worked, fired, found, failures, error } = progress;
   const { properties, outcome } = fuzzedStates(plugin, progress);
   const notes = countedNotes(plugin);
   return {
@@ -190,6 +192,7 @@ async function documentOf(
     audit: tally.audit,
     coverage: { fired: notes.filter((note) => fired.has(note)), never: notes.filter((note) => !fired.has(note)) },
     failures,
+    error,
   };
 }
 
@@ -203,7 +206,8 @@ function summary(name: string, document: FuzzDocument): string {
   const { notGuaranteed } = document;
   if (notGuaranteed.runs > 0)
     lines.push(strings.unguaranteedRuns(notGuaranteed.runs, runs), ...notGuaranteed.failures.map(strings.unguaranteed));
-  if (violation === null) {
+  if (violation === null && document.error) lines.push(strings.noVerdict);
+  else if (violation === null) {
     const unchecked = namesIn(document, 'not-checked');
     lines.push(notGuaranteed.runs === 0 ? strings.holds : strings.guaranteesHold);
     if (unchecked.length > 0) lines.push(strings.unchecked(unchecked));

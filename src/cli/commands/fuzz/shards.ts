@@ -7,6 +7,7 @@ import { addAudits } from '#checks/fuzz/tally.ts';
 import { sumUnguaranteed } from '#checks/search-states.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
+import { withSearchError } from '#library/states.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FuzzForm, STATES, type FuzzDocument, type MergedDocument, type Shard } from './fuzz-document.ts';
 import { BadInput, type Context } from '#cli/command.ts';
@@ -102,8 +103,9 @@ function documentIn(context: Context, file: string): ShardDocument | string {
   }
   const { success, output } = v.safeParse(FuzzForm, parsedJson(text));
   if (!success) return strings.noDocument;
-  const { shard } = output;
-  return shard === null ? strings.whole : { ...output, shard };
+  // Older releases skipped a seed after two failures, and went on to report a pass.
+  const { shard, failures, error = failures[1] ?? null } = output;
+  return shard === null ? strings.whole : { ...output, shard, error };
 }
 
 export function parsedJson(text: string): unknown {
@@ -142,6 +144,7 @@ function joined(documents: readonly ShardDocument[]): FuzzDocument {
   const [first] = documents.toSorted(earlier) as [ShardDocument];
   const sum = (of: (document: FuzzDocument) => number) => documents.reduce((all, document) => all + of(document), 0);
   const fired = new Set(documents.flatMap(({ coverage }) => coverage.fired));
+  const error = documents.toSorted((a, b) => a.shard.index - b.shard.index).find((one) => one.error)?.error ?? null;
   return {
     ...first,
     seeds: first.shard.all,
@@ -150,10 +153,11 @@ function joined(documents: readonly ShardDocument[]): FuzzDocument {
     events: sum(({ events }) => events),
     virtualHours: sum(({ virtualHours }) => virtualHours),
     seconds: sum(({ seconds }) => seconds),
-    ...joinedStates(documents.toSorted(earlier)),
+    ...withSearchError(joinedStates(documents.toSorted(earlier)), error),
     audit: documents.map(({ audit }) => audit).reduce(addAudits),
     coverage: { fired: [...fired], never: first.coverage.never.filter((note) => !fired.has(note)) },
     failures: documents.flatMap(({ failures }) => failures),
+    error,
   };
 }
 
