@@ -19,6 +19,7 @@ import type { Service } from '#protocols/shared/client/node/service.ts';
 import type { NodeCode } from '#protocols/shared/kit/node/code.ts';
 import { opOf } from '#protocols/shared/kit/node/command.ts';
 import { NamedTurn } from '#protocols/shared/kit/node/turn.ts';
+import { lacks } from './corrections.ts';
 import { EPOCH_STAMP } from './log.ts';
 import type { Message, MessageOf } from './messages.ts';
 import type { ClientNotes } from './notes.ts';
@@ -27,6 +28,8 @@ import type { ClientState } from './state.ts';
 
 type Turn = ClientTurn<ClientState, Message, ClientNoteParams & ClientNotes>;
 type ClientStep = Step<ClientState, Message, ClientDurable>;
+
+const LONGEST_BACKOFF_MS = 30_000;
 
 /** `check` throws a `TextError` for a command that makes no sense with these settings. */
 export function driverCode(
@@ -52,7 +55,8 @@ export function driverCode(
 function bootClient(env: Env, disk: ClientDurable | null, clock: Millis): ClientStep {
   const [state, effects] = bootBasicClient<Message>(env, disk, clock);
   const server = env.servers[0]!;
-  return [{ ...state, server, connected: clock === 0 ? server : null, target: null, epoch: 1, offset: 0 }, effects];
+  const connected = clock === 0 ? server : null;
+  return [{ ...state, server, connected, target: null, epoch: 1, offset: 0, backoff: null }, effects];
 }
 
 /** Unlike other commands, `cancel` does not wait for the current operation. */
@@ -84,7 +88,8 @@ function send(turn: Turn, service: Service): void {
   const to = named ?? (state.connected === server ? server : null);
   state.target = to;
   state.waits = 'answer';
-  if (to === null || (isRead(command) && current.to === null)) turn.setTimer('retry', Number(env.config['retryAfter']));
+  if (state.backoff !== null) state.backoff = { ...state.backoff, sent: turn.clock };
+  if (to === null || (isRead(command) && current.to === null)) turn.setTimer('retry', timeoutOf(state));
   else turn.cancelTimer('retry');
   if (to === null) {
     turn.note('client-looks-for-primary', { to: server });
@@ -103,12 +108,23 @@ function replicaForReads({ env, server }: ClientState): NodeId | null {
   return replicas[env.clients.indexOf(env.self) % replicas.length] ?? null;
 }
 
+function timeoutOf({ backoff, env }: ClientState): Millis {
+  return backoff?.timeout ?? Number(env.config['retryAfter']);
+}
+
+/** A timeout closes the connection and loses the response, so the timeout must adapt to a slow network. */
+function adaptTimeout({ state, clock }: Turn, timeout: Millis): void {
+  if (lacks(state.env, 'driver-waits-longer')) return;
+  state.backoff = timeout > Number(state.env.config['retryAfter']) ? { timeout, sent: clock } : null;
+}
+
 function retry(turn: Turn, service: Service): void {
   const { state } = turn;
   const { current, target, server } = state;
   if (current === null) return;
   if (state.waits === 'answer') {
     turn.note('client-no-answer', { from: target ?? server, seq: current.seq });
+    adaptTimeout(turn, Math.min(2 * timeoutOf(state), LONGEST_BACKOFF_MS));
     if (target === null) tryAnotherServer(turn);
     else if (target === server) state.connected = null;
   }
@@ -130,6 +146,8 @@ function lookElsewhere(turn: Turn, from: NodeId, suggested: NodeId | null, servi
 }
 
 function finish(turn: Turn, outcome: Outcome, result: Plain, service: Service): void {
+  const { backoff } = turn.state;
+  if (backoff !== null) adaptTimeout(turn, Math.min(backoff.timeout, 2 * Math.ceil(turn.clock - backoff.sent)));
   turn.state.target = null;
   finishOperation(turn, outcome, result, service);
 }

@@ -38,6 +38,10 @@ export const PRIMARY_BACKUP_CORRECTIONS = {
     protects: ['LogMatching'],
     text: 'A replica ignores the response to a connection attempt that it made before a restart, when its log may have been longer.',
   },
+  'driver-waits-longer': {
+    since: 9,
+    text: 'A client doubles its timeout whenever a read or a search for the primary gets no response in time.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof PRIMARY_BACKUP_CORRECTIONS>();

@@ -327,6 +327,8 @@ export interface ClientState extends BasicClient {
   readonly epoch: number;
   /** The index that its last command at a primary saw or wrote, which is what WAIT waits for. */
   readonly offset: number;
+  /** Set while it waits longer than `retryAfter`. `sent` is the clock reading at its latest request. */
+  readonly backoff: { readonly timeout: Millis; readonly sent: Millis } | null;
 }
 
 export type State = ServerState | ClientState;

@@ -90,7 +90,7 @@ export const settingsEnglish: { readonly [key in SettingKey]: Titled } = {
     readYourWrites: `Read your writes
       A replica delays a read until it has reached the log position of everything that the client has already written or read. A replica whose log has diverged can reach it without those writes.`,
     retryAfter: `Client retries after
-      How long a client waits before it retries a read or asks another server who the primary is. It never retries a write.`,
+      How long a client waits before it retries a read or asks another server who the primary is. The wait doubles after each timeout. A write is never retried.`,
   }),
   giveUpAfter: {
     ...clientEnglish.settings.giveUpAfter,
