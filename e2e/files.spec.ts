@@ -32,7 +32,7 @@ test('a saved file can be opened by drop and by button', async ({ lab, page }) =
   const [logs, { name, text }] = [await lab.log(), await saved(lab)];
   expect(name).toBe('raft-151-events.lab.json');
   expect(JSON.parse(text)).toMatchObject({
-    consensusLab: 8,
+    consensusLab: 9,
     protocol: 'raft',
     script: [expect.stringMatching(/^150 \d+ms crash n2$/)],
     length: 151,
@@ -96,7 +96,7 @@ test('an old run that fails blames the lab, and one click runs the corrected cod
   await note.click();
   await expect(page.getByText('registration-follows-redirects')).toBeVisible();
   await page.getByRole('button', { name: 'Run the corrected code' }).click();
-  await expect(page).toHaveURL(/s=8\./);
+  await expect(page).toHaveURL(/s=9\./);
   await expect(note).toBeHidden();
 });
 

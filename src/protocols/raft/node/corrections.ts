@@ -28,6 +28,18 @@ export const RAFT_CORRECTIONS = {
     since: 8,
     text: 'A Raft leader drops a pending read when the same client sends a later one.',
   },
+  'probe-only-after-progress': {
+    since: 9,
+    text: 'A Raft leader does not repeat a rejected probe at once if it cannot back up, as when the follower has lost its disk.',
+  },
+  'await-snapshot-reply': {
+    since: 9,
+    text: 'A Raft leader does not take a reply to an earlier message for the reply to its snapshot, and so does not send the snapshot again.',
+  },
+  'reject-term-without-index': {
+    since: 9,
+    text: 'A Raft follower names no index when it rejects a message from an old term, so a re-elected leader does not take that for a log mismatch.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof RAFT_CORRECTIONS>();

@@ -11,6 +11,7 @@ import type { Described, RaftStoryStrings } from '#protocols/raft/strings/en-sto
 import { isPlaceholder } from '#protocols/raft/view/placeholder.ts';
 import { explainedOnce } from '#protocols/shared/kit/story/notes.ts';
 import { commitTally, discardedWrites, isJoint, receiversOf, type RaftLines, type RaftScene } from './scene.ts';
+import { isStuck } from './stuck-followers.ts';
 
 /** Null if the entry is already part of a snapshot. */
 function describe({ log }: ServerState, index: number): Described | null {
@@ -99,6 +100,28 @@ function acceptedLine(
   };
 }
 
+function mismatchLine(
+  strings: RaftStoryStrings,
+  how: 'lacks' | 'differs',
+  { from: leader, prevLogIndex }: { readonly from: NodeId; readonly prevLogIndex: number },
+  { world, node, state }: RaftScene,
+): Line<unknown, RaftScene> {
+  const name = strings.names.check;
+  if (isStuck(world, node, leader))
+    return {
+      name,
+      weight: 'step',
+      same: () => [leader, state.currentTerm, 'stuck'],
+      say: (_, { nodes }) => strings.isStuck(nodes, leader),
+    };
+  return {
+    name,
+    weight: 'detail',
+    same: () => [leader, prevLogIndex],
+    say: (_, { nodes }) => strings[how](nodes, leader, prevLogIndex),
+  };
+}
+
 function requestLines(strings: RaftStoryStrings): RaftLines {
   const { names } = strings;
   return {
@@ -130,11 +153,6 @@ function requestLines(strings: RaftStoryStrings): RaftLines {
 
 export function appendLines(strings: RaftStoryStrings): RaftLines {
   const { names } = strings;
-  const mismatch = {
-    name: names.check,
-    weight: 'detail',
-    same: ({ from, prevLogIndex }: { readonly from: NodeId; readonly prevLogIndex: number }) => [from, prevLogIndex],
-  } as const;
   return {
     ...requestLines(strings),
     'append-accepted': (params, scene) => acceptedLine(strings, params, scene),
@@ -144,14 +162,8 @@ export function appendLines(strings: RaftStoryStrings): RaftLines {
       weight: 'step',
       say: ({ index }, { nodes }) => strings.confirmsUnsynced(nodes, index),
     },
-    'append-refused-too-short': {
-      ...mismatch,
-      say: ({ from, prevLogIndex }, { nodes }) => strings.lacks(nodes, from, prevLogIndex),
-    },
-    'append-refused-conflict': {
-      ...mismatch,
-      say: ({ from, prevLogIndex }, { nodes }) => strings.differs(nodes, from, prevLogIndex),
-    },
+    'append-refused-too-short': (params, scene) => mismatchLine(strings, 'lacks', params, scene),
+    'append-refused-conflict': (params, scene) => mismatchLine(strings, 'differs', params, scene),
     'log-truncated': {
       name: names.repair,
       weight: 'step',

@@ -20,6 +20,8 @@ const en = {
   remedy: (node: NodeId) => `To stop this, shut ${node} down, or switch on pre-vote and check-quorum.`,
   stalledChange: (need: number, voters: number, missing: Nodes) =>
     `The membership change cannot commit: it needs ${need} of ${voters} voters, and ${does(missing, 'is', 'are')} out of reach.`,
+  stuck: (nodes: Nodes, leader: NodeId) =>
+    `${does(nodes, 'lacks entries that it', 'lack entries that they')} once acknowledged, and cannot catch up until ${leader} is replaced or sends a snapshot.`,
   endDisruption: 'Does a leader last now?',
   unstable: (count: number) => `No leader lasts: new elections have deposed ${count} in a row.`,
   wasUnstable: (count: number) => `Earlier, new elections deposed ${count} leaders in a row.`,

@@ -185,8 +185,8 @@ export const englishNotes = noteTexts<NoteParams, RaftRule>({
     ${node} backs up to entry ${nextIndex} for ${follower}
     ${follower} rejected the entries after entry ${rejectedIndex} and pointed to entry ${hintIndex} of term ${hintTerm}.`,
   'stale-refusal-ignored': ({ follower, rejectedIndex, matchIndex, nextIndex }, node) => `
-    ${node} ignores a stale rejection from ${follower}
-    The rejection is for entry ${rejectedIndex}, but ${follower} now matches up to entry ${matchIndex}, and the next entry to send is ${nextIndex}.`,
+    ${node} treats ${follower}’s rejection as stale
+    The rejection is for entry ${rejectedIndex}, but ${follower} has acknowledged entries up to ${matchIndex}, and the next entry to send is ${nextIndex}.`,
   'sends-again': ({ follower, nextIndex, lastIndex }, node) => `${node} resends entries to ${follower}
     There has been no reply since the last heartbeat, so ${range(nextIndex, Math.max(nextIndex, lastIndex))} may have been lost.`,
   committed: ({ from, index, term, holders }, node, off) => `

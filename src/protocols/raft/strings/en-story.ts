@@ -169,6 +169,8 @@ const en = {
     `${node} has no acknowledgement from ${nodeList(followers, 'or')}, so it sends AppendEntries again.`,
   lacks: (nodes: Nodes, leader: NodeId, index: number) =>
     `${does(nodes, 'lacks', 'lack')} entry ${index}, so ${leader} must go further back in its log.`,
+  isStuck: (nodes: Nodes, leader: NodeId) =>
+    `${does(nodes, 'lacks entries that it', 'lack entries that they')} once acknowledged, and ${leader} does not send those again.`,
   differs: (nodes: Nodes, leader: NodeId, index: number) =>
     `${does(nodes, 'rejects', 'reject')} ${leader}’s AppendEntries, because the logs differ at entry ${index}.`,
   replaces: (nodes: Nodes, leader: NodeId, from: number, to: number, lost: readonly string[], kept: Described | null) =>

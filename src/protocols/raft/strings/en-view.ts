@@ -47,6 +47,7 @@ export const englishView = {
     ReadIndexResponse: 'read index',
   },
   heartbeat: 'heartbeat',
+  oldTerm: 'old term',
   panels: {
     logs: { title: 'Logs', empty: 'No entries yet.' },
     progress: { title: 'Followers', empty: 'There is no leader.' },

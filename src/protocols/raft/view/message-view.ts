@@ -2,6 +2,7 @@
 import type { CommandTexts } from '#protocols/shared/kit/view/group.ts';
 import { messageViews } from '#protocols/shared/kit/view/message-view.ts';
 import { configText, entryText } from '#protocols/raft/node/log.ts';
+import { rejectsTerm } from '#protocols/raft/node/replication.ts';
 import type { Entry, Message, Snapshot } from '#protocols/raft/node/state.ts';
 import { raftCommands } from '#protocols/raft/text/commands.ts';
 import type { ViewStrings } from '#protocols/raft/strings/en-view.ts';
@@ -28,7 +29,8 @@ export const messageView = messageViews<Message, ViewStrings>({
     AppendEntriesResponse: {
       kind: ({ heartbeat }) => (heartbeat ? 'heartbeatReply' : 'reply'),
       answer: ({ success }) => (success ? 'yes' : 'no'),
-      label: ({ success, matchIndex, rejectedIndex }) => (success ? `✓ ${matchIndex}` : `✗ ${rejectedIndex}`),
+      label: (reply, _name, { oldTerm }) =>
+        reply.success ? `✓ ${reply.matchIndex}` : `✗ ${rejectsTerm(reply) ? oldTerm : reply.rejectedIndex}`,
     },
     InstallSnapshot: { kind: 'snapshot', label: ({ snapshot }, name) => `${name} ≤${snapshot.lastIndex}` },
     TimeoutNow: {},
@@ -49,6 +51,7 @@ function isUnused(field: string, message: Message): boolean {
   if (field === 'round') return 'round' in message && message.round === 0;
   if (message.type === 'RequestVote') return field === 'force' && !message.force;
   if (message.type !== 'AppendEntriesResponse') return false;
+  if (rejectsTerm(message)) return field !== 'term' && field !== 'success';
   return ['heartbeat', ...(message.success ? ['rejectedIndex', 'hintIndex', 'hintTerm'] : ['matchIndex'])].includes(
     field,
   );

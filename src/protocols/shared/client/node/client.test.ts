@@ -121,11 +121,13 @@ test('waits before retrying if servers know no leader or redirect in a loop', ()
   expect(answers.at(-1)).toEqual(['timer retry 150-300']);
 });
 
-test('retries the same server if it is busy', () => {
+test('retries a busy server once, and then tries another', () => {
   const c1 = client();
   c1.ask('get x');
   expect(c1.hear('n1', { type: 'ClientReply', seq: 1, status: 'busy' })).toEqual(['timer retry 150-300']);
   expect(c1.fire('retry')).toEqual(['timer retry 300-300', 'n1 null/1 get x']);
+  c1.hear('n1', { type: 'ClientReply', seq: 1, status: 'busy' });
+  expect(c1.fire('retry')).toEqual(['timer retry 300-300', 'n2 null/1 get x']);
 });
 
 test('runs one operation at a time and queues the others', () => {

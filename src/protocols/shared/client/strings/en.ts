@@ -41,7 +41,7 @@ export const clientEnglish = {
     giveUpAfter: `Client gives up after
       How long a client keeps retrying an operation before it gives up.`,
     rotateServers: `Client tries every server
-      On: after each timeout, a client turns to a different server. Off, as in older saved runs: it always turns to the next one in order, which may keep redirecting it to a leader that is cut off.`,
+      On: after a timeout, or if a server knows of no leader or stays busy, a client turns to a different server. Off, as in older saved runs: it always turns to the next one in order, which may keep redirecting it to a leader that is cut off.`,
   }),
   notes: noteTexts<ClientNoteParams>({
     'client-not-understood': ({ text, why }, node) => `${node} cannot send this command

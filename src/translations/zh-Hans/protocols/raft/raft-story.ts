@@ -133,6 +133,7 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
     zh`${node} 已有 ${leader} 发来的${range(from, to, last)}${end > to ? `。没有冲突，所以它保留${range(to + 1, end, null)}` : '，所以日志保持不变'}。`,
   resends: (node, followers) => zh`${node} 没有收到 ${nodeList(followers)} 的确认，于是重发 AppendEntries。`,
   lacks: (nodes, leader, index) => zh`${nodeList(nodes)} 缺少条目 ${index}，${leader} 只好从日志中更早的位置开始发送。`,
+  isStuck: (nodes, leader) => zh`${nodeList(nodes)} 缺少曾经确认过的条目，而 ${leader} 不会重发这些条目。`,
   differs: (nodes, leader, index) =>
     zh`双方的日志在条目 ${index} 处不一致，${nodeList(nodes)} 拒绝了 ${leader} 的 AppendEntries。`,
   replaces: (nodes, leader, from, to, lost, kept) =>

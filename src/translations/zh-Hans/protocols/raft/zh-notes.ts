@@ -177,8 +177,8 @@ export const chineseNotes = noteTexts<NoteParams, RaftRule>({
     ${node} 把对 ${follower} 的发送位置回退到条目 ${nextIndex}
     ${follower} 拒绝了条目 ${rejectedIndex} 之后的条目，并在响应中给出任期 ${hintTerm} 的条目 ${hintIndex}。`,
   'stale-refusal-ignored': ({ follower, rejectedIndex, matchIndex, nextIndex }, node) => zh`
-    ${node} 忽略 ${follower} 过时的拒绝响应
-    这条响应针对的是条目 ${rejectedIndex}，但 ${follower} 现在已匹配到条目 ${matchIndex}，接下来要发的是条目 ${nextIndex}。`,
+    ${node} 把 ${follower} 的拒绝响应视为过时
+    这条响应针对的是条目 ${rejectedIndex}，但 ${follower} 已确认到条目 ${matchIndex}，接下来要发的是条目 ${nextIndex}。`,
   'sends-again': ({ follower, nextIndex, lastIndex }, node) => zh`${node} 向 ${follower} 重发条目
     上次心跳之后一直没有收到响应，${range(nextIndex, Math.max(nextIndex, lastIndex))} 可能丢了。`,
   committed: ({ from, index, term, holders }, node, off) => zh`

@@ -53,6 +53,7 @@ export const chineseView = {
     ReadIndexResponse: '读索引',
   },
   heartbeat: '心跳',
+  oldTerm: '旧任期',
   panels: {
     logs: { title: '日志', empty: '还没有条目。' },
     progress: { title: 'Follower', empty: '没有 Leader。' },

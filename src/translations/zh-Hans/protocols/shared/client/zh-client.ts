@@ -37,7 +37,7 @@ export const clientChinese = {
     giveUpAfter: `客户端放弃时限
       客户端对一个操作持续重试的最长时间，超过后就放弃。`,
     rotateServers: `客户端轮流尝试各节点
-      开启：每次超时后，客户端都换一个不同的节点。关闭（与较早保存的运行一致）：它总是按顺序找下一个节点，而该节点可能一直把它重定向到已被隔离的 Leader。`,
+      开启：遇到超时，或者节点不知道 Leader 是谁、一直繁忙时，客户端都换一个不同的节点。关闭（与较早保存的运行一致）：它总是按顺序找下一个节点，而该节点可能一直把它重定向到已被隔离的 Leader。`,
   }),
   notes: noteTexts<ClientNoteParams>({
     'client-not-understood': ({ text, why }, node) => zh`${node} 无法发送这条命令
