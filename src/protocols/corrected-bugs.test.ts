@@ -26,10 +26,25 @@ const BUGS: readonly Bug[] = [
     { servers: 5, seed: 2, settings: { members: 'n1,n2,n3' }, plan: ['1s request c1 members n3,n4,n5'] },
   ],
   ['multi-paxos/propose-unprotected-writes-once', 'linearizability'],
-  ['multi-paxos/former-members-campaign', AUDIT],
+  [
+    'multi-paxos/former-members-campaign',
+    AUDIT,
+    {
+      servers: 4,
+      clients: 2,
+      network: { latency: '10ms' },
+      settings: { variant: 'multi', members: 'n1,n2' },
+      plan: `0s fire n1 election; 1s partition n1,n2 | n3,n4; 1s request c1>n1 members n3; 1s request c2>n1 members n4;
+        1055ms mend n2-n3; 1055ms fire n2 election; 1066ms cut n2>n3; 1110ms mend n2>n3; 1126ms cut n2>n3;
+        1500ms crash n1,n2; 1500ms restart n1,n2; 2s heal`.split(/;\s*/),
+    },
+  ],
+  ['multi-paxos/restart-reads-with-new-members', 'ReadSafety'],
+  ['multi-paxos/former-members-only-inform', 'LeaderInTime'],
   ['two-phase/acceptors-remember', 'ForgetSafe'],
   ['two-phase/forgotten-work-refused', 'AC1'],
   ['two-phase/readers-not-asked', 'AC1'],
+  ['two-phase/takeovers-wait-longer', 'AC5'],
   ['raft/restart-reads-when-elected', 'ReadSafety'],
   ['raft/log-admin-outcomes', 'ExactlyOnce'],
   ['zab/client-order', 'ClientOrder'],

@@ -40,11 +40,16 @@ export function membersNow({ configs, commitUpTo }: ServerState): readonly NodeI
   return membersAt(configs, commitUpTo + 1);
 }
 
-/**
- * Current and future members may start an election. So may former members, because they may be the only ones that know
- * about the changes. A leader that is not a member informs the new members and then steps down.
- */
+/** Current and future members may start an election. */
 export function mayCampaign(state: ServerState): boolean {
+  const { env, configs, commitUpTo } = state;
+  if (lacks(env, 'former-members-only-inform')) return watchesLeader(state);
+  const future = configs.filter(({ from }) => from > commitUpTo + 1).flatMap(({ members }) => members);
+  return membersNow(state).includes(env.self) || future.includes(env.self);
+}
+
+/** Former members have an election timer too, because they may be the only ones that know about the changes. */
+export function watchesLeader(state: ServerState): boolean {
   return relevantConfigs(state).some(({ members }) => members.includes(state.env.self));
 }
 

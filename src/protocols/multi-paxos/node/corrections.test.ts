@@ -259,8 +259,9 @@ test.each([
 test('the cluster recovers if only the members before the last two changes know about them', () => {
   const [now, old] = runBoth(
     'former-members-campaign',
-    `${N1_LEADS}; 1s partition n1,n2 | n3,n4; 1s request c1>n1 members n3; 1s request c2>n1 members n4; 1200ms mend n1-n3;
-    1200ms fire n1 election; 1235ms cut n1>n3; 1500ms crash n1,n2; 1500ms restart n1,n2; 2s heal; 4s request c1 put x 1`,
+    `${N1_LEADS}; 1s partition n1,n2 | n3,n4; 1s request c1>n1 members n3; 1s request c2>n1 members n4; 1055ms mend n2-n3;
+    1055ms fire n2 election; 1066ms cut n2>n3; 1110ms mend n2>n3; 1126ms cut n2>n3;
+    1500ms crash n1,n2; 1500ms restart n1,n2; 2s heal; 4s request c1 put x 1`,
     { servers: 4, settings: { variant: 'multi', members: 'n1,n2' } },
   );
   expect(now.outcomes).toEqual(['ok', 'ok', 'ok']);
@@ -287,4 +288,30 @@ test.each(['70ms', '110ms'])('a proposer without a leader succeeds with %s of la
   });
   expect(now.outcomes).toEqual(['ok']);
   expect(old.outcomes).not.toContain('ok');
+});
+
+test('a read that waits at a deposed leader sees the new members’ write', () => {
+  const [now, old] = runBoth(
+    'restart-reads-with-new-members',
+    `0s fire n2 election; 500ms request c1>n2 put x 1; 1s partition n2 | n1,n3,n4; 1s fire n3 election;
+    1100ms request c1>n3 members n1; 1135ms drop n3>n1#45; 1200ms crash n1,n3,n4; 1210ms restart n1;
+    2s request c1>n1 put x 2; 3s request c1>n2 get x; 3s heal; 4s heal`,
+    { servers: 4, settings: { members: 'n2,n3,n4' } },
+  );
+  expect([now.last?.result, old.last?.result]).toEqual(['2', '1']);
+});
+
+test.each([
+  ['a fast clock', 'full', 'clock n2 rate 4'],
+  ['a very fast clock', 'leader', 'clock n2 rate 10'],
+  ['a fast clock and no incoming links', 'full', 'clock n2 rate 10; 2s cut n1>n2,n3>n2'],
+])('a removed server with %s leaves the elections to the members: %s', (_, variant, fault) => {
+  const [now, old] = runBoth(
+    'former-members-only-inform',
+    `${N1_LEADS}; 1s request c1 remove n2; 2s ${fault}; 2s fire n2 election; 3s request c1 put x 1`,
+    { settings: { variant } },
+  );
+  expect(now.outcomes).toEqual(['ok', 'ok']);
+  expect(now.servers['n1']).toMatchObject({ role: 'leading' });
+  expect(old.outcomes).toEqual(['ok', null]);
 });

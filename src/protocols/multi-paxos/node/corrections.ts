@@ -64,6 +64,16 @@ export const MULTI_PAXOS_CORRECTIONS = {
     since: 8,
     text: 'Without a leader, a Multi-Paxos proposer waits longer after each attempt that times out, so that it also succeeds on a slow network.',
   },
+  'restart-reads-with-new-members': {
+    since: 9,
+    text: 'A Multi-Paxos leader starts its pending reads again when new members take over, because they may have decided more than it knows.',
+    protects: ['ReadSafety'],
+  },
+  'former-members-only-inform': {
+    since: 9,
+    text: 'A former member of a Multi-Paxos cluster sends its snapshot to the current members instead of competing with them in elections.',
+    protects: ['LeaderInTime'],
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof MULTI_PAXOS_CORRECTIONS>();

@@ -93,6 +93,7 @@ export const SERVER_NOTES = {
   reconfigures: note<'slot' | 'members', { from: number }>('PMMC, replica: WINDOW', 'reconfigure-at-window'),
   'configuration-in-force': notable(note<'members' | 'slot'>('PMMC, replica: WINDOW', 'reconfigure-at-window')),
   'sends-new-members': notable(note<'to' | 'upTo'>('PML §5, snapshots')),
+  'informs-members': note<'members' | 'upTo'>('PML §5, snapshots'),
   'admin-repeated': notable(note<'client' | 'seq' | 'latest'>('PMMC, replica: perform')),
   'reconfiguration-outdated': notable(note<'client' | 'slot' | 'members'>('PMMC, replica: WINDOW')),
   'reconfiguration-refused': note<'client' | 'why'>('PMMC, replica: WINDOW'),

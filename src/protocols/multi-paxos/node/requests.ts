@@ -93,6 +93,12 @@ function isReady(state: ServerState): boolean {
   return !ruleOn(env, 'read-own-ballot') || (commitUpTo >= maxReported && isQuorum(env, membersNow(state), prepared));
 }
 
+/** New members may have decided slots in a lower ballot. Only their promises reveal that, and a heartbeat does not. */
+export function restartReads({ state }: ServerTurn): void {
+  if (lacks(state.env, 'restart-reads-with-new-members')) return;
+  state.reads = state.reads.map((read) => ({ ...read, index: null, beat: null }));
+}
+
 /** Advances every waiting read as far as possible. */
 export function progressReads(turn: ServerTurn): void {
   const { state } = turn;

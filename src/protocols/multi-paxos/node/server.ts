@@ -5,14 +5,14 @@ import { initialMachine } from '#protocols/shared/client/node/machine.ts';
 import type { Embedding } from '#protocols/shared/kit/node/group.ts';
 import { handle, type Handlers } from '#protocols/shared/kit/node/handlers.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
-import { initialMembers, membersNow } from './configuration.ts';
+import { changesBetween, initialMembers, membersNow } from './configuration.ts';
 import { lacks } from './corrections.ts';
 import * as election from './election.ts';
 import { scheduleHeartbeat, resetElectionTimer } from './leadership.ts';
 import { onRetry, onSlotNack, onSlotPromise, startNextSlot, yieldSlot } from './per-slot.ts';
 import { onAcceptReply, propose } from './proposing.ts';
 import { advance, hasBacklog, installSnapshot, onCatchUp, onCommit, onEntries } from './replica.ts';
-import { onClientCall, progressReads } from './requests.ts';
+import { onClientCall, progressReads, restartReads } from './requests.ts';
 import { hasLeader, isPerSlot, booleanSetting } from './settings.ts';
 import { knownSlots, noSlots } from './slots.ts';
 import { ServerTurn, initialState } from './state.ts';
@@ -93,6 +93,7 @@ function goOn(turn: ServerTurn, was: ServerState): void {
   if (state.commitUpTo === was.commitUpTo && state.queue === was.queue && state.role === was.role) return;
   untilSettled(turn, propose);
   if (membersNow(was) !== membersNow(state)) election.askMembers(turn);
+  if (changesBetween(state.configs, was.commitUpTo + 1, state.commitUpTo + 1)) restartReads(turn);
   progressReads(turn);
   election.leaveIfRemoved(turn);
 }

@@ -255,6 +255,8 @@ export const englishNotes = noteTexts<NoteParams, MultiPaxosRule>({
     ${node} has all decisions before slot ${slot}. The new members decide from that slot onwards.`,
   'admin-repeated': ({ client, seq, latest }, node) => `${node} does not execute this copy of ${client}’s command ${seq}
     It already has a record of ${latest === seq ? 'that command' : `${client}’s later command ${latest}`}.`,
+  'informs-members': ({ members, upTo }, node) => `${node} sends its snapshot to ${list(members)}
+    It is no longer a member and hears from no leader. The members may not know of the change, so it sends them all slots up to ${upTo}.`,
   'sends-new-members': ({ to, upTo }, node) => `${node} sends ${to} its snapshot
     The heartbeat from ${to} reports only slots from before a membership change. The snapshot has the new members and covers all slots up to ${upTo}.`,
   'reconfiguration-outdated': ({ client, slot, members }, node) => `${node} skips the membership change in slot ${slot}

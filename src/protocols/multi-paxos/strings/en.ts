@@ -38,6 +38,9 @@ const english: MultiPaxosStrings = {
   fails: [
     'no majority: nothing is decided until one is available again',
     'proposers that preempt each other: without a leader or back-off, this can go on forever',
+    'a server that can send to the others but gets no responses from a majority: it stays the leader or keeps starting elections, which blocks all clients',
+    'a client that cannot reach the leader: the other servers only redirect it',
+    'a round trip that outlasts the election timeout: candidates start again before their promises arrive',
     'switching off the old members before a majority of the new ones has caught up with the change',
     'servers that lose their disk or send false messages',
   ],

@@ -21,6 +21,7 @@ export const multiPaxosGroupChecker: GroupChecker<MultiPaxosState, MultiPaxosMes
     'reconfiguration-refused',
     'reconfiguration-outdated',
     'sends-new-members',
+    'informs-members',
     'admin-repeated',
     'redirected',
     'already-asked',

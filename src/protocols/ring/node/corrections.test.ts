@@ -92,14 +92,20 @@ describe('a membership command takes effect once', () => {
 });
 
 test('a removal that took effect is not reported as failed when its retry is refused', () => {
-  const plan = '1s partition n3 | n1,n2,n4,n5; 1s cut n3>c1; 1s request c1>n3 remove n1; 3s heal';
-  expect(run(plan)).toMatchObject({ outcomes: ['unknown'], members: 'n2 n3 n4 n5' });
-  expect(run(plan, {}, 'ring-commands-once')).toMatchObject({ outcomes: ['fail'], members: 'n2 n3 n4 n5' });
+  const plan = `1s partition n3 | n1,n2,n4,n5; 1s cut n3>c1; 1s request c1>n3 remove n5; 1500ms request c2>n1 remove n4;
+    3s heal`;
+  const parts = { settings: { copies: 4, writeQuorum: 4 } };
+  expect(run(plan, parts)).toMatchObject({ outcomes: ['unknown', 'ok'], members: 'n1 n2 n3' });
+  expect(run(plan, parts, 'ring-commands-once')).toMatchObject({ outcomes: ['fail', 'ok'], members: 'n1 n2 n3' });
 });
 
 test('a ring that shrinks below W satisfies QuorumMoved if the remaining replica has the write', () => {
   const plan = '0s request c1 put x 1; 1s request c1>n1 leave n1';
-  const { violated, members, valuesOn } = run(plan, { servers: 2, settings: { sloppy: false } });
+  const { violated, members, valuesOn } = run(
+    plan,
+    { servers: 2, settings: { sloppy: false } },
+    'departures-keep-quorums',
+  );
   expect([violated, members, valuesOn('n2')]).toEqual([[], 'n2', '1']);
 });
 
@@ -107,8 +113,12 @@ describe('a server that has left can be switched off', () => {
   test('because it stays until another member has its hints', () => {
     const plan = `0s crash n2,n3,n4; 1s request c1 put x 1; 3s request c1 leave n1; 4s request c1 leave n5;
       5s crash n1; 6s crash n5; 6s restart n2,n3,n4; 7s restart n1`;
-    expect(run(plan).members).toBe('n2 n3 n4 n5');
-    expect(run(`${plan}; 7s restart n5; 9s request c1>n2 get x`)).toMatchObject({ result: '1', members: 'n2 n3 n4' });
+    const parts = { settings: { readQuorum: 1, writeQuorum: 1 } };
+    expect(run(plan, parts).members).toBe('n2 n3 n4 n5');
+    expect(run(`${plan}; 7s restart n5; 9s request c1>n2 get x`, parts)).toMatchObject({
+      result: '1',
+      members: 'n2 n3 n4',
+    });
   });
 
   test('after it held the only copy as a hint', () => {
@@ -180,8 +190,10 @@ test('replicas that start with different values converge', () => {
 test('with fewer than W replicas, QuorumMoved catches one that lacks a write', () => {
   const plan = '0s request c1 put x 1; 500ms request c1 leave n3; 1s request c1 leave n2; 2s request c1 join n2';
   const parts = { servers: 3, settings: { sloppy: false, writeQuorum: 3 } };
-  expect(run(plan, parts).violated).toEqual([]);
-  expect(run(plan, { ...parts, off: ['stream-before-serve'] }).violated).toContain('QuorumMoved');
+  expect(run(plan, parts, 'departures-keep-quorums').violated).toEqual([]);
+  expect(run(plan, { ...parts, off: ['stream-before-serve'] }, 'departures-keep-quorums').violated).toContain(
+    'QuorumMoved',
+  );
 });
 
 describe('a key stays readable while one of two overlapping moves is stuck', () => {
@@ -223,6 +235,58 @@ test('a write reaches a joining server although its coordinator has only heard o
 
 test('a write succeeds while a departure that would leave fewer than W replicas waits for a join', () => {
   const plan = '500ms request c1>n1 join n1; 500ms request c2>n3 leave n3; 515ms crash n1; 1s request c2>n2 put x 1';
-  const { outcomes, violated } = run(plan, { servers: 3, settings: { members: 'n2,n3' } });
+  const { outcomes, violated } = run(plan, { servers: 3, settings: { members: 'n2,n3' } }, 'departures-keep-quorums');
   expect([outcomes, violated]).toEqual([['ok', 'ok', 'ok'], []]);
+});
+
+test.each([
+  ['left', 'n1 n2 n3', 'leave n3'],
+  ['been replaced in a join', 'n1 n3', 'join n2'],
+])('a read does not count the empty reply of a server that has %s', (_, members, change) => {
+  const plan = `500ms request c1 put x 1; 1s crash n1; 1100ms request c1>n3 ${change}; 3s restart n1; 3s request c1>n1 get x`;
+  const positions = `n1:300 n3:150 n2:${change === 'join n2' ? 100 : 200}`;
+  const parts = { servers: 3, settings: { ...ONE_COPY, members, positions } };
+  expect(run(plan, parts)).toMatchObject({ result: '1', violated: [] });
+  expect(run(plan, parts, 'reads-count-current-replicas')).toMatchObject({
+    outcomes: ['ok', 'ok', 'ok'],
+    result: null,
+  });
+});
+
+test.each(['heal', 'crash n4'])('a client removes the server that it last heard from: %s', (fault) => {
+  const plan = `1s request c1 put x 1; 2s ${fault}; 2s request c1 remove n3; 3s heal`;
+  expect(run(plan)).toMatchObject({ outcomes: ['ok', 'ok'], members: 'n1 n2 n4 n5', violated: [] });
+  expect(run(plan, {}, 'own-removal-redirected').result).toBe('not-on-the-ring');
+});
+
+describe('the ring keeps enough members for its quorums', () => {
+  const both = '1s request c1>n1 leave n1; 1s request c2>n3 leave n3';
+  test.each([
+    ['a departure', 2, {}, '1s request c1 leave n1'],
+    ['a removal', 2, {}, '1s request c1>n2 remove n1'],
+    ['a departure below R', 3, { readQuorum: 3 }, '1s request c1 leave n1'],
+    ['a departure below W', 3, { writeQuorum: 3 }, '1s request c1 leave n1'],
+    ['two departures at once', 3, {}, both],
+    ['three departures at once', 3, {}, `${both}; 1s request c3>n2 leave n2`],
+    ['departures on both sides of a partition', 4, { writeQuorum: 3 }, `0s partition n1,n2 | n3,n4; ${both}; 2s heal`],
+    ['a removal during a departure', 3, {}, '1s request c1>n1 leave n1; 1s request c2>n2 remove n3'],
+  ])('after %s', (_, servers, settings, changes) => {
+    const plan = `${changes}; 4s request c1>n2 put x 1; 4s request c1>n2 get x`;
+    const parts = { servers, clients: 3, settings };
+    const { result, members, violated } = run(plan, parts);
+    expect([result, violated]).toEqual(['1', []]);
+    expect(members.split(' ')).toHaveLength(Math.max(2, ...Object.values<number>(settings)));
+    expect(run(plan, parts, 'departures-keep-quorums').result).not.toBe('1');
+  });
+
+  test.each(['leave n1', 'remove n1', 'remove n2'])('and tells the client why it refuses "%s"', (command) => {
+    expect(run(`0s request c1 ${command}`, { servers: 2 }).result).toBe('too-few-members');
+  });
+
+  test('but lets new servers replace dead ones', () => {
+    const plan = `0s request c1 put x 1; 1s crash n1,n3; 1s request c1>n4 join n4; 2s request c1>n2 remove n1;
+      2s request c1>n2 remove n3; 3s request c1>n5 join n5; 4s request c1>n2 get x`;
+    const settings = { members: 'n1 n2 n3', readQuorum: 3 };
+    expect(run(plan, { settings })).toMatchObject({ result: '1', members: 'n2 n4 n5' });
+  });
 });

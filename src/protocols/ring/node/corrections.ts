@@ -45,6 +45,18 @@ export const RING_CORRECTIONS = {
     since: 8,
     text: 'A replica tells a coordinator about changes to the ring even if the coordinator knows of as many other changes.',
   },
+  'reads-count-current-replicas': {
+    since: 9,
+    text: 'A read with a sloppy quorum counts only the replies of the key’s current replicas and of members that substitute for them.',
+  },
+  'own-removal-redirected': {
+    since: 9,
+    text: 'A server that is asked to remove itself from the ring redirects the client to another member.',
+  },
+  'departures-keep-quorums': {
+    since: 9,
+    text: 'A server cannot leave the ring or be removed if fewer than R or W members would remain.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof RING_CORRECTIONS>();

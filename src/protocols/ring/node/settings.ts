@@ -4,6 +4,7 @@ import { LIMITS } from '#model/world.ts';
 import { CONFLICTS, type Conflicts } from '#protocols/shared/conflicts/node/items.ts';
 import { settingErrors } from '#protocols/shared/kit/node/setting-error.ts';
 import { splitList, settingsOf } from '#protocols/shared/kit/node/settings.ts';
+import { lacks } from './corrections.ts';
 
 /** Errors in settings. Their text is defined in the strings file. */
 export interface SettingProblems {
@@ -52,6 +53,13 @@ export function conflicts({ config }: Pick<Env, 'config'>): Conflicts {
 /** The quorum size for a write or a read. */
 export function quorumOf(env: Pick<Env, 'config'>, kind: 'put' | 'get'): number {
   return numberSetting(env, kind === 'put' ? 'writeQuorum' : 'readQuorum');
+}
+
+/** How many members a departure must leave on the ring, so that reads and writes can still reach their quorums. */
+export function fewestMembers(env: Pick<Env, 'config' | 'uncorrected'>): number {
+  if (lacks(env, 'last-server-stays')) return 0;
+  if (lacks(env, 'departures-keep-quorums')) return 1;
+  return Math.max(quorumOf(env, 'get'), quorumOf(env, 'put'));
 }
 
 /** Without failover, a second copy for the same replica is simply not counted. */

@@ -26,5 +26,6 @@ export const REFUSALS: { readonly [why: string]: string } = {
   'on-the-ring': 'is already on the ring',
   'not-on-the-ring': 'is not on the ring, or was asked to remove itself instead of leaving',
   'last-on-the-ring': 'is the last server on the ring',
+  'too-few-members': 'has to stay, because too few servers would remain for a read or write quorum',
   'somebody-moves': 'has to wait, because another server is joining or leaving',
 };

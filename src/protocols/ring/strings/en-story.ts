@@ -223,7 +223,7 @@ const membership = {
     `${node} deletes ${keyList(keys)}, now that every replica has confirmed ${itOrThem(keys)}.`,
   transfersHints: (node: NodeId, keys: Texts, to: NodeId) =>
     `Before it leaves, ${node} passes its hints for ${keyList(keys)} to ${to}.`,
-  stays: (node: NodeId) => `${node} stays on the ring, because no other server would remain.`,
+  stays: (node: NodeId) => `${node} stays on the ring, because too few servers would remain for a quorum.`,
   hasLeft: (node: NodeId, isAtOnce: boolean) =>
     isAtOnce
       ? `${node} has nothing to hand over, so it leaves the ring at once.`

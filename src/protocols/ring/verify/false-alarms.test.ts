@@ -39,7 +39,11 @@ test('RingForward lets a server that has lost its disk accept the duplicate of a
 test('RingForward lets a server that has lost its disk accept a removal that it had refused', () => {
   const plan = `0s request c1>n2 leave n2; 100ms request c1>n1 remove n2; 101ms duplicate c1>n1#2; 101ms hold c1>n1#3;
     150ms crash n1; 150ms restart n1 empty; 160ms deliver c1>n1#3`;
-  expect(planResults(plugin, plan, { servers: 2, network })).toMatchObject({ results: [null, 'fail'], violated: [] });
+  const settings = { readQuorum: 1, writeQuorum: 1 };
+  expect(planResults(plugin, plan, { servers: 2, network, settings })).toMatchObject({
+    results: [null, 'fail'],
+    violated: [],
+  });
 });
 
 test('the audit lets a late duplicate win under last-writer-wins if it has another coordinator', async () => {

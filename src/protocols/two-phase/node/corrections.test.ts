@@ -172,3 +172,27 @@ test('a commit releases a lock that hundreds of readers are waiting for', { tags
   expect(fixed.world.nodes['n2']!.state).toHaveProperty('locks', {});
   expect(old.world.nodes['n2']!.error).toContain('effects');
 });
+
+describe('a takeover in Paxos Commit', { tags: 'slow' }, () => {
+  const parts = { network, settings: { paxosCommit: true } };
+  const WRITE = '100ms request c1 put x 1; put y 2';
+  const lockedKeys = (run: PlanResults) => ['n2', 'n3'].flatMap((node) => Object.keys(stateOf(run, node).locks));
+
+  test.each([
+    ['160ms', '5s heal'],
+    ['160ms', '1s restart n1; 5s heal'],
+    ['320ms', '1s restart n1; 15s heal'],
+    ['700ms', '30s heal'],
+    ['2s', '3s restart n1; 90s heal'],
+  ])('commits with %s of latency: %s', (latency, rest) => {
+    const plan = `${WRITE}; 145ms latency ${latency}; 145ms crash n1; ${rest}`;
+    const { fixed, old } = correctionPair(twoPhase, 'takeovers-wait-longer', plan, parts);
+    expect([lockedKeys(fixed), stateOf(fixed, 'n2').store, fixed.violated]).toEqual([[], { x: '1' }, []]);
+    expect(lockedKeys(old)).toEqual(['x', 'y']);
+  });
+
+  test('ends within a second after a long outage of the acceptors', () => {
+    const run = planResults(twoPhase, `${WRITE}; 145ms crash n3,n4; 40s restart n3,n4`, parts);
+    expect([lockedKeys(run), run.violated]).toEqual([[], []]);
+  });
+});

@@ -37,6 +37,11 @@ export const TWO_PHASE_CORRECTIONS = {
     since: 8,
     text: 'When locks are released, a participant resumes the waiting transactions in batches, however many there are.',
   },
+  'takeovers-wait-longer': {
+    since: 9,
+    text: 'In Paxos Commit, each phase of a takeover has its own timeout, which grows if the acceptors respond but the takeover does not finish.',
+    protects: ['AC5'],
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof TWO_PHASE_CORRECTIONS>();

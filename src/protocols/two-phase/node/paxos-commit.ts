@@ -15,8 +15,9 @@ import { lacks } from './corrections.ts';
 import { advancedTo, keepAcceptance, mayHaveDroppedVotes, mergeHorizons } from './forgetting.ts';
 import { isComplete, lookup } from './recent.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { acceptorQuorum, acceptorsIn, numberSetting, coordinatorsIn } from './settings.ts';
+import { acceptorQuorum, acceptorsIn, coordinatorsIn } from './settings.ts';
 import type { Acceptance, Decision, MessageOf, Nodes, Request, Takeover } from './state.ts';
+import { backOff, restartTimeout, takeoverTimeout } from './takeover-timeout.ts';
 
 const BLANK: Acceptance = { promised: NO_BALLOT, accepted: {}, participants: [] };
 
@@ -150,7 +151,7 @@ function onVotesAccepted(turn: ServerTurn, from: NodeId, { tid, votes: said }: M
 export function onVotesTimeoutWithAcceptors(turn: ServerTurn, tid: TransactionId): void {
   const known = turn.state.coordinating[tid];
   if (known?.phase !== 'voting') return onVotesTimeout(turn, tid);
-  turn.start('votes', tid);
+  turn.start('votes', tid, takeoverTimeout(turn.state, tid));
   takeOver(turn, known);
 }
 
@@ -181,7 +182,7 @@ function takeOver(
     accepted: [],
   } as const;
   turn.state.takeovers = withKey(takeovers, tid, begun);
-  turn.start('resend', tid, numberSetting(env, 'voteTimeout'));
+  turn.start('resend', tid, takeoverTimeout(turn.state, tid));
   turn.fact({ type: 'leads', epoch: numberIn(tid) });
   turn.note('takes-over', { tid, ballot, acceptors });
   turn.sayTo(acceptors, { type: 'PHASE_1A', tid, ballot, ...(!lacks(env, 'acceptors-remember') && { participants }) });
@@ -217,6 +218,7 @@ export function onTakeoverTimeout(turn: ServerTurn, tid: TransactionId): void {
 export function onPhase1b(turn: ServerTurn, from: NodeId, { tid, ballot, accepted }: MessageOf<'PHASE_1B'>): void {
   const { env, takeovers } = turn.state;
   const known = takeovers[tid];
+  if (known?.ballot !== ballot) backOff(turn, tid, ballot);
   if (known?.ballot !== ballot || known.phase !== 'promising')
     return turn.note('takeover-ignored', { tid, from, ballot });
   const promises = { ...known.promises, [from]: accepted };
@@ -233,6 +235,8 @@ export function onPhase1b(turn: ServerTurn, from: NodeId, { tid, ballot, accepte
     votes[node] = { vote: latest?.vote ?? 'no', reads: latest?.reads ?? {} };
   }
   turn.state.takeovers = withKey(takeovers, tid, { ...known, promises, phase: 'accepting', votes });
+  restartTimeout(turn, tid);
+  backOff(turn, tid, ballot);
   if (looks) turn.note('chooses-votes', { tid, ballot, from: Object.keys(promises), free });
   else turn.note('chooses-blindly', { tid, ballot });
   turn.sayTo(acceptorsIn(env), { type: 'PHASE_2A', tid, ballot, votes, participants });

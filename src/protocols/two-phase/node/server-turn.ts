@@ -46,6 +46,7 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
   constructor(state: ServerState, clock: Millis) {
     super(state, clock, draftOf(state));
     if (state.willVoteNo) this.state.willVoteNo = true;
+    if (state.backOffs) this.state.backOffs = state.backOffs;
   }
 
   on(rule: TwoPhaseRule): boolean {

@@ -209,6 +209,8 @@ export type ServerDurable = Readonly<typeof NEW_DISK>;
 export type ServerState = Readonly<ReturnType<typeof initialState>> & {
   /** An operator has told this participant to vote no at its next vote. */
   readonly willVoteNo?: true;
+  /** How often each takeover's timeout has doubled, and the highest ballot that was known the last time. */
+  readonly backOffs?: Table<{ readonly doublings: number; readonly after: Ballot }>;
 };
 
 /** The state after starting from that disk. Everything else was in memory and is lost. */

@@ -18,6 +18,7 @@ import { readsOnly, withReads, type Reads } from '#protocols/shared/transactions
 import { isBehind } from '#protocols/two-phase/node/forgetting.ts';
 import { isComplete, lookup } from '#protocols/two-phase/node/recent.ts';
 import { acceptorsIn, numberSetting, coordinates, booleanSetting } from '#protocols/two-phase/node/settings.ts';
+import { takeoverTimeout } from '#protocols/two-phase/node/takeover-timeout.ts';
 import { NEW_DISK, opposite } from '#protocols/two-phase/node/state.ts';
 import type {
   CommitMessage,
@@ -85,8 +86,14 @@ const [alwaysOf, sometimesOf] = [ofClaims(always), ofClaims(sometimes)];
 /** How many decision timeouts may pass without faults. The longest pause between two inquiries is 8 timeouts. */
 const MOST_WAITS = 24;
 
-const longestDoubt = (env: Env) =>
-  MOST_WAITS * numberSetting(env, 'decisionTimeout') + 2 * numberSetting(env, 'voteTimeout');
+const longestDoubt = (env: Env, attempt = numberSetting(env, 'voteTimeout')) =>
+  MOST_WAITS * numberSetting(env, 'decisionTimeout') + 2 * attempt;
+
+/** A takeover that backed off while the network was slow has to time out before the next one begins. */
+function longestTakeover(world: TwoPhaseWorld, { servers }: Env, tid: string): Millis {
+  const states = servers.flatMap((id) => memoryOf(world.nodes[id]) ?? []);
+  return Math.max(...states.map((state) => takeoverTimeout(state, tid)));
+}
 
 /**
  * Finds an entry that has waited too long without faults, and returns it with `since` set to the duration. The limit
@@ -146,7 +153,11 @@ const PROPERTIES = {
    * failure.
    */
   AC5: timed('BHG §7.3, AC5', ({ node, world }, _was, observed) => {
-    return node === null ? null : late(world, observed, observed.doubts, observed.doubts[0]?.node, longestDoubt);
+    const { doubts } = observed;
+    const server = doubts[0]?.node;
+    const doubt = node === null ? null : late(world, observed, doubts, server, longestDoubt);
+    if (doubt === null) return null;
+    return late(world, observed, doubts, server, (env) => longestDoubt(env, longestTakeover(world, env, doubt.tid)));
   }),
   /** A vote, commit or acknowledgement is on disk before it is sent. The effects of a step are checked in order. */
   WAL: always('Gray 1978, write-ahead log', ({ node, effects, world }, was) => {

@@ -82,7 +82,12 @@ export const twoPhaseSearch: SearchConfig<State, Message, Durable, TwoPhaseObser
   goals: ['Committed', 'Aborted'],
   epochOf: (state) =>
     state.kind === 'server' ? Math.max(0, ...Object.values(state.takeovers).map(({ ballot }) => roundOf(ballot))) : 0,
-  plainer: withoutOwnServer,
+  plainer(state, setup) {
+    if (state.kind !== 'server' || state.backOffs === undefined) return withoutOwnServer(state, setup);
+    // A timer may fire at any moment, so its length makes no difference.
+    const { backOffs: _, ...plain } = state;
+    return plain;
+  },
   observe: observeFacts,
   // Model checking does not advance time, so there is no fault-free period and `Blocked` checks the world directly.
   forget: (observed) =>

@@ -11,6 +11,7 @@ export const failureReasonStrings = defineStrings('failure-reasons', {
   superseded: 'another transfer has replaced it',
   'nobody-on-the-ring': 'no server is on the ring',
   'last-on-the-ring': 'that server is the last one on the ring',
+  'too-few-members': 'too few servers would remain for a read or write quorum',
   'not-in-doubt': 'that server has no transaction in doubt',
   'connection lost': 'the connection is lost',
 });

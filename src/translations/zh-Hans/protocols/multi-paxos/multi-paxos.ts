@@ -19,6 +19,9 @@ export const table = translate<typeof multiPaxosStrings>('multiPaxos', {
   fails: [
     '凑不齐多数派：在多数派恢复之前，无法做出任何决定',
     'Proposer 互相抢占：既没有 Leader 也不退避时，可能永远持续下去',
+    '节点能向其他节点发送消息，却收不到多数派的响应：它会一直担任 Leader 或不断发起选举，使所有客户端阻塞',
+    '客户端联系不上 Leader：其他节点只会让它改找 Leader',
+    '往返时间超过选举超时：承诺还没到达，Candidate 就重新开始选举',
     '新成员中的多数派还没有追上成员变更，就关闭旧成员',
     '节点丢失磁盘数据或发送虚假消息',
   ],

@@ -219,6 +219,8 @@ export const chineseNotes = noteTexts<NoteParams, MultiPaxosRule>({
     ${node} 已获知槽位 ${slot} 之前的所有决定。从这个槽位起由新成员决定。`,
   'admin-repeated': ({ client, seq, latest }, node) => zh`${node} 不执行这次收到的 ${client} 的命令 ${seq}
     它已经记录了${latest === seq ? '这条命令' : zh`该客户端之后的命令 ${latest}`}。`,
+  'informs-members': ({ members, upTo }, node) => zh`${node} 向 ${list(members)} 发送快照
+    它已不是成员，也收不到 Leader 的消息。现任成员可能还不知道这次变更，所以它把截至槽位 ${upTo} 的内容发给它们。`,
   'sends-new-members': ({ to, upTo }, node) => zh`${node} 向 ${to} 发送快照
     ${to} 的心跳只报告了成员变更之前的槽位。快照包含新的成员，涵盖槽位 ${upTo} 及之前的所有槽位。`,
   'reconfiguration-outdated': ({ client, slot, members }, node) => zh`${node} 跳过槽位 ${slot} 的成员变更

@@ -200,7 +200,7 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
   whyPassOn: '按照哈希环，这些键应存放在别处，但这个节点上可能还有一些写入，是那些副本节点没有的。',
   deletesCopies: (node, keys) => zh`所有副本节点都已确认收到，于是 ${node} 删除 ${keyList(keys)}。`,
   transfersHints: (node, keys, to) => zh`退出之前，${node} 把暂存的 ${keyList(keys)} 转交给 ${to}。`,
-  stays: (node) => zh`${node} 留在哈希环上，否则环上就没有节点了。`,
+  stays: (node) => zh`${node} 留在哈希环上，否则剩余节点凑不齐 Quorum。`,
   hasLeft: (node, isAtOnce) =>
     isAtOnce ? zh`${node} 没有数据要移交，所以立即退出哈希环。` : zh`${node} 移交完毕，宣布自己已退出哈希环。`,
   removes: (node, other) => zh`${node} 把 ${other} 从环上移除，${other} 的区间由顺时针方向的后续节点接管。`,

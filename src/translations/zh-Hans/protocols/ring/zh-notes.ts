@@ -173,7 +173,7 @@ export const chineseNotes = noteTexts<NoteParams, RingRule>({
   'repeats-response': ({ client, seq }, node) => zh`${node} 向 ${client} 重发响应
     操作 ${seq} 已经处理过，所以哈希环不变。`,
   stays: (_, node) => zh`${node} 留在哈希环上
-    其他节点都正在退出或已经离开，而环上至少要有一个节点。`,
+    其他节点正在退出或已经离开，剩余节点将凑不齐读或写的 Quorum。`,
   'has-left': ({ keys }, node) => zh`${node} 已退出哈希环
     ${keys === 0 ? '它原本就没有键。' : zh`接管的节点已确认收到它的${keys === 1 ? '键' : zh`全部 ${keys} 个键`}。`}`,
   removes: ({ node: other }, node) => zh`${node} 永久移除 ${other}

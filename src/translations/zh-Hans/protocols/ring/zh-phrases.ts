@@ -21,5 +21,6 @@ export const REFUSALS: { readonly [why: string]: string } = {
   'on-the-ring': '已经在环上',
   'not-on-the-ring': '不在环上，或者收到了移除自己的命令（这时应该用“退出”）',
   'last-on-the-ring': '是环上的最后一个节点',
+  'too-few-members': '必须留下，否则剩余节点凑不齐读或写的 Quorum',
   'somebody-moves': '必须等待，因为另一个节点正在加入或退出',
 };

@@ -11,6 +11,7 @@ export const table = translate<typeof failureReasonStrings>('failure-reasons', {
   superseded: '另一次转移取代了它',
   'nobody-on-the-ring': '环上没有节点',
   'last-on-the-ring': '该节点是环上的最后一个节点',
+  'too-few-members': '剩余节点将凑不齐读或写的 Quorum',
   'not-in-doubt': '该节点没有存疑的事务',
   'connection lost': '连接已断开',
 });
