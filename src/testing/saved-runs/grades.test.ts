@@ -1,4 +1,4 @@
-/** Hand-ins keep the grades that release 1.4.0 gave them, although the verdicts of their runs have been corrected since. */
+/** Hand-ins keep the grades that earlier releases gave them, although verdicts and protocols have been corrected since. */
 import { expect, test } from 'vitest';
 import { branchIn } from '#app/learn/exercises/link.ts';
 import { firstBranch, firstViolation } from '#app/run/branch.ts';
@@ -11,10 +11,23 @@ import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { textOf } from './saved.ts';
 
-const HAND_INS = textOf('grades.txt')
-  .trim()
-  .split('\n')
-  .map((line) => line.split(' ') as [name: string, result: string, fragment: string]);
+const rowsIn = (file: string) =>
+  textOf(file)
+    .trim()
+    .split('\n')
+    .map((line) => line.split(' '));
+
+const HAND_INS = rowsIn('grades.txt') as [name: string, result: string, fragment: string][];
+const SOLUTIONS = rowsIn('challenges.txt') as [id: string, result: string, actions: string, fragment: string][];
+
+test.each(SOLUTIONS)(
+  'release 1.5.0’s attempt at %s has still %s',
+  { tags: 'slow' },
+  async (id, result, actions, fragment) => {
+    const assignment = await assignmentIn(plugins, `#challenge=${id}`);
+    expect(await assignment!.grade(`#${fragment}`)).toMatchObject({ result, actions: Number(actions) });
+  },
+);
 
 test.each(HAND_INS)('%s has still %s', { tags: 'slow' }, async (_name, result, fragment) => {
   const link = `#${fragment}`;
