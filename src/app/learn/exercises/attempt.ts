@@ -7,7 +7,7 @@ import { parseGoal } from '#checks/goals/syntax/parse.ts';
 import { print } from '#model/text.ts';
 import type { Scripted } from '#model/trace.ts';
 import { lastSeq, type Exercise } from './exercise.ts';
-import { addedLines, scenarioChange, type StartChange } from './start-change.ts';
+import { addedLines, scenarioChange, startOf, type StartChange } from './start-change.ts';
 
 export interface Standing {
   /** How the starting run was changed, if it was. Any change invalidates the attempt. */
@@ -28,7 +28,7 @@ const UNTRIED: Standing = { changed: null, reached: null, actions: 0, obstacle: 
 export function watchAttempt(exercise: Exercise, branch: Branch): (cursor?: number) => Standing {
   const changed = scenarioChange(exercise, branch.scenario);
   if (changed !== null) return () => ({ ...UNTRIED, changed });
-  const { start } = exercise;
+  const start = startOf(exercise, branch.scenario);
   const from = lastSeq(start);
   const actionsSoFar = collectActions(branch, addedLines(start.scenario, branch.scenario));
   const run = { ...branch, script: actionsSoFar() };

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { cutAfter, extend, firstBranch } from '#app/run/branch.ts';
+import { NEWEST_FORMAT } from '#app/share/format.ts';
+import { assemble } from '#app/share/scenario.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
 import { checkGoal } from '#checks/goals/syntax/names.ts';
+import { apply } from '#kernel/kernel.ts';
 import { replay } from '#kernel/replay.ts';
 import { parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
@@ -55,6 +58,33 @@ test.each([
 ])('%s can no longer be solved after %j', async (id, lines, obstacle) => {
   expect(await attempt(id, lines, 800)).toMatchObject({ reached: null, obstacle });
 });
+
+test('a new attempt has the current code, in which a write at a follower succeeds', async () => {
+  const { start } = await challengeNamed(plugins, 'break-raft', 'en');
+  const branch = playManually(cutAfter(start, lastSeq(start)), parsePlan('200 request c1>n2 put x 1'));
+  expect(start.scenario).not.toHaveProperty('uncorrected');
+  expect(reachedAt('c1.1 = ok', playOn(branch, 500))).not.toBeNull();
+});
+
+test.each([2, 8, NEWEST_FORMAT])(
+  'an attempt of format %i may act from its own start, but no earlier',
+  async (format) => {
+    const exercise = await challengeNamed(plugins, 'stale-read', 'en');
+    const { plugin } = exercise.start;
+    const { scenario: parts, begins } = exercise.challenge!;
+    const start = playOn(firstBranch(plugin, assemble(plugin, parts, format).scenario), begins);
+    const crashAfter = (seq: number) => {
+      const branch = cutAfter(start, seq);
+      const { world } = branch.moments.at(-1)!;
+      const crash = { type: 'crash', node: 'n1' } as const;
+      branch.script.push([seq, world.now, crash]);
+      extend(branch, apply(plugin.protocol, branch.scenario, world, crash, world.now));
+      return watchAttempt(exercise, branch)();
+    };
+    expect(crashAfter(lastSeq(start))).toMatchObject({ changed: null, actions: 1 });
+    expect(crashAfter(lastSeq(start) - 1)).toMatchObject({ changed: 'past' });
+  },
+);
 
 test('random faults do not solve the last challenge', { tags: 'slow' }, async () => {
   const {

@@ -25,10 +25,6 @@ import { playOn } from './play-on.ts';
 import { exerciseStrings } from './strings/en.ts';
 
 const FORMAT = 1;
-/**
- * The run format that challenges use. It is fixed so that submitted solutions stay valid after a protocol is corrected.
- */
-const CHALLENGE_RUN_FORMAT = 2;
 
 const text = (most: number) => v.pipe(v.string(), v.maxLength(most));
 const Packed = v.object({
@@ -103,7 +99,7 @@ export async function challengeNamed(
   const { id, protocol, begins, goal, solution } = challenge;
   const plugin = await pluginNamed(plugins, protocol);
   if ('kind' in plugin) throw toTextError(plugin);
-  const { scenario, loadErrors } = assemble(plugin, challenge.scenario, CHALLENGE_RUN_FORMAT);
+  const { scenario, loadErrors } = assemble(plugin, challenge.scenario);
   assert(loadErrors.length === 0, `the scenario of the challenge ${id} is invalid`);
   return {
     ...exerciseStrings[language].challenges[id],

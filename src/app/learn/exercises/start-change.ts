@@ -1,10 +1,13 @@
 /** Checks whether a student's scenario still matches the exercise. */
+import { firstBranch, type Branch } from '#app/run/branch.ts';
 import { asOfFormatOf } from '#app/share/format.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import { conditionsOf, parseGoal } from '#checks/goals/syntax/parse.ts';
+import { withUncorrected } from '#model/corrections.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Exercise } from './exercise.ts';
+import { playOn } from './play-on.ts';
 
 /** `cluster` covers the protocol, nodes, seed, network and disks. `past` covers events before the student took over. */
 export type StartChange = 'cluster' | 'rules' | 'settings' | 'plan' | 'past';
@@ -12,6 +15,13 @@ export type StartChange = 'cluster' | 'rules' | 'settings' | 'plan' | 'past';
 /** Returns the rules and settings named in the goal, which the student may change. */
 export function changeableNames({ goal }: Pick<Exercise, 'goal'>): readonly string[] {
   return goal === '' ? [] : conditionsOf(parseGoal(goal)).flatMap(({ rule, setting }) => rule ?? setting ?? []);
+}
+
+/** The start of an attempt with this scenario. Older code may take another number of events to reach a challenge's start. */
+export function startOf({ start, challenge }: Exercise, scenario: Scenario): Branch {
+  if (challenge === null) return start;
+  const given = withUncorrected(asOfFormatOf(start.plugin, scenario, start.scenario), scenario.uncorrected);
+  return playOn(firstBranch(start.plugin, given), challenge.begins);
 }
 
 export function scenarioChange(exercise: Exercise, scenario: Scenario): StartChange | null {
@@ -25,8 +35,9 @@ export function scenarioChange(exercise: Exercise, scenario: Scenario): StartCha
   });
   const field = findDifference(plugin.protocol, fixed(given), fixed(scenario), ['plan']);
   if (field !== null) return field === 'off' ? 'rules' : field === 'config' ? 'settings' : 'cluster';
-  // A solution must not rely on a bug that the exercise's own run does not have.
-  if (scenario.uncorrected?.some((name) => !given.uncorrected?.includes(name))) return 'rules';
+  // A solution must not rely on a bug that a teacher's own run does not have. A challenge may be from any release.
+  const hasFurtherBug = scenario.uncorrected?.some((name) => !given.uncorrected?.includes(name));
+  if (hasFurtherBug && exercise.challenge === null) return 'rules';
   return scenario.plan.length - addedLines(given, scenario).size < given.plan.length ? 'plan' : null;
 }
 

@@ -6,6 +6,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { latestAt } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import { lastSeq, type Exercise, type ExerciseForm, type Option } from '#app/learn/exercises/exercise.ts';
+import { startOf } from '#app/learn/exercises/start-change.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 
 export type StartKind = 'exercise' | 'screen' | 'action' | 'beginning';
@@ -56,7 +57,7 @@ export function possibleStarts(lab: Lab): ReadonlyMap<StartKind, number> {
   const exercise = controllerOf(lab).exercise?.exercise ?? null;
   const firstAction = branch.script[0]?.[0];
   const starts = new Map<StartKind, number>([['screen', cursor]]);
-  if (exercise !== null) starts.set('exercise', Math.min(lastSeq(exercise.start), lastSeq(branch)));
+  if (exercise !== null) starts.set('exercise', Math.min(lastSeq(startOf(exercise, branch.scenario)), lastSeq(branch)));
   if (firstAction !== undefined) starts.set('action', firstAction);
   return starts.set('beginning', Math.min(latestAt(branch, 0), firstAction ?? Infinity));
 }
