@@ -87,15 +87,15 @@ test('an invalid file is reported and changes nothing', async ({ lab, page }) =>
   }
 });
 
-test('an old run that fails blames the lab, and one click runs the corrected code', async ({ lab, page }) => {
+test('an old run that fails offers the current code, and one click runs it', async ({ lab, page }) => {
   const plan = ['0s fire n1 election', '100ms request c1>n2 put x 1'];
   const run = { consensusLab: 7, protocol: 'raft', servers: 3, settings: { giveUpAfter: 500 }, plan, length: 120 };
   await lab.open();
   await drop(page, JSON.stringify(run));
-  const note = page.getByText('This run fails because of a bug in an earlier version of the lab');
+  const note = page.getByText('This run uses the code of an earlier version of the lab');
   await note.click();
-  await expect(page.getByText('registration-follows-redirects')).toBeVisible();
-  await page.getByRole('button', { name: 'Run the corrected code' }).click();
+  await expect(page.getByText('The same actions pass with the current code')).toBeVisible();
+  await page.getByRole('button', { name: 'Run the current code' }).click();
   await expect(page).toHaveURL(/s=9\./);
   await expect(note).toBeHidden();
 });

@@ -1,11 +1,14 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { findUnworkableSettings } from '#app/play/diagnosis/unworkable-settings.ts';
+import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { replay } from '#library/index.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
+import { savedIn } from '#testing/saved-runs/saved.ts';
 
 const LAB_BUG = 'a bug in an earlier version of the lab';
+const OFFER = 'To run the current code';
 const AT_FOLLOWER = ['0s fire n1 election', '100ms request c1>n2 put x 1'];
 
 function runFile(consensusLab: number, plan: string[]) {
@@ -16,12 +19,18 @@ function runFile(consensusLab: number, plan: string[]) {
 const outcomesIn = (out: string) => JSON.parse(out).operations.map(({ outcome }: { outcome: string }) => outcome);
 
 describe('an old run that fails', () => {
-  test('a scenario file blames the lab, names the correction, and says how to get it', async () => {
+  test('a violation that a correction prevents is blamed on the lab', async () => {
+    const { source } = savedIn('corrections.txt').find(({ name }) => name === 'two-phase/readers-not-asked')!;
+    const { err } = await commandLine(['replay', `#${source}`], { plugins });
+    for (const text of [LAB_BUG, 'readers-not-asked']) expect(err).toContain(text);
+  });
+
+  test('a failed request only gets an offer of the current code', async () => {
     const { out, err } = await runFile(7, AT_FOLLOWER);
     expect(outcomesIn(out)).toEqual(['fail']);
-    for (const text of [LAB_BUG, 'registration-follows-redirects', 'set "consensusLab" to 8'])
-      expect(err).toContain(text);
-    const raised = await runFile(8, AT_FOLLOWER);
+    for (const text of [OFFER, 'set "consensusLab" to']) expect(err).toContain(text);
+    expect(err).not.toContain(LAB_BUG);
+    const raised = await runFile(NEWEST_FORMAT, AT_FOLLOWER);
     expect([outcomesIn(raised.out), raised.err]).toEqual([['ok'], '']);
   });
 
@@ -33,10 +42,10 @@ describe('an old run that fails', () => {
     expect([outcomesIn(corrected.out), corrected.err]).toEqual([['ok'], '']);
   });
 
-  test('the lab is not blamed if the corrected code fails too', async () => {
+  test('nothing is offered if the current code fails too', async () => {
     const { out, err } = await runFile(7, [...AT_FOLLOWER, '90ms crash n1,n3']);
     expect(outcomesIn(out)).toEqual(['fail']);
-    expect(err).not.toContain(LAB_BUG);
+    expect(err).not.toContain(OFFER);
   });
 
   test('a trace that an earlier release of the library returned replays without the corrections', async () => {

@@ -27,17 +27,14 @@ export async function warnOfLabBug(
 ): Promise<void> {
   if (shared.trace.scenario.uncorrected === undefined || !hasFailure(record)) return;
   const { replayInSlices } = await import('#app/run/replay-in-slices.ts');
-  const { findLabBug } = await import('#app/play/diagnosis/lab-bug.ts');
-  const bug = await findLabBug((await replayInSlices(plugin, shared, () => undefined)).branch);
-  if (bug === null) return;
-  const { fragment } = await encodeLink(plugin, {
-    trace: bug.corrected,
-    position: bug.corrected.length,
-    checksum: null,
-  });
-  context.warn(
-    `${strings.labBug.summary} ${strings.labBug.evidence(bug.needed)} ${cli.wrong.correctedRun(`#${fragment}`)}`,
-  );
+  const { findPassingRerun } = await import('#app/play/diagnosis/lab-bug.ts');
+  const rerun = await findPassingRerun((await replayInSlices(plugin, shared, () => undefined)).branch);
+  if (rerun === null) return;
+  const { bug, corrected: trace } = rerun;
+  const { fragment } = await encodeLink(plugin, { trace, position: trace.length, checksum: null });
+  const { summary, evidence, older, mayBeLuck } = strings.labBug;
+  const finding = bug === null ? [older, mayBeLuck] : [summary, evidence(bug)];
+  context.warn([...finding, cli.wrong.correctedRun(`#${fragment}`)].join(' '));
 }
 
 function hasFailure(record: RunRecord): boolean {

@@ -8,7 +8,7 @@ export interface Correction {
   /** One sentence that says what the corrected code does. */
   readonly text: string;
   /**
-   * The checks that the bug is known to fail, each with a run in `corrected-bugs.test.ts`. The lab blames the bug for no
+   * The properties that the bug is known to violate, each with a run in `corrected-bugs.test.ts`. The lab blames the bug for no
    * other failure. Linearizability is never listed, because many settings violate it by design.
    */
   readonly protects?: readonly string[];

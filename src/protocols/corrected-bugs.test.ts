@@ -1,5 +1,5 @@
 /**
- * The checkers find the bugs that release 1.4.0 had: without its correction, each run fails a property or the audit.
+ * The checkers find the bugs that earlier releases had: without its correction, each run fails a property or the audit.
  * Only a regression test catches the bug behind `registration-follows-redirects`, because the audit repeats a request
  * that fails.
  * @module-tag slow
@@ -8,11 +8,12 @@ import { expect, test } from 'vitest';
 import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import { AUDIT } from '#checks/audit-requests.ts';
 import { NODE_THREW, Run } from '#checks/fuzz/run.ts';
+import { PROMISES } from '#checks/properties.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { withUncorrected } from '#model/corrections.ts';
-import { sample } from '#testing/sample.ts';
 import { openSaved } from '#testing/saved-runs/replayed.ts';
 import { savedIn } from '#testing/saved-runs/saved.ts';
+import { plugins } from './index.ts';
 
 /** A frozen run, the check that fails, and another scenario if the frozen one does not show the harm. */
 type Bug = readonly [run: string, check: string, parts?: ScenarioParts];
@@ -81,19 +82,25 @@ const BUGS: readonly Bug[] = [
 /** The audit begins this long after the plan's last line. */
 const SETTLING_MS = 3_000;
 
-test.for(sample('corrected bugs', BUGS, { oneIn: 3, always: ([, check]) => check === AUDIT }))(
-  '%s: without the correction, %s fails',
-  async ([name, check, parts]) => {
-    const { plugin, trace } = await openSaved(savedIn('corrections.txt').find((saved) => saved.name === name)!);
-    const { audit } = await plugin.randomTests();
-    const given = parts === undefined ? trace.scenario : assemble(plugin, parts).scenario;
-    const failureWithout = (...corrections: string[]): string | undefined => {
-      const scenario = withUncorrected(given, corrections);
-      const until = scenario.plan.at(-1)![0] + SETTLING_MS;
-      const run = new Run(plugin, { scenario, until }, clockScheduler(scenario), new Set(), { audit });
-      return run.advance(Infinity)!.violation?.property;
-    };
-    expect(failureWithout(name.split('/')[1]!)).toBe(check);
-    expect(failureWithout()).toBeUndefined();
-  },
-);
+test.for(BUGS)('%s: without the correction, %s fails', async ([name, check, parts]) => {
+  const { plugin, trace } = await openSaved(savedIn('corrections.txt').find((saved) => saved.name === name)!);
+  const { audit } = await plugin.randomTests();
+  const given = parts === undefined ? trace.scenario : assemble(plugin, parts).scenario;
+  const failureWithout = (...corrections: string[]): string | undefined => {
+    const scenario = withUncorrected(given, corrections);
+    const until = scenario.plan.at(-1)![0] + SETTLING_MS;
+    const run = new Run(plugin, { scenario, until }, clockScheduler(scenario), new Set(), { audit });
+    return run.advance(Infinity)!.violation?.property;
+  };
+  expect(failureWithout(name.split('/')[1]!)).toBe(check);
+  expect(failureWithout()).toBeUndefined();
+});
+
+test('the corrections claim to protect exactly the properties that these runs violate', async () => {
+  const declared = (await Promise.all(plugins.map(({ load }) => load())))
+    .flatMap(({ protocol }) => Object.entries(protocol.corrections ?? {}))
+    .flatMap(([name, { protects = [] }]) => protects.map((property) => `${name} ${property}`));
+  const general: readonly string[] = [AUDIT, NODE_THREW, ...Object.values(PROMISES)];
+  const shown = BUGS.flatMap(([run, check]) => (general.includes(check) ? [] : `${run.split('/')[1]} ${check}`));
+  expect(new Set(declared)).toEqual(new Set(shown));
+});

@@ -9,9 +9,9 @@ import type { OpId } from '#model/protocol.ts';
 import type { Trace } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 
-export interface LabBug {
-  /** A correction that the run needs, or null if the run is too long to look for one. */
-  readonly needed: { readonly name: string; readonly text: string } | null;
+export interface PassingRerun {
+  /** The correction whose absence explains the failure, or null if the rerun may have passed by luck. */
+  readonly bug: { readonly name: string; readonly text: string } | null;
   /** The same actions with all corrections. */
   readonly corrected: Trace;
 }
@@ -25,8 +25,6 @@ interface Failures {
 
 /** A corrected run continues this much longer, so that a failure that only comes a little later does not count as fixed. */
 const GRACE_MS = 1_000;
-/** Finding the correction takes several more replays. */
-const MAX_BISECTED_EVENTS = 3_000;
 
 export function failuresOf(branch: Branch): Failures {
   const seq = branch.moments.length - 1;
@@ -41,7 +39,7 @@ export function failuresOf(branch: Branch): Failures {
 }
 
 /** Returns null if the run does not fail, if it also fails with the corrections, or if that cannot be told. */
-export async function findLabBug(branch: Branch): Promise<LabBug | null> {
+export async function findPassingRerun(branch: Branch): Promise<PassingRerun | null> {
   const { scenario, origin } = branch;
   const { uncorrected = [] } = scenario;
   if (uncorrected.length === 0 || origin !== undefined) return null;
@@ -49,20 +47,18 @@ export async function findLabBug(branch: Branch): Promise<LabBug | null> {
   if (Object.values(failures).flat().length === 0 || isExplainedByRule(branch, failures)) return null;
   const corrected = await passingRun(branch, failures, []);
   if (corrected === null) return null;
-  const needed = branch.moments.length > MAX_BISECTED_EVENTS ? null : await bisect(branch, failures, uncorrected);
-  return { needed, corrected };
+  return { bug: await findBug(branch, failures), corrected };
 }
 
-async function bisect(branch: Branch, failures: Failures, uncorrected: readonly string[]): Promise<LabBug['needed']> {
-  // The run fails with the first `low` corrections, and passes with the first `high`.
-  let [low, high] = [0, uncorrected.length];
-  while (high - low > 1) {
-    const middle = Math.floor((low + high) / 2);
-    if ((await passingRun(branch, failures, uncorrected.slice(middle))) === null) low = middle;
-    else high = middle;
+/** A correction that adds a message changes all later latencies and losses, so a passing run alone proves nothing. */
+async function findBug(branch: Branch, failures: Failures): Promise<PassingRerun['bug']> {
+  const { uncorrected = [] } = branch.scenario;
+  for (const [name, { text, protects = [] }] of Object.entries(branch.plugin.protocol.corrections ?? {})) {
+    if (!uncorrected.includes(name) || !protects.some((property) => failures.violated.includes(property))) continue;
+    const others = uncorrected.filter((other) => other !== name);
+    if ((await passingRun(branch, failures, others)) !== null) return { name, text };
   }
-  const name = uncorrected[low]!;
-  return { name, text: branch.plugin.protocol.corrections![name]!.text };
+  return null;
 }
 
 /** Without a rule, a violation is expected, and a correction that changes the timing may avoid it by luck. */

@@ -1,6 +1,6 @@
-/** Says that an old run fails because of a bug in the lab, and offers the corrected run. */
+/** Offers the current code for an old run that fails, and says so if a bug in the lab is to blame. */
 import { useEffect, useState } from 'react';
-import { failuresOf, findLabBug, type LabBug } from '#app/play/diagnosis/lab-bug.ts';
+import { failuresOf, findPassingRerun, type PassingRerun } from '#app/play/diagnosis/lab-bug.ts';
 import { diagnosisStrings } from '#app/play/diagnosis/strings/en.ts';
 import { cutAfter } from '#app/run/branch.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -16,26 +16,26 @@ export function LabBugNote() {
     // Under traffic, further failed requests must not start the search again and again.
     return { moments: branch.moments, failures: [...violated, ...excused, ...operations.slice(0, 1)].join() };
   });
-  const [found, setFound] = useState<{ readonly moments: unknown; readonly bug: LabBug | null } | null>(null);
+  const [found, setFound] = useState<{ readonly moments: unknown; readonly passing: PassingRerun | null } | null>(null);
   useEffect(() => {
     if (failures === '') return undefined;
     let isCurrent = true;
     // The copy does not grow while it is examined.
     const branch = cutAfter(lab.store.getState().branch, moments.length - 1);
-    void findLabBug(branch).then((bug) => isCurrent && setFound({ moments, bug }));
+    void findPassingRerun(branch).then((passing) => isCurrent && setFound({ moments, passing }));
     return () => void (isCurrent = false);
   }, [lab, moments, failures]);
-  if (found?.moments !== moments || found.bug === null) return null;
-  const { corrected: trace } = found.bug;
+  if (found?.moments !== moments || found.passing === null) return null;
+  const { bug, corrected: trace } = found.passing;
   const rerun = (): void => {
     const { plugin, about } = lab.store.getState();
     void lab.openShared(plugin, { trace, position: trace.length, checksum: null, about }, null, true);
   };
   return (
-    <Note isWarning dismiss={() => setFound(null)}>
+    <Note isWarning={bug !== null} dismiss={() => setFound(null)}>
       <details className={styles.text}>
-        <summary>{strings.summary}</summary>
-        {strings.evidence(found.bug.needed)}
+        <summary>{bug === null ? strings.older : strings.summary}</summary>
+        {bug === null ? strings.mayBeLuck : strings.evidence(bug)}
       </details>
       <button type="button" className={controls.button} onClick={rerun}>
         {strings.rerun}

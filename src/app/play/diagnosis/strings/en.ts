@@ -5,9 +5,11 @@ import type { UnworkableSetting } from '#model/unworkable-settings.ts';
 const en = {
   labBug: {
     summary: 'This run fails because of a bug in an earlier version of the lab, not in the protocol.',
-    evidence: (needed: { readonly name: string; readonly text: string } | null) =>
-      `The same actions pass with the corrected code${needed === null ? '.' : ` (${needed.name}). ${needed.text}`}`,
-    rerun: 'Run the corrected code',
+    evidence: ({ name, text }: { readonly name: string; readonly text: string }) =>
+      `The same actions pass with the corrected code (${name}). ${text}`,
+    older: 'This run uses the code of an earlier version of the lab.',
+    mayBeLuck: 'The same actions pass with the current code, but perhaps only because the timing differs.',
+    rerun: 'Run the current code',
   },
   unworkable: (problem: UnworkableSetting): string => {
     const { setting } = problem;

@@ -5,9 +5,10 @@ import { zh } from '#translations/zh-Hans/zh-text.ts';
 export const table = translate<typeof diagnosisStrings>('diagnosis', {
   labBug: {
     summary: '本次运行失败是因为实验室早期版本的缺陷，而不是协议的问题。',
-    evidence: (needed) =>
-      `同样的操作在修正后的代码${needed === null ? '' : `（${needed.name}）`}上可以通过。该协议的参考页列出了各项修正。`,
-    rerun: '运行修正后的代码',
+    evidence: ({ name }) => `同样的操作在修正后的代码（${name}）上可以通过。该协议的参考页列出了各项修正。`,
+    older: '本次运行使用的是实验室早期版本的代码。',
+    mayBeLuck: '同样的操作在当前代码上可以通过，但也可能只是因为时序不同。',
+    rerun: '运行当前代码',
   },
   unworkable: (problem) => {
     const { setting } = problem;
