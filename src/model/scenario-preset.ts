@@ -11,6 +11,8 @@ export interface ScenarioPreset {
   readonly violates: string | null;
   /** The names of older scenarios that it replaced. They still open, as this scenario with all rules on. */
   readonly also?: readonly string[];
+  /** The scenario as older links contain it, if a correction made it need another seed or plan. */
+  readonly formerly?: Scenario;
   /** It is written to be stepped through in rounds. Stories come first in lists, and a subject opens with its first. */
   readonly isStory?: true;
   /** Set if it breaks an assumption of the protocol, such as intact disks. Random tests do not vary such scenarios. */
@@ -18,6 +20,11 @@ export interface ScenarioPreset {
 }
 
 type WithScenarios = { readonly scenarios: readonly ScenarioPreset[] };
+
+/** The scenarios by which a saved run is recognised as this preset. */
+export function versionsOf({ scenario, formerly }: ScenarioPreset): readonly Scenario[] {
+  return formerly === undefined ? [scenario] : [scenario, formerly];
+}
 
 /** The scenarios in the order in which they are offered. */
 export function listedScenarios({ scenarios }: WithScenarios): readonly ScenarioPreset[] {

@@ -2,6 +2,7 @@
 import { findDifference } from '#app/share/scenario-difference.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { versionsOf } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { RunState } from '#app/state.ts';
 import type { GuideState, Progress } from './guide-state.ts';
@@ -80,6 +81,8 @@ export function placeIn(
   const place = parsePlace(text);
   const preset = scenarios.find(({ id }) => id === place.scenarioId);
   if (preset === undefined) return null;
-  const begun = { ...preset.scenario, plan: preset.scenario.plan.slice(0, scenario.plan.length) };
-  return findDifference(protocol, scenario, begun, ['network', 'off', 'config']) === null ? place : null;
+  const begun = versionsOf(preset).map((one) => ({ ...one, plan: one.plan.slice(0, scenario.plan.length) }));
+  return begun.some((one) => findDifference(protocol, scenario, one, ['network', 'off', 'config']) === null)
+    ? place
+    : null;
 }

@@ -5,7 +5,7 @@
 import { unknownSettings } from '#app/share/format.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import { goalTest, type GoalTest } from '#checks/goals/goals.ts';
-import type { ScenarioPreset } from '#model/scenario-preset.ts';
+import { versionsOf, type ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Chapter, Round } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Voice } from './voice.ts';
@@ -22,7 +22,8 @@ export interface Outline {
 const NO_OUTLINE: Outline = { chapters: [], goals: [] };
 
 export function isScenarioOf({ plugin, scenario }: Voice, preset: ScenarioPreset): boolean {
-  if (preset.scenario.plan.length !== scenario.plan.length) return false;
+  const versions = versionsOf(preset).filter(({ plan }) => plan.length === scenario.plan.length);
+  if (versions.length === 0) return false;
   const laterSettings = unknownSettings(plugin.protocol, STORIES_FORMAT);
   const laterRules = plugin.rules.filter(({ since = 1 }) => since > STORIES_FORMAT).map(({ id }) => id);
   const withoutFixes = (one: Scenario): Scenario => ({
@@ -30,7 +31,7 @@ export function isScenarioOf({ plugin, scenario }: Voice, preset: ScenarioPreset
     config: { ...one.config, ...laterSettings },
     off: one.off.filter((id) => !laterRules.includes(id)),
   });
-  return findDifference(plugin.protocol, withoutFixes(preset.scenario), withoutFixes(scenario)) === null;
+  return versions.some((one) => findDifference(plugin.protocol, withoutFixes(one), withoutFixes(scenario)) === null);
 }
 
 /** Follows a run through its outline. */

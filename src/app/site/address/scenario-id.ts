@@ -2,7 +2,7 @@
 import { findDifference } from '#app/share/scenario-difference.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Setting } from '#model/protocol.ts';
-import type { ScenarioPreset } from '#model/scenario-preset.ts';
+import { versionsOf, type ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
 
 /** Some scenarios differ only in their settings, which users change too. Of those, the most similar one is returned. */
@@ -14,8 +14,10 @@ export function scenarioIdOf(plugin: ProtocolPlugin, shared: Scenario): string |
     off: one.off.filter((id) => !corrections.includes(id)),
   });
   const ignored = ['clients', 'network', 'config'] as const;
-  const candidates = plugin.scenarios.filter(
-    ({ scenario }) => findDifference(plugin.protocol, withoutFixes(scenario), withoutFixes(shared), ignored) === null,
+  const candidates = plugin.scenarios.filter((preset) =>
+    versionsOf(preset).some(
+      (scenario) => findDifference(plugin.protocol, withoutFixes(scenario), withoutFixes(shared), ignored) === null,
+    ),
   );
   const { settings } = plugin.protocol;
   const original = settings.filter(({ later }) => later === undefined);

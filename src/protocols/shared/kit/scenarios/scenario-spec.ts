@@ -14,6 +14,8 @@ export interface PresetSpec<R extends RuleId, L extends string> extends Partial<
   readonly violates?: L;
   /** Former names of this scenario. */
   readonly also?: readonly string[];
+  /** The seed or plan that it had in older releases. */
+  readonly formerly?: { readonly seed?: number; readonly plan?: string };
   readonly isStory?: true;
 }
 
@@ -29,14 +31,26 @@ export function servers(count: number): readonly NodeId[] {
 export function presetMaker<Id extends string, R extends RuleId, L extends string>(
   usual: Pick<Scenario, 'protocol' | 'servers' | 'clients' | 'network'>,
 ) {
-  return (id: Id, { plan, until, violates, also = [], isStory, ...scenario }: PresetSpec<R, L>): ScenarioPreset => ({
-    id,
-    scenario: { config: {}, off: [], seed: 1, disks: {}, ...usual, ...scenario, plan: parsePlan(plan) },
-    until,
-    violates: violates ?? null,
-    also,
-    ...(isStory === undefined ? {} : { isStory }),
-  });
+  return (id: Id, { until, violates, also = [], isStory, formerly, ...parts }: PresetSpec<R, L>): ScenarioPreset => {
+    const build = ({ plan, ...rest }: typeof parts): Scenario => ({
+      config: {},
+      off: [],
+      seed: 1,
+      disks: {},
+      ...usual,
+      ...rest,
+      plan: parsePlan(plan),
+    });
+    return {
+      id,
+      scenario: build(parts),
+      until,
+      violates: violates ?? null,
+      also,
+      ...(isStory === undefined ? {} : { isStory }),
+      ...(formerly === undefined ? {} : { formerly: build({ ...parts, ...formerly }) }),
+    };
+  };
 }
 
 /**
