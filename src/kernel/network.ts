@@ -54,7 +54,7 @@ export function sendPacket<S, M>(
     channel === 'connection'
       ? network.silentCuts !== true &&
         (link.cut || (world.links !== ALL_HEALTHY && world.links[linkId(to, from)]?.cut === true))
-      : link.cut;
+      : link.cut || (channel === 'two-way-queue' && isDead(world.links[linkId(to, from)]));
   let why: Loss['why'] | null = null;
   if (isCut) why = 'cut';
   else if (channel === 'connection' && isLost(world, wire, from, to)) why = 'reset';
@@ -70,6 +70,10 @@ export function sendPacket<S, M>(
   wire.prng = more.next;
   wire.out.push({ ...packet, id: `${from}>${to}#${count + 1}`, due: due + more.value });
   return 2;
+}
+
+function isDead({ cut, loss }: Link = HEALTHY): boolean {
+  return cut || loss === 1;
 }
 
 function isFull(world: World, out: readonly Packet[], to: NodeId): boolean {

@@ -208,10 +208,11 @@ export interface AttachedPrograms {
  */
 export interface Connections<S, M> {
   /**
-   * `connection` is described above. A `queue` keeps the order but can lose single messages, and a `datagram` has no
+   * `connection` is described above. A `queue` keeps the order but can lose single messages, and a `two-way-queue`
+   * also loses those that are sent while nothing gets through in the opposite direction. A `datagram` has no
    * guarantees. `sender` is the sender's state after its step.
    */
-  channel(message: M, sender: S): 'connection' | 'queue' | 'datagram';
+  channel(message: M, sender: S): 'connection' | 'queue' | 'two-way-queue' | 'datagram';
   /** The peers that this node is connected to. It is notified when one of these connections is lost. */
   peers(state: S): readonly NodeId[];
   /**

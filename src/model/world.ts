@@ -20,7 +20,7 @@ export interface Packet<M = unknown> {
   readonly due: Millis;
   readonly held: boolean;
   /** Packets on the same channel arrive in order. A packet without a channel is independent of all others. */
-  readonly channel?: 'connection' | 'queue';
+  readonly channel?: 'connection' | 'queue' | 'two-way-queue';
   /** Made by the kernel: notifies `to` that its connection to `from` is lost. Its message is RESET. */
   readonly reset?: true;
 }

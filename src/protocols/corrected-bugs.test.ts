@@ -51,6 +51,7 @@ const BUGS: readonly Bug[] = [
   ['zab/client-order', 'ClientOrder'],
   ['zab/replay-in-batches', NODE_THREW],
   ['zab/register-after-expiry', AUDIT],
+  ['zab/resend-missed-votes', 'LeaderInTime'],
   ['ring/name-after-restart', 'ExactSiblings'],
   ['ring/transfer-replies', 'Durable'],
   [

@@ -307,6 +307,7 @@ class Running {
       case 'connection':
         return this.connections.send(to, message);
       case 'queue':
+      case 'two-way-queue':
         this.place += 1;
         return this.lines.say(home, { type: 'lab', via: 'queue', place: this.place, message });
     }

@@ -4,6 +4,7 @@ import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire
 import { commandReader } from '#protocols/shared/client/text/reader.ts';
 import { protocolOf } from '#protocols/shared/kit/protocol.ts';
 import { serverOf, zabClients } from './node/client.ts';
+import { voteChannel } from './node/election.ts';
 import { bootServer, peersOf, stepServer } from './node/server.ts';
 import { booleanSetting, ZAB_SETTINGS } from './node/settings.ts';
 import type { Durable, Message, State } from './node/state.ts';
@@ -26,7 +27,7 @@ export const zab: Protocol<State, Message, Durable> = protocolOf({
   serves: (state) => state.kind === 'server' && state.phase === 'BROADCAST',
   connections: {
     channel(message, { env }) {
-      if (message.type === 'Notification') return 'queue';
+      if (message.type === 'Notification') return voteChannel(env);
       const isOfClient = isClientCall(message) || isClientAnswer(message);
       return isOfClient && !booleanSetting(env, 'clientConnections') ? 'datagram' : 'connection';
     },

@@ -21,7 +21,7 @@ const ABBREVIATION =
   /\b[A-Z]{2,}\d*\b|§|(?<=\d )[A-Z]\b(?!, SHA)|\b(?:Txn|Wal)(?![a-z])\w*|\b[a-z]+[A-Z_]\w+|\b(?:[Aa]cks?|async|cfg|config|gen|idx|lsn|msg|req|rev|seq|ttl|txns?|c?z?xid)\b/g;
 
 /** Every programmer knows these, or they are ordinary words that a protocol writes in capitals. */
-const COMMON = new Set(['OK', 'MB', 'GET', 'POST', 'SET', 'SHA', 'MD5', 'PROPOSAL', 'COMMIT', 'REFUSED']);
+const COMMON = new Set(['OK', 'MB', 'GET', 'POST', 'SET', 'SHA', 'MD5', 'PROPOSAL', 'COMMIT', 'REFUSED', 'EXPIRED']);
 
 /** PostgreSQL's name for a replica's state. Like the name of a message, it needs an entry in the glossary. */
 const PRODUCT_WORDS = ['async'];

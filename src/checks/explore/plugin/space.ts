@@ -270,10 +270,10 @@ export class PluginSpace implements Space, Parts {
     );
   }
 
-  /** A connection needs both directions. */
   private isCut(packet: number, cut: ReadonlySet<string>): boolean {
     const { from, to, channel } = this.cluster.packets.value(packet);
-    return cut.has(`${from}>${to}`) || (channel === 'connection' && cut.has(`${to}>${from}`));
+    const needsBothDirections = channel === 'connection' || channel === 'two-way-queue';
+    return cut.has(`${from}>${to}`) || (needsBothDirections && cut.has(`${to}>${from}`));
   }
 
   /** Applies a transition to the net, taking cut links and broken connections into account. */

@@ -10,7 +10,8 @@ import type { ServerState } from './state.ts';
 import type { Request } from './txn.ts';
 
 /** Whether the leader has already handled a later write or sync() of the same client. */
-export function isOvertaken({ log, snapshot, leading }: ServerState, { client, seq }: Request): boolean {
+export function isOvertaken({ env, log, snapshot, leading }: ServerState, { client, seq }: Request): boolean {
+  if (lacks(env, 'client-order')) return false;
   const logged = log.txns.findLast((txn) => txn.kind !== 'session' && txn.client === client);
   const lastWrite = logged !== undefined && 'seq' in logged ? logged.seq : (snapshot.lastWrites?.[client] ?? 0);
   return seq < Math.max(lastWrite, leading!.lastSyncs[client] ?? 0);

@@ -84,7 +84,10 @@ test('a client whose session was evicted gets a new one from the same server', (
   const plan = '1s request c2 put y 1; 2s request c1 put x 1; 3s request c1 put x 2; 4s request c1 get x';
   const parts = { servers: servers(1), clients: ['c1', 'c2'], settings: { sessions: true, sessionLimit: 1 } };
   expect(run(plan, parts).last.result).toBe('2');
-  expect(run(plan, parts, 'register-after-expiry').last).toMatchObject({ command: 'put x 2', outcome: null });
+  expect(run(plan, parts, 'register-after-expiry').last).toMatchObject({
+    command: 'put x 2',
+    outcome: null,
+  });
 });
 
 test('an observer that is named twice counts once', () => {

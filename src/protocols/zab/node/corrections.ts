@@ -19,6 +19,31 @@ export const ZAB_CORRECTIONS = {
     since: 8,
     text: 'A ZAB server responds to a request for a new session even if an earlier request of that client is still pending.',
   },
+  'resend-missed-votes': {
+    since: 9,
+    text: 'A ZAB server responds to a worse vote with its own, and resends its vote even while it receives others.',
+    protects: ['LeaderInTime'],
+  },
+  'votes-need-both-directions': {
+    since: 9,
+    text: 'A ZAB vote arrives only if its link works in both directions, as a TCP connection requires.',
+  },
+  'init-limit-per-wait': {
+    since: 9,
+    text: 'ZAB’s initLimit applies to each wait of discovery and synchronisation, and not to all of them together.',
+  },
+  'pause-after-refused-epoch': {
+    since: 9,
+    text: 'A ZAB server that has refused its leader’s epoch waits before it asks for the leader again.',
+  },
+  'leader-sync-waits-for-own-writes': {
+    since: 9,
+    text: 'A sync() that a client sends directly to a ZAB leader waits only for that client’s writes.',
+  },
+  'expiry-through-learner': {
+    since: 9,
+    text: 'A ZAB leader reports an expired session through the server that forwarded the request.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof ZAB_CORRECTIONS>();

@@ -1,5 +1,5 @@
 /**
- * B4: transactions are delivered in zxid order, and the server that a client contacted replies to it. Reads are served
+ * Transactions are delivered in zxid order, and the server that a client contacted replies to it. Reads are served
  * from local state and may be stale by design (ZooKeeper, USENIX ATC 2010, §4.4). sync() goes to the leader first, and
  * its reply arrives after all outstanding commits.
  */
@@ -74,6 +74,21 @@ export function reply(turn: ServerTurn, { client, seq }: Operation, result: Plai
   turn.send(client, { type: 'ClientReply', seq, status: 'ok', result, stamp: turn.state.lastCommitted });
 }
 
+/** Rejects a request whose session the leader does not know. `via` is the learner that forwarded it. */
+export function reportExpiry(turn: ServerTurn, via: NodeId | null, { client, seq }: Operation): void {
+  if (lacks(turn.state.env, 'expiry-through-learner')) return replyExpired(turn, { client, seq });
+  if (via === null) onExpired(turn, { client, seq });
+  else turn.send(via, { type: 'EXPIRED', client, seq });
+}
+
+export function onExpired(turn: ServerTurn, { client, seq }: Operation): void {
+  if (turn.state.waiting.some((one) => one.client === client && one.seq === seq)) replyExpired(turn, { client, seq });
+}
+
+function replyExpired(turn: ServerTurn, { client, seq }: Operation): void {
+  turn.send(client, { type: 'ClientReply', seq, status: 'expired' });
+}
+
 /** Records a waiting client. Each client waits only for its latest request, and for a session, which has no number. */
 export function waitFor(turn: ServerTurn, { client, seq, command }: Request, read: boolean): void {
   const { env, waiting } = turn.state;
@@ -117,18 +132,26 @@ export function readAfterSync(turn: ServerTurn, read: Request): void {
 
 /** Whether the leader has to turn requests away until it has committed more. */
 export function isOverloaded({ state: { env, leading } }: ServerTurn): boolean {
-  return leading!.outstanding.length + leading!.syncs.length >= MAX_OUTSTANDING && !lacks(env, 'bounded-proposals');
+  if (lacks(env, 'bounded-proposals')) return false;
+  return leading!.outstanding.length + leading!.syncs.length >= MAX_OUTSTANDING;
 }
 
 /**
- * Leader.java, processSync: replies immediately if nothing is outstanding, and otherwise after the last proposal
- * commits. `via` is the learner that asked.
+ * The proposal that must commit before a sync() completes. A learner waits for all proposals (Leader.java, processSync).
+ * The leader's own clients bypass that (ProposalRequestProcessor.java), and wait only for their own writes.
  */
+function syncBarrier({ state: { env, leading } }: ServerTurn, via: NodeId | null, client: NodeId): Zxid | undefined {
+  const { outstanding } = leading!;
+  if (lacks(env, 'leader-sync-waits-for-own-writes')) return outstanding.at(-1)?.txn.zxid;
+  return outstanding.findLast(({ txn }) => via !== null || txn.client === client)?.txn.zxid;
+}
+
+/** `via` is the learner that asked, or null for the leader's own client. */
 export function syncAtLeader(turn: ServerTurn, via: NodeId | null, { client, seq }: Operation): void {
   if (isOverloaded(turn)) return turn.note('request-throttled', { client, limit: MAX_OUTSTANDING });
-  const { outstanding, syncs, lastSyncs } = turn.state.leading!;
+  const { syncs, lastSyncs } = turn.state.leading!;
   turn.setLeading({ lastSyncs: { ...lastSyncs, [client]: Math.max(seq, lastSyncs[client] ?? 0) } });
-  const after = outstanding.at(-1)?.txn.zxid;
+  const after = syncBarrier(turn, via, client);
   if (after === undefined) return flushed(turn, { after: 0, via, client, seq });
   turn.note('sync-waits', { client, via, after });
   turn.setLeading({ syncs: [...syncs, { after, via, client, seq }] });

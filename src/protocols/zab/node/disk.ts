@@ -14,7 +14,7 @@ import type { ServerDurable } from './state.ts';
 import { applyTxn, type Txn } from './txn.ts';
 import type { Zxid } from './zxid.ts';
 
-/** B1, B2: appends transactions to the log and schedules an fsync. */
+/** Appends transactions to the log and schedules an fsync. */
 export function logTxns(turn: ServerTurn, txns: readonly Txn[]): void {
   if (txns.length === 0) return;
   turn.state.log = appended(turn.state.log, txns);
@@ -57,7 +57,7 @@ function flush(turn: ServerTurn, upTo = turn.history()): void {
   if (turn.ruleOn('fsync-before-ack')) turn.durable = [...turn.durable, ...news];
 }
 
-/** B2: sends one ACK per proposal. Observers do not acknowledge proposals. */
+/** Sends one ACK per proposal. Observers do not acknowledge proposals. */
 export function ackProposals(turn: ServerTurn, txns: readonly Txn[]): void {
   const { env, following, role, synced, lastCommitted } = turn.state;
   if (following === null || role !== 'FOLLOWING' || following.sync?.acked === false) return;

@@ -1,9 +1,8 @@
 /**
- * * ZAB as the replicated log of another protocol, whose servers import only this module. Only the leader runs the
+ * ZAB as the replicated log of another protocol, whose servers import only this module. Only the leader runs the
  * application, on the state after all its proposals. It logs each command's outcome: the top-level state fields that
- * changed, the result and the events. Snapshots are not fuzzy, so the state machine is always in a state that the
- * application produced. Its snapshots are not fuzzy, because the embedding protocol may read the state machine at any
- * time.
+ * changed, the result and the events. Snapshots are not fuzzy, because the embedding protocol may read the state
+ * machine at any time.
  */
 import type { Application } from '#model/application.ts';
 import type { Env, Plain } from '#model/protocol.ts';
@@ -17,6 +16,7 @@ import {
 } from '#protocols/shared/kit/node/group.ts';
 import { nextZxid, propose } from './broadcast.ts';
 import { lacks } from './corrections.ts';
+import { voteChannel } from './election.ts';
 import { MAX_COMMITS, MAX_OUTSTANDING_IN_GROUP } from './limits.ts';
 import { ServerTurn } from './server-turn.ts';
 import { bootServer, conclude, peersOf, stepServer } from './server.ts';
@@ -75,7 +75,7 @@ export function zabGroup<S extends object, E>(
       status,
       connections: {
         peers: peersOf,
-        channel: ({ type }) => (type === 'Notification' ? 'queue' : 'connection'),
+        channel: ({ type }, { env }) => (type === 'Notification' ? voteChannel(env) : 'connection'),
         silentCuts: ({ cuts = 'silence' }) => cuts === 'silence',
       },
     },

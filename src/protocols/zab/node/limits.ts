@@ -7,7 +7,10 @@ export const MAX_REPLAYED = LIMITS.effects / 2 - 20;
 export const MAX_REPLAYED_IN_GROUP = 200;
 /** The proposals that a leader commits in one step. The rest follow a millisecond later. */
 export const MAX_COMMITS = 32;
-/** The proposals and sync() calls that may wait at the leader, like ZooKeeper's globalOutstandingLimit. */
+/**
+ * The proposals and sync() calls that may wait at the leader, which drops further requests. At its own
+ * globalOutstandingLimit, ZooKeeper stops reading from the connection instead.
+ */
 export const MAX_OUTSTANDING = 200;
 /** The same limit for a protocol that embeds ZAB, which may serve many more clients. */
 export const MAX_OUTSTANDING_IN_GROUP = 500;

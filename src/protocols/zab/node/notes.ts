@@ -58,6 +58,7 @@ export const SERVER_NOTES = {
   'newer-round': election<Voted | 'ownRound' | 'adopts'>('lookForLeader'),
   'older-round': election<Voted | 'ownRound'>('lookForLeader'),
   'better-vote': election<Voted | OwnVote>('totalOrderPredicate', 'vote-compares-epoch'),
+  'answers-worse-vote': at<'to' | 'leader'>('QuorumCnxManager.java, SendWorker'),
   'vote-recorded': election<Voted | 'ownLeader' | 'supporters'>('lookForLeader'),
   'waits-for-better-vote': election<'leader' | 'supporters' | 'wait'>('finalizeWait', 'finalize-wait'),
   'wait-over-no-quorum': notable(election<'leader' | 'supporters'>('lookForLeader', 'finalize-wait')),

@@ -3,7 +3,7 @@ import type { Env, Input, Millis, NodeId } from '#model/protocol.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
 import type { Embedding } from '#protocols/shared/kit/node/group.ts';
 import { countOwnAcks, onAck, onClientCall, onRequest, tryToCommit } from './broadcast.ts';
-import { onSynced, syncAtLeader } from './deliver.ts';
+import { onExpired, onSynced, syncAtLeader } from './deliver.ts';
 import { ackProposals, onSnapshotTimer, onSyncTimer, snapshotAtStart } from './disk.ts';
 import { lookForLeader, onFinalizeTimer, onNotification, onNotifyTimer } from './election.ts';
 import * as leaders from './leader.ts';
@@ -159,6 +159,7 @@ const FROM_LEADER: Handlers = {
   INFORM: when(isSynchronising, learners.onInform),
   PING: (turn, from) => turn.send(from, { type: 'PING', reply: true }),
   SYNC: when<Packet<'SYNC'>>(isReply, (turn, _from, packet) => onSynced(turn, packet)),
+  EXPIRED: (turn, _from, packet) => onExpired(turn, packet),
 };
 
 const stageOf = ({ state }: ServerTurn, from: NodeId) => state.leading!.learners[from]!.stage;

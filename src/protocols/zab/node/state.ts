@@ -117,7 +117,7 @@ export interface Electing {
   readonly recvset: { readonly [id: NodeId]: Ballot };
   /** Votes from servers that are already following or leading. */
   readonly outofelection: { readonly [id: NodeId]: Ballot };
-  /** How long the server waits for a message before it resends its vote. It doubles each time. */
+  /** How long the server waits before it resends its vote. It doubles each time. */
   readonly notTimeout: number;
   /** True while a quorum agrees with this server's vote and it is waiting for a better one. */
   readonly finalizing: boolean;
@@ -199,7 +199,7 @@ export interface Learner {
   readonly sync: SyncKind | null;
   /** True if proposals and commits are sent to the learner. */
   readonly forwarding: boolean;
-  /** The leader's half tick at which the learner's last message arrived. */
+  /** The leader's half tick since which it has been waiting for the learner's next message. */
   readonly heard: number;
 }
 
@@ -257,6 +257,8 @@ export type QuorumPacket =
   | { readonly type: 'PING'; readonly reply: boolean }
   /** A client request that a learner forwards to the leader. */
   | ({ readonly type: 'REQUEST' } & Request)
+  /** The lab's own response to a REQUEST whose session the leader does not know. */
+  | { readonly type: 'EXPIRED'; readonly client: NodeId; readonly seq: number }
   /** A sync() request to the leader, or the reply, which follows all outstanding commits. */
   | { readonly type: 'SYNC'; readonly client: NodeId; readonly seq: number; readonly reply: boolean }
   /** The connection is refused because this server is not the leader. */

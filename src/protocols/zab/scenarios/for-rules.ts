@@ -146,20 +146,23 @@ export const zk3911: ZabSpec = {
   until: 1_200,
 };
 
+const crashAtNewLeader = (packet: string, effects: number): string => `
+  500ms  request c1>n2 put x 1
+  700ms  crash n1
+  720ms  request c1>n2 put x 2
+  900ms  crash n2
+  920ms  restart n1
+  1385ms delay ${packet} 5ms
+  1393ms deliver ${packet} cut ${effects}
+  1394ms crash n3
+  1500ms restart n1
+  1500ms restart n2`;
+
 /** 1.2 is committed by n2 and n3 while n1 is down. Then n3 synchronises n1, and n1 crashes at NEWLEADER between two writes. */
 export const zk4643: ZabSpec = {
   ...NO_SESSIONS,
-  plan: `
-    500ms  request c1>n2 put x 1
-    700ms  crash n1
-    720ms  request c1>n2 put x 2
-    900ms  crash n2
-    920ms  restart n1
-    1385ms delay n3>n1#33 5ms
-    1393ms deliver n3>n1#33 cut 2
-    1394ms crash n3
-    1500ms restart n1
-    1500ms restart n2`,
+  plan: crashAtNewLeader('n3>n1#36', 3),
+  formerly: { plan: crashAtNewLeader('n3>n1#33', 2) },
   until: 2_300,
 };
 

@@ -2,7 +2,7 @@
 import { DEFAULT_NETWORK } from '#model/trace.ts';
 import type { ZabSpec } from './for-rules.ts';
 
-/** With this seed, n3 knows that it has won before a follower connects, so no connection is refused. */
+/** With these seeds, the leader knows that it has won before a follower connects, so no connection is refused. */
 const CALM = {
   isStory: true,
   seed: 5,
@@ -24,6 +24,8 @@ export const STORY_SPECS = {
   /** The link is restored at the crash, so that n2 notices the crash as soon as n1 does. */
   'surviving-proposal': {
     ...CALM,
+    seed: 144,
+    formerly: { seed: CALM.seed },
     plan: `
       300ms  request c1>n3 put x 1
       390ms  cut n2-n3

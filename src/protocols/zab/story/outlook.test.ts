@@ -87,9 +87,11 @@ describe('if n3 cannot hear n1, then n1 and n2 are a connected majority that ele
   });
 });
 
-test('no leader is promised if a constant latency can stall the election', async () => {
+test('only in an older run can a constant latency stall the election', async () => {
   const base = threeServers('600ms cut n2-n3\n3500ms pause n3', { syncLimit: 20 });
-  const { rounds, moments } = await tell(zab, { ...base, network: { ...base.network, latency: [10, 10] } }, 60_000);
+  const scenario: Scenario = { ...base, network: { ...base.network, latency: [10, 10] } };
+  expect(check([scenario])).toMatchObject({ tested: { elects: 1 }, wrong: [] });
+  const { rounds, moments } = await tell(zab, { ...scenario, uncorrected: ['resend-missed-votes'] }, 60_000);
   const { nodes } = moments.at(-1)!.world;
   for (const node of ['n1', 'n2']) expect(nodes[node]!.state).toMatchObject({ role: 'LOOKING' });
   expect(rounds.find(({ name }) => name === 'Pause')!.outlook).toBe(

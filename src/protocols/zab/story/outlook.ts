@@ -8,6 +8,7 @@ import { unreachedServers } from '#protocols/shared/client/story/outlook.ts';
 import { fact, keepsRules } from '#protocols/shared/kit/story/conditions.ts';
 import { majorityOutlook, type MajorityExpectation } from '#protocols/shared/kit/story/majority-outlook.ts';
 import { outlookStrings } from '#protocols/shared/kit/strings/en-outlook.ts';
+import { lacks } from '#protocols/zab/node/corrections.ts';
 import { isQuorum, numberSetting, ticksToMillis, votersOf } from '#protocols/zab/node/settings.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 import { zabStoryStrings } from '#protocols/zab/strings/en-story.ts';
@@ -62,8 +63,8 @@ export function zabOutlook(
   const [fastest, slowest] = world.network.latency;
   const predictions = majorityOutlook(world, scenario, electorate, language).map(
     ({ text, expects }): Prediction<MajorityExpectation> => {
-      // Every vote postpones resending a better one that was missed, and only jitter is sure to end that.
-      if (expects?.kind === 'elects' && fastest === slowest)
+      // In older runs, every vote postpones resending a better one that was missed, and only jitter is sure to end that.
+      if (lacks(scenario, 'resend-missed-votes') && expects?.kind === 'elects' && fastest === slowest)
         return fact(electionUncertain(expects.nodes, doubts.lockstep));
       // An old leader never hears of the new epoch. It steps down because its followers have left.
       if (expects?.kind === 'steps-down') return { text: strings.willStepDown(expects.node, expects.epoch), expects };

@@ -30,7 +30,7 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
     It starts by voting for itself, ${vote(node, peerEpoch, last)}, and sends its vote to all voters.
     It changes its vote whenever it receives a better one.`,
   'notifies-again': ({ round, leader, next }, node) => `${node} resends its vote
-    It has received nothing for a while in round ${round}, so its vote for ${leader} may have been lost. It will wait ${next} ms before the next retry.`,
+    It has found no leader in round ${round}, and the others may not have its vote for ${leader}. It will wait ${next} ms before the next retry.`,
   'newer-round': ({ adopts, from, leader, zxid: last, peerEpoch, round, ownRound }, node) => `
     ${node} moves to round ${round}
     ${from} votes for ${vote(leader, peerEpoch, last)} in round ${round}; ${node} was in round ${ownRound}. It discards the votes from its old round and starts with ${adopts ? `${from}’s vote, which is better than its own` : 'a vote for itself, which is better'}.`,
@@ -41,6 +41,8 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
     ${node} now votes for ${leader}
     ${from} votes for ${vote(leader, peerEpoch, last)}; ${node} voted for ${vote(ownLeader, ownPeerEpoch, ownZxid)}. ${because(peerEpoch, last, ownPeerEpoch, ownZxid, off)}
     It sends its new vote in round ${round} to all voters.`,
+  'answers-worse-vote': ({ to, leader }, node) => `${node} responds to ${to} with a better vote
+    ${to} may have missed its vote for ${leader}. ZooKeeper resends a vote when a connection opens instead.`,
   'vote-recorded': ({ from, leader, zxid: last, peerEpoch, round, ownLeader, supporters }, node) => `
     ${node} records a vote from ${from}
     In round ${round}, ${from} votes for ${vote(leader, peerEpoch, last)}. ${node} votes for ${ownLeader}${supporters.length === 0 ? '' : `. Votes for ${ownLeader} so far: ${list(supporters)}`}.`,
@@ -94,7 +96,7 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
     It has received nothing from ${leader} for ${after} ms (syncLimit), not even a PING.
     It looks for a leader again.`,
   'gives-up-not-in-time': ({ phase, after }, node) => `${node} gives up: ${phase} took too long
-    Discovery and synchronisation were not complete after ${after} ms (initLimit).
+    It has waited for ${after} ms (initLimit).
     It looks for a leader again.`,
   'gives-up-no-quorum': ({ synced, needed }, node) => `${node} steps down: no quorum
     Only ${list(synced)} ${plural(synced.length, 'is', 'are')} synchronised and connected, but ${needed} are needed. It cannot commit anything, and the others may have another leader.

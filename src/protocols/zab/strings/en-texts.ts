@@ -69,7 +69,7 @@ export const englishSettings = {
     tickTime: `Tick
       The unit of time. A leader sends PING every half tick. ZooKeeper: 2000 ms (conf/zoo_sample.cfg), 3000 ms if nothing is set (ZooKeeperServer.java).`,
     initLimit: `initLimit
-      How many ticks discovery and synchronisation may take together. ZooKeeper: 10 (conf/zoo_sample.cfg).`,
+      How many ticks each step of discovery and synchronisation may take. ZooKeeper: 10 (conf/zoo_sample.cfg).`,
     syncLimit: `syncLimit
       How many ticks a leader and a learner wait for a message before they close their connection. ZooKeeper: 5 (conf/zoo_sample.cfg; LearnerHandler.java, setSoTimeout).`,
     cuts: `Cuts and losses
@@ -79,7 +79,7 @@ export const englishSettings = {
     finalizeWait: `Wait for a better vote
       How long a server that has a quorum for its vote waits for a better one. ZooKeeper: 200 ms (FastLeaderElection.java).`,
     notificationMax: `Longest pause between votes
-      A server that receives nothing resends its vote after 200 ms, and doubles the interval each time up to this limit. ZooKeeper: 60000 ms (FastLeaderElection.java, maxNotificationInterval).`,
+      A server that finds no leader resends its vote after 200 ms, and doubles the interval each time up to this limit. ZooKeeper: 60000 ms (FastLeaderElection.java, maxNotificationInterval).`,
     reads: `Reads
       local: the server reads its own state, which may be stale, as in ZooKeeper. sync: the server first performs a sync() through the leader.`,
     observers: `Observers

@@ -74,6 +74,7 @@ export const englishView = {
     PING: 'ping',
     REQUEST: 'request',
     SYNC: 'sync',
+    EXPIRED: 'session expired',
     REFUSED: 'not leading',
   },
   tabs: { phases: 'Phases', history: 'History', leader: 'Leader', reads: 'Reads' },

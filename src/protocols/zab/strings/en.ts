@@ -43,7 +43,11 @@ export const english: ZabStrings = {
     'plain reads may be stale: a server reads its own state unless the client calls sync() first',
     'disks that lose synced writes, and servers that send false messages',
     'links so slow that a write outlasts the client’s timeout: it may commit, even after that client’s later reads, but the client does not learn the outcome',
-    'an election in which the best vote was missed can stall: as in ZooKeeper, every vote that a server receives postpones resending its own, and with a constant latency this may never end',
+  ],
+  differences: [
+    'A server responds to a worse vote with its own, and resends its vote even while it receives others. ZooKeeper does neither, but sends its latest vote whenever a connection opens.',
+    'A server that has refused its leader’s epoch waits before it sends its next vote. ZooKeeper sends it immediately.',
+    'An overloaded leader drops requests. ZooKeeper stops reading from the connection instead.',
   ],
   conditions: { 'later-epoch': (node) => `if ${node ?? 'a server'} has accepted a later epoch than the leader’s` },
   rules: englishRules,

@@ -19,6 +19,7 @@ export const zabStageStrings = defineStrings('zab-stage', {
     SNAP: 'SNAP: snapshot',
     UPTODATE: 'up to date',
     SYNC: 'sync',
+    EXPIRED: 'session expired',
     REFUSED: 'not the leader',
   },
 });

@@ -126,7 +126,7 @@ const PROOFS: Proofs<ZabRule, ZabProperty, never> = {
       590ms slow n5>n2,n5>n3 700ms
       600ms request c1>n5 put x 1
       650ms reset n4-n5
-      715ms deliver n5>n4#44
+      715ms deliver n5>n4#54
       716ms hold n5>n4`,
   },
   'commit-in-order': { property: 'TotalOrder', seeds: 20, from: 36 },

@@ -60,14 +60,14 @@ function grid({ rows }: LogPanel): readonly string[] {
 }
 
 const noted =
-  (note: string) =>
-  ({ effects }: Moment) =>
-    effects.some((effect) => effect.type === 'note' && effect.note === note);
+  (note: string, by?: string) =>
+  ({ effects, node }: Moment) =>
+    (by === undefined || node === by) && effects.some((effect) => effect.type === 'note' && effect.note === note);
 
 test('the Votes table shows the votes that each server has received and which of them agree', () => {
-  const { votes, phases } = shown('first-epoch', 30);
+  const { votes, phases } = shown('first-epoch', 22);
   expect(votes.columns).toEqual(['server', 'round', 'votes for', 'n1', 'n2', 'n3', 'n4', 'n5']);
-  expect(cells(votes)[3]).toBe('n4 | 1 | n3 (1; 1.4) | n4 1.3 | n2 1.3 | n3 1.4 | – | n5 1.1');
+  expect(cells(votes)[3]).toBe('n4 | 1 | n3 (1; 1.4) | n1 1.2 | n2 1.3 | n3 1.4 | – | n5 1.1');
   expect(votes.rows[3]!.cells.slice(3).map((cell) => (typeof cell === 'string' ? '' : cell.mood))).toEqual([
     'warn',
     'warn',
@@ -77,11 +77,11 @@ test('the Votes table shows the votes that each server has received and which of
   ]);
   expect(phases.rows.map(({ phase }) => phase)).toEqual(['ELECTION', 'ELECTION', 'ELECTION', 'ELECTION', 'ELECTION']);
   expect(phases.rows[3]!.text).toBe('voting for n3 (epoch 1, 1.4); 2 of 3 votes needed: n3 and n4');
-  expect(phases.rows[4]!.text).toBe('n2, n3 and n5 vote for n3; waiting for a better vote');
+  expect(phases.rows[4]!.text).toBe('n3, n4 and n5 vote for n3; waiting for a better vote');
 });
 
 test('the Phases panel shows what each server is waiting for and how it was synchronised', { tags: 'slow' }, () => {
-  const { phases } = shown('first-epoch', 305);
+  const { phases } = shown('first-epoch', 292, noted('diff-received', 'n5'));
   expect(phases.phases.map(({ label }) => label)).toEqual(['Election', 'Discovery', 'Sync', 'Broadcast']);
   const [n1, n2, n3, , n5] = phases.rows;
   expect(n1).toMatchObject({
@@ -191,20 +191,20 @@ test('the Reads panel shows stale servers, isolated leaders and lost transaction
 test('nodes show their tone and badges, and a crashed server shows its disk', () => {
   const nodes = (id: string, until: number, node: string) =>
     view.node(shown(id, until).moment.world.nodes[node]!, node);
-  expect(nodes('first-epoch', 30, 'n4')).toMatchObject({
+  expect(nodes('first-epoch', 22, 'n4')).toMatchObject({
     role: 'looking',
     tone: 'seeking',
     epoch: 1,
     timer: 'notify',
     badges: ['round 1'],
   });
-  expect(nodes('first-epoch', 305, 'n5')).toMatchObject({
+  expect(nodes('first-epoch', 292, 'n5')).toMatchObject({
     role: 'following',
     tone: 'blocked',
     timer: 'init',
     badges: ['Sync'],
   });
-  expect(nodes('first-epoch', 580, 'n3')).toMatchObject({
+  expect(view.node(shown('first-epoch', 580, noted('proposed')).moment.world.nodes['n3']!, 'n3')).toMatchObject({
     role: 'leading',
     tone: 'leading',
     epoch: 2,

@@ -162,6 +162,7 @@ export const messageView = messageViews<Message, ViewStrings>({
     PING: { kind: ({ reply }) => (reply ? 'heartbeatReply' : 'heartbeat') },
     REQUEST: { label: ({ command }, name) => (command === null ? name : zabCommands.print(command)) },
     SYNC: { kind: ({ reply }) => (reply ? 'reply' : 'request') },
+    EXPIRED: { kind: 'reply', answer: 'no' },
     REFUSED: { kind: 'reply', answer: 'no' },
   },
   fields: {

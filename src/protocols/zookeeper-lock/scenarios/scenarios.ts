@@ -43,6 +43,11 @@ const otherSession = preset(3_900, THREE)`
   800ms crash c1
   900ms request c2 use-session 2`;
 
+const delayedEvent = (packet: string): string => `
+  500ms request c1 lock x
+  700ms request c1 unlock x
+  760ms delay ${packet} 200ms`;
+
 const SPECS = {
   ...commonScenarios(1_400, true, 3),
   'waiting-in-line': queue,
@@ -181,14 +186,12 @@ const SPECS = {
     1000ms crash c2`,
   'session-needs-password': { ...otherSession, until: 2_300 },
   'session-taken-over': without('session-password', 'OwnSession', otherSession),
-  'answer-overtakes-event': without(
-    'event-before-news',
-    'EventBeforeData',
-    preset(1_200, REVOCABLE)`
-      500ms request c1 lock x
-      700ms request c1 unlock x
-      760ms delay n1>c1#34 200ms`,
-  ),
+  'answer-overtakes-event': without('event-before-news', 'EventBeforeData', {
+    ...REVOCABLE,
+    until: 1_200,
+    plan: delayedEvent('n1>c1#35'),
+    formerly: { plan: delayedEvent('n1>c1#34') },
+  }),
   'event-overtakes-answer': without(
     'event-before-news',
     'Watched',

@@ -19,6 +19,7 @@ export const table = translate<typeof zabStageStrings>('zab-stage', {
     SNAP: 'SNAP：快照',
     UPTODATE: '已是最新',
     SYNC: 'sync',
+    EXPIRED: '会话已过期',
     REFUSED: '不是 Leader',
   },
 });

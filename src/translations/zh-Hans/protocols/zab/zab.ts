@@ -25,7 +25,11 @@ export const table = translate<typeof zabStrings>('zab', {
     '普通读取可能读到旧值：除非客户端先调用 sync()，否则节点直接读取本地状态',
     '磁盘丢失已刷盘的写入，或者节点发送虚假消息',
     '链路太慢，写请求的耗时超过客户端的超时时间：写入仍可能提交，甚至晚于该客户端随后的读取，但客户端无法得知结果',
-    '如果最优的选票被错过，选举可能停滞：与 ZooKeeper 一样，节点每收到一张选票都会推迟重发自己的选票，延迟恒定时这种情况可能一直持续',
+  ],
+  differences: [
+    '节点收到较差的选票时会回复自己的选票，而且即使不断收到其他选票，也照常重发。ZooKeeper 不这样做，而是在每次连接建立时发送最新的选票。',
+    '节点拒绝 Leader 的 epoch 后，会等一会儿再发送下一张选票。ZooKeeper 则立即发送。',
+    'Leader 过载时会丢弃请求。ZooKeeper 则是暂停从连接读取。',
   ],
   conditions: { 'later-epoch': (node) => zh`在 ${node ?? '节点'} 已接受的 epoch 比 Leader 的更大时` },
   rules: chineseRules,

@@ -53,7 +53,7 @@ export const chineseNotes = noteTexts<NoteParams, ZabRule>({
     它先投票给自己，即 ${vote(node, peerEpoch, last)}，并把选票发给所有投票成员。
     一旦收到更优的选票，它就改投。`,
   'notifies-again': ({ round, leader, next }, node) => zh`${node} 重发选票
-    它在第 ${round} 轮有一段时间没收到消息，投给 ${leader} 的选票可能丢了。下次重试前，它会等待 ${next} ms。`,
+    它在第 ${round} 轮还没有找到 Leader，其他节点可能没有收到它投给 ${leader} 的选票。下次重试前，它会等待 ${next} ms。`,
   'newer-round': ({ adopts, from, leader, zxid: last, peerEpoch, round, ownRound }, node) => zh`
     ${node} 进入第 ${round} 轮
     ${from} 在第 ${round} 轮投票给 ${vote(leader, peerEpoch, last)}，而 ${node} 还在第 ${ownRound} 轮。${node} 丢弃旧轮次的选票；${adopts ? zh`${from} 的选票比自己的更优，所以先采用这张选票` : '自己的选票更优，所以先投给自己'}。`,
@@ -64,6 +64,8 @@ export const chineseNotes = noteTexts<NoteParams, ZabRule>({
     ${node} 改投 ${leader}
     ${from} 投票给 ${vote(leader, peerEpoch, last)}，${node} 原先投给 ${vote(ownLeader, ownPeerEpoch, ownZxid)}。${because(peerEpoch, last, ownPeerEpoch, ownZxid, off)}
     它把第 ${round} 轮的新选票发给所有投票成员。`,
+  'answers-worse-vote': ({ to, leader }, node) => zh`${node} 用更优的选票回复 ${to}
+    ${to} 可能错过了它投给 ${leader} 的选票。ZooKeeper 的做法则是在连接建立时重发选票。`,
   'vote-recorded': ({ from, leader, zxid: last, peerEpoch, round, ownLeader, supporters }, node) => zh`
     ${node} 记下 ${from} 的选票
     ${from} 在第 ${round} 轮投票给 ${vote(leader, peerEpoch, last)}。${node} 投给 ${ownLeader}${supporters.length === 0 ? '' : zh`。目前投给 ${ownLeader} 的有：${list(supporters)}`}。`,
@@ -117,7 +119,7 @@ export const chineseNotes = noteTexts<NoteParams, ZabRule>({
     它已有 ${after} ms（syncLimit）没收到 ${leader} 的任何消息，连 PING 也没有。
     ${LOOKS_AGAIN}`,
   'gives-up-not-in-time': ({ phase, after }, node) => zh`${node} 放弃：${PHASES[phase]}耗时太长
-    过了 ${after} ms（initLimit），发现和同步仍未完成。
+    它已经等待了 ${after} ms（initLimit）。
     ${LOOKS_AGAIN}`,
   'gives-up-no-quorum': ({ synced, needed }, node) => zh`${node} 退位：凑不够 Quorum
     已同步且保持连接的只有 ${list(synced)}，但需要 ${needed} 个节点。它什么都无法提交，其他节点也可能已有别的 Leader。

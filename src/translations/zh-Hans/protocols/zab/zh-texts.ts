@@ -67,7 +67,7 @@ export const chineseSettings = {
     tickTime: `tick 时长
       tick 是基本的时间单位。Leader 每半个 tick 发送一次 PING。ZooKeeper：2000 ms（conf/zoo_sample.cfg），未设置时为 3000 ms（ZooKeeperServer.java）。`,
     initLimit: `initLimit
-      发现和同步两个阶段一共最多能用多少个 tick。ZooKeeper：10（conf/zoo_sample.cfg）。`,
+      发现和同步阶段的每一步最多能用多少个 tick。ZooKeeper：10（conf/zoo_sample.cfg）。`,
     syncLimit: `syncLimit
       Leader 和 Learner 最多等待对方的消息多少个 tick，超时就关闭连接。ZooKeeper：5（conf/zoo_sample.cfg；LearnerHandler.java，setSoTimeout）。`,
     cuts: `链路切断与丢包
@@ -77,7 +77,7 @@ export const chineseSettings = {
     finalizeWait: `等待更优的选票
       节点的选票得到 Quorum 支持后，再花多久等待更优的选票。ZooKeeper：200 ms（FastLeaderElection.java）。`,
     notificationMax: `重发选票的最长间隔
-      节点收不到任何消息时，会在 200 ms 后重发选票，此后间隔每次翻倍，直到这个上限。ZooKeeper：60000 ms（FastLeaderElection.java，maxNotificationInterval）。`,
+      节点找不到 Leader 时，会在 200 ms 后重发选票，此后间隔每次翻倍，直到这个上限。ZooKeeper：60000 ms（FastLeaderElection.java，maxNotificationInterval）。`,
     reads: `读取方式
       local：与 ZooKeeper 一样，节点读取本地状态，可能读到旧值。sync：节点先经由 Leader 执行一次 sync()。`,
     observers: `Observer

@@ -74,6 +74,7 @@ export const chineseView = {
     PING: 'ping',
     REQUEST: '请求',
     SYNC: 'sync',
+    EXPIRED: '会话已过期',
     REFUSED: '不是 Leader',
   },
   tabs: { phases: '阶段', history: '事务历史', leader: 'Leader', reads: '读取' },

@@ -1,0 +1,23 @@
+/** A link from before a scenario's seed or plan changed still gets its name and its outline. */
+import { expect, test } from 'vitest';
+import { isScenarioOf } from '#app/narration/rounds/outline.ts';
+import type { Voice } from '#app/narration/rounds/voice.ts';
+import { scenarioIdOf } from '#app/site/address/scenario-id.ts';
+import { presetNamed } from '#model/scenario-preset.ts';
+import { openSaved } from './replayed.ts';
+import { savedIn } from './saved.ts';
+
+const SAVED = [...savedIn('format-8.txt'), ...savedIn('scenarios.txt')];
+
+test.each([
+  ['zab', 'surviving-proposal'],
+  ['zab', 'zk-4643'],
+  ['zookeeper-lock', 'answer-overtakes-event'],
+])('an old link to %s/%s is recognised', { tags: 'slow' }, async (subject, id) => {
+  const { plugin, trace } = await openSaved(SAVED.find(({ name }) => name === `${subject}/${id}`)!);
+  const preset = presetNamed(plugin, id)!;
+  const { seed, plan } = trace.scenario;
+  expect(preset.scenario).not.toMatchObject({ seed, plan });
+  expect(scenarioIdOf(plugin, trace.scenario)).toBe(id);
+  expect(isScenarioOf({ plugin, scenario: { ...preset.scenario, seed, plan } } as Voice, preset)).toBe(true);
+});
