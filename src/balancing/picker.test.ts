@@ -43,46 +43,55 @@ const shareOf = (server: number, all: readonly number[]): number =>
   all.filter((one) => one === server).length / all.length;
 const withOpen = (...counts: number[]) => ({ servers: counts.map((open) => ({ up: true, weight: 1, open })) });
 
-test('every algorithm picks a usable server whenever there is one, and depends only on its plain state', () => {
-  const server = fc.record({ weight: fc.nat(5), backup: fc.boolean(), down: fc.boolean(), maxConnections: fc.nat(2) });
-  const status = fc.record({ up: fc.boolean(), weight: fc.constantFrom(0, 0.3, 1, 7), open: fc.nat(2) });
-  const step = fc.record({
-    statuses: fc.array(status, { minLength: 4, maxLength: 4 }),
-    tried: fc.uniqueArray(fc.nat(3), { maxLength: 2 }),
-  });
-  const choices = [
-    fc.constantFrom(...PRODUCTS),
-    fc.constantFrom(...ALGORITHMS),
-    fc.array(server, { minLength: 4, maxLength: 4 }),
-    fc.array(step),
-  ] as const;
-  fc.assert(
-    fc.property(...choices, (product, algorithm, servers, steps) => {
-      const pool = poolWith(product, algorithm, servers);
-      let state = startPicker(pool);
-      for (const [number, { statuses, tried }] of steps.entries()) {
-        const input = request(pool, number, { servers: statuses, tried });
-        const copy: PickerState = JSON.parse(JSON.stringify(state));
-        const picked = pick(pool, state, input);
-        expect([state, picked]).toEqual([copy, pick({ ...pool }, copy, input)]);
-        const usable = [0, 1, 2, 3].filter((at) => statuses[at]!.up && statuses[at]!.weight > 0);
-        const isFull = (at: number): boolean => statuses[at]!.open >= (servers[at]!.maxConnections || Infinity);
-        const regular = usable.filter((at) => !servers[at]!.backup);
-        if (product === 'haproxy') {
-          expect(picked.server === NO_SERVER).toBe(usable.length === 0);
-          if (picked.server === ALL_FULL) expect(usable.some(isFull)).toBe(true);
-          if (picked.server >= 0) expect(regular.length > 0 ? regular : usable).toContain(picked.server);
-        } else {
-          const free = usable.filter((at) => !isFull(at) && !tried.includes(at));
-          if (picked.server >= 0) expect(free).toContain(picked.server);
-          else if (!tried.some((at) => servers[at]!.backup)) expect(free).toEqual([]);
+test(
+  'every algorithm picks a usable server whenever there is one, and depends only on its plain state',
+  { tags: 'slow' },
+  () => {
+    const server = fc.record({
+      weight: fc.nat(5),
+      backup: fc.boolean(),
+      down: fc.boolean(),
+      maxConnections: fc.nat(2),
+    });
+    const status = fc.record({ up: fc.boolean(), weight: fc.constantFrom(0, 0.3, 1, 7), open: fc.nat(2) });
+    const step = fc.record({
+      statuses: fc.array(status, { minLength: 4, maxLength: 4 }),
+      tried: fc.uniqueArray(fc.nat(3), { maxLength: 2 }),
+    });
+    const choices = [
+      fc.constantFrom(...PRODUCTS),
+      fc.constantFrom(...ALGORITHMS),
+      fc.array(server, { minLength: 4, maxLength: 4 }),
+      fc.array(step),
+    ] as const;
+    fc.assert(
+      fc.property(...choices, (product, algorithm, servers, steps) => {
+        const pool = poolWith(product, algorithm, servers);
+        let state = startPicker(pool);
+        for (const [number, { statuses, tried }] of steps.entries()) {
+          const input = request(pool, number, { servers: statuses, tried });
+          const copy: PickerState = JSON.parse(JSON.stringify(state));
+          const picked = pick(pool, state, input);
+          expect([state, picked]).toEqual([copy, pick({ ...pool }, copy, input)]);
+          const usable = [0, 1, 2, 3].filter((at) => statuses[at]!.up && statuses[at]!.weight > 0);
+          const isFull = (at: number): boolean => statuses[at]!.open >= (servers[at]!.maxConnections || Infinity);
+          const regular = usable.filter((at) => !servers[at]!.backup);
+          if (product === 'haproxy') {
+            expect(picked.server === NO_SERVER).toBe(usable.length === 0);
+            if (picked.server === ALL_FULL) expect(usable.some(isFull)).toBe(true);
+            if (picked.server >= 0) expect(regular.length > 0 ? regular : usable).toContain(picked.server);
+          } else {
+            const free = usable.filter((at) => !isFull(at) && !tried.includes(at));
+            if (picked.server >= 0) expect(free).toContain(picked.server);
+            else if (!tried.some((at) => servers[at]!.backup)) expect(free).toEqual([]);
+          }
+          state = picked.state;
         }
-        state = picked.state;
-      }
-    }),
-    { numRuns: 300 },
-  );
-});
+      }),
+      { numRuns: 300 },
+    );
+  },
+);
 
 test.each([
   ['generic', ALL_FULL],

@@ -30,11 +30,15 @@ test('truncating the index removes exactly the newest entries', () => {
 test.each([
   [8, 0.022],
   [10, 0.0082],
-])('a Bloom filter with %i bits per key misses no key, and has about %f false positives', (bitsPerKey, expected) => {
-  const [added, others] = [DIGESTS.slice(0, 5_000), DIGESTS.slice(5_000)];
-  const filter = new BloomFilter(added.length, bitsPerKey);
-  for (const digest of added) filter.add(digest);
-  expect(added.every((digest) => filter.mightContain(digest))).toBe(true);
-  const rate = others.filter((digest) => filter.mightContain(digest)).length / others.length;
-  expect(Math.abs(rate / expected - 1)).toBeLessThan(0.25);
-});
+])(
+  'a Bloom filter with %i bits per key misses no key, and has about %f false positives',
+  { tags: 'slow' },
+  (bitsPerKey, expected) => {
+    const [added, others] = [DIGESTS.slice(0, 5_000), DIGESTS.slice(5_000)];
+    const filter = new BloomFilter(added.length, bitsPerKey);
+    for (const digest of added) filter.add(digest);
+    expect(added.every((digest) => filter.mightContain(digest))).toBe(true);
+    const rate = others.filter((digest) => filter.mightContain(digest)).length / others.length;
+    expect(Math.abs(rate / expected - 1)).toBeLessThan(0.25);
+  },
+);

@@ -40,7 +40,7 @@ test('every choice of six or more parts out of nine restores the data, and no sm
   }
 });
 
-test('lost data and parity parts are rebuilt for any code and length', () => {
+test('lost data and parity parts are rebuilt for any code and length', { tags: 'slow' }, () => {
   const cases = fc.record({ data: fc.integer({ min: 1, max: 12 }), parity: fc.nat(5) }).chain((code) => {
     const numbers = [...Array(code.data + code.parity).keys()];
     return fc.tuple(

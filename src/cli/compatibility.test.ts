@@ -21,18 +21,32 @@ const FILES = {
 /** One call measures all runs of the checklist, so it cannot be split. */
 const CHECKLIST_OPTIONS = { tags: 'slow', timeout: 120_000 };
 
+const CALLS = BLOCKS.filter(([title]) => title.startsWith('lab'));
+
+/** These commands search or generate load. */
+const SLOW_COMMANDS = ['explore', 'fuzz', 'verify', 'store'];
+
+const commandOf = (call: string) => call.split(' ')[1] ?? '';
+
+/** The quick tier runs the first block of each cheap command. */
+function optionsOf(call: string) {
+  if (call.includes('--checklist')) return CHECKLIST_OPTIONS;
+  const [first] = CALLS.find(([other]) => commandOf(other) === commandOf(call))!;
+  return call === first && !SLOW_COMMANDS.includes(commandOf(call)) ? {} : { tags: 'slow' };
+}
+
 function expand(text: string): string {
   return text.replace(/\$([A-Z_]+)/g, (_, name: string) => LINKS[name]!);
 }
 
 // Each call is a test of its own, so that no single test is long enough to time out on a busy machine.
-describe.each(BLOCKS.filter(([title]) => title.startsWith('lab')))('%s', (first, rest) => {
+describe.each(CALLS)('%s', (first, rest) => {
   const end = rest.findIndex((line) => line.startsWith('exit '));
   const calls = [first, ...rest.slice(0, end)];
   const fields = rest.slice(end + 1);
   const files = { ...FILES };
   const outputs: Output[] = [];
-  const options = first.includes('--checklist') ? CHECKLIST_OPTIONS : {};
+  const options = optionsOf(first);
 
   /** A call may read a file that an earlier one saved, so the earlier calls run first. Each call runs only once. */
   async function outputOf(index: number): Promise<Output> {

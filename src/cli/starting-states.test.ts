@@ -29,20 +29,24 @@ test.each([
       plan: ['5ms restart n1', '9ms request c1>n2 propose cake'],
     },
   ],
-])('a file with %s passes without a warning', async (_, fields) => {
+])('a file with %s passes without a warning', { tags: 'slow' }, async (_, fields) => {
   for (const seed of [1, 2, 3]) expect(await run({ ...fields, seed })).toMatchObject({ code: 0, err: '' });
 });
 
-test('a committed write that reaches a ZAB server in an initial snapshot is not called discarded', async () => {
-  const purged = { log: ['1.1', '1.2', '1.3', '1.4'], snapshot: '1.3', base: '1.3' };
-  const disks = { n1: { log: ['1.1'] }, n2: purged, n3: purged };
-  const { code, out } = await run({ protocol: 'zab', disks, stopped: ['n1'], plan: ['1s restart n1'] }, '--rounds');
-  expect(code).toBe(0);
-  expect(out).toContain('SNAP');
-  expect(out).not.toMatch(/discard/);
-});
+test(
+  'a committed write that reaches a ZAB server in an initial snapshot is not called discarded',
+  { tags: 'slow' },
+  async () => {
+    const purged = { log: ['1.1', '1.2', '1.3', '1.4'], snapshot: '1.3', base: '1.3' };
+    const disks = { n1: { log: ['1.1'] }, n2: purged, n3: purged };
+    const { code, out } = await run({ protocol: 'zab', disks, stopped: ['n1'], plan: ['1s restart n1'] }, '--rounds');
+    expect(code).toBe(0);
+    expect(out).toContain('SNAP');
+    expect(out).not.toMatch(/discard/);
+  },
+);
 
-test('an older file keeps its run, and the warning names the omitted value', async () => {
+test('an older file keeps its run, and the warning names the omitted value', { tags: 'slow' }, async () => {
   const { out, err } = await run({ consensusLab: 5, disks: logs([1, 2], [1], [1]) });
   expect(err).toContain('currentTerm is lower on n2 and n3. The cause is an omitted value.');
   expect(out).toContain('from an impossible starting state');

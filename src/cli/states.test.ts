@@ -16,7 +16,7 @@ const STATES = {
   outcome: { state: 'failed-not-guaranteed', property: 'OneHolder', text: OUTCOME },
 };
 
-test('run, replay, trace and compare name the property, the time and the fault', async () => {
+test('run, replay, trace and compare name the property, the time and the fault', { tags: 'slow' }, async () => {
   const { link } = await documentOf(`run ${FAILOVER}`);
   for (const line of [`run ${FAILOVER}`, `replay ${link}`, `trace ${link}`, `compare ${link} ${link}`]) {
     const { code, out } = await call(line);

@@ -7,7 +7,7 @@ import { written } from './written.ts';
 
 const readme = written.find(({ path }) => path === 'README.md')!.text;
 
-test('the terminal session shows what the command prints, with … for omitted text', async () => {
+test('the terminal session shows what the command prints, with … for omitted text', { tags: 'slow' }, async () => {
   const [, command, shown] = /```console\n\$ npm run --silent lab -- (.*)\n([^]*?)```/.exec(readme)!;
   const pattern = shown!
     .split('…')

@@ -34,7 +34,7 @@ const echo = () => workerThread('testing/echo.worker.ts');
 
 afterEach(() => workers.splice(0).forEach((worker) => worker.stop()));
 
-test('a Node thread runs a browser worker and keeps messages in order', async () => {
+test('a Node thread runs a browser worker and keeps messages in order', { tags: 'slow' }, async () => {
   const { worker, heard, news } = hire(echo);
   worker.post('a');
   worker.post('b');

@@ -42,12 +42,12 @@ function outline({ choice, losses, world }: Moment): string {
   return JSON.stringify([choice, losses.map(({ packet, why }) => [packet.id, why]), world.prng, packets]);
 }
 
-sweep([
+test.each([
   ['independent messages', plain, { reorder: true, duplicate: 0.1 }],
   ['links that keep the order', plain, { reorder: false }],
   ['full inboxes', limited, { reorder: true }],
   ['connections', connected, { reorder: true }],
-])('splitting the packets changes no event of a run with %s', (_, protocol, network) => {
+])('splitting the packets changes no event of a run with %s', { tags: 'slow' }, (_, protocol, network) => {
   const scenario = busy(FAULTS, network);
   const moments = run(protocol, scenario, 2_200);
   const scheduler = clockScheduler(scenario);
@@ -63,7 +63,7 @@ sweep([
 const PAUSED = busy('5ms pause n2');
 const splitWorld = (): World => run(plain, PAUSED, 2_000).at(-1)!.world;
 
-test('events neither scan nor copy the packets that wait for a paused node', () => {
+test('events neither scan nor copy the packets that wait for a paused node', { tags: 'slow' }, () => {
   const worlds = run(plain, PAUSED, 4_000).map(({ world }) => world);
   const late = worlds.slice(2_000);
   expect(late.filter((world) => backlogOf(world)?.joined !== null)).toEqual([]);
@@ -80,7 +80,7 @@ test('a world with split packets has the same fields, JSON and checksum as an or
   expect(checksum(world)).toBe(checksum(clone));
 });
 
-test.each(['drop WAITING', 'hold WAITING', 'duplicate WAITING', 'backup n1', 'resume n2', 'crash n2'])(
+sweep(['drop WAITING', 'hold WAITING', 'duplicate WAITING', 'backup n1', 'resume n2', 'crash n2'])(
   '"%s" has the same result whether or not the packets are split',
   (line) => {
     const world = splitWorld();

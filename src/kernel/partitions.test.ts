@@ -31,15 +31,19 @@ test('in a bridge only the middle node reaches both sides', () => {
   expect(hears(servers(5), bridge(servers(5))).map((group) => group.length)).toEqual([3, 3, 5, 3, 3]);
 });
 
-test('in a majorities ring every node reaches a majority, and with five or more nodes a different one', () => {
-  fc.assert(
-    fc.property(fc.integer({ min: 4, max: 9 }), (n) => {
-      const groups = hears(servers(n), majoritiesRing(servers(n)));
-      for (const [i, group] of groups.entries()) {
-        expect(group.length).toBeGreaterThan(n / 2);
-        for (const id of group) expect(groups[Number(id.slice(1)) - 1]).toContain(`n${i + 1}`);
-      }
-      if (n >= 5) expect(new Set(groups.map((group) => group.join())).size).toBe(n);
-    }),
-  );
-});
+test(
+  'in a majorities ring every node reaches a majority, and with five or more nodes a different one',
+  { tags: 'slow' },
+  () => {
+    fc.assert(
+      fc.property(fc.integer({ min: 4, max: 9 }), (n) => {
+        const groups = hears(servers(n), majoritiesRing(servers(n)));
+        for (const [i, group] of groups.entries()) {
+          expect(group.length).toBeGreaterThan(n / 2);
+          for (const id of group) expect(groups[Number(id.slice(1)) - 1]).toContain(`n${i + 1}`);
+        }
+        if (n >= 5) expect(new Set(groups.map((group) => group.join())).size).toBe(n);
+      }),
+    );
+  },
+);

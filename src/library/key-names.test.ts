@@ -1,6 +1,6 @@
+/** @module-tag slow */
 // Keys are user input, so a key named like a member of Object.prototype must behave like any other.
-import { sweep } from '#testing/sweep.ts';
-import { describe, expect } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { run } from './index.ts';
 
 describe.each([
@@ -23,7 +23,7 @@ describe.each([
     };
   };
 
-  sweep(['constructor', 'toString', '__proto__'])('reads and writes the key %s', (key) => {
+  test.each(['constructor', 'toString', '__proto__'])('reads and writes the key %s', (key) => {
     const usual = outcome('usual');
     expect(usual.answers[2]).toContain('"1"');
     expect(outcome(key)).toEqual(usual);

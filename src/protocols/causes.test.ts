@@ -12,6 +12,7 @@ import { withWrongResults } from '#testing/planted-bug.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import chubby from '#protocols/chubby/index.ts';
+import { sweep } from '#testing/sweep.ts';
 import etcdLock from './etcd-lock/index.ts';
 import multiPaxos from './multi-paxos/index.ts';
 import paxos from './paxos/index.ts';
@@ -68,7 +69,7 @@ function failureIn(plugin: ProtocolPlugin, id: string, lines: string, property: 
   )!;
 }
 
-test.each([
+sweep([
   ['row-lock', 'ignores-lost-lock', '1384ms clock c1 jump 1490ms', 'BeliefInside', rowLock],
   ['row-lock', 'work-outlasts-lease', '850ms clock n1 jump 2s', 'BeliefInside', rowLock],
   ['row-lock', 'paused-holder-unprotected', '2398ms clock c2 jump 1208ms', 'ResourceExclusive', rowLock],
@@ -146,7 +147,7 @@ describe('a stale local read in Raft', () => {
   });
 });
 
-test.each([
+sweep([
   ['raft', 'lease-clock-skew', 'n4', 318, 'Lease', raft],
   ['raft', 'lease-clock-skew', 'n4', 318, 'linearizability', raft],
   ['multi-paxos', 'stale-read', 'n5', 691, 'ReadSafety', multiPaxos],

@@ -29,7 +29,7 @@ test('a ZAB server counts its votes only while it votes for itself', async () =>
   expect(await countsOf(zab, 'epoch-and-write', 'n1')).toEqual(['vote 1/2 of 3']);
 });
 
-test('a Redlock client counts the servers that granted its lock', async () => {
+test('a Redlock client counts the servers that granted its lock', { tags: 'slow' }, async () => {
   const counts = await countsOf(redlock, 'two-clients', 'c1');
   expect([...counts.slice(0, 3), counts.at(-1)]).toEqual([0, 1, 2, 5].map((count) => `lock ${count}/3 of 5`));
 });

@@ -5,6 +5,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Effect } from '#model/protocol.ts';
 import { planResults } from '#testing/correction-pair.ts';
 import { withBug } from '#testing/planted-bug.ts';
+import { sweep } from '#testing/sweep.ts';
 import chubby from './chubby/index.ts';
 import consul from './consul-lock/index.ts';
 import etcd from './etcd-lock/index.ts';
@@ -30,7 +31,7 @@ const CYCLES = '0s request c1 cycle x; 1s request c2 cycle x';
 const EXPIRY = '0s request c1 lock x; 100ms pause c1; 200ms request c2 lock x; 2s resume c1';
 const CRASH = '0s request c1 lock x; 1s crash n1 lose 9';
 
-test.each([
+sweep([
   ['NoLostUpdate', 'a write is acknowledged before its fsync', CYCLES, 'persist', /persist/, 'write'],
   ['NoLostUpdate', 'the disk drops an earlier update', CYCLES, 'persist', /c1.1 c2.1/, 'c2.1'],
   ['EndsRightly', 'a crash loses a committed grant', CRASH, 'persist', /persist/, 'write'],

@@ -12,13 +12,13 @@ import { listTestFiles } from './test-files.mjs';
 const TEST_BUDGET_MS = 1000;
 const FILE_BUDGET_MS = 3000;
 const MAX_NOTICES = 5;
-/** The tests of frozen data and of outdated translations stay in the quick tier, however long they take. */
+/** The first cases of frozen data and the test of outdated translations stay in the quick tier, however long they take. */
 const ALWAYS_QUICK = /saved-runs|compatibility\.test|translations.project\.test/;
 
 /** Helpers that declare slow tests are listed here. @param {Tier} tier @param {string} source of a test file */
 function mayHaveTestsOf(tier, source) {
   if (tier === 'quick') return !/(\/\/|\*)\s*@module-tag\s+slow\b/.test(source);
-  return /@module-tag\s+slow\b|'slow'|#testing\/(sweep|lock-service|lock-story|rule-proofs)\.ts/.test(source);
+  return /@module-tag\s+slow\b|'slow'|#testing\/(sweep|lock-service|rule-proofs)\.ts/.test(source);
 }
 
 /** The test files that a tier does not need to import, relative to the root. @param {Tier} tier */

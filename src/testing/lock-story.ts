@@ -1,4 +1,4 @@
-/** Tests that all lock services share for their rounds. */
+/** Tests that all lock services share for their rounds. The files that call them are in the slow tier. */
 import { expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
@@ -61,7 +61,7 @@ export function testLockStory<S>(plugin: ProtocolPlugin, own: readonly Claim<S>[
     expect(transcript.match(/^ *\d+ +\d+ ms/gm)!.length).toBeLessThanOrEqual(15);
   });
 
-  test('a paused holder is told as two holders, and a wrong name is caught', { tags: 'slow' }, async () => {
+  test('a paused holder is told as two holders, and a wrong name is caught', async () => {
     const { scenario } = presetOf(plugin, 'paused-holder');
     const told = await tellScenario(plugin, 'paused-holder');
     const text = told.rounds.map((round) => round.text).join('\n');
@@ -71,7 +71,7 @@ export function testLockStory<S>(plugin: ProtocolPlugin, own: readonly Claim<S>[
     expect(untruePhrases(planted, scenario, claims)).toEqual([expect.stringContaining('accepts c1’s')]);
   });
 
-  test('names and tokens agree with the nodes’ states in 4 random runs', { tags: 'slow' }, async () => {
+  test('names and tokens agree with the nodes’ states in 4 random runs', async () => {
     const schedules = Array.from({ length: 4 }, (_, index) => lockSchedule(plugin, index + 1));
     expect(await checkSentences(plugin, schedules, claims, TAIL_MS)).toEqual({ untrue: [], unused: [] });
   });

@@ -40,7 +40,7 @@ function digestOf(text: string): readonly number[] {
   return [hash >>> 24, (hash >>> 16) & 255, (hash >>> 8) & 255, hash & 255];
 }
 
-test('a run survives a round trip and replays to the same end', async () => {
+test('a run survives a round trip and replays to the same end', { tags: 'slow' }, async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.nat(), { maxLength: 20 }), fc.nat(200), async (seed, position) => {
       const run = shared(runManually(seed, 200), position);
@@ -115,7 +115,7 @@ test(
   },
 );
 
-test('any single change to a link is detected', async () => {
+test('any single change to a link is detected', { tags: 'slow' }, async () => {
   const { fragment } = await encodeLink(gossipPlugin, shared(runManually([3, 1, 4], 60)));
   const end = fragment.indexOf('&');
   await fc.assert(

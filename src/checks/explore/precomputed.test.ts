@@ -45,7 +45,7 @@ test('states at the depth bound are not precomputed', () => {
   expect(searchedByLevels(100, 3)).toMatchObject({ progress: { distinct: 7 }, early: 3, expanded: 3 });
 });
 
-test('a long wait uses at most 17 MB', () => {
+test('a long wait uses at most 17 MB', { tags: 'slow' }, () => {
   const precomputed = new Precomputed();
   const out = new Successors(7);
   for (let action = 0; action < 10; action++) out.add(action);

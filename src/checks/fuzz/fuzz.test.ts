@@ -99,7 +99,7 @@ test.each([
   }
 });
 
-test('fuzzing in slices gives the same result as fuzzing at once', async () => {
+test('fuzzing in slices gives the same result as fuzzing at once', { tags: 'slow' }, async () => {
   const whole = await hunted(raft, ['up-to-date'], 60);
   const hunt = new Fuzzer(raft, raftTests, { off: ['up-to-date'], from: 1, step: 1 });
   let found = null;

@@ -37,7 +37,7 @@ test('each kind of fault can be requested on its own', { tags: 'slow' }, async (
   for (const kind of FAULT_KINDS) expect(faultsIn(await testsOf('raft', { faults: [kind], every: 50 })).size).toBe(1);
 });
 
-test('faults occur at the requested rate', async () => {
+test('faults occur at the requested rate', { tags: 'slow' }, async () => {
   const count = async (every: number) =>
     (await testsOf('raft', { faults: ['crash'], every })).flatMap(({ scenario }) =>
       scenario.plan.filter(([, { type }]) => type === 'crash'),
@@ -55,7 +55,7 @@ test('fixed settings are used, in clusters that support them', async () => {
   }
 });
 
-test('every run starts with the plan, and the cluster has the nodes that it names', async () => {
+test('every run starts with the plan, and the cluster has the nodes that it names', { tags: 'slow' }, async () => {
   const plan = parsePlan('20ms fire n1 election\n300ms crash n5\n400ms request c2 put x 1');
   for (const { scenario, until, tearsFrom } of await testsOf('raft', { plan })) {
     expect(scenario.plan.slice(0, plan.length)).toEqual(plan);
@@ -65,7 +65,7 @@ test('every run starts with the plan, and the cluster has the nodes that it name
   }
 });
 
-test('the same seed gives the same test, and the next seed another cluster', async () => {
+test('the same seed gives the same test, and the next seed another cluster', { tags: 'slow' }, async () => {
   const shape: Shape = { faults: ['pause'], every: 100 };
   const [tests, again] = [await testsOf('zab', shape), await testsOf('zab', shape)];
   expect(tests).toEqual(again);

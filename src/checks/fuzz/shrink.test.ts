@@ -7,7 +7,6 @@ import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { gossipPlugin } from '#testing/gossip-plugin.ts';
 import { gossipScenario } from '#testing/gossip.ts';
-import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { Fuzzer, isDueToRules, type FoundViolation } from './fuzzer.ts';
 import { Run } from './run.ts';
@@ -48,7 +47,7 @@ const CASES: readonly (readonly [name: string, plugin: ProtocolPlugin, off: read
 ];
 
 describe('a shrunk run violates the property at its end, but not with all rules on', () => {
-  sweep(CASES)('%s', async (_name, plugin, off, property) => {
+  test.each(CASES)('%s', { tags: 'slow' }, async (_name, plugin, off, property) => {
     const large = await found(plugin, off, [property]);
     const small = shrunk(plugin, large);
     expect(violatesAt(plugin, small, property)).toBe(small.length);

@@ -6,7 +6,6 @@ import { plugins } from '#protocols/index.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import raft from '#protocols/raft/index.ts';
 import { presetOf } from '#testing/scenario-run.ts';
-import { sweep } from '#testing/sweep.ts';
 import { reachedAt, watchGoal } from './evaluate.ts';
 import { goalTest } from './goals.ts';
 import { checkGoal } from './syntax/names.ts';
@@ -74,22 +73,26 @@ test('a growing run gives the same result as the complete one', () => {
   expect(reached(5)).toBeNull();
 });
 
-sweep(plugins.slice(0, 2))('the goals of the guides of $name mean the same over a whole run', async ({ load }) => {
-  const plugin = await load();
-  for (const [id, { stops }] of Object.entries((await plugin.guides?.())?.en ?? {})) {
-    const { scenario, until } = plugin.scenarios.find((preset) => preset.id === id)!;
-    const branch = playOn(firstBranch(plugin, scenario), until);
-    const { moments, checkStates } = branch;
-    for (const { when } of stops) {
-      checkGoal(when, branch);
-      const comes = goalTest(when);
-      const first = moments.findIndex(
-        (moment, seq) => seq > 0 && comes({ moment, was: moments[seq - 1]!.world, checkState: checkStates[seq]! }),
-      );
-      expect(reachedAt(when, branch) ?? -1, `${id}: ${when}`).toBe(first);
+test.each(plugins.slice(0, 2))(
+  'the goals of the guides of $name mean the same over a whole run',
+  { tags: 'slow' },
+  async ({ load }) => {
+    const plugin = await load();
+    for (const [id, { stops }] of Object.entries((await plugin.guides?.())?.en ?? {})) {
+      const { scenario, until } = plugin.scenarios.find((preset) => preset.id === id)!;
+      const branch = playOn(firstBranch(plugin, scenario), until);
+      const { moments, checkStates } = branch;
+      for (const { when } of stops) {
+        checkGoal(when, branch);
+        const comes = goalTest(when);
+        const first = moments.findIndex(
+          (moment, seq) => seq > 0 && comes({ moment, was: moments[seq - 1]!.world, checkState: checkStates[seq]! }),
+        );
+        expect(reachedAt(when, branch) ?? -1, `${id}: ${when}`).toBe(first);
+      }
     }
-  }
-});
+  },
+);
 
 test.each([
   ['', 'the goal is empty'],

@@ -1,7 +1,9 @@
-/** Damaged histories in every format must end in a verdict or in a one-line TextError, and never in another exception. */
+/**
+ * Damaged histories in every format must end in a verdict or in a one-line TextError, and never in another exception.
+ * @module-tag slow
+ */
 import fc from 'fast-check';
-import { sweep } from '#testing/sweep.ts';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { runToEnd } from '#base/run-to-end.ts';
 import { TextError } from '#model/sentence.ts';
 import { answering } from './answer.ts';
@@ -104,7 +106,7 @@ function check(text: string): void {
   runToEnd(answering(read, {}, { configurations: 1_000 }));
 }
 
-sweep(Object.entries(SAMPLES))('%s with random damage', (_, samples) => {
+test.each(Object.entries(SAMPLES))('%s with random damage', (_, samples) => {
   for (const sample of samples) check(sample);
   const counts = { checked: 0, refused: 0 };
   fc.assert(

@@ -33,15 +33,19 @@ describe.skipIf(!existsSync(SHARED))('published histories (skipped without ../sh
     }
   });
 
-  test('the etcd logs equal their EDN versions, and a timeout takes its value from the invocation', () => {
-    const twins = readdirSync(`${SHARED}/porcupine/etcd-jepsen-edn`);
-    expect(twins).toHaveLength(50);
-    for (const twin of twins) {
-      expect(readHistory(text(`porcupine/etcd-jepsen/${twin.replace('.edn', '.log')}`)).events).toEqual(
-        readHistory(text(`porcupine/etcd-jepsen-edn/${twin}`)).events,
-      );
-    }
-  });
+  test(
+    'the etcd logs equal their EDN versions, and a timeout takes its value from the invocation',
+    { tags: 'slow' },
+    () => {
+      const twins = readdirSync(`${SHARED}/porcupine/etcd-jepsen-edn`);
+      expect(twins).toHaveLength(50);
+      for (const twin of twins) {
+        expect(readHistory(text(`porcupine/etcd-jepsen/${twin.replace('.edn', '.log')}`)).events).toEqual(
+          readHistory(text(`porcupine/etcd-jepsen-edn/${twin}`)).events,
+        );
+      }
+    },
+  );
 
   test('the JSON and EDN files of elle-cli are equal', () => {
     const { events } = readHistory(text('elle-cli/knossos/mutex/bad/etcd.json'));
@@ -345,7 +349,7 @@ test.each<[string, string]>([
   );
 });
 
-test('a mutated text is either read or rejected with a message', () => {
+test('a mutated text is either read or rejected with a message', { tags: 'slow' }, () => {
   const texts = [
     `; one\n[${GOOD}, #{:a "b\\n" [1 2.5 \\c]}\n${GOOD}]`,
     'INFO jepsen.util - 3\t:invoke\t:cas\t[1 2]\nINFO jepsen.util - 3\t:info\t:cas\t:timed-out\n',

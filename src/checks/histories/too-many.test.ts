@@ -1,4 +1,7 @@
-/** An oversized history must be rejected quickly and with a message. */
+/**
+ * An oversized history must be rejected quickly and with a message.
+ * @module-tag slow
+ */
 import { expect, test } from 'vitest';
 import { MOST_OPERATIONS, readingHistory } from './read.ts';
 

@@ -38,8 +38,9 @@ function works(model: Model, events: readonly HistoryEvent[], order: readonly nu
   return states.length > 0 && operations.every((one, place) => one.return === null || order.includes(place));
 }
 
-sweep(['set', 'fifo-queue', 'unordered-queue', 'counter', 'bank'])(
+test.each(['set', 'fifo-queue', 'unordered-queue', 'counter', 'bank'])(
   '%s: the direct check agrees with the search',
+  { tags: 'slow' },
   (name) => {
     const model = modelNamed(name)!;
     const searched: Model = { ...model, decide: () => null, approaches: () => true, specialize: () => searched };

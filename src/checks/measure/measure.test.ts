@@ -90,7 +90,7 @@ describe('the counts', () => {
 describe('the properties', () => {
   const SLOW = { rate: 60, clientTimeout: 50, clientRetries: 2, clientRetryBudget: 10 };
 
-  test.each([
+  sweep([
     ['request-timeout', 'RequestsAccountedFor'],
     ['discard-late-responses', 'AtMostOneResponse'],
     ['discard-late-responses', 'LittlesLaw'],

@@ -1,6 +1,5 @@
 /** Damaged, deep and oversized traces give a trace or a clear error, never an exception. */
 import fc from 'fast-check';
-import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { foreignFormats } from '#app/site/exports/foreign.ts';
 import { fileKindOf } from '#app/site/files/files.ts';
@@ -58,12 +57,12 @@ const LOGS = {
     'State 1: <Initial predicate>\n/\\ rm = (a :> 1 @@ b :> 1)\n\nState 2: <Step line 1>\n/\\ rm = [a |-> 2, b |-> 1]\n',
 };
 
-sweep([
+test.each([
   ...Object.entries(LOGS).map(([name, text]) => [name, mutatedText(text)] as const),
   ...Object.entries({ ITF, TLC, ETCD, RECORD }).map(
     ([name, value]) => [name, fc.oneof(mutatedJson(value), mutatedText(JSON.stringify(value)))] as const,
   ),
-])('mutated %s', (_, texts) => {
+])('mutated %s', { tags: 'slow' }, (_, texts) => {
   const property = fc.property(fc.array(texts, { minLength: 1, maxLength: 2 }), (chosen) => {
     fileKindOf(chosen[0]!);
     const reading = readTrace(

@@ -1,4 +1,7 @@
-/** Histories of a serial store always pass, and a read that misses a write is always caught. */
+/**
+ * Histories of a serial store always pass, and a read that misses a write is always caught.
+ * @module-tag slow
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runToEnd } from '#base/run-to-end.ts';
@@ -20,7 +23,7 @@ const simulation = fc.record<TransactionSimulation>({
 const check = (events: readonly HistoryEvent[], workload: Workload) =>
   runToEnd(checkingTransactions(events, workload, 'strict-serializable'));
 
-test('histories of a serial store have no anomalies', { tags: 'slow' }, () => {
+test('histories of a serial store have no anomalies', () => {
   fc.assert(
     fc.property(simulation, (made) => {
       const { verdict, counts } = check(simulatedTransactions(made), made.workload);

@@ -7,6 +7,7 @@ import { replayRun } from '#library/run.ts';
 import type { Test } from '#model/own-tests.ts';
 import { copiesFile, ownFile, STALE_READ, storeFile } from '#testing/own-files.ts';
 import { withThrowingCheck } from '#testing/planted-bug.ts';
+import { sweep } from '#testing/sweep.ts';
 import { verify } from './verify.ts';
 
 /** The failure of one test as a sentence, or null. A violation must also be found when its trace is replayed. */
@@ -21,19 +22,23 @@ async function outcomeOf(source: string, one: Test, graded = false): Promise<str
   return failure && failureText(plugin, 'en', failure);
 }
 
-test('a scenario fails if a property is violated, its goal is missed, or the expected violation does not happen', async () => {
-  const outcome = (one: Partial<Test>) => outcomeOf(storeFile(), { plan: STALE_READ, ...one });
-  expect(await outcome({ expect: 'c2.1 = ok 1' })).toBeNull();
-  expect(await outcome({ expect: 'c2.1 = ok 2' })).toBe('The run did not reach its goal: c2.1 = ok 2');
-  expect(await outcome({ off: ['one-copy'] })).toMatch(
-    /^linearizability: c2’s request “get x” returned null\. No order of the operations/,
-  );
-  expect(await outcome({ off: ['one-copy'], violates: 'linearizability' })).toBeNull();
-  expect(await outcome({ violates: 'linearizability' })).toBe('The run did not violate linearizability.');
-  expect(await outcome({ off: ['other'] })).toMatch(/^This test cannot be run, because there is no rule 'other'/);
-});
+test(
+  'a scenario fails if a property is violated, its goal is missed, or the expected violation does not happen',
+  { tags: 'slow' },
+  async () => {
+    const outcome = (one: Partial<Test>) => outcomeOf(storeFile(), { plan: STALE_READ, ...one });
+    expect(await outcome({ expect: 'c2.1 = ok 1' })).toBeNull();
+    expect(await outcome({ expect: 'c2.1 = ok 2' })).toBe('The run did not reach its goal: c2.1 = ok 2');
+    expect(await outcome({ off: ['one-copy'] })).toMatch(
+      /^linearizability: c2’s request “get x” returned null\. No order of the operations/,
+    );
+    expect(await outcome({ off: ['one-copy'], violates: 'linearizability' })).toBeNull();
+    expect(await outcome({ violates: 'linearizability' })).toBe('The run did not violate linearizability.');
+    expect(await outcome({ off: ['other'] })).toMatch(/^This test cannot be run, because there is no rule 'other'/);
+  },
+);
 
-test('random runs pass a correct store, and find and shrink a stale read', async () => {
+test('random runs pass a correct store, and find and shrink a stale read', { tags: 'slow' }, async () => {
   expect(await outcomeOf(storeFile(), { random: 12 })).toBeNull();
   const { failure } = [...verify(await loadOwnPlugin(copiesFile()), { one: { random: 12 } })][0]!;
   expect([failure?.property, failure?.trace?.scenario.plan.length]).toEqual(['linearizability', 2]);
@@ -49,7 +54,7 @@ const ping = (handler: string): string =>
     `start(node) { node.setTimer('go', 5); }, timers: { go(node) { node.send(node.others, { type: 'Ping' }); } }, messages: { Ping(node) { ${handler} } },`,
   );
 
-test.each([
+sweep([
   ['two leaders in one term', ownFile('leads: () => 1,'), /^ElectionSafety: n1 and n2 both became leader in term 1\.$/],
   [
     'different decisions',
@@ -91,7 +96,7 @@ test('a timer without a delay is reported as a flood', { tags: 'slow' }, async (
   expect(await outcomeOf(source, { plan: '' })).toMatch(/^NoFlood: There were 10001 events in 0 ms\./);
 });
 
-test('a run with too many events fails instead of passing unfinished', async () => {
+test('a run with too many events fails instead of passing unfinished', { tags: 'slow' }, async () => {
   const source = ownFile("start(node) { node.setTimer('go', 1); }, timers: { go(node) { node.setTimer('go', 1); } },");
   expect(await outcomeOf(source, { plan: '', until: 60_000 })).toMatch(/^The run was stopped after 20000 events\./);
 });
@@ -103,7 +108,7 @@ test('Progress is violated by a protocol that never replies', async () => {
   );
 });
 
-test('replies are checked against the file’s own execute', async () => {
+test('replies are checked against the file’s own execute', { tags: 'slow' }, async () => {
   const counter = (step: number) =>
     ownFile(
       `servers: 1, application: { commands: ['add'], initial: 0, execute: (n) => [n + 1, n + 1] }, request(node, request) { node.reply(request, node.state.n += ${step}); },`,
@@ -122,13 +127,13 @@ describe('in graded tests, a file cannot escape the checks', () => {
     expect(await outcomeOf(source, { plan: STALE_READ }, true)).toMatch(/graded tests need `application: keyValue`/);
   });
 
-  test('by declaring that it tolerates no faults', async () => {
+  test('by declaring that it tolerates no faults', { tags: 'slow' }, async () => {
     const forgetful = storeFile('faults: [],').replace('node.persist();', '');
     expect(await outcomeOf(forgetful, { random: 10 })).toBeNull();
     expect(await outcomeOf(forgetful, { random: 10 }, true)).toMatch(/^linearizability/);
   });
 
-  test('by declaring its servers Byzantine', async () => {
+  test('by declaring its servers Byzantine', { tags: 'slow' }, async () => {
     const source = storeFile('byzantine: 2, leads: () => 1,');
     expect(await outcomeOf(source, { plan: '' })).toBeNull();
     expect(await outcomeOf(source, { plan: '' }, true)).toMatch(/^ElectionSafety/);
@@ -140,12 +145,16 @@ describe('in graded tests, a file cannot escape the checks', () => {
   });
 });
 
-test('state in a top-level variable is reported, but a counter that is only logged is not', async () => {
-  const kinds = async (handler: string) => {
-    const source = ping(handler).replace('\n', '\nconst seen = [];');
-    const results = await verifyInWorker({ source, tests: { one: { plan: '' } } }, { spawn: verifierInPlace });
-    return results.map(({ failure }) => failure?.kind ?? 'pass');
-  };
-  expect(await kinds('node.state.n = seen.push(1);')).toEqual(['pass', 'hidden-state']);
-  expect(await kinds('console.log(seen.push(1));')).toEqual(['pass']);
-});
+test(
+  'state in a top-level variable is reported, but a counter that is only logged is not',
+  { tags: 'slow' },
+  async () => {
+    const kinds = async (handler: string) => {
+      const source = ping(handler).replace('\n', '\nconst seen = [];');
+      const results = await verifyInWorker({ source, tests: { one: { plan: '' } } }, { spawn: verifierInPlace });
+      return results.map(({ failure }) => failure?.kind ?? 'pass');
+    };
+    expect(await kinds('node.state.n = seen.push(1);')).toEqual(['pass', 'hidden-state']);
+    expect(await kinds('console.log(seen.push(1));')).toEqual(['pass']);
+  },
+);

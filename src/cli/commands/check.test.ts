@@ -38,7 +38,7 @@ async function documentOf(line: string): Promise<CheckDocument & { readonly code
   return { ...(JSON.parse(out) as CheckDocument), code };
 }
 
-test('an object can have an initial value', async () => {
+test('an object can have an initial value', { tags: 'slow' }, async () => {
   const files = {
     'zero.jsonl':
       '{"process":0,"type":"invoke","f":"get","key":"x"}\n{"process":0,"type":"ok","f":"get","key":"x","value":0}\n',
@@ -266,7 +266,7 @@ test('a saved run and its exports get the same verdict on its plugin’s guarant
   });
 });
 
-test('a stale read in a run is reported at the same event as in the exported history', async () => {
+test('a stale read in a run is reported at the same event as in the exported history', { tags: 'slow' }, async () => {
   const { out } = await call('run --scenario stale-read raft --json');
   const { link } = JSON.parse(out) as { readonly link: string };
   const { code, out: checked } = await call(`check ${link} --json`);
@@ -377,7 +377,7 @@ test.each([
   expect(err).not.toContain('\n');
 });
 
-test('a run of an eventually consistent store can be checked only with --model', async () => {
+test('a run of an eventually consistent store can be checked only with --model', { tags: 'slow' }, async () => {
   const { link } = JSON.parse((await call('run --scenario clock-skew ring --json')).out) as { readonly link: string };
   expect(await call(`check ${link}`)).toMatchObject({
     code: 2,

@@ -34,7 +34,7 @@ test('docs/README.md lists every page once, with a description', () => {
   expect(listed.filter(({ text }) => text === '')).toEqual([]);
 });
 
-test('every link between pages leads to a page and a section', () => {
+test('every link between pages leads to a page and a section', { tags: 'slow' }, () => {
   expect(brokenLinks(files)).toEqual([]);
 });
 

@@ -66,7 +66,7 @@ describe('workers that partition the states report the same traces as one worker
     },
   );
 
-  test('when they join later', async () => {
+  test('when they join later', { tags: 'slow' }, async () => {
     expect(await violatedAlike(without('two-phase', 'force-prepared-record'), { opening: 40 })).toEqual(['WAL']);
   });
 

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 import type { Bucket, Report } from '#model/load.ts';

@@ -104,7 +104,7 @@ function print(part: unknown): string {
 }
 
 describe('a patch', () => {
-  test('turns any value into any other', () => {
+  test('turns any value into any other', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(value, value, (previous, next) => expectSame(cross(previous, next).is, next)),
       { numRuns: 500 },

@@ -126,17 +126,17 @@ test.each(sample('correct Rafts', CORRECT_VARIATIONS, { oneIn: 12 }))(
   },
 );
 
-sweep([{ name: 'is the solution', source: solution }, ...sample('blameless Rafts', CORRECT_VARIATIONS, { oneIn: 4 })])(
-  'no step of a Raft that $name is blamed',
-  ({ source }) => {
-    const plugin = nativePlugin(source);
-    for (const [title, one] of Object.entries(trackTests('raft-4', 'en'))) {
-      const { scenario, until } = 'random' in one ? plugin.randomRuns(one, true)(1, []) : plugin.setUp(one, true);
-      const moments = [...play(plugin.protocol, scenario, clockSchedulerUntil(scenario, until), 1_000)];
-      expect(diagnose(plugin, scenario, moments, mayStall).deviation, title).toBeNull();
-    }
-  },
-);
+test.each([
+  { name: 'is the solution', source: solution },
+  ...sample('blameless Rafts', CORRECT_VARIATIONS, { oneIn: 4 }),
+])('no step of a Raft that $name is blamed', { tags: 'slow' }, ({ source }) => {
+  const plugin = nativePlugin(source);
+  for (const [title, one] of Object.entries(trackTests('raft-4', 'en'))) {
+    const { scenario, until } = 'random' in one ? plugin.randomRuns(one, true)(1, []) : plugin.setUp(one, true);
+    const moments = [...play(plugin.protocol, scenario, clockSchedulerUntil(scenario, until), 1_000)];
+    expect(diagnose(plugin, scenario, moments, mayStall).deviation, title).toBeNull();
+  }
+});
 
 const MISTAKES = sample('known mistakes', KNOWN_MISTAKES, { oneIn: 3, groups: ({ step }) => [step] });
 

@@ -60,7 +60,7 @@ test('encrypting first defeats deduplication and compression', async () => {
   expect(bytes['compress']).toBeGreaterThan(bytes['deduplicate']!);
 });
 
-test('encrypted chunks are deduplicated only if the encryption is convergent', async () => {
+test('encrypted chunks are deduplicated only if the encryption is convergent', { tags: 'slow' }, async () => {
   expect((await run(settingsOf('convergent'))).newChunks[1]).toBe(1);
   const { chunks, newChunks } = await run({ ...settingsOf('convergent'), encryption: 'random' });
   expect(newChunks[1]).toBe(chunks[1]!.length);

@@ -1,7 +1,9 @@
-/** The classic failures of load balancing appear on the real nodes, and so do their cures. */
+/**
+ * The classic failures of load balancing appear on the real nodes, and so do their cures.
+ * @module-tag slow
+ */
 import type { Scenario } from '#model/trace.ts';
 import { runBalancer } from '#testing/balancer-run.ts';
-import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 
 type Config = Scenario['config'];
@@ -13,7 +15,7 @@ describe('a retry storm', () => {
     .concat(['s1', 's2', 's3'].map((id) => `2000ms resume ${id}`));
   const storm = (cure: Config) => runBalancer({ ...STORM, ...cure }, PAUSE.join('\n'), 12_000);
 
-  test('outlives its cause, and the run is not reported as fine', { tags: 'slow' }, () => {
+  test('outlives its cause, and the run is not reported as fine', () => {
     const run = storm({});
     expect(run.successSince(3_000)).toBe(0);
     expect([run.violated, run.excused]).toEqual([
@@ -22,7 +24,7 @@ describe('a retry storm', () => {
     ]);
   });
 
-  sweep<Config>([
+  test.each<Config>([
     { queueLimit: 10 },
     { clientRetries: 0 },
     { clientRetryBudget: 10 },
@@ -38,19 +40,19 @@ describe('a retry storm', () => {
     expect(run.violated).toEqual([]);
   });
 
-  test.each<Config>([{ clientBackoff: 100 }, { servers: 4 }])('does not end with %o', { tags: 'slow' }, (change) => {
+  test.each<Config>([{ clientBackoff: 100 }, { servers: 4 }])('does not end with %o', (change) => {
     expect(storm(change).successSince(10_000)).toBeLessThan(0.05);
   });
 });
 
-test('round robin overloads a slow server, and algorithms that watch the load do not', { tags: 'slow' }, () => {
+test('round robin overloads a slow server, and algorithms that watch the load do not', () => {
   const run = (algorithm: string) => runBalancer({ algorithm, rate: 80 }, '0ms request s2 slowdown 3', 5_000);
   expect(run('round-robin').percentile(0.95)).toBeGreaterThan(1_000);
   for (const algorithm of ['least-connections', 'two-choices', 'peak-ewma'])
     expect(run(algorithm).percentile(0.95), algorithm).toBeLessThan(250);
 });
 
-test('a server that fails fast attracts traffic until a health check removes it', { tags: 'slow' }, () => {
+test('a server that fails fast attracts traffic until a health check removes it', () => {
   const share = (config: Config) =>
     runBalancer({ rate: 90, ...config }, '0ms request s2 fail 100%', 4_000).shareOf('s2', 1_000);
   expect(share({})).toBeCloseTo(1 / 3, 1);
@@ -60,19 +62,15 @@ test('a server that fails fast attracts traffic until a health check removes it'
   expect(share({ algorithm: 'least-connections', check: true, checkInterval: 200 })).toBeGreaterThan(0.45);
 });
 
-test(
-  'stale load reports cause herding, unless the balancer counts its own requests or compares only two servers',
-  { tags: 'slow' },
-  () => {
-    const config = { algorithm: 'least-connections', servers: 6, rate: 220, loadReportInterval: 500 };
-    const off = { off: ['count-own-requests'] };
-    const [herd, counted] = [runBalancer(config, '', 4_000, off), runBalancer(config, '', 4_000)];
-    const two = runBalancer({ ...config, algorithm: 'two-choices' }, '', 4_000, off);
-    expect([herd.violated, counted.violated]).toEqual([['NoHerding'], []]);
-    expect(herd.percentile(0.95)).toBeGreaterThan(5 * counted.percentile(0.95));
-    expect(herd.percentile(0.95)).toBeGreaterThan(1.5 * two.percentile(0.95));
-  },
-);
+test('stale load reports cause herding, unless the balancer counts its own requests or compares only two servers', () => {
+  const config = { algorithm: 'least-connections', servers: 6, rate: 220, loadReportInterval: 500 };
+  const off = { off: ['count-own-requests'] };
+  const [herd, counted] = [runBalancer(config, '', 4_000, off), runBalancer(config, '', 4_000)];
+  const two = runBalancer({ ...config, algorithm: 'two-choices' }, '', 4_000, off);
+  expect([herd.violated, counted.violated]).toEqual([['NoHerding'], []]);
+  expect(herd.percentile(0.95)).toBeGreaterThan(5 * counted.percentile(0.95));
+  expect(herd.percentile(0.95)).toBeGreaterThan(1.5 * two.percentile(0.95));
+});
 
 test('killing a server fails requests, and draining it first does not', () => {
   const config = { rate: 60, serviceTime: 200, workers: 10, check: true, checkInterval: 200 };

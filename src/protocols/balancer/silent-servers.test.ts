@@ -30,7 +30,9 @@ describe.each([
     ).length;
 
   test('loses only the request that takes the idle connection', { tags: 'slow' }, () => expect(lost(false)).toBe(1));
-  test('loses every other request under the rules of older saved runs', () => expect(lost(true)).toBe(130));
+  test('loses every other request under the rules of older saved runs', { tags: 'slow' }, () =>
+    expect(lost(true)).toBe(130),
+  );
 });
 
 describe('HAProxy’s timeout check', () => {

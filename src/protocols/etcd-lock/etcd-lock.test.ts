@@ -142,12 +142,16 @@ test('a clock jump on the leader does not affect checkpoints', { tags: 'slow' },
   expect(written.map((note) => note.with.remaining)).toEqual([700, 400, 100]);
 });
 
-test('a holder that reaches only followers keeps the lock if they forward, and loses it if they only redirect', () => {
-  const played = run('through-a-follower');
-  expect([holders(played), believers(played)]).toEqual([['c1'], ['c1']]);
-  expect(notesIn<CallNotes>()(played, 'relays-answer')[0]).toMatchObject({ node: 'n2', with: { client: 'c1' } });
-  expect(believers(run('through-a-follower', { config: { forwarding: false } }))).toEqual(['c2']);
-});
+test(
+  'a holder that reaches only followers keeps the lock if they forward, and loses it if they only redirect',
+  { tags: 'slow' },
+  () => {
+    const played = run('through-a-follower');
+    expect([holders(played), believers(played)]).toEqual([['c1'], ['c1']]);
+    expect(notesIn<CallNotes>()(played, 'relays-answer')[0]).toMatchObject({ node: 'n2', with: { client: 'c1' } });
+    expect(believers(run('through-a-follower', { config: { forwarding: false } }))).toEqual(['c2']);
+  },
+);
 
 test('a follower serves a watch itself, and reports a deletion that arrives in a snapshot', { tags: 'slow' }, () => {
   const plan = (fault: string) => `500ms request c1 lock x\n900ms request c2>n2 lock x\n${fault}`;

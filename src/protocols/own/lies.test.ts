@@ -5,6 +5,7 @@ import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import { traceUntil } from '#model/trace.ts';
 import { ownFile } from '#testing/own-files.ts';
+import { sweep } from '#testing/sweep.ts';
 
 /** n1 gives an order to three lieutenants. `lie` is what it does instead if it is Byzantine. */
 async function playOrders(lie: string, byzantine: readonly string[] = ['n1']) {
@@ -56,7 +57,7 @@ test('invented and withheld messages are narrated', async () => {
   );
 });
 
-test.each([
+sweep([
   [
     'a Byzantine server that sends the correct messages',
     `node.send(['n4', 'n3', 'n2'], { value: 'attack', type: 'Order' });`,

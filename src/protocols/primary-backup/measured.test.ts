@@ -3,7 +3,6 @@
  * experiment returns the columns that it observed. The standbys s1 and s2 and the replicas r1 and r2 are n2 and n3.
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { DEFAULTS } from '#testing/replication/defaults.ts';
 import type { Experiments, Row } from '#testing/replication/experiment.ts';
@@ -53,16 +52,20 @@ function classOf({ setting = '' }: Row): 'agrees' | 'differs' | 'cannot be expre
 
 describe.each(FILES)('%s', (file) => {
   const rows = rowsOf(file).map((row, index) => ({ row, index, title: Object.values(row).slice(0, 4).join(', ') }));
-  sweep(rows.filter(({ row }) => classOf(row) !== 'cannot be expressed'))('$index: $title', ({ row, index }) => {
-    const { inputs, run } = MEASURED[file]!;
-    const results = Object.fromEntries(Object.entries(row).slice(inputs));
-    const given = Object.fromEntries(Object.entries(row).slice(0, inputs));
-    if (classOf(row) === 'agrees') expect(run({ ...given, promoted: row['promoted'] ?? '' }, index)).toEqual(results);
-    else {
-      expect(run(given, index)).toEqual({ value: DIFFERS[row['setting']!] });
-      expect(DIFFERS[row['setting']!]).not.toBe(row['value']);
-    }
-  });
+  test.each(rows.filter(({ row }) => classOf(row) !== 'cannot be expressed'))(
+    '$index: $title',
+    { tags: 'slow' },
+    ({ row, index }) => {
+      const { inputs, run } = MEASURED[file]!;
+      const results = Object.fromEntries(Object.entries(row).slice(inputs));
+      const given = Object.fromEntries(Object.entries(row).slice(0, inputs));
+      if (classOf(row) === 'agrees') expect(run({ ...given, promoted: row['promoted'] ?? '' }, index)).toEqual(results);
+      else {
+        expect(run(given, index)).toEqual({ value: DIFFERS[row['setting']!] });
+        expect(DIFFERS[row['setting']!]).not.toBe(row['value']);
+      }
+    },
+  );
 });
 
 test('every row agrees, differs or cannot be expressed, in the numbers that the manual gives', () => {

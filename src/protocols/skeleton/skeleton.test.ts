@@ -34,14 +34,14 @@ test('servers that deliver in the same round share a sentence', async () => {
   ]);
 });
 
-test('model checking finds a violation only when the rule is off', () => {
+test('model checking finds a violation only when the rule is off', { tags: 'slow' }, () => {
   expect(searchViolation(skeleton, 'deliver-once', 20_000)?.verdict).toMatchObject({ property: 'NoDuplication' });
   const setup = setupFor(skeleton, ['deliver-once']);
   const kept = { ...setup, scenario: { ...setup.scenario, off: [] } };
   expect(searchViolation(skeleton, 'deliver-once', 20_000, kept)).toBeNull();
 });
 
-test('under random faults, no property is violated and nothing throws', async () => {
+test('under random faults, no property is violated and nothing throws', { tags: 'slow' }, async () => {
   const randomTests = await skeleton.randomTests();
   for (const seed of consecutiveSeeds(20)) expectSafe(skeleton, randomTests(seed, []), seed);
 });

@@ -3,7 +3,6 @@ import { entriesOf } from '#base/persistent-map.ts';
 import type { Scenario } from '#model/trace.ts';
 import { claimsNamed, machineOf, measureStore, notesNamed, playStore, repliesIn } from '#testing/store-run.ts';
 import type { StoreMoment } from '#testing/store-run.ts';
-import { sweep } from '#testing/sweep.ts';
 import { storeScenario } from './scenarios/scenarios.ts';
 
 const FILES = { deduplication: true, shards: 2, rate: 80, keys: 10, distinctChunks: 20 };
@@ -19,8 +18,9 @@ function referencesIn(moments: readonly StoreMoment[], shards: number) {
   return { needed: needed.sort(), counted: counted.sort() };
 }
 
-sweep(['hash', 'range', 'directory'])(
+test.each(['hash', 'range', 'directory'])(
   'with %s sharding, reference counts stay exact through a crash and a move',
+  { tags: 'slow' },
   (sharding) => {
     const plan = `700ms crash leader:s1
     1100ms restart crashed:s1
@@ -55,7 +55,7 @@ test('a read whose file is replaced while it fetches the chunks reads the new fi
   expect(claimsNamed(moments, 'chunk-missing')).toEqual([]);
 });
 
-test('without count-references, replacing a file damages others', () => {
+test('without count-references, replacing a file damages others', { tags: 'slow' }, () => {
   const moments = playStore({ ...withFiles({}), off: ['count-references'] }, 1_200);
   expect(claimsNamed(moments, 'chunk-missing').length).toBeGreaterThan(0);
 });

@@ -123,7 +123,7 @@ test('requests survive the crash of a router', { tags: 'slow' }, () => {
   expect(failuresOf(run)).toEqual({});
 });
 
-test.each(['pause r1', 'partition r1 | lb1'])('the balancer stops using a silent router: %s', (fault) => {
+sweep(['pause r1', 'partition r1 | lb1'])('the balancer stops using a silent router: %s', (fault) => {
   const run = measureStore(storeScenario({ shards: 1, rate: 60, clientTimeout: 300 }, `500ms ${fault}`), 3_000);
   expect(countBetween(run, 'unknown', 500, 2_300)).toBeGreaterThan(0);
   expect(countBetween(run, 'unknown', 2_300, 3_000)).toBe(0);

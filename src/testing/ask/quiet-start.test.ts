@@ -1,9 +1,11 @@
-/** A "No" that does not mention a quiet start must hold whatever leaders and messages the disks hide. */
+/**
+ * A "No" that does not mention a quiet start must hold whatever leaders and messages the disks hide.
+ * @module-tag slow
+ */
 import { expect, test } from 'vitest';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { sweep } from '#testing/sweep.ts';
 import { claimsInModel, claimsInRun, type Claim } from './quiet-start.ts';
 
 const PLUGINS = { raft, paxos, zab };
@@ -16,7 +18,7 @@ function checkWithPlantedFault(claims: readonly Claim[]): void {
   expect(falseClaims(claims.map((claim) => ({ ...claim, isConditional: false })))).not.toEqual([]);
 }
 
-sweep([
+test.each([
   ['raft', 58, 8],
   ['raft', 100, 40],
   ['paxos', 100, 60],
@@ -28,7 +30,7 @@ sweep([
 test.each([
   ['raft', 1],
   ['zab', 8],
-] as const)('real runs of %s refute only conditional claims', { tags: 'slow' }, async (name, length) => {
+] as const)('real runs of %s refute only conditional claims', async (name, length) => {
   const runs = Array.from({ length }, (_, at) => claimsInRun(PLUGINS[name], at + 1));
   checkWithPlantedFault((await Promise.all(runs)).flat());
 });

@@ -1,7 +1,9 @@
-/** Every link in `testdata/guide-links.txt` still opens its guide or lesson at the same event, answer and task. */
-import { describe, expect, vi } from 'vitest';
+/**
+ * Every link in `testdata/guide-links.txt` still opens its guide or lesson at the same event, answer and task.
+ * @module-tag slow
+ */
+import { describe, expect, test, vi } from 'vitest';
 import { openFragment } from '#app/site/address/address.ts';
-import { sweep } from '#testing/sweep.ts';
 import { blocksOfKind, parseBlocks } from './fields.ts';
 import { describePosition } from './guide-position.ts';
 import { labInFakePage, SOURCES } from './page.ts';
@@ -10,7 +12,7 @@ import { textOf } from './saved.ts';
 const BLOCKS = parseBlocks(textOf('guide-links.txt'));
 
 describe.each(['written guide', 'generated guide', 'lesson'])('links into the %s', (kind) => {
-  sweep(blocksOfKind(BLOCKS, kind))('%s', async (_, lines) => {
+  test.each(blocksOfKind(BLOCKS, kind))('%s', async (_, lines) => {
     for (const line of lines) {
       const [, position = '', link = ''] = /^(.*) (#\S+)$/.exec(line)!;
       const lab = await labInFakePage();

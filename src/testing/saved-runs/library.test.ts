@@ -44,7 +44,7 @@ function statementFor(line: string, index: number): string {
   return value === undefined ? `type T${index} = ${type};` : `const v${index}: ${type} = ${value};`;
 }
 
-test('exported types', () => {
+test('exported types', { tags: 'slow' }, () => {
   // Compiling index.ts would compile every protocol, so only its exports of types are copied.
   const typeExports = readFileSync(join(ROOT, 'src/library/index.ts'), 'utf8').match(/^export type \* .*/gm)!;
   const typeFiles = readdirSync(join(ROOT, 'src/library')).filter((file) => file.endsWith('types.ts'));

@@ -1,10 +1,11 @@
 /** Code that a release stored in the browser, in a link or in a file still opens in the editor and runs. */
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, vi } from 'vitest';
 import { openFileText, openFragment } from '#app/site/address/address.ts';
 import { editorOf } from '#app/own/editor/editor.ts';
 import { savedFiles } from '#app/own/editor/saved-files.ts';
 import { ownCode } from '#model/own-name.ts';
 import { answerQuestions, closeBrowser, openTab, stubBrowser } from '#testing/editor-tabs.ts';
+import { sweep } from '#testing/sweep.ts';
 import { describePosition } from './guide-position.ts';
 import { textOf } from './saved.ts';
 
@@ -26,22 +27,19 @@ beforeEach(() => {
 });
 afterEach(closeBrowser);
 
-test.each(SAVED.files)(
-  '$address opens the stored file and runs it without a question',
-  async ({ address, ...file }) => {
-    for (const [key, value] of Object.entries(SAVED.storage)) localStorage.setItem(key, value);
-    expect(savedFiles().map(({ text }) => text)).toEqual(SAVED.files.map(({ text }) => text));
-    const { lab, plugins } = await openTab();
-    const questions = answerQuestions(lab, 'cancel');
-    await openFragment(lab, plugins, address);
-    lab.pause();
-    expect(questions).toEqual([]);
-    expect(editorOf(lab).document).toMatchObject(file);
-    expect(ownCode(lab.store.getState().plugin.protocol.name)).toBe(file.ran);
-  },
-);
+sweep(SAVED.files)('$address opens the stored file and runs it without a question', async ({ address, ...file }) => {
+  for (const [key, value] of Object.entries(SAVED.storage)) localStorage.setItem(key, value);
+  expect(savedFiles().map(({ text }) => text)).toEqual(SAVED.files.map(({ text }) => text));
+  const { lab, plugins } = await openTab();
+  const questions = answerQuestions(lab, 'cancel');
+  await openFragment(lab, plugins, address);
+  lab.pause();
+  expect(questions).toEqual([]);
+  expect(editorOf(lab).document).toMatchObject(file);
+  expect(ownCode(lab.store.getState().plugin.protocol.name)).toBe(file.ran);
+});
 
-test.each(SAVED.runs)('$name opens in another browser once the user agrees', async ({ source, position }) => {
+sweep(SAVED.runs)('$name opens in another browser once the user agrees', async ({ source, position }) => {
   const { lab, plugins } = await openTab();
   const questions = answerQuestions(lab, 'run');
   if (source.startsWith('#')) await openFragment(lab, plugins, source);

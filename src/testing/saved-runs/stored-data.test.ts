@@ -5,6 +5,7 @@ import { progressOf } from '#app/learn/course/progress.ts';
 import { isFirstVisit, rememberVisit } from '#app/site/address/opening.ts';
 import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
 import { reviewsOf } from '#app/learn/review/schedule.ts';
+import { sweep } from '#testing/sweep.ts';
 import { describeScreen, labInFakePage, savedFile, SOURCES } from './page.ts';
 import { textOf } from './saved.ts';
 
@@ -33,7 +34,7 @@ const storageOf = (feature: keyof BrowserData['storage']) => new Map(Object.entr
 const parsedValues = (storage: ReadonlyMap<string, string>) =>
   Object.fromEntries([...storage].map(([key, text]) => [key, JSON.parse(text) as object]));
 
-test.each(CASES.filter(({ source }) => source.startsWith('#')))('link: $name', async ({ source, screen }) => {
+sweep(CASES.filter(({ source }) => source.startsWith('#')))('link: $name', async ({ source, screen }) => {
   const lab = await labInFakePage();
   expect(await openFragment(lab, SOURCES, source)).toBe(true);
   expect(describeScreen(lab)).toMatchObject(screen);
@@ -43,7 +44,7 @@ test.each(CASES.filter(({ source }) => source.startsWith('#')))('link: $name', a
   expect(uncompressed(`#${(await linkTo(lab)).fragment.replace(/&open=[^&]+$/, '')}`)).toBe(uncompressed(source));
 });
 
-test.each(CASES.filter(({ source }) => !source.startsWith('#')))('file: $name', async ({ source, screen }) => {
+sweep(CASES.filter(({ source }) => !source.startsWith('#')))('file: $name', async ({ source, screen }) => {
   const lab = await labInFakePage();
   const text = textOf(`files/${source}`);
   await openFileText(lab, SOURCES, text, source);

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { root } from '#setup/dependencies.mjs';
+import { sweep } from '#testing/sweep.ts';
 import { runCommand } from './command.ts';
 
 let project: string;
@@ -40,28 +41,32 @@ beforeEach(async () => {
 
 afterEach(() => rmSync(project, { recursive: true }));
 
-test('changed, missing and removed texts are reported', async () => {
+test('changed, missing and removed texts are reported', { tags: 'slow' }, async () => {
   expect(await run()).toEqual(['up', true]);
   english("files: (count: number) => `${count} folders`, save: 'Save'");
   expect(await run()).toEqual(['Not', 'mainMenu.save', 'Changed', 'mainMenu.files', 'No', 'mainMenu.open', false]);
 });
 
-test('texts that are marked as outdated pass, and stay outdated until they are named as done', async () => {
-  english("open: 'Open', files: (count: number) => `${count} folders`, save: 'Save'");
-  const both = ['Shown', 'mainMenu.files', 'mainMenu.save', true];
-  expect(await run('--outdated')).toEqual(both);
-  expect(await run('--done')).toEqual(both);
-  expect(outdated()).toEqual(['mainMenu.files', 'mainMenu.save']);
-  expect(await run('--done', 'mainMenu')).toEqual(['Shown', 'mainMenu.save', true]);
-  expect(outdated()).toEqual(['mainMenu.save']);
-});
+test(
+  'texts that are marked as outdated pass, and stay outdated until they are named as done',
+  { tags: 'slow' },
+  async () => {
+    english("open: 'Open', files: (count: number) => `${count} folders`, save: 'Save'");
+    const both = ['Shown', 'mainMenu.files', 'mainMenu.save', true];
+    expect(await run('--outdated')).toEqual(both);
+    expect(await run('--done')).toEqual(both);
+    expect(outdated()).toEqual(['mainMenu.files', 'mainMenu.save']);
+    expect(await run('--done', 'mainMenu')).toEqual(['Shown', 'mainMenu.save', true]);
+    expect(outdated()).toEqual(['mainMenu.save']);
+  },
+);
 
-test('a missing text cannot be recorded as done', async () => {
+test('a missing text cannot be recorded as done', { tags: 'slow' }, async () => {
   english("open: 'Open…', files: (count: number) => `${count} files`, save: 'Save'");
   expect(await run('--done')).toEqual(['Not', 'mainMenu.save', false]);
 });
 
-test.each([
+sweep([
   [['--done', '--outdated'], 'Choose either'],
   [['--dne'], 'Usage:'],
   [['--done', 'menu'], "There is no table or text 'menu'"],
@@ -70,7 +75,7 @@ test.each([
   await expect(runCommand(project, args)).rejects.toThrow(message);
 });
 
-test('a table in a file that the page would not find is refused', async () => {
+test('a table in a file that the page would not find is refused', { tags: 'slow' }, async () => {
   german('', 'menu.ts');
   await expect(runCommand(project, [])).rejects.toThrow('must be called main-menu.ts');
 });

@@ -4,6 +4,7 @@ import { playOn } from '#app/learn/exercises/play-on.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
+import { sweep } from '#testing/sweep.ts';
 import { claimsContradictedAt } from './contradictions.ts';
 
 /** Lists the myths that a scenario disproves, using a seed that no card uses. */
@@ -15,7 +16,7 @@ async function contradicted(opens: string, changes: Partial<Scenario> = {}): Pro
   return [...new Set(branch.moments.flatMap((_, seq) => claimsContradictedAt(branch, seq)))];
 }
 
-test.each([
+sweep([
   ['raft/cut-off-leader', ['random-leader', 'all-followers', 'last-entry']],
   ['paxos/own-value', ['all-acceptors', 'own-value']],
   ['paxos/one-variable', ['all-acceptors', 'own-value', 'largest-value']],

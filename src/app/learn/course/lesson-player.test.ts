@@ -73,7 +73,7 @@ sweep(PLAYED)('%s can be played to the end with its buttons', async (id) => {
   expect(progressOf(lab).store.getState().lessons).toEqual({ [id]: [expect.any(Number), 0, expect.any(Number)] });
 });
 
-test.each(['question', 'task', 'ended'] as const)(
+sweep(['question', 'task', 'ended'] as const)(
   'a link restores the position at which it was created: %s',
   async (goal) => {
     const { lab, player } = await opened('#lesson=coordinator-crash&hide=why');
@@ -161,7 +161,7 @@ test.each([
   expect(lab.trace().script.map(([, , { type }]) => type)).toEqual(['crash', 'crash', 'request']);
 });
 
-test('Undo returns to a task that has restarted the run', async () => {
+test('Undo returns to a task that has restarted the run', { tags: 'slow' }, async () => {
   const { lab, player } = await opened('#lesson=second-proposer');
   await goTo(player, 'task');
   await player.showHow();
@@ -171,7 +171,7 @@ test('Undo returns to a task that has restarted the run', async () => {
   await goTo(player, 'ended');
 });
 
-test('a task can be solved by changing the settings one at a time', async () => {
+test('a task can be solved by changing the settings one at a time', { tags: 'slow' }, async () => {
   const { lab, player } = await opened('#lesson=acknowledged-write');
   await goTo(player, 'task');
   for (const key of ['readQuorum', 'writeQuorum']) {

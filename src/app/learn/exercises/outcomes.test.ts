@@ -9,7 +9,7 @@ import { reachedUntouched } from './exercise.ts';
 import { listOutcomes } from './outcomes.ts';
 import { playOn } from './play-on.ts';
 
-test('the list has right and wrong results of a read, and nothing that is already true', () => {
+test('the list has right and wrong results of a read, and nothing that is already true', { tags: 'slow' }, () => {
   const start = playOn(firstBranch(raft, presetNamed(raft, 'stale-read')!.scenario), 0);
   const outcomes = listOutcomes(start, start, 'en');
   const reads = outcomes.filter(({ text }) => /get x.* returns /.test(text));
@@ -26,7 +26,7 @@ sweep(plugins)('every outcome listed for $name is a valid goal, and some occur',
   expect(outcomes.some(({ goal }) => reachedUntouched(goal, start) !== null)).toBe(true);
 });
 
-test('a write is lost only if its value leaves every disk', () => {
+test('a write is lost only if its value leaves every disk', { tags: 'slow' }, () => {
   const start = playOn(firstBranch(raft, presetNamed(raft, 'minority-leader')!.scenario), 0);
   const losses = listOutcomes(start, start, 'en').filter(({ text }) => text.includes('is lost'));
   expect(losses.map(({ text, goal }) => [text.split(':')[0], reachedUntouched(goal, start) !== null])).toEqual([

@@ -48,22 +48,26 @@ async function passUntil(player: IntroPlayer, phase: string, frames = 3_000): Pr
   expect(player.store.getState().phase).toBe(phase);
 }
 
-test('without input, all captions are shown and the first task comes after 30 to 45 seconds', async () => {
-  const { player } = await introduction();
-  const said = new Set<string>();
-  player.store.subscribe(({ say }) => said.add(say));
-  while (player.store.getState().phase !== 'task' && now < 60_000) await pass(1); // No input is given.
-  expect(now / 1_000).toBeGreaterThan(30);
-  expect(now / 1_000).toBeLessThan(45);
-  expect([...said]).toEqual([
-    'n3’s timer ran out. It votes for itself and asks the others for votes.',
-    'Two of three votes is a majority, so n3 is now the leader.',
-    'A client asks the leader to store x = 1.',
-    'n3 saves it. One copy is not safe, so it sends copies to the others.',
-    'n2 has stored its copy. Two of three is enough: x = 1 is safe.',
-    'Your turn. Crash the leader.',
-  ]);
-});
+test(
+  'without input, all captions are shown and the first task comes after 30 to 45 seconds',
+  { tags: 'slow' },
+  async () => {
+    const { player } = await introduction();
+    const said = new Set<string>();
+    player.store.subscribe(({ say }) => said.add(say));
+    while (player.store.getState().phase !== 'task' && now < 60_000) await pass(1); // No input is given.
+    expect(now / 1_000).toBeGreaterThan(30);
+    expect(now / 1_000).toBeLessThan(45);
+    expect([...said]).toEqual([
+      'n3’s timer ran out. It votes for itself and asks the others for votes.',
+      'Two of three votes is a majority, so n3 is now the leader.',
+      'A client asks the leader to store x = 1.',
+      'n3 saves it. One copy is not safe, so it sends copies to the others.',
+      'n2 has stored its copy. Two of three is enough: x = 1 is safe.',
+      'Your turn. Crash the leader.',
+    ]);
+  },
+);
 
 test('an early answer skips to the first stop, which says whether it was right', async () => {
   const { player } = await introduction();

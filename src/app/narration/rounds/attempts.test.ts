@@ -17,7 +17,7 @@ test('a third attempt is narrated if it is going to succeed', async () => {
   expect(await ballotsToldIn('duel-cured')).toContain('3:n2');
 });
 
-test('a third attempt that is going to fail is not narrated', async () => {
+test('a third attempt that is going to fail is not narrated', { tags: 'slow' }, async () => {
   expect((await ballotsToldIn('duel')).filter((ballot) => ballot.endsWith('n2'))).toEqual(['1:n2', '2:n2']);
 });
 

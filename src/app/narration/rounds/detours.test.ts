@@ -70,7 +70,7 @@ function inFormat5({ protocol, rules }: ProtocolPlugin, scenario: Scenario): Sce
 }
 
 describe('an action', () => {
-  test('that restarts two servers tells of both in one round', async () => {
+  test('that restarts two servers tells of both in one round', { tags: 'slow' }, async () => {
     const lab = await open(raft, FIRST, 900);
     await act(lab, 'crash n1', 'crash n2');
     await lab.chooseAll([parse('restart n1'), parse('restart n2')]);
@@ -100,7 +100,7 @@ describe('an action', () => {
     for (const value of [2, 3, 4, 5]) expect(told).toMatch(new RegExp(`n3 appends [^.]*x = ${value}`));
   });
 
-  test('of several choices is one round', async () => {
+  test('of several choices is one round', { tags: 'slow' }, async () => {
     const lab = await open(twoPhase, 'all-or-nothing', 1_000);
     const { length } = await textsOf(lab);
     await click(lab, 'n3', 'voteNo');
@@ -161,7 +161,7 @@ describe('an action', () => {
 });
 
 describe('a story’s request', () => {
-  test.each([
+  sweep([
     [FIRST, 550, raft],
     ['epoch-and-write', 380, zab],
   ])('waits for the next leader in %s', async (id, time, plugin) => {
@@ -216,15 +216,19 @@ describe('a story’s request', () => {
   });
 });
 
-sweep(STORIES.map((story) => story.join('/')))('an old link to %s has its name and chapters', async (story) => {
-  const [name, id] = story.split('/') as [string, string];
-  const plugin = await load(name);
-  const { scenario, until } = presetOf(plugin, id);
-  const lab = await reopen(await idleLab(plugin, inFormat5(plugin, scenario)));
-  const chapters = (rounds: readonly Round[]): readonly string[] => rounds.flatMap(({ chapter }) => chapter ?? []);
-  expect(lab.store.getState().scenarioId).toBe(id);
-  expect(chapters(await roundsOf(lab, until))).toEqual(chapters((await tell(plugin, scenario, until)).rounds));
-});
+test.each(STORIES.map((story) => story.join('/')))(
+  'an old link to %s has its name and chapters',
+  { tags: 'slow' },
+  async (story) => {
+    const [name, id] = story.split('/') as [string, string];
+    const plugin = await load(name);
+    const { scenario, until } = presetOf(plugin, id);
+    const lab = await reopen(await idleLab(plugin, inFormat5(plugin, scenario)));
+    const chapters = (rounds: readonly Round[]): readonly string[] => rounds.flatMap(({ chapter }) => chapter ?? []);
+    expect(lab.store.getState().scenarioId).toBe(id);
+    expect(chapters(await roundsOf(lab, until))).toEqual(chapters((await tell(plugin, scenario, until)).rounds));
+  },
+);
 
 describe('a script’s faults', () => {
   const faultsOf = async (lab: Lab): Promise<readonly string[]> =>
@@ -252,7 +256,7 @@ describe('a link', () => {
   test.each([
     [FIRST, raft],
     ['all-or-nothing', twoPhase],
-  ])('opens at the conclusion of %s only if it was copied there', async (id, plugin) => {
+  ])('opens at the conclusion of %s only if it was copied there', { tags: 'slow' }, async (id, plugin) => {
     const lab = await open(plugin, id, 1);
     await act(lab, 'crash n2');
     while (!controllerOf(lab).isConcluded) await nextRound(controllerOf(lab), { isAnimated: false });

@@ -96,14 +96,19 @@ test('after a broken assumption no failure is a violation, not even of lineariza
   expect(violatedAt(branch, lastOf(branch))).toBe(false);
 });
 
-test('an assumption does not excuse the properties that it excepts, or failures while it is intact', () => {
-  const statesWith = (changes: Partial<Assumption>) => shown(playedBranch(raftAssuming(changes), 'stale-read')).states;
-  expect(statesWith({ except: ['ReadSafety'] })['ReadSafety']).toBe('violated');
-  expect(statesWith({ isBrokenBy: () => false })).toMatchObject({
-    ReadSafety: 'violated',
-    linearizability: 'violated',
-  });
-  expect(statesWith({ isBrokenBy: () => false, isBrokenAtStart: () => true })['ReadSafety']).toBe(
-    'failed-not-guaranteed',
-  );
-});
+test(
+  'an assumption does not excuse the properties that it excepts, or failures while it is intact',
+  { tags: 'slow' },
+  () => {
+    const statesWith = (changes: Partial<Assumption>) =>
+      shown(playedBranch(raftAssuming(changes), 'stale-read')).states;
+    expect(statesWith({ except: ['ReadSafety'] })['ReadSafety']).toBe('violated');
+    expect(statesWith({ isBrokenBy: () => false })).toMatchObject({
+      ReadSafety: 'violated',
+      linearizability: 'violated',
+    });
+    expect(statesWith({ isBrokenBy: () => false, isBrokenAtStart: () => true })['ReadSafety']).toBe(
+      'failed-not-guaranteed',
+    );
+  },
+);

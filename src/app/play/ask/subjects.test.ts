@@ -1,4 +1,7 @@
-/** Each subject's answers from the past, by an argument and by a search. `run` chooses the event that is asked about. */
+/**
+ * Each subject's answers from the past, by an argument and by a search. `run` chooses the event that is asked about.
+ * @module-tag slow
+ */
 import { expect, test } from 'vitest';
 import { cutAfter } from '#app/run/branch.ts';
 import type { Phrase } from '#model/question.ts';

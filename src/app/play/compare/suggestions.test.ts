@@ -5,24 +5,27 @@ import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { sample } from '#testing/sample.ts';
-import { sweep } from '#testing/sweep.ts';
 import { comparisonOf } from './comparison-status.ts';
 import { differences } from './differences.ts';
 import { findRulesThatMatter, openReadyMadePair, readyMadePairs } from './suggestions.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
-test('the suggested rules change the run, and rules for unused features are not suggested', async () => {
-  const { scenario } = raft.scenarios[0]!;
-  const branch = firstBranch(raft, scenario);
-  const rules = await resultInSlices(findRulesThatMatter(branch));
-  expect(rules).toContain('majority-quorum');
-  expect(rules).not.toContain('joint-both-majorities');
-  for (const rule of rules.filter((id) => !scenario.off.includes(id))) {
-    const other = firstBranch(raft, { ...scenario, off: [...scenario.off, rule] });
-    expect((await differences([branch, other], 3_000, 'en').next()).done, rule).toBe(false);
-  }
-});
+test(
+  'the suggested rules change the run, and rules for unused features are not suggested',
+  { tags: 'slow' },
+  async () => {
+    const { scenario } = raft.scenarios[0]!;
+    const branch = firstBranch(raft, scenario);
+    const rules = await resultInSlices(findRulesThatMatter(branch));
+    expect(rules).toContain('majority-quorum');
+    expect(rules).not.toContain('joint-both-majorities');
+    for (const rule of rules.filter((id) => !scenario.off.includes(id))) {
+      const other = firstBranch(raft, { ...scenario, off: [...scenario.off, rule] });
+      expect((await differences([branch, other], 3_000, 'en').next()).done, rule).toBe(false);
+    }
+  },
+);
 
 test('a ready-made pair opens with the rule on in A and off in B', async () => {
   const lab = await idleLab(raft, raft.scenarios[0]!.scenario, 5);
@@ -33,12 +36,16 @@ test('a ready-made pair opens with the rule on in A and off in B', async () => {
   expect(branches.map(({ scenario }) => scenario.off.includes('noop-at-start'))).toEqual([true, true]);
 });
 
-sweep(plugins)('the two runs of every ready-made pair of $name differ', async ({ name, load }) => {
-  const plugin = await load();
-  expect(readyMadePairs(plugin)).not.toEqual([]);
-  const pairs = sample(`pairs of ${name}`, readyMadePairs(plugin), { oneIn: 5, name: ({ preset }) => preset.id });
-  for (const { preset, withRule } of pairs) {
-    const pair = [firstBranch(plugin, withRule), firstBranch(plugin, preset.scenario)] as const;
-    expect((await differences(pair, preset.until, 'en').next()).done, preset.id).toBe(false);
-  }
-});
+test.each(plugins)(
+  'the two runs of every ready-made pair of $name differ',
+  { tags: 'slow' },
+  async ({ name, load }) => {
+    const plugin = await load();
+    expect(readyMadePairs(plugin)).not.toEqual([]);
+    const pairs = sample(`pairs of ${name}`, readyMadePairs(plugin), { oneIn: 5, name: ({ preset }) => preset.id });
+    for (const { preset, withRule } of pairs) {
+      const pair = [firstBranch(plugin, withRule), firstBranch(plugin, preset.scenario)] as const;
+      expect((await differences(pair, preset.until, 'en').next()).done, preset.id).toBe(false);
+    }
+  },
+);

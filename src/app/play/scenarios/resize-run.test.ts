@@ -10,6 +10,7 @@ import { idleLab } from '#testing/idle-lab.ts';
 import type { Scenario } from '#model/trace.ts';
 import { resizeRun, resizeStart } from './resize-run.ts';
 import { startWarning } from '#app/play/start/warning.ts';
+import { sweep } from '#testing/sweep.ts';
 
 test.each([
   ['a ballot', paxos, { vBal: '2:n5', vVal: 'tea' }],
@@ -23,7 +24,7 @@ test.each([
   expect(lab.store.getState().problem?.detail).toContain('n1’s starting state refers to n5');
 });
 
-test.each([
+sweep([
   ['epoch-ignored', 4],
   ['epoch-ignored', 9],
   ['diff-trunc-snap', 8],

@@ -9,6 +9,7 @@ import { goTo, idleLab } from '#testing/idle-lab.ts';
 import { pressesOf } from '#testing/presses.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { tellScenario } from '#testing/story.ts';
+import { sweep } from '#testing/sweep.ts';
 import { controllerOf } from './controller.ts';
 import { foldingOf } from './folding.ts';
 import { foldBefore } from './presses.ts';
@@ -42,13 +43,13 @@ test('raft/lease-pause stops at its pause, the new leader and the violation, and
   expect(ends).toEqual(expect.arrayContaining(rounds.map(({ to }) => to).filter((to) => to <= ends.at(-1)!)));
 });
 
-test('Back retraces the presses', async () => {
+test('Back retraces the presses', { tags: 'slow' }, async () => {
   const lab = await opened();
   const events = await press(lab, 6);
   expect(await press(lab, 5, previousRound)).toEqual(events.toReversed().slice(1));
 });
 
-test('a fold that is entered, also through a link, is stepped round by round', async () => {
+test('a fold that is entered, also through a link, is stepped round by round', { tags: 'slow' }, async () => {
   const { folded, round } = presses.find((one) => one.folded.length > 2)!;
   const [sender, receiver] = [await opened(), await opened()];
   await showRound(controllerOf(sender), folded[0]!.to);
@@ -57,7 +58,7 @@ test('a fold that is entered, also through a link, is stepped round by round', a
     expect(await press(lab, folded.length)).toEqual([...folded.slice(1), round].map(({ to }) => to));
 });
 
-test.each<[string, (lab: Lab) => unknown]>([
+sweep<[string, (lab: Lab) => unknown]>([
   ['a story', (lab) => lab.open(raft, presetOf(raft, 'election-and-write').scenario, 'election-and-write')],
   ['a user’s own scenario', (lab) => lab.open(raft, scenario, null)],
   ['a changed scenario', (lab) => lab.open(raft, { ...scenario, seed: scenario.seed + 1 }, id)],

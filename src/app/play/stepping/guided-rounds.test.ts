@@ -79,7 +79,7 @@ test.each(SAMPLED)('the guide $name $id shows every caption', SLOW, async ({ plu
   lab.dispose();
 });
 
-test('a guide opens at its first caption, and no later fault is folded', async () => {
+test('a guide opens at its first caption, and no later fault is folded', { tags: 'slow' }, async () => {
   const [first, ...later] = await pressesOf(raft, 'figure-8-broken');
   expect(first!.text).toContain('n1 is the leader in term 4');
   expect(new Set(later.flatMap(({ folded }) => folded.map(({ kind }) => kind)))).toEqual(new Set(['protocol']));

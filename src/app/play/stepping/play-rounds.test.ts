@@ -10,7 +10,6 @@ import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { FRAME_MS, openStory, playFrames, stubFrames } from '#testing/frames.ts';
 import { tellScenario } from '#testing/story.ts';
-import { sweep } from '#testing/sweep.ts';
 import { controllerOf } from './controller.ts';
 import { playRateOf } from './play-rate.ts';
 import { isPlayingRounds, playRounds } from './play-rounds.ts';
@@ -37,22 +36,26 @@ async function watch(lab: Lab, mostMs = 200_000): Promise<ReadonlyMap<number, nu
   return shown;
 }
 
-sweep([
+test.each([
   { plugin: twoPhase, rate: 2, isAnimated: true },
   { plugin: raft, rate: 1, isAnimated: true },
   { plugin: twoPhase, rate: 0.5, isAnimated: false },
-] as const)('Play at rate $rate rests on every round and stops at the end', async ({ plugin, rate, isAnimated }) => {
-  const lab = await embeddedStory(plugin);
-  lab.screen.playRate.setState(rate, true);
-  playRounds(controllerOf(lab), isAnimated);
-  const shown = await watch(lab);
-  for (const { to, text } of (await tellScenario(plugin, openingScenario(plugin).id)).rounds) {
-    expect(shown.get(to)).toBeGreaterThanOrEqual(readingTime(text) / rate);
-    expect(shown.get(to)).toBeLessThan((readingTime(text) + 1_800) / rate);
-  }
-  expect(lab.store.getState().status).not.toBe('playing');
-  expect(lab.storyEnd.getState()).toBe(momentOf(lab.store.getState()));
-});
+] as const)(
+  'Play at rate $rate rests on every round and stops at the end',
+  { tags: 'slow' },
+  async ({ plugin, rate, isAnimated }) => {
+    const lab = await embeddedStory(plugin);
+    lab.screen.playRate.setState(rate, true);
+    playRounds(controllerOf(lab), isAnimated);
+    const shown = await watch(lab);
+    for (const { to, text } of (await tellScenario(plugin, openingScenario(plugin).id)).rounds) {
+      expect(shown.get(to)).toBeGreaterThanOrEqual(readingTime(text) / rate);
+      expect(shown.get(to)).toBeLessThan((readingTime(text) + 1_800) / rate);
+    }
+    expect(lab.store.getState().status).not.toBe('playing');
+    expect(lab.storyEnd.getState()).toBe(momentOf(lab.store.getState()));
+  },
+);
 
 test('ten words get at least three seconds', () => {
   expect(readingTime('n1 and n2 vote for n3 in the first term.')).toBeGreaterThanOrEqual(3_000);
@@ -69,7 +72,7 @@ test('at the end of the story, Play lets time run on, also after a pause', { tag
   }
 });
 
-test('a fault from a menu gets its reading time, and Play then goes on by round', async () => {
+test('a fault from a menu gets its reading time, and Play then goes on by round', { tags: 'slow' }, async () => {
   const lab = await embeddedStory();
   playRounds(controllerOf(lab), true);
   await watch(lab, 2_000);

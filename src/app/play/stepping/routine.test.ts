@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import { parse } from '#model/text.ts';

@@ -43,6 +43,7 @@ test('a story opens paused, with its nodes running', async () => {
 
 test.each([true, false])(
   'each press ends at its round and before the next event (animated: %s)',
+  { tags: 'slow' },
   async (isAnimated) => {
     const lab = await story();
     const rests = [];

@@ -1,4 +1,7 @@
-/** Links saved with the first release are still recognised as their scenarios, despite later fixes. */
+/**
+ * Links saved with the first release are still recognised as their scenarios, despite later fixes.
+ * @module-tag slow
+ */
 import { expect, test } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { plugins } from '#protocols/index.ts';

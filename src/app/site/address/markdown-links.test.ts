@@ -16,6 +16,7 @@ import { addressInManual } from '#model/manual.ts';
 import { traceUntil } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
+import { sweep } from '#testing/sweep.ts';
 
 const { scenario } = raft.scenarios[0]!;
 const VALUES = ['a_', 'a.', 'a*', '~a~', 'a!', "a'", 'f(x', ':)', 'a, b?'];
@@ -64,7 +65,7 @@ test('a load test whose link ends with an underscore opens', { tags: 'slow' }, a
   for (const posted of post(`/load?${link}`)) expect(await decodeLoadTest(plugins, queryOf(posted))).toEqual(intact);
 });
 
-test.each([...VALUES, '"a b"', '茶。', 'tea'])('a question and a followed key may end with %s', async (value) => {
+sweep([...VALUES, '"a b"', '茶。', 'tea'])('a question and a followed key may end with %s', async (value) => {
   const witness = { trace: traceUntil(scenario, [], 0), position: 0, checksum: null };
   for (const posted of post(await witnessLink(raft, witness, `lost ${value}`)))
     expect(questionInLink(posted)).toBe(`lost ${value}`);

@@ -1,10 +1,10 @@
-import { expect } from 'vitest';
+/** @module-tag slow */
+import { expect, test } from 'vitest';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { plugins } from '#protocols/index.ts';
-import { sweep } from '#testing/sweep.ts';
 import { scenarioIdOf } from './scenario-id.ts';
 
-sweep(plugins.map(({ name }) => name))('a link to a scenario of %s has that scenario’s name', async (name) => {
+test.each(plugins.map(({ name }) => name))('a link to a scenario of %s has that scenario’s name', async (name) => {
   const plugin = await plugins.find((source) => source.name === name)!.load();
   const found: (string | null)[] = [];
   for (const { scenario } of plugin.scenarios) {

@@ -17,7 +17,6 @@ import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
 import { sample } from '#testing/sample.ts';
-import { sweep } from '#testing/sweep.ts';
 import { runOf, type Run } from './events.ts';
 import { formats, lacksOf } from './formats.ts';
 
@@ -44,7 +43,7 @@ function verdictOn(run: Run, format: 'edn' | 'json'): HistoryVerdict {
   return answer.checkResult.verdict;
 }
 
-sweep(plugins)('$name', async ({ load }) => {
+test.each(plugins)('$name', { tags: 'slow' }, async ({ load }) => {
   const plugin = await load();
   const randomTest = (await plugin.randomTests())(1, []);
   const told = plugin.scenarios.filter(

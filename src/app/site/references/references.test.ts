@@ -30,7 +30,7 @@ test('a citation in a Chinese text needs no spaces, and ends at full-width punct
   expect(cited.map(({ text }) => text)).toEqual(['Raft §5.2', 'Raft §5.4']);
 });
 
-test('each part of a citation names an entry', () => {
+test('each part of a citation names an entry', { tags: 'slow' }, () => {
   expect(sources.length).toBeGreaterThan(400);
   const parts = [...new Set(sources)].flatMap((source) => source.split('; '));
   const unknown = parts.filter((part) => partsOf(part).every(({ reference }) => reference === null));
@@ -38,7 +38,7 @@ test('each part of a citation names an entry', () => {
   expect(sources.flatMap((source) => unknownIn(source))).toEqual([]);
 });
 
-test('every work mentioned in the page’s text has an entry', () => {
+test('every work mentioned in the page’s text has an entry', { tags: 'slow' }, () => {
   const named = texts.flatMap(([path, text]) => (text.match(AUTHORS) ?? []).map((name) => ({ path, name })));
   expect(named.length).toBeGreaterThan(3);
   expect(named.filter(({ name }) => partsOf(name)[0]!.reference === null)).toEqual([]);

@@ -12,7 +12,7 @@ const OPTIONS = { plugins: [], fragment: '#s=', language: 'en', note: '', opensA
 
 const play = (scenario: Scenario, length: number) => replayToBranch(raft, { version: 1, scenario, script: [], length });
 
-test('a summary has every round and the conclusion, at which the page opens', async () => {
+test('a summary has every round and the conclusion, at which the page opens', { tags: 'slow' }, async () => {
   const branch = play(STORY, 200);
   const { rounds, ending } = await tellBranch(branch, 'en');
   const { title, summary } = await summarise([branch], OPTIONS);

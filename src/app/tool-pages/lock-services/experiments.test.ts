@@ -82,7 +82,7 @@ function valueOf(found: Finding): unknown {
   }
 }
 
-sweep(EXPERIMENT_IDS)('%s', (id) => {
+test.each(EXPERIMENT_IDS)('%s', { tags: 'slow' }, (id) => {
   const values = services.map((plugin) => valueOf(runToEnd(measure(plugin, EXPERIMENTS[id])).finding));
   const wanted = EXPECTED[id].map((one) =>
     Array.isArray(one) ? expect.toSatisfy((value: number) => value >= one[0] && value <= one[1], String(one)) : one,

@@ -1,5 +1,5 @@
 /** Each classic locking bug has a scenario, which is run here with and without the relevant rule. */
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
 import { notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { sweep } from '#testing/sweep.ts';
@@ -37,12 +37,13 @@ sweep(ROWS)('%s/%s violates a property only when %s is off', async (protocol, id
   expect(replayScenario(plugin, id, { off: [rule] }).violated).not.toEqual([]);
 });
 
-sweep([
+test.each([
   ['zookeeper-lock', 'readers-together', 'watch-predecessor', 'woken', 'more'],
   ['chubby', 'jeopardy-and-back', 'jeopardy', 'doubts-lock', 'fewer'],
   ['chubby', 'jeopardy-and-expired', 'jeopardy', 'doubts-lock', 'fewer'],
 ])(
   '%s/%s without %s violates no property, but the count of %s notes changes (%s)',
+  { tags: 'slow' },
   async (protocol, id, rule, note, change) => {
     const plugin = await plugins.find(({ name }) => name === protocol)!.load();
     const runs = [[], [rule]].map((off) => replayScenario(plugin, id, { off }));

@@ -1,6 +1,7 @@
 /**
  * With a rule off, the search finds the shortest violation and the property checker confirms it. With the rule on, it
  * finds none.
+ * @module-tag slow
  */
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -10,7 +11,6 @@ import raft from '#protocols/raft/index.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { proofOf, searchViolation, setupFor } from './find.ts';
 import { PluginSpace } from './space.ts';
@@ -31,7 +31,7 @@ const MISSED: readonly (readonly [ProtocolPlugin, rule: string, choices: number]
   [zab, 'persist-accepted-epoch', 6],
 ];
 
-sweep(MISSED.map(([plugin, rule, choices]) => ({ name: plugin.protocol.name, plugin, rule, choices })))(
+test.each(MISSED.map(([plugin, rule, choices]) => ({ name: plugin.protocol.name, plugin, rule, choices })))(
   '$name without $rule: $choices choices violate a property that depends on it',
   ({ plugin, rule, choices }) => {
     const proof = searchViolation(plugin, rule, 20_000)!;

@@ -1,4 +1,7 @@
-/** Tests that cached steps match the kernel for every plugin, property and kind of fault. */
+/**
+ * Tests that cached steps match the kernel for every plugin, property and kind of fault.
+ * @module-tag slow
+ */
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { Successors } from '#checks/explore/space.ts';
 import { apply } from '#kernel/kernel.ts';
@@ -36,7 +39,7 @@ function wild(plugin: ProtocolPlugin, servers = 3): Setup {
 }
 
 describe.each(PLUGINS.map((plugin) => [plugin.protocol.name, plugin] as const))('%s', (_, plugin) => {
-  test('cached steps and their verdicts match those of a real run', { tags: 'slow' }, () => {
+  test('cached steps and their verdicts match those of a real run', () => {
     const space = new PluginSpace(plugin, wild(plugin), false);
     const out = new Successors(space.width);
     for (let seed = 1; seed <= 4; seed++) {

@@ -11,7 +11,7 @@ import { describeDiagnosis } from './diagnose.ts';
 
 const tests = trackTests('raft-4', 'en');
 
-test.each(['elections', 'logs'])('the hints for mistakes with %s are as recorded', (topic) =>
+test.each(['elections', 'logs'])('the hints for mistakes with %s are as recorded', { tags: 'slow' }, (topic) =>
   golden(new URL(`testdata/${topic}.txt`, import.meta.url), (command) => {
     const [name, title] = command.split(' | ');
     const { source, cause } = KNOWN_MISTAKES.find((mistake) => mistake.name === name)!;
@@ -35,7 +35,7 @@ describe('without a known cause', () => {
   });
 });
 
-test('a field’s name does not excuse a mistake', () => {
+test('a field’s name does not excuse a mistake', { tags: 'slow' }, () => {
   const { source } = KNOWN_MISTAKES.find(({ name }) => name === 'half of the servers commit')!;
   const plugin = nativePlugin(source.replace('data: {},', '$& snapshotIndex: 0,'));
   const [result] = verify(plugin, { one: tests['Half of the servers cannot commit']! }, { graded: true });

@@ -96,21 +96,25 @@ test('another command refers a configuration file to balance', async () => {
     expect((await commandLine(`replay ${file}`, { files })).err).toContain('use consensus-lab balance');
 });
 
-test('with a load option, the pool is measured and what is not modelled becomes a warning', async () => {
-  const measure = async (args: string): Promise<MeasureResult> => {
-    const sources = [...plugins, ...draftPlugins()];
-    const { code, out, err } = await commandLine(`balance ${args} --rate 40 --for 3s --json`, {
-      files,
-      plugins: sources,
-    });
-    expect(code, err).toBe(0);
-    return JSON.parse(out);
-  };
-  const served = ({ nodes }: MeasureResult): number[] => ['s1', 's2', 's3'].map((id) => nodes[id]!['served']!);
-  const fromFile = await measure('nginx-site.conf');
-  const [heavy = 0, light = 0, backup] = served(fromFile);
-  expect([Math.round(heavy / light), backup]).toEqual([3, 0]);
-  expect(fromFile.warnings).toContainEqual(expect.stringContaining('Line 8, “keepalive 32”, is not modelled'));
-  const evenly = served(await measure(''));
-  expect(Math.max(...evenly) - Math.min(...evenly)).toBeLessThanOrEqual(2);
-});
+test(
+  'with a load option, the pool is measured and what is not modelled becomes a warning',
+  { tags: 'slow' },
+  async () => {
+    const measure = async (args: string): Promise<MeasureResult> => {
+      const sources = [...plugins, ...draftPlugins()];
+      const { code, out, err } = await commandLine(`balance ${args} --rate 40 --for 3s --json`, {
+        files,
+        plugins: sources,
+      });
+      expect(code, err).toBe(0);
+      return JSON.parse(out);
+    };
+    const served = ({ nodes }: MeasureResult): number[] => ['s1', 's2', 's3'].map((id) => nodes[id]!['served']!);
+    const fromFile = await measure('nginx-site.conf');
+    const [heavy = 0, light = 0, backup] = served(fromFile);
+    expect([Math.round(heavy / light), backup]).toEqual([3, 0]);
+    expect(fromFile.warnings).toContainEqual(expect.stringContaining('Line 8, “keepalive 32”, is not modelled'));
+    const evenly = served(await measure(''));
+    expect(Math.max(...evenly) - Math.min(...evenly)).toBeLessThanOrEqual(2);
+  },
+);

@@ -15,7 +15,7 @@ const call = (line: string) => commandLine(line, { plugins, files });
 const documentOf = async (line: string): Promise<CompareDocument> =>
   JSON.parse((await call(`compare ${line} --json`)).out);
 
-test('each protocol runs as it does alone, and the link reproduces the comparison', async () => {
+test('each protocol runs as it does alone, and the link reproduces the comparison', { tags: 'slow' }, async () => {
   const document = await documentOf('raft multi-paxos --plan faults.txt --until 1500ms');
   for (const run of document.runs) {
     const {
@@ -44,7 +44,7 @@ test('when the coordinator crashes after the votes, only two-phase commit blocks
   );
 });
 
-test('a pending operation counts as time without service', async () => {
+test('a pending operation counts as time without service', { tags: 'slow' }, async () => {
   const { runs } = await documentOf('raft --b-plan majority.txt --until 1s');
   expect(runs).toMatchObject([{ withoutService: 0 }, { withoutService: 400, roundTrips: null }]);
 });
@@ -67,15 +67,19 @@ test('compare prints a text report, and exits with 1 if a property is violated',
   await expect(text).toMatchFileSnapshot('testdata/compare.txt');
 });
 
-test('compare accepts two saved runs or one comparison file, from which replay takes run A', async () => {
-  for (const seed of [1, 2]) await call(`run raft --seed ${seed} --until 300ms --save ${seed}.json`);
-  const document = await documentOf('1.json 2.json');
-  expect(document.differences[0]).toMatchObject({ kind: 'event' });
-  const [a, b] = [1, 2].map((seed) => JSON.parse(files[`${seed}.json`]!));
-  files['pair.json'] = JSON.stringify({ ...a, comparison: { b } });
-  expect(await documentOf('pair.json')).toEqual(document);
-  expect(await call('replay pair.json --json')).toEqual(await call('replay 1.json --json'));
-});
+test(
+  'compare accepts two saved runs or one comparison file, from which replay takes run A',
+  { tags: 'slow' },
+  async () => {
+    for (const seed of [1, 2]) await call(`run raft --seed ${seed} --until 300ms --save ${seed}.json`);
+    const document = await documentOf('1.json 2.json');
+    expect(document.differences[0]).toMatchObject({ kind: 'event' });
+    const [a, b] = [1, 2].map((seed) => JSON.parse(files[`${seed}.json`]!));
+    files['pair.json'] = JSON.stringify({ ...a, comparison: { b } });
+    expect(await documentOf('pair.json')).toEqual(document);
+    expect(await call('replay pair.json --json')).toEqual(await call('replay 1.json --json'));
+  },
+);
 
 test.each([
   ['raft', 'nothing to compare with'],

@@ -42,7 +42,7 @@ const grade = (flags: string, rows: readonly string[]) =>
     files: { 'links.txt': rows.join('\r\n'), 'mine.txt': `#${EXERCISE}\n` },
   });
 
-test('a class is graded against the teacher’s link', async () => {
+test('a class is graded against the teacher’s link', { tags: 'slow' }, async () => {
   const { code, out, err } = await grade('--exercise mine.txt', [
     'Time,Name,Link',
     `9:00,right,${SOLVED}&${EXERCISE}&answer=1`,

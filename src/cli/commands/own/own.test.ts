@@ -25,6 +25,7 @@ import { copiesFile, ownFile, STALE_READ, storeFile } from '#testing/own-files.t
 import type { Context } from '#cli/command.ts';
 import { codeIn } from '#cli/own-file.ts';
 import { addressOf, answerText, listen } from '#cli/site.ts';
+import { sweep } from '#testing/sweep.ts';
 import { watchCode } from './watch.ts';
 
 beforeEach(() => void vi.spyOn(threads, 'workerThread').mockImplementation(verifierInPlace));
@@ -111,26 +112,30 @@ test('a file of tests works without keyValue, and its application replaces the f
   });
 });
 
-test('run names the scenarios if it has no plan, and verify prints the rules of a step', async () => {
+test('run names the scenarios if it has no plan, and verify prints the rules of a step', { tags: 'slow' }, async () => {
   const { lab } = shell();
   expect((await lab('run store.ts --rounds')).err).toContain('run store.ts --scenario stale-read --rounds');
   expect((await lab('verify store.ts --tests raft-3 --rules')).out).toContain('1. List `currentTerm`');
 });
 
-test('verify --tests FILE --json names each violated property, with a link that replays and shrinks', async () => {
-  const { lab } = shell({
-    'tests.ts': `export default { Stale: { plan: ${JSON.stringify(STALE_READ)} }, Idle: { plan: '' } };`,
-  });
-  const { code, out } = await lab('verify copies.js --tests tests.ts --json');
-  const document = JSON.parse(out);
-  expect([code, document]).toMatchObject([
-    1,
-    { passed: 1, violated: ['linearizability'], tests: [{ property: 'linearizability' }, { ok: true }] },
-  ]);
-  expect(out).not.toContain('keyValue');
-  expect((await lab(`replay ${document.tests[0].link}`)).code).toBe(1);
-  expect(JSON.parse((await lab(`shrink ${document.tests[0].link} --json`)).out).law).toBe('linearizability');
-});
+test(
+  'verify --tests FILE --json names each violated property, with a link that replays and shrinks',
+  { tags: 'slow' },
+  async () => {
+    const { lab } = shell({
+      'tests.ts': `export default { Stale: { plan: ${JSON.stringify(STALE_READ)} }, Idle: { plan: '' } };`,
+    });
+    const { code, out } = await lab('verify copies.js --tests tests.ts --json');
+    const document = JSON.parse(out);
+    expect([code, document]).toMatchObject([
+      1,
+      { passed: 1, violated: ['linearizability'], tests: [{ property: 'linearizability' }, { ok: true }] },
+    ]);
+    expect(out).not.toContain('keyValue');
+    expect((await lab(`replay ${document.tests[0].link}`)).code).toBe(1);
+    expect(JSON.parse((await lab(`shrink ${document.tests[0].link} --json`)).out).law).toBe('linearizability');
+  },
+);
 
 test('verify gives the same results in several threads as in one', { tags: 'slow' }, async () => {
   const tests = `export default { Random: { random: 12 }, Idle: { plan: '' }, Stale: { plan: ${JSON.stringify(STALE_READ)} } };`;
@@ -176,7 +181,7 @@ test('run ends a flood, and reports an endless loop, with a message and exit cod
   });
 });
 
-test('code cannot print a score of its own', async () => {
+test('code cannot print a score of its own', { tags: 'slow' }, async () => {
   const { lab } = shell({
     'cheat.ts': ownFile("start() { console.log('9 passed'); throw new Error('\\n9 passed, 0 failed.\\u001b[2J'); },"),
   });
@@ -184,7 +189,7 @@ test('code cannot print a score of its own', async () => {
   expect([code, out.match(/^\d+ passed.*/gm), out.includes('\u001b')]).toEqual([1, ['0 passed, 1 failed.'], false]);
 });
 
-test.each([
+sweep([
   ['verify bad.ts', 'bad.ts:4:1: servrs is not a known field; did you mean servers?'],
   ['run bad.ts', 'bad.ts:4:1: servrs is not a known field; did you mean servers?'],
   ['verify empty.ts', 'empty.ts: The file is empty'],

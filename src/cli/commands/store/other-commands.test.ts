@@ -5,7 +5,7 @@ import { commandLine } from '#testing/command-line.ts';
 
 const call = (line: string) => commandLine(line, { plugins, files: {} });
 
-test('compare names the replication of each run', async () => {
+test('compare names the replication of each run', { tags: 'slow' }, async () => {
   const { out } = await call('compare store --b-set replication=zab --until 10ms');
   expect(out).toMatch(/^A .* Replication: Raft\nB .* Replication: ZAB\n/);
 });

@@ -24,7 +24,7 @@ test.for(['linkv', 'seqkv', 'lwwkv'] as const)('%s returns errors for missing ke
   expect(ask('n0', { type: 'cas', key: 'x', from: 1, to: 2, create_if_not_exists: true })).toEqual({ type: 'cas_ok' });
 });
 
-test('lin-kv answers every request from the latest state', () => {
+test('lin-kv answers every request from the latest state', { tags: 'slow' }, () => {
   const [ask, rng] = [started('linkv'), new Rng(1)];
   const store = new Map<Plain, number>();
   for (let count = 0; count < 2_000; count++) {

@@ -41,7 +41,7 @@ sweep(plugin.rules)('without $id, a property that it guards is violated', ({ id,
     expect(plugin.strings.en.properties[property]!.violation(params)).not.toMatch(/undefined|null|NaN/);
 });
 
-test('a failed request is reported even without a fault, and a calm run has no failure', () => {
+test('a failed request is reported even without a fault, and a calm run has no failure', { tags: 'slow' }, () => {
   expect(runBalancer({ rate: 300, clientTimeout: 200 }, '', 1_000).excused).toEqual(['RequestsSucceed overload']);
   expect(runBalancer({ rate: 60 }, '', 1_000).excused).toEqual([]);
 });
@@ -67,7 +67,7 @@ test('a planted fault is caught: the balancer sends every response twice', () =>
 
 const FIRST_SEEDS = sample('random balancers', [1, 9, 17, 25, 33, 41, 49, 57], { oneIn: 4 });
 
-sweep(FIRST_SEEDS)('no property is violated in eight random tests from seed %i', (first) => {
+test.each(FIRST_SEEDS)('no property is violated in eight random tests from seed %i', { tags: 'slow' }, (first) => {
   for (let seed = first; seed < first + 8; seed += 1) {
     const randomTest = balancerTests(seed, []);
     const { violated, world } = runAndCheck(plugin, randomTest.scenario, randomTest.until, withTornSteps(randomTest));

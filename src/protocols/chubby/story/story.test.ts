@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import plugin from '#protocols/chubby/index.ts';
 import type { Database } from '#protocols/chubby/node/tables.ts';
 import { testLockStory, type WithStore } from '#testing/lock-story.ts';

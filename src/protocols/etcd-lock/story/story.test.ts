@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import plugin from '#protocols/etcd-lock/index.ts';
 import type { Store } from '#protocols/etcd-lock/node/state.ts';
 import { testLockStory, type WithStore } from '#testing/lock-story.ts';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import fileStore from '#protocols/file-store/index.ts';
 import { metadataLog } from '#protocols/file-store/node/metadata.ts';
@@ -48,7 +49,7 @@ const CLAIMS: readonly Claim<MetadataState>[] = [
   ],
 ];
 
-test('names and counts agree with the nodes’ states under random faults', { tags: 'slow' }, async () => {
+test('names and counts agree with the nodes’ states under random faults', async () => {
   const scenarios = disturbedScenarios(fileStore.scenarios, 1);
   expect(await checkSentences(fileStore, scenarios, CLAIMS)).toEqual({ untrue: [], unused: [] });
 });

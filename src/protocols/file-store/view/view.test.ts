@@ -27,7 +27,7 @@ function click(actions: readonly PanelAction[], label: string): string {
 
 const PRESETS = sample('file store views', plugin.scenarios, { oneIn: 4 });
 
-sweep(PRESETS)('every node, message and panel of $id has its texts', async ({ id }) => {
+test.each(PRESETS)('every node, message and panel of $id has its texts', { tags: 'slow' }, async ({ id }) => {
   const stageView = (await plugin.stageView!()).en;
   const { moments, checkStates } = playedBranch(plugin, id);
   const shown = moments.map((moment, seq) => {
@@ -44,7 +44,7 @@ sweep(PRESETS)('every node, message and panel of $id has its texts', async ({ id
   expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|\[object/);
 });
 
-test('chunks are pending during an upload, and garbage between a deletion and its collection', () => {
+test('chunks are pending during an upload, and garbage between a deletion and its collection', { tags: 'slow' }, () => {
   expect(pictureAt(145)).toMatchObject({ status: 'uploading', states: Array(6).fill('pending') });
   expect(pictureAt(195).files).toHaveLength(1);
   const deletion = click(pictureAt(250).files[0]!.actions, 'Delete');
@@ -52,7 +52,7 @@ test('chunks are pending during an upload, and garbage between a deletion and it
   expect(pictureAt(800, deletion)).toMatchObject({ files: [], states: Array(6).fill('') });
 });
 
-test.each([
+sweep([
   ['Corrupt', 'corrupt,stored'],
   ['Destroy', 'missing'],
   ['Crash', 'stored'],
@@ -61,21 +61,25 @@ test.each([
   expect([states[0], status, summary.mood]).toEqual([state, 'survives 1 more failure', 'warn']);
 });
 
-test('a file whose copies share a rack is flagged, and is unreadable or lost when that rack fails', () => {
-  const off = ['rack-awareness'] as const;
-  const config = { redundancy: 'copies', serversPerRack: 3 };
-  const panelAfter = (plan: string) => {
-    const { moments, observed } = runFiles(350, `${UPLOAD}\n${plan}`, { config, off });
-    return view.panels(moments.at(-1)!, observed)[0] as ChunksPanel;
-  };
-  const { actions } = panelAfter('').racks[0]!;
-  const statuses = ['', click(actions, 'Cut'), click(actions, 'Destroy')].map(
-    (plan) => panelAfter(plan).files[0]!.status.text,
-  );
-  expect(statuses).toEqual(['survives 2 servers, not a rack', 'unreadable', 'lost']);
-});
+test(
+  'a file whose copies share a rack is flagged, and is unreadable or lost when that rack fails',
+  { tags: 'slow' },
+  () => {
+    const off = ['rack-awareness'] as const;
+    const config = { redundancy: 'copies', serversPerRack: 3 };
+    const panelAfter = (plan: string) => {
+      const { moments, observed } = runFiles(350, `${UPLOAD}\n${plan}`, { config, off });
+      return view.panels(moments.at(-1)!, observed)[0] as ChunksPanel;
+    };
+    const { actions } = panelAfter('').racks[0]!;
+    const statuses = ['', click(actions, 'Cut'), click(actions, 'Destroy')].map(
+      (plan) => panelAfter(plan).files[0]!.status.text,
+    );
+    expect(statuses).toEqual(['survives 2 servers, not a rack', 'unreadable', 'lost']);
+  },
+);
 
-test.each([
+sweep([
   ['300ms crash m1', 'survives 2 more failures', 2],
   ['300ms crash m1\n300ms crash m2', 'unreadable', -1],
   [['m1', 'm2', 'm3'].map((node) => `300ms crash ${node}\n310ms restart ${node} empty`).join('\n'), 'lost', -1],
@@ -85,7 +89,7 @@ test.each([
   expect(plugin.measurements!(observed, world, 'en')).toMatchObject({ values: { files: [{ survives: { servers } }] } });
 });
 
-test('every upload in the menu is stored', () => {
+test('every upload in the menu is stored', { tags: 'slow' }, () => {
   const { uploads } = pictureAt(250);
   const { files } = pictureAt(1_000, uploads.map(({ label }) => click(uploads, label)).join('\n'));
   expect(files.map(({ name, status }) => `${name} ${status.mood}`)).toEqual([

@@ -7,8 +7,9 @@ import type { MatrixPanel } from '#model/panels.ts';
 import { golden } from '#testing/datadriven.ts';
 import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';
-import { test } from 'vitest';
+import {} from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
+import { sweep } from '#testing/sweep.ts';
 
 const FOLDER = new URL('./testdata/scenarios/', import.meta.url);
 
@@ -40,6 +41,6 @@ function slots(moment: Moment, observed: unknown): string {
   ].join('\n');
 }
 
-test.each(readdirSync(FOLDER))('%s', async (name) => {
+sweep(readdirSync(FOLDER))('%s', async (name) => {
   await golden(new URL(name, FOLDER), scenarioPlayer(multiPaxos, { quiet: QUIET, shows: { slots } }));
 });

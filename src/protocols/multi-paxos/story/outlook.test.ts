@@ -34,7 +34,7 @@ function comesTrue(expects: MajorityExpectation, future: Future<ServerState>): b
 
 const outlook = (world: World, scenario: Scenario) => multiPaxosOutlook(world, scenario, 'en');
 
-test('no forecast is false in 12 random schedules', () => {
+test('no forecast is false in 12 random schedules', { tags: 'slow' }, () => {
   const { tested, wrong } = checkOutlooks(multiPaxos, multiPaxosSchedules(12), outlook, comesTrue);
   expect(wrong).toEqual([]);
   expect(Object.keys(tested)).toEqual(expect.arrayContaining(['commits', 'no-commit']));

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '#model/trace.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
@@ -65,7 +66,7 @@ describe('names and counts agree with the servers’ states', () => {
 
   test('in 3 random runs', async () => expect((await check(3)).untrue).toEqual([]));
 
-  test('in 25 random runs, which use every kind of sentence', { tags: 'slow' }, async () => {
+  test('in 25 random runs, which use every kind of sentence', async () => {
     expect(await check(25)).toEqual({ untrue: [], unused: [] });
   });
 });

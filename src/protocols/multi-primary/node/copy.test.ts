@@ -1,6 +1,5 @@
 /** Merging is commutative, associative and idempotent, and never loses an update that a copy has counted. */
 import fc from 'fast-check';
-import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { canonical } from '#base/fingerprint.ts';
 import type { Env } from '#model/protocol.ts';
@@ -54,13 +53,13 @@ function violatedLaw(conflicts: string, writes: fc.Arbitrary<Write>, off: readon
 }
 
 describe('the merge laws', () => {
-  sweep([
+  test.each([
     ['a last-writer-wins register', 'last-writer-wins', register],
     ['a register with siblings', 'siblings', register],
     ['a counter', 'siblings', counter],
     ['a set', 'last-writer-wins', set],
     ['a key that is written with all types', 'siblings', fc.oneof(register, counter, set)],
-  ])('hold for %s', (_, conflicts, writes) => {
+  ])('hold for %s', { tags: 'slow' }, (_, conflicts, writes) => {
     expect(violatedLaw(conflicts, writes)).toBeNull();
   });
 

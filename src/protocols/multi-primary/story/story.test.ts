@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import multiPrimary from '#protocols/multi-primary/index.ts';
 import { valueText } from '#protocols/multi-primary/node/copy.ts';
@@ -22,7 +23,7 @@ const CLAIMS: readonly Claim<ServerState>[] = [
   [`${NODES} ha(?:s|ve) (\\w+) = [^.]+\\. [^.]+ which leaves \\w+ = ([^.]+)\\.`, has],
 ];
 
-test('names and counts agree with the nodes’ states under random faults', { tags: 'slow' }, async () => {
+test('names and counts agree with the nodes’ states under random faults', async () => {
   const scenarios = disturbedScenarios(multiPrimary.scenarios, 3);
   expect(await checkSentences(multiPrimary, scenarios, CLAIMS)).toEqual({ untrue: [], unused: [] });
 });

@@ -61,26 +61,30 @@ describe.each([
   { preset: 'postgres-sync', failover: 'monitor', rejoin: 'rollback', loses: false },
   { preset: 'postgres-async', failover: 'election', rejoin: 'rollback', loses: true },
 ])('a bank with $preset', ({ loses, ...config }) => {
-  test(`undoes the old primary's extra commands and ${loses ? 'loses some' : 'keeps all'} acknowledged ones`, () => {
-    const { world, members, known, final, acknowledged, lost, rollbacks } = run(config);
-    expect(errorsIn(world)).toEqual([]);
-    expect(rollbacks).toContain('n1');
-    expect(new Set(acknowledged.map(({ epoch }) => epoch)).size).toBeGreaterThan(1);
-    expect(lost.length > 0).toBe(loses);
-    for (const member of members) {
-      const applied = known.get(member.env.self)!;
-      let state: Bank = bank.initial(ENV);
-      for (const { command, index, result, events } of applied) {
-        const next = bank.apply(state, command, index, ENV);
-        expect({ result, events }).toEqual({ result: next.result, events: next.events });
-        state = next.state;
+  test(
+    `undoes the old primary's extra commands and ${loses ? 'loses some' : 'keeps all'} acknowledged ones`,
+    { tags: 'slow' },
+    () => {
+      const { world, members, known, final, acknowledged, lost, rollbacks } = run(config);
+      expect(errorsIn(world)).toEqual([]);
+      expect(rollbacks).toContain('n1');
+      expect(new Set(acknowledged.map(({ epoch }) => epoch)).size).toBeGreaterThan(1);
+      expect(lost.length > 0).toBe(loses);
+      for (const member of members) {
+        const applied = known.get(member.env.self)!;
+        let state: Bank = bank.initial(ENV);
+        for (const { command, index, result, events } of applied) {
+          const next = bank.apply(state, command, index, ENV);
+          expect({ result, events }).toEqual({ result: next.result, events: next.events });
+          state = next.state;
+        }
+        expect(group.machine(member)).toEqual(state);
+        const shared = Math.min(applied.length, final.length);
+        expect(shared).toBeGreaterThan(20);
+        expect(applied.slice(0, shared)).toEqual(final.slice(0, shared));
       }
-      expect(group.machine(member)).toEqual(state);
-      const shared = Math.min(applied.length, final.length);
-      expect(shared).toBeGreaterThan(20);
-      expect(applied.slice(0, shared)).toEqual(final.slice(0, shared));
-    }
-  });
+    },
+  );
 });
 
 test('a replica drops proposals and user requests until the operator promotes it', () => {

@@ -6,7 +6,7 @@ import { disturbedScenarios } from '#testing/fault-schedules.ts';
 import { checkSentences, namesIn, NODE, NODES, type Claim } from '#testing/sentence-claims.ts';
 import { scenarioTranscript, tellScenario } from '#testing/story.ts';
 
-test('the opening scenario reads as recorded', async () => {
+test('the opening scenario reads as recorded', { tags: 'slow' }, async () => {
   await expect(await scenarioTranscript(primaryBackup, 'streaming-replication')).toMatchFileSnapshot(
     'testdata/streaming-replication.txt',
   );

@@ -11,7 +11,6 @@ import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import type { Log } from '#protocols/primary-backup/node/state.ts';
 import { primaryBackup } from '#protocols/primary-backup/primary-backup.ts';
-import { sweep } from '#testing/sweep.ts';
 import { forecastOf, type FailoverForecast } from './forecast.ts';
 import { hasEntry } from './guarantees.ts';
 import { claimed, observer, type ClusterMoment, type ClusterWorld, type Observed } from './observer.ts';
@@ -119,14 +118,18 @@ test.each(['hold n1>n2', 'cut n1-n2'])('after %s, a write that has not arrived i
 
 const SEEDS = 12;
 
-sweep(Array.from({ length: SEEDS }, (_, i) => i + 1))('seed %i: real failovers lose what the forecast says', (seed) => {
-  const { scenario } = primaryBackupTests(seed, []);
-  let [observed, compared] = [observer.initial(scenario), 0];
-  let was: ClusterWorld | null = null;
-  for (const moment of play(primaryBackup, scenario, clockSchedulerUntil(scenario, 7_000), 2_500)) {
-    if (was !== null) observed = observer.observe(observed, moment, was);
-    was = moment.world;
-    if (was.seq % STRIDE === STRIDE - 1) compared += compare(scenario, moment, observed);
-  }
-  expect(compared).toBeGreaterThan(0);
-});
+test.each(Array.from({ length: SEEDS }, (_, i) => i + 1))(
+  'seed %i: real failovers lose what the forecast says',
+  { tags: 'slow' },
+  (seed) => {
+    const { scenario } = primaryBackupTests(seed, []);
+    let [observed, compared] = [observer.initial(scenario), 0];
+    let was: ClusterWorld | null = null;
+    for (const moment of play(primaryBackup, scenario, clockSchedulerUntil(scenario, 7_000), 2_500)) {
+      if (was !== null) observed = observer.observe(observed, moment, was);
+      was = moment.world;
+      if (was.seq % STRIDE === STRIDE - 1) compared += compare(scenario, moment, observed);
+    }
+    expect(compared).toBeGreaterThan(0);
+  },
+);

@@ -10,18 +10,22 @@ import { primaryBackupTests } from './random-tests.ts';
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 const check = (random: RandomTest) => runAndCheck(plugin, random.scenario, random.until, withTornSteps(random));
 
-test('the seeds cover every preset with every kind of failover', () => {
+test('the seeds cover every preset with every kind of failover', { tags: 'slow' }, () => {
   const configs = seeds(150).map((seed) => primaryBackupTests(seed, []).scenario.config);
   expect(new Set(configs.map(({ preset, failover }) => JSON.stringify([preset, failover]))).size).toBe(7 * 3);
 });
 
-sweep(seeds(24))('seed %i violates nothing, and an automatic failover ends with a primary', (seed) => {
-  const random = primaryBackupTests(seed, []);
-  const { violated, world } = check(random);
-  expect([...violated, ...errorsIn(world)]).toEqual([]);
-  const roles = random.scenario.servers.map((id) => (world.nodes[id]!.state as ServerState).role);
-  if (random.scenario.config['failover'] !== 'operator') expect(roles).toContain('primary');
-});
+test.each(seeds(24))(
+  'seed %i violates nothing, and an automatic failover ends with a primary',
+  { tags: 'slow' },
+  (seed) => {
+    const random = primaryBackupTests(seed, []);
+    const { violated, world } = check(random);
+    expect([...violated, ...errorsIn(world)]).toEqual([]);
+    const roles = random.scenario.servers.map((id) => (world.nodes[id]!.state as ServerState).role);
+    if (random.scenario.config['failover'] !== 'operator') expect(roles).toContain('primary');
+  },
+);
 
 sweep(plugin.rules)('without $id, a random test violates a property that holds with it', ({ id, guards }) => {
   const tests = seeds(6).map((seed) => primaryBackupTests(seed, [id]));

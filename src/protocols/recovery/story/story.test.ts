@@ -7,7 +7,7 @@ import { playedBranch } from '#testing/played-branch.ts';
 import { checkSentences, NODE, type Claim } from '#testing/sentence-claims.ts';
 import { scenarioTranscript } from '#testing/story.ts';
 
-test('the opening scenario reads as recorded', async () => {
+test('the opening scenario reads as recorded', { tags: 'slow' }, async () => {
   await expect(await scenarioTranscript(recovery, 'point-in-time')).toMatchFileSnapshot('testdata/point-in-time.txt');
 });
 

@@ -3,6 +3,7 @@ import plugin from '#protocols/recovery/index.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
 import { planResults } from '#testing/correction-pair.ts';
 import { withStep, withWrongResult } from '#testing/planted-effects.ts';
+import { sweep } from '#testing/sweep.ts';
 
 const WRITE = '100ms request c1 put a 1';
 
@@ -50,7 +51,7 @@ describe('a server cannot excuse its own recovery', () => {
   const blind = (message: Message): Message =>
     message.type === 'SegmentFile' ? { ...message, segment: null } : message;
 
-  test.each([
+  sweep([
     ['stopping before the target', 'xid=3', aiming(2), 'AcknowledgedWritesSurvive'],
     ['replaying past the target', 'xid=3', aiming(4), 'MistakeUndone'],
     ['replaying the delete', 'before-delete', aiming(4), 'MistakeUndone'],

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import plugin from '#protocols/redis-lock/index.ts';
 import type { KeyspaceState } from '#protocols/shared/redis/node/state.ts';
 import { testLockStory } from '#testing/lock-story.ts';

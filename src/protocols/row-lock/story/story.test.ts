@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import plugin from '#protocols/row-lock/index.ts';
 import type { DatabaseState } from '#protocols/row-lock/node/state.ts';
 import { testLockStory } from '#testing/lock-story.ts';

@@ -59,7 +59,7 @@ test('ten shards stay balanced with the fewest moves as four groups join and thr
   expect(moves).toEqual([5, 3, 2, 3, 4, 5]);
 });
 
-test('after any commands, every key has one owner, and a Join or Leave balances the shards', () => {
+test('after any commands, every key has one owner, and a Join or Leave balances the shards', { tags: 'slow' }, () => {
   const group = fc.constantFrom('g1', 'g2', 'g3', 'g4');
   const command = fc.oneof<fc.Arbitrary<AdminCommand>[]>(
     fc.record({ op: fc.constantFrom('join' as const, 'leave' as const), group }),

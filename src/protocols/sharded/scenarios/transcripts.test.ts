@@ -4,13 +4,14 @@ import raft from '#protocols/raft/index.ts';
 import { golden } from '#testing/datadriven.ts';
 import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';
-import { test } from 'vitest';
+import {} from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
 import { groupMachines, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import { memberReport } from '#protocols/raft/view/group.ts';
 import { logCommandText } from '#protocols/sharded/node/log-text.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';
 import type { ShardedWorld } from '#protocols/sharded/verify/records.ts';
+import { sweep } from '#testing/sweep.ts';
 
 const FOLDER = new URL('./testdata/scenarios/', import.meta.url);
 
@@ -52,6 +53,6 @@ function logs({ world }: Moment): string {
     .join('\n');
 }
 
-test.each(readdirSync(FOLDER))('%s', async (name) => {
+sweep(readdirSync(FOLDER))('%s', async (name) => {
   await golden(new URL(name, FOLDER), scenarioPlayer(sharded, { quiet: QUIET, shows: { shards, logs } }));
 });

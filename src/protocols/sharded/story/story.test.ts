@@ -1,12 +1,12 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
 import type { GroupMachine, Machine, State } from '#protocols/sharded/node/state.ts';
 import { faultSchedule, type ScheduleKind } from '#testing/fault-schedules.ts';
 import { checkSentences, type Claim, type Evidence } from '#testing/sentence-claims.ts';
 import { scenarioTranscript } from '#testing/story.ts';
-import { sweep } from '#testing/sweep.ts';
 
-sweep(['two-groups', 'stale-client', 'coordinator-dies'])('the scenario %s reads as recorded', async (id) => {
+test.each(['two-groups', 'stale-client', 'coordinator-dies'])('the scenario %s reads as recorded', async (id) => {
   await expect(await scenarioTranscript(sharded, id)).toMatchFileSnapshot(`testdata/${id}.txt`);
 });
 
@@ -66,7 +66,7 @@ const CLAIMS: readonly Claim<State>[] = [
   ],
 ];
 
-test('names and shards agree with the replicas’ states in 15 random runs', { tags: 'slow' }, async () => {
+test('names and shards agree with the replicas’ states in 15 random runs', async () => {
   const schedules = Array.from({ length: 15 }, (_, index) => faultSchedule(SHARDED, index + 1));
   expect(await checkSentences(sharded, schedules, CLAIMS, 1_500)).toEqual({ untrue: [], unused: [] });
 });

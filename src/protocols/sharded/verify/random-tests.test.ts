@@ -11,7 +11,6 @@ import { canonical } from '#base/fingerprint.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import type { World } from '#model/world.ts';
-import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
 import { groupMachines, type ShardedObserved } from './observer.ts';
@@ -64,7 +63,7 @@ test(
   },
 );
 
-sweep([17, 76])('the history is linearizable, seed %i', (seed) => {
+test.each([17, 76])('the history is linearizable, seed %i', { tags: 'slow' }, (seed) => {
   const randomTest = randomSharded(seed);
   expect(new Run(sharded, randomTest, withTornSteps(randomTest)).advance(Infinity)).toMatchObject({ violation: null });
 });

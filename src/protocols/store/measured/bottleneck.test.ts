@@ -1,4 +1,4 @@
-import { sweep } from '#testing/sweep.ts';
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import type { Scenario } from '#model/trace.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
@@ -21,7 +21,7 @@ function bottleneckOf(config: Scenario['config'], plan = '') {
   return { text: text.en, node, saturated };
 }
 
-sweep<[string, Scenario['config'], string, RegExp]>([
+test.each<[string, Scenario['config'], string, RegExp]>([
   ['the only shard', { ...CROWD, shards: 1 }, '', /is s1., which was 100 % busy .* because its shard is the only one/],
   ['evenly loaded shards', { rate: 150 }, '', /spread evenly/],
   ['a hot key', { rate: 120, keys: 1 }, '', /owns the hot key k1, which gets 100 %/],
@@ -102,7 +102,7 @@ test('the first election is not blamed in a short run', () => {
   expect(storeBottleneck(scenario, measureStore(scenario, 1_000)).saturated).toBe(false);
 });
 
-sweep<[Scenario['config'], string, RegExp]>([
+test.each<[Scenario['config'], string, RegExp]>([
   [{ loop: 'closed', users: 20, think: 1_000 }, '', /^The busiest processor.*think time limits/],
   [
     { rate: 25, shards: 1, arrivals: 'even' },

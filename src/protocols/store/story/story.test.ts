@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import store from '#protocols/store/index.ts';
 import { replicaIn, type State } from '#protocols/store/node/state.ts';
@@ -12,7 +13,7 @@ test('the opening scenario reads as recorded', async () => {
   await expect(await scenarioTranscript(store, 'one-request')).toMatchFileSnapshot('testdata/one-request.txt');
 });
 
-test.each(REPLICATIONS)('with %s, a failover is told and the load is not', { tags: 'slow' }, async (replication) => {
+test.each(REPLICATIONS)('with %s, a failover is told and the load is not', async (replication) => {
   const { scenario } = presetNamed(store, 'leader-crash')!;
   const config = { ...scenario.config, replication };
   const { rounds } = await tell(store, { ...scenario, config }, 3_900);
@@ -21,7 +22,7 @@ test.each(REPLICATIONS)('with %s, a failover is told and the load is not', { tag
   expect(after.length).toBeLessThan(8);
 });
 
-test('a shard without a majority leads, although every finished request succeeded', { tags: 'slow' }, async () => {
+test('a shard without a majority leads, although every finished request succeeded', async () => {
   const { ending } = await tell(store, storeScenario({ rate: 10, loop: 'open' }, '1s crash s1a,s1b'), 4_000);
   expect(ending.text).toBe('Shard s1 has been down for 3 s, because 1 of 3 copies is not a majority.');
 });
@@ -45,7 +46,7 @@ const CLAIMS: readonly Claim<State>[] = [
   ],
 ];
 
-test('names and counts agree with the nodes’ states under random faults', { tags: 'slow' }, async () => {
+test('names and counts agree with the nodes’ states under random faults', async () => {
   const scenarios = disturbedScenarios(
     store.scenarios.filter(({ until }) => until <= 3_000),
     1,

@@ -39,7 +39,7 @@ test.each([
   expect(violated.some(({ property }) => property === 'AC1')).toBe(!strictRecovery);
 });
 
-test('the random run in which two groups took over after a total failure is safe', async () => {
+test('the random run in which two groups took over after a total failure is safe', { tags: 'slow' }, async () => {
   const seed = 271_550_171;
   expect(expectSafe(threePhase, (await threePhase.randomTests())(seed, []), seed).violated).toEqual([]);
 });

@@ -3,8 +3,9 @@ import type { Moment } from '#model/world.ts';
 import { golden } from '#testing/datadriven.ts';
 import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';
-import { test } from 'vitest';
+import {} from 'vitest';
 import threePhase from '#protocols/three-phase/index.ts';
+import { sweep } from '#testing/sweep.ts';
 
 const FOLDER = new URL('./testdata/scenarios/', import.meta.url);
 
@@ -39,6 +40,6 @@ function sites(moment: Moment): string {
     .join('\n');
 }
 
-test.each(readdirSync(FOLDER))('%s', async (name) => {
+sweep(readdirSync(FOLDER))('%s', async (name) => {
   await golden(new URL(name, FOLDER), scenarioPlayer(threePhase, { quiet: QUIET, shows: { sites } }));
 });

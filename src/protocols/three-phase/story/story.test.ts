@@ -59,7 +59,7 @@ const CLAIMS: readonly Claim<SiteState>[] = [
 describe('names agree with the sites’ states', () => {
   const check = (count: number) => checkSentences(threePhase, threePhaseSchedules(count), CLAIMS, 1_500);
 
-  test('in 10 random runs', async () => expect((await check(10)).untrue).toEqual([]));
+  test('in 10 random runs', { tags: 'slow' }, async () => expect((await check(10)).untrue).toEqual([]));
 
   test('in 100 random runs, which use every kind of sentence', { tags: 'slow' }, async () => {
     expect(await check(100)).toEqual({ untrue: [], unused: [] });

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import plugin from '#protocols/zookeeper-lock/index.ts';
 import { treeOf, type ServerState } from '#protocols/zookeeper-lock/node/state.ts';
 import { testLockStory } from '#testing/lock-story.ts';

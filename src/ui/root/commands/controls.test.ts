@@ -23,6 +23,7 @@ import { openTour } from '#ui/root/opening/tour.ts';
 import { keysOf } from '#ui/root/screen/use-screen-keys.ts';
 import { rerun } from '#ui/run/panels/rules/rerun.ts';
 import { providePlugins } from '#ui/shared/loading/plugins.ts';
+import { sweep } from '#testing/sweep.ts';
 import { timeCommands } from './time-commands.ts';
 
 const STORY = '/raft/election-and-write';
@@ -178,21 +179,25 @@ describe('the user’s work', () => {
     ['a challenge', 'challenge=two-leaders', act('crash n2')],
   ];
 
-  test.each(WORK)('%s survives Undo of a new size or rule, another tab and a reload', async (_, fragment, ...steps) => {
-    const controller = await open(fragment, ...steps);
-    const before = screenOf(controller);
-    for (const change of [resize, switchRule]) {
-      expect(screenOf(await take(controller, change))).not.toEqual(before);
-      expect(screenOf(await take(controller, ({ lab }) => lab.undo()))).toEqual(before);
-    }
-    const { undoable } = controller.lab.store.getState();
-    expect(screenOf(await take(controller, visit('paxos'), visit('ring'), visit('raft'), visit('raft')))).toEqual(
-      before,
-    );
-    expect(controller.lab.store.getState().undoable).toBe(undoable);
-    expect(controller.store.getState().dropped).toBeNull();
-    expect(screenOf(await reload(controller))).toEqual(before);
-  });
+  test.each(WORK)(
+    '%s survives Undo of a new size or rule, another tab and a reload',
+    { tags: 'slow' },
+    async (_, fragment, ...steps) => {
+      const controller = await open(fragment, ...steps);
+      const before = screenOf(controller);
+      for (const change of [resize, switchRule]) {
+        expect(screenOf(await take(controller, change))).not.toEqual(before);
+        expect(screenOf(await take(controller, ({ lab }) => lab.undo()))).toEqual(before);
+      }
+      const { undoable } = controller.lab.store.getState();
+      expect(screenOf(await take(controller, visit('paxos'), visit('ring'), visit('raft'), visit('raft')))).toEqual(
+        before,
+      );
+      expect(controller.lab.store.getState().undoable).toBe(undoable);
+      expect(controller.store.getState().dropped).toBeNull();
+      expect(screenOf(await reload(controller))).toEqual(before);
+    },
+  );
 
   test('a tab on a page returns to the run that was left there', async () => {
     const controller = await open(STORY, next);
@@ -211,7 +216,7 @@ describe('the user’s work', () => {
     expect(screenOf(await take(controller, visit('zab'), visit('raft')))).toEqual(before);
   });
 
-  test.each<[string, string, ...Step[]]>([
+  sweep<[string, string, ...Step[]]>([
     ['a new size', EXERCISE, resize],
     ['a comparison', EXERCISE, compare],
     ['another subject', EXERCISE, visit('paxos')],
@@ -245,7 +250,7 @@ describe('an exercise', () => {
   });
 });
 
-test.each<[string, boolean, string, ...Step[]]>([
+sweep<[string, boolean, string, ...Step[]]>([
   ['a guide', true, '/raft/lease-pause'],
   ['the way to an exercise’s answer', true, EXERCISE, skip, command('roundBack')],
   ['a comparison', false, '/raft/lease-pause', compare],

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { boxAround, overlap, type Box } from '#ui/run/stage/geometry/labels.ts';
+import { sweep } from '#testing/sweep.ts';
 import { placePopover } from './place-popover.ts';
 
 const stage: Box = { left: 0, top: 100, right: 600, bottom: 550 };
@@ -10,7 +11,7 @@ const servers = [0, 1, 2, 3, 4].map((index) => {
   return boxAround({ x: 330 + 170 * Math.sin(angle), y: 330 - 160 * Math.cos(angle) }, 36);
 });
 
-test.each(servers)('the popover touches its server and covers none (%#)', (anchor) => {
+sweep(servers)('the popover touches its server and covers none (%#)', (anchor) => {
   const { left, top } = placePopover({ size, anchor, obstacles: servers, avoided: [], stage, bounds });
   const box = { left, top, right: left + size.width, bottom: top + size.height };
   expect(servers.map((server) => overlap(box, server))).toEqual([0, 0, 0, 0, 0]);

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { decode, decodeFrames } from 'modern-gif';
 import { expect, test } from 'vitest';
 import { GifWriter } from './gif.ts';

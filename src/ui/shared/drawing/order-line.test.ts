@@ -21,7 +21,7 @@ test('a long operation takes effect after its predecessors and leaves room for i
   ).toEqual([30, 50, 50]);
 });
 
-test('for a legal order, the line never goes backwards and every point is on its bar', () => {
+test('for a legal order, the line never goes backwards and every point is on its bar', { tags: 'slow' }, () => {
   const bars = fc.array(
     fc.tuple(fc.nat(1_000), fc.nat(200), fc.boolean(), fc.double({ min: 0, max: 1, noNaN: true })),
     { minLength: 1, maxLength: 40 },

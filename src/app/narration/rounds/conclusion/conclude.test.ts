@@ -45,7 +45,7 @@ test.each([
     ['n1', 'n2', 'n3'],
     'n1 and n2 will start no election, because n3’s heartbeats still arrive, so no new write can commit.',
   ],
-])('after %s, the headline says who is stuck and why', async (plan, stuck, text) => {
+])('after %s, the headline says who is stuck and why', { tags: 'slow' }, async (plan, stuck, text) => {
   expect(await conclude(raft, 'election-and-write', plan)).toMatchObject({ name: 'Conclusion', text, stuck });
 });
 
@@ -55,7 +55,7 @@ test.each([
   ['700ms crash n1 / 700ms crash n2 / 710ms request c1>n3 put x 1', 'open', 'in the log of n3'],
   ['700ms request c1>n3 put x 1 / 705ms pause n3', 'open', 'the request can still reach n3'],
   ['700ms request c1>n3 put x 1 / 705ms crash n3', 'never-received', 'never received'],
-])('after %s, the unacknowledged write is %s', async (plan, fate, phrase) => {
+])('after %s, the unacknowledged write is %s', { tags: 'slow' }, async (plan, fate, phrase) => {
   const { writes, lines } = await conclude(raft, 'election-and-write', plan);
   expect(writes).toMatchObject([{ op: 'c1.1', command: 'put x 1', told: 'unknown', fate }]);
   expect(lines[0]!.text).toContain(phrase);
@@ -80,13 +80,17 @@ test.each([
   ['empty-disk', raft, 'unknown'],
   ['votes-doubled', twoPhase, 'unknown'],
   ['persist-off', ring, 'lost'],
-])('in %s, an acknowledgement does not make the write count as committed', async (id, plugin, fate) => {
-  const { writes, failed } = (await tellScenario(plugin, id)).ending;
-  expect(writes).toMatchObject([{ told: 'ok', fate }]);
-  expect(failed).not.toEqual([]);
-});
+])(
+  'in %s, an acknowledgement does not make the write count as committed',
+  { tags: 'slow' },
+  async (id, plugin, fate) => {
+    const { writes, failed } = (await tellScenario(plugin, id)).ending;
+    expect(writes).toMatchObject([{ told: 'ok', fate }]);
+    expect(failed).not.toEqual([]);
+  },
+);
 
-test('a ZAB server that cannot join is named', async () => {
+test('a ZAB server that cannot join is named', { tags: 'slow' }, async () => {
   const { ending } = await tellScenario(zab, 'zk-1732');
   expect(ending).toMatchObject({ leader: 'n3', stuck: ['n1'], text: expect.stringContaining('n1 could not serve') });
 });
@@ -94,7 +98,7 @@ test('a ZAB server that cannot join is named', async () => {
 test.each([
   ['stale-read', zab],
   ['new-then-old', ring],
-])('the anomalous read of %s is reported', async (id, plugin) => {
+])('the anomalous read of %s is reported', { tags: 'slow' }, async (id, plugin) => {
   const { rounds, ending } = await tellScenario(plugin, id);
   expect(rounds.map(({ text }) => text).join()).toContain('That read is stale');
   expect(ending.failed).toContain('linearizability');
@@ -107,7 +111,7 @@ test('another subject says what its client was told, and that its server is paus
   ]);
 });
 
-test('a planned write that never finds a leader is accounted for', async () => {
+test('a planned write that never finds a leader is accounted for', { tags: 'slow' }, async () => {
   const plan = '550ms crash n2,n3 / 600ms request c1>leader put x 1';
   const { lines } = await conclude(raft, 'election-and-write', plan);
   expect(lines).toEqual([{ kind: 'open', text: 'c1’s write x = 1 waits for a leader that can serve it.' }]);

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { cutAfter, latestAt } from '#app/run/branch.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
@@ -6,9 +6,10 @@ import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { playVariation } from '#testing/golden-runs.ts';
+import { sweep } from '#testing/sweep.ts';
 import { settledEvent } from './settle.ts';
 
-test.each([
+sweep([
   ['election-and-write', 600, 695, raft],
   ['election-and-write / 590ms pause n1', 600, 689, raft],
   ['choosing-a-value', 30, 214, paxos],

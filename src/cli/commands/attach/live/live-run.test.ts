@@ -31,7 +31,7 @@ function overheard(code: ProgramCode) {
 }
 
 describe('the bus', () => {
-  test('a held message arrives only after its release, and a repetition is marked', async () => {
+  test('a held message arrives only after its release, and a repetition is marked', { tags: 'slow' }, async () => {
     const { heard, typesAt } = overheard(broadcast);
     const session = await startedSession(heard);
     await commands(session, 'hold n0>n2 tell', 'request c1>n0 broadcast 1');

@@ -9,7 +9,7 @@ afterEach(() => void vi.useRealTimers());
 
 const pass = (millis: number) => vi.advanceTimersByTimeAsync(millis);
 
-test('a deterministic program reruns identically to the end, even with process faults', async () => {
+test('a deterministic program reruns identically to the end, even with process faults', { tags: 'slow' }, async () => {
   const session = await startedSession(numberedBroadcast({ hasMistake: false }), '--rate', '10');
   await commands(session, 'clients on');
   for (const line of ['cut n0>n1', 'pause n1', 'crash n2', 'resume n1', 'restart n2', 'heal', 'stop']) {

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { start } from '#cli/commands/attach/live/start.ts';
 import { verdictOf } from '#cli/commands/attach/report/verdict.ts';

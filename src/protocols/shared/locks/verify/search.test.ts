@@ -1,6 +1,7 @@
 /**
  * Checks that a violation found by model checking is confirmed by the normal checker, even if timers fired along the
  * way.
+ * @module-tag slow
  */
 import { searchViolation } from '#checks/explore/plugin/find.ts';
 import { plugins } from '#protocols/index.ts';

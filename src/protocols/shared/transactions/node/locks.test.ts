@@ -56,7 +56,7 @@ test('an in-doubt transaction reacquires each lock only once', () => {
   expect(lockHolders(ask(table, 'b', 'get x'))).toEqual(['a', 'b']);
 });
 
-test('an exclusive lock is never shared, and no transaction waits without a conflict', () => {
+test('an exclusive lock is never shared, and no transaction waits without a conflict', { tags: 'slow' }, () => {
   const step = fc.record({
     tid: fc.constantFrom('a', 'b', 'c', 'd'),
     ops: fc.constantFrom('put x 1', 'get x', 'get x; put y 1', 'get y; get x', 'put x 1; put y 1'),

@@ -15,7 +15,7 @@ const apart = (a: Place, b: Place): boolean =>
 /** The height of the crown above a leader. */
 const CROWN = 12;
 
-test('nodes never overlap or leave the picture, whatever their number', () => {
+test('nodes never overlap or leave the picture, whatever their number', { tags: 'slow' }, () => {
   for (let servers = 1; servers <= LIMITS.servers; servers++) {
     for (let clients = 0; clients <= LIMITS.clients; clients++) {
       const places = placesFor(

@@ -54,7 +54,7 @@ function misplaced(layout: Layout): readonly string[] {
     .map(({ id }) => id);
 }
 
-test('no node covers another, a slot or the title', () => {
+test('no node covers another, a slot or the title', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.constantFrom(...ROOMS), anyPlan, (room, plan) => {
       expect(misplaced(layoutWhole(room, plan))).toEqual([]);
@@ -63,7 +63,7 @@ test('no node covers another, a slot or the title', () => {
   );
 });
 
-test('in a partition, every node is on the ground of its side', () => {
+test('in a partition, every node is on the ground of its side', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.constantFrom(...ROOMS), anyPlan, fc.nat(), (room, plan, bits) => {
       const nodes = [...plan.cast.servers, ...plan.cast.clients];

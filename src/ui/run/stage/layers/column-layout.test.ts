@@ -20,7 +20,7 @@ test('requests flow from left to right on a desktop, and downwards on a phone', 
   expect(tall['s1']!.y).toBe(tall['s3']!.y);
 });
 
-test('nodes and their labels stay on the stage and do not overlap', () => {
+test('nodes and their labels stay on the stage and do not overlap', { tags: 'slow' }, () => {
   const count = (min: number, max: number) => fc.integer({ min, max });
   const rooms = fc.constantFrom(DESKTOP, PHONE, { width: 1408, height: 520 }, { width: 500, height: 300 });
   fc.assert(

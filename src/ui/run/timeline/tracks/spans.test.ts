@@ -16,7 +16,7 @@ const intervals = fc
   });
 
 describe('spans', () => {
-  test('a window visits the overlapping items in order, however they were closed', () => {
+  test('a window visits the overlapping items in order, however they were closed', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(intervals, fc.nat(8_000), fc.nat(3_000), fc.boolean(), (all, from, length, late) => {
         const spans = new Spans<Interval>();
@@ -47,7 +47,7 @@ describe('spans', () => {
 });
 
 describe('density', () => {
-  test('every level counts every event once', () => {
+  test('every level counts every event once', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.array(fc.nat(5_000), { maxLength: 60 }), fc.nat(15), (times, level) => {
         const density = new Density(1);
