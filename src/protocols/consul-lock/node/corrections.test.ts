@@ -21,3 +21,13 @@ test(
     expect(count(old)).toBeGreaterThan(50);
   },
 );
+
+test('a client gets past a deposed leader and the follower that redirects to it', { tags: 'slow' }, () => {
+  const plan = '0s fire n1 election; 500ms partition n1,n2 | n3,n4,n5; 2s request c1 lock x';
+  const { fixed, old } = correctionPair(consulLock, 'rotate-past-redirects', plan, {
+    servers: 6,
+    settings: { forwarding: false, checkQuorum: false },
+  });
+  expect(fixed).toMatchObject({ results: [expect.any(Number)], violated: [] });
+  expect(old.results).toEqual([null]);
+});

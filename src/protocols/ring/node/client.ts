@@ -5,13 +5,16 @@
  */
 import { getOwn } from '#base/own.ts';
 import { withKey } from '#base/table.ts';
-import type { Draft, Input } from '#model/protocol.ts';
+import type { Draft, Input, NodeId } from '#model/protocol.ts';
 import {
   bootClient,
   finishOperation,
   LEADER_ROUTING,
   stepClient,
+  tryAnotherServer,
   type ClientDurable,
+  type ClientState,
+  type ClientTurn,
   type Routing,
 } from '#protocols/shared/client/node/client.ts';
 import type { Service } from '#protocols/shared/client/node/service.ts';
@@ -32,13 +35,21 @@ const ROUTING: Routing = {
     const { command = null, attempts = 0, seq } = current ?? {};
     const isRetriedRemoval =
       attempts > 1 && isRingCommand(command) && command.op === 'remove' && env.servers.includes(command.node);
-    const isRefused =
-      isClientAnswer(message) && message.type === 'ClientReply' && message.status === 'refused' && message.seq === seq;
-    if (isRetriedRemoval && isRefused && !lacks(env, 'ring-commands-once'))
+    const status =
+      isClientAnswer(message) && message.type === 'ClientReply' && message.seq === seq ? message.status : null;
+    if (status === 'busy') leaveCoordinator(turn, from);
+    if (isRetriedRemoval && status === 'refused' && !lacks(env, 'ring-commands-once'))
       finishOperation(turn, 'unknown', null, service);
     else LEADER_ROUTING.hear(turn, from, message, service);
   },
 };
+
+/** Another server may reach the replicas that this one cannot. The client stays with a server that the user chose. */
+function leaveCoordinator(turn: ClientTurn<ClientState, unknown>, coordinator: NodeId): void {
+  const { env, server, current } = turn.state;
+  if (lacks(env, 'leave-failed-coordinator')) return;
+  if (coordinator === server && coordinator !== current!.to) tryAnotherServer(turn);
+}
 
 export function ringClients(usual: Service): NodeCode<RingClientState, Message, ClientDurable> {
   const service = { ...usual, knows: requestParams, route: ROUTING };

@@ -57,6 +57,10 @@ export const RING_CORRECTIONS = {
     since: 9,
     text: 'A server cannot leave the ring or be removed if fewer than R or W members would remain.',
   },
+  'leave-failed-coordinator': {
+    since: 9,
+    text: 'A client of the ring retries a read on the next server if its coordinator cannot reach enough replicas.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof RING_CORRECTIONS>();

@@ -7,6 +7,7 @@ import { notable, noteSources, type ParamsOf } from '#protocols/shared/kit/node/
 import { stepLimit } from './step-limits.ts';
 import type { Attempt, ClientLibrary, ClientState, ClientTurn } from './client-turn.ts';
 import { lockServers, nextServer } from './cluster.ts';
+import { lacks } from './corrections.ts';
 import { forwards } from './forwarding.ts';
 import { numberSetting } from './settings.ts';
 
@@ -29,6 +30,8 @@ type Call<R> = { readonly request: Called<R>; readonly blocks: Millis; readonly 
 /** `R` is the service's request type. */
 export interface Calls<R = Typed> {
   readonly server: NodeId;
+  /** The server that the client last picked after a failure, whose redirect it may have followed since. */
+  readonly fallback?: NodeId;
   readonly serial: number;
   /** The pending requests, keyed by purpose. */
   readonly calls: { readonly [purpose: string]: Call<R> };
@@ -209,9 +212,20 @@ function connect(turn: Turn, recipe: AnyRecipe): void {
 }
 
 function tryNextServer(turn: Turn, recipe: AnyRecipe): void {
-  const server = nextServer(turn.env, turn.library.server);
+  const server = pickFallback(turn);
   turn.note('asks-other-server', { server, named: false });
   turnTo(turn, recipe, server);
+}
+
+/** Takes the servers in turn, because the one after a deposed leader may redirect the client back to it forever. */
+function pickFallback(turn: Turn): NodeId {
+  const { env } = turn;
+  const { server, fallback: last = server } = turn.library;
+  if (forwards(env) || lacks(env, 'rotate-past-redirects')) return nextServer(env, server);
+  const next = nextServer(env, last);
+  const fallback = next === server ? nextServer(env, next) : next;
+  turn.update({ fallback });
+  return fallback;
 }
 
 function turnTo(turn: Turn, recipe: AnyRecipe, server: NodeId): void {
