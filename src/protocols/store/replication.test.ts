@@ -220,6 +220,14 @@ describe('a command without effect says why', () => {
     ]);
   });
 
+  test('a transfer without a target passes over a copy that has just crashed', () => {
+    const plan = '400 request leader:s1 transfer s1a\n600 crash s1b\n600 request s1a transfer';
+    const { marks } = measureStore(instant({ rate: 1 }, plan), 1_000);
+    const kinds = marks.filter(({ at }) => at >= 600).map(({ kind }) => kind);
+    expect(kinds).toContain('leader');
+    expect(kinds).not.toContain('ignored');
+  });
+
   test('a transfer to a crashed copy times out, and the calls that waited are served', () => {
     const plan = '400 request leader:s1 transfer s1a\n590 crash s1b\n600 request s1a transfer s1b';
     const run = measureStore(instant({ rate: 100 }, plan), 1_000);

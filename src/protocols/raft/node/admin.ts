@@ -1,6 +1,6 @@
 /**
  * Executes each admin command at most once (§6.3). A configuration takes effect when it is appended, and a transfer
- * bypasses the log, so neither can be skipped when entries are applied. The leader checks the request instead, and
+ * is an election, so neither can be skipped when entries are applied. The leader checks the request instead, and
  * commits every outcome before it replies, so that later leaders know it too.
  */
 import { adminReply, findAdminOutcome, type AdminOutcome } from '#protocols/shared/client/node/machine.ts';
@@ -12,7 +12,7 @@ import type { RequestId } from './state.ts';
 
 /** Returns false if the request is new. A client that has moved on to a later command gets no reply. */
 export function answerIfRepeated(turn: ServerTurn, asked: RequestId): boolean {
-  const { env, machine, log, lastApplied, config, configIndex } = turn.state;
+  const { env, machine, log, lastApplied, config, configIndex, leading } = turn.state;
   if (lacks(env, 'log-admin-outcomes')) return false;
   const { client, seq } = asked;
   const unapplied = entriesFrom(log, lastApplied + 1, Infinity)
@@ -22,10 +22,13 @@ export function answerIfRepeated(turn: ServerTurn, asked: RequestId): boolean {
   if (known === null) return false;
   turn.note('admin-repeated', { client, seq, latest: known.seq });
   if (known.seq > seq) return true;
+  // The reply to a transfer follows when the transfer ends, or when its success is committed.
+  if (known.successor !== undefined && (known === unapplied || leading!.transfer?.asked?.client === client))
+    return true;
   // A joint change is recorded with its first entry, but is not complete until the second is committed.
   const isChanging = config.old !== null || configIndex > lastApplied;
   if (known === unapplied || isChanging) turn.answer(asked, { status: 'busy' });
-  else turn.send(client, adminReply(known));
+  else turn.sendToClient(client, adminReply(known));
   return true;
 }
 
@@ -35,7 +38,7 @@ export function finishAdmin(turn: ServerTurn, asked: RequestId | null, refusal: 
   const { env, leading } = turn.state;
   const { client, seq } = asked;
   const outcome = { client, seq, refusal };
-  if (lacks(env, 'log-admin-outcomes')) return turn.send(client, adminReply(outcome));
+  if (lacks(env, 'log-admin-outcomes')) return turn.sendToClient(client, adminReply(outcome));
   // §3.10: another entry could make the target of a transfer lose its election.
   if (leading!.transfer !== null) return turn.answer(asked, { status: 'busy' });
   turn.note('admin-outcome-logged', { client, seq });

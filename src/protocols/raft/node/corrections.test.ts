@@ -100,9 +100,9 @@ test('a retry gets the recorded outcome if the reply was lost', () => {
 });
 
 test.each([
-  ['a new request', '1s request c1>n1 transfer n2; 1005ms request c2>n1 remove n4'],
-  ['the end of a catch-up', '965ms request c2>n1 add n5; 1s request c1>n1 transfer n2'],
-  ['a joint change', '900ms slow n2>n1 5ms; 995ms request c2>n1 members n1,n2,n3; 1s request c1>n1 transfer n2'],
+  ['a new request', '1s request c1>n1 transfer n2; 1025ms request c2>n1 remove n4'],
+  ['the end of a catch-up', '985ms request c2>n1 add n5; 1s request c1>n1 transfer n2'],
+  ['a joint change', '900ms slow n2>n1 5ms; 999ms request c2>n1 members n1,n2,n3; 1s request c1>n1 transfer n2'],
 ])('%s does not make the target of a transfer lose its election', (_, plan) => {
   const [now, old] = runBoth('hold-changes-during-transfer', `${N1_LEADS}; ${plan}`, {
     servers: 5,

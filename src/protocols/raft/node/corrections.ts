@@ -40,6 +40,22 @@ export const RAFT_CORRECTIONS = {
     since: 9,
     text: 'A Raft follower names no index when it rejects a message from an old term, so a re-elected leader does not take that for a log mismatch.',
   },
+  'log-transfer-first': {
+    since: 9,
+    text: 'A Raft leader commits a client’s request for a transfer before it sends TimeoutNow, and appends no outcome afterwards, so the transfer runs at most once and does not spoil its own election.',
+  },
+  'require-fresh-acknowledgement': {
+    since: 9,
+    text: 'A Raft leader chooses a successor or promotes a learner only after that server has acknowledged a new entry, so it does not pick one that is down.',
+  },
+  'reply-through-forwarder': {
+    since: 9,
+    text: 'A Raft server replies to a forwarded request through the follower that forwarded it.',
+  },
+  'reuse-unused-session': {
+    since: 9,
+    text: 'A Raft leader answers a repeated registration with the session that it has already opened, so that retries do not evict the sessions in use.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof RAFT_CORRECTIONS>();

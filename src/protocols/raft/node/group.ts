@@ -2,6 +2,7 @@
 import type { Application } from '#model/application.ts';
 import type { Effect, Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { groupOf, groupSettings, type Group, type GroupStatus } from '#protocols/shared/kit/node/group.ts';
+import { lacks } from './corrections.ts';
 import { propose } from './leader.ts';
 import { beginRound, isAnswered, isLeaseValid } from './reads.ts';
 import { sendToPeers } from './replication.ts';
@@ -9,7 +10,8 @@ import { ServerTurn } from './server-turn.ts';
 import { bootServer, conclude, stepServer } from './server.ts';
 import { RAFT_SETTINGS } from './settings.ts';
 import type { ServerDurable, ServerMessage, ServerState } from './state.ts';
-import { progressTransfer, startTransfer } from './transfer.ts';
+import { guessSuccessor } from './stop.ts';
+import { progressTransfer, seekSuccessor, startTransfer } from './transfer.ts';
 
 export { LATER_RULES, RAFT_CORRECTIONS } from './corrections.ts';
 export { lastIndex } from './log.ts';
@@ -66,17 +68,15 @@ export function raftGroup<S extends object, E>(
   ) as unknown as Group<RaftState, RaftMessage, RaftDisk, S, E>;
 }
 
-/** §3.10. Without a target, it picks the follower with the longest log. */
+/** §3.10. Without a target, the first follower to respond takes over. */
 function transferTo(state: ServerState, target: NodeId | null, clock: Millis) {
-  const { peers } = state.leading!;
-  const to =
-    target ??
-    Object.keys(peers).toSorted(
-      (a, b) => peers[b]!.matchIndex - peers[a]!.matchIndex || Number(peers[b]!.active) - Number(peers[a]!.active),
-    )[0];
-  if (to === undefined) return null;
+  const followers = Object.keys(state.leading!.peers);
+  if (target === null && followers.length === 0) return null;
+  let to = target;
+  if (lacks(state.env, 'require-fresh-acknowledgement')) to ??= guessSuccessor(state.leading!, followers);
   const turn = new ServerTurn(state, clock);
-  startTransfer(turn, null, to);
+  if (to === null) seekSuccessor(turn);
+  else startTransfer(turn, null, to);
   progressTransfer(turn);
   const [group, effects] = turn.end();
   return { group, effects: effects as readonly Effect<RaftMessage, RaftDisk>[], applied: [] };

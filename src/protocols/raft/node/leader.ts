@@ -3,9 +3,10 @@
  * quorum (§3.5, §6.2, §10.2.1).
  */
 import type { NodeId } from '#model/protocol.ts';
+import { isProvisional, withAdminOutcome, type AdminOutcome } from '#protocols/shared/client/node/machine.ts';
 import { adoptConfig, isQuorum, membersOf, votersOf } from './configuration.ts';
 import { becomeFollower } from './election.ts';
-import { appended, entryText, lastIndex } from './log.ts';
+import { adminOutcomeOf, appended, entriesFrom, entryText, lastIndex } from './log.ts';
 import { changedProgress, sendHeartbeats, initialProgress, sendEntries } from './replication.ts';
 import { beginRound, restartReads } from './reads.ts';
 import { ruleOn } from './rules.ts';
@@ -39,9 +40,18 @@ export function becomeLeader(turn: ServerTurn): void {
   turn.fact({ type: 'leads', epoch: term });
   turn.cancelTimer('election');
   turn.setTimer('quorum', numberSetting(env, 'electionTimeout'));
-  if (ruleOn(env, 'noop-at-start')) propose(turn, { kind: 'no-op' });
+  const transfer = findTransferToSelf(state);
+  if (transfer !== undefined) propose(turn, { kind: 'no-op', outcome: { ...transfer, refusal: null } });
+  else if (ruleOn(env, 'noop-at-start')) propose(turn, { kind: 'no-op' });
   else sendHeartbeats(turn);
   turn.setTimer('heartbeat', numberSetting(env, 'heartbeat'));
+}
+
+/** §3.10: returns the record of a client's request to make this server the leader, if its success is not recorded yet. */
+function findTransferToSelf({ env, log, lastApplied, machine }: ServerState): AdminOutcome | undefined {
+  const unapplied = entriesFrom(log, lastApplied + 1, Infinity).flatMap((entry) => adminOutcomeOf(entry) ?? []);
+  const { admin } = unapplied.reduce(withAdminOutcome, machine);
+  return admin?.findLast((outcome) => outcome.successor === env.self && isProvisional(outcome));
 }
 
 /**

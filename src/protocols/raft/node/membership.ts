@@ -26,7 +26,7 @@ export function mayChangeMembers({ env, leading }: ServerState): boolean {
 }
 
 export function changeMembership(turn: ServerTurn, asked: RequestId, command: MembershipCommand): void {
-  const { config, env, leading, log } = turn.state;
+  const { config, env, leading } = turn.state;
   const { client, seq } = asked;
   if (leading!.change?.client === client && leading!.change.seq === seq) return;
   const target = targetOf(config, command);
@@ -40,9 +40,17 @@ export function changeMembership(turn: ServerTurn, asked: RequestId, command: Me
   if (isSame(target, config)) return finishAdmin(turn, asked, null);
   const catchUp = target.voters.filter((id) => !isVoter(config, id) && id !== env.self);
   if (catchUp.length === 0) return propose(turn, { kind: 'config', config: target, client, seq });
-  beginRound(turn, { target, catchUp, round: 1, goal: lastIndex(log), ticks: 0, client, seq });
+  ensureNewEntry(turn, catchUp);
+  beginRound(turn, { target, catchUp, round: 1, goal: lastIndex(turn.state.log), ticks: 0, client, seq });
   updatePeers(turn);
   for (const id of catchUp) sendEntries(turn, id, true);
+}
+
+/** A learner that has the whole log may have failed since, so it gets a no-op to acknowledge before it is promoted. */
+function ensureNewEntry(turn: ServerTurn, catchUp: readonly NodeId[]): void {
+  const { env, leading, log } = turn.state;
+  if (lacks(env, 'require-fresh-acknowledgement')) return;
+  if (catchUp.some((id) => leading!.peers[id]?.matchIndex === lastIndex(log))) propose(turn, { kind: 'no-op' });
 }
 
 /** The entry to append first: the new configuration, or the joint one that leads to it (§4.3). */

@@ -19,6 +19,7 @@ export const note = noteTable<TermTypes>();
 type LogEnd = 'lastLogTerm' | 'lastLogIndex';
 type LogEnds = LogEnd | 'ownLastTerm' | 'ownLastIndex';
 type Command = 'client' | 'session' | 'seq';
+type MaybeTarget = { to: NodeId | null };
 type MaybeLed = { leader: NodeId | null };
 
 /** The notes that an embedded group can emit. Its membership is fixed and its rules are on. */
@@ -91,8 +92,10 @@ export const SERVER_NOTES = {
   // Clients and sessions
   redirected: note<'client', MaybeLed>('Raft §6.2'),
   'handed-on': note<'client' | 'leader'>('Raft §6.2'),
-  'refused-while-transferring': note<'client' | 'to'>('Raft §3.10'),
+  'reply-relayed': note<'client' | 'from'>('Raft §6.2'),
+  'refused-while-transferring': note<'client', MaybeTarget>('Raft §3.10'),
   'session-opened': note<'client' | 'session'>('Raft §6.3', 'session-table'),
+  'session-reused': note<'client' | 'session'>('Raft §6.3'),
   'session-evicted': note<'client' | 'session' | 'limit'>('Raft §6.3'),
   'session-unknown': note<Command>('Raft §6.3'),
   'duplicate-answered': note<Command>('Raft §6.3', 'session-table'),
@@ -124,12 +127,13 @@ export const SERVER_NOTES = {
     note<'client' | 'termStart' | 'commitIndex'>('Raft §4.1, erratum of 2015', 'config-after-own-commit'),
   ),
   // Leadership transfer and shutdown
-  'stop-waits-for-successor': note<'to'>('Raft §3.10'),
+  'stop-waits-for-successor': note<never, MaybeTarget>('Raft §3.10'),
   stopped: notable(note<never, { leader: NodeId | null; waited: boolean }>('Raft §3.10')),
   'transfer-began': notable(note<'to' | 'matchIndex' | 'lastIndex'>('Raft §3.10')),
+  'seeks-successor': notable(note<'index'>('Raft §3.10')),
   'transfer-refused': note<'to' | 'why'>('Raft §3.10'),
   'transfer-told': note<'to' | 'lastIndex'>('Raft §3.10', 'lease-ends-on-transfer'),
-  'transfer-aborted': notable(note<'to' | 'term' | 'why'>('Raft §3.10')),
+  'transfer-aborted': notable(note<'term' | 'why', MaybeTarget>('Raft §3.10')),
   'timeout-now-obeyed': note<'from' | 'term'>('Raft §3.10', 'transfer-skips-pre-vote'),
   'timeout-now-asks-first': note<'from' | 'term'>('Raft §3.10', 'transfer-skips-pre-vote'),
   'timeout-now-ignored': note<'from' | 'term' | 'currentTerm'>('Raft §3.10'),

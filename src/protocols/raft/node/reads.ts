@@ -51,7 +51,9 @@ export function readThroughLeader(turn: ServerTurn, leader: NodeId, question: Re
 
 /** The leader handles a follower's request for a read index. */
 export function onReadIndex(turn: ServerTurn, via: NodeId, message: MessageOf<'ReadIndex'>): void {
-  if (turn.state.role === 'leader') readAtLeader(turn, { ...message, command: null }, via);
+  if (turn.state.role !== 'leader') return;
+  turn.rememberReturnPath(message.client, message.seq, via);
+  readAtLeader(turn, { ...message, command: null }, via);
 }
 
 /** A follower receives the confirmed read index from the leader. */

@@ -2,14 +2,15 @@
 import type { NodeId } from '#model/protocol.ts';
 import { readMode } from '#protocols/shared/client/node/key-value.ts';
 import { isAdmin } from '#protocols/shared/client/node/members.ts';
-import type { ClientCall } from '#protocols/shared/client/node/wire.ts';
+import type { ClientAnswer, ClientCall } from '#protocols/shared/client/node/wire.ts';
 import { answerIfRepeated } from './admin.ts';
+import { lacks } from './corrections.ts';
 import { propose } from './leader.ts';
 import { changeMembership, mayChangeMembers } from './membership.ts';
 import { readAtLeader, readLocally, readThroughLeader, type ReadRequest } from './reads.ts';
 import { ruleOn } from './rules.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { startTransfer } from './transfer.ts';
+import { mayStartTransfer, startTransfer } from './transfer.ts';
 
 type Request = Extract<ClientCall, { readonly type: 'ClientRequest' }>;
 
@@ -17,6 +18,7 @@ export function onClientCall(turn: ServerTurn, from: NodeId, call: ClientCall): 
   const { role, env, leading } = turn.state;
   const { client } = call;
   const request = call.type === 'ClientRequest' ? call : null;
+  turn.rememberReturnPath(client, request?.seq ?? 0, from);
   const mode = request === null ? null : readMode(request.command, env.config);
   if (request !== null && mode === 'local') return readLocally(turn, client, request.seq, request.command);
   const question =
@@ -27,14 +29,14 @@ export function onClientCall(turn: ServerTurn, from: NodeId, call: ClientCall): 
   if (request !== null && isAdmin(request.command)) {
     if (answerIfRepeated(turn, request)) return;
     const { command } = request;
-    if (command.op === 'transfer') return startTransfer(turn, request, command.node);
-    if (mayChangeMembers(turn.state)) return changeMembership(turn, request, command);
+    if (command.op === 'transfer' && mayStartTransfer(turn.state)) return startTransfer(turn, request, command.node);
+    if (command.op !== 'transfer' && mayChangeMembers(turn.state)) return changeMembership(turn, request, command);
   }
   if (leading!.transfer !== null) {
     // Step 1 of §3.10.
     turn.note('refused-while-transferring', { client, to: leading!.transfer.to });
     turn.answer({ client, seq: request?.seq ?? 0 }, { status: 'busy' });
-  } else if (request === null) propose(turn, { kind: 'register', client });
+  } else if (request === null) register(turn, client);
   else if (question !== null) readAtLeader(turn, question, null);
   else proposeOnce(turn, request);
 }
@@ -50,6 +52,22 @@ function redirectOrForward(turn: ServerTurn, from: NodeId, call: ClientCall, que
   if (question !== null) return readThroughLeader(turn, leader, question);
   turn.note('handed-on', { client, leader });
   turn.send(leader, call);
+}
+
+export function relayAnswer(turn: ServerTurn, from: NodeId, { client, ...answer }: ClientAnswer): void {
+  if (client === undefined) return;
+  turn.note('reply-relayed', { client, from });
+  turn.send(client, answer);
+}
+
+/** §6.3: opens a session, unless the client has an unused one. Its retries would otherwise evict the sessions in use. */
+function register(turn: ServerTurn, client: NodeId): void {
+  const { env, machine } = turn.state;
+  const unused = Object.entries(machine.sessions).findLast(([, one]) => one.client === client && one.seq === 0);
+  if (unused === undefined || lacks(env, 'reuse-unused-session')) return propose(turn, { kind: 'register', client });
+  const session = Number(unused[0]);
+  turn.note('session-reused', { client, session });
+  turn.sendToClient(client, { type: 'ClientRegistered', session });
 }
 
 /**

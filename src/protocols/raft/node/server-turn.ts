@@ -2,12 +2,14 @@
  * A server's turn: a draft of its state plus its effects. It syncs persistent state to disk before any message is sent
  * or claim is made (figure 3.1: "updated on stable storage before responding").
  */
-import type { Draft, Millis, Step } from '#model/protocol.ts';
+import type { Draft, Millis, NodeId, Step } from '#model/protocol.ts';
 import { keyValueStore } from '#protocols/shared/client/node/key-value.ts';
 import type { Executor } from '#protocols/shared/client/node/machine.ts';
-import type { Reply } from '#protocols/shared/client/node/wire.ts';
+import { routeAnswer, withReturnPath } from '#protocols/shared/client/node/return-path.ts';
+import type { ClientAnswer, Reply } from '#protocols/shared/client/node/wire.ts';
 import type { Embedding } from '#protocols/shared/kit/node/group.ts';
 import { WriteAheadTurn } from '#protocols/shared/kit/node/turn.ts';
+import { lacks } from './corrections.ts';
 import { lastIndex, truncatedFrom } from './log.ts';
 import type { NoteParams } from './notes.ts';
 import { ruleOn } from './rules.ts';
@@ -33,6 +35,7 @@ export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurab
     this.applied = embedding?.applied;
     this.commitLimit = state.commitIndex + COMMITS;
     if (state.stopping === true) this.state.stopping = true;
+    if (state.returnPaths !== undefined) this.state.returnPaths = state.returnPaths;
   }
 
   /**
@@ -109,7 +112,21 @@ export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurab
 
   /** Replies to a client. `asked` is null for an operator's command, which gets no reply. */
   answer(asked: RequestId | null, reply: Reply): void {
-    if (asked !== null) this.send(asked.client, { type: 'ClientReply', seq: asked.seq, ...reply });
+    if (asked !== null) this.sendToClient(asked.client, { type: 'ClientReply', seq: asked.seq, ...reply });
+  }
+
+  /** §6.2: a reply returns the way that its request came. */
+  sendToClient(client: NodeId, answer: ClientAnswer): void {
+    const { returnPaths } = this.state;
+    if (returnPaths === undefined) this.send(client, answer);
+    else this.send(...routeAnswer(returnPaths, client, answer));
+  }
+
+  rememberReturnPath(client: NodeId, seq: number, via: NodeId): void {
+    const { env, returnPaths } = this.state;
+    if (via === client && returnPaths === undefined) return;
+    if (lacks(env, 'reply-through-forwarder')) return;
+    this.state.returnPaths = withReturnPath(returnPaths ?? [], { client, seq, via });
   }
 }
 

@@ -4,6 +4,7 @@
  */
 import type { ClientDurable, ClientState } from '#protocols/shared/client/node/client.ts';
 import type { AdminOutcome, Machine } from '#protocols/shared/client/node/machine.ts';
+import type { ReturnPath } from '#protocols/shared/client/node/return-path.ts';
 import type { ClientMessage } from '#protocols/shared/client/node/wire.ts';
 import type { Env, Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
 import type { ReadMode } from '#protocols/shared/client/node/key-value.ts';
@@ -25,7 +26,7 @@ export type Configuration = {
 };
 
 export type Entry = { readonly index: number; readonly term: number } &
-  /** Begins a term, or records the `outcome` of an admin command that appends no configuration. */
+  /** Begins a term, shows which followers are alive, or records the `outcome` of an admin command that appends no configuration. */
   (
     | { readonly kind: 'no-op'; readonly outcome?: AdminOutcome }
     /** If `session` is null, the command is not deduplicated. */
@@ -96,6 +97,8 @@ export interface ServerState extends ServerDurable {
   readonly reads: readonly PendingRead[];
   /** Set when a leader is asked to shut down. It stops once another server is the leader or the `stop` timer fires. */
   readonly stopping?: true;
+  /** Absent until the first forwarded request arrives. */
+  readonly returnPaths?: readonly ReturnPath[];
 }
 
 /** State that only a leader has. */
@@ -152,7 +155,8 @@ export type RequestId = { readonly client: NodeId; readonly seq: number };
  */
 export interface Transfer {
   readonly asked: RequestId | null;
-  readonly to: NodeId;
+  /** Null while the leader waits for any voter to acknowledge its whole log. */
+  readonly to: NodeId | null;
   readonly sent: boolean;
 }
 

@@ -1,12 +1,14 @@
 /**
  * Graceful shutdown. A leader first transfers leadership (§3.10), as etcd and others do, so that the cluster does not
- * have to wait for an election timeout. It waits at most one election timeout for its successor.
+ * have to wait for an election timeout. It waits at most one election timeout to find a successor, and one more for
+ * that server's election.
  */
 import type { NodeId } from '#model/protocol.ts';
+import { lacks } from './corrections.ts';
 import type { ServerTurn } from './server-turn.ts';
 import { numberSetting } from './settings.ts';
-import type { ServerState } from './state.ts';
-import { startTransfer } from './transfer.ts';
+import type { Leading } from './state.ts';
+import { seekSuccessor, startTransfer } from './transfer.ts';
 
 /** True for a command that goes to the server itself rather than to a client. */
 export function isOperation(text: string): boolean {
@@ -17,24 +19,23 @@ export function onStop(turn: ServerTurn): void {
   const { state } = turn;
   // A repeated request does not extend the deadline.
   if (state.stopping === true) return;
-  const to = state.role === 'leader' ? successorOf(state) : null;
-  if (to === null) return stop(turn, null, false);
+  const { env, config, leading } = state;
+  if (leading === null) return stop(turn, null, false);
+  const others = config.voters.filter((id) => id !== env.self);
+  if (leading.transfer === null && others.length === 0) return stop(turn, null, false);
+  let to = leading.transfer?.to ?? null;
+  if (lacks(env, 'require-fresh-acknowledgement')) to ??= guessSuccessor(leading, others);
   state.stopping = true;
   turn.note('stop-waits-for-successor', { to });
-  turn.setTimer('stop', numberSetting(state.env, 'electionTimeout'));
-  startTransfer(turn, null, to);
+  turn.setTimer('stop', numberSetting(env, 'electionTimeout'));
+  if (to === null) seekSuccessor(turn);
+  else startTransfer(turn, null, to);
 }
 
-/**
- * Returns the target of a transfer in progress, or else the most up-to-date voter, preferring one that has replied
- * recently. Returns null if there is no other voter.
- */
-function successorOf({ leading, config, env }: ServerState): NodeId | null {
-  const { transfer, peers } = leading!;
-  if (transfer !== null) return transfer.to;
+/** Older runs choose the follower with the highest match index, which may be down. */
+export function guessSuccessor({ peers }: Leading, followers: readonly NodeId[]): NodeId {
   const advance = (id: NodeId) => peers[id]!.matchIndex + (peers[id]!.active ? 0.5 : 0);
-  const others = config.voters.filter((id) => id !== env.self);
-  return others.toSorted((a, b) => advance(b) - advance(a))[0] ?? null;
+  return followers.toSorted((a, b) => advance(b) - advance(a))[0]!;
 }
 
 export function onStopTimeout(turn: ServerTurn): void {

@@ -7,12 +7,18 @@ import { finishAdmin } from './admin.ts';
 import { isVoter, mayCampaign } from './configuration.ts';
 import { lacks } from './corrections.ts';
 import { startPreVote, campaign, usesPreVotes } from './election.ts';
+import { propose } from './leader.ts';
 import { lastIndex } from './log.ts';
 import { sendEntries } from './replication.ts';
 import { ruleOn } from './rules.ts';
 import type { ServerTurn } from './server-turn.ts';
 import { numberSetting } from './settings.ts';
-import type { RequestId, MessageOf } from './state.ts';
+import type { RequestId, MessageOf, ServerState } from './state.ts';
+
+/** Once TimeoutNow is sent, the entry for another transfer could make the first target lose its election. */
+export function mayStartTransfer({ env, leading }: ServerState): boolean {
+  return leading!.transfer?.sent !== true || lacks(env, 'log-transfer-first');
+}
 
 export function startTransfer(turn: ServerTurn, asked: RequestId | null, to: NodeId): void {
   const { env, config, leading } = turn.state;
@@ -28,19 +34,47 @@ export function startTransfer(turn: ServerTurn, asked: RequestId | null, to: Nod
   turn.note('transfer-began', { to, matchIndex: peers[to]?.matchIndex ?? 0, lastIndex: lastIndex(turn.state.log) });
   turn.lead({ transfer: { to, sent: false, asked: asked && { client: asked.client, seq: asked.seq } } });
   turn.setTimer('transfer', numberSetting(env, 'electionTimeout'));
-  sendEntries(turn, to);
+  if (asked === null || lacks(env, 'log-transfer-first')) sendEntries(turn, to);
+  else logRequest(turn, asked, to);
+}
+
+/** With this entry, no leader runs the transfer again. If the successor is elected, its first entry records the success. */
+function logRequest(turn: ServerTurn, { client, seq }: RequestId, successor: NodeId): void {
+  propose(turn, { kind: 'no-op', outcome: { client, seq, refusal: 'timed-out', successor } });
+}
+
+/** Transfers to the first voter that acknowledges a new entry. An older match index does not show that a server is up. */
+export function seekSuccessor(turn: ServerTurn): void {
+  const { env, log } = turn.state;
+  turn.note('seeks-successor', { index: lastIndex(log) + 1 });
+  turn.lead({ transfer: { to: null, sent: false, asked: null } });
+  turn.setTimer('transfer', numberSetting(env, 'electionTimeout'));
+  propose(turn, { kind: 'no-op' });
 }
 
 /** Step 3 of §3.10: sends TimeoutNow as soon as the target has the whole log. */
 export function progressTransfer(turn: ServerTurn): void {
   const { transfer, peers } = turn.state.leading!;
-  const end = lastIndex(turn.state.log);
-  if (transfer === null || transfer.sent || peers[transfer.to]?.matchIndex !== end) return;
-  // A joint configuration is followed by another entry, which the target needs too.
-  if (turn.state.config.old !== null && !lacks(turn.state.env, 'hold-changes-during-transfer')) return;
-  turn.note('transfer-told', { to: transfer.to, lastIndex: end });
-  turn.lead({ transfer: { ...transfer, sent: true }, handedOver: true });
-  turn.send(transfer.to, { type: 'TimeoutNow', term: turn.state.currentTerm });
+  if (transfer === null || transfer.sent) return;
+  const { env, config, log, currentTerm, stopping } = turn.state;
+  const candidates = transfer.to === null ? config.voters : [transfer.to];
+  const to = candidates.find((id) => peers[id]?.matchIndex === lastIndex(log));
+  if (to === undefined || awaitsCommit(turn.state, transfer.asked)) return;
+  turn.note('transfer-told', { to, lastIndex: lastIndex(log) });
+  turn.lead({ transfer: { ...transfer, to, sent: true }, handedOver: true });
+  turn.send(to, { type: 'TimeoutNow', term: currentTerm });
+  if (lacks(env, 'log-transfer-first')) return;
+  // The election gets a timeout of its own, because on a slow network the last entry has used up most of the first.
+  turn.setTimer('transfer', numberSetting(env, 'electionTimeout'));
+  if (stopping === true) turn.setTimer('stop', numberSetting(env, 'electionTimeout'));
+}
+
+/** The client's request must be committed. So must a joint configuration, since the target needs the entry after it. */
+function awaitsCommit({ env, config, commitIndex, log }: ServerState, asked: RequestId | null): boolean {
+  if (lacks(env, 'hold-changes-during-transfer') && config.old !== null) return false;
+  if (config.old !== null) return true;
+  if (lacks(env, 'log-transfer-first')) return false;
+  return asked !== null && commitIndex < lastIndex(log);
 }
 
 /** §3.10: aborts the transfer after an election timeout, or when another transfer replaces it. */
@@ -50,7 +84,10 @@ export function endTransfer(turn: ServerTurn, why: 'timed-out' | 'superseded'): 
   turn.note('transfer-aborted', { to: transfer.to, term: turn.state.currentTerm, why });
   turn.cancelTimer('transfer');
   turn.lead({ transfer: null });
-  finishAdmin(turn, transfer.asked, why);
+  if (lacks(turn.state.env, 'log-transfer-first')) return finishAdmin(turn, transfer.asked, why);
+  // After TimeoutNow, the failure is already on record, and another entry could make a late target lose its election.
+  if (transfer.sent) turn.answer(transfer.asked, { status: 'refused', why });
+  else finishAdmin(turn, transfer.asked, why);
 }
 
 /** §3.10: starts an election as if the timeout had expired. Voters respond even though a leader is alive. */

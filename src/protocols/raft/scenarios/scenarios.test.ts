@@ -236,8 +236,8 @@ const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
     expect(answers(run, 'c1')).toEqual(['put x 1 → null', 'transfer n3 → null', 'put y 2 → null']);
   },
   'leader-leaves': (run) => {
-    expect(leader(run)).toEqual({ term: 2, node: 'n2' });
-    expect(notes(run, 'stopped')).toMatchObject([{ node: 'n1', with: { leader: 'n2' } }]);
+    expect(leader(run)).toEqual({ term: 2, node: 'n3' });
+    expect(notes(run, 'stopped')).toMatchObject([{ node: 'n1', with: { leader: 'n3' } }]);
     expect(run.world.nodes['n1']!.status).toBe('down');
     expect(answers(run, 'c1').at(-1)).toBe('put y 2 → null');
     expect(notes(run, 'committed').find(({ with: { term } }) => term === 2)!.at).toBeLessThan(700);
@@ -305,7 +305,7 @@ const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
     expect(leader(run)).toEqual({ term: 2, node: 'n1' });
   },
   'leader-leaves-in-vain': (run) => {
-    expect(notes(run, 'timeout-now-asks-first')).toMatchObject([{ node: 'n2', with: { from: 'n1' } }]);
+    expect(notes(run, 'timeout-now-asks-first')).toMatchObject([{ node: 'n3', with: { from: 'n1' } }]);
     expect(notes(run, 'stopped')).toMatchObject([{ node: 'n1', with: { leader: null, waited: true } }]);
     expect(notes(run, 'election-won').at(-1)!.at).toBeGreaterThan(580 + 2 * 150);
   },

@@ -234,6 +234,7 @@ export function leaderLines(strings: RaftStoryStrings): RaftLines {
       waited && leader !== null && leader !== node
         ? { ...stepDown, say: () => strings.stopsAfterTransfer(node, leader) }
         : null,
+    'seeks-successor': { name: names.transfer, weight: 'step', say: (_, { node }) => strings.seeksSuccessor(node) },
     'transfer-began': {
       name: names.transfer,
       weight: 'step',

@@ -28,7 +28,7 @@ export const RAFT_MAIN_EVENTS: { readonly [scenario: string]: MainEvent } = {
   'joint-consensus': ['note proposed n1 index=4', 'note committed n1 index=4'],
   'bug-of-2015': ['note proposed n1 index=2', 'note committed n2', 'broken LeaderCompleteness'],
   'leadership-transfer': 'note asks-for-votes n3',
-  'leader-leaves': ['note election-won n2', 'down n1'],
+  'leader-leaves': ['note election-won n3', 'down n1'],
   'lost-writes': ['note answered-before-sync n2', 'broken LeaderCompleteness'],
   'double-vote': ['note steps-down-for-leader n3', 'note vote-granted n3', 'broken ElectionSafety'],
   'reordered-append': ['note proposed n1 index=2', 'reply c1.2 ok', 'broken CommittedOnQuorum'],
@@ -37,7 +37,7 @@ export const RAFT_MAIN_EVENTS: { readonly [scenario: string]: MainEvent } = {
   'pre-vote-log-behind': ['note pre-vote-granted n3', 'note asks-for-votes n2', 'broken LeaderInTime'],
   'pre-vote-last-leader': 'note pre-vote-refused-last-leader n3',
   'refused-append': ['note append-refused-too-short n3', 'broken TimeoutSinceLeader'],
-  'leader-leaves-in-vain': ['note asks-for-pre-votes n2', 'note pre-vote-refused-leader-alive'],
+  'leader-leaves-in-vain': ['note asks-for-pre-votes n3', 'note pre-vote-refused-leader-alive'],
   'empty-disk': ['reply c1.1 ok', 'note vote-granted n2 candidate=n3', 'note election-won n3'],
   'different-members': ['note election-won n1', 'note election-won n3'],
 };

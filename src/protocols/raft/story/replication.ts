@@ -202,7 +202,7 @@ export function catchUpLines(strings: RaftStoryStrings): RaftLines {
     'catch-up-round': {
       name: names.catchUp,
       weight: 'step',
-      skip: ({ round }, scene) => round > 1 || scene.also('proposed') !== undefined,
+      skip: ({ round }, scene) => round > 1 || scene.also('config-in-force') !== undefined,
       say: ({ nodes }, { node }) => strings.beginsCatchUp(node, nodes),
     },
     // The entry that changes the membership is narrated when it is appended and when it is committed.

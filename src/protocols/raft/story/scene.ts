@@ -8,6 +8,7 @@ import { committedAt, type RaftObserved } from '#protocols/raft/verify/observer.
 import { isPlaceholder } from '#protocols/raft/view/placeholder.ts';
 import { tallyIn } from '#protocols/raft/view/tally.ts';
 import { mutates } from '#protocols/shared/client/node/key-value.ts';
+import { isClientAnswer } from '#protocols/shared/client/node/wire.ts';
 
 export type RaftScene = Scene<NoteParams, ServerState, Message, Durable>;
 export type RaftLines = RoundTable<NoteParams, ServerState, Message, Durable>['lines'];
@@ -41,9 +42,11 @@ export function discardedWrites({ was, node, state: { log }, observed }: RaftSce
   ).map((entry) => entryText(entry));
 }
 
-/** The receivers of the event's messages of one type. */
+/** The receivers of the event's messages of one type. That of a relayed reply is its client. */
 export function receiversOf({ moment }: RaftScene, type: Message['type']): readonly NodeId[] {
   return moment.effects.flatMap((effect) =>
-    effect.type === 'send' && effect.message.type === type ? [effect.to] : [],
+    effect.type === 'send' && effect.message.type === type
+      ? [(isClientAnswer(effect.message) ? effect.message.client : null) ?? effect.to]
+      : [],
   );
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { assemble } from '#app/share/scenario.ts';
+import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import { contactsOf } from '#model/reach.ts';
 import type { World } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';
@@ -163,5 +163,31 @@ describe('names and counts agree with the servers’ states', () => {
     expect(untruthsIn({ moments: told.moments, rounds }, cluster)).toEqual([
       expect.stringContaining('n3 votes for n1'),
     ]);
+  });
+});
+
+describe('a follower that has lost acknowledged entries', { tags: 'slow' }, () => {
+  const tellLoss = (lines: readonly string[], parts: ScenarioParts = {}) => {
+    const plan = [
+      '0s fire n1 election',
+      '500ms crash n3',
+      '600ms restart n3 empty',
+      '700ms request c1 put x 1',
+      ...lines,
+    ];
+    return tell(raft, assemble(raft, { servers: 3, plan, ...parts }).scenario, 2_000);
+  };
+
+  test('is named once in the story, and in the conclusion', async () => {
+    const { rounds, ending } = await tellLoss([]);
+    expect(rounds.filter(({ text }) => text.includes('n3 lacks'))).toHaveLength(1);
+    expect(JSON.stringify(ending)).toContain('n3 lacks entries that it once acknowledged, and cannot catch up');
+  });
+
+  test.each([
+    ['a new leader', ['1s request c1 transfer n2'], {}],
+    ['a snapshot', [], { settings: { snapshotEvery: 3 } }],
+  ])('is not called stuck after %s', async (_, lines, parts) => {
+    expect(JSON.stringify((await tellLoss(lines, parts)).ending)).not.toContain('cannot catch up');
   });
 });

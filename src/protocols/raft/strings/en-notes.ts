@@ -229,10 +229,14 @@ export const englishNotes = noteTexts<NoteParams, RaftRule>({
         It is not the leader. As far as it knows, ${leader} is.`,
   'handed-on': ({ client, leader }, node) => `${node} forwards ${client}’s request to ${leader}
     It is not the leader. As far as it knows, ${leader} is.`,
+  'reply-relayed': ({ client, from }, node) => `${node} relays ${from}’s reply to ${client}
+    It forwarded the request, so the reply returns the same way.`,
   'refused-while-transferring': ({ client, to }, node) => `${node} is not accepting requests
-    It is transferring leadership to ${to}, which must catch up first. ${client} has to retry.`,
+    It is transferring leadership to ${to ?? 'a follower'}, which must catch up first. ${client} has to retry.`,
   'session-opened': ({ client, session }, node) => `${node} opens session ${session} for ${client}
     The session ID is the index of the entry that opened it, so it is the same on every server.`,
+  'session-reused': ({ client, session }, node) => `${node} gives ${client} session ${session} again
+    ${client} has not used that session yet, so it needs no new one.`,
   'session-evicted': ({ client, session, limit }, node) => `${node} evicts ${client}’s session ${session}
     Only ${quantity(limit, 'session')} are kept, and this one is the least recently used. Every server evicts it at the same entry.`,
   'session-unknown': ({ client, session, seq }, node) => `${node} does not execute ${client}’s command ${seq}
@@ -298,17 +302,19 @@ export const englishNotes = noteTexts<NoteParams, RaftRule>({
   'config-waits-own-term': ({ client, termStart, commitIndex }, node) => `${node} may not change the configuration yet
     It has not committed entry ${termStart}, the first of its own term (committed: ${commitIndex}), so a change by an earlier leader may still be incomplete. ${client} has to retry. This rule fixes the bug found in 2015.`,
   'stop-waits-for-successor': ({ to }, node) => `${node} hands over before it stops
-    It was asked to shut down while it is the leader. It transfers leadership to ${to} and waits for at most one election timeout.`,
+    It was asked to shut down while it is the leader. It transfers leadership to ${to ?? 'a follower'}, but stops anyway if that times out.`,
   stopped: ({ leader, waited }, node) => `${node} stops
     ${leader !== null ? `${leader} is the leader now, so no election timeout is needed` : waited ? 'No other server took over within an election timeout' : 'It was shut down without a leadership transfer'}. Its disk is kept.`,
   'transfer-began': ({ to, matchIndex, lastIndex }, node) => `${node} transfers leadership to ${to}
     It accepts no new commands and first sends ${to} the missing entries: ${to} has entries up to ${matchIndex}, ${node} up to ${lastIndex}.`,
+  'seeks-successor': ({ index }, node) => `${node} looks for a successor
+    It accepts no new commands and appends a no-op as entry ${index}. The first voter to acknowledge it is running and has the whole log.`,
   'transfer-refused': ({ to, why }, node) => `${node} does not transfer leadership to ${to}
     ${reason(why)}.`,
   'transfer-told': ({ to, lastIndex }, node) => `${node} tells ${to} to start an election
     ${to} has the whole log up to entry ${lastIndex}, so it can win. It need not wait for its election timeout.`,
-  'transfer-aborted': ({ to, term, why }, node) => `${node} aborts the transfer to ${to}
-    ${why === 'superseded' ? 'It was asked to transfer leadership to another server instead.' : `${to} did not take over within an election timeout. ${node} is still the leader in term ${term} and accepts commands again.`}`,
+  'transfer-aborted': ({ to, term, why }, node) => `${node} aborts the transfer to ${to ?? 'a follower'}
+    ${why === 'superseded' ? 'It was asked to transfer leadership to another server instead.' : `${to ?? 'The followers'} did not take over within an election timeout. ${node} is still the leader in term ${term} and accepts commands again.`}`,
   'timeout-now-obeyed': ({ from, term }, node) => `${node} starts an election because ${from} told it to
     ${from}, the leader of term ${term}, is transferring leadership, so no pre-votes are needed.`,
   'timeout-now-asks-first': ({ from, term }, node) => `${node} asks for pre-votes although ${from} told it to take over

@@ -4,6 +4,7 @@ import type { NodeId } from '#model/protocol.ts';
 import type { Tally } from '#model/story.ts';
 import { commandText, does, nodeList, shortList, writeList } from '#model/strings/en-phrases.ts';
 import type { Configuration, Entry } from '#protocols/raft/node/state.ts';
+import { isProvisional } from '#protocols/shared/client/node/machine.ts';
 
 type Nodes = readonly NodeId[];
 
@@ -21,7 +22,10 @@ const members = ({ voters, old }: Configuration): string =>
 function content({ entry, command }: Described): string {
   if (entry.kind === 'command') return command === null ? `an entry of term ${entry.term}` : commandText(command);
   if (entry.kind === 'config') return members(entry.config);
-  if (entry.kind === 'no-op' && entry.outcome !== undefined) return `the outcome of ${entry.outcome.client}’s command`;
+  if (entry.kind === 'no-op' && entry.outcome !== undefined)
+    return isProvisional(entry.outcome)
+      ? `${entry.outcome.client}’s request for a transfer`
+      : `the outcome of ${entry.outcome.client}’s command`;
   return entry.kind === 'register' ? `a session for ${entry.client}` : 'the no-op';
 }
 
@@ -220,9 +224,11 @@ const en = {
     `${node} does not add ${nodeList(added, 'or')}, because ${nodeList(behind)} did not catch up with its log in time.`,
   postponesChange: (node: NodeId, client: NodeId) =>
     `${node} refuses ${client}’s membership change for now, because it has not yet committed an entry of its own term.`,
-  isTransferring: (node: NodeId, client: NodeId, to: NodeId) =>
-    `${node} refuses ${client}’s request, because it is handing the leadership to ${to}.`,
+  isTransferring: (node: NodeId, client: NodeId, to: NodeId | null) =>
+    `${node} refuses ${client}’s request, because it is handing the leadership to ${to ?? 'a follower'}.`,
   stopsAfterTransfer: (node: NodeId, leader: NodeId) => `${node} hears from the new leader, ${leader}, and shuts down.`,
+  seeksSuccessor: (node: NodeId) =>
+    `${node} stops taking writes and sends a no-op. The first voter to store it will take over.`,
   beginsTransfer: (node: NodeId, to: NodeId) =>
     `${node} stops taking writes and begins to hand the leadership to ${to}.`,
 

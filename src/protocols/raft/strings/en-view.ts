@@ -18,7 +18,7 @@ export const englishView = {
     nonVoter: 'not a member',
   },
   badges: {
-    transfer: (to: NodeId) => `transferring to ${to}`,
+    transfer: (to: NodeId | null) => (to === null ? 'seeking a successor' : `transferring to ${to}`),
     catchUp: (nodes: readonly NodeId[], round: number) => `${list(nodes)} catching up, round ${round}`,
     reads: (count: number) => `${quantity(count, 'read')} waiting`,
     unsynced: (count: number) => `${count} not on disk`,

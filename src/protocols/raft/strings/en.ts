@@ -41,6 +41,7 @@ const english: RaftStrings = {
     'a server that restarts with an empty or older disk: committed entries can be lost, and the current leader does not resend entries that the server once acknowledged',
     'servers that start with different memberships, or send false messages',
     'adding an unreachable voter: a one-member etcd cluster accepts it and then stops taking writes; the lab cannot show this outage, because its leader refuses a server that does not catch up',
+    'a leadership transfer that times out or loses its leader: it fails and is not repeated, although a target that was already told to start its election may still win',
   ],
   ...englishOptions,
   notes: englishNotes,
@@ -100,7 +101,7 @@ const english: RaftStrings = {
     'leadership-transfer': `Leadership transfer
     The leader tells n3 to start an election immediately, so there is no wait for an election timeout.`,
     'leader-leaves': `A leader hands over before it stops
-    By the time n1 stops, n2 is the leader, so c1 does not have to wait for an election timeout.`,
+    By the time n1 stops, n3 is the leader, so c1 does not have to wait for an election timeout.`,
     'lost-writes': `Acknowledged but not on disk
     Follower n2 acknowledges a write before syncing it. A power failure then erases the committed write.`,
     'empty-disk': `A server returns with an empty disk
@@ -122,7 +123,7 @@ const english: RaftStrings = {
     'refused-append': `Rejected entries that do not reset the timer
     Follower n3 is behind and rejects new entries. They do not reset its timer, so it keeps starting elections although it hears from n1.`,
     'leader-leaves-in-vain': `A leadership transfer that needs pre-votes
-      Server n2 is told to take over, but the others refuse its pre-votes because they have just heard from n1.`,
+      Server n3 is told to take over, but the others refuse its pre-votes because they have just heard from n1.`,
   }),
   values: asTyped('log', 'read-index', 'lease', 'local', 'redirect', 'forward', 'entries', 'sessions'),
   timers: {

@@ -48,8 +48,9 @@ test.each([
 ])('NoNeedlessElection allows the election that a late TimeoutNow starts if its target %s', (_, repair) => {
   const plan = `
     20ms   fire n1 election
+    900ms  latency 10ms
+    980ms  request c1>n1 transfer n2
     1s     slow n1>n2 1s
-    1s     request c1>n1 transfer n2
     ${repair}`;
   expect(violatedBy(plan, { config: {} })).toEqual([]);
 });

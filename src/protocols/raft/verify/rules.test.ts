@@ -151,7 +151,7 @@ const PROOFS: Proofs<RaftRule, RaftProperty, ScenarioId> = {
       20ms  fire n1 election
       200ms request c1>n1 put x 1
       400ms request c1>n1 get x
-      490ms request c1>n1 transfer n3
+      470ms request c1>n1 transfer n3
       495ms slow n1>n3 100ms
       605ms cut n2>n1,n3>n1,n4>n1,n5>n1
       660ms request c2>n1 get x`,

@@ -15,6 +15,7 @@ import { isTrueQuorum, latestOf, memoryOf, type RaftMoment, type RaftWorld } fro
 export interface ObservedTransfer extends ConnectedGroup {
   readonly leader: NodeId;
   readonly term: number;
+  /** The leader itself until it has chosen a successor. */
   readonly to: NodeId;
   /** When TimeoutNow was sent, or null if the target is still catching up. */
   readonly sentAt: Millis | null;
@@ -46,12 +47,11 @@ function transferBegun(
   transfer: Transfer | null,
   { world, node }: RaftMoment,
 ): ObservedTransfer | null {
-  if (stable === null || stable.leader !== node || transfer === null || !stable.group.includes(transfer.to))
-    return null;
+  if (stable === null || stable.leader !== node || transfer === null) return null;
   const { leader, term, group } = stable;
   const timeout = numberSetting(memoryOf(world.nodes[leader])!.env, 'electionTimeout');
   if (overdue(world.now, SETTLING_TIMEOUTS * timeout, stable.since) === null) return null;
-  return moved({ leader, term, group, since: world.now, to: transfer.to, sentAt: null }, transfer, world.now);
+  return moved({ leader, term, group, since: world.now, to: leader, sentAt: null }, transfer, world.now);
 }
 
 /**
@@ -60,8 +60,10 @@ function transferBegun(
  */
 function moved(handover: ObservedTransfer, transfer: Transfer | null, now: Millis): ObservedTransfer | null {
   if (handover.sentAt !== null) return transfer === null || transfer.to === handover.to ? handover : null;
-  if (transfer?.to !== handover.to) return null;
-  return transfer.sent ? { ...handover, sentAt: now } : handover;
+  if (transfer === null) return null;
+  const to = transfer.to ?? handover.leader;
+  const isExpected = handover.to === handover.leader ? handover.group.includes(to) : to === handover.to;
+  return isExpected ? { ...handover, to, sentAt: transfer.sent ? now : null } : null;
 }
 
 /** True if there is a leader in a later term, or a server has moved past the term of the target's election. */
@@ -75,12 +77,13 @@ function connectedVoters({ to, group }: ObservedTransfer, world: RaftWorld): rea
   return connectedGroup(world, [to, ...group]);
 }
 
-/** Returns a test for whether a group of surviving servers can still elect the target. */
-function enoughFor({ to }: ObservedTransfer, world: RaftWorld): (group: readonly NodeId[]) => boolean {
+/** Returns a test for whether a group of surviving servers can still tell the target to take over, and elect it. */
+function enoughFor({ to, leader, sentAt }: ObservedTransfer, world: RaftWorld): (group: readonly NodeId[]) => boolean {
   const config = memoryOf(world.nodes[to])?.config ?? null;
   return (group) =>
     config !== null &&
     votersOf(config).includes(to) &&
     group.includes(to) &&
+    (sentAt !== null || group.includes(leader)) &&
     isTrueQuorum(config, (id) => group.includes(id));
 }

@@ -5,6 +5,9 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import type { LogPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { expect, test } from 'vitest';
+import { englishView } from '#protocols/raft/strings/en-view.ts';
+import { clientEnglish } from '#protocols/shared/client/strings/en.ts';
+import { messageView } from './message-view.ts';
 import raft from '#protocols/raft/index.ts';
 import type { ScenarioId } from '#protocols/raft/scenarios/scenarios.ts';
 import type { Message } from '#protocols/raft/node/state.ts';
@@ -154,4 +157,21 @@ test('a server that is down is reported from its disk', () => {
       { index: 3, term: 1, command: 'put x 1' },
     ],
   });
+});
+
+test('a rejection of an old term is not labelled with an index', () => {
+  const reply = {
+    type: 'AppendEntriesResponse',
+    term: 2,
+    success: false,
+    matchIndex: 0,
+    hintIndex: 0,
+    hintTerm: 0,
+    round: 0,
+    heartbeat: false,
+  } as const;
+  const labels = [0, 4].map(
+    (rejectedIndex) => messageView({ ...reply, rejectedIndex }, { client: clientEnglish, view: englishView }).label,
+  );
+  expect(labels).toEqual(['✗ old term', '✗ 4']);
 });

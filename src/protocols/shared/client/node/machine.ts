@@ -24,7 +24,18 @@ export type Machine = {
 };
 
 /** How an admin command ended. `refusal` is null if it succeeded. */
-export type AdminOutcome = { readonly client: NodeId; readonly seq: number; readonly refusal: string | null };
+export type AdminOutcome = {
+  readonly client: NodeId;
+  readonly seq: number;
+  readonly refusal: string | null;
+  /** The target of a leadership transfer, unless the transfer was called off. */
+  readonly successor?: NodeId;
+};
+
+/** A transfer is recorded as failed before it begins. That stands unless a later entry gives its real outcome. */
+export function isProvisional({ successor, refusal }: AdminOutcome): boolean {
+  return successor !== undefined && refusal !== null;
+}
 
 /** Returns the outcome of this admin command or of a later one from the same client, or null if the command is new. */
 export function findAdminOutcome({ admin }: Machine, client: NodeId, seq: number): AdminOutcome | null {
@@ -32,7 +43,8 @@ export function findAdminOutcome({ admin }: Machine, client: NodeId, seq: number
 }
 
 export function withAdminOutcome(machine: Machine, outcome: AdminOutcome): Machine {
-  if (findAdminOutcome(machine, outcome.client, outcome.seq) !== null) return machine;
+  const known = findAdminOutcome(machine, outcome.client, outcome.seq);
+  if (known !== null && !(known.seq === outcome.seq && isProvisional(known))) return machine;
   const others = machine.admin?.filter(({ client }) => client !== outcome.client) ?? [];
   return { ...machine, admin: [...others, outcome] };
 }

@@ -40,10 +40,14 @@ export type Reply =
   /** The command will never be executed. `why` is an id, not display text. */
   | { readonly status: 'refused'; readonly why: string };
 
-/** A message from a server to a client. A reply to RegisterClient has `seq` 0. */
-export type ClientAnswer =
+/**
+ * A message from a server to a client. A reply to RegisterClient has `seq` 0. `client` is present only on the way to a
+ * server that will relay the message.
+ */
+export type ClientAnswer = { readonly client?: NodeId } & (
   | { readonly type: 'ClientRegistered'; readonly session: number }
-  | ({ readonly type: 'ClientReply'; readonly seq: number } & Reply);
+  | ({ readonly type: 'ClientReply'; readonly seq: number } & Reply)
+);
 
 export type ClientMessage = ClientCall | ClientAnswer;
 

@@ -20,7 +20,7 @@ export function keysAtRiskOfRepeat({ message, to }: Packet, { nodes }: World): r
   const sent = message as ClientMessage;
   if (sent.type === 'ClientRequest') return sent.session === null ? keysWrittenBy(sent.command) : [];
   if (sent.type !== 'ClientReply' || sent.status === 'ok') return [];
-  const client = nodes[to]!.state as ClientState | null;
+  const client = nodes[sent.client ?? to]!.state as ClientState | null;
   return client?.session === null && client.current?.seq === sent.seq ? keysWrittenBy(client.current.command) : [];
 }
 

@@ -3,6 +3,7 @@ import type { Input, NodeId } from '#model/protocol.ts';
 import {
   isClientAnswer,
   isClientCall,
+  type ClientAnswer,
   type ClientCall,
   type ClientMessage,
 } from '#protocols/shared/client/node/wire.ts';
@@ -12,6 +13,8 @@ type Typed = { readonly type: string };
 /** `T` is the turn, `M` the union of all messages, and `N` the timer names. */
 export interface Handlers<T, M extends Typed, N extends string> {
   readonly client: (turn: T, from: NodeId, call: ClientCall) => void;
+  /** Handles the reply to a call that this server has forwarded. */
+  readonly relay?: (turn: T, from: NodeId, answer: ClientAnswer) => void;
   readonly messages: {
     readonly [K in Exclude<M, ClientMessage>['type']]: (
       turn: T,
@@ -27,7 +30,7 @@ export interface Handlers<T, M extends Typed, N extends string> {
 export function handle<T, M extends Typed, N extends string>(
   turn: T,
   input: Input<M>,
-  { client, messages, timers }: Handlers<T, M, N>,
+  { client, relay, messages, timers }: Handlers<T, M, N>,
 ): void {
   if (input.type === 'timer') {
     const { timer } = input;
@@ -37,5 +40,6 @@ export function handle<T, M extends Typed, N extends string>(
   if (input.type !== 'message') return;
   const { from, message } = input;
   if (isClientCall(message)) return client(turn, from, message);
-  if (!isClientAnswer(message)) messages[message.type as keyof typeof messages](turn, from, message as never);
+  if (isClientAnswer(message)) return relay?.(turn, from, message);
+  messages[message.type as keyof typeof messages](turn, from, message as never);
 }

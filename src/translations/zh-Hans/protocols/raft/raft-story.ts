@@ -1,6 +1,7 @@
 import type { Tally } from '#model/story.ts';
 import { translate } from '#model/translation.ts';
 import type { Configuration } from '#protocols/raft/node/state.ts';
+import { isProvisional } from '#protocols/shared/client/node/machine.ts';
 import type { Described, raftStoryStrings } from '#protocols/raft/strings/en-story.ts';
 import { commandText, nodeList, shortList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
@@ -14,7 +15,10 @@ const members = ({ voters, old }: Configuration): string =>
 function content({ entry, command }: Described): string {
   if (entry.kind === 'command') return command === null ? `任期 ${entry.term} 的条目` : commandText(command);
   if (entry.kind === 'config') return members(entry.config);
-  if (entry.kind === 'no-op' && entry.outcome !== undefined) return zh`${entry.outcome.client} 的命令结果`;
+  if (entry.kind === 'no-op' && entry.outcome !== undefined)
+    return isProvisional(entry.outcome)
+      ? zh`${entry.outcome.client} 的转移请求`
+      : zh`${entry.outcome.client} 的命令结果`;
   return entry.kind === 'register' ? zh`${entry.client} 的会话` : 'no-op';
 }
 
@@ -171,8 +175,10 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
   doesNotAdd: (node, added, behind) =>
     zh`${nodeList(behind)} 没有及时追上日志，所以 ${node} 不添加 ${nodeList(added)}。`,
   postponesChange: (node, client) => zh`${node} 还没有提交本任期的条目，所以暂时拒绝 ${client} 的成员变更。`,
-  isTransferring: (node, client, to) => zh`${node} 正在把 Leader 身份转移给 ${to}，所以拒绝了 ${client} 的请求。`,
+  isTransferring: (node, client, to) =>
+    zh`${node} 正在把 Leader 身份转移给 ${to ?? 'Follower'}，所以拒绝了 ${client} 的请求。`,
   stopsAfterTransfer: (node, leader) => zh`${node} 收到新 Leader ${leader} 的消息，随即停机。`,
+  seeksSuccessor: (node) => zh`${node} 停止接受写入，并发出一个 no-op。最先存下它的投票成员将接任。`,
   beginsTransfer: (node, to) => zh`${node} 停止接受写入，开始把 Leader 身份转移给 ${to}。`,
 
   chapters: {

@@ -17,6 +17,7 @@ export const table = translate<typeof raftStrings>('raft', {
     '节点重启时磁盘已清空或只有旧数据：已提交的条目可能丢失，而且现任 Leader 不会重发该节点确认过的条目',
     '各节点启动时的成员配置不同，或者节点发送虚假消息',
     '添加联系不上的投票成员：只有一个成员的 etcd 集群会接受它，随后就无法再写入；实验室无法演示这种故障，因为这里的 Leader 会拒绝没有追上的节点',
+    'Leader 转移超时或中途失去 Leader：转移失败且不会重做，但已被通知发起选举的目标节点仍可能当选',
   ],
   rules: chineseOptions.rules,
   scenarios: chineseScenarios,

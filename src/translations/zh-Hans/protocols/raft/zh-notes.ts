@@ -218,10 +218,14 @@ export const chineseNotes = noteTexts<NoteParams, RaftRule>({
         它自己不是 Leader。据它所知，Leader 是 ${leader}。`,
   'handed-on': ({ client, leader }, node) => zh`${node} 把 ${client} 的请求转发给 ${leader}
     它自己不是 Leader。据它所知，Leader 是 ${leader}。`,
+  'reply-relayed': ({ client, from }, node) => zh`${node} 把 ${from} 的响应转交给 ${client}
+    请求是它转发的，所以响应沿原路返回。`,
   'refused-while-transferring': ({ client, to }, node) => zh`${node} 暂不接受请求
-    它正在把 Leader 身份转移给 ${to}，而 ${to} 必须先追上日志。${client} 只能重试。`,
+    它正在把 Leader 身份转移给 ${to ?? 'Follower'}，而对方必须先追上日志。${client} 只能重试。`,
   'session-opened': ({ client, session }, node) => zh`${node} 为 ${client} 建立会话 ${session}
     会话 ID 就是建立会话的那个条目的索引，所以在每个节点上都相同。`,
+  'session-reused': ({ client, session }, node) => zh`${node} 再次把会话 ${session} 交给 ${client}
+    ${client} 还没有用过这个会话，所以不需要新建。`,
   'session-evicted': ({ client, session, limit }, node) => zh`${node} 淘汰 ${client} 的会话 ${session}
     节点只保留 ${limit} 个会话，而这个会话最久没有使用。每个节点都会在同一个条目处淘汰它。`,
   'session-unknown': ({ client, session, seq }, node) => zh`${node} 不执行 ${client} 的命令 ${seq}
@@ -284,17 +288,19 @@ export const chineseNotes = noteTexts<NoteParams, RaftRule>({
   'config-waits-own-term': ({ client, termStart, commitIndex }, node) => zh`${node} 还不能变更成员
     本任期的第一个条目（条目 ${termStart}）还没提交，目前只提交到条目 ${commitIndex}，所以之前的 Leader 发起的变更可能尚未完成。${client} 只能重试。这条规则修复了 2015 年发现的缺陷。`,
   'stop-waits-for-successor': ({ to }, node) => zh`${node} 先交接再停机
-    它收到停机请求时还是 Leader，于是把 Leader 身份转移给 ${to}，最多等待一个选举超时周期。`,
+    它收到停机请求时还是 Leader，于是把 Leader 身份转移给 ${to ?? 'Follower'}；如果转移超时，它仍会停机。`,
   stopped: ({ leader, waited }, node) => zh`${node} 停机
     ${leader !== null ? zh`现在的 Leader 是 ${leader}，不必等待选举超时` : waited ? '在一个选举超时周期内，没有其他节点接任' : '它没有经过 Leader 转移就停机了'}。它的磁盘数据仍然保留。`,
   'transfer-began': ({ to, matchIndex, lastIndex }, node) => zh`${node} 把 Leader 身份转移给 ${to}
     它不再接受新命令，并先把缺少的条目发给 ${to}：${to} 的日志到条目 ${matchIndex}，${node} 的到条目 ${lastIndex}。`,
+  'seeks-successor': ({ index }, node) => zh`${node} 寻找继任者
+    它不再接受新命令，并追加一个 no-op 作为条目 ${index}。最先确认它的投票成员正在运行，而且拥有完整的日志。`,
   'transfer-refused': ({ to, why }, node) => zh`${node} 拒绝把 Leader 身份转移给 ${to}
     ${reason(why)}。`,
   'transfer-told': ({ to, lastIndex }, node) => zh`${node} 通知 ${to} 发起选举
     ${to} 已有截至条目 ${lastIndex} 的完整日志，能够当选，而且不必等到选举超时。`,
-  'transfer-aborted': ({ to, term, why }, node) => zh`${node} 中止向 ${to} 的转移
-    ${why === 'superseded' ? '它收到了新的请求，要改为转移给另一个节点。' : zh`${to} 没能在一个选举超时周期内接任。${node} 仍是任期 ${term} 的 Leader，并重新开始接受命令。`}`,
+  'transfer-aborted': ({ to, term, why }, node) => zh`${node} 中止向 ${to ?? 'Follower'} 的转移
+    ${why === 'superseded' ? '它收到了新的请求，要改为转移给另一个节点。' : zh`${to ?? 'Follower'} 没能在一个选举超时周期内接任。${node} 仍是任期 ${term} 的 Leader，并重新开始接受命令。`}`,
   'timeout-now-obeyed': ({ from, term }, node) => zh`${node} 按 ${from} 的通知发起选举
     任期 ${term} 的 Leader ${from} 正在转移 Leader 身份，所以不需要预投票。`,
   'timeout-now-asks-first': ({ from, term }, node) => zh`${node} 收到 ${from} 的接任通知，却仍先发起预投票

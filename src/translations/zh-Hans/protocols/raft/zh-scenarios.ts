@@ -54,7 +54,7 @@ export const chineseScenarios = scenarioTexts({
   'leadership-transfer': `Leader 转移
     Leader 通知 n3 立即发起选举，因此不必等待选举超时。`,
   'leader-leaves': `Leader 先交接再停机
-    n1 停机时，n2 已经是 Leader，所以 c1 不必等待选举超时。`,
+    n1 停机时，n3 已经是 Leader，所以 c1 不必等待选举超时。`,
   'lost-writes': `已确认，却未落盘
     Follower n2 还没刷盘就确认了写入。随后断电，这次已提交的写入丢失了。`,
   'empty-disk': `节点清空磁盘后重启
@@ -76,5 +76,5 @@ export const chineseScenarios = scenarioTexts({
   'refused-append': `拒绝条目时不重置定时器
     Follower n3 日志落后，拒绝了新条目。这些条目不会重置它的定时器，所以它明明能收到 n1 的消息，却不断发起选举。`,
   'leader-leaves-in-vain': `Leader 转移也要预投票
-    n2 收到了接任通知，但其他节点刚收到过 n1 的消息，拒绝了它的预投票请求。`,
+    n3 收到了接任通知，但其他节点刚收到过 n1 的消息，拒绝了它的预投票请求。`,
 });

@@ -19,7 +19,7 @@ export const chineseView = {
     nonVoter: '非成员',
   },
   badges: {
-    transfer: (to) => zh`正转移给 ${to}`,
+    transfer: (to) => (to === null ? '正在寻找继任者' : zh`正转移给 ${to}`),
     catchUp: (nodes, round) => zh`${list(nodes)} 追赶中，第 ${round} 轮`,
     reads: (count) => zh`${count} 个读请求等待`,
     unsynced: (count) => zh`${count} 条未落盘`,
