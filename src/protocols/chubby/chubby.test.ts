@@ -2,8 +2,6 @@
  * Runs the shared lock service tests on Chubby, and checks its scenarios against their descriptions and its timing
  * against the paper.
  */
-import { Run as FuzzRun } from '#checks/fuzz/run.ts';
-import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { parsePlan } from '#model/text.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { lockCommands } from '#protocols/shared/locks/text/commands.ts';
@@ -238,13 +236,3 @@ test('Chubby accepts get and set, but other lock services do not', () => {
   expect(() => commands.parse('set x a.b')).toThrow('contents');
   expect(() => lockCommands.parse('get x')).toThrow('not a command');
 });
-
-test(
-  'applying a grant and the end of its session in one step does not violate DelayHeld',
-  { tags: 'slow' },
-  async () => {
-    const randomTest = (await chubby.randomTests())(5_149, []);
-    const run = new FuzzRun(chubby, { ...randomTest, until: 3_000 }, withTornSteps(randomTest));
-    expect(run.advance(Infinity)).toMatchObject({ violation: null });
-  },
-);

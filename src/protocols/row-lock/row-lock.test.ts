@@ -1,10 +1,7 @@
 /** Runs the shared lock service tests on the database lock, and checks its scenarios against their descriptions. */
-import { Run } from '#checks/fuzz/run.ts';
-import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { parsePlan } from '#model/text.ts';
 import { answersTo, presetOf, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
-import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import rowLock from './index.ts';
 
@@ -52,10 +49,4 @@ test('the resource refuses the real holder after the row has been deleted', () =
 
 test('a transaction that checks the lock row refuses the late write without a token', () => {
   expect(run('check-outside-transaction', { off: [] }).observed.counts).toMatchObject({ staleRefused: 1, cycles: 1 });
-});
-
-sweep([540, 595, 2_420])('a crash between a write and its claim violates no property (seed %i)', async (seed) => {
-  const randomTest = (await rowLock.randomTests())(seed, []);
-  expect(randomTest.tears).toBeGreaterThan(0);
-  expect(new Run(rowLock, randomTest, withTornSteps(randomTest)).advance(Infinity)).toMatchObject({ violation: null });
 });

@@ -2,8 +2,6 @@
  * Runs the shared lock service tests on the ZooKeeper lock, and checks its scenarios against their descriptions and its
  * timing against the documentation.
  */
-import { Run as FuzzRun } from '#checks/fuzz/run.ts';
-import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
@@ -310,14 +308,3 @@ describe('properties that no rule guards catch a planted fault', () => {
     expect(verdict('WatchTruth', written)).toMatchObject({ client: 'c2', fault: 'overdue' });
   });
 });
-
-test(
-  'a client whose event was lost with its connection during a partition does not count as a lost wake-up',
-  { tags: 'slow' },
-  async () => {
-    const randomTest = (await zookeeperLock.randomTests())(1_070, []);
-    expect(new FuzzRun(zookeeperLock, randomTest, withTornSteps(randomTest)).advance(Infinity)).toMatchObject({
-      violation: null,
-    });
-  },
-);

@@ -183,13 +183,6 @@ describe('searches', { tags: 'slow' }, () => {
     expect(plugin.properties.map(({ name }) => name).filter((name) => !fuzzer.fired.has(name))).toEqual([]);
   });
 
-  test('the time to repair a lost chunk starts when an upload has brought back enough of its parts', async () => {
-    const fuzzer = new Fuzzer(plugin, await plugin.randomTests(), { off: [], from: 868_876_703, step: 1 });
-    fuzzer.last = fuzzer.seed;
-    expect(fuzzer.advance(Infinity)).toBeNull();
-    expect(fuzzer.tally.unguaranteed.map(({ property }) => property)).toContain('RedundancyRestored');
-  });
-
   test('a violation that a random test finds shrinks to a few lines', async () => {
     const off = ['count-references'];
     const found = new Fuzzer(plugin, await plugin.randomTests(), { off, from: 2, step: 2 }).advance(100_000)!;

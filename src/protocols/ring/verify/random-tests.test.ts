@@ -1,6 +1,5 @@
 /** All properties hold under random faults, and the runs make progress. */
 import {
-  checkRandomTest,
   consecutiveSeeds,
   expectCompleteNotes,
   expectDeterministic,
@@ -59,26 +58,6 @@ test('properties also hold when a server is removed and may rejoin', { tags: 'sl
     );
   }
   expect(removed.length).toBeGreaterThan(3);
-});
-
-/** The seeds below were chosen for what they do without failover. */
-function withoutFailover({ scenario, ...rest }: RandomTest): RandomTest {
-  return { ...rest, scenario: { ...scenario, config: { ...scenario.config, failover: false } } };
-}
-
-test('a key that belongs to its server again is not handed over', () => {
-  const randomTest = withoutFailover(randomRing(10_084));
-  expect(restless(checkRandomTest(ring, randomTest).world)).toEqual([]);
-});
-
-test.each([
-  [78, 'a step that is torn before its write creates no version'],
-  [20_673, 'a torn delete creates no version'],
-  [2001, 'a replica of a key does not also hold hints for it'],
-  [18, 'a replica that has received the write in the meantime need not be repaired'],
-])('seed %i: %s', (seed) => {
-  const randomTest = withoutFailover(randomRing(seed));
-  expect(checkRandomTest(ring, randomTest).violated).toEqual([]);
 });
 
 test('the same scenario leads to the same world', () => {

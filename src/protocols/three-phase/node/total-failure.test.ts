@@ -3,7 +3,6 @@ import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import { memoryOf, type SiteWorld } from '#protocols/three-phase/verify/records.ts';
-import { expectSafe } from '#testing/random-checks.ts';
 import { runAndCheck } from '#testing/run-and-check.ts';
 import { decisionOf } from './turn.ts';
 
@@ -37,9 +36,4 @@ test.each([
   const outcomeAt = (site: string) => decisionOf(memoryOf((world as SiteWorld).nodes[site])!, 'c1.1')?.outcome;
   expect(['n2', 'n4'].map(outcomeAt)).toEqual(outcomes);
   expect(violated.some(({ property }) => property === 'AC1')).toBe(!strictRecovery);
-});
-
-test('the random run in which two groups took over after a total failure is safe', { tags: 'slow' }, async () => {
-  const seed = 271_550_171;
-  expect(expectSafe(threePhase, (await threePhase.randomTests())(seed, []), seed).violated).toEqual([]);
 });

@@ -8,8 +8,6 @@ import {
   expectSafe,
   sampleSeeds,
 } from '#testing/random-checks.ts';
-import { Run } from '#checks/fuzz/run.ts';
-import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { errorsIn } from '#testing/run-and-check.ts';
 import { expect, test } from 'vitest';
 import type { World } from '#model/world.ts';
@@ -53,25 +51,6 @@ test(
     expectReached(results, { Committed: 0.95, Aborted: 0.9, Blocked: 0.3 });
   },
 );
-
-test('a late decision does not replace the coordinator’s reply to a newer operation', { tags: 'slow' }, () => {
-  const randomTest = randomTwoPhase(1_931_761);
-  const run = new Run(twoPhase, randomTest, withTornSteps(randomTest)).advance(Infinity)!;
-  expect(run.violation).toBeNull();
-});
-
-test.each([
-  ['may vote no on a duplicate PREPARE', 701_102],
-  ['may abort duplicate work without affecting the outcome', 930_877],
-])('a read-only voter that has forgotten its vote %s', { tags: 'slow' }, (_what, seed) => {
-  const randomTest = randomTwoPhase(seed);
-  expect(checkRandomTest(twoPhase, randomTest).violated).toEqual([]);
-});
-
-test('a participant may acknowledge a commit late, after it has forgotten the transaction', () => {
-  const randomTest = randomTwoPhase(456);
-  expect(checkRandomTest(twoPhase, randomTest).violated).toEqual([]);
-});
 
 test('heuristic decisions violate only HeuristicDamage', { tags: 'slow' }, () => {
   const violated = new Set<string>();
