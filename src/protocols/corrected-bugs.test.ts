@@ -29,7 +29,7 @@ const BUGS: readonly Bug[] = [
   ['multi-paxos/propose-unprotected-writes-once', 'linearizability'],
   [
     'multi-paxos/former-members-campaign',
-    AUDIT,
+    'LeaderInTime',
     {
       servers: 4,
       clients: 2,

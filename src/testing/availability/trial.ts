@@ -18,6 +18,8 @@ import type { Scenario } from '#model/trace.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';
 
 export class TrialFailure extends Error {}
+/** The lab refused or ignored an action. */
+export class ImpossibleAction extends TrialFailure {}
 
 export interface Bound {
   readonly within: Millis;
@@ -74,10 +76,10 @@ export class Trial {
       this.plan = [...this.plan, `${this.now}ms ${line}`];
       for (const choice of resolveLine(protocol, this.scenario, this.world, parse(line))) {
         const refused = refusal(this.scenario, this.world, choice, protocol);
-        if (refused !== null) this.fail(`${line} is impossible (${refused.kind})`);
+        if (refused !== null) this.fail(`${line} is impossible (${refused.kind})`, ImpossibleAction);
         const moment = this.step(choice, this.now);
         const ignored = this.plugin.whyIgnored?.(moment);
-        if (ignored != null) this.fail(`${line} was ignored: ${ignored.en}`);
+        if (ignored != null) this.fail(`${line} was ignored: ${ignored.en}`, ImpossibleAction);
       }
     }
     return this;
@@ -137,8 +139,8 @@ export class Trial {
     }
   }
 
-  fail(problem: string): never {
-    throw new TrialFailure(`${problem}, at ${this.world.now} ms of this plan:\n${this.plan.join('\n')}`);
+  fail(problem: string, Failure = TrialFailure): never {
+    throw new Failure(`${problem}, at ${this.world.now} ms of this plan:\n${this.plan.join('\n')}`);
   }
 
   private recordLoad({ effects, world }: Moment): void {

@@ -54,6 +54,7 @@ export const MULTI_PAXOS_CORRECTIONS = {
   },
   'former-members-campaign': {
     since: 8,
+    protects: ['LeaderInTime'],
     text: 'Any former member of a Multi-Paxos cluster may start an election, because it may be the only server that knows the current members.',
   },
   'close-learned-proposals': {

@@ -5,8 +5,9 @@ import { begunEpoch, hasSent, type Cases } from '#protocols/shared/kit/verify/pr
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/multi-paxos/node/state.ts';
+import { progressPremise } from './liveness.ts';
 import { recordAt, type PaxosObserved } from './observer.ts';
-import { claimed, progressPremise, type PaxosWorld } from './records.ts';
+import { claimed, type PaxosWorld } from './records.ts';
 
 const unmetPremise = (world: PaxosWorld, { liveness }: PaxosObserved) => progressPremise(world, liveness);
 

@@ -24,7 +24,8 @@ import { MULTI_PAXOS_SETTINGS } from '#protocols/multi-paxos/node/settings.ts';
 import { inSlot, knownSlots } from '#protocols/multi-paxos/node/slots.ts';
 import type { Durable, Message, Reconfiguration, State, Value } from '#protocols/multi-paxos/node/state.ts';
 import { namedValue, seqOfKey, valueKey } from '#protocols/multi-paxos/node/value-text.ts';
-import { INITIAL_LIVENESS, isTrueQuorumOf, observeLiveness, type PaxosMoment, type PaxosWorld } from './records.ts';
+import { INITIAL_LIVENESS, observeLiveness } from './liveness.ts';
+import { isTrueQuorumOf, type PaxosMoment, type PaxosWorld } from './records.ts';
 import { NO_COST, observeAttempts, observeCost, type Attempt, type Cost } from './shown.ts';
 
 export type Votes = NamedValue & Readonly<{ voters: readonly NodeId[] }>;

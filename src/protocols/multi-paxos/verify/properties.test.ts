@@ -272,15 +272,16 @@ test('HolesFilled detects a leader that skips a slot', () => {
 test('LeaderInTime and DecidedInTime are violated once the time limit passes', () => {
   const observed = CHECK_STATE.observed as PaxosObserved;
   const { now } = GOOD.world;
+  const health = { ...observed.liveness.health, since: -Infinity };
   const orphaned = (since: number): PaxosObserved => ({
     ...observed,
-    liveness: { ...observed.liveness, orphanedSince: now - since },
+    liveness: { ...observed.liveness, health, leaderless: { group: SERVERS, since: now - since } },
   });
   expect(verdictOn('LeaderInTime', after('n2'), orphaned(20_000))).toBeNull();
   expect(verdictOn('LeaderInTime', after('n2'), orphaned(30_001))).toEqual({ group: SERVERS, since: 30_001 });
   const stuck = (since: number): PaxosObserved => ({
     ...observed,
-    liveness: { ...observed.liveness, stuck: { n1: { slot: 4, since: now - since } } },
+    liveness: { ...observed.liveness, health, stuck: { n1: { slot: 4, since: now - since } } },
   });
   expect(verdictOn('DecidedInTime', after('n1'), stuck(5_000))).toBeNull();
   expect(verdictOn('DecidedInTime', after('n1'), stuck(6_001))).toEqual({ node: 'n1', slot: 4, since: 6_001 });

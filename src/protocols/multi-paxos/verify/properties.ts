@@ -269,17 +269,17 @@ const PROPERTIES = {
   /** Liveness: servers that can elect a leader do so before long, because random timeouts separate rivals. */
   LeaderInTime: inTime(
     'PMS §2.4; PMMC',
-    ({ liveness }) => liveness.orphanedSince != null,
-    ({ liveness }) => liveness.orphanedSince,
+    ({ liveness }) => liveness.leaderless !== null,
+    ({ liveness }) => [liveness.leaderless?.since, liveness.health.since],
     ({ env }) => ELECTIONS * numberSetting(env, 'electionTimeout'),
-    (_state, since, { liveness: { group } }) => ({ group, since }),
+    (_state, since, { liveness }) => ({ group: liveness.leaderless!.group, since }),
   ),
 
   /** Liveness: a proposal that can be decided is decided before long. */
   DecidedInTime: inTime(
     'PMS §2.4; PMMC, liveness',
     ({ liveness }) => Object.keys(liveness.stuck).length > 0,
-    ({ liveness }, node) => liveness.stuck[node]?.since,
+    ({ liveness }, node) => [liveness.stuck[node]?.since, liveness.health.since],
     ({ env }) => DECISIONS * Math.max(numberSetting(env, 'heartbeat'), numberSetting(env, 'backOff')),
     ({ env: { self: node } }, since, { liveness }) => ({ node, slot: liveness.stuck[node]!.slot, since }),
   ),

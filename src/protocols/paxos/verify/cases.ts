@@ -3,7 +3,8 @@ import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
 import { hasSent, type Cases } from '#protocols/shared/kit/verify/properties.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import type { Durable, Message, State } from '#protocols/paxos/node/state.ts';
-import { decisionPremise, newVotes, type PaxosObserved } from './observer.ts';
+import { decisionPremise } from './liveness.ts';
+import { newVotes, type PaxosObserved } from './observer.ts';
 
 export const CASES: Cases<State, Message, Durable, PaxosObserved> = {
   Agreement: (moment, was, { chosen }) => chosen !== null && newVotes(moment, was).length > 0,
@@ -15,8 +16,8 @@ export const CASES: Cases<State, Message, Durable, PaxosObserved> = {
   },
   MsgInv: (moment) => hasSent(moment, 'Promise', 'Accepted'),
   DecidedInTime: {
-    meetsDeadline: ({ node, world }, _was, _observed, { waiting }) =>
-      waiting[node ?? ''] !== undefined && memoryOf(world.nodes[node!])?.chosen != null,
-    unmetPremise: decisionPremise,
+    meetsDeadline: ({ node, world }, _was, _observed, { liveness }) =>
+      liveness.waiting[node ?? ''] !== undefined && memoryOf(world.nodes[node!])?.chosen != null,
+    unmetPremise: (world, { liveness }) => decisionPremise(world, liveness),
   },
 };

@@ -4,24 +4,20 @@
  */
 import { append, at, items, replace, sequence } from '#base/sequence.ts';
 import { withoutKey } from '#base/table.ts';
-import { nodeOf } from '#model/choice-nodes.ts';
-import type { Exemption, Observer } from '#model/property.ts';
-import type { Draft, Fact, Millis, NodeId, OpId } from '#model/protocol.ts';
+import type { Observer } from '#model/property.ts';
+import type { Draft, Fact, NodeId, OpId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { shallowEqual } from '#model/turn.ts';
 import type { Moment, World } from '#model/world.ts';
 import { ruleOn } from '#protocols/paxos/node/rules.ts';
 import { proposerOf, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
-import { changesTiming, isInterference } from '#protocols/shared/kit/interference.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
-import { isHealthy, isLinkHealthy } from '#protocols/shared/kit/verify/connectivity.ts';
 import { recordChange, diskOf, latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import type { Roles } from '#protocols/paxos/node/roles.ts';
 import { isPaxosCommand } from '#protocols/paxos/node/commands.ts';
 import type { Claims } from '#protocols/paxos/node/notes.ts';
-import { numberSetting } from '#protocols/paxos/node/settings.ts';
-import type { Proposal, Durable, Message, ServerState, State, Value } from '#protocols/paxos/node/state.ts';
-import { quorumPremise } from '#protocols/shared/kit/verify/premises.ts';
+import type { Proposal, Durable, Message, State, Value } from '#protocols/paxos/node/state.ts';
+import { INITIAL_LIVENESS, observeLiveness } from './liveness.ts';
 import { isTrueQuorum, requiredQuorums } from './quorums.ts';
 
 export type PaxosWorld = World<State, Message, Durable>;
@@ -45,9 +41,6 @@ const BLANK = {
 
 export type PromiseRecord = { readonly node: NodeId } & Omit<Claims['promises'], 'ballot'>;
 
-/** For each waiting proposer, when it began to wait and its ballot at that time. */
-type Waiting = { readonly [proposer: NodeId]: { readonly since: Millis; readonly ballot: Ballot } };
-
 export type PaxosObserved = Readonly<ReturnType<typeof initial>>;
 
 function initial({ servers }: Pick<Scenario, 'servers'>) {
@@ -63,7 +56,7 @@ function initial({ servers }: Pick<Scenario, 'servers'>) {
     chosen: null as Proposal | null,
     /** For each pending read, whether a value was already chosen when the client sent it. */
     reads: {} as { readonly [op: OpId]: boolean },
-    waiting: {} as Waiting,
+    liveness: INITIAL_LIVENESS,
   };
 }
 
@@ -73,8 +66,8 @@ export const paxosObserver: Observer<State, Message, Durable, PaxosObserved> = {
   initial,
   observe(observed, moment, was) {
     const next = observeVotes(observed, moment, was);
-    const waiting = observeWaiting(observed.waiting, moment, was);
-    return waiting === next.waiting ? next : { ...next, waiting };
+    const liveness = observeLiveness(observed.liveness, moment, was);
+    return liveness === next.liveness ? next : { ...next, liveness };
   },
 };
 
@@ -208,46 +201,6 @@ function change(next: Next, ballot: Ballot, made: (record: BallotRecord) => Adde
     next.ballots = items(ballots)
       .toSpliced(place, 0, more)
       .reduce((all, one) => append(all, one), sequence<BallotRecord>());
-}
-
-/**
- * Tracks how long each proposer has had everything it needs: a waiting client, reachable quorums for both phases and no
- * faults. Paxos does not guarantee progress (FLP), but with back-off a value is soon chosen.
- */
-function observeWaiting(waiting: Waiting, moment: PaxosMoment, was: PaxosWorld): Waiting {
-  if (disturbs(moment, was)) return Object.keys(waiting).length === 0 ? waiting : {};
-  const { node, world } = moment;
-  const state = node === null ? null : memoryOf(world.nodes[node]);
-  if (state === null) return waiting;
-  if (state.chosen !== null || state.requests.length === 0) return withoutKey(waiting, node!);
-  if (waiting[node!] !== undefined || !isAble(world, state)) return waiting;
-  return { ...waiting, [node!]: { since: world.now, ballot: state.ballot } };
-}
-
-/** True if the event is a fault that resets all waiting times. */
-function disturbs(moment: PaxosMoment, was: PaxosWorld): boolean {
-  const { choice, world, node } = moment;
-  if (world.links !== was.links || world.network !== was.network || changesTiming(moment, was)) return true;
-  // A torn step, or an exception in the node's code.
-  const fell = node !== null && was.nodes[node]?.status !== world.nodes[node]?.status;
-  return fell || (isInterference(choice) && nodeOf(choice!) !== null);
-}
-
-function isFastFor({ network }: PaxosWorld, env: ServerState['env']): boolean {
-  return network.latency[1] * 4 <= numberSetting(env, 'phaseTimeout');
-}
-
-/** What keeps every proposer from getting a value chosen, or null if nothing does. */
-export function decisionPremise(world: PaxosWorld): Exemption | null {
-  const hasQuorum = Object.values(world.nodes).some(({ state }) => state?.kind === 'server' && isAble(world, state));
-  return quorumPremise(world, (env) => isFastFor(world, env), hasQuorum);
-}
-
-/** True if quorums for both phases are up and can reply within a timeout. */
-function isAble(world: PaxosWorld, { env, roles }: ServerState): boolean {
-  if (world.network.loss > 0 || !isFastFor(world, env)) return false;
-  const answers = (id: NodeId) => isHealthy(world, id) && (id === env.self || isLinkHealthy(world, env.self, id));
-  return answers(env.self) && isTrueQuorum(roles, 1, answers) && isTrueQuorum(roles, 2, answers);
 }
 
 /**

@@ -8,6 +8,7 @@ import type { World } from '#model/world.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import type { PaxosObserved, PaxosMoment, PaxosWorld } from './observer.ts';
+import { INITIAL_LIVENESS } from './liveness.ts';
 import paxos from '#protocols/paxos/index.ts';
 import { PAXOS_PROPERTIES } from './properties.ts';
 import type { PaxosProperty } from './properties.ts';
@@ -246,7 +247,10 @@ test('DecidedInTime is violated once the time limit passes', () => {
   const late = { ...GOOD.world, now: 17_500 };
   const waiting = {
     ...(CHECK_STATE.observed as PaxosObserved),
-    waiting: { n1: { since: 0, ballot: ballot(1, 'n1') } },
+    liveness: {
+      ...INITIAL_LIVENESS,
+      waiting: { n1: { since: 0, ballot: ballot(1, 'n1'), promised: 0, defeats: 0, rival: 0 } },
+    },
   };
   const property = PAXOS_PROPERTIES.find(({ name }) => name === 'DecidedInTime')!;
   expect(property.check({ ...GOOD, world: late }, GOOD.world as PaxosWorld, waiting)).toMatchObject({
@@ -256,5 +260,5 @@ test('DecidedInTime is violated once the time limit passes', () => {
   expect(
     property.check({ ...GOOD, world: late }, GOOD.world as PaxosWorld, CHECK_STATE.observed as PaxosObserved),
   ).toBeNull();
-  expect(Object.keys((observed as PaxosObserved).waiting)).toEqual(['n1', 'n2']);
+  expect(Object.keys((observed as PaxosObserved).liveness.waiting)).toEqual(['n1', 'n2']);
 });

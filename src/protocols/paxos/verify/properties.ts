@@ -1,7 +1,7 @@
 /** All properties of Paxos, in the order of the properties panel: name, source in the papers, and check. */
 import { at, items } from '#base/sequence.ts';
-import type { Env, Millis, NodeId, OpId } from '#model/protocol.ts';
-import { roundOf, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
+import type { NodeId, OpId } from '#model/protocol.ts';
+import type { Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
 import { clientAnswered, propertiesOfEach } from '#protocols/shared/kit/verify/each.ts';
 import {
@@ -10,10 +10,10 @@ import {
   propertiesFromTable,
   type PropertyParamsOf,
 } from '#protocols/shared/kit/verify/properties.ts';
-import { diskOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
-import { numberSetting } from '#protocols/paxos/node/settings.ts';
+import { diskOf } from '#protocols/shared/kit/verify/records.ts';
 import type { Durable, Message, State } from '#protocols/paxos/node/state.ts';
 import { CASES } from './cases.ts';
+import { findOverdueProposer } from './liveness.ts';
 import { claimed, highestVote, isChosenBy, newVotes, positionOf, recordOf, unsafeAt, votersFor } from './observer.ts';
 import type { PaxosObserved, PaxosMoment, PaxosWorld, PromiseRecord } from './observer.ts';
 import { isTrueQuorum } from './quorums.ts';
@@ -25,39 +25,9 @@ const onProposal = propertiesOn((moment) => claimed(moment, 'proposes'));
 const onAnswer = propertiesOn(responsesIn);
 const onEffect = propertiesOn(({ effects }) => effects);
 
-/** Each attempt waits longer than the last, so bad luck alone does not cause this many failures in a row. */
-const TRIES = 15;
-/** After this many failed attempts, a proposer's pause and its timeouts stop doubling. */
-const [BACKOFF_DOUBLINGS, TIMEOUT_DOUBLINGS] = [6, 4];
-
-/** The longest that a proposer may pause after each attempt so far, and wait for one that an outage has prolonged. */
-function longestPauses(env: Env, failures: number, rounds: number): Millis {
-  if (env.off.includes('back-off')) return 0;
-  let pauses = (2 ** Math.min(failures, TIMEOUT_DOUBLINGS) - 1) * numberSetting(env, 'phaseTimeout');
-  for (let round = 1; round <= Math.min(rounds + 1, TRIES); round += 1)
-    pauses += 2 ** Math.min(failures + round, BACKOFF_DOUBLINGS) * numberSetting(env, 'backoff');
-  return pauses;
-}
-
-function findOverdueProposer(world: PaxosWorld, { waiting }: PaxosObserved, allowsPauses = true) {
-  for (const node in waiting) {
-    const state = memoryOf(world.nodes[node]);
-    if (state === null) continue;
-    const { env, ballot } = state;
-    const since = world.now - waiting[node]!.since;
-    // Each failed attempt takes a round, so the round limits how many there were.
-    const earlier = roundOf(waiting[node]!.ballot);
-    const rounds = roundOf(ballot) - earlier;
-    const limit = TRIES * (numberSetting(env, 'phaseTimeout') + numberSetting(env, 'backoff'));
-    if (since > limit + (allowsPauses ? longestPauses(env, earlier, rounds) : 0))
-      return { node, since, ballot, rounds };
-  }
-  return null;
-}
-
 /** Before format 8, the deadline did not allow for pauses. */
 export function olderDecidedInTime({ world }: { world: PaxosWorld }, _was: PaxosWorld, observed: PaxosObserved) {
-  return findOverdueProposer(world, observed, false);
+  return findOverdueProposer(world, observed.liveness, false);
 }
 
 const PROPERTIES = {
@@ -150,7 +120,9 @@ const PROPERTIES = {
    * Liveness: a proposer with a waiting client, quorums for both phases and no faults soon gets a value chosen, even
    * with rivals.
    */
-  DecidedInTime: timed('Paxos Made Simple §2.4', ({ world }, _was, observed) => findOverdueProposer(world, observed)),
+  DecidedInTime: timed('Paxos Made Simple §2.4', ({ world }, _was, { liveness }) =>
+    findOverdueProposer(world, liveness),
+  ),
 
   Chosen: onVote.sometimes('Paxos Made Simple §2.1', ({ ballot }, _node, observed) => {
     const record = recordOf(observed, ballot);

@@ -137,9 +137,9 @@ function ladderPanel(scene: Scene): LadderPanel {
 }
 
 function ladderLines({ world, observed, strings: { lines } }: Scene): readonly Statement[] {
-  const { waiting, chosen, ballots } = observed;
+  const { liveness, chosen, ballots } = observed;
   if (ballots.length === 0) return [];
-  const waits = Object.entries(chosen === null ? waiting : {}).map(([node, { since }]) =>
+  const waits = Object.entries(chosen === null ? liveness.waiting : {}).map(([node, { since }]) =>
     statement('warn', lines.waits(node, world.now - since), 'Paxos Made Simple §2.4', node),
   );
   // With two values chosen no value is safe in any ballot.

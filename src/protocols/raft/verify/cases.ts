@@ -2,18 +2,11 @@
 import { hasChangedMembers } from '#protocols/shared/client/verify/membership-changes.ts';
 import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
 import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
-import { quorumPremise } from '#protocols/shared/kit/verify/premises.ts';
 import { begunEpoch, hasSent, type Cases } from '#protocols/shared/kit/verify/properties.ts';
 import { lastIndex, termAt } from '#protocols/raft/node/log.ts';
 import { numberSetting } from '#protocols/raft/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/raft/node/state.ts';
-import {
-  electionPremise,
-  isPromptFor,
-  leadershipPremise,
-  leadersWithoutMajority,
-  SETTLING_TIMEOUTS,
-} from './liveness.ts';
+import { electionPremise, leadershipPremise, leadersWithoutMajority, SETTLING_TIMEOUTS } from './liveness.ts';
 import type { RaftObserved } from './observer.ts';
 import { claimed, memoryChange } from './properties/property.ts';
 import { latestOf, memoryOf, type RaftMoment } from './records.ts';
@@ -65,7 +58,6 @@ export const CASES: Cases<State, Message, Durable, RaftObserved> = {
       isolated[moment.node ?? ''] !== undefined &&
       actor(moment)?.role === 'follower' &&
       leadersWithoutMajority(was).includes(moment.node!),
-    unmetPremise: (world) => quorumPremise(world, (env) => isPromptFor(world, env), true),
   },
   LeaderInTime: { meetsDeadline: (moment) => begunEpoch(moment) !== null, unmetPremise: electionPremise },
   TransferInTime: {

@@ -3,15 +3,15 @@
  * leader without one, and a quorum without a leader. Liveness is guaranteed only to servers that can reach each other.
  */
 import { exemptionOf, type Exemption } from '#model/property.ts';
-import type { Millis, NodeId } from '#model/protocol.ts';
-import { linkId } from '#model/world.ts';
-import { changesTiming, firesEarly } from '#protocols/shared/kit/interference.ts';
+import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import {
-  connectivityChanged,
-  connectedGroup,
-  isFastEnough,
-  isHealthy,
-} from '#protocols/shared/kit/verify/connectivity.ts';
+  healthPremise,
+  heartbeatLatency,
+  isCutOff,
+  type Health,
+  type IsQuorum,
+  type Timing,
+} from '#protocols/shared/kit/verify/health.ts';
 import {
   updateSince,
   overdue,
@@ -19,7 +19,7 @@ import {
   type ConnectedGroup,
   type Since,
 } from '#protocols/shared/kit/verify/liveness.ts';
-import { envOf, LASTING_FAULT, quorumPremise } from '#protocols/shared/kit/verify/premises.ts';
+import { envOf } from '#protocols/shared/kit/verify/premises.ts';
 import { mayCampaign, votersOf } from '#protocols/raft/node/configuration.ts';
 import { numberSetting, booleanSetting } from '#protocols/raft/node/settings.ts';
 import type { ServerState } from '#protocols/raft/node/state.ts';
@@ -33,6 +33,18 @@ import {
   type RaftMoment,
   type RaftWorld,
 } from './records.ts';
+
+export const TIMING: Timing = {
+  maxLatency: (env, drift) =>
+    heartbeatLatency(numberSetting(env, 'heartbeat'), numberSetting(env, 'electionTimeout'), drift),
+  withstands: keepsLeaders,
+  readsClock: true,
+};
+
+/** Without pre-vote and check-quorum, a server with a faulty link or clock can depose every leader. */
+function keepsLeaders(env: Env): boolean {
+  return booleanSetting(env, 'preVote') && booleanSetting(env, 'checkQuorum');
+}
 
 /** A leader and a quorum that it has been able to reach continuously, with no server in a higher term at the start. */
 export interface StableLeader extends ConnectedGroup {
@@ -50,6 +62,7 @@ export interface StableLeader extends ConnectedGroup {
 }
 
 export interface Liveness {
+  readonly health: Health;
   readonly stable: StableLeader | null;
   /** Leaders that cannot reach a quorum. */
   readonly isolated: Since;
@@ -60,37 +73,36 @@ export interface Liveness {
 /** How many election timeouts it takes until messages from before a stable period have surely arrived. */
 export const SETTLING_TIMEOUTS = 3;
 
-/**
- * True if the event may have changed connectivity or leadership, or made something happen early or late. False for most
- * events.
- */
-export function changesLeadership(moment: RaftMoment, was: RaftWorld): boolean {
-  return leadershipChanged(moment, was) || changesTiming(moment, was);
-}
-
 /** The fast path for events that change neither connectivity nor leadership. */
 export function observeProgress<G extends Liveness>(observed: G, moment: RaftMoment, was: RaftWorld): G {
   if (observed.stable === null) return observed;
   const stable =
-    observed.stable.ended === null ? observeCatchUp(observePreVote(observed.stable, moment), moment, was) : null;
+    observed.stable.ended === null
+      ? observeCatchUp(observePreVote(observed.stable, observed.health, moment), moment, was)
+      : null;
   return stable === observed.stable ? observed : { ...observed, stable };
 }
 
-export function observeLiveness<G extends Liveness>(observed: G, moment: RaftMoment, was: RaftWorld): G {
+/** `health` is that after the event. A disturbance starts every period anew. */
+export function observeLiveness<G extends Liveness>(
+  observed: G,
+  health: Health,
+  moment: RaftMoment,
+  was: RaftWorld,
+): G {
   const { world } = moment;
-  const changed = leadershipChanged(moment, was);
-  const early = firesEarly(moment, was);
-  const stable = observeCatchUp(observeStable(observed.stable, moment, was, changed), moment, was);
-  const isolated =
-    changed && !early ? updateSince(observed.isolated, leadersWithoutMajority(world), world.now) : observed.isolated;
-  const leaderless = early ? null : changed ? electableGroup(world, observed.leaderless) : observed.leaderless;
-  const same = stable === observed.stable && isolated === observed.isolated && leaderless === observed.leaderless;
-  return same ? observed : { ...observed, stable, isolated, leaderless };
+  const known = health.disturbances === observed.health.disturbances ? observed : { stable: null, leaderless: null };
+  return {
+    ...observed,
+    health,
+    stable: observeCatchUp(observeStable(known.stable, health, moment, was), moment, was),
+    isolated: updateSince(observed.isolated, leadersWithoutMajority(world), world.now),
+    leaderless: electableGroup(world, health, known.leaderless),
+  };
 }
 
-/** True if this event may have changed which servers can reach each other, or which is the leader. */
-function leadershipChanged(moment: RaftMoment, was: RaftWorld): boolean {
-  if (connectivityChanged(moment, was)) return true;
+/** True if this event may have changed which server is the leader, or which could be. */
+export function changesLeadership(moment: RaftMoment, was: RaftWorld): boolean {
   const before = memoryOf(was.nodes[moment.node ?? '']);
   const after = memoryOf(moment.world.nodes[moment.node ?? '']);
   return (
@@ -104,33 +116,31 @@ function leadershipChanged(moment: RaftMoment, was: RaftWorld): boolean {
 /** A leader is stable for as long as it has a healthy quorum. */
 function observeStable(
   known: StableLeader | null,
+  health: Health,
   moment: RaftMoment,
   was: RaftWorld,
-  changed: boolean,
 ): StableLeader | null {
   const { world, node } = moment;
-  const last = known?.ended === null ? observePreVote(known, moment) : null;
-  if (last !== null && changesTiming(moment, was)) return null;
-  if (!changed) return last;
+  const last = known?.ended === null ? observePreVote(known, health, moment) : null;
   // §3.10: the target of an aborted transfer may still cause one election, even from outside the leader's quorum.
-  if (moment.packet?.message.type === 'TimeoutNow') return stableLeaderIn(world, null);
+  if (moment.packet?.message.type === 'TimeoutNow') return stableLeaderIn(world, health, null);
   const state = memoryOf(world.nodes[node ?? '']);
   if (last !== null && state !== null && state.currentTerm > last.term) {
     const timeout = numberSetting(state.env, 'electionTimeout');
     const settled = overdue(world.now, SETTLING_TIMEOUTS * timeout, last.since) !== null;
     if (settled && last.group.includes(node!)) return { ...last, ended: { node: node!, term: state.currentTerm } };
-    if (winsWithEarlyPreVote(last, moment, was)) return stableLeaderIn(world, null);
+    if (winsWithEarlyPreVote(last, moment, was)) return stableLeaderIn(world, health, null);
   }
-  return stableLeaderIn(world, last);
+  return stableLeaderIn(world, health, last);
 }
 
 /** A member of the quorum may grant pre-votes only until the first heartbeat of the stable period must have arrived. */
-function observePreVote(stable: StableLeader, { packet, world }: RaftMoment): StableLeader {
+function observePreVote(stable: StableLeader, health: Health, { packet, world }: RaftMoment): StableLeader {
   if (packet?.message.type !== 'PreVoteResponse' || !packet.message.granted) return stable;
   const { group, since, wronglyGranted } = stable;
   const env = envOf(world);
   if (env === null || !group.includes(packet.from) || wronglyGranted.includes(packet.to)) return stable;
-  const heardBy = since + numberSetting(env, 'heartbeat') + world.network.latency[1];
+  const heardBy = since + numberSetting(env, 'heartbeat') * health.drift + health.latency;
   return packet.sent <= heardBy ? stable : { ...stable, wronglyGranted: [...wronglyGranted, packet.to] };
 }
 
@@ -145,19 +155,24 @@ function winsWithEarlyPreVote(
   return !wronglyGranted.includes(packet.to) && voters.some((id) => group.includes(id));
 }
 
-function stableLeaderIn(world: RaftWorld, last: StableLeader | null): StableLeader | null {
+function stableLeaderIn(world: RaftWorld, health: Health, last: StableLeader | null): StableLeader | null {
   const state = topLeader(world);
-  if (state === null || !keepsLeaders(world, state) || state.leading?.transfer != null) return null;
+  if (state === null || !keepsLeaders(state.env) || state.leading?.transfer != null) return null;
   const { leader, term } = { leader: state.env.self, term: state.currentTerm };
-  const { group, enough } = quorumAround(world, state);
-  const stayed = stillConnected(last?.leader === leader && last.term === term ? last : null, group, enough);
-  if (stayed !== null || !enough(group)) return stayed;
+  const { quorums, enough } = quorumsAround(health.groups, state);
+  const known = last?.leader === leader && last.term === term ? last : null;
+  for (const quorum of quorums) {
+    const stayed = stillConnected(known, quorum, enough);
+    if (stayed !== null) return stayed;
+  }
+  if (quorums.length === 0) return null;
+  const since = Math.max(world.now, health.since);
   // A server that is already in a higher term may legitimately depose this leader. One that raises its term later does
   // so needlessly.
   const overtaken = Object.values(world.nodes).some((record) => (latestOf(record)?.currentTerm ?? 0) > term);
   return overtaken
     ? null
-    : { leader, term, group, since: world.now, caughtUp: world.now, wronglyGranted: [], ended: null };
+    : { leader, term, group: quorums[0]!, since, caughtUp: since, wronglyGranted: [], ended: null };
 }
 
 function observeCatchUp(stable: StableLeader | null, { world, node }: RaftMoment, was: RaftWorld): StableLeader | null {
@@ -167,82 +182,61 @@ function observeCatchUp(stable: StableLeader | null, { world, node }: RaftMoment
   const known = memoryOf(was.nodes[node])?.leading?.peers;
   if (leading.peers === known) return stable;
   const grown = Object.entries(leading.peers).some(([id, peer]) => peer.matchIndex > (known?.[id]?.matchIndex ?? 0));
-  return grown ? { ...stable, caughtUp: world.now } : stable;
-}
-
-/** On a fast network, pre-vote and check-quorum together keep a leader in place. A scenario may switch them off. */
-function keepsLeaders(world: RaftWorld, { env }: ServerState): boolean {
-  return booleanSetting(env, 'preVote') && booleanSetting(env, 'checkQuorum') && isPromptFor(world, env);
-}
-
-/** Without those two settings, a server with a faulty link or clock can disrupt every election. */
-function canElect(world: RaftWorld, env: ServerState['env']): boolean {
-  if (!isPromptFor(world, env)) return false;
-  if (booleanSetting(env, 'preVote') && booleanSetting(env, 'checkQuorum')) return true;
-  const running = env.servers.filter((id) => world.nodes[id]?.status !== 'down');
-  return connectedGroup(world, running).length === running.length;
+  return grown ? { ...stable, caughtUp: Math.max(stable.since, world.now) } : stable;
 }
 
 /** What keeps the servers from electing a leader and keeping it, or null if nothing does. */
-export function leadershipPremise(world: RaftWorld): Exemption | null {
+export function leadershipPremise(world: RaftWorld, observed: Liveness): Exemption | null {
   const env = envOf(world);
   if (env !== null && !booleanSetting(env, 'preVote')) return exemptionOf('no-pre-vote');
   if (env !== null && !booleanSetting(env, 'checkQuorum')) return exemptionOf('no-check-quorum');
-  return electionPremise(world);
+  return electionPremise(world, observed);
 }
 
 /** What keeps the servers from electing a leader, or null if nothing does. */
-export function electionPremise(world: RaftWorld): Exemption | null {
-  const hasQuorum = Object.values(world.nodes).some((record) => {
-    const state = memoryOf(record);
-    const quorum = state && quorumAround(world, state);
-    return quorum?.enough(quorum.group) === true;
-  });
-  const premise = quorumPremise(world, (env) => isPromptFor(world, env), hasQuorum);
-  return premise ?? (canElect(world, envOf(world)!) ? null : LASTING_FAULT);
+export function electionPremise(world: RaftWorld, { health }: Liveness): Exemption | null {
+  return healthPremise(world, health, TIMING, quorumsIn(world));
 }
 
-export function isPromptFor(world: RaftWorld, env: ServerState['env']): boolean {
-  return isFastEnough(world, numberSetting(env, 'heartbeat'), numberSetting(env, 'electionTimeout'));
+function quorumsIn({ nodes }: RaftWorld): IsQuorum {
+  return (group, server) => isTrueQuorum(memoryOf(nodes[server])!.config, (id) => group.includes(id));
 }
 
-/** Returns the voters that a server can reach, and a test for whether a group that includes it is a quorum. */
-function quorumAround(world: RaftWorld, { config, env: { self } }: ServerState) {
+/** Returns the healthy quorums that include a server, and a test for whether a part of one is still such a quorum. */
+function quorumsAround(groups: Health['groups'], { config, env: { self } }: ServerState) {
+  const enough = (some: readonly NodeId[]) => some.includes(self) && isTrueQuorum(config, (id) => some.includes(id));
+  const others = votersOf(config).filter((id) => id !== self);
   return {
-    group: connectedGroup(world, [self, ...votersOf(config)]),
-    enough: (some: readonly NodeId[]) => some.includes(self) && isTrueQuorum(config, (id) => some.includes(id)),
+    quorums: groups
+      .filter(({ members }) => enough(members))
+      .map(({ members }) => [self, ...others.filter((id) => members.includes(id))]),
+    enough,
   };
 }
 
 /** Returns the leaders that cannot exchange messages with a majority. */
 export function leadersWithoutMajority(world: RaftWorld): readonly NodeId[] {
-  const { links, nodes } = world;
-  const open = (from: NodeId, to: NodeId) => links[linkId(from, to)]?.cut !== true;
-  const isolated = [...leadersOf(world)].filter(({ env, config }) => {
-    const { self } = env;
-    const mayHear = (id: NodeId) => nodes[id]?.status !== 'down' && open(self, id) && open(id, self);
-    return (
-      isPromptFor(world, env) && isHealthy(world, self) && !isTrueQuorum(config, (id) => id === self || mayHear(id))
-    );
-  });
-  return isolated.map(({ env }) => env.self);
+  return [...leadersOf(world)].filter(({ env }) => isCutOff(world, env, quorumsIn(world))).map(({ env }) => env.self);
 }
 
 /**
  * Returns a leaderless group that could elect a leader: one of its servers can reach a quorum whose logs are not ahead
  * of its own (§3.6.1).
  */
-function electableGroup(world: RaftWorld, known: ConnectedGroup | null): ConnectedGroup | null {
-  if (topLeader(world) !== null) return null;
+function electableGroup(world: RaftWorld, health: Health, known: ConnectedGroup | null): ConnectedGroup | null {
+  const leads = (id: NodeId) => memoryOf(world.nodes[id])!.role === 'leader';
+  const groups = health.groups.filter(({ members, outsiders }) => !members.some(leads) && !outsiders.some(leads));
   let found: ConnectedGroup | null = null;
-  for (const id in world.nodes) {
-    const state = memoryOf(world.nodes[id]);
-    if (state === null || !mayCampaign(state) || !canElect(world, state.env)) continue;
-    const { group, enough } = quorumAround(world, state);
-    const voting = group.filter((voter) => voter === id || isBehind(memoryOf(world.nodes[voter])?.log, state.log));
-    const stayed = stillConnected(known, voting, enough);
-    if (stayed !== null) return stayed;
-    if (enough(voting)) found ??= { group: voting, since: world.now };
+  for (const id of new Set(groups.flatMap(({ members }) => members))) {
+    const state = memoryOf(world.nodes[id])!;
+    if (!mayCampaign(state)) continue;
+    const { quorums, enough } = quorumsAround(groups, state);
+    for (const quorum of quorums) {
+      const voting = quorum.filter((voter) => isBehind(memoryOf(world.nodes[voter])!.log, state.log));
+      const stayed = stillConnected(known, voting, enough);
+      if (stayed !== null) return stayed;
+      if (enough(voting)) found ??= { group: voting, since: Math.max(world.now, health.since) };
+    }
   }
   return found;
 }

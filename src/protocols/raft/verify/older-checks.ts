@@ -21,9 +21,11 @@ export const olderChecks: OlderChecks<State, Message, Durable, RaftObserved> = {
       !booleanSetting(envOf(world)!, 'preVote') || !booleanSetting(envOf(world)!, 'checkQuorum'),
   },
   // The election that a late TimeoutNow or an early pre-vote starts counted as needless.
-  adjust: (observed, before, moment, was) =>
-    moment.packet?.message.type === 'TimeoutNow' || moment.packet?.message.type === 'PreVoteResponse'
-      ? { ...observed, stable: raftObserver.observe(before, { ...moment, packet: null }, was).stable }
-      : observed,
+  adjust(observed, before, moment, was) {
+    const type = moment.packet?.message.type;
+    const isCause = type === 'TimeoutNow' || type === 'PreVoteResponse';
+    const { stable } = isCause ? raftObserver.observe(before, { ...moment, packet: null }, was) : observed;
+    return { ...observed, stable: stable && { ...stable, since: Math.min(stable.since, moment.world.now) } };
+  },
   lacksGuarantee: duplicatesWithoutSessions,
 };

@@ -3,8 +3,7 @@
  * election.
  */
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { changesTiming } from '#protocols/shared/kit/interference.ts';
-import { connectivityChanged, connectedGroup } from '#protocols/shared/kit/verify/connectivity.ts';
+import { healthyQuorum, type Health } from '#protocols/shared/kit/verify/health.ts';
 import { overdue, stillConnected, type ConnectedGroup } from '#protocols/shared/kit/verify/liveness.ts';
 import { votersOf } from '#protocols/raft/node/configuration.ts';
 import { numberSetting } from '#protocols/raft/node/settings.ts';
@@ -25,6 +24,7 @@ export interface ObservedTransfer extends ConnectedGroup {
 export function observeTransfer(
   known: ObservedTransfer | null,
   stable: StableLeader | null,
+  health: Health,
   moment: RaftMoment,
   was: RaftWorld,
 ): ObservedTransfer | null {
@@ -33,12 +33,10 @@ export function observeTransfer(
   const transfer = memoryOf(world.nodes[node ?? ''])?.leading?.transfer ?? null;
   const isNew = transfer !== (before?.transfer ?? null);
   if (known === null) return isNew && before?.handedOver === false ? transferBegun(stable, transfer, moment) : null;
-  if (changesTiming(moment, was) || world.network !== was.network) return null;
   const next = isNew && node === known.leader ? moved(known, transfer, world.now) : known;
   if (next === null || isOver(next, world, node)) return null;
-  return connectivityChanged(moment, was)
-    ? stillConnected(next, connectedVoters(next, world), enoughFor(next, world))
-    : next;
+  const enough = enoughFor(next, world);
+  return stillConnected(next, healthyQuorum(health, next.to, enough)?.members ?? [], enough);
 }
 
 /** A transfer is tracked only if the leader was stable, so that no other message in flight can disrupt it. */
@@ -71,10 +69,6 @@ function isOver({ term }: ObservedTransfer, { nodes }: RaftWorld, node: NodeId |
   const record = nodes[node ?? ''];
   const reached = latestOf(record)?.currentTerm ?? 0;
   return reached > term + 1 || (reached > term && memoryOf(record)?.role === 'leader');
-}
-
-function connectedVoters({ to, group }: ObservedTransfer, world: RaftWorld): readonly NodeId[] {
-  return connectedGroup(world, [to, ...group]);
 }
 
 /** Returns a test for whether a group of surviving servers can still tell the target to take over, and elect it. */

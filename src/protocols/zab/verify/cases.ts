@@ -3,10 +3,9 @@ import { items } from '#base/sequence.ts';
 import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
 import { SLOW_NETWORK } from '#protocols/shared/kit/verify/premises.ts';
 import { hasSent, type Cases } from '#protocols/shared/kit/verify/properties.ts';
-import { numberSetting } from '#protocols/zab/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
 import { counterOf } from '#protocols/zab/node/zxid.ts';
-import { progressPremise } from './liveness.ts';
+import { hearsAllVotes, progressPremise } from './liveness.ts';
 import { lastCommitted, type ZabObserved } from './observer.ts';
 import { claims, newLeader } from './property.ts';
 import { diskOf, memoryOf, serversUp, type ZabMoment, type ZabWorld } from './records.ts';
@@ -59,9 +58,9 @@ export const CASES: Cases<State, Message, Durable, ZabObserved> = {
   SyncBarrier: (moment) => claims(moment, 'reads').some(({ mode }) => mode === 'sync'),
   BestElected: {
     appliesTo: elects,
-    unmetPremise: (world) =>
-      progressPremise(world) ??
-      (2 * world.network.latency[1] > numberSetting(serversUp(world)[0]!.env, 'finalizeWait') ? SLOW_NETWORK : null),
+    unmetPremise: (world, observed) =>
+      progressPremise(world, observed) ??
+      (hearsAllVotes(world, observed.liveness, serversUp(world)[0]!) ? null : SLOW_NETWORK),
   },
   LeaderInTime: {
     meetsDeadline: (moment, was) => beginsToServe(moment, was, 'LEADING'),

@@ -6,11 +6,12 @@ import type { ZabObserved } from './observer.ts';
 
 export const olderChecks: OlderChecks<State, Message, Durable, ZabObserved> = {
   missed: { ClientOrder: () => true, SameState: isWrongValue, SyncBarrier: isWrongValue },
-  // A client's fault also suspended the deadlines.
+  // Any fault, even a client's, suspended the deadlines.
   adjust(observed, _before, { world: { links, nodes } }) {
     const isFaulty = Object.values(nodes).some(({ status, clock }) => status === 'paused' || clock.rate !== 1);
     if (!isFaulty && Object.keys(links).length === 0) return observed;
-    return { ...observed, liveness: { ...observed.liveness, since: null } };
+    const { liveness } = observed;
+    return { ...observed, liveness: { ...liveness, health: { ...liveness.health, groups: [] } } };
   },
   lacksGuarantee: (scenario) => scenario.config['clientConnections'] !== true && duplicatesWithoutSessions(scenario),
 };

@@ -289,8 +289,10 @@ test('BestVote catches a winner with an older history than one of its supporters
   });
 });
 
+const health = { ...(CHECK_STATE.observed as ZabObserved).liveness.health, since: 0 };
+
 test('LeaderInTime catches a connected quorum without a leader', () => {
-  const liveness = { since: 0, serving: {}, idle: { n1: 0, n2: 0, n3: 0 }, led: 0, isolated: {}, oldest: {} };
+  const liveness = { health, serving: {}, idle: { n1: 0, n2: 0, n3: 0 }, led: 0, isolated: {}, oldest: {} };
   const looking = (id: string) => ({
     ...GOOD.world.nodes[id]!,
     state: { ...server(id), role: 'LOOKING', phase: 'ELECTION' } as ServerState,
@@ -310,7 +312,7 @@ test('LeaderInTime catches a connected quorum without a leader', () => {
 
 test('CommitInTime catches a proposal that stays uncommitted without faults', () => {
   const liveness = {
-    since: 0,
+    health,
     serving: { n3: 0 },
     idle: {},
     led: 0,

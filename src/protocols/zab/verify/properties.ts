@@ -9,7 +9,7 @@ import { needsSessions } from '#protocols/shared/client/verify/sessions.ts';
 import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/shared/kit/verify/properties.ts';
 import { CASES } from './cases.ts';
 import { committedAfter, committedAt, lastCommitted, placeAfter, type Delivery, type ZabObserved } from './observer.ts';
-import { isBetterVote, recordChange, leadersOf, memoryOf, isTrueQuorum, serversUp, type ZabMoment } from './records.ts';
+import { isBetterVote, recordChange, leadersOf, memoryOf, serversUp, type ZabMoment } from './records.ts';
 import { lastLogged, txnAt } from '#protocols/zab/node/history.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 import { counterOf, epochOf, type Zxid } from '#protocols/zab/node/zxid.ts';
@@ -27,8 +27,9 @@ import {
 import { clientAnswered } from '#protocols/shared/kit/verify/each.ts';
 import { readMode } from '#protocols/shared/client/node/key-value.ts';
 import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
-import { timeToEstablish } from './liveness.ts';
-import { numberSetting, ticksToMillis, isVoter, votersOf } from '#protocols/zab/node/settings.ts';
+import { onClockOf } from '#protocols/shared/kit/verify/health.ts';
+import { hearsAllVotes, quorumAround, timeToEstablish } from './liveness.ts';
+import { ticksToMillis, isVoter, votersOf } from '#protocols/zab/node/settings.ts';
 import { DISK_PROPERTIES } from './disk-properties.ts';
 
 const PROPERTIES = {
@@ -244,20 +245,20 @@ const PROPERTIES = {
     'facts',
     ({ node, world, effects }, _was, { looks, liveness }) => {
       const [elected] = claims({ effects }, 'elects');
-      if (elected === undefined || liveness.since === null) return null;
+      if (elected === undefined) return null;
       const { leader, peerEpoch, zxid, round } = elected;
       const own = looks[node!]?.[round];
       const state = memoryOf(world.nodes[node!]);
-      const [least, most] = world.network.latency;
+      const [least] = world.network.latency;
       if (
         own === undefined ||
         state === null ||
-        liveness.since > own.at ||
-        2 * most > numberSetting(state.env, 'finalizeWait')
+        liveness.health.since > own.at ||
+        !hearsAllVotes(world, liveness, state)
       )
         return null;
-      return firstViolation(Object.keys(looks), (better) => {
-        const look = looks[better]![round];
+      return firstViolation(quorumAround(world, liveness, node!), (better) => {
+        const look = looks[better]?.[round];
         const tookPart = look !== undefined && Math.abs(look.at - own.at) < least && isVoter(state.env, better);
         return tookPart && isBetterVote(look, { peerEpoch, zxid })
           ? { node: node!, leader, better, peerEpoch, zxid, betterEpoch: look.peerEpoch, betterZxid: look.zxid }
@@ -270,10 +271,14 @@ const PROPERTIES = {
   LeaderInTime: timed('Zab §V, phase 0 to 2', ({ node, world }, _was, { liveness }) => {
     const state = memoryOf(world.nodes[node ?? '']);
     if (state === null || state.phase === 'BROADCAST') return null;
-    const since = overdue(world.now, timeToEstablish(state), liveness.since, liveness.led);
-    if (since === null || leadersOf(world).some(({ phase }) => phase === 'BROADCAST')) return null;
-    const runs = (id: string) => (memoryOf(world.nodes[id])?.role ?? 'STOPPED') !== 'STOPPED';
-    return isTrueQuorum(state.env, runs) ? { voters: votersOf(state.env).filter(runs), since } : null;
+    const since = overdue(world.now, timeToEstablish(state), liveness.health.since, liveness.led);
+    if (since === null) return null;
+    const group = quorumAround(world, liveness, node!);
+    if (leadersOf(world).some(({ env, phase }) => phase === 'BROADCAST' && group.includes(env.self))) return null;
+    const voters = votersOf(state.env).filter(
+      (id) => group.includes(id) && memoryOf(world.nodes[id])!.role !== 'STOPPED',
+    );
+    return voters.length === 0 ? null : { voters, since };
   }),
 
   /** A server that can reach a serving leader joins it. ZooKeeper refuses one that has accepted a later epoch. */
@@ -283,11 +288,19 @@ const PROPERTIES = {
       ({ node, world }, _was, { liveness }) => {
         const state = memoryOf(world.nodes[node ?? '']);
         const idle = liveness.idle[node ?? ''];
-        if (state === null || overdue(world.now, timeToEstablish(state), liveness.since, idle) === null) return null;
+        if (state === null || overdue(world.now, timeToEstablish(state), liveness.health.since, idle) === null)
+          return null;
         return firstViolation(leadersOf(world), ({ env, currentEpoch: epoch }) => {
           const leader = env.self;
-          const since = overdue(world.now, timeToEstablish(state), liveness.since, idle, liveness.serving[leader]);
-          return since === null ? null : { node: node!, leader, epoch, since };
+          const since = overdue(
+            world.now,
+            timeToEstablish(state),
+            liveness.health.since,
+            idle,
+            liveness.serving[leader],
+          );
+          const isLate = since !== null && quorumAround(world, liveness, leader).includes(node!);
+          return isLate ? { node: node!, leader, epoch, since } : null;
         });
       },
     ),
@@ -302,8 +315,9 @@ const PROPERTIES = {
     const oldest = liveness.oldest[node ?? ''];
     const state = oldest === undefined ? null : memoryOf(world.nodes[node!]);
     if (oldest === undefined || state?.role !== 'LEADING') return null;
-    const since = overdue(world.now, timeToEstablish(state), liveness.since, oldest.since);
-    return since === null ? null : { leader: node!, epoch: state.currentEpoch, zxid: oldest.zxid, since };
+    const since = overdue(world.now, timeToEstablish(state), liveness.health.since, oldest.since);
+    if (since === null || quorumAround(world, liveness, node!).length === 0) return null;
+    return { leader: node!, epoch: state.currentEpoch, zxid: oldest.zxid, since };
   }),
 
   /**
@@ -313,7 +327,8 @@ const PROPERTIES = {
     const alone = liveness.isolated[node ?? ''];
     const state = alone === undefined ? null : memoryOf(world.nodes[node!]);
     if (state?.role !== 'LEADING' || state.phase !== 'BROADCAST') return null;
-    const since = overdue(world.now, 3 * ticksToMillis(state.env, 'syncLimit'), alone);
+    const limit = onClockOf(world, node!, 3 * ticksToMillis(state.env, 'syncLimit'));
+    const since = overdue(world.now, limit, alone, liveness.health.since);
     return since === null ? null : { leader: node!, epoch: state.currentEpoch, since };
   }),
 

@@ -57,7 +57,7 @@ const en = {
   },
   notApplicable: (condition: string) => `It does not apply ${condition}.`,
   unmetPremise: (condition: string) => `It cannot be checked ${condition}.`,
-  awaited: 'The outcome that this property waits for has not happened yet.',
+  awaited: 'The outcome that this property waits for has not yet happened while its deadline was running.',
   expired: (at: number) => `Nothing else happens before the deadline passes at ${formatNumber(at)} ms.`,
   unchecked: {
     'no-case': 'Nothing has happened yet that this property applies to.',

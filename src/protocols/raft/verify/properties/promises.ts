@@ -6,7 +6,7 @@ import { markIfCurrent } from '#protocols/shared/client/verify/current-value.ts'
 import { checkingResponses } from '#protocols/shared/client/verify/reference-store.ts';
 import { needsSessions } from '#protocols/shared/client/verify/sessions.ts';
 import { hasWrongServerClock, isStaleWithout } from '#protocols/shared/client/verify/stale-reads.ts';
-import { isHealthy } from '#protocols/shared/kit/verify/connectivity.ts';
+import { onClockOf } from '#protocols/shared/kit/verify/health.ts';
 import { begunEpoch, firstViolation } from '#protocols/shared/kit/verify/properties.ts';
 import { SETTLING_TIMEOUTS } from '#protocols/raft/verify/liveness.ts';
 import { leadersOf, memoryOf } from '#protocols/raft/verify/records.ts';
@@ -90,7 +90,7 @@ export const LIVENESS_PROPERTIES = {
     if (state === null || state.role !== 'follower' || due === undefined || !mayCampaign(state)) return null;
     const timeout = numberSetting(state.env, 'electionTimeout');
     const left = due - world.now;
-    if (message.term !== state.currentTerm || left >= timeout || !isHealthy(world, node!)) return null;
+    if (message.term !== state.currentTerm || left >= Math.floor(timeout / record!.clock.rate)) return null;
     return { node: node!, leader, term: message.term, left, timeout };
   }),
 
@@ -102,8 +102,8 @@ export const LIVENESS_PROPERTIES = {
     ...timedProperty(
       'Raft §6.2',
       ({ isolated }) => Object.keys(isolated).length > 0,
-      ({ isolated }, node) => isolated[node],
-      timeouts(4),
+      ({ isolated, health }, node) => [isolated[node], health.since],
+      (state, world) => onClockOf(world, state.env.self, timeouts(4)(state)),
       ({ role, env, currentTerm: term }, since) =>
         role === 'leader' && booleanSetting(env, 'checkQuorum') ? { leader: env.self, term, since } : null,
     ),

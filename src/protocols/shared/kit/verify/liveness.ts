@@ -38,7 +38,7 @@ export function timedProperties<S extends ServerOrClient, M, D extends ServerOrC
     source: string,
     waits: (observed: G) => boolean,
     since: (observed: G, node: NodeId) => Time | readonly Time[],
-    limit: (state: State) => Millis,
+    limit: (state: State, world: World<S, M, D>) => Millis,
     violation: (state: State, lasted: Millis, observed: G, world: World<S, M, D>) => T | null,
   ): PropertyEntry<S, M, D, G, T> => ({
     kind: 'always',
@@ -53,7 +53,7 @@ export function timedProperties<S extends ServerOrClient, M, D extends ServerOrC
         ? lastedSince(world.now, times as readonly Time[])
         : world.now - (times as Millis);
       const state = lasted === null ? null : memoryOf(world.nodes[node!]);
-      return state === null || lasted! <= limit(state) ? null : violation(state, lasted!, observed, world);
+      return state === null || lasted! <= limit(state, world) ? null : violation(state, lasted!, observed, world);
     },
   });
 }

@@ -28,7 +28,7 @@ export const table = translate<typeof outcomeStrings>('outcome', {
   },
   notApplicable: (condition) => `${condition}，此性质不适用。`,
   unmetPremise: (condition) => `${condition}，无法检查此性质。`,
-  awaited: '此性质所等待的结果还没有出现。',
+  awaited: '此性质所等待的结果还没有在期限生效期间出现过。',
   expired: (at) => zh`直到 ${formatNumber(at)} ms 期限已过，都不会再发生任何事件。`,
   unchecked: {
     'no-case': '还没有出现适用此性质的情况。',
