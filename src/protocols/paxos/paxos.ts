@@ -6,6 +6,7 @@ import { GRADING_CORRECTIONS } from '#protocols/shared/kit/node/corrections.ts';
 import { protocolOf } from '#protocols/shared/kit/protocol.ts';
 import { paxosSemantics } from './node/commands.ts';
 import { leads } from './node/leader.ts';
+import { PAXOS_CORRECTIONS } from './node/corrections.ts';
 import { bootServer, stepServer } from './node/server.ts';
 import { PAXOS_SETTINGS } from './node/settings.ts';
 import type { Durable, Message, State } from './node/state.ts';
@@ -15,7 +16,7 @@ import { paxosError } from './strings/errors.ts';
 
 export const paxos: Protocol<State, Message, Durable> = protocolOf({
   name: 'paxos',
-  corrections: GRADING_CORRECTIONS,
+  corrections: { ...GRADING_CORRECTIONS, ...PAXOS_CORRECTIONS },
   settings: PAXOS_SETTINGS,
   server: { boot: bootServer, step: stepServer, leads: (state) => (leads(state) ? state.ballot : null) },
   client: clientCode({ ...commandReader(paxosCommands), ...paxosSemantics }),

@@ -1,5 +1,6 @@
 /** Redlock, a lock on a majority of independent Redis masters. This is the node code that the workers run. */
 import { lockProtocol } from '#protocols/shared/locks/protocol.ts';
+import { REDIS_CORRECTIONS } from '#protocols/shared/redis/node/corrections.ts';
 import { redisLibrary } from '#protocols/shared/redis/node/library.ts';
 import { PROTECTIONS } from '#protocols/shared/redis/node/settings.ts';
 import { IN_ORDER } from '#protocols/shared/redis/node/state.ts';
@@ -9,7 +10,7 @@ import { SETTINGS, type RedlockTypes } from './node/state.ts';
 
 export const redlock = lockProtocol<RedlockTypes>({
   name: 'redlock',
-  corrections: GRADING_CORRECTIONS,
+  corrections: { ...GRADING_CORRECTIONS, ...REDIS_CORRECTIONS },
   settings: SETTINGS,
   protections: PROTECTIONS,
   server: master,

@@ -74,5 +74,5 @@ function stepDown(turn: ServerTurn, leader: NodeId, ballot: number): void {
 /** `to` is null if the server does not know which server may propose. */
 export function redirect(turn: ServerTurn, client: NodeId, seq: number, to: NodeId | null): void {
   turn.note('redirected', { client, to });
-  turn.send(client, { type: 'ClientReply', seq, status: 'redirect', leader: to });
+  turn.sendToClient(client, { type: 'ClientReply', seq, status: 'redirect', leader: to });
 }

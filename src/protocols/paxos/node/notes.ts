@@ -68,6 +68,7 @@ export const SERVER_NOTES = {
   ),
   redirected: note<'client', { to: NodeId | null }>('§2.4'),
   'handed-on': note<'client', { to: NodeId }>('§2.4'),
+  'reply-relayed': note<'client' | 'from'>('§2.4'),
   // The distinguished proposer
   'leads-itself': note<'ballot'>('§2.4'),
   follows: note<'leader' | 'ballot'>('§2.4'),

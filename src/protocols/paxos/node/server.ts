@@ -1,10 +1,12 @@
 /** A Paxos server: boots from its disk, and passes each input to the role that handles it. */
 import type { Env, Input, Millis, NodeId, Step } from '#model/protocol.ts';
 import { ballotOf } from '#protocols/shared/ballots/node/ballot.ts';
+import { withReturnPath, type ReturnPath } from '#protocols/shared/client/node/return-path.ts';
 import { handle, type Handlers } from '#protocols/shared/kit/node/handlers.ts';
 import { answerAccept, answerPrepare, sendVote } from './acceptor.ts';
 import { assignRoles } from './roles.ts';
 import { commandText, isPaxosCommand } from './commands.ts';
+import { lacks } from './corrections.ts';
 import * as leader from './leader.ts';
 import * as learner from './learner.ts';
 import * as proposer from './proposer.ts';
@@ -32,6 +34,11 @@ export function bootServer(env: Env, durable: ServerDurable | null, clock: Milli
 
 const HANDLERS: Handlers<ServerTurn, Message, PaxosTimer> = {
   client: onClientCall,
+  relay(turn, from, { client, ...answer }) {
+    if (client === undefined) return;
+    turn.note('reply-relayed', { client, from });
+    turn.send(client, answer);
+  },
   messages: {
     Prepare: onPrepare,
     Promise: proposer.onAnswer,
@@ -88,6 +95,7 @@ function onClientCall(turn: ServerTurn, from: NodeId, call: MessageOf<'RegisterC
   const { env, roles, chosen, requests, ballot, leaderId } = state;
   if (call.type === 'RegisterClient' || !isPaxosCommand(call.command)) return;
   const { client, seq, command } = call;
+  rememberReturnPath(turn, { client, seq, via: from });
   if (chosen !== null) return learner.answer(turn, { client, seq, command }, chosen.value);
   // Every proposer may propose, unless one is distinguished.
   const mayPropose = !booleanSetting(env, 'distinguished') || leaderId === env.self;
@@ -99,6 +107,12 @@ function onClientCall(turn: ServerTurn, from: NodeId, call: MessageOf<'RegisterC
   state.requests = [...requests.filter((other) => other.client !== client), request];
   turn.note('request-taken', { client, seq, command: commandText(command), phase: state.phase });
   proposer.serveRequest(turn, request);
+}
+
+function rememberReturnPath({ state }: ServerTurn, path: ReturnPath): void {
+  if (path.via === path.client && state.returnPaths === undefined) return;
+  if (lacks(state.env, 'proposer-replies-through-forwarder')) return;
+  state.returnPaths = withReturnPath(state.returnPaths ?? [], path);
 }
 
 /** A proposer redirects to the distinguished proposer, if it knows it. Any other server redirects to some proposer. */

@@ -6,7 +6,8 @@
 import type { Env, NodeId } from '#model/protocol.ts';
 import type { Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import type { ClientDurable, ClientState } from '#protocols/shared/client/node/client.ts';
-import type { ClientMessage } from '#protocols/shared/client/node/wire.ts';
+import { routeAnswer, type ReturnPath } from '#protocols/shared/client/node/return-path.ts';
+import type { ClientAnswer, ClientMessage } from '#protocols/shared/client/node/wire.ts';
 import { WriteAheadTurn } from '#protocols/shared/kit/node/turn.ts';
 import type { Roles } from './roles.ts';
 import type { PaxosCommand } from './commands.ts';
@@ -30,7 +31,10 @@ export const EMPTY_DISK = { kind: 'server' as const, promised: 0, vBal: 0, vVal:
  */
 export type ProposerPhase = 'idle' | 'prepare' | 'ready' | 'accept' | 'backoff' | 'done';
 
-export type ServerState = Readonly<ReturnType<typeof initialState>>;
+export type ServerState = Readonly<ReturnType<typeof initialState>> & {
+  /** Absent until another server forwards a request. */
+  readonly returnPaths?: readonly ReturnPath[];
+};
 
 /** Returns the state of a server that starts with the given disk. */
 export function initialState(env: Env, roles: Roles, disk: ServerDurable, seen: Ballot) {
@@ -135,6 +139,10 @@ export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurab
     if (promised === disk.promised && vBal === disk.vBal && vVal === disk.vVal && round === disk.round) return;
     state.disk = { kind: 'server', promised, vBal, vVal, round };
     this.persist(state.disk);
+  }
+
+  sendToClient(client: NodeId, answer: ClientAnswer): void {
+    this.send(...routeAnswer(this.state.returnPaths ?? [], client, answer));
   }
 
   stopPhaseTimer(): void {

@@ -185,7 +185,9 @@ export const englishNotes = noteTexts<NoteParams, PaxosRule>({
   redirected: ({ client, to }, node) => `${node} redirects ${client}
     It is not allowed to propose${to === null ? ' and does not know which server is' : `, but ${to} is`}.`,
   'handed-on': ({ client, to }, node) => `${node} forwards ${client}’s request
-    It is not allowed to propose. ${to} is, and will reply to ${client} directly.`,
+    It is not allowed to propose, but ${to} is.`,
+  'reply-relayed': ({ client, from }, node) => `${node} relays ${from}’s reply to ${client}
+    It forwarded the request, so the reply returns the same way.`,
   'leads-itself': ({ ballot }, node) => `${node} becomes the distinguished proposer
     It received no heartbeat for a whole election timeout, so it takes over with ${inBallot(ballot)}.
     If there are two such proposers, the one with the lower ballot steps down.`,

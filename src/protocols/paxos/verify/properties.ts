@@ -146,7 +146,12 @@ export const PAXOS_PROPERTIES = propertiesFromTable(PROPERTIES, CASES);
 function responsesIn({ effects }: PaxosMoment): readonly { readonly op: OpId; readonly value: string | null }[] {
   return effects.flatMap((effect) =>
     effect.type === 'send' && effect.message.type === 'ClientReply' && effect.message.status === 'ok'
-      ? [{ op: `${effect.to}.${effect.message.seq}`, value: effect.message.result as string | null }]
+      ? [
+          {
+            op: `${effect.message.client ?? effect.to}.${effect.message.seq}`,
+            value: effect.message.result as string | null,
+          },
+        ]
       : [],
   );
 }

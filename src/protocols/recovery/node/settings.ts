@@ -1,6 +1,6 @@
 /** The settings, under PostgreSQL's names where it has them, and the role of each server. */
 import type { Env, NodeId, Setting, Substitute } from '#model/protocol.ts';
-import { TIMEOUT_SETTINGS } from '#protocols/shared/client/node/settings.ts';
+import { ROTATE_SERVERS, TIMEOUT_SETTINGS } from '#protocols/shared/client/node/settings.ts';
 import { settingsOf } from '#protocols/shared/kit/node/settings.ts';
 
 export const RECOVERY_SETTINGS = [
@@ -28,6 +28,7 @@ export const RECOVERY_SETTINGS = [
   { key: 'replayTime', kind: 'number', value: 10, min: 1, max: 10_000, unit: 'ms' },
   ...TIMEOUT_SETTINGS,
   { key: 'unquoteNames', kind: 'switch', value: true, later: { since: 5, before: false } },
+  { ...ROTATE_SERVERS, later: { since: 9, before: false } },
 ] as const satisfies readonly Setting[];
 
 /** PostgreSQL's options that are not settings here. */

@@ -263,6 +263,7 @@ const english: RecoveryStrings = {
       How long recovery takes for each record of the log.`,
     }),
     retryAfter: clientEnglish.settings.retryAfter,
+    rotateServers: clientEnglish.settings.rotateServers,
     giveUpAfter: clientEnglish.settings.giveUpAfter,
   },
   values: asTyped('pause', 'promote', 'MB'),

@@ -59,14 +59,17 @@ export function ringClients(usual: Service): NodeCode<RingClientState, Message, 
       return [booleanSetting(env, 'smartClients') ? { ...state, ring: foundingRing(env) } : state, effects];
     },
     step(state, input) {
-      const next = input.type === 'message' ? afterAnswer(state, input.message as RingReply) : state;
+      const next =
+        input.type === 'message'
+          ? afterAnswer(state, input.from, input.message as RingReply)
+          : afterTimeout(state, input);
       return stepClient<Message, RingClientState>(next, input as Input<Message | ClientAnswer>, service);
     },
   };
 }
 
 /** Stores the context and the ring that come with a response. */
-function afterAnswer(state: RingClientState, reply: RingReply): RingClientState {
+function afterAnswer(state: RingClientState, from: NodeId, reply: RingReply): RingClientState {
   const { current, env } = state;
   const isAnswer = reply.type === 'ClientReply' && reply.status === 'ok' && reply.seq === current?.seq;
   if (!isAnswer) return state;
@@ -76,18 +79,29 @@ function afterAnswer(state: RingClientState, reply: RingReply): RingClientState 
   if (context !== undefined && key !== null)
     next.contexts = withKey(state.contexts ?? {}, key, { context, op: `${env.self}.${reply.seq}` });
   if (ring !== undefined && state.ring !== undefined) next.ring = mergedRing(state.ring, ring);
+  if (state.silent !== undefined) next.silent = state.silent.filter((node) => node !== from);
   return next;
 }
 
+/** A smart client remembers a server that does not respond, or it would send every write of a key there. */
+function afterTimeout(state: RingClientState, input: Input<Message>): RingClientState {
+  const { env, ring, current, waits, server, silent = [] } = state;
+  if (lacks(env, 'smart-clients-skip-silent-servers')) return state;
+  const isTimeout = input.type === 'timer' && input.timer !== 'workload' && waits === 'answer';
+  if (!isTimeout || ring === undefined || current?.to !== null || server === null) return state;
+  return { ...state, silent: [...silent.filter((node) => node !== server), server] };
+}
+
 /** A write carries the client's context. A smart client sends its first attempt to a replica of the key. */
-function requestParams({ current, ring, env, contexts }: RingClientState) {
+function requestParams({ current, ring, env, contexts, silent = [] }: RingClientState) {
   const key = current === null ? null : keyOf(current.command);
   if (current === null || key === null) return { first: null, more: {} };
   const { command, to, attempts } = current;
   const seenKey = isWrite(command) && command.blind !== true ? getOwn(contexts, key) : undefined;
   const smart = ring !== undefined && to === null && attempts === 0;
+  const replicas = smart ? routesOf(env, ring).at(positionOf(key)).natural : [];
   return {
-    first: smart ? (routesOf(env, ring).at(positionOf(key)).natural[0] ?? null) : null,
+    first: replicas.find((node) => !silent.includes(node)) ?? null,
     more: seenKey === undefined ? {} : { seenKey },
   };
 }

@@ -290,3 +290,13 @@ describe('the ring keeps enough members for its quorums', () => {
     expect(run(plan, { settings })).toMatchObject({ result: '1', members: 'n2 n4 n5' });
   });
 });
+
+test.each([
+  ['n3', ['unknown', 'ok', 'ok', 'ok']],
+  ['n2,n3,n4', ['unknown', 'unknown', 'unknown', 'ok']],
+])('a client that knows the ring stops sending its writes to %s after a crash', (servers, outcomes) => {
+  const plan = `0s crash ${servers}; ${'0s request c1 put x 1; '.repeat(4)}4s heal`;
+  const parts = { settings: { smartClients: true, positions: 'n3:100 n2:120 n4:140 n5:200 n1:300' } };
+  expect(run(plan, parts)).toMatchObject({ outcomes, violated: [] });
+  expect(run(plan, parts, 'smart-clients-skip-silent-servers').outcomes).not.toContain('ok');
+});

@@ -61,6 +61,10 @@ export const RING_CORRECTIONS = {
     since: 9,
     text: 'A client of the ring retries a read on the next server if its coordinator cannot reach enough replicas.',
   },
+  'smart-clients-skip-silent-servers': {
+    since: 9,
+    text: 'A client that knows the ring turns to the next replica of a key once the first has failed to respond.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof RING_CORRECTIONS>();

@@ -57,3 +57,17 @@ test('an abortable coordinator that commits returns what the transaction has rea
   expect(fixed).toMatchObject({ results: [{ x: null, y: null }], violated: [] });
   expect(old.results).toEqual([{}]);
 });
+
+test.each([
+  ['quorum', '80ms', '3s heal'],
+  ['e3pc', '80ms', '1s restart n1; 3s heal'],
+  ['quorum', '500ms', '1s restart n1; 30s heal'],
+  ['e3pc', '500ms', '30s heal'],
+])('the variant %s releases its locks with %s of latency: %s', { tags: 'slow' }, (variant, latency, rest) => {
+  const plan = `100ms request c1 put x 1; put y 1; 125ms crash n1; 125ms latency ${latency}; ${rest}`;
+  const parts = { network, servers: 3, settings: { variant } };
+  const { fixed, old } = correctionPair(threePhase, 'quorum-attempts-wait-longer', plan, parts);
+  expect(fixed.violated).toEqual([]);
+  expect(fixed.world.nodes['n2']!.state).toHaveProperty('locks', {});
+  expect(old.world.nodes['n2']!.state).toHaveProperty('locks.x');
+});

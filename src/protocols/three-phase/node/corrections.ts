@@ -18,6 +18,10 @@ export const THREE_PHASE_CORRECTIONS = {
     since: 8,
     text: 'In quorum commit, an abortable coordinator that commits a transaction returns everything that the transaction has read.',
   },
+  'quorum-attempts-wait-longer': {
+    since: 9,
+    text: 'In the quorum-based variants, a site doubles its timeouts for a transaction when a state arrives too late, so that it also decides on a slow network.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof THREE_PHASE_CORRECTIONS>();

@@ -129,10 +129,18 @@ export interface ActiveTransaction {
    */
   readonly recovering: boolean;
   readonly heard: { readonly [site: NodeId]: UndecidedReport };
+  /** In the quorum-based variants, the factor for all timeouts, and the attempts that have timed out since it grew. */
+  readonly backOff: { readonly factor: number; readonly expired: readonly Rank[] };
 }
 
 /** The fields of a transaction before any replies have arrived. */
-export const UNANSWERED = { said: [], goal: 'p', reported: {}, heard: {} } as const;
+export const UNANSWERED = {
+  said: [],
+  goal: 'p',
+  reported: {},
+  heard: {},
+  backOff: { factor: 1, expired: [] },
+} as const;
 
 export interface SiteState extends Pick<SiteDurable, 'kind' | 'endings' | 'store'> {
   readonly env: Env;

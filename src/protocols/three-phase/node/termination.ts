@@ -7,6 +7,7 @@ import type { Env, NodeId } from '#model/protocol.ts';
 import { ballotAbove, proposerOf, roundOf } from '#protocols/shared/ballots/node/ballot.ts';
 import type { TransactionId } from '#protocols/shared/transactions/node/operations.ts';
 import { colourOf } from '#protocols/shared/transactions/node/placement.ts';
+import { backOffIfLate, withExpiredAttempt } from './back-off.ts';
 import { abortDecision, commitDecision, coordinates, decide, decideForAll, undecidedOrAnswer } from './decision.ts';
 import { announceBlocked, countAcks, acceptsRank, preCommit } from './precommit.ts';
 import { countsVotes, decidesAlone, quorumsOf, variantOf } from './settings.ts';
@@ -130,8 +131,10 @@ export function onStateReq(turn: SiteTurn, from: NodeId, { tid, rank, after }: M
 
 export function onState(turn: SiteTurn, from: NodeId, { tid, rank, reported }: MessageOf<'State'>): void {
   const live = turn.live(tid);
-  if (live?.wait !== 'states' || rank !== live.entry.elected)
+  if (live?.wait !== 'states' || rank !== live.entry.elected) {
+    if (live !== null) backOffIfLate(turn, live, rank);
     return turn.note('state-not-counted', { from, tid, rank });
+  }
   turn.note('state-counted', { from, tid, state: reported.state, attempt: reported.attempt });
   countStates(turn, turn.put({ ...live, reported: { ...live.reported, [from]: reported } }));
 }
@@ -148,7 +151,7 @@ export function onStatesTimeout(turn: SiteTurn, live: ActiveTransaction): void {
   const missing = up.filter((site) => live.reported[site] === undefined);
   if (countsVotes(turn.state.env)) {
     turn.note('answers-missing', { tid, missing, of: sites });
-    drawConclusion(turn, live);
+    drawConclusion(turn, withExpiredAttempt(live));
   } else if (turn.on('ack-timeout')) {
     turn.note('takes-for-crashed', { tid, missing, of: sites, why: 'states' });
     drawConclusion(turn, turn.suspect(live, missing));

@@ -129,7 +129,7 @@ export class SiteTurn extends NamedTurn<
   ): ActiveTransaction {
     const { env } = this.state;
     const locking = LOCKING.includes(change.wait) ? numberSetting(env, 'lockWait') : 0;
-    const timeout = timeoutOf(env);
+    const timeout = timeoutOf(env) * live.backOff.factor;
     this.setTimer(timerName('wait', live.entry.tid), locking + min * timeout, locking + max * timeout);
     return this.put(changed(live, change));
   }
@@ -146,6 +146,7 @@ export function changed(live: ActiveTransaction, change: Partial<ActiveTransacti
     goal: change.goal ?? live.goal,
     reported: change.reported ?? live.reported,
     heard: change.heard ?? live.heard,
+    backOff: change.backOff ?? live.backOff,
   };
 }
 

@@ -75,8 +75,8 @@ function fresh(turn: SiteTurn, begun: Pick<Entry, 'tid' | 'sites' | 'ops' | 'ele
     attempt: NO_BALLOT,
     up: sites,
   };
-  const { said, goal, reported, heard } = UNANSWERED;
-  return turn.put({ entry, wait: 'locks', leader: sites[0]!, recovering: false, said, goal, reported, heard });
+  const { said, goal, reported, heard, backOff } = UNANSWERED;
+  return turn.put({ entry, wait: 'locks', leader: sites[0]!, recovering: false, said, goal, reported, heard, backOff });
 }
 
 /** A participant takes its locks, or waits for them, and then votes. */

@@ -137,6 +137,9 @@ function ofOverdue<const T extends Params>(source: string, ask: (late: Overdue, 
       const known = state === 'q' ? undefined : transactionSeen(observed, tid);
       const since = overdue(world.now, limit, observed.lastFault, observed.slowUntil, known?.began);
       if (known === undefined || since === null || !isTimely(world, env)) return null;
+      // Sites that have backed off on a slow network keep their longer timeouts until they decide.
+      const factors = known.sites.map((id) => memoryOf(world.nodes[id])?.live[tid]?.backOff.factor ?? 1);
+      if (since < limit * Math.max(...factors)) return null;
       return ask({ tid, site: site!, sites: known.sites, state, since, env }, world);
     });
   });

@@ -8,7 +8,8 @@ import { roundOf } from '#protocols/shared/ballots/node/ballot.ts';
 import { rulesIn, type RuleTable } from '#protocols/shared/kit/verify/rules.ts';
 import { setupsOf, withoutOwnServer, type SetupsByRule } from '#protocols/shared/kit/verify/search.ts';
 import type { ThreePhaseRule } from '#protocols/three-phase/node/rules.ts';
-import type { Durable, Message, State } from '#protocols/three-phase/node/state.ts';
+import { countsVotes } from '#protocols/three-phase/node/settings.ts';
+import { UNANSWERED, type Durable, type Message, type State } from '#protocols/three-phase/node/state.ts';
 import { INITIAL_OBSERVED, type ThreePhaseObserved } from './observer.ts';
 import type { ThreePhaseProperty } from './properties.ts';
 import type { SeenTransaction } from './seen.ts';
@@ -58,7 +59,12 @@ export const threePhaseSearch: SearchConfig<State, Message, Durable, ThreePhaseO
   epochs: ['elected', 'attempt', 'rank'],
   epochOf: (state) =>
     state.kind === 'server' ? Math.max(0, ...Object.values(state.live).map(({ entry }) => roundOf(entry.elected))) : 0,
-  plainer: withoutOwnServer,
+  plainer(state, setup) {
+    if (state.kind !== 'server' || !countsVotes(state.env)) return withoutOwnServer(state, setup);
+    // A timer may fire at any moment, so its length makes no difference.
+    const live = Object.entries(state.live).map(([tid, one]) => [tid, { ...one, backOff: UNANSWERED.backOff }]);
+    return { ...state, live: Object.fromEntries(live) };
+  },
   forget: ({ firsts, seen }) => ({ ...INITIAL_OBSERVED, firsts, seen: seen.map(plain) }),
 };
 

@@ -5,6 +5,7 @@
 import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import type { ClientLibrary, ClientTurn } from '#protocols/shared/locks/node/client-turn.ts';
 import { lockServers, nextServer } from '#protocols/shared/locks/node/cluster.ts';
+import { lacks } from './corrections.ts';
 import { ruleOn, type Failure, type LibraryNotes } from './notes.ts';
 import { numberSetting, asksInTurn, driftOf, retryRange } from './settings.ts';
 import {
@@ -136,6 +137,7 @@ function onReply(turn: Turn, from: NodeId, { lock, grant, round: number, done, m
   const open = turn.library.rounds[lock];
   if (open?.number !== number || open.grant !== grant || (open.awaited ?? from) !== from) return;
   if (master !== null) return onFailure(turn, lock, open, 'replica', master);
+  if (turn.library.searched !== undefined) turn.update({ searched: {} });
   const round = { ...open, agreed: open.agreed + Number(done), refused: open.refused + Number(!done) };
   if (round.awaited !== undefined) askNext(turn, lock, round, done);
   else if (round.agreed >= needed(turn, round)) onEnoughAgreed(turn, lock, round);
@@ -178,7 +180,6 @@ function extendLater(turn: Turn, lock: string): void {
  */
 function onFailure(turn: Turn, lock: string, round: Round, why: Failure, named: NodeId | null): void {
   const { master } = turn.library;
-  const seeks = master !== null && (why === 'timeout' || why === 'replica');
   const count = { lock, why, agreed: round.agreed, of: serversOf(turn).length };
   endRound(turn, lock);
   if (round.of === 'Extend') turn.note('extension-fails', count);
@@ -188,11 +189,26 @@ function onFailure(turn: Turn, lock: string, round: Round, why: Failure, named: 
     // A single master that has refused has set nothing.
     if (master === null || why === 'timeout' || why === 'late') clearTry(turn, lock, round);
   }
-  if (seeks) turn.update({ master: named ?? nextServer(turn.env, master) });
+  const seeks = master !== null && (why === 'timeout' || why === 'replica') && seekMaster(turn, why, named);
   if (round.of === 'Set') return seeks ? tryLock(turn) : retryLater(turn, lock);
   if (why === 'refused') lose(turn, lock);
   else if (seeks && turn.env.config['retryExtensions'] === true) extend(turn, lock);
   else extendLater(turn, lock);
+}
+
+/**
+ * Turns to a server that has not failed in this search, because a replica may name a master that has been replaced.
+ * Returns false if all servers are replicas, so that the client should pause.
+ */
+function seekMaster(turn: Turn, why: 'timeout' | 'replica', named: NodeId | null): boolean {
+  const { env, library } = turn;
+  const preferred = named ?? nextServer(env, library.master!);
+  turn.update({ master: preferred });
+  if (lacks(env, 'seek-master-everywhere')) return true;
+  const searched = { ...library.searched, [library.master!]: why };
+  const untried = [preferred, ...lockServers(env)].find((server) => searched[server] === undefined);
+  turn.update(untried === undefined ? { searched: {} } : { master: untried, searched });
+  return untried !== undefined || Object.values(searched).includes('timeout');
 }
 
 /** Also unlocks on servers that did not reply, because they may have set the key anyway. */

@@ -64,6 +64,8 @@ export interface LibraryState {
   readonly sentRounds: number;
   /** The number of tries in the current attempt. */
   readonly tries: number;
+  /** The servers that have failed during the current search for the master, and why. */
+  readonly searched?: { readonly [server: NodeId]: 'timeout' | 'replica' };
 }
 
 export const majorityOf = (servers: number): number => Math.floor(servers / 2) + 1;

@@ -183,7 +183,9 @@ export const chineseNotes = noteTexts<NoteParams, PaxosRule>({
   redirected: ({ client, to }, node) => zh`${node} 让 ${client} 改找其他节点
     它无权提议，${to === null ? '也不知道哪个节点有权提议' : zh`有权提议的是 ${to}`}。`,
   'handed-on': ({ client, to }, node) => zh`${node} 转发 ${client} 的请求
-    它无权提议。${to} 有权提议，并会直接回复 ${client}。`,
+    它无权提议，而 ${to} 有权提议。`,
+  'reply-relayed': ({ client, from }, node) => zh`${node} 把 ${from} 的响应转交给 ${client}
+    请求是它转发的，所以响应沿原路返回。`,
   'leads-itself': ({ ballot }, node) => zh`${node} 成为主 Proposer
     它在整个选举超时期间都没收到心跳，于是以${inBallot(ballot)} 接任。
     如果出现两个主 Proposer，编号较小的一方会退位。`,

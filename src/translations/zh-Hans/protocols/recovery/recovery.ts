@@ -231,6 +231,7 @@ export const table = translate<typeof recoveryStrings>('recovery', {
       恢复时，重放每条日志记录需要多久。`,
     }),
     retryAfter: clientChinese.settings.retryAfter,
+    rotateServers: clientChinese.settings.rotateServers,
     giveUpAfter: clientChinese.settings.giveUpAfter,
   },
   values: asTyped('pause', 'promote', 'MB'),
