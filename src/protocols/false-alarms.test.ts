@@ -160,8 +160,9 @@ describe('a pre-vote just after a Raft leader has regained its majority', () => 
 });
 
 test.each([
-  [1, 80, 'settings'],
-  [2, 80, null],
+  [1, 20, 'settings'],
+  [16, 20, null],
+  [1, 80, null],
   [1, 300, null],
 ])(
   'a Raft audit with %i sessions and retries after %i ms has the obstacle %s',

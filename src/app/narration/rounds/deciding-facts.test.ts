@@ -32,7 +32,7 @@ describe('the highest ballot', () => {
       n4: { vBal: '4.1', vVal: 'A' },
       n5: { promised: '4.1' },
     };
-    const files = { 'votes.json': JSON.stringify({ consensusLab: 8, protocol: 'paxos', servers: 5, seed: 1, disks }) };
+    const files = { 'votes.json': JSON.stringify({ consensusLab: 9, protocol: 'paxos', servers: 5, seed: 1, disks }) };
     const out = await print(
       'paxos --scenario votes.json',
       '1ms hold n2>n5; 1ms hold n4>n5; 10ms request c1>n5 propose D',
