@@ -67,9 +67,11 @@ function tellRequest(voice: Voice, { node, command }: ChoiceOf<'request'>, momen
   if (before !== after)
     return complete(after === undefined ? strings.actions.stopsRequests(node) : strings.actions.startsRequests(node));
   for (const effect of effects) {
-    if (effect.type !== 'note' || (effect.note !== CLIENT_SENDS && effect.note !== 'client-registers')) continue;
+    if (effect.type !== 'note') continue;
     const to = effect.with['to'] as NodeId;
-    if (effect.note !== CLIENT_SENDS) return complete(strings.actions.registers(node, command, to));
+    if (effect.note === 'client-registers') return complete(strings.actions.registers(node, command, to));
+    if (effect.note === 'client-connects') return complete(strings.actions.connects(node, command, to));
+    if (effect.note !== CLIENT_SENDS) continue;
     const { status } = world.nodes[to]!;
     const obstacle = status === 'up' ? 'cut' : status;
     return complete(strings.sends(node, command, to, false, reaches(world, node, to) ? null : obstacle));

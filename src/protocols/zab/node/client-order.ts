@@ -1,7 +1,7 @@
 /**
  * ZooKeeper executes a client's requests in the order in which they were sent. It refuses one that was delayed on a
- * connection that the client has left (Programmer's Guide, SessionMovedException). The lab's connections have no
- * handshake, so the leader recognises such a request by its sequence number.
+ * connection that the client has left (Programmer's Guide, SessionMovedException). The lab's leader does not know
+ * where a client is connected, so it recognises such a request by its sequence number.
  */
 import type { NodeId } from '#model/protocol.ts';
 import { lacks } from './corrections.ts';

@@ -42,7 +42,7 @@ const RESET = `
   700ms request c1 put x 2`;
 
 test('a reset gives the pending write an unknown outcome, and the client moves to the next server', () => {
-  expect(lived(RESET)).toEqual(['625 n1 without c1', '625 c1 to n2', '625 c1.1 unknown null', '765 c1.2 ok null']);
+  expect(lived(RESET)).toEqual(['625 n1 without c1', '625 c1 to n2', '625 c1.1 unknown null', '785 c1.2 ok null']);
 });
 
 test('without connections a client notices a failure only by timeout', () => {

@@ -44,6 +44,14 @@ export const ZAB_CORRECTIONS = {
     since: 9,
     text: 'A ZAB leader reports an expired session through the server that forwarded the request.',
   },
+  'connect-before-writing': {
+    since: 9,
+    text: 'A ZAB client looks for a server that accepts its connection before it sends a write that it cannot repeat.',
+  },
+  'growing-client-timeout': {
+    since: 9,
+    text: 'A ZAB client waits longer after each timeout of an operation, so that it can read over a slow network.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof ZAB_CORRECTIONS>();

@@ -100,3 +100,42 @@ test('a client that cannot reach the leader learns that its session has expired'
   expect(run(plan, parts).last.outcome).toBe('ok');
   expect(run(plan, parts, 'expiry-through-learner').last.outcome).toBeNull();
 });
+
+describe('a write that names no server', () => {
+  test.each([
+    ['the next server crashed while the client was idle', '1s request c1>n2 put x 1; 2s crash leader'],
+    ['the client’s first server is down', '1s crash n1'],
+    ['its server was cut off while the client was idle', '1s request c1 put x 1; 2s isolate n1'],
+    ['its server was paused while the client was idle', '1s request c1 put x 1; 2s pause n1'],
+    ['one server refuses it and the next is down', '7900ms crash n1,n2; 7950ms restart n1'],
+  ])('succeeds if %s', (_, faults) => {
+    const plan = `${faults}; 8s request c1 put x 2; 9s heal`;
+    expect(run(plan).last.outcome).toBe('ok');
+    expect(run(plan, {}, 'connect-before-writing').last.outcome).toBe('unknown');
+  });
+
+  test('is known to have failed if no server accepts the client', () => {
+    expect(run('1s crash n2,n3; 3s request c1 put x 1; 9s heal').last.outcome).toBe('fail');
+  });
+
+  test('is not repeated if its response is lost', () => {
+    const { operations } = run('1s request c1 append x a; 1080ms reset c1-n1; 2s request c1 get x');
+    expect(operations).toMatchObject([{ outcome: 'unknown' }, { result: 'a' }]);
+  });
+
+  test('needs no second handshake after a recent response', () => {
+    expect(run('1s request c1 put x 1; 1500ms request c1 put x 2').nodes['c1']!.sent).toBe(3);
+  });
+});
+
+test.each([
+  ['get x', 160, {}],
+  ['get x', 400, {}],
+  ['get x sync', 160, {}],
+  ['put x 1', 160, { sessions: true }],
+])('%s succeeds at a latency of %i ms with the settings %j', (command, millis, settings) => {
+  const plan = `8s request c1 ${command}; 13s heal`;
+  const parts = { ...latency(millis), settings };
+  expect(run(plan, parts).last.outcome).toBe('ok');
+  expect(run(plan, parts, 'growing-client-timeout').last.outcome).toBe('fail');
+});

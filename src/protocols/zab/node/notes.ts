@@ -155,6 +155,7 @@ export const SERVER_NOTES = {
   // Clients and sessions
   'not-serving': notable(zookeeper<'client' | 'role' | 'phase'>('§4.4')),
   'behind-client': notable(at<'client' | 'seen' | 'lastCommitted'>('ZooKeeperServer.java, processConnectRequest')),
+  'client-connects': of('ClientCnxn.java, ')<'to'>('startConnect'),
   'client-disconnected': of('ClientCnxn.java, ')<'peer' | 'seq', { next: NodeId; outcome: 'unknown' | null }>(
     'conLossPacket',
   ),

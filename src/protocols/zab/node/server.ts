@@ -2,7 +2,7 @@
 import type { Env, Input, Millis, NodeId } from '#model/protocol.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
 import type { Embedding } from '#protocols/shared/kit/node/group.ts';
-import { countOwnAcks, onAck, onClientCall, onRequest, tryToCommit } from './broadcast.ts';
+import { countOwnAcks, onAck, onClientCall, onConnectRequest, onRequest, tryToCommit } from './broadcast.ts';
 import { onExpired, onSynced, syncAtLeader } from './deliver.ts';
 import { ackProposals, onSnapshotTimer, onSyncTimer, snapshotAtStart } from './disk.ts';
 import { lookForLeader, onFinalizeTimer, onNotification, onNotifyTimer } from './election.ts';
@@ -104,7 +104,8 @@ function onDisconnected(turn: ServerTurn, peer: NodeId): void {
 
 function onMessage(turn: ServerTurn, from: NodeId, message: Message): void {
   if (isClientCall(message)) return onClientCall(turn, message);
-  if (isClientAnswer(message)) return;
+  if (message.type === 'ConnectRequest') return onConnectRequest(turn, from, message.seen);
+  if (isClientAnswer(message) || message.type === 'ConnectResponse') return;
   if (message.type === 'Notification') return onNotification(turn, from, message);
   if (message.type === 'FOLLOWERINFO' || message.type === 'OBSERVERINFO')
     return leaders.onLearnerInfo(turn, from, message);

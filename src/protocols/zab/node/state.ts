@@ -226,7 +226,12 @@ export type WaitingClient = Omit<Request, 'session'> & { readonly read: boolean 
  */
 export type SnapshotInProgress = Omit<Snapshot, 'through'> & { readonly key: string | null };
 
-export type Message = ClientMessage | Notification | QuorumPacket;
+export type Message = ClientMessage | Handshake | Notification | QuorumPacket;
+
+/** Asks whether a server will serve a client. `seen` is the last zxid that the client has seen. */
+export type Handshake =
+  | { readonly type: 'ConnectRequest'; readonly seen: Zxid }
+  | { readonly type: 'ConnectResponse'; readonly accepted: boolean };
 
 export type Notification = { readonly type: 'Notification' } & Ballot;
 

@@ -1,5 +1,6 @@
 /** The lines of ZAB's story about clients' requests. */
 import type { NodeId } from '#model/protocol.ts';
+import { contactsOf } from '#model/reach.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';
 import { receiversOf } from '#protocols/shared/kit/story/events.ts';
 import { explainedOnce } from '#protocols/shared/kit/story/notes.ts';
@@ -17,12 +18,20 @@ const everyTime = (_: unknown, { world }: ZabScene): number => world.seq;
 /** A client that is turned away tries one server after another. Only the first refusal is narrated. */
 function isFirstAttempt(client: NodeId, { world }: ZabScene): boolean {
   const { current } = (world.nodes[client]!.state as unknown as ClientState | null) ?? {};
-  return current?.attempts === 1;
+  return current != null && current.attempts <= 1;
 }
 
 function requestLines(strings: ZabStoryStrings): ZabLines {
   const { names } = strings;
   return {
+    'client-connects': {
+      name: names.request,
+      weight: 'step',
+      retry: true,
+      same: ({ to }, scene) => [scene.node, to, scene.commandOf(scene.node)],
+      skip: ({ to }, { world, node }) => contactsOf(world, node, [to]).length > 0,
+      say: ({ to }, { node }) => strings.triesUnreachable(node, to),
+    },
     'not-serving': {
       name: names.turnedAway,
       weight: 'detail',

@@ -233,8 +233,10 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
     It ${DOING[role]} and is in the ${phase} phase. Clients are served only in the BROADCAST phase.`,
   'behind-client': ({ client, seen, lastCommitted }, node) => `${node} is behind ${client}
     ${client} has already seen the state at ${zxid(seen)}, but ${node} has delivered ${lastCommitted === NO_ZXID ? 'nothing' : `only up to ${zxid(lastCommitted)}`}. ${client} has to ask another server.`,
+  'client-connects': ({ to }, node) => `${node} connects to ${to}
+    It cannot safely send a write twice, so it first checks that ${to} is serving.`,
   'client-disconnected': ({ peer, next, seq, outcome }, node) => `${node} has lost its connection to ${peer}
-    ${seq === 0 || outcome === null ? `${node} connects to ${next}${seq === 0 ? '' : ` and resends operation ${seq}`}.` : `${node} cannot know whether operation ${seq} was executed, so its outcome is unknown. ${node} connects to ${next}.`}`,
+    ${seq === 0 || outcome === null ? `${node} tries ${next} next${seq === 0 ? '' : ` for operation ${seq}`}.` : `${node} cannot know whether operation ${seq} was executed, so its outcome is unknown. ${node} tries ${next} next.`}`,
   'client-left': ({ client }, node) => `${node} has lost its connection to ${client}
     Requests from ${client} may still be executed, but ${node} will not reply to them.`,
   'request-forwarded': ({ client, leader }, node) => `${node} forwards ${client}’s request to ${leader}

@@ -190,6 +190,7 @@ const en = {
   upToDate: (leader: NodeId, learner: NodeId) =>
     `${leader} tells ${learner} that it is up to date and may serve clients.`,
 
+  triesUnreachable: (client: NodeId, node: NodeId) => `${client} tries to connect to ${node}, but cannot reach it.`,
   turnsAway: (node: NodeId, client: NodeId, command: string | null) =>
     `${node} refuses ${request(client, command)}, because it is not in the broadcast phase.`,
   forwards: (node: NodeId, client: NodeId, command: string | null, leader: NodeId) =>

@@ -65,7 +65,7 @@ export const englishSettings = {
     sessions: `Remember requests (not in ZooKeeper)
       On: servers remember each client’s last request, so clients can retry it and it is still executed only once. Off, as in ZooKeeper: a client that loses its connection cannot know whether its write was executed, and a repeated write is executed again (ClientCnxn.java, conLossPacket).`,
     retryAfter: `Client timeout
-      How long a client waits for a reply before it closes its connection. It then retries reads on another server. ZooKeeper: two thirds of the session timeout (ClientCnxn.java, readTimeout), which is 2 to 20 ticks.`,
+      How long a client waits for a reply before it closes its connection. It then retries reads on another server, and waits longer each time. ZooKeeper: two thirds of the session timeout (ClientCnxn.java, readTimeout), which is 2 to 20 ticks.`,
     tickTime: `Tick
       The unit of time. A leader sends PING every half tick. ZooKeeper: 2000 ms (conf/zoo_sample.cfg), 3000 ms if nothing is set (ZooKeeperServer.java).`,
     initLimit: `initLimit
@@ -75,7 +75,7 @@ export const englishSettings = {
     cuts: `Cuts and losses
       silence: as in TCP, a lost message is retransmitted and arrives late but in order. While a link is cut, nothing arrives, and the leader and learner close their connection after syncLimit. reset: a cut or a lost message closes the connection immediately, as when a firewall rejects it.`,
     clientConnections: `Client connections
-      On, as in ZooKeeper: a client is connected to one server. When the connection is reset, or the server crashes or stops serving, the client notices immediately and connects to another server. Off: clients have no connections, and notice a failure only when a request times out.`,
+      On, as in ZooKeeper: a client is connected to one server. When the connection is reset, or the server crashes or stops serving, the client notices immediately and tries the others until one accepts it. Off: clients have no connections, and notice a failure only when a request times out.`,
     finalizeWait: `Wait for a better vote
       How long a server that has a quorum for its vote waits for a better one. ZooKeeper: 200 ms (FastLeaderElection.java).`,
     notificationMax: `Longest pause between votes

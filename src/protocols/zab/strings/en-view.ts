@@ -63,6 +63,8 @@ export const englishView = {
       if (state !== 'LOOKING') return `leader ${leader}`;
       return last === NO_ZXID ? `vote ${leader}` : `vote ${leader} ${zxidText(last)}`;
     },
+    ConnectRequest: 'connect',
+    ConnectResponse: ({ accepted }: { readonly accepted: boolean }): string => (accepted ? 'connected' : 'not serving'),
     FOLLOWERINFO: 'follower',
     OBSERVERINFO: 'observer',
     LEADERINFO: 'epoch',

@@ -43,10 +43,13 @@ export const english: ZabStrings = {
     'plain reads may be stale: a server reads its own state unless the client calls sync() first',
     'disks that lose synced writes, and servers that send false messages',
     'links so slow that a write outlasts the client’s timeout: it may commit, even after that client’s later reads, but the client does not learn the outcome',
+    'a server that has the best vote but reaches only a minority: the others pass its vote on and keep electing it',
   ],
   differences: [
     'A server responds to a worse vote with its own, and resends its vote even while it receives others. ZooKeeper does neither, but sends its latest vote whenever a connection opens.',
     'A server that has refused its leader’s epoch waits before it sends its next vote. ZooKeeper sends it immediately.',
+    'An idle client sends nothing, whereas ZooKeeper’s pings and reconnects. Before a write that names no server, it spends a round trip on checking its connection, unless the server has responded within syncLimit.',
+    'A client waits longer after each timeout of an operation. ZooKeeper’s timeouts are fixed.',
     'An overloaded leader drops requests. ZooKeeper stops reading from the connection instead.',
   ],
   conditions: { 'later-epoch': (node) => `if ${node ?? 'a server'} has accepted a later epoch than the leader’s` },

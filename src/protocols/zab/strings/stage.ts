@@ -8,9 +8,11 @@ export const zabStageStrings = defineStrings('zab-stage', {
   syncing: 'synchronising',
   vote: (node: string) => `vote for ${node}`,
   leads: (node: string) => `${node} is leader`,
+  notServing: 'not serving',
   forward: 'request',
   /** The three ways to synchronise keep their names, because guides use them. */
   messages: {
+    ConnectRequest: 'connect',
     FOLLOWERINFO: 'I follow you',
     OBSERVERINFO: 'I observe',
     ACKEPOCH: 'epoch accepted',

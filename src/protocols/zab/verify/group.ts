@@ -24,6 +24,7 @@ export const zabGroupChecker: GroupChecker<ZabState, ZabMessage, ZabDisk, ZabObs
     'snapshot-uncommitted',
     'not-serving',
     'behind-client',
+    'client-connects',
     'client-disconnected',
     'client-left',
     'request-forwarded',

@@ -4,7 +4,7 @@ import type { Language } from '#model/language.ts';
 import { changeLabel } from '#protocols/shared/client/view/stage.ts';
 import { sharedStageStrings, type SharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
 import { valueLabel } from '#protocols/shared/kit/view/stage.ts';
-import type { Notification, QuorumPacket } from '#protocols/zab/node/state.ts';
+import type { Handshake, Notification, QuorumPacket } from '#protocols/zab/node/state.ts';
 import { isPlaceholder, type Txn } from '#protocols/zab/node/txn.ts';
 import { epochOf, isEpochStart } from '#protocols/zab/node/zxid.ts';
 import { zabStageStrings } from '#protocols/zab/strings/stage.ts';
@@ -16,7 +16,7 @@ export function txnChange(words: SharedStageStrings, txn: Txn): Label | null {
   return txn.kind === 'delete' || txn.kind === 'command' ? changeLabel(words, txn.command) : null;
 }
 
-export function zabMessageLabel(message: Notification | QuorumPacket, language: Language): Label | null {
+export function zabMessageLabel(message: Handshake | Notification | QuorumPacket, language: Language): Label | null {
   const [words, strings] = [sharedStageStrings[language], zabStageStrings[language]];
   switch (message.type) {
     case 'Notification':
@@ -34,6 +34,8 @@ export function zabMessageLabel(message: Notification | QuorumPacket, language: 
       return { text: words.log.committed };
     case 'REQUEST':
       return changeLabel(words, message.command) ?? { text: strings.forward };
+    case 'ConnectResponse':
+      return { text: message.accepted ? words.ok : strings.notServing };
     case 'PING':
       return null;
     default:

@@ -142,6 +142,8 @@ function historyText({ base, txns }: Log, { none }: ViewStrings): string {
 export const messageView = messageViews<Message, ViewStrings>({
   commands: zabCommands,
   looks: {
+    ConnectRequest: {},
+    ConnectResponse: { kind: 'reply', answer: ({ accepted }) => (accepted ? 'yes' : 'no') },
     Notification: { kind: ({ state }) => (state === 'LOOKING' ? 'request' : 'reply') },
     FOLLOWERINFO: { label: ({ acceptedEpoch }, name) => `${name} ${acceptedEpoch}` },
     OBSERVERINFO: { label: ({ acceptedEpoch }, name) => `${name} ${acceptedEpoch}` },

@@ -39,8 +39,10 @@ const english: ZookeeperStrings = {
     'a server that is partitioned from the leader, paused or slow: its client may rely on a session that has expired',
     'a leader whose clock runs fast: sessions expire early',
     'the loss of a majority of the servers: no client can acquire or release a lock',
+    'links so slow that opening a session outlasts both two ticks and the session timeout divided by the number of servers: the client never connects',
   ],
   differences: [
+    'A sync() always waits for all outstanding proposals. In ZooKeeper, a client of the leader waits only for its own.',
     'The tree holds only what the recipes need, and nodes have no ACLs.',
     'A watch is left only where a recipe waits for it: on a lock node that exists, and on a leader node that does not. ZooKeeper’s `exists` leaves one in either case.',
     'Sequence numbers do not overflow. ZooKeeper’s counter is a signed 32-bit number, which becomes negative after 2,147,483,647.',

@@ -6,6 +6,7 @@ import { isLinkOpen } from '#model/reach.ts';
 import type { Moment, Packet } from '#model/world.ts';
 
 interface Request {
+  readonly type?: string;
   readonly client?: NodeId;
   readonly seq?: number;
   readonly command?: unknown;
@@ -18,10 +19,17 @@ export function requestIn({ message }: Pick<Packet, 'message'>): OpId | null {
   return command === undefined ? null : `${client}.${seq}`;
 }
 
+/** Whether a packet carries the operation's request, or the handshake that has to precede it. */
+function isSentFor({ op, client, invoked, returned }: Operation, packet: Packet): boolean {
+  if ((packet.message as Request | null)?.type !== 'ConnectRequest') return requestIn(packet) === op;
+  return packet.from === client && packet.seq >= invoked.seq && packet.seq < (returned?.seq ?? Infinity);
+}
+
 /** What stopped the last copy of the request, or null if the run does not show that. */
-export function findDeadEnd({ op, client, invoked }: Operation, moments: readonly Moment[]): DeadEnd | null {
+export function findDeadEnd(operation: Operation, moments: readonly Moment[]): DeadEnd | null {
+  const { client, invoked } = operation;
   for (const { packet, losses, effects, world } of moments.slice(invoked.seq).toReversed()) {
-    const lost = losses.find((loss) => requestIn(loss.packet) === op);
+    const lost = losses.find((loss) => isSentFor(operation, loss.packet));
     if (lost !== undefined) {
       const { from, to: server } = lost.packet;
       const { status } = world.nodes[server]!;
@@ -29,9 +37,10 @@ export function findDeadEnd({ op, client, invoked }: Operation, moments: readonl
       if (!isLinkOpen(world, from, server)) return { server, kind: 'cut' };
       return { server, kind: lost.why === 'reset' ? 'reset' : 'dropped' };
     }
-    if (packet === null || requestIn(packet) !== op) continue;
+    if (packet === null || !isSentFor(operation, packet)) continue;
     const [response] = effects.flatMap((one) => (one.type === 'send' && one.to === client ? [one.message] : []));
-    const { status } = (response ?? {}) as { readonly status?: string };
+    const { status, accepted } = (response ?? {}) as { readonly status?: string; readonly accepted?: boolean };
+    if (accepted === false) return { server: packet.to, kind: 'busy' };
     return status === 'redirect' || status === 'busy' ? { server: packet.to, kind: status } : null;
   }
   return null;

@@ -9,8 +9,10 @@ export const table = translate<typeof zabStageStrings>('zab-stage', {
   syncing: '同步中',
   vote: (node) => zh`投给 ${node}`,
   leads: (node) => zh`${node} 是 Leader`,
+  notServing: '暂不服务',
   forward: '请求',
   messages: {
+    ConnectRequest: '连接',
     FOLLOWERINFO: '我跟随你',
     OBSERVERINFO: '我来观察',
     ACKEPOCH: '已接受 epoch',

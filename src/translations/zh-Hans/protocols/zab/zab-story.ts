@@ -162,6 +162,7 @@ export const table = translate<typeof zabStoryStrings>('zabStory', {
   whyInherits: '新 Leader 无法知道自己末尾的事务中有哪些已由旧 Leader 提交，所以全部提交。',
   upToDate: (leader, learner) => zh`${leader} 通知 ${learner}：数据已是最新，可以为客户端提供服务了。`,
 
+  triesUnreachable: (client, node) => zh`${client} 尝试连接 ${node}，但联系不上。`,
   turnsAway: (node, client, command) => zh`${node} 不在广播阶段，所以拒绝了 ${request(client, command)}。`,
   forwards: (node, client, command, leader) => zh`${node} 把 ${request(client, command)} 转发给 Leader ${leader}。`,
   proposes: (leader, txn, zxid, to) =>

@@ -257,8 +257,10 @@ export const chineseNotes = noteTexts<NoteParams, ZabRule>({
     它${DOING[role]}，处于${PHASES[phase]}。节点只在广播阶段为客户端提供服务。`,
   'behind-client': ({ client, seen, lastCommitted }, node) => zh`${node} 落后于 ${client}
     ${client} 已经见过 ${zxid(seen)} 处的状态，但 ${node} ${lastCommitted === NO_ZXID ? '还没有交付任何事务' : zh`只交付到 ${zxid(lastCommitted)}`}。${client} 只能改找其他节点。`,
+  'client-connects': ({ to }, node) => zh`${node} 连接 ${to}
+    写请求不能安全地重发，所以它先确认 ${to} 正在提供服务。`,
   'client-disconnected': ({ peer, next, seq, outcome }, node) => zh`${node} 与 ${peer} 的连接断开
-    ${seq === 0 || outcome === null ? zh`${node} 改连 ${next}${seq === 0 ? '' : `，并重发操作 ${seq}`}。` : zh`${node} 无法知道操作 ${seq} 是否已执行，所以结果未知。${node} 改连 ${next}。`}`,
+    ${seq === 0 || outcome === null ? zh`${node} 接下来尝试 ${next}${seq === 0 ? '' : `，继续操作 ${seq}`}。` : zh`${node} 无法知道操作 ${seq} 是否已执行，所以结果未知。${node} 接下来尝试 ${next}。`}`,
   'client-left': ({ client }, node) => zh`${node} 与 ${client} 的连接断开
     ${client} 的请求仍可能执行，但 ${node} 不会再回复。`,
   'request-forwarded': ({ client, leader }, node) => zh`${node} 把 ${client} 的请求转发给 ${leader}

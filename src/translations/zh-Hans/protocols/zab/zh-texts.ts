@@ -63,7 +63,7 @@ export const chineseSettings = {
     sessions: `记住请求（ZooKeeper 没有）
       开启：节点记住每个客户端的最后一个请求，客户端可以重试，请求仍然只执行一次。关闭（与 ZooKeeper 相同）：连接断开后，客户端无法知道写入是否已执行，重复的写入会再次执行（ClientCnxn.java，conLossPacket）。`,
     retryAfter: `客户端超时
-      客户端等待响应的时长。超时后，它关闭连接，换一个节点重试读请求。ZooKeeper 取会话超时的三分之二（ClientCnxn.java，readTimeout），而会话超时为 2 到 20 个 tick。`,
+      客户端等待响应的时长。超时后，它关闭连接，换一个节点重试读请求，且每次等得更久。ZooKeeper 取会话超时的三分之二（ClientCnxn.java，readTimeout），而会话超时为 2 到 20 个 tick。`,
     tickTime: `tick 时长
       tick 是基本的时间单位。Leader 每半个 tick 发送一次 PING。ZooKeeper：2000 ms（conf/zoo_sample.cfg），未设置时为 3000 ms（ZooKeeperServer.java）。`,
     initLimit: `initLimit
@@ -73,7 +73,7 @@ export const chineseSettings = {
     cuts: `链路切断与丢包
       silence：与 TCP 一样，丢失的消息会重传，虽然晚到，但顺序不变。链路切断期间消息无法送达，Leader 和 Learner 在 syncLimit 之后关闭连接。reset：一旦链路切断或消息丢失，连接立即关闭，就像被防火墙拒绝一样。`,
     clientConnections: `客户端连接
-      开启（与 ZooKeeper 相同）：每个客户端连接一个节点。如果连接被重置，或者节点崩溃、停止服务，客户端会立即察觉并改连其他节点。关闭：客户端没有连接，只有请求超时才能察觉故障。`,
+      开启（与 ZooKeeper 相同）：每个客户端连接一个节点。如果连接被重置，或者节点崩溃、停止服务，客户端会立即察觉并逐个尝试其他节点，直到有节点接受连接。关闭：客户端没有连接，只有请求超时才能察觉故障。`,
     finalizeWait: `等待更优的选票
       节点的选票得到 Quorum 支持后，再花多久等待更优的选票。ZooKeeper：200 ms（FastLeaderElection.java）。`,
     notificationMax: `重发选票的最长间隔

@@ -63,6 +63,8 @@ export const chineseView = {
       if (state !== 'LOOKING') return `Leader ${leader}`;
       return last === NO_ZXID ? `投给 ${leader}` : `投给 ${leader} ${zxidText(last)}`;
     },
+    ConnectRequest: '连接',
+    ConnectResponse: ({ accepted }) => (accepted ? '已连接' : '暂不服务'),
     FOLLOWERINFO: 'Follower',
     OBSERVERINFO: 'Observer',
     LEADERINFO: 'epoch',

@@ -21,8 +21,10 @@ export const table = translate<typeof zookeeperStrings>('zookeeper', {
     '节点与 Leader 之间出现网络分区，或者节点暂停、变慢：它的客户端可能还在依赖已过期的会话',
     'Leader 的时钟走得快：会话提前过期',
     '多数节点失效：任何客户端都无法获取或释放锁',
+    '链路太慢，建立会话的耗时既超过两个 tick，又超过会话超时除以节点数：客户端始终连不上',
   ],
   differences: [
+    'sync() 总是等待所有未提交的提案。在 ZooKeeper 中，直连 Leader 的客户端只等待自己的提案。',
     'znode 树中只保存锁、选举等典型用法（recipe）所需的内容，znode 没有 ACL。',
     '这里只在典型用法（recipe）需要等待的地方留下监听：已存在的锁节点，以及尚不存在的 Leader znode。ZooKeeper 的 `exists` 则无论 znode 是否存在都会留下监听。',
     '序号不会溢出。ZooKeeper 的计数器是 32 位有符号整数，超过 2,147,483,647 后会变成负数。',
