@@ -160,16 +160,16 @@ describe('a pre-vote just after a Raft leader has regained its majority', () => 
 });
 
 test.each([
-  [1, 20, 'settings'],
-  [16, 20, null],
-  [1, 80, null],
-  [1, 300, null],
+  [1, 80, 'settings', ['reuse-unused-session']],
+  [2, 80, null, ['reuse-unused-session']],
+  [1, 300, null, ['reuse-unused-session']],
+  [1, 80, null, []],
 ])(
-  'a Raft audit with %i sessions and retries after %i ms has the obstacle %s',
+  'a Raft audit with %i sessions and retries after %i ms has the obstacle %s if it lacks %j',
   { tags: 'slow' },
-  async (sessionLimit, retryAfter, obstacle) => {
+  async (sessionLimit, retryAfter, obstacle, uncorrected) => {
     const settings = { sessionLimit, retryAfter, followers: 'forward', diskLatency: 40 };
-    const parts = { servers: 2, clients: 1, seed: 1, network: { latency: '16ms' }, settings };
+    const parts = { servers: 2, clients: 1, seed: 1, network: { latency: '16ms' }, settings, uncorrected };
     expect(await auditPlan(raft, '500ms request c1 put x 1', parts)).toMatchObject({ failure: null, obstacle });
   },
 );

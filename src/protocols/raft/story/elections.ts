@@ -238,7 +238,10 @@ export function leaderLines(strings: RaftStoryStrings): RaftLines {
     'transfer-began': {
       name: names.transfer,
       weight: 'step',
-      say: ({ to }, { node }) => strings.beginsTransfer(node, to),
+      say: ({ to }, group) =>
+        group.also('proposed') === undefined
+          ? strings.beginsTransfer(group.node, to)
+          : strings.logsTransfer(group.node, to),
     },
   };
 }

@@ -229,6 +229,8 @@ const en = {
   stopsAfterTransfer: (node: NodeId, leader: NodeId) => `${node} hears from the new leader, ${leader}, and shuts down.`,
   seeksSuccessor: (node: NodeId) =>
     `${node} stops taking writes and sends a no-op. The first voter to store it will take over.`,
+  logsTransfer: (node: NodeId, to: NodeId) =>
+    `${node} stops taking writes and logs the request to hand the leadership to ${to}.`,
   beginsTransfer: (node: NodeId, to: NodeId) =>
     `${node} stops taking writes and begins to hand the leadership to ${to}.`,
 

@@ -179,6 +179,7 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
     zh`${node} 正在把 Leader 身份转移给 ${to ?? 'Follower'}，所以拒绝了 ${client} 的请求。`,
   stopsAfterTransfer: (node, leader) => zh`${node} 收到新 Leader ${leader} 的消息，随即停机。`,
   seeksSuccessor: (node) => zh`${node} 停止接受写入，并发出一个 no-op。最先存下它的投票成员将接任。`,
+  logsTransfer: (node, to) => zh`${node} 停止接受写入，并在日志中记下把 Leader 身份转移给 ${to} 的请求。`,
   beginsTransfer: (node, to) => zh`${node} 停止接受写入，开始把 Leader 身份转移给 ${to}。`,
 
   chapters: {
