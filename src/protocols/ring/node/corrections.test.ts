@@ -254,7 +254,7 @@ test.each([
 });
 
 test.each(['heal', 'crash n4'])('a client removes the server that it last heard from: %s', (fault) => {
-  const plan = `1s request c1 put x 1; 2s ${fault}; 2s request c1 remove n3; 3s heal`;
+  const plan = `0s crash n1,n2; 0s request c1 get x; 1500ms restart n1,n2; 3s ${fault}; 3s request c1 remove n3; 4s heal`;
   expect(run(plan)).toMatchObject({ outcomes: ['ok', 'ok'], members: 'n1 n2 n4 n5', violated: [] });
   expect(run(plan, {}, 'own-removal-redirected').result).toBe('not-on-the-ring');
 });
@@ -299,4 +299,16 @@ test.each([
   const parts = { settings: { smartClients: true, positions: 'n3:100 n2:120 n4:140 n5:200 n1:300' } };
   expect(run(plan, parts)).toMatchObject({ outcomes, violated: [] });
   expect(run(plan, parts, 'smart-clients-skip-silent-servers').outcomes).not.toContain('ok');
+});
+
+test.each([
+  ['once', '', {}],
+  ['once, without failover', '', { failover: false }],
+  ['twice', '0s cut n1-n2; 0s crash n1; 0s request c2>n3 leave n3; 1s restart n1;', {}],
+])('a client that reaches only one server gets the response to a write that is forwarded %s', (_, change, settings) => {
+  const plan = `0s cut c1-n2,c1-n3; ${change}1s request c1 put x 1; 2s heal`;
+  const parts = { servers: 3, settings: { ...ONE_COPY, positions: 'n3:100 n2:120 n1:300', ...settings } };
+  const { outcomes, violated } = run(plan, parts);
+  expect([outcomes.at(-1), violated]).toEqual(['ok', []]);
+  expect(run(plan, parts, 'coordinator-replies-through-forwarders').outcomes.at(-1)).toBe('unknown');
 });

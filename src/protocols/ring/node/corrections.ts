@@ -65,6 +65,10 @@ export const RING_CORRECTIONS = {
     since: 9,
     text: 'A client that knows the ring turns to the next replica of a key once the first has failed to respond.',
   },
+  'coordinator-replies-through-forwarders': {
+    since: 9,
+    text: 'The response to a forwarded write returns through the servers that forwarded it.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof RING_CORRECTIONS>();

@@ -24,6 +24,7 @@ export const RING_NOTES = {
   // Coordinating
   forwards: at<About & { to: NodeId; owners: Nodes }>('Dynamo §5'),
   'forward-answered': at<Op & { from: NodeId; done: boolean }>('Riak, retry_put_coordinator_failure'),
+  'reply-relayed': at<{ client: NodeId; from: NodeId }>('Dynamo §5'),
   'forward-times-out': notable(at<Op & { nodes: Nodes }>('Dynamo §4.5, §4.8.3')),
   'reuses-version': at<About>('Dynamo §4.4'),
   'nobody-to-ask': at<About>('Dynamo §5'),

@@ -8,7 +8,7 @@ import type { ClaimParams, NoteParams } from './notes.ts';
 import { positionOf, routesOf, type Replicas, type Routes } from './routes.ts';
 import { ruleOn } from './rules.ts';
 import { numberSetting } from './settings.ts';
-import type { Message, Request, ServerDurable, ServerState, TimerName } from './state.ts';
+import type { Message, Request, ReturnPath, RingReply, ServerDurable, ServerState, TimerName } from './state.ts';
 
 const KEYS_PER_BATCH = 32;
 
@@ -49,6 +49,11 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
     this.state.disk = { ...this.disk, ...change };
     if (forced || ruleOn(this.env, 'persist-before-ack')) this.persist(this.disk);
     else this.write(this.disk);
+  }
+
+  sendToClient(client: NodeId, reply: RingReply, path: ReturnPath = []): void {
+    if (path.length === 0) this.send(client, reply);
+    else this.send(path[0]!, { ...reply, client, path: path.slice(1) });
   }
 
   open(request: Request): void {

@@ -103,11 +103,11 @@ test.each([
   ['0ms crash n3', 'The key x belongs on n3, n4 and n5. New writes can succeed'],
   ['500ms crash n2', 'The key x belongs'],
   ['400ms request c1 get swan / 500ms crash n4', 'The key swan belongs'],
-  ['151ms crash n3,n4,n5', 'none of which is running. No running server has x = 1.'],
+  ['161ms crash n3,n4,n5', 'none of which is running. No running server has x = 1.'],
   ['0ms crash n1', 'c1 will send a request to n1, which is down.'],
   ['105ms crash n1', 'c1 never resends a write, so this one will time out.'],
   [
-    '151ms partition n2,n6,c1 | n1,n3,n4,n5',
+    '161ms partition n2,n6,c1 | n1,n3,n4,n5',
     'c1 can reach no server that has x = 1. New writes through n2 or n6 cannot get W = 2 copies',
   ],
   [

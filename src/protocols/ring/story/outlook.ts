@@ -90,7 +90,10 @@ function abandonedWrites({ world, pending }: Situation, strings: RingStoryString
   const isInFlight = (client: NodeId): boolean =>
     world.packets.some(({ from, to, message }) => {
       const isOwn =
-        from === client || to === client || (message.type === 'Forward' && message.request.client === client);
+        from === client ||
+        to === client ||
+        (message.type === 'Forward' && message.request.client === client) ||
+        (message.type === 'ClientReply' && message.client === client);
       return isOwn && world.nodes[to]!.status !== 'down';
     });
   const isOpen = (op: OpId): boolean =>

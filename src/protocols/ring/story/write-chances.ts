@@ -2,14 +2,15 @@
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, reaches, runningAmong } from '#model/reach.ts';
 import { ROUNDS } from '#protocols/ring/node/coordinator.ts';
+import { lacks } from '#protocols/ring/node/corrections.ts';
 import { booleanSetting, forwardTimeout, numberSetting, quorumOf } from '#protocols/ring/node/settings.ts';
 import { memoryOf } from '#protocols/ring/verify/records.ts';
 import type { Situation } from './situation.ts';
 
 type Nodes = readonly NodeId[];
 
-/** The request, its forwarding, a copy, the confirmation and the response. */
-const MESSAGE_DELAYS = 5;
+/** The request, its forwarding, a copy, the confirmation, the response and its relaying. */
+const MESSAGE_DELAYS = 6;
 /** A server pings all candidates with its second attempt, so its third goes to a healthy one. */
 const MOST_FAILOVERS = 2;
 
@@ -59,10 +60,10 @@ export function canWrite(contact: NodeId, situation: Situation): boolean {
     (needsFallbacks(contact, situation) ? ROUNDS * numberSetting(env, 'replyTimeout') : 0) +
     MESSAGE_DELAYS * world.network.latency[1];
   if (longest >= Math.min(numberSetting(env, 'retryAfter'), numberSetting(env, 'giveUpAfter'))) return false;
-  const senders = contactsOf(world, contact, clients);
+  const direct = lacks(env, 'coordinator-replies-through-forwarders') ? contactsOf(world, contact, clients) : [];
   const succeeds = (node: NodeId): boolean =>
     Math.min(votersOf(node, situation).length, replicas.length) >= quorumOf(env, 'put') &&
-    senders.every((client) => reaches(world, node, client));
+    direct.every((client) => reaches(world, node, client));
   return coordinators.length > 0 && coordinators.every(succeeds);
 }
 

@@ -6,12 +6,14 @@ import { memoryOf, type RingMoment } from './records.ts';
 
 /** The writes that a server acknowledges to their clients in this event. Without tombstones, a delete has no copies. */
 export function acknowledgedWrites(
-  { effects, node, world }: RingMoment,
+  { effects, node, packet, world }: RingMoment,
   { writing }: RingObserved,
 ): RingObserved['writing'] {
+  // A server that relays a reply acknowledges nothing itself.
+  if (packet?.message.type === 'ClientReply') return [];
   return effects.flatMap((effect) => {
     if (effect.type !== 'send' || effect.message.type !== 'ClientReply' || effect.message.status !== 'ok') return [];
-    const op = `${effect.to}.${effect.message.seq}`;
+    const op = `${effect.message.client ?? effect.to}.${effect.message.seq}`;
     const env = memoryOf(world.nodes[node!])?.env;
     const hasTombstones = env !== undefined && ruleOn(env, 'tombstones');
     return writing.filter((write) => write.op === op && (write.value !== null || hasTombstones));

@@ -16,7 +16,7 @@ sweep([
   ['duelling-proposers', 600, 645, paxos],
   ['epoch-and-write', 400, 451, zab],
   ['all-or-nothing', 100, 170, twoPhase],
-  ['clockwise-write', 100, 150, ring],
+  ['clockwise-write', 100, 160, ring],
 ])('%s, from %i ms on, settles at %i ms, whether or not that has been played', async (run, from, settled, plugin) => {
   const concluder = await (await plugin.roundTable!()).en.concluder!();
   const branch = playVariation(plugin, run);

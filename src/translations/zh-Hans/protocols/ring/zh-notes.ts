@@ -30,6 +30,8 @@ export const chineseNotes = noteTexts<NoteParams, RingRule>({
   // Coordinating
   forwards: ({ op, key, to, owners }, node) => zh`${node} 把 ${op} 转发给 ${to}
     写入要由负责存储该键的节点之一来协调。负责 ${key} 的是 ${list(owners)}。`,
+  'reply-relayed': ({ client, from }, node) => zh`${node} 把 ${from} 的响应转交给 ${client}
+    请求是它转发的，所以响应沿原路返回。`,
   'forward-answered': ({ op, from, done }, node) => zh`${node} ${done ? '不再' : '继续'}等待 ${from}
     ${done ? zh`${from} 已处理 ${op}，所以 ${node} 不会再次转发。` : zh`${from} 仍在为 ${op} 收集副本。`}`,
   'forward-times-out': ({ op, nodes }, node) => zh`${node} 另找协调节点
