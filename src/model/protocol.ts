@@ -20,6 +20,8 @@ export interface Env extends Correctable {
   readonly self: NodeId;
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
+  /** Set for a client that was added during the run. The other nodes do not have it in `clients`. */
+  readonly isAdded?: true;
   /** All of the plugin's settings, with defaults filled in (see `Setting`). */
   readonly config: { readonly [key: string]: Plain };
   /** Rules that the scenario switched off. */

@@ -32,3 +32,35 @@ describe('on a slow network', () => {
     expect(lastResult({ readFrom: 'replica' }, `${slow}; ${fast}`)).toBe('1');
   });
 });
+
+describe('after a promotion', () => {
+  const ADDED = '1s client c2 at n3; 2s request c2 put x 1';
+  const LEASE = { failover: 'monitor', fencing: 'lease' };
+
+  sweep<Case>([
+    ['was added before it', {}, `${ADDED}; 4100ms promote n2; 4200ms request c2 put x 2`],
+    ['was added at the start', {}, '0s client c2 at n3; 4s promote n2; 6s request c2 put x 2'],
+    ['is added after it', {}, '4s promote n2; 6s client c2 at n1; 6s request c2 put x 2'],
+    [
+      'the new primary has forgotten',
+      {},
+      `${ADDED}; 3s crash n2; 4100ms restart n2; 4200ms promote n2; 6s request c2 put x 2`,
+    ],
+    ['has restarted', {}, '4s promote n2; 5s crash c1,n3; 6500ms restart c1; 6500ms request c1 put x 2'],
+    ['was cut off', { cuts: 'reset' }, '3s cut c1-n2; 4s promote n2; 4500ms heal; 6s request c1 put x 2'],
+    [
+      'reaches a primary without a lease',
+      LEASE,
+      '1s partition n1 | n2,n3,n4; 5s crash c1; 6s restart c1; 7s request c1 put x 2',
+    ],
+    [
+      'is waiting for an isolated primary',
+      { preset: 'mongodb-majority', electionTimeoutMillis: 1_000 },
+      `${ADDED}; 3s isolate n1; 3s request c2 put y 1; 7s request c2 put x 2`,
+    ],
+  ])('a client that %s writes to the new primary', (_, settings, faults) => {
+    const plan = `${faults}; 8s request c1>n2 get x`;
+    expect(lastResult(settings, plan)).toBe('2');
+    expect(lastResult(settings, plan, 'clients-track-primary')).not.toBe('2');
+  });
+});

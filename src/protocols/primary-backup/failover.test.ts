@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
+import { correctionPair } from '#testing/correction-pair.ts';
 import { playPlan } from '#testing/played-plan.ts';
 import { sweep } from '#testing/sweep.ts';
 import plugin from './index.ts';
@@ -69,7 +70,7 @@ describe('a switchover with a monitor', () => {
 
 test('the monitor leaves one of two primaries that the operator has promoted to the same epoch', () => {
   const settings = { preset: 'redis', failover: 'monitor', fencing: 'lease' };
-  const plan = '1s request n2,n3 promote; 3s request c1 put x 1; 4s request c1>n2 get x; 4s request c2>n3 get x';
+  const plan = '1s request n2,n3 promote; 5s request c1 put x 1; 6s request c1>n2 get x; 6s request c2>n3 get x';
   expect(run(4, settings, plan)).toEqual({ primaries: [expect.any(String)], last: '1' });
   expect(run(4, settings, plan, 'monitor-ends-shared-epoch').primaries).toEqual(['n2', 'n3']);
 });
@@ -151,4 +152,41 @@ test.each([
     2100ms resume n1; 3s request c1 put y 2; 5s request c2>n2 get x`;
   expect(run(2, settings, plan).last).toBe('1');
   expect(run(2, settings, plan, 'attempts-outlast-restart').last).not.toBe('1');
+});
+
+sweep([
+  '1100ms promote n2',
+  '1100ms request n2,n3 promote',
+  '1100ms promote n2; 1150ms crash n4; 1160ms restart n4',
+  '1050ms crash n4; 1060ms restart n4; 1100ms promote n2',
+])('after "%s", a new primary waits for the old lease to end', (promotion) => {
+  const plan = `1s partition n1,c2 | n2,n3,n4,c1; ${promotion}; 1400ms request c1 put x 1; 1900ms request c2 put x 2; 7s request c1 put y 3; 7s request c1 get y`;
+  const parts = { servers: 4, clients: 2, settings: { failover: 'monitor', fencing: 'lease' } };
+  const { fixed, old } = correctionPair(plugin, 'one-lease-at-a-time', plan, parts);
+  expect([fixed.violated, fixed.results.at(-1)]).toEqual([[], '3']);
+  expect(old.violated).toEqual(['OnePrimary']);
+});
+
+describe('after the operator has undone a promotion', () => {
+  sweep(['primary', 'replica'])('a majority read returns with readFrom=%s', (readFrom) => {
+    const settings = { preset: 'mongodb-majority', failover: 'operator', readYourWrites: true, readFrom };
+    const plan =
+      '1s promote n2; 2s request c1 put x 1; 3s request n2,n3 rebuild n1; 8s request c1 put y 2; 10s request c1 get y majority';
+    expect(run(3, settings, plan).last).toBe('2');
+    expect(run(3, settings, plan, 'failback-abandons-epoch').last).not.toBe('2');
+  });
+
+  sweep(['rebuild n1', 'rebuild', 'rewind n1'])('"%s" repairs the promoted server', (repair) => {
+    const plan = `1s promote n2; 1001ms request n2 follow n1; 2s request n2 ${repair}; 3s request c1 put x 1; 4s request c1>n2 get x`;
+    expect(run(2, {}, plan).last).toBe('1');
+    expect(run(2, {}, plan, 'failback-abandons-epoch').last).toBeNull();
+  });
+
+  test('the promoted server catches up although the monitor has missed its epoch', () => {
+    const settings = { preset: 'redis', failover: 'monitor', fencing: 'none' };
+    const plan =
+      '1s isolate n2; 1s promote n2; 1100ms request n2 rebuild n1; 1200ms heal; 6s request c1 put x 1; 7s request c1>n2 get x';
+    expect(run(4, settings, plan).last).toBe('1');
+    expect(run(4, settings, plan, 'failback-abandons-epoch').last).toBeNull();
+  });
 });

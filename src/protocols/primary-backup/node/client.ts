@@ -2,6 +2,7 @@
  * The client behaves like a database driver. It keeps a connection to the primary, looks for the primary when it has
  * none, and never sends a write twice, because the servers would execute it twice.
  */
+import { filtered } from '#base/copies.ts';
 import type { Env, Input, Millis, NodeId, Outcome, Plain, Step } from '#model/protocol.ts';
 import {
   bootClient as bootBasicClient,
@@ -23,7 +24,7 @@ import { lacks } from './corrections.ts';
 import { EPOCH_STAMP } from './log.ts';
 import type { Message, MessageOf } from './messages.ts';
 import type { ClientNotes } from './notes.ts';
-import { membersOf } from './presets.ts';
+import { membersOf, policyOf } from './presets.ts';
 import type { ClientState } from './state.ts';
 
 type Turn = ClientTurn<ClientState, Message, ClientNoteParams & ClientNotes>;
@@ -40,6 +41,7 @@ export function driverCode(
   return {
     boot: bootClient,
     step(state, input) {
+      if (input.type === 'timer' && input.timer === 'heartbeat') return watchServers(state, input.clock);
       if (input.type !== 'request') return stepClient(state, input, service);
       if (input.command.trim() === 'cancel') return cancel(state, input);
       const parse = (text: string) => {
@@ -53,10 +55,32 @@ export function driverCode(
 
 /** At the start of a run, the client is already connected to the first server. */
 function bootClient(env: Env, disk: ClientDurable | null, clock: Millis): ClientStep {
-  const [state, effects] = bootBasicClient<Message>(env, disk, clock);
+  const [basic, effects] = bootBasicClient<Message>(env, disk, clock);
   const server = env.servers[0]!;
   const connected = clock === 0 ? server : null;
-  return [{ ...state, server, connected, target: null, epoch: 1, offset: 0, backoff: null }, effects];
+  const state: ClientState = {
+    ...basic,
+    server,
+    connected,
+    target: null,
+    epoch: 1,
+    offset: 0,
+    unheard: [],
+    backoff: null,
+  };
+  if (lacks(env, 'clients-track-primary')) return [state, effects];
+  if (connected !== null && env.isAdded !== true) return [state, effects];
+  const [watching, requests] = watchServers(state, clock);
+  return [{ ...watching, unheard: connected === null ? membersOf(env) : [] }, [...effects, ...requests]];
+}
+
+/** Asks every member who the primary is. An added client keeps asking, because a server that restarts forgets it. */
+function watchServers(state: ClientState, clock: Millis): ClientStep {
+  const turn = new NamedTurn<ClientState, Message, ClientDurable, ClientNotes, 'heartbeat'>(state, clock);
+  const { members, heartbeat } = policyOf(state.env);
+  turn.sendAll(members, { type: 'Watch' });
+  if (state.env.isAdded === true) turn.setTimer('heartbeat', heartbeat);
+  return turn.end();
 }
 
 /** Unlike other commands, `cancel` does not wait for the current operation. */
@@ -85,6 +109,11 @@ function send(turn: Turn, service: Service): void {
   if (current === null || server === null) return;
   const { seq, command, attempts } = current;
   const named = current.to ?? (isRead(command) && attempts === 0 ? replicaForReads(state) : null);
+  // The first server that claims to be the primary may have been replaced.
+  if (named === null && state.unheard.length > 0) {
+    state.target = null;
+    return retryLater(turn);
+  }
   const to = named ?? (state.connected === server ? server : null);
   state.target = to;
   state.waits = 'answer';
@@ -129,6 +158,7 @@ function retry(turn: Turn, service: Service): void {
     else if (target === server) state.connected = null;
   }
   state.hops = 0;
+  state.unheard = [];
   send(turn, service);
 }
 
@@ -156,6 +186,7 @@ function hear(turn: Turn, from: NodeId, heard: { readonly type: string }, servic
   const { state } = turn;
   const message = heard as Message;
   if (message.type === 'HelloReply') return onHelloReply(turn, from, message, service);
+  if (message.type === 'Announce') return onAnnounce(turn, from, message, service);
   if (message.type !== 'ClientReply' && message.type !== 'WriteError') return;
   const { current } = state;
   if (current?.seq !== message.seq || from !== state.target)
@@ -178,17 +209,35 @@ function hear(turn: Turn, from: NodeId, heard: { readonly type: string }, servic
   retryLater(turn);
 }
 
+/** Announcements are repeated, so two primaries of one epoch must not take the client from each other. */
+function onAnnounce(turn: Turn, from: NodeId, { epoch, primary }: MessageOf<'Announce'>, service: Service): void {
+  const { state } = turn;
+  const isLast = state.unheard.length === 1 && state.unheard[0] === from;
+  state.unheard = filtered(state.unheard, (id) => id !== from);
+  const isNews = epoch > state.epoch || (epoch === state.epoch && state.connected === null);
+  if (primary === from && isNews) switchTo(turn, from, epoch, service);
+  else if (isLast && isLooking(state)) send(turn, service);
+}
+
+function isLooking({ current, target }: ClientState): boolean {
+  return current !== null && current.to === null && target === null;
+}
+
 function onHelloReply(turn: Turn, from: NodeId, { epoch, primary }: MessageOf<'HelloReply'>, service: Service): void {
   const { state } = turn;
-  const { current, target } = state;
-  const isLooking = current !== null && current.to === null && target === null;
-  const wasAsked = isLooking && from === state.server && state.waits === 'answer';
+  const wasAsked = isLooking(state) && from === state.server && state.waits === 'answer';
   if (primary !== from) return wasAsked ? lookElsewhere(turn, from, primary, service) : undefined;
   if (!wasAsked && (epoch < state.epoch || (epoch === state.epoch && from === state.connected))) return;
-  const isAbandoned = current?.to === null && target !== null && target !== from && epoch > state.epoch;
-  Object.assign(state, { server: from, connected: from, epoch });
-  turn.note('client-switches', { to: from, epoch });
-  if (isLooking) send(turn, service);
+  switchTo(turn, from, epoch, service);
+}
+
+function switchTo(turn: Turn, primary: NodeId, epoch: number, service: Service): void {
+  const { state } = turn;
+  const { current, target } = state;
+  const isAbandoned = current?.to === null && target !== null && target !== primary && epoch > state.epoch;
+  Object.assign(state, { server: primary, connected: primary, epoch });
+  turn.note('client-switches', { to: primary, epoch });
+  if (isLooking(state)) send(turn, service);
   else if (isAbandoned) abandon(turn, target, service);
 }
 

@@ -1,6 +1,6 @@
 /** The primary's writes: adding them to the log, waiting for replicas, and acknowledging them. */
 import { withLast } from '#base/copies.ts';
-import type { NodeId, OpId, Plain } from '#model/protocol.ts';
+import type { Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
 import { lacks } from './corrections.ts';
 import { appended, branchAt, entriesBetween, entryAt, lastIndex, offsetAt, stampOf } from './log.ts';
 import { majorityOf } from './presets.ts';
@@ -82,9 +82,9 @@ export function hasLease({ state, clock }: ServerTurn): boolean {
   return state.policy.fencing !== 'lease' || clock < state.leaseEnds;
 }
 
-/** The number of replicas that count for `min-replicas-to-write`. */
-export function liveReplicas({ state: { peers, policy }, clock }: ServerTurn): number {
-  return Object.values(peers).filter(({ connected, heard }) => connected && clock - heard <= policy.maxLag).length;
+/** The number of connected replicas that have responded lately. By default, those that count for `min-replicas-to-write`. */
+export function liveReplicas({ state: { peers, policy }, clock }: ServerTurn, maxLag: Millis = policy.maxLag): number {
+  return Object.values(peers).filter(({ connected, heard }) => connected && clock - heard <= maxLag).length;
 }
 
 /** Acknowledges the writes whose wait is over, and applies the entries that other clients may now see. */
@@ -133,7 +133,13 @@ function isOver(turn: ServerTurn, { kind, index, concern, ended }: Waiter): bool
   const { state } = turn;
   if ((concern.fsync && state.synced < index) || !hasLease(turn)) return false;
   if (ended !== null || (kind === 'write' && !turn.obeys('wait-for-replicas'))) return true;
-  return confirming(state, index, concern).length >= concern.replicas;
+  return confirming(state, index, concern).length >= requiredReplicas(turn, concern);
+}
+
+function requiredReplicas(turn: ServerTurn, { replicas, isBestEffort }: WriteConcern): number {
+  const { env, policy } = turn.state;
+  if (lacks(env, 'wait-ends-without-replicas')) return replicas;
+  return isBestEffort === true ? Math.min(replicas, liveReplicas(turn, policy.failoverTimeout)) : replicas;
 }
 
 function isHidden(turn: ServerTurn, { index, concern }: Waiter): boolean {
@@ -158,7 +164,8 @@ export function overtakers({ log, applied, waiting }: ServerState, index: number
 function acknowledge(turn: ServerTurn, waiter: Waiter): void {
   const { state } = turn;
   const { index, client, seq, concern } = waiter;
-  const { replicas: required, level, fsync } = concern;
+  const { level, fsync } = concern;
+  const required = requiredReplicas(turn, concern);
   const confirmedBy = confirming(state, index, concern);
   const replicas = confirmedBy.length;
   const early = replicas >= required ? null : waiter.ended;

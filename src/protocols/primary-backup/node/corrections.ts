@@ -42,6 +42,23 @@ export const PRIMARY_BACKUP_CORRECTIONS = {
     since: 9,
     text: 'A client doubles its timeout whenever a read or a search for the primary gets no response in time.',
   },
+  'clients-track-primary': {
+    since: 9,
+    text: 'A client finds a new primary even if it was added later, has restarted or has missed the announcement.',
+  },
+  'one-lease-at-a-time': {
+    since: 9,
+    text: 'The monitor grants a lease to a new primary only when the previous lease has ended.',
+    protects: ['OnePrimary'],
+  },
+  'failback-abandons-epoch': {
+    since: 9,
+    text: 'After the operator has undone a promotion, its epoch blocks neither a read at the primary nor the repair of a replica.',
+  },
+  'wait-ends-without-replicas': {
+    since: 9,
+    text: 'In an asynchronous group, a command that waits for replicas stops waiting for those that are lost or silent.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof PRIMARY_BACKUP_CORRECTIONS>();

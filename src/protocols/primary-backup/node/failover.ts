@@ -9,7 +9,7 @@ import { candidateOf, comparePositions, mostAdvanced } from './log.ts';
 import type { MessageOf } from './messages.ts';
 import { majorityOf } from './presets.ts';
 import { resetElectionTimer, VOTES_WAIT_MS } from './replica.ts';
-import { follow, promote, sendView, stepDown } from './roles.ts';
+import { follow, isLeaseTaken, promote, sendView, stepDown } from './roles.ts';
 import type { Campaign, LogPosition, Policy } from './state.ts';
 import { syncAll } from './storage.ts';
 import type { ServerTurn } from './turn.ts';
@@ -17,6 +17,12 @@ import type { ServerTurn } from './turn.ts';
 /** A lease is shorter than the monitor's timeout, to allow for clocks that run at different rates. */
 export function leaseOf({ failoverTimeout }: Pick<Policy, 'failoverTimeout'>): Millis {
   return Math.floor(failoverTimeout * 0.8);
+}
+
+/** The monitor counts a lease as lasting for its whole timeout. */
+export function recordLease({ state, clock }: ServerTurn): void {
+  if (lacks(state.env, 'one-lease-at-a-time')) return;
+  if (state.policy.fencing === 'lease') state.leaseEnds = clock + state.policy.failoverTimeout;
 }
 
 function quorumOf(turn: ServerTurn): number {
@@ -28,6 +34,8 @@ function quorumOf(turn: ServerTurn): number {
 export function onElectionTimeout(turn: ServerTurn): void {
   const { role, primary, epoch } = turn.state;
   if (role === 'primary') return;
+  // Each renewal restarts this timer, so the lease has ended.
+  turn.state.leaseEnds = 0;
   turn.note('suspects-primary', { primary, quorum: quorumOf(turn) });
   resetElectionTimer(turn);
   requestVotes(turn, epoch + 1, true);
@@ -94,6 +102,8 @@ function countVotes(turn: ServerTurn, campaign: Campaign): void {
     return turn.note('awaits-pinned-entry', { index: pinned.index, voters: votes.map(({ id }) => id) });
   if (dryRun) return startFailover(turn, Math.max(epoch, state.epoch + 1));
   if (!due && !isComplete) return;
+  // A primary steps down before it votes.
+  if (isComplete) state.leaseEnds = 0;
   state.campaign = null;
   const chosen = turn.obeys('promote-most-advanced') ? mostAdvanced(votes)! : votes[0]!;
   turn.note('chooses-primary', { chosen: chosen.id, epoch, last: chosen.index, votes: votes.length });
@@ -110,8 +120,8 @@ export function pinEntry(turn: ServerTurn, position: LogPosition): void {
 }
 
 /**
- * The sender has the whole log of a primary that has stepped down, so no votes are needed. That holds only if no failover
- * has begun since. If a message of this exchange is lost, the monitor's timeout starts one.
+ * The sender has the whole log of a primary that has stepped down, so no votes are needed and the lease is free. That
+ * holds only if no failover has begun since. If a message of this exchange is lost, the monitor's timeout starts one.
  */
 export function onRequestEpoch(turn: ServerTurn, to: NodeId, { epoch }: MessageOf<'RequestEpoch'>): void {
   if (epoch <= turn.state.epoch) {
@@ -119,6 +129,7 @@ export function onRequestEpoch(turn: ServerTurn, to: NodeId, { epoch }: MessageO
     return sendView(turn, to);
   }
   follow(turn, epoch, null);
+  turn.state.leaseEnds = 0;
   turn.note('grants-epoch', { to, epoch });
   turn.send(to, { type: 'Promote', epoch });
 }
@@ -139,9 +150,16 @@ export function onPing(turn: ServerTurn, from: NodeId, { epoch, sent }: MessageO
     turn.note('epoch-shared', { first: state.primary!, second: from, epoch });
     return startFailover(turn, epoch + 1);
   }
-  follow(turn, epoch, from);
+  const mustWait = isLeaseTaken(turn, from);
+  follow(turn, epoch, mustWait ? null : from);
   state.campaign = null;
   resetElectionTimer(turn);
+  if (mustWait) {
+    // A clock that is set back must not prolong the wait.
+    state.leaseEnds = Math.min(state.leaseEnds, turn.clock + state.policy.failoverTimeout);
+    return turn.note('withholds-lease', { to: from });
+  }
+  recordLease(turn);
   turn.send(from, { type: 'Pong', epoch, sent });
 }
 

@@ -52,11 +52,11 @@ const STANDALONE_ONLY: readonly string[] = [
 const overridden = (env: Env, overrides?: Env['config']): Env =>
   overrides === undefined ? env : { ...env, config: { ...env.config, ...overrides } };
 
-/** Waits until a majority has synced the write, or all the connected replicas if there are too few of them. */
+/** Waits until a majority has synced the write, or all the replicas that respond if there are too few of them. */
 function majorityConcern({ peers, policy: { members } }: ServerState): WriteConcern {
   const connected = Object.values(peers).filter((peer) => peer.connected).length;
   const replicas = Math.min(majorityOf(members) - 1, connected);
-  return { fsync: true, replicas, level: 'synced', among: members, pick: 'any', timeout: null };
+  return { fsync: true, replicas, level: 'synced', among: members, pick: 'any', isBestEffort: true, timeout: null };
 }
 
 /**

@@ -84,6 +84,8 @@ type ClientMessage =
   /** A client asks who the primary is. A new primary also sends the reply to all clients without being asked. */
   | { readonly type: 'Hello' }
   | { readonly type: 'HelloReply'; readonly epoch: number; readonly primary: NodeId | null }
+  /** A client asks a server for an `Announce`, and to be notified if that server is promoted. */
+  | { readonly type: 'Watch' }
   /** The client cancels the wait for its current operation. */
   | { readonly type: 'Cancel' }
   /** An error that does not undo the write, so its outcome is unknown. */

@@ -92,6 +92,7 @@ export const SERVER_NOTES = {
   'requests-epoch': notable(note<{ monitor: NodeId; epoch: number }>(standby)),
   'grants-epoch': notable(note<{ to: NodeId; epoch: number }>(standby)),
   'epoch-shared': notable(note<{ first: NodeId; second: NodeId; epoch: number }>(standby)),
+  'withholds-lease': note<{ to: NodeId }>(standby),
   'shuts-down': notable(note<{ behind: readonly NodeId[]; isSaved: boolean }>(standby)),
   'log-trimmed': note<{ index: number }>(standby),
   'snapshot-saved': note<{ index: number }>(redis),

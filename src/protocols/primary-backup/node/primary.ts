@@ -2,6 +2,7 @@
 import { withField } from '#base/copies.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { addEntry } from './commit.ts';
+import { lacks } from './corrections.ts';
 import { commonIndex, compacted, entriesBetween, lastIndex, locate, offsetAt } from './log.ts';
 import type { MessageOf } from './messages.ts';
 import type { ServerNotes } from './notes.ts';
@@ -68,6 +69,14 @@ export function sendHeartbeats(turn: ServerTurn): void {
   for (const id in peers)
     if (turn.clock - peers[id]!.heard >= (policy.senderTimeout ?? Infinity)) loseReplica(turn, id, true);
   stream(turn, true);
+  remindClients(turn);
+}
+
+/** A client that has missed the promotion would otherwise stay with the old primary. */
+function remindClients(turn: ServerTurn): void {
+  const { env, epoch, primary } = turn.state;
+  if (lacks(env, 'clients-track-primary')) return;
+  if (epoch > 1 && turn.host.changes === null) turn.sendAll(env.clients, { type: 'Announce', epoch, primary });
 }
 
 type Follow = MessageOf<'Follow'>;

@@ -104,13 +104,22 @@ export function serveWaitingReads(turn: ServerTurn): void {
 }
 
 /**
- * A primary has the latest data, but may not yet know that a majority has it. If a restart has lost the entry of
- * its own epoch that the client has seen, it waits only for the entries that are left.
+ * A primary has the latest data, but may not yet know that a majority has it. If the entry that the client has
+ * seen is lost, it waits only for the entries that are left.
  */
-function waitsForSeen({ env, role, epoch, log }: ServerState, index: number, { seen, majority }: WaitingRead): boolean {
+function waitsForSeen(state: ServerState, index: number, { seen, majority }: WaitingRead): boolean {
+  const { env, role, log } = state;
   if (role === 'replica') return true;
-  const isLost = Math.floor(seen / EPOCH_STAMP) === epoch && seen % EPOCH_STAMP > lastIndex(log);
-  return majority && (!isLost || index < lastIndex(log)) && !lacks(env, 'majority-read-waits-at-primary');
+  if (lacks(env, 'majority-read-waits-at-primary')) return false;
+  return majority && (!isLost(state, seen) || index < lastIndex(log));
+}
+
+/** A restart can lose entries of the primary's own epoch, and the operator can abandon a later epoch. */
+function isLost({ env, policy, epoch, log }: ServerState, seen: number): boolean {
+  const seenEpoch = Math.floor(seen / EPOCH_STAMP);
+  if (seenEpoch === epoch) return seen % EPOCH_STAMP > lastIndex(log);
+  if (lacks(env, 'failback-abandons-epoch')) return false;
+  return seenEpoch > epoch && policy.failover === 'operator';
 }
 
 /** Returns false if the server is behind what the client has seen, or no longer has the state that a majority had. */

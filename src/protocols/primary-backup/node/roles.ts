@@ -1,6 +1,7 @@
 /** Changes of role: becoming the primary, following another one, and learning of a later epoch. */
 import type { NodeId } from '#model/protocol.ts';
 import { failWait, waitsPerStep } from './commit.ts';
+import { lacks } from './corrections.ts';
 import { openBranch } from './errant.ts';
 import { beforeEpochMarks, branchAt, lastIndex } from './log.ts';
 import type { MessageOf } from './messages.ts';
@@ -51,8 +52,7 @@ export function promote(turn: ServerTurn, epoch: number, by: Policy['failover'])
   turn.fact({ type: 'leads', epoch });
   turn.claim('promoted', { epoch, index: last, by });
   announce(turn);
-  if (turn.host.changes === null)
-    turn.sendAll(state.env.clients, { type: 'HelloReply', epoch, primary: state.primary });
+  if (turn.host.changes === null) turn.sendAll(state.clients, { type: 'HelloReply', epoch, primary: state.primary });
 }
 
 /** The waiting writes stay in the log and become visible, because they are committed locally. */
@@ -95,6 +95,17 @@ export function sendView(turn: ServerTurn, to: NodeId): void {
   turn.send(to, { type: 'Announce', epoch: turn.state.epoch, primary: knownPrimary(turn.state) });
 }
 
+export function onWatch(turn: ServerTurn, client: NodeId): void {
+  const { state } = turn;
+  if (!state.clients.includes(client)) state.clients = [...state.clients, client];
+  sendView(turn, client);
+}
+
+/** Whether this is a monitor that cannot accept the primary yet, because another server may still have its lease. */
+export function isLeaseTaken({ state, clock }: ServerTurn, primary: NodeId | null): boolean {
+  return state.role === 'monitor' && primary !== state.primary && clock < state.leaseEnds;
+}
+
 /** Without fencing, a primary ignores news of later epochs, and nobody sends it any. */
 export function onAnnounce(
   turn: ServerTurn,
@@ -102,7 +113,7 @@ export function onAnnounce(
   message: Pick<MessageOf<'Announce'>, 'epoch' | 'primary'>,
 ): void {
   const { role, epoch, policy, env, link, blocked, left, primary: known } = turn.state;
-  const primary = message.primary === env.self ? null : message.primary;
+  const primary = message.primary === env.self || isLeaseTaken(turn, message.primary) ? null : message.primary;
   const isFenced = policy.fencing !== 'none';
   if (message.epoch < epoch) return isFenced ? sendView(turn, from) : undefined;
   const stays = !policy.repoints || (left?.epoch === message.epoch && left.primary === primary);
@@ -111,9 +122,15 @@ export function onAnnounce(
   if (message.epoch > epoch || isIdle) follow(turn, message.epoch, primary);
 }
 
+/** Without automatic failover, a replica that the operator repairs gives up its epoch together with its extra data. */
+function givesUpEpoch({ env, policy }: ServerState, { repair }: MessageOf<'Follow'>): boolean {
+  if (lacks(env, 'failback-abandons-epoch')) return false;
+  return policy.failover === 'operator' && (repair === 'rewind' || repair === 'rebuild');
+}
+
 export function onFollow(turn: ServerTurn, from: NodeId, message: MessageOf<'Follow'>): void {
   const { state } = turn;
-  const isLater = message.epoch > state.epoch;
+  const isLater = message.epoch > state.epoch && !givesUpEpoch(state, message);
   if (state.role === 'primary' && !isLater) return admitReplica(turn, from, message);
   if (state.role === 'primary' && state.policy.fencing !== 'none') follow(turn, message.epoch, null);
   const why = state.role === 'primary' ? 'old-epoch' : 'not-primary';
@@ -127,6 +144,14 @@ export function onReject(turn: ServerTurn, from: NodeId, message: MessageOf<'Rej
   if (message.why !== 'not-primary' && message.why !== 'old-epoch') block(turn, from, message.why);
   else if (message.why === 'old-epoch' && state.policy.failover === 'operator') block(turn, from, 'diverged');
   else if (message.epoch > state.epoch) onAnnounce(turn, from, message);
+  else if (message.why === 'old-epoch') reportEpoch(turn);
+}
+
+/** A voter cannot return to an earlier epoch, so it needs a failover. The monitor may not have heard of its epoch. */
+function reportEpoch(turn: ServerTurn): void {
+  const { env, policy } = turn.state;
+  if (lacks(env, 'failback-abandons-epoch')) return;
+  if (policy.monitor !== null) sendView(turn, policy.monitor);
 }
 
 /** Follows the server that the operator has named. With the link `stopped`, it does not connect yet. */

@@ -14,6 +14,7 @@ import {
   onRequestVote,
   onVote,
   onVotesDue,
+  recordLease,
 } from './failover.ts';
 import { continueLeaving, onTakeover } from './leaving.ts';
 import { emptyLog, lastIndex } from './log.ts';
@@ -32,7 +33,7 @@ import {
   resetElectionTimer,
 } from './replica.ts';
 import { onCancel, onRequest, serveWaitingReads } from './requests.ts';
-import { knownPrimary, lead, onAnnounce, onFollow, onReject } from './roles.ts';
+import { knownPrimary, lead, onAnnounce, onFollow, onReject, onWatch } from './roles.ts';
 import type { Policy, ServerDurable, ServerState, ServerTimer } from './state.ts';
 import { applyUpTo, compactTo, discardAfter, finishSync, syncAll } from './storage.ts';
 import { ServerTurn, type Host } from './turn.ts';
@@ -63,7 +64,9 @@ export function bootServer(env: Env, found: ServerDurable | null, clock: Millis,
   if (policy.backlogBytes !== null && !isStart) loseBacklog(turn, found === null);
   syncAll(turn);
   if (!isStart) turn.note('restarted', { role, epoch, last, hasLog: policy.unsynced !== 'none' });
-  if (role !== 'monitor') turn.setTimer('heartbeat', policy.heartbeat);
+  // A monitor may have granted a lease just before it stopped.
+  if (role === 'monitor') recordLease(turn);
+  else turn.setTimer('heartbeat', policy.heartbeat);
   if (role === 'primary') {
     if (isStart) state.leaseEnds = leaseOf(policy);
     turn.fact({ type: 'leads', epoch });
@@ -145,6 +148,7 @@ function stateFrom(env: Env, policy: Policy, disk: ServerDurable, clock: Millis)
     fsync: null,
     paused: { fsync: false, apply: false },
     reads: [],
+    clients: env.clients,
     campaign: null,
     pinned: disk.pinned,
     peers: {},
@@ -237,6 +241,8 @@ function onMessage(turn: ServerTurn, from: NodeId, message: Message): void {
       return onRequestEpoch(turn, from, message);
     case 'Hello':
       return turn.send(from, { type: 'HelloReply', epoch: turn.state.epoch, primary: knownPrimary(turn.state) });
+    case 'Watch':
+      return onWatch(turn, from);
     case 'Cancel':
       return onCancel(turn, from);
     default: // The other messages are for clients.
@@ -252,6 +258,7 @@ export function peersOfServer(state: ServerState): readonly NodeId[] {
 
 const DATAGRAMS: ReadonlySet<Message['type']> = new Set([
   'Announce',
+  'Watch',
   'Ping',
   'Pong',
   'RequestVote',

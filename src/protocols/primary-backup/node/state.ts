@@ -16,6 +16,8 @@ export interface WriteConcern {
   readonly level: Level;
   /** Whether they must also have applied the write, although `level` is `synced`. */
   readonly needsApply?: boolean;
+  /** Whether fewer replicas are enough when the others are disconnected or silent. */
+  readonly isBestEffort?: boolean;
   /** The replicas that count, in order of priority. */
   readonly among: readonly NodeId[];
   /** `first` waits for the first connected replicas in `among`, even if others are faster. */
@@ -269,9 +271,13 @@ export interface ServerState {
   readonly fsync: { readonly index: number; readonly began: Millis; readonly isNextUrgent: boolean } | null;
   readonly paused: { readonly fsync: boolean; readonly apply: boolean };
   readonly reads: readonly WaitingRead[];
+  /** The clients to notify if this server is promoted. */
+  readonly clients: readonly NodeId[];
   readonly campaign: Campaign | null;
   /** On a group's monitor, the latest entry that no failover may undo. */
   readonly pinned: LogPosition | null;
+  /** With `fencing=lease`, the clock reading at which a primary's lease ends, or the last one that a monitor has granted. */
+  readonly leaseEnds: Millis;
 
   // Only a primary uses these fields.
   readonly peers: { readonly [id: NodeId]: Peer };
@@ -282,8 +288,6 @@ export interface ServerState {
   readonly alarm: Millis | null;
   /** True while semi-synchronous replication has fallen back to asynchronous. */
   readonly degraded: boolean;
-  /** With `fencing=lease`, the clock reading at which its lease ends. */
-  readonly leaseEnds: Millis;
 
   // Only a replica uses these fields.
   /** Its connection to the primary. `stopped` means that the operator has closed it. */
@@ -327,6 +331,8 @@ export interface ClientState extends BasicClient {
   readonly epoch: number;
   /** The index that its last command at a primary saw or wrote, which is what WAIT waits for. */
   readonly offset: number;
+  /** The members that have not responded since it started. Any of them may be a later primary. */
+  readonly unheard: readonly NodeId[];
   /** Set while it waits longer than `retryAfter`. `sent` is the clock reading at its latest request. */
   readonly backoff: { readonly timeout: Millis; readonly sent: Millis } | null;
 }

@@ -61,6 +61,7 @@ function draftOf(state: ServerState): Draft<ServerState> {
     fsync: state.fsync,
     paused: state.paused,
     reads: state.reads,
+    clients: state.clients,
     campaign: state.campaign,
     pinned: state.pinned,
     peers: state.peers,

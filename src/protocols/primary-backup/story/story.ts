@@ -112,6 +112,7 @@ function failoverLines(strings: StoryStrings): Lines {
     'requests-epoch': titled(names.promotion),
     'grants-epoch': titled(names.promotion),
     'epoch-shared': explained(names.failover),
+    'withholds-lease': explainedOnce(names.promotion),
     'switchover-aborted': explained(names.operator),
     'command-inapplicable': explained(names.operator),
     'command-invalid': explained(names.operator),

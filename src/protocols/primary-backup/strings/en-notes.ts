@@ -187,6 +187,8 @@ export const notesEnglish = noteTexts<ServerNotes & ClientNotes, PrimaryBackupRu
     No votes are needed, because the old primary has stepped down and ${to} has its whole log.`,
   'epoch-shared': ({ first, second, epoch }, node) => `${node} finds two primaries in epoch ${epoch}
     Both ${first} and ${second} claim it, and only a later epoch makes them step down.`,
+  'withholds-lease': ({ to }, node) => `${node} does not give ${to} a lease yet
+    The previous primary’s lease may still be valid.`,
   'shuts-down': ({ behind, isSaved }, node) => `${node} shuts down
     ${isSaved ? 'It has synced everything to disk.' : 'It does not write a snapshot.'}${behind.length === 0 ? '' : ` It has no confirmation of its whole log from ${behind.join(', ')}.`}`,
   'log-trimmed': ({ index }, node) => `${node} keeps only the log after entry ${index}

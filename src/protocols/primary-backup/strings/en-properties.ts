@@ -71,7 +71,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     AcknowledgedWritesSurvive: `Acknowledged writes survive
       Every write that was acknowledged to a client still exists somewhere, and the current primary has it. This is guaranteed only for a write that waited for replicas, and only if the failover must pick one that has it.`,
     OnePrimary: `Only one primary acknowledges writes
-      After a promotion, the old primary acknowledges no write that the new one lacks. This needs a switchover, a lease, or writes that wait for replicas which reject the old primary. Automatic failover never gives one epoch to two servers.`,
+      After a promotion, the old primary acknowledges no write that the new one lacks. This needs a switchover, a lease, or writes that wait for replicas which reject the old primary. With leases, a manual promotion counts from the new primary’s first lease. Automatic failover never gives one epoch to two servers.`,
     ReadValuesSurvive: `Values that were read survive
       The current primary has every write whose value a client has read. This needs a write to stay hidden until it is replicated.`,
     ReadYourWrites: `Clients read their own writes

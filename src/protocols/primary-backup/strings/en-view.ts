@@ -146,6 +146,7 @@ export const englishView = {
     Hello: 'who is primary?',
     HelloReply: ({ primary }: { readonly primary: NodeId | null }) =>
       primary === null ? 'no primary' : `${primary} is primary`,
+    Watch: 'watch',
     Cancel: 'cancel',
     WriteError: 'error',
   },

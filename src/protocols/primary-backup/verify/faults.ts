@@ -55,6 +55,8 @@ export interface Evidence {
   /** The server that was promoted last. Its log is the history that counts, even while an older primary is still running. */
   readonly current: Current | null;
   readonly promotions: readonly (Tenure & { readonly isManual: boolean })[];
+  /** The last server to which the monitor has sent a lease. */
+  readonly leased: NodeId | null;
   /** The fewest members that the settings allow a failover to hear from. */
   readonly quorum: number;
   readonly risks: Risks;
@@ -219,14 +221,17 @@ export function explainLoss(
   return excuseOf(reason, reason === 'operator-command' ? command : null);
 }
 
+/** A manual promotion does not wait for the lease to end, so its holder may serve until a successor is given one. */
+export function keepsLease({ policy, current, promotions, leased }: Evidence, holder: Tenure): boolean {
+  if (policy!.fencing !== 'lease' || (leased !== null && leased !== holder.node)) return false;
+  return current!.cause === 'operator' || promotions.some(({ isManual, epoch }) => isManual && epoch >= holder.epoch);
+}
+
 /** Explains why a lease has not stopped the `stale` primary from serving a client after its successor was promoted. */
 export function explainUnfenced(observed: Evidence, { now }: ClusterWorld, stale: Tenure): Excuse {
-  const { faults, current, promotions, risks } = observed;
+  const { faults, risks } = observed;
   const { fencing, monitor, failoverTimeout } = observed.policy!;
-  // A manual promotion does not wait for the lease to end.
-  const isRivalled = promotions.some(({ node, epoch }) => epoch === stale.epoch && node !== stale.node);
-  const isBypassed = promotions.some(({ isManual, epoch }) => isManual && epoch >= stale.epoch + (isRivalled ? 0 : 1));
-  if (fencing !== 'lease' || current!.cause === 'operator' || isBypassed) return excuseOf('no-fencing');
+  if (fencing !== 'lease') return excuseOf('no-fencing');
   if (faults === null) return excuseOf(risks.clock ? 'clock-fault' : null);
   const clocks = faults.filter((fault) => fault.kind === 'clock-fault');
   // Setting the primary's clock back prolongs its lease by as much.

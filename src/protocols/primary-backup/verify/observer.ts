@@ -60,6 +60,7 @@ export const observer: Observer<State, Message, Durable, Observed> = {
     policy: null,
     current: null,
     promotions: NONE,
+    leased: null,
     quorum: 0,
     pending: {},
     writes: EMPTY,
@@ -105,6 +106,7 @@ export function observeSafety(before: Observed, moment: ClusterMoment, was: Clus
     else if (effect.type === 'note' && effect.note === 'follows') observed = withSuccessor(observed, world, node);
     else if (effect.type === 'send' && effect.message.type === 'Takeover' && node === observed.current?.node)
       observed = { ...observed, current: { ...observed.current, successor: effect.to } };
+    else if (effect.type === 'send' && effect.message.type === 'Pong') observed = withLease(observed, effect.to);
     else if (effect.type === 'fact' && effect.fact.type === 'claims')
       observed = afterClaim(observed, effect.fact.claim, effect.fact.with, moment, was);
   }
@@ -116,6 +118,10 @@ function isClockFault({ choice, world }: ClusterMoment, was: ClusterWorld, { mon
   if (choice?.type !== 'fire') return choice?.type === 'clock';
   const isTimeout = choice.node === monitor && choice.timer === 'election';
   return isTimeout && (was.nodes[choice.node]!.timers[choice.timer]?.due ?? 0) > world.now;
+}
+
+function withLease(observed: Observed, leased: NodeId): Observed {
+  return observed.policy?.fencing !== 'lease' || observed.leased === leased ? observed : { ...observed, leased };
 }
 
 function withoutSession(observed: Observed, client: NodeId): Observed {

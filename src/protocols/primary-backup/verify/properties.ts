@@ -28,7 +28,7 @@ import { configOf } from '#protocols/primary-backup/node/presets.ts';
 import { productOf, valuesOf } from '#protocols/primary-backup/node/settings.ts';
 import type { Durable, Log, ServerState, State } from '#protocols/primary-backup/node/state.ts';
 import { catchUpLimit, laggard, TOLERANCE } from './catch-up.ts';
-import { commandBehind, explainLoss, explainUnfenced } from './faults.ts';
+import { commandBehind, explainLoss, explainUnfenced, keepsLease } from './faults.ts';
 import { hasEntry, type Reason, type Relied } from './guarantees.ts';
 import { claimed, ownKey, type ClusterMoment, type ClusterWorld, type Ledger, type Observed } from './observer.ts';
 import { clientOf, commandOf, hasNote, isMajorityRead, wrongReply } from './replies.ts';
@@ -182,6 +182,7 @@ function staleAcknowledgement(moment: ClusterMoment, observed: Observed) {
     const write = op === null || atReplica ? null : pending[clientOf(op)];
     if (write?.op !== op || write == null || log === undefined || hasEntry(log, write)) return null;
     const isSafe = explainLoss(observed, moment.world, write, current.cause, policy!).reason === null;
+    if (!isSafe && keepsLease(observed, write)) return null;
     const excuse = isSafe ? { reason: null, fault: null } : explainUnfenced(observed, moment.world, write);
     return { node: write.node, primary: current.node, command: keyValueText(write.command), ...excuse };
   });
@@ -201,9 +202,10 @@ function missedOwnWrite(moment: ClusterMoment, _was: unknown, observed: Observed
     const { role, env, epoch } = state;
     const failure = { node: env.self, client: clientOf(op), command: keyValueText(write.command) };
     const isMajority = isMajorityRead(state, command, read);
+    const tenure = { node: env.self, epoch };
     const stale =
-      role === 'primary' && env.self !== current?.node
-        ? explainUnfenced(observed, moment.world, { node: env.self, epoch })
+      role === 'primary' && env.self !== current?.node && !keepsLease(observed, tenure)
+        ? explainUnfenced(observed, moment.world, tenure)
         : { reason: whyLagging(state, write, isMajority, place !== null), fault: null };
     if (stale.reason !== null) return { ...failure, ...stale };
     if (write.reason !== undefined) return { ...failure, reason: write.reason, fault: write.fault ?? null };

@@ -155,6 +155,7 @@ export const messageView: (message: Message, strings: PrimaryBackupStrings) => M
     Takeover: {},
     Hello: { kind: 'client' },
     HelloReply: { kind: 'client' },
+    Watch: { kind: 'heartbeat' },
     Cancel: { kind: 'client' },
     WriteError: { kind: 'client', answer: 'no' },
   },

@@ -176,6 +176,8 @@ export const notesChinese = noteTexts<ServerNotes & ClientNotes, PrimaryBackupRu
     旧主节点已经退位，而 ${to} 有它的全部日志，所以不需要投票。`,
   'epoch-shared': ({ first, second, epoch }, node) => zh`${node} 发现 epoch ${epoch} 有两个主节点
     ${first} 和 ${second} 都自称是主节点，只有更新的 epoch 才能让它们退位。`,
+  'withholds-lease': ({ to }, node) => zh`${node} 暂不向 ${to} 授予租约
+    上一个主节点的租约可能仍然有效。`,
   'shuts-down': ({ behind, isSaved }, node) => zh`${node} 关闭
     ${isSaved ? '它已把所有数据刷盘。' : '它没有写快照。'}${behind.length === 0 ? '' : zh`${list(behind)} 还没有向它确认收到了全部日志。`}`,
   'log-trimmed': ({ index }, node) => zh`${node} 只保留条目 ${index} 之后的日志

@@ -137,6 +137,7 @@ export const chineseView = {
     Takeover: '请接任',
     Hello: '谁是主节点？',
     HelloReply: ({ primary }) => (primary === null ? '没有主节点' : zh`${primary} 是主节点`),
+    Watch: '订阅',
     Cancel: '取消',
     WriteError: '错误',
   },
