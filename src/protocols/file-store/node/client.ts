@@ -5,7 +5,7 @@
  */
 import { concatenate, toHex } from '#chunking/bytes.ts';
 import { decodeParts } from '#chunking/reed-solomon.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { Env, NodeId } from '#model/protocol.ts';
 import {
   bootClient,
   finishOperation,
@@ -21,7 +21,7 @@ import {
 import type { CommandReader, Service } from '#protocols/shared/client/node/service.ts';
 import type { NodeCode } from '#protocols/shared/kit/node/code.ts';
 import type { NamedTurn } from '#protocols/shared/kit/node/turn.ts';
-import { byteCount, checksumOf, encodeFile, SAMPLE_SIZE_BYTES, summarise } from './content.ts';
+import { byteCount, checksumOf, encodeFile, hashOf, SAMPLE_SIZE_BYTES, summarise } from './content.ts';
 import { lacks } from './corrections.ts';
 import { isComplete, partsOf, receiveParts, requestParts, startFetch } from './fetch.ts';
 import { follows, type FileStoreClaims, type FileStoreNotes } from './notes.ts';
@@ -34,6 +34,7 @@ import type {
   Message,
   MessageOf,
   MetadataResponse,
+  Refusal,
   StoredCopy,
   Transfer,
 } from './state.ts';
@@ -125,14 +126,18 @@ function onResponse(turn: FileTurn, from: NodeId, response: MetadataResponse, se
   if (response.type === 'Refused') {
     // This reason can only be a late response to BeginUpload, and the commit may still succeed.
     if (phase === 'commit' && response.why === 'too-few-servers') return;
-    turn.note('request-fails', { file: commandOf(turn).file, why: response.why });
-    return finishOperation(turn, 'fail', response.why, service);
+    return fail(turn, response.why, service);
   }
   if (phase !== 'ask') return;
   update(turn, { phase: 'transfer' });
   awaitResponse(turn);
   if (response.type === 'UploadPlan') sendChunks(turn, response.missing);
   else fetchChunks(turn, response, service);
+}
+
+function fail(turn: FileTurn, why: Refusal, service: Service): void {
+  turn.note('request-fails', { file: commandOf(turn).file, why });
+  finishOperation(turn, 'fail', why, service);
 }
 
 function redirect(turn: FileTurn, from: NodeId, { seq, leader }: MessageOf<'NotLeader'>): void {
@@ -193,12 +198,21 @@ function fetchChunks(turn: FileTurn, { file, chunks }: MessageOf<'Locations'>, s
   assembleIfComplete(turn, service);
 }
 
+/** A copy's checksum shows only that it is intact, not that it belongs to this chunk. */
+function isWrongChunk(env: Env, chunk: Uint8Array, hash: string): boolean {
+  if (lacks(env, 'copies-keep-their-identity')) return false;
+  return follows(env, 'verify-checksums') && hashOf(chunk, layoutOf(env.config)) !== hash;
+}
+
 function assembleIfComplete(turn: FileTurn, service: Service): void {
   const layout = layoutOf(turn.state.env.config);
   const { code } = layout;
   const { file, fetches } = turn.state.transfer!;
   if (file === null || !fetches.every((fetch) => isComplete(fetch, layout))) return;
-  const bytes = concatenate(fetches.map((fetch) => decodeParts(code, partsOf(fetch), fetch.size)!));
+  const chunks = fetches.map((fetch) => decodeParts(code, partsOf(fetch), fetch.size)!);
+  if (fetches.some(({ hash }, at) => isWrongChunk(turn.state.env, chunks[at]!, hash)))
+    return fail(turn, 'wrong-hash', service);
+  const bytes = concatenate(chunks);
   const decoded = fetches.filter(({ parts }) => code.data > 1 && parts.slice(0, code.data).includes(null)).length;
   turn.note('assembles-file', { file: file.name, size: bytes.length, decoded });
   turn.claim('reads-file', { file: file.name, content: file.content, data: toHex(bytes) });

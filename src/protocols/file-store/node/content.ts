@@ -52,7 +52,7 @@ export function encodeFile(content: Content, layout: Layout): readonly EncodedCh
     if (cache.size >= MAX_CACHED_FILES) cache.clear();
     const chunks = splitIntoChunks(contentBytes(content), chunkingOf(layout.chunker, layout.chunkSize));
     const encoded = chunks.map((chunk) => ({
-      hash: toHex(CHUNK_HASHES[layout.hash].digest(chunk)),
+      hash: hashOf(chunk, layout),
       size: chunk.length,
       parts: encodeParts(layout.code, chunk).map(toHex),
     }));
@@ -60,6 +60,8 @@ export function encodeFile(content: Content, layout: Layout): readonly EncodedCh
   }
   return cache.get(key)!;
 }
+
+export const hashOf = (chunk: Uint8Array, { hash }: Layout): string => toHex(CHUNK_HASHES[hash].digest(chunk));
 
 export const checksumOf = (data: string): number => crc32(fromHex(data));
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import plugin from '#protocols/file-store/index.ts';
+import { correctionPair } from '#testing/correction-pair.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
 
 test('late acknowledgements of lost copies do not complete another upload', { tags: 'slow' }, () => {
@@ -16,4 +17,27 @@ test('late acknowledgements of lost copies do not complete another upload', { ta
   };
   expect(outcomes()).toEqual(['ok', 'ok', 'ok']);
   expect(outcomes('acks-name-upload')).toEqual(['ok', 'ok', 'fail']);
+});
+
+const CORRECTION = 'copies-keep-their-identity';
+
+test.for(['from backup', 'empty'])(
+  'a new file has its own contents after the metadata restarts %s',
+  { tags: 'slow' },
+  (disk) => {
+    const plan = `500ms backup m1,m2,m3; 600ms request c1 upload a text secret; 1500ms crash m1,m2,m3;
+    1500ms restart m1,m2,m3 ${disk}; 2s request c1 upload b text public; 3s request c1 read b`;
+    const { fixed, old } = correctionPair(plugin, CORRECTION, plan);
+    expect([fixed.results.at(-1), fixed.violated]).toEqual(['public', []]);
+    expect(old.results.at(-1)).toBe('secret');
+    expect(old.violated).toContain('ReadsReturnWrittenBytes');
+  },
+);
+
+test('a client rejects an intact copy of another chunk', { tags: 'slow' }, () => {
+  // With its clock set back as well, the leader repeats its numbers.
+  const plan = `1ms fire m1 election; 100ms request c1 upload a text secret; 1s clock m1 jump -1s; 1s crash m1;
+    1s restart m1 empty; 1001ms fire m1 election; 1100ms request c1 upload b text public; 2s request c1 read b`;
+  const { fixed, old } = correctionPair(plugin, CORRECTION, plan, { settings: { metadataServers: 1 } });
+  expect([fixed.results.at(-1), old.results.at(-1)]).toEqual(['fail', 'secret']);
 });

@@ -6,6 +6,11 @@ export const FILE_STORE_CORRECTIONS = {
     since: 8,
     text: 'A client counts a chunk server’s acknowledgement only for the upload that it belongs to.',
   },
+  'copies-keep-their-identity': {
+    since: 9,
+    text: 'The number of a copy is not reused after the metadata is restored or erased, and a client checks each chunk against its hash.',
+    protects: ['ReadsReturnWrittenBytes'],
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof FILE_STORE_CORRECTIONS>();

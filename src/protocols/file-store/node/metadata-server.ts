@@ -9,6 +9,7 @@ import type { NodeCode } from '#protocols/shared/kit/node/code.ts';
 import type { Ready } from '#protocols/shared/kit/node/group.ts';
 import { NamedTurn } from '#protocols/shared/kit/node/turn.ts';
 import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';
+import { lacks } from './corrections.ts';
 import { collect, maintain, metadataLog } from './metadata.ts';
 import { follows, type FileStoreNotes, type MetadataEvent } from './notes.ts';
 import {
@@ -34,6 +35,9 @@ import type {
   Report,
   RequestEntry,
 } from './state.ts';
+
+/** More copies than a leader can place in that time. */
+const COPIES_PER_MS = 1_000;
 
 class MetadataTurn extends NamedTurn<MetadataState, Message, MetadataDisk, FileStoreNotes, FileStoreTimer> {}
 
@@ -65,7 +69,9 @@ function knowledgeOf({ state: { env, log, leading } }: MetadataTurn): Knowledge 
 }
 
 function propose(turn: MetadataTurn, command: LogCommand): void {
-  adopt(turn, metadataLog.step(turn.state.log, { type: 'propose', clock: turn.clock, command }));
+  const { env, log, leading } = turn.state;
+  const entry = lacks(env, 'copies-keep-their-identity') ? command : { ...command, firstCopy: leading!.firstCopy };
+  adopt(turn, metadataLog.step(log, { type: 'propose', clock: turn.clock, command: entry }));
 }
 
 /** Performs the log's effects, and responds to the requests that this leader has proposed. */
@@ -100,7 +106,8 @@ function updateLeadership(turn: MetadataTurn): void {
   }
   const { chunkHeartbeat, missedHeartbeats, collectInterval } = layoutOf(env.config);
   const missed = Object.fromEntries(metadataLog.machine(log).dead.map((server) => [server, missedHeartbeats]));
-  turn.state.leading = { epoch, missed, reports: {}, isDegraded: false };
+  const firstCopy = Math.floor(turn.clock) * COPIES_PER_MS;
+  turn.state.leading = { epoch, firstCopy, missed, reports: {}, isDegraded: false };
   turn.setTimer('poll', chunkHeartbeat);
   turn.setTimer('collect', collectInterval);
 }

@@ -180,8 +180,10 @@ export function logCommandText(plain: Plain): string {
 
 const application: Application<Metadata, MetadataEvent> = {
   initial: () => NO_METADATA,
-  apply(state, plain, index, env) {
+  apply(before, plain, index, env) {
     const command = plain as LogCommand;
+    const { firstCopy = 0 } = command;
+    const state = firstCopy > before.nextCopy ? { ...before, nextCopy: firstCopy } : before;
     if (command.type === 'Collect') return collect(state, command.elapsed, env);
     if (command.type === 'Maintain') return maintain(state, command.dead, command.surplus, env);
     return applyRequest(state, command, index, env);

@@ -50,7 +50,7 @@ export type Upload = {
   readonly idle: Millis;
 };
 
-export type Refusal = 'too-few-servers' | 'too-many-files' | 'upload-expired' | 'unreadable';
+export type Refusal = 'too-few-servers' | 'too-many-files' | 'upload-expired' | 'unreadable' | 'wrong-hash';
 
 /** A client's latest upload or deletion. It has succeeded if `upload` and `refusal` are both null. */
 export type Session = { readonly seq: number; readonly upload: Upload | null; readonly refusal: Refusal | null };
@@ -79,10 +79,12 @@ export type Surplus = { readonly drop: number; readonly keep: number };
 /** `unreadable` lists the chunks that the leader knows it cannot restore, so that an upload sends them again. */
 export type RequestEntry = ClientRequest & { readonly client: NodeId; readonly unreadable: readonly number[] };
 
-export type LogCommand =
+/** `firstCopy` is that of the leader which proposed the command. */
+export type LogCommand = { readonly firstCopy?: number } & (
   | RequestEntry
   | { readonly type: 'Maintain'; readonly dead: readonly NodeId[]; readonly surplus: readonly Surplus[] }
-  | { readonly type: 'Collect'; readonly elapsed: Millis };
+  | { readonly type: 'Collect'; readonly elapsed: Millis }
+);
 
 /** A chunk and some of its copies. */
 export type LocatedChunk = ChunkName & { readonly copies: readonly Location[] };
@@ -141,6 +143,8 @@ export type Fetch = LocatedChunk & { readonly parts: readonly (string | null)[];
 /** What only the leader knows. A new leader starts without reports. */
 export type Leadership = {
   readonly epoch: number;
+  /** The lowest number for a new copy. It comes from the clock, because a restored log has forgotten the numbers in use. */
+  readonly firstCopy: number;
   /** The number of heartbeats since each chunk server's last report. */
   readonly missed: { readonly [server: NodeId]: number };
   readonly reports: { readonly [server: NodeId]: Report };

@@ -14,6 +14,7 @@ export const refusalsEnglish: { readonly [why in Refusal]: string } = {
   'too-few-servers': 'Too few chunk servers are alive to give each part its own server.',
   'too-many-files': `The store is limited to ${FILE_LIMITS.files} files, so one must be deleted first.`,
   'upload-expired': 'The upload took too long, and its chunks are no longer reserved.',
+  'wrong-hash': 'One of the chunks that were read does not match its hash.',
   unreadable: 'One of the file’s chunks has too few parts on live servers.',
 };
 

@@ -108,7 +108,7 @@ export const rulesEnglish = titledTexts<FileStoreRule>({
   'copy-before-remove': `Copy before removing
     A dead server’s copies stay listed until they are surplus. Without this rule, a returning server deletes what may be the last copies.`,
   'verify-checksums': `Verify checksums
-    A server checks a copy whenever it reads it. Without this rule, corrupt bytes reach clients, and repairs copy them.`,
+    A server checks a copy whenever it reads it, and a client checks each chunk against its hash. Without this rule, corrupt bytes reach clients, and repairs copy them.`,
   scrub: `Scrub the disks
     Each server regularly checks all of its copies. Without this rule, corruption goes unnoticed in copies that are not read.`,
 });

@@ -53,6 +53,7 @@ const fileStoreEnglish = {
     'The loss of more parts of a chunk than it has parity, before they are repaired',
     'Two different chunks with the same hash, which can be constructed for MD5',
     'Fewer running chunk servers than a chunk has parts, as after a rack failure with the default settings: uploads of new chunks are refused',
+    'A client that cannot reach the metadata leader, or a live chunk server that was chosen for its upload: the request times out',
   ],
   rules: rulesEnglish,
   properties: propertiesEnglish,

@@ -116,9 +116,11 @@ function findFailedRequest(moment: FileMoment, was: FileWorld) {
 }
 
 function excuseFailedRequest(params: Params, observed: Observed, { world }: FileMoment): Exemption | null {
-  const { op, file, invokedAt } = params as NonNullable<ReturnType<typeof findFailedRequest>>;
+  const { op, file, why, invokedAt } = params as NonNullable<ReturnType<typeof findFailedRequest>>;
   const { findings, calmSince, layout } = observed;
   if (findings.unavailable?.cause === 'no-metadata-majority') return exemptionFor('no-metadata-majority');
+  // Uploads of two chunks with the same hash can each write some of the parts.
+  if (why === 'wrong-hash' && observed.collisions.length > 0) return exemptionFor('md5-collision');
   const chunks = observed.metadata.files.find(({ name }) => name === file)?.chunks ?? [];
   const unreadable = findings.degraded.find(({ chunk, parts }) => chunks.includes(chunk) && parts < layout.code.data);
   if (op === 'read' && unreadable !== undefined) return exemptionFor(unreadable.cause);
@@ -135,6 +137,8 @@ const PROPERTIES = {
       always(SOURCES.integrity, 'facts', findWrongRead),
     ),
     ...excusable(3),
+    // A replaced disk can lose a file, but cannot give it other contents.
+    isBystander: () => true,
   },
   FilesSurvive: {
     ...where(

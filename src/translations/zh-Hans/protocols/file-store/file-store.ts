@@ -50,6 +50,7 @@ export const table = translate<typeof fileStoreStrings>('fileStore', {
     '修复完成之前，一个数据块丢失的片段数超过了校验片段数',
     '两个不同的数据块哈希值相同：对 MD5 来说，这可以人为构造',
     '运行中的数据节点少于一个数据块的片段数，例如默认设置下有一个机架发生故障：新数据块的上传会被拒绝',
+    '客户端连不上元数据 Leader，或者连不上为其上传选定的某个存活数据节点：请求会超时',
   ],
   rules: rulesChinese,
   properties: propertiesChinese,
