@@ -168,3 +168,72 @@ describe('a long backlog does not crash a node', { tags: 'slow' }, () => {
     expect(() => measureStore({ ...scenario, uncorrected: ['bounded-replies'] }, 2_600)).toThrow('effects');
   });
 });
+
+/** What the last request returned and which properties were violated, with and without the correction. */
+function lastValues(correction: string, settings: ScenarioParts['settings'], plan: string) {
+  const { fixed, old } = correctionPair(plugin, correction, plan, { settings: { shards: 1, routers: 1, ...settings } });
+  return [fixed, old].map(({ results, violated }) => [(results.at(-1) as Item | null)?.value ?? null, ...violated]);
+}
+
+describe('a monitor that restarts', { tags: 'slow' }, () => {
+  test.each(['restore', 'restore to 900ms', 'delete-keys *'])('does not repeat "%s"', (command) => {
+    const plan = `600ms request monitor backup; 1200ms request monitor ${command}; 1201ms crash monitor;
+      1500ms request c1 post /a; 2s restart monitor; 3s request c1 get /a`;
+    expect(lastValues('one-number-per-command', { backup: 'continuous' }, plan)).toEqual([
+      ['c1.1'],
+      [null, 'AcknowledgedWritesSurvive', 'NoStaleReads'],
+    ]);
+  });
+
+  test.each(['empty', 'from backup'])('%s carries out new commands', (disk) => {
+    const plan = `600ms request monitor delete-keys b; 601ms backup monitor; 1s request monitor backup; 1500ms request c1 post /a;
+      2s crash monitor; 2s restart monitor ${disk}; 2s request monitor delete-keys a; 3s request c1 get /a`;
+    expect(values({}, plan)).toEqual(['c1.1', null]);
+    expect(values({}, plan, 'one-number-per-command')).toEqual(['c1.1', 'c1.1']);
+  });
+
+  test('without its archive can restore to a later time', () => {
+    const plan = `600ms request c1 post /a; 3s crash monitor; 3s restart monitor empty; 5s request monitor delete-keys a;
+      5500ms request monitor restore to 4900ms; 6s request c1 get /a`;
+    expect(values({ backup: 'continuous' }, plan)).toEqual(['c1.1', 'c1.1']);
+  });
+});
+
+describe('a write that was archived and then lost', { tags: 'slow' }, () => {
+  const settings = { replication: 'primary-async', backup: 'continuous' };
+  const restoreTo = (time: string): string => `7s request monitor restore to ${time}; 8s request c1 get /a`;
+
+  test.each([
+    ['a failover', '1800ms request c1 post /a; 2200ms crash s1a', null],
+    ['a restart', '1800ms request c1 post /a; 2200ms crash s1a; 2300ms restart s1a', null],
+    [
+      'a backup',
+      '100ms request c1 post /a; 1s cut s1a-s1b,s1a-s1c; 1500ms request c1 post /a; 1800ms request monitor backup; 2500ms crash s1a',
+      'c1.1',
+    ],
+    ['a move', '1800ms request c1 post /a; 2200ms crash s1a; 2300ms request monitor add-shards 1', null],
+  ])('stays lost in a restore to a time after %s', (_, faults, value) => {
+    const [fixed, old] = lastValues(
+      'archive-follows-failover',
+      { ...settings, spareShards: 1 },
+      `${faults}; ${restoreTo('6s')}`,
+    );
+    expect(fixed).toEqual([value]);
+    expect(old).toEqual([value === null ? 'c1.1' : 'c1.2', 'RestoredStateExisted']);
+  });
+
+  test('returns in a restore to a time before the failover', () => {
+    const plan = `1800ms request c1 post /a; 2200ms crash s1a; ${restoreTo('2100ms')}`;
+    expect(lastValues('archive-follows-failover', settings, plan)).toEqual([['c1.1'], ['c1.1']]);
+  });
+});
+
+sweep(['1s pause s1b; 1500ms crash s1b', '1s pause s1b', '1s cut s1a-s1b'])(
+  'an asynchronous primary stops waiting for its replica after "%s"',
+  (faults) => {
+    const settings = { replication: 'primary-async', copies: 2 };
+    const plan = `${faults}; 1200ms request monitor delete-keys b; 3s request c1 post /a`;
+    expect(values(settings, plan)).toEqual(['c1.1']);
+    expect(values(settings, plan, 'wait-ends-without-replicas')).toEqual([]);
+  },
+);

@@ -1,11 +1,12 @@
 /**
- * * The monitor's side of backups, restores and deletions. The shards are copied at different instants, so a backup
+ * The monitor's side of backups, restores and deletions. The shards are copied at different instants, so a backup
  * then fetches the changes that they have made since, and rolls every copy forward to one version. Versions follow the
  * leaders' clocks, so this is the whole store at one instant as long as those clocks agree. Otherwise the shards' parts
  * differ by the clocks' offset. A restore is atomic within a shard but not across shards, so until it ends, users can
  * see restored and unrestored keys side by side. The monitor then flushes the cache.
  */
-import type { Millis } from '#model/protocol.ts';
+import type { Env, Millis } from '#model/protocol.ts';
+import { refusalFor } from './handover.ts';
 import { isChunkKey, ownerOf } from './layout.ts';
 import { lastVersionAt, timeOfVersion } from './machine-state.ts';
 import type { Backup, MonitorState, MonitorTurn } from './monitor-state.ts';
@@ -21,9 +22,11 @@ const isContinuous = ({ env }: MonitorState): boolean => storeConfig(env).backup
 const countKeys = (entries: readonly Entry[]): number => entries.filter(([key]) => !isChunkKey(key)).length;
 const latestVersion = ({ replies }: MonitorState): number => Math.max(...replies.map(({ version }) => version));
 
-function replay(base: readonly Entry[], changes: readonly Change[]): readonly Entry[] {
+function replay(base: readonly Entry[], changes: readonly Change[], env: Env): readonly Entry[] {
   const table = new Map(base);
-  for (const { entries } of changes) {
+  for (const { entries, replaces } of changes) {
+    if (replaces !== undefined)
+      for (const key of table.keys()) if (refusalFor(replaces, replaces.shard, key, env) === null) table.delete(key);
     for (const [key, value] of entries) {
       if (value === null) table.delete(key);
       else table.set(key, value);
@@ -66,7 +69,7 @@ export function onArchived(turn: MonitorTurn): void {
   const base = state.base?.flatMap(({ entries }) => entries!) ?? null;
   // A key keeps its order of versions when it moves to another shard.
   const changes = state.replies.flatMap((reply) => reply.changes!).sort((a, b) => a.version - b.version);
-  const entries = base !== null && ruleOn(env, 'consistent-backup') ? replay(base, changes) : base;
+  const entries = base !== null && ruleOn(env, 'consistent-backup') ? replay(base, changes, env) : base;
   const backups = entries === null ? disk.backups : [...disk.backups, { version: cut, entries }].slice(-BACKUPS_KEPT);
   const isNeeded = (segment: readonly Change[]) => (segment.at(-1)?.version ?? 0) > backups[0]!.version;
   const segments = isContinuous(state) ? [...disk.archive.segments, changes].filter(isNeeded) : [];
@@ -89,7 +92,7 @@ function recoveryPoint(state: MonitorState, to: Millis | null): Backup | undefin
   const base = backups.findLast(({ version }) => version <= cut);
   if (base === undefined || !isContinuous(state)) return base;
   const changes = archive.segments.flat().filter(({ version }) => version > base.version && version <= cut);
-  return { version: cut, entries: replay(base.entries, changes) };
+  return { version: cut, entries: replay(base.entries, changes, state.env) };
 }
 
 /** Each key goes to the shard that owns it now, which may not be the one that it was copied from. */

@@ -23,6 +23,16 @@ export const STORE_CORRECTIONS = {
     since: 8,
     text: 'A router tries another copy if the leader that it knows has refused every call for two seconds.',
   },
+  'one-number-per-command': {
+    since: 9,
+    text: 'A restore or deletion keeps its number when the monitor restarts, and no other command gets it, so each shard runs it once.',
+    protects: ['AcknowledgedWritesSurvive'],
+  },
+  'archive-follows-failover': {
+    since: 9,
+    text: 'The archive continues from a new primary’s data, so a restore to a later time does not bring back the writes that were lost.',
+    protects: ['RestoredStateExisted'],
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof STORE_CORRECTIONS>();

@@ -13,7 +13,12 @@ import { allEntries, setEntry } from './tables.ts';
 import type { Entry, Install, Move, Outcome, Parcel } from './wire.ts';
 
 /** Returns null if the shard may serve the key. */
-export function refusalFor({ move, awaited }: Machine, shard: number, key: string, env: Env): Outcome | null {
+export function refusalFor(
+  { move, awaited }: Pick<Machine, 'move' | 'awaited'>,
+  shard: number,
+  key: string,
+  env: Env,
+): Outcome | null {
   const layout = move?.to ?? initialLayout(env.config);
   const isAwaited =
     awaited.length > 0 && awaited.includes(ownerOf(move!.from, key)) && ruleOn(env, 'wait-for-moved-keys');

@@ -14,6 +14,8 @@ export type Batch = {
   readonly shard: number;
   /** Names one period in which one node was the leader. */
   readonly tenure: string;
+  /** The epoch and start of that period, if the leader may lack changes that its predecessor has had archived. */
+  readonly fork?: { readonly epoch: number; readonly since: Millis };
   /** The leader's clock. */
   readonly now: Millis;
   readonly commands: readonly Command[];
@@ -43,6 +45,8 @@ export interface Machine {
   readonly parcels: readonly Parcel[];
   /** The changes that the monitor may still ask for, by version. Without continuous backup, it only grows during a backup. */
   readonly journal: SortedMap<Change>;
+  /** The journal has dropped the changes up to this version, because the monitor had them. */
+  readonly archived: number;
   readonly isBackingUp: boolean;
   /** The latest `RecoveryCommand.task`, and that of the latest restore. */
   readonly task: number;
@@ -62,6 +66,7 @@ export const EMPTY_MACHINE: Machine = {
   awaited: [],
   parcels: [],
   journal: EMPTY_SORTED,
+  archived: 0,
   isBackingUp: false,
   task: 0,
   generation: 0,
@@ -70,6 +75,6 @@ export const EMPTY_MACHINE: Machine = {
 export const timeOfVersion = (version: number): Millis => Math.floor(version / VERSIONS_PER_MS);
 export const lastVersionAt = (time: Millis): number => (time + 1) * VERSIONS_PER_MS - 1;
 
-export function nextVersion(machine: Draft<Machine>, { now }: Batch): number {
+export function nextVersion(machine: Draft<Machine>, { now }: Pick<Batch, 'now'>): number {
   return (machine.version = Math.max(machine.version + 1, Math.floor(now) * VERSIONS_PER_MS));
 }

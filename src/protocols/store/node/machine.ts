@@ -9,7 +9,7 @@ import { handOver, install, refusalFor } from './handover.ts';
 import { acquire, release } from './locks.ts';
 import { EMPTY_MACHINE, NEW_SESSION, nextVersion, type Batch, type Machine, type ShardEvent } from './machine-state.ts';
 import { ruleOn } from './notes.ts';
-import { recover } from './recovery.ts';
+import { addCheckpoint, recover } from './recovery.ts';
 import { storeConfig } from './settings.ts';
 import { applyChange } from './tables.ts';
 import type { Command, Item, Outcome, Put, Result } from './wire.ts';
@@ -78,14 +78,16 @@ function execute(machine: Draft<Machine>, command: Command, batch: Batch, env: E
 /** Listing the fields is faster than a spread. */
 function draftOf(machine: Machine): Draft<Machine> {
   const { items, chunks, sessions, leases, version, history, move, awaited, parcels } = machine;
-  const { journal, isBackingUp, task, generation } = machine;
+  const { journal, archived, isBackingUp, task, generation } = machine;
   // oxfmt-ignore
-  return { items, chunks, sessions, leases, version, history, move, awaited, parcels, journal, isBackingUp, task, generation };
+  return { items, chunks, sessions, leases, version, history, move, awaited, parcels, journal, archived, isBackingUp, task, generation };
 }
 
 function applyBatch(before: Machine, batch: Batch, env: Env): Transition<Machine, ShardEvent> {
   const machine = draftOf(before);
   const events: ShardEvent[] = [];
+  if (batch.fork !== undefined && !(batch.tenure in before.history))
+    addCheckpoint(machine, batch.shard, batch.fork.since, env);
   const result = batch.commands.map((command) => execute(machine, command, batch, env, events));
   if (machine.version !== before.version) machine.history = withField(machine.history, batch.tenure, machine.version);
   return { state: machine, result, events };

@@ -22,8 +22,10 @@ export interface MonitorDisk {
   readonly move: Move | null;
   /** The commands to run. The first one is in progress. */
   readonly queue: readonly MonitorCommand[];
-  /** Counts the rounds of calls to the shards. */
+  /** The number of the latest round of calls to the shards. */
   readonly tasks: number;
+  /** True while that round is a restore or a deletion that has not ended. */
+  readonly isResetting: boolean;
   /** Oldest first. With continuous backup, the empty store at version 0 is the first one. */
   readonly backups: readonly Backup[];
   /** With continuous backup, all changes from the oldest backup up to the version `through`, in order. */
@@ -58,6 +60,8 @@ export interface MonitorState {
   /** Its member of each shard's primary-backup group. It has none if the shards elect their own leaders. */
   readonly logs: readonly unknown[];
   readonly disk: MonitorDisk;
+  /** The lowest number for a new round. It rises with each start, because the disk may have been replaced. */
+  readonly firstTask: number;
   /** The current round's calls that have no reply yet, and the replies so far. */
   readonly transfers: readonly Transfer[];
   readonly replies: readonly Done[];

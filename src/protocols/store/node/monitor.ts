@@ -21,6 +21,8 @@ import type { Message, Reply } from './wire.ts';
 /** The share of a slot's load that is remembered from one ping to the next. */
 const LOAD_MEMORY = 0.9;
 
+const TASKS_PER_START = 1_000_000;
+
 /** Throws a TextError if the text is not a command for this monitor. */
 type Parser = (text: string, env: Env) => MonitorCommand;
 
@@ -42,8 +44,9 @@ function bootMonitor(env: Env, found: MonitorDisk | null, clock: Millis) {
   const disk = found ?? emptyDisk(env);
   const others = env.servers.filter((node) => node !== env.self);
   const beliefs = Object.fromEntries(others.map((node) => [node, { isUp: true, heard: clock, epoch: null }]));
+  const firstTask = (env.restartId ?? 0) * TASKS_PER_START;
   const memory = { beliefs, logs: disk.logs, transfers: [], replies: [], cut: 0, base: null, loads: [] };
-  const turn = new MonitorTurn({ kind: 'server', role: 'monitor', env, disk, ...memory }, clock);
+  const turn = new MonitorTurn({ kind: 'server', role: 'monitor', env, disk, firstTask, ...memory }, clock);
   disk.logs.forEach((log, shard) => adopt(turn, shard, logOf(env).boot(logEnv(env, shard), log, clock)));
   beginTask(turn);
   turn.setTimer('ping', pingInterval);
@@ -61,6 +64,7 @@ function emptyDisk(env: Env): MonitorDisk {
     move: null,
     queue: [],
     tasks: 0,
+    isResetting: false,
     backups: config.backup === 'continuous' ? [{ version: 0, entries: [] }] : [],
     archive: { through: 0, segments: [] },
     flush: null,
@@ -99,8 +103,11 @@ function onMessage(turn: MonitorTurn, from: NodeId, message: Message): void {
 /** A confirmation from a replaced primary does not count, so the call is sent again. */
 function onReply(turn: MonitorTurn, shard: number, reply: Reply): void {
   const { id, outcome } = reply;
+  const log = turn.state.logs[shard] as PrimaryMember;
+  if (outcome.status === 'done' && outcome.epoch !== undefined && outcome.epoch < log.epoch)
+    return turn.note('ignores-old-primary', { id, shard: shardName(shard) });
   if (outcome.status === 'done' && outcome.position !== undefined) {
-    const pinned = primaryLog.pin(turn.state.logs[shard] as PrimaryMember, outcome.position, turn.clock);
+    const pinned = primaryLog.pin(log, outcome.position, turn.clock);
     if (pinned === null) return turn.note('ignores-old-primary', { id, shard: shardName(shard) });
     adopt(turn, shard, pinned);
   }

@@ -1,12 +1,12 @@
 /** A shard's side of backups, restores and deletions. The monitor may repeat a command, and a copy of it may arrive late. */
 import { EMPTY_MAP, entriesOf } from '#base/persistent-map.ts';
-import { EMPTY_SORTED, valuesOf, withoutValue } from '#base/sorted-map.ts';
-import type { Draft, Env } from '#model/protocol.ts';
+import { EMPTY_SORTED, valuesOf, withoutValue, withValue } from '#base/sorted-map.ts';
+import type { Draft, Env, Millis } from '#model/protocol.ts';
 import { lacks } from './corrections.ts';
 import { nextVersion, type Batch, type Machine, type ShardEvent } from './machine-state.ts';
 import { storeConfig } from './settings.ts';
 import { allEntries, applyChange } from './tables.ts';
-import type { Done, Outcome, RecoveryCommand } from './wire.ts';
+import { isReset, type Done, type Outcome, type RecoveryCommand } from './wire.ts';
 
 type Of<O> = Extract<RecoveryCommand, { readonly op: O }>;
 
@@ -17,7 +17,7 @@ export function recover(
   env: Env,
   events: ShardEvent[],
 ): Outcome {
-  if (command.task < machine.task) return { status: 'expired' };
+  if (command.task < machine.task) return answerOutdated(machine, command, env);
   const isNew = command.task > machine.task;
   machine.task = command.task;
   switch (command.op) {
@@ -26,7 +26,7 @@ export function recover(
       machine.isBackingUp = true;
       return withTenure({ status: 'done', version: machine.version, entries: allEntries(machine) }, batch, env);
     case 'archive':
-      return withTenure(archive(machine, command), batch, env);
+      return withTenure(archive(machine, command, batch, env), batch, env);
     case 'restore':
       if (isNew) events.push(restore(machine, command, batch, env));
       return { status: 'done', version: machine.version };
@@ -36,14 +36,33 @@ export function recover(
   }
 }
 
+/** A monitor that restarts from an older disk may resume a restore or a deletion that ended long ago. */
+function answerOutdated({ version }: Machine, command: RecoveryCommand, env: Env): Outcome {
+  if (lacks(env, 'one-number-per-command')) return { status: 'expired' };
+  return isReset(command) ? { status: 'done', version } : { status: 'expired' };
+}
+
+/** Adds all the shard's data to the journal, for when the archived changes may not lead to that data. */
+export function addCheckpoint(machine: Draft<Machine>, shard: number, now: Millis, env: Env): void {
+  if (lacks(env, 'archive-follows-failover')) return;
+  if (storeConfig(env).backup !== 'continuous') return;
+  const version = nextVersion(machine, { now });
+  const replaces = { shard, move: machine.move, awaited: machine.awaited };
+  machine.journal = withValue(machine.journal, version, { version, entries: allEntries(machine), replaces });
+}
+
 /** Backups do not wait for asynchronous replicas, because that would hold up the writes behind them. */
-function withTenure(reply: Done, { tenure }: Batch, env: Env): Done {
+function withTenure(reply: Done, { tenure, fork }: Batch, env: Env): Done {
+  if (lacks(env, 'backup-restarts-after-failover')) return reply;
   const isAtRisk = storeConfig(env).replication === 'primary-async';
-  return isAtRisk && !lacks(env, 'backup-restarts-after-failover') ? { ...reply, tenure } : reply;
+  return isAtRisk ? { ...reply, tenure, ...(fork && { epoch: fork.epoch }) } : reply;
 }
 
 /** Raising the version guarantees that no later change belongs to the part that is archived. */
-function archive(machine: Draft<Machine>, { after, upTo }: Of<'archive'>): Done {
+function archive(machine: Draft<Machine>, { after, upTo }: Of<'archive'>, batch: Batch, env: Env): Done {
+  // The monitor has lost part of the archive with its disk.
+  if (after < machine.archived) addCheckpoint(machine, batch.shard, batch.now, env);
+  machine.archived = after;
   const changes = valuesOf(machine.journal);
   for (const { version } of changes) if (version <= after) machine.journal = withoutValue(machine.journal, version);
   machine.version = Math.max(machine.version, upTo);

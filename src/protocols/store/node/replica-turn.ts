@@ -15,7 +15,7 @@ export interface Replica {
   /** The state of the log's member, which is opaque. */
   readonly log: unknown;
   /** Null unless this node is the leader and ready to serve. */
-  readonly tenure: { readonly name: string; readonly epoch: number } | null;
+  readonly tenure: { readonly name: string; readonly epoch: number; readonly since: Millis } | null;
   readonly batches: number;
   /** The calls for the next batch. */
   readonly waiting: readonly Waiting[];

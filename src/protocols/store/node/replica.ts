@@ -94,6 +94,11 @@ function mustHoldBack({ env, transfer, proposed, waiting }: Replica): boolean {
   return (replication === 'raft' || replication === 'multi-paxos') && waiting.length < MOST_MERGED_CALLS;
 }
 
+function withFork({ env, tenure }: Replica, batch: Batch): Batch {
+  if (lacks(env, 'archive-follows-failover')) return batch;
+  return storeConfig(env).replication === 'primary-async' ? { ...batch, fork: tenure! } : batch;
+}
+
 function propose(turn: ReplicaTurn): void {
   const { state, clock } = turn;
   const { shard, tenure, waiting: calls } = state;
@@ -105,7 +110,7 @@ function propose(turn: ReplicaTurn): void {
   const batch: Batch = { name, shard, tenure: tenure.name, now: clock, commands };
   state.waiting = NONE;
   turn.note('proposes-batch', { count: calls.length });
-  const ready = logOf(state.env).step(state.log, { type: 'propose', clock, command: batch });
+  const ready = logOf(state.env).step(state.log, { type: 'propose', clock, command: withFork(state, batch) });
   // A Multi-Paxos leader that cannot commit drops proposals once its queue is full. Their senders should try elsewhere.
   if (ready.effects.some((effect) => effect.type === 'note' && effect.note === 'too-busy'))
     reply(turn, calls, () => ({ status: 'not-leader', leader: null, mayHaveRun: false }));
@@ -189,7 +194,7 @@ function updateTenure(turn: ReplicaTurn): void {
   state.isOverdue = false;
   state.transfer = null;
   // A primary that restarts keeps its epoch, so the name includes the time.
-  state.tenure = leads ? { name: `${env.self}/${epoch}/${Math.floor(clock)}`, epoch } : null;
+  state.tenure = leads ? { name: `${env.self}/${epoch}/${Math.floor(clock)}`, epoch, since: clock } : null;
   if (state.tenure === null) return;
   turn.claim('takes-over', { shard, epoch, tenure: state.tenure.name, history: logOf(env).machine(state.log).history });
 }

@@ -42,7 +42,7 @@ export function beginTask(turn: MonitorTurn): void {
 function endTaskIfDone(turn: MonitorTurn): void {
   const { transfers, disk } = turn.state;
   if (transfers.length > 0) return;
-  turn.save({ queue: disk.queue.slice(1), layout: disk.move?.to ?? disk.layout, move: null });
+  turn.save({ queue: disk.queue.slice(1), layout: disk.move?.to ?? disk.layout, move: null, isResetting: false });
   beginTask(turn);
 }
 

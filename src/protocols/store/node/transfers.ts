@@ -1,7 +1,8 @@
 /** The monitor's calls to shards. Each is sent again with every ping until it succeeds. */
-import { believedLeader, type MonitorTurn, type Transfer } from './monitor-state.ts';
+import { lacks } from './corrections.ts';
+import { believedLeader, type MonitorState, type MonitorTurn, type Transfer } from './monitor-state.ts';
 import { shardName, topologyOf } from './topology.ts';
-import { SENDERS, type Command } from './wire.ts';
+import { isReset, SENDERS, type Command } from './wire.ts';
 
 /** More than there can be shards. */
 const SHARD_TAGS = 32;
@@ -16,14 +17,20 @@ export function startTransfer(turn: MonitorTurn, from: number, shard: number, co
   sendTransfer(turn, { shard, call });
 }
 
+/** The shards recognise a repeat by its number, so a restore or a deletion keeps it after a restart. */
+function nextTask({ env, disk, firstTask }: MonitorState): number {
+  if (lacks(env, 'one-number-per-command')) return disk.tasks + 1;
+  return disk.isResetting ? disk.tasks : Math.max(disk.tasks + 1, firstTask);
+}
+
 /** Begins a round with one call to each shard that owns keys. */
 export function askAllShards(turn: MonitorTurn, commandFor: (task: number, shard: number) => Command): void {
   const { state } = turn;
-  const task = state.disk.tasks + 1;
-  turn.save({ tasks: task });
+  const task = nextTask(state);
+  const commands = Array.from({ length: state.disk.layout.shards }, (_, shard) => commandFor(task, shard));
+  turn.save({ tasks: task, isResetting: commands.some(isReset) });
   state.replies = [];
-  for (let shard = 0; shard < state.disk.layout.shards; shard++)
-    startTransfer(turn, shard, shard, commandFor(task, shard));
+  commands.forEach((command, shard) => startTransfer(turn, shard, shard, command));
 }
 
 export function sendTransfer(turn: MonitorTurn, { shard, call }: Transfer): void {

@@ -29,6 +29,8 @@ export type Entry = readonly [key: string, value: Item | Chunk];
 export type Change = {
   readonly version: number;
   readonly entries: readonly (readonly [key: string, value: Item | Chunk | null])[];
+  /** Set for a checkpoint, whose entries replace all the keys that the shard owned at this stage of its latest move. */
+  readonly replaces?: { readonly shard: number; readonly move: Move | null; readonly awaited: readonly number[] };
 };
 
 export type Get = { readonly op: 'get'; readonly key: string };
@@ -104,6 +106,10 @@ export type KeyCommand = Get | Put | Lock | ChunkCommand | CheckFile;
 /** The commands without a key come from the monitor. */
 export type Command = KeyCommand | { readonly op: 'hand-over'; readonly move: Move } | Install | RecoveryCommand;
 
+export function isReset(command: Command): command is RecoveryCommand & { readonly op: 'restore' | 'delete-keys' } {
+  return command.op === 'restore' || command.op === 'delete-keys';
+}
+
 export type Result = { readonly status: 'ok'; readonly item: Item | null; readonly replaced?: Replaced };
 
 /** The reply to the monitor: the shard's latest version, and the data that the command has asked for. */
@@ -115,8 +121,9 @@ export type Done = {
   readonly changes?: readonly Change[];
   /** The command's entry, if the monitor must keep a failover from undoing it. */
   readonly position?: LogPosition;
-  /** The tenure of the primary that replied, if the next one may not know of the command. */
+  /** The tenure and epoch of the primary that replied, if the next one may not know of the command. */
   readonly tenure?: string;
+  readonly epoch?: number;
 };
 
 export type Outcome =

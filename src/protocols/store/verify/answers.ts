@@ -5,7 +5,7 @@ import type { StoreClaims } from '#protocols/store/node/notes.ts';
 import type { Replica } from '#protocols/store/node/replica.ts';
 import type { StoreConfig } from '#protocols/store/node/settings.ts';
 import { CACHE, mayBeStorage, MONITOR, shardOfNode } from '#protocols/store/node/topology.ts';
-import type { Item, Message, Operation } from '#protocols/store/node/wire.ts';
+import { isReset, type Item, type Message, type Operation } from '#protocols/store/node/wire.ts';
 import { contradictionCause, damageCause, lostUpdateCause, staleReadCause } from './causes.ts';
 import { auditWrites, checkAcknowledged, forgetEpoch, observeSend, recordTakeover } from './durability.ts';
 import { auditFiles, checkChunks, checkReferences, releasedFiles } from './files.ts';
@@ -32,9 +32,11 @@ import {
   openRequest,
   type Contradiction,
 } from './responses.ts';
-import { confirmResets, observeReset } from './restores.ts';
+import { confirmResets, endCommand, observeReset, recordTask } from './restores.ts';
 
 type EffectOf<T> = Extract<Effect<unknown, unknown>, { readonly type: T }>;
+
+const COMMAND_ENDS: readonly string[] = ['ends-restore', 'deletes-keys', 'no-usable-backup'];
 
 const REFUSED_BUT_READ: Contradiction = { problem: 'refused-write-applied', other: null };
 
@@ -50,7 +52,12 @@ export function observeAnswers(before: Answers, moment: Moment, was: World, conf
     else if (effect.type === 'reply') onReply((next ??= draftOf(before)), { moment, config }, effect);
     else if (effect.type === 'send' && replica?.tenure != null)
       observeSend((next ??= draftOf(before)), replica, effect.to, effect.message as Message);
-    else if (effect.type === 'note') {
+    else if (effect.type === 'send' && node === MONITOR) {
+      const message = effect.message as Message;
+      if (message.type === 'Call' && isReset(message.command))
+        recordTask((next ??= draftOf(before)), message.command.task);
+    } else if (effect.type === 'note') {
+      if (node === MONITOR && COMMAND_ENDS.includes(effect.note)) endCommand((next ??= draftOf(before)));
       if (isWatchedNote(effect.note, node)) onNote((next ??= draftOf(before)), { moment, config }, effect);
     } else if (effect.type === 'fact' && effect.fact.type === 'claims' && isWatchedClaim(effect.fact.claim))
       onClaim((next ??= draftOf(before)), { moment, config }, effect.fact.claim, effect.fact.with, was);
@@ -76,8 +83,9 @@ function observeFaults(before: Answers, { choice, refused, world }: Moment): Dra
     const isWrong = (choice.jump ?? 0) !== 0 || world.nodes[choice.node]!.clock.rate !== 1;
     return isWrong ? remember(next ?? draftOf(before), 'skew') : next;
   }
-  if (choice?.type === 'restart' && choice.disk !== undefined && mayBeStorage(choice.node))
-    forgetEpoch((next ??= draftOf(before)), shardOfNode(choice.node)!);
+  if (choice?.type !== 'restart' || choice.disk === undefined) return next;
+  if (choice.node === MONITOR) endCommand((next ??= draftOf(before)));
+  else if (mayBeStorage(choice.node)) forgetEpoch((next ??= draftOf(before)), shardOfNode(choice.node)!);
   return next;
 }
 

@@ -33,7 +33,7 @@ export function failoverCause(all: Answers, config: StoreConfig, key: string): C
 export function staleReadCause(all: Answers, config: StoreConfig, read: Request, item: Item | null): Cause | null {
   const { key, status, floor } = read;
   const reset = all.resets.findLast(
-    (one) => undoes(one, key, floor!) && compareItems(item, lookUp(one.items, key)!) >= 0,
+    (one) => !one.isRepeat && undoes(one, key, floor!) && compareItems(item, lookUp(one.items, key)!) >= 0,
   );
   if (reset !== undefined) return resetCause(reset);
   if (status === 'cached') return 'cached-reads';

@@ -9,7 +9,16 @@ import type { StoreClaims } from '#protocols/store/node/notes.ts';
 import type { Replica } from '#protocols/store/node/replica.ts';
 import type { Item, Message } from '#protocols/store/node/wire.ts';
 import { failoverCause, resetCause, undoes } from './causes.ts';
-import { remember, report, type AnswerParams, type Answers, type Cause, type Context, type Reset } from './findings.ts';
+import {
+  remember,
+  report,
+  type AnswerParams,
+  type Answers,
+  type Cause,
+  type Context,
+  type Reset,
+  type Takeover,
+} from './findings.ts';
 import { isResponsible, machineOf, settledOwner } from './leaders.ts';
 import { allWrites, changeRequest, findRequest, survivingWrites } from './responses.ts';
 
@@ -19,9 +28,12 @@ function lose(all: Draft<Answers>, { moment }: Context, key: string, { value }: 
 }
 
 /** True if the latest leader of the write's shard started with a log that does not contain it. */
-function isMissing({ takeovers }: Answers, { shard, tenure, version }: Item): boolean {
-  const leader = takeovers[shard];
-  return leader !== undefined && tenure !== leader.tenure && version > (leader.history[tenure] ?? 0);
+function isMissing({ takeovers }: Answers, write: Item): boolean {
+  return startedWithout(takeovers[write.shard] ?? null, write);
+}
+
+export function startedWithout(leader: Takeover | null, { tenure, version }: Item): boolean {
+  return leader !== null && tenure !== leader.tenure && version > (leader.history[tenure] ?? 0);
 }
 
 /** The old primary may also have executed a write that has had no response. */
@@ -46,9 +58,9 @@ export function observeSend(all: Draft<Answers>, { shard, tenure }: Replica, to:
     }
 }
 
-/** A restore does not explain the loss of a write that its backup should contain. */
+/** A restore does not explain the loss of a write that its backup should contain, and no command explains its own repeat. */
 function undo(all: Draft<Answers>, context: Context, reset: Reset, key: string, write: Item): void {
-  const isExpected = write.version > (reset.after ?? 0);
+  const isExpected = !reset.isRepeat && write.version > (reset.after ?? 0);
   lose(all, context, key, write, isExpected ? resetCause(reset) : failoverCause(all, context.config, key));
 }
 
@@ -77,8 +89,11 @@ export function recordTakeover(all: Draft<Answers>, context: Context, claim: Sto
   const { shard, epoch } = claim;
   const last = all.takeovers[shard];
   if (epoch < (last?.epoch ?? 0)) return false;
-  all.takeovers = withField(all.takeovers, String(shard), { ...claim, node: context.moment.node! });
-  const isFailover = last !== undefined && (last.successor !== context.moment.node || epoch !== last.epoch + 1);
+  const { node, world } = context.moment;
+  // Only an asynchronous primary can abandon writes, which a restore must then take into account.
+  const previous = context.config.replication === 'primary-async' ? (last ?? null) : null;
+  all.takeovers = withField(all.takeovers, String(shard), { ...claim, node: node!, at: world.now, previous });
+  const isFailover = last !== undefined && (last.successor !== node || epoch !== last.epoch + 1);
   if (isFailover && context.config.replication === 'primary-async') exposeRolledBackKeys(all, context, shard);
   for (const { key, item } of survivingWrites(all))
     if (item.shard === shard && isMissing(all, item) && settledOwner(context, key) === shard)

@@ -3,7 +3,7 @@ import { withField } from '#base/copies.ts';
 import { EMPTY_MAP, type PersistentMap } from '#base/persistent-map.ts';
 import { append, sequence, type Sequence } from '#base/sequence.ts';
 import type { WrongAnswer } from '#model/load.ts';
-import type { Draft, NodeId, OpId } from '#model/protocol.ts';
+import type { Draft, Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import type { StoreClaims } from '#protocols/store/node/notes.ts';
 import type { StoreConfig } from '#protocols/store/node/settings.ts';
@@ -60,7 +60,12 @@ export type AnswerParams = {
 };
 
 /** `successor` is set once the leader has handed its shard over. */
-export type Takeover = StoreClaims['takes-over'] & { readonly node: NodeId; readonly successor?: NodeId };
+export type Takeover = StoreClaims['takes-over'] & {
+  readonly node: NodeId;
+  readonly at: Millis;
+  readonly previous: Takeover | null;
+  readonly successor?: NodeId;
+};
 
 /** A restore or a deletion in one shard. */
 export interface Reset {
@@ -69,6 +74,8 @@ export interface Reset {
   readonly version: number;
   /** The version that a restore has returned to. Null for a deletion. */
   readonly after: number | null;
+  /** Whether the shard had already carried out the same command of the operator. */
+  readonly isRepeat: boolean;
   /** What the affected keys hold afterwards. */
   readonly items: PersistentMap<Item | null>;
 }
@@ -90,6 +97,8 @@ export interface Answers extends Responses {
   /** The keys with a write that a failover may have rolled back, or that a replaced primary has served. */
   readonly exposed: PersistentMap<true>;
   readonly resets: readonly Reset[];
+  /** The task numbers under which the monitor has sent each restore or deletion. The last list is still open. */
+  readonly commands: readonly (readonly number[])[];
   readonly unconfirmed: readonly UnconfirmedReset[];
   readonly circumstances: readonly Circumstance[];
   /** The lost updates that leaders have reported, by the request that caused each. */
@@ -108,6 +117,7 @@ export const NO_ANSWERS: Answers = {
   takeovers: {},
   exposed: EMPTY_MAP,
   resets: [],
+  commands: [[]],
   unconfirmed: [],
   circumstances: [],
   overwrites: EMPTY_MAP,
@@ -125,6 +135,7 @@ export function draftOf(answers: Answers): Draft<Answers> {
     takeovers,
     exposed,
     resets,
+    commands,
     unconfirmed,
     circumstances,
     overwrites,
@@ -139,6 +150,7 @@ export function draftOf(answers: Answers): Draft<Answers> {
     takeovers,
     exposed,
     resets,
+    commands,
     unconfirmed,
     circumstances,
     overwrites,
