@@ -237,3 +237,18 @@ sweep(['1s pause s1b; 1500ms crash s1b', '1s pause s1b', '1s cut s1a-s1b'])(
     expect(values(settings, plan, 'wait-ends-without-replicas')).toEqual([]);
   },
 );
+
+test.for([
+  ['primary-sync', ''],
+  ['multi-paxos', '1ms fire s1a election;'],
+] as const)(
+  'with %s, a router leaves a minority that redirects to its old leader',
+  { tags: 'slow' },
+  ([replication, start]) => {
+    const settings = { replication, copies: 5, routers: 1 };
+    const plan =
+      `${start} 1s partition s1a,s1b | s1c,s1d,s1e,monitor; 2s request c1 post /a; 6s request c1 get /a`.trim();
+    expect(values(settings, plan)).toEqual(['c1.1', 'c1.1']);
+    expect(values(settings, plan, 'router-tries-every-copy')).toEqual([]);
+  },
+);

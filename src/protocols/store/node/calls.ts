@@ -18,6 +18,7 @@ const RETRY_COST = 100;
 export const MAX_TOKENS = 100 * RETRY_COST;
 const AVOID_MS = 2_000;
 const LONGEST_REFUSAL_MS = 2_000;
+const SEARCH_PHASE_MS = 2_000;
 const LONGEST_LOCK_PAUSE_MS = 500;
 /** Keeps a step within `LIMITS.effects`. */
 const MOST_RESENDS = 300;
@@ -114,11 +115,27 @@ export function waitForLock({ state, clock }: RouterTurn, job: Job): void {
   state.jobs = withValue(state.jobs, job.call.tag, { ...job, isPaused: true, due });
 }
 
-/** Stops taking `node` for the shard's leader. Without a hint, the next copy is tried. */
-export function replaceLeader({ state }: RouterTurn, shard: number, node: NodeId, hint: NodeId | null): void {
+/** Stops taking `node` for the shard's leader. Without a hint, another copy is tried. */
+export function replaceLeader(turn: RouterTurn, shard: number, node: NodeId, hint: NodeId | null): void {
+  const { state, clock } = turn;
   if (state.leaders[shard] !== node) return;
   const copies = topologyOf(state.env.config).shards[shard]!;
-  state.leaders = state.leaders.with(shard, hint ?? copies[(copies.indexOf(node) + 1) % copies.length]!);
+  const since = state.searchingSince[shard] ?? clock;
+  const next = copies[(copies.indexOf(node) + 1 + copiesToSkip(turn, since, copies.length - 1)) % copies.length]!;
+  state.searchingSince = state.searchingSince.with(shard, since);
+  state.leaders = state.leaders.with(shard, hint ?? next);
+}
+
+/** The next copy may be cut off together with an old leader and redirect to it, so a long search tries the others in turn. */
+function copiesToSkip({ state, clock }: RouterTurn, since: Millis, others: number): number {
+  if (lacks(state.env, 'router-tries-every-copy')) return 0;
+  return Math.floor(Math.abs(clock - since) / SEARCH_PHASE_MS) % Math.max(1, others);
+}
+
+export function endSearch(turn: RouterTurn, { shard, call }: Job, from: NodeId): void {
+  const { state } = turn;
+  if (state.searchingSince[shard] !== null && from === state.leaders[shard] && !isLocalRead(turn, call))
+    state.searchingSince = state.searchingSince.with(shard, null);
 }
 
 /** A leader that refuses every call may have been replaced without knowing it. If not, the next copy redirects to it. */

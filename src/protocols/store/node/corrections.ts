@@ -33,6 +33,10 @@ export const STORE_CORRECTIONS = {
     text: 'The archive continues from a new primary’s data, so a restore to a later time does not bring back the writes that were lost.',
     protects: ['RestoredStateExisted'],
   },
+  'router-tries-every-copy': {
+    since: 9,
+    text: 'A router finds a new leader even if the next copy keeps redirecting it to the old one.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof STORE_CORRECTIONS>();

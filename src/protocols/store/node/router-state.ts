@@ -45,6 +45,8 @@ export interface RouterState {
   readonly avoided: { readonly [node: NodeId]: Millis };
   /** Since when each shard has answered nothing but `overloaded`, or null. */
   readonly refusedSince: readonly (Millis | null)[];
+  /** Since when it has been looking for each shard's leader, or null. */
+  readonly searchingSince: readonly (Millis | null)[];
   /** The retry budget, in hundredths of a retry. */
   readonly tokens: number;
   readonly isTimerSet: boolean;
@@ -66,6 +68,7 @@ function draftOf(state: RouterState): Draft<RouterState> {
     leaders,
     avoided,
     refusedSince,
+    searchingSince,
     tokens,
     isTimerSet,
     chunksPut,
@@ -82,6 +85,7 @@ function draftOf(state: RouterState): Draft<RouterState> {
     leaders,
     avoided,
     refusedSince,
+    searchingSince,
     tokens,
     isTimerSet,
     chunksPut,

@@ -6,6 +6,7 @@ import { answerProbe, isProbe } from '#protocols/shared/proxy/node/wire.ts';
 import {
   askCache,
   endCall,
+  endSearch,
   MAX_TOKENS,
   replaceLeader,
   RESEND_INTERVAL_MS,
@@ -36,6 +37,7 @@ export const routerCode: NodeCode<RouterState, Message, never> = {
     const idle = {
       jobs: EMPTY_SORTED,
       avoided: {},
+      searchingSince: shards.map(() => null),
       refusedSince: shards.map(() => null),
       tokens: MAX_TOKENS,
       isTimerSet: false,
@@ -121,6 +123,7 @@ function onReply(turn: RouterTurn, from: NodeId, { id, tag, outcome }: Reply): v
   trackRefusals(turn, job, from, outcome.status === 'overloaded');
   if (outcome.status === 'not-leader') replaceLeader(turn, job.shard, from, outcome.leader);
   else if (outcome.status === 'wrong-shard') learnLayout(turn, outcome.layout);
+  else if (outcome.status !== 'overloaded') endSearch(turn, job, from);
   if (job.isAbandoned) return endCall(turn, job);
   const { command } = job.call;
   if (outcome.status === 'not-leader') {
