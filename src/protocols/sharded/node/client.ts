@@ -16,6 +16,7 @@ import type { NodeCode } from '#protocols/shared/kit/node/code.ts';
 import { isTransaction } from '#protocols/shared/transactions/node/operations.ts';
 import { transactionSemantics } from '#protocols/shared/transactions/node/service.ts';
 import { commandText, isAdmin, isClientCommand } from './commands.ts';
+import { lacks } from './corrections.ts';
 import { CONTROLLER, membersOf, nextOf, ownerOf } from './layout.ts';
 import { keysIn } from './machine.ts';
 import type { NoteParams } from './notes.ts';
@@ -36,7 +37,7 @@ export function shardedClients(reader: CommandReader): NodeCode<ClientState, Mes
   return {
     boot(env, disk, clock) {
       const [state, effects] = bootClient<Message>(env, disk, clock);
-      return [{ ...state, server: null, map: null, leaders: {}, asked: 0 }, effects];
+      return [{ ...state, server: null, map: null, leaders: {}, asked: 0, misses: 0 }, effects];
     },
     step: (state, input) => stepClient<Message, ClientState>(state, input, service),
   };
@@ -88,12 +89,13 @@ function askForMap(turn: Turn): void {
   const to = members[asked % members.length]!;
   const have = map?.num ?? -1;
   turn.state.asked = asked + 1;
+  turn.state.misses = 0;
   waitFor(turn, 'map');
   turn.note('asks-for-map', { to, have });
   turn.send(to, { type: 'Query', from: null, after: have, want: 'latest' });
 }
 
-/** After this many attempts it fetches the configuration again. */
+/** After this many failed attempts it fetches the configuration again. */
 const ATTEMPTS = 4;
 
 /** There was no response, so the group may have a new leader or the map may be out of date. */
@@ -101,18 +103,24 @@ function retry(turn: Turn): void {
   const { current, waits, map } = turn.state;
   if (current === null) return;
   turn.state.hops = 0;
-  if (waits === 'map') return askForMap(turn);
   const group = groupOf(map, current.command);
   if (waits === 'answer' && group !== null) {
     turn.note('client-no-answer', { from: leaderOf(turn, group), seq: current.seq });
     tryNextServer(turn, group);
-    // That group may have left.
-    if (current.attempts % ATTEMPTS === 0 && !isAdmin(current.command)) return askForMap(turn);
   }
-  send(turn);
+  if (needsMap(turn.state, group)) askForMap(turn);
+  else send(turn);
+}
+
+/** A group in which no leader can be found may have left. While the controller is silent, the old map is still worth trying. */
+function needsMap({ env, current, waits, misses }: ClientState, group: GroupId | null): boolean {
+  if (lacks(env, 'stale-configurations-refreshed'))
+    return waits === 'map' || (waits === 'answer' && group !== CONTROLLER && current!.attempts % ATTEMPTS === 0);
+  return group !== CONTROLLER && misses >= ATTEMPTS;
 }
 
 function tryNextServer(turn: Turn, group: GroupId): void {
+  turn.state.misses += 1;
   setLeader(turn, group, nextOf(turn.state.env, group, leaderOf(turn, group)));
 }
 
@@ -141,6 +149,7 @@ function onReply(turn: Turn, from: NodeId, reply: ClientReply, service: RoutedSe
   if (reply.status === 'ok' || reply.status === 'wrongGroup') setLeader(turn, group, from);
   switch (reply.status) {
     case 'ok':
+      turn.state.misses = 0;
       return finishOperation(turn, 'ok', reply.result, service);
     case 'refused':
       return finishOperation(turn, 'fail', reply.why, service);

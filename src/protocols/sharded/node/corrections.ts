@@ -11,6 +11,14 @@ export const SHARDED_CORRECTIONS = {
     since: 8,
     text: 'A leader retries its open transactions in batches, however many there are.',
   },
+  'stale-configurations-refreshed': {
+    since: 9,
+    text: 'Groups and clients find a newer configuration even if the servers that they asked first are cut off and still respond.',
+  },
+  'replies-retrace-route': {
+    since: 9,
+    text: 'If a leader’s direct replies to another group do not arrive, they return through the follower that forwarded the request.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof SHARDED_CORRECTIONS>();

@@ -5,10 +5,24 @@
 import { withField } from '#base/copies.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/shared/kit/node/turn.ts';
+import { lacks } from './corrections.ts';
 import { isLeader, statusOf } from './group-log.ts';
 import { CONTROLLER, membersOf, nextOf } from './layout.ts';
 import type { NoteParams } from './notes.ts';
-import type { Event, GroupId, Message, Leading, PeerBody, Replica, ServerDurable, ServerState } from './state.ts';
+import type {
+  Contact,
+  Event,
+  GroupId,
+  Message,
+  Leading,
+  PeerBody,
+  Replica,
+  ServerDurable,
+  ServerState,
+} from './state.ts';
+
+/** After this many unanswered polls, the direct link between two leaders may be cut. */
+const MISSES_BEFORE_RELAY = 3;
 
 export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, NoteParams, string> {
   /** Messages between two groups whose leaders are both on this server bypass the network. */
@@ -67,7 +81,11 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
    * specific server.
    */
   say(group: GroupId, other: GroupId, body: PeerBody, to = this.contact(group, other)): void {
-    this.send(to, { ...body, group: other, from: group, leader: this.self, hops: 0 } as Message);
+    const message = { ...body, group: other, from: group, leader: this.self, hops: 0 };
+    if (lacks(this.state.env, 'replies-retrace-route')) return this.send(to, message);
+    const { via, misses } = this.contactIn(group, other);
+    if (via !== null) this.send(via, { ...message, relayTo: to });
+    else this.send(to, misses < MISSES_BEFORE_RELAY ? message : { ...message, via: to });
   }
 
   /**
@@ -80,9 +98,15 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
 
   /** Returns the server to contact in another group, and marks it as owing a reply. */
   private contact(group: GroupId, other: GroupId): NodeId {
-    const node = this.replica(group)?.leading?.contacts[other]?.node ?? this.firstOf(other);
-    this.setContact(group, other, node, false);
+    const { node, misses, via } = this.contactIn(group, other);
+    this.setContact(group, other, { node, heard: false, misses, via });
     return node;
+  }
+
+  contactIn(group: GroupId, other: GroupId): Contact {
+    return (
+      this.replica(group)?.leading?.contacts[other] ?? { node: this.firstOf(other), heard: true, misses: 0, via: null }
+    );
   }
 
   /** A server that is in both groups may already know the other group's leader. */
@@ -92,13 +116,19 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
     return leader ?? membersOf(this.state.env, other)[0]!;
   }
 
-  setContact(group: GroupId, other: GroupId, node: NodeId, heard: boolean): void {
-    this.remember(group, { contacts: withField(this.replica(group)?.leading?.contacts ?? {}, other, { node, heard }) });
+  setContact(group: GroupId, other: GroupId, contact: Contact): void {
+    this.remember(group, { contacts: withField(this.replica(group)?.leading?.contacts ?? {}, other, contact) });
   }
 
   /** A contact that has not replied may be down, so try the next server next time. */
   lookElsewhere(group: GroupId): void {
-    for (const [other, { node, heard }] of Object.entries(this.replica(group)?.leading?.contacts ?? {}))
-      this.setContact(group, other, heard ? node : nextOf(this.state.env, other, node), true);
+    for (const [other, { node, heard, misses }] of Object.entries(this.replica(group)?.leading?.contacts ?? {}))
+      if (!heard)
+        this.setContact(group, other, {
+          node: nextOf(this.state.env, other, node),
+          heard: true,
+          misses: misses + 1,
+          via: null,
+        });
   }
 }

@@ -3,7 +3,8 @@ import type { Env, Input, Millis, NodeId, Step } from '#model/protocol.ts';
 import { isLeader, statusOf } from './group-log.ts';
 import { isAdmin, isClientCommand } from './commands.ts';
 import { latestConfig } from './controller.ts';
-import { CONTROLLER, groupsOf, shardOf } from './layout.ts';
+import { lacks } from './corrections.ts';
+import { CONTROLLER, groupsOf, nextOf, shardOf } from './layout.ts';
 import { answer, afterApplying, decide, onPoll } from './leader.ts';
 import { keysIn, refusalOf } from './machine.ts';
 import { bootReplica, propose, proposeOnce, stepReplica } from './replica.ts';
@@ -107,28 +108,46 @@ function onQuery(turn: ServerTurn, from: NodeId, { from: group, after, want }: O
   turn.send(from, { type: 'Configuration', to: group, after, config });
 }
 
+/** A server that has had nothing new this many times may be cut off from the rest, so the next poll asks another one. */
+const EMPTY_REPLIES = 8;
+
+function countEmptyReply(turn: ServerTurn, group: GroupId, from: NodeId): void {
+  const { node, misses } = turn.contactIn(group, CONTROLLER);
+  if (from !== node) return;
+  const next = misses < EMPTY_REPLIES ? node : nextOf(turn.state.env, CONTROLLER, node);
+  turn.setContact(group, CONTROLLER, { node: next, heard: true, misses: next === node ? misses + 1 : 0, via: null });
+}
+
 /** A group's leader appends a received configuration to its log. */
 function onConfiguration(turn: ServerTurn, from: NodeId, { to, config }: Of<'Configuration'>): void {
   const machine = to === null ? undefined : turn.led(to)?.machine;
   if (to === null || machine === undefined) return;
-  turn.setContact(to, CONTROLLER, from, true);
+  if (config !== null || lacks(turn.state.env, 'stale-configurations-refreshed'))
+    turn.setContact(to, CONTROLLER, { node: from, heard: true, misses: 0, via: null });
+  else countEmptyReply(turn, to, from);
   if (config !== null && config.num > machine.config.num) proposeOnce(turn, to, { kind: 'config', config });
 }
 
 /** Handles a message from another group's leader. A follower forwards it, at most once. */
 function onPeer(turn: ServerTurn, message: PeerMessage): void {
-  const { group, from, leader, hops, type } = message;
+  const { group, from, leader, hops, type, via = null, relayTo } = message;
+  if (relayTo !== undefined) return passOn(turn, relayTo, message);
   const replica = turn.replica(group);
   if (replica?.machine.kind !== 'group') return;
   const { machine } = replica;
   if (!isLeader(replica)) {
     const to = statusOf(replica).leader;
     if (to === null || to === turn.self || hops > 0) return;
-    turn.note('passed-on', { group, to, what: type });
-    return turn.send(to, { ...message, hops: hops + 1 });
+    return passOn(turn, to, message);
   }
-  turn.setContact(group, from, leader, true);
+  const misses = hops === 0 ? 0 : turn.contactIn(group, from).misses;
+  turn.setContact(group, from, { node: leader, heard: true, misses, via: hops === 0 ? null : via });
   PEERS[type](turn, machine, message as never);
+}
+
+function passOn(turn: ServerTurn, to: NodeId, { relayTo: _, ...message }: PeerMessage): void {
+  turn.note('passed-on', { group: message.group, to, what: message.type });
+  turn.send(to, { ...message, hops: message.hops + 1 });
 }
 
 /** How a group's leader handles messages from other groups. */

@@ -153,11 +153,20 @@ export function commandOf(command: Plain): LogCommand {
 
 export type Vote = { readonly yes: boolean; readonly why: RefusalReason | null; readonly reads: Reads };
 
+export type Contact = {
+  readonly node: NodeId;
+  readonly heard: boolean;
+  /** The polls that have gone unanswered since the last direct message, or that have brought no new configuration. */
+  readonly misses: number;
+  /** The follower of this group through which the server wants its replies. */
+  readonly via: NodeId | null;
+};
+
 /** A leader's volatile state, which is discarded when it steps down. */
 export interface Leading {
   readonly term: number;
   /** The server to contact in each other group, and whether it has replied. */
-  readonly contacts: { readonly [group: GroupId]: { readonly node: NodeId; readonly heard: boolean } };
+  readonly contacts: { readonly [group: GroupId]: Contact };
   /** Commands already proposed in this term. */
   readonly proposed: { readonly [what: string]: true };
   readonly votes: { readonly [tid: TransactionId]: { readonly [group: GroupId]: Vote } };
@@ -197,6 +206,8 @@ export interface ClientState extends StoreClient {
   readonly leaders: { readonly [group: GroupId]: NodeId };
   /** The number of controller queries so far, used to rotate through its servers. */
   readonly asked: number;
+  /** How often it has turned to another server since its last success or query. */
+  readonly misses: number;
 }
 
 export type State = ServerState | ClientState;
@@ -211,6 +222,10 @@ export type PeerEnvelope = {
   readonly from: GroupId;
   readonly leader: NodeId;
   readonly hops: number;
+  /** The server that it was sent to, if the reply should return through that server. */
+  readonly via?: NodeId;
+  /** Asks that server to pass a reply on to this server. */
+  readonly relayTo?: NodeId;
 };
 
 export type PeerBody =
