@@ -68,6 +68,11 @@ const BUGS: readonly Bug[] = [
   ['primary-backup/new-epoch-after-restart', 'AcknowledgedWritesSurvive'],
   ['primary-backup/attempts-outlast-restart', 'LogMatching'],
   ['primary-backup/step-down-before-takeover', 'OnePrimary'],
+  ['primary-backup/one-lease-at-a-time', 'OnePrimary'],
+  ['primary-backup/failback-abandons-epoch', AUDIT],
+  ['file-store/copies-keep-their-identity', 'ReadsReturnWrittenBytes'],
+  ['store/one-number-per-command', 'AcknowledgedWritesSurvive'],
+  ['store/archive-follows-failover', 'RestoredStateExisted'],
   [
     'store/failover-keeps-monitor-commands',
     'AcknowledgedWritesSurvive',

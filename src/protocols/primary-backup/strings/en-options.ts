@@ -88,7 +88,7 @@ export const settingsEnglish: { readonly [key in SettingKey]: Titled } = {
     readFrom: `Read from
       Where clients send their reads. A replica may return old data.`,
     readYourWrites: `Read your writes
-      A replica delays a read until it has reached the log position of everything that the client has already written or read. A replica whose log has diverged can reach it without those writes.`,
+      A replica delays a read until it has reached the log position of everything that the client has already written or read. A replica whose log has diverged can reach it without those writes. If the operator has abandoned that epoch, only the primary answers.`,
     retryAfter: `Client retries after
       How long a client waits before it retries a read or asks another server who the primary is. The wait doubles after each timeout. A write is never retried.`,
   }),

@@ -45,8 +45,6 @@ export interface Machine {
   readonly parcels: readonly Parcel[];
   /** The changes that the monitor may still ask for, by version. Without continuous backup, it only grows during a backup. */
   readonly journal: SortedMap<Change>;
-  /** The journal has dropped the changes up to this version, because the monitor had them. */
-  readonly archived: number;
   readonly isBackingUp: boolean;
   /** The latest `RecoveryCommand.task`, and that of the latest restore. */
   readonly task: number;
@@ -66,7 +64,6 @@ export const EMPTY_MACHINE: Machine = {
   awaited: [],
   parcels: [],
   journal: EMPTY_SORTED,
-  archived: 0,
   isBackingUp: false,
   task: 0,
   generation: 0,

@@ -16,12 +16,10 @@ import { hasPrimaries, storeConfig } from './settings.ts';
 import { beginTask, enqueueTask, onTransferReply } from './tasks.ts';
 import { BALANCER, CACHE, shardName, shardOfNode, topologyOf } from './topology.ts';
 import { sendTransfer } from './transfers.ts';
-import type { Message, Reply } from './wire.ts';
+import { TASKS_PER_START, type Message, type Reply } from './wire.ts';
 
 /** The share of a slot's load that is remembered from one ping to the next. */
 const LOAD_MEMORY = 0.9;
-
-const TASKS_PER_START = 1_000_000;
 
 /** Throws a TextError if the text is not a command for this monitor. */
 type Parser = (text: string, env: Env) => MonitorCommand;

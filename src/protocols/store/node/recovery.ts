@@ -6,9 +6,11 @@ import { lacks } from './corrections.ts';
 import { nextVersion, type Batch, type Machine, type ShardEvent } from './machine-state.ts';
 import { storeConfig } from './settings.ts';
 import { allEntries, applyChange } from './tables.ts';
-import { isReset, type Done, type Outcome, type RecoveryCommand } from './wire.ts';
+import { isReset, TASKS_PER_START, type Done, type Outcome, type RecoveryCommand } from './wire.ts';
 
 type Of<O> = Extract<RecoveryCommand, { readonly op: O }>;
+
+const startOf = ({ task }: Pick<Machine, 'task'>): number => Math.floor(task / TASKS_PER_START);
 
 export function recover(
   machine: Draft<Machine>,
@@ -19,6 +21,8 @@ export function recover(
 ): Outcome {
   if (command.task < machine.task) return answerOutdated(machine, command, env);
   const isNew = command.task > machine.task;
+  // A monitor that has restarted may have lost part of the archive with its disk.
+  if (startOf(command) > startOf(machine)) addCheckpoint(machine, batch.shard, batch.now, env);
   machine.task = command.task;
   switch (command.op) {
     case 'backup':
@@ -26,7 +30,7 @@ export function recover(
       machine.isBackingUp = true;
       return withTenure({ status: 'done', version: machine.version, entries: allEntries(machine) }, batch, env);
     case 'archive':
-      return withTenure(archive(machine, command, batch, env), batch, env);
+      return withTenure(archive(machine, command), batch, env);
     case 'restore':
       if (isNew) events.push(restore(machine, command, batch, env));
       return { status: 'done', version: machine.version };
@@ -59,10 +63,7 @@ function withTenure(reply: Done, { tenure, fork }: Batch, env: Env): Done {
 }
 
 /** Raising the version guarantees that no later change belongs to the part that is archived. */
-function archive(machine: Draft<Machine>, { after, upTo }: Of<'archive'>, batch: Batch, env: Env): Done {
-  // The monitor has lost part of the archive with its disk.
-  if (after < machine.archived) addCheckpoint(machine, batch.shard, batch.now, env);
-  machine.archived = after;
+function archive(machine: Draft<Machine>, { after, upTo }: Of<'archive'>): Done {
   const changes = valuesOf(machine.journal);
   for (const { version } of changes) if (version <= after) machine.journal = withoutValue(machine.journal, version);
   machine.version = Math.max(machine.version, upTo);

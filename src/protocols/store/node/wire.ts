@@ -93,6 +93,9 @@ export type Parcel = {
 
 export type Install = { readonly op: 'install'; readonly move: Move; readonly from: number; readonly parcel: Parcel };
 
+/** Each start of the monitor numbers its rounds in a range of its own. */
+export const TASKS_PER_START = 1_000_000;
+
 /** `task` increases with each round of the monitor's calls. `after` and `upTo` are versions. */
 export type RecoveryCommand = { readonly task: number } & (
   | { readonly op: 'backup' }
