@@ -1,4 +1,4 @@
-/** Leaves one correction out of a subject's random tests, and searches for the bug that it fixed. */
+/** Plants a bug, or leaves out the correction that fixed it, and searches for it with the subject's random tests. */
 import { splitAtAudit } from '#checks/fuzz/past.ts';
 import { DeepFuzzer } from '#checks/fuzz/deep/deep-fuzzer.ts';
 import { Fuzzer, type FoundViolation, type FuzzerOptions } from '#checks/fuzz/fuzzer.ts';
@@ -8,30 +8,37 @@ import { permittedScript } from '#kernel/schedule.ts';
 import { withUncorrected } from '#model/corrections.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTests } from '#model/random-test.ts';
+import { PLANTED_BUGS } from '#testing/planted-bugs.ts';
 
 export interface BugSearch {
   readonly found: FoundViolation | null;
   readonly events: number;
-  /** The seeds that threw, or whose failure also occurs with the correction. */
+  /** The seeds that threw, or whose failure also occurs without the bug. */
   readonly otherFailures: readonly number[];
 }
 
 export async function findBug(
   plugin: ProtocolPlugin,
-  correction: string,
+  bug: string,
   seeds: Iterable<number>,
   { isDeep, ...options }: { readonly isDeep: boolean } & Pick<FuzzerOptions, 'shape'>,
 ): Promise<BugSearch> {
   const corrected = await plugin.randomTests();
   const generate: RandomTests = (seed, off) => {
     const test = corrected(seed, off);
-    return { ...test, scenario: withUncorrected(test.scenario, [correction]) };
+    return { ...test, scenario: withUncorrected(test.scenario, [bug]) };
   };
-  const tests = Object.assign(generate, corrected);
+  const planted = PLANTED_BUGS[bug]?.plant(plugin);
+  const tests = planted === undefined ? Object.assign(generate, corrected) : corrected;
   const otherFailures: number[] = [];
   let events = 0;
   for (const seed of seeds) {
-    const fuzzer = new (isDeep ? DeepFuzzer : Fuzzer)(plugin, tests, { ...options, off: [], from: seed, step: 1 });
+    const fuzzer = new (isDeep ? DeepFuzzer : Fuzzer)(planted ?? plugin, tests, {
+      ...options,
+      off: [],
+      from: seed,
+      step: 1,
+    });
     fuzzer.last = seed;
     try {
       const found = fuzzer.advance(Infinity);

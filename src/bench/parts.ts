@@ -1,4 +1,5 @@
 /** The table of benchmarks. To add one, write a module that exports `full` and `summary`, and list it here. */
+import { PLANTED_BUGS } from '#testing/planted-bugs.ts';
 import type { Result } from './figures.ts';
 import { KNOWN_BUGS } from './known-bugs.ts';
 
@@ -97,7 +98,7 @@ export const PARTS: readonly Part[] = [
     name: 'bugs',
     description: 'events that random tests need to find known bugs; runs only by name, for up to 50 minutes',
     onlyByName: true,
-    cases: Object.keys(KNOWN_BUGS),
+    cases: Object.keys({ ...KNOWN_BUGS, ...PLANTED_BUGS }),
     load: () => import('./bugs.ts'),
   },
   {

@@ -35,7 +35,7 @@ describe('selectParts', () => {
 
   it('selects single bugs after the name of their part', () => {
     expect(selectParts(['bugs', 'persist-members'], PARTS)).toMatchObject({ parts: [{ cases: ['persist-members'] }] });
-    expect(selectParts(['bugs'], PARTS)).toMatchObject({ parts: [{ cases: { length: 19 } }] });
+    expect(selectParts(['bugs'], PARTS)).toMatchObject({ parts: [{ cases: { length: 23 } }] });
     expect(select('bugs', 'persist')).toEqual({ type: 'error', text: expect.stringContaining('persist-members') });
   });
 
