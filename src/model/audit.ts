@@ -44,6 +44,8 @@ export interface AuditPlan {
   readonly servers: readonly NodeId[];
   /** Set if every server passes a key's requests to the same place, so that one read per key is enough. */
   readonly isRouted?: true;
+  /** Set if each server must also respond to a read from every client at once, without any of them being repeated. */
+  readonly overlapsReads?: boolean;
   /** Those of `servers` that accept `read` and `write`, if not all do. */
   readonly primaries?: readonly NodeId[];
   /** The servers that are no longer needed, and are switched off. */

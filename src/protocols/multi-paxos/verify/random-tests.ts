@@ -11,6 +11,7 @@ import { roughNetwork, someClients, steadyLoads, randomTestOf } from '#protocols
 import { testsInTurn, withFaults, type TestsByRule } from '#protocols/shared/kit/verify/faults.ts';
 import { servers as serversUpTo } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { VARIANTS, type Variant } from '#protocols/multi-paxos/node/settings.ts';
+import { withLaggingServers } from '#protocols/shared/kit/verify/lagging-servers.ts';
 import { withRareCases, withRareSettings, type RareSettings } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { multiPaxosAudit } from './audit.ts';
 
@@ -38,12 +39,21 @@ const RARE_SETTINGS: RareSettings = {
 
 const unusualTest = (seed: number): RandomTest => withRareSettings(randomPaxos(seed), RARE_SETTINGS);
 
-export const multiPaxosTests: RandomTests = withRareCases(randomPaxos, { 3: unusualTest });
+const anyChange = anyCommandOf(...MEMBERSHIP_CHANGES);
+
+function laggingTest(seed: number): RandomTest {
+  const { scenario } = randomPaxos(seed);
+  const servers = serversUpTo(Math.max(3, scenario.servers.length));
+  const config = { ...scenario.config, sessionLimit: 16 };
+  return withLaggingServers({ ...scenario, servers, config }, { administration: anyChange });
+}
+
+export const multiPaxosTests: RandomTests = withRareCases(randomPaxos, { 0: laggingTest, 3: unusualTest });
 multiPaxosTests.audit = multiPaxosAudit;
 multiPaxosTests.deep = {
   faults: allFaults,
   earlyTimers: ['election', 'heartbeat'],
-  administration: anyCommandOf(...MEMBERSHIP_CHANGES),
+  administration: anyChange,
 };
 
 /** A cluster and its faults, drawn from the seed. */

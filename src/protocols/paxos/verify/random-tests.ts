@@ -6,6 +6,7 @@ import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { roughNetwork, someClients, randomTestOf } from '#protocols/shared/kit/verify/random-tests.ts';
 import { servers as serversUpTo } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
+import { withLaggingServers } from '#protocols/shared/kit/verify/lagging-servers.ts';
 import { withRareCases, withRareSettings, type RareSettings } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { paxosAudit } from './audit.ts';
 
@@ -63,6 +64,20 @@ const RARE_SETTINGS: RareSettings = {
 
 const unusualTest = (seed: number): RandomTest => withRareSettings(randomPaxos(seed), RARE_SETTINGS);
 
-export const paxosTests: RandomTests = withRareCases(randomPaxos, { 3: unusualTest, 4: unusualTest });
+/** The first proposal ends all competition, so clients propose only in the last episode, if at all. */
+function laggingTest(seed: number): RandomTest {
+  const rng = new Rng(seed * 7919 + 53);
+  const drawn = randomPaxos(seed).scenario;
+  const cluster = drawn.servers.length > 2 && rng.once(2) ? drawn : { ...drawn, servers: serversUpTo(3), config: {} };
+  const episodes = rng.pick([1, 1, 2, 4]);
+  return withLaggingServers(cluster, {
+    episodes,
+    readOnlyEpisodes: rng.once(3) ? episodes : episodes - 1,
+    reads: ['read'],
+    writes: ['propose VALUE'],
+  });
+}
+
+export const paxosTests: RandomTests = withRareCases(randomPaxos, { 2: laggingTest, 3: unusualTest, 4: laggingTest });
 paxosTests.audit = paxosAudit;
 paxosTests.deep = { faults: allFaults, earlyTimers: ['election', 'prepare', 'accept', 'query'] };

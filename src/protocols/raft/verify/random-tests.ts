@@ -2,13 +2,15 @@
 import { Rng } from '#base/rng.ts';
 import { allFaults } from '#model/deep-tests.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
-import type { RuleId } from '#model/protocol.ts';
+import type { NodeId, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import type { RaftRule } from '#protocols/raft/node/rules.ts';
 import { anyCommandOf, MEMBERSHIP_CHANGES } from '#protocols/shared/kit/verify/administration.ts';
 import { FAULT_NAMES, testsInTurn, withFaults, type TestsByRule } from '#protocols/shared/kit/verify/faults.ts';
 import { roughNetwork, someClients, steadyLoads } from '#protocols/shared/kit/verify/random-tests.ts';
+import { servers as serversUpTo } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { leasesInChain, membersWithoutLeader } from './short-tests.ts';
+import { withLaggingServers } from '#protocols/shared/kit/verify/lagging-servers.ts';
 import { withRareCases, withRareSettings, type RareSettings } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { raftAudit } from './audit.ts';
 
@@ -43,13 +45,34 @@ const RARE_SETTINGS: RareSettings = {
 
 const unusualTest = (seed: number): RandomTest => withRareSettings(withLearners(randomRaft(seed)), RARE_SETTINGS);
 
-export const raftTests: RandomTests = withRareCases(usualTest, { 3: unusualTest });
+const anyChange = anyCommandOf(...MEMBERSHIP_CHANGES, ['learner SERVER', 'add SERVER'], ['transfer SERVER']);
+
+/** Any number of the servers may be learners, and most clusters serve reads at every server. */
+function laggingTest(seed: number): RandomTest {
+  const rng = new Rng(seed * 7919 + 53);
+  const servers = serversUpTo(rng.pick([3, 3, 4, 5]));
+  const voters = rng.pick([1, 1, 2, 3, 3, servers.length, servers.length]);
+  const config = {
+    voters: servers.slice(0, voters).join(),
+    learners: rng.once(4) ? '' : servers.slice(voters).join(),
+    reads: rng.pick(['read-index', 'lease']),
+    answerAfter: rng.pick([0, 0, 10]),
+    followers: rng.once(4) ? 'redirect' : 'forward',
+    snapshotEvery: rng.pick([2, 3, 5, 64]),
+    batch: rng.pick([1, 16]),
+    sessions: rng.once(2),
+  };
+  const changes = { administration: anyChange, promotion: (server: NodeId) => `transfer ${server}` };
+  return withLaggingServers({ protocol: 'raft', seed, servers, config }, rng.once(4) ? {} : changes);
+}
+
+export const raftTests: RandomTests = withRareCases(usualTest, { 0: laggingTest, 3: unusualTest, 4: laggingTest });
 raftTests.audit = raftAudit;
 raftTests.deep = {
   faults: allFaults,
   // An early election timeout is a fast clock, which no lease tolerates.
   earlyTimers: ({ config }) => (config['reads'] === 'lease' ? ['heartbeat'] : ['election', 'heartbeat']),
-  administration: anyCommandOf(...MEMBERSHIP_CHANGES, ['learner SERVER', 'add SERVER'], ['transfer SERVER']),
+  administration: anyChange,
 };
 
 /** Makes learners of the servers that are not voters. */

@@ -13,7 +13,7 @@ import { FAULT_NAMES } from '#protocols/shared/kit/verify/faults.ts';
 import { servers as serversOf } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { withRareCases, withRareSettings, type RareSettings } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { ringAudit } from './audit.ts';
-import { departureWithHints, rivalAdministrators } from './rare-tests.ts';
+import { departureWithHints, movesWhileLagging, rivalAdministrators } from './rare-tests.ts';
 
 /** Faults stop first so that repair can work, and then clients stop so that the copies can converge. */
 const COURSE = { repairAt: 4_000, silent: 5_000, until: 11_500, tears: 150 };
@@ -31,10 +31,12 @@ export function usualTest(seed: number, off: readonly RuleId[] = []): RandomTest
 
 const RARE_SETTINGS: RareSettings = { failover: [false], retryAfter: [300], giveUpAfter: [1_000] };
 
-const unusualTest = (seed: number): RandomTest => withRareSettings(usualTest(seed), RARE_SETTINGS);
+const unusualTest = (seed: number): RandomTest =>
+  withRareSettings(seed % 3 === 0 ? usualTest(seed) : movesWhileLagging(seed), RARE_SETTINGS);
 
 export const ringTests: RandomTests = withRareCases(usualTest, {
   1: departureWithHints,
+  2: movesWhileLagging,
   3: rivalAdministrators,
   6: unusualTest,
 });

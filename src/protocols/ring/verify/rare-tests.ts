@@ -4,6 +4,8 @@ import type { RandomTest } from '#model/random-test.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { servers as serversUpTo } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
+import { anyCommandOf } from '#protocols/shared/kit/verify/administration.ts';
+import { withLaggingServers } from '#protocols/shared/kit/verify/lagging-servers.ts';
 import { withFaults } from '#protocols/shared/kit/verify/faults.ts';
 
 const SERVERS = serversUpTo(4);
@@ -57,6 +59,26 @@ export function departureWithHints(seed: number): RandomTest {
   }
   if (rng.once(3)) lines.push(`${300 + rng.below(1_700)} request c3>n4 remove n1`);
   return testOf(rng, seed, { readQuorum: 1, positions }, lines);
+}
+
+/** Servers leave and rejoin while replicas lag. The quorums only just overlap, and repairs are slow, so every copy matters. */
+export function movesWhileLagging(seed: number): RandomTest {
+  const rng = new Rng(seed * 7919 + 53);
+  const copies = rng.pick([2, 3, 3]);
+  const writeQuorum = rng.pick([1, 2, 2, copies - 1, copies]);
+  const config = {
+    copies,
+    writeQuorum,
+    readQuorum: copies + 1 - writeQuorum,
+    sloppy: rng.once(2),
+    conflicts: rng.once(4) ? 'last-writer-wins' : 'siblings',
+    tokens: rng.pick([1, 2]),
+    readRepair: rng.once(3),
+  };
+  const cluster = { protocol: 'ring', seed, servers: serversUpTo(copies + rng.pick([1, 1, 2])), config };
+  const administration = anyCommandOf(['leave SERVER', 'join SERVER']);
+  const writes = ['put KEY VALUE', 'put KEY VALUE', 'delete KEY'];
+  return withLaggingServers(cluster, { episodes: 12, keys: KEYS, writes, administration });
 }
 
 /** Several administrators change the ring at once, so many of their commands have to be refused. */

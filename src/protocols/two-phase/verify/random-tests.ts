@@ -9,6 +9,7 @@ import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { roughNetwork, someClients, steadyLoads } from '#protocols/shared/kit/verify/random-tests.ts';
 import { randomTestWithRepair } from '#protocols/shared/kit/verify/repair.ts';
 import { FAULT_NAMES } from '#protocols/shared/kit/verify/faults.ts';
+import { withLaggingServers } from '#protocols/shared/kit/verify/lagging-servers.ts';
 import { withRareCases } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { twoPhaseAudit } from './audit.ts';
 import { longAbsence, rivalTakeovers } from './rare-tests.ts';
@@ -83,8 +84,14 @@ export function randomTwoPhase(
   return randomTestWithRepair(scenario, { faults: FAULT_NAMES, every: rng.pick([30, 100, 300]), commands }, COURSE);
 }
 
+function laggingTest(seed: number): RandomTest {
+  const writes = ['put KEY VALUE', 'put x VALUE; put y VALUE', 'get x; add z 1'];
+  return withLaggingServers(randomTwoPhase(seed).scenario, { episodes: 4, reads: ['get KEY', 'get x; get y'], writes });
+}
+
 export const twoPhaseTests: RandomTests = withRareCases(randomTwoPhase, {
   1: rivalTakeovers,
+  5: laggingTest,
   6: longAbsence,
 });
 twoPhaseTests.audit = twoPhaseAudit;

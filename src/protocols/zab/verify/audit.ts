@@ -1,7 +1,7 @@
 /** ZAB's audit: every server has the same values after a sync, and a majority of the voters is enough to serve. */
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import { keyValueAudit, leavesMajority, OTHER_WRITES } from '#protocols/shared/client/verify/audit.ts';
-import { runningServers } from '#protocols/shared/kit/verify/audit.ts';
+import { clientsNeverRetry, runningServers } from '#protocols/shared/kit/verify/audit.ts';
 import { ticksToMillis, votersOf } from '#protocols/zab/node/settings.ts';
 import type { State } from '#protocols/zab/node/state.ts';
 
@@ -19,6 +19,7 @@ export function zabAudit(run: AuditedRun): AuditPlan {
     patience: 10_000 + 10 * ticksToMillis(env, 'initLimit'),
     servers: env.servers.filter((id) => !refusing.some((state) => state.env.self === id)),
     survivesPowerFailure: true,
+    overlapsReads: clientsNeverRetry(run),
     tolerates: (down) => leavesMajority(votersOf(env), down),
     administration: OTHER_WRITES,
     isReady: (running) => states.every((state) => !running.includes(state.env.self) || state.phase === 'BROADCAST'),

@@ -16,6 +16,7 @@ import {
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { roughNetwork, someClients } from '#protocols/shared/kit/verify/random-tests.ts';
 import type { ZabRule } from '#protocols/zab/node/rules.ts';
+import { withLaggingServers } from '#protocols/shared/kit/verify/lagging-servers.ts';
 import { withRareCases, withRareSettings, type RareSettings } from '#protocols/shared/kit/verify/rare-cases.ts';
 import { zabAudit } from './audit.ts';
 
@@ -47,7 +48,14 @@ const RARE_SETTINGS: RareSettings = {
 
 const unusualTest = (seed: number): RandomTest => withRareSettings(randomZab(seed), RARE_SETTINGS);
 
-export const zabTests: RandomTests = withRareCases(usualTest, { 1: unusualTest, 4: overtakenRequests });
+function laggingTest(seed: number): RandomTest {
+  const { scenario } = randomZab(seed);
+  const config = { ...scenario.config, sessionLimit: 16, counterLimit: 10_000 };
+  const cluster = { ...scenario, servers: servers(Math.max(3, scenario.servers.length)), config };
+  return withLaggingServers(cluster, { reads: ['get KEY', 'get KEY sync'] });
+}
+
+export const zabTests: RandomTests = withRareCases(usualTest, { 1: unusualTest, 4: overtakenRequests, 5: laggingTest });
 zabTests.audit = zabAudit;
 zabTests.deep = { faults: allFaults };
 

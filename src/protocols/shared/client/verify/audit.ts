@@ -3,7 +3,7 @@ import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { Operation } from '#model/operation.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isKeyValue } from '#protocols/shared/client/node/key-value.ts';
-import { countRequests, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
+import { clientsNeverRetry, countRequests, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
 import { correctText, possibleEndings, type Write } from '#protocols/shared/kit/verify/final-values.ts';
 
 /** The kinds of writes that the other stages of an audit do not use. */
@@ -41,6 +41,7 @@ export function replicatedLogAudit(run: AuditedRun, members: readonly NodeId[], 
     patience: timesLongest(run, 50, 'electionTimeout'),
     servers: members,
     survivesPowerFailure: true,
+    overlapsReads: clientsNeverRetry(run),
     retired: run.env.servers.filter((id) => !members.includes(id)),
     tolerates: (down) => leavesMajority(voters, down),
     needsAllFirst: countRequests(run, 'add', 'learner', 'remove', 'members') > 0,

@@ -55,3 +55,8 @@ export function clockCorrections({ world }: AuditedRun): readonly Choice[] {
     clock.rate === 1 && clock.reading !== clock.at ? [{ type: 'clock', node, jump: clock.at - clock.reading }] : [],
   );
 }
+
+/** Whether clients give up before they would retry, so that a request fails if its server does not respond. */
+export function clientsNeverRetry({ env: { config } }: AuditedRun): boolean {
+  return Number(config['giveUpAfter']) < Number(config['retryAfter']);
+}
