@@ -4,6 +4,7 @@
  */
 import { AUDIT } from '#checks/audit-requests.ts';
 import type { Verdict } from '#checks/properties.ts';
+import { completeSettings } from '#kernel/initial-world.ts';
 import { clockScheduler, permittedScript } from '#kernel/schedule.ts';
 import type { Audit } from '#model/audit.ts';
 import { FAULTS, isOwnPlugin } from '#model/own-tests.ts';
@@ -127,7 +128,9 @@ export class Fuzzer {
   private ended(outcome: Outcome): FoundViolation | null {
     const { now, violation } = outcome;
     const { current, seed, tally } = this;
-    const isUnworkable = violation?.property === AUDIT && this.hasUnworkableSettings(current!.randomTest.scenario);
+    const isUnworkable =
+      violation?.property === AUDIT &&
+      isDueToSettings(this.plugin, current!.randomTest.scenario, this.options.shape?.settings, this.randomTests.audit!);
     const obstacle = current === null || isUnworkable ? 'settings' : current.run.auditObstacle;
     this.tally = addTallies(tally, tallyOf(outcome, obstacle));
     this.current = null;
@@ -138,15 +141,45 @@ export class Fuzzer {
     const isDue = isDueToRules(this.plugin, trace, violation.property, now, this.randomTests.audit);
     return isDue ? { seed, verdict: violation, trace } : null;
   }
+}
 
-  /** Whether the user's settings make the audit fail without any fault, although the subject's own do not. */
-  private hasUnworkableSettings(scenario: Scenario): boolean {
-    const { plugin, randomTests, options, seed } = this;
-    const passes = (one: Scenario) => passesWithoutFaults(plugin, one, randomTests.audit!);
-    return (
-      options.shape?.settings !== undefined && !passes(scenario) && passes(randomTests(seed, options.off).scenario)
-    );
+/**
+ * Whether the settings that the user has pinned explain a failed audit. It must fail even without faults, either because
+ * the subject knows that they cannot work, or because of the size of a number. A feature that fails is a bug.
+ */
+export function isDueToSettings(
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  pinned: Shape['settings'],
+  audit: Audit,
+): boolean {
+  if (pinned === undefined || passesWithoutFaults(plugin, scenario, audit)) return false;
+  const config = completeSettings(plugin.protocol, scenario.config);
+  if (plugin.unworkableSettings?.({ ...scenario, config }).length) return true;
+  // A number that is zero by default may be a delay or a time limit, so either size may be the workable one.
+  return [1, 1_000].some((size) =>
+    passesWithoutFaults(plugin, withUsualNumbers(plugin, { ...scenario, config }, pinned, size), audit),
+  );
+}
+
+/**
+ * Resets the pinned numbers to their defaults, and all durations too, because they depend on each other. Zero switches a
+ * feature off, so it stays, and `size` replaces a default of zero.
+ */
+function withUsualNumbers(
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  pinned: Scenario['config'],
+  size: number,
+): Scenario {
+  let usual = scenario;
+  for (const setting of plugin.protocol.settings) {
+    if (setting.kind !== 'number' || scenario.config[setting.key] === 0) continue;
+    if (!(setting.key in pinned) && setting.unit !== 'ms') continue;
+    const reset = { ...usual, config: { ...usual.config, [setting.key]: setting.value || size } };
+    if (!isRejected(plugin, reset)) usual = reset;
   }
+  return usual;
 }
 
 /** Whether a cluster with these nodes and settings passes the audit if nothing else happens. */

@@ -1,6 +1,6 @@
 /** `fuzz --deep`. Each seed is a search of many runs in one style, which chooses its faults from the running state. */
 import { AUDIT } from '#checks/audit-requests.ts';
-import { passesWithoutFaults, type FoundViolation, type FuzzerOptions, type SeedSearch } from '#checks/fuzz/fuzzer.ts';
+import { isDueToSettings, type FoundViolation, type FuzzerOptions, type SeedSearch } from '#checks/fuzz/fuzzer.ts';
 import { addTallies, NO_AUDITS, NO_RUNS, tallyOf, type Tally } from '#checks/fuzz/tally.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTests } from '#model/random-test.ts';
@@ -66,8 +66,7 @@ export class DeepFuzzer implements SeedSearch {
         if (isAudited) auditEvents += search.events - began;
         const isUnworkable =
           outcome.violation?.property === AUDIT &&
-          this.subject.settings !== undefined &&
-          !passesWithoutFaults(cluster.plugin, cluster.scenario, cluster.audit!);
+          isDueToSettings(cluster.plugin, cluster.scenario, this.subject.settings, cluster.audit!);
         const own = tallyOf(outcome, isUnworkable ? 'settings' : run.auditObstacle);
         this.tally = {
           ...addTallies(this.tally, isAudited ? own : { ...own, audit: NO_AUDITS }),
