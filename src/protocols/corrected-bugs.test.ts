@@ -54,6 +54,7 @@ const BUGS: readonly Bug[] = [
   ['zab/resend-missed-votes', 'LeaderInTime'],
   ['ring/name-after-restart', 'ExactSiblings'],
   ['ring/transfer-replies', 'Durable'],
+  ['ring/transfer-replies', 'QuorumMoved'],
   [
     'ring/hand-over-everything',
     AUDIT,
@@ -63,6 +64,7 @@ const BUGS: readonly Bug[] = [
       plan: ['0s crash n2', '100ms request c1>n3 put x 1', '1s request c1 leave n3'],
     },
   ],
+  ['ring/reads-count-current-replicas', 'Fresh'],
   ['ring/ring-commands-once', 'RingForward'],
   ['primary-backup/switchover-epoch-from-monitor', 'AcknowledgedWritesSurvive'],
   ['primary-backup/new-epoch-after-restart', 'AcknowledgedWritesSurvive'],
@@ -95,7 +97,9 @@ test.for(BUGS)('%s: without the correction, %s fails', async ([name, check, part
   const failureWithout = (...corrections: string[]): string | undefined => {
     const scenario = withUncorrected(given, corrections);
     const until = scenario.plan.at(-1)![0] + SETTLING_MS;
-    const run = new Run(plugin, { scenario, until }, clockScheduler(scenario), new Set(), { audit });
+    // Another property may notice the bug first.
+    const options = { audit, ...(corrections.length > 0 && { properties: [check] }) };
+    const run = new Run(plugin, { scenario, until }, clockScheduler(scenario), new Set(), options);
     return run.advance(Infinity)!.violation?.property;
   };
   expect(failureWithout(name.split('/')[1]!)).toBe(check);

@@ -8,9 +8,12 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Effect } from '#model/protocol.ts';
 import { withStep } from '#testing/audits.ts';
 import { withBug } from '#testing/planted-bug.ts';
+import { PLANTED_BUGS } from '#testing/planted-bugs.ts';
 import multiPaxos from './multi-paxos/index.ts';
 import paxos from './paxos/index.ts';
+import type { State as PaxosState } from './paxos/node/state.ts';
 import raft from './raft/index.ts';
+import type { State as RaftState } from './raft/node/state.ts';
 import ring from './ring/index.ts';
 import type { Message as RingMessage, State as RingState } from './ring/node/state.ts';
 import type { ClientMessage } from './shared/client/node/wire.ts';
@@ -162,13 +165,45 @@ test.each(FAULTS)('%s: seed %i violates %s', async (_fault, seed, property, para
 });
 
 test.each([
-  ['zab', [1, 4], zab],
-  ['two-phase', [1, 3, 6], twoPhase],
-  ['ring', [1, 3, 15], ring],
+  ['zab', [1, 4, 5], zab],
+  ['two-phase', [1, 3, 5, 6], twoPhase],
+  ['ring', [1, 2, 3, 15], ring],
   // A client crashes while its membership change is in progress.
-  ['raft', [1], raft],
+  ['raft', [1, 4], raft],
+  ['paxos', [2], paxos],
+  ['multi-paxos', [7], multiPaxos],
 ] as const)('without a fault, %s passes the seeds %j', async (_name, seeds, plugin) => {
   for (const seed of seeds) expect(await verdictOf(plugin, seed), `seed ${seed}`).toBeUndefined();
+});
+
+const planted = (bug: string, plugin: ProtocolPlugin): ProtocolPlugin => PLANTED_BUGS[bug]!.plant(plugin);
+
+test.each<[fault: string, firstSeed: number, property: RegExp, plugin: ProtocolPlugin]>([
+  ['a truncated configuration that stays in use', 46, /OneConfiguration/, planted('keeps-configuration', raft)],
+  ['a snapshot that drops matching entries', 4, /MatchTruth|Electable/, planted('snapshot-drops-suffix', raft)],
+  ['a proposer that ignores the ballot in a rejection', 275, /DecidedInTime/, planted('ignores-nack-ballot', paxos)],
+  ['a join that streams from the wrong replica', 51, /QuorumMoved/, planted('streams-from-first', ring)],
+  [
+    'a follower that forgets a read when another arrives',
+    4,
+    /audit/,
+    withBug<RaftState>(raft, ([state, effects]) => [
+      state.kind === 'server' && state.role === 'follower' ? { ...state, reads: state.reads.slice(-1) } : state,
+      effects,
+    ]),
+  ],
+  [
+    'a read that joins a round which began before it',
+    2,
+    /ReadSafety/,
+    withBug<PaxosState>(paxos, ([state, effects]) => [
+      state.kind === 'server' ? { ...state, requests: state.requests.map((one) => ({ ...one, asked: 0 })) } : state,
+      effects,
+    ]),
+  ],
+])('the tests with lagging servers find %s', async (_fault, from, property, plugin) => {
+  const fuzzer = new Fuzzer(plugin, await plugin.randomTests(), { off: [], from, step: 7 });
+  expect(fuzzer.advance(100_000)?.verdict.property).toMatch(property);
 });
 
 test('random tests change every setting, and draw every option that keeps the guarantees', async () => {

@@ -37,7 +37,9 @@ export default definePlugin({
     {
       ...sameInitialMembers(ring, (disk) => Object.keys(disk.ring)),
       // Gossip merges the rings, which moves keys without a join or a leave.
-      except: RING_PROPERTIES.map(({ name }) => name).filter((name) => !['Fresh', 'QuorumMoved'].includes(name)),
+      except: RING_PROPERTIES.map(({ name }) => name).filter(
+        (name) => !['Fresh', 'Resurrection', 'QuorumMoved'].includes(name),
+      ),
     },
   ],
   unworkableSettings,

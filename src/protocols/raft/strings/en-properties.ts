@@ -51,7 +51,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     MessageOnDisk: `Term and vote are on disk before they are sent
       A server never sends a term or vote that is not on its disk.`,
     OneConfiguration: `One configuration change at a time
-      Each configuration is committed before the next one begins, and the majorities of consecutive configurations overlap.`,
+      Each configuration is committed before the next one begins, and the majorities of consecutive configurations overlap. A server uses the latest one in its log.`,
     ReadSafety: `Reads are never stale
       A read reflects every entry that was committed when the client sent it.`,
     Lease: `Only the newest leader serves lease reads
@@ -104,7 +104,10 @@ export const englishProperties = propertyTexts<PropertyParams>(
       `Leader ${leader} has match index ${index} for ${follower}. Its own log has ${holds(leaderTerm)}, but ${follower}’s disk has ${holds(followerTerm)}.`,
     MessageOnDisk: ({ node, to, message, term, diskTerm, diskVote }) =>
       `${node} sends ${message} of term ${term} to ${to}, but its disk has term ${diskTerm} and ${diskVote === null ? 'no vote' : `a vote for ${diskVote}`}.`,
-    OneConfiguration: ({ node, index, voters, other, otherVoters, why }) => {
+    OneConfiguration(params) {
+      if (params.why === 'not-in-log')
+        return `${params.node} uses configuration ${params.used}, but the latest one in its log is ${params.latest}.`;
+      const { node, index, voters, other, otherVoters, why } = params;
       if (why === 'pending')
         return `${node} begins configuration {${voters.join(', ')}} at entry ${index} before configuration {${otherVoters.join(', ')}} of entry ${other} is committed.`;
       if (why === 'apart')

@@ -230,7 +230,7 @@ test('a write reaches a joining server although its coordinator has only heard o
   const ring = { members: 'n1,n2,n3,n5', positions: 'n1:100 n4:110 n2:120 n3:200 n5:300' };
   const parts = { settings: { ...ring, copies: 2, readQuorum: 1, sloppy: false, gossipEvery: 5_000, syncEvery: 0 } };
   expect(run(plan, parts)).toMatchObject({ result: '1', violated: [] });
-  expect(run(plan, parts, 'concurrent-rings')).toMatchObject({ result: null, violated: ['QuorumMoved'] });
+  expect(run(plan, parts, 'concurrent-rings')).toMatchObject({ result: null, violated: ['QuorumMoved', 'Fresh'] });
 });
 
 test('a write succeeds while a departure that would leave fewer than W replicas waits for a join', () => {

@@ -9,7 +9,7 @@ export const RING_CORRECTIONS = {
   },
   'transfer-replies': {
     since: 8,
-    protects: ['Durable'],
+    protects: ['Durable', 'QuorumMoved'],
     text: 'A reply to a handover or a fetch counts only if its sender had the same ring as its receiver.',
   },
   'ring-commands-once': {
@@ -47,6 +47,7 @@ export const RING_CORRECTIONS = {
   },
   'reads-count-current-replicas': {
     since: 9,
+    protects: ['Fresh'],
     text: 'A read with a sloppy quorum counts only the replies of the key’s current replicas and of members that substitute for them.',
   },
   'own-removal-redirected': {

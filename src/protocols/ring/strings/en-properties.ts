@@ -8,9 +8,9 @@ import { operation, versions, writtenValue } from './en-phrases.ts';
 export const englishProperties = propertyTexts<PropertyParams>(
   {
     Fresh: `Overlapping quorums read the latest write
-      If R + W > N, no fallback server is used and the key has not moved to other servers, a read that begins after a write was acknowledged returns that write or one that replaced it. Under last-writer-wins, it returns a write with at least the same timestamp.`,
+      If R + W > N and no fallback server is used, a read that begins after a write was acknowledged returns that write or one that replaced it. Under last-writer-wins, it returns a write with at least the same timestamp. A removal, or a change of the ring that a server has not heard of, can still hide a write.`,
     Resurrection: `Deleted values do not return
-      With overlapping quorums, no fallback server and unchanged replicas, a read that begins after a delete was acknowledged never returns a deleted value.`,
+      With overlapping quorums and no fallback server, a read that begins after a delete was acknowledged never returns a deleted value, unless a removal or a missed change of the ring hides the delete.`,
     Genuine: `Reads return only written values
       A read returns only values that were written under its key.`,
     ExactSiblings: `Siblings are exactly the concurrent writes
@@ -28,7 +28,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     PreferenceList: `Requests go to the preference list
       A coordinator contacts the key’s replicas according to its ring: the next N distinct servers clockwise, in different racks if possible.`,
     QuorumMoved: `A write quorum survives membership changes
-      When a server has joined or left, W of the servers that now store a key have every acknowledged write, or all of them if fewer remain. This requires strict quorums, and does not cover writes that had a copy on a removed server, or keys with a replica whose removal the moving server has not heard of.`,
+      When a server has joined or left, W of the servers that now store a key have every acknowledged write, or all of them if fewer remain. This does not cover writes that used a fallback server or had a copy on a removed server, or keys that a server moves without having heard of another change.`,
     HintsHome: `Hints are delivered
       Once faults stop, every hint reaches its server within a bounded time.`,
     TreesEqual: `Replicas converge

@@ -11,6 +11,7 @@ import { parsePlan } from '#model/text.ts';
 import ring from '#protocols/ring/index.ts';
 import type { Durable, Message } from '#protocols/ring/node/state.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
+import { PLANTED_BUGS } from '#testing/planted-bugs.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 
 type RingEffect = Effect<Message, Durable>;
@@ -163,6 +164,36 @@ describe('a change of the ring', { tags: 'slow' }, () => {
     expect(run(plan, {}, readsReturning(null)).violated).toEqual(['Fresh']);
   });
 
+  const SPARE = { members: 'n1,n2,n3', positions: 'n1:100 n2:160 n3:300 n4:220 n5:340' };
+
+  test('does not excuse a server that serves before it has streamed', () => {
+    const plan = `900ms partition n1,n4 | n2,n3; 1s request c1>n2 put x 1; 1500ms request c2>n4 join n4;
+      2500ms request c2>n1 get x`;
+    expect(run(plan, { settings: SPARE }).violated).toEqual([]);
+    expect(run(plan, { settings: SPARE, off: ['stream-before-serve'] }).violated).toEqual(['QuorumMoved', 'Fresh']);
+  });
+
+  test('does not excuse a server that streams from the wrong replica', () => {
+    const plan = `900ms cut n1-n2,n1-n3; 900ms slow n2>n4,n3>n4 300ms; 1s request c1>n2 put x 1;
+      1500ms request c2>n4 join n4; 1900ms request c2>n1 get x`;
+    expect(run(plan, { settings: SPARE }).resultOf('QuorumMoved').state).toBe('holds');
+    const faulty = PLANTED_BUGS['streams-from-first']!.plant(ring);
+    expect(run(plan, { settings: SPARE }, faulty).violated).toEqual(['QuorumMoved', 'Fresh']);
+  });
+
+  test('does not excuse a stale read because a bystander has not heard of it', () => {
+    const plan = `50ms isolate n5; 100ms request c2>n4 join n4; 2s crash n1; 2200ms request c1>n2 put x 1;
+      3s cut n1-n2,n1-n4; 3s restart n1; 3005ms request c1>n1 get x`;
+    expect(run(plan, { settings: { ...SPARE, sloppy: false }, off: ['read-quorum'] }).violated).toEqual(['Fresh']);
+  });
+
+  test.each([false, true])('excuses a read whose quorum has not heard that a join is over (sloppy: %s)', (sloppy) => {
+    const plan =
+      '2s request c1>n4 join n4; 2035ms partition n1,n2 | n3,n4; 3s request c1>n4 put x 1; 4s request c1>n1 get x';
+    const { resultOf } = run(plan, { servers: 4, settings: { members: 'n1,n2,n3', sloppy } });
+    expect(resultOf('Fresh')).toMatchObject({ state: 'failed-not-guaranteed', cause: { kind: 'ring-change' } });
+  });
+
   const THREE = { servers: 3, settings: { ...ONE_COPY, positions: 'n1:100 n2:200 n3:300' } };
 
   test('excuses a stale read of a key whose only copy was removed', () => {
@@ -180,6 +211,15 @@ describe('a change of the ring', { tags: 'slow' }, () => {
     expect(run(plan, THREE).violated).toEqual([]);
     expect(run(plan, { ...THREE, uncorrected: ['transfer-replies'] }).violated).toContain('Durable');
   });
+});
+
+test('Durable is checked from the moment that a write is acknowledged', () => {
+  expect(run('0s request c1 get x').resultOf('Durable').state).toBe('not-checked');
+  expect(run('0s request c1 put x 1; 200ms crash n2; 300ms restart n2').resultOf('Durable').state).toBe('holds');
+  const lostInFlight = '0s request c1 put x 1; 15ms crash n1 lose 9';
+  expect(run(lostInFlight, { servers: 1, settings: ONE_COPY, off: ['persist-before-ack'] }).violated).toContain(
+    'Durable',
+  );
 });
 
 describe('an empty disk', { tags: 'slow' }, () => {

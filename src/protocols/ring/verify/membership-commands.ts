@@ -2,7 +2,7 @@
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { isAdmin, isRingCommand, type AdminCommand } from '#protocols/ring/node/commands.ts';
 import { statusOf, type Membership } from '#protocols/ring/node/membership.ts';
-import { changed, contents, type Changed, type Disk, type RingMoment, type RingWorld } from './records.ts';
+import { changed, type Changed, type Disk, type RingMoment, type RingWorld } from './records.ts';
 
 /** A command that has changed the ring of the server `by`. `stamp` is the one that it gave to the entry of `target`. */
 export interface AppliedCommand {
@@ -64,18 +64,6 @@ export function removedServer(
   if (command?.op === 'remove' && before?.ring !== after?.ring) return command.node;
   const hasNotRejoined = ({ stamp }: AppliedCommand): boolean => after !== null && stampOf(after.ring, id) <= stamp;
   return commands.some((one) => one.kind === 'remove' && one.target === id && hasNotRejoined(one)) ? id : null;
-}
-
-/** Whether one of these servers has been removed, and is still gone on the ring of the server that removed it. */
-export function includesRemoved(
-  commands: readonly AppliedCommand[],
-  nodes: readonly NodeId[],
-  world: RingWorld,
-): boolean {
-  return commands.some(
-    ({ kind, target, by }) =>
-      kind === 'remove' && nodes.includes(target) && contents(world.nodes[by])?.ring[target]?.status === 'gone',
-  );
 }
 
 /** Whether the disk records the refusal of this command, or of a later one from the same client. */

@@ -1,6 +1,7 @@
 /** The servers on which an operation relied, and whether small or sloppy quorums explain that a read missed a write. */
 import type { Env, NodeId } from '#model/protocol.ts';
 import { booleanSetting, numberSetting, overlaps, quorumOf } from '#protocols/ring/node/settings.ts';
+import type { Request } from '#protocols/ring/node/state.ts';
 
 type Cluster = Pick<Env, 'config'>;
 
@@ -14,9 +15,18 @@ export function mayMissWrites(cluster: Cluster): boolean {
   return !overlaps(cluster) || booleanSetting(cluster, 'sloppy');
 }
 
-export function usedQuorum(nodes: readonly NodeId[], owners: readonly NodeId[]): UsedQuorum {
-  const replicas = nodes.filter((node) => owners.includes(node));
-  return { replicas, fallbacks: nodes.length - replicas.length };
+/**
+ * A fallback server is one that was asked in place of another, so a former owner counts as neither that nor a replica.
+ * `asked` lacks the coordinator if it has only used its own copy in this step.
+ */
+export function usedQuorum(
+  nodes: readonly NodeId[],
+  owners: readonly NodeId[],
+  asked: Request['asked'] = {},
+): UsedQuorum {
+  const fallbacks = nodes.filter((node) => (node in asked ? asked[node] !== null : !owners.includes(node)));
+  const replicas = nodes.filter((node) => owners.includes(node) && !fallbacks.includes(node));
+  return { replicas, fallbacks: fallbacks.length };
 }
 
 /** `lacking` is the number of replicas that still lack the write. */

@@ -20,18 +20,22 @@ export function acknowledgedWrites(
   });
 }
 
+/** The keys of the writes whose clients receive the acknowledgement in this event. */
+export function keysJustWritten({ effects, packet }: RingMoment, { writing }: RingObserved): readonly string[] {
+  if (packet?.message.type !== 'ClientReply') return [];
+  const reply = effects.find((effect) => effect.type === 'reply');
+  return reply?.outcome === 'ok' ? writing.filter(({ op }) => op === reply.op).map(({ key }) => key) : [];
+}
+
 /** Returns the read that just completed, unless some of its key's versions have been forgotten. */
 export function rememberedRead(observed: RingObserved): RingObserved['delivered'] {
   const { delivered } = observed;
   return delivered === null || hasForgottenVersions(observed, delivered.key) ? null : delivered;
 }
 
-/**
- * Returns the read that just completed, unless its key moved meanwhile. It leaves out the writes that the read missed
- * because of small or sloppy quorums, or an earlier change of the ring.
- */
+/** Returns the read that just completed, without the missed writes that have an excuse. */
 export function promisedRead({ delivered }: RingObserved): RingObserved['delivered'] {
-  if (delivered?.isStable !== true) return null;
+  if (delivered === null) return null;
   const { missed, excuses } = delivered;
   return missed.length === 0 ? delivered : { ...delivered, missed: missed.filter(({ id }) => excuses[id] == null) };
 }

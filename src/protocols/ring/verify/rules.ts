@@ -34,8 +34,8 @@ const RULES = {
     'WriteQuorum',
     'TreesEqual',
   ),
-  'stream-before-serve': guarded('Cassandra, bootstrap; Dynamo §4.9', 'QuorumMoved'),
-  'write-to-joining': guarded('CASSANDRA-833', 'QuorumMoved'),
+  'stream-before-serve': guarded('Cassandra, bootstrap; Dynamo §4.9', 'QuorumMoved', 'Fresh'),
+  'write-to-joining': guarded('CASSANDRA-833', 'QuorumMoved', 'Fresh'),
   'keep-until-handed-over': guarded('Dynamo §4.9; Riak, ownership handoff', 'Durable'),
   'newer-ring': guarded('Dynamo §4.8.1', 'RingForward'),
 } satisfies RuleTable<RingRule, RingProperty>;

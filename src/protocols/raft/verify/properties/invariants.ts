@@ -16,7 +16,7 @@ import {
   leadersOf,
   memoryOf,
 } from '#protocols/raft/verify/records.ts';
-import { entryAt, lastIndex, termAt } from '#protocols/raft/node/log.ts';
+import { configText, entryAt, lastIndex, termAt } from '#protocols/raft/node/log.ts';
 import { configAt, sameNodes, votersOf } from '#protocols/raft/node/configuration.ts';
 import type { Configuration, Log, Message, ServerDurable, ServerState } from '#protocols/raft/node/state.ts';
 import { always, claimed, firstNewIndex, onClaims, memoryChange, where } from './property.ts';
@@ -133,7 +133,7 @@ export const INVARIANTS = {
     return null;
   }),
 
-  /** Configurations change one at a time, and the majorities of consecutive configurations overlap. */
+  /** Configurations change one at a time, consecutive majorities overlap, and a server uses the latest one in its log. */
   OneConfiguration: where(
     (moment, was) => {
       const { before, after } = memoryChange(moment, was) ?? {};
@@ -141,7 +141,9 @@ export const INVARIANTS = {
     },
     always('Raft §4.1, §4.3, chapter 5', 'states', (moment, was, observed) => {
       const { node, before, after } = memoryChange(moment, was) ?? {};
-      if (before == null || after === undefined) return null;
+      if (after === undefined) return null;
+      const unlogged = unloggedConfiguration(node!, before, after);
+      if (unlogged !== null || before == null) return unlogged;
       if (before.snapshot !== after.snapshot) return snapshotConfigurationError(node!, after, observed);
       if (after.role !== 'leader' || after.configIndex <= before.configIndex) return null;
       return configurationError(node!, before.log, after, observed);
@@ -234,6 +236,23 @@ function isOnDisk(message: Message, to: NodeId, disk: ServerDurable | null): boo
   const diskTerm = disk?.currentTerm ?? 0;
   const votes = message.type === 'RequestVoteResponse' && message.granted && term === diskTerm;
   return term <= diskTerm && (!votes || disk?.votedFor === to);
+}
+
+/** The other checks and the audit take a server's configuration from its memory, so it must be the one in its log. */
+function unloggedConfiguration(node: NodeId, before: ServerState | null | undefined, after: ServerState) {
+  const { config, log, snapshot } = after;
+  const isUnchanged = before?.config === config && before.snapshot === snapshot;
+  if (isUnchanged && (before.log === log || onlyAppendsCommands(before.log, log))) return null;
+  const entry = log.entries.findLast((one) => one.kind === 'config');
+  const logged = entry !== undefined && entry.index > snapshot.lastIndex ? entry.config : snapshot.config;
+  const [used, latest] = [configText(config), configText(logged)];
+  return used === latest ? null : { node, used, latest, why: 'not-in-log' as const };
+}
+
+/** The usual change to a log, which is recognised without reading all of it. */
+function onlyAppendsCommands({ entries: old }: Log, { entries }: Log): boolean {
+  for (let at = old.length; at < entries.length; at += 1) if (entries[at]!.kind === 'config') return false;
+  return old.length === 0 || entries[old.length - 1] === old.at(-1);
 }
 
 /** When a leader appends a configuration, the previous one must be committed and must overlap it. */

@@ -45,7 +45,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     MessageOnDisk: `任期和投票先落盘再发出
       节点绝不会发出尚未落盘的任期或投票。`,
     OneConfiguration: `每次只做一项成员变更
-      上一份成员配置提交之后，下一份才开始，而且前后两份配置的多数派相交。`,
+      上一份成员配置提交之后，下一份才开始，而且前后两份配置的多数派相交。节点使用其日志中最新的成员配置。`,
     ReadSafety: `绝不会读到旧值
       客户端发出读请求时已提交的所有条目，都会反映在读取结果中。`,
     Lease: `只有最新的 Leader 处理租约读
@@ -98,7 +98,10 @@ export const chineseProperties = propertyTexts<PropertyParams>(
       zh`Leader ${leader} 为 ${follower} 记录的匹配索引是 ${index}。在该位置上，Leader 的日志中${holds(leaderTerm)}，而 ${follower} 的磁盘上${holds(followerTerm)}。`,
     MessageOnDisk: ({ node, to, message, term, diskTerm, diskVote }) =>
       zh`${node} 向 ${to} 发送了任期 ${term} 的 ${message}，但它磁盘上的任期是 ${diskTerm}，${diskVote === null ? '没有投票记录' : zh`投票对象是 ${diskVote}`}。`,
-    OneConfiguration: ({ node, index, voters, other, otherVoters, why }) => {
+    OneConfiguration(params) {
+      if (params.why === 'not-in-log')
+        return zh`${params.node} 使用的成员配置是 ${params.used}，但其日志中最新的是 ${params.latest}。`;
+      const { node, index, voters, other, otherVoters, why } = params;
       if (why === 'pending')
         return zh`条目 ${other} 的成员配置 ${set(otherVoters)} 还没提交，${node} 就在条目 ${index} 启用了成员配置 ${set(voters)}。`;
       if (why === 'apart')
