@@ -27,18 +27,18 @@ test.each(named)('no property of %s holds after one millisecond', (name) => {
   expect(holding(run(name, { until: 1 }))).toEqual([]);
 });
 
-const RAFT_LOG = 'ElectionSafety LogMatching LeaderCompleteness StateMachineSafety';
+const RAFT_LOG = 'ElectionSafety LogMatching StateMachineSafety';
 
 /** Without clients or faults, only elections and a leader's own entries give a property something to check. */
 const HOLDING_WHEN_IDLE: { readonly [subject: string]: string } = {
   raft: `${RAFT_LOG} LeaderAppendOnly VoteOnce Electable CommittedOnQuorum MatchTruth CommitInLog MessageOnDisk Monotone
     NoNeedlessElection TimeoutSinceLeader LeaderInTime OwnTermCommits`,
-  'multi-paxos': `Agreement LogAgreement PrefixExec SlotValue PrepareComplete VotesSafe PromisedByQuorum CommittedOnQuorum
+  'multi-paxos': `Agreement LogAgreement PrefixExec SlotValue PromisedByQuorum CommittedOnQuorum
     NoGapApply BallotOwner PromiseMonotone VoteIsPromise MessageOnDisk HolesFilled LeaderInTime DecidedInTime`,
   zab: `Leadership1 Leadership2 LeaderNewest ProcessConsistency SyncOrder Epochs MessageOnDisk BestVote BestElected
     LeaderInTime JoinInTime`,
   sharded: RAFT_LOG,
-  'zookeeper-lock': 'OwnSession Leadership2 LeaderLogCompleteness TotalOrder Agreement',
+  'zookeeper-lock': 'OwnSession Leadership2 TotalOrder Agreement',
   'etcd-lock': RAFT_LOG,
   'consul-lock': RAFT_LOG,
   chubby: 'OneMaster Agreement LogAgreement PrefixExec CommittedOnQuorum',
@@ -49,6 +49,23 @@ const HOLDING_WHEN_IDLE: { readonly [subject: string]: string } = {
 sweep(named)('in an idle cluster of %s, only the properties of its log hold', (name) => {
   const expected = HOLDING_WHEN_IDLE[name]?.split(/\s+/) ?? [];
   expect(holding(run(name, { until: 1_500 })).toSorted()).toEqual(expected.toSorted());
+});
+
+sweep<[string, string[]]>([
+  ['raft', ['LeaderCompleteness']],
+  ['multi-paxos', ['PrepareComplete', 'VotesSafe']],
+  ['zab', ['LeaderLogCompleteness', 'GlobalPrimaryOrder', 'PrimaryIntegrity']],
+])('in %s, %j hold only once a leader has had a predecessor', (name, properties) => {
+  const plan = '500ms request c1 put x 1; 1s crash leader; 2500ms request c1 put x 2';
+  const heldAt = (until: number) =>
+    holding(run(name, { servers: 3, plan, until })).filter((one) => properties.includes(one));
+  expect([heldAt(990), heldAt(4_000)]).toEqual([[], properties]);
+});
+
+test('in Paxos, VotesSafe holds only once there has been a lower ballot', () => {
+  const stateAfter = (plan: string) => run('paxos', { plan, until: 500 }).properties['VotesSafe'];
+  expect(stateAfter('0s request c1>n1 propose a')).toBe('not-checked');
+  expect(stateAfter('0s request c1>n1 read; 0s request c1>n2 propose a')).toBe('holds');
 });
 
 const latency = (millis: number) => ({ network: { latency: `${millis}ms` } });

@@ -7,13 +7,23 @@ import { isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/multi-paxos/node/state.ts';
 import { progressPremise } from './liveness.ts';
 import { recordAt, type PaxosObserved } from './observer.ts';
-import { claimed, type PaxosWorld } from './records.ts';
+import { claimed, type PaxosMoment, type PaxosWorld } from './records.ts';
 
 const unmetPremise = (world: PaxosWorld, { liveness }: PaxosObserved) => progressPremise(world, liveness);
+
+/** Whether a server proposes after there have been proposals in a lower ballot, which it must not contradict. */
+const followsEarlierBallot = (moment: PaxosMoment, _was: PaxosWorld, observed: PaxosObserved): boolean =>
+  claimed(moment, 'proposes').some(({ slot, ballot }) =>
+    [slot, Math.max(1, slot - 1)].some((near) =>
+      Object.keys(recordAt(observed, near).proposals).some((other) => Number(other) < ballot),
+    ),
+  );
 
 export const CASES: Cases<State, Message, Durable, PaxosObserved> = {
   Agreement: (moment, _was, observed) =>
     claimed(moment, 'votes').some(({ slot }) => recordAt(observed, slot).chosen !== null),
+  PrepareComplete: followsEarlierBallot,
+  VotesSafe: followsEarlierBallot,
   ExactlyOnce: (moment, _was, { changes }) =>
     hasChangedMembers(changes) ||
     claimed(moment, 'applies').some(({ executed, session, seq }) => executed && session !== null && seq > 0),

@@ -4,11 +4,12 @@ import { hasSent, type Cases } from '#protocols/shared/kit/verify/properties.ts'
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import type { Durable, Message, State } from '#protocols/paxos/node/state.ts';
 import { decisionPremise } from './liveness.ts';
-import { newVotes, type PaxosObserved } from './observer.ts';
+import { newVotes, positionOf, type PaxosObserved } from './observer.ts';
 
 export const CASES: Cases<State, Message, Durable, PaxosObserved> = {
   Agreement: (moment, was, { chosen }) => chosen !== null && newVotes(moment, was).length > 0,
   Learned: ({ effects }) => effects.some((effect) => effect.type === 'fact' && effect.fact.type === 'decides'),
+  VotesSafe: (moment, was, observed) => newVotes(moment, was).some(({ ballot }) => positionOf(observed, ballot) > 0),
   AccInv: (moment, was) => newVotes(moment, was).length > 0,
   PromiseMonotone(moment, was) {
     const { before, after } = changedServer(moment, was) ?? {};

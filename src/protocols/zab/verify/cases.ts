@@ -1,13 +1,13 @@
 /** When each of ZAB's properties has had a real case, unless its own definition says so. */
-import { items } from '#base/sequence.ts';
+import { at, items } from '#base/sequence.ts';
 import { changedServer } from '#protocols/shared/kit/verify/changed.ts';
 import { SLOW_NETWORK } from '#protocols/shared/kit/verify/premises.ts';
 import { hasSent, type Cases } from '#protocols/shared/kit/verify/properties.ts';
 import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
-import { counterOf } from '#protocols/zab/node/zxid.ts';
+import { counterOf, epochOf } from '#protocols/zab/node/zxid.ts';
 import { hearsAllVotes, progressPremise } from './liveness.ts';
-import { lastCommitted, type ZabObserved } from './observer.ts';
-import { claims, newLeader } from './property.ts';
+import type { ZabObserved } from './observer.ts';
+import { claims } from './property.ts';
 import { diskOf, memoryOf, serversUp, type ZabMoment, type ZabWorld } from './records.ts';
 
 const actor = ({ node, world }: ZabMoment) => memoryOf(world.nodes[node ?? '']);
@@ -22,8 +22,10 @@ const beginsToServe = (moment: ZabMoment, was: ZabWorld, role: string): boolean 
   memoryOf(was.nodes[moment.node!])?.phase !== 'BROADCAST';
 
 export const CASES: Cases<State, Message, Durable, ZabObserved> = {
-  LeaderLogCompleteness: (moment, _was, observed) =>
-    lastCommitted(observed) !== null && (newLeader(moment) !== null || observed.deliveries.length > 0),
+  GlobalPrimaryOrder: (_moment, _was, { deliveries }) =>
+    deliveries.some(({ zxid, previous }) => counterOf(previous) > 0 && epochOf(previous) !== epochOf(zxid)),
+  PrimaryIntegrity: (moment, _was, { committed }) =>
+    committed.length > 0 && claims(moment, 'proposes').some(({ epoch }) => epochOf(at(committed, 0)!.zxid) < epoch),
   PrefixConsistency: delivers,
   CommittedLogDurability: commits,
   CommittedLogMonotonicity: (moment, _was, { places }) =>

@@ -82,7 +82,7 @@ const PROPERTIES = {
 
   /** A leader whose epoch a quorum has accepted has everything that earlier leaders committed. */
   LeaderLogCompleteness: where(
-    (moment) => newLeader(moment) !== null,
+    (moment, _was, observed) => (lastCommitted(observed)?.epoch ?? Infinity) < (newLeader(moment)?.epoch ?? 0),
     always('Zab §V, phase 1', 'facts', (moment, _was, observed) => {
       const state = newLeader(moment)?.state ?? null;
       const missing = state === null ? null : missed(observed, state, Math.max(state.log.base, observed.given));
