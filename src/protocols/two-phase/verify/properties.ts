@@ -3,7 +3,7 @@
  */
 import { canonical } from '#base/fingerprint.ts';
 import { exemptionOf } from '#model/property.ts';
-import type { Env, Millis, NodeId, Params } from '#model/protocol.ts';
+import type { NodeId, Params } from '#model/protocol.ts';
 import {
   claims,
   firstViolation,
@@ -11,14 +11,11 @@ import {
   propertiesFromTable,
   type PropertyParamsOf,
 } from '#protocols/shared/kit/verify/properties.ts';
-import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
-import { latencyIn } from '#protocols/shared/kit/verify/premises.ts';
 import { unlockedKey } from '#protocols/shared/transactions/node/locks.ts';
 import { readsOnly, withReads, type Reads } from '#protocols/shared/transactions/node/operations.ts';
 import { isBehind } from '#protocols/two-phase/node/forgetting.ts';
 import { isComplete, lookup } from '#protocols/two-phase/node/recent.ts';
-import { acceptorsIn, numberSetting, coordinates, booleanSetting } from '#protocols/two-phase/node/settings.ts';
-import { takeoverTimeout } from '#protocols/two-phase/node/takeover-timeout.ts';
+import { acceptorsIn, coordinates, booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import { NEW_DISK, opposite } from '#protocols/two-phase/node/state.ts';
 import type {
   CommitMessage,
@@ -32,13 +29,13 @@ import type {
 import { mustConfirm, presumedDecision } from '#protocols/two-phase/node/settings.ts';
 import { findDroppedAcceptance, findUnsafeProposal } from './acceptors.ts';
 import { CASES } from './cases.ts';
+import { findOverdueDoubt, findOverdueEnd } from './deadlines.ts';
 import { blockedIn } from './doubt.ts';
 import {
   answerIn,
   isInDoubt,
   isReadOnlyVoter,
   transactionOf,
-  USUAL_LATENCY_MS,
   type Answer,
   type KnownTransaction,
   type ClaimedFacts,
@@ -83,39 +80,6 @@ const ofClaims =
     );
 const [alwaysOf, sometimesOf] = [ofClaims(always), ofClaims(sometimes)];
 
-/** How many decision timeouts may pass without faults. The longest pause between two inquiries is 8 timeouts. */
-const MOST_WAITS = 24;
-
-const longestDoubt = (env: Env, attempt = numberSetting(env, 'voteTimeout')) =>
-  MOST_WAITS * numberSetting(env, 'decisionTimeout') + 2 * attempt;
-
-/** A takeover that backed off while the network was slow has to time out before the next one begins. */
-function longestTakeover(world: TwoPhaseWorld, { servers }: Env, tid: string): Millis {
-  const states = servers.flatMap((id) => memoryOf(world.nodes[id]) ?? []);
-  return Math.max(...states.map((state) => takeoverTimeout(state, tid)));
-}
-
-/**
- * Finds an entry that has waited too long without faults, and returns it with `since` set to the duration. The limit
- * comes from the settings of `server`.
- */
-function late<W extends { readonly since: Millis }>(
-  world: TwoPhaseWorld,
-  { faultFreeSince }: TwoPhaseObserved,
-  waiting: readonly W[],
-  server: NodeId | null | undefined,
-  limit: (env: Env) => Millis,
-): W | null {
-  if (waiting.length === 0) return null;
-  const env = faultFreeSince === null || server == null ? undefined : memoryOf(world.nodes[server])?.env;
-  if (env === undefined) return null;
-  const allowed = limit(env) * Math.max(1, latencyIn(world) / USUAL_LATENCY_MS);
-  return firstViolation(waiting, (one) => {
-    const since = overdue(world.now, allowed, one.since, faultFreeSince);
-    return since === null ? null : { ...one, since };
-  });
-}
-
 const decidesAgain = alwaysOf('BHG §7.3, AC2', ['decides'], ({ tid, decision: second }, { outcome: first }, { node }) =>
   first === null || first === second ? null : { tid, node, first, second },
 );
@@ -152,13 +116,9 @@ const PROPERTIES = {
    * Liveness: if all failures are repaired for long enough, all nodes decide. A crashed coordinator is not a repaired
    * failure.
    */
-  AC5: timed('BHG §7.3, AC5', ({ node, world }, _was, observed) => {
-    const { doubts } = observed;
-    const server = doubts[0]?.node;
-    const doubt = node === null ? null : late(world, observed, doubts, server, longestDoubt);
-    if (doubt === null) return null;
-    return late(world, observed, doubts, server, (env) => longestDoubt(env, longestTakeover(world, env, doubt.tid)));
-  }),
+  AC5: timed('BHG §7.3, AC5', ({ node, world }, _was, observed) =>
+    node === null ? null : findOverdueDoubt(world, observed),
+  ),
   /** A vote, commit or acknowledgement is on disk before it is sent. The effects of a step are checked in order. */
   WAL: always('Gray 1978, write-ahead log', ({ node, effects, world }, was) => {
     const state = node === null ? null : memoryOf(world.nodes[node]);
@@ -251,9 +211,7 @@ const PROPERTIES = {
     });
   }),
   /** Liveness: without faults, a coordinator gets all its acknowledgements and forgets the transaction. */
-  EndInTime: timed('R* §2.1', ({ node, world }, _was, observed) =>
-    late(world, observed, observed.unended, node, (env) => MOST_WAITS * numberSetting(env, 'resendAfter')),
-  ),
+  EndInTime: timed('R* §2.1', ({ node, world }, _was, observed) => findOverdueEnd(world, observed, node)),
   /** Only an operator's heuristic decision can violate this, whatever has happened to the disks. */
   HeuristicDamage: withBystanders(
     alwaysOf('R* §6, heuristic decisions', ['heuristic', 'decides', 'presumes'], ({ tid }, { outcome, heuristics }) => {
