@@ -145,7 +145,7 @@ describe('a deadline holds only once its outcome has happened', { tags: 'slow' }
 test('a ZAB server that has accepted a later epoch is not guaranteed to join', { tags: 'slow' }, () => {
   const { properties, propertyDetails } = planOutcome(
     new Map(named).get('zab')!,
-    '0s crash n3; 1s restart n3; 15s request c1 get x',
+    '0s crash n3; 2s restart n3; 16s request c1 get x',
     { servers: 3, disks: { n3: { acceptedEpoch: 5 } } },
   );
   expect(properties['JoinInTime']).toBe('failed-not-guaranteed');

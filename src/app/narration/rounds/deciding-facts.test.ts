@@ -95,7 +95,7 @@ describe('a discarded write', () => {
   test.each([
     [
       'zab --servers A,B,C,D,E',
-      '1s partition E | A,B,C; 1010ms request c1>E put x 1; 1100ms crash E',
+      '1s partition E | A,B,C; 1010ms request c1>E put x 1; 1100ms crash E,D; 3s restart D',
       /D installs C’s snapshot and discards x = 1, because/,
     ],
     ['raft --scenario figure-8-panels', undefined, /n1 deletes entries 2 and 3 \(x = 2 and x = 4\)/],

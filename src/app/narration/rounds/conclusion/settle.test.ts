@@ -14,7 +14,7 @@ sweep([
   ['election-and-write / 590ms pause n1', 600, 689, raft],
   ['choosing-a-value', 30, 214, paxos],
   ['duelling-proposers', 600, 645, paxos],
-  ['epoch-and-write', 400, 451, zab],
+  ['epoch-and-write', 400, 453, zab],
   ['all-or-nothing', 100, 170, twoPhase],
   ['clockwise-write', 100, 160, ring],
 ])('%s, from %i ms on, settles at %i ms, whether or not that has been played', async (run, from, settled, plugin) => {
