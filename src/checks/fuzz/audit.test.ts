@@ -168,7 +168,7 @@ describe('random tests catch', () => {
     const deaf = withStep<RaftState, RaftMessage>(raft, (state, input, step) =>
       input.type === 'message' && input.message.type === 'TimeoutNow' ? [state, []] : step(state, input),
     );
-    const { found } = await fuzz(deaf, 1, { properties: [AUDIT] });
+    const { found } = await fuzz(deaf, 12, { properties: [AUDIT] });
     expect(found?.verdict.params).toMatchObject({ check: 'succeeds', command: expect.stringMatching(/^transfer/) });
   });
 

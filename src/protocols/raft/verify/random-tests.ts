@@ -212,5 +212,23 @@ function handovers(seed: number, off: readonly RuleId[]): RandomTest {
   const faults = ['slowLink', 'holdLink', 'oneWay', 'pause'] as const;
   const commands = ['put x 1', ...servers.map((id) => `transfer ${id}`)];
   const moving = withFaults(reading, seed, { faults, every: rng.pick([30, 100]), until, commands });
-  return { scenario: moving, until, tears: 0 };
+  return { scenario: rng.once(2) ? moving : withLateSuccessor(reading, electionTimeout, rng), until, tears: 0 };
+}
+
+/** Pauses a transfer's target at about the time of TimeoutNow, which random faults rarely hit, until the leader gives up. */
+function withLateSuccessor(scenario: Scenario, electionTimeout: number, rng: Rng): Scenario {
+  const { clients, network } = scenario;
+  const operator = `c${clients.length + 1}`;
+  const asked = 300 + rng.below(500);
+  const paused = asked + rng.below(4 * network.latency[1]);
+  const resumed = paused + electionTimeout + rng.below(50);
+  const lines: readonly Planned[] = [
+    [1, { type: 'fire', node: 'n1', timer: 'election' }],
+    [asked, { type: 'request', node: operator, to: 'n1', command: 'transfer n2' }],
+    [paused, { type: 'pause', node: 'n2' }],
+    [resumed, { type: 'cut', links: ['n2>n1'] }],
+    [resumed, { type: 'resume', node: 'n2' }],
+  ];
+  const plan = [...scenario.plan, ...lines].toSorted(([a], [b]) => a - b);
+  return { ...scenario, clients: [...clients, operator], plan };
 }
