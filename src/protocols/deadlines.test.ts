@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
+import { leaderOf } from '#kernel/plan.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import paxos from '#protocols/paxos/index.ts';
@@ -132,6 +133,17 @@ sweep([
     return isVote && input.clock > 1_000 ? [state, []] : step(state, input);
   });
   expect(violatedBy(withoutElections, '1s pause leader', 17)).toEqual(['LeaderInTime']);
+});
+
+test('a Raft leader may need longer to commit if its disk is slow', () => {
+  expect(verdictOn('OwnTermCommits', raft, '0s crash n1', 2, { settings: { diskLatency: 600 } })).toBe('holds');
+});
+
+test('a Raft server whose clock is far too fast may spoil every election', { tags: 'slow' }, () => {
+  const { record } = run(raft, '1s request c1 put x 1; 1025ms clock n2 rate 25', 6);
+  expect(record.world.now).toBeGreaterThan(6_000);
+  expect(leaderOf(raft.protocol, record.world)).toBeNull();
+  expect(record.verdicts().violated).toEqual([]);
 });
 
 describe('a lone Paxos proposer', { tags: 'slow' }, () => {

@@ -8,7 +8,10 @@ import {
   healthPremise,
   heartbeatLatency,
   isCutOff,
+  MAX_DRIFT,
+  worstLatency,
   type Health,
+  type HealthyGroup,
   type IsQuorum,
   type Timing,
 } from '#protocols/shared/kit/verify/health.ts';
@@ -186,16 +189,29 @@ function observeCatchUp(stable: StableLeader | null, { world, node }: RaftMoment
 }
 
 /** What keeps the servers from electing a leader and keeping it, or null if nothing does. */
-export function leadershipPremise(world: RaftWorld, observed: Liveness): Exemption | null {
+export function leadershipPremise(world: RaftWorld, { health }: Liveness): Exemption | null {
   const env = envOf(world);
   if (env !== null && !booleanSetting(env, 'preVote')) return exemptionOf('no-pre-vote');
   if (env !== null && !booleanSetting(env, 'checkQuorum')) return exemptionOf('no-check-quorum');
-  return electionPremise(world, observed);
+  return healthPremise(world, health, TIMING, quorumsIn(world));
 }
 
 /** What keeps the servers from electing a leader, or null if nothing does. */
 export function electionPremise(world: RaftWorld, { health }: Liveness): Exemption | null {
-  return healthPremise(world, health, TIMING, quorumsIn(world));
+  const groups = health.groups.filter((group) => !hasHastyRival(world, group));
+  return healthPremise(world, { ...health, groups }, TIMING, quorumsIn(world));
+}
+
+/**
+ * A server with a fast clock cannot depose a leader, but it can spoil every election if it mostly times out before its
+ * votes arrive.
+ */
+function hasHastyRival(world: RaftWorld, { members, outsiders }: HealthyGroup): boolean {
+  return outsiders.some((id) => {
+    const { clock, state } = world.nodes[id]!;
+    const meanTimeout = (1.5 * numberSetting(state!.env, 'electionTimeout')) / clock.rate;
+    return clock.rate > MAX_DRIFT && 2 * worstLatency(world, id, members) > meanTimeout;
+  });
 }
 
 function quorumsIn({ nodes }: RaftWorld): IsQuorum {
@@ -225,7 +241,9 @@ export function leadersWithoutMajority(world: RaftWorld): readonly NodeId[] {
  */
 function electableGroup(world: RaftWorld, health: Health, known: ConnectedGroup | null): ConnectedGroup | null {
   const leads = (id: NodeId) => memoryOf(world.nodes[id])!.role === 'leader';
-  const groups = health.groups.filter(({ members, outsiders }) => !members.some(leads) && !outsiders.some(leads));
+  const groups = health.groups.filter(
+    (group) => !group.members.some(leads) && !group.outsiders.some(leads) && !hasHastyRival(world, group),
+  );
   let found: ConnectedGroup | null = null;
   for (const id of new Set(groups.flatMap(({ members }) => members))) {
     const state = memoryOf(world.nodes[id])!;

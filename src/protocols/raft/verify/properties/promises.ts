@@ -141,7 +141,10 @@ export const LIVENESS_PROPERTIES = {
     'Raft §6.4, step 1',
     ({ stable }) => stable !== null,
     ({ stable }, node) => (stable?.leader === node && stable.ended === null ? stable.caughtUp : null),
-    timeouts(SETTLING_TIMEOUTS),
+    // The leader's own fsync may have to wait for an earlier one.
+    (state, world) =>
+      timeouts(SETTLING_TIMEOUTS)(state) +
+      onClockOf(world, state.env.self, 2 * numberSetting(state.env, 'diskLatency')),
     ({ env, leading, currentTerm: term, commitIndex }, since) =>
       commitIndex < (leading?.termStart ?? 0) ? { leader: env.self, term, since, commitIndex } : null,
   ),

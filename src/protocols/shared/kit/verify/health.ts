@@ -136,7 +136,7 @@ function driftOf({ nodes }: World, id: NodeId): number {
 }
 
 /** The longest that a message between `id` and one of the others takes, or infinity if it may never arrive. */
-function worstLatency(world: World, id: NodeId, others: Nodes): Millis {
+export function worstLatency(world: World, id: NodeId, others: Nodes): Millis {
   let worst = 0;
   for (const other of others)
     if (other !== id) worst = Math.max(worst, latencyOf(world, id, other), latencyOf(world, other, id));
