@@ -65,7 +65,7 @@ test('the placement lesson can be completed, and its progress exported, reset an
   await expect(ring.getByRole('list', { name: 'Keys' }).getByRole('listitem')).toHaveCount(20);
   await press('Add the node');
   await expect(ring).toContainText('4 of 20');
-  await expect(page.getByRole('region', { name: 'Hash modulo n' })).toContainText('16 of 20 keys move');
+  await expect(page.getByRole('region', { name: 'Hash mod N' })).toContainText('16 of 20 keys move');
   await expect(page.getByRole('heading', { name: 'You were right' })).toBeVisible();
   await press('All lessons');
   await expect(page.getByText(`finished 1 of ${COURSE.length}`)).toBeVisible();

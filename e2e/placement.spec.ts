@@ -8,7 +8,7 @@ import { skipUnlessSampled } from './sampled.ts';
 const view = (page: Page): Locator => page.getByRole('main', { name: 'Key placement' });
 const pane = (page: Page, name: string): Locator => view(page).getByRole('region', { name, exact: true });
 const ring = (page: Page): Locator => pane(page, 'Consistent hashing');
-const modulo = (page: Page): Locator => pane(page, 'Hash modulo n');
+const modulo = (page: Page): Locator => pane(page, 'Hash mod N');
 const nodes = (page: Page): Locator =>
   view(page)
     .getByRole('listbox', { name: /^Nodes/ })
@@ -99,7 +99,7 @@ test('a key can be traced through every step to its replicas', async ({ lab, pag
   await lab.open('#placement');
   const follow = view(page).getByRole('region', { name: 'Follow a key' });
   await follow.getByRole('textbox', { name: 'Key' }).fill('user:42');
-  await expect(follow.getByRole('heading')).toHaveText(['Follow a key', 'Consistent hashing', 'Hash modulo n']);
+  await expect(follow.getByRole('heading')).toHaveText(['Follow a key', 'Consistent hashing', 'Hash mod N']);
   await expect(follow.getByRole('listitem').first()).toContainText('xxh64 of “user:42” is');
   const copies = follow.getByText(/^Replicas: n\d, n\d, n\d$/);
   await expect(copies).toHaveCount(2);

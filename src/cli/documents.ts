@@ -129,7 +129,12 @@ export interface LivenessDocument {
   readonly answer: string;
 }
 
-export interface MoveDocument extends Pick<Disruption, 'moved' | 'share' | 'least' | 'fromSurvivors' | 'pairs'> {
+export interface MoveDocument
+  extends
+    Pick<Disruption, 'moved' | 'share' | 'least' | 'fromSurvivors' | 'pairs'>,
+    Pick<PlaceResult, 'assumes' | 'lost'> {
+  /** With --replicas: the fraction of all copies that move. */
+  readonly copiesShare?: number;
   readonly scheme: string;
   /** The fraction of keys that hash % n would move for the same numbers of nodes. */
   readonly modulo: number;

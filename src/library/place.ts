@@ -1,6 +1,8 @@
 /** Assigns keys to nodes. */
 import { chosenSettings } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
+import { listAssumptions } from '#placement/assumptions.ts';
+import { countLoss, keepsFailed, liveHolders, placeCopies } from '#placement/copies.ts';
 import { built, completeSettings } from '#placement/build.ts';
 import { balanceOf, measuresOf } from '#placement/measures.ts';
 import {
@@ -11,9 +13,10 @@ import {
   type Scheme,
   type Settings,
 } from '#placement/placement.ts';
-import { replicasOf, type ReplicaSeparation } from '#placement/replicas.ts';
+import type { ReplicaSeparation } from '#placement/replicas.ts';
+import { kafka } from '#placement/schemes/kafka.ts';
 import { SCHEMES, schemeNamed } from '#placement/schemes/schemes.ts';
-import { errorText } from '#placement/strings/strings.ts';
+import { assumptionsText, errorText } from '#placement/strings/strings.ts';
 import { BadInput } from './bad-input.ts';
 import { throwFirstLoadError, LANGUAGE, withSuggestion, strings } from './input.ts';
 import type { PlaceOptions, PlaceResult } from './types.ts';
@@ -67,22 +70,27 @@ export function resultOf(
   apart: ReplicaSeparation,
 ): PlaceResult {
   const { members, scheme, settings } = placement;
-  const owners = placement.assign(keys);
+  const copies = placeCopies(placement, keys, placement.assign(keys), replicas ?? 1, apart);
+  const { owners } = copies;
   const name = (index: number): string => members[index]!.id;
-  const { loads } = balanceOf({ members, owners });
   // A load-aware scheme may send a repeated key to two nodes. The first one counts as its owner.
   const seen = new Set<string>();
   const firsts = [...keys.keys()].filter((i) => !seen.has(keys[i]!) && seen.add(keys[i]!));
+  const byKey = <T>(value: (index: number) => T) => Object.fromEntries(firsts.map((i) => [keys[i]!, value(i)]));
+  const byNode = (loads: Float64Array) => Object.fromEntries(members.map(({ id, up }, i) => [id, up ? loads[i]! : 0]));
+  const stored = balanceOf({ members, owners: copies.holders });
   return {
     scheme: scheme.id,
     settings,
-    owners: Object.fromEntries(firsts.map((i) => [keys[i]!, owners[i]! < 0 ? null : name(owners[i]!)])),
-    ...(replicas === null
-      ? {}
-      : {
-          replicas: Object.fromEntries(keys.map((key) => [key, replicasOf(placement, key, replicas, apart).map(name)])),
-        }),
+    assumes: assumptionsText(listAssumptions(placement, replicas ?? 1, null), LANGUAGE),
+    owners: byKey((i) => (owners[i]! < 0 ? null : name(owners[i]!))),
+    ...(scheme === kafka && { partitions: byKey((i) => placement.position(keys[i]!)) }),
+    ...(replicas !== null && {
+      replicas: byKey((i) => liveHolders(copies, i).map(name)),
+      copies: { loads: byNode(stored.loads), maxOverMean: stored.maxOverMean },
+    }),
+    ...(keepsFailed(placement) && { lost: countLoss(copies) }),
     measures: measuresOf(placement, keys, owners),
-    loads: Object.fromEntries(members.map(({ id }, i) => [id, loads[i]!])),
+    loads: byNode(balanceOf(copies).loads),
   };
 }

@@ -1,4 +1,5 @@
 /** The entry point for all schemes: validates the members, fills in default settings and builds the placement. */
+import { leaveInPlace, rebuildWithoutFailed } from './failures.ts';
 import {
   PlacementError,
   type RebalanceInput,
@@ -30,5 +31,9 @@ export function built(
     if (!(weight > 0 && weight < Infinity)) throw new PlacementError('no-weight', { member: id, weight });
     ids.add(id);
   }
-  return scheme.build(members, completeSettings(scheme, settings), given);
+  const build = (placed: readonly Member[]): Placement =>
+    scheme.build(placed, completeSettings(scheme, settings), given);
+  const isPartlyDown = members.some(({ up }) => up) && members.some(({ up }) => !up);
+  if (!isPartlyDown || scheme.onFailure === 'skip') return build(members);
+  return scheme.onFailure === 'keep' ? leaveInPlace(members, build) : rebuildWithoutFailed(members, build);
 }

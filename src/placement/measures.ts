@@ -24,10 +24,8 @@ export interface Balance {
 /** `asked` is the number of requests per key, and defaults to one each. */
 export function balanceOf({ members, owners }: Assigned, asked?: ArrayLike<number>): Balance {
   const loads = new Float64Array(members.length);
-  owners.forEach((owner, key) => {
-    if (owner >= 0) loads[owner]! += asked?.[key] ?? 1;
-  });
-  const total = loads.reduce((sum, load) => sum + load, 0);
+  for (let key = 0; key < owners.length; key += 1) if (owners[key]! >= 0) loads[owners[key]!]! += asked?.[key] ?? 1;
+  const total = loads.reduce((sum, load, i) => sum + (members[i]!.up ? load : 0), 0);
   const targets = targetShares(members).map((share) => share * total);
   const relative = [...loads].flatMap((load, i) => (targets[i]! > 0 ? [load / targets[i]!] : []));
   if (relative.length === 0) return { loads, targets, maxOverMean: 1, cv: 0, efficiency: 1 };
@@ -91,12 +89,19 @@ export function disruptionOf(before: Assigned, after: Assigned): Disruption {
 
 /** The indices of the keys whose owner changed, in ascending order. */
 export function movedKeys(before: Assigned, after: Assigned): Int32Array {
-  const indices = new Map(after.members.map(({ id }, index) => [id, index]));
-  const same = before.members.map(({ id }) => indices.get(id) ?? -2);
-  return Int32Array.from(before.owners.keys()).filter((key) => {
+  const same = matchMembers(before.members, after.members);
+  const moved: number[] = [];
+  for (let key = 0; key < before.owners.length; key += 1) {
     const owner = before.owners[key]!;
-    return after.owners[key] !== (owner < 0 ? -1 : same[owner]!);
-  });
+    if (after.owners[key] !== (owner < 0 ? -1 : same[owner]!)) moved.push(key);
+  }
+  return new Int32Array(moved);
+}
+
+/** Each member's index among `others`. It is -2 if it is not there, because -1 means no owner. */
+export function matchMembers(members: readonly Member[], others: readonly Member[]): readonly number[] {
+  const indices = new Map(others.map(({ id }, index) => [id, index]));
+  return members.map(({ id }) => indices.get(id) ?? -2);
 }
 
 /**
@@ -112,12 +117,9 @@ export function leastBetween(before: Assigned, after: Assigned): number {
 
 /** Keys without an owner are counted under null. */
 function countsByName({ members, owners }: Assigned): ReadonlyMap<string | null, number> {
-  const counts = new Map<string | null, number>();
-  for (const owner of owners) {
-    const id = members[owner]?.id ?? null;
-    counts.set(id, (counts.get(id) ?? 0) + 1);
-  }
-  return counts;
+  const { loads } = balanceOf({ members, owners });
+  const unowned = loads.reduce((rest, load) => rest - load, owners.length);
+  return new Map<string | null, number>([[null, unowned], ...members.map(({ id }, i) => [id, loads[i]!] as const)]);
 }
 
 /**

@@ -14,9 +14,7 @@ export interface Member {
   /** Failure domains, or '' if unknown. */
   readonly rack: string;
   readonly zone: string;
-  /**
-   * False if the member has failed. It keeps its position, and the next member in a key's walk serves the key instead.
-   */
+  /** False if the member has failed. The scheme's `onFailure` says what happens to its keys. */
   readonly up: boolean;
 }
 
@@ -59,12 +57,14 @@ export interface Placement {
   readonly members: readonly Member[];
   readonly settings: Settings;
   /**
-   * Returns the owner of each key as an index into the members, or -1 if no member is up. The order of the keys matters
-   * only to load-aware schemes (bounded loads and the directory).
+   * Returns the owner of each key as an index into the members, or -1 if no running member has it. The order of the keys
+   * matters only to load-aware schemes (bounded loads and the directory).
    */
   assign(keys: readonly string[]): Int32Array;
   /** All members, including those that are down, in the order in which they are tried for a key. */
   walk(key: string): Iterable<number>;
+  /** The key's arc, slot or range if all of its keys have the same walk, and otherwise null. */
+  segment(key: string): number | null;
   /** How the key is looked up, step by step; the last step names the owner. */
   lookup(key: string): readonly LookupStep[];
   /**
@@ -81,12 +81,14 @@ export interface Placement {
   probes(keys: readonly string[]): number;
 }
 
-/** What load-aware schemes need when the members change. Other schemes ignore it. */
+/** What schemes with a history need when the members change. Other schemes ignore it. */
 export interface RebalanceInput {
   /** The current keys, each repeated as often as it is requested. */
   readonly keys: readonly string[];
   /** The previous placement of the same scheme, or null. */
   readonly before: Placement | null;
+  /** The names of all past, present and future members in the order in which they join. */
+  readonly roster?: readonly string[];
 }
 
 export interface Scheme {
@@ -98,6 +100,15 @@ export interface Scheme {
   /** Whether it supports weights, and whether any member may leave or only the last one. */
   readonly weights: boolean;
   readonly leaves: 'any' | 'last';
+  /**
+   * What happens to a failed member's keys. `built` applies this rule.
+   * - skip: the member keeps its position, and the next one in a key's walk stands in for it.
+   * - rebuild: the ring or table is built again without the member.
+   * - keep: the member remains a replica, so its keys have fewer live copies.
+   */
+  readonly onFailure: 'skip' | 'rebuild' | 'keep';
+  /** Set if members never store copies of each other's keys. */
+  readonly singleCopy?: true;
   readonly settings: readonly Setting[];
   /** Throws a PlacementError if these members cannot be placed. The settings have already been validated. */
   build(members: readonly Member[], settings: Settings, given?: RebalanceInput): Placement;

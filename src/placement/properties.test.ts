@@ -160,18 +160,29 @@ describe.each(SCHEMES.map((scheme) => [scheme.id, scheme] as const))('%s', (_, s
       { keys: few, before: null },
     );
 
-  test('a walk lists every member once, and the lookup ends at its first member that is up', () => {
+  test('a walk lists every member once, and the lookup ends at the member that serves the key', () => {
     for (const placement of [built7(), built7((i) => ({ up: i % 3 !== 1 })), built7((i) => ({ up: i === 4 }))]) {
       // Load-aware schemes place a key according to the earlier ones, so ask them about one key at a time.
       const owners =
         scheme.id === 'bounded' ? Int32Array.from(some, (key) => placement.assign([key])[0]!) : placement.assign(some);
       const found = some.map((key) => [...placement.walk(key)]);
       expect(found.map((walk) => walk.toSorted((a, b) => a - b))).toEqual(some.map(() => [0, 1, 2, 3, 4, 5, 6]));
-      expect([...owners]).toEqual(found.map((walk) => walk.find((index) => placement.members[index]!.up)));
+      const tried = found.map((walk) => (scheme.onFailure === 'keep' ? walk.slice(0, 1) : walk));
+      expect([...owners]).toEqual(tried.map((walk) => walk.find((index) => placement.members[index]!.up) ?? -1));
       expect(some.map((key) => placement.lookup(key).at(-1))).toMatchObject(
-        [...owners].map((owner) => ({ step: 'owner', with: { member: placement.members[owner]!.id } })),
+        [...owners].map((owner) =>
+          owner < 0 ? { step: 'not-replaced' } : { step: 'owner', with: { member: placement.members[owner]!.id } },
+        ),
       );
     }
+  });
+
+  test('keys in the same segment have the same walk', () => {
+    const placement = built7((i) => ({ up: i !== 2 }));
+    const walks = new Map(few.map((key) => [placement.segment(key) ?? key, [...placement.walk(key)].join()]));
+    expect(few.filter((key) => walks.get(placement.segment(key) ?? key) !== [...placement.walk(key)].join())).toEqual(
+      [],
+    );
   });
 
   test('if no member is up, keys have no owner and the lookup reports that', () => {

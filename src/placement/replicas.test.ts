@@ -136,3 +136,20 @@ describe('a ring', () => {
     expect([...clockwise(ringOf<bigint, string>([]), 1n)]).toEqual([]);
   });
 });
+
+test('replicasOf ends its walk early, but chooses the same replicas as the whole walk would', () => {
+  const locations = fc.array(fc.constantFrom('a 1', 'a 2', 'b 1', 'b 2', 'c 1'), { minLength: 1, maxLength: 20 });
+  fc.assert(
+    fc.property(locations, fc.integer({ min: 1, max: 6 }), (all, count) => {
+      const members = all.map((one, i) => member(`n${i}`, { zone: zone(one), rack: one, up: i % 5 !== 1 }));
+      const placement = built(ring, members, { points: 2 });
+      const whole = [...placement.walk('key')].filter((index) => members[index]!.up);
+      const rackOf = (index: number) => members[index]!.rack;
+      const zoneOf = (index: number) => members[index]!.zone;
+      expect(replicasOf(placement, 'key', count, 'nothing')).toEqual(whole.slice(0, count));
+      expect(replicasOf(placement, 'key', count, 'rack')).toEqual(spread(whole, count, rackOf));
+      expect(replicasOf(placement, 'key', count, 'zone')).toEqual(spread(whole, count, zoneOf, rackOf));
+      expect(replicasOf(placement, 'key', count, 'hdfs')).toEqual(hdfsCopies(whole, count, rackOf));
+    }),
+  );
+});

@@ -46,24 +46,61 @@ function beside<O>(
 /** How copies are kept apart: by rack, by zone and then rack, or by HDFS's rule. */
 export type ReplicaSeparation = 'nothing' | 'rack' | 'zone' | 'hdfs';
 
-/** Returns the running members that store the first `count` copies of a key. Rack names are local to their zone. */
+interface ReplicaChooser {
+  /** The number of copies per key. */
+  readonly width: number;
+  /** Returns a key's replicas, which include failed members if the scheme keeps them. */
+  readonly choose: (key: string) => readonly number[];
+}
+
+/** Prepares to choose up to `count` replicas for many keys. Rack names are local to their zone. */
+export function createReplicaChooser(placement: Placement, count: number, apart: ReplicaSeparation): ReplicaChooser {
+  const { members, scheme } = placement;
+  const locations = members.map(({ zone, rack }) => `${zone}/${rack}`);
+  const rack = (index: number) => (members[index]!.rack === '' ? null : locations[index]!);
+  const zone = (index: number) => (members[index]!.zone === '' ? rack(index) : members[index]!.zone);
+  const isEligible = (index: number): boolean => scheme.onFailure === 'keep' || members[index]!.up;
+  const eligible = [...members.keys()].filter(isEligible);
+  const width = scheme.singleCopy ? 1 : Math.max(1, Math.min(count, eligible.length));
+
+  /** No rule needs more than `width` members of one rack, so a walk can end once it has found `limit` such members. */
+  function* candidates(walk: Iterable<number>, limit: number): Generator<number> {
+    const seen = new Map<string, number>();
+    let found = 0;
+    for (const index of walk) {
+      const earlier = seen.get(locations[index]!) ?? 0;
+      if (!isEligible(index) || earlier === width) continue;
+      seen.set(locations[index]!, earlier + 1);
+      yield index;
+      found += 1;
+      if (found === limit) return;
+    }
+  }
+  const limit = [...candidates(eligible, Infinity)].length;
+  const pick = (walk: Iterable<number>): readonly number[] => {
+    if (apart === 'nothing') return spread(eligible.length === members.length ? walk : candidates(walk, limit), width);
+    if (apart === 'hdfs') return hdfsCopies(candidates(walk, limit), width, (index) => rack(index) ?? '');
+    return spread(candidates(walk, limit), width, ...(apart === 'zone' ? [zone, rack] : [rack]));
+  };
+  const bySegment = new Map<number, readonly number[]>();
+  const choose = (key: string): readonly number[] => {
+    const segment = placement.segment(key);
+    if (segment === null) return pick(placement.walk(key));
+    if (!bySegment.has(segment)) bySegment.set(segment, pick(placement.walk(key)));
+    return bySegment.get(segment)!;
+  };
+  return { width, choose };
+}
+
+/** Returns the running members that store one of the first `count` copies of a key. */
 export function replicasOf(
   placement: Placement,
   key: string,
   count: number,
   apart: ReplicaSeparation,
 ): readonly number[] {
-  const { members } = placement;
-  const rack = (index: number) =>
-    members[index]!.rack === '' ? null : `${members[index]!.zone}/${members[index]!.rack}`;
-  const zone = (index: number) => (members[index]!.zone === '' ? rack(index) : members[index]!.zone);
-  const walk = alive(placement, key);
-  if (apart === 'hdfs') return hdfsCopies(walk, count, (index) => rack(index) ?? '');
-  return spread(walk, count, ...{ nothing: [], rack: [rack], zone: [zone, rack] }[apart]);
-}
-
-function* alive(placement: Placement, key: string): Generator<number> {
-  for (const index of placement.walk(key)) if (placement.members[index]!.up) yield index;
+  const { choose } = createReplicaChooser(placement, count, apart);
+  return choose(key).filter((index) => placement.members[index]!.up);
 }
 
 /**

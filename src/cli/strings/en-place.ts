@@ -1,4 +1,5 @@
 import type { MoveDocument, PlaceDocument } from '#cli/documents.ts';
+import type { Loss } from '#placement/copies.ts';
 import type { Measures } from '#placement/measures.ts';
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)} %`;
@@ -8,6 +9,7 @@ const who = (name: string | null): string => name ?? 'none';
 export const placeEnglish = {
   move: {
     step: (from: string | null, to: string | null) => `${who(from)} -> ${who(to)}`,
+    copies: (share: number) => `Counting every replica, ${percent(share)} of the copies move.`,
     answer: (
       scheme: string,
       moved: number,
@@ -21,14 +23,24 @@ export const placeEnglish = {
   },
   nobody: 'none',
   load: (keys: number, share: number) => `${count(keys, 'key')}, ${percent(share)}`,
+  owns: (load: string) => `owns ${load}`,
+  stores: (load: string) => `stores ${load}`,
+  partition: (partition: number) => `partition ${partition}`,
+  lost: ({ someCopy, majority, everyCopy }: Loss, keys: number) =>
+    `Of ${count(keys, 'key')}, ${someCopy} lost a copy, ${majority} lost their majority, and ${everyCopy} lost every copy. A failure moves no data.`,
+  bothMeasures: (copies: number, owners: string) => `stored copies: max/mean ${copies.toFixed(3)}\nowners: ${owners}`,
   hidden: (hidden: number) => `… ${hidden} more; use --json to list them all`,
   measures: ({ maxOverMean, cv, efficiency, memory, probes }: Measures) =>
     `max/mean ${maxOverMean.toFixed(3)}, coefficient of variation ${cv.toFixed(4)}, efficiency ${efficiency.toFixed(3)}; ${count(memory, 'byte')}, ${count(Number(probes.toFixed(2)), 'probe')} per lookup`,
   noWeights: (scheme: string) => `${scheme} ignores weights`,
+  noReplicas: (scheme: string) =>
+    `in ${scheme}, a master never stores another master's keys, so each key has one node; list only the masters, and leave out --replicas`,
+  countAsName: (name: string) =>
+    `'${name}' is read as the name of one node, not as a count; list the nodes by name, as in n1,n2,n3, or write ${name}=1 for one node with this name`,
   oddNames: (names: readonly string[]) =>
     `${names.map((name) => `'${name}'`).join(', ')} ${names.length === 1 ? 'is treated as a node name' : 'are treated as node names'}; separate nodes with commas, and write weights as a:1.5 (see: help nodes)`,
   portLikeWeights: (entries: readonly string[]) =>
-    `in ${entries.map((entry) => `'${entry}'`).join(', ')} the number is read as a weight, but it looks like a port; write ${entries[0]}=1 for a port, or ${entries[0]!.replace(/:(?=\d+$)/, '=')} for a weight`,
+    `in ${entries.map((entry) => `'${entry}'`).join(', ')} the number is read as a weight, but it may be part of the address; write ${entries[0]}=1 for a port or an IPv6 address, or ${entries[0]!.replace(/:(?=\d+$)/, '=')} for a weight`,
   someCarriageReturns: (file: string, keys: number, all: number) =>
     `${file}: a carriage return is part of ${keys} of ${count(all, 'key')}, because only a line feed ends a key; save the file with Unix line endings`,
   carriageReturns: (file: string) =>
@@ -49,23 +61,34 @@ export const placeEnglish = {
   },
 };
 
+const ASSUMES = 'the variant of the real program that the answer assumes, in one sentence, or null';
+const LOST =
+  'if cassandra, kafka or redis has a node down: the number of keys that lost at least one copy (someCopy), that have at most half of their copies left (majority), and that have none left (everyCopy)';
+
 export const placeHelpEnglish = {
   placeFields: {
     scheme: 'the name of the scheme',
+    assumes: ASSUMES,
+    lost: LOST,
     settings: 'all settings of the scheme',
-    owners: 'the owner of each key, as in {"key-1": "a"}; null if no node is up',
+    owners: 'the owner of each key, as in {"key-1": "a"}; null if no running node stores it',
+    partitions: 'for kafka: the partition of each key',
     replicas:
       'with --replicas: the nodes that store each key, starting with the owner; the list is shorter if too few nodes are up',
+    copies: 'with --replicas: loads and maxOverMean as below, but counting every copy on a running node',
     points:
       'with --points: sorted [position, node] pairs for the ring positions, table slots or lower bounds of ranges; positions are strings, because a JSON number cannot hold 64 bits; null if the scheme has none',
     measures:
       'maxOverMean and cv (of the keys per unit of weight), efficiency (mean divided by maximum), memory (in bytes), probes (per lookup)',
-    loads: 'the number of keys on each node; a key that is repeated in the file counts each time',
+    loads: 'the number of keys that each node owns; a key that is repeated in the file counts each time',
   } satisfies Record<keyof PlaceDocument, string>,
   moveFields: {
     scheme: 'the name of the scheme',
+    assumes: ASSUMES,
+    lost: LOST,
     moved: 'the number of keys that move',
     share: 'the fraction of all keys that move',
+    copiesShare: 'with --replicas: the fraction of all copies that move',
     least: 'the minimum fraction that must move to keep each node’s load proportional to its weight',
     modulo: 'the fraction that hash % n would move',
     fromSurvivors: 'the number of keys that move away from a node that is still in service',
@@ -82,7 +105,7 @@ export const placeHelpEnglish = {
   nodesLines: [
     ['a,b:2', 'b has weight 2'],
     ['10.0.1.1:11211:600', '10.0.1.1:11211 has weight 600'],
-    ['10.0.1.1:600', '10.0.1.1 has weight 600'],
+    ['10.0.1.1:600', '10.0.1.1 has weight 600, with a warning that 10.0.1.1=600 avoids'],
     ['10.0.1.1:11211', '10.0.1.1:11211 has weight 1'],
     ['127.0.0.1:90,127.0.0.1:91', 'two nodes with these names'],
     ['127.0.0.1:90=1', '127.0.0.1:90 has weight 1'],

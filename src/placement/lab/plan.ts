@@ -1,5 +1,5 @@
 /**
- * * A plan is everything that the placement tool shows, as plain data: the members, a sequence of changes to them, the
+ * A plan is everything that the placement tool shows, as plain data: the members, a sequence of changes to them, the
  * keys, and one or two schemes. The statistics depend only on the plan and on how many changes have been applied. A
  * link contains the whole plan. It lists changes instead of members, because load-aware schemes depend on the previous
  * placement.
@@ -12,7 +12,6 @@ export type Change =
   | { readonly type: 'add'; readonly member: Member }
   | { readonly type: 'remove'; readonly id: string }
   | { readonly type: 'weigh'; readonly id: string; readonly weight: number }
-  /** A failed member keeps its position until it is restored. */
   | { readonly type: 'fail' | 'restore'; readonly id: string }
   | { readonly type: 'move'; readonly id: string; readonly rack: string; readonly zone: string };
 
@@ -53,6 +52,10 @@ export function changed(members: readonly Member[], change: Change): readonly Me
     case 'move':
       return put(change.id, { rack: change.rack, zone: change.zone });
   }
+}
+
+export function changesHealth(change: Change | undefined): boolean {
+  return change?.type === 'fail' || change?.type === 'restore';
 }
 
 /** The members after the first `count` changes. */

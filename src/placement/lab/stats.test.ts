@@ -103,7 +103,7 @@ const working = SCHEMES.filter(({ id }) => id !== 'seed-ring');
 
 sweep(working)(
   '$id: the statistics count every request once, at the member that the placement names',
-  ({ id: scheme }) => {
+  ({ id: scheme, onFailure }) => {
     fc.assert(
       fc.property(
         fc.constantFrom(...keyPlans),
@@ -117,13 +117,19 @@ sweep(working)(
           const stats = statsFor(given, undefined, 'some key');
           const { names, asked } = keysOf(keys);
           expect(stats.balance.loads.reduce((sum, one) => sum + one, 0)).toBe(
-            stats.members.some(({ up }) => up) ? asked.reduce((sum, one) => sum + one, 0) : 0,
+            asked.reduce((sum, one, key) => sum + (stats.owners[key]! < 0 ? 0 : one), 0),
           );
+          expect(stats.owners.filter((owner) => owner < 0)).toHaveLength(stats.loss?.everyCopy ?? 0);
           expect(stats.owners).toHaveLength(names.length);
           expect(stats.members).toEqual(membersAfter(given, changes.length));
           for (const owner of stats.owners) if (owner >= 0) expect(stats.places).toContain(owner);
-          if (changes.length > 0) {
-            expect(stats.moves!.moved).toBe([...stats.owners].filter((owner, i) => owner !== stats.before![i]).length);
+          const keeps = onFailure === 'keep';
+          if (changes.length > 0 && !(keeps && kinds.at(-1) === 'fail')) {
+            // If replicas are kept, the same keys move as without the failures.
+            const { owners, before } = keeps
+              ? statsFor({ ...given, changes: changes.filter(({ type }) => type !== 'fail') })
+              : stats;
+            expect(stats.moves!.moved).toBe([...owners].filter((owner, i) => owner !== before![i]).length);
             expect(stats.moves!.keys).toBe(names.length);
           } else expect(stats.moves).toBeNull();
           const { owner, replicas } = stats.followed!;

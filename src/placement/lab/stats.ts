@@ -1,11 +1,21 @@
 /** Computes what the placement tool shows for a plan after some of its changes. */
+import { listAssumptions } from '#placement/assumptions.ts';
+import {
+  countLoss,
+  keepsFailed,
+  liveHolders,
+  placeCopies,
+  shareOfCopiesMoved,
+  type Copies,
+  type Loss,
+} from '#placement/copies.ts';
 import { built } from '#placement/build.ts';
 import { expectedShares, type ShareForm } from '#placement/closed-forms.ts';
 import {
   balanceOf,
   disruptionOf,
   leastBetween,
-  type Assigned,
+  movedKeys,
   type Balance,
   type Disruption,
 } from '#placement/measures.ts';
@@ -18,10 +28,12 @@ import {
   type Placement,
 } from '#placement/placement.ts';
 import { replicasOf } from '#placement/replicas.ts';
+import { mod } from '#placement/schemes/modulo.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
+import type { Assumption } from '#placement/strings/en-assumptions.ts';
 import type { Params } from '#model/protocol.ts';
 import { keysOf, type Keys } from './keys.ts';
-import { membersAfter, rosterOf, type Pane, type Plan } from './plan.ts';
+import { changesHealth, membersAfter, rosterOf, type Pane, type Plan } from './plan.ts';
 
 /** A request for statistics. */
 export interface Question {
@@ -51,11 +63,19 @@ export interface PlacementStats {
   readonly positions: Float64Array;
   readonly owners: Int32Array;
   readonly before: Int32Array | null;
+  /** What happened to each key, as a value of `MARK`. Null if there is neither a change nor a loss to show. */
+  readonly marks: Uint8Array | null;
+  /** The number of copies per key, the balance of all stored copies, and each member's number of first copies. */
+  readonly width: number;
+  readonly stored: Balance;
+  readonly owned: Float64Array;
   /** The balance of requests, so a key counts as often as it is requested. */
   readonly balance: Balance;
   readonly histogram: Histogram;
-  /** The keys that moved, each counted once. */
+  /** The keys that moved, each counted once. In a scheme that keeps its replicas, a failure has only a `loss`. */
   readonly moves: Moves | null;
+  readonly loss: Loss | null;
+  readonly assumptions: readonly Assumption[];
   readonly bytes: number;
   readonly probes: number;
   /** The milliseconds taken to build the placement and to assign all requests. */
@@ -63,13 +83,17 @@ export interface PlacementStats {
   readonly followed: Followed | null;
 }
 
+export const MARK = { none: 0, moved: 1, lostCopy: 2, lostMajority: 3 } as const;
+
 /** The keys that the latest change moved. */
 export interface Moves extends Pick<Disruption, 'keys' | 'moved' | 'share'> {
   /** The smallest fraction that had to move to reach the current loads. It is at most `share`. */
   readonly least: number;
   /** The fraction that would move on average if all loads matched the weights exactly, before and after. */
   readonly even: number;
-  /** The share that hash mod N would have moved. */
+  /** The fraction of all copies that moved. */
+  readonly copies: number;
+  /** The share that hash mod N would have moved, where N counts the running members. */
   readonly modulo: number;
   /** Keys that moved between two members that the change did not affect. */
   readonly needless: number;
@@ -113,10 +137,10 @@ interface Built {
   readonly served: Int32Array;
   readonly owners: Int32Array;
   readonly times: PlacementStats['times'];
+  /** The copies under the replica settings that were last asked for. */
+  replicated?: { readonly rule: string; readonly copies: Copies };
 }
 
-/** The baseline for all comparisons. */
-const MODULO: Pane = { scheme: 'mod', settings: {} };
 /** The number of bars in a histogram. */
 const BINS = 40;
 /** The number of keys over which the cost of a lookup is averaged. */
@@ -130,6 +154,9 @@ export class StatsCalculator {
   private requests: readonly string[] = [];
   /** For each pane, the placement after 0, 1, 2 … changes. Load-aware schemes build on the previous placement. */
   private courses: ReadonlyMap<string, Built[]> = new Map();
+
+  /** Each key's hash modulo a number of members, for the baseline of all comparisons. */
+  private remainders = new Map<number, Int32Array>();
 
   constructor(watch: ReadClock) {
     this.watch = watch;
@@ -152,12 +179,13 @@ export class StatsCalculator {
     const beginning = JSON.stringify([keys, members]);
     if (beginning !== this.beginning) {
       [this.beginning, this.courses, this.keys] = [beginning, new Map(), keysOf(keys)];
+      this.remainders = new Map();
       const { names, order } = this.keys;
       this.requests = order === null ? names : Array.from(order, (name) => names[name]!);
     }
     const texts = ['', ...changes.map((change) => JSON.stringify(change))];
     this.courses = new Map(
-      [...panes, MODULO].map((pane) => {
+      panes.map((pane) => {
         const known = this.courses.get(nameOf(pane!)) ?? [];
         const other = known.findIndex(({ change }, i) => change !== texts[i]);
         return [nameOf(pane!), other < 0 ? known : known.slice(0, other)];
@@ -173,6 +201,7 @@ export class StatsCalculator {
       const placement = builtPane(pane, membersAfter(plan, i), {
         keys: this.requests,
         before: course[i - 1]?.placement ?? null,
+        roster: rosterOf(plan),
       });
       const half = this.watch();
       const served = placement.assign(this.requests);
@@ -200,46 +229,83 @@ export class StatsCalculator {
     return owners;
   }
 
+  private copiesOf(step: Built, { replicas, apart }: Plan): Copies {
+    const rule = `${replicas} ${apart}`;
+    if (step.replicated?.rule !== rule)
+      step.replicated = { rule, copies: placeCopies(step.placement, this.keys.names, step.owners, replicas, apart) };
+    return step.replicated.copies;
+  }
+
   private statsFor({ plan, at, follow }: Question, pane: Pane): PlacementStats {
-    const { placement, owners, served, times } = this.built(plan, pane, at);
+    const current = this.built(plan, pane, at);
+    const previous = at === 0 ? null : this.built(plan, pane, at - 1);
+    const { placement, served, times } = current;
     const { members } = placement;
-    const { names, order } = this.keys;
+    const { names, order, asked } = this.keys;
     const roster = new Map(rosterOf(plan).map((id, place) => [id, place]));
     const places = placesIn(roster, members);
-    const before = at === 0 ? null : this.built(plan, pane, at - 1);
-    const balance = balanceOf({ members, owners: served });
+    const copies = this.copiesOf(current, plan);
+    const before = previous && this.copiesOf(previous, plan);
+    const keeps = placement.scheme.onFailure === 'keep';
+    const movesNothing = keeps && changesHealth(plan.changes[at - 1]);
+    const movedFrom = movesNothing ? null : before;
+    const loss = movesNothing || keepsFailed(placement) ? countLoss(copies) : null;
+    const balance = keeps ? balanceOf(copies, asked) : balanceOf({ members, owners: served });
     return {
       members,
       places,
       figure: renamedFigure(placement.figure, places),
       times,
       balance,
+      width: copies.width,
+      stored: balanceOf({ members, owners: copies.holders }),
+      owned: balanceOf(copies.homes).loads,
       histogram: histogramOf(balance, order === null ? expectedShares(placement, names.length) : null),
-      owners: renamed(owners, places),
-      before: before === null ? null : renamed(before.owners, placesIn(roster, before.placement.members)),
-      positions: Float64Array.from(names, (name) => placement.position(name)),
-      moves: before === null ? null : movesOf(before, { placement, owners }, this.moduloMoves(plan, at)),
+      owners: renamed(copies.owners, places),
+      before: before && renamed(before.owners, placesIn(roster, before.members)),
+      positions: new Float64Array(names.length).map((_, key) => placement.position(names[key]!)),
+      marks: movedFrom ? markMoves(movedFrom, copies) : loss && markLoss(copies),
+      moves: movedFrom && movesOf(movedFrom, copies, this.moduloMoves(movedFrom.members, members)),
+      loss,
+      assumptions: listAssumptions(placement, plan.replicas, previous?.placement ?? null),
       bytes: placement.bytes,
       probes: placement.probes(names.slice(0, SAMPLE)),
       followed: follow === null ? null : followed(placement, follow, plan, places),
     };
   }
 
-  private moduloMoves(plan: Plan, at: number): number {
-    return disruption(this.built(plan, MODULO, at - 1), this.built(plan, MODULO, at)).share;
+  private moduloMoves(before: readonly Member[], after: readonly Member[]): number {
+    const { names } = this.keys;
+    const [was, is] = [before, after].map((all) => {
+      const members = all.filter(({ up }) => up);
+      if (members.length === 0) return { members, owners: new Int32Array(names.length).fill(-1) };
+      if (!this.remainders.has(members.length)) this.remainders.set(members.length, built(mod, members).assign(names));
+      return { members, owners: this.remainders.get(members.length)! };
+    });
+    return movedKeys(was!, is!).length / Math.max(1, names.length);
   }
 }
 
-function movesOf(
-  before: Pick<Built, 'placement' | 'owners'>,
-  after: Pick<Built, 'placement' | 'owners'>,
-  modulo: number,
-): Moves {
-  const { keys, moved, share, least: even, pairs } = disruption(before, after);
-  const least = keys === 0 ? 0 : leastBetween(assignedOf(before), assignedOf(after)) / keys;
-  const were = new Map(before.placement.members.map((one) => [one.id, one]));
+function markMoves(before: Copies, after: Copies): Uint8Array {
+  const marks = new Uint8Array(after.owners.length);
+  for (const key of movedKeys(before.homes, after.homes)) marks[key] = MARK.moved;
+  return marks;
+}
+
+function markLoss(copies: Copies): Uint8Array {
+  return new Uint8Array(copies.owners.length).map((_, key) => {
+    const live = liveHolders(copies, key).length;
+    if (live === copies.width) return MARK.none;
+    return 2 * live > copies.width ? MARK.lostCopy : MARK.lostMajority;
+  });
+}
+
+function movesOf(before: Copies, after: Copies, modulo: number): Moves {
+  const { keys, moved, share, least: even, pairs } = disruptionOf(before.homes, after.homes);
+  const least = keys === 0 ? 0 : leastBetween(before.homes, after.homes) / keys;
+  const were = new Map(before.homes.members.map((one) => [one.id, one]));
   const untouched = new Set(
-    after.placement.members
+    after.homes.members
       .filter(({ id, weight, up }) => up && were.get(id)?.up === true && were.get(id)!.weight === weight)
       .map(({ id }) => id),
   );
@@ -248,18 +314,7 @@ function movesOf(
       sum + (from !== null && to !== null && untouched.has(from) && untouched.has(to) ? count : 0),
     0,
   );
-  return { keys, moved, share, least, even, needless, modulo };
-}
-
-function disruption(
-  before: Pick<Built, 'placement' | 'owners'>,
-  after: Pick<Built, 'placement' | 'owners'>,
-): Disruption {
-  return disruptionOf(assignedOf(before), assignedOf(after));
-}
-
-function assignedOf({ placement, owners }: Pick<Built, 'placement' | 'owners'>): Assigned {
-  return { members: placement.members, owners };
+  return { keys, moved, share, least, even, needless, modulo, copies: shareOfCopiesMoved(before, after) };
 }
 
 /** Members that are down are left out. `form` is the expected distribution for equally popular keys. */

@@ -66,6 +66,10 @@ class BoundedPlacement extends RingPlacement {
     return this.fromHome(this.follow(this.point()), home);
   }
 
+  override segment(): null {
+    return null;
+  }
+
   /** Iterates over `order` lazily. */
   private *fromHome(order: Iterable<number>, home: number): Generator<number> {
     if (home >= 0) yield home;
@@ -116,6 +120,7 @@ export const bounded: Scheme = {
   shape: 'ring',
   weights: true,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [
     hashSetting,
     pointsSetting(1),

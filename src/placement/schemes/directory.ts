@@ -128,6 +128,7 @@ export const directory: Scheme & { build(...given: Parameters<Scheme['build']>):
   shape: 'slots',
   weights: true,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [
     hashSetting,
     { key: 'shards', kind: 'number', value: 256, min: 1, max: 16384, unit: '' },

@@ -27,6 +27,7 @@ export const dynamo1: Scheme = {
   shape: 'ring',
   weights: true,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [tokens, seed],
   build(members, settings) {
     return new RingPlacement({ scheme: dynamo1, members, settings, hash, circle: tokenCircle(members, settings) });
@@ -84,6 +85,7 @@ export const dynamo2: Scheme = {
   shape: 'ring',
   weights: true,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [tokens, partitions, seed],
   build(members, settings) {
     const tokenRing = tokenCircle(members, settings);
@@ -115,6 +117,7 @@ export const dynamo3: Scheme = {
   shape: 'ring',
   weights: true,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [partitions, { key: 'deal', kind: 'choice', value: 'random', options: ['random', 'round-robin'] }, seed],
   build(members, settings, given) {
     const count = members.length === 0 ? 0 : Number(settings['partitions']);

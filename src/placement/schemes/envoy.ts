@@ -35,6 +35,7 @@ export const envoyRing: Scheme = {
   shape: 'ring',
   weights: true,
   leaves: 'any',
+  onFailure: 'rebuild',
   settings: [
     { key: 'minimumRingSize', kind: 'number', value: 1024, min: 1, max: 8_388_608, unit: '' },
     { key: 'maximumRingSize', kind: 'number', value: 8_388_608, min: 1, max: 8_388_608, unit: '' },

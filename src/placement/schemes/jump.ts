@@ -74,6 +74,7 @@ export const jump: Scheme = {
   shape: 'slots',
   weights: false,
   leaves: 'last',
+  onFailure: 'skip',
   settings: [hashSetting, { key: 'keys', kind: 'choice', value: 'auto', options: ['auto', 'hashed', 'numbers'] }],
   build(members, settings): Placement {
     const count = members.length;
@@ -94,6 +95,7 @@ export const jump: Scheme = {
       owners: Int32Array.from(members.keys()),
       slot,
       bytes: 0,
+      walksByKey: true,
       walk: (key) => {
         keyInto(settings, key);
         return eachOnce(again(KEY[0]!, KEY[1]!, count), count);

@@ -8,12 +8,18 @@ export function kafkaPartition(key: string, partitions: number): number {
   return (murmur2(key) & 0x7fff_ffff) % partitions;
 }
 
+/** Broker ids are numbers. Any other names follow them in alphabetical order. */
+function compareIds(a: string, b: string): number {
+  const rank = (id: string): number => (/^\d+$/.test(id) ? Number(id) : Number.MAX_VALUE);
+  return rank(a) - rank(b) || (a < b ? -1 : 1);
+}
+
 /**
  * Orders brokers so that neighbours are in different racks: the first broker of each rack, then the second of each, and
  * so on.
  */
 function alternated(members: readonly Member[]): readonly number[] {
-  const sorted = [...members.keys()].sort((a, b) => (members[a]!.id < members[b]!.id ? -1 : 1));
+  const sorted = [...members.keys()].sort((a, b) => compareIds(members[a]!.id, members[b]!.id));
   const racks = [...new Set(members.map(({ rack }) => rack))].sort();
   const lists = racks.map((rack) => sorted.filter((index) => members[index]!.rack === rack));
   const longest = lists.reduce((most, list) => Math.max(most, list.length), 0);
@@ -54,11 +60,11 @@ export const kafka: Scheme = {
   shape: 'slots',
   weights: false,
   leaves: 'any',
+  onFailure: 'keep',
   settings: [
     { key: 'partitions', kind: 'number', value: 60, min: 1, max: 100_000, unit: '' },
     { key: 'start', kind: 'number', value: 0, min: 0, max: 100_000, unit: '' },
   ],
-  /** A failed broker's keys go to the partition's other replicas, as if it had one on every broker. */
   build(members, settings) {
     const partitions = settings['partitions'] as number;
     const start = settings['start'] as number;

@@ -51,6 +51,7 @@ export const ring: Scheme = {
   shape: 'ring',
   weights: true,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [hashSetting, pointsSetting(160)],
   build(members, settings) {
     const hash = hashOf(settings);

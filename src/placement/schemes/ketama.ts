@@ -36,12 +36,16 @@ const inFloats: Groups = (weight, total, servers) =>
 /** ketama.c, `ketama_create_continuum`: floorf( pct * 40.0 * (float)numservers ). */
 const inDoubles: Groups = (weight, total, servers) => Math.floor(f(f(f(weight) / f(total)) * 40 * servers));
 
+interface Variant extends Partial<Pick<Scheme, 'settings' | 'onFailure'>> {
+  readonly only?: 'last';
+}
+
 function ketamaScheme(
   id: string,
   source: string,
   nameOf: (id: string) => string,
   groupsOf: Groups,
-  { only, settings: declared = [] }: { readonly only?: 'last'; readonly settings?: Scheme['settings'] } = {},
+  { only, settings: declared = [], onFailure = 'skip' }: Variant = {},
 ): Scheme {
   const scheme: Scheme = {
     id,
@@ -49,6 +53,7 @@ function ketamaScheme(
     shape: 'ring',
     weights: true,
     leaves: 'any',
+    onFailure,
     settings: declared,
     build(members, settings) {
       const total = members.reduce((sum, { weight }) => sum + weight, 0);
@@ -79,6 +84,7 @@ export const ketama = ketamaScheme(
   (id) => (id.endsWith(DEFAULT_PORT) ? id.slice(0, -DEFAULT_PORT.length) : id),
   inFloats,
   {
+    onFailure: 'rebuild',
     settings: [
       { key: 'hash', kind: 'choice', value: 'md5', options: ['md5', ...TWEMPROXY_HASHES.map(({ id }) => id)] },
     ],
@@ -86,16 +92,21 @@ export const ketama = ketamaScheme(
 );
 
 /**
- * Uses Java's notation for a socket address: '/HOST:11211-0'. A later point replaces an earlier one at the same
- * position (TreeMap).
+ * libmemcached's imitation of spymemcached uses Java's notation for a socket address: '/HOST:11211-0'. spymemcached
+ * itself drops the slash. A later point replaces an earlier one at the same position.
  */
 export const ketamaSpymemcached = ketamaScheme(
   'ketama-spymemcached',
-  'spymemcached, KetamaNodeLocator',
+  'libmemcached, MEMCACHED_DISTRIBUTION_CONSISTENT_KETAMA_SPY',
   (id) => `/${hasPort(id) ? id : id + DEFAULT_PORT}`,
   inFloats,
   { only: 'last' },
 );
 
 /** Uses names exactly as they appear in the server list: 'HOST:11211-0'. */
-export const ketamaOriginal = ketamaScheme('ketama-original', 'RJ/ketama, libketama/ketama.c', (id) => id, inDoubles);
+export const ketamaOriginal = ketamaScheme(
+  'ketama-original',
+  'RJ/ketama, libketama/ketama.c; spymemcached, KetamaNodeLocator',
+  (id) => id,
+  inDoubles,
+);

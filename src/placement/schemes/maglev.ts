@@ -63,14 +63,14 @@ function sizeOf(settings: Settings): number {
   return size;
 }
 
-/** A placement that looks up a key's hash in the table. `others` supplies the fallback members. */
+/** A placement that looks up a key's hash in the table. Further copies follow `rehash`, or else the table. */
 function tabled(
   scheme: Scheme,
   members: readonly Member[],
   settings: Settings,
   owners: Int32Array,
   hash: Hash,
-  others: (key: string, slot: number) => Iterable<number>,
+  rehash?: (key: string) => Iterable<number>,
 ): Placement {
   const size = owners.length;
   return slotPlacement({
@@ -79,7 +79,8 @@ function tabled(
     settings,
     owners,
     slot: (key) => hashModulo(hash, key, size),
-    walk: (key, slot) => eachOnce(others(key, slot), members.length),
+    walksByKey: rehash !== undefined,
+    walk: (key, slot) => eachOnce(rehash?.(key) ?? along(owners, slot), members.length),
     steps: (key, slot): readonly LookupStep[] => [
       hashStep(hash, key),
       { step: 'modulo', with: { count: size, slot }, at: slot },
@@ -100,15 +101,12 @@ export const maglev: Scheme = {
   shape: 'slots',
   weights: false,
   leaves: 'any',
+  onFailure: 'rebuild',
   settings: [
     hashSetting,
     { key: 'skip', kind: 'choice', value: 'murmur3-128', options: [...HASHES.keys()] },
     sizeSetting,
   ],
-  /**
-   * A failed member's keys go to the next members in the table. Maglev itself would rebuild the table without that
-   * member.
-   */
   build(members, settings) {
     const size = sizeOf(settings);
     const hash = hashOf(settings);
@@ -117,7 +115,7 @@ export const maglev: Scheme = {
       members.map(({ id }) => ({ offset: hashModulo(hash, id, size), skip: hashModulo(skip, id, size - 1) + 1 })),
       size,
     );
-    return tabled(maglev, members, settings, owners, hash, (_, slot) => along(owners, slot));
+    return tabled(maglev, members, settings, owners, hash);
   },
 };
 
@@ -128,18 +126,25 @@ function seeded(text: string, seed: number, count: number): number {
   return modulo(place[0]!, place[1]!, count);
 }
 
+export function envoyPreference(host: string, size: number): Preference {
+  return { offset: seeded(host, 0, size), skip: seeded(host, 1, size - 1) + 1 };
+}
+
 export const maglevEnvoy: Scheme = {
   id: 'maglev-envoy',
   source: 'Envoy: maglev_lb.cc',
   shape: 'slots',
   weights: true,
   leaves: 'any',
+  onFailure: 'rebuild',
   settings: [sizeSetting],
-  /** Falls back as Envoy does: at attempt a, the hash is XORed with 2^64 − a and looked up again. */
   build(members, settings) {
     const size = sizeOf(settings);
     const sum = members.reduce((total, { weight }) => total + weight, 0);
-    const weights = Float64Array.from(members, ({ weight }) => weight / sum);
+    // Envoy sorts the hosts by address, as text, so that the table does not depend on their order.
+    const order = [...members.keys()].sort((a, b) => (members[a]!.id < members[b]!.id ? -1 : 1));
+    const hosts = order.map((index) => members[index]!);
+    const weights = Float64Array.from(hosts, ({ weight }) => weight / sum);
     const most = weights.reduce((largest, weight) => Math.max(largest, weight), 0);
     const owed = new Float64Array(members.length);
     // The heaviest member takes every turn, and one with a third of that weight takes every third turn.
@@ -149,16 +154,17 @@ export const maglevEnvoy: Scheme = {
       return false;
     };
     const owners = maglevTable(
-      members.map(({ id }) => ({ offset: seeded(id, 0, size), skip: seeded(id, 1, size - 1) + 1 })),
+      hosts.map(({ id }) => envoyPreference(id, size)),
       size,
       sits,
-    );
+    ).map((host) => order[host]!);
     return tabled(maglevEnvoy, members, settings, owners, HASHES.get('xxh64')!, (key) =>
       attempts(key, owners, members.length),
     );
   },
 };
 
+/** Envoy's rule for retries: at attempt a, the hash is XORed with 2^64 − a and looked up again. */
 function* attempts(key: string, owners: Int32Array, count: number): Generator<number> {
   const hash: Words = new Int32Array(2);
   xxh64Into(hash, key, 0);

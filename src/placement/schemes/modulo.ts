@@ -44,6 +44,7 @@ export const mod: Scheme = {
   shape: 'slots',
   weights: false,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [hashSetting, { key: 'bits', kind: 'choice', value: 'all', options: ['all', '15'] }],
   build(members, settings) {
     const hash = hashOf(settings);
@@ -76,6 +77,7 @@ export const seedMd5: Scheme = {
   shape: 'slots',
   weights: false,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [],
   build: (members, settings) =>
     remainders(

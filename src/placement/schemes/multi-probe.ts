@@ -76,6 +76,7 @@ export const multiProbe: Scheme = {
   shape: 'ring',
   weights: false,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [hashSetting, { key: 'probes', kind: 'number', value: 21, min: 1, max: 1024, unit: '' }],
   build(members, settings) {
     const hash = hashOf(settings);

@@ -10,6 +10,7 @@ export const nginx: Scheme = {
   shape: 'ring',
   weights: true,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [],
   build(members, settings) {
     return new RingPlacement({

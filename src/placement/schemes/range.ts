@@ -107,6 +107,7 @@ export const range: Scheme = {
   shape: 'ranges',
   weights: false,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [
     { key: 'most', kind: 'number', value: 1000, min: 1, max: 1_000_000, unit: '' },
     { key: 'least', kind: 'number', value: 250, min: 0, max: 1_000_000, unit: '' },
@@ -128,6 +129,7 @@ export const range: Scheme = {
       members,
       settings,
       walk,
+      segment: (key) => rangeOf(bounds, key),
       assign: (keys) =>
         Int32Array.from(keys, (key) => {
           const owner = at[rangeOf(bounds, key)]!;

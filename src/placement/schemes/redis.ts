@@ -1,7 +1,6 @@
 /** Redis Cluster (its specification, "Key distribution model"): 16384 slots by CRC16, assigned by the administrator. */
-import { rebalanced } from '#placement/balance.ts';
 import { crc16 } from '#placement/hashes/checksums.ts';
-import type { Placement, Scheme } from '#placement/placement.ts';
+import type { Member, Placement, Scheme } from '#placement/placement.ts';
 import { indexBytes, inOrderFrom, slotPlacement } from './slots.ts';
 
 export const REDIS_SLOTS = 16384;
@@ -35,18 +34,35 @@ function contiguous(count: number): Int32Array {
   return owners;
 }
 
-/** Reassigns the previous placement's slots with as few moves as possible. */
-function moved(before: Placement, ids: readonly string[]): Int32Array {
-  const { figure, members } = before;
-  if (figure.shape !== 'slots') return contiguous(ids.length);
-  const indices = new Map(ids.map((id, index) => [id, index]));
-  return Int32Array.from(
-    rebalanced(
-      Array.from(figure.owners, (index) => members[index]!.id),
-      ids,
-    ),
-    (id) => indices.get(id!)!,
-  );
+/**
+ * The slots after `redis-cli --cluster rebalance --cluster-use-empty-masters`, with a weight of 0 for masters that leave.
+ * The master with the largest surplus gives its lowest slots to the one that lacks the most. Ties follow the order of
+ * the members, which in a real cluster is the order in which redis-cli lists them.
+ */
+function rebalance({ figure, members: earlier }: Placement, members: readonly Member[]): Int32Array {
+  if (figure.shape !== 'slots') return contiguous(members.length);
+  const ids = new Set([...members, ...earlier].map(({ id }) => id));
+  const indices = new Map([...ids].map((id, index) => [id, index]));
+  const owners = figure.owners.map((owner) => indices.get(earlier[owner]!.id)!);
+  if (ids.size === members.length && ids.size === earlier.length) return owners;
+
+  const share = Math.floor(REDIS_SLOTS / members.length);
+  const masters = [...ids].map((_, index) => ({
+    index,
+    slots: [] as number[],
+    target: index < members.length ? share : 0,
+  }));
+  owners.forEach((owner, slot) => masters[owner]!.slots.push(slot));
+  const surplus = ({ slots, target }: (typeof masters)[number]): number => slots.length - target;
+  // The slots that rounding leaves over go in turn to the masters that have nothing to give.
+  const takers = masters.slice(0, members.length).filter((master) => surplus(master) <= 0);
+  for (let i = 0; i < REDIS_SLOTS % members.length; i += 1) takers[i % takers.length]!.target += 1;
+
+  masters.sort((a, b) => surplus(a) - surplus(b));
+  const released = masters.toReversed().flatMap((master) => master.slots.slice(0, Math.max(0, surplus(master))));
+  for (const master of masters)
+    for (const slot of released.splice(0, Math.max(0, -surplus(master)))) owners[slot] = master.index;
+  return owners;
 }
 
 export const redis: Scheme = {
@@ -55,20 +71,12 @@ export const redis: Scheme = {
   shape: 'slots',
   weights: false,
   leaves: 'any',
+  onFailure: 'keep',
+  singleCopy: true,
   settings: [],
-  /**
-   * A failed member's keys go to the next members in the list. In a real cluster, the master's replicas would take
-   * over.
-   */
   build(members, settings, given) {
     const count = members.length;
-    const owners =
-      given?.before == null
-        ? contiguous(count)
-        : moved(
-            given.before,
-            members.map(({ id }) => id),
-          );
+    const owners = given?.before == null ? contiguous(count) : rebalance(given.before, members);
     return slotPlacement({
       scheme: redis,
       members,

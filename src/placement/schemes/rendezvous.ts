@@ -13,7 +13,7 @@ const place: Words = new Int32Array(2);
 /** The number of top scores that a lookup shows. */
 const SHOWN = 8;
 /** The first few members of a walk are found without a full sort. */
-const FEW = 5;
+const FEW = 16;
 
 /** The upper 32 bits of a hash; a score mixes those of a member's name and of a key. */
 type Seed = number;
@@ -34,6 +34,7 @@ export const rendezvous: Scheme = {
   shape: 'scores',
   weights: true,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [hashSetting],
   build(members, settings) {
     const hash = hashOf(settings);
@@ -59,6 +60,7 @@ export const rendezvous: Scheme = {
       settings,
       assign: (keys) => assigned(keys.map(seed), members, order, seeds, even),
       walk: ranked,
+      segment: () => null,
       lookup: (key) => steps(hashStep(hash, key), members, [...ranked(key)], (index) => scoreOf(index, seed(key))),
       position: (key) => (seed(key) >>> 0) / 0x1_0000_0000,
       figure: { shape: 'scores' },

@@ -91,6 +91,11 @@ export class RingPlacement implements Placement {
     return this.follow(this.point());
   }
 
+  segment(key: string): number | null {
+    this.find(key);
+    return this.point();
+  }
+
   position(key: string): number {
     this.find(key);
     return turnShare(this.place[0]!, this.place[1]!);

@@ -60,25 +60,33 @@ const weighed = fc.integer({ min: 1, max: 5 });
 const some = { numRuns: 12 };
 
 describe.each(family)('%s', (_, scheme, settings) => {
-  test('a walk lists every member once, and the lookup ends at its first member that is up', { tags: 'slow' }, () => {
-    fc.assert(
-      fc.property(company(weighed, fc.boolean()), (members) => {
-        // Bounded loads depend on the existing keys.
-        const placement = built(scheme, members, settings, { keys: keys.slice(0, 10), before: null });
-        const assigned = placement.assign(keys.slice(0, 10));
-        for (const [i, key] of keys.slice(0, 10).entries()) {
-          const walk = [...placement.walk(key)];
-          expect(walk.toSorted((a, b) => a - b)).toEqual([...members.keys()]);
-          expect(assigned[i]).toBe(walk.find((index) => members[index]!.up) ?? -1);
-          const last = placement.lookup(key).at(-1)!;
-          expect([last.step, last.with['member']]).toEqual(
-            assigned[i] === -1 ? ['nobody', undefined] : ['owner', members[assigned[i]!]!.id],
-          );
-        }
-      }),
-      some,
-    );
-  });
+  test(
+    'a walk lists every member once, and the lookup ends at the member that serves the key',
+    { tags: 'slow' },
+    () => {
+      fc.assert(
+        fc.property(company(weighed, fc.boolean()), (members) => {
+          // Bounded loads depend on the existing keys.
+          const placement = built(scheme, members, settings, { keys: keys.slice(0, 10), before: null });
+          const assigned = placement.assign(keys.slice(0, 10));
+          for (const [i, key] of keys.slice(0, 10).entries()) {
+            const walk = [...placement.walk(key)];
+            expect(walk.toSorted((a, b) => a - b)).toEqual([...members.keys()]);
+            const tried = scheme.onFailure === 'keep' ? walk.slice(0, 1) : walk;
+            const unowned = members.some(({ up }) => up)
+              ? ['not-replaced', members[walk[0]!]!.id]
+              : ['nobody', undefined];
+            expect(assigned[i]).toBe(tried.find((index) => members[index]!.up) ?? -1);
+            const last = placement.lookup(key).at(-1)!;
+            expect([last.step, last.with['member']]).toEqual(
+              assigned[i] === -1 ? unowned : ['owner', members[assigned[i]!]!.id],
+            );
+          }
+        }),
+        some,
+      );
+    },
+  );
 
   test('the figure has one arc per point, at ascending fractions of a turn', { tags: 'slow' }, () => {
     fc.assert(

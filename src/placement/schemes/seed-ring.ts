@@ -4,6 +4,7 @@
  * intended version takes the smallest numeric difference, so the circle becomes a line and a server gets keys from both
  * sides. Going clockwise instead would give Karger's ring.
  */
+import { countWhile } from '#base/binary-search.ts';
 import { clockwiseGap, turnShare, type Circle } from './circle.ts';
 import { HASHES } from '#placement/hashes/hashes.ts';
 import { onePointPerMember } from './karger.ts';
@@ -18,18 +19,23 @@ class NearestPlacement extends RingPlacement {
   }
 
   /** The point closest to the current position on either side, or -1 if there are no points. */
-  private nearest({ high, low }: Circle): number {
-    let after = 0;
-    while (
-      after < high.length &&
-      (high[after]! < this.place[0]! || (high[after] === this.place[0] && low[after]! < this.place[1]!))
-    )
-      after += 1;
-    if (after === high.length) return after - 1;
-    if (after === 0) return 0;
+  private nearest(circle: Circle): number {
+    const above = this.firstAbove(circle);
+    return this.nearer(circle, above - 1, above);
+  }
+
+  private firstAbove({ high, low }: Circle): number {
     const [placeHigh, placeLow] = [this.place[0]!, this.place[1]!];
-    const below = clockwiseGap(high[after - 1]!, low[after - 1]!, placeHigh, placeLow);
-    return clockwiseGap(placeHigh, placeLow, high[after]!, low[after]!) < below ? after : after - 1;
+    return countWhile(high.length, (i) => high[i]! < placeHigh || (high[i] === placeHigh && low[i]! < placeLow));
+  }
+
+  /** Either point may be past its end of the line. */
+  private nearer({ high, low }: Circle, below: number, above: number): number {
+    if (above === high.length) return below;
+    if (below < 0) return above;
+    const [placeHigh, placeLow] = [this.place[0]!, this.place[1]!];
+    const gap = clockwiseGap(high[below]!, low[below]!, placeHigh, placeLow);
+    return clockwiseGap(placeHigh, placeLow, high[above]!, low[above]!) < gap ? above : below;
   }
 
   override assign(keys: readonly string[]): Int32Array {
@@ -53,18 +59,21 @@ class NearestPlacement extends RingPlacement {
   override *walk(key: string): Generator<number> {
     this.find(key);
     const [high, low] = [this.place[0]!, this.place[1]!];
-    let rest = this.circle;
-    while (rest.owners.length > 0) {
-      this.place.set([high, low]);
-      const owner = rest.owners[this.nearest(rest)]!;
-      const { owners } = rest;
-      rest = {
-        high: rest.high.filter((_, i) => owners[i] !== owner),
-        low: rest.low.filter((_, i) => owners[i] !== owner),
-        owners: owners.filter((other) => other !== owner),
-      };
-      yield owner;
+    const { circle } = this;
+    let above = this.firstAbove(circle);
+    let below = above - 1;
+    while (below >= 0 || above < circle.owners.length) {
+      this.place[0] = high;
+      this.place[1] = low;
+      const point = this.nearer(circle, below, above);
+      if (point === above) above += 1;
+      else below -= 1;
+      yield circle.owners[point]!;
     }
+  }
+
+  override segment(): null {
+    return null;
   }
 
   /** Arcs end midway between servers, and at the end of the line. */
@@ -112,6 +121,7 @@ export const seedRing: Scheme = {
   shape: 'ring',
   weights: false,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [{ key: 'reading', kind: 'choice', value: 'nearest', options: ['nearest', 'written'] }],
   build(members, settings) {
     const parts = { scheme: seedRing, members, settings, hash, circle: onePointPerMember(members, hash) };
@@ -125,6 +135,7 @@ export const seedRingClockwise: Scheme = {
   shape: 'ring',
   weights: false,
   leaves: 'any',
+  onFailure: 'skip',
   settings: [],
   build: (members, settings) =>
     new RingPlacement({ scheme: seedRingClockwise, members, settings, hash, circle: onePointPerMember(members, hash) }),

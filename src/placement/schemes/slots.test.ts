@@ -5,7 +5,7 @@ import { VECTORS_ABSENT, vectors } from '#testing/vectors.ts';
 import { built } from '#placement/build.ts';
 import { jump, jumpBucket } from './jump.ts';
 import { kafka, kafkaPartition } from './kafka.ts';
-import { isPrime, maglev, maglevEnvoy, maglevTable, type Preference } from './maglev.ts';
+import { envoyPreference, isPrime, maglev, maglevEnvoy, maglevTable, type Preference } from './maglev.ts';
 import { mod, seedMd5, seedShard } from './modulo.ts';
 import { member, PlacementError, type Figure, type Member, type Placement } from '#placement/placement.ts';
 import { hashTag, redis, redisSlot } from './redis.ts';
@@ -183,8 +183,9 @@ describe('Maglev', () => {
     '1,000 backends have 65 or 66 of 65,537 slots; one that fails changes about 0.68 % of all, ten 3.30 %, fifty 8.25 %',
     { tags: 'slow' },
     () => {
-      const all = Array.from({ length: 1000 }, (_, i) => member(`backend-${String(i)}`));
-      const before = owners(built(maglevEnvoy, all));
+      // These figures were measured with the backends in numerical order, whereas Envoy would sort them as text.
+      const all = Array.from({ length: 1000 }, (_, i) => envoyPreference(`backend-${String(i)}`, 65_537));
+      const before = maglevTable(all, 65_537);
       const counts = new Int32Array(1000);
       for (const owner of before) counts[owner]! += 1;
       expect([Math.min(...counts), Math.max(...counts)]).toEqual([65, 66]);
@@ -193,7 +194,7 @@ describe('Maglev', () => {
         [10, 0.033],
         [50, 0.0825],
       ] as const) {
-        const after = owners(built(maglevEnvoy, all.slice(failed)));
+        const after = maglevTable(all.slice(failed), 65_537);
         const changed = after.filter((owner, slot) => owner + failed !== before[slot]).length / after.length;
         expect(Math.abs(changed / share - 1), 'which ones failed is not told: a little more or less').toBeLessThan(
           0.02,

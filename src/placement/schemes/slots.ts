@@ -12,6 +12,8 @@ export interface SlotParts {
   slot(key: string): number;
   /** All members, each once, the slot's owner first. */
   walk(key: string, slot: number): Iterable<number>;
+  /** Set if the keys of one slot can have different walks. */
+  readonly walksByKey?: boolean;
   /** The lookup steps that lead to the slot. The steps that find the serving member are appended. */
   steps(key: string, slot: number): readonly LookupStep[];
   readonly bytes: number;
@@ -30,8 +32,9 @@ export function slotPlacement(parts: SlotParts): Placement {
     members,
     settings,
     bytes,
-    assign: (keys) => Int32Array.from(keys, (key) => owner(key, parts.slot(key))),
+    assign: (keys) => new Int32Array(keys.length).map((_, i) => owner(keys[i]!, parts.slot(keys[i]!))),
     walk: (key) => parts.walk(key, parts.slot(key)),
+    segment: (key) => (parts.walksByKey ? null : parts.slot(key)),
     lookup(key) {
       const slot = parts.slot(key);
       return [...parts.steps(key, slot), ...lookupEnd(members, parts.walk(key, slot), () => slot)];

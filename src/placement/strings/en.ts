@@ -1,10 +1,11 @@
 import type { Params } from '#model/protocol.ts';
+import { assumptionsEnglish } from './en-assumptions.ts';
 import { schemesEnglish } from './en-schemes.ts';
 
 const quoted = (value: Params[string] | undefined): string => `“${String(value)}”`;
 
 const settings: { readonly [key: string]: { readonly title: string; readonly text: string } } = {
-  hash: { title: 'Hash function', text: 'The function that turns node names and keys into numbers.' },
+  hash: { title: 'Hash function', text: 'The function that turns server names and keys into numbers.' },
   bits: { title: 'Bits', text: 'Use all bits of the hash, or only 15 of them, as nginx does with CRC-32.' },
   keys: {
     title: 'Keys',
@@ -12,27 +13,27 @@ const settings: { readonly [key: string]: { readonly title: string; readonly tex
   },
   points: {
     title: 'Virtual nodes',
-    text: 'The number of ring positions for a node of weight 1. More of them even out the load but use more memory.',
+    text: 'The number of ring positions for a server of weight 1. More of them even out the load but use more memory.',
   },
-  tokens: { title: 'Tokens per node', text: 'The number of random tokens for a node of weight 1.' },
+  tokens: { title: 'Tokens per server', text: 'The number of random tokens for a server of weight 1.' },
   allocation: {
     title: 'Allocation',
-    text: 'random: each node picks random tokens. even: each node has one token, evenly spaced.',
+    text: 'random: each server picks random tokens. even: each server has one token, evenly spaced.',
   },
   initial: {
     title: 'Initial tokens',
-    text: 'Each node’s tokens as in cassandra.yaml. Separate tokens with commas and nodes with semicolons.',
+    text: 'Each server’s tokens as in cassandra.yaml, in the order of joining. Separate tokens with commas and servers with semicolons.',
   },
   seed: { title: 'Seed', text: 'The seed for random tokens.' },
   minimumRingSize: { title: 'Minimum ring size', text: 'The minimum number of virtual nodes on the ring.' },
   maximumRingSize: { title: 'Maximum ring size', text: 'The maximum number of virtual nodes on the ring.' },
   probes: { title: 'Probes', text: 'How many times a key is hashed. The hash that lands closest to a point wins.' },
-  epsilon: { title: 'Slack ε', text: 'No node gets more than 1 + ε times the mean load.' },
+  epsilon: { title: 'Slack ε', text: 'No server gets more than 1 + ε times the mean load.' },
   partitions: {
     title: 'Partitions',
-    text: 'The number of equal parts into which the keys are divided. Whole parts are assigned to nodes.',
+    text: 'The number of equal parts into which the keys are divided. Whole parts are assigned to servers.',
   },
-  deal: { title: 'Assignment', text: 'Whether partitions are assigned to nodes at random or in turn (round-robin).' },
+  deal: { title: 'Assignment', text: 'Whether partitions are assigned to servers at random or in turn (round-robin).' },
   start: {
     title: 'Start',
     text: 'The broker that leads partition 0, and the offset of its second replica. Kafka picks both at random.',
@@ -43,9 +44,9 @@ const settings: { readonly [key: string]: { readonly title: string; readonly tex
   },
   skip: {
     title: 'Second hash',
-    text: 'The hash that sets a node’s step through the table. The first hash sets its starting slot.',
+    text: 'The hash that sets a server’s step through the table. The first hash sets its starting slot.',
   },
-  size: { title: 'Table size', text: 'A prime number. The paper recommends at least 100 slots per node.' },
+  size: { title: 'Table size', text: 'A prime number. The paper recommends at least 100 slots per server.' },
   most: { title: 'Split above', text: 'A range with more keys than this splits at its median.' },
   least: { title: 'Merge below', text: 'Two adjacent ranges merge if together they have fewer keys than this.' },
   shards: {
@@ -56,7 +57,7 @@ const settings: { readonly [key: string]: { readonly title: string; readonly tex
     title: 'Rebalance threshold',
     text: 'Shards move while the highest and lowest load differ by more than this fraction of the mean.',
   },
-  moves: { title: 'Moves at a time', text: 'The maximum number of shards that move when nodes or loads change.' },
+  moves: { title: 'Moves at a time', text: 'The maximum number of shards that move when servers or loads change.' },
 };
 
 const values: { readonly [value: string]: string } = {
@@ -78,10 +79,12 @@ const steps: { readonly [step: string]: (params: Params) => string } = {
   positive: ({ value }) => `Clearing the sign bit gives ${String(value)}.`,
   modulo: ({ count, slot }) => `Taking it modulo ${String(count)} gives ${String(slot)}.`,
   table: ({ slot, member }) => `The table maps slot ${String(slot)} to ${String(member)}.`,
+  'kafka table': ({ slot, member }) =>
+    `The key is in partition ${String(slot)}, whose preferred leader is ${String(member)}.`,
   bucket: ({ bucket, member }) => `The key starts in bucket ${String(bucket)} (${String(member)}).`,
   jump: ({ bucket, from, member }) =>
     `It stays in bucket ${String(from)} until there are ${Number(bucket) + 1} buckets, and then jumps to bucket ${String(bucket)} (${String(member)}).`,
-  scores: ({ count }) => `Each of the ${String(count)} nodes scores the key. The highest scores are:`,
+  scores: ({ count }) => `Each of the ${String(count)} servers scores the key. The highest scores are:`,
   score: ({ member, score }) => `${String(member)}: ${scoreText(Number(score))}`,
   compare: ({ key, bound, before }) =>
     `${quoted(key)} ${before === true ? 'comes before' : 'does not come before'} ${quoted(bound)}.`,
@@ -97,12 +100,13 @@ const steps: { readonly [step: string]: (params: Params) => string } = {
     `Probe ${String(probe)} lands at ${String(value)}. The next point belongs to ${String(member)} and is ${(100 * Number(gap)).toPrecision(3)} % of the ring away.`,
   'nearest-probe': ({ value }) => `The probe at ${String(value)} is closest to a point.`,
   full: ({ member, load, most }) =>
-    `${String(member)} is full (${String(load)} of at most ${String(most)} keys), so the next node is tried.`,
+    `${String(member)} is full (${String(load)} of at most ${String(most)} keys), so the next server is tried.`,
   'seed-fails': ({ member }) =>
     `The code subtracts the hash of ${String(member)} from the hash of the key. Both are strings, so Python raises a TypeError (unsupported operand types for -: 'str' and 'str').`,
-  down: ({ member }) => `${String(member)} is down, so the next node is tried.`,
+  down: ({ member }) => `${String(member)} is down, so the next server is tried.`,
+  'not-replaced': ({ member }) => `${String(member)} is down, and no other server takes over its copy.`,
   owner: ({ member }) => `${String(member)} stores the key.`,
-  nobody: () => 'No node is up.',
+  nobody: () => 'No server is up.',
 };
 
 const errors: { readonly [id: string]: (params: Params) => string } = {
@@ -114,16 +118,18 @@ const errors: { readonly [id: string]: (params: Params) => string } = {
   'not-a-number': ({ key }) =>
     `'${String(key)}' is not a valid numeric key for jump hash; use a whole number below 2^64`,
   'too-many-points': ({ most }) =>
-    `the ring would have more than ${String(most)} virtual nodes; use fewer nodes or fewer virtual nodes each`,
+    `the ring would have more than ${String(most)} virtual nodes; use fewer servers or fewer virtual nodes each`,
   'ring-sizes': ({ least, most }) => `the minimum ring size ${String(least)} is above the maximum ${String(most)}`,
   'not-a-token': ({ token }) => `'${String(token)}' is not a valid token; use a whole number from -2^63 to 2^63 - 1`,
   'tokens-of-members': ({ tokens, members }) =>
-    `tokens are given for ${String(tokens)} nodes, but the cluster has ${String(members)}`,
+    `tokens are given for ${String(tokens)} servers, but the cluster has ${String(members)}`,
   'seed-fails': () => 'hexadecimal strings cannot be subtracted, so Python raises a TypeError; try reading=nearest',
 };
 
 export const en = {
   schemes: schemesEnglish,
+  assumptions: assumptionsEnglish,
+  assumes: (clauses: readonly string[]) => `Assumes ${clauses.join('; ')}.`,
   /** Keyed by setting. A key means the same in all schemes. */
   settings,
   /** The values of settings. Names of hash functions are not translated. */

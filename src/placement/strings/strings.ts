@@ -1,5 +1,6 @@
 import { defineStrings, type Language } from '#model/language.ts';
 import type { LookupStep, PlacementError, Scheme } from '#placement/placement.ts';
+import type { Assumption } from './en-assumptions.ts';
 import { en } from './en.ts';
 
 export const placementStrings = defineStrings('placement', en);
@@ -13,4 +14,10 @@ export function stepText({ id }: Scheme, { step, with: params }: LookupStep, lan
 /** The error as a one-line message. */
 export function errorText({ id, params }: PlacementError, language: Language): string {
   return placementStrings[language].errors[id]!(params).replace(/\s+/g, ' ');
+}
+
+/** The assumptions of an answer in one line, or null if it has none. */
+export function assumptionsText(ids: readonly Assumption[], language: Language): string | null {
+  const { assumes, assumptions } = placementStrings[language];
+  return ids.length === 0 ? null : assumes(ids.map((id) => assumptions[id]));
 }

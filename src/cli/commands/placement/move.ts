@@ -1,13 +1,18 @@
 /** `move`: lists the keys that move when the nodes change, and compares their share with the minimum. */
-import { asBadInput } from '#library/place.ts';
+import { apartOf, asBadInput } from '#library/place.ts';
+import { listAssumptions } from '#placement/assumptions.ts';
+import { countLoss, keepsFailed, placeCopies, shareOfCopiesMoved, type Copies } from '#placement/copies.ts';
 import { modMoved } from '#placement/closed-forms.ts';
 import { built } from '#placement/build.ts';
 import { disruptionOf, movedKeys, type Assigned } from '#placement/measures.ts';
+import type { Placement } from '#placement/placement.ts';
+import { assumptionsText } from '#placement/strings/strings.ts';
+import { wholeNumber } from '#cli/arguments.ts';
 import { BadInput, defineCommand, EXIT, table, writeJson } from '#cli/command.ts';
 import { memberLists } from './nodes.ts';
 import { printableKey } from './place.ts';
 import { withFailures, keysOf, withFailureDomains, PLACING_FLAGS, schemeOf, settingsOf, warnAbout } from './placing.ts';
-import { cli } from '#cli/strings/strings.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import type { MoveDocument } from '#cli/documents.ts';
 
 const strings = cli.place;
@@ -33,6 +38,10 @@ export const move = defineCommand({
     },
     down: { ...PLACING_FLAGS.down, usage: 'optional', about: 'the nodes that are down after the change' },
     keys: PLACING_FLAGS.keys,
+    replicas: {
+      value: 'N',
+      about: 'the number of copies per key, for counting those that move or are lost (default: 1)',
+    },
     racks: PLACING_FLAGS.racks,
     zones: PLACING_FLAGS.zones,
     hash: PLACING_FLAGS.hash,
@@ -54,17 +63,14 @@ export const move = defineCommand({
       Assigned['members'],
     ];
     const changed = withFailures(after, flags);
-    warnAbout(context, scheme, [flags.from, flags.to ?? flags.from], [...before, ...after]);
+    const replicas = wholeNumber('--replicas', flags.replicas, 1, 999_999) ?? null;
+    warnAbout(context, scheme, [flags.from, flags.to ?? flags.from], [...before, ...after], replicas);
     const keys = keysOf(context, flags);
     const document = asBadInput(() => {
-      const was = built(scheme, before, settings, { keys, before: null });
-      const is = built(scheme, changed, settings, { keys, before: was });
-      return documentOf(
-        scheme.id,
-        keys,
-        { members: before, owners: was.assign(keys) },
-        { members: changed, owners: is.assign(keys) },
-      );
+      const roster = [...new Set(known)];
+      const was = built(scheme, before, settings, { keys, roster, before: null });
+      const is = built(scheme, changed, settings, { keys, roster, before: was });
+      return documentOf(keys, was, is, replicas);
     });
     if (flags.json === true) writeJson(context, document);
     else context.write(report(document, keys.length));
@@ -72,12 +78,18 @@ export const move = defineCommand({
   },
 });
 
-function documentOf(scheme: string, keys: readonly string[], before: Assigned, after: Assigned): MoveDocument {
-  const { moved, share, least, fromSurvivors, pairs } = disruptionOf(before, after);
+function documentOf(keys: readonly string[], was: Placement, is: Placement, replicas: number | null): MoveDocument {
+  const copiesOf = (placement: Placement): Copies =>
+    placeCopies(placement, keys, placement.assign(keys), replicas ?? 1, apartOf(placement.members));
+  const [before, after] = [copiesOf(was), copiesOf(is)];
+  const { moved, share, least, fromSurvivors, pairs } = disruptionOf(before.homes, after.homes);
   const name = ({ members, owners }: Assigned, key: number): string | null => members[owners[key]!]?.id ?? null;
   const ups = [before, after].map(({ members }) => members.filter(({ up }) => up).length) as [number, number];
   return {
-    scheme,
+    scheme: is.scheme.id,
+    assumes: assumptionsText(listAssumptions(is, replicas ?? 1, was), LANGUAGE),
+    ...(keepsFailed(is) && { lost: countLoss(after) }),
+    ...(replicas !== null && { copiesShare: shareOfCopiesMoved(before, after) }),
     moved,
     share,
     least,
@@ -85,14 +97,17 @@ function documentOf(scheme: string, keys: readonly string[], before: Assigned, a
     fromSurvivors,
     pairs,
     keys: Object.fromEntries(
-      [...movedKeys(before, after)].map((key) => [keys[key]!, [name(before, key), name(after, key)]]),
+      [...movedKeys(before.homes, after.homes)].map((key) => [
+        keys[key]!,
+        [name(before.homes, key), name(after.homes, key)],
+      ]),
     ),
   };
 }
 
 /** The text report: the keys that move, the totals for each pair of nodes, and a summary. */
 function report(
-  { scheme, moved, share, least, modulo, fromSurvivors, pairs, keys }: MoveDocument,
+  { scheme, assumes, lost, copiesShare, moved, share, least, modulo, fromSurvivors, pairs, keys }: MoveDocument,
   count: number,
 ): string {
   const shown = Object.entries(keys);
@@ -103,6 +118,9 @@ function report(
     table(pairs.slice(0, SHOWN).map(({ from, to, keys: of }) => [strings.move.step(from, to), String(of)])),
     pairs.length > SHOWN ? `${strings.hidden(pairs.length - SHOWN)}\n` : '',
     pairs.length > 0 ? '\n' : '',
-    `${strings.move.answer(scheme, moved, count, share, least, modulo, fromSurvivors)}\n`,
+    lost ? `${strings.lost(lost, count)}\n` : '',
+    lost && moved === 0 ? '' : `${strings.move.answer(scheme, moved, count, share, least, modulo, fromSurvivors)}\n`,
+    copiesShare ? `${strings.move.copies(copiesShare)}\n` : '',
+    assumes === null ? '' : `${assumes}\n`,
   ].join('');
 }

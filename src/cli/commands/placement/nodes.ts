@@ -10,6 +10,9 @@ const { wrong } = cli.place;
 const NUMBERED = /^(.+):(\d+(?:\.\d+)?)$/s;
 /** Matches names that can be followed by a port: 10.0.1.1, host.example, [::1], localhost. */
 const ADDRESS = /^(?:[^:[\]]*\.[^:[\]]*|.*\[[^[\]]*\]|localhost)$/s;
+/** Matches an IPv6 address without brackets, whose last group looks like a weight. */
+const BARE_IPV6 = /^[\da-f]*(?::[\da-f]*){2,}$/i;
+const WEB_PORTS = ['80', '443'];
 const PORTS = { least: 1024, most: 65535 };
 
 /**
@@ -29,12 +32,14 @@ export function memberLists(lists: readonly (readonly [flag: string, text: strin
   );
 }
 
-/** Entries such as `beta:11211`, whose number was read as a weight although it could be a port. */
+/** Entries such as `beta:11211` or `10.0.1.1:80`, whose number was read as a weight but may be part of the address. */
 export function portLikeWeights(lists: readonly string[], members: readonly Member[]): readonly string[] {
   const weighted = new Set(members.map(({ id, weight }) => `${id}:${weight}`));
   return [...new Set(lists.flatMap(splitList))].filter((entry) => {
     const [, name = '', number = ''] = NUMBERED.exec(entry) ?? [];
-    return weighted.has(entry) && isPort(number) && !NUMBERED.test(name);
+    if (!weighted.has(`${name}:${Number(number)}`) || number.includes('.')) return false;
+    if (ADDRESS.test(name) || BARE_IPV6.test(name)) return true;
+    return (isPort(number) || WEB_PORTS.includes(number)) && !NUMBERED.test(name);
   });
 }
 

@@ -26,7 +26,8 @@ const placed = (line: string, files?: Files) => documentOf<PlaceDocument>(`place
 describe('place', () => {
   test('the document has the documented fields, with replicas and points only on request', async () => {
     const all = await placed('ring --nodes a:2,b,c --keys keys.txt --replicas 2 --points --set points=3');
-    expect(Object.keys(all).toSorted()).toEqual(Object.keys(cli.help.placeFields).toSorted());
+    const failed = await placed('kafka --nodes a,b --down b --keys keys.txt');
+    expect(Object.keys({ ...all, ...failed }).toSorted()).toEqual(Object.keys(cli.help.placeFields).toSorted());
     expect(all).toMatchObject({ scheme: 'ring', settings: { hash: 'xxh64', points: 3 } });
     expect(Object.keys(all.measures)).toEqual(['maxOverMean', 'cv', 'efficiency', 'memory', 'probes']);
     expect(all.points).toHaveLength(12);
@@ -39,7 +40,7 @@ describe('place', () => {
     expect([bare.replicas, bare.points]).toEqual([undefined, undefined]);
   });
 
-  sweep(SCHEMES.map(({ id }) => id))(
+  sweep(SCHEMES.filter(({ singleCopy }) => !singleCopy).map(({ id }) => id))(
     '%s places every key on a node that is up, which is also its first replica',
     async (scheme) => {
       const { owners, replicas, measures, points } = await placed(
@@ -141,16 +142,17 @@ describe('place', () => {
     const { out } = await call('place mod --nodes a,b --keys k --hash crc32 --replicas 2', { k: 'alpha\nbeta\n a\n' });
     expect(out).toBe(
       [
-        'Hash modulo n: A key goes to node number hash(key) mod N. (hash=crc32, bits=all)',
+        'Hash mod N: A key goes to server number hash(key) mod N. (hash=crc32, bits=all)',
         '',
         'alpha  a b',
         'beta   b a',
         '" a"   b a',
         '',
-        'a  1 key, 33.33 %',
-        'b  2 keys, 66.67 %',
+        'a  owns 1 key, 33.33 %   stores 3 keys, 100.00 %',
+        'b  owns 2 keys, 66.67 %  stores 3 keys, 100.00 %',
         '',
-        'max/mean 1.333, coefficient of variation 0.3333, efficiency 0.750; 0 bytes, 1 probe per lookup',
+        'stored copies: max/mean 1.000',
+        'owners: max/mean 1.333, coefficient of variation 0.3333, efficiency 0.750; 0 bytes, 1 probe per lookup',
         '',
       ].join('\n'),
     );
@@ -166,7 +168,8 @@ describe('move', () => {
 
   test('the document has the documented fields', { tags: 'slow' }, async () => {
     const document = await documentOf<MoveDocument>('move jump --from a,b,c --to a,b,c,d --keys k', KEYS);
-    expect(Object.keys(document).toSorted()).toEqual(Object.keys(cli.help.moveFields).toSorted());
+    const failed = await documentOf<MoveDocument>('move kafka --from a,b --down b --replicas 2 --keys keys.txt');
+    expect(Object.keys(failed).toSorted()).toEqual(Object.keys(cli.help.moveFields).toSorted());
     expect(document).toMatchObject({ scheme: 'jump', least: 0.25, modulo: 0.75, fromSurvivors: document.moved });
     expect(Object.keys(document.keys)).toHaveLength(document.moved);
     expect(new Set(Object.values(document.keys).map(([, to]) => to))).toEqual(new Set(['d']));

@@ -31,7 +31,7 @@ export const place = defineCommand({
     replicas: {
       value: 'N',
       usage: 'optional',
-      about: 'also lists the nodes of N replicas per key, starting with the owner',
+      about: 'also lists the nodes of N replicas per key, starting with the owner, and counts the copies on each node',
     },
     racks: { ...PLACING_FLAGS.racks, usage: 'optional' },
     zones: PLACING_FLAGS.zones,
@@ -63,7 +63,7 @@ export const place = defineCommand({
     );
     const count = wholeNumber('--replicas', flags.replicas, 1, 999_999) ?? null;
     const apart = flags.apart === undefined ? apartOf(members) : apartNamed(flags.apart);
-    warnAbout(context, scheme, [flags.nodes], members);
+    warnAbout(context, scheme, [flags.nodes], members, count);
     const keys = keysOf(context, flags);
     const document = asBadInput((): PlaceDocument => {
       const placement = built(scheme, members, settings, { keys, before: null });
@@ -71,7 +71,7 @@ export const place = defineCommand({
       return { ...placed, ...(flags.points === true ? { points: pointsOf(placement) } : {}), measures, loads };
     });
     if (flags.json === true) writeJson(context, document);
-    else context.write(report(document));
+    else context.write(report(document, keys.length));
     return EXIT.ok;
   },
 });
@@ -93,18 +93,29 @@ function pointsOf(placement: Placement): Points {
 }
 
 /** The text report: the first keys, the load of every node, and the measures. */
-function report({ scheme, settings, owners, replicas, points, measures, loads }: PlaceDocument): string {
+function report(document: PlaceDocument, count: number): string {
+  const { scheme, settings, assumes, owners, partitions, replicas, copies, lost, points, measures, loads } = document;
   const keys = Object.keys(owners);
   const { name, text } = placementStrings[LANGUAGE].schemes[scheme]!;
   const chosen = Object.entries(settings).map(([key, value]) => `${key}=${String(value)}`);
-  const total = Object.values(loads).reduce((sum, load) => sum + load, 0);
+  const keyRow = (key: string): readonly string[] => [
+    printableKey(key),
+    ...(partitions ? [strings.partition(partitions[key]!)] : []),
+    owners[key] === null ? strings.nobody : (replicas?.[key] ?? [owners[key]]).join(' '),
+  ];
+  const load = (held: number): string => strings.load(held, held / Math.max(1, count));
+  const nodeRow = ([node, owned]: readonly [string, number]): readonly string[] =>
+    copies ? [node, strings.owns(load(owned)), strings.stores(load(copies.loads[node]!))] : [node, load(owned)];
   return [
-    `${name}: ${text}${chosen.length === 0 ? '' : ` (${chosen.join(', ')})`}\n\n`,
-    shortened(keys, (key) => [printableKey(key), (replicas?.[key] ?? [owners[key] ?? strings.nobody]).join(' ')]),
+    `${name}: ${text}${chosen.length === 0 ? '' : ` (${chosen.join(', ')})`}\n`,
+    assumes === null ? '' : `${assumes}\n`,
+    lost ? `${strings.lost(lost, count)}\n` : '',
+    '\n',
+    shortened(keys, keyRow),
     points == null ? '' : `\n${shortened(points, ([position, node]) => [position, node])}`,
     '\n',
-    table(Object.entries(loads).map(([node, load]) => [node, strings.load(load, total === 0 ? 0 : load / total)])),
-    `\n${strings.measures(measures)}\n`,
+    table(Object.entries(loads).map(nodeRow)),
+    `\n${copies ? strings.bothMeasures(copies.maxOverMean, strings.measures(measures)) : strings.measures(measures)}\n`,
   ].join('');
 }
 

@@ -24,7 +24,10 @@ export const PLACING_FLAGS = {
     value: 'a=z1,…',
     about: 'the zone of each node; replicas go to different zones, and rack names are local to a zone',
   },
-  down: { value: 'a,…', about: 'the nodes that are down; they remain members, but other nodes serve their keys' },
+  down: {
+    value: 'a,…',
+    about: 'the nodes that are down; the scheme skips them, rebuilds without them, or keeps them as replicas',
+  },
   hash: { value: 'NAME', usage: 'optional', about: 'the hash function, if the scheme supports several (see: schemes)' },
   set: { ...SET_FLAG, about: 'changes a setting of the scheme (see: schemes); repeatable' },
   json: { usage: 'optional', about: 'prints one JSON document (see: help document)' },
@@ -68,22 +71,28 @@ export function withFailures(members: readonly Member[], { down }: PlacingFlags)
 }
 
 /**
- * Warns about likely mistakes: ports read as weights, weights that the scheme ignores, and names like `a;b`, `5` or
- * `b:50%`.
+ * Warns about likely mistakes: ports read as weights, counts read as names, weights or replicas that the scheme ignores,
+ * and names like `a;b`, `5` or `b:50%`.
  */
 export function warnAbout(
   context: Context,
   scheme: Scheme,
   lists: readonly string[],
   members: readonly Member[],
+  replicas: number | null,
 ): void {
   const ports = portLikeWeights(lists, members);
   if (ports.length > 0) context.warn(cli.place.portLikeWeights(ports));
   if (!scheme.weights && members.some(({ weight }) => weight !== 1)) context.warn(cli.place.noWeights(scheme.id));
+  if (scheme.singleCopy && (replicas ?? 1) > 1) context.warn(cli.place.noReplicas(scheme.id));
   const names = [...new Set(members.map(({ id }) => id))];
   // All-numeric lists are fine, but a lone number among other names probably comes from a decimal comma.
   const isNumber = (name: string): boolean => /^\d+$/.test(name);
-  const odd = names.filter((name) => /[;%\s]/.test(name) || (isNumber(name) && !names.every(isNumber)));
+  const counts = new Set(lists.map((list) => list.trim()).filter(isNumber));
+  for (const count of counts) context.warn(cli.place.countAsName(count));
+  const odd = names.filter(
+    (name) => /[;%\s]/.test(name) || (isNumber(name) && !counts.has(name) && !names.every(isNumber)),
+  );
   if (odd.length > 0) context.warn(cli.place.oddNames(odd));
 }
 

@@ -14,12 +14,13 @@ export const schemes = defineCommand({
   async run({ flags, positionals: [extra] }, context) {
     if (extra !== undefined) throw new BadInput(cli.wrong.tooMuch(extra, '--json'));
     const said = placementStrings[LANGUAGE];
-    const listed = SCHEMES.map(({ id, source, weights, leaves, settings }) => ({
+    const listed = SCHEMES.map(({ id, source, weights, leaves, onFailure, settings }) => ({
       id,
       ...said.schemes[id]!,
       source,
       weights,
       leaves,
+      onFailure,
       settings: settings.map((setting) => ({ ...setting, ...said.settings[setting.key]! })),
     }));
     if (flags.json === true) writeJson(context, { schemes: listed });

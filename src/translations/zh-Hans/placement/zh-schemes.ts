@@ -1,7 +1,7 @@
 import type { Translated } from '#model/translation.ts';
 import type { schemesEnglish } from '#placement/strings/en-schemes.ts';
 
-const SAME_LIBRARY = '只要都用这个库，所有客户端都会把同一个键发往同一个节点。';
+const SAME_LIBRARY = '只要都用这种模式，无论节点按什么顺序列出，客户端都会把同一个键发往同一个节点。';
 const A_FEW_MOVE = '添加或移除节点时，其他节点之间也会迁移少量的键。';
 
 export const schemesChinese = {
@@ -31,7 +31,7 @@ export const schemesChinese = {
   },
   ring: {
     name: '一致性哈希',
-    text: '每个节点在环上有许多虚拟节点。从键的哈希值起（含该位置）遇到的第一个虚拟节点负责这个键。',
+    text: '键归顺时针方向的下一个虚拟节点。',
     promises: '节点加入时，只有它接管的键需要迁移。权重越高，虚拟节点越多。',
     lacks: '要有很多虚拟节点才能均匀：不均衡程度按 1/√(虚拟节点数) 下降。',
   },
@@ -42,15 +42,15 @@ export const schemesChinese = {
     lacks: '其他客户端库给虚拟节点命名的方式不同，所以即使节点相同，建出的环也不同。',
   },
   'ketama-spymemcached': {
-    name: 'Ketama（spymemcached）',
-    text: '这种 Ketama 把虚拟节点命名为“/host:port-i”，沿用了 Java 打印套接字地址的格式。',
+    name: 'Ketama（libmemcached 的 SPY 模式）',
+    text: '这种 Ketama 把虚拟节点命名为“/host:port-i”。spymemcached 本身请用 ketama-original。',
     promises: SAME_LIBRARY,
-    lacks: '结果与 libmemcached 不一致，因为后者会省略斜杠和默认端口 11211。',
+    lacks: '它本想与 spymemcached 保持一致，但后者会省略斜杠，建出的环并不相同。',
   },
   'ketama-original': {
-    name: 'Ketama（原版）',
-    text: 'Last.fm 在 2007 年推出的 ketama，虚拟节点命名为“host:port-i”。',
-    promises: '添加或移除节点时，迁移的键大致就是该节点所占的份额。',
+    name: 'Ketama（原版、spymemcached）',
+    text: 'Last.fm 在 2007 年推出的 ketama，虚拟节点命名为“host:port-i”，与 spymemcached 相同。',
+    promises: '权重相同时，添加或移除节点所迁移的键大致就是该节点所占的份额。',
     lacks: '用 MD5 计算键的哈希比现代哈希函数慢，在这里也没有任何好处。',
   },
   cassandra: {
@@ -68,19 +68,19 @@ export const schemesChinese = {
   'envoy-ring': {
     name: 'Envoy 环哈希',
     text: '用 xxHash 把主机按权重比例映射到环上，环上至少有 1,024 个虚拟节点。',
-    promises: '移除主机时，只迁移它自己的键。',
-    lacks: '如果环相对主机数太小，每台主机分到的虚拟节点就很少，负载会相差好几倍。',
+    promises: '每台主机所占虚拟节点的比例与它的权重一致。',
+    lacks: '主机加入、退出或宕机时，环会重新缩放，所以其他主机之间也会迁移键。',
   },
   'multi-probe': {
     name: '多探测哈希',
     text: '每个节点只有一个点。对键计算多次哈希，哪个哈希值离某个点最近，就用哪个。',
-    promises: '探测约 1 + 1/ε 次，就能让每个节点的负载不超过平均值的 1 + ε 倍，而内存中每个节点只需一个点。',
+    promises: '在大集群中，探测 1 + 1/ε 次就能让最高负载接近平均值的 1 + ε 倍，而每个节点只需一个点。',
     lacks: '每次查找都要算完所有探测，而且不支持权重。',
   },
   bounded: {
     name: '有界负载',
     text: '在环上查找时，跳过负载已达到平均值 1 + ε 倍的节点。',
-    promises: '无论键如何分布，任何节点都不会超过这个上限。',
+    promises: '无论键如何分布，任何节点都不会超过这个上限（向上取整）。',
     lacks: '键的归属取决于负载，所以移除节点时，其他节点的键也会迁移。ε 越小，迁移越多。',
   },
   'dynamo-1': {
@@ -98,13 +98,13 @@ export const schemesChinese = {
   'dynamo-3': {
     name: 'Dynamo 策略 3',
     text: '共有 Q 个大小相等的分区，S 个节点各负责 Q/S 个。节点加入或退出时移交分区。',
-    promises: '在三种策略中最均匀，需要的元数据也最少。',
+    promises: '在三种策略中最均匀。',
     lacks: '节点加入和退出时必须协调，才能保持分区分配均匀。',
   },
   jump: {
     name: 'Jump 哈希',
     text: '以键为随机种子，不断跳向编号更大的桶。没有越界的最后一跳落在哪个桶，键就归哪个桶。',
-    promises: '分布完全均匀，而且不占内存。添加一个桶时，只有 1/(N + 1) 的键要迁移。',
+    promises: '哈希函数有多均匀，分布就有多均匀，而且不占内存。添加一个桶时，只有 1/(N + 1) 的键要迁移。',
     lacks: '桶是按顺序编号的，所以只能移除最后一个。不支持权重。',
   },
   rendezvous: {
@@ -128,13 +128,13 @@ export const schemesChinese = {
   redis: {
     name: 'Redis Cluster',
     text: '对键或键中的 {哈希标签} 计算 CRC-16，从 16,384 个哈希槽中选出一个。每个哈希槽归一个主节点。',
-    promises: '哈希槽逐个迁移，而且只在必要时迁移。哈希标签相同的键总在一起。',
+    promises: '键所在的哈希槽永远不变，哈希标签相同的键总在一起。',
     lacks: '哈希槽要由运维人员迁移，客户端也需要保存一份哈希槽映射表。',
   },
   kafka: {
     name: 'Kafka',
     text: '用 murmur2(key) 对分区数取模，得到分区。各分区轮流分配给 Broker。',
-    promises: '同一分区内的消息保持有序。',
+    promises: 'Broker 变化时，键仍留在原来的分区，所以它的消息保持有序。',
     lacks: '增加分区会改变键的归属，分区太少又不均匀。重新分配时，分区要在 Broker 之间迁移。',
   },
   range: {
@@ -146,7 +146,7 @@ export const schemesChinese = {
   directory: {
     name: '目录映射',
     text: '用一张表记录每个分片的归属，并把分片从负载最高的节点迁移到负载最低的节点。',
-    promises: '只需少量迁移就能适应任何负载，而且会列出每一次迁移。',
+    promises: '通过迁移整个分片，让倾斜的负载变得均匀。',
     lacks: '这张表需要存储和查询，而且单个热点键无法拆分。',
   },
 } satisfies Translated<typeof schemesEnglish>;

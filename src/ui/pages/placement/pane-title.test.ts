@@ -5,7 +5,7 @@ import { paneTitle } from './pane-title.ts';
 const ring = (points: number): Pane => ({ scheme: 'ring', settings: { points } });
 
 test.each<[Pane, string, string]>([
-  [{ scheme: 'mod', settings: {} }, 'Consistent hashing', 'Hash modulo n'],
+  [{ scheme: 'mod', settings: {} }, 'Consistent hashing', 'Hash mod N'],
   [ring(100), 'Consistent hashing (Virtual nodes: 1)', 'Consistent hashing (Virtual nodes: 100)'],
   [ring(1), 'Consistent hashing (A)', 'Consistent hashing (B)'],
 ])('a ring and %j have different titles', (other, ...titles) => {
