@@ -46,12 +46,9 @@ const view =
     await covered(lab);
   };
 
-/** Opens the placement tool without its timings, which depend on the machine. */
 async function placement(lab: Lab): Promise<void> {
   await view('placement')(lab);
-  const times = lab.page.locator('dd', { hasText: /\d ms/ });
-  await expect(times).toHaveCount(2);
-  await times.evaluateAll((cells) => cells.forEach((cell) => (cell.style.visibility = 'hidden')));
+  await expect(lab.page.getByRole('region', { name: 'Keys that change owner' })).toBeVisible();
 }
 
 const file =

@@ -1,6 +1,6 @@
 // Tests the placement tool by mouse, by keyboard and on a phone.
 import type { Locator, Page } from '@playwright/test';
-import { geometryOf, RING_WIDTH } from '#ui/pages/placement/geometry.ts';
+import { geometryOf } from '#ui/pages/placement/geometry.ts';
 import { findings, findingsLightAndDark } from './axe.ts';
 import { expect, test } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';
@@ -8,33 +8,24 @@ import { skipUnlessSampled } from './sampled.ts';
 const view = (page: Page): Locator => page.getByRole('main', { name: 'Key placement' });
 const pane = (page: Page, name: string): Locator => view(page).getByRole('region', { name, exact: true });
 const ring = (page: Page): Locator => pane(page, 'Consistent hashing');
-const modulo = (page: Page): Locator => pane(page, 'Hash mod N');
-const nodes = (page: Page): Locator =>
-  view(page)
-    .getByRole('listbox', { name: /^Nodes/ })
-    .getByRole('option');
-const moved = async (where: Locator): Promise<number> =>
-  Number.parseFloat((await where.getByRole('group', { name: 'Moved' }).getByRole('status').first().textContent())!);
-const add = (page: Page): Promise<void> => view(page).getByRole('button', { name: 'Add a node', exact: true }).click();
+const headline = (page: Page): Locator => pane(page, 'Conclusion').getByRole('status');
+const servers = (page: Page): Locator => view(page).getByRole('listbox').getByRole('option');
+const button = (page: Page, name: string): Locator => view(page).getByRole('button', { name, exact: true });
 
-test('adding a node moves only its share of keys on the ring, but nearly all keys with mod N', async ({
-  lab,
-  page,
-}) => {
+test('the page opens with its result on a laptop’s screen, and steps through changes', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
   await lab.openAt(10);
   await lab.press('p');
-  await expect(ring(page).getByRole('img').first()).toHaveAccessibleName(
-    'Consistent hashing: a ring of 100 virtual nodes, 5 nodes, 10,000 distinct keys',
+  await expect(headline(page)).toHaveText('Adding n6 moves 17.5 % of the keys. Hash mod N moves 83.8 %.');
+  for (const part of [headline(page), ring(page), view(page).getByRole('img', { name: /n3: 5,877/ })])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+  await button(page, 'Add a server').click();
+  await expect(headline(page)).toContainText('Adding n7');
+  await button(page, 'Back').click();
+  await button(page, 'Back').click();
+  await expect(ring(page).getByRole('img')).toHaveAccessibleName(
+    'Consistent hashing: a ring of 100 virtual nodes, 5 servers, 10,000 distinct keys',
   );
-  await add(page);
-  await expect(ring(page)).toContainText('No keys moved between unchanged nodes.');
-  await expect(modulo(page)).toContainText('of them moved between unchanged nodes.');
-  // The minimum is 1/6 of the keys, and with 20 virtual nodes the ring is near it. Mod N moves 5/6.
-  expect(Math.abs((await moved(ring(page))) - 100 / 6)).toBeLessThan(8);
-  expect(Math.abs((await moved(modulo(page))) - (100 * 5) / 6)).toBeLessThan(2);
-  await expect(nodes(page)).toHaveCount(6);
-  await view(page).getByRole('button', { name: 'Previous change' }).click();
-  await expect(ring(page)).toContainText('Add, remove or change a node to see how many keys move.');
   await page.getByRole('button', { name: 'Back to the run' }).click();
   await expect(view(page)).toBeHidden();
 });
@@ -42,12 +33,11 @@ test('adding a node moves only its share of keys on the ring, but nearly all key
 test('the highlighted dots cover about the share of the keys that moved', async ({ lab, page }) => {
   await lab.prefer({ motion: 'reduced' });
   await lab.open('#placement');
-  await add(page);
-  await expect(ring(page)).toContainText('No keys moved between unchanged nodes.');
-  const share = await moved(ring(page));
+  const share = 17.5;
+  await expect(ring(page)).toContainText(`${share} %`);
   const canvas = ring(page).getByRole('img').first();
   const { width, height } = (await canvas.boundingBox())!;
-  const { centre, radius } = geometryOf(width, height, { figure: { shape: 'scores' }, members: [] });
+  const { centre, radius, thickness } = geometryOf(width, height, { figure: { shape: 'scores' } });
   /** The percentage of opaque pixels among those that are painted, between the arcs and the text in the middle. */
   const highlighted = (): Promise<number> =>
     canvas.evaluate(
@@ -60,22 +50,19 @@ test('the highlighted dots cover about the share of the keys that moved', async 
         });
         return (100 * alphas.filter((alpha) => alpha === 255).length) / alphas.length;
       },
-      { ...centre, inner: radius * 0.55, outer: radius - RING_WIDTH - 2 },
+      { ...centre, inner: radius * 0.55, outer: radius - thickness - 2 },
     );
   await expect.poll(async () => Math.abs((await highlighted()) - share)).toBeLessThan(3);
 });
 
-test('clicking a bar selects its node, which can be reweighted, failed, restored and removed', async ({
+test('clicking a bar selects its server, which can be reweighted, failed, restored and removed', async ({
   lab,
   page,
 }) => {
   skipUnlessSampled();
   await lab.open('#placement');
-  const canvas = ring(page).getByRole('img').first();
-  await expect(canvas).toHaveAccessibleName(/5 nodes/);
-  const box = (await canvas.boundingBox())!;
-  await canvas.click({ position: { x: box.width / 2, y: box.height - 24 } });
-  const chosen = view(page).getByRole('group', { name: 'Node n3' });
+  await view(page).getByTitle('n3: 5,877').click();
+  const chosen = view(page).getByRole('group', { name: 'Server n3' });
   const rack = chosen.getByRole('textbox', { name: 'Rack' });
   await rack.fill('r9');
   await rack.press('Escape');
@@ -83,20 +70,23 @@ test('clicking a bar selects its node, which can be reweighted, failed, restored
   await rack.fill('r1');
   await rack.press('Enter');
   await rack.press('Escape');
-  await expect(view(page).getByRole('listitem').filter({ hasText: 'n3 to r1' })).toHaveCount(1);
+  await expect(headline(page)).toContainText('Putting n3 in r1');
   await chosen.getByRole('button', { name: 'Increase weight' }).click();
-  await expect(view(page).getByRole('listitem').filter({ hasText: 'n3 weight 1.5' })).toBeVisible();
+  await expect(headline(page)).toContainText('Giving n3 weight 1.5');
   await chosen.getByRole('button', { name: 'Fail' }).click();
   await expect(chosen.getByRole('button', { name: 'Restore' })).toBeVisible();
-  await expect(ring(page)).toContainText('No keys moved between unchanged nodes.');
+  await expect(headline(page)).toContainText('Losing n3');
   await chosen.getByRole('button', { name: 'Restore' }).click();
   await chosen.getByRole('button', { name: 'Remove' }).click();
-  await expect(nodes(page)).toHaveText(['n1', 'n2', 'n4', 'n5']);
+  await expect(servers(page)).toHaveText(['n1', 'n2', 'n4', 'n5', 'n6']);
+  await lab.press('Escape');
+  await expect(view(page).getByRole('list', { name: 'Changes' }).getByRole('listitem')).toHaveCount(7);
 });
 
 test('a key can be traced through every step to its replicas', async ({ lab, page }) => {
   skipUnlessSampled();
   await lab.open('#placement');
+  await button(page, 'Follow a key').click();
   const follow = view(page).getByRole('region', { name: 'Follow a key' });
   await follow.getByRole('textbox', { name: 'Key' }).fill('user:42');
   await expect(follow.getByRole('heading')).toHaveText(['Follow a key', 'Consistent hashing', 'Hash mod N']);
@@ -104,8 +94,9 @@ test('a key can be traced through every step to its replicas', async ({ lab, pag
   const copies = follow.getByText(/^Replicas: n\d, n\d, n\d$/);
   await expect(copies).toHaveCount(2);
   const owner = (await copies.first().textContent())!.slice('Replicas: '.length, 'Replicas: '.length + 2);
-  await nodes(page).filter({ hasText: owner }).click();
-  await view(page).getByRole('button', { name: 'Fail' }).click();
+  await button(page, 'Fail a server').click();
+  await servers(page).filter({ hasText: owner }).click();
+  await button(page, 'Follow a key').click();
   await expect(copies.first()).not.toContainText(owner);
 });
 
@@ -114,8 +105,10 @@ test('the address holds the whole state, and a damaged address is reported witho
   page,
 }) => {
   await lab.open('#placement');
-  await view(page).getByRole('combobox', { name: 'Open an example' }).selectOption('Redis Cluster: 16,384 slots');
-  await expect(pane(page, 'Redis Cluster').getByRole('img').first()).toHaveAccessibleName(/16,384 slots, 4 nodes/);
+  await button(page, 'Hash ring versus hash mod N').click();
+  await page.getByRole('menuitemradio', { name: 'Redis Cluster: 16,384 slots' }).click();
+  await button(page, 'Follow a key').click();
+  await expect(pane(page, 'Redis Cluster').getByRole('img').first()).toHaveAccessibleName(/16,384 slots, 4 servers/);
   await view(page).getByRole('textbox', { name: 'Key' }).fill('foo{bar}');
   await expect(page).toHaveURL(/#\/placement\?p=1\.[\w-]+&key=foo%7Bbar%7D&at=1$/);
   const address = page.url();
@@ -123,7 +116,7 @@ test('the address holds the whole state, and a damaged address is reported witho
   await page.evaluate((url) => {
     location.href = url;
   }, address);
-  await expect(pane(page, 'Redis Cluster').getByRole('img').first()).toHaveAccessibleName(/16,384 slots, 4 nodes/);
+  await expect(pane(page, 'Redis Cluster').getByRole('img').first()).toHaveAccessibleName(/16,384 slots, 4 servers/);
   await expect(view(page).getByRole('textbox', { name: 'Key' })).toHaveValue('foo{bar}');
   await page.evaluate(() => {
     location.hash = '#placement?p=1.damaged';
@@ -132,7 +125,7 @@ test('the address holds the whole state, and a damaged address is reported witho
     /^The link could not be opened: .+\. Nothing on screen has changed\. Ask the sender for the link again\.$/,
   );
   await expect(pane(page, 'Redis Cluster')).toBeVisible();
-  await add(page);
+  await button(page, 'Add a server').click();
   await expect(view(page).getByRole('alert')).toHaveCount(0);
 });
 
@@ -143,44 +136,51 @@ test('every scheme can be chosen, and a ring whose code fails shows an error', a
   await view(page).getByRole('combobox', { name: 'Compare with' }).selectOption('Nothing');
   for (const name of await scheme.getByRole('option').allTextContents()) {
     await scheme.selectOption(name);
-    await expect(pane(page, name)).toContainText('Lookup cost');
+    await expect(pane(page, name).getByRole('img')).toBeVisible();
   }
   await scheme.selectOption({ value: 'seed-ring' });
+  await button(page, 'All settings').click();
   await view(page).getByRole('combobox', { name: 'Interpretation' }).selectOption('written');
   await expect(view(page).getByRole('alert')).toBeVisible();
 });
 
-test('a node can be selected and failed by keyboard alone', async ({ lab, page }) => {
+test('a Cassandra server can be failed by keyboard alone, and its keys lose a copy', async ({ lab, page }) => {
   skipUnlessSampled();
-  await lab.open('#placement');
-  await nodes(page).first().focus();
+  await lab.open('#/placement?example=cassandra');
+  await expect(headline(page)).toContainText('Cassandra');
+  await button(page, 'Fail a server').press('Enter');
+  await expect(view(page).getByRole('listbox', { name: 'Choose the server to fail.' })).toBeFocused();
   await lab.press('ArrowDown', 'ArrowDown');
-  const chosen = nodes(page).and(page.locator('[aria-selected=true]'));
-  await expect(chosen).toHaveText('n3');
-  await expect(chosen).toBeFocused();
-  await view(page).getByRole('group', { name: 'Node n3' }).getByRole('button', { name: 'Fail' }).press('Enter');
-  await expect(view(page).getByRole('listitem').filter({ hasText: 'n3 fails' })).toBeVisible();
+  await expect(servers(page).nth(1)).toBeFocused();
+  await lab.press('Enter');
+  await expect(headline(page)).toHaveText(/^With n2 down, [\d,]+ of 10,000 keys have lost a copy\.$/);
+  await expect(pane(page, 'Conclusion')).toContainText('Assumes text keys');
+  await expect(button(page, 'Fail a server')).toBeFocused();
 });
 
 test('the placement tool is accessible in light and dark', async ({ lab, page }) => {
   skipUnlessSampled();
   await lab.open('#placement');
-  await add(page);
-  await nodes(page).nth(1).click();
+  await expect(headline(page)).toContainText('Adding n6');
+  expect(await findings(lab, 'main', ['wcag2a', 'wcag2aa', 'wcag22aa', 'best-practice'])).toEqual([]);
+  await button(page, 'Follow a key').click();
   await view(page).getByRole('textbox', { name: 'Key' }).fill('user:42');
   await expect(view(page).getByText(/^Replicas: /)).toHaveCount(2);
+  await button(page, 'Servers').click();
+  await servers(page).nth(1).click();
   expect(await findingsLightAndDark(lab, 'main')).toEqual([]);
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  test('the picture comes first, and nothing is wider than the screen', async ({ lab, page }) => {
+  test('the pictures and the result come first, and nothing is wider than the screen', async ({ lab, page }) => {
     skipUnlessSampled();
     await lab.open('#placement');
     await expect(ring(page).getByRole('img').first()).toBeInViewport();
-    await add(page);
-    await expect(ring(page)).toContainText('of 10,000 keys');
+    await button(page, 'Add a server').click();
+    await expect(headline(page)).toContainText('Adding n7');
+    await expect(headline(page)).toBeInViewport({ ratio: 0.99 });
     expect(await page.evaluate(() => document.scrollingElement!.scrollWidth)).toBeLessThanOrEqual(390);
     expect(await findings(lab, 'main')).toEqual([]);
   });
@@ -193,6 +193,7 @@ test('a scheme’s setting accepts a fraction, and keeps its value while the typ
   await lab.openAt(10);
   await lab.press('p');
   await view(page).getByRole('combobox').filter({ hasText: 'Bounded loads' }).first().selectOption('Bounded loads');
+  await button(page, 'All settings').click();
   const slack = view(page).getByRole('spinbutton', { name: 'Slack ε' });
   await slack.fill('0.5');
   await slack.fill('0');

@@ -129,7 +129,7 @@ test.describe('with reduced motion', () => {
     for (const { address } of sample('questions', COMMON_QUESTIONS, { oneIn: 4, name: (one) => one.address })) {
       await page.getByRole('region', { name: 'Start with a question' }).locator(`a[href="${address}"]`).click();
       if (address.includes('placement'))
-        await expect(page.getByRole('group', { name: 'Moved' }).first()).toContainText('%');
+        await expect(page.getByRole('region', { name: 'Keys that change owner' })).toContainText('%');
       else if (address.includes('tools')) await expect(lab.titled('Check a history')).toBeVisible();
       else {
         const opened = () =>

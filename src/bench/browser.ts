@@ -253,12 +253,15 @@ async function foreignTrace(page: Page): Promise<readonly Figure[]> {
 async function placing(page: Page): Promise<readonly Figure[]> {
   await page.goto(`${SITE}#placement`);
   await page.getByRole('combobox', { name: 'Compare with' }).selectOption('Rendezvous');
-  await page.getByRole('spinbutton', { name: 'Nodes', exact: true }).fill('1000');
+  await page.getByRole('button', { name: 'Servers', exact: true }).click();
+  await page.getByRole('spinbutton', { name: 'Servers', exact: true }).fill('1000');
   await page.getByRole('button', { name: 'Start over' }).click();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'All settings' }).click();
   await page.getByRole('spinbutton', { name: 'Count' }).fill('100000');
   await page
     .getByRole('region', { name: 'Rendezvous' })
-    .getByRole('img', { name: /1,000 nodes, 100,000 distinct keys/ })
+    .getByRole('img', { name: /1,000 servers, 100,000 distinct keys/ })
     .waitFor({ timeout: 60_000 });
   await page.waitForTimeout(2_000);
   await page.evaluate(() => {
@@ -271,10 +274,10 @@ async function placing(page: Page): Promise<readonly Figure[]> {
       frames.push(...list.getEntriesByName('placement').map(({ duration }) => duration)),
     ).observe({ entryTypes: ['measure'] });
   });
-  await page.getByRole('button', { name: 'Add a node', exact: true }).click();
+  await page.getByRole('button', { name: 'Add a server', exact: true }).click();
   await page
     .getByRole('region', { name: 'Rendezvous' })
-    .getByRole('group', { name: 'Moved' })
+    .getByRole('img', { name: /1,001 servers/ })
     .waitFor({ timeout: 60_000 });
   await page.waitForTimeout(3_000);
   const { tasks, frames } = await page.evaluate(() => {

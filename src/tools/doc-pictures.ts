@@ -90,8 +90,7 @@ async function animation(page: Page): Promise<void> {
 async function placement(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`${SITE}#/placement`);
-  await page.getByRole('button', { name: 'Add a node', exact: true }).click();
-  await page.getByRole('group', { name: 'Moved' }).nth(1).waitFor();
+  await page.getByRole('region', { name: 'Keys that change owner' }).waitFor();
   await saveScreenshot(page, 'placement.png');
 }
 

@@ -1,14 +1,6 @@
 /** Computes what the placement tool shows for a plan after some of its changes. */
 import { listAssumptions } from '#placement/assumptions.ts';
-import {
-  countLoss,
-  keepsFailed,
-  liveHolders,
-  placeCopies,
-  shareOfCopiesMoved,
-  type Copies,
-  type Loss,
-} from '#placement/copies.ts';
+import { countLoss, keepsFailed, placeCopies, shareOfCopiesMoved, type Copies, type Loss } from '#placement/copies.ts';
 import { built } from '#placement/build.ts';
 import { expectedShares, type ShareForm } from '#placement/closed-forms.ts';
 import {
@@ -32,7 +24,9 @@ import { mod } from '#placement/schemes/modulo.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
 import type { Assumption } from '#placement/strings/en-assumptions.ts';
 import type { Params } from '#model/protocol.ts';
+import { placeArcLabels } from './arc-labels.ts';
 import { keysOf, type Keys } from './keys.ts';
+import { markLoss, markMoves } from './marks.ts';
 import { changesHealth, membersAfter, rosterOf, type Pane, type Plan } from './plan.ts';
 
 /** A request for statistics. */
@@ -56,6 +50,8 @@ export interface PlacementStats {
   /** Each member's index in the roster. */
   readonly places: readonly number[];
   readonly figure: Figure;
+  /** Where a ring shows each member's name, as a fraction of a turn. */
+  readonly labels: ReadonlyMap<string, number>;
   /**
    * For each key: its position in the figure, its owner, and its owner before the latest change (null if there was no
    * change).
@@ -71,6 +67,7 @@ export interface PlacementStats {
   readonly owned: Float64Array;
   /** The balance of requests, so a key counts as often as it is requested. */
   readonly balance: Balance;
+  readonly requests: number;
   readonly histogram: Histogram;
   /** The keys that moved, each counted once. In a scheme that keeps its replicas, a failure has only a `loss`. */
   readonly moves: Moves | null;
@@ -82,8 +79,6 @@ export interface PlacementStats {
   readonly times: { readonly build: number; readonly assign: number };
   readonly followed: Followed | null;
 }
-
-export const MARK = { none: 0, moved: 1, lostCopy: 2, lostMajority: 3 } as const;
 
 /** The keys that the latest change moved. */
 export interface Moves extends Pick<Disruption, 'keys' | 'moved' | 'share'> {
@@ -156,7 +151,7 @@ export class StatsCalculator {
   private courses: ReadonlyMap<string, Built[]> = new Map();
 
   /** Each key's hash modulo a number of members, for the baseline of all comparisons. */
-  private remainders = new Map<number, Int32Array>();
+  private remainders = new Map<string, Int32Array>();
 
   constructor(watch: ReadClock) {
     this.watch = watch;
@@ -246,6 +241,7 @@ export class StatsCalculator {
     const places = placesIn(roster, members);
     const copies = this.copiesOf(current, plan);
     const before = previous && this.copiesOf(previous, plan);
+    const history = Array.from({ length: at + 1 }, (_, step) => this.built(plan, pane, step).placement);
     const keeps = placement.scheme.onFailure === 'keep';
     const movesNothing = keeps && changesHealth(plan.changes[at - 1]);
     const movedFrom = movesNothing ? null : before;
@@ -255,8 +251,10 @@ export class StatsCalculator {
       members,
       places,
       figure: renamedFigure(placement.figure, places),
+      labels: placeArcLabels(history),
       times,
       balance,
+      requests: served.length,
       width: copies.width,
       stored: balanceOf({ members, owners: copies.holders }),
       owned: balanceOf(copies.homes).loads,
@@ -265,7 +263,7 @@ export class StatsCalculator {
       before: before && renamed(before.owners, placesIn(roster, before.members)),
       positions: new Float64Array(names.length).map((_, key) => placement.position(names[key]!)),
       marks: movedFrom ? markMoves(movedFrom, copies) : loss && markLoss(copies),
-      moves: movedFrom && movesOf(movedFrom, copies, this.moduloMoves(movedFrom.members, members)),
+      moves: movedFrom && movesOf(movedFrom, copies, this.moduloMoves(pane, movedFrom.members, members)),
       loss,
       assumptions: listAssumptions(placement, plan.replicas, previous?.placement ?? null),
       bytes: placement.bytes,
@@ -274,30 +272,18 @@ export class StatsCalculator {
     };
   }
 
-  private moduloMoves(before: readonly Member[], after: readonly Member[]): number {
+  private moduloMoves(pane: Pane, before: readonly Member[], after: readonly Member[]): number {
+    const settings = pane.scheme === mod.id ? pane.settings : {};
     const { names } = this.keys;
     const [was, is] = [before, after].map((all) => {
       const members = all.filter(({ up }) => up);
       if (members.length === 0) return { members, owners: new Int32Array(names.length).fill(-1) };
-      if (!this.remainders.has(members.length)) this.remainders.set(members.length, built(mod, members).assign(names));
-      return { members, owners: this.remainders.get(members.length)! };
+      const name = JSON.stringify([members.length, settings]);
+      if (!this.remainders.has(name)) this.remainders.set(name, built(mod, members, settings).assign(names));
+      return { members, owners: this.remainders.get(name)! };
     });
     return movedKeys(was!, is!).length / Math.max(1, names.length);
   }
-}
-
-function markMoves(before: Copies, after: Copies): Uint8Array {
-  const marks = new Uint8Array(after.owners.length);
-  for (const key of movedKeys(before.homes, after.homes)) marks[key] = MARK.moved;
-  return marks;
-}
-
-function markLoss(copies: Copies): Uint8Array {
-  return new Uint8Array(copies.owners.length).map((_, key) => {
-    const live = liveHolders(copies, key).length;
-    if (live === copies.width) return MARK.none;
-    return 2 * live > copies.width ? MARK.lostCopy : MARK.lostMajority;
-  });
 }
 
 function movesOf(before: Copies, after: Copies, modulo: number): Moves {

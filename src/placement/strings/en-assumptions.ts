@@ -7,8 +7,7 @@ export const assumptionsEnglish = {
     'that a new server takes the next list of tokens, or else those of the server it replaces, or else random ones',
   zonesAreNotDataCentres: 'one replication factor for all zones, not one per data centre',
   fullReassignment: 'a complete reassignment, without which Kafka moves nothing',
-  javaProducer:
-    'the Java client’s murmur2 (librdkafka defaults to CRC-32) and the replica assignment from before KRaft',
+  javaProducer: 'the Java client’s murmur2 (librdkafka defaults to CRC-32) and pre-KRaft assignment',
   racksIgnored: 'leaders assigned without racks, because some brokers have none',
   oneCopy: 'a replication factor of 1',
   mastersOnly: 'masters without replicas, set up by redis-cli',

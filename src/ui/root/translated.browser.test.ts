@@ -8,7 +8,7 @@ import { compareWith } from '#app/play/compare/start.ts';
 import { openFileText, openFragment } from '#app/site/address/address.ts';
 import { Lab } from '#app/lab.ts';
 import type { OpenHost } from '#app/run/run.ts';
-import { followKey, openPlan, placement, select } from '#app/tool-pages/placement/placement-store.ts';
+import { followKey, openPanel, openPlan, placement, select } from '#app/tool-pages/placement/placement-store.ts';
 import { lessonNamed } from '#app/learn/course/course.ts';
 import { openLesson } from '#app/learn/open/lesson.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
@@ -262,8 +262,12 @@ test('every key placement example is translated', async () => {
     select(plan.members[0]!.id);
     await until(() => expect(placement.getState()).toMatchObject({ working: false, answer: expect.anything() }));
     await drawn();
+    for (const panel of ['follow', 'all', ...(id === 'first' || id === 'racks' ? ['figures', null] : [])]) {
+      openPanel(panel);
+      await drawn();
+    }
+    if (id === 'first') await clickAll('[data-page] [data-part=headline] button');
   }
-  await clickAll('[data-page] summary');
   expect(seen.untranslated()).toEqual([]);
 });
 

@@ -1,4 +1,5 @@
 /** Example plans for the placement tool. Their descriptions are in the strings file, keyed by id. */
+import { completeSettings } from '#placement/build.ts';
 import { newMembers, type Plan } from '#placement/lab/plan.ts';
 import { member, type Member } from '#placement/placement.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
@@ -42,14 +43,14 @@ const plan = (parts: Partial<Plan> & Pick<Plan, 'panes'>): Plan => ({
   members: nodes(5),
   changes: [],
   keys: UNIFORM,
-  replicas: 3,
+  replicas: 1,
   apart: 'nothing',
   ...parts,
 });
 const pane = (scheme: string, settings: Plan['panes'][0]['settings'] = {}): Plan['panes'][0] => ({ scheme, settings });
 
 const PLANS: { readonly [id in ExampleId]: Plan } = {
-  first: plan({ panes: [pane('ring', { points: 20 }), pane('mod')] }),
+  first: plan({ replicas: 3, panes: [pane('ring', { points: 20 }), pane('mod')] }),
   'article-ring': plan({
     members: names('node1', 'node2', 'node3'),
     keys: SEQUENTIAL,
@@ -68,14 +69,14 @@ const PLANS: { readonly [id in ExampleId]: Plan } = {
   }),
   memcached: plan({
     members: names('10.0.1.1:11211', '10.0.1.2:11211', '10.0.1.3:11211', '10.0.1.4:11211'),
-    panes: [pane('ketama'), pane('ketama-spymemcached')],
+    panes: [pane('ketama'), pane('ketama-original')],
   }),
-  cassandra: plan({ members: nodes(6, 3), apart: 'rack', panes: [pane('cassandra')] }),
+  cassandra: plan({ replicas: 3, members: nodes(6, 3), apart: 'rack', panes: [pane('cassandra')] }),
   redis: plan({ members: nodes(3), panes: [pane('redis')], changes: [joins('n4')] }),
-  kafka: plan({ members: nodes(4), panes: [pane('kafka')], changes: [joins('n5')] }),
+  kafka: plan({ replicas: 3, members: nodes(4), panes: [pane('kafka')], changes: [joins('n5')] }),
   nginx: plan({
     members: names('127.0.0.1:19001', '127.0.0.1:19002', '127.0.0.1:19003'),
-    panes: [pane('nginx'), pane('mod')],
+    panes: [pane('nginx'), pane('mod', { hash: 'crc32', bits: '15' })],
   }),
   maglev: plan({
     members: nodes(10),
@@ -85,10 +86,11 @@ const PLANS: { readonly [id in ExampleId]: Plan } = {
   jump: plan({ panes: [pane('jump'), pane('mod')], changes: [joins('n6')] }),
   rendezvous: plan({ panes: [pane('rendezvous'), pane('ring')], changes: [{ type: 'remove', id: 'n3' }] }),
   bounded: plan({ members: nodes(10), panes: [pane('bounded'), pane('ring', { points: 1 })] }),
-  dynamo: plan({ members: nodes(6), panes: [pane('dynamo-1'), pane('dynamo-3')], changes: [joins('n7')] }),
+  dynamo: plan({ replicas: 3, members: nodes(6), panes: [pane('dynamo-1'), pane('dynamo-3')], changes: [joins('n7')] }),
   sequential: plan({ keys: SEQUENTIAL, panes: [pane('range'), pane('ring')] }),
   directory: plan({ keys: ZIPF, panes: [pane('directory'), pane('mod')], changes: [joins('n6')] }),
   racks: plan({
+    replicas: 3,
     members: nodes(9, 3),
     apart: 'rack',
     panes: [pane('ring', { points: 8 })],
@@ -98,7 +100,22 @@ const PLANS: { readonly [id in ExampleId]: Plan } = {
 
 export const EXAMPLES: readonly Example[] = EXAMPLE_IDS.map((id) => ({ id, plan: PLANS[id] }));
 
-/** A plan that shows one scheme on the default nodes, or undefined if there is no such scheme. */
+/** The page opens with a result. The first example itself has no change, because `&add` in its address adds one. */
+export const OPENING_PLAN: Plan = { ...PLANS.first, changes: [joins('n6')] };
+
+/** The example with the same first servers, kind of keys and schemes, even if the plan has come from a link. */
+export function findExample(shown: Plan): ExampleId | undefined {
+  const identify = ({ members, keys, panes }: Plan): string => {
+    const schemes = panes.map((one) => [one!.scheme, completeSettings(schemeNamed(one!.scheme)!, one!.settings)]);
+    return JSON.stringify([members, keys.kind, schemes]);
+  };
+  const wanted = identify(shown);
+  return EXAMPLE_IDS.find((id) => identify(PLANS[id]) === wanted);
+}
+
+const REPLICATED = ['cassandra', 'kafka', 'dynamo-1', 'dynamo-2', 'dynamo-3'];
+
+/** A plan that shows one scheme on the default servers, or undefined if there is no such scheme. */
 export function planForScheme(scheme: string): Plan | undefined {
-  return schemeNamed(scheme) === undefined ? undefined : plan({ panes: [pane(scheme)] });
+  return schemeNamed(scheme) && plan({ replicas: REPLICATED.includes(scheme) ? 3 : 1, panes: [pane(scheme)] });
 }

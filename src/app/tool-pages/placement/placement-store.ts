@@ -4,9 +4,19 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { startPlacementWorker } from '#hosts/placement/placement-worker.ts';
-import { changed, membersAfter, PLAN_LIMITS, type Change, type Pane, type Plan } from '#placement/lab/plan.ts';
+import {
+  changed,
+  membersAfter,
+  newMembers,
+  PLAN_LIMITS,
+  rosterOf,
+  type Change,
+  type Pane,
+  type Plan,
+} from '#placement/lab/plan.ts';
 import type { Answer } from '#placement/lab/stats.ts';
-import { EXAMPLES } from './examples.ts';
+import { member } from '#placement/placement.ts';
+import { OPENING_PLAN } from './examples.ts';
 
 export interface PlacementState {
   readonly plan: Plan;
@@ -15,6 +25,10 @@ export interface PlacementState {
   /** The selected member. `follow` is the key being followed. */
   readonly selected: string | null;
   readonly follow: string | null;
+  /** The drawer or form that the panel shows instead of the main settings. */
+  readonly panel: string | null;
+  /** The change that is waiting for the user to choose a server. */
+  readonly asking: 'fail' | 'remove' | null;
   /** If set, keys that moved are highlighted and the others are dimmed. */
   readonly lit: boolean;
   /** The latest result from the worker, or null before the first one. */
@@ -26,16 +40,18 @@ export interface PlacementState {
   readonly problem: string | null;
 }
 
-const beginning = (plan: Plan): Pick<PlacementState, 'plan' | 'at' | 'selected' | 'follow' | 'problem'> => ({
+const beginning = (plan: Plan): Pick<PlacementState, 'plan' | 'at' | 'selected' | 'asking' | 'follow' | 'problem'> => ({
   plan,
   at: plan.changes.length,
   selected: null,
+  asking: null,
   follow: null,
   problem: null,
 });
 
 export const placement = createStore<PlacementState>(() => ({
-  ...beginning(EXAMPLES[0]!.plan),
+  ...beginning(OPENING_PLAN),
+  panel: null,
   lit: true,
   answer: null,
   working: false,
@@ -69,7 +85,7 @@ export function startPlacementStats(): () => void {
 
 /** Opens a plan with its first `at` changes applied, by default all of them. */
 export function openPlan(plan: Plan, at = plan.changes.length, follow: string | null = null): void {
-  placement.setState({ ...beginning(plan), at, follow });
+  placement.setState({ ...beginning(plan), at, follow, panel: follow === null ? null : 'follow' });
 }
 
 /**
@@ -84,6 +100,16 @@ export function applyChanges(...changes: readonly Change[]): boolean {
     return false;
   placement.setState({ plan: { ...plan, changes: [...past, ...changes] }, at: at + changes.length, problem: null });
   return true;
+}
+
+/** Adds a server, by default with the next unused name. If all others have a rack, it joins the smallest one. */
+export function addServer(name?: string): boolean {
+  const { plan, at } = placement.getState();
+  const members = membersAfter(plan, at);
+  const id = name ?? newMembers(rosterOf({ ...plan, changes: plan.changes.slice(0, at) }), 1)[0]!.id;
+  const sizes = members.map((one) => members.filter(({ rack, zone }) => rack === one.rack && zone === one.zone).length);
+  const neighbour = members.every(({ rack }) => rack !== '') ? members[sizes.indexOf(Math.min(...sizes))] : undefined;
+  return applyChanges({ type: 'add', member: member(id, neighbour && { rack: neighbour.rack, zone: neighbour.zone }) });
 }
 
 /** Clears the plan's changes and starts again with these members. */
@@ -115,8 +141,22 @@ export function setPane(index: 0 | 1, pane: Pane | null): void {
   });
 }
 
-export function select(selected: string | null): void {
-  placement.setState({ selected });
+export function openPanel(panel: string | null): void {
+  placement.setState({ panel, selected: null, asking: null });
+}
+
+export function askForServer(asking: 'fail' | 'remove'): void {
+  placement.setState({ panel: 'servers', selected: null, asking });
+}
+
+/** Applies the change that was waiting for a server, or else shows that server's controls. */
+export function select(id: string | null): void {
+  const { plan, at, asking } = placement.getState();
+  if (id === null) return placement.setState({ selected: null });
+  const members = membersAfter(plan, at);
+  const isPossible = asking === 'fail' ? members.some((one) => one.id === id && one.up) : members.length > 1;
+  if (asking !== null && isPossible && applyChanges({ type: asking, id })) openPanel(null);
+  else placement.setState({ panel: 'servers', selected: id, asking: null });
 }
 
 /** An empty string stops following. */

@@ -34,7 +34,7 @@ export const table = translate<typeof placementStrings>('placement', {
     ownCopies: '其余副本按实验室自己的规则放置',
     equalWeights: '各节点容量相同，因为该方案忽略权重',
   },
-  assumes: (clauses) => `假设：${clauses.join('；')}。`,
+  assumes: (clauses) => zh`假设 ${clauses.join('；')}。`,
   settings: {
     hash: { title: '哈希函数', text: '把节点名和键转换成数字的函数。' },
     bits: { title: '位数', text: '使用哈希值的所有位，还是像 nginx 处理 CRC-32 那样只用其中 15 位。' },

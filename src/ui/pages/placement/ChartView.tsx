@@ -1,7 +1,8 @@
-/** The chart of one scheme, with a tooltip that shows the load of the node under the pointer. */
-import { useEffect, useRef, useState, type RefObject } from 'react';
+/** The chart of one scheme, with a tooltip that shows the load of the server under the pointer. */
+import { useEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import { placement, select } from '#app/tool-pages/placement/placement-store.ts';
+import { withLabel } from '#base/prose.ts';
 import { rosterOf } from '#placement/lab/plan.ts';
 import type { Answer, PlacementStats } from '#placement/lab/stats.ts';
 import { useReducedMotion } from '#ui/run/stage/motion.ts';
@@ -25,7 +26,7 @@ export function ChartView({
   const strings = useStrings(placementViewStrings);
   const root = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const roster = rosterOf(answer.question.plan);
+  const roster = useMemo(() => rosterOf(answer.question.plan), [answer]);
   const pointed = useChart({ root, canvas }, { stats, answer, index, roster });
   return (
     <div ref={root} className={styles.chart}>
@@ -35,8 +36,22 @@ export function ChartView({
         role="img"
         aria-label={strings.picture(name, shapeText(stats, strings), stats.members.length, stats.owners.length)}
       />
+      <Badge stats={stats} />
       {pointed !== null && <Tip stats={stats} place={pointed.place} spot={pointed.spot} id={roster[pointed.place]!} />}
     </div>
+  );
+}
+
+/** The share of the keys that moved, or else of those with the worst loss. */
+function Badge({ stats: { moves, loss, owners, figure } }: { readonly stats: PlacementStats }) {
+  const { percent, badges } = useStrings(placementViewStrings);
+  const worst = (['everyCopy', 'majority', 'someCopy'] as const).find((kind) => loss?.[kind]);
+  if (!moves && !worst) return null;
+  return (
+    <p className={styles.badge} data-shape={figure.shape}>
+      <b>{percent(moves ? moves.share : loss![worst!] / owners.length)}</b>
+      <span>{badges[moves ? 'moved' : worst!]}</span>
+    </p>
   );
 }
 
@@ -57,9 +72,8 @@ interface Pointed {
   readonly spot: Spot;
 }
 
-/** Draws the statistics on the canvas whenever they change. Returns the node under the pointer. */
+/** Draws the statistics on the canvas whenever they change. Returns the server under the pointer. */
 function useChart({ root, canvas }: Elements, { stats, answer, index, roster }: Shown): Pointed | null {
-  const strings = useStrings(placementViewStrings);
   const still = useReducedMotion();
   const selected = useStore(placement, (state) => state.selected);
   const lit = useStore(placement, (state) => state.lit);
@@ -87,14 +101,13 @@ function useChart({ root, canvas }: Elements, { stats, answer, index, roster }: 
       stats,
       {
         selected: selected === null ? -1 : roster.indexOf(selected),
-        lit: lit && stats.before !== null,
+        lit,
         moving: !still,
-        share: [stats.moves === null ? '' : strings.percent(stats.moves.share), strings.inRing],
       },
       travels,
     );
     before.current = answer;
-  });
+  }, [stats, answer, index, roster, selected, lit, still]);
   return pointed;
 }
 
@@ -136,10 +149,9 @@ function Tip({
   const strings = useStrings(placementViewStrings);
   const index = stats.places.indexOf(place);
   if (index < 0) return null;
-  const { loads, targets } = stats.balance;
   return (
     <div className={styles.tip} style={{ left: spot.x, top: spot.y }}>
-      {strings.tip(id, loads[index]!, targets[index]! > 0 ? strings.decimal(loads[index]! / targets[index]!, 2) : '–')}
+      {withLabel(id, strings.selected.load(stats.stored.loads[index]!, stats.balance.loads[index]!))}
     </div>
   );
 }

@@ -9,30 +9,38 @@ import { Select } from '#ui/shared/theme/Select.tsx';
 import page from '#ui/shared/page/page.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { ValidNumberInput } from '#ui/shared/dialog/NumberInput.tsx';
-import styles from './placement.module.css';
+import { Field } from '#ui/shared/tool/Panel.tsx';
 import { placementViewStrings } from './strings/en.ts';
 
 const KINDS = ['uniform', 'sequential', 'zipf', 'pasted'] as const satisfies readonly KeyPlan['kind'][];
 
-export function KeyChoice() {
+const countOf = (keys: KeyPlan): number => (keys.kind === 'pasted' ? keys.keys.length : keys.count);
+
+export function KeyChoice({ showsAll }: { readonly showsAll: boolean }) {
   const strings = useStrings(placementViewStrings).keys;
   const keys = useStore(placement, ({ plan }) => plan.keys);
   const turn = (kind: KeyPlan['kind']): void => changePlan({ keys: ofKind(kind, keys) });
   return (
-    <div className={styles.choice}>
-      <label className={`${page.field} ${styles.field}`}>
-        {strings.title}
-        <Select value={keys.kind} options={KINDS.map((kind) => [kind, strings.kinds[kind]])} onChange={turn} />
-      </label>
-      {keys.kind === 'pasted' ? <Pasted keys={keys.keys} /> : <GeneratedKeys keys={keys} />}
-    </div>
+    <>
+      <Field label={strings.title}>
+        <Select
+          value={keys.kind}
+          options={KINDS.map((kind) => [
+            kind,
+            strings.kinds[kind](countOf(kind === keys.kind ? keys : ofKind(kind, keys))),
+          ])}
+          onChange={turn}
+        />
+      </Field>
+      {keys.kind === 'pasted' ? <Pasted keys={keys.keys} /> : showsAll && <GeneratedKeys keys={keys} />}
+    </>
   );
 }
 
 /** Returns a key plan of the given kind with about as many keys as the current one. */
 function ofKind(kind: KeyPlan['kind'], keys: KeyPlan): KeyPlan {
   if (kind === 'pasted') return { kind, keys: ['user:1', 'user:2', 'user:3'] };
-  const count = Math.max(keys.kind === 'pasted' ? keys.keys.length : keys.count, 1_000);
+  const count = Math.max(countOf(keys), 1_000);
   const seed = keys.kind === 'pasted' ? 1 : keys.seed;
   if (kind !== 'zipf') return { kind, count, seed };
   return { kind, count, seed, distinct: Math.max(2, Math.round(count / 4)), exponent: 1.1 };
@@ -41,40 +49,36 @@ function ofKind(kind: KeyPlan['kind'], keys: KeyPlan): KeyPlan {
 function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly kind: 'pasted' }> }) {
   const strings = useStrings(placementViewStrings).keys;
   return (
-    <div className={styles.pairs}>
-      <label className={`${page.field} ${styles.field}`}>
-        {strings.count}
+    <>
+      <Field label={strings.count}>
         <ValidNumberInput
           value={keys.count}
           min={1}
           max={PLAN_LIMITS.keys}
           onChange={(next) => changePlan({ keys: { ...keys, count: next } })}
         />
-      </label>
+      </Field>
       {keys.kind !== 'sequential' && (
-        <label className={`${page.field} ${styles.field}`}>
-          {strings.seed}
+        <Field label={strings.seed}>
           <ValidNumberInput
             value={keys.seed}
             min={0}
             max={1_000_000_000}
             onChange={(next) => changePlan({ keys: { ...keys, seed: next } })}
           />
-        </label>
+        </Field>
       )}
       {keys.kind === 'zipf' && (
         <>
-          <label className={`${page.field} ${styles.field}`}>
-            {strings.distinct}
+          <Field label={strings.distinct}>
             <ValidNumberInput
               value={keys.distinct}
               min={1}
               max={PLAN_LIMITS.keys}
               onChange={(distinct) => changePlan({ keys: { ...keys, distinct } })}
             />
-          </label>
-          <label className={`${page.field} ${styles.field}`}>
-            {strings.exponent}
+          </Field>
+          <Field label={strings.exponent}>
             <ValidNumberInput
               value={keys.exponent}
               min={0}
@@ -82,10 +86,10 @@ function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly ki
               step={0.1}
               onChange={(exponent) => changePlan({ keys: { ...keys, exponent } })}
             />
-          </label>
+          </Field>
         </>
       )}
-    </div>
+    </>
   );
 }
 
@@ -94,7 +98,7 @@ function Pasted({ keys }: { readonly keys: readonly string[] }) {
   const [typed, setTyped] = useState(() => keys.join('\n'));
   const [isCut, setIsCut] = useState(false);
   return (
-    <label className={`${page.field} ${styles.field}`}>
+    <label className={page.field}>
       {strings.pasted}
       <textarea
         className={controls.field}

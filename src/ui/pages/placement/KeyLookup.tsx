@@ -10,18 +10,15 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
-import { paneTitle } from './pane-title.ts';
+import type { ResultsProps } from './results.ts';
 import styles from './placement.module.css';
 import { placementViewStrings } from './strings/en.ts';
 
-export function KeyLookup() {
+export function KeyLookup({ results }: ResultsProps) {
   const strings = useStrings(placementViewStrings).follow;
-  const language = useLabState((state) => state.language);
   const { follow, answer } = useStore(placement);
-  const panes = answer?.question.plan.panes ?? [];
   return (
-    <section className={styles.block} aria-label={strings.title}>
-      <h3>{strings.title}</h3>
+    <>
       <div className={styles.line}>
         <input
           type="text"
@@ -43,22 +40,15 @@ export function KeyLookup() {
         <p className={styles.soft}>{strings.none}</p>
       ) : (
         <div aria-live="polite">
-          {answer?.paneStats.map(
-            (stats, index) =>
-              !('id' in stats) &&
-              stats.followed !== null && (
-                <Steps
-                  key={index}
-                  scheme={panes[index]!.scheme}
-                  title={panes.length > 1 ? paneTitle(answer.question.plan.panes, index, language) : null}
-                  followed={stats.followed}
-                  roster={rosterOf(answer.question.plan)}
-                />
+          {results.map(
+            ({ scheme, title, stats: { followed } }) =>
+              followed && (
+                <Steps key={title} {...{ scheme, title, followed }} roster={rosterOf(answer!.question.plan)} />
               ),
           )}
         </div>
       )}
-    </section>
+    </>
   );
 }
 
@@ -69,7 +59,7 @@ function Steps({
   roster,
 }: {
   readonly scheme: string;
-  readonly title: string | null;
+  readonly title: string;
   readonly followed: Followed;
   readonly roster: readonly string[];
 }) {
@@ -77,7 +67,7 @@ function Steps({
   const language = useLabState((state) => state.language);
   return (
     <>
-      {title !== null && <h4>{title}</h4>}
+      <h3>{title}</h3>
       <ol className={styles.steps}>
         {steps.map((step, i) => (
           <li key={i} data-step={step.step}>

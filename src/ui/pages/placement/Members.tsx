@@ -1,38 +1,58 @@
-/** The keyboard-accessible list of nodes, and the form that sets the initial nodes. */
+/** The keyboard-accessible list of servers, and the form that sets the initial servers. */
 import { Plus } from 'lucide-react';
-import { useId, useMemo, useRef, useState, type KeyboardEvent } from 'react';
+import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { restartWith, applyChanges, placement, select } from '#app/tool-pages/placement/placement-store.ts';
+import { addServer, restartWith, placement, select } from '#app/tool-pages/placement/placement-store.ts';
 import { newMembers, membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/plan.ts';
-import { member, type Member } from '#placement/placement.ts';
+import type { Member } from '#placement/placement.ts';
 import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import page from '#ui/shared/page/page.module.css';
 import { RowList, type RowListHandle } from '#ui/shared/page/RowList.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
+import { usePhone } from '#ui/shared/tool/Panel.tsx';
+import { SelectedServer } from './SelectedServer.tsx';
 import styles from './placement.module.css';
 import { placementViewStrings } from './strings/en.ts';
 
-const ROW = 30;
-const ROWS = 7;
+const ROW_PX = { wide: 30, phone: 44 } as const;
+/** Half a row shows that the list goes on. */
+const ROWS = 7.5;
 
 export function Members() {
   const strings = useStrings(placementViewStrings);
-  const { plan, at, selected } = useStore(placement);
+  const { plan, at, selected, asking } = useStore(placement);
   const members = useMemo(() => membersAfter(plan, at), [plan, at]);
   const places = useMemo(() => new Map(rosterOf(plan).map((id, place) => [id, place])), [plan]);
   const list = useRef<RowListHandle>(null);
+  const rowHeight = ROW_PX[usePhone() ? 'phone' : 'wide'];
+  const listbox = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (asking === null) return;
+    // The focus goes to the list, and returns to the toolbar's button once a server is chosen.
+    const button = document.activeElement as HTMLElement | null;
+    listbox.current!.focus({ preventScroll: true });
+    return () => {
+      if (document.activeElement === document.body) button?.focus();
+    };
+  }, [asking]);
   const current = Math.max(
     0,
     members.findIndex(({ id }) => id === selected),
   );
   const go = (event: KeyboardEvent): void => {
-    const to = { ArrowDown: current + 1, ArrowUp: current - 1, Home: 0, End: members.length - 1 }[event.key];
+    const to = {
+      ArrowDown: selected === null && event.target === listbox.current ? current : current + 1,
+      ArrowUp: current - 1,
+      Home: 0,
+      End: members.length - 1,
+    }[event.key];
     const next = to === undefined ? undefined : members[to];
     if (next === undefined) return;
     event.preventDefault();
-    select(next.id);
+    // Moving through the list does not yet choose a server to fail or remove.
+    placement.setState({ selected: next.id });
     list.current?.reveal(to!);
     const box = event.currentTarget;
     // The row may not have been rendered yet.
@@ -41,23 +61,30 @@ export function Members() {
     );
   };
   return (
-    <section className={styles.block} aria-label={strings.members.title(members.length)}>
-      <h3>{strings.members.title(members.length)}</h3>
+    <>
+      {asking && <p className={styles.prompt}>{strings.members.choose[asking]}</p>}
       <div
+        ref={listbox}
         role="listbox"
         tabIndex={-1}
-        aria-label={strings.members.title(members.length)}
+        aria-label={asking ? strings.members.choose[asking] : strings.members.title(members.length)}
         className={styles.members}
         onKeyDown={go}
       >
-        <RowList ref={list} style={{ height: ROW * Math.min(ROWS, members.length) }} data={members} rowHeight={ROW}>
+        <RowList
+          ref={list}
+          style={{ height: rowHeight * Math.min(ROWS, members.length) }}
+          data={members}
+          rowHeight={rowHeight}
+        >
           {(one, i) => (
             <Row key={one.id} one={one} place={places.get(one.id)!} on={one.id === selected} reached={i === current} />
           )}
         </RowList>
       </div>
-      <Beginning />
-    </section>
+      {asking === null && <SelectedServer />}
+      {asking === null && <Beginning />}
+    </>
   );
 }
 
@@ -73,7 +100,8 @@ function Row({
   readonly on: boolean;
   readonly reached: boolean;
 }) {
-  const details = [weight === 1 ? '' : `× ${weight}`, rack].filter((text) => text !== '').join(' · ');
+  const { down } = useStrings(placementViewStrings).members;
+  const details = [up ? '' : down, weight === 1 ? '' : `× ${weight}`, rack].filter((text) => text !== '').join(' · ');
   return (
     <button
       type="button"
@@ -82,7 +110,7 @@ function Row({
       tabIndex={reached ? 0 : -1}
       className={styles.row}
       data-down={!up || undefined}
-      onClick={() => select(on ? null : id)}
+      onClick={() => select(on && placement.getState().asking === null ? null : id)}
     >
       <i style={{ background: memberColour(place) }} aria-hidden />
       <span>{id}</span>
@@ -91,7 +119,7 @@ function Row({
   );
 }
 
-/** Forms that add a named node, or start over with N nodes assigned to racks in turn. */
+/** Forms that add a named server, or start over with N servers assigned to racks in turn. */
 function Beginning() {
   const { members: strings } = useStrings(placementViewStrings);
   const { plan, at } = useStore(placement);
@@ -107,14 +135,16 @@ function Beginning() {
     racks >= 0 &&
     racks <= 20;
   const wanted = name.trim();
-  const free = wanted !== '' && !rosterOf(plan).includes(wanted);
+  const isTaken = membersAfter(plan, at).some(({ id }) => id === wanted);
+  const free = wanted !== '' && !isTaken;
   return (
     <>
+      <h3>{strings.add}</h3>
       <form
         className={styles.line}
         onSubmit={(event) => {
           event.preventDefault();
-          if (free && applyChanges({ type: 'add', member: member(wanted) })) setName('');
+          if (free && addServer(wanted)) setName('');
         }}
       >
         <input
@@ -136,6 +166,12 @@ function Beginning() {
           <Plus size={14} aria-hidden />
         </button>
       </form>
+      {isTaken && (
+        <p className={styles.soft} role="alert">
+          {strings.taken}
+        </p>
+      )}
+      <h3>{strings.set}</h3>
       <form
         className={styles.line}
         onSubmit={(event) => {
@@ -143,11 +179,11 @@ function Beginning() {
           if (fits) restartWith(newMembers([], count, racks));
         }}
       >
-        <label className={`${page.field} ${styles.field}`}>
+        <label className={page.field}>
           {strings.many}
           <NumberInput value={count} onChange={setCount} min={1} max={PLAN_LIMITS.members} />
         </label>
-        <label className={`${page.field} ${styles.field}`}>
+        <label className={page.field}>
           {strings.racks}
           <NumberInput value={racks} onChange={setRacks} min={0} max={20} />
         </label>
@@ -155,9 +191,9 @@ function Beginning() {
           {strings.set}
         </button>
       </form>
-      <small id={hint} className={styles.soft}>
+      <p id={hint} className={styles.soft}>
         {strings.manyHint}
-      </small>
+      </p>
     </>
   );
 }

@@ -1,103 +1,85 @@
-/** Lets the user choose and configure a scheme, and shows its guarantees and limits. */
-import { Check, X } from 'lucide-react';
+/** Lets the user choose and configure a scheme. */
+import { setPane } from '#app/tool-pages/placement/placement-store.ts';
 import type { Plain, Setting } from '#model/protocol.ts';
 import type { Pane } from '#placement/lab/plan.ts';
 import { SCHEMES, schemeNamed } from '#placement/schemes/schemes.ts';
 import { placementStrings } from '#placement/strings/strings.ts';
-import { Citation } from '#ui/shared/references/Citation.tsx';
-import { valueText } from '#ui/shared/format/value-text.ts';
-import controls from '#ui/shared/theme/controls.module.css';
-import page from '#ui/shared/page/page.module.css';
-import { useStrings } from '#ui/shared/use-lab.ts';
+import { ValidNumberInput } from '#ui/shared/dialog/NumberInput.tsx';
 import { SettingInput, titleWithUnit } from '#ui/shared/dialog/SettingInput.tsx';
+import { valueText } from '#ui/shared/format/value-text.ts';
+import { Select } from '#ui/shared/theme/Select.tsx';
+import { Field } from '#ui/shared/tool/Panel.tsx';
+import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './placement.module.css';
 import { placementViewStrings } from './strings/en.ts';
 
-export function SchemeChoice({
-  label,
-  pane,
-  choose,
-  none,
-}: {
-  readonly label: string;
-  readonly pane: Pane | null;
-  readonly choose: (pane: Pane | null) => void;
-  readonly none?: string;
-}) {
+/** The settings that count virtual nodes or partitions. They are in the short form, and have a slider with these stops. */
+const MAIN_SETTINGS = ['points', 'tokens', 'partitions'];
+const STOPS = [1, 2, 3, 4, 8, 16, 20, 32, 60, 100, 160, 256, 512, 1024];
+
+interface Props {
+  readonly index: 0 | 1;
+  readonly pane: Pane | undefined;
+  readonly showsAll: boolean;
+}
+
+export function SchemeChoice({ index, pane, showsAll }: Props) {
   const { schemes } = useStrings(placementStrings);
   const strings = useStrings(placementViewStrings);
-  const scheme = pane === null ? undefined : schemeNamed(pane.scheme);
+  const options = SCHEMES.map(({ id }) => [id, schemes[id]!.name] as const);
   return (
-    <div className={styles.choice}>
-      <label className={`${page.field} ${styles.field}`}>
-        {label}
-        <select
-          className={controls.field}
+    <div className={styles.fields}>
+      <Field label={index === 0 ? strings.first : strings.second}>
+        <Select<string>
           value={pane?.scheme ?? ''}
-          onChange={({ target }) => choose(target.value === '' ? null : { scheme: target.value, settings: {} })}
-        >
-          {none !== undefined && <option value="">{none}</option>}
-          {SCHEMES.map(({ id }) => (
-            <option key={id} value={id}>
-              {schemes[id]!.name}
-            </option>
+          options={index === 0 ? options : [['', strings.nobody], ...options]}
+          onChange={(scheme) => setPane(index, scheme === '' ? null : { scheme, settings: {} })}
+        />
+      </Field>
+      {pane &&
+        schemeNamed(pane.scheme)!
+          .settings.filter(({ key }) => showsAll || MAIN_SETTINGS.includes(key))
+          .map((setting) => (
+            <SettingField
+              key={`${pane.scheme} ${setting.key}`}
+              setting={setting}
+              value={pane.settings[setting.key] ?? setting.value}
+              set={(value) => setPane(index, { ...pane, settings: { ...pane.settings, [setting.key]: value } })}
+            />
           ))}
-        </select>
-      </label>
-      {pane !== null && scheme !== undefined && (
-        <>
-          <div className={styles.pairs}>
-            {scheme.settings.map((setting) => (
-              <SettingField
-                key={`${scheme.id} ${setting.key}`}
-                setting={setting}
-                value={pane.settings[setting.key] ?? setting.value}
-                set={(value) => choose({ ...pane, settings: { ...pane.settings, [setting.key]: value } })}
-              />
-            ))}
-          </div>
-          <ul className={styles.pros} data-conclusion>
-            <li>
-              <Check size={13} aria-label={strings.promises} />
-              {schemes[scheme.id]!.promises}
-            </li>
-            <li>
-              <X size={13} aria-label={strings.lacks} />
-              {schemes[scheme.id]!.lacks}
-            </li>
-          </ul>
-          <small className={styles.soft}>
-            <Citation text={strings.source(scheme.source)} />
-          </small>
-        </>
-      )}
     </div>
   );
 }
 
-function SettingField({
-  setting,
-  value,
-  set,
-}: {
+interface SettingProps {
   readonly setting: Setting;
   readonly value: Plain;
   readonly set: (value: Plain) => void;
-}) {
+}
+
+function SettingField({ setting, value, set }: SettingProps) {
   const strings = useStrings(placementStrings);
-  const { title } = strings.settings[setting.key]!;
-  const inWords = (text: string): string => valueText(strings, text);
-  if (setting.kind === 'switch')
-    return (
-      <label className={styles.check}>
-        <input type="checkbox" checked={value === true} onChange={({ target }) => set(target.checked)} />
-        {title}
-      </label>
-    );
+  const { title, text } = strings.settings[setting.key]!;
+  const inWords = (word: string): string => valueText(strings, word);
   return (
-    <label className={`${page.field} ${styles.field}`}>
-      {titleWithUnit(setting, title, inWords)}
-      <SettingInput setting={setting} value={value} change={set} inWords={inWords} reports="valid" />
-    </label>
+    <Field label={titleWithUnit(setting, title, inWords)} hint={text}>
+      {setting.kind === 'switch' ? (
+        <input type="checkbox" checked={value === true} onChange={({ target }) => set(target.checked)} />
+      ) : setting.kind === 'number' && MAIN_SETTINGS.includes(setting.key) ? (
+        <span className={styles.slider}>
+          <input
+            type="range"
+            max={STOPS.length - 1}
+            value={STOPS.findLastIndex((stop) => stop <= Number(value))}
+            aria-label={title}
+            aria-valuetext={String(value)}
+            onChange={({ target }) => set(STOPS[target.valueAsNumber]!)}
+          />
+          <ValidNumberInput label={title} value={Number(value)} min={setting.min} max={setting.max} onChange={set} />
+        </span>
+      ) : (
+        <SettingInput setting={setting} value={value} change={set} inWords={inWords} reports="valid" />
+      )}
+    </Field>
   );
 }

@@ -1,12 +1,10 @@
 /** The canvas of one placement. It is redrawn when something changes, and on every frame while keys are moving. */
-import { easeCubicInOut } from 'd3';
 import type { PlacementStats } from '#placement/lab/stats.ts';
 import { onThemeChange, paletteOf, type Palette } from '#ui/shared/drawing/palette.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
-import { geometryOf, highest, placeAt, type Geometry, type Spot } from './geometry.ts';
+import { geometryOf, placeAt, type Geometry, type Spot } from './geometry.ts';
 import { movingKeysOf, paintMovingKeys, type MovingKey } from './moving-keys.ts';
-import { paintBars } from './paint-bars.ts';
-import { paintFigure, paintShare } from './paint-figure.ts';
+import { paintFigure } from './paint-figure.ts';
 import { keyDots, paintFollowed, pixelOf } from './paint-keys.ts';
 import type { Sheet } from './sheet.ts';
 
@@ -16,14 +14,12 @@ export interface Looks {
   readonly lit: boolean;
   /** If false, keys move without animation. */
   readonly moving: boolean;
-  /** The value and label in the middle of a ring. */
-  readonly share: readonly [value: string, label: string];
 }
 
 export interface ChartHooks {
-  /** Called on a click or tap with the node's index in the roster, or -1 for none. */
+  /** Called on a click or tap with the server's index in the roster, or -1 for none. */
   readonly tapped: (place: number) => void;
-  /** Called with the node under the pointer, or null when the pointer leaves. */
+  /** Called with the server under the pointer, or null when the pointer leaves. */
   readonly pointed: (at: { readonly place: number; readonly spot: Spot } | null) => void;
 }
 
@@ -34,9 +30,6 @@ const MOST_KEYS = 1_200;
 interface Transition {
   readonly began: number;
   readonly keys: readonly MovingKey[];
-  /** The previous load of each current node, and the previous scale of the bars. */
-  readonly loads: Float64Array;
-  readonly most: number;
 }
 
 export class PlacementChart {
@@ -49,7 +42,7 @@ export class PlacementChart {
   private inks = new Map<number, number>();
   private refreshing: ReturnType<typeof setTimeout> | null = null;
   private stats: PlacementStats | null = null;
-  private looks: Looks = { selected: -1, lit: false, moving: true, share: ['', ''] };
+  private looks: Looks = { selected: -1, lit: false, moving: true };
   private geometry: Geometry | null = null;
   private layer: OffscreenCanvas | null = null;
   private transition: Transition | null = null;
@@ -100,18 +93,12 @@ export class PlacementChart {
     [this.stats, this.looks] = [stats, looks];
     if (moves) {
       const { width, height } = this.geometry!;
-      const carried = new Map(was.places.map((place, i) => [place, was.balance.loads[i]!]));
-      this.transition = {
-        began: performance.now(),
-        most: highest(was),
-        loads: Float64Array.from(stats.places, (place) => carried.get(place) ?? 0),
-        keys: movingKeysOf(
-          { geometry: geometryOf(width, height, stats), stats },
-          this.geometry!,
-          was.places,
-          MOST_KEYS,
-        ),
-      };
+      const keys = movingKeysOf(
+        { geometry: this.geometry!, stats: was },
+        { geometry: geometryOf(width, height, stats), stats },
+        MOST_KEYS,
+      );
+      this.transition = { began: performance.now(), keys };
     } else if (was !== stats) {
       this.transition = null;
     }
@@ -141,7 +128,6 @@ export class PlacementChart {
     ctx.putImageData(keyDots(sheet, ratio, this.looks.lit), 0, 0);
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
     paintFigure(sheet);
-    paintShare(sheet, ...this.looks.share);
     this.invalidate();
   }
 
@@ -155,6 +141,7 @@ export class PlacementChart {
       ink: this.ink,
       font: getComputedStyle(this.root).fontFamily,
       selected: this.looks.selected,
+      down: new Set(this.stats!.places.filter((_, i) => !this.stats!.members[i]!.up)),
     };
   }
 
@@ -187,20 +174,11 @@ export class PlacementChart {
     ctx.drawImage(this.layer, 0, 0);
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
     const sheet = this.sheet(ctx);
-    const { loads } = this.stats.balance;
-    const most = highest(this.stats);
     const { transition } = this;
     const time = transition === null ? 1 : Math.min(1, (performance.now() - transition.began) / DURATION_MS);
     if (transition === null || time >= 1) {
       this.transition = null;
-      paintBars(sheet, loads, most);
     } else {
-      const eased = easeCubicInOut(time);
-      paintBars(
-        sheet,
-        loads.map((load, i) => transition.loads[i]! + (load - transition.loads[i]!) * eased),
-        transition.most + (most - transition.most) * eased,
-      );
       paintMovingKeys(sheet, transition.keys, time);
       this.invalidate();
     }

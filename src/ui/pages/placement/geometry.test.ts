@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { newMembers } from '#placement/lab/plan.ts';
 import { StatsCalculator, type PlacementStats } from '#placement/lab/stats.ts';
-import { RING_WIDTH, barSpot, geometryOf, keySpot, onCircle, placeAt, rangeBox, slotSpot } from './geometry.ts';
+import { geometryOf, keySpot, onCircle, placeAt, rangeBox, slotSpot } from './geometry.ts';
 
 const statsFor = (scheme: string, count = 7): PlacementStats => {
   const plan = {
@@ -18,25 +18,22 @@ const statsFor = (scheme: string, count = 7): PlacementStats => {
 };
 const sizes = fc.record({ width: fc.integer({ min: 200, max: 900 }), height: fc.integer({ min: 260, max: 800 }) });
 
-test.each(['ring', 'mod', 'range', 'rendezvous', 'redis'])(
-  '%s: keys are drawn inside the figure and clear of the bars',
-  (scheme) => {
-    const stats = statsFor(scheme);
-    fc.assert(
-      fc.property(sizes, fc.nat(299), ({ width, height }, key) => {
-        const geometry = geometryOf(width, height, stats);
-        const { x, y } = keySpot(geometry, stats, stats.positions[key]!, key);
-        expect(x).toBeGreaterThanOrEqual(0);
-        expect(x).toBeLessThanOrEqual(width);
-        expect(y).toBeGreaterThanOrEqual(0);
-        expect(y).toBeLessThan(geometry.bars.y);
-      }),
-      { numRuns: 60 },
-    );
-  },
-);
+test.each(['ring', 'mod', 'range', 'rendezvous', 'redis'])('%s: keys are drawn inside the figure', (scheme) => {
+  const stats = statsFor(scheme);
+  fc.assert(
+    fc.property(sizes, fc.nat(299), ({ width, height }, key) => {
+      const geometry = geometryOf(width, height, stats);
+      const { x, y } = keySpot(geometry, stats, stats.positions[key]!, key);
+      expect(x).toBeGreaterThanOrEqual(0);
+      expect(x).toBeLessThanOrEqual(width);
+      expect(y).toBeGreaterThanOrEqual(0);
+      expect(y).toBeLessThan(height);
+    }),
+    { numRuns: 60 },
+  );
+});
 
-test('a click on an arc, a slot, a range or a bar selects its owner', () => {
+test('a click on an arc, a slot or a range selects its owner', () => {
   fc.assert(
     fc.property(sizes, fc.nat(299), ({ width, height }, key) => {
       const at = (
@@ -50,7 +47,7 @@ test('a click on an arc, a slot, a range or a bar selects its owner', () => {
         placeAt(
           ring.geometry,
           ring.stats,
-          onCircle(ring.geometry, ring.stats.positions[key]!, ring.geometry.radius - RING_WIDTH / 2),
+          onCircle(ring.geometry, ring.stats.positions[key]!, ring.geometry.radius - ring.geometry.thickness / 2),
         ),
       ).toBe(ring.stats.owners[key]);
       const slots = at('mod');
@@ -67,8 +64,6 @@ test('a click on an arc, a slot, a range or a bar selects its owner', () => {
           y: y + tall / 2,
         }),
       ).toBe(ranges.stats.owners[key]);
-      const { x: foot, y: floor } = barSpot(ring.geometry, key % 7);
-      expect(placeAt(ring.geometry, ring.stats, { x: foot, y: floor - 1 })).toBe(ring.stats.places[key % 7]);
       expect(placeAt(ring.geometry, ring.stats, ring.geometry.centre)).toBe(-1);
     }),
     { numRuns: 12 },
@@ -77,7 +72,7 @@ test('a click on an arc, a slot, a range or a bar selects its owner', () => {
 
 test('each of 65,537 slots gets a cell', () => {
   const owners = new Int32Array(65_537);
-  const geometry = geometryOf(420, 400, { figure: { shape: 'slots', owners }, members: statsFor('mod').members });
+  const geometry = geometryOf(420, 400, { figure: { shape: 'slots', owners } });
   expect(geometry.columns * geometry.rows).toBeGreaterThanOrEqual(65_537);
   const last = slotSpot(geometry, 65_536);
   expect(last.y).toBeLessThanOrEqual(geometry.figure.y + geometry.figure.height + geometry.cell);

@@ -17,65 +17,41 @@ export interface Spot {
 export interface Geometry {
   readonly width: number;
   readonly height: number;
-  /** The areas of the figure and of the load bars below it. */
+  /** The area inside the margins. */
   readonly figure: Box;
-  readonly bars: Box;
-  /** The spacing and width of the bars. */
-  readonly step: number;
-  readonly breadth: number;
   /** The centre and radius of a ring or disc. */
   readonly centre: Spot;
   readonly radius: number;
+  /** The thickness of a ring. Keys are drawn inside it. */
+  readonly thickness: number;
   /** The number of columns and rows in a slot table, and the size of a cell. */
   readonly columns: number;
   readonly rows: number;
   readonly cell: number;
 }
 
-/** The thickness of the ring. Keys are drawn inside the ring. */
-export const RING_WIDTH = 13;
-const MARGIN = 12;
-const BARS = { least: 78, share: 0.2, most: 130, names: 18, top: 16 } as const;
-/** The minimum size in pixels at which a slot shows its keys. */
+const MARGIN = 4;
+/** The minimum size in pixels at which a slot has an outline. */
 export const MIN_SLOT_PX = 14;
 const LABELS = 22;
 /** The top of the range band, as a fraction of the figure's height. */
 const RANGES_AT = 0.62;
 
-export function geometryOf(
-  width: number,
-  height: number,
-  { figure, members }: Pick<PlacementStats, 'figure' | 'members'>,
-): Geometry {
-  const barsHeight = Math.min(BARS.most, Math.max(BARS.least, height * BARS.share));
-  const bars = {
-    x: MARGIN,
-    y: height - barsHeight + BARS.top,
-    width: width - 2 * MARGIN,
-    height: barsHeight - BARS.top - BARS.names,
-  };
-  const room = {
-    x: MARGIN,
-    y: MARGIN,
-    width: width - 2 * MARGIN,
-    height: Math.max(40, height - barsHeight - 2 * MARGIN),
-  };
-  const radius = Math.max(24, Math.min(room.width - 2 * LABELS, room.height - LABELS) / 2);
-  const step = bars.width / Math.max(1, members.length);
+export function geometryOf(width: number, height: number, { figure }: Pick<PlacementStats, 'figure'>): Geometry {
+  const room = { x: MARGIN, y: MARGIN, width: width - 2 * MARGIN, height: Math.max(40, height - 2 * MARGIN) };
+  const radius = Math.max(24, Math.min(width - 2 * LABELS, room.height - LABELS) / 2);
   const slots = figure.shape === 'slots' ? figure.owners.length : 1;
   const cell = cellOf(room, slots);
-  const columns = Math.max(1, Math.min(slots, Math.floor(room.width / cell)));
+  const rows = Math.ceil(slots / Math.max(1, Math.floor(room.width / cell)));
   return {
     width,
     height,
     figure: room,
-    bars,
-    step,
-    breadth: Math.max(0.5, Math.min(46, step * (step > 8 ? 0.78 : 1))),
     centre: { x: width / 2, y: room.y + room.height / 2 },
     radius,
-    columns,
-    rows: Math.ceil(slots / columns),
+    thickness: Math.min(13, radius / 9),
+    columns: Math.ceil(slots / rows),
+    rows,
     cell,
   };
 }
@@ -129,7 +105,7 @@ export function keySpot(
 /** Like `keySpot`, but writes into an existing object to avoid allocating for each of 100,000 keys. */
 export function placeKey(
   spot: { x: number; y: number },
-  { centre, radius, figure: box, columns, rows, cell }: Geometry,
+  { centre, radius, thickness, figure: box, columns, rows, cell }: Geometry,
   figure: PlacementStats['figure'],
   position: number,
   index: number,
@@ -140,7 +116,7 @@ export function placeKey(
       const angle = angleOf(position);
       const out =
         figure.shape === 'ring'
-          ? radius - RING_WIDTH - 5 - jitter(index) * (radius - RING_WIDTH) * 0.36
+          ? (radius - thickness) * (0.96 - jitter(index) * 0.36)
           : radius * (0.15 + 0.85 * Math.sqrt(jitter(index)));
       spot.x = centre.x + out * Math.cos(angle);
       spot.y = centre.y + out * Math.sin(angle);
@@ -151,12 +127,12 @@ export function placeKey(
         box.x +
         (box.width - columns * cell) / 2 +
         ((position % columns) + 0.5) * cell +
-        (jitter(index, 1) - 0.5) * (cell - 5);
+        (jitter(index, 1) - 0.5) * Math.max(cell - 5, cell / 2);
       spot.y =
         box.y +
         (box.height - rows * cell) / 2 +
         (Math.floor(position / columns) + 0.5) * cell +
-        (jitter(index) - 0.5) * (cell - 5);
+        (jitter(index) - 0.5) * Math.max(cell - 5, cell / 2);
       break;
     }
     case 'ranges': {
@@ -168,26 +144,12 @@ export function placeKey(
   }
 }
 
-/** The bottom of a node's bar. */
-export function barSpot({ bars, step }: Geometry, index: number): Spot {
-  return { x: bars.x + (index + 0.5) * step, y: bars.y + bars.height };
-}
-
-/** Returns the highest load or target that the bars must be able to show. */
-export function highest({ balance: { loads, targets } }: Pick<PlacementStats, 'balance'>): number {
-  let most = 1;
-  for (const load of loads) most = Math.max(most, load);
-  for (const target of targets) most = Math.max(most, target);
-  return most * 1.12;
-}
-
-/** Returns the roster index of the node at a position, or -1 if there is none. */
-export function placeAt(geometry: Geometry, { figure, places }: PlacementStats, { x, y }: Spot): number {
-  const { bars, step, centre, radius } = geometry;
-  if (y >= bars.y - BARS.top) return places[Math.floor((x - bars.x) / step)] ?? -1;
+/** Returns the roster index of the server at a position, or -1 if there is none. */
+export function placeAt(geometry: Geometry, { figure }: PlacementStats, { x, y }: Spot): number {
+  const { centre, radius } = geometry;
   if (figure.shape === 'ring') {
     const distance = Math.hypot(x - centre.x, y - centre.y);
-    if (distance < radius - RING_WIDTH - 6 || distance > radius + LABELS) return -1;
+    if (distance < radius / 2 || distance > radius + LABELS) return -1;
     return figure.owners[pointOf(figure.positions, turnOf(geometry, { x, y }))] ?? -1;
   }
   if (figure.shape === 'slots') return figure.owners[slotAt(geometry, { x, y })] ?? -1;

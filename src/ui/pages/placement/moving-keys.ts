@@ -1,12 +1,12 @@
-/** Animates keys that move between nodes. Each passes through its position in the figure. */
+/** Animates keys that move between servers. Each curves towards the centre on its way to its new position. */
 import { easeCubicInOut } from 'd3';
-import { barSpot, keySpot, type Geometry, type Spot } from './geometry.ts';
+import { MARK } from '#placement/lab/marks.ts';
+import { keySpot, type Spot } from './geometry.ts';
 import type { Sheet } from './sheet.ts';
 
-/** A key that is moving from one node to another. */
+/** A key that is moving from one server to another. */
 export interface MovingKey {
   readonly from: Spot;
-  readonly over: Spot;
   readonly to: Spot;
   readonly was: number;
   readonly is: number;
@@ -17,8 +17,9 @@ export interface MovingKey {
 /** Draws each moving key at its position for the given time, in its owner's colour. */
 export function paintMovingKeys(sheet: Sheet, keys: readonly MovingKey[], time: number): void {
   const { ctx } = sheet;
+  const over = sheet.geometry.centre;
   const size = keys.length > 600 ? 2 : 3;
-  for (const { from, over, to, was, is, start } of keys) {
+  for (const { from, to, was, is, start } of keys) {
     const t = (time - start) / 0.55;
     if (t <= 0 || t >= 1) continue;
     const eased = easeCubicInOut(t);
@@ -33,38 +34,17 @@ export function paintMovingKeys(sheet: Sheet, keys: readonly MovingKey[], time: 
   }
 }
 
+type Drawn = Pick<Sheet, 'geometry' | 'stats'>;
+
 /** Returns a limited, evenly spread sample of the keys that moved. */
-export function movingKeysOf(
-  sheet: Pick<Sheet, 'geometry' | 'stats'>,
-  before: Geometry,
-  membersBefore: readonly number[],
-  most: number,
-): readonly MovingKey[] {
-  const { geometry, stats } = sheet;
-  const { owners, before: was, positions, places } = stats;
-  if (was === null) return [];
+export function movingKeysOf(before: Drawn, after: Drawn, most: number): readonly MovingKey[] {
   const moved: number[] = [];
-  for (let i = 0; i < owners.length; i += 1) if (owners[i] !== was[i]) moved.push(i);
-  const every = Math.max(1, moved.length / most);
-  const oldIndex = new Map(membersBefore.map((place, index) => [place, index]));
-  const newIndex = new Map(places.map((place, index) => [place, index]));
-  const keys: MovingKey[] = [];
-  for (let k = 0; k < moved.length && keys.length < most; k += every) {
-    const i = moved[Math.floor(k)]!;
-    const [a, b] = [oldIndex.get(was[i]!), newIndex.get(owners[i]!)];
-    const over = keySpot(geometry, stats, positions[i]!, i);
-    // The midpoint of a quadratic curve is halfway between the midpoint of its ends and its control point.
-    const from = a === undefined ? over : barSpot(before, a);
-    const to = b === undefined ? over : barSpot(geometry, b);
-    const control = { x: 2 * over.x - (from.x + to.x) / 2, y: 2 * over.y - (from.y + to.y) / 2 };
-    keys.push({
-      from,
-      over: control,
-      to,
-      was: was[i]!,
-      is: owners[i]!,
-      start: 0.45 * (keys.length / most),
-    });
-  }
-  return keys;
+  after.stats.marks?.forEach((mark, key) => mark === MARK.moved && moved.push(key));
+  const spot = ({ geometry, stats }: Drawn, key: number): Spot => keySpot(geometry, stats, stats.positions[key]!, key);
+  const count = Math.min(most, moved.length);
+  return Array.from({ length: count }, (_, i) => {
+    const key = moved[Math.floor((i * moved.length) / count)]!;
+    const [was, is] = [before.stats.owners[key]!, after.stats.owners[key]!];
+    return { from: spot(before, key), to: spot(after, key), was, is, start: (0.45 * i) / count };
+  });
 }

@@ -1,18 +1,11 @@
-/**
- * Draws the figure of a placement: a ring, slots, ranges or a disc of keys. A ring also shows the share of keys that
- * moved.
- */
+/** Draws the figure of a placement: a ring, slots, ranges or a disc of keys. */
 import { arc } from 'd3';
-import { angleOf, RING_WIDTH, onCircle, pointOf, rangeBox, MIN_SLOT_PX, slotSpot } from './geometry.ts';
+import { angleOf, onCircle, pointOf, rangeBox, MIN_SLOT_PX, slotSpot } from './geometry.ts';
 import { opacityOf, type Sheet } from './sheet.ts';
 
 /** A ring with more virtual nodes than this is drawn in fixed slices instead of arcs. */
 const FINE = 3_000;
 const SLICES = 1_440;
-/** Node names are shown beside a ring for up to this many nodes. Bars are labelled whenever there is room. */
-const NAMED = 14;
-/** The shortest arc, as a fraction of a turn, that is long enough to label. */
-const NAMEABLE = 0.008;
 
 export function paintFigure(sheet: Sheet): void {
   switch (sheet.stats.figure.shape) {
@@ -34,13 +27,13 @@ export function paintFigure(sheet: Sheet): void {
 function paintRing(sheet: Sheet): void {
   const {
     ctx,
-    geometry: { centre, radius },
+    geometry: { centre, radius, thickness },
     stats: { figure },
   } = sheet;
   if (figure.shape !== 'ring') return;
   const { positions, owners } = figure;
   const band = arc<readonly [number, number]>()
-    .innerRadius(radius - RING_WIDTH)
+    .innerRadius(radius - thickness)
     .outerRadius(radius)
     .startAngle(([from]) => 2 * Math.PI * from)
     .endAngle(([, to]) => 2 * Math.PI * to)
@@ -66,61 +59,59 @@ function paintRing(sheet: Sheet): void {
     if (positions.length <= 400) paintPoints(sheet, positions);
   }
   ctx.restore();
-  if (sheet.stats.members.length <= NAMED && positions.length > 0) nameArcs(sheet, positions, owners);
+  nameArcs(sheet);
 }
 
 /** Draws a tick at each virtual node, where its arc ends. */
-function paintPoints({ ctx, geometry: { radius }, palette }: Sheet, positions: Float64Array): void {
+function paintPoints({ ctx, geometry: { radius, thickness }, palette }: Sheet, positions: Float64Array): void {
   ctx.strokeStyle = palette('var(--surface)');
   ctx.lineWidth = positions.length > 120 ? 0.6 : 1.2;
   ctx.beginPath();
   for (const position of positions) {
     const angle = angleOf(position);
-    ctx.moveTo((radius - RING_WIDTH) * Math.cos(angle), (radius - RING_WIDTH) * Math.sin(angle));
+    ctx.moveTo((radius - thickness) * Math.cos(angle), (radius - thickness) * Math.sin(angle));
     ctx.lineTo((radius + 2) * Math.cos(angle), (radius + 2) * Math.sin(angle));
   }
   ctx.stroke();
 }
 
-/** Writes each node's name at the middle of its longest arc. */
-function nameArcs(sheet: Sheet, positions: Float64Array, owners: Int32Array): void {
+/** Writes each server's name beside one of its arcs. */
+function nameArcs(sheet: Sheet): void {
   const {
     ctx,
     geometry,
-    stats: { members, places },
+    stats: { members, places, labels },
     palette,
     font,
   } = sheet;
-  const longest = new Map<number, { readonly length: number; readonly middle: number }>();
-  positions.forEach((to, i) => {
-    const from = i === 0 ? positions.at(-1)! - 1 : positions[i - 1]!;
-    const length = to - from;
-    if (length > (longest.get(owners[i]!)?.length ?? 0)) longest.set(owners[i]!, { length, middle: (from + to) / 2 });
-  });
   ctx.font = `600 12px ${font}`;
   ctx.textBaseline = 'middle';
-  const names = members.flatMap(({ id }, index) => {
-    const at = longest.get(places[index]!);
-    return at === undefined || at.length < NAMEABLE
-      ? []
-      : [
-          {
-            id,
-            place: places[index]!,
-            side: Math.cos(angleOf(at.middle)) < 0 ? -1 : 1,
-            ...onCircle(geometry, at.middle, geometry.radius + 7),
-          },
-        ];
+  const names = members.flatMap(({ id, up }, index) => {
+    const turn = labels.get(id);
+    if (turn === undefined) return [];
+    const side = Math.cos(angleOf(turn)) < 0 ? -1 : 1;
+    // Above and below the ring, a name needs room for half its height.
+    const distance = geometry.radius + 7 + 3 * Math.abs(Math.sin(angleOf(turn)));
+    return { id, up, turn, place: places[index]!, side, ...onCircle(geometry, turn, distance) };
   });
   for (const side of [-1, 1]) {
-    // Keep the names on each side at least one line apart.
-    let free = -Infinity;
+    let previous = { x: 0, y: -Infinity };
     ctx.textAlign = side < 0 ? 'right' : 'left';
-    for (const { id, place, x, y } of names.filter((one) => one.side === side).toSorted((a, b) => a.y - b.y)) {
-      free = Math.max(y, free + 14);
-      ctx.globalAlpha = opacityOf(sheet, place);
-      ctx.fillStyle = palette('var(--ink)');
-      ctx.fillText(short(id), x, free);
+    for (const { id, up, turn, place, x, y } of names
+      .filter((one) => one.side === side)
+      .toSorted((a, b) => a.y - b.y)) {
+      // A name that would overlap the previous one goes a line lower.
+      const isClear = Math.abs(x - previous.x) > ctx.measureText(short(id)).width + 8;
+      previous = { x, y: isClear ? y : Math.max(y, previous.y + 13) };
+      if (previous.y > geometry.height - 4) break;
+      ctx.globalAlpha = up ? opacityOf(sheet, place) : 1;
+      ctx.fillStyle = up ? sheet.colour(place) : palette('var(--bad)');
+      ctx.fillText(short(id), x, previous.y);
+      // A later server may have taken most of the arc, so a dot marks it.
+      const dot = onCircle(geometry, turn, geometry.radius + 3);
+      ctx.beginPath();
+      ctx.arc(dot.x, dot.y, 1.8, 0, 2 * Math.PI);
+      ctx.fill();
     }
   }
   ctx.globalAlpha = 1;
@@ -144,7 +135,7 @@ function paintSlots(sheet: Sheet): void {
     const { x, y } = slotSpot(geometry, slot);
     ctx.globalAlpha = opacityOf(sheet, place);
     ctx.fillStyle = sheet.colour(place);
-    if (roomy) ctx.globalAlpha *= 0.16;
+    ctx.globalAlpha *= 0.16;
     ctx.fillRect(x - cell / 2, y - cell / 2, cell - gap, cell - gap);
     if (!roomy) return;
     ctx.globalAlpha = opacityOf(sheet, place);
@@ -190,21 +181,4 @@ function paintDisc({ ctx, geometry: { centre, radius }, palette }: Sheet): void 
   ctx.strokeStyle = palette('var(--line)');
   ctx.lineWidth = 1;
   ctx.stroke();
-}
-
-/** Writes the share of keys that moved in the middle of a ring. */
-export function paintShare(
-  { ctx, geometry: { centre, radius }, stats: { figure, moves }, palette, font }: Sheet,
-  share: string,
-  label: string,
-): void {
-  if (figure.shape !== 'ring' || moves === null || radius < 90) return;
-  ctx.textAlign = 'center';
-  ctx.textBaseline = 'alphabetic';
-  ctx.fillStyle = palette('var(--ink)');
-  ctx.font = `650 ${Math.round(radius * 0.17)}px ${font}`;
-  ctx.fillText(share, centre.x, centre.y + radius * 0.04);
-  ctx.fillStyle = palette('var(--ink-soft)');
-  ctx.font = `${Math.max(11, Math.round(radius * 0.08))}px ${font}`;
-  ctx.fillText(label, centre.x, centre.y + radius * 0.17);
 }

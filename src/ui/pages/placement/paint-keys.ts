@@ -1,5 +1,6 @@
 /** Draws all keys as dots, and the key that is being followed. */
-import { angleOf, barSpot, keySpot, onCircle, placeKey, pointOf, MIN_SLOT_PX } from './geometry.ts';
+import { MARK } from '#placement/lab/marks.ts';
+import { angleOf, keySpot, onCircle, placeKey, pointOf } from './geometry.ts';
 import type { Sheet } from './sheet.ts';
 
 /** The size of a dot in px, for up to this many keys. */
@@ -9,27 +10,32 @@ const DOT_SIZES = [
   [30_000, 1.5],
   [Infinity, 1],
 ] as const;
+/** Dots shrink in a smaller picture. */
+const FULL_SIZE_RADIUS_PX = 75;
 
 /**
  * Draws one dot per key directly into pixel data, so that 100,000 keys do not delay a frame. `lit` highlights the keys
- * that moved.
+ * that moved or lost copies.
  */
 export function keyDots(sheet: Sheet, ratio: number, lit: boolean): ImageData {
   const { geometry, stats, selected } = sheet;
   const image = new ImageData(Math.ceil(geometry.width * ratio), Math.ceil(geometry.height * ratio));
-  if (stats.figure.shape === 'slots' && geometry.cell < MIN_SLOT_PX) return image;
   const pixels = new Uint32Array(image.data.buffer);
-  const { positions, owners, before } = stats;
-  const size = Math.max(1, Math.round(ratio * DOT_SIZES.find(([most]) => positions.length <= most)![1]));
+  const { positions, owners } = stats;
+  const marks = lit && (stats.moves || stats.loss?.someCopy) ? stats.marks : null;
+  const [warn, bad] = [pixelOf(sheet.palette('var(--warn)')), pixelOf(sheet.palette('var(--bad)'))];
+  const scale = ratio * Math.min(1, geometry.radius / FULL_SIZE_RADIUS_PX);
+  const size = Math.max(1, Math.round(scale * DOT_SIZES.find(([most]) => positions.length <= most)![1]));
   const inks = new Uint32Array(Math.max(-1, ...stats.places) + 2);
   for (const place of [-1, ...stats.places]) inks[place + 1] = sheet.ink(place);
   const spot = { x: 0, y: 0 };
   // Dots overlap, so the keys that moved would look like more than their share if they were larger or drawn last.
   for (let i = 0; i < positions.length; i += 1) {
     const place = owners[i]!;
-    const moved = before !== null && before[i] !== place;
-    const dim = (lit && !moved) || (selected >= 0 && selected !== place);
-    const ink = dim ? (inks[place + 1]! & 0x00ffffff) | 0x48000000 : inks[place + 1]!;
+    const mark = marks?.[i];
+    const dim = marks ? mark === MARK.none : selected >= 0 && selected !== place;
+    const colour = mark === MARK.lostMajority ? bad : mark === MARK.lostCopy ? warn : inks[place + 1]!;
+    const ink = dim ? (colour & 0x00ffffff) | 0x48000000 : colour;
     placeKey(spot, geometry, stats.figure, positions[i]!, i);
     stamp(
       pixels,
@@ -69,10 +75,10 @@ export function pixelOf(css: string): number {
   return new Uint32Array(probe.getImageData(0, 0, 1, 1).data.buffer)[0]!;
 }
 
-/** Draws the followed key: its position, the path to its owner, and its replicas in order above their bars. */
+/** Draws the followed key: its position and the path to its owner. */
 export function paintFollowed(sheet: Sheet): void {
-  const { ctx, geometry, stats, palette, font } = sheet;
-  const { followed, figure, places } = stats;
+  const { ctx, geometry, stats, palette } = sheet;
+  const { followed, figure } = stats;
   if (followed === null) return;
   const accent = palette('var(--accent)');
   const spot =
@@ -104,20 +110,4 @@ export function paintFollowed(sheet: Sheet): void {
   ctx.fillStyle = palette('var(--surface)');
   ctx.fill();
   ctx.stroke();
-  ctx.font = `700 11px ${font}`;
-  ctx.textAlign = 'center';
-  ctx.textBaseline = 'middle';
-  followed.replicas.forEach((place, order) => {
-    const index = places.indexOf(place);
-    if (index < 0) return;
-    const { x } = barSpot(geometry, index);
-    const y = geometry.bars.y - 7;
-    ctx.beginPath();
-    ctx.arc(x, y, 8, 0, 2 * Math.PI);
-    ctx.fillStyle = order === 0 ? accent : palette('var(--surface)');
-    ctx.fill();
-    ctx.stroke();
-    ctx.fillStyle = order === 0 ? palette('var(--accent-ink)') : accent;
-    ctx.fillText(String(order + 1), x, y + 0.5);
-  });
 }

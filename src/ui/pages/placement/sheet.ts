@@ -8,16 +8,18 @@ export interface Sheet {
   readonly geometry: Geometry;
   readonly stats: PlacementStats;
   readonly palette: Palette;
-  /** Returns a node's colour, given its index in the roster. */
+  /** Returns a server's colour, given its index in the roster. */
   readonly colour: (place: number) => string;
   /** Returns the same colour as an opaque pixel value. */
   readonly ink: (place: number) => number;
   readonly font: string;
-  /** The roster index of the selected node, or -1 for none. */
+  /** The roster index of the selected server, or -1 for none. */
   readonly selected: number;
+  /** The roster indices of the servers that are down. */
+  readonly down: ReadonlySet<number>;
 }
 
-/** Returns the opacity of a node's parts of the chart. They fade while another node is selected. */
-export function opacityOf({ selected }: Sheet, place: number): number {
-  return selected >= 0 && selected !== place ? 0.28 : 1;
+/** Returns the opacity of a server's parts of the chart. They fade while it is down or another is selected. */
+export function opacityOf({ selected, down }: Sheet, place: number): number {
+  return down.has(place) || (selected >= 0 && selected !== place) ? 0.28 : 1;
 }

@@ -3,24 +3,31 @@ import type { ExampleId } from '#app/tool-pages/placement/examples.ts';
 import { defineStrings } from '#model/language.ts';
 import type { KeyPlan } from '#placement/lab/keys.ts';
 import type { Change, Plan } from '#placement/lab/plan.ts';
-
-const percent = (share: number): string => `${(100 * share).toFixed(share > 0 && share < 0.0995 ? 2 : 1)}\u00a0%`;
+import { conclusionEnglish, location, percent } from './en-conclusion.ts';
 
 const en = {
-  text: 'See how real systems assign keys to nodes with hash rings, tables and ranges. Add a node and watch which keys move.',
+  text: 'See how real systems assign keys to servers with hash rings, tables and ranges. Add a server and watch which keys move.',
   /** `why` is a clause that follows a colon. */
   badLink: (why: string) =>
     `The link could not be opened: ${why}. Nothing on screen has changed. Ask the sender for the link again.`,
-  /** Precedes the hint on what to watch for. */
-  exampleTitle: (title: string) => `${title}.`,
-  examples: 'Open an example',
+  conclusion: conclusionEnglish,
+  examples: 'Examples',
+  ownPlan: 'Your own placement',
+  hints: {
+    dots: 'Each dot is a key.',
+    moved: 'The bold ones moved.',
+    lost: 'Amber ones lost a copy, red ones their majority.',
+    click: 'Click a server to change it.',
+  },
+  pointsEach: (points: number) => `${groupedQuantity(points, 'virtual node')} each`,
+  onePoint: 'A key goes to the next server clockwise.',
   example: {
     first: {
       title: 'Hash ring versus hash mod N',
-      watch: 'Add a node. On the ring, keys move only to the new node. With mod N, nearly all keys move.',
+      watch: 'When a server joins the ring, keys move only to that server. With mod N, nearly all keys move.',
     },
     'article-ring': {
-      title: 'A ring that picks the nearest node',
+      title: 'A ring that picks the nearest server',
       watch:
         'This ring has two bugs: a key goes to the nearest virtual node in either direction, and the ring does not wrap around. The second ring has the same virtual nodes but searches clockwise.',
     },
@@ -31,11 +38,11 @@ const en = {
     'virtual-nodes': {
       title: '1 versus 100 virtual nodes',
       watch:
-        'With one virtual node per node, the largest share is several times the smallest. The curve shows the theoretical distribution.',
+        'With one virtual node per server, the largest share is several times the smallest. With many, the long and short arcs average out.',
     },
     weights: {
-      title: 'Nodes of different sizes',
-      watch: 'The nodes have weights of 1, 2 and 3. The mark on each bar shows that node’s fair share.',
+      title: 'Servers of different sizes',
+      watch: 'The servers have weights of 1, 2 and 3. The mark on each bar shows that server’s fair share.',
     },
     memcached: {
       title: 'Memcached: two clients, two rings',
@@ -44,12 +51,12 @@ const en = {
     cassandra: {
       title: 'Cassandra: tokens and racks',
       watch:
-        'There are six nodes on three racks. Follow a key to see that each of its three replicas is on a different rack.',
+        'There are six servers on three racks. Follow a key to see that each of its three replicas is on a different rack.',
     },
     redis: {
       title: 'Redis Cluster: 16,384 slots',
       watch:
-        'A fourth node takes a quarter of the slots, and no other slot moves. Keys with the same {tag} share a slot.',
+        'A fourth server takes a quarter of the slots, and no other slot moves. Keys with the same {tag} share a slot.',
     },
     kafka: {
       title: 'Kafka: partitions on brokers',
@@ -66,19 +73,19 @@ const en = {
     },
     jump: {
       title: 'Jump hash: no lookup table',
-      watch: 'The new node takes its share from all the others. Removing any node but the last moves extra keys.',
+      watch: 'The new server takes its share from all the others. Removing any server but the last moves extra keys.',
     },
     rendezvous: {
       title: 'Rendezvous: the highest score wins',
-      watch: 'When a node leaves, its keys are spread evenly over the others. No other keys move.',
+      watch: 'When a server leaves, its keys are spread evenly over the others. No other keys move.',
     },
     bounded: {
       title: 'Bounded loads',
-      watch: 'No node exceeds its load limit. Extra keys go to the next node on the ring that has room.',
+      watch: 'No server exceeds its load limit. Extra keys go to the next server on the ring that has room.',
     },
     dynamo: {
       title: 'Dynamo: random tokens or equal partitions',
-      watch: 'A seventh node joins. Strategy 3 takes whole partitions from each of the others.',
+      watch: 'A seventh server joins. Strategy 3 takes whole partitions from each of the others.',
     },
     sequential: {
       title: 'Sequential keys: ranges or hashes',
@@ -87,28 +94,26 @@ const en = {
     },
     directory: {
       title: 'Hot keys get most requests',
-      watch: 'A directory can move hot shards to idle nodes. A hash function cannot.',
+      watch: 'A directory can move hot shards to idle servers. A hash function cannot.',
     },
     racks: {
       title: 'Replicas on three racks',
-      watch: 'When a node is down, its replicas go to the next node on the ring whose rack does not have one yet.',
+      watch: 'When a server is down, its replicas go to the next server on the ring whose rack does not have one yet.',
     },
   } satisfies Record<ExampleId, { readonly title: string; readonly watch: string }>,
-  form: 'Placement settings',
+  form: 'Settings',
   first: 'Scheme',
   second: 'Compare with',
   nobody: 'Nothing',
   source: (source: string) => `Based on ${source}.`,
-  promises: 'Guarantees:',
-  lacks: 'Limits:',
   keys: {
     title: 'Keys',
     kinds: {
-      uniform: 'Random',
-      sequential: 'key-0, key-1, …',
-      zipf: 'Skewed requests (hot keys)',
-      pasted: 'Custom',
-    } satisfies Record<KeyPlan['kind'], string>,
+      uniform: (count: number) => groupedQuantity(count, 'random key'),
+      sequential: (count: number) => groupedQuantity(count, 'sequential key'),
+      zipf: (count: number) => groupedQuantity(count, 'skewed request'),
+      pasted: (): string => 'Your own keys',
+    } satisfies Record<KeyPlan['kind'], (count: number) => string>,
     count: 'Count',
     seed: 'Seed',
     distinct: 'Distinct keys',
@@ -118,25 +123,31 @@ const en = {
       `Only the first ${formatNumber(limit)} keys are used. The command line has no such limit.`,
     pastedHint: 'user:1\nuser:2',
   },
-  replicas: 'Replicas per key',
+  replicas: 'Copies',
+  singleCopy: 'Redis masters never store each other’s keys, so one copy is counted. Set Copies to 1.',
   apart: 'Spread across',
-  aparts: { nothing: 'nodes', rack: 'racks', zone: 'zones', hdfs: 'racks, as in HDFS' } satisfies Record<
+  aparts: { nothing: 'servers', rack: 'racks', zone: 'zones', hdfs: 'racks, as in HDFS' } satisfies Record<
     Plan['apart'],
     string
   >,
   members: {
-    title: (count: number) => `Nodes (${formatNumber(count)})`,
-    add: 'Add a node',
-    addNamed: 'Add a node with this name',
-    many: 'Nodes',
-    manyHint: 'Starts over with this number of nodes, named n1, n2, …',
-    nameHint: 'Name of the new node',
+    title: (count: number) => `Servers (${formatNumber(count)})`,
+    add: 'Add a server',
+    fail: 'Fail a server',
+    remove: 'Remove a server',
+    choose: { fail: 'Choose the server to fail.', remove: 'Choose the server to remove.' },
+    down: 'down',
+    taken: 'A server already has this name.',
+    addNamed: 'Add a server with this name',
+    many: 'Servers',
+    manyHint: 'Starts over with this number of servers, named n1, n2, …',
+    nameHint: 'Name of the new server',
     racks: 'Racks',
     set: 'Start over',
   },
   selected: {
-    none: 'Click a node, its arc or its bar to change its weight, fail it or remove it.',
-    title: (id: string) => `Node ${id}`,
+    none: 'Choose a server to change its weight or rack, or to fail, restore or remove it.',
+    title: (id: string) => `Server ${id}`,
     weight: 'Weight',
     lighter: 'Decrease weight',
     heavier: 'Increase weight',
@@ -145,79 +156,91 @@ const en = {
     fail: 'Fail',
     restore: 'Restore',
     remove: 'Remove',
-    load: (keys: number, times: string) => `${formatNumber(keys)} requests, ${times} × its share`,
+    load: (keys: number, requests: number) =>
+      `${groupedQuantity(keys, 'key')} stored, ${groupedQuantity(requests, 'request')} served`,
   },
   history: {
     title: 'Changes',
-    beginning: 'Start',
-    back: 'Previous change',
-    on: 'Next change',
+    beginning: (count: number) => `Start with ${groupedQuantity(count, 'server')}`,
+    back: 'Back',
+    on: 'Next',
     change: (change: Change): string => {
       switch (change.type) {
         case 'add':
-          return `+ ${change.member.id}`;
+          return `Add ${change.member.id}`;
         case 'remove':
-          return `− ${change.id}`;
+          return `Remove ${change.id}`;
         case 'weigh':
-          return `${change.id} weight ${change.weight}`;
+          return `Give ${change.id} weight ${change.weight}`;
         case 'fail':
-          return `${change.id} fails`;
+          return `Fail ${change.id}`;
         case 'restore':
-          return `${change.id} is back`;
+          return `Restore ${change.id}`;
         case 'move':
-          return `${change.id} to ${[change.rack, change.zone].filter((name) => name !== '').join(', ') || 'no rack'}`;
+          return `Put ${change.id} in ${location(change.rack, change.zone)}`;
       }
     },
     restart: 'Start from here',
-    full: 'The list of changes is full. “Start from here” clears it and keeps the current nodes.',
+    full: 'The list of changes is full. “Start from here” clears it and keeps the current servers.',
+  },
+  charts: {
+    kinds: {
+      copies: 'Copies stored on each server',
+      requests: 'Requests to each server',
+      histogram: 'Servers by their share of requests',
+    },
+    legend: { owner: 'As owner', replica: 'As another replica', theory: 'Theory', fair: 'Fair share' },
   },
   numbers: {
-    moved: 'Moved',
-    movedOf: (moved: number, keys: number) => `${formatNumber(moved)} of ${formatNumber(keys)} keys.`,
-    least: 'Minimum',
-    /** Explains the minimum, and gives the share that would move if loads matched the weights exactly. */
-    leastOf: (even: number) =>
-      `The minimum is the total number of keys that nodes gained. If loads matched the weights exactly, it would be ${percent(even)}.`,
+    title: 'Figures',
+    changeOwner: 'Keys that change owner',
+    ideal: 'Ideal',
+    least: 'Minimum to reach these loads',
     modulo: 'Hash mod N',
-    /** Counts the keys that moved between nodes that did not change. */
-    needless: (keys: number) =>
-      keys === 0
-        ? 'No keys moved between unchanged nodes.'
-        : `${formatNumber(keys)} of them moved between unchanged nodes.`,
-    nothingYet: 'Add, remove or change a node to see how many keys move.',
-    max: 'Max / mean',
-    cv: 'Variation (CV)',
-    theory: (cv: string) => `theory ${cv}`,
+    moduloOfRunning: 'Hash mod N of the running servers',
+    needless: 'Moved between unchanged servers',
+    lost: 'Keys with replicas down',
+    someCopy: 'Lost a copy',
+    majority: 'Lost their majority',
+    everyCopy: 'Lost every copy',
+    nothingYet: 'Add, remove or change a server to see how many keys move.',
+    maxStored: 'Max / mean of stored copies',
+    max: 'Max / mean of requests',
+    cv: 'Variation of requests (CV)',
+    theory: 'Variation in theory',
     memory: 'Memory',
     probes: 'Lookup cost',
     times: 'Computed in',
     timesOf: (build: string, assign: string) => `${build} + ${assign}`,
-    histogram: 'Load per node',
     histogramOf: (members: number) =>
-      `Histogram of the load on ${formatNumber(members)} nodes, as a multiple of each node’s fair share`,
-    axis: '× fair share',
-    expected: 'theory',
+      `Histogram of the load on ${formatNumber(members)} servers, as a multiple of each server’s fair share`,
   },
   picture: (scheme: string, shape: string, members: number, keys: number) =>
-    `${scheme}: ${shape}, ${groupedQuantity(members, 'node')}, ${formatNumber(keys)} distinct keys`,
+    `${scheme}: ${shape}, ${groupedQuantity(members, 'server')}, ${formatNumber(keys)} distinct keys`,
   shapes: {
     ring: (points: number) => `a ring of ${groupedQuantity(points, 'virtual node')}`,
     slots: (slots: number) => groupedQuantity(slots, 'slot'),
     ranges: (ranges: number) => groupedQuantity(ranges, 'range'),
-    scores: 'a score for every node and key',
+    scores: 'a score for every server and key',
   },
-  tip: (id: string, keys: number, times: string) => `${id}: ${formatNumber(keys)} requests, ${times} × its share`,
   follow: {
     title: 'Follow a key',
     label: 'Key',
     hint: 'user:42',
     none: 'Type a key to see how it is looked up, step by step.',
-    copies: (ids: readonly string[]) => (ids.length === 0 ? 'All nodes are down.' : `Replicas: ${ids.join(', ')}`),
+    copies: (ids: readonly string[]) =>
+      ids.length === 0 ? 'No running server stores this key.' : `Replicas: ${ids.join(', ')}`,
     stop: 'Stop following',
   },
   lit: 'Highlight moved keys',
-  /** The label under the percentage in the middle of a ring. */
-  inRing: 'of keys moved',
+  unlit: 'Stop highlighting moved keys',
+  /** The label under the percentage in the middle of a picture. */
+  badges: {
+    moved: 'of keys moved',
+    someCopy: 'lost a copy',
+    majority: 'lost their majority',
+    everyCopy: 'have no live copy',
+  },
   working: 'Computing…',
   failed: (why: string) => `The placement could not be computed: ${why}.`,
   percent,

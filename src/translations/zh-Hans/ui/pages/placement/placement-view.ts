@@ -1,21 +1,89 @@
 import { formatNumber } from '#base/english.ts';
 import { translate } from '#model/translation.ts';
+import type { Change } from '#placement/lab/plan.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 import type { placementViewStrings } from '#ui/pages/placement/strings/en.ts';
 
 const percent = (share: number): string => `${(100 * share).toFixed(share > 0 && share < 0.0995 ? 2 : 1)}%`;
 
-const load = (keys: number, times: string): string => zh`${formatNumber(keys)} 个请求，是应得份额的 ${times} 倍`;
+const amount = (unit: string, count: string): string =>
+  unit === 'keys' ? `存储 ${count} 个键` : `收到 ${count} 个请求`;
+
+function describeChange(change: Change): string {
+  switch (change.type) {
+    case 'add':
+      return zh`添加 ${change.member.id}`;
+    case 'remove':
+      return zh`移除 ${change.id}`;
+    case 'weigh':
+      return zh`${change.id} 的权重改为 ${change.weight}`;
+    case 'fail':
+      return zh`${change.id} 宕机`;
+    case 'restore':
+      return zh`${change.id} 恢复`;
+    case 'move': {
+      const places = [change.rack, change.zone].filter((name) => name !== '');
+      return places.length === 0 ? zh`${change.id} 移出机架` : zh`${change.id} 移到 ${list(places)}`;
+    }
+  }
+}
 
 export const table = translate<typeof placementViewStrings>('placementView', {
   text: '看看真实系统如何用哈希环、映射表和区间把键分配给节点。添加一个节点，观察哪些键会迁移。',
   badLink: (why) => zh`无法打开链接：${why}。页面内容没有改变。请让对方重新发送链接。`,
-  exampleTitle: (title) => `${title}。`,
-  examples: '打开示例',
+  conclusion: {
+    title: '结论',
+    noResult: '按当前设置无法分配这些键。',
+    allDown: '所有节点都已宕机，没有键可用。',
+    withScheme: ({ title }, clause) => zh`采用 ${title} 时，${clause}。`,
+    moves: (change, share) => zh`${describeChange(change)} 后，${percent(share)} 的键要迁移。`,
+    baselineMoves: (title, share) => zh`${title} 要迁移 ${percent(share)}。`,
+    moduloSkips: (skipped, resized) => zh`哈希取模要迁移 ${percent(skipped)}，若 N 随之改变则是 ${percent(resized)}。`,
+    evenSplit: (share) => zh`要保持键均匀分布，需迁移 ${percent(share)}。`,
+    otherMoves: (share) => zh`要迁移 ${percent(share)}`,
+    keysMove: (share) => zh`${percent(share)} 的键要迁往其他节点`,
+    ideal: (share) => zh`理想值是 ${percent(share)}。`,
+    copies: (copies, share) => zh`算上每个键的 ${copies} 个副本，要迁移 ${percent(share)}。`,
+    bothCopies: (copies, first, second) =>
+      zh`算上每个键的 ${copies} 个副本，两个方案分别迁移 ${percent(first)} 和 ${percent(second)}。`,
+    withDown: (ids, clause) =>
+      ids.length === 0
+        ? zh`所有节点都已恢复，${clause}。`
+        : zh`${ids.length > 3 ? `${ids.length} 个节点` : list(ids)} 宕机后，${clause}。`,
+    loss({ someCopy, majority, everyCopy }, keys) {
+      const some = (count: number) => `${formatNumber(keys)} 个键中有 ${formatNumber(count)} 个`;
+      if (everyCopy > 0) return `${some(everyCopy)}没有可用副本`;
+      if (majority > 0) return `${some(majority)}失去了多数派`;
+      return someCopy > 0 ? `${some(someCopy)}缺少副本` : '每个键的副本都齐全';
+    },
+    nothingMoves: '宕机的节点仍保留自己的副本，所以数据不会迁移。',
+    lostMajority: (keys) => zh`${formatNumber(keys)} 个键失去了多数派。`,
+    lostCopy: (keys) => zh`共有 ${formatNumber(keys)} 个键缺少副本。`,
+    keptMajority: (copies) => zh`每个键的 ${copies} 个副本中，多数仍然可用。`,
+    extremes: (unit, most, least) =>
+      zh`${most.id} ${amount(unit, formatNumber(most.load))}，${least.id} 只有 ${formatNumber(least.load)} 个`,
+    level: (unit, load) => `每个节点都${amount(unit, formatNumber(load))}`,
+    between: (unit, low, high) => `各节点${amount(unit, `${formatNumber(low)} 到 ${formatNumber(high)}`)}`,
+    fairShare: (load) => zh`应得份额是 ${formatNumber(Number(load.toFixed(load < 10 ? 2 : 0)))} 个。`,
+    disagree: (share) => zh`${percent(share)} 的键在两个方案中归属不同。`,
+    excess: (unit, id, times) =>
+      zh`${id} ${unit === 'keys' ? '存储的键' : '收到的请求'}${times < 2 ? `比应得份额多 ${Math.round(100 * (times - 1))}%` : `是应得份额的 ${times.toFixed(1)} 倍`}`,
+    noExcess: '没有节点超出应得份额 1% 以上',
+  },
+  examples: '示例',
+  ownPlan: '自定义数据分布',
+  hints: {
+    dots: '每个点是一个键。',
+    moved: '醒目的点已迁移。',
+    lost: '橙色的缺少副本，红色的失去了多数派。',
+    click: '点击节点可以修改它。',
+  },
+  pointsEach: (points) => zh`每节点 ${formatNumber(points)} 个虚拟节点`,
+  onePoint: '键归顺时针方向的下一个节点。',
   example: {
     first: {
       title: '哈希环与哈希取模',
-      watch: '添加一个节点试试。在哈希环上，键只会迁往新节点；用哈希取模，几乎所有键都要迁移。',
+      watch: '节点加入哈希环时，键只会迁往新节点；用哈希取模，几乎所有键都要迁移。',
     },
     'article-ring': {
       title: '选最近节点的哈希环',
@@ -28,7 +96,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     },
     'virtual-nodes': {
       title: '1 个与 100 个虚拟节点',
-      watch: '每个节点只有一个虚拟节点时，最大的份额是最小份额的好几倍。曲线表示理论分布。',
+      watch: '每个节点只有一个虚拟节点时，最大的份额是最小份额的好几倍。虚拟节点多了，长短弧段就会相互抵消。',
     },
     weights: { title: '容量不同的节点', watch: '各节点的权重为 1、2 和 3。每个条形上的标记表示该节点应得的份额。' },
     memcached: {
@@ -75,16 +143,19 @@ export const table = translate<typeof placementViewStrings>('placementView', {
       watch: '节点宕机后，它的副本由环上的下一个节点接管，但会跳过已有该副本的机架。',
     },
   },
-  form: '数据分布设置',
+  form: '设置',
   first: '方案',
   second: '选择对比对象',
   nobody: '不对比',
   source: (source) => zh`依据：${source}。`,
-  promises: '保证：',
-  lacks: '局限：',
   keys: {
     title: '键',
-    kinds: { uniform: '随机', sequential: 'key-0, key-1, …', zipf: '请求倾斜（热点键）', pasted: '自定义' },
+    kinds: {
+      uniform: (count) => `${formatNumber(count)} 个随机键`,
+      sequential: (count) => `${formatNumber(count)} 个递增的键`,
+      zipf: (count) => `${formatNumber(count)} 个倾斜的请求`,
+      pasted: () => '自定义',
+    },
     count: '数量',
     seed: '随机种子',
     distinct: '不同键的数量',
@@ -93,21 +164,27 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     tooMany: (limit) => zh`只使用前 ${formatNumber(limit)} 个键。命令行没有这个限制。`,
     pastedHint: 'user:1\nuser:2',
   },
-  replicas: '每个键的副本数',
+  replicas: '副本数',
+  singleCopy: 'Redis 的主节点不会存储彼此的键，所以只计一个副本。请把副本数设为 1。',
   apart: '分散到不同的',
   aparts: { nothing: '节点', rack: '机架', zone: '可用区', hdfs: '机架（同 HDFS）' },
   members: {
     title: (count) => `节点（${formatNumber(count)}）`,
     add: '添加节点',
+    fail: '让节点宕机',
+    remove: '移除节点',
+    choose: { fail: '选择要宕机的节点。', remove: '选择要移除的节点。' },
+    down: '已宕机',
+    taken: '已有节点使用这个名称。',
     addNamed: '用这个名称添加节点',
-    many: '节点数',
+    many: '节点',
     manyHint: '按这个节点数重新开始，节点依次命名为 n1、n2……',
     nameHint: '新节点的名称',
     racks: '机架数',
     set: '重新开始',
   },
   selected: {
-    none: '点击节点或它的弧段、条形，可以修改权重、让它宕机或将它移除。',
+    none: '选择一个节点，可以修改权重或机架，也可以让它宕机、恢复或将它移除。',
     title: (id) => zh`节点 ${id}`,
     weight: '权重',
     lighter: '减小权重',
@@ -117,54 +194,43 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     fail: '宕机',
     restore: '恢复',
     remove: '移除',
-    load,
+    load: (keys, requests) => `存储 ${formatNumber(keys)} 个键，处理 ${formatNumber(requests)} 个请求`,
   },
   history: {
     title: '变更',
-    beginning: '初始',
-    back: '上一次变更',
-    on: '下一次变更',
-    change(change) {
-      switch (change.type) {
-        case 'add':
-          return `+ ${change.member.id}`;
-        case 'remove':
-          return `− ${change.id}`;
-        case 'weigh':
-          return zh`${change.id} 权重 ${change.weight}`;
-        case 'fail':
-          return zh`${change.id} 宕机`;
-        case 'restore':
-          return zh`${change.id} 恢复`;
-        case 'move': {
-          const places = [change.rack, change.zone].filter((name) => name !== '');
-          return places.length === 0 ? zh`${change.id} 移出机架` : zh`${change.id} 移到 ${list(places)}`;
-        }
-      }
-    },
+    beginning: (count) => `从 ${formatNumber(count)} 个节点开始`,
+    back: '上一步',
+    on: '下一步',
+    change: describeChange,
     restart: '从这里开始',
     full: '变更列表已满。点击“从这里开始”可以清空列表，并保留当前的节点。',
   },
+  charts: {
+    kinds: { copies: '各节点存储的副本', requests: '各节点收到的请求', histogram: '按请求份额统计节点数' },
+    legend: { owner: '第一副本', replica: '其他副本', theory: '理论值', fair: '应得份额' },
+  },
   numbers: {
-    moved: '已迁移',
-    movedOf: (moved, keys) => zh`${formatNumber(keys)} 个键中迁移了 ${formatNumber(moved)} 个。`,
-    least: '最少迁移',
-    leastOf: (even) => zh`最少迁移量是各节点净增键数的总和。如果负载与权重完全成比例，这个值会是 ${percent(even)}。`,
+    title: '数据',
+    changeOwner: '归属改变的键',
+    ideal: '理想值',
+    least: '达到当前负载的最少迁移',
     modulo: '哈希取模',
-    needless: (keys) =>
-      keys === 0 ? '未变更的节点之间没有键迁移。' : zh`其中 ${formatNumber(keys)} 个是在未变更的节点之间迁移的。`,
+    moduloOfRunning: '按运行中的节点数取模',
+    needless: '在未变更的节点之间迁移',
+    lost: '有副本宕机的键',
+    someCopy: '缺少副本',
+    majority: '失去多数派',
+    everyCopy: '没有可用副本',
     nothingYet: '添加、移除或修改节点，看看有多少键会迁移。',
-    max: '最大值/均值',
-    cv: '变异系数（CV）',
-    theory: (cv) => zh`理论值 ${cv}`,
+    maxStored: '副本数的最大值/均值',
+    max: '请求数的最大值/均值',
+    cv: '请求数的变异系数（CV）',
+    theory: '变异系数的理论值',
     memory: '内存',
     probes: '查找开销',
     times: '计算耗时',
     timesOf: (build, assign) => `${build} + ${assign}`,
-    histogram: '各节点的负载',
     histogramOf: (members) => zh`${formatNumber(members)} 个节点的负载直方图，负载以各节点应得份额的倍数表示`,
-    axis: '× 应得份额',
-    expected: '理论值',
   },
   picture: (scheme, shape, members, keys) =>
     zh`${scheme}：${shape}，${formatNumber(members)} 个节点，${formatNumber(keys)} 个不同的键`,
@@ -174,17 +240,17 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     ranges: (ranges) => zh`${formatNumber(ranges)} 个区间`,
     scores: '每个节点对每个键都有一个得分',
   },
-  tip: (id, keys, times) => `${id}：${load(keys, times)}`,
   follow: {
     title: '追踪一个键',
     label: '键',
     hint: 'user:42',
     none: '输入一个键，逐步查看它的查找过程。',
-    copies: (ids) => (ids.length === 0 ? '所有节点都已宕机。' : `副本：${list(ids)}`),
+    copies: (ids) => (ids.length === 0 ? '运行中的节点都没有存储这个键。' : `副本：${list(ids)}`),
     stop: '停止追踪',
   },
   lit: '高亮迁移的键',
-  inRing: '的键已迁移',
+  unlit: '不再高亮迁移的键',
+  badges: { moved: '的键已迁移', someCopy: '缺少副本', majority: '失去多数派', everyCopy: '没有可用副本' },
   working: '正在计算…',
   failed: (why) => zh`无法计算数据分布：${why}。`,
   percent,

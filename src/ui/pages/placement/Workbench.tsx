@@ -1,0 +1,93 @@
+/** Puts the parts of the placement tool on the shared layout, and defines its toolbar. */
+import { ArrowLeft, ArrowRight, ChartLine, Flag, Highlighter, Minus, Plus, Search, Server, Zap } from 'lucide-react';
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import {
+  addServer,
+  askForServer,
+  goToChange,
+  highlightMoved,
+  openPanel,
+  placement,
+  restartWith,
+} from '#app/tool-pages/placement/placement-store.ts';
+import { membersAfter, PLAN_LIMITS } from '#placement/lab/plan.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import type { ToolAction } from '#ui/shared/tool/Toolbar.tsx';
+import { ToolPage } from '#ui/shared/tool/ToolPage.tsx';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { KeyLookup } from './KeyLookup.tsx';
+import { LoadCharts } from './LoadCharts.tsx';
+import { Members } from './Members.tsx';
+import { PlanForm } from './PlanForm.tsx';
+import { ResultHeadline } from './ResultHeadline.tsx';
+import { listResults } from './results.ts';
+import { SchemeFigures } from './SchemeFigures.tsx';
+import { Shares } from './Shares.tsx';
+import { Stage } from './Stage.tsx';
+import { placementViewStrings } from './strings/en.ts';
+
+export function Workbench({ title }: { readonly title: string }) {
+  const strings = useStrings(placementViewStrings);
+  const language = useLabState((state) => state.language);
+  const { plan, at, answer, panel, failed, problem } = useStore(placement);
+  const results = useMemo(() => (answer === null ? [] : listResults(answer, language)), [answer, language]);
+  const isFull = at >= PLAN_LIMITS.changes;
+  const error = failed === null ? problem && strings.badLink(problem) : strings.failed(failed);
+  return (
+    <ToolPage
+      title={title}
+      problem={error ?? (isFull ? strings.history.full : null)}
+      stage={<Stage results={results} />}
+      headline={<ResultHeadline results={results} />}
+      moment={panel === null && <Shares results={results} />}
+      settings={{ label: strings.form, title: strings.form, main: <PlanForm />, all: <PlanForm showsAll /> }}
+      primary={
+        <button
+          type="button"
+          className={controls.primary}
+          aria-disabled={isFull || membersAfter(plan, at).length >= PLAN_LIMITS.members}
+          onClick={() => addServer()}
+        >
+          <Plus size={16} aria-hidden />
+          {strings.members.add}
+        </button>
+      }
+      actions={useActions()}
+      drawers={[
+        { id: 'follow', label: strings.follow.title, icon: Search, content: <KeyLookup results={results} /> },
+        { id: 'servers', label: strings.members.many, icon: Server, content: <Members /> },
+        { id: 'figures', label: strings.numbers.title, icon: ChartLine, content: <SchemeFigures results={results} /> },
+      ]}
+      open={panel}
+      onOpen={openPanel}
+    >
+      <LoadCharts key={plan.keys.kind} results={results} />
+    </ToolPage>
+  );
+}
+
+function useActions(): readonly ToolAction[] {
+  const { history, members: strings, selected, lit: highlight, unlit } = useStrings(placementViewStrings);
+  const { plan, at, lit, asking } = useStore(placement);
+  const members = membersAfter(plan, at);
+  const ask = (change: 'fail' | 'remove') => ({
+    label: strings[change],
+    pressed: asking === change,
+    run: () => (asking === change ? openPanel(null) : askForServer(change)),
+  });
+  return [
+    { label: history.back, icon: ArrowLeft, place: 'bar', disabled: at === 0, run: () => goToChange(at - 1) },
+    {
+      label: history.on,
+      icon: ArrowRight,
+      place: 'bar',
+      disabled: at >= plan.changes.length,
+      run: () => goToChange(at + 1),
+    },
+    { ...ask('fail'), icon: Zap, short: selected.fail, disabled: !members.some(({ up }) => up) },
+    { ...ask('remove'), icon: Minus, disabled: members.length <= 1 },
+    { label: lit ? unlit : highlight, icon: Highlighter, place: 'menu', run: () => highlightMoved(!lit) },
+    { label: history.restart, icon: Flag, place: 'menu', disabled: at === 0, run: () => restartWith(members) },
+  ];
+}

@@ -1,0 +1,109 @@
+/** Writes the page's result: what the latest change moved, what a failure cost, or else how even the load is. */
+import { joinSentences } from '#base/prose.ts';
+import type { Language } from '#model/language.ts';
+import { changesHealth } from '#placement/lab/plan.ts';
+import { findBaseline, isSkewed, type Result } from './results.ts';
+import { placementViewStrings, type PlacementViewStrings } from './strings/en.ts';
+
+type Strings = PlacementViewStrings['conclusion'];
+
+/** Returns the headline, followed by the lines below it. */
+export function conclude(results: readonly Result[], language: Language): readonly string[] {
+  const strings = placementViewStrings[language].conclusion;
+  const [first, second] = results;
+  if (first === undefined) return [strings.noResult];
+  const { moves, loss, members } = first.stats;
+  if (!members.some(({ up }) => up)) return [strings.allDown];
+  const lines = moves
+    ? tellMoves(results, language)
+    : loss
+      ? tellLoss(first, second, strings)
+      : tellBalance(first, second, strings);
+  // A loss is always told, even if something else leads.
+  const losses = (moves ? results : results.slice(1)).flatMap((result) =>
+    result.stats.loss ? strings.withScheme(result, strings.loss(result.stats.loss, result.stats.owners.length)) : [],
+  );
+  return [...lines, ...losses];
+}
+
+function tellMoves(results: readonly Result[], language: Language): readonly string[] {
+  const strings = placementViewStrings[language].conclusion;
+  const [first, second] = [results[0]!, results[1]];
+  const { share, even, copies } = first.stats.moves!;
+  const { width, loss } = first.stats;
+  const other = second?.stats.moves;
+  const baseline = other && second.scheme === 'mod' ? { ...second, ...other } : findBaseline(results, language);
+  const headline = [strings.moves(first.change!, share)];
+  if (baseline && other && changesHealth(first.change)) headline.push(strings.moduloSkips(other.share, other.modulo));
+  else if (baseline) headline.push(strings.baselineMoves(baseline.title, baseline.share));
+  else if (other) headline.push(strings.withScheme(second, strings.otherMoves(other.share)));
+  const detail = [share < 0.95 * even ? strings.evenSplit(even) : strings.ideal(even)];
+  if (width > 1)
+    detail.push(
+      other && second.stats.width === width
+        ? strings.bothCopies(width, copies, other.copies)
+        : strings.copies(width, copies),
+    );
+  const loaded = loss || second?.stats.loss ? [] : isSkewed(first.stats) ? results : [first];
+  const excesses = loaded.map((result) => tellExcess(result, strings));
+  // With one copy, the first line has room for another sentence.
+  if (width === 1) detail.push(...excesses.splice(0, 1));
+  return [joinSentences(headline), joinSentences(detail), ...excesses];
+}
+
+function tellLoss({ stats }: Result, second: Result | undefined, strings: Strings): readonly string[] {
+  const down = stats.members.filter(({ up }) => !up).map(({ id }) => id);
+  const loss = stats.loss!;
+  const detail = [strings.nothingMoves];
+  if (loss.majority > loss.everyCopy && loss.everyCopy > 0) detail.push(strings.lostMajority(loss.majority));
+  if (loss.someCopy > loss.majority)
+    detail.push(loss.majority > 0 ? strings.lostCopy(loss.someCopy) : strings.keptMajority(stats.width));
+  return [
+    strings.withDown(down, strings.loss(loss, stats.owners.length)),
+    joinSentences(detail),
+    ...(second?.stats.moves ? [strings.withScheme(second, strings.keysMove(second.stats.moves.share))] : []),
+  ];
+}
+
+function tellBalance(first: Result, second: Result | undefined, strings: Strings): readonly string[] {
+  const { unit, servers, most, least } = measure(first);
+  const lines = [
+    strings.withScheme(
+      first,
+      most.load === least.load ? strings.level(unit, most.load) : strings.extremes(unit, most, least),
+    ),
+  ];
+  if (second !== undefined) {
+    const [low, high] = [measure(second).least.load, measure(second).most.load];
+    lines.push(strings.withScheme(second, low === high ? strings.level(unit, low) : strings.between(unit, low, high)));
+  }
+  const isWeighted = servers.some(({ target }) => target !== most.target);
+  const detail = [
+    isWeighted || (second && second.stats.width !== first.stats.width)
+      ? tellExcess(first, strings)
+      : strings.fairShare(most.target),
+  ];
+  if (second !== undefined && second.scheme !== first.scheme && !isWeighted) {
+    const { owners } = first.stats;
+    detail.push(
+      strings.disagree(owners.filter((owner, key) => owner !== second.stats.owners[key]).length / owners.length),
+    );
+  }
+  return [...lines, joinSentences(detail)];
+}
+
+function tellExcess(result: Result, strings: Strings): string {
+  const { unit, servers } = measure(result);
+  const { id, load, target } = servers.reduce((a, b) => (b.load / b.target > a.load / a.target ? b : a));
+  return strings.withScheme(result, load > 1.01 * target ? strings.excess(unit, id, load / target) : strings.noExcess);
+}
+
+/** The loads of the running servers: their requests if the keys are skewed, and otherwise the copies that they store. */
+function measure({ stats }: Result) {
+  const unit = isSkewed(stats) ? 'requests' : 'keys';
+  const { loads, targets } = unit === 'requests' ? stats.balance : stats.stored;
+  const servers = stats.members
+    .flatMap(({ id, up }, i) => (up ? { id, load: loads[i]!, target: targets[i]! } : []))
+    .sort((a, b) => b.load - a.load);
+  return { unit, servers, most: servers[0]!, least: servers.at(-1)! } as const;
+}

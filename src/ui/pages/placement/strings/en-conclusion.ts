@@ -1,0 +1,88 @@
+import { formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
+import type { Loss } from '#placement/copies.ts';
+import type { Change } from '#placement/lab/plan.ts';
+
+type Unit = 'keys' | 'requests';
+interface Load {
+  readonly id: string;
+  readonly load: number;
+}
+
+export const percent = (share: number): string =>
+  `${(100 * share).toFixed(share > 0 && share < 0.0995 ? 2 : 1)}\u00a0%`;
+
+export const location = (rack: string, zone: string): string =>
+  [rack, zone].filter((name) => name !== '').join(', ') || 'no rack';
+
+/** The titles of these schemes are not proper names, so they lose their capital inside a sentence. */
+const COMMON_NOUNS = ['mod', 'seed-ring', 'ring', 'multi-probe', 'bounded', 'jump', 'rendezvous', 'range', 'directory'];
+const WITH_ARTICLE = ['seed-ring', 'seed-ring-clockwise', 'directory'];
+
+const verb = (unit: Unit): string => (unit === 'keys' ? 'store' : 'get');
+const amount = (unit: Unit, load: number): string => groupedQuantity(load, unit === 'keys' ? 'key' : 'request');
+
+function cause(change: Change): string {
+  switch (change.type) {
+    case 'add':
+      return `Adding ${change.member.id}`;
+    case 'remove':
+      return `Removing ${change.id}`;
+    case 'weigh':
+      return `Giving ${change.id} weight ${change.weight}`;
+    case 'fail':
+      return `Losing ${change.id}`;
+    case 'restore':
+      return `Restoring ${change.id}`;
+    case 'move':
+      return `Putting ${change.id} in ${location(change.rack, change.zone)}`;
+  }
+}
+
+/** The texts without a full stop are clauses for `withScheme` and `withDown`. */
+export const conclusionEnglish = {
+  title: 'Conclusion',
+  noResult: 'The keys cannot be placed with these settings.',
+  allDown: 'Every server is down, so no key is available.',
+  withScheme: ({ scheme, title }: { readonly scheme: string; readonly title: string }, clause: string) => {
+    const name = COMMON_NOUNS.includes(scheme) ? title[0]!.toLowerCase() + title.slice(1) : title;
+    return `With ${WITH_ARTICLE.includes(scheme) ? 'the ' : ''}${name}, ${clause}.`;
+  },
+  moves: (change: Change, share: number) => `${cause(change)} moves ${percent(share)} of the keys.`,
+  baselineMoves: (title: string, share: number) => `${title} moves ${percent(share)}.`,
+  moduloSkips: (skipped: number, resized: number) =>
+    `Hash mod N moves ${percent(skipped)}, or ${percent(resized)} if N changes.`,
+  otherMoves: (share: number) => `it moves ${percent(share)}`,
+  keysMove: (share: number) => `${percent(share)} of the keys move to another server`,
+  /** The same figure, if an uneven scheme has moved less. */
+  evenSplit: (share: number) => `Keeping the keys evenly spread would move ${percent(share)}.`,
+  ideal: (share: number) => `The ideal is ${percent(share)}.`,
+  copies: (copies: number, share: number) =>
+    `Counting ${copies === 2 ? 'both' : `all ${copies}`} copies of each key, ${percent(share)} move.`,
+  bothCopies: (copies: number, first: number, second: number) =>
+    `Counting ${copies === 2 ? 'both' : `all ${copies}`} copies of each key, the two schemes move ${percent(first)} and ${percent(second)}.`,
+  withDown: (ids: readonly string[], clause: string) =>
+    ids.length === 0
+      ? `With all servers up again, ${clause}.`
+      : `With ${ids.length > 3 ? `${ids.length} servers` : joinList(ids)} down, ${clause}.`,
+  loss: ({ someCopy, majority, everyCopy }: Loss, keys: number) => {
+    const some = (count: number) =>
+      `${formatNumber(count)} of ${groupedQuantity(keys, 'key')} ${plural(count, 'has', 'have')}`;
+    if (everyCopy > 0) return `${some(everyCopy)} no live copy`;
+    if (majority > 0) return `${some(majority)} lost ${plural(majority, 'its', 'their')} majority`;
+    return someCopy > 0 ? `${some(someCopy)} lost a copy` : 'every key has all its copies';
+  },
+  nothingMoves: 'No data moves, because a failed server keeps its replicas.',
+  lostMajority: (keys: number) => `${groupedQuantity(keys, 'key has', 'keys have')} no majority.`,
+  lostCopy: (keys: number) => `In all, ${groupedQuantity(keys, 'key has', 'keys have')} lost a copy.`,
+  keptMajority: (copies: number) => `Every key still has a majority of its ${copies} copies.`,
+  extremes: (unit: Unit, most: Load, least: Load) =>
+    `${most.id} ${verb(unit)}s ${amount(unit, most.load)} and ${least.id} ${verb(unit)}s ${formatNumber(least.load)}`,
+  level: (unit: Unit, load: number) => `every server ${verb(unit)}s ${amount(unit, load)}`,
+  between: (unit: Unit, low: number, high: number) =>
+    `servers ${verb(unit)} between ${formatNumber(low)} and ${amount(unit, high)}`,
+  fairShare: (load: number) => `A fair share is ${formatNumber(Number(load.toFixed(load < 10 ? 2 : 0)))}.`,
+  disagree: (share: number) => `The two schemes choose different owners for ${percent(share)} of the keys.`,
+  excess: (unit: Unit, id: string, times: number) =>
+    `${id} ${verb(unit)}s ${times < 2 ? `${Math.round(100 * (times - 1))}\u00a0% more than` : `${times.toFixed(1)} times`} its fair share${unit === 'keys' ? '' : ' of the requests'}`,
+  noExcess: 'no server is more than 1\u00a0% above its fair share',
+};
