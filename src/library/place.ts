@@ -70,7 +70,7 @@ export function resultOf(
   apart: ReplicaSeparation,
 ): PlaceResult {
   const { members, scheme, settings } = placement;
-  const copies = placeCopies(placement, keys, placement.assign(keys), replicas ?? 1, apart);
+  const copies = placeCopies(placement, keys, replicas ?? 1, apart);
   const { owners } = copies;
   const name = (index: number): string => members[index]!.id;
   // A load-aware scheme may send a repeated key to two nodes. The first one counts as its owner.

@@ -19,23 +19,36 @@ export function keepsFailed({ scheme, members }: Placement): boolean {
   return scheme.onFailure === 'keep' && members.some(({ up }) => !up);
 }
 
-/** `owners` is the placement's assignment of the keys. */
+/** Each key's owner and segment. Keys in one segment share their replicas, unless it is -1. */
+export interface Located {
+  readonly owners: Int32Array;
+  readonly segments: Int32Array;
+}
+
+export function locateKeys(placement: Placement, keys: readonly string[]): Located {
+  const segments = new Int32Array(keys.length).fill(-1);
+  return { owners: placement.assign(keys, segments), segments };
+}
+
 export function placeCopies(
   placement: Placement,
   keys: readonly string[],
-  owners: Int32Array,
   count: number,
   apart: ReplicaSeparation,
+  { owners, segments }: Located = locateKeys(placement, keys),
 ): Copies {
   const { members } = placement;
   const { width, choose } = createReplicaChooser(placement, count, apart);
   if (width === 1 && !keepsFailed(placement))
     return { members, owners, width, holders: owners, homes: { members, owners } };
   const holders = new Int32Array(keys.length * width);
-  keys.forEach((key, i) => {
-    const chosen = choose(key);
-    for (let copy = 0; copy < width; copy += 1) holders[i * width + copy] = chosen[copy] ?? -1;
-  });
+  const bySegment = new Map<number, readonly number[]>();
+  for (let key = 0; key < keys.length; key += 1) {
+    const known = bySegment.get(segments[key]!);
+    const chosen = known ?? choose(keys[key]!);
+    if (known === undefined && segments[key]! >= 0) bySegment.set(segments[key]!, chosen);
+    for (let copy = 0; copy < width; copy += 1) holders[key * width + copy] = chosen[copy] ?? -1;
+  }
   if (!keepsFailed(placement)) return { members, owners, width, holders, homes: { members, owners } };
   const table = { members, width, holders };
   return {

@@ -14,7 +14,7 @@ export function rebuildWithoutFailed(members: readonly Member[], build: Build): 
     ...delegateTo(rebuilt),
     members,
     figure: figure.shape === 'scores' ? figure : { ...figure, owners: renumber(figure.owners) },
-    assign: (keys) => renumber(rebuilt.assign(keys)),
+    assign: (keys, segments) => renumber(rebuilt.assign(keys, segments)),
     *walk(key) {
       for (const index of rebuilt.walk(key)) yield running[index]!;
       yield* failed;
@@ -28,7 +28,7 @@ export function leaveInPlace(members: readonly Member[], build: Build): Placemen
   return {
     ...delegateTo(healthy),
     members,
-    assign: (keys) => healthy.assign(keys).map((owner) => (members[owner]!.up ? owner : -1)),
+    assign: (keys, segments) => healthy.assign(keys, segments).map((owner) => (members[owner]!.up ? owner : -1)),
     lookup(key) {
       const [owner] = healthy.walk(key);
       const steps = healthy.lookup(key);
@@ -50,7 +50,6 @@ function delegateTo(placement: Placement): Omit<Placement, 'members' | 'assign'>
     figure,
     bytes,
     walk: (key) => placement.walk(key),
-    segment: (key) => placement.segment(key),
     lookup: (key) => placement.lookup(key),
     position: (key) => placement.position(key),
     points: () => placement.points(),

@@ -4,6 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { built } from './build.ts';
+import { locateKeys } from './copies.ts';
 import { keysOf } from './lab/keys.ts';
 import { newMembers } from './lab/plan.ts';
 import { balanceOf, disruptionOf } from './measures.ts';
@@ -74,8 +75,8 @@ const CHECKS = {
   beatsRandomTokens: [(id) => peak(id) < Math.min(peak('dynamo-1'), peak('dynamo-2')), 'seed-ring'],
   fixedPartitions: [
     (id) =>
-      [join(id), leave(id)].every(({ before, after }) =>
-        KEYS.every((key) => before.segment(key) === after.segment(key)),
+      [join(id), leave(id)].every(
+        ({ before, after }) => locateKeys(before, KEYS).segments.join() === locateKeys(after, KEYS).segments.join(),
       ),
     'dynamo-1',
   ],

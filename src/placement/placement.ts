@@ -59,12 +59,12 @@ export interface Placement {
   /**
    * Returns the owner of each key as an index into the members, or -1 if no running member has it. The order of the keys
    * matters only to load-aware schemes (bounded loads and the directory).
+   *
+   * If all keys of an arc, slot or range have the same walk, each key's arc, slot or range is written to `segments`.
    */
-  assign(keys: readonly string[]): Int32Array;
+  assign(keys: readonly string[], segments?: Int32Array): Int32Array;
   /** All members, including those that are down, in the order in which they are tried for a key. */
   walk(key: string): Iterable<number>;
-  /** The key's arc, slot or range if all of its keys have the same walk, and otherwise null. */
-  segment(key: string): number | null;
   /** How the key is looked up, step by step; the last step names the owner. */
   lookup(key: string): readonly LookupStep[];
   /**

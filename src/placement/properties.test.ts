@@ -5,6 +5,8 @@ import { Rng } from '#base/rng.ts';
 import { sweep } from '#testing/sweep.ts';
 import { built } from './build.ts';
 import { modMoved } from './closed-forms.ts';
+import { liveHolders, placeCopies } from './copies.ts';
+import { replicasOf } from './replicas.ts';
 import { md5 } from './hashes/digests.ts';
 import { jump } from './schemes/jump.ts';
 import { disruptionOf } from './measures.ts';
@@ -177,11 +179,12 @@ describe.each(SCHEMES.map((scheme) => [scheme.id, scheme] as const))('%s', (_, s
     }
   });
 
-  test('keys in the same segment have the same walk', () => {
+  test('placing many keys at once gives each the replicas that it has on its own', () => {
     const placement = built7((i) => ({ up: i !== 2 }));
-    const walks = new Map(few.map((key) => [placement.segment(key) ?? key, [...placement.walk(key)].join()]));
-    expect(few.filter((key) => walks.get(placement.segment(key) ?? key) !== [...placement.walk(key)].join())).toEqual(
-      [],
+    const keys = few.slice(0, 100);
+    const copies = placeCopies(placement, keys, 3, 'nothing');
+    expect(keys.map((_, i) => liveHolders(copies, i))).toEqual(
+      keys.map((key) => replicasOf(placement, key, 3, 'nothing')),
     );
   });
 

@@ -77,17 +77,11 @@ export function createReplicaChooser(placement: Placement, count: number, apart:
     }
   }
   const limit = [...candidates(eligible, Infinity)].length;
-  const pick = (walk: Iterable<number>): readonly number[] => {
+  const choose = (key: string): readonly number[] => {
+    const walk = placement.walk(key);
     if (apart === 'nothing') return spread(eligible.length === members.length ? walk : candidates(walk, limit), width);
     if (apart === 'hdfs') return hdfsCopies(candidates(walk, limit), width, (index) => rack(index) ?? '');
     return spread(candidates(walk, limit), width, ...(apart === 'zone' ? [zone, rack] : [rack]));
-  };
-  const bySegment = new Map<number, readonly number[]>();
-  const choose = (key: string): readonly number[] => {
-    const segment = placement.segment(key);
-    if (segment === null) return pick(placement.walk(key));
-    if (!bySegment.has(segment)) bySegment.set(segment, pick(placement.walk(key)));
-    return bySegment.get(segment)!;
   };
   return { width, choose };
 }

@@ -1,6 +1,15 @@
 /** Computes what the placement tool shows for a plan after some of its changes. */
 import { listAssumptions } from '#placement/assumptions.ts';
-import { countLoss, keepsFailed, placeCopies, shareOfCopiesMoved, type Copies, type Loss } from '#placement/copies.ts';
+import {
+  countLoss,
+  keepsFailed,
+  locateKeys,
+  placeCopies,
+  shareOfCopiesMoved,
+  type Copies,
+  type Located,
+  type Loss,
+} from '#placement/copies.ts';
 import { built } from '#placement/build.ts';
 import { expectedShares, type ShareForm } from '#placement/closed-forms.ts';
 import {
@@ -124,13 +133,12 @@ export interface StatsError {
 export type ReadClock = () => number;
 
 /** A placement that was built, where it puts the keys, and how long that took. */
-interface Built {
+interface Built extends Located {
   /** The change that led to this placement, as text, or '' if there was none. */
   readonly change: string;
   readonly placement: Placement;
-  /** The member that serves each request and the owner of each key, as indices into the placement's members. */
+  /** The member that serves each request, as an index into the placement's members. */
   readonly served: Int32Array;
-  readonly owners: Int32Array;
   readonly times: PlacementStats['times'];
   /** The copies under the replica settings that were last asked for. */
   replicated?: { readonly rule: string; readonly copies: Copies };
@@ -199,13 +207,14 @@ export class StatsCalculator {
         roster: rosterOf(plan),
       });
       const half = this.watch();
-      const served = placement.assign(this.requests);
+      const { owners: served, segments } = locateKeys(placement, this.requests);
       const times = { build: half - start, assign: this.watch() - half };
       course.push({
         change: i === 0 ? '' : JSON.stringify(plan.changes[i - 1]),
         placement,
         served,
         owners: this.byKey(served),
+        segments: this.byKey(segments),
         times,
       });
     }
@@ -227,7 +236,7 @@ export class StatsCalculator {
   private copiesOf(step: Built, { replicas, apart }: Plan): Copies {
     const rule = `${replicas} ${apart}`;
     if (step.replicated?.rule !== rule)
-      step.replicated = { rule, copies: placeCopies(step.placement, this.keys.names, step.owners, replicas, apart) };
+      step.replicated = { rule, copies: placeCopies(step.placement, this.keys.names, replicas, apart, step) };
     return step.replicated.copies;
   }
 

@@ -66,10 +66,6 @@ class BoundedPlacement extends RingPlacement {
     return this.fromHome(this.follow(this.point()), home);
   }
 
-  override segment(): null {
-    return null;
-  }
-
   /** Iterates over `order` lazily. */
   private *fromHome(order: Iterable<number>, home: number): Generator<number> {
     if (home >= 0) yield home;

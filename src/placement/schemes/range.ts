@@ -129,10 +129,11 @@ export const range: Scheme = {
       members,
       settings,
       walk,
-      segment: (key) => rangeOf(bounds, key),
-      assign: (keys) =>
-        Int32Array.from(keys, (key) => {
-          const owner = at[rangeOf(bounds, key)]!;
+      assign: (keys, segments) =>
+        Int32Array.from(keys, (key, i) => {
+          const found = rangeOf(bounds, key);
+          if (segments) segments[i] = found;
+          const owner = at[found]!;
           return members[owner]!.up ? owner : firstUp(members, walk(key));
         }),
       lookup: (key) => steps(bounds, key, members, walk(key)),

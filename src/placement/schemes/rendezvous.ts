@@ -12,8 +12,6 @@ import { hashStep, lookupEnd } from './slots.ts';
 const place: Words = new Int32Array(2);
 /** The number of top scores that a lookup shows. */
 const SHOWN = 8;
-/** The first few members of a walk are found without a full sort. */
-const FEW = 16;
 
 /** The upper 32 bits of a hash; a score mixes those of a member's name and of a key. */
 type Seed = number;
@@ -48,19 +46,18 @@ export const rendezvous: Scheme = {
     const even = members.every(({ weight }) => weight === members[0]!.weight);
     const scoreOf = (index: number, key: Seed): number =>
       even ? score(seeds[index]!, key) : weighted(score(seeds[index]!, key), members[index]!.weight);
-    const ranked = (key: string): Iterable<number> => {
-      const mixed = seed(key);
-      const scores = new Float64Array(seeds.length);
-      for (let index = 0; index < seeds.length; index += 1) scores[index] = scoreOf(index, mixed);
-      return descending(scores, order);
-    };
+    const weights = even ? null : Float64Array.from(members, ({ weight }) => weight);
+    // Callers usually need only a few replicas, so the ranking is extended in steps.
+    function* ranked(key: string): Generator<number> {
+      for (let done = 0, count = 3; done < members.length; done = count, count *= 4)
+        yield* findBest(count, seed(key), order, seeds, weights).slice(done);
+    }
     const placement: Placement = {
       scheme: rendezvous,
       members,
       settings,
       assign: (keys) => assigned(keys.map(seed), members, order, seeds, even),
       walk: ranked,
-      segment: () => null,
       lookup: (key) => steps(hashStep(hash, key), members, [...ranked(key)], (index) => scoreOf(index, seed(key))),
       position: (key) => (seed(key) >>> 0) / 0x1_0000_0000,
       figure: { shape: 'scores' },
@@ -72,18 +69,32 @@ export const rendezvous: Scheme = {
   },
 };
 
-/**
- * Yields the members by descending score, with ties in the given order. The first few are selected without sorting,
- * because callers usually need only a few replicas. This overwrites `scores`.
- */
-function* descending(scores: Float64Array, order: Int32Array): Generator<number> {
-  for (let rank = 0; rank < Math.min(FEW, order.length); rank += 1) {
-    let best = order[0]!;
-    for (let i = 1; i < order.length; i += 1) if (scores[order[i]!]! > scores[best]!) best = order[i]!;
-    yield best;
-    scores[best] = -1;
+/** The `count` members with the highest scores in descending order, with ties in the given order. */
+function findBest(
+  count: number,
+  key: Seed,
+  order: Int32Array,
+  seeds: Int32Array,
+  weights: Float64Array | null,
+): number[] {
+  const best: number[] = [];
+  const scores: number[] = [];
+  let lowest = -1;
+  for (let i = 0; i < order.length; i += 1) {
+    const index = order[i]!;
+    const raw = score(seeds[index]!, key);
+    const found = weights === null ? raw : weighted(raw, weights[index]!);
+    if (found <= lowest) continue;
+    let rank = Math.min(best.length, count - 1);
+    for (; rank > 0 && scores[rank - 1]! < found; rank -= 1) {
+      best[rank] = best[rank - 1]!;
+      scores[rank] = scores[rank - 1]!;
+    }
+    best[rank] = index;
+    scores[rank] = found;
+    if (best.length === count) lowest = scores[count - 1]!;
   }
-  yield* [...order].filter((index) => scores[index]! >= 0).sort((a, b) => scores[b]! - scores[a]!);
+  return best;
 }
 
 /** Finds the best running member for every key. These two loops are the whole cost of the scheme. */

@@ -76,12 +76,14 @@ export class RingPlacement implements Placement {
     return around(this.circle, point, this.members.length);
   }
 
-  assign(keys: readonly string[]): Int32Array {
+  assign(keys: readonly string[], segments?: Int32Array): Int32Array {
     const { serving } = this;
     const owners = new Int32Array(keys.length);
     for (let i = 0; i < keys.length; i += 1) {
       this.find(keys[i]!);
-      owners[i] = serving[this.point()] ?? -1;
+      const point = this.point();
+      if (segments) segments[i] = point;
+      owners[i] = serving[point] ?? -1;
     }
     return owners;
   }
@@ -89,11 +91,6 @@ export class RingPlacement implements Placement {
   walk(key: string): Iterable<number> {
     this.find(key);
     return this.follow(this.point());
-  }
-
-  segment(key: string): number | null {
-    this.find(key);
-    return this.point();
   }
 
   position(key: string): number {

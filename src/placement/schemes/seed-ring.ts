@@ -72,10 +72,6 @@ class NearestPlacement extends RingPlacement {
     }
   }
 
-  override segment(): null {
-    return null;
-  }
-
   /** Arcs end midway between servers, and at the end of the line. */
   override get figure(): Figure {
     const { high, low, owners } = this.circle;

@@ -32,9 +32,13 @@ export function slotPlacement(parts: SlotParts): Placement {
     members,
     settings,
     bytes,
-    assign: (keys) => new Int32Array(keys.length).map((_, i) => owner(keys[i]!, parts.slot(keys[i]!))),
+    assign: (keys, segments) =>
+      new Int32Array(keys.length).map((_, i) => {
+        const slot = parts.slot(keys[i]!);
+        if (segments && !parts.walksByKey) segments[i] = slot;
+        return owner(keys[i]!, slot);
+      }),
     walk: (key) => parts.walk(key, parts.slot(key)),
-    segment: (key) => (parts.walksByKey ? null : parts.slot(key)),
     lookup(key) {
       const slot = parts.slot(key);
       return [...parts.steps(key, slot), ...lookupEnd(members, parts.walk(key, slot), () => slot)];

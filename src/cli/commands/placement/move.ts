@@ -80,7 +80,7 @@ export const move = defineCommand({
 
 function documentOf(keys: readonly string[], was: Placement, is: Placement, replicas: number | null): MoveDocument {
   const copiesOf = (placement: Placement): Copies =>
-    placeCopies(placement, keys, placement.assign(keys), replicas ?? 1, apartOf(placement.members));
+    placeCopies(placement, keys, replicas ?? 1, apartOf(placement.members));
   const [before, after] = [copiesOf(was), copiesOf(is)];
   const { moved, share, least, fromSurvivors, pairs } = disruptionOf(before.homes, after.homes);
   const name = ({ members, owners }: Assigned, key: number): string | null => members[owners[key]!]?.id ?? null;
