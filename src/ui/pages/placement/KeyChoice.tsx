@@ -32,7 +32,8 @@ export function KeyChoice({ showsAll }: { readonly showsAll: boolean }) {
           onChange={turn}
         />
       </Field>
-      {keys.kind === 'pasted' ? <Pasted keys={keys.keys} /> : showsAll && <GeneratedKeys keys={keys} />}
+      {keys.kind === 'pasted' && <Pasted keys={keys.keys} />}
+      {keys.kind !== 'pasted' && showsAll && <GeneratedKeys keys={keys} />}
     </>
   );
 }
