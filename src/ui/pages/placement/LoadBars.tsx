@@ -1,5 +1,5 @@
 /** One bar per server, with a line at its fair share. The followed key's replicas are numbered. */
-import { useRef } from 'react';
+import { useRef, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
 import { placement, select } from '#app/tool-pages/placement/placement-store.ts';
 import { formatNumber } from '#base/english.ts';
@@ -14,6 +14,8 @@ import { placementViewStrings } from './strings/en.ts';
 
 /** With more servers, or without room, only the highest bar shows its value. */
 const MAX_LABELLED = 12;
+/** More bars are drawn as one shape, because thousands of elements would slow the page down. */
+const MAX_SEPARATE = 128;
 const CHARACTER_PX = 6.5;
 const LABEL_HEIGHT_PX = 16;
 
@@ -26,7 +28,44 @@ interface Props {
   readonly most: number;
 }
 
-export function LoadBars({ stats: { members, places, followed }, balance: { loads, targets }, solid, most }: Props) {
+export function LoadBars(props: Props) {
+  return props.stats.members.length > MAX_SEPARATE ? <JoinedBars {...props} /> : <SeparateBars {...props} />;
+}
+
+function JoinedBars({ stats: { members }, balance: { loads, targets }, solid, most }: Props) {
+  const highest = loads.indexOf(Math.max(...loads));
+  const label = withLabel(members[highest]!.id, formatNumber(loads[highest]!));
+  const outline = (values: Float64Array): string => `M0 0${Array.from(values, (value) => `V${-value}h1`).join('')}V0`;
+  const selectAt = ({ clientX, currentTarget }: MouseEvent): void => {
+    const { x, width } = currentTarget.getBoundingClientRect();
+    select(members[Math.floor(((clientX - x) / width) * members.length)]?.id ?? null);
+  };
+  return (
+    <div className={styles.joined} role="img" aria-label={label} onClick={selectAt}>
+      <svg viewBox={`0 ${-most} ${members.length} ${most}`} preserveAspectRatio="none">
+        <path d={outline(loads)} opacity={0.32} />
+        <path d={outline(solid)} />
+        <path
+          d={outline(targets)}
+          fill="none"
+          stroke="var(--ink)"
+          strokeDasharray="3 3"
+          vectorEffect="non-scaling-stroke"
+        />
+      </svg>
+      <b
+        style={{
+          left: `clamp(36px, ${(100 * highest) / members.length}%, 100% - 36px)`,
+          bottom: `${(100 * loads[highest]!) / most}%`,
+        }}
+      >
+        {label}
+      </b>
+    </div>
+  );
+}
+
+function SeparateBars({ stats: { members, places, followed }, balance: { loads, targets }, solid, most }: Props) {
   const { down } = useStrings(placementViewStrings).members;
   const selected = useStore(placement, (state) => state.selected);
   const root = useRef<HTMLDivElement>(null);

@@ -38,8 +38,8 @@ export class PlacementChart {
   private readonly hooks: ChartHooks;
   private readonly ends: (() => void)[] = [];
   private palette: Palette;
-  private colours = new Map<number, string>();
-  private inks = new Map<number, number>();
+  private colours: string[] = [];
+  private readonly inks = new Map<string, number>();
   private refreshing: ReturnType<typeof setTimeout> | null = null;
   private stats: PlacementStats | null = null;
   private looks: Looks = { selected: -1, lit: false, moving: true };
@@ -74,7 +74,7 @@ export class PlacementChart {
       () => canvas.removeEventListener('pointerleave', onLeave),
       onThemeChange(() => {
         this.palette = paletteOf(root);
-        [this.colours, this.inks] = [new Map(), new Map()];
+        this.colours = [];
         this.refresh();
       }),
     );
@@ -145,15 +145,12 @@ export class PlacementChart {
     };
   }
 
-  private readonly colour = (place: number): string => {
-    const known = this.colours.get(place) ?? this.palette(memberColour(place));
-    this.colours.set(place, known);
-    return known;
-  };
+  private readonly colour = (place: number): string => (this.colours[place + 1] ??= this.palette(memberColour(place)));
 
   private readonly ink = (place: number): number => {
-    const known = this.inks.get(place) ?? pixelOf(this.colour(place));
-    this.inks.set(place, known);
+    const colour = this.colour(place);
+    const known = this.inks.get(colour) ?? pixelOf(colour);
+    this.inks.set(colour, known);
     return known;
   };
 

@@ -4,6 +4,8 @@ import { PALETTE_SIZE, paletteColour } from './epochs.ts';
 
 /** The golden angle, which puts each new hue in or near the widest remaining gap. */
 const GOLDEN = 137.508;
+/** Hues then repeat. More could not be told apart, and a canvas has to resolve each colour through the page. */
+const HUES = 36;
 
 /** These are chosen to differ from the theme's colours, which generated hues may resemble. */
 const FURTHER = [
@@ -20,7 +22,7 @@ export function memberColour(place: number): string {
   if (place < 0) return 'var(--line-strong)';
   if (place < PALETTE_SIZE) return paletteColour(place);
   if (place < PALETTE_SIZE + FURTHER.length) return FURTHER[place - PALETTE_SIZE]!;
-  const hue = ((place - PALETTE_SIZE) * GOLDEN + 20) % 360;
+  const hue = (((place - PALETTE_SIZE) % HUES) * GOLDEN + 20) % 360;
   const chroma = 0.1 + 0.03 * (place % 3);
   return `light-dark(oklch(${0.5 + 0.05 * (place % 2)} ${chroma} ${hue.toFixed(1)}), oklch(${0.74 + 0.05 * (place % 2)} ${chroma} ${hue.toFixed(1)}))`;
 }
