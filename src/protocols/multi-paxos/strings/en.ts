@@ -43,6 +43,7 @@ const english: MultiPaxosStrings = {
     'a round trip that outlasts the election timeout: candidates start again before their promises arrive',
     'switching off the old members before a majority of the new ones has caught up with the change',
     'servers that lose their disk or send false messages',
+    'without sessions, a client sends each write only once, so it times out if its response is lost or late',
   ],
   rules: titledTexts({
     'promise-covers-all-slots': `A promise covers all slots

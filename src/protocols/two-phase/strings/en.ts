@@ -42,6 +42,7 @@ const english: TwoPhaseStrings = {
     'a single unresponsive participant aborts every transaction that needs it',
     'an operator who decides for a blocked participant may guess wrong, and the data must then be repaired manually',
     'Paxos Commit only finishes a failed coordinator’s transactions: new ones need another coordinator, and by default there is none',
+    'a network so slow that the votes outlast the coordinator’s timeout aborts every transaction',
   ],
   rules: englishRules,
   properties: englishProperties,

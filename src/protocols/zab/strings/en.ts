@@ -44,6 +44,8 @@ export const english: ZabStrings = {
     'disks that lose synced writes, and servers that send false messages',
     'links so slow that a write outlasts the client’s timeout: it may commit, even after that client’s later reads, but the client does not learn the outcome',
     'a server that has the best vote but reaches only a minority: the others pass its vote on and keep electing it',
+    'a server that has the best vote, but a clock so fast that it gives up before its followers can respond: it is elected again and again',
+    'without sessions, a client sends each write only once, so it times out if its response is lost or late',
   ],
   differences: [
     'A server responds to a worse vote with its own, and resends its vote even while it receives others. ZooKeeper does neither, but sends its latest vote whenever a connection opens.',

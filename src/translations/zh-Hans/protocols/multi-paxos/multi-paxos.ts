@@ -24,6 +24,7 @@ export const table = translate<typeof multiPaxosStrings>('multiPaxos', {
     '往返时间超过选举超时：承诺还没到达，Candidate 就重新开始选举',
     '新成员中的多数派还没有追上成员变更，就关闭旧成员',
     '节点丢失磁盘数据或发送虚假消息',
+    '没有会话时，客户端的每个写请求只发送一次，响应丢失或迟到就会超时',
   ],
   rules: titledTexts({
     'promise-covers-all-slots': `承诺覆盖所有槽位

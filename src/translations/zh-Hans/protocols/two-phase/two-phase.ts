@@ -24,6 +24,7 @@ export const table = translate<typeof twoPhaseStrings>('twoPhase', {
     '只要一个参与者没有响应，涉及它的事务就全部中止',
     '运维人员替阻塞的参与者做决定时可能猜错，猜错后只能手动修复数据',
     'Paxos Commit 只负责结束故障协调者留下的事务：新事务需要另一个协调者，而默认没有配置',
+    '网络太慢，投票在协调者超时之后才到达，所有事务都会中止',
   ],
   rules: chineseRules,
   properties: chineseProperties,
