@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
-import { correctionPair } from '#testing/correction-pair.ts';
+import { correctionPair, planResults } from '#testing/correction-pair.ts';
 import { playPlan } from '#testing/played-plan.ts';
 import { sweep } from '#testing/sweep.ts';
 import plugin from './index.ts';
@@ -165,6 +165,14 @@ sweep([
   const { fixed, old } = correctionPair(plugin, 'one-lease-at-a-time', plan, parts);
   expect([fixed.violated, fixed.results.at(-1)]).toEqual([[], '3']);
   expect(old.violated).toEqual(['OnePrimary']);
+});
+
+test('the holder of the lease may lack a write that only a manually promoted server still has', () => {
+  const settings = { preset: 'redis', failover: 'monitor', fencing: 'lease' };
+  const plan =
+    '100ms request c1 put x 1; 1s isolate n2; 1s promote n2; 1100ms crash n1; 1200ms restart n1; 2s request c1 get x';
+  const { results, violated } = planResults(plugin, plan, { servers: 3, settings });
+  expect([results.at(-1), violated]).toEqual([null, []]);
 });
 
 describe('after the operator has undone a promotion', () => {

@@ -203,12 +203,16 @@ function missedOwnWrite(moment: ClusterMoment, _was: unknown, observed: Observed
     const failure = { node: env.self, client: clientOf(op), command: keyValueText(write.command) };
     const isMajority = isMajorityRead(state, command, read);
     const tenure = { node: env.self, epoch };
+    const isReplaced = role === 'primary' && env.self !== current?.node;
     const stale =
-      role === 'primary' && env.self !== current?.node && !keepsLease(observed, tenure)
+      isReplaced && !keepsLease(observed, tenure)
         ? explainUnfenced(observed, moment.world, tenure)
         : { reason: whyLagging(state, write, isMajority, place !== null), fault: null };
     if (stale.reason !== null) return { ...failure, ...stale };
     if (write.reason !== undefined) return { ...failure, reason: write.reason, fault: write.fault ?? null };
+    // The write does not count as lost while the promoted server has it, although that server has no lease.
+    if (isReplaced && place === null && keepsLease(observed, tenure))
+      return { ...failure, reason: 'operator-command' as const, fault: null };
     // A replica compares only positions, and a diverged log can pass the write's position without containing it.
     // Majority reads rule that out, unless the operator has bypassed the election.
     const hasPassed = place === null && stampOf(state.log, index) >= write.epoch * EPOCH_STAMP + write.index;
