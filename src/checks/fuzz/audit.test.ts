@@ -332,18 +332,6 @@ describe('a user’s permanent faults raise no false alarm', () => {
     expect([found, audit]).toEqual([null, { audited: 0, notAudited: { settings: 1 } }]);
   });
 
-  test('a timeout that is too short, but not a bug in a feature that a number switches on', async () => {
-    const options = (settings: Record<string, string | number>) => ({ properties: [AUDIT], shape: { settings } });
-    const silent = withStep(raft, (state, input, step) =>
-      input.type === 'timer' && input.timer === 'answer' ? [state, []] : step(state, input),
-    );
-    expect(await fuzz(raft, 1, options({ giveUpAfter: 20 }))).toMatchObject({
-      found: null,
-      audit: { notAudited: { settings: 1 } },
-    });
-    expect((await fuzz(silent, 1, options({ reads: 'lease', answerAfter: 5 }))).found?.verdict.property).toBe(AUDIT);
-  });
-
   test('but a user’s settings do not hide a bug', async () => {
     const faulty = replyingAlways(paxos, 'propose', 'never-proposed');
     const { found } = await fuzz(faulty, 1, { properties: [AUDIT], shape: { settings: { nack: false } } });

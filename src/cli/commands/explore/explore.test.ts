@@ -37,7 +37,13 @@ test('explore searches all schedules of a small cluster and states its bounds', 
     document.notTried.length,
     document.toldApart,
   ]).toEqual([[], 6, 0]);
-  expect(document.nothingToJudge).toEqual(['ExactlyOnce', 'ReadSafety', 'Lease', 'OneConfiguration']);
+  expect(document.nothingToJudge).toEqual([
+    'LeaderCompleteness',
+    'ExactlyOnce',
+    'ReadSafety',
+    'Lease',
+    'OneConfiguration',
+  ]);
   expect(document.properties['ExactlyOnce']).toBe('not-applicable');
   expect(document.answer).toBe(
     `All schedules of Raft with 3 servers, 1 client, 1 term, 1 timeout, 1 request: ${document.distinct.toLocaleString('en-GB')} states, all 11 properties hold.`,

@@ -1,0 +1,63 @@
+/** Records the removals, overlapping moves and forgotten changes of the ring, and the writes that they endanger. */
+import type { NodeId } from '#model/protocol.ts';
+import { withKey } from '#base/table.ts';
+import { isForward, sameRing } from '#protocols/ring/node/membership.ts';
+import type { Cluster } from '#protocols/ring/node/routes.ts';
+import { holders, type CausalHistory, type KnownVersion } from './causal-history.ts';
+import { removedServer, type AppliedCommand } from './membership-commands.ts';
+import { contents, type Changed, type Disk, type RingMoment, type RingWorld } from './records.ts';
+import { completeRing, completesMove, disagreeOn, type RingPair } from './ring-changes.ts';
+
+/** The part of the observer's record that this file reads and assigns. */
+interface Written extends Cluster, CausalHistory {
+  readonly commands: readonly AppliedCommand[];
+  versions: CausalHistory['versions'];
+  conflicts: readonly RingPair[];
+}
+
+const MOST_CONFLICTS = 100;
+
+export function observeConflicts(observed: Written, moment: RingMoment, was: RingWorld, change: Changed): void {
+  const { id: node, before, after } = change;
+  const { world } = moment;
+  const removed = removedServer(observed.commands, moment, change);
+  if (removed !== null) markRemovedCopies(observed, removed, contents(world.nodes[removed]));
+  if (before === null || after === null || before.ring === after.ring) return;
+  const rings = [before.ring, after.ring] as const;
+  const hasForgotten = moment.choice?.type === 'restart' && !isForward(...rings);
+  if (hasForgotten || (removed !== null && removed !== node)) recordConflict(observed, rings);
+  if (hasForgotten) endanger(observed, 'ring-change', ({ key }) => disagreeOn(observed, key, rings));
+  else if (completesMove(change)) markOverlappingMove(observed, node, was, world);
+}
+
+/** A server that finishes its move without having heard of another change has exchanged keys with the wrong servers. */
+function markOverlappingMove(observed: Written, node: NodeId, ...worlds: readonly RingWorld[]): void {
+  for (const world of worlds) {
+    const rings = [contents(world.nodes[node])!.ring, completeRing(observed, world)] as const;
+    if (sameRing(...rings)) continue;
+    recordConflict(observed, rings);
+
+    endanger(observed, 'ring-change', ({ key }) => disagreeOn(observed, key, rings, ['natural']));
+  }
+}
+
+function markRemovedCopies(observed: Written, node: NodeId, disk: Disk): void {
+  const disks = disk === null ? [] : [[node, disk] as const];
+  endanger(observed, 'server-removed', (version) => holders(observed, disks, version, true).length > 0);
+}
+
+function recordConflict(observed: Written, rings: RingPair): void {
+  observed.conflicts = [...observed.conflicts, rings].slice(-MOST_CONFLICTS);
+}
+
+/** A version keeps the first cause that affected it. */
+export function endanger(
+  observed: Written,
+  cause: NonNullable<KnownVersion['endangeredBy']>,
+  isAffected: (version: KnownVersion) => boolean,
+): void {
+  const mark = (version: KnownVersion): KnownVersion =>
+    isAffected(version) ? { endangeredBy: cause, ...version } : version;
+  for (const [key, versions] of Object.entries(observed.versions))
+    observed.versions = withKey(observed.versions, key, versions.map(mark));
+}
