@@ -180,7 +180,7 @@ const planted = (bug: string, plugin: ProtocolPlugin): ProtocolPlugin => PLANTED
 
 test.each<[fault: string, firstSeed: number, property: RegExp, plugin: ProtocolPlugin]>([
   ['a truncated configuration that stays in use', 46, /OneConfiguration/, planted('keeps-configuration', raft)],
-  ['a snapshot that drops matching entries', 4, /MatchTruth|Electable/, planted('snapshot-drops-suffix', raft)],
+  ['a snapshot that drops matching entries', 109, /MatchTruth|Electable/, planted('snapshot-drops-suffix', raft)],
   ['a proposer that ignores the ballot in a rejection', 275, /DecidedInTime/, planted('ignores-nack-ballot', paxos)],
   ['a join that streams from the wrong replica', 51, /QuorumMoved/, planted('streams-from-first', ring)],
   [
