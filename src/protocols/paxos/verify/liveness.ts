@@ -56,7 +56,8 @@ export function observeLiveness(known: Liveness, moment: PaxosMoment, was: Paxos
     const state = memoryOf(world.nodes[id]);
     const isWaiting = state !== null && state.chosen === null && state.requests.length > 0;
     const last = health.since === known.health.since ? waiting[id] : undefined;
-    if (isWaiting && healthyQuorum(health, id, quorumsIn(world)) !== null) {
+    const keepsQuorum = last !== undefined && health === known.health;
+    if (isWaiting && (keepsQuorum || healthyQuorum(health, id, quorumsIn(world)) !== null)) {
       const wait = last === undefined ? beginWait(world, state) : id === node ? afterStep(last, moment, was) : last;
       if (wait !== waiting[id]) waiting = { ...waiting, [id]: wait };
     } else waiting = withoutKey(waiting, id);
@@ -69,7 +70,9 @@ function beginWait(world: PaxosWorld, { ballot }: ServerState): Wait {
 }
 
 function highestPromise({ nodes }: PaxosWorld): Ballot {
-  return Math.max(...Object.values(nodes).map((record) => latestOf(record)?.promised ?? 0));
+  let highest = 0;
+  for (const id in nodes) highest = Math.max(highest, latestOf(nodes[id])?.promised ?? 0);
+  return highest;
 }
 
 function afterStep(wait: Wait, { node, packet, effects, world }: PaxosMoment, was: PaxosWorld): Wait {

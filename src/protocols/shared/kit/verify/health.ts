@@ -58,13 +58,13 @@ export function observeHealth(known: Health, moment: ClusterMoment, was: Cluster
   const isDisturbed =
     changesTiming(moment, was) ||
     choice?.type === 'reset' ||
-    (losses.length > 0 && losses.some(({ why }) => why === 'limit')) ||
+    losses.some(({ why }) => why === 'limit') ||
     arrivesLate(known, moment, timing);
   const mayHaveChanged =
     isDisturbed ||
     isInterference(choice) ||
     (node !== null && world.nodes[node]!.status === 'down') ||
-    (known.stalled.length > 0 && known.stalled.some(({ until }) => until <= world.now));
+    known.stalled.some(({ until }) => until <= world.now);
   return mayHaveChanged ? survey(known, moment, timing, isDisturbed) : known;
 }
 
