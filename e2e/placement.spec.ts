@@ -177,12 +177,15 @@ test.describe('on a phone', () => {
   test('the pictures and the result come first, and nothing is wider than the screen', async ({ lab, page }) => {
     skipUnlessSampled();
     await lab.open('#placement');
-    await expect(ring(page).getByRole('img').first()).toBeInViewport();
+    for (const scheme of [ring(page), pane(page, 'Hash mod N')])
+      await expect(scheme.getByRole('img')).toBeInViewport({ ratio: 0.99 });
     await button(page, 'Add a server').click();
     await expect(headline(page)).toContainText('Adding n7');
     await expect(headline(page)).toBeInViewport({ ratio: 0.99 });
     expect(await page.evaluate(() => document.scrollingElement!.scrollWidth)).toBeLessThanOrEqual(390);
     expect(await findings(lab, 'main')).toEqual([]);
+    await view(page).getByTitle('n3: ').first().tap();
+    await expect(button(page, 'Increase weight')).toBeInViewport();
   });
 });
 

@@ -3,7 +3,7 @@ import { useRef, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
 import { placement, select } from '#app/tool-pages/placement/placement-store.ts';
 import { formatNumber } from '#base/english.ts';
-import { joinClauses, withLabel, withRemark } from '#base/prose.ts';
+import { joinClauses, withRemark } from '#base/prose.ts';
 import type { PlacementStats } from '#placement/lab/stats.ts';
 import type { Balance } from '#placement/measures.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
@@ -34,7 +34,7 @@ export function LoadBars(props: Props) {
 
 function JoinedBars({ stats: { members }, balance: { loads, targets }, solid, most }: Props) {
   const highest = loads.indexOf(Math.max(...loads));
-  const label = withLabel(members[highest]!.id, formatNumber(loads[highest]!));
+  const label = useStrings(placementViewStrings).charts.bar(members[highest]!.id, loads[highest]!);
   const outline = (values: Float64Array): string => `M0 0${Array.from(values, (value) => `V${-value}h1`).join('')}V0`;
   const selectAt = ({ clientX, currentTarget }: MouseEvent): void => {
     const { x, width } = currentTarget.getBoundingClientRect();
@@ -67,6 +67,7 @@ function JoinedBars({ stats: { members }, balance: { loads, targets }, solid, mo
 
 function SeparateBars({ stats: { members, places, followed }, balance: { loads, targets }, solid, most }: Props) {
   const { down } = useStrings(placementViewStrings).members;
+  const { bar } = useStrings(placementViewStrings).charts;
   const selected = useStore(placement, (state) => state.selected);
   const root = useRef<HTMLDivElement>(null);
   const size = useSize(root) ?? { width: 0, height: 0 };
@@ -78,7 +79,7 @@ function SeparateBars({ stats: { members, places, followed }, balance: { loads, 
     const crossesLine = load < target && ((target - load) / most) * size.height < LABEL_HEIGHT_PX;
     return { bottom: height(crossesLine ? target : load).height };
   };
-  const labels = members.map(({ id, up }, i) => withLabel(up ? id : withRemark(id, down), formatNumber(loads[i]!)));
+  const labels = members.map(({ id, up }, i) => bar(up ? id : withRemark(id, down), loads[i]!));
   return (
     <div
       ref={root}

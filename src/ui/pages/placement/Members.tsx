@@ -83,7 +83,8 @@ export function Members() {
         </RowList>
       </div>
       {asking === null && <SelectedServer />}
-      {asking === null && <Beginning />}
+      {asking === null && <NamedServerForm />}
+      {asking === null && <StartOverForm />}
     </>
   );
 }
@@ -119,21 +120,10 @@ function Row({
   );
 }
 
-/** Forms that add a named server, or start over with N servers assigned to racks in turn. */
-function Beginning() {
+function NamedServerForm() {
   const { members: strings } = useStrings(placementViewStrings);
   const { plan, at } = useStore(placement);
-  const [count, setCount] = useState(membersAfter(plan, at).length);
-  const [racks, setRacks] = useState(0);
   const [name, setName] = useState('');
-  const hint = useId();
-  const fits =
-    Number.isInteger(count) &&
-    count >= 1 &&
-    count <= PLAN_LIMITS.members &&
-    Number.isInteger(racks) &&
-    racks >= 0 &&
-    racks <= 20;
   const wanted = name.trim();
   const isTaken = membersAfter(plan, at).some(({ id }) => id === wanted);
   const free = wanted !== '' && !isTaken;
@@ -171,6 +161,26 @@ function Beginning() {
           {strings.taken}
         </p>
       )}
+    </>
+  );
+}
+
+/** Starts over with N servers, assigned to racks in turn. */
+function StartOverForm() {
+  const { members: strings } = useStrings(placementViewStrings);
+  const { plan, at } = useStore(placement);
+  const [count, setCount] = useState(membersAfter(plan, at).length);
+  const [racks, setRacks] = useState(0);
+  const hint = useId();
+  const fits =
+    Number.isInteger(count) &&
+    count >= 1 &&
+    count <= PLAN_LIMITS.members &&
+    Number.isInteger(racks) &&
+    racks >= 0 &&
+    racks <= 20;
+  return (
+    <>
       <h3>{strings.set}</h3>
       <form
         className={styles.line}

@@ -37,7 +37,8 @@ function Acts({ one, alone }: { readonly one: Member; readonly alone: boolean })
     void applyChanges({ type: 'move', id, rack, zone, ...parts });
   const group = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    group.current!.scrollIntoView({ block: 'nearest' });
+    // A panel that has just opened first scrolls to its top.
+    requestAnimationFrame(() => group.current?.scrollIntoView({ block: 'nearest' }));
   }, []);
   return (
     <div ref={group} className={styles.chosen} role="group" aria-label={selected.title(id)}>

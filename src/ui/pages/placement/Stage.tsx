@@ -23,8 +23,12 @@ export function Stage({ results }: ResultsProps) {
   const { plan, answer, working, lit, asking } = useStore(placement);
   const isPhone = usePhone();
   const example = findExample(plan);
-  const { dots, moved, lost, click } = strings.hints;
-  const marks = results.flatMap(({ stats }) => (stats.moves ? moved : stats.loss?.someCopy ? lost : []));
+  const { dots, moved, lost, unavailable, click } = strings.hints;
+  const marks = results.flatMap(({ stats: { moves, loss, width } }) => {
+    if (moves) return moved;
+    if (!loss?.someCopy) return [];
+    return width > 1 ? lost : unavailable;
+  });
   const hint = asking
     ? strings.members.choose[asking]
     : joinSentences([dots, ...(lit ? marks.slice(0, 1) : []), click]);

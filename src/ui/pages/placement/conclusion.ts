@@ -44,7 +44,8 @@ function tellMoves(results: readonly Result[], language: Language): readonly str
         ? strings.bothCopies(width, copies, other.copies)
         : strings.copies(width, copies),
     );
-  const loaded = loss || second?.stats.loss ? [] : isSkewed(first.stats) ? results : [first];
+  const loaded =
+    loss || second?.stats.loss ? [] : isSkewed(first.stats) || second?.scheme === first.scheme ? results : [first];
   const excesses = loaded.map((result) => tellExcess(result, strings));
   // With one copy, the first line has room for another sentence.
   if (width === 1) detail.push(...excesses.splice(0, 1));

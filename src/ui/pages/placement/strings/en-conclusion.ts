@@ -3,10 +3,10 @@ import type { Loss } from '#placement/copies.ts';
 import type { Change } from '#placement/lab/plan.ts';
 
 type Unit = 'keys' | 'requests';
-interface Load {
+type Load = {
   readonly id: string;
   readonly load: number;
-}
+};
 
 export const percent = (share: number): string =>
   `${(100 * share).toFixed(share > 0 && share < 0.0995 ? 2 : 1)}\u00a0%`;
@@ -71,7 +71,7 @@ export const conclusionEnglish = {
     if (majority > 0) return `${some(majority)} lost ${plural(majority, 'its', 'their')} majority`;
     return someCopy > 0 ? `${some(someCopy)} lost a copy` : 'every key has all its copies';
   },
-  nothingMoves: 'No data moves, because a failed server keeps its replicas.',
+  nothingMoves: 'In this scheme, a failure moves no data.',
   lostMajority: (keys: number) => `${groupedQuantity(keys, 'key has', 'keys have')} no majority.`,
   lostCopy: (keys: number) => `In all, ${groupedQuantity(keys, 'key has', 'keys have')} lost a copy.`,
   keptMajority: (copies: number) => `Every key still has a majority of its ${copies} copies.`,

@@ -17,6 +17,7 @@ const en = {
     dots: 'Each dot is a key.',
     moved: 'The bold ones moved.',
     lost: 'Amber ones lost a copy, red ones their majority.',
+    unavailable: 'The red ones have no live copy.',
     click: 'Click a server to change it.',
   },
   pointsEach: (points: number) => `${groupedQuantity(points, 'virtual node')} each`,
@@ -184,6 +185,7 @@ const en = {
     full: 'The list of changes is full. “Start from here” clears it and keeps the current servers.',
   },
   charts: {
+    bar: (server: string, load: number) => `${server}: ${formatNumber(load)}`,
     kinds: {
       copies: 'Copies stored on each server',
       requests: 'Requests to each server',
@@ -199,7 +201,7 @@ const en = {
     modulo: 'Hash mod N',
     moduloOfRunning: 'Hash mod N of the running servers',
     needless: 'Moved between unchanged servers',
-    lost: 'Keys with replicas down',
+    lost: 'Keys on failed servers',
     someCopy: 'Lost a copy',
     majority: 'Lost their majority',
     everyCopy: 'Lost every copy',

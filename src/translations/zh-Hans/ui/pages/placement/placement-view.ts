@@ -56,7 +56,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
       if (majority > 0) return `${some(majority)}失去了多数派`;
       return someCopy > 0 ? `${some(someCopy)}缺少副本` : '每个键的副本都齐全';
     },
-    nothingMoves: '宕机的节点仍保留自己的副本，所以数据不会迁移。',
+    nothingMoves: '在这个方案中，宕机不会引起数据迁移。',
     lostMajority: (keys) => zh`${formatNumber(keys)} 个键失去了多数派。`,
     lostCopy: (keys) => zh`共有 ${formatNumber(keys)} 个键缺少副本。`,
     keptMajority: (copies) => zh`每个键的 ${copies} 个副本中，多数仍然可用。`,
@@ -76,6 +76,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     dots: '每个点是一个键。',
     moved: '醒目的点已迁移。',
     lost: '橙色的缺少副本，红色的失去了多数派。',
+    unavailable: '红色的没有可用副本。',
     click: '点击节点可以修改它。',
   },
   pointsEach: (points) => zh`每节点 ${formatNumber(points)} 个虚拟节点`,
@@ -206,6 +207,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     full: '变更列表已满。点击“从这里开始”可以清空列表，并保留当前的节点。',
   },
   charts: {
+    bar: (server, load) => `${server}：${formatNumber(load)}`,
     kinds: { copies: '各节点存储的副本', requests: '各节点收到的请求', histogram: '按请求份额统计节点数' },
     legend: { owner: '第一副本', replica: '其他副本', theory: '理论值', fair: '应得份额' },
   },
@@ -217,7 +219,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     modulo: '哈希取模',
     moduloOfRunning: '按运行中的节点数取模',
     needless: '在未变更的节点之间迁移',
-    lost: '有副本宕机的键',
+    lost: '宕机节点上的键',
     someCopy: '缺少副本',
     majority: '失去多数派',
     everyCopy: '没有可用副本',
