@@ -47,28 +47,7 @@ function Acts({ one, alone }: { readonly one: Member; readonly alone: boolean })
         <p className={styles.soft}>{selected.load(stats.stored.loads[index]!, stats.balance.loads[index]!)}</p>
       )}
       <div className={styles.line}>
-        <span className={styles.weight}>
-          {selected.weight}
-          <button
-            type="button"
-            className={controls.button}
-            aria-label={selected.lighter}
-            disabled={weight <= 0.5}
-            onClick={() => applyChanges({ type: 'weigh', id, weight: lighter(weight) })}
-          >
-            <Minus size={14} aria-hidden />
-          </button>
-          <output>{weight}</output>
-          <button
-            type="button"
-            className={controls.button}
-            aria-label={selected.heavier}
-            disabled={weight >= PLAN_LIMITS.weight}
-            onClick={() => applyChanges({ type: 'weigh', id, weight: heavier(weight) })}
-          >
-            <Plus size={14} aria-hidden />
-          </button>
-        </span>
+        <Weight id={id} weight={weight} />
         <button
           type="button"
           className={controls.button}
@@ -95,6 +74,34 @@ function Acts({ one, alone }: { readonly one: Member; readonly alone: boolean })
         <Domain label={selected.zone} value={zone} set={(name) => domain({ zone: name })} />
       </div>
     </div>
+  );
+}
+
+function Weight({ id, weight }: Pick<Member, 'id' | 'weight'>) {
+  const { selected } = useStrings(placementViewStrings);
+  return (
+    <span className={styles.weight}>
+      {selected.weight}
+      <button
+        type="button"
+        className={controls.button}
+        aria-label={selected.lighter}
+        disabled={weight <= 0.5}
+        onClick={() => applyChanges({ type: 'weigh', id, weight: lighter(weight) })}
+      >
+        <Minus size={14} aria-hidden />
+      </button>
+      <output>{weight}</output>
+      <button
+        type="button"
+        className={controls.button}
+        aria-label={selected.heavier}
+        disabled={weight >= PLAN_LIMITS.weight}
+        onClick={() => applyChanges({ type: 'weigh', id, weight: heavier(weight) })}
+      >
+        <Plus size={14} aria-hidden />
+      </button>
+    </span>
   );
 }
 
