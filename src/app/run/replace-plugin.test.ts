@@ -24,6 +24,7 @@ test('a run that began in the introduction is checked like any other, and can st
   expect([plugin, branch.plugin].every((one) => one === raft)).toBe(true);
   expect(branch.checkStates.at(-1)!.sighted).not.toEqual([]);
   expect(branch.checkStates.at(-1)!.sighted).toEqual(usual.store.getState().branch.checkStates.at(-1)!.sighted);
+  expect(branch.checkStates.at(-1)!.observed).toEqual(usual.store.getState().branch.checkStates.at(-1)!.observed);
   expect(cursor).toBe(usual.store.getState().cursor);
   lab.undo();
   await expect.poll(() => lab.store.getState().cursor).toBe(cursor - 1);

@@ -14,6 +14,7 @@ import { RAFT_SCENARIOS } from './scenarios/scenarios.ts';
 import { raftReport } from './view/report.ts';
 import { raftSearch } from './verify/search.ts';
 import { unworkableSettings } from './verify/settings.ts';
+import { raftObserver } from './verify/timed-observer.ts';
 import { olderChecks } from './verify/older-checks.ts';
 
 export default definePlugin({
@@ -27,6 +28,7 @@ export default definePlugin({
       'client-pauses': note('Raft §6.2'),
     }),
   },
+  observer: raftObserver,
   properties: RAFT_PROPERTIES,
   olderChecks,
   assumptions: [

@@ -5,7 +5,7 @@ import { spec } from '#protocols/shared/client/node/key-value.ts';
 import { timersOf } from '#protocols/shared/kit/view/timers.ts';
 import { stringsAndViews } from '#protocols/shared/kit/strings/protocol-strings.ts';
 import { raftCommands } from './text/commands.ts';
-import { raftObserver, type RaftObserved } from './verify/observer.ts';
+import { untimedObserver, type RaftObserved } from './verify/observer.ts';
 import { FIRST_SCENARIOS } from './scenarios/first-election.ts';
 import { raft } from './raft.ts';
 import { RAFT_TIMERS, type Durable, type Message, type State } from './node/state.ts';
@@ -19,7 +19,7 @@ type RaftPlugin = ProtocolPlugin<State, Message, Durable, RaftObserved>;
 export const raftIntro: Omit<RaftPlugin, 'notes' | 'randomTests' | 'search' | 'report'> = {
   protocol: raft,
   ...stringsAndViews(raftStrings, raftView),
-  observer: raftObserver,
+  observer: untimedObserver,
   properties: [],
   scenarios: FIRST_SCENARIOS,
   spec,

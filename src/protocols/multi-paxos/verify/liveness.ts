@@ -8,13 +8,11 @@ import {
   healthPremise,
   healthyQuorum,
   heartbeatLatency,
-  INITIAL_HEALTH,
   observeHealth,
-  type Health,
-  type HealthyGroup,
   type IsQuorum,
   type Timing,
 } from '#protocols/shared/kit/verify/health.ts';
+import { INITIAL_HEALTH, type Health, type HealthyGroup } from '#protocols/shared/kit/verify/health-state.ts';
 import type { ConnectedGroup } from '#protocols/shared/kit/verify/liveness.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { isTrueQuorumOf, type PaxosMoment, type PaxosWorld } from './records.ts';

@@ -12,13 +12,12 @@ import { roundOf, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import {
   healthPremise,
   healthyQuorum,
-  INITIAL_HEALTH,
   MAX_DRIFT,
   observeHealth,
-  type Health,
   type IsQuorum,
   type Timing,
 } from '#protocols/shared/kit/verify/health.ts';
+import { INITIAL_HEALTH, type Health } from '#protocols/shared/kit/verify/health-state.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { isTrueQuorum } from './quorums.ts';
 

@@ -10,11 +10,10 @@ import {
   isCutOff,
   MAX_DRIFT,
   worstLatency,
-  type Health,
-  type HealthyGroup,
   type IsQuorum,
   type Timing,
 } from '#protocols/shared/kit/verify/health.ts';
+import type { Health, HealthyGroup } from '#protocols/shared/kit/verify/health-state.ts';
 import {
   updateSince,
   overdue,

@@ -5,7 +5,8 @@ import type { Durable, Message, State } from '#protocols/raft/node/state.ts';
 import { duplicatesWithoutSessions, isWrongValue } from '#protocols/shared/kit/verify/older-checks.ts';
 import { envOf } from '#protocols/shared/kit/verify/premises.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
-import { raftObserver, type RaftObserved } from './observer.ts';
+import type { RaftObserved } from './observer.ts';
+import { raftObserver } from './timed-observer.ts';
 
 export const olderChecks: OlderChecks<State, Message, Durable, RaftObserved> = {
   missed: {

@@ -3,7 +3,8 @@
  * election.
  */
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { healthyQuorum, type Health } from '#protocols/shared/kit/verify/health.ts';
+import { healthyQuorum } from '#protocols/shared/kit/verify/health.ts';
+import type { Health } from '#protocols/shared/kit/verify/health-state.ts';
 import { overdue, stillConnected, type ConnectedGroup } from '#protocols/shared/kit/verify/liveness.ts';
 import { votersOf } from '#protocols/raft/node/configuration.ts';
 import { numberSetting } from '#protocols/raft/node/settings.ts';

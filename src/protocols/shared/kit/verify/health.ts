@@ -8,6 +8,7 @@ import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import { contactsOf, isLinkOpen, runningAmong } from '#model/reach.ts';
 import { linkId, type Moment, type World } from '#model/world.ts';
 import { changesTiming, isInterference } from '#protocols/shared/kit/interference.ts';
+import type { Health, HealthyGroup } from './health-state.ts';
 import { envOf, isAmong, LASTING_FAULT, NO_QUORUM, SLOW_NETWORK } from './premises.ts';
 
 type Nodes = readonly NodeId[];
@@ -28,29 +29,6 @@ export interface Timing {
   /** The servers compare readings of their clocks, so a clock that is set back stalls its server for that long. */
   readonly readsClock?: true;
 }
-
-/** Running servers with healthy clocks, between which every message arrives in time. */
-export interface HealthyGroup {
-  readonly members: Nodes;
-  /** The other running servers that can send to a member or receive from one. */
-  readonly outsiders: Nodes;
-}
-
-export interface Health {
-  /** The groups to which no server can be added, except those that an outsider can disrupt. They may overlap. */
-  readonly groups: readonly HealthyGroup[];
-  /** When deadlines start: at the last change or disturbance, or when the last delayed message will arrive. */
-  readonly since: Millis;
-  /** Counts the faults that leave no trace in the world, such as a dropped message or a timer that fired early. */
-  readonly disturbances: number;
-  /** The highest latency and drift within a group. */
-  readonly latency: Millis;
-  readonly drift: number;
-  /** The servers whose clocks were set back, and when each will have made up for it. */
-  readonly stalled: readonly { readonly node: NodeId; readonly until: Millis }[];
-}
-
-export const INITIAL_HEALTH: Health = { groups: [], since: 0, disturbances: 0, latency: 0, drift: 1, stalled: [] };
 
 /** Returns `known` itself after an ordinary event. */
 export function observeHealth(known: Health, moment: ClusterMoment, was: ClusterWorld, timing: Timing): Health {

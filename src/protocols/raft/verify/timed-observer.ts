@@ -1,0 +1,19 @@
+/** Adds what the deadlines need to Raft's observer. The introduction checks no properties, and does not load this. */
+import { observeHealth } from '#protocols/shared/kit/verify/health.ts';
+import { changesLeadership, observeLiveness, observeProgress, TIMING } from './liveness.ts';
+import { observeClaims, untimedObserver } from './observer.ts';
+import { observeTransfer } from './transfer.ts';
+
+export const raftObserver: typeof untimedObserver = {
+  ...untimedObserver,
+  observe(observed, moment, was) {
+    const claims = observeClaims(observed, moment, was);
+    const health = observeHealth(observed.health, moment, was, TIMING);
+    const isSame = health === observed.health && !changesLeadership(moment, was);
+    const next = isSame ? observeProgress(claims, moment, was) : observeLiveness(claims, health, moment, was);
+    if (isSame && observed.handover === null) return next;
+    const isDisturbed = health.disturbances !== observed.health.disturbances;
+    const handover = isDisturbed ? null : observeTransfer(observed.handover, observed.stable, health, moment, was);
+    return handover === next.handover ? next : { ...next, handover };
+  },
+};
