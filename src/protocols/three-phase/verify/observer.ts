@@ -10,6 +10,7 @@ import type { Draft, Env, Millis, NodeId } from '#model/protocol.ts';
 import { shallowEqual } from '#model/turn.ts';
 import { firesEarly, isInterference } from '#protocols/shared/kit/interference.ts';
 import type { RecordChange } from '#protocols/shared/kit/verify/records.ts';
+import { withSetback, type Setback } from '#protocols/shared/kit/verify/setbacks.ts';
 import { isTransaction, type Operation } from '#protocols/shared/transactions/node/operations.ts';
 import { numberOf } from '#protocols/shared/transactions/node/placement.ts';
 import type {
@@ -48,6 +49,8 @@ export const INITIAL_OBSERVED = {
   lastFault: 0,
   /** The latest arrival time of a message that is slower than the protocol assumes. */
   slowUntil: 0,
+  /** The attempts for which a state arrived too late. */
+  setbacks: [] as readonly Setback[],
   /** For each state, the states that other sites of the same transaction were in at the same time. */
   concurrent: { q: [], w: [], p: [], pa: [], c: [], a: [] } as { readonly [L in StateLetter]: readonly StateLetter[] },
 };
@@ -65,6 +68,7 @@ export const threePhaseObserver: Observer<State, Message, Durable, ThreePhaseObs
       news: NO_NEWS,
       lastFault: isDisturbance(moment, was) ? moment.world.now : observed.lastFault,
       slowUntil: Math.max(observed.slowUntil, arrivalOfSlow(moment)),
+      setbacks: observeSetbacks(observed, moment),
       concurrent: observed.concurrent,
     };
     const change = recordChange(moment, was) ?? paused(moment, was);
@@ -72,6 +76,13 @@ export const threePhaseObserver: Observer<State, Message, Durable, ThreePhaseObs
     return shallowEqual(observed, next) ? observed : next;
   },
 };
+
+function observeSetbacks({ setbacks, seen }: ThreePhaseObserved, { node, packet, effects, world }: SiteMoment) {
+  const message = packet?.message;
+  if (node === null || message?.type !== 'State') return setbacks;
+  if (!effects.some((effect) => effect.type === 'note' && effect.note === 'state-not-counted')) return setbacks;
+  return withSetback(setbacks, { tid: message.tid, node, attempt: message.rank, at: world.now }, seen);
+}
 
 /** True if the event starts or ends a fault, or fires a timer early. */
 function isDisturbance(moment: SiteMoment, was: SiteWorld): boolean {

@@ -13,6 +13,7 @@ import {
   type PropertyParamsOf,
 } from '#protocols/shared/kit/verify/properties.ts';
 import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
+import { explainedFactor } from '#protocols/shared/kit/verify/setbacks.ts';
 import { unlockedKey } from '#protocols/shared/transactions/node/locks.ts';
 import {
   numberSetting,
@@ -123,6 +124,16 @@ function falseSuspicion(
  */
 const MOST_TIMEOUTS = 40;
 
+/** Sites that have backed off during a fault keep their longer timeouts until they decide. */
+function largestBackOff({ nodes }: SiteWorld, observed: ThreePhaseObserved, { tid, sites }: SeenTransaction): number {
+  const faultsEnded = Math.max(observed.lastFault, observed.slowUntil);
+  const factors = sites.map((id) => {
+    const reached = memoryOf(nodes[id])?.live[tid]?.backOff.factor ?? 1;
+    return Math.min(reached, explainedFactor(observed.setbacks, tid, id, faultsEnded));
+  });
+  return Math.max(...factors);
+}
+
 type Overdue = Pick<SeenTransaction, 'tid' | 'sites'> & { site: NodeId; state: StateLetter; since: Millis; env: Env };
 
 /** Builds a property that checks each overdue undecided transaction at the acting site. */
@@ -137,9 +148,7 @@ function ofOverdue<const T extends Params>(source: string, ask: (late: Overdue, 
       const known = state === 'q' ? undefined : transactionSeen(observed, tid);
       const since = overdue(world.now, limit, observed.lastFault, observed.slowUntil, known?.began);
       if (known === undefined || since === null || !isTimely(world, env)) return null;
-      // Sites that have backed off on a slow network keep their longer timeouts until they decide.
-      const factors = known.sites.map((id) => memoryOf(world.nodes[id])?.live[tid]?.backOff.factor ?? 1);
-      if (since < limit * Math.max(...factors)) return null;
+      if (since < limit * largestBackOff(world, observed, known)) return null;
       return ask({ tid, site: site!, sites: known.sites, state, since, env }, world);
     });
   });

@@ -3,6 +3,7 @@ import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import { overdue } from '#protocols/shared/kit/verify/liveness.ts';
 import { latencyIn } from '#protocols/shared/kit/verify/premises.ts';
 import { firstViolation } from '#protocols/shared/kit/verify/properties.ts';
+import { explainedFactor } from '#protocols/shared/kit/verify/setbacks.ts';
 import { numberSetting } from '#protocols/two-phase/node/settings.ts';
 import { takeoverTimeout } from '#protocols/two-phase/node/takeover-timeout.ts';
 import { USUAL_LATENCY_MS, type TwoPhaseObserved } from './observer.ts';
@@ -14,10 +15,14 @@ const MOST_WAITS = 24;
 const longestDoubt = (env: Env, attempt = numberSetting(env, 'voteTimeout')) =>
   MOST_WAITS * numberSetting(env, 'decisionTimeout') + 2 * attempt;
 
-/** A takeover that backed off while the network was slow has to time out before the next one begins. */
-function longestTakeover(world: TwoPhaseWorld, { servers }: Env, tid: string): Millis {
-  const states = servers.flatMap((id) => memoryOf(world.nodes[id]) ?? []);
-  return Math.max(...states.map((state) => takeoverTimeout(state, tid)));
+/** A takeover that backed off during a fault has to time out before the next one begins. */
+function longestTakeover(world: TwoPhaseWorld, observed: TwoPhaseObserved, env: Env, tid: string): Millis {
+  const timeouts = env.servers.map((id) => {
+    const state = memoryOf(world.nodes[id]);
+    const factor = explainedFactor(observed.setbacks, tid, id, observed.faultFreeSince!);
+    return state === null ? 0 : Math.min(takeoverTimeout(state, tid), factor * numberSetting(env, 'voteTimeout'));
+  });
+  return Math.max(...timeouts);
 }
 
 /**
@@ -44,9 +49,12 @@ function late<W extends { readonly since: Millis }>(
 export function findOverdueDoubt(world: TwoPhaseWorld, observed: TwoPhaseObserved) {
   const { doubts } = observed;
   const server = doubts[0]?.node;
-  const doubt = late(world, observed, doubts, server, longestDoubt);
-  if (doubt === null) return null;
-  return late(world, observed, doubts, server, (env) => longestDoubt(env, longestTakeover(world, env, doubt.tid)));
+  if (late(world, observed, doubts, server, longestDoubt) === null) return null;
+  return firstViolation(doubts, (doubt) =>
+    late(world, observed, [doubt], server, (env) =>
+      longestDoubt(env, longestTakeover(world, observed, env, doubt.tid)),
+    ),
+  );
 }
 
 export function findOverdueEnd(world: TwoPhaseWorld, observed: TwoPhaseObserved, node: NodeId | null) {

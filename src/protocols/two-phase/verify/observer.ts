@@ -10,6 +10,7 @@ import type { Scenario } from '#model/trace.ts';
 import type { Draft, Millis, NodeId, Plain } from '#model/protocol.ts';
 import { shallowEqual } from '#model/turn.ts';
 import { observeFaultFree, type FaultFreeSince, type Tolerance } from '#protocols/shared/kit/verify/premises.ts';
+import { withSetback, type Setback } from '#protocols/shared/kit/verify/setbacks.ts';
 import { execute, keysOf, readsOnly, storesOn, applyWrites } from '#protocols/shared/transactions/node/operations.ts';
 import type { Operation, Reads, Store, TransactionId } from '#protocols/shared/transactions/node/operations.ts';
 import { numberIn, requestOf } from '#protocols/shared/transactions/node/placement.ts';
@@ -77,6 +78,8 @@ function initial({ disks }: Pick<Scenario, 'disks'>) {
     /** Decisions that still need acknowledgements. */
     unended: [] as readonly Since[],
     faultFreeSince: 0 as FaultFreeSince,
+    /** The ballots of Paxos Commit that an acceptor has responded to. */
+    setbacks: [] as readonly Setback[],
     heuristicRequests: NO_HEURISTIC_REQUESTS,
     timelines: [] as Timelines,
   };
@@ -109,13 +112,22 @@ export const twoPhaseObserver: Observer<State, Message, Durable, TwoPhaseObserve
       was,
       (tid) => transactionOf(next, tid)?.outcome != null,
     );
-    if (faultFreeSince === next.faultFreeSince && timelines === next.timelines) return next;
+    const setbacks = observeSetbacks(next, moment);
+    if (faultFreeSince === next.faultFreeSince && timelines === next.timelines && setbacks === next.setbacks)
+      return next;
     const whole = draftOf(next);
     whole.faultFreeSince = faultFreeSince;
     whole.timelines = timelines;
+    whole.setbacks = setbacks;
     return whole;
   },
 };
+
+function observeSetbacks({ setbacks, transactions }: TwoPhaseObserved, { node, packet, world }: TwoPhaseMoment) {
+  const message = packet?.message;
+  if (node === null || message?.type !== 'PHASE_1B') return setbacks;
+  return withSetback(setbacks, { tid: message.tid, node, attempt: message.ballot, at: world.now }, transactions);
+}
 
 type Next = Draft<TwoPhaseObserved>;
 
@@ -130,6 +142,7 @@ function draftOf(observed: TwoPhaseObserved): Next {
     doubts,
     unended,
     faultFreeSince,
+    setbacks,
     heuristicRequests,
     timelines,
   } = observed;
@@ -142,6 +155,7 @@ function draftOf(observed: TwoPhaseObserved): Next {
     doubts,
     unended,
     faultFreeSince,
+    setbacks,
     heuristicRequests,
     timelines,
   };
