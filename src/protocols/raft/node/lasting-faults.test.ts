@@ -146,6 +146,15 @@ describe('a leadership transfer', () => {
     expect(notes('transfer-told')).toEqual([]);
   });
 
+  test.each([
+    ['n3', 'ok'],
+    ['n2', 'timed-out'],
+  ])('waits for the leader’s slow disk, but not for a dead target: %s is down', (down, outcome) => {
+    const { outcomes, violated } = run(`500ms crash ${down}; ${begin}`, { settings: { diskLatency: 400 } });
+    expect(outcomes).toEqual([outcome]);
+    expect(violated).toEqual([]);
+  });
+
   test.each([begin, '1s crash n3; 1s request n1 stop'])('succeeds on a slow network: %s', (plan) => {
     const { leaders, notes } = run(`500ms latency 50ms; ${plan}`);
     expect(leaders).toEqual(['n1@1', 'n2@2']);
@@ -197,4 +206,22 @@ test.each([
   const [now, old] = runBoth('reuse-unused-session', plan, { settings: { sessionLimit: 2 } });
   expect(now.outcomes).toEqual(['ok']);
   expect(old.outcomes).toEqual(['unknown']);
+});
+
+test('registrations that pile up at a paused leader do not evict a session that is in use', () => {
+  const plan = '0s crash c2; 1s pause n1; 1s restart c2; 8s resume n1; 9s request c1 put x 1; 9s request c2 put y 1';
+  const [now, old] = runBoth('reuse-unused-session', plan, { servers: 1 });
+  expect(now.outcomes).toEqual(['ok', 'ok']);
+  expect(old.outcomes).toEqual(['unknown', 'unknown']);
+});
+
+test('a late write from before a client’s restart is skipped once the reused session has moved on', () => {
+  const { notes, outcomes, violated } = run(
+    '1s slow c1>n1 900ms; 1s request c1>n1 put x 1; 1010ms crash c1; 1030ms restart c1; 1040ms request c1>n2 put x 2',
+    { settings: { followers: 'forward' } },
+  );
+  expect(notes('session-reused')).toHaveLength(1);
+  expect(notes('duplicate-answered')).toMatchObject([{ with: { seq: 1 } }]);
+  expect(outcomes).toEqual([null, 'ok']);
+  expect(violated).toEqual([]);
 });

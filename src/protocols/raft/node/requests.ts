@@ -6,10 +6,12 @@ import type { ClientAnswer, ClientCall } from '#protocols/shared/client/node/wir
 import { answerIfRepeated } from './admin.ts';
 import { lacks } from './corrections.ts';
 import { propose } from './leader.ts';
+import { entriesFrom } from './log.ts';
 import { changeMembership, mayChangeMembers } from './membership.ts';
 import { readAtLeader, readLocally, readThroughLeader, type ReadRequest } from './reads.ts';
 import { ruleOn } from './rules.ts';
 import type { ServerTurn } from './server-turn.ts';
+import type { ServerState } from './state.ts';
 import { mayStartTransfer, startTransfer } from './transfer.ts';
 
 type Request = Extract<ClientCall, { readonly type: 'ClientRequest' }>;
@@ -63,11 +65,23 @@ export function relayAnswer(turn: ServerTurn, from: NodeId, { client, ...answer 
 /** §6.3: opens a session, unless the client has an unused one. Its retries would otherwise evict the sessions in use. */
 function register(turn: ServerTurn, client: NodeId): void {
   const { env, machine } = turn.state;
+  if (lacks(env, 'reuse-unused-session')) return propose(turn, { kind: 'register', client });
+  if (countPendingRegistrations(turn.state, client) >= MAX_PENDING_REGISTRATIONS) return;
   const unused = Object.entries(machine.sessions).findLast(([, one]) => one.client === client && one.seq === 0);
-  if (unused === undefined || lacks(env, 'reuse-unused-session')) return propose(turn, { kind: 'register', client });
+  if (unused === undefined) return propose(turn, { kind: 'register', client });
   const session = Number(unused[0]);
   turn.note('session-reused', { client, session });
   turn.sendToClient(client, { type: 'ClientRegistered', session });
+}
+
+/** A client registers in advance, and again if its first write comes before the reply. Any more are retries. */
+const MAX_PENDING_REGISTRATIONS = 2;
+
+/** Counts only entries from the current term, because the leader will reply to those. */
+function countPendingRegistrations({ log, lastApplied, currentTerm }: ServerState, client: NodeId): number {
+  return entriesFrom(log, lastApplied + 1, Infinity).filter(
+    (entry) => entry.kind === 'register' && entry.client === client && entry.term === currentTerm,
+  ).length;
 }
 
 /**

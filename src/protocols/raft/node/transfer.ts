@@ -77,8 +77,22 @@ function awaitsCommit({ env, config, commitIndex, log }: ServerState, asked: Req
   return asked !== null && commitIndex < lastIndex(log);
 }
 
+/** A target that has caught up is not to blame if the request still waits for the leader's own slow disk. */
+export function onTransferTimeout(turn: ServerTurn): void {
+  const { env } = turn.state;
+  if (lacks(env, 'log-transfer-first')) return endTransfer(turn, 'timed-out');
+  if (awaitsOwnDisk(turn.state)) turn.setTimer('transfer', numberSetting(env, 'electionTimeout'));
+  else endTransfer(turn, 'timed-out');
+}
+
+function awaitsOwnDisk({ leading, log, synced }: ServerState): boolean {
+  const transfer = leading?.transfer ?? null;
+  if (transfer === null || transfer.to === null || transfer.sent) return false;
+  return synced < lastIndex(log) && leading!.peers[transfer.to]?.matchIndex === lastIndex(log);
+}
+
 /** §3.10: aborts the transfer after an election timeout, or when another transfer replaces it. */
-export function endTransfer(turn: ServerTurn, why: 'timed-out' | 'superseded'): void {
+function endTransfer(turn: ServerTurn, why: 'timed-out' | 'superseded'): void {
   const transfer = turn.state.leading?.transfer ?? null;
   if (transfer === null) return;
   turn.note('transfer-aborted', { to: transfer.to, term: turn.state.currentTerm, why });
