@@ -146,6 +146,11 @@ test('a Raft server whose clock is far too fast may spoil every election', { tag
   expect(record.verdicts().violated).toEqual([]);
 });
 
+test('a Raft learner’s fast clock does not excuse a missing leader', { tags: 'slow' }, () => {
+  const parts = { settings: { learners: 'n3' } };
+  expect(violatedBy(ignoring(raft, 'RequestVote'), '0s clock n3 rate 100', 17, parts)).toEqual(['LeaderInTime']);
+});
+
 describe('a lone Paxos proposer', { tags: 'slow' }, () => {
   const reads = (client: string, count: number) => Array(count).fill(`100ms request ${client}>n2 read`).join('; ');
   const plan = `50ms crash n1; ${reads('c1', 30)}; 4s restart n1; 4s cut c2-n2,c2-n3; 4s request c2>n1 propose v`;

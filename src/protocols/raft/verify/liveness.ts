@@ -208,6 +208,7 @@ export function electionPremise(world: RaftWorld, { health }: Liveness): Exempti
 function hasHastyRival(world: RaftWorld, { members, outsiders }: HealthyGroup): boolean {
   return outsiders.some((id) => {
     const { clock, state } = world.nodes[id]!;
+    if (!mayCampaign(memoryOf(world.nodes[id])!)) return false;
     const meanTimeout = (1.5 * numberSetting(state!.env, 'electionTimeout')) / clock.rate;
     return clock.rate > MAX_DRIFT && 2 * worstLatency(world, id, members) > meanTimeout;
   });
