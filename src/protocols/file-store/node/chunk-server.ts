@@ -7,6 +7,7 @@ import type { NodeId } from '#model/protocol.ts';
 import type { NodeCode } from '#protocols/shared/kit/node/code.ts';
 import { NamedTurn } from '#protocols/shared/kit/node/turn.ts';
 import { byteCount, checksumOf } from './content.ts';
+import { lacks } from './corrections.ts';
 import { isComplete, partsOf, receiveParts, requestParts, startFetch } from './fetch.ts';
 import { follows, type FileStoreClaims, type FileStoreNotes } from './notes.ts';
 import { layoutOf } from './settings.ts';
@@ -80,7 +81,7 @@ function onMessage(turn: ChunkTurn, from: NodeId, message: Message): void {
       return turn.send(from, { type: 'ChunkReport', applied: message.applied, copies: intact, corrupt });
     }
     case 'WriteCopies': {
-      const added = message.copies.filter(({ id }) => readCopy(turn, id) === null);
+      const added = message.copies.filter((copy) => readCopy(turn, copy.id) === null || isReused(turn.state, copy));
       turn.note('stores-copies', { client: from, count: added.length, bytes: byteCount(added) });
       if (added.length > 0) turn.replace(idsOf(added), added, follows(env, 'sync-before-ack'));
       const { upload } = message;
@@ -106,6 +107,12 @@ function onMessage(turn: ChunkTurn, from: NodeId, message: Message): void {
       return stop(turn, message.destroys);
     default: // The other messages are for clients and metadata servers.
   }
+}
+
+/** A leader that has lost its log and whose clock is behind can give a new copy the number of a forgotten one. */
+function isReused({ env, copies }: ChunkServerState, { id, hash, part }: StoredCopy): boolean {
+  if (lacks(env, 'copies-keep-their-identity')) return false;
+  return copies.some((old) => old.id === id && (old.hash !== hash || old.part !== part));
 }
 
 /** A copy that fails its checksum is left out of the reports, so the leader has it rebuilt. */

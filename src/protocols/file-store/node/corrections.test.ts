@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import plugin from '#protocols/file-store/index.ts';
 import { correctionPair } from '#testing/correction-pair.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
@@ -34,10 +34,21 @@ test.for(['from backup', 'empty'])(
   },
 );
 
-test('a client rejects an intact copy of another chunk', { tags: 'slow' }, () => {
-  // With its clock set back as well, the leader repeats its numbers.
-  const plan = `1ms fire m1 election; 100ms request c1 upload a text secret; 1s clock m1 jump -1s; 1s crash m1;
-    1s restart m1 empty; 1001ms fire m1 election; 1100ms request c1 upload b text public; 2s request c1 read b`;
-  const { fixed, old } = correctionPair(plugin, CORRECTION, plan, { settings: { metadataServers: 1 } });
-  expect([fixed.results.at(-1), old.results.at(-1)]).toEqual(['fail', 'secret']);
+describe('if the clock is behind too, so that the leader repeats its numbers,', { tags: 'slow' }, () => {
+  function lastResults(before: string, after: string) {
+    const plan = `1ms clock m1 jump -10s; 1ms fire m1 election; ${before}; 1s crash m1; 1s restart m1 empty;
+      1001ms fire m1 election; 1100ms request c2 upload b text public; ${after}`;
+    const { fixed, old } = correctionPair(plugin, CORRECTION, plan, { clients: 2, settings: { metadataServers: 1 } });
+    return [fixed.results.at(-1), old.results.at(-1)];
+  }
+  const UPLOAD = '100ms request c1 upload a text secret';
+
+  test('an upload replaces the forgotten copies', () => {
+    expect(lastResults(UPLOAD, '2s request c2 read b')).toEqual(['public', 'secret']);
+  });
+
+  test('a client rejects the copies of another chunk that a delayed write has left', () => {
+    const holds = Array.from({ length: 12 }, (_, at) => `50ms hold c1>s${at + 1}`).join('; ');
+    expect(lastResults(`${holds}; ${UPLOAD}; 300ms pause c1`, '1500ms heal; 2s request c2 read b')[0]).toBe('fail');
+  });
 });

@@ -8,7 +8,7 @@ export const FILE_STORE_CORRECTIONS = {
   },
   'copies-keep-their-identity': {
     since: 9,
-    text: 'The number of a copy is not reused after the metadata is restored or erased, and a client checks each chunk against its hash.',
+    text: 'An old copy is not mistaken for a new one after the metadata is restored or erased, and a client checks each chunk against its hash.',
     protects: ['ReadsReturnWrittenBytes'],
   },
 } as const satisfies Corrections;
