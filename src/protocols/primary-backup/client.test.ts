@@ -33,6 +33,12 @@ describe('on a slow network', () => {
   });
 });
 
+sweep([12, 20, 45])('a client finds a primary that returns after %i s, although the others are silent', (seconds) => {
+  const plan = `100ms request c1 put x 1; 1s pause n2,n3,n4; 1s crash n1; 2s request c1 get x;
+    ${seconds}s restart n1; ${seconds + 2}s crash c1`;
+  expect(lastResult({}, plan)).toBe('1');
+});
+
 describe('after a promotion', () => {
   const ADDED = '1s client c2 at n3; 2s request c2 put x 1';
   const LEASE = { failover: 'monitor', fencing: 'lease' };

@@ -12,7 +12,7 @@ import {
   tryAnotherServer,
   type ClientDurable,
   type ClientNoteParams,
-  type ClientTurn,
+  type ClientTimer,
   type RoutedService,
   type Routing,
 } from '#protocols/shared/client/node/client.ts';
@@ -27,7 +27,7 @@ import type { ClientNotes } from './notes.ts';
 import { membersOf, policyOf } from './presets.ts';
 import type { ClientState } from './state.ts';
 
-type Turn = ClientTurn<ClientState, Message, ClientNoteParams & ClientNotes>;
+type Turn = NamedTurn<ClientState, Message, ClientDurable, ClientNoteParams & ClientNotes, ClientTimer | 'heartbeat'>;
 type ClientStep = Step<ClientState, Message, ClientDurable>;
 
 const LONGEST_BACKOFF_MS = 30_000;
@@ -74,12 +74,15 @@ function bootClient(env: Env, disk: ClientDurable | null, clock: Millis): Client
   return [{ ...watching, unheard: connected === null ? membersOf(env) : [] }, [...effects, ...requests]];
 }
 
-/** Asks every member who the primary is. An added client keeps asking, because a server that restarts forgets it. */
+/**
+ * Asks every member who the primary is. An added client keeps asking, because a server that restarts forgets it. So does
+ * a client in a long search, whose growing timeout would otherwise keep it waiting for one silent server after another.
+ */
 function watchServers(state: ClientState, clock: Millis): ClientStep {
-  const turn = new NamedTurn<ClientState, Message, ClientDurable, ClientNotes, 'heartbeat'>(state, clock);
+  const turn: Turn = new NamedTurn(state, clock);
   const { members, heartbeat } = policyOf(state.env);
   turn.sendAll(members, { type: 'Watch' });
-  if (state.env.isAdded === true) turn.setTimer('heartbeat', heartbeat);
+  if (state.env.isAdded === true || isLooking(state)) turn.setTimer('heartbeat', heartbeat);
   return turn.end();
 }
 
@@ -153,6 +156,8 @@ function retry(turn: Turn, service: Service): void {
   if (current === null) return;
   if (state.waits === 'answer') {
     turn.note('client-no-answer', { from: target ?? server, seq: current.seq });
+    const { heartbeat } = policyOf(state.env);
+    if (state.backoff !== null && state.backoff.timeout > heartbeat) turn.setTimer('heartbeat', heartbeat);
     adaptTimeout(turn, Math.min(2 * timeoutOf(state), LONGEST_BACKOFF_MS));
     if (target === null) tryAnotherServer(turn);
     else if (target === server) state.connected = null;
