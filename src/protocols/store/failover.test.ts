@@ -192,6 +192,13 @@ describe('a monitor that restarts', { tags: 'slow' }, () => {
     expect(values({}, plan, 'one-number-per-command')).toEqual(['c1.1', 'c1.1']);
   });
 
+  test.each(['empty', 'from backup'])('%s refuses a restore that needs the lost part of its archive', (disk) => {
+    const plan = `500ms backup monitor; 600ms request c1 post /a; 3s crash monitor; 3s restart monitor ${disk};
+      3500ms request monitor restore to 2s; 4s request c1 get /a`;
+    expect(values({ backup: 'continuous' }, plan)).toEqual(['c1.1', 'c1.1']);
+    expect(values({ backup: 'continuous' }, plan, 'archive-follows-failover')).toEqual(['c1.1', null]);
+  });
+
   test('without its archive can restore to a later time', () => {
     const plan = `600ms request c1 post /a; 3s crash monitor; 3s restart monitor empty; 5s request monitor delete-keys a;
       5500ms request monitor restore to 4900ms; 6s request c1 get /a`;

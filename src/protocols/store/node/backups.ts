@@ -73,7 +73,8 @@ export function onArchived(turn: MonitorTurn): void {
   const backups = entries === null ? disk.backups : [...disk.backups, { version: cut, entries }].slice(-BACKUPS_KEPT);
   const isNeeded = (segment: readonly Change[]) => (segment.at(-1)?.version ?? 0) > backups[0]!.version;
   const segments = isContinuous(state) ? [...disk.archive.segments, changes].filter(isNeeded) : [];
-  turn.save({ backups, archive: { through: cut, segments } });
+  const gaps = [...disk.gaps, ...state.replies.flatMap(({ gap }) => gap ?? [])];
+  turn.save({ backups, archive: { through: cut, segments }, gaps });
   state.base = null;
   if (entries === null) turn.note('archives-log', { count: changes.length, time: timeOfVersion(cut) });
   else turn.note('ends-backup', { count: countKeys(entries), time: timeOfVersion(cut) });
@@ -95,6 +96,12 @@ function recoveryPoint(state: MonitorState, to: Millis | null): Backup | undefin
   return { version: cut, entries: replay(base.entries, changes, state.env) };
 }
 
+/** A backup that was made after a gap began does not need the lost changes. */
+function isInGap({ disk: { gaps, backups } }: MonitorState, cut: number): boolean {
+  const base = backups.findLast(({ version }) => version <= cut)!;
+  return gaps.some(({ after, before }) => base.version <= after && after < cut && cut < before);
+}
+
 /** Each key goes to the shard that owns it now, which may not be the one that it was copied from. */
 export function beginRestore(turn: MonitorTurn, to: Millis | null): void {
   const { state, clock } = turn;
@@ -105,6 +112,7 @@ export function beginRestore(turn: MonitorTurn, to: Millis | null): void {
     return turn.ignoreCommand('no-usable-backup', {
       reason: to === null || backups.length === 0 ? 'none' : 'too-early',
     });
+  if (isInGap(state, point.version)) return turn.ignoreCommand('no-usable-backup', { reason: 'gap' });
   const { version: after, entries: all } = point;
   state.cut = after;
   turn.note('begins-restore', { count: countKeys(all), time: timeOfVersion(after) });

@@ -30,7 +30,7 @@ export const STORE_CORRECTIONS = {
   },
   'archive-follows-failover': {
     since: 9,
-    text: 'The archive continues from a new primary’s data, so a restore to a later time does not bring back the writes that were lost.',
+    text: 'The archive continues from a new primary’s data, so a restore to a later time does not bring back the writes that were lost. A restore that needs a lost part of the archive is refused.',
     protects: ['RestoredStateExisted'],
   },
   'router-tries-every-copy': {

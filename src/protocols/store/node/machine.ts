@@ -78,9 +78,9 @@ function execute(machine: Draft<Machine>, command: Command, batch: Batch, env: E
 /** Listing the fields is faster than a spread. */
 function draftOf(machine: Machine): Draft<Machine> {
   const { items, chunks, sessions, leases, version, history, move, awaited, parcels } = machine;
-  const { journal, isBackingUp, task, generation } = machine;
+  const { journal, trimmed, isBackingUp, task, generation } = machine;
   // oxfmt-ignore
-  return { items, chunks, sessions, leases, version, history, move, awaited, parcels, journal, isBackingUp, task, generation };
+  return { items, chunks, sessions, leases, version, history, move, awaited, parcels, journal, trimmed, isBackingUp, task, generation };
 }
 
 function applyBatch(before: Machine, batch: Batch, env: Env): Transition<Machine, ShardEvent> {

@@ -4,7 +4,7 @@ import { NamedTurn } from '#protocols/shared/kit/node/turn.ts';
 import type { Layout } from './layout.ts';
 import type { LogDisk } from './logs.ts';
 import type { StoreClaims, StoreNotes } from './notes.ts';
-import type { Call, Change, Done, Entry, Flush, Message, Move } from './wire.ts';
+import type { Call, Change, Done, Entry, Flush, Gap, Message, Move } from './wire.ts';
 
 /** What the monitor has concluded from its pings. It can be wrong. */
 export interface Belief {
@@ -30,6 +30,7 @@ export interface MonitorDisk {
   readonly backups: readonly Backup[];
   /** With continuous backup, all changes from the oldest backup up to the version `through`, in order. */
   readonly archive: { readonly through: number; readonly segments: readonly (readonly Change[])[] };
+  readonly gaps: readonly Gap[];
   readonly flush: Flush | null;
 }
 

@@ -65,6 +65,7 @@ function emptyDisk(env: Env): MonitorDisk {
     isResetting: false,
     backups: config.backup === 'continuous' ? [{ version: 0, entries: [] }] : [],
     archive: { through: 0, segments: [] },
+    gaps: [],
     flush: null,
   };
 }

@@ -92,7 +92,7 @@ export const STORE_NOTES = {
   'archives-log': note<'count' | 'time'>(SOURCES.backups),
   'begins-restore': notable(note<'count' | 'time'>(SOURCES.backups)),
   'ends-restore': notable(note<'time'>(SOURCES.backups)),
-  'no-usable-backup': notable(note<never, { reason: 'none' | 'too-early' | 'future' }>(SOURCES.backups)),
+  'no-usable-backup': notable(note<never, { reason: 'none' | 'too-early' | 'future' | 'gap' }>(SOURCES.backups)),
   'deletes-keys': notable(note<'pattern'>(SOURCES.backups)),
   'too-few-spares': notable(note<'count'>(SOURCES.moves)),
   'monitor-rejects-command': notable(note<'text' | 'why'>(SOURCES.moves)),

@@ -33,6 +33,9 @@ export type Change = {
   readonly replaces?: { readonly shard: number; readonly move: Move | null; readonly awaited: readonly number[] };
 };
 
+/** The archive cannot rebuild the data between these two versions, because the monitor has lost changes with its disk. */
+export type Gap = { readonly after: number; readonly before: number };
+
 export type Get = { readonly op: 'get'; readonly key: string };
 
 /** `client` is a load generator, and `number` and `oldest` are as in `NewRequest`. */
@@ -122,6 +125,7 @@ export type Done = {
   readonly parcels?: readonly Parcel[];
   readonly entries?: readonly Entry[];
   readonly changes?: readonly Change[];
+  readonly gap?: Gap;
   /** The command's entry, if the monitor must keep a failover from undoing it. */
   readonly position?: LogPosition;
   /** The tenure and epoch of the primary that replied, if the next one may not know of the command. */

@@ -7,6 +7,7 @@ const seconds = (time: number): string => `${time / 1_000} s`;
 
 const NO_BACKUP = {
   none: 'It has not made a backup yet.',
+  gap: 'Its disk was replaced, so its archive lacks changes from before that time.',
   'too-early': 'Its oldest backup is from a later time.',
   future: 'That time is in the future.',
 } as const;

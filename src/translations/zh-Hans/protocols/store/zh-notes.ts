@@ -8,6 +8,7 @@ const seconds = (time: number): string => `${time / 1_000} s`;
 
 const NO_BACKUP = {
   none: '它还没有做过备份。',
+  gap: '它的磁盘被更换过，归档中缺少这个时刻之前的部分变更。',
   'too-early': '最早的备份也晚于这个时刻。',
   future: '这个时刻还没有到。',
 } as const;
