@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest';
-import { runOf } from '#checks/fuzz/fuzzer.ts';
+import { parse } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
 import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { zabTests } from '#protocols/zab/verify/random-tests.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { eventually } from '#testing/eventually.ts';
 import { scenarioBranch } from '#testing/scenario-branch.ts';
@@ -105,11 +105,10 @@ test('only the first wrong operation and the writers of its actual and expected 
   expect(involvedIn(scenarioBranch(raft, 'first-election', 50))).toEqual([]);
 });
 
-/** The seed of a random test in which a transaction is applied twice, so that no order explains a client's read. */
-const SCRAMBLED = 408;
-
 test('playback also stops when a guarantee weaker than linearizability is violated', async () => {
-  const { scenario } = runOf(zab, zabTests, SCRAMBLED, ['idempotent-txns']);
+  // n1 has applied a transaction twice, so no order explains the read.
+  const broken = zab.scenarios.find(({ id }) => id === 'fuzzy-snapshot-broken')!.scenario;
+  const scenario: Scenario = { ...broken, plan: [...broken.plan, [1_900, parse('request c1>n1 get z')]] };
   const shared = { trace: { version: 1 as const, scenario, script: [], length: 300 }, position: 0, checksum: null };
   const { branch } = await replayInSlices(zab, shared, () => {});
   const violated = firstOf(branch.promises);

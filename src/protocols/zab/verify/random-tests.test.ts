@@ -90,7 +90,7 @@ test('the same scenario leads to the same world', { tags: 'slow' }, () => {
 
 test('every note in a random test has a complete text', { tags: 'slow' }, () => {
   // With the last seed, a learner has to truncate its log, which is rare.
-  const tests = [...consecutiveSeeds(15, 0), 45].map((seed) => randomZab(seed));
+  const tests = [...consecutiveSeeds(15, 0), 25].map((seed) => randomZab(seed));
   const { all, names } = expectCompleteNotes(zab, tests, 2_500);
   expect(names.size).toBeGreaterThan(60);
   const kinds = all.filter(({ name }) => name === 'sync-chosen').map(({ params }) => params['kind']);
@@ -112,7 +112,7 @@ test('property names are unique', () => {
 
 testSpecialisedRuns(zab, zabTests, [
   ['finalize-wait', 'BestElected', 3],
-  ['refuse-old-epoch', 'Epochs', 43],
-  ['ack-epoch-once', 'Leadership2', 131],
-  ['acks-end-with-connection', 'CommittedLogDurability', 7],
+  ['refuse-old-epoch', 'Epochs', 10],
+  ['ack-epoch-once', 'Leadership2', 253],
+  ['acks-end-with-connection', 'CommittedLogDurability', 25],
 ]);
