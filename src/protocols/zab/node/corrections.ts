@@ -28,6 +28,10 @@ export const ZAB_CORRECTIONS = {
     since: 9,
     text: 'A ZAB vote arrives only if its link works in both directions, as a TCP connection requires.',
   },
+  'quorum-finishes-round': {
+    since: 9,
+    text: 'A ZAB quorum that agrees on a leader finishes its round, even if another server leaves it for a new one without a better vote.',
+  },
   'init-limit-per-wait': {
     since: 9,
     text: 'ZAB’s initLimit applies to each wait of discovery and synchronisation, and not to all of them together.',

@@ -3,7 +3,9 @@
  * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
-import type { ScenarioParts } from '#app/share/scenario.ts';
+import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
+import { play } from '#kernel/replay.ts';
+import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import zab from '#protocols/zab/index.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
 import type { ZAB_CORRECTIONS } from './corrections.ts';
@@ -38,6 +40,16 @@ describe('an election', () => {
     const parts = { servers: 5, settings: { notificationMax: 200 } };
     expect(run(plan, parts).leader).toBe('n3');
     expect(run(plan, parts, 'resend-missed-votes').leader).toBeUndefined();
+  });
+
+  test.each([
+    ['0s clock n1 rate 4', 3, 1, 'n3'],
+    ['700ms request c1 put x 1; 1s clock n1 rate 20; 2s crash n5', 5, 2, 'n4'],
+  ])('ends although a server keeps starting new rounds after %s', (faults, servers, millis, leader) => {
+    const plan = `${faults}; 3s request c2 get x`;
+    const parts = { servers, ...latency(millis) };
+    expect(run(plan, parts).leader).toBe(leader);
+    expect(run(plan, parts, 'quorum-finishes-round').leader).toBeUndefined();
   });
 
   test.each(['cut n1>n3,n3>n2', 'lossy n1>n3,n3>n2 100%'])('passes over an unreachable server after %s', (fault) => {
@@ -92,6 +104,17 @@ test('a server that has to refuse its leader’s epoch retries only a few times 
   const sent = ({ nodes }: ReturnType<typeof run>): number => nodes['n1']!.sent;
   expect(sent(run(plan, parts))).toBeLessThan(30);
   expect(sent(run(plan, parts, 'pause-after-refused-epoch'))).toBeGreaterThan(500);
+});
+
+test('the note about a new round says that the vote is delayed only after a refused epoch', () => {
+  const plan = ['0s crash n1', '1s restart n1'];
+  const { scenario } = assemble(zab, { plan, servers: 3, disks: { n1: { acceptedEpoch: 5 } } });
+  const texts = [...play(zab.protocol, scenario, clockSchedulerUntil(scenario, 1_200), 500)]
+    .flatMap(({ effects, node }) => (node === 'n1' ? effects : []))
+    .flatMap((effect) => (effect.type === 'note' && effect.note === 'looks-for-leader' ? [effect.with] : []))
+    .map((params) => zab.strings.en.notes['looks-for-leader']!(params, 'n1').text);
+  expect(texts[0]).toContain('and sends its vote');
+  expect(texts.at(-1)).toContain('but waits 200 ms');
 });
 
 test('a client that cannot reach the leader learns that its session has expired', () => {

@@ -53,9 +53,11 @@ export const SERVER_NOTES = {
   // Elections
   restarted: peer<Files | 'snapshotZxid'>('loadDataBase', 'persist-accepted-epoch'),
   'cannot-start': peer<Files>('loadDataBase'),
-  'looks-for-leader': election<'round' | 'zxid' | 'peerEpoch'>('lookForLeader', 'vote-from-log'),
+  /** `wait` is absent if the vote is sent immediately. */
+  'looks-for-leader': election<'round' | 'zxid' | 'peerEpoch', { wait?: number }>('lookForLeader', 'vote-from-log'),
   'notifies-again': election<'round' | 'leader' | 'next'>('lookForLeader'),
   'newer-round': election<Voted | 'ownRound' | 'adopts'>('lookForLeader'),
+  'stays-in-round': election<'from' | 'round' | 'ownRound' | 'leader'>('finalizeWait'),
   'older-round': election<Voted | 'ownRound'>('lookForLeader'),
   'better-vote': election<Voted | OwnVote>('totalOrderPredicate', 'vote-compares-epoch'),
   'answers-worse-vote': at<'to' | 'leader'>('QuorumCnxManager.java, SendWorker'),

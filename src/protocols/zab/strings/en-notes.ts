@@ -26,14 +26,16 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
   'cannot-start': ({ acceptedEpoch, currentEpoch, lastZxid }, node) => `${node} refuses to start
     Its files contradict each other: transactions up to ${zxid(lastZxid)}, currentEpoch ${currentEpoch}, acceptedEpoch ${acceptedEpoch}. The epoch of the last transaction must not exceed currentEpoch, and currentEpoch must not exceed acceptedEpoch.
     An operator has to repair its disk.`,
-  'looks-for-leader': ({ round, zxid: last, peerEpoch }, node) => `${node} looks for a leader in round ${round}
-    It starts by voting for itself, ${vote(node, peerEpoch, last)}, and sends its vote to all voters.
+  'looks-for-leader': ({ round, zxid: last, peerEpoch, wait }, node) => `${node} looks for a leader in round ${round}
+    It starts by voting for itself, ${vote(node, peerEpoch, last)}, ${wait === undefined ? 'and sends its vote to all voters' : `but waits ${wait} ms before it sends its vote`}.
     It changes its vote whenever it receives a better one.`,
   'notifies-again': ({ round, leader, next }, node) => `${node} resends its vote
     It has found no leader in round ${round}, and the others may not have its vote for ${leader}. It will wait ${next} ms before the next retry.`,
   'newer-round': ({ adopts, from, leader, zxid: last, peerEpoch, round, ownRound }, node) => `
     ${node} moves to round ${round}
     ${from} votes for ${vote(leader, peerEpoch, last)} in round ${round}; ${node} was in round ${ownRound}. It discards the votes from its old round and starts with ${adopts ? `${from}’s vote, which is better than its own` : 'a vote for itself, which is better'}.`,
+  'stays-in-round': ({ from, round, ownRound, leader }, node) => `${node} stays in round ${ownRound}
+    ${from} is in round ${round}, but has no better vote, and ${leader} has a quorum without it.`,
   'older-round': ({ from, leader, round, ownRound }, node) => `${node} ignores ${from}’s vote from an old round
     ${from} votes for ${leader} in round ${round}, but ${node} is in round ${ownRound}.
     ${from} will move to round ${ownRound} when it learns of that round.`,

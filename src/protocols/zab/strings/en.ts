@@ -49,7 +49,8 @@ export const english: ZabStrings = {
   ],
   differences: [
     'A server responds to a worse vote with its own, and resends its vote even while it receives others. ZooKeeper does neither, but sends its latest vote whenever a connection opens.',
-    'A server that has refused its leader’s epoch waits before it sends its next vote. ZooKeeper sends it immediately.',
+    'A server that has refused its leader’s epoch waits before it sends its next vote. A ZooKeeper follower sends it immediately.',
+    'A server that is waiting for a better vote still moves to a newer round if the sender is its candidate, is needed for its quorum, or has not voted in its round. In ZooKeeper, only a better vote interrupts that wait.',
     'An idle client sends nothing, whereas ZooKeeper’s pings and reconnects. Before a write that names no server, it spends a round trip on checking its connection, unless the server has responded within syncLimit.',
     'A client waits longer after each timeout of an operation. ZooKeeper’s timeouts are fixed.',
     'An overloaded leader drops requests. ZooKeeper stops reading from the connection instead.',

@@ -51,6 +51,10 @@ function outlast(trial: Trial, roundTrips: number, timeout: string): boolean {
   return roundTrips * 2 * trial.world.network.latency[1] >= Number(settingOf(trial, timeout));
 }
 
+function isTooFastToLead(trial: Trial, server: NodeId): boolean {
+  return outlast(trial, trial.world.nodes[server]!.clock.rate / Number(settingOf(trial, 'syncLimit')), 'tickTime');
+}
+
 /** The application may have to repeat a write. That does not excuse the cluster from serving. */
 export const SENDS_ONCE: Limit = {
   words: 'sends each write only once',
@@ -99,7 +103,7 @@ export const LIMITS: readonly Limit[] = [
   {
     words: 'a clock so fast that it gives up',
     subjects: ['zab'],
-    applies: (trial) => outlast(trial, fastestClock(trial) / Number(settingOf(trial, 'syncLimit')), 'tickTime'),
+    applies: (trial) => runningIn(trial).some((id) => isTooFastToLead(trial, id) && isVotedFor(trial, id)),
   },
   {
     words: 'the votes outlast the coordinator’s timeout',

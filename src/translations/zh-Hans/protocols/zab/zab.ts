@@ -31,7 +31,8 @@ export const table = translate<typeof zabStrings>('zab', {
   ],
   differences: [
     '节点收到较差的选票时会回复自己的选票，而且即使不断收到其他选票，也照常重发。ZooKeeper 不这样做，而是在每次连接建立时发送最新的选票。',
-    '节点拒绝 Leader 的 epoch 后，会等一会儿再发送下一张选票。ZooKeeper 则立即发送。',
+    '节点拒绝 Leader 的 epoch 后，会等一会儿再发送下一张选票。ZooKeeper 的 Follower 则立即发送。',
+    '节点等待更优选票期间，如果新轮次的选票来自它推选的节点、它凑齐 Quorum 所需的节点，或者本轮尚未投票的节点，它仍会进入新轮次。在 ZooKeeper 中，只有更优的选票才会打断这段等待。',
     '空闲的客户端不发送任何消息，而 ZooKeeper 的客户端会发送 ping 并重连。发送未指定节点的写请求之前，它先用一次往返检查连接，除非该节点在 syncLimit 之内响应过。',
     '同一个操作每超时一次，客户端就等得更久。ZooKeeper 的超时时间是固定的。',
     'Leader 过载时会丢弃请求。ZooKeeper 则是暂停从连接读取。',

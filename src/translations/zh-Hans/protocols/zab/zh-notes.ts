@@ -49,14 +49,16 @@ export const chineseNotes = noteTexts<NoteParams, ZabRule>({
   'cannot-start': ({ acceptedEpoch, currentEpoch, lastZxid }, node) => zh`${node} 拒绝启动
     它的文件互相矛盾：${history(lastZxid)}，currentEpoch 为 ${currentEpoch}，acceptedEpoch 为 ${acceptedEpoch}。最后一个事务的 epoch 不能大于 currentEpoch，currentEpoch 不能大于 acceptedEpoch。
     需要运维人员修复它的磁盘。`,
-  'looks-for-leader': ({ round, zxid: last, peerEpoch }, node) => zh`${node} 在第 ${round} 轮寻找 Leader
-    它先投票给自己，即 ${vote(node, peerEpoch, last)}，并把选票发给所有投票成员。
+  'looks-for-leader': ({ round, zxid: last, peerEpoch, wait }, node) => zh`${node} 在第 ${round} 轮寻找 Leader
+    它先投票给自己，即 ${vote(node, peerEpoch, last)}，${wait === undefined ? '并把选票发给所有投票成员' : zh`但要等待 ${wait} ms 才发出选票`}。
     一旦收到更优的选票，它就改投。`,
   'notifies-again': ({ round, leader, next }, node) => zh`${node} 重发选票
     它在第 ${round} 轮还没有找到 Leader，其他节点可能没有收到它投给 ${leader} 的选票。下次重试前，它会等待 ${next} ms。`,
   'newer-round': ({ adopts, from, leader, zxid: last, peerEpoch, round, ownRound }, node) => zh`
     ${node} 进入第 ${round} 轮
     ${from} 在第 ${round} 轮投票给 ${vote(leader, peerEpoch, last)}，而 ${node} 还在第 ${ownRound} 轮。${node} 丢弃旧轮次的选票；${adopts ? zh`${from} 的选票比自己的更优，所以先采用这张选票` : '自己的选票更优，所以先投给自己'}。`,
+  'stays-in-round': ({ from, round, ownRound, leader }, node) => zh`${node} 留在第 ${ownRound} 轮
+    ${from} 已进入第 ${round} 轮，但没有更优的选票；即使不算它，${leader} 的得票也已达到 Quorum。`,
   'older-round': ({ from, leader, round, ownRound }, node) => zh`${node} 忽略 ${from} 旧轮次的选票
     ${from} 在第 ${round} 轮投票给 ${leader}，但 ${node} 已在第 ${ownRound} 轮。
     ${from} 得知有第 ${ownRound} 轮后，就会进入这一轮。`,
