@@ -79,6 +79,7 @@ describe('settings that cannot work', () => {
     ['etcd-lock --set electionTimeout=', 10, 100, 'cycle x', 'electionTimeout allows'],
     ['zab --set initLimit=1 --set tickTime=', 10, 200, 'put x 1', 'initLimit × tickTime allows'],
     ['two-phase --set voteTimeout=', 29, 200, 'put x 1', 'voteTimeout allows'],
+    ['ring --servers 3 --set replyTimeout=', 7, 8, 'put x 1', 'replyTimeout allows'],
     ['redlock --set answerTimeout=', 29, 31, 'cycle x', 'answerTimeout allows'],
     ['multi-primary --set giveUpAfter=', 29, 31, 'put x 1', 'giveUpAfter allows'],
   ])('%s%s runs with a warning and never serves, unlike %s', async (setup, bad, good, command, cause) => {

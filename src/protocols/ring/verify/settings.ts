@@ -1,14 +1,18 @@
 import type { Scenario } from '#model/trace.ts';
-import type { UnworkableSetting } from '#model/unworkable-settings.ts';
+import { checkTimeout, type UnworkableSetting } from '#model/unworkable-settings.ts';
+import { ROUNDS } from '#protocols/ring/node/coordinator.ts';
 import { numberSetting } from '#protocols/ring/node/settings.ts';
 import { splitList } from '#protocols/shared/kit/node/settings.ts';
 
 export function unworkableSettings(scenario: Scenario): readonly UnworkableSetting[] {
   const copies = numberSetting(scenario, 'copies');
   const members = new Set(splitList(scenario.config['members'])).size || scenario.servers.length;
-  return (['writeQuorum', 'readQuorum'] as const).flatMap((setting): UnworkableSetting[] => {
+  const quorums = (['writeQuorum', 'readQuorum'] as const).flatMap((setting): UnworkableSetting[] => {
     const needed = numberSetting(scenario, setting);
     if (needed > copies) return [{ kind: 'copies', setting, needed, available: copies }];
     return needed > members ? [{ kind: 'members', setting, needed, available: members }] : [];
   });
+  const needsReplies = numberSetting(scenario, 'writeQuorum') > 1 || numberSetting(scenario, 'readQuorum') > 1;
+  const wait = ROUNDS * numberSetting(scenario, 'replyTimeout');
+  return needsReplies ? [...quorums, ...checkTimeout(scenario, 'replyTimeout', wait)] : quorums;
 }
