@@ -176,8 +176,8 @@ describe('random tests catch', () => {
     const idle = withStep(ring, (state, input, step) =>
       input.type === 'timer' && input.timer === 'sync' ? [state, []] : step(state, input),
     );
-    expect((await fuzz(ring, 6, { from: 6 })).found).toBeNull();
-    expect((await fuzz(idle, 6, { from: 6 })).found?.verdict.property).toMatch(/^(audit|TreesEqual)$/);
+    expect((await fuzz(ring, 8, { from: 8 })).found).toBeNull();
+    expect((await fuzz(idle, 8, { from: 8 })).found?.verdict.property).toMatch(/^(audit|TreesEqual)$/);
   });
 
   test('a timer that keeps time from passing', async () => {
