@@ -18,3 +18,10 @@ test('a repeated Open gets a valid handle if the new master has discarded its ep
   const run = planResults(chubby, plan, { ...parts, clients: 1, settings: { refreshTime: 1 } });
   expect(run).toMatchObject({ results: ['read write acl', null], violated: [] });
 });
+
+test.each(['50ms', '66ms'])('a master whose lease keeps lapsing grants a lock at %s', { tags: 'slow' }, (latency) => {
+  const plan = '2s request c1 lock a; 4s heal';
+  const { fixed, old } = correctionPair(chubby, 'requests-await-master-lease', plan, { network: { latency } });
+  expect(fixed).toMatchObject({ results: [1], violated: [] });
+  expect(old.results).toEqual([null]);
+});

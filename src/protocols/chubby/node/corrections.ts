@@ -14,6 +14,10 @@ export const CHUBBY_CORRECTIONS = {
     since: 8,
     text: 'An Open that is repeated at a new master does not recreate a file that a client has deleted since.',
   },
+  'requests-await-master-lease': {
+    since: 9,
+    text: 'A master whose lease has lapsed keeps the requests that arrive, and handles them once the lease is renewed.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof CHUBBY_CORRECTIONS>();

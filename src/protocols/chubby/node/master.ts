@@ -7,6 +7,7 @@ import type { Applied } from '#protocols/shared/kit/node/group.ts';
 import type { OperatorCommand } from '#protocols/shared/locks/node/commands.ts';
 import type { ReplicaRules } from '#protocols/shared/locks/node/replicated.ts';
 import { checkSequencer, onCall, onCallApplied, serveCalls } from './calls.ts';
+import { lacks } from './corrections.ts';
 import { cell, type Command, type DatabaseEvent } from './database.ts';
 import { announce } from './events.ts';
 import { deleteUnused, inheritEphemerals, recreateHandle } from './handles.ts';
@@ -21,12 +22,8 @@ export const master: ReplicaRules<MasterState, Message, DatabaseEvent, MasterTur
   timers: [...MASTER_TIMERS, 'backlog'],
   initial: () => NOT_MASTER,
   message(turn, client, message) {
-    const { epoch } = turn.local;
-    if (!mayAnswer(turn)) return turn.note('not-master', { client, lapsed: epoch !== null });
-    if (message.type === 'FindMaster') turn.send(client, { type: 'Master', epoch: epoch! });
-    else if (message.type === 'CheckSequencer' && message.session === SESSIONLESS.session)
-      turn.send(client, checkSequencer(turn, client, message));
-    else onRequest(turn, client, message as KeepAlive | Call);
+    if (!mayAnswer(turn)) return defer(turn, client, message);
+    onMessage(turn, client, message);
     serve(turn);
   },
   overheard(turn) {
@@ -66,6 +63,25 @@ function mayAnswer(turn: MasterTurn): boolean {
   return holds;
 }
 
+/**
+ * On a slow network, the master lease lapses between two heartbeats, and every retry may arrive in such a gap. The
+ * master therefore keeps each client's latest request of each type. Other replicas ignore requests.
+ */
+function defer(turn: MasterTurn, client: NodeId, message: Message): void {
+  const { epoch, deferred } = turn.local;
+  turn.note('not-master', { client, lapsed: epoch !== null });
+  if (epoch === null || lacks(turn.env, 'requests-await-master-lease')) return;
+  const others = deferred.filter((one) => one.client !== client || one.message.type !== message.type);
+  turn.update({ deferred: [...others, { client, message }] });
+}
+
+function onMessage(turn: MasterTurn, client: NodeId, message: Message): void {
+  if (message.type === 'FindMaster') turn.send(client, { type: 'Master', epoch: turn.local.epoch! });
+  else if (message.type === 'CheckSequencer' && message.session === SESSIONLESS.session)
+    turn.send(client, checkSequencer(turn, client, message));
+  else onRequest(turn, client, message as KeepAlive | Call);
+}
+
 /** A packet addressed to a former master is refused, even if that master was this same replica. */
 function onRequest(turn: MasterTurn, client: NodeId, request: KeepAlive | Call): void {
   const epoch = turn.local.epoch!;
@@ -84,6 +100,9 @@ function onKeepAlive(turn: MasterTurn, client: NodeId, keepAlive: KeepAlive): vo
 }
 
 function serve(turn: MasterTurn): void {
+  const { deferred } = turn.local;
+  if (deferred.length > 0) turn.update({ deferred: [] });
+  for (const { client, message } of deferred) onMessage(turn, client, message);
   const { failingOver, sessions: all } = turn.local;
   if (failingOver && Object.values(all).every(({ events }) => events.length === 0)) {
     turn.update({ failingOver: false });

@@ -40,6 +40,8 @@ export interface MasterState {
   readonly epoch: number | null;
   /** True if the master lease has expired and has not been renewed yet. */
   readonly lapsed: boolean;
+  /** The requests that have arrived since it lapsed. */
+  readonly deferred: readonly { readonly client: NodeId; readonly message: Message }[];
   readonly failingOver: boolean;
   readonly sessions: { readonly [id: SessionId]: Session };
   /** Each session's latest call, in order of arrival. */
@@ -55,6 +57,7 @@ export interface MasterState {
 export const NOT_MASTER: MasterState = {
   epoch: null,
   lapsed: false,
+  deferred: [],
   failingOver: false,
   sessions: {},
   calls: [],

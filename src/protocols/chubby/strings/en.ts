@@ -89,7 +89,7 @@ const english: ChubbyStrings = {
     'a holder that is paused beyond its lease and the lock-delay: only the resource can refuse its write',
     'clocks that jump or run at very different rates: two masters may serve clients, and caches may be stale',
     'an unresponsive client with a cached copy: writes wait until its lease expires',
-    'a round trip between replicas that takes nearly the whole master lease: the lease keeps lapsing, and sessions may expire',
+    'a round trip between replicas that outlasts the master lease: the master cannot serve until the election timeout is raised',
     'fairness: waiting clients are not guaranteed to get the lock in order',
   ],
   differences: [

@@ -71,7 +71,7 @@ export const table = translate<typeof chubbyStrings>('chubby', {
     '持有者暂停的时间超过租期加 lock-delay：只有资源能拒绝它的写入',
     '时钟跳变或快慢相差悬殊：可能有两个 Master 同时提供服务，缓存中也可能是旧值',
     '缓存了文件的客户端没有响应：写入要一直等到它的租约过期',
-    '副本之间的往返时间接近整个 Master 租期：租约反复失效，会话可能过期',
+    '副本之间的往返时间超过 Master 租期：除非调大选举超时，否则 Master 无法提供服务',
     '公平性：不保证等待中的客户端按顺序拿到锁',
   ],
   differences: [
