@@ -315,3 +315,8 @@ test.each([
   expect(now.servers['n1']).toMatchObject({ role: 'leading' });
   expect(old.outcomes).toEqual(['ok', null]);
 });
+
+test('a client that gets no responses does not evict another client’s session', () => {
+  const [now, old] = runBoth('reuse-session-when-full', '0s cut n1>c2,n2>c2,n3>c2; 20s request c1 put x 1');
+  expect([now.outcomes, old.outcomes]).toEqual([['ok'], ['unknown']]);
+});

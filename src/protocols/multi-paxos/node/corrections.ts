@@ -75,6 +75,10 @@ export const MULTI_PAXOS_CORRECTIONS = {
     text: 'A former member of a Multi-Paxos cluster sends its snapshot to the current members instead of competing with them in elections.',
     protects: ['LeaderInTime'],
   },
+  'reuse-session-when-full': {
+    since: 9,
+    text: 'When its session table is full, Multi-Paxos gives a client its unused session again, so that repeated registrations do not evict the sessions in use.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof MULTI_PAXOS_CORRECTIONS>();
