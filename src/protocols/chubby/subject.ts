@@ -8,5 +8,5 @@ export const subject: SubjectDescription = {
     advanced: ['ephemeral-file', 'access-control', 'deleted-file', 'check-sequencer', 'own-lock-delay'],
   },
   guarantees: ['handles-after-fail-over', 'jeopardy-and-back', 'holder-crashes', 'no-jeopardy'],
-  limits: ['paused-holder', null, 'sleeping-cache', null],
+  limits: ['paused-holder', null, 'sleeping-cache', null, null],
 };

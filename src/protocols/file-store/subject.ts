@@ -7,5 +7,5 @@ export const subject: SubjectDescription = {
   tool: '#/tools/pipeline',
   groups: { failures: ['erasure-coding', 'repair-traffic'], bugs: ['md5-collision'] },
   guarantees: ['erasure-coding', 'rack-failure', 'silent-corruption', 'leader-crash'],
-  limits: ['erasure-coding', 'md5-collision', null],
+  limits: ['erasure-coding', 'md5-collision', null, null],
 };

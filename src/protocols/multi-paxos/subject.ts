@@ -23,5 +23,5 @@ export const subject: SubjectDescription = {
     ],
   },
   guarantees: ['leader-crash', 'pipelining', 'duel'],
-  limits: [null, 'duel-broken', null, null],
+  limits: [null, 'duel-broken', null, null, null, null, null, null],
 };

@@ -20,5 +20,5 @@ export const subject: SubjectDescription = {
     ],
   },
   guarantees: ['leader-crash', 'reordered-append', 'minority-leader'],
-  limits: ['minority-leader', 'empty-disk', 'different-members', null],
+  limits: ['minority-leader', 'empty-disk', 'different-members', null, null, null, null, null, null],
 };

@@ -9,5 +9,5 @@ export const subject: SubjectDescription = {
     advanced: ['stale-share', 'merkle', 'join', 'leave', 'smart-client', 'clock-skew-siblings'],
   },
   guarantees: ['hinted-handoff', 'partition-siblings', 'slow-replica', 'join'],
-  limits: ['new-then-old', 'sloppy-stale', 'two-writers', null, null, null, null],
+  limits: ['new-then-old', 'sloppy-stale', 'two-writers', null, null, null, null, null, null, null, null],
 };

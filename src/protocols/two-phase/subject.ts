@@ -19,5 +19,5 @@ export const subject: SubjectDescription = {
     ],
   },
   guarantees: ['participant-recovery', 'not-voted-peer', 'no-vote', 'paxos-commit'],
-  limits: ['coordinator-crash', 'not-voted-peer', 'heuristic-wrong', null],
+  limits: ['coordinator-crash', 'not-voted-peer', 'heuristic-wrong', null, null],
 };

@@ -10,5 +10,5 @@ export const subject: SubjectDescription = {
     advanced: ['sync', 'observers', 'fuzzy-snapshot', 'diff-trunc-snap'],
   },
   guarantees: ['leader-crash', 'connection-lost', 'diff-trunc-snap'],
-  limits: ['no-quorum', 'stale-read', 'zk-3911', null, null],
+  limits: ['no-quorum', 'stale-read', 'zk-3911', null, null, null, null],
 };

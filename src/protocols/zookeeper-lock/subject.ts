@@ -17,5 +17,5 @@ export const subject: SubjectDescription = {
     ],
   },
   guarantees: ['holder-crashes', 'holder-cut-off', 'lock-outlives-leader', null],
-  limits: ['paused-holder', null, 'fast-leader-clock', null],
+  limits: ['paused-holder', null, 'fast-leader-clock', null, null],
 };
