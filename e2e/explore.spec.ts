@@ -39,7 +39,7 @@ test('model checking tries all schedules within small bounds, and the result sta
   await expect(headline(lab)).toHaveText(
     'With 3 servers, terms up to 1 and at most 1 timeout and 1 command, no schedule violates the 11 properties that were checked.',
   );
-  await expect(result(lab).getByRole('list').first().getByRole('listitem')).toHaveCount(12);
+  await expect(result(lab).getByRole('list').first().getByRole('listitem')).toHaveCount(11);
   for (const gap of ['The limits allow no crashes, ', '4 properties had nothing to check', 'the clients’ history'])
     await expect(result(lab)).toContainText(gap);
   await expect(page.getByRole('main')).not.toContainText(/Frontier|vote granted/);

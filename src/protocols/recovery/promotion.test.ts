@@ -53,17 +53,20 @@ test.each([
   expect(old.results.at(-1)).toBe('1');
 });
 
+/** A client that tries every server would find the primary even without a correct redirect. */
+const ONLY_REDIRECTS = { servers: 4, settings: { rotateServers: false } };
+
 test('a client finds the new primary through a server that has missed the promotion', () => {
   const writes = [3, 4, 5, 6].map((second) => `${second}s request c1 put x ${second}`).join('; ');
   const plan = `${BACKUP}; 1s crash n1,n2; 1s request n4 restore; 2s restart n2; ${writes}`;
-  const { fixed, old } = correctionPair(plugin, 'ask-for-primary', plan, { servers: 4 });
+  const { fixed, old } = correctionPair(plugin, 'ask-for-primary', plan, ONLY_REDIRECTS);
   expect([fixed.results.at(-1), old.results.at(-1)]).toEqual([null, 'unknown']);
 });
 
 test('a former primary that is paused in a restore sends clients to a primary whose promotion it missed', () => {
   const plan = `${BACKUP}; 1s crash n1; 1s request n2 promote; 2s restart n1; 2s request n1 restore immediate;
     3s request c1 put x 2; 9s request c1>n2 get x`;
-  const { fixed, old } = correctionPair(plugin, 'ask-for-primary', plan, { servers: 4 });
+  const { fixed, old } = correctionPair(plugin, 'ask-for-primary', plan, ONLY_REDIRECTS);
   expect([fixed.results.at(-1), old.results.at(-1)]).toEqual(['2', '1']);
 });
 

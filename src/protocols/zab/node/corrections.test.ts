@@ -20,7 +20,7 @@ function run(plan: string, parts: ScenarioParts, ...uncorrected: string[]) {
 }
 
 describe('a delayed write does not overtake its client’s later requests', { tags: 'slow' }, () => {
-  const writes = '1s request c1 put x 1; 1s request c1 put x 2';
+  const writes = '1s request c1>n1 put x 1; 1s request c1 put x 2';
   const others = [1, 2, 3, 4].map((value) => `1500ms request c2 put y ${value}`).join(';');
   const snapshots = { snapshotEvery: 1, committedLogLimit: 0 };
   test.each([
@@ -39,7 +39,7 @@ describe('a delayed write does not overtake its client’s later requests', { ta
       { sessions: true, clientConnections: false },
       '2',
     ],
-    ['after a sync', '1s slow c1>n1 2s; 1s request c1 put x 1; 1s request c1 get x', { reads: 'sync' }, null],
+    ['after a sync', '1s slow c1>n1 2s; 1s request c1>n1 put x 1; 1s request c1 get x', { reads: 'sync' }, null],
   ])('%s', (_, faults, settings, value) => {
     const plan = `${faults}; 6s request c1>n2 get x`;
     const parts = { clients: ['c1', 'c2'], settings };
