@@ -31,10 +31,11 @@ const USUAL: Workload = {
   writes: ['put KEY VALUE'],
 };
 
+/** There are five clients in all, which is as many as a link can have. */
 const ADMINISTRATOR = 'c1';
 /** The lagging server has its own clients, so that it cannot hold up the others. */
 const ITS_CLIENTS = ['c2', 'c3'];
-const OTHER_CLIENTS = ['c4', 'c5', 'c6'];
+const OTHER_CLIENTS = ['c4', 'c5'];
 /** Clients give up before they would retry, because a retry elsewhere hides that a server never responds. */
 const TIMEOUTS = { giveUpAfter: 500, retryAfter: 600 };
 const START_MS = 600;
@@ -57,6 +58,8 @@ export function withLaggingServers(
     const command = rng.pick(commands).replace('KEY', rng.pick(keys)).replaceAll('VALUE', String(plan.length));
     plan.push([at, { type: 'request', node, to, command }]);
   };
+  const hasAdministrator = administration !== undefined || promotion !== undefined;
+  const otherClients = hasAdministrator ? OTHER_CLIENTS : [...OTHER_CLIENTS, ADMINISTRATOR];
   const changes: string[] = [];
   let start = START_MS;
   for (let episode = 0; episode < episodes; episode += 1) {
@@ -91,7 +94,7 @@ export function withLaggingServers(
       );
     for (let at = start + rng.pick([-20, 40, 40]); at < end; at += 40 + rng.below(length / 4)) {
       const to = rng.pick(others);
-      for (const client of OTHER_CLIENTS) request(at + rng.below(20), client, to, theirs);
+      for (const client of otherClients) request(at + rng.below(20), client, to, theirs);
     }
     if (!rng.once(4)) {
       // One request is in progress when the server falls behind, and another arrives before it returns.
