@@ -26,7 +26,8 @@ export function observeConflicts(observed: Written, moment: RingMoment, was: Rin
   const rings = [before.ring, after.ring] as const;
   const hasForgotten = moment.choice?.type === 'restart' && !isForward(...rings);
   if (hasForgotten || (removed !== null && removed !== node)) recordConflict(observed, rings);
-  if (hasForgotten) endanger(observed, 'ring-change', ({ key }) => disagreeOn(observed, key, rings));
+  // Forgetting a move that is still in progress affects only later writes.
+  if (hasForgotten) endanger(observed, 'ring-change', ({ key }) => disagreeOn(observed, key, rings, ['natural']));
   else if (completesMove(change)) markOverlappingMove(observed, node, was, world);
 }
 
