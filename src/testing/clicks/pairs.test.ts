@@ -20,7 +20,7 @@ test.each([
     'a leader loses its only follower while synchronising',
     'zab',
     'epoch-and-write',
-    '20ms pause n1 / 258ms drop n3>n2#4',
+    '20ms pause n1 / 250ms drop n3>n2#6',
   ],
   [
     'a leader is left with a server that has not joined',
