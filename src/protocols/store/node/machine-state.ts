@@ -45,8 +45,8 @@ export interface Machine {
   readonly parcels: readonly Parcel[];
   /** The changes that the monitor may still ask for, by version. Without continuous backup, it only grows during a backup. */
   readonly journal: SortedMap<Change>;
-  /** The version of the latest change that has left the journal because it was archived. */
-  readonly trimmed: number;
+  /** The version of the latest change that has left the journal because it was archived. Older runs never set it. */
+  readonly trimmed?: number | undefined;
   readonly isBackingUp: boolean;
   /** The latest `RecoveryCommand.task`, and that of the latest restore. */
   readonly task: number;
@@ -66,7 +66,6 @@ export const EMPTY_MACHINE: Machine = {
   awaited: [],
   parcels: [],
   journal: EMPTY_SORTED,
-  trimmed: 0,
   isBackingUp: false,
   task: 0,
   generation: 0,

@@ -30,7 +30,7 @@ export function recover(
       machine.isBackingUp = true;
       return withTenure({ status: 'done', version: machine.version, entries: allEntries(machine) }, batch, env);
     case 'archive':
-      return withTenure(withGap(archive(machine, command), machine, command, env), batch, env);
+      return withTenure(withGap(archive(machine, command, env), machine, command, env), batch, env);
     case 'restore':
       if (isNew) events.push(restore(machine, command, batch, env));
       return { status: 'done', version: machine.version };
@@ -63,11 +63,12 @@ function withTenure(reply: Done, { tenure, fork }: Batch, env: Env): Done {
 }
 
 /** Raising the version guarantees that no later change belongs to the part that is archived. */
-function archive(machine: Draft<Machine>, { after, upTo }: Of<'archive'>): Done {
+function archive(machine: Draft<Machine>, { after, upTo }: Of<'archive'>, env: Env): Done {
   const changes = valuesOf(machine.journal);
   for (const { version } of changes) {
     if (version > after) break;
     machine.journal = withoutValue(machine.journal, version);
+    if (lacks(env, 'archive-follows-failover')) continue;
     machine.trimmed = version;
   }
   machine.version = Math.max(machine.version, upTo);
@@ -77,7 +78,7 @@ function archive(machine: Draft<Machine>, { after, upTo }: Of<'archive'>): Done 
 }
 
 /** If the monitor asks for changes that the shard no longer has, its archive is incomplete until the next checkpoint. */
-function withGap(reply: Done, { journal, trimmed, version }: Machine, { after }: Of<'archive'>, env: Env): Done {
+function withGap(reply: Done, { journal, trimmed = 0, version }: Machine, { after }: Of<'archive'>, env: Env): Done {
   if (lacks(env, 'archive-follows-failover')) return reply;
   if (after >= trimmed) return reply;
   const checkpoint = valuesOf(journal).find(({ replaces }) => replaces !== undefined);
