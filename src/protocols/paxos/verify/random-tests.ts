@@ -82,7 +82,6 @@ export const paxosTests: RandomTests = withRareCases(randomPaxos, {
   2: laggingTest,
   3: unusualTest,
   4: unusualTest,
-  5: laggingTest,
 });
 paxosTests.audit = paxosAudit;
 paxosTests.deep = { faults: allFaults, earlyTimers: ['election', 'prepare', 'accept', 'query'] };
