@@ -85,7 +85,7 @@ export function observeProgress<G extends Liveness>(observed: G, moment: RaftMom
   return stable === observed.stable ? observed : { ...observed, stable };
 }
 
-/** `health` is that after the event. A disturbance starts every period anew. */
+/** `health` is that after the event. A disturbance starts every period again. */
 export function observeLiveness<G extends Liveness>(
   observed: G,
   health: Health,
