@@ -7,35 +7,34 @@ async function address(lab: Lab): Promise<string> {
   return new URL(lab.page.url()).hash;
 }
 
-test(
-  'a link restores manual faults, the position and the logs in a fresh browser, and the run continues',
-  { tag: '@smoke' },
-  async ({ lab, browser }) => {
-    await lab.openAt(150);
-    await lab.node('n2').press('c');
-    await lab.rests(151);
-    await lab.lasso('n2', 'n3');
-    await lab.rests(152);
-    await lab.stepUntil(lab.message('AppendEntries from'));
-    const seq = await lab.seq();
-    await lab.message('AppendEntries from').first().press('h');
-    await lab.rests(seq + 1);
-    await lab.stepUntil(lab.why.getByText(/pre-vote|heartbeat|received/));
-    const [logs, stage] = [await lab.log(), await lab.stage()];
-    const [fragment, rested] = [await address(lab), await lab.seq()];
-    await elsewhere(browser, async (other) => {
-      await other.open(fragment);
-      await other.rests(rested);
-      await other.settles();
-      expect(await other.log()).toEqual(logs);
-      expect(await other.stage()).toEqual(stage);
-      await expect(other.page.getByRole('alert')).toHaveCount(0);
-      await other.press(' ');
-      await expect.poll(() => other.seq()).toBeGreaterThan(rested + 3);
-      await expect(other.root).toHaveAttribute('data-workers', '5');
-    });
-  },
-);
+test('a link restores manual faults, the position and the logs in a fresh browser, and the run continues', async ({
+  lab,
+  browser,
+}) => {
+  await lab.openAt(150);
+  await lab.node('n2').press('c');
+  await lab.rests(151);
+  await lab.lasso('n2', 'n3');
+  await lab.rests(152);
+  await lab.stepUntil(lab.message('AppendEntries from'));
+  const seq = await lab.seq();
+  await lab.message('AppendEntries from').first().press('h');
+  await lab.rests(seq + 1);
+  await lab.stepUntil(lab.why.getByText(/pre-vote|heartbeat|received/));
+  const [logs, stage] = [await lab.log(), await lab.stage()];
+  const [fragment, rested] = [await address(lab), await lab.seq()];
+  await elsewhere(browser, async (other) => {
+    await other.open(fragment);
+    await other.rests(rested);
+    await other.settles();
+    expect(await other.log()).toEqual(logs);
+    expect(await other.stage()).toEqual(stage);
+    await expect(other.page.getByRole('alert')).toHaveCount(0);
+    await other.press(' ');
+    await expect.poll(() => other.seq()).toBeGreaterThan(rested + 3);
+    await expect(other.root).toHaveAttribute('data-workers', '5');
+  });
+});
 
 /** What the screen shows of the run, and how it is arranged. */
 async function screenOf(lab: Lab): Promise<unknown> {

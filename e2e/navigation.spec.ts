@@ -2,31 +2,27 @@
 import { expect, linkTo, test } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';
 
-test(
-  'a visit that begins on a page starts no run, and Back retraces every step',
-  { tag: '@smoke' },
-  async ({ lab, page }) => {
-    const backToRun = page.getByRole('button', { name: 'Back to the run' });
-    await lab.open('#/');
-    await page.getByRole('link', { name: 'Paxos', exact: true }).click();
-    await expect(page).toHaveTitle('Paxos · Consensus Lab');
-    await expect(page).toHaveURL(/#\/paxos$/);
-    await lab.press('Escape');
-    await expect(backToRun).toHaveCount(0);
-    expect(page.workers()).toEqual([]);
+test('a visit that begins on a page starts no run, and Back retraces every step', async ({ lab, page }) => {
+  const backToRun = page.getByRole('button', { name: 'Back to the run' });
+  await lab.open('#/');
+  await page.getByRole('link', { name: 'Paxos', exact: true }).click();
+  await expect(page).toHaveTitle('Paxos · Consensus Lab');
+  await expect(page).toHaveURL(/#\/paxos$/);
+  await lab.press('Escape');
+  await expect(backToRun).toHaveCount(0);
+  expect(page.workers()).toEqual([]);
 
-    await page.getByRole('link', { name: 'Start', exact: true }).click();
-    await expect(page).toHaveTitle(/. · Paxos · Consensus Lab$/);
-    await expect(lab.sentence).toBeVisible();
-    await page.goBack();
-    await expect(lab.titled('Paxos')).toBeVisible();
-    await expect(backToRun).toBeVisible();
-    await page.goBack();
-    await expect(lab.home).toBeVisible();
-    await expect(page).toHaveURL(/#\/$/);
-    await expect(lab.site.getByRole('link', { name: 'Consensus Lab' })).toHaveAttribute('aria-current', 'page');
-  },
-);
+  await page.getByRole('link', { name: 'Start', exact: true }).click();
+  await expect(page).toHaveTitle(/. · Paxos · Consensus Lab$/);
+  await expect(lab.sentence).toBeVisible();
+  await page.goBack();
+  await expect(lab.titled('Paxos')).toBeVisible();
+  await expect(backToRun).toBeVisible();
+  await page.goBack();
+  await expect(lab.home).toBeVisible();
+  await expect(page).toHaveURL(/#\/$/);
+  await expect(lab.site.getByRole('link', { name: 'Consensus Lab' })).toHaveAttribute('aria-current', 'page');
+});
 
 test('a page pauses the run and ignores its keys, and Back resumes it', async ({ lab, page }) => {
   await lab.open();

@@ -30,7 +30,7 @@ test('the stage, picture and sentence show together, Details has all drawers, an
   await expect(lab.picture.getByRole('grid')).toBeInViewport({ ratio: 1 });
 });
 
-test('tapping an item opens a sheet with all its actions', { tag: '@smoke' }, async ({ lab, page }) => {
+test('tapping an item opens a sheet with all its actions', async ({ lab, page }) => {
   await lab.openRun({ length: 150, open: 'none' });
   const sheet = page.getByRole('complementary', { name: 'Selected' });
   const select = async (): Promise<void> => {

@@ -1,5 +1,6 @@
 /**
  * Tests realistic plans, scenario files, links, tables and lists. No input may be dropped or changed without a message.
+ * @module-tag slow
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -190,14 +191,14 @@ describe('mutated input gives a result or a clear error', () => {
     expect(err).not.toMatch(EXCEPTION);
   };
 
-  test('plans', { tags: 'slow' }, async () => {
+  test('plans', async () => {
     const plan =
       '# a plan\n1ms request c1>n1 put x 1 # write\n2ms partition n1 | n2\n3ms clock n1 rate 2 jump -5ms\n4ms slow n1-n2 5-9ms\n';
     const run = async (text: string) => expectHandled(await call('run raft --servers 2 --plan a.txt --events 8', text));
     await fc.assert(fc.asyncProperty(mutatedText(plan), run), RUNS);
   });
 
-  test('scenario files', { tags: 'slow' }, async () => {
+  test('scenario files', async () => {
     const value = { ...(JSON.parse(FILE) as object), script: ['3 5ms crash n1'], length: 9 };
     const texts = fc.oneof(mutatedJson(value), mutatedText(JSON.stringify(value)));
     await fc.assert(
@@ -206,7 +207,7 @@ describe('mutated input gives a result or a clear error', () => {
     );
   });
 
-  test('links', { tags: 'slow' }, async () => {
+  test('links', async () => {
     const tuple = [
       'raft',
       3,

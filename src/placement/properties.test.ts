@@ -1,8 +1,10 @@
-/** Tests what each scheme guarantees when members join and leave, and what all schemes guarantee about lookups. */
+/**
+ * Tests what each scheme guarantees when members join and leave, and what all schemes guarantee about lookups.
+ * @module-tag slow
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Rng } from '#base/rng.ts';
-import { sweep } from '#testing/sweep.ts';
 import { built } from './build.ts';
 import { modMoved } from './closed-forms.ts';
 import { liveHolders, placeCopies } from './copies.ts';
@@ -43,7 +45,7 @@ function moved(
 const near = (share: number, keys: number): number => 4 * Math.sqrt((share * (1 - share)) / keys);
 
 describe('from n members to n + 1', () => {
-  sweep([
+  test.each([
     { scheme: mod, n: 1 },
     { scheme: mod, n: 4 },
     { scheme: mod, n: 100 },
@@ -55,34 +57,30 @@ describe('from n members to n + 1', () => {
     );
   });
 
-  test(
-    'MD5 modulo n matches the measured results, such as 99.04 % of 100,000 keys moving from 100 to 101',
-    { tags: 'slow' },
-    () => {
-      const digests = Array.from({ length: 100_000 }, (_, i) => md5(`key-${i}`));
-      for (const [from, to, share] of [
-        [100, 101, 0.9904],
-        [3, 4, 0.7494],
-        [4, 5, 0.8011],
-        [10, 11, 0.9088],
-        [4, 8, 0.5033],
-      ] as const) {
-        const changed =
-          digests.filter((digest) => digestModulo(digest, from) !== digestModulo(digest, to)).length / digests.length;
-        expect(changed.toFixed(4)).toBe(share.toFixed(4));
-        expect(Math.abs(share - modMoved(from, to))).toBeLessThan(near(modMoved(from, to), digests.length));
-      }
-    },
-  );
+  test('MD5 modulo n matches the measured results, such as 99.04 % of 100,000 keys moving from 100 to 101', () => {
+    const digests = Array.from({ length: 100_000 }, (_, i) => md5(`key-${i}`));
+    for (const [from, to, share] of [
+      [100, 101, 0.9904],
+      [3, 4, 0.7494],
+      [4, 5, 0.8011],
+      [10, 11, 0.9088],
+      [4, 8, 0.5033],
+    ] as const) {
+      const changed =
+        digests.filter((digest) => digestModulo(digest, from) !== digestModulo(digest, to)).length / digests.length;
+      expect(changed.toFixed(4)).toBe(share.toFixed(4));
+      expect(Math.abs(share - modMoved(from, to))).toBeLessThan(near(modMoved(from, to), digests.length));
+    }
+  });
 
-  sweep([1, 2, 10, 100])('jump moves 1/(n+1), all to the last bucket, n = %i', (n) => {
+  test.each([1, 2, 10, 100])('jump moves 1/(n+1), all to the last bucket, n = %i', (n) => {
     const { share, pairs, least } = moved(jump, STREWN, nodes(n), nodes(n + 1));
     expect(Math.abs(share - 1 / (n + 1))).toBeLessThan(near(1 / (n + 1), STREWN.length));
     expect(least).toBeCloseTo(1 / (n + 1), 12);
     expect(pairs.every(({ to }) => to === `node-${n}`)).toBe(true);
   });
 
-  sweep([1, 2, 10, 100])('rendezvous moves 1/(n+1), n = %i', (n) => {
+  test.each([1, 2, 10, 100])('rendezvous moves 1/(n+1), n = %i', (n) => {
     expect(Math.abs(moved(rendezvous, STREWN, nodes(n), nodes(n + 1)).share - 1 / (n + 1))).toBeLessThan(
       near(1 / (n + 1), STREWN.length),
     );

@@ -1,4 +1,7 @@
-/** Examples of which fault excuses a failure. `causes.property.test.ts` checks the same for random faults. */
+/**
+ * Examples of which fault excuses a failure. `causes.property.test.ts` checks the same for random faults.
+ * @module-tag slow
+ */
 import { describe, expect, test } from 'vitest';
 import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { violatedAt } from '#app/run/branch.ts';
@@ -12,7 +15,6 @@ import { withWrongResults } from '#testing/planted-bug.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import chubby from '#protocols/chubby/index.ts';
-import { sweep } from '#testing/sweep.ts';
 import etcdLock from './etcd-lock/index.ts';
 import multiPaxos from './multi-paxos/index.ts';
 import paxos from './paxos/index.ts';
@@ -69,7 +71,7 @@ function failureIn(plugin: ProtocolPlugin, id: string, lines: string, property: 
   )!;
 }
 
-sweep([
+test.each([
   ['row-lock', 'ignores-lost-lock', '1384ms clock c1 jump 1490ms', 'BeliefInside', rowLock],
   ['row-lock', 'work-outlasts-lease', '850ms clock n1 jump 2s', 'BeliefInside', rowLock],
   ['row-lock', 'paused-holder-unprotected', '2398ms clock c2 jump 1208ms', 'ResourceExclusive', rowLock],
@@ -147,7 +149,7 @@ describe('a stale local read in Raft', () => {
   });
 });
 
-sweep([
+test.each([
   ['raft', 'lease-clock-skew', 'n4', 318, 'Lease', raft],
   ['raft', 'lease-clock-skew', 'n4', 318, 'linearizability', raft],
   ['multi-paxos', 'stale-read', 'n5', 691, 'ReadSafety', multiPaxos],

@@ -1,4 +1,7 @@
-/** The premise that the deadlines of Raft, Paxos, Multi-Paxos and ZAB share: when they run, and when they do not. */
+/**
+ * The premise that the deadlines of Raft, Paxos, Multi-Paxos and ZAB share: when they run, and when they do not.
+ * @module-tag slow
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
@@ -12,7 +15,6 @@ import zab from '#protocols/zab/index.ts';
 import { planOutcome } from '#testing/plan-outcome.ts';
 import { withBug } from '#testing/planted-bug.ts';
 import { withStep } from '#testing/planted-effects.ts';
-import { sweep } from '#testing/sweep.ts';
 
 /** A backup changes nothing, but keeps the run going. */
 const run = (plugin: ProtocolPlugin, plan: string, seconds: number, parts: ScenarioParts = {}) =>
@@ -62,7 +64,7 @@ describe.each([
 ])('$name', ({ plugin, property, vote, write, seconds }) => {
   const withRequest = (faults: string) => `${faults}; 1s request c1>n2 ${write} 1`;
 
-  sweep([
+  test.each([
     '0s crash n1',
     '0s pause n1',
     '0s isolate n1',
@@ -79,7 +81,7 @@ describe.each([
     expect(violatedBy(ignoring(plugin, vote), plan, seconds)).toEqual([property]);
   });
 
-  sweep([
+  test.each([
     ['0s crash n1; 0s pause n3', 'no-connected-quorum'],
     ['0s crash n1; 0s cut n2>n3', 'no-connected-quorum'],
     ['0s crash n1; 0s clock n2 rate 2', 'lasting-fault'],
@@ -90,13 +92,13 @@ describe.each([
     expect(verdictOn(property, ignoring(plugin, vote), withRequest(faults), seconds)).toBe(reason);
   });
 
-  test('waits for messages that queue behind slow ones, but no longer', { tags: 'slow' }, () => {
+  test('waits for messages that queue behind slow ones, but no longer', () => {
     const plan = `0s reorder off; 0s latency ${seconds}s; 500ms request c1>n2 ${write} 1; ${seconds + 1}s latency 8-20ms`;
     expect(violatedBy(plugin, plan, 3 * seconds)).toEqual([]);
     expect(violatedBy(ignoring(plugin, vote), plan, 3 * seconds)).toEqual([property]);
   });
 
-  test('violates nothing after any actions of the page', { tags: 'slow' }, () => {
+  test('violates nothing after any actions of the page', () => {
     const steps = fc.array(fc.tuple(fc.integer({ min: 0, max: 3_000 }), action), { minLength: 2, maxLength: 7 });
     const holds = fc.property(steps, fc.nat(999), (faults, seed) => {
       const requests = [[1_500, `request c1 ${write} 1`] as const, [3_000, `request c2>n2 ${write} 2`] as const];
@@ -111,7 +113,7 @@ describe.each([
   { name: 'raft', plugin: raft, leader: 'n2', others: 'n1,n3', rule: 'check-quorum' },
   { name: 'zab', plugin: zab, leader: 'n3', others: 'n1,n2', rule: 'leader-gives-up-without-quorum' },
 ])('a leader of $name', ({ plugin, leader, others, rule }) => {
-  sweep([
+  test.each([
     `1s clock ${leader} rate 0.25; 1010ms isolate ${leader}`,
     `1s clock ${leader} rate 0.01; 1010ms isolate ${leader}; 9s clock ${leader} rate 0.5`,
     `1s slow ${leader}-n1 500ms; 3s crash ${others}`,
@@ -123,7 +125,7 @@ describe.each([
   });
 });
 
-sweep([
+test.each([
   ['raft', raft],
   ['multi-paxos', multiPaxos],
   ['zab', zab],
@@ -139,19 +141,19 @@ test('a Raft leader may need longer to commit if its disk is slow', () => {
   expect(verdictOn('OwnTermCommits', raft, '0s crash n1', 2, { settings: { diskLatency: 600 } })).toBe('holds');
 });
 
-test('a Raft server whose clock is far too fast may spoil every election', { tags: 'slow' }, () => {
+test('a Raft server whose clock is far too fast may spoil every election', () => {
   const { record } = run(raft, '1s request c1 put x 1; 1025ms clock n2 rate 25', 6);
   expect(record.world.now).toBeGreaterThan(6_000);
   expect(leaderOf(raft.protocol, record.world)).toBeNull();
   expect(record.verdicts().violated).toEqual([]);
 });
 
-test('a Raft learner’s fast clock does not excuse a missing leader', { tags: 'slow' }, () => {
+test('a Raft learner’s fast clock does not excuse a missing leader', () => {
   const parts = { settings: { learners: 'n3' } };
   expect(violatedBy(ignoring(raft, 'RequestVote'), '0s clock n3 rate 100', 17, parts)).toEqual(['LeaderInTime']);
 });
 
-describe('a lone Paxos proposer', { tags: 'slow' }, () => {
+describe('a lone Paxos proposer', () => {
   const reads = (client: string, count: number) => Array(count).fill(`100ms request ${client}>n2 read`).join('; ');
   const plan = `50ms crash n1; ${reads('c1', 30)}; 4s restart n1; 4s cut c2-n2,c2-n3; 4s request c2>n1 propose v`;
 

@@ -1,4 +1,7 @@
-/** Protocols are checked by their responses, data and settings, even if all their claims are correct. */
+/**
+ * Protocols are checked by their responses, data and settings, even if all their claims are correct.
+ * @module-tag slow
+ */
 import { describe, expect, test } from 'vitest';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import { PluginSpace } from '#checks/explore/plugin/space.ts';
@@ -53,7 +56,7 @@ describe('a read that finds nothing after a write', () => {
   test.each([
     ['raft', raft],
     ['multi-paxos', multiPaxos],
-  ])('is found by model checking %s', { tags: 'slow' }, (_, plugin) => {
+  ])('is found by model checking %s', (_, plugin) => {
     const setup = plugin.search.setup(2, 1, []);
     const bounds = { ...setup.bounds, epochs: 1, timeouts: 1, crashes: 0, requests: 2 };
     const violatedIn = (checked: ProtocolPlugin): readonly string[] => {
@@ -178,7 +181,7 @@ test('a ZAB leader that snapshots its history instead of delivering it does not 
   expect(violationsOf(zab, '500ms request c1 get x', parts)).not.toHaveProperty('SameState');
 });
 
-describe('the history of the clients exposes wrong data behind correct claims', { tags: 'slow' }, () => {
+describe('the history of the clients exposes wrong data behind correct claims', () => {
   const isViolated = (plugin: ProtocolPlugin, plan: string): boolean =>
     planOutcome(plugin, plan, { clients: 2 })
       .record.verdicts()

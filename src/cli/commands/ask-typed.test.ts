@@ -1,4 +1,7 @@
-/** `ask` about typed states: how it reads them, and what its answers say that they rest on. */
+/**
+ * `ask` about typed states: how it reads them, and what its answers say that they rest on.
+ * @module-tag slow
+ */
 import { expect, test } from 'vitest';
 import { protocolOfTable } from '#app/play/start/table/protocol.ts';
 import { branchToAsk, loadAsker } from '#app/play/ask/answer.ts';
@@ -6,7 +9,6 @@ import * as library from '#library/index.ts';
 import { openTable } from '#library/table-start.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
-import { sweep } from '#testing/sweep.ts';
 
 const call = (line: string, text = '') => commandLine(line, { plugins, files: { 's.txt': text } });
 const ask = (text: string, questions: string) => call(`ask s.txt ${questions}`, text);
@@ -49,7 +51,7 @@ test.each([
   expect(inquiry.statusOf(question.split(' ')[1]!) === 'open').toBe(assumes);
 });
 
-sweep([
+test.each([
   ['S1 (down): 1 1\nS2: 1 1\nS3: 1\nS4: 1\nS5 (down): 1', 'lost 2@1', 'For that, n5 must restart.'],
   ['A: tea 1\nB (down): -\nC (down): -', 'chosen tea', 'must restart.'],
   ['1 2 / 1 / 1 3', 'lost 2@2', 'commit entry 2 of term 3 in its place.'],
@@ -61,7 +63,7 @@ sweep([
   expect(out).not.toMatch(/x (=|←)|cannot produce|no real run/);
 });
 
-test('a server that is behind can win only after it has caught up', { tags: 'slow' }, async () => {
+test('a server that is behind can win only after it has caught up', async () => {
   const plan = '1ms fire n3 election; 300ms cut n3-n1; 301ms request c1>n3 put x 1';
   const { out } = await call(`ask raft --servers 3 --latency 10ms --plan "${plan}" --until 380ms leader n1`);
   expect(out).toMatch(/But not with its present log\. Once n3 has sent it entry \d, n1 can win term/);
@@ -90,7 +92,7 @@ test('a file without servers keeps five, with a warning', async () => {
   expect(err).toMatch(/cluster has 5, and n4 and n5 have no disk.*n5 \(currentTerm 1\): -/s);
 });
 
-sweep([
+test.each([
   ['raft', [[{ index: 10, term: 3 }, 4], [{ index: 11, term: 4 }], []], 'wrong index'],
   ['zab', [['5.10', '5.11'], ['5.12'], []], '5.10 without 5.9'],
 ] as const)('the ends of logs are completed only in format 7: %j', async (protocol, logs, complaint) => {
@@ -119,7 +121,7 @@ test.each([
   expect(await ask(text, question)).toMatchObject({ code: 2, err: expect.stringContaining(message) });
 });
 
-sweep([
+test.each([
   [
     '1 1 3 / 1 1 / 1 1 2',
     '1ms fire n3 election',
@@ -140,7 +142,7 @@ sweep([
   expect((await call(`run s.txt --latency 10ms --until 4s --rounds --plan "${plan}"`, table)).out).toMatch(words);
 });
 
-sweep([
+test.each([
   ['5.99999 5.100000 5.100001 / 5.99999 / 5.99999', '5.100001', '5.99999 (0x50001869f) appears as 5.999', '5.1001'],
   ['0x2afffffff1 / 0x2afffffff0 / 0x2afffffff0 0x2b00000001', '0x2afffffff1', 'appears as 42.280', '42.281'],
 ] as const)('the counters in %j are lowered, in questions too', async (table, typed, note, shown) => {
@@ -150,7 +152,7 @@ sweep([
   expect(out + err).not.toMatch(/x (=|←)|cannot produce/);
 });
 
-sweep([
+test.each([
   ['1 / 1 / 1', '', 'the initial value of x'],
   ['1.1 / 1.1 / 1.1', '', 'the initial value of x'],
   ['1(x = 2.5) / 1 / 1', '', 'x = 2.5'],
@@ -163,7 +165,7 @@ sweep([
   expect(out).toMatch(new RegExp(`c1 reads ${value}.*c1 read ${value}`, 's'));
 });
 
-test('the limits on searches do not refuse questions that need none', { tags: 'slow' }, async () => {
+test('the limits on searches do not refuse questions that need none', async () => {
   const long = file('raft', [ones(30_001)]);
   expect((await ask(long, 'lost 5@1')).out).toContain('? No.');
   expect((await ask(long, 'leader n1')).err).toContain('"leader n1" needs a search');
@@ -179,19 +181,19 @@ test.each([
   expect(err + out).toMatch(/Read 3 servers.*\? No\./s);
 });
 
-test('ask answers for ZAB histories of 10,000 proposals', { tags: 'slow' }, async () => {
+test('ask answers for ZAB histories of 10,000 proposals', async () => {
   const common = ones(9_999).map((_, at) => `1.${at + 1}`);
   const { out, err } = await ask(file('zab', [[...common, '2.1'], common, common]), 'lost 2.1');
   expect(out).toContain('still be lost? Yes.');
   expect(err).toContain('same committed history up to 1.9989');
 });
 
-test('ask answers for Raft logs of 10,000 entries', { tags: 'slow' }, async () => {
+test('ask answers for Raft logs of 10,000 entries', async () => {
   const { out } = await ask(file('raft', [ones(10_000), ones(10_000), ones(9_999)]), 'lost 10000@1 leader n1');
   expect(out).toMatch(/still be lost\? No\..*election\? Yes\./s);
 });
 
-test('with three logs of 67,000 entries, only the search is refused', { tags: 'slow' }, async () => {
+test('with three logs of 67,000 entries, only the search is refused', async () => {
   const log = ones(67_000);
   const { answers } = await library.ask(file('raft', [log, log, log], { consensusLab: 6 }), ['lost 5@1', 'leader n1']);
   expect(answers).toMatchObject([
@@ -200,13 +202,13 @@ test('with three logs of 67,000 entries, only the search is refused', { tags: 's
   ]);
 });
 
-test('without a question, long logs get every answer that needs no search', { tags: 'slow' }, async () => {
+test('without a question, long logs get every answer that needs no search', async () => {
   const { code, out } = await ask(file('raft', [ones(1000)]), '');
   expect([code, out.split('still be lost? No.').length - 1]).toEqual([4, 1000]);
   expect(out).toContain('too many questions; ask it by name');
 });
 
-test('the library answers about an escaped link with an IP address', { tags: 'slow' }, async () => {
+test('the library answers about an escaped link with an IP address', async () => {
   const { link } = JSON.parse((await call('run s.txt --until 1ms --json', '# a: 1 2\n# b: 1 2\n# c: 1')).out);
   const { answers } = await library.ask(`http://127.0.0.1:4173/${link.replace('#', '%23')}`, 'lost 2@2');
   expect(answers).toMatchObject([{ answer: 'no' }]);

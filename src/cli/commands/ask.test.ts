@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import type { AskResult } from '#library/ask-types.ts';
 import * as library from '#library/index.ts';
@@ -33,7 +34,7 @@ const FIGURE_7_LOGS = ['1114455666', '111445566', '1114', '11144556666', '111445
   (log) => ({ log: log.split('').map(Number) }),
 );
 
-test('ask answers with an argument, or with a run whose link states the result', { tags: 'slow' }, async () => {
+test('ask answers with an argument, or with a run whose link states the result', async () => {
   const { code, out } = await ask(FIGURE_8, '"lost 1@1" "lost 2@2"');
   const lines = out.trim().split('\n');
   expect([code, ...lines.slice(0, 2)]).toEqual([
@@ -54,7 +55,7 @@ describe('ask', () => {
     ['the built-in scenario', 'raft --scenario figure-7 --until 0ms'],
     ['a file of format 5 with only the logs', scenario('raft', FIGURE_7_LOGS)],
     ['a file of format 6 with only the logs', scenario('raft', FIGURE_7_LOGS, { consensusLab: 6 })],
-  ])('answers everything about Figure 7, given %s', { tags: 'slow' }, async (_, source) => {
+  ])('answers everything about Figure 7, given %s', async (_, source) => {
     const all = await answers(source);
     expect(withAnswer(all, 'unknown')).toBe('');
     expect(withAnswer(all, 'yes', 'leader')).toBe('n1 n2 n4 n5');
@@ -130,7 +131,7 @@ describe('ask', () => {
     expect(withAnswer(await answers(file, '"chosen cake" "chosen tea"'), 'yes')).toBe('cake tea');
   });
 
-  test('loses a ZAB proposal that a majority has synced', { tags: 'slow' }, async () => {
+  test('loses a ZAB proposal that a majority has synced', async () => {
     const plan = '1000ms request c1>n3 put x 1\n1000ms cut n2-n3';
     const [lost] = await answers('zab --servers 3 --latency 10ms --plan plan --until 1025ms', '"lost 1.1"', plan);
     expect(lost).toMatchObject({ answer: 'yes', reason: expect.stringContaining('n1 can truncate it') });
@@ -161,7 +162,7 @@ describe('ask', () => {
     expect(await ask(source, questions)).toEqual({ code: 2, out: '', err: expect.stringContaining(message) });
   });
 
-  test('gives the same answers as the library', { tags: 'slow' }, async () => {
+  test('gives the same answers as the library', async () => {
     const run = library.run('raft', { scenario: 'figure-8-panels', until: 1_000 });
     expect((await library.ask(run, ['lost 2@2'])).answers).toEqual(await answers(FIGURE_8, '"lost 2@2"'));
     await expect(library.ask(run, [7] as never)).rejects.toThrow(library.BadInput);

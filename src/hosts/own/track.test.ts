@@ -1,4 +1,7 @@
-/** The track's tests accept correct Rafts and reject mistaken ones. Each check stops at the first failure. */
+/**
+ * The track's tests accept correct Rafts and reject mistaken ones. Each check stops at the first failure.
+ * @module-tag slow
+ */
 import { expect, test } from 'vitest';
 import { describeDiagnosis, diagnose, mayBeUnsafe, mayStall } from '#checks/verify/raft/diagnose.ts';
 import { verify } from '#checks/verify/verify.ts';
@@ -13,11 +16,10 @@ import { PLAIN_RAFTS } from '#testing/plain-rafts.ts';
 import { KNOWN_MISTAKES, TRAPS, UNFORESEEN_MISTAKES } from '#testing/raft-mistakes.ts';
 import { CORRECT_VARIATIONS, editSolution } from '#testing/raft-variations.ts';
 import { sample } from '#testing/sample.ts';
-import { sweep } from '#testing/sweep.ts';
 import { loadOwnPlugin } from './load.ts';
 import { STARTING_CODE, trackTests } from './track.ts';
 
-const SLOW = { tags: 'slow', timeout: 120_000 };
+const SLOW = { timeout: 120_000 };
 
 function select(tests: Tests, isWanted: (test: Test, title: string) => boolean): Tests {
   return Object.fromEntries(Object.entries(tests).filter(([title, one]) => isWanted(one, title)));
@@ -71,18 +73,14 @@ test('the last step adds at least 200 random runs', () => {
   expect(runs.reduce((a, b) => a + b)).toBeGreaterThanOrEqual(200);
 });
 
-test(
-  'the starter code runs in the sandbox and fails the first test, whose goal is given in words',
-  { tags: 'slow' },
-  async () => {
-    const plugin = await loadOwnPlugin(STARTING_CODE['raft-1']);
-    const [first] = verify(plugin, trackTests('raft-1', 'en'));
-    expect(first!.failure).toMatchObject({
-      kind: 'goal',
-      params: { goal: expect.stringContaining('the only leader') },
-    });
-  },
-);
+test('the starter code runs in the sandbox and fails the first test, whose goal is given in words', async () => {
+  const plugin = await loadOwnPlugin(STARTING_CODE['raft-1']);
+  const [first] = verify(plugin, trackTests('raft-1', 'en'));
+  expect(first!.failure).toMatchObject({
+    kind: 'goal',
+    params: { goal: expect.stringContaining('the only leader') },
+  });
+});
 
 test('the starter code passes only the tests of step 1 that forbid something', () => {
   const results = [...verify(nativePlugin(STARTING_CODE['raft-1']), trackTests('raft-1', 'en'))];
@@ -129,7 +127,7 @@ test.each(sample('correct Rafts', CORRECT_VARIATIONS, { oneIn: 12 }))(
 test.each([
   { name: 'is the solution', source: solution },
   ...sample('blameless Rafts', CORRECT_VARIATIONS, { oneIn: 4 }),
-])('no step of a Raft that $name is blamed', { tags: 'slow' }, ({ source }) => {
+])('no step of a Raft that $name is blamed', ({ source }) => {
   const plugin = nativePlugin(source);
   for (const [title, one] of Object.entries(trackTests('raft-4', 'en'))) {
     const { scenario, until } = 'random' in one ? plugin.randomRuns(one, true)(1, []) : plugin.setUp(one, true);
@@ -140,7 +138,7 @@ test.each([
 
 const MISTAKES = sample('known mistakes', KNOWN_MISTAKES, { oneIn: 3, groups: ({ step }) => [step] });
 
-sweep(MISTAKES)('a directed test of $step finds that $name', ({ step, source, cause }) => {
+test.each(MISTAKES)('a directed test of $step finds that $name', ({ step, source, cause }) => {
   const result = firstFailure(nativePlugin(source), directed(testsAddedBy(step)));
   expect(result).not.toBeNull();
   expect(causeOf(result) ?? null).toBe(cause);

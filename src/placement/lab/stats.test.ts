@@ -1,9 +1,11 @@
-/** Tests the placement tool's statistics for every scheme, and their caching. */
+/**
+ * Tests the placement tool's statistics for every scheme, and their caching.
+ * @module-tag slow
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { member } from '#placement/placement.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
-import { sweep } from '#testing/sweep.ts';
 import { keysOf, type KeyPlan } from './keys.ts';
 import { changed, newMembers, membersAfter, rosterOf, type Change, type Plan } from './plan.ts';
 import { StatsCalculator, type PlacementStats } from './stats.ts';
@@ -101,7 +103,7 @@ const keyPlans: readonly KeyPlan[] = [
 /** This scheme fails in its `written` form, which has its own test. */
 const working = SCHEMES.filter(({ id }) => id !== 'seed-ring');
 
-sweep(working)(
+test.each(working)(
   '$id: the statistics count every request once, at the member that the placement names',
   ({ id: scheme, onFailure }) => {
     fc.assert(
@@ -172,7 +174,7 @@ test('every change is compared with hash mod N, which moves four fifths of the k
   expect(stats.moves!.needless).toBe(0);
 });
 
-test('no scheme moves fewer keys than the minimum, and a ring moves exactly that', { tags: 'slow' }, () => {
+test('no scheme moves fewer keys than the minimum, and a ring moves exactly that', () => {
   const keys: KeyPlan = { kind: 'uniform', count: 5_000, seed: 1 };
   const joins = plan({ keys, changes: [{ type: 'add', member: member('n5') }] });
   for (const { id: scheme } of working) {
@@ -217,7 +219,7 @@ test('an error in one pane is reported and does not affect the other', () => {
   expect(right).toHaveProperty('owners');
 });
 
-test('copies are on different racks and never on a node that is down', { tags: 'slow' }, () => {
+test('copies are on different racks and never on a node that is down', () => {
   const given = plan({
     members: newMembers([], 9, 3),
     replicas: 3,

@@ -1,13 +1,13 @@
 /**
  * Runs the shared lock service tests on Chubby, and checks its scenarios against their descriptions and its timing
  * against the paper.
+ * @module-tag slow
  */
 import { parsePlan } from '#model/text.ts';
 import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import { lockCommands } from '#protocols/shared/locks/text/commands.ts';
 import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
-import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import chubby from './index.ts';
 import type { CellObserved } from './verify/observer.ts';
@@ -40,7 +40,7 @@ test('a cell has five replicas, and its times are a tenth of the paper’s', () 
   expect(chubby.protocol.settings.find(({ key }) => key === 'lockDelay')).toMatchObject({ max: 6_000 });
 });
 
-sweep([1, 2, 3, 9])('a lock is granted with %i servers', (count) => {
+test.each([1, 2, 3, 9])('a lock is granted with %i servers', (count) => {
   const played = planned('two-clients', '700ms request c1 lock x', { servers: servers(count) });
   expect(answers(played, 'c1')).toEqual(['lock x → 1']);
 });
@@ -53,25 +53,21 @@ test('acquiring a free lock takes one round trip, and a release wakes one waiter
   expect(observed.counts).toMatchObject({ releases: 1, wakeups: 1 });
 });
 
-test(
-  'the next client gets the lock one lease plus one lock-delay after the last KeepAlive reply',
-  { tags: 'slow' },
-  () => {
-    const played = run('holder-crashes');
-    const granted = played.observed.ledger.grants[1]!.from;
-    // Three log entries take 20 ms each: the end of the session, the end of the delay, and the grant.
-    expect(granted - lastRenewal(played, 'c1', granted)).toBe(1_200 + 1_000 + 60);
-  },
-);
+test('the next client gets the lock one lease plus one lock-delay after the last KeepAlive reply', () => {
+  const played = run('holder-crashes');
+  const granted = played.observed.ledger.grants[1]!.from;
+  // Three log entries take 20 ms each: the end of the session, the end of the delay, and the grant.
+  expect(granted - lastRenewal(played, 'c1', granted)).toBe(1_200 + 1_000 + 60);
+});
 
-test('a partitioned holder stops at the end of its local lease, before its grant ends', { tags: 'slow' }, () => {
+test('a partitioned holder stops at the end of its local lease, before its grant ends', () => {
   const played = run('no-jeopardy', { off: [] });
   const stopped = timeOf(played, 'in-jeopardy', 'c1');
   expect(stopped - lastRenewal(played, 'c1', 650)).toBe(1_135);
   expect(stopped).toBeLessThan(played.observed.ledger.grants[0]!.end!.at);
 });
 
-test('the primary’s name is read from the master once, then from the cache until it changes', { tags: 'slow' }, () => {
+test('the primary’s name is read from the master once, then from the cache until it changes', () => {
   const played = run('primary-election');
   expect(answers(played, 'c3')).toEqual(['get x → c1', 'get x → c1', 'get x → c2']);
   expect(notes(played, 'file-read')).toHaveLength(2);
@@ -96,7 +92,7 @@ test('GenerationRises detects a skipped generation', () => {
   expect([check(2), check(3)]).toEqual([null, { client: 'c3', lock: 'x', token: 3, before: 1, free: true }]);
 });
 
-test('after a fail-over within the grace period the lock is kept and the cache is empty', { tags: 'slow' }, () => {
+test('after a fail-over within the grace period the lock is kept and the cache is empty', () => {
   const { sighted, observed, world } = run('jeopardy-and-back');
   expect(sighted).toContain('JeopardyPassed');
   expect(observed.ledger.grants).toMatchObject([{ client: 'c1', end: null }]);
@@ -104,7 +100,7 @@ test('after a fail-over within the grace period the lock is kept and the cache i
   expect(world.nodes['c1']!.state).toHaveProperty('library.cache', {});
 });
 
-test('a session expires after its remaining lease plus the grace period', { tags: 'slow' }, () => {
+test('a session expires after its remaining lease plus the grace period', () => {
   const played = run('jeopardy-and-expired');
   expect(timeOf(played, 'session-expired', 'c1') - timeOf(played, 'in-jeopardy', 'c1')).toBe(4_500);
   expect(played.observed.ledger.grants).toMatchObject([{ end: { why: 'expired' } }]);
@@ -112,7 +108,7 @@ test('a session expires after its remaining lease plus the grace period', { tags
   expect(planned('jeopardy-and-expired', fiveSeconds).observed.ledger.grants).toMatchObject([{ end: null }]);
 });
 
-test('sessions survive an outage after which the same replica is still the master', { tags: 'slow' }, () => {
+test('sessions survive an outage after which the same replica is still the master', () => {
   const plan = '500ms request c1 lock x\n600ms crash n2\n3000ms restart n2';
   const played = planned(
     'jeopardy-and-back',
@@ -123,12 +119,12 @@ test('sessions survive an outage after which the same replica is still the maste
   expect(played.sighted).toContain('JeopardyPassed');
 });
 
-test('a delayed request is refused because of its sequencer, but accepted without the check', { tags: 'slow' }, () => {
+test('a delayed request is refused because of its sequencer, but accepted without the check', () => {
   expect(run('delayed-request').observed.counts).toMatchObject({ staleRefused: 1, cycles: 1 });
   expect(run('delayed-request', { off: ['fence-writes'] }).violated).toContain('NoLostUpdate');
 });
 
-test('a write waits for a paused client’s cache for at most one lease', { tags: 'slow' }, () => {
+test('a write waits for a paused client’s cache for at most one lease', () => {
   const played = run('sleeping-cache');
   const waited = notes(played, 'file-written')[1]!.at - timeOf(played, 'write-waits', 'n1');
   expect(waited).toBe(1_200 + 40);
@@ -139,7 +135,7 @@ test('a write waits for a paused client’s cache for at most one lease', { tags
   expect(answers(played, 'c2')).toEqual(['get x → a', 'get x → a', 'get x → b']);
 });
 
-sweep([
+test.each([
   ['write-does-not-wait', 'get x → null'],
   ['hasty-fail-over', 'get x → null'],
   ['old-master', 'get x → a'],
@@ -150,49 +146,37 @@ sweep([
   expect(Math.max(...read)).toBeGreaterThan(notes(played, 'file-written').at(-1)!.at);
 });
 
-test(
-  'if acceptors ignore the master lease, two masters serve reads, each within its own lease',
-  { tags: 'slow' },
-  () => {
-    const played = run('two-masters');
-    expect(notes(played, 'file-read').map(({ node }) => node)).toEqual(['n2', 'n1']);
-    expect([answers(played, 'c1').at(-1), answers(played, 'c2')]).toEqual(['get x → b', ['get x → a']]);
-    // With the rule on, the same read is correct: no other master is elected, so b is not written.
-    const kept = run('two-masters', { off: [] });
-    expect(notes(kept, 'becomes-master').filter(({ at }) => at <= timeOf(kept, 'file-read', 'n1'))).toHaveLength(1);
-    expect(answers(kept, 'c1')).toEqual(['set x a → null', 'set x b → …']);
-  },
-);
+test('if acceptors ignore the master lease, two masters serve reads, each within its own lease', () => {
+  const played = run('two-masters');
+  expect(notes(played, 'file-read').map(({ node }) => node)).toEqual(['n2', 'n1']);
+  expect([answers(played, 'c1').at(-1), answers(played, 'c2')]).toEqual(['get x → b', ['get x → a']]);
+  // With the rule on, the same read is correct: no other master is elected, so b is not written.
+  const kept = run('two-masters', { off: [] });
+  expect(notes(kept, 'becomes-master').filter(({ at }) => at <= timeOf(kept, 'file-read', 'n1'))).toHaveLength(1);
+  expect(answers(kept, 'c1')).toEqual(['set x a → null', 'set x b → …']);
+});
 
-test(
-  'a paused master is safe without the promise, because its lease expires before any election starts',
-  { tags: 'slow' },
-  () => {
-    const played = run('old-master', { off: ['lease-holds-promises'] });
-    expect(played.violated).toEqual([]);
-    expect(notes(played, 'master-lease-over')).toMatchObject([{ node: 'n1' }]);
-  },
-);
+test('a paused master is safe without the promise, because its lease expires before any election starts', () => {
+  const played = run('old-master', { off: ['lease-holds-promises'] });
+  expect(played.violated).toEqual([]);
+  expect(notes(played, 'master-lease-over')).toMatchObject([{ node: 'n1' }]);
+});
 
 test('without a conservative fail-over, the master ends the session of a healthy client', () => {
   expect(run('hasty-fail-over').violated).toContain('SessionOutlivesMaster');
 });
 
-test(
-  'the late write arrives before the next holder with a lock-delay, and after it without one',
-  { tags: 'slow' },
-  () => {
-    expect(run('no-lock-delay', { off: [] }).observed.counts).toMatchObject({ staleAccepted: 1, cycles: 2 });
-    expect(run('no-lock-delay').observed.counts).toMatchObject({ staleRefused: 1, cycles: 1 });
-  },
-);
+test('the late write arrives before the next holder with a lock-delay, and after it without one', () => {
+  expect(run('no-lock-delay', { off: [] }).observed.counts).toMatchObject({ staleAccepted: 1, cycles: 2 });
+  expect(run('no-lock-delay').observed.counts).toMatchObject({ staleRefused: 1, cycles: 1 });
+});
 
-test('a held KeepAlive delivers an invalidation immediately', { tags: 'slow' }, () => {
+test('a held KeepAlive delivers an invalidation immediately', () => {
   const written = (changes = {}) => notes(run('late-invalidation', changes), 'file-written')[0]!.at;
   expect([written({ off: [] }), written()]).toEqual([650, 1_073]);
 });
 
-test('a new master refuses a packet addressed to the former master', { tags: 'slow' }, () => {
+test('a new master refuses a packet addressed to the former master', () => {
   expect(notes(run('old-packet', { off: [] }), 'other-epoch').at(-1)).toMatchObject({
     at: 2_610,
     with: { older: true },
@@ -205,7 +189,7 @@ test('a write whose reply is lost in a master crash is not executed twice', () =
   expect(played.observed.own.database.files).toEqual({ x: { contents: 'a', generation: 1 } });
 });
 
-test('a write that times out has an unknown outcome, and a read that times out fails', { tags: 'slow' }, () => {
+test('a write that times out has an unknown outcome, and a read that times out fails', () => {
   const plan = '500ms hold n1>c1\n500ms request c1 set x a\n500ms request c1 get x';
   expect(answers(planned('two-clients', plan, { config: { giveUpAfter: 300 } }), 'c1')).toEqual([
     'set x a → unknown',

@@ -1,6 +1,7 @@
 /**
  * Runs the shared lock service tests on the Consul lock, and checks its scenarios against their descriptions and its
  * timing against Consul.
+ * @module-tag slow
  */
 import type { TablePanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
@@ -8,7 +9,6 @@ import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import type { OperatorNotes } from '#protocols/shared/locks/node/notes.ts';
 import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
-import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import consul from './index.ts';
 import type { ConsulObserved } from './verify/checker.ts';
@@ -60,7 +60,7 @@ test('with a renewal deadline, a partitioned holder stops one TTL after its last
   expect(observed.unpromised).toEqual([]);
 });
 
-test('a session still lasts its TTL when the leader’s clock runs twice as fast', { tags: 'slow' }, () => {
+test('a session still lasts its TTL when the leader’s clock runs twice as fast', () => {
   const { renewed, end } = playing('400ms clock n1 rate 2\n1200ms crash c1').observed.own.sessions[0]!;
   expect(end!.at - renewed).toBe(1_500 + COMMIT);
 });
@@ -84,45 +84,33 @@ test('after a two-second pause, the holder still has the lock when it writes', (
   expect(played.observed.counts).toMatchObject({ overlaps: 0, staleAccepted: 0, staleRefused: 0 });
 });
 
-test(
-  'the holder learns of an invalidation from its blocking read, or otherwise at its next renewal',
-  { tags: 'slow' },
-  () => {
-    const stops = (id: string) => run(id).observed.beliefs[0]!.to;
-    expect([stops('operator-ends-session'), stops('holder-not-told')]).toEqual([830 + ROUND, 1_860]);
-    expect(run('operator-ends-session').observed.own.delays).toEqual([{ lock: 'x', node: 'n1', from: 820, to: 2_320 }]);
-  },
-);
+test('the holder learns of an invalidation from its blocking read, or otherwise at its next renewal', () => {
+  const stops = (id: string) => run(id).observed.beliefs[0]!.to;
+  expect([stops('operator-ends-session'), stops('holder-not-told')]).toEqual([830 + ROUND, 1_860]);
+  expect(run('operator-ends-session').observed.own.delays).toEqual([{ lock: 'x', node: 'n1', from: 820, to: 2_320 }]);
+});
 
-test(
-  'a holder that reaches only followers keeps the lock if they forward, and loses it if they only redirect',
-  { tags: 'slow' },
-  () => {
-    expect(run('through-a-follower').observed.beliefs).toMatchObject([{ client: 'c1', to: null }]);
-    const config = { forwarding: false, renewalDeadline: true };
-    expect(run('through-a-follower', { config }).observed.beliefs[0]!.to).toBe(340 + 1_500);
-  },
-);
+test('a holder that reaches only followers keeps the lock if they forward, and loses it if they only redirect', () => {
+  expect(run('through-a-follower').observed.beliefs).toMatchObject([{ client: 'c1', to: null }]);
+  const config = { forwarding: false, renewalDeadline: true };
+  expect(run('through-a-follower', { config }).observed.beliefs[0]!.to).toBe(340 + 1_500);
+});
 
 test('a blocking read returns through the follower that its client has switched to', () => {
   const played = playing('500ms request c1 lock x\n650ms cut c1-n1\n1400ms request n1 end-session c1');
   expect(played.observed.beliefs[0]!.to).toBe(1_400 + COMMIT + ROUND + 2 * LATENCY);
 });
 
-test(
-  'a deposed leader does not serve a consistent read, but reports the lock as held to a plain read',
-  { tags: 'slow' },
-  () => {
-    const plan = '500ms request c1 lock x\n600ms cut n1-n2,n1-n3\n1200ms request leader end-session c1';
-    const answers = (consistentReads: boolean) =>
-      playing(plan, { config: { checkQuorum: false, consistentReads } })
-        .moments.filter(({ node, world }) => node === 'n1' && world.now > 1_300)
-        .flatMap(({ effects }) => effects.flatMap((one) => (one.type === 'send' ? [one.message] : [])))
-        .filter((message) => (message as { type: string }).type === 'KeyValue');
-    expect(answers(true)).toEqual([]);
-    expect(answers(false)[0]).toMatchObject({ key: { session: 2 } });
-  },
-);
+test('a deposed leader does not serve a consistent read, but reports the lock as held to a plain read', () => {
+  const plan = '500ms request c1 lock x\n600ms cut n1-n2,n1-n3\n1200ms request leader end-session c1';
+  const answers = (consistentReads: boolean) =>
+    playing(plan, { config: { checkQuorum: false, consistentReads } })
+      .moments.filter(({ node, world }) => node === 'n1' && world.now > 1_300)
+      .flatMap(({ effects }) => effects.flatMap((one) => (one.type === 'send' ? [one.message] : [])))
+      .filter((message) => (message as { type: string }).type === 'KeyValue');
+  expect(answers(true)).toEqual([]);
+  expect(answers(false)[0]).toMatchObject({ key: { session: 2 } });
+});
 
 test('if reads cannot fail, the next leader serves the consistent reads of a leader that stepped down', () => {
   const played = playing('500ms request c1 lock x\n2000ms cut n1-n2,n1-n3', { config: { readsFail: false } });
@@ -138,7 +126,7 @@ test('only the holder’s reads are consistent, and a single server confirms the
   expect(notes(run('all-wake'), 'confirms-read').map((note) => note.with.client)).toEqual(['c1']);
 });
 
-sweep([
+test.each([
   ['remove-check', true, ['check']],
   ['remove-check', false, []],
   ['remove-node', true, ['node']],
@@ -162,7 +150,7 @@ test('the remove commands are operator commands and require a client', () => {
   expect(() => consul.commands.parse('remove-check x')).toThrow('write remove-check c1');
 });
 
-test('a key keeps the value of its latest acquire after a release, unless it is deleted', { tags: 'slow' }, () => {
+test('a key keeps the value of its latest acquire after a release, unless it is deleted', () => {
   const shown = ({ moments, observed }: Run) => {
     const panels = consul.views.en.panels(moments.at(-1)!, observed);
     return (panels.find(({ id }) => id === 'keys') as TablePanel).rows[0]!.cells.slice(0, 3);
@@ -177,16 +165,12 @@ test('a key that stays with an invalidated session is never handed over', () => 
   expect(answersTo(consul, run('dead-session-holds'), 'c2')).toEqual(['cycle x → …']);
 });
 
-test(
-  'after a false alarm the holder keeps working, and the lock-delay blocks the next client',
-  { tags: 'slow' },
-  () => {
-    const played = run('false-alarm');
-    expect(played.observed.counts).toMatchObject({ overlaps: 0, staleAccepted: 1, cycles: 2 });
-    expect(answersTo(consul, played, 'c2')).toEqual(['cycle x → c1.1']);
-    expect(run('no-lock-delay').observed.counts).toMatchObject({ overlaps: 1, staleRefused: 1 });
-  },
-);
+test('after a false alarm the holder keeps working, and the lock-delay blocks the next client', () => {
+  const played = run('false-alarm');
+  expect(played.observed.counts).toMatchObject({ overlaps: 0, staleAccepted: 1, cycles: 2 });
+  expect(answersTo(consul, played, 'c2')).toEqual(['cycle x → c1.1']);
+  expect(run('no-lock-delay').observed.counts).toMatchObject({ overlaps: 1, staleRefused: 1 });
+});
 
 test('a restart from a snapshot forgets the lock-delay, and replaying the log restarts it', () => {
   expect(gap(run('delay-forgotten'))).toBeLessThan(1_500);

@@ -1,6 +1,7 @@
 /**
  * Runs the shared lock service tests on the etcd lock, and checks its scenarios against their descriptions and its
  * timing against etcd.
+ * @module-tag slow
  */
 import type { LockPanel, RulerPanel, TablePanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
@@ -34,7 +35,7 @@ test('every rule has a scenario in which it is the only rule that is off', () =>
   expect(alone).toEqual(expect.arrayContaining(ETCD_RULES.map(({ id }) => id)));
 });
 
-test('acquiring a free lock takes one round trip, and the token is the create revision', { tags: 'slow' }, () => {
+test('acquiring a free lock takes one round trip, and the token is the create revision', () => {
   const { moments, observed } = playing('500ms request c1 lock x');
   const sent = moments.filter(({ node, world }) => node === 'c1' && world.now >= 500 && world.now < 600);
   const types = sent.flatMap(({ effects }) => effects.flatMap((one) => (one.type === 'send' ? [one.message] : [])));
@@ -42,33 +43,25 @@ test('acquiring a free lock takes one round trip, and the token is the create re
   expect(observed.beliefs).toMatchObject([{ from: 540, token: 2 }]);
 });
 
-test(
-  'the lock is granted in queue order, and a release wakes one client unless all watch the holder',
-  { tags: 'slow' },
-  () => {
-    const woken = ({ observed }: LockRun) => observed.ledger.wakeups.map(({ clients }) => clients.length);
-    expect([holders(run('queue')), woken(run('queue'))]).toEqual([
-      ['c1', 'c2', 'c3'],
-      [1, 1],
-    ]);
-    expect(woken(run('all-watch-the-holder'))).toEqual([3, 2]);
-  },
-);
+test('the lock is granted in queue order, and a release wakes one client unless all watch the holder', () => {
+  const woken = ({ observed }: LockRun) => observed.ledger.wakeups.map(({ clients }) => clients.length);
+  expect([holders(run('queue')), woken(run('queue'))]).toEqual([
+    ['c1', 'c2', 'c3'],
+    [1, 1],
+  ]);
+  expect(woken(run('all-watch-the-holder'))).toEqual([3, 2]);
+});
 
-test(
-  'with an exact deadline, a partitioned holder stops one TTL after its last response, and the next client gets the lock one TTL after its last keep-alive',
-  { tags: 'slow' },
-  () => {
-    const plan = '500ms request c1 lock x\n700ms request c2 lock x\n750ms cut c1-n1,c1-n2,c1-n3';
-    const { observed } = playing(plan, { config: { expiryCheckEvery: 0 } });
-    const { renewed } = observed.own.sessions[0]!;
-    const [latency, round, commit] = [10, 20, 20];
-    expect(observed.beliefs[0]!.to).toBe(renewed + latency + 1_000);
-    expect(observed.ledger.grants[1]).toMatchObject({ client: 'c2', from: renewed + 1_000 + round + commit });
-  },
-);
+test('with an exact deadline, a partitioned holder stops one TTL after its last response, and the next client gets the lock one TTL after its last keep-alive', () => {
+  const plan = '500ms request c1 lock x\n700ms request c2 lock x\n750ms cut c1-n1,c1-n2,c1-n3';
+  const { observed } = playing(plan, { config: { expiryCheckEvery: 0 } });
+  const { renewed } = observed.own.sessions[0]!;
+  const [latency, round, commit] = [10, 20, 20];
+  expect(observed.beliefs[0]!.to).toBe(renewed + latency + 1_000);
+  expect(observed.ledger.grants[1]).toMatchObject({ client: 'c2', from: renewed + 1_000 + round + commit });
+});
 
-test('a leader’s clock running twice as fast halves a lease, and a clock jump has no effect', { tags: 'slow' }, () => {
+test('a leader’s clock running twice as fast halves a lease, and a clock jump has no effect', () => {
   const lasted = (fault: string) => {
     const { renewed, end } = playing(`400ms clock n1 ${fault}\n750ms crash c1`).observed.own.sessions[0]!;
     return end!.at - renewed - 40;
@@ -80,20 +73,16 @@ test('no lease is shorter than one and a half election timeouts', () => {
   expect(notes(run('two-clients', { config: { ttl: 100 } }), 'lease-granted')[0]!.with.ttl).toBe(225);
 });
 
-test(
-  'a new leader gives each lease a TTL plus an election timeout, and keeps the holder and the queue',
-  { tags: 'slow' },
-  () => {
-    const played = run('leader-crashes');
-    expect(notes(played, 'lessor-promoted').map((note) => note.with)).toEqual([
-      { leases: 2, millis: 1_150, checkpoints: 0 },
-    ]);
-    expect([believers(played), played.observed.ledger.queue.length]).toEqual([['c1'], 2]);
-    expect(notes(run('no-extension'), 'lease-revoked')).toHaveLength(2);
-  },
-);
+test('a new leader gives each lease a TTL plus an election timeout, and keeps the holder and the queue', () => {
+  const played = run('leader-crashes');
+  expect(notes(played, 'lessor-promoted').map((note) => note.with)).toEqual([
+    { leases: 2, millis: 1_150, checkpoints: 0 },
+  ]);
+  expect([believers(played), played.observed.ledger.queue.length]).toEqual([['c1'], 2]);
+  expect(notes(run('no-extension'), 'lease-revoked')).toHaveLength(2);
+});
 
-test('a dead holder’s lease expires only once a leader stays up long enough', { tags: 'slow' }, () => {
+test('a dead holder’s lease expires only once a leader stays up long enough', () => {
   const played = run('renewed-for-ever');
   const promotions = notes(played, 'lessor-promoted');
   expect(promotions).toHaveLength(4);
@@ -101,34 +90,26 @@ test('a dead holder’s lease expires only once a leader stays up long enough', 
   expect(believers(played)).toEqual(['c2']);
 });
 
-test(
-  'each leader continues from the latest checkpoint, so a dead holder’s lease expires despite leader changes',
-  { tags: 'slow' },
-  () => {
-    const played = run('lease-checkpoints');
-    const used = notes(played, 'checkpoint-used').filter((note) => note.with.client === 'c1');
-    expect(used.map((note) => [note.with.remaining, note.with.millis])).toEqual([
-      [400, 550],
-      [350, 500],
-    ]);
-    expect(notes(played, 'lease-ran-out')).toMatchObject([{ at: used[1]!.at + 500, with: { client: 'c1' } }]);
-    expect([believers(played), holders(run('lease-checkpoints', { config: {} }))]).toEqual([['c2'], ['c1']]);
-  },
-);
+test('each leader continues from the latest checkpoint, so a dead holder’s lease expires despite leader changes', () => {
+  const played = run('lease-checkpoints');
+  const used = notes(played, 'checkpoint-used').filter((note) => note.with.client === 'c1');
+  expect(used.map((note) => [note.with.remaining, note.with.millis])).toEqual([
+    [400, 550],
+    [350, 500],
+  ]);
+  expect(notes(played, 'lease-ran-out')).toMatchObject([{ at: used[1]!.at + 500, with: { client: 'c1' } }]);
+  expect([believers(played), holders(run('lease-checkpoints', { config: {} }))]).toEqual([['c2'], ['c1']]);
+});
 
-test(
-  'a keep-alive gets a response only after its lease’s checkpoint is cleared, even an uncommitted one',
-  { tags: 'slow' },
-  () => {
-    for (const checkpointEvery of [200, 345]) {
-      const played = run('two-clients', { config: { checkpointEvery } });
-      const [clears, renews] = [notes(played, 'checkpoint-cleared')[0]!, notes(played, 'lease-renewed')[0]!];
-      const { world } = played.moments.findLast((moment) => moment.world.now === renews.at)!;
-      const { leases } = etcdLog.machine((world.nodes['n1']!.state as { log: unknown }).log);
-      expect([renews.at - clears.at, renews.with.cleared, leases[2]!.remaining]).toEqual([20, true, undefined]);
-    }
-  },
-);
+test('a keep-alive gets a response only after its lease’s checkpoint is cleared, even an uncommitted one', () => {
+  for (const checkpointEvery of [200, 345]) {
+    const played = run('two-clients', { config: { checkpointEvery } });
+    const [clears, renews] = [notes(played, 'checkpoint-cleared')[0]!, notes(played, 'lease-renewed')[0]!];
+    const { world } = played.moments.findLast((moment) => moment.world.now === renews.at)!;
+    const { leases } = etcdLog.machine((world.nodes['n1']!.state as { log: unknown }).log);
+    expect([renews.at - clears.at, renews.with.cleared, leases[2]!.remaining]).toEqual([20, true, undefined]);
+  }
+});
 
 test('the next leader does not shorten a lease because of a checkpoint older than the latest keep-alive', () => {
   const played = playing('1400ms crash c1\n1400ms crash n1', { config: { ttl: 3_000, checkpointEvery: 900 } });
@@ -136,24 +117,20 @@ test('the next leader does not shorten a lease because of a checkpoint older tha
   expect(notes(played, 'lease-ran-out')).toMatchObject([{ with: { client: 'c1' } }]);
 });
 
-test('a clock jump on the leader does not affect checkpoints', { tags: 'slow' }, () => {
+test('a clock jump on the leader does not affect checkpoints', () => {
   const played = playing('400ms crash c1\n450ms clock n1 jump 10s', { config: { checkpointEvery: 300 } });
   const written = notes(played, 'checkpoint-proposed').filter((note) => note.with.client === 'c1');
   expect(written.map((note) => note.with.remaining)).toEqual([700, 400, 100]);
 });
 
-test(
-  'a holder that reaches only followers keeps the lock if they forward, and loses it if they only redirect',
-  { tags: 'slow' },
-  () => {
-    const played = run('through-a-follower');
-    expect([holders(played), believers(played)]).toEqual([['c1'], ['c1']]);
-    expect(notesIn<CallNotes>()(played, 'relays-answer')[0]).toMatchObject({ node: 'n2', with: { client: 'c1' } });
-    expect(believers(run('through-a-follower', { config: { forwarding: false } }))).toEqual(['c2']);
-  },
-);
+test('a holder that reaches only followers keeps the lock if they forward, and loses it if they only redirect', () => {
+  const played = run('through-a-follower');
+  expect([holders(played), believers(played)]).toEqual([['c1'], ['c1']]);
+  expect(notesIn<CallNotes>()(played, 'relays-answer')[0]).toMatchObject({ node: 'n2', with: { client: 'c1' } });
+  expect(believers(run('through-a-follower', { config: { forwarding: false } }))).toEqual(['c2']);
+});
 
-test('a follower serves a watch itself, and reports a deletion that arrives in a snapshot', { tags: 'slow' }, () => {
+test('a follower serves a watch itself, and reports a deletion that arrives in a snapshot', () => {
   const plan = (fault: string) => `500ms request c1 lock x\n900ms request c2>n2 lock x\n${fault}`;
   const direct = playing(plan('1200ms request c1 unlock x'));
   expect(notes(direct, 'watch-fires')).toMatchObject([{ node: 'n2', with: { client: 'c2', snapshot: false } }]);
@@ -163,7 +140,7 @@ test('a follower serves a watch itself, and reports a deletion that arrives in a
   expect(believers(behind)).toContain('c2');
 });
 
-test('tokens of either kind increase, but mixing them can get the holder refused', { tags: 'slow' }, () => {
+test('tokens of either kind increase, but mixing them can get the holder refused', () => {
   const outcome = (headerTokens: string) => {
     const played = run('mixed-tokens', { config: { headerTokens } });
     return [played.observed.beliefs.map(({ token }) => token), ...answersTo(etcd, played, 'c3')];
@@ -187,25 +164,21 @@ test('the ruler shows each key at its create revision, crowns the oldest and omi
   expect(drawn(run('two-clients'))).toEqual(['… 5']);
 });
 
-test(
-  'the table shows a key’s value and mod revision, which increases with each put and is dropped with the key',
-  { tags: 'slow' },
-  () => {
-    const shown = (played: LockRun) =>
-      (panelsOf(played).find(({ id }) => id === 'values') as TablePanel).rows.map(({ cells }) => cells.join(' '));
-    expect(shown(playing('500ms request c1 lock x blue\n600ms request c2 lock x'))).toEqual([
-      'x/2 blue 2 2',
-      'x/3 – 3 3',
-    ]);
-    expect(shown(run('waits-for-itself'))).toEqual(['x/2 – 2 3']);
-    const again = `500ms request c1 lock x blue
+test('the table shows a key’s value and mod revision, which increases with each put and is dropped with the key', () => {
+  const shown = (played: LockRun) =>
+    (panelsOf(played).find(({ id }) => id === 'values') as TablePanel).rows.map(({ cells }) => cells.join(' '));
+  expect(shown(playing('500ms request c1 lock x blue\n600ms request c2 lock x'))).toEqual([
+    'x/2 blue 2 2',
+    'x/3 – 3 3',
+  ]);
+  expect(shown(run('waits-for-itself'))).toEqual(['x/2 – 2 3']);
+  const again = `500ms request c1 lock x blue
     520ms cut n1>c1
     560ms mend n1>c1
     2000ms request c1 lock x green`;
-    const played = playing(again, { off: ['create-once'], config: { giveUpAfter: 1_000 } });
-    expect(shown(played)).toEqual(['x/2 green 5 5']);
-  },
-);
+  const played = playing(again, { off: ['create-once'], config: { giveUpAfter: 1_000 } });
+  expect(shown(played)).toEqual(['x/2 green 5 5']);
+});
 
 test.each(['lock x a b', 'lock x a/b', 'unlock x a', 'remove-node c1'])('%s is not a valid command', (text) => {
   expect(() => etcd.commands.parse(text)).toThrow(/write|use up to|one of/);
@@ -231,15 +204,11 @@ test('a repeated request keeps its place, but without the comparison the client 
   expect(notes(run('waits-for-itself'), 'waits-for-key')).toMatchObject([{ node: 'c1', with: { key: 'x/2' } }]);
 });
 
-test(
-  'a client whose lease expired while it waited fails, and without the check two clients think they hold the lock',
-  { tags: 'slow' },
-  () => {
-    expect(believers(run('expired-while-waiting'))).toEqual(['c3', 'c2']);
-    const checked = run('expired-while-waiting', { off: [] });
-    expect([believers(checked), answersTo(etcd, checked, 'c2')]).toEqual([['c3'], ['lock x → fail']]);
-  },
-);
+test('a client whose lease expired while it waited fails, and without the check two clients think they hold the lock', () => {
+  expect(believers(run('expired-while-waiting'))).toEqual(['c3', 'c2']);
+  const checked = run('expired-while-waiting', { off: [] });
+  expect([believers(checked), answersTo(etcd, checked, 'c2')]).toEqual([['c3'], ['lock x → fail']]);
+});
 
 test('the transaction that compares the key refuses the late write', () => {
   expect(run('unguarded-write', { off: [] }).observed.counts).toMatchObject({ staleRefused: 1, cycles: 1 });
@@ -263,22 +232,18 @@ test('the successor commits the revocations of a deposed leader', () => {
   expect(believers(run('old-leader-revokes', { off: [] }))).toEqual(['c1']);
 });
 
-test(
-  'a leader without a majority proposes no revocation, unless the heartbeat round is skipped',
-  { tags: 'slow' },
-  () => {
-    const plan = '500ms request c1 lock x\n750ms crash c1\n1600ms cut n1-n2,n1-n3';
-    const revoking = (played: LockRun) =>
-      notesIn<{ proposed: { value: string } }>()(played, 'proposed')
-        .filter((note) => note.with.value === 'revoke 2')
-        .map(({ node }) => node);
-    const played = playing(plan);
-    expect(notes(played, 'lease-ran-out')[0]).toMatchObject({ node: 'n1', with: { client: 'c1' } });
-    expect(notes(played, 'revocation-dropped')[0]).toMatchObject({ node: 'n1', with: { client: 'c1' } });
-    expect(revoking(played)).toEqual([notes(played, 'lessor-promoted').at(-1)!.node]);
-    expect(revoking(playing(plan, { config: { confirmRevocations: false } }))[0]).toBe('n1');
-  },
-);
+test('a leader without a majority proposes no revocation, unless the heartbeat round is skipped', () => {
+  const plan = '500ms request c1 lock x\n750ms crash c1\n1600ms cut n1-n2,n1-n3';
+  const revoking = (played: LockRun) =>
+    notesIn<{ proposed: { value: string } }>()(played, 'proposed')
+      .filter((note) => note.with.value === 'revoke 2')
+      .map(({ node }) => node);
+  const played = playing(plan);
+  expect(notes(played, 'lease-ran-out')[0]).toMatchObject({ node: 'n1', with: { client: 'c1' } });
+  expect(notes(played, 'revocation-dropped')[0]).toMatchObject({ node: 'n1', with: { client: 'c1' } });
+  expect(revoking(played)).toEqual([notes(played, 'lessor-promoted').at(-1)!.node]);
+  expect(revoking(playing(plan, { config: { confirmRevocations: false } }))[0]).toBe('n1');
+});
 
 test.each([
   ['one round trip', '', {}, 20],

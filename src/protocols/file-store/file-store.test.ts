@@ -1,8 +1,10 @@
-/** The file store's mechanisms, with all rules on. */
+/**
+ * The file store's mechanisms, with all rules on.
+ * @module-tag slow
+ */
 import { describe, expect, test } from 'vitest';
 import { MD5_COLLISION } from '#chunking/samples.ts';
 import { runFiles, type FileRun } from '#testing/file-store-run.ts';
-import { sweep } from '#testing/sweep.ts';
 import { byteCount, contentBytes, summarise } from './node/content.ts';
 import { copiesOn, inspectFiles, toleratedFailures } from './verify/health.ts';
 
@@ -17,7 +19,7 @@ const filesOf = ({ world, observed }: FileRun) => inspectFiles(world, observed.m
 const toleranceOf = (run: FileRun) => toleratedFailures(filesOf(run)[0]!, run.observed.layout);
 
 describe('uploads', () => {
-  sweep([
+  test.each([
     ['copies', 6_000, { servers: 2, racks: 2 }],
     ['rs-4-2', 3_006, { servers: 2, racks: 1 }],
     ['rs-6-3', 3_006, { servers: 3, racks: 1 }],
@@ -60,13 +62,13 @@ describe('uploads', () => {
     expect([run.results, run.failures]).toEqual([['too-few-servers'], { RequestsSucceed: 'too-few-servers' }]);
   });
 
-  test('the thirteenth file is refused, but a file can still be replaced', { tags: 'slow' }, () => {
+  test('the thirteenth file is refused, but a file can still be replaced', () => {
     const plan = [...Array(13).keys(), 0].map((name) => `400ms request c1 upload f${name} text x`).join('\n');
     const run = runFiles(2_200, plan, { config: COPIES });
     expect([run.results.slice(11), run.failures]).toEqual([['ok', 'too-many-files', 'ok'], {}]);
   });
 
-  sweep(Array.from({ length: 16 }, (_, step) => 402 + 10 * step))(
+  test.each(Array.from({ length: 16 }, (_, step) => 402 + 10 * step))(
     'the leader can crash at %i ms of an upload',
     (at) => {
       const run = runFiles(2_500, `${UPLOAD}\n400ms request c1 read v1\n${at}ms crash leader lose 1`, {
@@ -101,7 +103,7 @@ describe('garbage collection', () => {
     expect([run.notes('chunks-collected')[0]!.hashes.length, diskBytes(run), run.failures]).toEqual([1, 3 * 2_001, {}]);
   });
 
-  test('the chunks of a client that crashed are freed after the upload timeout', { tags: 'slow' }, () => {
+  test('the chunks of a client that crashed are freed after the upload timeout', () => {
     const plan = `390ms hold s1>c1\n${UPLOAD}\n600ms crash c1`;
     expect(diskBytes(runFiles(2_000, plan, { config: COPIES }))).toBe(6_000);
     const run = runFiles(3_800, plan, { config: COPIES });
@@ -116,16 +118,12 @@ describe('garbage collection', () => {
 });
 
 describe('failures', () => {
-  test(
-    'the default cluster returns a file after three servers are destroyed, and then restores its redundancy',
-    { tags: 'slow' },
-    () => {
-      const run = runFiles(2_500, `${UPLOAD}\n${destroy(700, ['s1', 's5', 's9'])}\n710ms request c1 read v1`);
-      expect([run.results, run.failures, toleranceOf(run).servers]).toEqual([['ok', SAMPLE], {}, 3]);
-      expect(run.notes('assembles-file')[0]!.decoded).toBeGreaterThan(0);
-      expect(run.notes('redundancy-restored')).toHaveLength(1);
-    },
-  );
+  test('the default cluster returns a file after three servers are destroyed, and then restores its redundancy', () => {
+    const run = runFiles(2_500, `${UPLOAD}\n${destroy(700, ['s1', 's5', 's9'])}\n710ms request c1 read v1`);
+    expect([run.results, run.failures, toleranceOf(run).servers]).toEqual([['ok', SAMPLE], {}, 3]);
+    expect(run.notes('assembles-file')[0]!.decoded).toBeGreaterThan(0);
+    expect(run.notes('redundancy-restored')).toHaveLength(1);
+  });
 
   test('a fourth destroyed server of nine loses the file, and uploading it again restores it', () => {
     const lost = ['s1', 's2', 's4', 's7'];
@@ -137,7 +135,7 @@ describe('failures', () => {
     expect(run.failures).toEqual({ FilesSurvive: cause, FilesAvailable: cause, RequestsSucceed: cause });
   });
 
-  sweep([
+  test.each([
     ['copies', 1],
     ['rs-4-2', 4],
     ['rs-6-3', 6],
@@ -182,7 +180,7 @@ describe('toleratedFailures', () => {
   const subsets = <T>(list: readonly T[], size: number): readonly (readonly T[])[] =>
     size === 0 ? [[]] : list.flatMap((one, at) => subsets(list.slice(at + 1), size - 1).map((rest) => [one, ...rest]));
 
-  sweep([
+  test.each([
     ['three copies, one of them corrupt', { ...COPIES, serversPerRack: 1 }, '600ms request s2 corrupt', 1, 1],
     ['three copies in two racks', { ...COPIES, racks: 2 }, '', 2, 1],
     ['4+2', { redundancy: 'rs-4-2', serversPerRack: 2 }, '', 2, 1],

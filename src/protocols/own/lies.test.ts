@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import { loadOwnPlugin } from '#hosts/own/load.ts';
@@ -5,7 +6,6 @@ import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import { traceUntil } from '#model/trace.ts';
 import { ownFile } from '#testing/own-files.ts';
-import { sweep } from '#testing/sweep.ts';
 
 /** n1 gives an order to three lieutenants. `lie` is what it does instead if it is Byzantine. */
 async function playOrders(lie: string, byzantine: readonly string[] = ['n1']) {
@@ -57,7 +57,7 @@ test('invented and withheld messages are narrated', async () => {
   );
 });
 
-sweep([
+test.each([
   [
     'a Byzantine server that sends the correct messages',
     `node.send(['n4', 'n3', 'n2'], { value: 'attack', type: 'Order' });`,

@@ -1,9 +1,9 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { measureResult } from '#library/measure.ts';
 import type { Scenario } from '#model/trace.ts';
 import { claimsNamed, failuresOf, measureStore, notesNamed, playStore, repliesIn } from '#testing/store-run.ts';
 import type { StoreMoment } from '#testing/store-run.ts';
-import { sweep } from '#testing/sweep.ts';
 import plugin from './index.ts';
 import { timeOfVersion } from './node/machine-state.ts';
 import { REPLICATIONS } from './node/settings.ts';
@@ -104,7 +104,7 @@ describe('under load', () => {
     return { time: timeOfVersion(after), restored: Object.fromEntries(items), actual: Object.fromEntries(writes) };
   }
 
-  sweep(REPLICATIONS)('%s restores a point in time after keys have moved and been deleted', (replication) => {
+  test.each(REPLICATIONS)('%s restores a point in time after keys have moved and been deleted', (replication) => {
     const plan = `1s request monitor add-shards 1
       1500ms request monitor delete-keys *
       1700ms request monitor add-shards 1
@@ -139,7 +139,7 @@ describe('under load', () => {
   });
 });
 
-test('a restore leaves only the writes after its target time missing', { tags: 'slow' }, () => {
+test('a restore leaves only the writes after its target time missing', () => {
   const config = { rate: 60, shards: 1, backup: 'continuous', backupInterval: 1_000, startAfter: 500 };
   const deletion = '2s request monitor delete-keys k*';
   const wrongAnswersWith = (plan: string) => measureStore(storeScenario(config, plan), 3_000).wrongAnswers!;

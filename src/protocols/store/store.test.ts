@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { assembleNew } from '#app/share/start-problem.ts';
@@ -13,7 +14,6 @@ import {
   repliesIn,
   type StoreMoment,
 } from '#testing/store-run.ts';
-import { sweep } from '#testing/sweep.ts';
 import plugin from './index.ts';
 import { STORE_NOTES } from './node/notes.ts';
 import { REPLICATIONS } from './node/settings.ts';
@@ -29,7 +29,7 @@ const operationsOf = (moments: readonly StoreMoment[]) =>
   effectsOf(moments).flatMap((effect) => (effect.type === 'invoke' ? [effect.command as Operation] : []));
 
 describe('every kind of replication', () => {
-  sweep(REPLICATIONS)('%s serves all requests through a leader crash, and the copies converge', (replication) => {
+  test.each(REPLICATIONS)('%s serves all requests through a leader crash, and the copies converge', (replication) => {
     const plan = '1s crash leader:s2\n3s restart crashed:s2\n4s request c1 load off';
     const moments = playStore(storeScenario({ replication, shards: 2, rate: 100, snapshotEvery: 8 }, plan), 5_500);
     const crashed = moments.find(({ choice }) => choice?.type === 'crash')!.node;
@@ -42,7 +42,7 @@ describe('every kind of replication', () => {
     expect(notesNamed(moments, 'hears-node-again')).toEqual([{ node: crashed }]);
   });
 
-  sweep(REPLICATIONS)('%s has a text for every note, and a view of every node and message', (replication) => {
+  test.each(REPLICATIONS)('%s has a text for every note, and a view of every node and message', (replication) => {
     const scenario = storeScenario({ replication, shards: 1, rate: 20 }, '700ms crash leader:s1');
     const { strings, views, notes, observer } = pluginFor(plugin, scenario);
     const moments = playStore(scenario, 2_000);
@@ -82,12 +82,12 @@ test('a write that is sent again is applied once', () => {
   expect(resultsOf(moments)[1]!.version).toBeLessThan(600 * 100);
 });
 
-test('a shard forgets the results of writes that can no longer be retried', { tags: 'slow' }, () => {
+test('a shard forgets the results of writes that can no longer be retried', () => {
   const moments = playStore(storeScenario({ shards: 1, rate: 200, startAfter: 400 }), 1_500);
   expect(machineOf(moments, 's1a').sessions['c1']!.receipts.size).toBeLessThan(15);
 });
 
-test('group commit puts several calls into one entry', { tags: 'slow' }, () => {
+test('group commit puts several calls into one entry', () => {
   const sizes = (linger: number) =>
     notesNamed(playStore(storeScenario({ shards: 1, rate: 400, startAfter: 400, linger }), 700), 'proposes-batch');
   expect(new Set(sizes(0).map(({ count }) => count))).toEqual(new Set([1]));
@@ -103,7 +103,7 @@ test('paused:s1 names the node that leader:s1 named before it was paused', () =>
   expect(resumed).toBe(paused);
 });
 
-sweep(REPLICATIONS)('with %s, a write waits for the disks unless replication is asynchronous', (replication) => {
+test.each(REPLICATIONS)('with %s, a write waits for the disks unless replication is asynchronous', (replication) => {
   const latency = (diskLatency: number) =>
     measureStore(storeScenario({ replication, shards: 1, diskLatency }, '900ms request c1 post /x'), 1_100).latency!
       .max;
@@ -116,14 +116,14 @@ test('a monitor that is cut off suspects nodes that are up', () => {
   expect(notesNamed(moments, 'suspects-node').map(({ node }) => node)).toEqual(['r2']);
 });
 
-test('requests survive the crash of a router', { tags: 'slow' }, () => {
+test('requests survive the crash of a router', () => {
   const run = measureStore(storeScenario({ shards: 1, rate: 200 }, '1s crash r2'), 2_000);
   expect(run.ok + run.open).toBe(run.begun);
   expect(countBetween(run, 'ok', 1_000, 2_000)).toBeGreaterThan(150);
   expect(failuresOf(run)).toEqual({});
 });
 
-sweep(['pause r1', 'partition r1 | lb1'])('the balancer stops using a silent router: %s', (fault) => {
+test.each(['pause r1', 'partition r1 | lb1'])('the balancer stops using a silent router: %s', (fault) => {
   const run = measureStore(storeScenario({ shards: 1, rate: 60, clientTimeout: 300 }, `500ms ${fault}`), 3_000);
   expect(countBetween(run, 'unknown', 500, 2_300)).toBeGreaterThan(0);
   expect(countBetween(run, 'unknown', 2_300, 3_000)).toBe(0);
@@ -215,7 +215,7 @@ test('a Multi-Paxos leader whose queue is full answers the calls that it drops',
   expect(proposed).toHaveLength(count('proposes-batch') - count('answers-batch') - count('too-busy'));
 });
 
-test('a ZAB shard serves over a thousand calls that arrive during one fsync', { tags: 'slow' }, () => {
+test('a ZAB shard serves over a thousand calls that arrive during one fsync', () => {
   const settings = { replication: 'zab', shards: 1, linger: 0, serviceTime: 0, diskLatency: 400, routerTimeout: 3_000 };
   const scenario = storeScenario(settings, '700ms request c1 burst 4000/s for 300ms');
   const run = measureStore(scenario, 2_800);
@@ -224,7 +224,7 @@ test('a ZAB shard serves over a thousand calls that arrive during one fsync', { 
   expect(() => measureStore({ ...scenario, uncorrected: ['bounded-proposals'] }, 1_600)).toThrow('effects');
 });
 
-test('a single ZAB copy answers all calls that one fsync covers without waiting for a tick', { tags: 'slow' }, () => {
+test('a single ZAB copy answers all calls that one fsync covers without waiting for a tick', () => {
   const settings = { replication: 'zab', shards: 1, copies: 1, linger: 0, serviceTime: 0, diskLatency: 100 };
   const scenario = storeScenario({ ...settings, arrivals: 'even' }, '700ms request c1 burst 2000/s for 60ms');
   expect(repliesIn(playStore(scenario, 930)).filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThan(110);

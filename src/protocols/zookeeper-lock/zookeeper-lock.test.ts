@@ -1,6 +1,7 @@
 /**
  * Runs the shared lock service tests on the ZooKeeper lock, and checks its scenarios against their descriptions and its
  * timing against the documentation.
+ * @module-tag slow
  */
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -9,7 +10,6 @@ import { servers } from '#protocols/shared/kit/scenarios/scenario-spec.ts';
 import type { ClientState } from '#protocols/shared/locks/node/client-turn.ts';
 import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
-import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import zookeeperLock from './index.ts';
 import type { Observed } from './verify/observer.ts';
@@ -48,7 +48,7 @@ test('every ZooKeeper rule has a scenario in which it is the only rule that is o
   expect(ZOOKEEPER_RULES.map(({ id }) => id).filter((id) => !shown.includes(id))).toEqual([]);
 });
 
-describe('scenarios', { tags: 'slow' }, () => {
+describe('scenarios', () => {
   test('a release wakes one client in a queue, but all four in a herd, three of them needlessly', () => {
     const [line, herd] = [run('waiting-in-line'), run('herd')];
     expect(woken(line)).toEqual([['c2'], ['c3']]);
@@ -182,18 +182,14 @@ describe('timing and costs', () => {
     },
   );
 
-  test(
-    'a client stops after two thirds of the timeout, and abandons its session after four thirds unless that is disabled',
-    { tags: 'slow' },
-    () => {
-      const played = run('holder-cut-off');
-      const heard = notes(played, 'first-in-line')[0]!.at;
-      expect([notes(played, 'loses-server')[0]!.at - heard, notes(played, 'gives-up-session')[0]!.at - heard]).toEqual([
-        666, 1_333,
-      ]);
-      expect(notes(run('holder-cut-off', { config: { clientExpires: false } }), 'gives-up-session')).toEqual([]);
-    },
-  );
+  test('a client stops after two thirds of the timeout, and abandons its session after four thirds unless that is disabled', () => {
+    const played = run('holder-cut-off');
+    const heard = notes(played, 'first-in-line')[0]!.at;
+    expect([notes(played, 'loses-server')[0]!.at - heard, notes(played, 'gives-up-session')[0]!.at - heard]).toEqual([
+      666, 1_333,
+    ]);
+    expect(notes(run('holder-cut-off', { config: { clientExpires: false } }), 'gives-up-session')).toEqual([]);
+  });
 
   test('locks survive a wall clock jump and a power failure on all servers', () => {
     const all = (line: string) => ['n1', 'n2', 'n3'].map((id) => line.replace('?', id)).join('; ');
@@ -231,7 +227,7 @@ describe('sessions', () => {
     expect([answers(played, 'c2'), queue(played)]).toEqual([['lock x → fail'], ['c1 0']]);
   });
 
-  test('end-session works only on the leader, and the holder finds out when it reconnects', { tags: 'slow' }, () => {
+  test('end-session works only on the leader, and the holder finds out when it reconnects', () => {
     const asked = '500 request c1 lock x; 600 request c2 lock x; 800 request n1 end-session c1';
     expect(holders(planned(asked))).toEqual(['c1']);
     const played = planned(`${asked}; 900 request n3 end-session c1`);
@@ -246,7 +242,7 @@ describe('sessions', () => {
     expect([second!.end?.at, believers(played), played.violated]).toEqual([second!.from, ['c3'], []]);
   });
 
-  sweep([1, 2, 3, 9])('a cluster of %i servers grants a lock', (count) => {
+  test.each([1, 2, 3, 9])('a cluster of %i servers grants a lock', (count) => {
     const played = run('two-clients', { servers: servers(count), plan: parsePlan('500 request c1 lock x') });
     expect([believers(played), played.violated]).toEqual([['c1'], []]);
   });
@@ -269,12 +265,12 @@ describe('properties that no rule guards catch a planted fault', () => {
     return { ...state, log: { ...log, machine: { ...log.machine, store: { ...log.machine.store, ...change } } } };
   };
 
-  test('a node that has outlived its session', { tags: 'slow' }, () => {
+  test('a node that has outlived its session', () => {
     expect(verdict('EphemeralOwned', inTree({}))).toBeNull();
     expect(verdict('EphemeralOwned', inTree({ sessions: {} }))).toMatchObject({ server: 'n2', lock: 'x', sequence: 0 });
   });
 
-  test('a watch that has outlived its node', { tags: 'slow' }, () => {
+  test('a watch that has outlived its node', () => {
     expect(verdict('WatchTruth', inTree({}))).toBeNull();
     expect(verdict('WatchTruth', inTree({ locks: {} }))).toEqual({
       server: 'n2',

@@ -1,4 +1,7 @@
-/** Checks the lab against what real clusters did. Only the last test starts servers. */
+/**
+ * Checks the lab against what real clusters did. Only the last test starts servers.
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -26,8 +29,7 @@ describe.each(SYSTEMS)('$title', (system) => {
   const runsOf = (name: string) => recordings.filter(({ experiment }) => experiment === name);
 
   for (const [name, options] of experiments) {
-    const isLong = (options.plan?.length ?? 0) > 10_000;
-    test(`the lab matches the recording of ${name}`, { tags: isLong ? ['slow'] : [] }, () => {
+    test(`the lab matches the recording of ${name}`, () => {
       const job = prepareJob(system, options);
       const runs = runsOf(name);
       expect(runs).toHaveLength(runs.every(agrees) ? 1 : 1 + REPEATS);
@@ -44,20 +46,16 @@ describe.each(SYSTEMS)('$title', (system) => {
     expect(new Set(system.differences.flatMap((row) => row.experiments))).toEqual(new Set(disagreeing));
   });
 
-  test.each(system.differences.filter(({ remedy }) => remedy))(
-    '$remedy removes its difference',
-    { tags: 'slow' },
-    (row) => {
-      for (const name of row.experiments!) {
-        const job = prepareJob(system, withSettings(experiments.get(name)!, row.remedy));
-        expect(
-          runsOf(name)
-            .toReversed()
-            .some((run) => matches(system, job, { ...run, differences: {} })),
-        ).toBe(true);
-      }
-    },
-  );
+  test.each(system.differences.filter(({ remedy }) => remedy))('$remedy removes its difference', (row) => {
+    for (const name of row.experiments!) {
+      const job = prepareJob(system, withSettings(experiments.get(name)!, row.remedy));
+      expect(
+        runsOf(name)
+          .toReversed()
+          .some((run) => matches(system, job, { ...run, differences: {} })),
+      ).toBe(true);
+    }
+  });
 
   test('the manual gives the recorded totals', () => {
     const { product, total, always, sometimes, never } = countAgreement(system);
@@ -72,7 +70,7 @@ test.each([
   ['resend-missed-votes', 'best-waits-for-two', ZOOKEEPER],
   ['leader-sync-waits-for-own-writes', 'sync-at-deposed-leader', ZOOKEEPER],
   ['reply-through-forwarder', 'forwarded-write', ETCD],
-])('without the correction %s, no seed matches %s', { tags: 'slow' }, (correction, name, system) => {
+])('without the correction %s, no seed matches %s', (correction, name, system) => {
   const job = prepareJob(system, listExperiments(system).get(name)!);
   const recording = readRecordings(system).find(({ experiment }) => experiment === name)!;
   expect(matches(system, { ...job, scenario: withUncorrected(job.scenario, [correction]) }, recording)).toBe(false);
@@ -82,13 +80,9 @@ test.each([
 test.for([
   ['best-waits-for-one', ZOOKEEPER],
   ['longest-log-wins', ETCD],
-] as const)(
-  'a real cluster repeats the recording of %s',
-  { tags: 'slow', timeout: 300_000 },
-  async ([name, system], context) => {
-    const obstacle = runsAllCases() ? findMissingRequirement(system) : 'Only test:full starts real servers.';
-    context.skip(obstacle !== null, obstacle ?? '');
-    const { facts } = await runOnRealCluster(prepareJob(system, listExperiments(system).get(name)!));
-    expect(facts).toEqual(readRecordings(system).find(({ experiment }) => experiment === name)!.facts);
-  },
-);
+] as const)('a real cluster repeats the recording of %s', { timeout: 300_000 }, async ([name, system], context) => {
+  const obstacle = runsAllCases() ? findMissingRequirement(system) : 'Only test:full starts real servers.';
+  context.skip(obstacle !== null, obstacle ?? '');
+  const { facts } = await runOnRealCluster(prepareJob(system, listExperiments(system).get(name)!));
+  expect(facts).toEqual(readRecordings(system).find(({ experiment }) => experiment === name)!.facts);
+});

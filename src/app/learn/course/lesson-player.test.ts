@@ -1,4 +1,7 @@
-/** Plays lessons in a real lab. */
+/**
+ * Plays lessons in a real lab.
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { parse, print } from '#model/text.ts';
@@ -9,7 +12,6 @@ import type { GuideState } from '#app/learn/guide/guide-state.ts';
 import { Lab } from '#app/lab.ts';
 import type { ScreenState } from '#app/state.ts';
 import { pressOn } from '#testing/presses.ts';
-import { sweep } from '#testing/sweep.ts';
 import type { LessonPlayer } from './lesson-player.ts';
 import { reachesEnd } from './lesson-run.ts';
 import { openAlternative } from '#app/learn/open/lesson.ts';
@@ -65,7 +67,7 @@ async function comesTo(player: LessonPlayer, phase: GuideState['phase']): Promis
 // acts earlier than a stored solution.
 const PLAYED = ['election', 'figure-8', 'majority', 'paused-leader', 'chosen', 'zookeeper-read', 'partitioned-writes'];
 
-sweep(PLAYED)('%s can be played to the end with its buttons', async (id) => {
+test.each(PLAYED)('%s can be played to the end with its buttons', async (id) => {
   const { lab, player } = await opened(`#lesson=${id}`);
   expect(lab.store.getState().status).toBe('paused');
   await goTo(player, 'ended');
@@ -73,7 +75,7 @@ sweep(PLAYED)('%s can be played to the end with its buttons', async (id) => {
   expect(progressOf(lab).store.getState().lessons).toEqual({ [id]: [expect.any(Number), 0, expect.any(Number)] });
 });
 
-sweep(['question', 'task', 'ended'] as const)(
+test.each(['question', 'task', 'ended'] as const)(
   'a link restores the position at which it was created: %s',
   async (goal) => {
     const { lab, player } = await opened('#lesson=coordinator-crash&hide=why');
@@ -161,7 +163,7 @@ test.each([
   expect(lab.trace().script.map(([, , { type }]) => type)).toEqual(['crash', 'crash', 'request']);
 });
 
-test('Undo returns to a task that has restarted the run', { tags: 'slow' }, async () => {
+test('Undo returns to a task that has restarted the run', async () => {
   const { lab, player } = await opened('#lesson=second-proposer');
   await goTo(player, 'task');
   await player.showHow();
@@ -171,7 +173,7 @@ test('Undo returns to a task that has restarted the run', { tags: 'slow' }, asyn
   await goTo(player, 'ended');
 });
 
-test('a task can be solved by changing the settings one at a time', { tags: 'slow' }, async () => {
+test('a task can be solved by changing the settings one at a time', async () => {
   const { lab, player } = await opened('#lesson=acknowledged-write');
   await goTo(player, 'task');
   for (const key of ['readQuorum', 'writeQuorum']) {

@@ -1,4 +1,7 @@
-/** What a user who leaves a story is told, and what their link restores. */
+/**
+ * What a user who leaves a story is told, and what their link restores.
+ * @module-tag slow
+ */
 import { describe, expect, test } from 'vitest';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
 import { arrivalOf } from '#app/site/address/screen-place.ts';
@@ -26,7 +29,6 @@ import { STORIES } from '#testing/clicks/inspect.ts';
 import { goTo, idleLab, settled } from '#testing/idle-lab.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { tell } from '#testing/story.ts';
-import { sweep } from '#testing/sweep.ts';
 import { readingOf } from './stops.ts';
 
 const FIRST = 'election-and-write';
@@ -70,7 +72,7 @@ function inFormat5({ protocol, rules }: ProtocolPlugin, scenario: Scenario): Sce
 }
 
 describe('an action', () => {
-  test('that restarts two servers tells of both in one round', { tags: 'slow' }, async () => {
+  test('that restarts two servers tells of both in one round', async () => {
     const lab = await open(raft, FIRST, 900);
     await act(lab, 'crash n1', 'crash n2');
     await lab.chooseAll([parse('restart n1'), parse('restart n2')]);
@@ -100,7 +102,7 @@ describe('an action', () => {
     for (const value of [2, 3, 4, 5]) expect(told).toMatch(new RegExp(`n3 appends [^.]*x = ${value}`));
   });
 
-  test('of several choices is one round', { tags: 'slow' }, async () => {
+  test('of several choices is one round', async () => {
     const lab = await open(twoPhase, 'all-or-nothing', 1_000);
     const { length } = await textsOf(lab);
     await click(lab, 'n3', 'voteNo');
@@ -132,7 +134,7 @@ describe('an action', () => {
     );
   });
 
-  sweep(plugins.map(({ name }) => name))(
+  test.each(plugins.map(({ name }) => name))(
     'ends a round in %s, whichever timer, message or request it is',
     async (name) => {
       const plugin = await load(name);
@@ -161,7 +163,7 @@ describe('an action', () => {
 });
 
 describe('a story’s request', () => {
-  sweep([
+  test.each([
     [FIRST, 550, raft],
     ['epoch-and-write', 380, zab],
   ])('waits for the next leader in %s', async (id, time, plugin) => {
@@ -173,7 +175,7 @@ describe('a story’s request', () => {
     expect((await textsOf(await reopen(lab), 2_500)).join(' ')).toContain('c1 learns that its write x = 1 succeeded.');
   });
 
-  sweep([
+  test.each([
     [FIRST, 550, 'partition n3 | n1,n2,c1', raft],
     ['epoch-and-write', 380, 'partition n3 | n1,n2,c1', zab],
     ['epoch-and-write', 380, 'pause n3', zab],
@@ -216,19 +218,15 @@ describe('a story’s request', () => {
   });
 });
 
-test.each(STORIES.map((story) => story.join('/')))(
-  'an old link to %s has its name and chapters',
-  { tags: 'slow' },
-  async (story) => {
-    const [name, id] = story.split('/') as [string, string];
-    const plugin = await load(name);
-    const { scenario, until } = presetOf(plugin, id);
-    const lab = await reopen(await idleLab(plugin, inFormat5(plugin, scenario)));
-    const chapters = (rounds: readonly Round[]): readonly string[] => rounds.flatMap(({ chapter }) => chapter ?? []);
-    expect(lab.store.getState().scenarioId).toBe(id);
-    expect(chapters(await roundsOf(lab, until))).toEqual(chapters((await tell(plugin, scenario, until)).rounds));
-  },
-);
+test.each(STORIES.map((story) => story.join('/')))('an old link to %s has its name and chapters', async (story) => {
+  const [name, id] = story.split('/') as [string, string];
+  const plugin = await load(name);
+  const { scenario, until } = presetOf(plugin, id);
+  const lab = await reopen(await idleLab(plugin, inFormat5(plugin, scenario)));
+  const chapters = (rounds: readonly Round[]): readonly string[] => rounds.flatMap(({ chapter }) => chapter ?? []);
+  expect(lab.store.getState().scenarioId).toBe(id);
+  expect(chapters(await roundsOf(lab, until))).toEqual(chapters((await tell(plugin, scenario, until)).rounds));
+});
 
 describe('a script’s faults', () => {
   const faultsOf = async (lab: Lab): Promise<readonly string[]> =>
@@ -256,7 +254,7 @@ describe('a link', () => {
   test.each([
     [FIRST, raft],
     ['all-or-nothing', twoPhase],
-  ])('opens at the conclusion of %s only if it was copied there', { tags: 'slow' }, async (id, plugin) => {
+  ])('opens at the conclusion of %s only if it was copied there', async (id, plugin) => {
     const lab = await open(plugin, id, 1);
     await act(lab, 'crash n2');
     while (!controllerOf(lab).isConcluded) await nextRound(controllerOf(lab), { isAnimated: false });

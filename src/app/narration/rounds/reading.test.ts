@@ -1,4 +1,7 @@
-/** How runs are cut into rounds, and how the lab steps through them. */
+/**
+ * How runs are cut into rounds, and how the lab steps through them.
+ * @module-tag slow
+ */
 import { describe, expect, test, vi } from 'vitest';
 import type { Direction, Lab } from '#app/lab.ts';
 import { extend } from '#app/run/branch.ts';
@@ -16,7 +19,6 @@ import { playedBranch } from '#testing/played-branch.ts';
 import { raftSchedules } from '#testing/raft-schedules.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { scenarioTranscript, tell, tellScenario } from '#testing/story.ts';
-import { sweep } from '#testing/sweep.ts';
 import { Narrator } from './narrator.ts';
 import { readingOf } from './stops.ts';
 import { storyStrings } from './strings/en.ts';
@@ -42,7 +44,7 @@ async function onScreen(lab: Lab) {
   return { ...reading.latest(branch, cursor), ending: reading.ending(branch, cursor) };
 }
 
-sweep(['new-leader', 'figure-8-panels', 'cut-off-leader', 'double-vote'])(
+test.each(['new-leader', 'figure-8-panels', 'cut-off-leader', 'double-vote'])(
   'in %s, the lab stops in both directions at the rounds that the command line prints',
   async (id) => {
     const { out } = await commandLine(`run raft --scenario ${id} --rounds --json`, { plugins });
@@ -59,7 +61,7 @@ sweep(['new-leader', 'figure-8-panels', 'cut-off-leader', 'double-vote'])(
 );
 
 describe('a fault', () => {
-  sweep([1, 2, 3, 4, 5, 6, 7, 8, 9])(
+  test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])(
     'after press %i is one round, forks nothing and changes no earlier round',
     async (presses) => {
       const lab = await idleLab(raft, calm);
@@ -126,28 +128,22 @@ test('a violation ends its round with the checker’s sentence', async () => {
   );
 });
 
-test(
-  'the command line prints the story before the summary, and replay and the library tell the same',
-  { tags: 'slow' },
-  async () => {
-    const files: Record<string, string> = {};
-    const { out } = await commandLine('run raft --scenario new-leader --rounds --save run.lab.json', {
-      plugins,
-      files,
-    });
-    const json = JSON.parse((await commandLine('replay run.lab.json --rounds --json', { plugins, files })).out);
-    expect(out).toContain(await scenarioTranscript(raft, 'new-leader'));
-    expect(json.rounds[2]).toMatchObject({
-      name: 'Crash',
-      text: 'n3, the leader, crashes.',
-      outlook: expect.any(String),
-    });
-    expect(json).toMatchObject(await library.rounds(files['run.lab.json']!));
-    expect(
-      JSON.parse((await commandLine('replay run.lab.json --json', { plugins, files })).out).rounds,
-    ).toBeUndefined();
-  },
-);
+test('the command line prints the story before the summary, and replay and the library tell the same', async () => {
+  const files: Record<string, string> = {};
+  const { out } = await commandLine('run raft --scenario new-leader --rounds --save run.lab.json', {
+    plugins,
+    files,
+  });
+  const json = JSON.parse((await commandLine('replay run.lab.json --rounds --json', { plugins, files })).out);
+  expect(out).toContain(await scenarioTranscript(raft, 'new-leader'));
+  expect(json.rounds[2]).toMatchObject({
+    name: 'Crash',
+    text: 'n3, the leader, crashes.',
+    outlook: expect.any(String),
+  });
+  expect(json).toMatchObject(await library.rounds(files['run.lab.json']!));
+  expect(JSON.parse((await commandLine('replay run.lab.json --json', { plugins, files })).out).rounds).toBeUndefined();
+});
 
 test('no round holds a narrated event together with the reaction to it', async () => {
   for (const scenario of raftSchedules(3)) {

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, inject, test } from 'vitest';
 import { tellRun } from '#app/narration/rounds/tell-run.ts';
 import { Rng } from '#base/rng.ts';
@@ -17,7 +18,6 @@ import { branchToAsk, loadAsker } from './answer.ts';
 import { Inquiry, phraseText } from './inquiry.ts';
 import { shownIn } from './witness-link.ts';
 
-const EXPENSIVE_STORIES = ['new-leader', 'figure-8-panels', 'duelling-proposers'];
 const ROUGH_STATES = 30;
 const CHALLENGE_EVENTS = 500;
 
@@ -30,8 +30,7 @@ describe.each([raft, paxos, zab, twoPhase].map((plugin) => [plugin.protocol.name
       const branch = playedBranch(plugin, id);
       const { rounds } = await tellRun(plugin, traceUntil(branch.scenario, [], branch.moments.length - 1), 'en');
       const ends = rounds.map(({ to }) => to);
-      const tags = EXPENSIVE_STORIES.includes(id) ? ['slow'] : [];
-      test.each(sample(id, ends, { oneIn: 3 }))('after the round that ends at event %i', { tags }, async (to) => {
+      test.each(sample(id, ends, { oneIn: 3 }))('after the round that ends at event %i', async (to) => {
         const asker = (await loadAsker(branch, to))!;
         const { inquiry } = asker;
         for (const typed of inquiry.list()) {
@@ -53,7 +52,7 @@ describe.each([raft, paxos, zab, twoPhase].map((plugin) => [plugin.protocol.name
       });
     });
 
-    test('a witness replays from the start, with the same rounds and result', { tags: 'slow' }, async () => {
+    test('a witness replays from the start, with the same rounds and result', async () => {
       const questioner = await plugin.questions!();
       let witnesses = 0;
       for (const { inquiry, questions } of randomStates(plugin, questioner, inject('propertySeed'), 5, true))
@@ -77,39 +76,35 @@ describe.each([raft, paxos, zab, twoPhase].map((plugin) => [plugin.protocol.name
       expect(witnesses).toBeGreaterThan(3);
     });
 
-    test(
-      'with unusual settings and faults, neither the run nor a search contradicts a "No"',
-      { tags: 'slow' },
-      async () => {
-        let denials = 0;
-        for (const { inquiry } of randomStates(
-          plugin,
-          await plugin.questions!(),
-          inject('propertySeed'),
-          ROUGH_STATES,
-          true,
-        )) {
-          const { branch, seq } = inquiry;
-          const { scenario, moments, script } = branch;
-          const changesMembers = script.some(
-            ([after, , one]) => after >= seq && one.type === 'request' && /^(add|remove|members) n/.test(one.command),
-          );
-          for (const denial of denialsOf(inquiry)) {
-            const where = `${denial.typed} at event ${seq} of seed ${scenario.seed}`;
-            expect(!changesMembers && happensAfter(denial, branch, seq), where).toBe(false);
-            const search = new WitnessSearch(plugin.protocol, scenario, moments[seq]!.world, denial.question, {
-              prunes: false,
-            });
-            for (const { isFound } of search.paths()) {
-              expect(isFound, where).toBe(false);
-              if (search.spent > CHALLENGE_EVENTS) break;
-            }
-            denials += 1;
+    test('with unusual settings and faults, neither the run nor a search contradicts a "No"', async () => {
+      let denials = 0;
+      for (const { inquiry } of randomStates(
+        plugin,
+        await plugin.questions!(),
+        inject('propertySeed'),
+        ROUGH_STATES,
+        true,
+      )) {
+        const { branch, seq } = inquiry;
+        const { scenario, moments, script } = branch;
+        const changesMembers = script.some(
+          ([after, , one]) => after >= seq && one.type === 'request' && /^(add|remove|members) n/.test(one.command),
+        );
+        for (const denial of denialsOf(inquiry)) {
+          const where = `${denial.typed} at event ${seq} of seed ${scenario.seed}`;
+          expect(!changesMembers && happensAfter(denial, branch, seq), where).toBe(false);
+          const search = new WitnessSearch(plugin.protocol, scenario, moments[seq]!.world, denial.question, {
+            prunes: false,
+          });
+          for (const { isFound } of search.paths()) {
+            expect(isFound, where).toBe(false);
+            if (search.spent > CHALLENGE_EVENTS) break;
           }
+          denials += 1;
         }
-        expect(denials).toBeGreaterThan(3);
-      },
-    );
+      }
+      expect(denials).toBeGreaterThan(3);
+    });
   },
 );
 
@@ -127,7 +122,6 @@ function examLogs(rng: Rng, terms: number): readonly (readonly number[])[] {
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8])(
   'every question about the random exam %i is answered within 25 rounds',
-  { tags: 'slow' },
   async (seed) => {
     const disks = examLogs(new Rng(seed), 5).map((log) => ({ currentTerm: 5, log }));
     const asker = (await loadAsker(startedBranch(raft, { disks, off: seed % 2 === 0 ? ['noop-at-start'] : [] })))!;

@@ -2,6 +2,7 @@
  * The files in `testdata` are excerpts from three real servers each, in the form that `tail` prints. The first leader was killed
  * and restarted, the second was paused, then both followers were paused, and finally one server was sent SIGTERM.
  * Those of etcd 3.4.16 are described at their tests. Those in `constructed` were written from the systems' source code.
+ * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
 import { formatEventTime, tellLeadership } from '#app/tool-pages/traces/leader-text.ts';

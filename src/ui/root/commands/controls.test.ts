@@ -1,4 +1,7 @@
-/** Tests every way of moving a run in every mode, and that no click loses the user's work. */
+/**
+ * Tests every way of moving a run in every mode, and that no click loses the user's work.
+ * @module-tag slow
+ */
 import { describe, expect, test, vi } from 'vitest';
 import { challengeNamed, encodeExercise } from '#app/learn/exercises/link.ts';
 import { BLANK_FORM } from '#app/learn/open/exercise-draft.ts';
@@ -23,7 +26,6 @@ import { openTour } from '#ui/root/opening/tour.ts';
 import { keysOf } from '#ui/root/screen/use-screen-keys.ts';
 import { rerun } from '#ui/run/panels/rules/rerun.ts';
 import { providePlugins } from '#ui/shared/loading/plugins.ts';
-import { sweep } from '#testing/sweep.ts';
 import { timeCommands } from './time-commands.ts';
 
 const STORY = '/raft/election-and-write';
@@ -142,32 +144,28 @@ const MODES: Record<Mode['kind'], [place: string, allowed: Allowed, fragment: st
 };
 
 describe.each(Object.entries(MODES))('%s', (kind, places) => {
-  test.each(places)(
-    '%s allows %s',
-    { tags: ['lesson', 'editing-start'].includes(kind) ? [] : 'slow' },
-    async (_, allowed, fragment, ...steps) => {
-      const after = async (...more: Step[]) => screenOf(await open(fragment, ...steps, ...more));
-      const before = await after();
-      expect(before).toMatchObject({ kind, problem: null, canAdvance: allowed === 'all' });
+  test.each(places)('%s allows %s', async (_, allowed, fragment, ...steps) => {
+    const after = async (...more: Step[]) => screenOf(await open(fragment, ...steps, ...more));
+    const before = await after();
+    expect(before).toMatchObject({ kind, problem: null, canAdvance: allowed === 'all' });
 
-      const forward = await after(next);
-      if (allowed === 'all') expect(forward).not.toEqual(before);
-      else expect(forward).toEqual(before);
-      expect(forward.kind).toBe(kind === 'editing-start' && allowed === 'all' ? 'free' : kind);
-      for (const control of [command('roundOn'), key('ArrowRight')]) expect(await after(control)).toEqual(forward);
+    const forward = await after(next);
+    if (allowed === 'all') expect(forward).not.toEqual(before);
+    else expect(forward).toEqual(before);
+    expect(forward.kind).toBe(kind === 'editing-start' && allowed === 'all' ? 'free' : kind);
+    for (const control of [command('roundOn'), key('ArrowRight')]) expect(await after(control)).toEqual(forward);
 
-      const back = await after(next, (controller) => controller.back());
-      expect(back.cursor).toBeLessThanOrEqual(before.cursor);
-      for (const control of [command('roundBack'), key('ArrowLeft')]) expect(await after(next, control)).toEqual(back);
+    const back = await after(next, (controller) => controller.back());
+    expect(back.cursor).toBeLessThanOrEqual(before.cursor);
+    for (const control of [command('roundBack'), key('ArrowLeft')]) expect(await after(next, control)).toEqual(back);
 
-      const strip: Step = (controller) => controller.showRound(before.cursor + 1);
-      for (const control of [command('on'), strip])
-        expect((await after(control)).cursor > before.cursor).toBe(allowed !== 'nothing');
-      expect((await open(fragment, ...steps, command('toggle'))).isPlaying).toBe(allowed !== 'nothing');
-      if (allowed === 'nothing')
-        expect(await after(command('landmarkOn'), key('PageDown'), command('newest'))).toEqual(before);
-    },
-  );
+    const strip: Step = (controller) => controller.showRound(before.cursor + 1);
+    for (const control of [command('on'), strip])
+      expect((await after(control)).cursor > before.cursor).toBe(allowed !== 'nothing');
+    expect((await open(fragment, ...steps, command('toggle'))).isPlaying).toBe(allowed !== 'nothing');
+    if (allowed === 'nothing')
+      expect(await after(command('landmarkOn'), key('PageDown'), command('newest'))).toEqual(before);
+  });
 });
 
 describe('the user’s work', () => {
@@ -179,25 +177,21 @@ describe('the user’s work', () => {
     ['a challenge', 'challenge=two-leaders', act('crash n2')],
   ];
 
-  test.each(WORK)(
-    '%s survives Undo of a new size or rule, another tab and a reload',
-    { tags: 'slow' },
-    async (_, fragment, ...steps) => {
-      const controller = await open(fragment, ...steps);
-      const before = screenOf(controller);
-      for (const change of [resize, switchRule]) {
-        expect(screenOf(await take(controller, change))).not.toEqual(before);
-        expect(screenOf(await take(controller, ({ lab }) => lab.undo()))).toEqual(before);
-      }
-      const { undoable } = controller.lab.store.getState();
-      expect(screenOf(await take(controller, visit('paxos'), visit('ring'), visit('raft'), visit('raft')))).toEqual(
-        before,
-      );
-      expect(controller.lab.store.getState().undoable).toBe(undoable);
-      expect(controller.store.getState().dropped).toBeNull();
-      expect(screenOf(await reload(controller))).toEqual(before);
-    },
-  );
+  test.each(WORK)('%s survives Undo of a new size or rule, another tab and a reload', async (_, fragment, ...steps) => {
+    const controller = await open(fragment, ...steps);
+    const before = screenOf(controller);
+    for (const change of [resize, switchRule]) {
+      expect(screenOf(await take(controller, change))).not.toEqual(before);
+      expect(screenOf(await take(controller, ({ lab }) => lab.undo()))).toEqual(before);
+    }
+    const { undoable } = controller.lab.store.getState();
+    expect(screenOf(await take(controller, visit('paxos'), visit('ring'), visit('raft'), visit('raft')))).toEqual(
+      before,
+    );
+    expect(controller.lab.store.getState().undoable).toBe(undoable);
+    expect(controller.store.getState().dropped).toBeNull();
+    expect(screenOf(await reload(controller))).toEqual(before);
+  });
 
   test('a tab on a page returns to the run that was left there', async () => {
     const controller = await open(STORY, next);
@@ -216,7 +210,7 @@ describe('the user’s work', () => {
     expect(screenOf(await take(controller, visit('zab'), visit('raft')))).toEqual(before);
   });
 
-  sweep<[string, string, ...Step[]]>([
+  test.each<[string, string, ...Step[]]>([
     ['a new size', EXERCISE, resize],
     ['a comparison', EXERCISE, compare],
     ['another subject', EXERCISE, visit('paxos')],
@@ -250,7 +244,7 @@ describe('an exercise', () => {
   });
 });
 
-sweep<[string, boolean, string, ...Step[]]>([
+test.each<[string, boolean, string, ...Step[]]>([
   ['a guide', true, '/raft/lease-pause'],
   ['the way to an exercise’s answer', true, EXERCISE, skip, command('roundBack')],
   ['a comparison', false, '/raft/lease-pause', compare],

@@ -1,4 +1,7 @@
-/** The conclusion of each core subject, at moments that are chosen to reach each of its cases. */
+/**
+ * The conclusion of each core subject, at moments that are chosen to reach each of its cases.
+ * @module-tag slow
+ */
 import { test } from 'vitest';
 import { loadVoice } from '#app/narration/rounds/voice.ts';
 import type { Branch } from '#app/run/branch.ts';
