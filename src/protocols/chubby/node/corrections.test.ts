@@ -1,6 +1,6 @@
 import chubby from '#protocols/chubby/index.ts';
 import { correctionPair, planResults } from '#testing/correction-pair.ts';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 
 const parts = { servers: 2, clients: 2, network: { latency: '2ms' } };
 const FAILOVER = '1700ms crash n1; 1700ms mend n1>c1; 1750ms restart n1';
@@ -24,4 +24,19 @@ test.each(['50ms', '66ms'])('a master whose lease keeps lapsing grants a lock at
   const { fixed, old } = correctionPair(chubby, 'requests-await-master-lease', plan, { network: { latency } });
   expect(fixed).toMatchObject({ results: [1], violated: [] });
   expect(old.results).toEqual([null]);
+});
+
+describe.each(['60ms', '66ms'])('while the master lease keeps lapsing at %s', { tags: 'slow' }, (latency) => {
+  const plan = (fault) => `1s request c1 lock a; 2s latency ${latency}; 3s ${fault}; 4s request c2 lock a; 8s heal`;
+  const cell = { servers: 4, clients: 2 };
+
+  test('the lock of a crashed holder passes to the next client', () => {
+    const { fixed, old } = correctionPair(chubby, 'sessions-expire-despite-lapses', plan('crash c1'), cell);
+    expect(fixed).toMatchObject({ results: [1, 2], violated: [] });
+    expect(old.results).toEqual([1, null]);
+  });
+
+  test('a running holder keeps its lock', () => {
+    expect(planResults(chubby, plan('heal'), cell)).toMatchObject({ results: [1, null], violated: [] });
+  });
 });

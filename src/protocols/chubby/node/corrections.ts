@@ -18,6 +18,10 @@ export const CHUBBY_CORRECTIONS = {
     since: 9,
     text: 'A master whose lease has lapsed keeps the requests that arrive, and handles them once the lease is renewed.',
   },
+  'sessions-expire-despite-lapses': {
+    since: 9,
+    text: 'A brief lapse of the master lease does not extend sessions, so a dead client’s session expires on a slow network.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof CHUBBY_CORRECTIONS>();

@@ -7,11 +7,11 @@ import type { Applied } from '#protocols/shared/kit/node/group.ts';
 import type { OperatorCommand } from '#protocols/shared/locks/node/commands.ts';
 import type { ReplicaRules } from '#protocols/shared/locks/node/replicated.ts';
 import { checkSequencer, onCall, onCallApplied, serveCalls } from './calls.ts';
-import { lacks } from './corrections.ts';
-import { cell, type Command, type DatabaseEvent } from './database.ts';
+import type { Command, DatabaseEvent } from './database.ts';
 import { announce } from './events.ts';
 import { deleteUnused, inheritEphemerals, recreateHandle } from './handles.ts';
 import { cancelDelays, delayLocks, endDelay, startDelays } from './lock-delays.ts';
+import { defer, mayAnswer } from './master-lease.ts';
 import { SESSIONLESS, type Call, type KeepAlive, type Message } from './messages.ts';
 import { ruleOn } from './notes.ts';
 import * as sessions from './sessions.ts';
@@ -44,36 +44,6 @@ export const master: ReplicaRules<MasterState, Message, DatabaseEvent, MasterTur
     if (ready && (!before.ready || before.epoch !== epoch)) sessions.propose(turn, { op: 'epoch' });
   },
 };
-
-/** Session leases do not expire while the master lease has lapsed, because clients have no chance to renew them. */
-function mayAnswer(turn: MasterTurn): boolean {
-  const { env, clock, local } = turn;
-  if (local.epoch === null) return false;
-  const holds = cell.holdsLease!(turn.state.log, clock) || !ruleOn(env, 'master-lease');
-  if (holds !== local.lapsed) return holds;
-  turn.update({ lapsed: !holds });
-  const lease = longestLease(env);
-  if (!holds) turn.note('master-lease-over', {});
-  else turn.note('master-lease-back', { lease });
-  for (const [id, session] of Object.entries(holds ? local.sessions : {})) {
-    if (session.lease === 'ending') continue;
-    sessions.updateSession(turn, id, { until: clock + lease });
-    turn.setTimer(`session:${id}`, lease);
-  }
-  return holds;
-}
-
-/**
- * On a slow network, the master lease lapses between two heartbeats, and every retry may arrive in such a gap. The
- * master therefore keeps each client's latest request of each type. Other replicas ignore requests.
- */
-function defer(turn: MasterTurn, client: NodeId, message: Message): void {
-  const { epoch, deferred } = turn.local;
-  turn.note('not-master', { client, lapsed: epoch !== null });
-  if (epoch === null || lacks(turn.env, 'requests-await-master-lease')) return;
-  const others = deferred.filter((one) => one.client !== client || one.message.type !== message.type);
-  turn.update({ deferred: [...others, { client, message }] });
-}
 
 function onMessage(turn: MasterTurn, client: NodeId, message: Message): void {
   if (message.type === 'FindMaster') turn.send(client, { type: 'Master', epoch: turn.local.epoch! });
@@ -111,10 +81,12 @@ function serve(turn: MasterTurn): void {
   serveCalls(turn);
   deleteUnused(turn);
   sessions.answerKeepAlives(turn);
+  sessions.endOverdueSessions(turn);
 }
 
 function onTimer(turn: MasterTurn, kind: string, about: string): void {
   if (kind === 'lock-delay') return endDelay(turn, about);
+  if (kind === 'session') sessions.updateSession(turn, about, { overdue: true });
   const { lapsed } = turn.local;
   const answers = mayAnswer(turn);
   if (kind === 'refresh') {

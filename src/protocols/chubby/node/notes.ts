@@ -40,7 +40,7 @@ export const CHUBBY_NOTES = {
   'fail-over-complete': notable(note<Record<string, never>>(FAIL_OVERS, 'conservative-fail-over')),
   'ceases-as-master': notable(note<Record<string, never>>(FAIL_OVERS)),
   'master-lease-over': notable(note<Record<string, never>>(CELL, 'master-lease')),
-  'master-lease-back': note<{ lease: number }>(FAIL_OVERS, 'master-lease'),
+  'master-lease-back': note<{ lease: number | null }>(FAIL_OVERS, 'master-lease'),
   'not-master': note<Client & { lapsed: boolean }>(CELL),
   'other-epoch': note<Client & { older: boolean }>(FAIL_OVERS, 'epoch'),
   'old-call': note<Client>(SESSIONS),

@@ -25,6 +25,7 @@ export function adoptSession(turn: MasterTurn, id: SessionId, client: NodeId, le
     client,
     until,
     lease: 'due',
+    overdue: false,
     held: null,
     latest: 0,
     cached: [],
@@ -45,10 +46,14 @@ export function forgetSession(turn: MasterTurn, id: SessionId): void {
 
 export function endSession(turn: MasterTurn, session: SessionId, why: 'expired' | 'operator'): void {
   turn.note('ends-session', { client: turn.local.sessions[session]!.client, session, why });
-  updateSession(turn, session, { lease: 'ending', held: null });
+  updateSession(turn, session, { lease: 'ending', overdue: false, held: null });
   turn.cancelTimer(`session:${session}`);
   turn.cancelTimer(`reply:${session}`);
   propose(turn, { op: 'end', session, why });
+}
+
+export function endOverdueSessions(turn: MasterTurn): void {
+  for (const [id, { overdue }] of Object.entries(turn.local.sessions)) if (overdue) endSession(turn, id, 'expired');
 }
 
 /** Returns null if the session has ended or is being ended. */
@@ -120,7 +125,7 @@ function answer(turn: MasterTurn, id: SessionId, { client, until, held, events: 
   const { key, number, sent, arrived } = held!;
   const events = all.map(({ at: _, ...event }) => event);
   turn.note('lease-extended', { client, lease, events: events.length, shortened: lease < promised });
-  updateSession(turn, id, { until: clock + lease, lease: 'running', held: null });
+  updateSession(turn, id, { until: clock + lease, lease: 'running', overdue: false, held: null });
   turn.setTimer(`session:${id}`, lease);
   turn.setTimer(`reply:${id}`, Math.round(lease * (1 - MARGIN)));
   const holders = Object.values(machine.locks).flatMap((lock) => holderIn(lock, id) ?? []);

@@ -13,6 +13,8 @@ export interface Session {
   readonly until: Millis;
   /** `due` means that the lease has nearly expired, and `ending` that the session's end has been proposed. */
   readonly lease: 'running' | 'due' | 'ending';
+  /** True if the lease has run out, but the master needs its own lease back before it can end the session. */
+  readonly overdue: boolean;
   readonly held: (KeepAlive & { readonly arrived: Millis }) | null;
   /** The number of its latest KeepAlive. */
   readonly latest: number;
@@ -40,6 +42,8 @@ export interface MasterState {
   readonly epoch: number | null;
   /** True if the master lease has expired and has not been renewed yet. */
   readonly lapsed: boolean;
+  /** When the master last noticed that, on its own clock. */
+  readonly lapsedAt: Millis;
   /** The requests that have arrived since it lapsed. */
   readonly deferred: readonly { readonly client: NodeId; readonly message: Message }[];
   readonly failingOver: boolean;
@@ -57,6 +61,7 @@ export interface MasterState {
 export const NOT_MASTER: MasterState = {
   epoch: null,
   lapsed: false,
+  lapsedAt: 0,
   deferred: [],
   failingOver: false,
   sessions: {},

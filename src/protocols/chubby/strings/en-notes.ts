@@ -63,7 +63,7 @@ export const englishNotes = noteTexts<NoteParams, ChubbyRule>({
   'master-lease-over': (_, node) => `${node} has no master lease
     A majority has not acknowledged its recent heartbeats, so there may be another master. It stops extending leases and serving reads.`,
   'master-lease-back': ({ lease }, node) => `${node} regains its master lease
-    Clients could not renew in the meantime, so each session gets ${lease} ms from now.`,
+    ${lease === null ? 'The lapse was brief, so the sessions keep their deadlines.' : `Clients could not renew in the meantime, so each session gets ${lease} ms from now.`}`,
   'not-master': ({ client, lapsed }, node) => `${node} does not reply to ${client}
     ${lapsed ? 'Its master lease has expired.' : 'It is not the master.'}`,
   'other-epoch': ({ client, older }, node) => `${node} refuses a request from ${client}

@@ -41,7 +41,7 @@ export const chineseNotes = noteTexts<NoteParams, ChubbyRule>({
   'master-lease-over': (_, node) => zh`${node} 没有 Master 租约
     它最近的心跳没有得到多数派确认，所以可能已有别的 Master。它不再延长租约，也不再处理读请求。`,
   'master-lease-back': ({ lease }, node) => zh`${node} 重新获得 Master 租约
-    客户端在此期间无法续期，所以每个会话都从现在起获得 ${lease} ms 的租期。`,
+    ${lease === null ? '租约只是短暂失效，所以各会话的到期时间不变。' : zh`客户端在此期间无法续期，所以每个会话都从现在起获得 ${lease} ms 的租期。`}`,
   'not-master': ({ client, lapsed }, node) => zh`${node} 不回复 ${client}
     ${lapsed ? '它的 Master 租约已过期。' : '它不是 Master。'}`,
   'other-epoch': ({ client, older }, node) => zh`${node} 拒绝 ${client} 的请求

@@ -1,0 +1,60 @@
+/** What happens to requests and sessions while the master lease (§2.2) has lapsed, and when it is renewed. */
+import type { Millis, NodeId } from '#model/protocol.ts';
+import { lacks } from './corrections.ts';
+import { cell } from './database.ts';
+import type { Message } from './messages.ts';
+import { ruleOn } from './notes.ts';
+import { updateSession } from './sessions.ts';
+import { longestLease, MARGIN, numberSetting } from './settings.ts';
+import type { MasterTurn } from './state.ts';
+
+/** Returns whether this replica is the master and holds the master lease, and records any change. */
+export function mayAnswer(turn: MasterTurn): boolean {
+  const { env, clock, local } = turn;
+  if (local.epoch === null) return false;
+  const holds = cell.holdsLease!(turn.state.log, clock) || !ruleOn(env, 'master-lease');
+  if (holds !== local.lapsed) return holds;
+  if (holds) {
+    turn.update({ lapsed: false });
+    resumeSessions(turn);
+  } else {
+    turn.update({ lapsed: true, lapsedAt: clock });
+    turn.note('master-lease-over', {});
+  }
+  return holds;
+}
+
+/**
+ * Clients cannot renew during an outage, so each session gets a new lease afterwards. A brief lapse does not count as
+ * one: on a slow network it recurs with every heartbeat, and a dead client's session would never expire.
+ */
+function resumeSessions(turn: MasterTurn): void {
+  const { env, clock, local } = turn;
+  const living = Object.entries(local.sessions).filter(([, { lease }]) => lease !== 'ending');
+  // A paused master notices the lapse late, possibly long after a session's lease has ended.
+  const since = Math.min(local.lapsedAt, ...living.map(([, { until }]) => until));
+  if (clock - since < shortestOutage(turn) && !lacks(env, 'sessions-expire-despite-lapses'))
+    return turn.note('master-lease-back', { lease: null });
+  const lease = longestLease(env);
+  turn.note('master-lease-back', { lease });
+  for (const [id] of living) {
+    updateSession(turn, id, { until: clock + lease, overdue: false });
+    turn.setTimer(`session:${id}`, lease);
+  }
+}
+
+function shortestOutage({ env }: MasterTurn): Millis {
+  return Math.max(numberSetting(env, 'sessionLease') * MARGIN, Number(env.config['heartbeat']));
+}
+
+/**
+ * On a slow network, the master lease lapses between two heartbeats, and every retry may arrive in such a gap. The
+ * master therefore keeps each client's latest request of each type. Other replicas ignore requests.
+ */
+export function defer(turn: MasterTurn, client: NodeId, message: Message): void {
+  const { epoch, deferred } = turn.local;
+  turn.note('not-master', { client, lapsed: epoch !== null });
+  if (epoch === null || lacks(turn.env, 'requests-await-master-lease')) return;
+  const others = deferred.filter((one) => one.client !== client || one.message.type !== message.type);
+  turn.update({ deferred: [...others, { client, message }] });
+}
