@@ -2,6 +2,7 @@
 import type { EndOfRun, Statement } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { runningAmong } from '#model/reach.ts';
 import { mergedItem, operationOf } from '#protocols/ring/node/items.ts';
 import { knownItem } from '#protocols/ring/node/store.ts';
 import { ringConclusionStrings } from '#protocols/ring/strings/en-conclusion.ts';
@@ -36,11 +37,12 @@ export function tellVersions(end: EndOfRun, situation: Situation, language: Lang
   const behind = replicas.filter((node) => !current.includes(node));
   const values = [...new Set(cells.flatMap(({ value }) => value ?? []))].toSorted();
   const name = strings.version(key, values);
+  const onReplicas = runningAmong(end.world, replicas).length > 0 ? strings.upToDate : strings.onStoppedReplicas;
   const copies =
     cells.length === 0
       ? strings.noValue(key)
       : behind.length === 0
-        ? strings.upToDate(name, replicas)
+        ? onReplicas(name, replicas)
         : strings.behind(name, current, behind);
   const hints = [...disks].flatMap(([node, disk]) =>
     Object.entries(disk.hints).flatMap(([home, slots]) =>

@@ -75,6 +75,8 @@ const en = {
       : `${values.length === 0 ? 'The deletion' : 'The full set of versions'} of ${key}`,
   upToDate: (version: string, replicas: Nodes) =>
     `${version} is on ${replicas.length === 1 ? 'its only replica,' : replicas.length === 2 ? 'both replicas:' : `all ${replicas.length} replicas:`} ${nodeList(replicas)}.`,
+  onStoppedReplicas: (version: string, replicas: Nodes) =>
+    `${version} is still on the ${replicas.length === 1 ? 'disk' : 'disks'} of ${nodeList(replicas)}.`,
   behind: (version: string, current: Nodes, behind: Nodes) =>
     current.length === 0
       ? `${version} is on none of its replicas.`

@@ -123,6 +123,11 @@ test('a write that is stored only as hints can still be repaired', async () => {
   expect(text).toContain('Repair has not brought n3, n4 and n5 up to date.');
 });
 
+test('a value whose replicas have all crashed is only on their disks', async () => {
+  const text = await conclude(playOn('500ms crash n3,n4,n5', {}, 900));
+  expect(text).toContain('x = 1 is still on the disks of n3, n4 and n5.');
+});
+
 const PLACEMENTS = [{}, { copies: 2 }, { positions: '', tokens: 4 }];
 
 test.each([JOIN, LEAVE, REMOVE].flatMap((lines) => PLACEMENTS.map((config) => [lines, config] as const)))(

@@ -57,6 +57,7 @@ export const table = translate<typeof ringConclusionStrings>('ring-conclusion', 
     replicas.length === 1
       ? zh`${version} 已在唯一的副本 ${nodeList(replicas)} 上。`
       : zh`${version} 已在全部 ${replicas.length} 个副本（${nodeList(replicas)}）上。`,
+  onStoppedReplicas: (version, replicas) => zh`${version} 仍保存在 ${nodeList(replicas)} 的磁盘上。`,
   behind: (version, current, behind) =>
     current.length === 0
       ? zh`${version} 不在任何副本上。`
