@@ -40,3 +40,14 @@ describe.each(['60ms', '66ms'])('while the master lease keeps lapsing at %s', { 
     expect(planResults(chubby, plan('heal'), cell)).toMatchObject({ results: [1, null], violated: [] });
   });
 });
+
+test.for(['1250ms pause n1; 2440ms resume n1', '2400ms clock n1 jump -1200ms'])(
+  'a holder whose KeepAlive was lost keeps its lock through an outage with %s',
+  { tags: 'slow' },
+  (fault) => {
+    const plan = `1ms fire n1 election; 500ms request c1 lock a; 800ms cut c1>n1; 1250ms crash n2,n3; ${fault};
+    2440ms restart n2,n3; 2440ms heal; 3500ms request c2 lock a`;
+    const cell = { servers: 4, clients: 2, network: { latency: '5ms' } };
+    expect(planResults(chubby, plan, cell).results).toEqual([1, null]);
+  },
+);

@@ -1,5 +1,6 @@
 /** What happens to requests and sessions while the master lease (§2.2) has lapsed, and when it is renewed. */
 import type { Millis, NodeId } from '#model/protocol.ts';
+import { leaseUntil, type MultiPaxosState } from '#protocols/multi-paxos/node/group.ts';
 import { lacks } from './corrections.ts';
 import { cell } from './database.ts';
 import type { Message } from './messages.ts';
@@ -18,7 +19,8 @@ export function mayAnswer(turn: MasterTurn): boolean {
     turn.update({ lapsed: false });
     resumeSessions(turn);
   } else {
-    turn.update({ lapsed: true, lapsedAt: clock });
+    // A master that is paused or idle notices the lapse late.
+    turn.update({ lapsed: true, lapsedAt: leaseUntil(turn.state.log as MultiPaxosState) ?? clock });
     turn.note('master-lease-over', {});
   }
   return holds;
@@ -30,14 +32,13 @@ export function mayAnswer(turn: MasterTurn): boolean {
  */
 function resumeSessions(turn: MasterTurn): void {
   const { env, clock, local } = turn;
-  const living = Object.entries(local.sessions).filter(([, { lease }]) => lease !== 'ending');
-  // A paused master notices the lapse late, possibly long after a session's lease has ended.
-  const since = Math.min(local.lapsedAt, ...living.map(([, { until }]) => until));
-  if (clock - since < shortestOutage(turn) && !lacks(env, 'sessions-expire-despite-lapses'))
-    return turn.note('master-lease-back', { lease: null });
+  // If the clock has been set back to before the lapse, its length is unknown.
+  const isBrief = clock >= local.lapsedAt && clock - local.lapsedAt < shortestOutage(turn);
+  if (isBrief && !lacks(env, 'sessions-expire-despite-lapses')) return turn.note('master-lease-back', { lease: null });
   const lease = longestLease(env);
   turn.note('master-lease-back', { lease });
-  for (const [id] of living) {
+  for (const [id, session] of Object.entries(local.sessions)) {
+    if (session.lease === 'ending') continue;
     updateSession(turn, id, { until: clock + lease, overdue: false });
     turn.setTimer(`session:${id}`, lease);
   }

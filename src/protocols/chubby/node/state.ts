@@ -42,7 +42,7 @@ export interface MasterState {
   readonly epoch: number | null;
   /** True if the master lease has expired and has not been renewed yet. */
   readonly lapsed: boolean;
-  /** When the master last noticed that, on its own clock. */
+  /** When it expired, on the master's clock. */
   readonly lapsedAt: Millis;
   /** The requests that have arrived since it lapsed. */
   readonly deferred: readonly { readonly client: NodeId; readonly message: Message }[];

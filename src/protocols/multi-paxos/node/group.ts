@@ -13,6 +13,7 @@ import { MULTI_PAXOS_SETTINGS } from './settings.ts';
 import { ServerTurn, type Message, type ServerDurable, type ServerState } from './state.ts';
 
 export { MULTI_PAXOS_CORRECTIONS } from './corrections.ts';
+export { leaseUntil } from './leadership.ts';
 
 export type MultiPaxosState = ServerState;
 export type MultiPaxosMessage = Exclude<Message, ClientMessage>;
