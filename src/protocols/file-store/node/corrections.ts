@@ -8,7 +8,7 @@ export const FILE_STORE_CORRECTIONS = {
   },
   'copies-keep-their-identity': {
     since: 9,
-    text: 'An old copy is not mistaken for a new one after the metadata is restored or erased, and a client checks each chunk against its hash.',
+    text: 'Copy numbers do not repeat after the metadata is restored or erased, unless the leader’s clock is behind. A client checks each chunk against its hash.',
     protects: ['ReadsReturnWrittenBytes'],
   },
 } as const satisfies Corrections;
