@@ -214,7 +214,7 @@ const PROPERTIES = {
   EndInTime: timed('R* §2.1', ({ node, world }, _was, observed) => findOverdueEnd(world, observed, node)),
   /** Only an operator's heuristic decision can violate this, whatever has happened to the disks. */
   HeuristicDamage: withBystanders(
-    alwaysOf('R* §6, heuristic decisions', ['heuristic', 'decides', 'presumes'], ({ tid }, { outcome, heuristics }) => {
+    alwaysOf('R*, heuristic decisions', ['heuristic', 'decides', 'presumes'], ({ tid }, { outcome, heuristics }) => {
       const node = Object.keys(heuristics).find((id) => heuristics[id] !== outcome);
       return outcome === null || node === undefined ? null : { tid, node, decided: heuristics[node]!, outcome };
     }),

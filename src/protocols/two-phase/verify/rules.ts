@@ -35,7 +35,7 @@ const RULES = {
   'acceptor-promise': { source: 'Paxos Commit §4.2', guards: ['WAL', 'DecidedOnce', 'AC1'] },
   'ask-one-coordinator': { source: 'R* §2.1', guards: ['BegunOnce', 'DecidedOnce', 'AC1'] },
   'answer-after-durable': { source: 'R* §2.1', guards: ['AnsweredOnce', 'AC1', 'AC4', 'ForgetSafe'], since: 2 },
-  'guesses-stay-local': { source: 'R* §6, heuristic decisions', guards: ['AC1'], since: 2 },
+  'guesses-stay-local': { source: 'R*, heuristic decisions', guards: ['AC1'], since: 2 },
 } as const satisfies RuleTable<TwoPhaseRule, TwoPhaseProperty>;
 
 export const TWO_PHASE_RULES = rulesIn(RULES);

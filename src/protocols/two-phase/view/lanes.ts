@@ -157,8 +157,8 @@ function standingOf(
   });
   const guesses = Object.entries(heuristics).map(([node, decided]) =>
     outcome === null || outcome === decided
-      ? statement('warn', says.guess(node, decided, outcome !== null), 'R* §6', node)
-      : statement('bad', says.damage(node, decided, outcome), 'R* §6', node),
+      ? statement('warn', says.guess(node, decided, outcome !== null), 'R*', node)
+      : statement('bad', says.damage(node, decided, outcome), 'R*', node),
   );
   const lines = [...together(doubters, view), ...waiting, ...guesses];
   const env = runningServers(world)[0]?.[1].env;

@@ -98,7 +98,7 @@ test('a heuristic decision that was wrong is marked as damage', () => {
     node: 'n3',
     mood: 'bad',
     text: 'An operator has aborted the transaction at n3, but the outcome is commit.',
-    source: 'R* §6',
+    source: 'R*',
   });
 });
 
