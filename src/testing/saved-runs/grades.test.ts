@@ -21,7 +21,7 @@ const HAND_INS = rowsIn('grades.txt') as [name: string, result: string, fragment
 const SOLUTIONS = rowsIn('challenges.txt') as [id: string, result: string, actions: string, fragment: string][];
 
 test.each(SOLUTIONS)(
-  'release 1.5.0’s attempt at %s has still %s',
+  'saved attempt %$, at %s, has still %s',
   { tags: 'slow' },
   async (id, result, actions, fragment) => {
     const assignment = await assignmentIn(plugins, `#challenge=${id}`);

@@ -11,6 +11,7 @@ import { PROMISES } from '#checks/histories/question.ts';
 import { MODEL_NAMES as HISTORY_MODELS } from '#checks/histories/model-for.ts';
 import { HISTORY_FORMATS } from '#checks/histories/read.ts';
 import { NEMESES } from '#cli/commands/attach/faults/random.ts';
+import { variantNames } from '#library/explore.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Setting } from '#model/protocol.ts';
 import { TRACK_STEPS } from '#model/track.ts';
@@ -67,6 +68,7 @@ function protocolNames(one: ProtocolPlugin): readonly NameList[] {
     [`${name} scenarios`, namesOf(one)],
     [`${name} notes`, Object.keys(one.notes)],
     [`${name} timers`, one.timers],
+    [`${name} search variants`, variantNames(one)],
     [`${name} designs`, designs.map(({ id }) => id)],
     [
       `${name} experiments`,

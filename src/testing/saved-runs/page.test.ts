@@ -20,6 +20,13 @@ test('members of window.lab', async () => {
   expect(fieldMismatches([await labInFakePage()], linesOf('members'))).toEqual([]);
 });
 
+test('members of window.lab in a comparison', { tags: 'slow' }, async () => {
+  const [link = '', ...members] = linesOf('members in a comparison');
+  const lab = await labInFakePage();
+  await address.openFragment(lab, SOURCES, link);
+  expect(fieldMismatches([lab], members)).toEqual([]);
+});
+
 test.each(blocksOfKind(BLOCKS, 'state after'))('the state of window.lab after %s', async (calls, fields) => {
   const lab = await labInFakePage();
   await address.openFragment(lab, SOURCES, LINK);

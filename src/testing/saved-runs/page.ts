@@ -51,6 +51,7 @@ export function describeScreen(lab: Lab): object {
     runs: (comparison?.labs ?? [lab]).map(describeRun),
     locked: comparison?.store.getState().locked ?? null,
     guide: describeGuide(lab),
+    open: describeOpenParts(lab),
   };
 }
 
@@ -72,6 +73,14 @@ function describeRun(lab: Lab): object {
     checksum: signature(branch.moments.at(-1)!.world),
     violated: branch.checkStates[cursor]!.violated.map(({ property }) => property),
   };
+}
+
+/** The parts of the screen that `open=` controls. */
+function describeOpenParts(lab: Lab): object {
+  const { timeline, tab, picture } = lab.screen.drawers.getState();
+  const { isConcluded, lull } = controllerOf(lab);
+  const { selection } = lab.store.getState();
+  return { timeline, tab, picture, selection, showsConclusion: isConcluded, showsNow: lull?.ending === null };
 }
 
 function describeGuide(lab: Lab): object | null {

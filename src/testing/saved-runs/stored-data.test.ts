@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { linkTo, openFileText, openFragment } from '#app/site/address/address.ts';
 import { progressOf } from '#app/learn/course/progress.ts';
-import { isFirstVisit, rememberVisit } from '#app/site/address/opening.ts';
+import { isFirstVisit, rememberUnfinishedVisit, rememberVisit } from '#app/site/address/opening.ts';
 import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
 import { reviewsOf } from '#app/learn/review/schedule.ts';
 import { sweep } from '#testing/sweep.ts';
@@ -19,7 +19,9 @@ interface OpenedCase {
 interface BrowserData {
   /** The contents of `localStorage` after one feature has been used. */
   readonly storage: {
-    readonly [feature in 'opening' | 'preferences' | 'progress']: { readonly [key: string]: string };
+    readonly [feature in 'opening' | 'unfinishedOpening' | 'preferences' | 'view' | 'progress']: {
+      readonly [key: string]: string;
+    };
   };
   /** The names of finished lessons, each with the time at which its review is due. */
   readonly reviewsDue: readonly (readonly [name: string, due: number])[];
@@ -41,7 +43,9 @@ sweep(CASES.filter(({ source }) => source.startsWith('#')))('link: $name', async
   if (!source.startsWith('#s=')) return;
   // Sharing it again writes the same parameters, followed by the screen. The bytes of compressed runs depend on the version of zlib.
   const uncompressed = (fragment: string) => fragment.replace(/\b([sb]=\d+\.)[\w-]+/g, '$1');
-  expect(uncompressed(`#${(await linkTo(lab)).fragment.replace(/&open=[^&]+$/, '')}`)).toBe(uncompressed(source));
+  const { fragment } = await linkTo(lab);
+  const shared = source.includes('&open=') ? fragment : fragment.replace(/&open=[^&]+$/, '');
+  expect(uncompressed(`#${shared}`)).toBe(uncompressed(source));
 });
 
 sweep(CASES.filter(({ source }) => !source.startsWith('#')))('file: $name', async ({ source, screen }) => {
@@ -61,8 +65,16 @@ test('the first visit is remembered under the same key', async () => {
   for (const [search, shows] of BROWSER.showsOpening) expect(isFirstVisit({ hash: '', search }, false)).toBe(shows);
 });
 
-test('stored preferences are read, and written back unchanged', async () => {
-  const storage = storageOf('preferences');
+test('an unfinished introduction is stored as before, and is shown again', async () => {
+  const storage = new Map<string, string>();
+  await labInFakePage('', storage);
+  rememberUnfinishedVisit();
+  expect(storage).toEqual(storageOf('unfinishedOpening'));
+  expect(isFirstVisit({ hash: '', search: '' }, false)).toBe(true);
+});
+
+test.each(['preferences', 'view'] as const)('the lab reads and writes the stored %s as before', async (feature) => {
+  const storage = storageOf(feature);
   const stored = parsedValues(storage);
   const lab = await labInFakePage('', storage);
   const preferences = storedPreferences();
