@@ -43,7 +43,12 @@ const RARE_SETTINGS: RareSettings = {
   waitForLeader: [true],
 };
 
-const unusualTest = (seed: number): RandomTest => withRareSettings(withLearners(randomRaft(seed)), RARE_SETTINGS);
+function unusualTest(seed: number): RandomTest {
+  const test = withLearners(randomRaft(seed));
+  // Without a session, a client gives up a write at its first timeout, which must therefore outlast a forwarded write.
+  const settings = test.scenario.config['sessions'] ? RARE_SETTINGS : { ...RARE_SETTINGS, retryAfter: [150] };
+  return withRareSettings(test, settings);
+}
 
 const anyChange = anyCommandOf(...MEMBERSHIP_CHANGES, ['learner SERVER', 'add SERVER'], ['transfer SERVER']);
 
