@@ -113,6 +113,12 @@ const TRIES = 15;
 /** After this many failed attempts, a proposer's pause and its timeouts stop doubling. */
 const [BACKOFF_DOUBLINGS, TIMEOUT_DOUBLINGS] = [6, 4];
 
+/** The longest that an ignored ballot and the pause after it can take. */
+export function longestAttempt(env: Env): Millis {
+  const timeout = 2 ** TIMEOUT_DOUBLINGS * numberSetting(env, 'phaseTimeout');
+  return timeout + 2 ** BACKOFF_DOUBLINGS * numberSetting(env, 'backoff');
+}
+
 /** The longest that a proposer may pause after each defeat, and after one attempt that a fault has spoilt. */
 function longestPauses(env: Env, { ballot, defeats }: Wait): Millis {
   if (env.off.includes('back-off')) return 0;
