@@ -15,7 +15,7 @@ import { traceUntil, type Scenario, type Scripted, type Trace } from '#model/tra
 import { splitAtAudit } from './past.ts';
 import { Run, type Outcome } from './run.ts';
 import { randomVariant } from './random-variant.ts';
-import { isRejected } from './settings-error.ts';
+import { hasUnworkableSettings, isRejected } from './settings-error.ts';
 import { shaped, type Shape } from './shape.ts';
 import { addTallies, NO_RUNS, tallyOf, type Tally } from './tally.ts';
 import { withTornSteps } from './torn.ts';
@@ -154,8 +154,8 @@ export function isDueToSettings(
   audit: Audit,
 ): boolean {
   if (pinned === undefined || passesWithoutFaults(plugin, scenario, audit)) return false;
+  if (hasUnworkableSettings(plugin, scenario)) return true;
   const config = completeSettings(plugin.protocol, scenario.config);
-  if (plugin.unworkableSettings?.({ ...scenario, config }).length) return true;
   // A number that is zero by default may be a delay or a time limit, so either size may be the workable one.
   return [1, 1_000].some((size) =>
     passesWithoutFaults(plugin, withUsualNumbers(plugin, { ...scenario, config }, pinned, size), audit),

@@ -1,4 +1,4 @@
-import { envOf, initialWorld } from '#kernel/initial-world.ts';
+import { completeSettings, envOf, initialWorld } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 
@@ -20,4 +20,10 @@ export function isRejected({ protocol }: ProtocolPlugin, scenario: Scenario): bo
   } catch {
     return true;
   }
+}
+
+/** Whether the subject accepts these settings, but knows that it cannot serve with them. */
+export function hasUnworkableSettings(plugin: ProtocolPlugin, scenario: Scenario): boolean {
+  const config = completeSettings(plugin.protocol, scenario.config);
+  return Boolean(plugin.unworkableSettings?.({ ...scenario, config }).length);
 }

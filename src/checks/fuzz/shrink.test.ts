@@ -3,6 +3,8 @@ import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parse, print } from '#model/text.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
+import { shrinkRun } from '#library/fuzz.ts';
+import { auditPlan } from '#testing/audits.ts';
 import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { gossipPlugin } from '#testing/gossip-plugin.ts';
@@ -106,4 +108,20 @@ test('removing a node removes every mention of it', () => {
     { voters: 'n1,n3', leader: 'n22' },
     { n3: {} },
   ]);
+});
+
+test('an audit that fails without faults is not shrunk to a cluster without voters', { tags: 'slow' }, async () => {
+  const settings = {
+    voters: 'n1',
+    learners: 'n2,n3',
+    followers: 'forward',
+    sessions: false,
+    retryAfter: 80,
+    diskLatency: 60,
+    giveUpAfter: 1_500,
+  };
+  const { trace } = await auditPlan(raft, '1s request c1 get x', { servers: 3, seed: 2, settings });
+  const { trace: small } = await shrinkRun(raft, trace, undefined);
+  expect(small.length).toBeLessThan(trace.length);
+  expect(small.scenario.servers.join()).not.toBe(small.scenario.config['learners']);
 });

@@ -12,6 +12,7 @@ import { splitAtAudit } from './past.ts';
 import { isDueToRules, passesWithoutFaults } from './fuzzer.ts';
 import { findNamedPackets, withMatchedPackets, type NamedPackets } from './packet-lines.ts';
 import { Run } from './run.ts';
+import { hasUnworkableSettings } from './settings-error.ts';
 import { SHRINK_PASSES, type ShrinkCase } from './shrink-passes.ts';
 
 /** The size of a run is its number of events, plus these weights for each plan line, node, setting and so on. */
@@ -153,6 +154,7 @@ export class Shrink {
   private stopsServing(scenario: Scenario, audit: Audit): boolean {
     const { plugin, best } = this;
     if (scenario.config === best.scenario.config) return false;
+    if (hasUnworkableSettings(plugin, scenario) && !hasUnworkableSettings(plugin, best.scenario)) return true;
     return !passesWithoutFaults(plugin, scenario, audit) && passesWithoutFaults(plugin, best.scenario, audit);
   }
 }

@@ -1,6 +1,6 @@
 /** Draws the clusters of the deep search from a subject's random tests, together with the commands that suit them. */
 import type { Rng } from '#base/rng.ts';
-import { settingsError } from '#checks/fuzz/settings-error.ts';
+import { hasUnworkableSettings, settingsError } from '#checks/fuzz/settings-error.ts';
 import { shaped } from '#checks/fuzz/shape.ts';
 import { withoutNode } from '#checks/fuzz/without.ts';
 import { completeSettings, envOf, initialWorld } from '#kernel/initial-world.ts';
@@ -100,8 +100,7 @@ export function drawCluster(
 }
 
 function isWorkable(plugin: ProtocolPlugin, scenario: Scenario): boolean {
-  const config = completeSettings(plugin.protocol, scenario.config);
-  return settingsError(plugin, scenario) === null && !plugin.unworkableSettings?.({ ...scenario, config }).length;
+  return settingsError(plugin, scenario) === null && !hasUnworkableSettings(plugin, scenario);
 }
 
 /** The audit knows how to read and write any key. Distinct values make a stale or lost one visible. */
