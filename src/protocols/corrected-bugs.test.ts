@@ -83,6 +83,7 @@ const BUGS: readonly Bug[] = [
       plan: ['1s crash s2b', '2s request monitor add-shards 1', '3s crash s2a', '3s restart s2b', '5s restart s2a'],
     },
   ],
+  ['chubby/lone-master-notices-pause', 'SessionOutlivesMaster'],
   ['row-lock/late-take-ignored', AUDIT],
   ['sharded/transactions-read-any-key', 'ExactlyOnce'],
 ];

@@ -51,3 +51,34 @@ test.for(['1250ms pause n1; 2440ms resume n1', '2400ms clock n1 jump -1200ms'])(
     expect(planResults(chubby, plan, cell).results).toEqual([1, null]);
   },
 );
+
+describe('a client that reconnects after a fail-over keeps its session', { tags: 'slow' }, () => {
+  const sessionIn = ({ world }) => world.nodes.c1.state.library.session;
+  const cell = { clients: 1, network: { latency: '10ms' } };
+
+  test('if a lone master is paused for longer than the lease has left', () => {
+    const plan = `1ms fire n1 election; 300ms crash n1; 300ms restart n1;
+      1s pause n1; 2s resume n1`;
+    const { fixed, old } = correctionPair(chubby, 'lone-master-notices-pause', plan, { ...cell, servers: 2 });
+    expect(sessionIn(fixed)).toBe('s2');
+    expect(sessionIn(old)).not.toBe('s2');
+  });
+
+  test('if it runs out during a lapse that is brief for so long a lease', () => {
+    const plan = '1ms fire n1 election; 300ms crash n1; 450ms restart n1; 10s crash n2; 12900ms restart n2';
+    const run = planResults(chubby, plan, { ...cell, servers: 3, settings: { sessionLease: 12_000 } });
+    expect(sessionIn(run)).toBe('s2');
+  });
+});
+
+test('a restarted client does not keep its former session alive after a fail-over', { tags: 'slow' }, () => {
+  const plan = `1ms fire n1 election; 1s crash n1; 1s crash c1; 1100ms restart c1; 1600ms latency 66ms;
+    1700ms request c1 lock a; 6s heal`;
+  expect(planResults(chubby, plan, { servers: 4, clients: 1 }).results).toEqual([1]);
+});
+
+test('a lone master ends a dead session although its lease lapses before every heartbeat', { tags: 'slow' }, () => {
+  const plan = '1s request c1 lock a; 2s crash c1; 6s heal';
+  const { world } = planResults(chubby, plan, { servers: 2, clients: 1, settings: { heartbeat: 140 } });
+  expect(world.nodes.n1.state.local.sessions).toEqual({});
+});

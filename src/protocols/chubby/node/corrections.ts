@@ -20,7 +20,12 @@ export const CHUBBY_CORRECTIONS = {
   },
   'sessions-expire-despite-lapses': {
     since: 9,
-    text: 'A brief lapse of the master lease does not extend sessions, so a dead client’s session expires on a slow network.',
+    text: 'A brief lapse of the master lease extends only the sessions of reconnecting clients, so a dead client’s session expires on a slow network.',
+  },
+  'lone-master-notices-pause': {
+    since: 9,
+    text: 'The master of a cell with one replica extends the sessions after it has been paused, as any other master does.',
+    protects: ['SessionOutlivesMaster'],
   },
 } as const satisfies Corrections;
 

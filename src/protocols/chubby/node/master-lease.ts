@@ -1,13 +1,14 @@
 /** What happens to requests and sessions while the master lease (§2.2) has lapsed, and when it is renewed. */
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { leaseUntil, type MultiPaxosState } from '#protocols/multi-paxos/node/group.ts';
+import { lockServers } from '#protocols/shared/locks/node/cluster.ts';
 import { lacks } from './corrections.ts';
 import { cell } from './database.ts';
 import type { Message } from './messages.ts';
 import { ruleOn } from './notes.ts';
 import { updateSession } from './sessions.ts';
 import { longestLease, MARGIN, numberSetting } from './settings.ts';
-import type { MasterTurn } from './state.ts';
+import type { MasterTurn, Session } from './state.ts';
 
 /** Returns whether this replica is the master and holds the master lease, and records any change. */
 export function mayAnswer(turn: MasterTurn): boolean {
@@ -34,18 +35,31 @@ function resumeSessions(turn: MasterTurn): void {
   const { env, clock, local } = turn;
   // If the clock has been set back to before the lapse, its length is unknown.
   const isBrief = clock >= local.lapsedAt && clock - local.lapsedAt < shortestOutage(turn);
-  if (isBrief && !lacks(env, 'sessions-expire-despite-lapses')) return turn.note('master-lease-back', { lease: null });
+  const extendsAll = !isBrief || lacks(env, 'sessions-expire-despite-lapses');
   const lease = longestLease(env);
-  turn.note('master-lease-back', { lease });
+  turn.note('master-lease-back', { lease: extendsAll ? lease : null });
   for (const [id, session] of Object.entries(local.sessions)) {
-    if (session.lease === 'ending') continue;
-    updateSession(turn, id, { until: clock + lease, overdue: false });
+    if (session.lease === 'ending' || !(extendsAll || isReconnecting(turn, session))) continue;
+    updateSession(turn, id, { until: clock + lease, overdue: false, reprieved: !extendsAll });
     turn.setTimer(`session:${id}`, lease);
   }
 }
 
-function shortestOutage({ env }: MasterTurn): Millis {
-  return Math.max(numberSetting(env, 'sessionLease') * MARGIN, Number(env.config['heartbeat']));
+function shortestOutage(turn: MasterTurn): Millis {
+  const heartbeat = Number(turn.env.config['heartbeat']);
+  return isAlone(turn) ? heartbeat : Math.max(heartbeat, numberSetting(turn.env, 'sessionLease') * MARGIN);
+}
+
+/**
+ * After a fail-over, a client that tried to reach this master during the lapse needs another round trip to renew. That
+ * counts only once, because the client may have restarted and forgotten the session.
+ */
+function isReconnecting({ local }: MasterTurn, { client, latest, reprieved }: Session): boolean {
+  return latest === 0 && !reprieved && local.deferred.some((request) => request.client === client);
+}
+
+export function isAlone({ env }: MasterTurn): boolean {
+  return lockServers(env).length === 1;
 }
 
 /**

@@ -7,11 +7,12 @@ import type { Applied } from '#protocols/shared/kit/node/group.ts';
 import type { OperatorCommand } from '#protocols/shared/locks/node/commands.ts';
 import type { ReplicaRules } from '#protocols/shared/locks/node/replicated.ts';
 import { checkSequencer, onCall, onCallApplied, serveCalls } from './calls.ts';
+import { lacks } from './corrections.ts';
 import type { Command, DatabaseEvent } from './database.ts';
 import { announce } from './events.ts';
 import { deleteUnused, inheritEphemerals, recreateHandle } from './handles.ts';
 import { cancelDelays, delayLocks, endDelay, startDelays } from './lock-delays.ts';
-import { defer, mayAnswer } from './master-lease.ts';
+import { defer, isAlone, mayAnswer } from './master-lease.ts';
 import { SESSIONLESS, type Call, type KeepAlive, type Message } from './messages.ts';
 import { ruleOn } from './notes.ts';
 import * as sessions from './sessions.ts';
@@ -28,6 +29,12 @@ export const master: ReplicaRules<MasterState, Message, DatabaseEvent, MasterTur
   },
   overheard(turn) {
     if (turn.local.lapsed && mayAnswer(turn)) serve(turn);
+  },
+  // A lone replica renews its lease as soon as its heartbeat timer fires, which would hide a pause.
+  aroundLogTimer(turn) {
+    if (!isAlone(turn) || lacks(turn.env, 'lone-master-notices-pause')) return;
+    const { lapsed } = turn.local;
+    if (mayAnswer(turn) && lapsed) serve(turn);
   },
   timer: onTimer,
   operator: onOperator,

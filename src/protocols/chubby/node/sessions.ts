@@ -26,6 +26,7 @@ export function adoptSession(turn: MasterTurn, id: SessionId, client: NodeId, le
     until,
     lease: 'due',
     overdue: false,
+    reprieved: false,
     held: null,
     latest: 0,
     cached: [],

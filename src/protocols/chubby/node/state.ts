@@ -15,6 +15,8 @@ export interface Session {
   readonly lease: 'running' | 'due' | 'ending';
   /** True if the lease has run out, but the master needs its own lease back before it can end the session. */
   readonly overdue: boolean;
+  /** True if the lease was extended after a brief lapse, so that the client could reconnect. */
+  readonly reprieved: boolean;
   readonly held: (KeepAlive & { readonly arrived: Millis }) | null;
   /** The number of its latest KeepAlive. */
   readonly latest: number;

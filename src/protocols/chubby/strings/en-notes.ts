@@ -61,9 +61,9 @@ export const englishNotes = noteTexts<NoteParams, ChubbyRule>({
   'ceases-as-master': (_, node) => `${node} is no longer the master
     It has learned of a higher ballot, so it discards its leases, KeepAlives and blocked calls.`,
   'master-lease-over': (_, node) => `${node} has no master lease
-    A majority has not acknowledged its recent heartbeats, so there may be another master. It stops extending leases and serving reads.`,
+    A majority has not acknowledged a recent heartbeat, so it cannot assume that it is still the master. It stops extending leases and serving reads.`,
   'master-lease-back': ({ lease }, node) => `${node} regains its master lease
-    ${lease === null ? 'The lapse was brief, so the sessions keep their deadlines.' : `Clients could not renew in the meantime, so each session gets ${lease} ms from now.`}`,
+    ${lease === null ? 'The lapse was brief, so only clients that are reconnecting after a fail-over get more time.' : `Clients could not renew in the meantime, so each session gets ${lease} ms from now.`}`,
   'not-master': ({ client, lapsed }, node) => `${node} does not reply to ${client}
     ${lapsed ? 'Its master lease has expired.' : 'It is not the master.'}`,
   'other-epoch': ({ client, older }, node) => `${node} refuses a request from ${client}

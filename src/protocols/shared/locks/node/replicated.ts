@@ -106,6 +106,8 @@ export interface ReplicaRules<L, M, E, R> {
    * would.
    */
   overheard?(turn: R, from: NodeId, message: unknown): void;
+  /** Called before and after the log handles one of its timers. */
+  aroundLogTimer?(turn: R): void;
 }
 
 type AnyTurn = ReplicaTurn<unknown, unknown, Typed, never, string>;
@@ -151,7 +153,11 @@ class Replica implements LockServer<ReplicaState<unknown>, Typed | LogMessage, R
     } else if (input.type === 'timer') {
       const [kind, about] = partsOfTimer(input.timer);
       if (rules.timers.includes(kind)) rules.timer(turn, kind, about);
-      else this.stepLog(turn, input);
+      else {
+        rules.aroundLogTimer?.(turn);
+        this.stepLog(turn, input);
+        rules.aroundLogTimer?.(turn);
+      }
     } else if (isLogMessage(input.message)) {
       this.stepLog(turn, withMessage(input, input.message.message));
       rules.overheard?.(turn, input.from, input.message.message);

@@ -39,9 +39,9 @@ export const chineseNotes = noteTexts<NoteParams, ChubbyRule>({
   'ceases-as-master': (_, node) => zh`${node} 不再是 Master
     它得知了更大的提案编号，于是丢弃手中的租约、KeepAlive 和阻塞中的调用。`,
   'master-lease-over': (_, node) => zh`${node} 没有 Master 租约
-    它最近的心跳没有得到多数派确认，所以可能已有别的 Master。它不再延长租约，也不再处理读请求。`,
+    它最近的心跳没有得到多数派确认，所以不能认定自己仍是 Master。它不再延长租约，也不再处理读请求。`,
   'master-lease-back': ({ lease }, node) => zh`${node} 重新获得 Master 租约
-    ${lease === null ? '租约只是短暂失效，所以各会话的到期时间不变。' : zh`客户端在此期间无法续期，所以每个会话都从现在起获得 ${lease} ms 的租期。`}`,
+    ${lease === null ? '租约只是短暂失效，所以只有在故障切换后正在重连的客户端才会获得更多时间。' : zh`客户端在此期间无法续期，所以每个会话都从现在起获得 ${lease} ms 的租期。`}`,
   'not-master': ({ client, lapsed }, node) => zh`${node} 不回复 ${client}
     ${lapsed ? '它的 Master 租约已过期。' : '它不是 Master。'}`,
   'other-epoch': ({ client, older }, node) => zh`${node} 拒绝 ${client} 的请求
