@@ -46,10 +46,14 @@ export async function look(): Promise<Sight> {
     await new Promise(requestAnimationFrame);
   } while (root.hasAttribute('data-loading'));
   const { problem, page, cursor } = window.lab.store.getState();
+  // The Code drawer's listing may rightly say `undefined` or `Infinity`.
+  let text = document.body.innerText;
+  for (const { innerText: line } of document.querySelectorAll<HTMLElement>('code[translate=no]'))
+    if (/undefined|Infinity/.test(line)) text = text.replace(line, '');
   const faults = [
     // A refused action is the lab's answer to the user, not a fault.
     problem !== null && problem.kind !== 'choice' && `${problem.title}: ${problem.detail}`,
-    /.{0,40}(\bundefined\b|\bNaN\b|\[object |\bInfinity\b).{0,40}/.exec(document.body.innerText)?.[0],
+    /.{0,40}(\bundefined\b|\bNaN\b|\[object |\bInfinity\b).{0,40}/.exec(text)?.[0],
     root.scrollWidth > innerWidth + 1 && 'The page scrolls sideways.',
   ];
   return {
