@@ -244,6 +244,15 @@ test('an experiment acts on the present, and one that goes back keeps playing', 
   }
 });
 
+test('Next round is disabled if Play is paused at the conclusion, until the user acts', async () => {
+  const lab = await concluded(raft);
+  const controller = controllerOf(lab);
+  controller.togglePlay();
+  expect(controller.canAdvance).toBe(false);
+  await controller.act([parse('crash n3')]);
+  expect(controller.canAdvance).toBe(true);
+});
+
 test('a violation pauses Play at its round', async () => {
   const lab = await openStory(raft);
   const { scenario } = openingScenario(raft);
