@@ -67,3 +67,10 @@ describe.each(STORIES.filter(([protocol]) => CORE.has(protocol)))(
     });
   },
 );
+
+test('a story ends soon although a removed server keeps disrupting it', async () => {
+  const story = await playStory('raft', 'figure-8-panels');
+  const removals = cardClicks(story).filter(({ choices }) => print(choices.at(-1)!).endsWith('remove n4'));
+  expect(removals).not.toEqual([]);
+  expect(removals.flatMap(({ stop, choices }) => followChain(act(story, stop, choices), ''))).toEqual([]);
+});

@@ -25,7 +25,8 @@ export class Freshness {
   private echoes = new Set<number>();
   /** How many steps have undone progress since the last fault or request. */
   private setbacks = 0;
-  private isRepeating = false;
+  /** How many more of them mean that the run is repeating itself. Before the last, a retry is told only once. */
+  private setbacksLeft = Infinity;
   /** The nodes whose retries were left out since the last result or fault. */
   retrying = new Set<NodeId>();
 
@@ -37,7 +38,7 @@ export class Freshness {
     copy.echoes = new Set(this.echoes);
     copy.retrying = new Set(this.retrying);
     copy.setbacks = this.setbacks;
-    copy.isRepeating = this.isRepeating;
+    copy.setbacksLeft = this.setbacksLeft;
     return copy;
   }
 
@@ -48,7 +49,7 @@ export class Freshness {
     if (this.setbacks > 0 && effects.some(({ type }) => type === 'invoke')) this.noteRequest();
     const isEcho = packet !== null && this.echoes.has(packet.seq);
     if (beat === null) return isEcho ? this.leaveOut(moment) : null;
-    if (this.isRepeating && !isReply(beat)) return null;
+    if (this.setbacksLeft <= 0 && !isReply(beat)) return null;
     const { weight, retry, once } = beat.line;
     const isTold = this.told.has(`${beat.node} ${beat.key}`);
     if (once && isTold) return null;
@@ -59,7 +60,8 @@ export class Freshness {
     const isSurplus = packet !== null && (this.movedOn.get(beat.owner) ?? 0) > packet.seq;
     if (weight === 'detail' && !isEcho && isSurplus) return null;
     const isKnownEcho = isEcho && (weight === 'detail' || (weight === 'step' && this.attempts.has(beat.note)));
-    const isWornOut = weight !== 'result' && this.attemptsAt(beat) >= (retry ? RETRIES_TOLD : REPEATS_TOLD);
+    const retriesTold = this.setbacksLeft === 1 ? 1 : RETRIES_TOLD;
+    const isWornOut = weight !== 'result' && this.attemptsAt(beat) >= (retry ? retriesTold : REPEATS_TOLD);
     if (!isKnownEcho && !isTold && !isWornOut) return this.accept(beat, moment);
     if (willSucceed(beat)) {
       this.attempts.clear();
@@ -80,7 +82,7 @@ export class Freshness {
   /** A new request makes the same steps worth telling again, even if the previous one got nowhere. */
   noteRequest(): void {
     this.setbacks = 0;
-    this.isRepeating = false;
+    this.setbacksLeft = Infinity;
     this.attempts.clear();
   }
 
@@ -97,7 +99,7 @@ export class Freshness {
     this.told.set(`${node} ${beat.key}`, isWorthRepeating);
     if (this.told.size > MOST_REMEMBERED) this.told.delete(this.told.keys().next().value!);
     this.attempts.set(`${node} ${note}`, this.attemptsAt(beat) + 1).set(note, 0);
-    if (line.endsAfter !== undefined) this.isRepeating = ++this.setbacks >= line.endsAfter;
+    if (line.endsAfter !== undefined) this.setbacksLeft = line.endsAfter - ++this.setbacks;
     if (line.weight === 'result') {
       this.attempts.clear();
       this.retrying.clear();
