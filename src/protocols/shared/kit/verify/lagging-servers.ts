@@ -110,7 +110,7 @@ export function withLaggingServers(
 /** A fault and its repair. The server stops, or its messages to or from these peers are lost, held or slow. */
 function drawLag(rng: Rng, node: NodeId, peers: readonly NodeId[], length: Millis): readonly [Choice, Choice] {
   const [inbound, outbound] = [peers.map((id) => linkId(id, node)), peers.map((id) => linkId(node, id))];
-  const links = rng.pick([inbound, inbound, outbound, [...inbound, ...outbound]]).join();
+  const links = rng.pick([inbound, inbound, outbound, peers.map((id) => `${id}-${node}`)]).join();
   const stops = [
     [`crash ${node}`, `restart ${node}`],
     [`pause ${node}`, `resume ${node}`],
