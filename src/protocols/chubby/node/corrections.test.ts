@@ -27,7 +27,8 @@ test.each(['50ms', '66ms'])('a master whose lease keeps lapsing grants a lock at
 });
 
 describe.each(['60ms', '66ms'])('while the master lease keeps lapsing at %s', { tags: 'slow' }, (latency) => {
-  const plan = (fault) => `1s request c1 lock a; 2s latency ${latency}; 3s ${fault}; 4s request c2 lock a; 8s heal`;
+  const plan = (fault: string) =>
+    `1s request c1 lock a; 2s latency ${latency}; 3s ${fault}; 4s request c2 lock a; 8s heal`;
   const cell = { servers: 4, clients: 2 };
 
   test('the lock of a crashed holder passes to the next client', () => {
@@ -53,21 +54,21 @@ test.for(['1250ms pause n1; 2440ms resume n1', '2400ms clock n1 jump -1200ms'])(
 );
 
 describe('a client that reconnects after a fail-over keeps its session', { tags: 'slow' }, () => {
-  const sessionIn = ({ world }) => world.nodes.c1.state.library.session;
+  const session = 'world.nodes.c1.state.library.session';
   const cell = { clients: 1, network: { latency: '10ms' } };
 
   test('if a lone master is paused for longer than the lease has left', () => {
     const plan = `1ms fire n1 election; 300ms crash n1; 300ms restart n1;
       1s pause n1; 2s resume n1`;
     const { fixed, old } = correctionPair(chubby, 'lone-master-notices-pause', plan, { ...cell, servers: 2 });
-    expect(sessionIn(fixed)).toBe('s2');
-    expect(sessionIn(old)).not.toBe('s2');
+    expect(fixed).toHaveProperty(session, 's2');
+    expect(old).not.toHaveProperty(session, 's2');
   });
 
   test('if it runs out during a lapse that is brief for so long a lease', () => {
     const plan = '1ms fire n1 election; 300ms crash n1; 450ms restart n1; 10s crash n2; 12900ms restart n2';
     const run = planResults(chubby, plan, { ...cell, servers: 3, settings: { sessionLease: 12_000 } });
-    expect(sessionIn(run)).toBe('s2');
+    expect(run).toHaveProperty(session, 's2');
   });
 });
 
@@ -80,5 +81,5 @@ test('a restarted client does not keep its former session alive after a fail-ove
 test('a lone master ends a dead session although its lease lapses before every heartbeat', { tags: 'slow' }, () => {
   const plan = '1s request c1 lock a; 2s crash c1; 6s heal';
   const { world } = planResults(chubby, plan, { servers: 2, clients: 1, settings: { heartbeat: 140 } });
-  expect(world.nodes.n1.state.local.sessions).toEqual({});
+  expect(world).toHaveProperty('nodes.n1.state.local.sessions', {});
 });
