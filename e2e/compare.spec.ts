@@ -126,7 +126,7 @@ test.describe('on a phone', () => {
     await expect(node(lab, 'B', 'n2')).not.toBeInViewport();
     expect(await findings(lab)).toEqual([]);
     // The swipe crosses the stage's background, because the logs scroll sideways themselves.
-    const { y } = (await run(lab, 'A').locator(lab.cluster).boundingBox())!;
+    const { y } = (await run(lab, 'A').getByRole('group', { name: 'Cluster', exact: true }).boundingBox())!;
     const touch = await page.context().newCDPSession(page);
     for (const x of [370, 300, 200, 100, 20])
       await touch.send('Input.dispatchTouchEvent', {
