@@ -28,7 +28,7 @@ async function firstFailure(source: string, tests?: Parameters<typeof verify>[1]
   return null;
 }
 
-/** A whole `verify` takes from half a second to a minute, so the sample is the cheapest protocol. */
+/** A whole `verify` takes from half a second to over three minutes, so the sample is the cheapest protocol. */
 const sampleOf = (files: object) => Object.keys(files).filter((name) => runsAllCases() || name.startsWith('bully'));
 
 test.each(sampleOf(WRONG_FILES))('verify fails %s', LONG, async (name) => {
