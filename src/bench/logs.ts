@@ -64,7 +64,7 @@ export function full(): readonly Figure[] {
 }
 
 export function summary(): readonly Figure[] {
-  return ratios(CASES[1]!, 1);
+  return ratios(CASES[1]!, 3);
 }
 
 function ratios({ name, size, files }: Case, rounds: number): readonly Figure[] {
