@@ -25,7 +25,7 @@ export class Freshness {
   private echoes = new Set<number>();
   /** How many steps have undone progress since the last fault or request. */
   private setbacks = 0;
-  /** How many more of them mean that the run is repeating itself. Before the last, a retry is told only once. */
+  /** How many more of them mean that the run is repeating itself. With one left, a retry is narrated only once. */
   private setbacksLeft = Infinity;
   /** The nodes whose retries were left out since the last result or fault. */
   retrying = new Set<NodeId>();
