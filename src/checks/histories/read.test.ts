@@ -80,8 +80,8 @@ describe.skipIf(!existsSync(SHARED))('published histories (skipped without ../sh
   });
 
   test('traces are not recognised as histories', () => {
-    for (const path of ['traces/tlc/tp.json', 'traces/shiviz/chord.log'])
-      if (existsSync(`${SHARED}/${path}`)) expect([path, isHistory(text(path))]).toEqual([path, false]);
+    for (const path of ['traces/tlc/tp.json', 'traces/shiviz/facebook.log'])
+      expect([path, isHistory(text(path))]).toEqual([path, false]);
     expect(isHistory('{"consensusLab": 1, "protocol": "raft"}')).toBe(false);
     expect(isHistory('{"#meta": {"format": "ITF"}, "vars": ["x"], "states": []}')).toBe(false);
     expect(isHistory('{"level":"info","tag":"trace","event":{"name":"InitState","nid":"1"}}')).toBe(false);

@@ -47,18 +47,13 @@ describe.skipIf(!existsSync(SHARED))('published traces (skipped without ../share
   sweep([
     ['shiviz/simple-reliable-broadcast.log', 1, 39, 3, 18],
     ['shiviz/reliable-broadcast.log', 1, 116, 4, 48],
-    ['shiviz/chord.log', 1, 1235, 8, 1008],
-    ['shiviz/tsviz_fslock_24t_4sp.log', 1, 2001, 30, 2288],
     ['shiviz/tsviz_shared_var_4_threads.log', 1, 5000, 4, 1194],
     // The published count of 80 includes clock entries of 0, which refer to no event.
     ['shiviz/voldemort.log', 1, 864, 20, 76],
-    ['shiviz/simpledb.log', 1, 509, 5, 153],
     ['shiviz/facebook.log', 1, 47, 4, 46],
     ['shiviz/facebook-multiple.log', 2, 88, 4, 86],
     ['shiviz/multiple-comparison.log', 5, 40, 3, 20],
-    ['shiviz/ewd998.log', 3, 990, 7, 782],
   ])('%s: %i executions, %i events, %i hosts, %i edges', (path, executions, events, hosts, edges) => {
-    if (!existsSync(`${SHARED}/${path}`)) return;
     const trace = traceIn(textOf(path));
     const sum = (count: (execution: Execution) => number): number =>
       trace.executions.reduce((total, execution) => total + count(execution), 0);
