@@ -26,7 +26,7 @@ const DRAWERS = {
 
 type Screens = readonly (readonly [name: string, open: string])[];
 
-/** With the Timeline open or guides off, Play would otherwise be continuous. */
+/** With the Timeline open by time or guides off, Play would otherwise be continuous. */
 async function startTraffic(page: Page): Promise<void> {
   await page.evaluate(() => window.lab.screen.playRate.setState(1, true));
   await page.getByRole('button', { name: 'Traffic', pressed: false }).click();
