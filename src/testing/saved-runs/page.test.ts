@@ -4,6 +4,8 @@ import * as address from '#app/site/address/address.ts';
 import { connectPage } from '#app/site/address/embedding.ts';
 import { syncAddress } from '#app/site/address/sync-address.ts';
 import { decodePipelineQuery } from '#app/tool-pages/pipeline/pipeline-address.ts';
+import { followPlacement } from '#app/tool-pages/placement/placement-address.ts';
+import { placement } from '#app/tool-pages/placement/placement-store.ts';
 import { settled } from '#testing/idle-lab.ts';
 import { routes } from '#ui/root/routes.ts';
 import { claimInAddress } from '#ui/shared/claim-address.ts';
@@ -65,6 +67,15 @@ test.each(linesOf('addresses').map((line) => line.split(' ')))('%s opens the vie
   const lab = await labInFakePage(hash);
   onTestFinished(syncAddress(lab, SOURCES, routes));
   expect([lab.store.getState().dialog?.type, claimInAddress()]).toEqual([view, claim ?? null]);
+});
+
+test.each(blocksOfKind(BLOCKS, 'placement'))('the placement tool opens with %s', async (hash, fields) => {
+  await labInFakePage(hash);
+  // The store exists once per page, and test files share their modules.
+  const before = placement.getState();
+  onTestFinished(() => placement.setState(before, true));
+  onTestFinished(followPlacement('en'));
+  expect(fieldMismatches([placement.getState()], fields)).toEqual([]);
 });
 
 test.each(blocksOfKind(BLOCKS, 'pipeline'))('the storage pipeline opens with %s', (query, fields) => {

@@ -6,6 +6,7 @@ import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { placementLesson, placementLessonLink } from '#app/learn/course/placement-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { timelineViewOf } from '#app/play/stepping/timeline-view.ts';
 import { writeFile } from '#app/share/file.ts';
 import { signature } from '#app/share/signature.ts';
 import { attachedSource, plugins } from '#protocols/index.ts';
@@ -80,7 +81,15 @@ function describeOpenParts(lab: Lab): object {
   const { timeline, tab, picture } = lab.screen.drawers.getState();
   const { isConcluded, lull } = controllerOf(lab);
   const { selection } = lab.store.getState();
-  return { timeline, tab, picture, selection, showsConclusion: isConcluded, showsNow: lull?.ending === null };
+  return {
+    timeline,
+    timelineView: timeline ? timelineViewOf(lab) : null,
+    tab,
+    picture,
+    selection,
+    showsConclusion: isConcluded,
+    showsNow: lull?.ending === null,
+  };
 }
 
 function describeGuide(lab: Lab): object | null {

@@ -20,7 +20,7 @@ interface OpenedCase {
 interface BrowserData {
   /** The contents of `localStorage` after one feature has been used. */
   readonly storage: {
-    readonly [feature in 'opening' | 'unfinishedOpening' | 'preferences' | 'view' | 'progress']: {
+    readonly [feature in 'opening' | 'unfinishedOpening' | 'preferences' | 'view' | 'viewByRound' | 'progress']: {
       readonly [key: string]: string;
     };
   };
@@ -74,7 +74,7 @@ test('an unfinished introduction is stored as before, and is shown again', async
   expect(isFirstVisit({ hash: '', search: '' }, false)).toBe(true);
 });
 
-test.each(['preferences', 'view'] as const)('the lab reads and writes the stored %s as before', async (feature) => {
+test.each(['preferences', 'view', 'viewByRound'] as const)('stored %s: read and written as before', async (feature) => {
   const storage = storageOf(feature);
   const stored = parsedValues(storage);
   const lab = await labInFakePage('', storage);
