@@ -6,6 +6,8 @@ interface Surroundings {
   readonly plugins?: Context['plugins'];
   /** File contents by path. Saved files are added here. */
   readonly files?: { [path: string]: string };
+  /** The working directory of commands that use the real disk. */
+  readonly folder?: string | undefined;
   readonly publicUrl?: string;
   /** Makes printing fail, as on a full disk. */
   readonly full?: boolean;
@@ -14,11 +16,12 @@ interface Surroundings {
 /** `line` holds the arguments. In a single string, put double quotes around any that contain spaces. */
 export async function commandLine(
   line: string | readonly string[],
-  { plugins = [], files = {}, full = false, publicUrl }: Surroundings = {},
+  { plugins = [], files = {}, folder = '.', full = false, publicUrl }: Surroundings = {},
 ): Promise<{ readonly code: number; readonly out: string; readonly err: string }> {
   const [out, err]: [string[], string[]] = [[], []];
   const code = await lab(typeof line === 'string' ? splitArguments(line) : [...line], {
     plugins,
+    folder,
     publicUrl,
     write(text) {
       if (full) throw new Error('no space left on device');

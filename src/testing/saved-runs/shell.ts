@@ -1,4 +1,7 @@
 /** Runs the command lines of `cli/compatibility.txt` in this process. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { vi } from 'vitest';
 import * as launchers from '#cli/commands/attach/process/system-launcher.ts';
@@ -45,7 +48,9 @@ export async function runInShell(line: string, files: { [path: string]: string }
       .mockImplementation(({ args: [program] }) => inPlaceLauncher(PROGRAMS[program!]!)),
     ...(typed.startsWith('verify ') ? [vi.spyOn(threads, 'workerThread').mockImplementation(verifierInPlace)] : []),
   ];
-  const run = () => commandLine(typed, { plugins, files, full: output !== undefined });
+  // `--logs` creates real folders.
+  const folder = typed.includes(' --logs ') ? mkdtempSync(join(tmpdir(), 'lab-logs-')) : undefined;
+  const run = () => commandLine(typed, { plugins, files, folder, full: output !== undefined });
   try {
     if (!/^(?:attach|test|node) /.test(typed)) return await run();
     vi.useFakeTimers();
@@ -53,6 +58,7 @@ export async function runInShell(line: string, files: { [path: string]: string }
   } finally {
     vi.useRealTimers();
     for (const spy of spies) spy.mockRestore();
+    if (folder !== undefined) rmSync(folder, { recursive: true });
   }
 }
 
