@@ -1,4 +1,5 @@
 /** How the cost of reading a log or trace grows when the input is ten times as large. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileKindOf } from '#app/site/files/files.ts';
 import { readTrace } from '#checks/traces/read.ts';
 import type { TraceFile } from '#checks/traces/trace-file.ts';
@@ -6,6 +7,8 @@ import { figure, medianOf, type Figure } from './figures.ts';
 
 /** Ten times the input may cost this many times as much. */
 const MAX_RATIO = 15;
+const ROUNDS = 3;
+const COMPILER_WAIT_MS = 300;
 
 interface Case {
   readonly name: string;
@@ -59,22 +62,21 @@ const CASES: readonly Case[] = [
   },
 ];
 
-export function full(): readonly Figure[] {
-  return CASES.flatMap((one) => ratios(one, 3));
+export async function* full(): AsyncGenerator<Figure> {
+  for (const one of CASES) yield* await ratios(one);
 }
 
-export function summary(): readonly Figure[] {
-  return ratios(CASES[1]!, 3);
+export function summary(): Promise<readonly Figure[]> {
+  return ratios(CASES[1]!);
 }
 
-function ratios({ name, size, files }: Case, rounds: number): readonly Figure[] {
+async function ratios({ name, size, files }: Case): Promise<readonly Figure[]> {
   // The first round lets V8 compile the reader.
-  measure(() => files(size));
-  const [small, large] = [size, 10 * size].map((count) =>
-    Array.from({ length: rounds }, () => measure(() => files(count))),
-  );
+  await measure(() => files(size));
+  const small = await measureRounds(() => files(size));
+  const large = await measureRounds(() => files(10 * size));
   const ratio = (cost: keyof Cost): number =>
-    medianOf(large!.map((one) => one[cost])) / medianOf(small!.map((one) => one[cost]));
+    medianOf(large.map((one) => one[cost])) / medianOf(small.map((one) => one[cost]));
   const what = `ten times ${size.toLocaleString('en')} ${name}`;
   return [
     figure(`processor time for ${what}`, ratio('microseconds'), 'times', MAX_RATIO, 'at most'),
@@ -88,20 +90,28 @@ interface Cost {
   readonly bytes: number;
 }
 
-function measure(create: () => readonly TraceFile[]): Cost {
-  const before = heapBytes();
+async function measureRounds(create: () => readonly TraceFile[]): Promise<readonly Cost[]> {
+  const costs: Cost[] = [];
+  for (let round = 0; round < ROUNDS; round++) costs.push(await measure(create));
+  return costs;
+}
+
+async function measure(create: () => readonly TraceFile[]): Promise<Cost> {
+  const before = await heapBytes();
   const files = create();
   const start = process.cpuUsage();
   const kinds = files.map(({ text }) => fileKindOf(text));
   const reading = readTrace(files, null);
   const { user, system } = process.cpuUsage(start);
-  const bytes = heapBytes() - before;
+  const bytes = (await heapBytes()) - before;
   if ('wrong' in reading || kinds.some((kind) => kind !== 'trace')) throw new Error(`${files[0]!.path} was not read`);
   return { microseconds: user + system, bytes };
 }
 
-function heapBytes(): number {
+async function heapBytes(): Promise<number> {
   if (globalThis.gc === undefined) throw new Error('run the bench with --expose-gc');
+  // Until it finishes, V8's background compiler can keep the data of an earlier call alive.
+  await sleep(COMPILER_WAIT_MS);
   // V8 keeps the subject of the last match alive.
   /./.test('-');
   globalThis.gc();
