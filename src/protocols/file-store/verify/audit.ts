@@ -2,7 +2,7 @@
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { layoutOf, type Layout } from '#protocols/file-store/node/settings.ts';
-import type { FileCommand } from '#protocols/file-store/node/state.ts';
+import type { FileClientState, FileCommand } from '#protocols/file-store/node/state.ts';
 import { leavesMajority } from '#protocols/shared/client/verify/audit.ts';
 import { correctText, possibleEndings } from '#protocols/shared/kit/verify/final-values.ts';
 import { repairLimit } from './calm.ts';
@@ -13,9 +13,8 @@ export function fileStoreAudit(run: AuditedRun): AuditPlan {
   const commands = run.operations.map(({ command }) => command as FileCommand);
   const mayCollide = (one: FileCommand) =>
     layout.hash === 'md5' && one.op === 'upload' && one.content.kind.startsWith('md5');
-  const files = commands
-    .map(({ file }) => file)
-    .filter((file) => !commands.some((one) => one.file === file && mayCollide(one)));
+  const colliding = [...commands, ...queuedCommands(run)].filter(mayCollide).map(({ file }) => file);
+  const files = commands.map(({ file }) => file).filter((file) => !colliding.includes(file));
   const writesOf = (file: string) =>
     run.operations.flatMap((operation, index) => {
       const [command, outcome] = [commands[index]!, operation.returned?.outcome];
@@ -34,6 +33,13 @@ export function fileStoreAudit(run: AuditedRun): AuditPlan {
     write: (file, value) => `upload ${file} text ${value}`,
     correctResult: (file, result) => correctText(possibleEndings(writesOf(file)), result),
   };
+}
+
+/** These take effect during the audit, after it has chosen its files. */
+function queuedCommands({ env, world }: AuditedRun): readonly FileCommand[] {
+  return env.clients
+    .flatMap((id) => (world.nodes[id]!.state as FileClientState | null)?.queue ?? [])
+    .map(({ command }) => command as FileCommand);
 }
 
 /** The name of a file that the run has not touched, and so cannot have damaged. */

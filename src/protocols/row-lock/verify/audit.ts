@@ -2,7 +2,7 @@
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { booleanSetting, expiryOf } from '#protocols/row-lock/node/settings.ts';
-import { databaseOf, type RowTypes } from '#protocols/row-lock/node/state.ts';
+import { databaseOf, type Message, type RowTypes } from '#protocols/row-lock/node/state.ts';
 import { request } from '#protocols/shared/kit/verify/audit.ts';
 import { lockAudit } from '#protocols/shared/locks/verify/audit.ts';
 import { clientOf, serverOf, type LockWorld } from '#protocols/shared/locks/verify/records.ts';
@@ -15,7 +15,7 @@ export function rowAudit(run: AuditedRun): AuditPlan {
     // The audit is tried first, because its own attempts close a small gap.
     ...(run.world.seq > run.began && areTokensBehind(run) && { obstacle: 'settings' }),
     repairs: [...plan.repairs!, ...repairs],
-    isReady: (running) => repairs.length === 0 && plan.isReady!(running),
+    isReady: (running) => repairs.length === 0 && !mayGainAbsentOwner(run) && plan.isReady!(running),
   };
 }
 
@@ -30,6 +30,14 @@ function absentOwners(run: AuditedRun): readonly NodeId[] {
     if (client === null || client.current !== null || lock in client.beliefs) return [];
     return mayHaveLostCommits(run) || client.boots > 1 ? [client.env.self] : [];
   });
+}
+
+/** A request that a client sent before it crashed can still take a row, which the operator must then free. */
+function mayGainAbsentOwner({ env, world }: AuditedRun): boolean {
+  if (expiryOf(env) !== 'never') return false;
+  return world.packets.some(
+    ({ from, message }) => (message as Message).type === 'Take' && world.nodes[from]!.boots > 1,
+  );
 }
 
 function mayHaveLostCommits({ env, world }: AuditedRun): boolean {
