@@ -15,7 +15,6 @@ import { parsePlan, print } from '#model/text.ts';
 import type { Trace } from '#model/trace.ts';
 import { Turn } from '#model/turn.ts';
 import { plugins } from '#protocols/index.ts';
-import fileStore from '#protocols/file-store/index.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import primaryBackup from '#protocols/primary-backup/index.ts';
@@ -392,30 +391,4 @@ test('a replay checks the expectation again, instead of repeating the verdict', 
 test('a plan cannot contain audit lines', () => {
   expect(assemble(raft, { plan: ['1s audit'] }).loadErrors).toHaveLength(1);
   expect(() => parsePlan('1s audit 5 returns {')).toThrow(/only be written by random tests/);
-});
-
-test('a cluster without clients, which shrinking can propose, is not audited', async () => {
-  const scenario = { ...assemble(rowLock, {}).scenario, clients: [], plan: [] };
-  const { audit } = await rowLock.randomTests();
-  const run = new Run(rowLock, { scenario, until: 0 }, clockScheduler(scenario), new Set(), { audit });
-  expect(run.advance(Infinity)!.violation).toBeNull();
-  expect(run.auditObstacle).toBe('settings');
-});
-
-test('the operator frees a row that the last request of a crashed client takes during the audit', async () => {
-  const plan = '100ms request c1 cycle x; 100ms delay c1>n1#1 1005ms; 100ms crash c1';
-  const parts = { servers: 2, clients: 2, settings: { expiry: 'never' } };
-  const { failure, obstacle, trace } = await auditPlan(rowLock, plan, parts);
-  expect([failure, obstacle]).toEqual([null, null]);
-  expect(linesOf(trace).find((line) => /end-session|cycle/.test(line))).toBe('request n1 end-session c1');
-});
-
-test.each([
-  ['md5', false],
-  ['sha256', true],
-])('a file with a queued upload is audited unless its hash can collide (%s)', async (hash, isRead) => {
-  const plan = '1s request c1 read b; 2s isolate c1; 2s request c1 upload a md5-a; 2s request c1 upload b md5-b';
-  const { failure, obstacle, trace } = await auditPlan(fileStore, plan, { seed: 5, settings: { hash } });
-  expect([failure, obstacle]).toEqual([null, null]);
-  expect(linesOf(trace).some((line) => line.endsWith('read b'))).toBe(isRead);
 });

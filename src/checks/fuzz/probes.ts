@@ -1,5 +1,6 @@
 /** The requests that an audit makes, and what it expects of them. */
 import { checkExpectation, type AuditRequest } from '#checks/audit-requests.ts';
+import type { AuditPlan } from '#model/audit.ts';
 import type { Expectation } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 
@@ -8,6 +9,10 @@ export interface Probe {
   readonly server: NodeId;
   readonly command: string;
   readonly isOwnCopy?: boolean;
+}
+
+export function needsClient({ read, readCopy, write }: AuditPlan): boolean {
+  return (read ?? readCopy ?? write) !== undefined;
 }
 
 export function successOf({ isOwnCopy }: Probe, event: number): Expectation {
