@@ -10,8 +10,8 @@ import { BUILD } from '#hosts/build.ts';
 import { MANIFEST_FILE, type Manifest } from '#hosts/offline/site.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { request, retry } from './download.ts';
-import { waitUntilLoaded } from './start.ts';
 import { openLastingStorage, openTabStorage, type FileStorage } from './storage.ts';
+import { waitUntilLoaded } from './wait-until-loaded.ts';
 
 /** Browsers open six HTTP/1 connections per server, so this leaves two for what the user asks for. */
 const PARALLEL_DOWNLOADS = 4;

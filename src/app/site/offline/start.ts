@@ -1,16 +1,10 @@
 /** The part of the offline support that is in the first load. */
 import type { Lab } from '#app/lab.ts';
 import { isDownloadError } from '#app/screen/problem.ts';
+import { waitUntilLoaded } from './wait-until-loaded.ts';
 
 /** Leaves the network and the processor to the first screen. */
 const PREFETCH_DELAY_MS = 1_500;
-const BUSY_PAUSE_MS = 200;
-
-/** Waits until nothing that the reader has asked for is loading. */
-export async function waitUntilLoaded(lab: Lab): Promise<void> {
-  while (lab.store.getState().fetching !== null || document.documentElement.hasAttribute('data-loading'))
-    await new Promise((resolve) => setTimeout(resolve, BUSY_PAUSE_MS));
-}
 
 /** Does nothing if the reader has asked the browser to save data. */
 export function prefetchSoon(lab: Lab, usesServiceWorker: boolean, delay = PREFETCH_DELAY_MS): void {
