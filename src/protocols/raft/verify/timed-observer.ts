@@ -1,11 +1,11 @@
 /** Adds what the deadlines need to Raft's observer. */
 import { observeHealth } from '#protocols/shared/kit/verify/health.ts';
 import { changesLeadership, observeLiveness, observeProgress, TIMING } from './liveness.ts';
-import { observeClaims, untimedObserver } from './observer.ts';
+import { initial, observeClaims, type RaftObserver } from './observer.ts';
 import { observeTransfer } from './transfer.ts';
 
-export const raftObserver: typeof untimedObserver = {
-  ...untimedObserver,
+export const raftObserver: RaftObserver = {
+  initial,
   observe(observed, moment, was) {
     const claims = observeClaims(observed, moment, was);
     const health = observeHealth(observed.health, moment, was, TIMING);
