@@ -22,7 +22,7 @@ import { parse } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import { settled } from '#testing/idle-lab.ts';
 import { labInFakePage } from '#testing/saved-runs/page.ts';
-import { openTour } from '#ui/root/opening/tour.ts';
+import { openTour } from '#ui/root/tour/tour.ts';
 import { keysOf } from '#ui/root/screen/use-screen-keys.ts';
 import { rerun } from '#ui/run/panels/rules/rerun.ts';
 import { providePlugins } from '#ui/shared/loading/plugins.ts';

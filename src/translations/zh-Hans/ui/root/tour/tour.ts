@@ -1,5 +1,5 @@
 import { translate } from '#model/translation.ts';
-import type { tourStrings } from '#ui/root/opening/strings/en.ts';
+import type { tourStrings } from '#ui/root/tour/strings/en.ts';
 
 export const table = translate<typeof tourStrings>('tour', {
   skip: '跳过',
