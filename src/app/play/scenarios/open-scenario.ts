@@ -87,7 +87,7 @@ async function hasGuide(
 }
 
 export function startNodes({ run, screen }: Lab): Promise<void> {
-  return screen.act(run, () => bootNodes(run), undefined, false);
+  return screen.act(run, () => bootNodes(run), undefined, { pauses: false });
 }
 
 /** The scenario that is shown when the address names none. A run that simply plays needs more to show than a story has. */
