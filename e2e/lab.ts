@@ -4,15 +4,11 @@
  */
 import { test as base, type Browser, type Locator, type Page } from '@playwright/test';
 import type { Preferences } from '#app/state.ts';
+import type { Point } from '#base/geometry.ts';
 import { linkTo, type Run } from '#testing/run-links.ts';
 import { borrow } from './browsers.ts';
 import { expect } from './expect.ts';
 import { ScreenParts, type Drawer } from './screen-parts.ts';
-
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
 
 export class Lab extends ScreenParts {
   /** Console errors and uncaught exceptions. */

@@ -1,5 +1,6 @@
 /** The message diagram as a figure for a slide or a page: a title, rows of columns, a caption and a footnote. */
 import { describeRulesOff, rulesOff } from '#app/narration/rules/rules-off.ts';
+import type { Size } from '#base/geometry.ts';
 import { paragraph, stack, type Block } from './drawing/blocks.ts';
 import { drawCaption, footnoteOf } from './drawing/caption.ts';
 import { FAINT, INK, LIGHT_COLOURS, PAPER, WARN } from './drawing/colours.ts';
@@ -9,7 +10,6 @@ import { Pen } from './drawing/pen.ts';
 import { svgNode, toMarkup, translate, type SvgNode } from './drawing/svg.ts';
 import { Grid } from './geometry/grid.ts';
 import { placeRow, type PlacedRow } from './geometry/place-row.ts';
-import type { Size } from './geometry/shapes.ts';
 import { wrapColumns } from './geometry/size-columns.ts';
 import { LEAD_PX, type Style } from './geometry/style.ts';
 import { layOut, type Layout } from './layout/layout.ts';

@@ -7,6 +7,7 @@
  * `testdata/questions.txt` there. Then add a synonym to `strings/en-vocabulary.ts`, or name the best answer in
  * `strings/en-keywords.ts`.
  */
+import { sum } from '#base/numbers.ts';
 import MiniSearch, { type Query } from 'minisearch';
 import { Analyser, type Vocabulary } from './analyser.ts';
 import type { Concept } from './segmenter.ts';
@@ -178,8 +179,6 @@ export class SearchIndex<T extends Searchable> {
     return 1 + Math.max(...bonuses);
   }
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 function best<T>(scored: readonly Scored<T>[], count: number): readonly Scored<T>[] {
   return scored

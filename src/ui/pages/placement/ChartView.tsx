@@ -2,13 +2,13 @@
 import { useEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import { placement, select } from '#app/tool-pages/placement/placement-store.ts';
+import type { Point } from '#base/geometry.ts';
 import { withLabel } from '#base/prose.ts';
 import { rosterOf } from '#placement/lab/plan.ts';
 import type { Answer, PlacementStats } from '#placement/lab/stats.ts';
 import { useReducedMotion } from '#ui/run/stage/motion.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { PlacementChart } from './chart.ts';
-import type { Spot } from './geometry.ts';
 import styles from './placement.module.css';
 import { placementViewStrings, type PlacementViewStrings } from './strings/en.ts';
 
@@ -69,7 +69,7 @@ interface Elements {
 
 interface Pointed {
   readonly place: number;
-  readonly spot: Spot;
+  readonly spot: Point;
 }
 
 /** Draws the statistics on the canvas whenever they change. Returns the server under the pointer. */
@@ -143,7 +143,7 @@ function Tip({
 }: {
   readonly stats: PlacementStats;
   readonly place: number;
-  readonly spot: Spot;
+  readonly spot: Point;
   readonly id: string;
 }) {
   const strings = useStrings(placementViewStrings);

@@ -1,8 +1,9 @@
 /** The canvas of one placement. It is redrawn when something changes, and on every frame while keys are moving. */
+import type { Point } from '#base/geometry.ts';
 import type { PlacementStats } from '#placement/lab/stats.ts';
 import { onThemeChange, paletteOf, type Palette } from '#ui/shared/drawing/palette.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
-import { geometryOf, placeAt, type Geometry, type Spot } from './geometry.ts';
+import { geometryOf, placeAt, type Geometry } from './geometry.ts';
 import { movingKeysOf, paintMovingKeys, type MovingKey } from './moving-keys.ts';
 import { paintExercise } from './paint-exercise.ts';
 import { paintFigure } from './paint-figure.ts';
@@ -21,7 +22,7 @@ export interface ChartHooks {
   /** Called on a click or tap with the server's index in the roster, or -1 for none. */
   readonly tapped: (place: number) => void;
   /** Called with the server under the pointer, or null when the pointer leaves. */
-  readonly pointed: (at: { readonly place: number; readonly spot: Spot } | null) => void;
+  readonly pointed: (at: { readonly place: number; readonly spot: Point } | null) => void;
 }
 
 /** The length of a transition in real milliseconds, and the maximum number of keys that it animates. */
@@ -54,11 +55,11 @@ export class PlacementChart {
     this.palette = paletteOf(root);
     const size = new ResizeObserver(() => this.refresh());
     size.observe(root);
-    const at = (event: PointerEvent): Spot => {
+    const at = (event: PointerEvent): Point => {
       const box = canvas.getBoundingClientRect();
       return { x: event.clientX - box.x, y: event.clientY - box.y };
     };
-    const place = (spot: Spot): number =>
+    const place = (spot: Point): number =>
       this.geometry === null || this.stats === null ? -1 : placeAt(this.geometry, this.stats, spot);
     const onClick = (event: PointerEvent): void => this.hooks.tapped(place(at(event)));
     const onMove = (event: PointerEvent): void => {

@@ -55,7 +55,7 @@ test('a click on an arc, a slot or a range selects its owner', () => {
         slots.stats.owners[key],
       );
       const ranges = at('range');
-      const { x, y, width: wide, height: tall } = rangeBox(ranges.geometry);
+      const { left: x, top: y, width: wide, height: tall } = rangeBox(ranges.geometry);
       const { figure } = ranges.stats;
       if (figure.shape !== 'ranges') throw new Error('no ranges');
       expect(
@@ -75,5 +75,5 @@ test('each of 65,537 slots gets a cell', () => {
   const geometry = geometryOf(420, 400, { figure: { shape: 'slots', owners } });
   expect(geometry.columns * geometry.rows).toBeGreaterThanOrEqual(65_537);
   const last = slotSpot(geometry, 65_536);
-  expect(last.y).toBeLessThanOrEqual(geometry.figure.y + geometry.figure.height + geometry.cell);
+  expect(last.y).toBeLessThanOrEqual(geometry.figure.top + geometry.figure.height + geometry.cell);
 });

@@ -1,27 +1,22 @@
 /** Pure functions that compute the positions on a placement's canvas, in pixels. */
+import type { Point, Size } from '#base/geometry.ts';
 import { countWhile } from '#base/binary-search.ts';
 import { fmix32 } from '#base/prng.ts';
 import { MARK } from '#placement/lab/marks.ts';
 import type { PlacementStats } from '#placement/lab/stats.ts';
 
-export interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
-export interface Spot {
-  readonly x: number;
-  readonly y: number;
+interface Area extends Size {
+  readonly left: number;
+  readonly top: number;
 }
 
 export interface Geometry {
   readonly width: number;
   readonly height: number;
   /** The area inside the margins. */
-  readonly figure: Box;
+  readonly figure: Area;
   /** The centre and radius of a ring or disc. */
-  readonly centre: Spot;
+  readonly centre: Point;
   readonly radius: number;
   /** The thickness of a ring. Keys are drawn inside it. */
   readonly thickness: number;
@@ -44,7 +39,7 @@ export function geometryOf(
   height: number,
   { figure, exercise }: Pick<PlacementStats, 'figure'> & Partial<PlacementStats>,
 ): Geometry {
-  const room = { x: MARGIN, y: MARGIN, width: width - 2 * MARGIN, height: Math.max(40, height - 2 * MARGIN) };
+  const room = { left: MARGIN, top: MARGIN, width: width - 2 * MARGIN, height: Math.max(40, height - 2 * MARGIN) };
   // An exercise names every server at its position, which needs more room.
   const [across, down] = exercise ? [6 * LABELS, 1.6 * LABELS] : [2 * LABELS, LABELS];
   const radius = Math.max(24, Math.min(width - across, room.height - down) / 2);
@@ -55,7 +50,7 @@ export function geometryOf(
     width,
     height,
     figure: room,
-    centre: { x: width / 2, y: room.y + room.height / 2 },
+    centre: { x: width / 2, y: room.top + room.height / 2 },
     radius,
     thickness: Math.min(13, radius / 9),
     columns: Math.ceil(slots / rows),
@@ -65,7 +60,7 @@ export function geometryOf(
 }
 
 /** Returns the largest cell size at which `count` square cells fit in the box. */
-function cellOf({ width, height }: Box, count: number): number {
+function cellOf({ width, height }: Area, count: number): number {
   let cell = Math.sqrt((width * height) / count);
   while (Math.floor(width / cell) * Math.floor(height / cell) < count && cell > 0.25) cell *= 0.98;
   return Math.min(cell, 120);
@@ -76,21 +71,21 @@ export function angleOf(turn: number): number {
   return 2 * Math.PI * turn - Math.PI / 2;
 }
 
-export function onCircle({ centre }: Geometry, turn: number, radius: number): Spot {
+export function onCircle({ centre }: Geometry, turn: number, radius: number): Point {
   const angle = angleOf(turn);
   return { x: centre.x + radius * Math.cos(angle), y: centre.y + radius * Math.sin(angle) };
 }
 
 /** The centre of a slot. */
-export function slotSpot({ figure, columns, rows, cell }: Geometry, slot: number): Spot {
-  const left = figure.x + (figure.width - columns * cell) / 2;
-  const top = figure.y + (figure.height - rows * cell) / 2;
+export function slotSpot({ figure, columns, rows, cell }: Geometry, slot: number): Point {
+  const left = figure.left + (figure.width - columns * cell) / 2;
+  const top = figure.top + (figure.height - rows * cell) / 2;
   return { x: left + ((slot % columns) + 0.5) * cell, y: top + (Math.floor(slot / columns) + 0.5) * cell };
 }
 
 /** The box of the range band within the figure. */
-export function rangeBox({ figure }: Geometry): Box {
-  return { x: figure.x, y: figure.y + figure.height * RANGES_AT, width: figure.width, height: 28 };
+export function rangeBox({ figure }: Geometry): Area {
+  return { left: figure.left, top: figure.top + figure.height * RANGES_AT, width: figure.width, height: 28 };
 }
 
 /** Returns a pseudo-random number between 0 and 1 that is stable for each key. */
@@ -104,7 +99,7 @@ export function keySpot(
   { figure }: Pick<PlacementStats, 'figure'>,
   position: number,
   index: number,
-): Spot {
+): Point {
   const spot = { x: 0, y: 0 };
   placeKey(spot, geometry, figure, position, index);
   return spot;
@@ -132,36 +127,36 @@ export function placeKey(
     }
     case 'slots': {
       spot.x =
-        box.x +
+        box.left +
         (box.width - columns * cell) / 2 +
         ((position % columns) + 0.5) * cell +
         (jitter(index, 1) - 0.5) * Math.max(cell - 5, cell / 2);
       spot.y =
-        box.y +
+        box.top +
         (box.height - rows * cell) / 2 +
         (Math.floor(position / columns) + 0.5) * cell +
         (jitter(index) - 0.5) * Math.max(cell - 5, cell / 2);
       break;
     }
     case 'ranges': {
-      const band = box.y + box.height * RANGES_AT;
-      spot.x = box.x + (box.width * (position + jitter(index))) / figure.owners.length;
-      spot.y = band - 5 - jitter(index, 1) * (band - box.y - 8);
+      const band = box.top + box.height * RANGES_AT;
+      spot.x = box.left + (box.width * (position + jitter(index))) / figure.owners.length;
+      spot.y = band - 5 - jitter(index, 1) * (band - box.top - 8);
       break;
     }
   }
 }
 
 /** The keys that get a cross because they have lost their majority. Close neighbours share one, so that it stays legible. */
-export function crossSpots(geometry: Geometry, stats: PlacementStats): readonly Spot[] {
-  const cells = new Map<number, Spot>();
+export function crossSpots(geometry: Geometry, stats: PlacementStats): readonly Point[] {
+  const cells = new Map<number, Point>();
   const columns = Math.ceil(geometry.width / CROSS_GAP_PX) + 2;
   const neighbours = [0, -columns, columns].flatMap((row) => [row, row - 1, row + 1]);
   stats.marks?.forEach((mark, key) => {
     if (mark !== MARK.lostMajority) return;
     const { x, y } = keySpot(geometry, stats, stats.positions[key]!, key);
     const cell = Math.floor(y / CROSS_GAP_PX) * columns + Math.floor(x / CROSS_GAP_PX);
-    const isNear = (other?: Spot): boolean =>
+    const isNear = (other?: Point): boolean =>
       other !== undefined && Math.max(Math.abs(other.x - x), Math.abs(other.y - y)) < CROSS_GAP_PX;
     if (!neighbours.some((offset) => isNear(cells.get(cell + offset)))) cells.set(cell, { x, y });
   });
@@ -169,7 +164,7 @@ export function crossSpots(geometry: Geometry, stats: PlacementStats): readonly 
 }
 
 /** Returns the roster index of the server at a position, or -1 if there is none. */
-export function placeAt(geometry: Geometry, { figure, exercise }: PlacementStats, { x, y }: Spot): number {
+export function placeAt(geometry: Geometry, { figure, exercise }: PlacementStats, { x, y }: Point): number {
   const { centre, radius } = geometry;
   if (figure.shape === 'ring') {
     // In an exercise, a server is drawn at the end of its arc, so half of it lies on the next one.
@@ -185,21 +180,21 @@ export function placeAt(geometry: Geometry, { figure, exercise }: PlacementStats
   if (figure.shape === 'slots') return figure.owners[slotAt(geometry, { x, y })] ?? -1;
   if (figure.shape === 'ranges') {
     const box = rangeBox(geometry);
-    return y < box.y || y > box.y + box.height
+    return y < box.top || y > box.top + box.height
       ? -1
-      : (figure.owners[Math.floor(((x - box.x) / box.width) * figure.owners.length)] ?? -1);
+      : (figure.owners[Math.floor(((x - box.left) / box.width) * figure.owners.length)] ?? -1);
   }
   return -1;
 }
 
-function turnOf({ centre }: Geometry, { x, y }: Spot): number {
+function turnOf({ centre }: Geometry, { x, y }: Point): number {
   const turn = (Math.atan2(y - centre.y, x - centre.x) + Math.PI / 2) / (2 * Math.PI);
   return turn < 0 ? turn + 1 : turn;
 }
 
-function slotAt({ figure, columns, rows, cell }: Geometry, { x, y }: Spot): number {
-  const column = Math.floor((x - figure.x - (figure.width - columns * cell) / 2) / cell);
-  const row = Math.floor((y - figure.y - (figure.height - rows * cell) / 2) / cell);
+function slotAt({ figure, columns, rows, cell }: Geometry, { x, y }: Point): number {
+  const column = Math.floor((x - figure.left - (figure.width - columns * cell) / 2) / cell);
+  const row = Math.floor((y - figure.top - (figure.height - rows * cell) / 2) / cell);
   return column < 0 || column >= columns || row < 0 || row >= rows ? -1 : row * columns + column;
 }
 

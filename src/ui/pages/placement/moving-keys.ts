@@ -1,13 +1,14 @@
 /** Animates keys that move between servers. Each curves towards the centre on its way to its new position. */
 import { easeCubicInOut } from 'd3';
+import type { Point } from '#base/geometry.ts';
 import { MARK } from '#placement/lab/marks.ts';
-import { keySpot, type Spot } from './geometry.ts';
+import { keySpot } from './geometry.ts';
 import type { Sheet } from './sheet.ts';
 
 /** A key that is moving from one server to another. */
 export interface MovingKey {
-  readonly from: Spot;
-  readonly to: Spot;
+  readonly from: Point;
+  readonly to: Point;
   readonly was: number;
   readonly is: number;
   /** When the key starts moving, as a fraction of the animation's length. */
@@ -40,7 +41,7 @@ type Drawn = Pick<Sheet, 'geometry' | 'stats'>;
 export function movingKeysOf(before: Drawn, after: Drawn, most: number): readonly MovingKey[] {
   const moved: number[] = [];
   after.stats.marks?.forEach((mark, key) => mark === MARK.moved && moved.push(key));
-  const spot = ({ geometry, stats }: Drawn, key: number): Spot => keySpot(geometry, stats, stats.positions[key]!, key);
+  const spot = ({ geometry, stats }: Drawn, key: number): Point => keySpot(geometry, stats, stats.positions[key]!, key);
   const count = Math.min(most, moved.length);
   return Array.from({ length: count }, (_, i) => {
     const key = moved[Math.floor((i * moved.length) / count)]!;

@@ -1,8 +1,8 @@
 /** Draws the servers of a ring exercise outside the ring and its keys inside, each named at its position. */
+import type { Box } from '#base/geometry.ts';
 import { cutToWidth } from '#base/text-width.ts';
 import { MARK } from '#placement/lab/marks.ts';
 import { boxAt, isFree } from '#ui/run/stage/geometry/free-space.ts';
-import type { Box } from '#ui/run/stage/geometry/labels.ts';
 import { angleOf, onCircle } from './geometry.ts';
 import { opacityOf, type Sheet } from './sheet.ts';
 

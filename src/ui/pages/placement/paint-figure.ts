@@ -155,7 +155,7 @@ function paintRanges(sheet: Sheet): void {
     font,
   } = sheet;
   if (figure.shape !== 'ranges') return;
-  const { x, y, width, height } = rangeBox(geometry);
+  const { left: x, top: y, width, height } = rangeBox(geometry);
   const step = width / figure.owners.length;
   ctx.font = `11px ${font}`;
   ctx.textAlign = 'left';

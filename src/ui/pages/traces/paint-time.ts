@@ -34,14 +34,14 @@ function pixelOf(sheet: Sheet, { times }: LogClock, event: number | null): numbe
   return Math.max(start - 4, Math.min(start + extent + 4, alongOf(sheet, times.at(event ?? -1)!)));
 }
 
-interface Box {
+interface BandBox {
   readonly from: number;
   readonly to: number;
   readonly top: number;
   readonly size: number;
 }
 
-function boxOf(sheet: Sheet, clock: LogClock, band: RoleBand): Box {
+function boxOf(sheet: Sheet, clock: LogClock, band: RoleBand): BandBox {
   const { layout } = sheet;
   const from = pixelOf(sheet, clock, band.from);
   return {
@@ -86,7 +86,12 @@ export function paintLeadership(sheet: Sheet, { clock, leadership }: Execution, 
 }
 
 /** The colour shows the role, because some of the terms' colours look like a follower or a gap. */
-function paintBand({ ctx, palette }: Sheet, { role }: RoleBand, { from, to, top, size }: Box, confirmed: number): void {
+function paintBand(
+  { ctx, palette }: Sheet,
+  { role }: RoleBand,
+  { from, to, top, size }: BandBox,
+  confirmed: number,
+): void {
   const isPassive = role === 'follower' || role === 'observer';
   const colour = palette(role === 'leader' ? 'var(--accent)' : isPassive ? 'var(--ink-faint)' : 'var(--warn)');
   const solid = Math.max(from + SHORTEST_PX, confirmed);
@@ -105,7 +110,7 @@ function paintBand({ ctx, palette }: Sheet, { role }: RoleBand, { from, to, top,
 }
 
 /** Writes the first of the labels that fits. */
-function writeLabel(sheet: Sheet, { from, to, top, size }: Box, labels: readonly string[], bold: boolean): void {
+function writeLabel(sheet: Sheet, { from, to, top, size }: BandBox, labels: readonly string[], bold: boolean): void {
   const { vertical, start } = sheet.layout;
   const begin = Math.max(from, start);
   const [width, height] = vertical ? [size, to - begin - 4] : [to - begin - 10, size];

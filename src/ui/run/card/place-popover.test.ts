@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { boxAround, overlap, type Box } from '#ui/run/stage/geometry/labels.ts';
+import { boxAround, overlap, type Box } from '#base/geometry.ts';
 import { sweep } from '#testing/sweep.ts';
 import { placePopover } from './place-popover.ts';
 

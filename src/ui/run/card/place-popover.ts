@@ -1,6 +1,5 @@
 /** Where the popover goes: close to its anchor, clear of the nodes, and off the labels if there is room. */
-import { overlap, type Box } from '#ui/run/stage/geometry/labels.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
+import { overlap, type Box, type Size } from '#base/geometry.ts';
 
 export interface Surroundings {
   readonly size: Size;

@@ -1,5 +1,5 @@
 /** The scale at which a picture is drawn. */
-import type { Size } from '#ui/shared/drawing/size.ts';
+import type { Size } from '#base/geometry.ts';
 
 /** The size for which the pictures are designed, in px. */
 const DESIGNED: Size = { width: 440, height: 330 };

@@ -8,7 +8,7 @@
  */
 import { Encoder } from 'modern-gif';
 import { Palette, type Colour } from 'modern-palette';
-import type { Size } from '#ui/shared/drawing/size.ts';
+import type { Size } from '#base/geometry.ts';
 
 /**
  * The number of colours per frame that are kept exactly. An approximated background would leave trails behind moving

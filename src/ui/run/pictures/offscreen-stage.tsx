@@ -5,13 +5,13 @@ import { createRoot, type Root } from 'react-dom/client';
 import type { Branch } from '#app/run/branch.ts';
 import { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
+import type { Size } from '#base/geometry.ts';
 import { MotionContext, useMotion } from '#ui/run/stage/motion.ts';
 import { Arranged } from '#ui/run/stage/Arranged.tsx';
 import { Drawing } from '#ui/run/stage/Drawing.tsx';
 import { useScene, type Setting } from '#ui/run/stage/use-scene.ts';
 import { LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { LabContext } from '#ui/shared/use-lab.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
 import { standalone } from './standalone.ts';
 import { element } from './svg.ts';
 

@@ -1,7 +1,7 @@
 /** Builds SVG as a DOM tree and lets the browser serialise it, so that text can never become markup. */
 import { NOT_XML } from '#app/play/diagram/drawing/svg.ts';
+import type { Size } from '#base/geometry.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
 
 /** A whole SVG file, and its size in px. */
 export interface Picture extends Size {

@@ -1,13 +1,5 @@
 /** Keeps the texts of a saved timeline apart. Its reader cannot zoom in, so it takes more care than the page does. */
-import {
-  boxBetween,
-  collide,
-  grow,
-  lengthInside,
-  pointOn,
-  type Box,
-  type Line,
-} from '#app/play/diagram/geometry/shapes.ts';
+import { boxBetween, collide, grow, lengthInside, pointOn, type CentredBox, type Line } from '#base/geometry.ts';
 import { groupBy } from '#base/maps.ts';
 import { arrowsIn, type Drawn } from '#ui/run/timeline/diagram/paint-arrows.ts';
 import type { Scene } from '#ui/run/timeline/diagram/scene.ts';
@@ -27,7 +19,7 @@ const MOST_COVERED_PX = 20;
  * Removes each text that a later one or a lane's name covers, and returns the boxes of the rest. `svg` must be in the
  * document.
  */
-export function removeCoveredTexts({ tracks }: Scene, svg: SVGSVGElement): readonly Box[] {
+export function removeCoveredTexts({ tracks }: Scene, svg: SVGSVGElement): readonly CentredBox[] {
   const { x, y } = svg.getBoundingClientRect();
   const measured = Array.from(svg.querySelectorAll('text'), (text) => {
     const { left, right, top, bottom } = text.getBoundingClientRect();
@@ -39,7 +31,7 @@ export function removeCoveredTexts({ tracks }: Scene, svg: SVGSVGElement): reado
   );
   const rankOf = ([copy]: Readonly<typeof measured>): number =>
     Number(tracks.lanes.some(({ label }) => label === copy!.text.textContent));
-  const kept: Box[] = [];
+  const kept: CentredBox[] = [];
   for (const copies of [...labels.values()].sort((a, b) => rankOf(a) - rankOf(b)).reverse()) {
     const { box } = copies.at(-1)!;
     if (kept.some((other) => collide(grow(box, -2), other))) for (const { text } of copies) text.remove();
@@ -49,14 +41,14 @@ export function removeCoveredTexts({ tracks }: Scene, svg: SVGSVGElement): reado
 }
 
 /** Writes each message's name on its arrow, if there is room. A broadcast is named once. */
-export function writeMessageNames(scene: Scene, texts: readonly Box[]): void {
+export function writeMessageNames(scene: Scene, texts: readonly CentredBox[]): void {
   const { layout, tracks, matches } = scene;
   const arrows = arrowsIn(scene).filter(
     ({ arrow }) =>
       !isHeartbeat(arrow) && (matches.everything || matches.message(arrow.type, arrow.packet.from, arrow.packet.to)),
   );
   if (scene.dense || arrows.length > MOST_NAMED_ARROWS) return;
-  const lanes = tracks.lanes.map((_, lane): Box => ({
+  const lanes = tracks.lanes.map((_, lane): CentredBox => ({
     x: 0,
     y: laneAt(layout, lane),
     width: Infinity,
@@ -64,7 +56,7 @@ export function writeMessageNames(scene: Scene, texts: readonly Box[]): void {
   }));
   const taken = [...texts, ...lanes];
   const right = Math.min(layout.start + layout.extent, alongOf(scene, scene.head) - 4);
-  const isFree = (box: Box): boolean =>
+  const isFree = (box: CentredBox): boolean =>
     box.x - box.width / 2 >= layout.start &&
     box.x + box.width / 2 <= right &&
     !taken.some((other) => collide(box, other));

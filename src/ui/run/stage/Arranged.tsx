@@ -1,10 +1,10 @@
 /** Arranges the nodes of the run on screen, and passes the resulting scene to its children. */
 import { useMemo, type ReactNode } from 'react';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
+import type { Size } from '#base/geometry.ts';
 import { clientsIn } from '#model/clients.ts';
 import { lookOfNode } from '#ui/run/looks.ts';
 import { useNow } from '#ui/run/now.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
 import { lazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useView } from '#ui/shared/use-lab.ts';
 import type { ArrangementProps } from './arrangement.ts';

@@ -3,7 +3,7 @@
  * and be loaded on demand. `Arrange` in Arranged.tsx chooses one for the subject.
  */
 import type { ComponentType, ReactNode } from 'react';
-import type { Box } from './geometry/labels.ts';
+import type { Box } from '#base/geometry.ts';
 import type { Layout, Room } from './geometry/layout.ts';
 import type { Island } from './ground/islands.ts';
 import type { Cast } from './ground/sides.ts';

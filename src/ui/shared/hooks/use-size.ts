@@ -1,6 +1,6 @@
 /** The size of an element in CSS pixels, known before the first paint. */
 import { useLayoutEffect, useState, type RefObject } from 'react';
-import type { Size } from '#ui/shared/drawing/size.ts';
+import type { Size } from '#base/geometry.ts';
 
 export function useSize(ref: RefObject<HTMLElement | null>): Size | null {
   const [size, setSize] = useState<Size | null>(null);

@@ -1,7 +1,7 @@
 /** Draws the columns: their backgrounds, numbers and titles, and the labels that are not beside their arrows. */
 import type { PlacedColumn } from '#app/play/diagram/geometry/grid.ts';
 import type { Head, PlacedRow } from '#app/play/diagram/geometry/place-row.ts';
-import { boxBetween, type Point } from '#app/play/diagram/geometry/shapes.ts';
+import { boxBetween, type Point } from '#base/geometry.ts';
 import { titleIndent } from '#app/play/diagram/geometry/size-columns.ts';
 import { NUMBER_PX } from '#app/play/diagram/geometry/style.ts';
 import { FONT_PX, indentAfter, LINE_PX, shorten, wordsInHead } from '#app/play/diagram/geometry/text.ts';

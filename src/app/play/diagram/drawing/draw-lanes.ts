@@ -3,7 +3,7 @@ import type { Grid, Span } from '#app/play/diagram/geometry/grid.ts';
 import type { PlacedLane } from '#app/play/diagram/geometry/place-lanes.ts';
 import type { Icon, LaneText, PlacedDecision } from '#app/play/diagram/geometry/place-marks.ts';
 import type { PlacedRow } from '#app/play/diagram/geometry/place-row.ts';
-import { boxBetween, collide, squareAt, type Box, type Point } from '#app/play/diagram/geometry/shapes.ts';
+import { boxBetween, collide, squareAt, type CentredBox, type Point } from '#base/geometry.ts';
 import { barOf, LEAD_PX } from '#app/play/diagram/geometry/style.ts';
 import { FONT_PX, shorten, widthOf } from '#app/play/diagram/geometry/text.ts';
 import { isBar, type Lane } from '#app/play/diagram/layout/lanes.ts';
@@ -76,7 +76,7 @@ function drawSpan(pen: Pen, { y, isClient }: PlacedLane, span: Span, half: numbe
 }
 
 /** A tint is two layers, because not every viewer can mix colours. */
-function drawGround(pen: Pen, { shape, colour }: Span, box: Box): SvgNode[] {
+function drawGround(pen: Pen, { shape, colour }: Span, box: CentredBox): SvgNode[] {
   const ground = pen.rect(box, { rx: 3, fill: shape === 'leading' ? colour : PAPER });
   return shape === 'blocked' ? [ground, pen.rect(box, { rx: 3, fill: colour, opacity: '0.16' })] : [ground];
 }

@@ -1,5 +1,5 @@
 /** Makes shapes from the grid's coordinates, which it swaps if the lanes are vertical. */
-import type { Box, Point } from '#app/play/diagram/geometry/shapes.ts';
+import type { CentredBox, Point } from '#base/geometry.ts';
 import { roundPx, svgNode, translate, type Attributes, type SvgNode } from './svg.ts';
 
 export interface Font {
@@ -55,7 +55,7 @@ export class Pen {
     );
   }
 
-  rect({ x, y, width, height }: Box, style: Attributes): SvgNode {
+  rect({ x, y, width, height }: CentredBox, style: Attributes): SvgNode {
     const size = this.onScreen({ x: width, y: height });
     return svgNode('rect', {
       ...this.onScreen({ x: x - width / 2, y: y - height / 2 }),

@@ -1,6 +1,6 @@
 /** Keeps track of what a row's texts must not cover. */
+import { collide, type CentredBox } from '#base/geometry.ts';
 import type { Row } from './grid.ts';
-import { collide, type Box } from './shapes.ts';
 import { LEAD_PX } from './style.ts';
 
 /** How far a text may reach beyond the end of its row. */
@@ -8,17 +8,17 @@ export const OVERHANG_PX = 22;
 
 export class FreeSpace {
   private readonly row: Row;
-  private readonly taken: Box[] = [];
+  private readonly taken: CentredBox[] = [];
 
   constructor(row: Row) {
     this.row = row;
   }
 
-  reserve(box: Box): void {
+  reserve(box: CentredBox): void {
     this.taken.push(box);
   }
 
-  isFree(box: Box): boolean {
+  isFree(box: CentredBox): boolean {
     const { left, right, grid } = this.row;
     const { x, y, width, height } = box;
     const fitsAlong = x - width / 2 >= left - LEAD_PX && x + width / 2 <= right + OVERHANG_PX;
@@ -27,7 +27,11 @@ export class FreeSpace {
   }
 
   /** Reserves the cheapest free box, or the first of equals. Returns null if none costs less than `limit`. */
-  take<T extends Box>(boxes: readonly T[], costOf: (box: T, index: number) => number, limit = Infinity): T | null {
+  take<T extends CentredBox>(
+    boxes: readonly T[],
+    costOf: (box: T, index: number) => number,
+    limit = Infinity,
+  ): T | null {
     let best: T | null = null;
     let lowest = limit;
     for (const [index, box] of boxes.entries()) {

@@ -1,12 +1,15 @@
-/** The positions of a layout's events and lanes. A figure's rows are consecutive parts of one grid. */
+/**
+ * The positions of a layout's events and lanes. A figure's rows are consecutive parts of one grid. `x` runs along the
+ * lanes and `y` across them, even if the lanes are vertical.
+ */
 import { isBar, type LaneState } from '#app/play/diagram/layout/lanes.ts';
 import type { Layout } from '#app/play/diagram/layout/layout.ts';
 import type { Mark } from '#app/play/diagram/layout/marks.ts';
 import type { Place } from '#app/play/diagram/layout/columns.ts';
+import type { Line, Point } from '#base/geometry.ts';
 import { countWhile } from '#base/binary-search.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isTornBefore, orderLanes, placeLanes, type PlacedLane } from './place-lanes.ts';
-import type { Line, Point } from './shapes.ts';
 import type { SizedColumn } from './size-columns.ts';
 import { barOf, LEAD_PX, type Style } from './style.ts';
 

@@ -2,15 +2,15 @@
 import type { Label } from '#app/play/diagram/layout/labels.ts';
 import { isBar } from '#app/play/diagram/layout/lanes.ts';
 import { isLost } from '#app/play/diagram/layout/messages.ts';
+import { grow, lengthInside, series, squareAt, type CentredBox, type Line, type Size } from '#base/geometry.ts';
 import type { FreeSpace } from './free-space.ts';
 import type { Grid, PlacedColumn } from './grid.ts';
 import type { PlacedLane } from './place-lanes.ts';
 import type { Route } from './routes.ts';
-import { grow, lengthInside, series, squareAt, type Box, type Line, type Size } from './shapes.ts';
 import { barOf } from './style.ts';
 import { stackedSize, withoutTitle, wordsOf, type Words } from './text.ts';
 
-interface Candidate extends Box {
+interface Candidate extends CentredBox {
   readonly words: Words;
 }
 
@@ -156,7 +156,7 @@ function levelsBetweenLanes(grid: Grid, { x, length }: PlacedColumn, { width, he
   });
 }
 
-function costAmongLines(box: Box, { own, anchors, others, pale, tears }: Surroundings): number {
+function costAmongLines(box: CentredBox, { own, anchors, others, pale, tears }: Surroundings): number {
   const [beside, near] = [grow(box, BESIDE_PX), grow(box, NEAR_PX)];
   const nearby = lengthInside(anchors, near);
   if (nearby === 0) return Infinity;

@@ -1,6 +1,7 @@
 /** Places everything in a row. What cannot move comes first, and each text then takes the best space that is left. */
 import type { Label } from '#app/play/diagram/layout/labels.ts';
 import { isLost } from '#app/play/diagram/layout/messages.ts';
+import { squareAt } from '#base/geometry.ts';
 import { FreeSpace } from './free-space.ts';
 import type { PlacedColumn, Row } from './grid.ts';
 import { placeLabel, wholeLines, type PlacedLabel } from './place-labels.ts';
@@ -13,7 +14,6 @@ import {
   type PlacedDecision,
 } from './place-marks.ts';
 import { routeArrows, type Route } from './routes.ts';
-import { squareAt } from './shapes.ts';
 import { titleLines } from './size-columns.ts';
 import { MARGIN_PX, type Style } from './style.ts';
 import { LINE_PX } from './text.ts';

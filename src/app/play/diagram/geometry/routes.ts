@@ -1,8 +1,8 @@
 /** The path of each arrow. */
 import { isLost, reachesLane, type Message } from '#app/play/diagram/layout/messages.ts';
+import { clip, pointOn, type Line, type Point } from '#base/geometry.ts';
 import { linkId } from '#model/world.ts';
 import type { Grid, Row } from './grid.ts';
-import { clip, pointOn, type Line, type Point } from './shapes.ts';
 import { barOf, LEAD_PX } from './style.ts';
 
 export interface Route {

@@ -1,9 +1,9 @@
 /** The sizes of the diagram's texts. They are estimated, because the command line has no fonts to measure. */
 import type { Label, LabelledColumn } from '#app/play/diagram/layout/labels.ts';
 import { startsWithName } from '#app/plugins/notation.ts';
+import type { Size } from '#base/geometry.ts';
 import { wrap } from '#base/line-breaks.ts';
 import { cutToWidth, textWidth } from '#base/text-width.ts';
-import type { Size } from './shapes.ts';
 
 export const FONT_PX = { node: 13.5, title: 12.5, label: 12, decision: 11, small: 10.5 } as const;
 export const LINE_PX = 15;

@@ -1,15 +1,11 @@
 /** Lays out a cycle of transactions, with an arrow from each to the next and from the last to the first. */
-
-export interface Spot {
-  readonly x: number;
-  readonly y: number;
-}
+import type { Point } from '#base/geometry.ts';
 
 export interface Arrow {
   /** The SVG path data. */
   readonly path: string;
   /** The position of the label beside the arrow. */
-  readonly label: Spot;
+  readonly label: Point;
   readonly anchor: 'start' | 'middle' | 'end';
 }
 
@@ -17,7 +13,7 @@ export const PICTURE = { width: 300, height: 140, radius: 14 } as const;
 const [ACROSS, DOWN] = [96, 36];
 
 /** Places the transactions clockwise on an ellipse, starting on the left. */
-export function spotsOf(count: number): readonly Spot[] {
+export function spotsOf(count: number): readonly Point[] {
   return Array.from({ length: count }, (_, at) => {
     const angle = Math.PI * (1 + (2 * at) / count);
     return { x: PICTURE.width / 2 + ACROSS * Math.cos(angle), y: PICTURE.height / 2 + DOWN * Math.sin(angle) };
@@ -25,7 +21,7 @@ export function spotsOf(count: number): readonly Spot[] {
 }
 
 /** Arrows curve outwards, so that two arrows between the same pair do not overlap. */
-export function arrowsOf(spots: readonly Spot[]): readonly Arrow[] {
+export function arrowsOf(spots: readonly Point[]): readonly Arrow[] {
   return spots.map((from, at) => {
     const to = spots[(at + 1) % spots.length]!;
     const [dx, dy] = [to.x - from.x, to.y - from.y];
@@ -42,7 +38,7 @@ export function arrowsOf(spots: readonly Spot[]): readonly Arrow[] {
   });
 }
 
-function towards(from: Spot, to: Spot, distance: number): Spot {
+function towards(from: Point, to: Point, distance: number): Point {
   const share = distance / Math.hypot(to.x - from.x, to.y - from.y);
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }

@@ -1,7 +1,6 @@
 /** Finds places for labels at which they cover nothing else: beside a node. */
-import type { Size } from '#ui/shared/drawing/size.ts';
-import type { Box } from './labels.ts';
-import { along, type Place, type Point } from './lane.ts';
+import type { Box, Point, Size } from '#base/geometry.ts';
+import { along, type Place } from './lane.ts';
 
 export type Side = 'below' | 'right' | 'left' | 'above';
 

@@ -2,11 +2,7 @@
  * The path of a message is a straight lane to the right of the line between two nodes, so that messages in opposite
  * directions never meet. All lengths are in CSS pixels, and y points down.
  */
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+import type { Point } from '#base/geometry.ts';
 
 /** A node's centre, with half of its width and height. */
 export interface Place extends Point {

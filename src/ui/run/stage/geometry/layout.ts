@@ -1,9 +1,8 @@
 /** Where everything on the stage is. Lengths are in the units of the stage's SVG, which `Room.scale` turns into px. */
+import type { Box, Point, Size } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
 import type { Slot } from './free-space.ts';
-import type { Box } from './labels.ts';
-import type { Place, Point } from './lane.ts';
+import type { Place } from './lane.ts';
 
 /** The font sizes of the stage. Text that is too long shrinks to `min`, and is then cut. */
 export interface Type {

@@ -1,7 +1,8 @@
 /** The paths between nodes. A path is straight unless it has to bend around another node. */
+import type { Point } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contains, outlineOf, tagBoxOf } from './free-space.ts';
-import { along, type Place, type Point } from './lane.ts';
+import { along, type Place } from './lane.ts';
 import { areaOf, type Layout } from './layout.ts';
 
 /** A quadratic Bézier curve with the control point `via`. */

@@ -1,7 +1,8 @@
 /** A partition tears the ground. Nodes that keep their places are on torn islands instead. */
+import type { Point } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { mentionedAmong, type Roster } from '#model/roster.ts';
-import type { Place, Point } from '#ui/run/stage/geometry/lane.ts';
+import type { Place } from '#ui/run/stage/geometry/lane.ts';
 import { tearReachOf, type Ground, type Layout } from '#ui/run/stage/geometry/layout.ts';
 import { rightOf, shifted } from '#ui/run/stage/geometry/route.ts';
 import { textWidth } from '#base/text-width.ts';

@@ -2,10 +2,10 @@
  * The layout in which each side of a partition has its own ground. The nodes are as large as possible, and shrink until
  * all of them and their values fit.
  */
+import type { Box } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { LIMITS } from '#model/world.ts';
 import { bodyOf, isFree, outlineOf, slotBeside, tagBoxOf, type Slot } from '#ui/run/stage/geometry/free-space.ts';
-import type { Box } from '#ui/run/stage/geometry/labels.ts';
 import type { Place } from '#ui/run/stage/geometry/lane.ts';
 import {
   areaOf,

@@ -1,7 +1,8 @@
 /** The sides of a partition whose nodes keep their places. Bridges join the nodes of a side into one island. */
+import type { Point } from '#base/geometry.ts';
 import type { World } from '#model/world.ts';
 import { bodyOf, contains } from '#ui/run/stage/geometry/free-space.ts';
-import { along, type Place, type Point } from '#ui/run/stage/geometry/lane.ts';
+import { along, type Place } from '#ui/run/stage/geometry/lane.ts';
 import { areaOf, type Layout } from '#ui/run/stage/geometry/layout.ts';
 import { distance, pointOn, rightOf, shifted } from '#ui/run/stage/geometry/route.ts';
 import { isCut, type Groups } from '#ui/run/stage/links/groups.ts';

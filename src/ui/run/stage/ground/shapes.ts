@@ -1,10 +1,9 @@
 /** The ways to place one side's nodes on its ground. Each shape offers several candidates, in order of preference. */
+import type { Box, Point, Size } from '#base/geometry.ts';
 import type { StageView } from '#model/stage-view.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { tagReachOf } from '#ui/run/stage/geometry/free-space.ts';
-import type { Box } from '#ui/run/stage/geometry/labels.ts';
-import type { Place, Point } from '#ui/run/stage/geometry/lane.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
+import type { Place } from '#ui/run/stage/geometry/lane.ts';
 import type { Cast } from './sides.ts';
 
 export type Shape = NonNullable<StageView['shape']> | 'circle';

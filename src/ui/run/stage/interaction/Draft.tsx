@@ -1,8 +1,9 @@
 /** A preview of the current drawing gesture and its effect. */
+import type { Point } from '#base/geometry.ts';
 import { displayWidth } from '#base/display-width.ts';
 import { sizesText } from '#ui/run/stage/links/groups.ts';
 import type { Layout } from '#ui/run/stage/geometry/layout.ts';
-import { bearing, laneBetween, type Place, type Point } from '#ui/run/stage/geometry/lane.ts';
+import { bearing, laneBetween, type Place } from '#ui/run/stage/geometry/lane.ts';
 import styles from '#ui/run/stage/stage.module.css';
 import type { Draft } from './use-draw.ts';
 import type { StageStrings } from '#ui/run/stage/strings/en.ts';

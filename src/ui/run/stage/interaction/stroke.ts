@@ -4,11 +4,12 @@
  * again.
  */
 import { polygonContains } from 'd3';
+import type { Point } from '#base/geometry.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { linkId, type World } from '#model/world.ts';
 import { bothDirections, groupsOf, isCut, pairsOf, separate, type Groups } from '#ui/run/stage/links/groups.ts';
-import { along, type Place, type Point } from '#ui/run/stage/geometry/lane.ts';
+import { along, type Place } from '#ui/run/stage/geometry/lane.ts';
 import type { Placement } from '#ui/run/stage/geometry/layout.ts';
 
 export interface Stroke {

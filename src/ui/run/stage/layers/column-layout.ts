@@ -2,8 +2,8 @@
  * The layout for systems in layers, such as users, balancers and servers. Requests flow from left to right, or from top
  * to bottom on a narrow stage.
  */
+import type { Size } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
 import type { Side, Slot } from '#ui/run/stage/geometry/free-space.ts';
 import type { Place } from '#ui/run/stage/geometry/lane.ts';
 import { placementOf, type Placement } from '#ui/run/stage/geometry/layout.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Box } from '#base/geometry.ts';
 import { bodyOf } from '#ui/run/stage/geometry/free-space.ts';
-import type { Box } from '#ui/run/stage/geometry/labels.ts';
 import { layoutRacks } from './rack-layout.ts';
 
 const contains = (a: Box, b: Box) => a.left <= b.left && a.top <= b.top && a.right >= b.right && a.bottom >= b.bottom;

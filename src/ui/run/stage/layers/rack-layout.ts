@@ -3,11 +3,10 @@
  * stand side by side below it, like racks. Clients are between the two, or on the left of a low stage. It is used for a
  * view with `Cluster.columnTitles`.
  */
+import type { Box, Size } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
 import { slotAt, type ColumnSizes } from './column-layout.ts';
 import type { Slot } from '#ui/run/stage/geometry/free-space.ts';
-import type { Box } from '#ui/run/stage/geometry/labels.ts';
 import type { Place } from '#ui/run/stage/geometry/lane.ts';
 import { placementOf, type Placement } from '#ui/run/stage/geometry/layout.ts';
 import { textWidth } from '#base/text-width.ts';

@@ -1,9 +1,8 @@
 /** The symbols on links (cut, held, slow or lossy), each at a place where it covers nothing else. */
+import type { Box, Point } from '#base/geometry.ts';
 import { joinPhrases } from '#base/prose.ts';
 import { linkId, type World } from '#model/world.ts';
 import { boxAt, isFree, outlineOf } from '#ui/run/stage/geometry/free-space.ts';
-import type { Box } from '#ui/run/stage/geometry/labels.ts';
-import type { Point } from '#ui/run/stage/geometry/lane.ts';
 import { areaOf, type Layout } from '#ui/run/stage/geometry/layout.ts';
 import { pointOn, routeOf, wireOf, type Route } from '#ui/run/stage/geometry/route.ts';
 import { textWidth } from '#base/text-width.ts';

@@ -2,11 +2,9 @@
  * Finds a stretch of its route for each message's label, along which the label can travel without covering anything. A
  * label keeps its seat until its message arrives, so nothing is placed between events and nothing jumps.
  */
+import type { Box, Point, Size } from '#base/geometry.ts';
 import { boxAt, isFree } from '#ui/run/stage/geometry/free-space.ts';
-import type { Box } from '#ui/run/stage/geometry/labels.ts';
-import type { Point } from '#ui/run/stage/geometry/lane.ts';
 import { distance, pointOn, rightOf, type Route } from '#ui/run/stage/geometry/route.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
 
 export interface SeatRequest {
   /** It changes whenever the label's text or route does. */

@@ -1,8 +1,8 @@
 /** Fits a node's values and notes into its slot. */
+import type { Box } from '#base/geometry.ts';
 import { lineBreaksIn, type LineBreak } from '#base/line-breaks.ts';
 import type { ShownValue } from '#model/stage-view.ts';
 import { usedPart, type Slot } from '#ui/run/stage/geometry/free-space.ts';
-import type { Box } from '#ui/run/stage/geometry/labels.ts';
 import { rowHeightOf, type Type } from '#ui/run/stage/geometry/layout.ts';
 import { fitText } from '#base/text-width.ts';
 

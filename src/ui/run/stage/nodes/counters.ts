@@ -1,14 +1,13 @@
 /** The counters of the nodes that are collecting a quorum, each at a free place beside its node. */
+import type { Box, Point, Size } from '#base/geometry.ts';
 import { displayWidth } from '#base/display-width.ts';
 import type { Counter, StageView } from '#model/stage-view.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Round, Tally } from '#model/story.ts';
 import type { Now } from '#ui/run/now.ts';
 import { boxAt, crosses, isFree } from '#ui/run/stage/geometry/free-space.ts';
-import type { Box } from '#ui/run/stage/geometry/labels.ts';
-import { border, type Place, type Point } from '#ui/run/stage/geometry/lane.ts';
+import { border, type Place } from '#ui/run/stage/geometry/lane.ts';
 import { areaOf, type Layout, type Type } from '#ui/run/stage/geometry/layout.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
 import type { Figure } from './figures.ts';
 
 export interface CounterForm extends Size {

@@ -1,8 +1,7 @@
 /** The circle of a hash ring and the seats of its servers. Positions on it are fractions of a turn from the top. */
+import type { Point, Size } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { RingSeat } from '#model/server-ring.ts';
-import type { Point } from '#ui/run/stage/geometry/lane.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
 
 export interface Seat extends Point {
   readonly node: NodeId;

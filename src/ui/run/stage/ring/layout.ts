@@ -1,16 +1,15 @@
 /** The stage of a hash ring: the members sit on the ring, and the clients and spare servers in the corners. */
+import type { Box, Point, Size } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { RingSeat } from '#model/server-ring.ts';
 import type { World } from '#model/world.ts';
 import { boxAt, isFree } from '#ui/run/stage/geometry/free-space.ts';
-import type { Box } from '#ui/run/stage/geometry/labels.ts';
-import type { Place, Point } from '#ui/run/stage/geometry/lane.ts';
+import type { Place } from '#ui/run/stage/geometry/lane.ts';
 import { placementOf, type Layout, type Room } from '#ui/run/stage/geometry/layout.ts';
 import { distance } from '#ui/run/stage/geometry/route.ts';
 import { islandsOf, type Island } from '#ui/run/stage/ground/islands.ts';
 import { sidesOf } from '#ui/run/stage/ground/sides.ts';
 import type { Groups } from '#ui/run/stage/links/groups.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
 import { dialOf, pointAt, type Dial } from './dial.ts';
 import { distanceTo } from './marks.ts';
 

@@ -1,9 +1,8 @@
 /** Places what is drawn on a ring besides its servers: tokens, keys with their labels, and the walk to the replicas. */
+import { boxAround, overlap, type Box, type Point } from '#base/geometry.ts';
 import type { RingKey, RingPanel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { RingChange, RingWalk, ServerRing, WalkStop } from '#model/server-ring.ts';
-import { boxAround, overlap, type Box } from '#ui/run/stage/geometry/labels.ts';
-import type { Point } from '#ui/run/stage/geometry/lane.ts';
 import { shoreOf, type Island } from '#ui/run/stage/ground/islands.ts';
 import { cutToWidth, textWidth } from '#base/text-width.ts';
 import { apart, clockwise, pointAt, type Dial, type Seat } from './dial.ts';

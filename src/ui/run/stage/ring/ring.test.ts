@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { overlap } from '#base/geometry.ts';
 import type { RingKey } from '#model/panels.ts';
 import type { RingSeat, WalkStop } from '#model/server-ring.ts';
 import { murmur3x32 } from '#placement/hashes/murmur3.ts';
 import { bodyOf } from '#ui/run/stage/geometry/free-space.ts';
 import { roomOf } from '#ui/run/stage/geometry/layout.ts';
-import { overlap } from '#ui/run/stage/geometry/labels.ts';
 import { clockwise, dialOf } from './dial.ts';
 import { layoutRing } from './layout.ts';
 import { distanceTo, marksOf, type RingFigure } from './marks.ts';

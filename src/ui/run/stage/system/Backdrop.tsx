@@ -1,8 +1,7 @@
 /** What lies behind a system's nodes: the column titles, the flows between the layers, and the shards' boxes. */
+import type { Box, Point } from '#base/geometry.ts';
 import { joinPhrases } from '#base/prose.ts';
 import type { ShardRow, SystemCard, SystemView } from '#model/system-view.ts';
-import type { Box } from '#ui/run/stage/geometry/labels.ts';
-import type { Point } from '#ui/run/stage/geometry/lane.ts';
 import type { RowBox, SystemLayout } from './layout.ts';
 import { FittedText, QueueBlocks, wrapLine } from './parts.tsx';
 import styles from './system.module.css';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { firstBranch } from '#app/run/branch.ts';
+import { overlap } from '#base/geometry.ts';
 import store from '#protocols/store/index.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
 import { bodyOf } from '#ui/run/stage/geometry/free-space.ts';
-import { overlap } from '#ui/run/stage/geometry/labels.ts';
 import { roomOf } from '#ui/run/stage/geometry/layout.ts';
 import { layoutSystem } from './layout.ts';
 

@@ -2,12 +2,12 @@
  * The layout of a whole system. Requests flow from left to right: clients, balancer, routers, and one row per shard. On a
  * narrow stage the clients are above the balancer.
  */
+import { clamp } from '#base/numbers.ts';
+import type { Box, Point, Size } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { SystemView } from '#model/system-view.ts';
-import type { Box } from '#ui/run/stage/geometry/labels.ts';
-import type { Place, Point } from '#ui/run/stage/geometry/lane.ts';
+import type { Place } from '#ui/run/stage/geometry/lane.ts';
 import { placementOf, SMALL_TYPE, type Layout, type Room } from '#ui/run/stage/geometry/layout.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
 
 /** A shard's box has its name on the left, its copies in the middle, and its state from `stateLeft` on. */
 export interface RowBox extends Box {
@@ -42,8 +42,6 @@ const MAX = { width: 1_080, cardPitch: 84, rowPitch: 160, radius: 25 } as const;
 const STACKED_BELOW = { one: 720, several: 600 } as const;
 /** The height that the columns in front of the shards take if there is room. */
 const FRONT_HEIGHT = 250;
-
-const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
 
 const card = (id: NodeId, x: number, y: number, width: number, height: number): Place => ({
   id,

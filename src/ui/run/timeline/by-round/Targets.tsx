@@ -6,7 +6,7 @@ import { useState, type KeyboardEvent } from 'react';
 import type { Pen } from '#app/play/diagram/drawing/pen.ts';
 import type { PlacedColumn } from '#app/play/diagram/geometry/grid.ts';
 import type { Route } from '#app/play/diagram/geometry/routes.ts';
-import { boxBetween } from '#app/play/diagram/geometry/shapes.ts';
+import { boxBetween } from '#base/geometry.ts';
 import { isLost } from '#app/play/diagram/layout/messages.ts';
 import type { Strip } from '#app/play/diagram/strip.ts';
 import { groupBy } from '#base/maps.ts';

@@ -9,6 +9,7 @@ import type { Lab } from '#app/lab.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
 import type { Viewport } from '#app/screen/timeline.ts';
+import type { Size } from '#base/geometry.ts';
 import { magnificationOf } from '#ui/shared/drawing/magnification.ts';
 import { focusOf } from '#ui/run/focus.ts';
 import { endTime } from '#ui/run/timeline/commands.ts';
@@ -25,7 +26,6 @@ import { sceneOf } from './scene-of.ts';
 import { extendTracks, tracksOf, type Tracks } from '#app/play/tracks/tracks.ts';
 import { clamped, following, panned, SCALE, timeAt, zoomed } from '#ui/shared/drawing/viewport.ts';
 import type { TimelineStrings } from '#ui/run/timeline/strings/en.ts';
-import type { Size } from '#ui/shared/drawing/size.ts';
 import { alongOf } from '#ui/shared/drawing/sheet.ts';
 
 /** The maximum time per frame spent on processing new moments, in real milliseconds. */

@@ -15,7 +15,7 @@ import type { Bar } from '#app/play/tracks/tracks.ts';
 import { alongOf, widthOf, windowOf, write } from '#ui/shared/drawing/sheet.ts';
 import { commandLabel } from '#model/strings/en-phrases.ts';
 
-export interface Box {
+export interface BarBox {
   readonly bar: Bar;
   readonly from: number;
   to: number;
@@ -42,10 +42,10 @@ export function thicknessOf({ pitch }: Scene['layout']): number {
 }
 
 /** Returns the bars in the window. When zoomed out, adjacent bars are merged into one box. */
-export function barsIn(scene: Scene): readonly Box[] {
+export function barsIn(scene: Scene): readonly BarBox[] {
   const { layout, tracks, head } = scene;
-  const boxes: Box[] = [];
-  const latest: Box[] = [];
+  const boxes: BarBox[] = [];
+  const latest: BarBox[] = [];
   const [begin, finish] = windowOf(scene, 4);
   const thickness = thicknessOf(layout);
   tracks.bars.visit(begin, finish, (bar) => {
@@ -92,7 +92,7 @@ export function paintBars(scene: Scene): void {
 }
 
 /** Paints a bar without an outline, for when there are too many bars. */
-function paintSolid(scene: Scene, { bar, from, to, across, thickness }: Box): void {
+function paintSolid(scene: Scene, { bar, from, to, across, thickness }: BarBox): void {
   const { ctx, palette } = scene;
   ctx.fillStyle = palette(colourOf(scene, bar));
   ctx.globalAlpha = 0.6;
@@ -108,8 +108,8 @@ function paintSolid(scene: Scene, { bar, from, to, across, thickness }: Box): vo
 /** Writes the bars' labels on top of the messages that cross the client's lane. */
 export function writeBars(scene: Scene): void {
   const boxes = barsIn(scene);
-  const following = new Map<Box, Box>();
-  const latest: (Box | undefined)[] = [];
+  const following = new Map<BarBox, BarBox>();
+  const latest: (BarBox | undefined)[] = [];
   for (const box of boxes) {
     const before = latest[box.bar.lane];
     if (before !== undefined) following.set(before, box);
@@ -140,7 +140,7 @@ function colourOf(scene: Scene, bar: Bar): string {
   return alarmOf(scene, bar) ?? (isUnchecked ? 'var(--ink-faint)' : COLOURS[outcome]);
 }
 
-function paintBar(scene: Scene, { bar, from, to, across, thickness }: Box): void {
+function paintBar(scene: Scene, { bar, from, to, across, thickness }: BarBox): void {
   const { ctx, palette, layout, state } = scene;
   const wrong = alarmOf(scene, bar);
   const colour = palette(colourOf(scene, bar));
@@ -173,7 +173,7 @@ function paintBar(scene: Scene, { bar, from, to, across, thickness }: Box): void
 /** Every label is wider than this, because it has a command, an arrow and an outcome. */
 const SHORTEST_LABEL_PX = 24;
 
-function writeBar(scene: Scene, box: Box, next: Box | undefined): void {
+function writeBar(scene: Scene, box: BarBox, next: BarBox | undefined): void {
   const { layout, strings } = scene;
   if (layout.pitch < 15) return;
   const begin = Math.max(box.from, layout.start) + 5;
@@ -194,7 +194,7 @@ function writeBar(scene: Scene, box: Box, next: Box | undefined): void {
 }
 
 /** On a phone, the label goes to the left of the bar, at its start. */
-function writeBeside(scene: Scene, box: Box, text: string, next: Box | undefined): void {
+function writeBeside(scene: Scene, box: BarBox, text: string, next: BarBox | undefined): void {
   const along = Math.max(box.from + 22, scene.layout.start + 8);
   if ((next?.from ?? Infinity) - along < 8 || along > box.to + 12) return;
   write(scene, text, along, box.across - box.thickness / 2 - 4, {

@@ -2,6 +2,7 @@
  * The layout of the matrix. It uses only arithmetic, so the cost depends on the visible slots and not on their total
  * number.
  */
+import type { Point } from '#base/geometry.ts';
 import type { MatrixColumn, MatrixPlace, MatrixRow } from '#model/panels.ts';
 
 /** Sizes in px. The style sheet uses the same values. */
@@ -46,11 +47,6 @@ export function visibleColumns(
   const first = Math.floor(scrolled / CELL) - OVERSCAN - box;
   const end = Math.ceil((scrolled + width) / CELL) + OVERSCAN - box;
   return { from: Math.max(0, first), to: Math.min(count - box, end) };
-}
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
 }
 
 /** Returns the centre of a cell or column header, or null if the row or column does not exist. */

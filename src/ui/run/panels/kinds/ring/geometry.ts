@@ -1,19 +1,9 @@
 /** Pure functions that compute the positions, in px, of a ring's arcs, a line's boxes, and their labels and keys. */
 import { arc as sector } from 'd3';
+import type { CentredBox, Point } from '#base/geometry.ts';
 import { cutToColumns, displayWidth } from '#base/display-width.ts';
 import type { RingArc, RingKey, RingPanel } from '#model/panels.ts';
 import { lengthOf } from '#ui/run/panels/kinds/lanes/layout.ts';
-
-export interface Spot {
-  readonly x: number;
-  readonly y: number;
-}
-
-/** A box positioned by its centre. */
-export interface Box extends Spot {
-  readonly width: number;
-  readonly height: number;
-}
 
 /** A ring centred on the origin. The keys are inside its arcs. */
 export interface Circle {
@@ -75,7 +65,7 @@ function middleOf(arc: Pick<RingArc, 'from' | 'to'>): number {
 }
 
 /** Returns the point at a fraction of a turn, clockwise from the top, at the given radius. */
-export function onCircle(turn: number, radius: number): Spot {
+export function onCircle(turn: number, radius: number): Point {
   const angle = 2 * Math.PI * turn;
   return { x: radius * Math.sin(angle), y: -radius * Math.cos(angle) };
 }
@@ -92,7 +82,7 @@ export function arcMiddle(
   radius: number,
   arc: Pick<RingArc, 'from' | 'to'>,
   text: string,
-): Spot & { readonly fits: boolean } {
+): Point & { readonly fits: boolean } {
   const way = radius - ARC_WIDTH / 2;
   return {
     ...onCircle(middleOf(arc), way),
@@ -100,14 +90,14 @@ export function arcMiddle(
   };
 }
 
-export interface Name extends Spot {
+export interface Name extends Point {
   /** The index of the arc. */
   readonly index: number;
   readonly text: string;
   /** True for the label at the owner's longest arc, which is always shown. */
   readonly main: boolean;
   /** The start of the line to the arc, if the label was displaced. */
-  readonly from: Spot | null;
+  readonly from: Point | null;
 }
 
 /**
@@ -119,7 +109,7 @@ export function namesOf(circle: Circle, arcs: readonly RingArc[]): readonly Name
   for (const index of order) if (!longest.has(arcs[index]!.owner)) longest.set(arcs[index]!.owner, index);
   const main = new Set(longest.values());
   const around = 2 * Math.PI * circle.radius;
-  const taken: Box[] = [];
+  const taken: CentredBox[] = [];
   const place = (index: number): readonly Name[] => {
     const arc = arcs[index]!;
     const text = shortName(arc.owner);
@@ -146,19 +136,19 @@ export function namesOf(circle: Circle, arcs: readonly RingArc[]): readonly Name
   return [...order.filter((index) => main.has(index)), ...order.filter((index) => !main.has(index))].flatMap(place);
 }
 
-function nameBox({ radius }: Circle, turn: number, text: string): Box {
+function nameBox({ radius }: Circle, turn: number, text: string): CentredBox {
   const width = lengthOf(text) + 2;
   const { x, y } = onCircle(turn, 1);
   return { x: x * (radius + GAP + width / 2), y: y * (radius + GAP + LINE / 2), width, height: LINE };
 }
 
-function meet(a: Box, b: Box): boolean {
+function meet(a: CentredBox, b: CentredBox): boolean {
   return Math.abs(a.x - b.x) * 2 < a.width + b.width && Math.abs(a.y - b.y) * 2 < a.height + b.height;
 }
 
-export interface KeyPlace extends Spot {
+export interface KeyPlace extends Point {
   /** The centre of the label, or null if there is no room for it. */
-  readonly label: Spot | null;
+  readonly label: Point | null;
 }
 
 /** Places the sorted keys inside the ring. A key that is too close to another moves inwards. */
@@ -168,7 +158,7 @@ export function keysInside({ inner }: Circle, keys: readonly RingKey[]): readonl
     keys,
     (a, b, row) => 2 * Math.PI * reach(row) * Math.min(Math.abs(a - b), 1 - Math.abs(a - b)),
   ).map((row, i) => onCircle(keys[i]!.at, reach(row)));
-  const within = (box: Box) =>
+  const within = (box: CentredBox) =>
     [-1, 1].every((sx) =>
       [-1, 1].every((sy) => Math.hypot(box.x + (sx * box.width) / 2, box.y + (sy * box.height) / 2) < inner - 2),
     );
@@ -202,25 +192,25 @@ const LABEL = 11;
 
 function labelled(
   keys: readonly RingKey[],
-  spots: readonly Spot[],
-  within: (box: Box) => boolean,
-  sides: (spot: Spot) => readonly Side[],
+  spots: readonly Point[],
+  within: (box: CentredBox) => boolean,
+  sides: (spot: Point) => readonly Side[],
 ): readonly KeyPlace[] {
-  const taken: Box[] = spots.map((spot) => ({ ...spot, width: MARK, height: MARK }));
-  const labels = new Map<number, Spot>();
+  const taken: CentredBox[] = spots.map((spot) => ({ ...spot, width: MARK, height: MARK }));
+  const labels = new Map<number, Point>();
   for (const index of keys
     .map((_, i) => i)
     .toSorted((a, b) => URGENT.indexOf(keys[a]!.state) - URGENT.indexOf(keys[b]!.state) || a - b)) {
     const spot = spots[index]!;
     const width = lengthOf(keyName(keys[index]!.label));
     const beside = MARK / 2 + 2 + width / 2;
-    const at: { readonly [side in Side]: Spot } = {
+    const at: { readonly [side in Side]: Point } = {
       left: { x: spot.x - beside, y: spot.y },
       right: { x: spot.x + beside, y: spot.y },
       inwards: { x: spot.x, y: spot.y - Math.sign(spot.y) * (MARK / 2 + LABEL / 2 + 1) },
     };
     const box = sides(spot)
-      .map((side): Box => ({ ...at[side], width, height: LABEL }))
+      .map((side): CentredBox => ({ ...at[side], width, height: LABEL }))
       .find((one) => within(one) && !taken.some((other) => meet(one, other)));
     if (box === undefined) continue;
     taken.push(box);
@@ -253,7 +243,7 @@ export function lineOf(width: number, arcs: readonly RingArc[], keys: readonly R
   const rows = stacked(keys, (a, b) => Math.abs(x(a) - x(b)));
   const top = OVER + (keys.length === 0 ? 0 : (Math.max(...rows) + 1) * MIN_DISTANCE);
   const spots = rows.map((row, i) => ({ x: x(keys[i]!.at), y: top - OVER - row * MIN_DISTANCE }));
-  const within = (box: Box) => box.x - box.width / 2 >= 0 && box.x + box.width / 2 <= width;
+  const within = (box: CentredBox) => box.x - box.width / 2 >= 0 && box.x + box.width / 2 <= width;
   return {
     width,
     top,

@@ -1,9 +1,10 @@
 /** The parts shared by the ring and the row of boxes: hatching and labelled keys. */
 import { memo } from 'react';
+import type { Point } from '#base/geometry.ts';
 import type { RingArc, RingKey } from '#model/panels.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
-import { keyName, type KeyPlace, type Spot } from './geometry.ts';
+import { keyName, type KeyPlace } from './geometry.ts';
 import { KeyGlyph } from './KeyGlyph.tsx';
 import styles from './Ring.module.css';
 import { keyItem, type Highlights } from './navigation.ts';
@@ -70,7 +71,7 @@ export function Keys({ keys, places, pointed, tabbable }: KeysProps) {
   );
 }
 
-interface KeyProps extends Spot, Omit<RingKey, 'at'> {
+interface KeyProps extends Point, Omit<RingKey, 'at'> {
   readonly item: string;
   /** Null if there is no room for the label. */
   readonly labelX: number | null;

@@ -1,4 +1,4 @@
-/** Points, lines and boxes in px. `x` runs along the lanes and `y` across them, even if the lanes are vertical. */
+/** Points, lines and boxes in CSS pixels, shared by all pictures. */
 
 export interface Point {
   readonly x: number;
@@ -10,25 +10,45 @@ export interface Size {
   readonly height: number;
 }
 
-/** The point is its centre. */
-export interface Box extends Point, Size {}
+/** A box given by its edges. */
+export interface Box {
+  readonly left: number;
+  readonly top: number;
+  readonly right: number;
+  readonly bottom: number;
+}
+
+/** A box whose `x` and `y` are its centre. */
+export interface CentredBox extends Point, Size {}
 
 export type Line = readonly [from: Point, to: Point];
 
-export function boxBetween(left: number, right: number, top: number, bottom: number): Box {
+export function boxAround({ x, y }: Point, half: number): Box {
+  return { left: x - half, right: x + half, top: y - half, bottom: y + half };
+}
+
+/** The area that two boxes share. */
+export function overlap(a: Box, b: Box): number {
+  return (
+    Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) *
+    Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top))
+  );
+}
+
+export function boxBetween(left: number, right: number, top: number, bottom: number): CentredBox {
   return { x: (left + right) / 2, y: (top + bottom) / 2, width: right - left, height: bottom - top };
 }
 
-export function squareAt({ x, y }: Point, side: number): Box {
+export function squareAt({ x, y }: Point, side: number): CentredBox {
   return { x, y, width: side, height: side };
 }
 
-export function grow({ x, y, width, height }: Box, margin: number): Box {
+export function grow({ x, y, width, height }: CentredBox, margin: number): CentredBox {
   return { x, y, width: width + 2 * margin, height: height + 2 * margin };
 }
 
 /** True if two boxes overlap or almost touch. */
-export function collide(a: Box, b: Box): boolean {
+export function collide(a: CentredBox, b: CentredBox): boolean {
   return Math.abs(a.x - b.x) < (a.width + b.width) / 2 + 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2 + 1;
 }
 
@@ -45,7 +65,7 @@ export function clip(line: Line, left: number, right: number): Line | null {
 }
 
 /** The total length of the lines inside a box. */
-export function lengthInside(lines: readonly Line[], { x, y, width, height }: Box): number {
+export function lengthInside(lines: readonly Line[], { x, y, width, height }: CentredBox): number {
   let total = 0;
   for (const { 0: from, 1: to } of lines) {
     const dx = to.x - from.x || 1e-6;
