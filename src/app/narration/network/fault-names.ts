@@ -1,0 +1,25 @@
+/** Short names for the lasting faults of a network. */
+import type { NetworkFault } from '#app/run/network-faults.ts';
+import type { Language } from '#model/language.ts';
+import { networkFaultStrings } from './strings/en.ts';
+
+/** A clause without a capital or a full stop, such as "n1’s links are slow". */
+export function nameFault(fault: NetworkFault, language: Language): string {
+  const strings = networkFaultStrings[language];
+  switch (fault.kind) {
+    case 'loss':
+      return strings.loss(fault.on, fault.probability);
+    case 'latency':
+      return fault.isSlow && fault.on !== null ? strings.slow(fault.on) : strings.latency(fault.on, ...fault.latency);
+    case 'duplication':
+      return strings.duplication(fault.probability);
+    case 'reordering':
+      return strings.reordering;
+    case 'clock':
+      return strings.clock(fault.node, fault.rate);
+    case 'heldLinks':
+      return strings.heldLinks(fault.on);
+    case 'heldMessages':
+      return strings.heldMessages(fault.packets.length);
+  }
+}
