@@ -248,7 +248,7 @@ export interface Round {
   readonly kind: 'protocol' | 'fault' | 'violation' | 'failure';
   readonly name: string;
   readonly text: string;
-  /** In a fault, the type of its first choice, such as `crash` or `heal`. */
+  /** In a fault, the type of its first choice, such as `crash`. It is also `heal` if the user ends loss, latency or the like. */
   readonly action?: string;
   /** In a violation or a failure, the checker's sentence, with which `text` ends. */
   readonly verdict?: string;

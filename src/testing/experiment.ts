@@ -1,7 +1,7 @@
 /** Makes a user's clicks in a subject's first story, and steps on to the conclusion. */
 import type { Lab } from '#app/lab.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
-import { repairsOf } from '#app/play/faults/faults.ts';
+import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { loseLastMessages } from '#app/play/stepping/lose-messages.ts';
 import { nextRound } from '#app/play/stepping/step-round.ts';
@@ -51,7 +51,7 @@ async function choicesOf(lab: Lab, step: string): Promise<readonly Choice[]> {
   const { world } = momentOf(lab.store.getState());
   const [button, node] = step.split(' ');
   if (button === 'Traffic') return trafficChoices(await readingOf(branch, 'en'), branch, cursor);
-  if (button === 'Heal') return repairsOf(world);
+  if (button === 'Heal') return allRepairsAt(branch, cursor);
   if (button === 'Isolate') return [isolate(Object.keys(world.nodes), node!)];
   const messageOn = (link: string): string => {
     const packets = world.packets.filter(({ from, to }) => `${from}>${to}` === link);

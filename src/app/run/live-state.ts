@@ -42,3 +42,8 @@ export interface LiveState extends Omit<LiveStatus, 'now' | 'answered'> {
 export function isSteerable(live: LiveState): boolean {
   return live.isConnected && live.end !== 'closed' && live.rerun === null;
 }
+
+/** The command that ends one of the `standing` faults. */
+export function commandToEnd(fault: string): string {
+  return `release ${/\w+>\w+ \S+/.exec(fault)![0]}`;
+}

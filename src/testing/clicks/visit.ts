@@ -1,5 +1,5 @@
 /** A user's visit to a story. It drives the page's branch and narrator directly, because a whole lab per click is too slow. */
-import { repairsOf } from '#app/play/faults/faults.ts';
+import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { restingTime } from '#app/run/resting-time.ts';
 import { cutAfter, extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { loadConclusions, type Conclusions } from '#app/narration/rounds/conclusion/conclude.ts';
@@ -77,7 +77,7 @@ export function act({ story, branch: before }: Leg, stop: number, choices: reado
 /** Presses Heal at the last stop. Returns null if nothing is broken. */
 export function heal(leg: Leg): Leg | null {
   const stop = leg.stops.at(-1)!;
-  const repairs = repairsOf(leg.branch.moments[stop]!.world);
+  const repairs = allRepairsAt(leg.branch, stop);
   return repairs.length === 0 ? null : act(leg, stop, repairs);
 }
 

@@ -3,9 +3,10 @@
  * as long as no caption and no later task depends on it.
  */
 import { viewOf } from '#app/plugins/plugin-view.ts';
+import { repairsMadeIn } from '#app/run/user-actions.ts';
 import { momentOf, type RunState } from '#app/state.ts';
 import { linksBetween } from '#kernel/partitions.ts';
-import type { Choice } from '#model/choice.ts';
+import { CATEGORY, type Choice } from '#model/choice.ts';
 import type { Task } from '#model/guide.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { parse, print } from '#model/text.ts';
@@ -21,6 +22,9 @@ export type BegunAction = OfferedAction & { readonly left: readonly Choice[] };
 
 export const restoresLinks = ({ type }: Choice): boolean => ['heal', 'mend', 'releaseLink'].includes(type);
 
+/** Heal also ends loss, latency and holds, whether or not the task asks for that. */
+const accompaniesHeal = ({ type }: Choice): boolean => CATEGORY[type] === 'fault' || type === 'release';
+
 /** `tasks` starts with the open task, which was set at `at`. Returns null if it did not ask for one of the choices. */
 export function begunActions(
   tasks: readonly Task[],
@@ -35,6 +39,8 @@ export function begunActions(
       return { ...offer, left: lines.map((line) => parse(line)) };
     });
   const named = wordsUsedBy(tasks);
+  const expectsRepair = all.some(({ left }) => left.some(({ type }) => CATEGORY[type] === 'repair'));
+  const tolerated = expectsRepair ? [...repairsMadeIn(at.branch)].filter(accompaniesHeal) : [];
   const begun = new Set<(typeof all)[number]>();
   for (const choice of choices) {
     const open = task.any === true && begun.size > 0 ? [...begun] : all;
@@ -46,6 +52,7 @@ export function begunActions(
           ? isSameSplit(choice.groups, line.groups, at, action)
           : isEquivalent(choice, line, at, [...named, action.node ?? '']),
       );
+    if (match === undefined && tolerated.includes(choice)) continue;
     if (match === undefined) return null;
     begun.add(match.action);
     if (!restoresLinks(choice)) match.action.left = match.action.left.filter((line) => line !== match.line);

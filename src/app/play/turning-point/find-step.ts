@@ -8,6 +8,7 @@ import { readable } from '#app/plugins/notation.ts';
 import { isAttached, type Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
 import { keyValueAccesses } from '#model/accesses.ts';
+import { repairsMadeIn } from '#app/run/user-actions.ts';
 import { CATEGORY } from '#model/choice.ts';
 import { isTrafficRequest, stopsRequests } from '#model/clients.ts';
 import type { Conclusion, Rank } from '#model/conclusion.ts';
@@ -103,8 +104,8 @@ async function findNewStep(
     (step) => step.line.isConsequence || step === shown.find(({ note }) => note === step.note),
   );
   const actions = run.script.filter(([after]) => !stopsRequests(run.moments, after + 1));
-  const [lastAction, , { type }] = actions.at(-1)!;
-  const isRepaired = CATEGORY[type] === 'repair';
+  const [lastAction, , choice] = actions.at(-1)!;
+  const isRepaired = CATEGORY[choice.type] === 'repair' || repairsMadeIn(run).has(choice);
   const candidates = [
     steps.filter(({ note, line, seq }) => !ever.has(note) || (line.isConsequence && isRepaired && seq > lastAction)),
     steps.filter(({ note, line }) => line.isConsequence || (line.weight !== 'detail' && !sinceFault.has(note))),

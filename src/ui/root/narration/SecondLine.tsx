@@ -8,6 +8,7 @@ import { failureSince, outlookSince, type NewFailure } from '#app/narration/roun
 import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { useHeal } from '#ui/run/faults/use-heal.ts';
 import { useNow } from '#ui/run/now.ts';
 import { useControl, useController } from '#ui/run/use-controller.ts';
 import { useReading, useRound } from '#ui/run/use-round.ts';
@@ -108,6 +109,7 @@ function useSteadyText(text: string, headline: string): string {
 function Remedy({ repairs }: { readonly repairs: readonly Choice[] }) {
   const controller = useController();
   const strings = useStrings(narrationStrings);
+  const { heal } = useHeal();
   const type = repairs[0]?.type;
   if (useLabState(isRecording) || type === undefined) return null;
   const label = type === 'restart' || type === 'resume' ? strings[type](nodesOf(repairs, type)) : strings.heal;
@@ -116,7 +118,7 @@ function Remedy({ repairs }: { readonly repairs: readonly Choice[] }) {
       type="button"
       className={`${controls.button} ${styles.remedy}`}
       data-first
-      onClick={() => void controller.act(repairs.filter((repair) => type === 'heal' || repair.type === type))}
+      onClick={type === 'heal' ? heal : () => void controller.act(repairs.filter((repair) => repair.type === type))}
     >
       {label}
     </button>

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { dropsLastMessage } from '#app/run/last-messages.ts';
-import { startsOfActions } from '#app/run/user-actions.ts';
+import { repairsMadeIn, startsOfActions } from '#app/run/user-actions.ts';
 import { arrivalOf } from '#app/site/address/screen-place.ts';
 import { withLabel } from '#base/prose.ts';
 import type { Scripted } from '#model/trace.ts';
@@ -39,15 +39,18 @@ export function useSharedChanges(): string {
   const isOwn = useLabState(({ plugin }) => plugin.protocol.attached === undefined);
   if (arrival !== moment || reading === null || !isOwn) return '';
   const starts = new Set(startsOfActions(branch, branch.script));
-  const isLoss = ([after, , choice]: Scripted): boolean => dropsLastMessage(branch.moments[after]!.world, choice);
+  const repairs = repairsMadeIn(branch);
+  const sharesRound = ([after, , choice]: Scripted): boolean =>
+    (repairs.has(choice) && choice.type !== 'restart' && choice.type !== 'resume' && choice.type !== 'heal') ||
+    dropsLastMessage(branch.moments[after]!.world, choice);
   const done = branch.script
     .filter(([after, , { type }]) => after < cursor && type !== 'client')
-    .filter((line) => starts.has(line) || !isLoss(line));
+    .filter((line) => starts.has(line) || !sharesRound(line));
   if (done.length === 0) return '';
   const changes = done.slice(-MOST_CHANGES).map((line) => {
     const [after, at] = line;
-    // One round tells all of a crashed server's lost messages.
-    const round = isLoss(line) ? reading.after(branch, after) : null;
+    // One round tells all of a crashed server's lost messages, or all the network faults that Heal has ended.
+    const round = sharesRound(line) ? reading.after(branch, after) : null;
     return strings.sharedChange(round?.text ?? reading.action(branch, after + 1), at);
   });
   return strings.sharedChanges(changes, done.length - changes.length);

@@ -1,5 +1,6 @@
 /** The steps of the tour. Each is one task on the run screen, which the tour can also perform for the user. */
-import { nodeFaults, repairsOf, type FaultId } from '#app/play/faults/faults.ts';
+import { nodeFaults, type FaultId } from '#app/play/faults/faults.ts';
+import { allRepairsAt } from '#app/play/faults/heal.ts';
 import type { Lab } from '#app/lab.ts';
 import { momentOf } from '#app/state.ts';
 import type { Choice } from '#model/choice.ts';
@@ -23,7 +24,7 @@ interface Step {
 
 export const COPY_LINK = '[data-copied]';
 
-const repairsIn = (lab: Lab): readonly Choice[] => repairsOf(momentOf(lab.store.getState()).world);
+const repairsIn = ({ store }: Lab): readonly Choice[] => allRepairsAt(store.getState().branch, store.getState().cursor);
 
 const press = (selector: string): void => document.querySelector<HTMLElement>(selector)?.click();
 

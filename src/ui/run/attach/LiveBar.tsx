@@ -1,6 +1,6 @@
 /** The bar above a live run: the position relative to the programs, the client controls and the active faults. */
 import { X } from 'lucide-react';
-import { isSteerable, type LiveState } from '#app/run/live-state.ts';
+import { commandToEnd, isSteerable, type LiveState } from '#app/run/live-state.ts';
 import { violatedAt } from '#app/run/branch.ts';
 import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
 import { saveFile } from '#ui/shared/files.ts';
@@ -121,7 +121,7 @@ function Standing() {
           className={`${controls.button} ${styles.fault}`}
           aria-label={strings.end(fault)}
           title={strings.end(fault)}
-          onClick={() => void follower.command(`release ${/\w+>\w+ \S+/.exec(fault)![0]}`)}
+          onClick={() => void follower.command(commandToEnd(fault))}
         >
           <code>{fault}</code>
           <X size={13} aria-hidden />
