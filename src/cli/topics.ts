@@ -10,6 +10,7 @@ const TRAFFIC = ['1s request c1 traffic 120ms', planLines.traffic] as const;
 /** An example of every plan action. A test parses them all. */
 export const PLAN: readonly (readonly [line: string, about: string])[] = [
   ['1500ms request c1 put x 1', planLines.request],
+  ['2s hold request c1 put x 2', planLines.holdRequest],
   ['1s client c2 at n3', planLines.client],
   ['2s crash n3', planLines.crash],
   ['3s restart n3', planLines.restart],

@@ -59,7 +59,7 @@ const JOINED_PACKETS: PropertyDescriptor = {
 
 /** Returns a copy of the world whose packets are those of `backlog`. */
 export function withBacklog<S, M, D>(
-  { prng, nodes, links, network, planned, backups, restOfLine, postponed, skipsFaults }: World<S, M, D>,
+  { prng, nodes, links, network, planned, backups, restOfLine, postponed, skipsFaults, skipsRequests }: World<S, M, D>,
   seq: number,
   now: Millis,
   backlog: Backlog<M>,
@@ -73,6 +73,7 @@ export function withBacklog<S, M, D>(
   if (restOfLine !== undefined) world.restOfLine = restOfLine;
   if (postponed !== undefined) world.postponed = postponed;
   if (skipsFaults) world.skipsFaults = skipsFaults;
+  if (skipsRequests) world.skipsRequests = skipsRequests;
   // It is not enumerable, so a spread of the world is an ordinary world.
   Object.defineProperty(world, BACKLOG, { value: backlog, writable: true });
   return world as World<S, M, D>;

@@ -16,7 +16,19 @@ export function draftOfWorld<S, M, D>(world: World<S, M, D>, seq: number, now: M
 }
 
 function plainCopy<S, M, D>(
-  { prng, nodes, packets, links, network, planned, backups, restOfLine, postponed, skipsFaults }: World<S, M, D>,
+  {
+    prng,
+    nodes,
+    packets,
+    links,
+    network,
+    planned,
+    backups,
+    restOfLine,
+    postponed,
+    skipsFaults,
+    skipsRequests,
+  }: World<S, M, D>,
   seq: number,
   now: Millis,
 ): Draft<World<S, M, D>> {
@@ -27,6 +39,7 @@ function plainCopy<S, M, D>(
   if (restOfLine !== undefined) copy.restOfLine = restOfLine;
   if (postponed !== undefined) copy.postponed = postponed;
   if (skipsFaults) copy.skipsFaults = skipsFaults;
+  if (skipsRequests) copy.skipsRequests = skipsRequests;
   return copy;
 }
 

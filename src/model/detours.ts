@@ -24,18 +24,28 @@ export function canServe(protocol: Service, world: World, server: NodeId, client
 
 /** Whether a line of the plan is a request that goes to the leader, and waits for one if necessary. */
 export function waitsForLeader({ config }: Scenario, world: World, line: Choice, protocol: Service = {}): boolean {
+  if (line.type === 'request' && line.held) return line.to === undefined || line.to === LEADER;
   if (config[WAIT_FOR_LEADER.key] !== true || line.type !== 'request' || line.to === undefined) return false;
   return line.to === LEADER || (line.to in world.nodes && !canServe(protocol, world, line.to, line.node));
 }
 
-/** Whether `skip faults` cancels this line. Repairs and forced timeouts make no sense without their faults. */
-export function isSkippable({ type }: Choice): boolean {
-  return CATEGORY[type] !== 'request';
+export const isHeldRequest = (choice: Choice): boolean => choice.type === 'request' && choice.held === true;
+
+export const cancelsRequests = (choice: Choice): boolean => choice.type === 'skip' && choice.lines === 'requests';
+
+/** The requests that are being held for a client, in order. */
+export function heldFor({ postponed }: World, client: NodeId): readonly Choice[] {
+  return postponed?.requests.filter((one) => one.type === 'request' && one.held && one.node === client) ?? [];
+}
+
+/** Whether a `skip` has cancelled this line. Repairs and forced timeouts make no sense without their faults. */
+export function isSkipped({ skipsFaults, skipsRequests }: World, { type }: Choice): boolean {
+  return (CATEGORY[type] === 'request' ? skipsRequests : skipsFaults) !== undefined;
 }
 
 /** The lines of the plan whose time has not come yet, without those that will be skipped. */
-export function linesAhead({ plan }: Scenario, { planned, skipsFaults }: World): readonly Choice[] {
-  return plan.slice(planned).flatMap(([, line]) => (skipsFaults && isSkippable(line) ? [] : [line]));
+export function linesAhead({ plan }: Scenario, world: World): readonly Choice[] {
+  return plan.slice(world.planned).flatMap(([, line]) => (isSkipped(world, line) ? [] : [line]));
 }
 
 /** When the first postponed request is due, or null if none is due before the plan's next line. */

@@ -99,10 +99,12 @@ export interface World<S = unknown, M = unknown, D = unknown> {
   readonly planned: number;
   /** The remaining choices of a plan line that names several nodes. Absent at all other times. */
   readonly restOfLine?: readonly Choice[];
-  /** Requests of the plan that found no leader to serve them. `due` is null until there is one. Absent if there are none. */
+  /** Planned or held requests that found no leader to serve them. `due` is null until there is one. Absent if there are none. */
   readonly postponed?: { readonly requests: readonly Choice[]; readonly due: Millis | null };
   /** Present after the choice `skip faults`. After `skip plan`, it is `all`. */
   readonly skipsFaults?: true | 'all';
+  /** Present after `skip requests`. `skip rest` sets both fields. */
+  readonly skipsRequests?: true;
   /** The latest backup of each server's disk. Absent until the first backup, so that older checksums stay valid. */
   readonly backups?: { readonly [id: NodeId]: D | null };
 }

@@ -1,5 +1,6 @@
 /** One click can make several choices. A saved run lists only the choices, so they are grouped again here. */
 import type { Choice } from '#model/choice.ts';
+import { cancelsRequests } from '#model/detours.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { Branch } from './branch.ts';
@@ -9,22 +10,25 @@ import { isRepair, NO_OVERRIDES, recordChoice } from './overrides.ts';
 /** The events of the choices that were made since their run was opened, as opposed to those from a link or a replay. */
 export const madeOnPage = new WeakSet<Moment>();
 
-/** Whether a server's card may make this choice before it sends a request: `vote no`, giving up, or placing a client. */
+/** Whether a click may make this choice before its request: an operator's command, a cancellation, or placing a client. */
 function mayPrecedeRequest({ servers }: Scenario, choice: Choice): boolean {
   if (choice.type === 'request') return servers.includes(choice.node);
-  return choice.type === 'client' || (choice.type === 'fire' && choice.timer === 'deadline');
+  return cancelsRequests(choice) || choice.type === 'client' || (choice.type === 'fire' && choice.timer === 'deadline');
 }
 
 /** Whether `next` belongs to the request that `previous` prepared, given that it follows at once. */
 function continuesRequest(scenario: Scenario, previous: Choice, next: Choice): boolean {
   if (!mayPrecedeRequest(scenario, previous)) return false;
-  return next.type === 'request' ? !scenario.servers.includes(next.node) : mayPrecedeRequest(scenario, next);
+  if (next.type !== 'request') return !cancelsRequests(previous) && mayPrecedeRequest(scenario, next);
+  return !scenario.servers.includes(next.node) || (previous.type === 'request' && previous.node === next.node);
 }
 
-/** The ring's card has its client read x before it writes it. */
+/** The ring's client reads a key before it writes it. The script's requests may be cancelled in between. */
 function isReadThenWrite(read: Choice, write: Choice): boolean {
-  if (read.type !== 'request' || write.type !== 'request' || read.node !== write.node) return false;
-  return read.command === 'get x' && write.command.startsWith('put x ');
+  if (read.type !== 'request' || !read.command.startsWith('get ')) return false;
+  if (write.type !== 'request') return cancelsRequests(write);
+  const [op, key] = write.command.split(/\s+/);
+  return read.node === write.node && (op === 'put' || op === 'delete') && read.command === `get ${key}`;
 }
 
 /** Whether further choices of the same click may follow this one, if it is not a repair. */

@@ -59,12 +59,12 @@ export function tellChoice(voice: Voice, moment: Moment, was: World): Told {
   return { name, text };
 }
 
-function tellRequest(voice: Voice, { node, command }: ChoiceOf<'request'>, moment: Moment, was: World): Told {
+function tellRequest(voice: Voice, { node, command, held }: ChoiceOf<'request'>, moment: Moment, was: World): Told {
   const { plugin, language, strings } = voice;
   const { effects, world, refused } = moment;
   const name = strings.names.request;
   const complete = (text: string): Told => ({ name, text, isComplete: true });
-  if (refused?.kind === 'postponed') return complete(strings.actions.postpones(node, command));
+  if (refused?.kind === 'postponed') return complete(strings.actions[held ? 'holds' : 'postpones'](node, command));
   const [before, after] = [was, world].map(({ nodes }) => nodes[node]!.timers['workload']);
   if (before !== after && isTrafficWaiting(world, node) && leaderOf(plugin.protocol, world) === null)
     return complete(strings.actions.awaitsCluster(node));

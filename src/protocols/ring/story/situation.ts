@@ -1,5 +1,6 @@
 /** What an outlook needs to know about a world: the key that the user is following, its replicas, and who reaches them. */
 import { clientsIn } from '#model/clients.ts';
+import { linesAhead } from '#model/detours.ts';
 import type { Env, NodeId, OpId, Plain } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Roster } from '#model/roster.ts';
@@ -74,8 +75,8 @@ export function situationOf(world: RingWorld, scenario: Scenario, latestKey: str
 }
 
 /** The key of the plan's next read or write. */
-function plannedKey({ planned }: RingWorld, { plan }: Scenario): string | null {
-  for (const [, choice] of plan.slice(planned)) {
+function plannedKey(world: RingWorld, scenario: Scenario): string | null {
+  for (const choice of linesAhead(scenario, world)) {
     const key = choice.type === 'request' ? keyInText(choice.command) : null;
     if (key !== null) return key;
   }

@@ -2,10 +2,10 @@
 import { ChevronDown, CornerUpLeft, ZapOff } from 'lucide-react';
 import { useStore } from 'zustand';
 import type { Lab } from '#app/lab.ts';
+import { remainingLines, stopScript } from '#app/play/requests/script.ts';
 import { controllerOf, type Controller } from '#app/play/stepping/controller.ts';
-import { momentOf } from '#app/state.ts';
+import { isAttached } from '#app/run/branch.ts';
 import { appStrings } from '#app/strings/en.ts';
-import { isSkippable, linesAhead } from '#model/detours.ts';
 import type { Round } from '#model/story.ts';
 import { askAbout } from '#ui/run/asking.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -84,24 +84,25 @@ export function BackToStory() {
   );
 }
 
-function canSkipFaults(controller: Controller): boolean {
+function canStopScript(controller: Controller): boolean {
   const state = controller.lab.store.getState();
-  return hasLeftStory(controller) && linesAhead(state.branch.scenario, momentOf(state).world).some(isSkippable);
+  const hasActed = controller.narrated.kind === 'free' && (state.branch.script[0]?.[0] ?? Infinity) < state.cursor;
+  return (hasActed || hasLeftStory(controller)) && !isAttached(state) && remainingLines(state).length > 0;
 }
 
-/** Offered during a detour, while the scenario's plan has further faults. */
-export function SkipFaults() {
+/** Offered during a detour, while the scenario's plan has further lines. */
+export function StopScript() {
   const lab = useLab();
-  const { skipFaults } = useStrings(narrationStrings);
-  if (!useControl(canSkipFaults)) return null;
+  const strings = useStrings(narrationStrings);
+  if (!useControl(canStopScript)) return null;
   return (
     <button
       type="button"
       className={`${controls.link} ${styles.link} ${styles.end} ${styles.skip}`}
-      onClick={() => void lab.choose({ type: 'skip' })}
+      onClick={() => void lab.chooseAll(stopScript(lab.store.getState()))}
     >
       <ZapOff size={14} aria-hidden />
-      {skipFaults}
+      {strings.stopScript}
     </button>
   );
 }

@@ -256,10 +256,13 @@ function listDetails(
 }
 
 /** A request that has never been sent is not in the clients' history. */
-function postponedLines({ strings }: Voice, { postponed }: World): Conclusion['lines'] {
+function postponedLines({ strings }: Voice, { postponed, nodes }: World): Conclusion['lines'] {
   if (postponed?.due !== null) return [];
-  const texts = postponed.requests.flatMap((one) =>
-    one.type === 'request' ? [strings.actions.postpones(one.node, one.command)] : [],
-  );
+  const texts = postponed.requests.flatMap((one) => {
+    if (one.type !== 'request') return [];
+    const { node, to = node, command, held } = one;
+    if (!held) return strings.actions.postpones(node, command);
+    return strings.actions.neverSent(node, command, [node, to].find((id) => nodes[id]!.status !== 'up') ?? null);
+  });
   return [{ kind: 'open', text: joinSentences(texts) }];
 }

@@ -1,5 +1,6 @@
 /** What the cards of two-phase and three-phase commit share. */
 import { nextNumber, type ActionContext, type ActionRequest } from '#model/actions.ts';
+import { linesAhead } from '#model/detours.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { ClientState } from '#protocols/shared/client/node/client.ts';
 import { isTransaction } from '#protocols/shared/transactions/node/operations.ts';
@@ -23,9 +24,7 @@ export function upcomingParticipants(
     const current = isOver(`${state.env.self}.${state.operations}`) ? [] : [state.current];
     return [...current, ...state.queue].map(({ command }) => command);
   });
-  const planned = scenario.plan
-    .slice(world.planned)
-    .flatMap(([, one]) => (one.type === 'request' ? [parse(one.command)] : []));
+  const planned = linesAhead(scenario, world).flatMap((one) => (one.type === 'request' ? [parse(one.command)] : []));
   return [...begun, ...planned]
     .filter(isTransaction)
     .flatMap(({ ops }) => ops.map(({ key }) => ownerOf(key, participants)));
