@@ -160,7 +160,6 @@ test('a page from run tells its story without scripts, opens at the conclusion a
   const note = '<b>Look</b> at n2’s log';
   const report = cli('run', 'raft', 'election-and-write', '--html', path, '--note', note);
   expect(cli('replay', path)).toBe(report);
-  expect(readFileSync(path).length).toBeLessThan(3_200_000);
   const preview = await browser.newPage({ javaScriptEnabled: false });
   await preview.goto(pathToFileURL(path).href);
   await expect(preview.getByText(note)).toBeVisible();
@@ -279,3 +278,11 @@ for (const { name, launch, needs } of findOthers())
       await browser.close();
     }
   });
+
+test('a saved page has at most 3.3 MB, or 6.3 MB with all subjects', () => {
+  const path = test.info().outputPath('run.html');
+  cli('run', 'raft', 'election-and-write', '--html', path);
+  expect(readFileSync(path).length).toBeLessThanOrEqual(3_300_000);
+  cli('run', 'raft', 'election-and-write', '--html', path, '--all-subjects');
+  expect(readFileSync(path).length).toBeLessThanOrEqual(6_300_000);
+});

@@ -2,15 +2,14 @@
  * Tests which code `npm run lab` runs, in a temporary project whose build and sources only print their names.
  * @module-tag slow
  */
-import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createProject, start } from '#testing/fake-project.ts';
 
-async function builtProject() {
+async function builtProject(script = 'build.mjs') {
   const folder = createProject();
-  writeFileSync(join(folder, 'src/setup/run.mjs'), 'console.log(...process.argv.slice(2))');
-  await start('node src/setup/build.mjs', {}, folder).ended;
+  await start(`node src/setup/${script}`, {}, folder).ended;
   mkdirSync(join(folder, 'lib/cli'));
   writeFileSync(join(folder, 'lib/cli/main.js'), 'console.log("built", ...process.argv.slice(2))');
   return folder;
@@ -23,6 +22,14 @@ describe.skipIf(process.platform === 'win32')('npm run lab (skipped on Windows)'
     const folder = await builtProject();
     writeFileSync(join(folder, 'src/new.test.ts'), '');
     expect(await run(folder)).toBe('built run raft');
+  });
+
+  test('uses the build of npm test, and packs the templates only to save a page', async () => {
+    const folder = await builtProject('test.mjs');
+    expect(await run(folder)).toBe('built run raft');
+    expect(existsSync(join(folder, 'dist/web-page.txt'))).toBe(false);
+    await start('node src/setup/lab.mjs run raft --html run.html', {}, folder).ended;
+    expect(existsSync(join(folder, 'dist/web-page.txt'))).toBe(true);
   });
 
   test('ignores the lock and swap files of editors', async () => {

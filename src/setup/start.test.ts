@@ -2,7 +2,7 @@
  * Tests when `npm start` builds, in a temporary project with a fake Vite.
  * @module-tag slow
  */
-import { rmSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createProject, start } from '#testing/fake-project.ts';
@@ -43,13 +43,12 @@ describe.skipIf(process.platform === 'win32')('npm start (skipped on Windows)', 
     expect(await run(folder, 'start.mjs')).toEqual(['build', 'preview']);
   });
 
-  test('leaves a site that npm test completes without building it again', async () => {
+  test('leaves a site that the tests use without building it again', async () => {
     const folder = createProject();
-    const packer = `import { renameSync } from 'node:fs';
-      if (process.argv[2] === 'src/tools/web-page/main.ts') renameSync('dist/web-page-deferred.json', 'dist/web-page.txt');`;
-    writeFileSync(join(folder, 'src/setup/run.mjs'), packer);
     await run(folder, 'start.mjs');
     expect(await run(folder, 'test.mjs'), 'only the Node programs are built').toEqual(['build']);
+    expect(existsSync(join(folder, 'dist/web-page.txt')), 'the quick tier packs no template').toBe(false);
+    expect(await run(folder, 'test-slow.mjs')).toEqual([]);
     expect(await run(folder, 'build.mjs --if-changed')).toEqual([]);
   });
 

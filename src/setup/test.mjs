@@ -5,7 +5,7 @@ import { Summary } from './summary.mjs';
 
 const summary = new Summary({ showsCosts: Boolean(process.env['CI']) });
 if (await summary.stage('set-up', setUp)) {
-  const built = await summary.stage('build', buildIfStale);
+  const built = await summary.stage('build', () => buildIfStale({ needsTemplates: false }));
   await summary.stage('quick unit tests', () => unitTests('quick'));
   if (built) await summary.stage('smoke tests', () => endToEndTests('quick'));
 }

@@ -57,6 +57,12 @@ if (name !== 'vite' && name !== 'tsc') console.log('details from ' + name);
 process.exitCode = fails ? 1 : 0;
 `;
 
+const FAKE_PACKER = `
+import { renameSync } from 'node:fs';
+if (process.argv[2] === 'src/tools/web-page/main.ts') renameSync('dist/web-page-deferred.json', 'dist/web-page.txt');
+else console.log(...process.argv.slice(2));
+`;
+
 export function createProject(): string {
   const folder = mkdtempSync(join(tmpdir(), 'lab-runner-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -68,6 +74,7 @@ export function createProject(): string {
     cpSync(join(root, path), join(folder, path), { recursive: true });
   for (const path of [...TOP_LEVEL_INPUTS, 'public/icon', 'docs/README.md']) write(path, '');
   for (const path of ['package-lock.json', 'node_modules/.package-lock.json']) write(path, '{"packages":{}}');
+  write('src/setup/run.mjs', FAKE_PACKER);
   write('src/protocols/index.ts', '');
   write('e2e/quick.spec.ts', '@smoke');
   write('e2e/slow.spec.ts', '');

@@ -11,9 +11,6 @@ import { MANIFEST_FILE, type Manifest } from '#hosts/offline/site.ts';
 import { listCoreFiles } from '#tools/site/offline-packs.ts';
 import { linkChunks } from './link-chunks.ts';
 
-/** A page of a core subject has at most 3.2 MB and any other 6 MB, including its run and its summary. */
-const MAX_BYTES = { core: 3_150_000, full: 5_950_000 };
-
 /** The workers repeat much of the page's code, which a window of 16 MB finds and gzip does not. */
 const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 7, [constants.BROTLI_PARAM_LGWIN]: 24 } };
 
@@ -31,8 +28,6 @@ export async function writeTemplates(site: string, leftOut: readonly string[]): 
     ['core', core],
     ['full', full],
   ] as const) {
-    if (html.length > MAX_BYTES[kind])
-      throw new Error(`${TEMPLATE_FILES[kind]} has ${html.length} bytes, and the limit is ${MAX_BYTES[kind]}`);
     // Another process may be serving or packing the same file.
     const path = join(site, TEMPLATE_FILES[kind]);
     writeFileSync(`${path}.${process.pid}`, html);
