@@ -58,7 +58,7 @@ function crashWithError<S, M, D>(begun: BegunStep<S, M, D>, id: NodeId, error: s
 
 /** Closes the connections that broke during the step and those that the node no longer holds. */
 function settleConnections<S, M, D>(
-  { connections, held, losses: known }: BegunStep<S, M, D>,
+  { connections, scenario, held, losses: known }: BegunStep<S, M, D>,
   moment: Moment<S, M, D>,
 ): Moment<S, M, D> {
   const { node, losses, world } = moment;
@@ -66,8 +66,8 @@ function settleConnections<S, M, D>(
   const record = world.nodes[node]!;
   const isUnchanged = record.state !== null && (held.length === 0 || peersOf(connections, record) === held);
   if (isUnchanged && losses.length === known.length) return moment;
-  const [whole, gone] = closeConnections(world, connections, node, held);
-  const [next, more] = breakConnections(whole, connections, pairsOf(losses.slice(known.length)));
+  const [whole, gone] = closeConnections(world, connections, scenario, node, held);
+  const [next, more] = breakConnections(whole, connections, scenario, pairsOf(losses.slice(known.length)));
   return next === world
     ? moment
     : { ...moment, losses: gone.length + more.length === 0 ? losses : [...losses, ...gone, ...more], world: next };

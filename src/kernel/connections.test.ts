@@ -260,3 +260,10 @@ test('a reset drops the connection and all packets between two nodes, but leaves
     expect([heard(settle(world), 'n1'), heard(settle(world), 'n2')]).toEqual(['-n2', '1!-n1']);
   }
 });
+
+test('a paused node learns of each lost connection, and only once', () => {
+  const life = ['fire n1 talk-n2', 'crash n1', 'restart n1'];
+  const { world } = after(['pause n2', ...life, ...life, 'crash n1', 'resume n2']);
+  expect(heard(settle(world), 'n2')).toBe('123-n1123-n1');
+  expect(peers(settle(world), 'n2')).toEqual([]);
+});

@@ -3,6 +3,8 @@
  * is lost. The loss notification is an ordinary packet, so it takes time and can be seen, held and delivered early.
  */
 import { draw } from '#base/prng.ts';
+import { lacks } from '#model/connection-corrections.ts';
+import type { Correctable } from '#model/corrections.ts';
 import type { Connections, NodeId } from '#model/protocol.ts';
 import type { LinkId } from '#model/ids.ts';
 import { endsOf, isStopped, linkId, RESET, type Loss, type NodeRecord, type Packet, type World } from '#model/world.ts';
@@ -30,13 +32,14 @@ export function peersOf<S, M, D>(
 export function breakConnections<S, M, D>(
   world: World<S, M, D>,
   connections: Connections<S, M> | null,
+  run: Correctable,
   pairs: readonly Pair[],
 ): Change<S, M, D> {
   let change: Change<S, M, D> = [world, []];
   if (connections === null) return change;
   for (const [a, b] of pairs) {
     const [next, losses] = dropPackets(dropPackets(change, a, b), b, a);
-    change = [notify(notify(next, connections, a, b), connections, b, a), losses];
+    change = [notify(notify(next, connections, run, a, b), connections, run, b, a), losses];
   }
   return change;
 }
@@ -48,6 +51,7 @@ export function breakConnections<S, M, D>(
 export function closeConnections<S, M, D>(
   world: World<S, M, D>,
   connections: Connections<S, M> | null,
+  run: Correctable,
   by: NodeId,
   held: readonly NodeId[],
 ): Change<S, M, D> {
@@ -62,7 +66,7 @@ export function closeConnections<S, M, D>(
       ? dropPackets(change, by, peer)
       : change;
     const [next, losses] = dropPackets(given, peer, by);
-    change = [notify(next, connections, peer, by), losses];
+    change = [notify(next, connections, run, peer, by), losses];
   }
   return change;
 }
@@ -120,21 +124,23 @@ function dropPackets<S, M, D>([world, losses]: Change<S, M, D>, from: NodeId, to
 }
 
 /**
- * Notifies `to` if it holds the connection or has a message on it that will arrive, unless it has already been
- * notified.
+ * Notifies `to` if it holds the connection or has a message on it that will arrive. A notification is redundant only
+ * directly after another, because any message between them has opened a new connection.
  */
 function notify<S, M, D>(
   world: World<S, M, D>,
   connections: Connections<S, M>,
+  run: Correctable,
   to: NodeId,
   about: NodeId,
 ): World<S, M, D> {
   const [listener, peer] = [world.nodes[to], world.nodes[about]];
-  if (listener === undefined || peer === undefined || listener.state === null || willReset(world.packets, to, about))
-    return world;
+  if (listener === undefined || peer === undefined || listener.state === null) return world;
+  if (lacks(run, 'notice-every-lost-connection') && willReset(world.packets, to, about)) return world;
   const before = world.packets.findLast(
     ({ channel, from, to: end }) => channel === 'connection' && from === about && end === to,
   );
+  if (before?.reset === true) return world;
   if (before === undefined && !connections.peers(listener.state).includes(about)) return world;
   const { value: latency, next: prng } = draw(world.prng, ...world.network.latency);
   const sent = peer.sent + 1;

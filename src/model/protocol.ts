@@ -223,6 +223,8 @@ export interface Connections<S, M> {
    * cut or loss resets the connection.
    */
   silentCuts?(config: Env['config']): boolean;
+  /** True if messages only keep their order, so that there is no connection to lose. */
+  readonly hasOnlyQueues?: true;
 }
 
 /** The kind of a timer that can have many instances. For `votes:c1.3` it is `votes`. */

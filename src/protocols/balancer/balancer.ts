@@ -1,7 +1,8 @@
 /** The protocol: load generators, one or two layers of balancers, and servers with queues. */
 import { MAX_RUN_SERVERS } from '#balancing/limits.ts';
+import { connectionCorrections } from '#model/connection-corrections.ts';
 import { LOAD_LIMITS } from '#model/load.ts';
-import type { Plain, Protocol } from '#model/protocol.ts';
+import type { Connections, Plain, Protocol } from '#model/protocol.ts';
 import { GRADING_CORRECTIONS } from '#protocols/shared/kit/node/corrections.ts';
 import { generatorCode } from '#protocols/shared/load/node/generator.ts';
 import { parseLoadCommand, parseSlowdown } from '#protocols/shared/load/text/commands.ts';
@@ -17,15 +18,18 @@ import { checkOperation, isOperation, parseFault } from './text/commands.ts';
 const users = generatorCode<Plain, Message>({ parse: parseLoadCommand, targets: entriesOf, payload: () => null });
 const proxy = balancerCode(proxyConfigOf, resolveOperatorCommand);
 const server = serverCode({ slowdown: parseSlowdown, fault: parseFault });
+const connections: Connections<State, Message> = proxyConnections((state) =>
+  isBalancer(state) ? state.nodes : undefined,
+);
 
 export const balancer: Protocol<State, Message, Durable> = {
   name: 'balancer',
   settings: BALANCER_SETTINGS,
-  corrections: GRADING_CORRECTIONS,
+  corrections: { ...GRADING_CORRECTIONS, ...connectionCorrections(connections) },
   usesSeed: true,
   limits: { servers: 1 + MAX_BALANCERS + MAX_RUN_SERVERS, clients: 5, inbox: LOAD_LIMITS.inbox },
   nodes: (config) => ({ servers: nodesFor(config) }),
-  connections: proxyConnections((state) => (isBalancer(state) ? state.nodes : undefined)),
+  connections,
   operates: isOperation,
   checkOperation,
   leads: () => null,

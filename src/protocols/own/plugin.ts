@@ -42,7 +42,7 @@ import { ownRoundTable } from './view/story.ts';
 import { ownView } from './view/view.ts';
 
 /** Unlike the network's `reorder`, a queue also binds the model checker, and a user who delays or delivers a message. */
-const FIFO_LINKS: Connections<State, Message> = { channel: () => 'queue', peers: () => [] };
+const FIFO_LINKS: Connections<State, Message> = { channel: () => 'queue', peers: () => [], hasOnlyQueues: true };
 
 /** `name` is the name under which links, files and workers find the protocol. See `serverCode` for `isPure`. */
 export function ownPlugin(name: string, description: Description, guest: Guest, isPure: boolean): OwnPlugin {

@@ -41,3 +41,13 @@ test.each([
   const run = planResults(rowLock, plan, { ...parts, settings: { renewEvery } });
   expect(run).toMatchObject({ results: [1, token], violated: [] });
 });
+
+test('a paused database frees the row of a client that crashed, reconnected and crashed again', () => {
+  const plan = `100ms pause n1; 200ms crash c1; 300ms restart c1; 400ms request c1 lock a; 500ms crash c1;
+    550ms restart c1; 600ms resume n1; 1s request c2 lock a`;
+  const settings = { ...parts.settings, expiry: 'connection' };
+  const { fixed, old } = correctionPair(rowLock, 'notice-every-lost-connection', plan, { ...parts, settings });
+  expect(fixed.violated).toEqual([]);
+  expect(fixed.results.at(-1)).toBe(2);
+  expect(old.results.at(-1)).toBe('fail');
+});

@@ -76,4 +76,4 @@ export type KeyTimer = 'fsync' | `expire:${string}`;
 export type LibraryTimer = 'retry' | `${'answers' | 'extend' | 'validity'}:${string}`;
 
 /** Redis uses TCP, so an unlock never overtakes its SET. Nothing here depends on a connection closing. */
-export const IN_ORDER: Connections<unknown, unknown> = { channel: () => 'queue', peers: () => [] };
+export const IN_ORDER: Connections<unknown, unknown> = { channel: () => 'queue', peers: () => [], hasOnlyQueues: true };
