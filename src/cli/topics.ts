@@ -1,7 +1,10 @@
 /** The help topics that are not commands: `plan`, `traffic`, `file`, `nodes` and `document`. */
 import { NEWEST_FORMAT } from '#app/share/format.ts';
+import { wrap } from '#base/line-breaks.ts';
 import { table } from './command.ts';
 import { cli } from './strings/strings.ts';
+
+const NOTE_COLUMNS = 120;
 
 const { planLines } = cli.help;
 
@@ -30,6 +33,8 @@ export const PLAN: readonly (readonly [line: string, about: string])[] = [
   ['8s skip faults', planLines.skip],
 ];
 
+export const PLAN_WITH_TRAFFIC: typeof PLAN = PLAN.toSpliced(1, 0, TRAFFIC);
+
 /** An example scenario file. A test checks that it loads. */
 export const FILE = `{
   "consensusLab": ${NEWEST_FORMAT},
@@ -49,13 +54,13 @@ export const FILE = `{
 export function topicNamed(
   name: string,
 ): { readonly notes: readonly string[]; readonly lines: readonly string[] } | undefined {
-  if (name === 'plan') return { notes: cli.help.planNotes, lines: indented(PLAN.toSpliced(1, 0, TRAFFIC)) };
+  if (name === 'plan') return { notes: wrapParagraphs(cli.help.planNotes), lines: indented(PLAN_WITH_TRAFFIC) };
   if (name === 'traffic') return { notes: [cli.help.trafficNote], lines: indented([TRAFFIC]) };
-  if (name === 'nodes') return { notes: cli.help.nodesNotes, lines: indented(cli.help.nodesLines) };
+  if (name === 'nodes') return { notes: wrapParagraphs(cli.help.nodesNotes), lines: indented(cli.help.nodesLines) };
   if (name === 'document') {
     const { fields, placeFields, moveFields } = cli.help;
     return {
-      notes: cli.help.documentNotes,
+      notes: wrapParagraphs(cli.help.documentNotes),
       lines: [
         ...indented(Object.entries(fields)),
         '',
@@ -67,7 +72,11 @@ export function topicNamed(
       ],
     };
   }
-  return name === 'file' ? { notes: cli.help.fileNotes, lines: FILE.split('\n') } : undefined;
+  return name === 'file' ? { notes: wrapParagraphs(cli.help.fileNotes), lines: FILE.split('\n') } : undefined;
+}
+
+function wrapParagraphs(paragraphs: readonly string[]): readonly string[] {
+  return paragraphs.flatMap((text) => ['', ...wrap(text, (line) => line.length <= NOTE_COLUMNS)]).slice(1);
 }
 
 function indented(rows: readonly (readonly [string, string])[]): readonly string[] {

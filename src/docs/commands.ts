@@ -1,16 +1,11 @@
-/** Generates the command-line reference pages from the output of `help --json`. */
+/** Generates the command-line reference page from the output of `help --json`. */
 import type { CommandHelp } from '#cli/commands/help.ts';
 import { lab } from '#cli/lab.ts';
 import { plugins } from '#protocols/index.ts';
 import { block, code, page, table } from './markdown.ts';
 
-interface Topic {
-  readonly notes: readonly string[];
-  readonly lines: readonly string[];
-}
-
 export async function commandsPage(): Promise<string> {
-  const { commands } = await help<{ readonly commands: readonly CommandHelp[] }>();
+  const { commands } = await help();
   const sections = commands.map(({ name, usage, about, options }) => {
     const flags = table(
       ['option', 'description'],
@@ -42,32 +37,13 @@ const EXIT_CODES = table(
   ],
 );
 
-export async function plansPage(): Promise<string> {
-  const topics = [
-    ['Plans', 'plan'],
-    ['Scenario and run files', 'file'],
-    ['Node lists for placement', 'nodes'],
-    ['The JSON document of a run', 'document'],
-  ] as const;
-  const sections = topics.map(async ([title, topic]) => {
-    const { notes, lines } = await help<Topic>(topic);
-    const indent = Math.min(...lines.filter((line) => line !== '').map((line) => line.search(/\S/)));
-    return { title, text: `${notes.join('\n')}\n\n${block(lines.map((line) => line.slice(indent)).join('\n'))}` };
-  });
-  return page(
-    'Plans, files and documents',
-    'The formats that you write yourself, and the JSON output that scripts read.',
-    await Promise.all(sections),
-  );
-}
-
-async function help<T>(...topic: readonly string[]): Promise<T> {
+async function help(): Promise<{ readonly commands: readonly CommandHelp[] }> {
   const written: string[] = [];
   const refuse = (): never => {
     throw new Error('help must not read or save files');
   };
   const context = { plugins, write: (text: string) => written.push(text), read: refuse, save: refuse };
-  const exit = await lab(['help', ...topic, '--json'], { ...context, log: (line) => written.push(line) });
+  const exit = await lab(['help', '--json'], { ...context, log: (line) => written.push(line) });
   if (exit !== 0) throw new Error(written.join(''));
-  return JSON.parse(written.join('')) as T;
+  return JSON.parse(written.join(''));
 }

@@ -16,7 +16,7 @@ export function keysPage(): string {
   const bound = commands.filter(({ keys = [] }) => keys.length > 0);
   return page(
     'Keys',
-    `${help.text} Single-key shortcuts are disabled in text fields, and you can turn them off in Settings. On a Mac, Ctrl is ⌘.`,
+    `${help.text} Single-key shortcuts are disabled in text fields, and you can turn them off in the menu (☰). On a Mac, Ctrl is ⌘.`,
     [
       {
         title: 'Anywhere',

@@ -4,11 +4,12 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { isCoreSubject } from '#app/site/subjects/strings/core.ts';
 import { plugins } from '#protocols/index.ts';
 import { root } from '#setup/dependencies.mjs';
-import { commandsPage, plansPage } from './commands.ts';
+import { commandsPage } from './commands.ts';
 import { drawFirstStory } from './figures.ts';
 import { keysPage } from './keys.ts';
 import { limitsPage } from './limits.ts';
 import { lockServicesPage, replicationPage } from './experiments.ts';
+import { plansPage } from './plans.ts';
 import { protocolPage } from './protocols.ts';
 import { referencesPage } from './references.ts';
 

@@ -106,10 +106,9 @@ export const placeHelpEnglish = {
     keys: 'the old and new node of each key that moves: [from, to]',
   } satisfies Record<keyof MoveDocument, string>,
   nodesNotes: [
-    'Separate nodes with commas. Write each as NAME, NAME:WEIGHT or NAME=WEIGHT; a weight is a number above 0 (default: 1).',
-    'Names may contain colons, so in HOST:PORT:WEIGHT the weight is the second number. A single number after an address (a',
-    'name with a dot or in brackets, or localhost) is a port if it is 1024 to 65535, and a weight otherwise. It is also a port',
-    'if two nodes would otherwise have the same name. A number after = is always a weight.',
+    'Separate nodes with commas. Write each as `NAME`, `NAME:WEIGHT` or `NAME=WEIGHT`. A weight is a number above 0, and is 1 by default.',
+    'Names may contain colons, so in `HOST:PORT:WEIGHT` the weight is the second number. A number after `=` is always a weight.',
+    'A single number after an address (a name with a dot or in brackets, or `localhost`) is a port if it is 1024 to 65535, and a weight otherwise. It is also a port if two nodes would otherwise have the same name.',
   ],
   nodesLines: [
     ['a,b:2', 'b has weight 2'],

@@ -9,6 +9,7 @@ export const FAULT_KEYS = [
   ['cutBoth', 'x'],
   ['cutOne', 'f'],
   ['cutOther', 'b'],
+  ['reset', 'z'],
   ['hold', 'h'],
   ['deliver', 'r'],
   ['drop', 'Delete'],
