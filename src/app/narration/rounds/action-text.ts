@@ -2,7 +2,7 @@
 import { messageName, timerName } from '#app/plugins/notation.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { canonical } from '#base/fingerprint.ts';
-import { joinSentences } from '#base/prose.ts';
+import { firstSentence, joinSentences } from '#base/prose.ts';
 import type { ChoiceOf } from '#model/choice.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { isTrafficWaiting } from '#model/clients.ts';
@@ -12,7 +12,7 @@ import { reaches } from '#model/reach.ts';
 import { keyReadBy } from '#model/strings/en-phrases.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { Wording } from './beat-text.ts';
-import { CLIENT_SENDS, reasonSentence } from './common-lines.ts';
+import { CLIENT_SENDS } from './common-lines.ts';
 import { tellFault } from './fault-text.ts';
 import { tellSends } from './step-text.ts';
 import type { Voice } from './voice.ts';
@@ -89,30 +89,38 @@ function tellRequest(voice: Voice, { node, command, held }: ChoiceOf<'request'>,
   return { name, text: strings.actions.isGiven(node, command) };
 }
 
+/** The title and the text of a step's main note. */
+export function explainStep(
+  { plugin, language, scenario }: Voice,
+  { node, effects }: Moment,
+): { readonly title: string; readonly text: string } | undefined {
+  const notes = effects.filter((effect) => effect.type === 'note');
+  const note = notes.findLast((one) => !plugin.notes[one.note]?.minor) ?? notes.at(-1);
+  const explained = note && plugin.strings[language].notes[note.note]?.(note.with, node!, scenario.off);
+  // A minor note without an explanation, such as the name of a handler, says less than the step's messages.
+  return explained?.text === '' && plugin.notes[note!.note]?.minor ? undefined : explained;
+}
+
 /**
  * Tells an event's choice and the node's reaction, from its note if it left one and otherwise from its messages. If the user
  * is waiting for a message that changes nothing, it also gives the reason.
  */
 export function wordAction(voice: Voice, moment: Moment, was: World, isAwaited = false): Wording {
-  const { plugin, language, scenario, strings } = voice;
+  const { strings } = voice;
   const { name, text, isComplete = false } = tellChoice(voice, moment, was);
-  const { node, effects } = moment;
+  const { node } = moment;
   if (isComplete || node === null) return { kind: 'protocol', name, text };
-  const notes = effects.filter((effect) => effect.type === 'note');
-  const note = notes.findLast((one) => !plugin.notes[one.note]?.minor) ?? notes.at(-1);
-  const explained = note && plugin.strings[language].notes[note.note]?.(note.with, node, scenario.off);
-  // A minor note without an explanation, such as the name of a handler, says less than the step's messages.
-  if (explained === undefined || (explained.text === '' && plugin.notes[note!.note]?.minor))
+  const explained = explainStep(voice, moment);
+  if (explained === undefined)
     return { kind: 'protocol', name, text: joinSentences([text, ...reactionIn(voice, node, moment, was)]) };
   const title = strings.noteTitle(explained.title);
   const details = explained.text === '' ? {} : { details: [explained.text] };
   const isIgnored = moment.packet !== null && explained.text !== '' && keepsState(node, moment, was);
-  const told =
-    isAwaited && isIgnored ? reasonSentence(voice, note!.note, node, note!.with) : joinSentences([text, title]);
+  const told = joinSentences(isAwaited && isIgnored ? [title, firstSentence(explained.text)] : [text, title]);
   return { kind: 'protocol', name, text: told, ...details };
 }
 
-const keepsState = (node: NodeId, { world }: Moment, was: World): boolean =>
+export const keepsState = (node: NodeId, { world }: Moment, was: World): boolean =>
   canonical(world.nodes[node]!.state) === canonical(was.nodes[node]!.state);
 
 function reactionIn(voice: Voice, node: NodeId, moment: Moment, was: World): readonly string[] {

@@ -1,8 +1,10 @@
 /** Everything that is needed to tell one run in one language. */
+import { isBuiltIn } from '#app/plugins/notation.ts';
 import { StaleReads } from '#checks/stale-reads.ts';
 import { keyValueAccesses } from '#model/accesses.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { StageView } from '#model/stage-view.ts';
 import type { RoundTable } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import { storyStrings, type StoryStrings } from './strings/en.ts';
@@ -13,6 +15,8 @@ export interface Voice {
   readonly language: Language;
   /** Null if the protocol declares none. */
   readonly roundTable: RoundTable | null;
+  /** Null unless the protocol is built in. */
+  readonly stageView: StageView | null;
   readonly strings: StoryStrings;
   /** Null if the meaning of the commands is not known. */
   readonly staleReads: StaleReads | null;
@@ -20,8 +24,10 @@ export interface Voice {
 
 /** `plugin` must be the variant for this scenario. Rejects if the story's code cannot be fetched. */
 export async function loadVoice(plugin: ProtocolPlugin, scenario: Scenario, language: Language): Promise<Voice> {
-  const roundTable = (await plugin.roundTable?.())?.[language] ?? null;
+  const [tables, views] = await Promise.all([plugin.roundTable?.(), isBuiltIn(plugin) ? plugin.stageView?.() : null]);
+  const roundTable = tables?.[language] ?? null;
+  const stageView = views?.[language] ?? null;
   const accesses = roundTable?.accesses ?? (plugin.spec?.touches === undefined ? null : keyValueAccesses);
   const staleReads = accesses && new StaleReads(accesses, Object.keys(scenario.disks).length === 0);
-  return { plugin, scenario, language, roundTable, strings: storyStrings[language], staleReads };
+  return { plugin, scenario, language, roundTable, stageView, strings: storyStrings[language], staleReads };
 }

@@ -96,7 +96,7 @@ export const englishNotes = noteTexts<NoteParams, PaxosRule>({
     ${seen === 0 ? 'It knows of no earlier ballot.' : `The highest ballot that it had seen was ${ballotLabel(seen)}.`} It asks ${list(acceptors)} to promise not to vote in lower ballots.
     Phase 1 ends when a quorum has promised.`,
   'promise-counted': ({ from, ballot, own, promises }, node) => `
-    ${ballot === own ? `${node} receives a promise from ${from}` : `${node} counts an old promise from ${from}`}
+    ${ballot === own ? `${node} counts a promise from ${from}` : `${node} counts an old promise from ${from}`}
     ${
       ballot === own
         ? `It now has promises from ${list(promises)} for ${inBallot(ballot)}.`
@@ -155,7 +155,7 @@ export const englishNotes = noteTexts<NoteParams, PaxosRule>({
           : `${list(accepts)} voted for it in ${inBallot(ballot)}, and that is a quorum.`
     }
     ${how === 'mixed' ? 'The value may not be chosen at all.' : isSafe(off) ? 'No other value can be chosen any more.' : ''}`,
-  'vote-heard': ({ from, ballot, value, accepts }, node) => `${node} receives a vote from ${from}
+  'vote-heard': ({ from, ballot, value, accepts }, node) => `${node} counts a vote from ${from}
     ${from} voted for “${value}” in ${inBallot(ballot)}. The votes so far (${list(accepts)}) are not a quorum yet.`,
   asks: ({ acceptors }, node) => `${node} asks the acceptors how they voted
     It does not know yet whether a value is chosen, and asks ${list(acceptors)}.`,

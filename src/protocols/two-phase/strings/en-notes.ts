@@ -68,7 +68,7 @@ export const englishNotes = noteTexts<NoteParams, TwoPhaseRule>({
   'changes-its-mind': ({ tid, from }, node) => `${node} reverses its decision on ${tid}
     It had decided to abort. The late yes from ${from} completes the votes, and it now commits, because the rule that decisions are irreversible is off.
     Participants may have aborted already.`,
-  'ack-counted': ({ tid, from, count, of, damage }, node) => `${node} receives an acknowledgement from ${from}
+  'ack-counted': ({ tid, from, count, of, damage }, node) => `${node} counts an acknowledgement from ${from}
     ${from} has received the decision on ${tid}. ${count} of ${of} acknowledgements are in.${damage ? ` An operator had made the opposite decision at ${from}.` : ''}`,
   'ack-ignored': ({ tid, from }, node) => `${node} ignores an acknowledgement from ${from}
     It is not waiting for one for ${tid}.`,

@@ -94,7 +94,7 @@ export const chineseNotes = noteTexts<NoteParams, PaxosRule>({
     ${seen === 0 ? '它没见过更早的编号。' : zh`它此前见过的最大编号是 ${ballotLabel(seen)}。`}它请求 ${list(acceptors)} 承诺不再为更小的编号投票。
     承诺达到 Quorum 后，第一阶段就结束。`,
   'promise-counted': ({ from, ballot, own, promises }, node) => zh`
-    ${ballot === own ? zh`${node} 收到 ${withSelf([from], node)} 的承诺` : zh`${node} 计入了 ${from} 的旧承诺`}
+    ${ballot === own ? zh`${node} 计入 ${withSelf([from], node)} 的承诺` : zh`${node} 计入了 ${from} 的旧承诺`}
     ${
       ballot === own
         ? zh`它现在有 ${list(promises)} 对${inBallot(ballot)} 的承诺。`
@@ -153,7 +153,7 @@ export const chineseNotes = noteTexts<NoteParams, PaxosRule>({
           : zh`${list(accepts)} 在${inBallot(ballot)} 下投票给这个值，已构成 Quorum。`
     }
     ${how === 'mixed' ? '这个值可能根本没有被选定。' : isSafe(off) ? '此后不可能再选定其他值。' : ''}`,
-  'vote-heard': ({ from, ballot, value, accepts }, node) => zh`${node} 收到 ${from} 的选票
+  'vote-heard': ({ from, ballot, value, accepts }, node) => zh`${node} 计入 ${from} 的选票
     ${from} ${votedFor(value, ballot)}。目前的选票（${list(accepts)}）还不够 Quorum。`,
   asks: ({ acceptors }, node) => zh`${node} 向 Acceptor 查询投票情况
     它还不知道是否已有值被选定，于是询问 ${list(acceptors, '其他节点')}。`,

@@ -74,7 +74,7 @@ export const chineseNotes = noteTexts<NoteParams, RingRule>({
     off,
   ) => zh`${node} ${to.length === 0 ? zh`找不到可以读取 ${key} 的节点` : zh`从 ${list(to)} 读取 ${key}`}
     ${allOn(off, 'read-quorum') ? zh`其中 R = ${needs} 个节点回复后，${op} 就完成。` : zh`等待 R = ${needs} 个响应的规则已关闭，所以收到第一个响应后，${op} 就完成。`}`,
-  'answer-counted': ({ op, from, found, count, needs }, node) => zh`${node} 收到 ${from} 的响应
+  'answer-counted': ({ op, from, found, count, needs }, node) => zh`${node} 计入 ${from} 的响应
     ${from} ${found.length === 0 ? '没有任何版本' : zh`存有${versions(found)}`}。${op} 需要 ${needs} 个响应，现有 ${count} 个。`,
   'read-done': ({ op, key, nodes, values, siblings }, node) => zh`${node} 回复 ${op}
     ${list(nodes)} 已回复，${key} ${values.length === 0 ? '没有值' : zh`的结果是${list(values.map((value) => `“${value}”`))}`}。

@@ -62,7 +62,7 @@ export const chineseNotes = noteTexts<NoteParams, TwoPhaseRule>({
   'changes-its-mind': ({ tid, from }, node) => zh`${node} 推翻对 ${tid} 的决定
     它本已决定中止，但加上 ${from} 迟到的赞成票，票就齐了。由于禁止更改决定的规则已关闭，它改为提交。
     参与者可能已经中止了。`,
-  'ack-counted': ({ tid, from, count, of, damage }, node) => zh`${node} 收到 ${from} 的确认
+  'ack-counted': ({ tid, from, count, of, damage }, node) => zh`${node} 计入 ${from} 的确认
     ${from} 已收到 ${tid} 的决定。应收 ${of} 条确认，已收到 ${count} 条。${damage ? zh`运维人员此前在 ${from} 上做了相反的决定。` : ''}`,
   'ack-ignored': ({ tid, from }, node) => zh`${node} 忽略 ${from} 的确认
     它并没有在等待 ${tid} 的这条确认。`,
