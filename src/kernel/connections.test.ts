@@ -267,3 +267,9 @@ test('a paused node learns of each lost connection, and only once', () => {
   expect(heard(settle(world), 'n2')).toBe('123-n1123-n1');
   expect(peers(settle(world), 'n2')).toEqual([]);
 });
+
+test.each(['fire n1 leave', 'crash n1'])('a node that was down during “%s” is notified after the messages', (close) => {
+  const { world } = after(['crash n2', 'fire n1 talk-n2', close]);
+  expect(heard(settle(after(['restart n2'], world).world), 'n2')).toBe('123-n1');
+  expect(after(['deliver n1>n2#1'], world).world.packets).toEqual([]);
+});

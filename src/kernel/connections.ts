@@ -124,8 +124,8 @@ function dropPackets<S, M, D>([world, losses]: Change<S, M, D>, from: NodeId, to
 }
 
 /**
- * Notifies `to` if it holds the connection or has a message on it that will arrive. A notification is redundant only
- * directly after another, because any message between them has opened a new connection.
+ * Notifies `to` if it holds the connection or has a message on it that may arrive, even if only after a restart. A
+ * notification is redundant only directly after another, because any message between them has opened a new connection.
  */
 function notify<S, M, D>(
   world: World<S, M, D>,
@@ -135,13 +135,14 @@ function notify<S, M, D>(
   about: NodeId,
 ): World<S, M, D> {
   const [listener, peer] = [world.nodes[to], world.nodes[about]];
-  if (listener === undefined || peer === undefined || listener.state === null) return world;
-  if (lacks(run, 'notice-every-lost-connection') && willReset(world.packets, to, about)) return world;
+  if (listener === undefined || peer === undefined) return world;
+  if (lacks(run, 'notice-every-lost-connection') && (listener.state === null || willReset(world.packets, to, about)))
+    return world;
   const before = world.packets.findLast(
     ({ channel, from, to: end }) => channel === 'connection' && from === about && end === to,
   );
   if (before?.reset === true) return world;
-  if (before === undefined && !connections.peers(listener.state).includes(about)) return world;
+  if (before === undefined && !peersOf(connections, listener).includes(about)) return world;
   const { value: latency, next: prng } = draw(world.prng, ...world.network.latency);
   const sent = peer.sent + 1;
   const packet: Packet<M> = {

@@ -5,7 +5,7 @@ import type { Connections } from './protocol.ts';
 const CONNECTION_CORRECTIONS = {
   'notice-every-lost-connection': {
     since: 11,
-    text: 'A node learns that a peer’s new connection is lost, even if it has not yet learned that the previous one was.',
+    text: 'A node learns that a connection is lost, even if an earlier notification is pending, or if it restarts just in time to receive the last messages.',
   },
 } as const satisfies Corrections;
 

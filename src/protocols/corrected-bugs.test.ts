@@ -85,6 +85,7 @@ const BUGS: readonly Bug[] = [
   ],
   ['chubby/lone-master-notices-pause', 'SessionOutlivesMaster'],
   ['row-lock/late-take-ignored', AUDIT],
+  ['row-lock/notice-every-lost-connection', AUDIT],
   ['sharded/transactions-read-any-key', 'ExactlyOnce'],
 ];
 

@@ -51,3 +51,13 @@ test('a paused database frees the row of a client that crashed, reconnected and 
   expect(fixed.results.at(-1)).toBe(2);
   expect(old.results.at(-1)).toBe('fail');
 });
+
+test('a database frees the row of a client that sent its request and crashed while the database was down', () => {
+  const plan = `100ms crash n1; 400ms request c1 lock a; 400ms crash c1; 400ms restart c1; 400ms restart n1;
+    1s request c2 lock a`;
+  const settings = { ...parts.settings, expiry: 'connection' };
+  const { fixed, old } = correctionPair(rowLock, 'notice-every-lost-connection', plan, { ...parts, settings });
+  expect(fixed.violated).toEqual([]);
+  expect(fixed.results.at(-1)).toBe(2);
+  expect(old.results.at(-1)).toBe('fail');
+});
