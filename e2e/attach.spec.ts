@@ -53,6 +53,21 @@ async function listArrows(timeline: Locator, name: RegExp): Promise<readonly str
   return [...names].sort();
 }
 
+test('Heal ends a hold on all messages of a type', async ({ lab, page }) => {
+  await open(page);
+  await page.getByRole('button', { name: 'link between n0 and n2' }).press('Shift+F10');
+  await page.getByRole('menuitem', { name: 'Hold all messages on it' }).click();
+  await broadcast(page, 1);
+  const held = page.getByRole('button', { name: 'message tell from n0 to n2, held' });
+  await held.first().press('Shift+F10');
+  await page.getByRole('menuitem', { name: 'Hold all of this type on this link' }).click();
+  const active = page.getByRole('group', { name: 'Active faults' });
+  await expect(active).toBeVisible();
+  await lab.faults.getByRole('button', { name: 'Heal', exact: true }).click();
+  await expect(active).toHaveCount(0);
+  await expect(held).toHaveCount(0);
+});
+
 test('delaying one message with the mouse loses a value, and the saved run opens without the programs', async ({
   lab,
   page,
