@@ -1,5 +1,5 @@
 /** One click can make several choices. A saved run lists only the choices, so they are grouped again here. */
-import type { Choice } from '#model/choice.ts';
+import { CATEGORY, type Choice } from '#model/choice.ts';
 import { cancelsRequests } from '#model/detours.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
@@ -55,6 +55,11 @@ export function repairsMadeIn({ scenario, script, moments }: Branch): ReadonlySe
     overrides = recordChoice(scenario, overrides, moments[seq]!.world, choice);
   }
   return repairs;
+}
+
+/** The repairs that end loss, latency, a message's hold or the like, as opposed to those of nodes and of cut or held links. */
+export function networkRepairsIn(branch: Branch): readonly Choice[] {
+  return [...repairsMadeIn(branch)].filter(({ type }) => CATEGORY[type] === 'fault' || type === 'release');
 }
 
 /** The first choice of each action. Consecutive repairs count as one press of Heal. */

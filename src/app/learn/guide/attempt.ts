@@ -3,7 +3,7 @@
  * as long as no caption and no later task depends on it.
  */
 import { viewOf } from '#app/plugins/plugin-view.ts';
-import { repairsMadeIn } from '#app/run/user-actions.ts';
+import { networkRepairsIn } from '#app/run/user-actions.ts';
 import { momentOf, type RunState } from '#app/state.ts';
 import { linksBetween } from '#kernel/partitions.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
@@ -22,9 +22,6 @@ export type BegunAction = OfferedAction & { readonly left: readonly Choice[] };
 
 export const restoresLinks = ({ type }: Choice): boolean => ['heal', 'mend', 'releaseLink'].includes(type);
 
-/** Heal also ends loss, latency and holds, whether or not the task asks for that. */
-const accompaniesHeal = ({ type }: Choice): boolean => CATEGORY[type] === 'fault' || type === 'release';
-
 /** `tasks` starts with the open task, which was set at `at`. Returns null if it did not ask for one of the choices. */
 export function begunActions(
   tasks: readonly Task[],
@@ -40,7 +37,8 @@ export function begunActions(
     });
   const named = wordsUsedBy(tasks);
   const expectsRepair = all.some(({ left }) => left.some(({ type }) => CATEGORY[type] === 'repair'));
-  const tolerated = expectsRepair ? [...repairsMadeIn(at.branch)].filter(accompaniesHeal) : [];
+  // Heal makes these whether or not the task asks for them.
+  const tolerated = expectsRepair ? networkRepairsIn(at.branch) : [];
   const begun = new Set<(typeof all)[number]>();
   for (const choice of choices) {
     const open = task.any === true && begun.size > 0 ? [...begun] : all;

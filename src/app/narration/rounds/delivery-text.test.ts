@@ -82,14 +82,15 @@ const textsOf = ({ story }: Leg, branch: Branch): readonly string[] =>
   story.reading.whole(branch).map(({ text }) => text);
 
 const onlyNamesMessage = (text: string): boolean =>
-  /\w+ receives ([A-Z]\w+|an? (promise|vote|acknowledgement|request|response)) from \w+\.|receives \w+’s reply\./.test(
+  /\w+ receives ([A-Z]\w+|an? (promise|vote|acknowledgement|request|response)) from \w+\.|(receives|records) \w+’s \w+\./.test(
     text,
   );
 
-test.each(['n1 receives Promise from n2. It sends no message.', 'n1 receives a promise from n2.'])(
-  '“%s” is recognised as only naming its message',
-  (text) => expect(onlyNamesMessage(text)).toBe(true),
-);
+test.each([
+  'n1 receives Promise from n2. It sends no message.',
+  'n1 receives a promise from n2.',
+  'n3 records n1’s PING.',
+])('“%s” is recognised as only naming its message', (text) => expect(onlyNamesMessage(text)).toBe(true));
 
 test.each(STORIES)('the %s story %s reaches its result, and every delivery is explained', async (protocol, id) => {
   const leg = await playStory(protocol, id);

@@ -89,7 +89,7 @@ function tellReaction(voice: Voice, { moment, was, node }: Step): readonly strin
   if (timer !== undefined && timer in was.nodes[node]!.timers)
     return [deliveries.restartsTimer(node, from, timerName(plugin, language, timer)), ...sends];
   if (!keepsState(node, moment, was)) {
-    const isSignOfLife = view.message(message).kind === 'heartbeat' && effects.length === 0;
+    const isSignOfLife = ['heartbeat', 'heartbeatReply'].includes(view.message(message).kind) && effects.length === 0;
     return [
       isSignOfLife ? deliveries.heardFrom(node, from) : deliveries.records(node, from, describe(message)),
       ...sends,

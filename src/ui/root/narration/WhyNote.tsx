@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { dropsLastMessage } from '#app/run/last-messages.ts';
-import { repairsMadeIn, startsOfActions } from '#app/run/user-actions.ts';
+import { networkRepairsIn, startsOfActions } from '#app/run/user-actions.ts';
 import { arrivalOf } from '#app/site/address/screen-place.ts';
 import { withLabel } from '#base/prose.ts';
 import type { Scripted } from '#model/trace.ts';
@@ -39,10 +39,9 @@ export function useSharedChanges(): string {
   const isOwn = useLabState(({ plugin }) => plugin.protocol.attached === undefined);
   if (arrival !== moment || reading === null || !isOwn) return '';
   const starts = new Set(startsOfActions(branch, branch.script));
-  const repairs = repairsMadeIn(branch);
+  const repairs = new Set(networkRepairsIn(branch));
   const sharesRound = ([after, , choice]: Scripted): boolean =>
-    (repairs.has(choice) && choice.type !== 'restart' && choice.type !== 'resume' && choice.type !== 'heal') ||
-    dropsLastMessage(branch.moments[after]!.world, choice);
+    repairs.has(choice) || dropsLastMessage(branch.moments[after]!.world, choice);
   const done = branch.script
     .filter(([after, , { type }]) => after < cursor && type !== 'client')
     .filter((line) => starts.has(line) || !sharesRound(line));
