@@ -32,6 +32,7 @@ const VIEWS: readonly (readonly [name: string, open: (lab: Lab) => Promise<void>
   ['Clients', (lab) => lab.openTab('Clients'), 2_500],
   ['Checks', (lab) => lab.openTab('Checks'), 8_000],
   ['Rules', (lab) => lab.openRules(), 12_000],
+  ['Settings', (lab) => lab.openRules('Settings'), 4_000],
 ];
 
 testOnSharedPages('pictures and tabs are accessible in light and dark', {
@@ -44,7 +45,7 @@ testOnSharedPages('pictures and tabs are accessible in light and dark', {
     const isPicture = (await lab.pictureTitle.textContent()) === name;
     const content = isPicture
       ? lab.picture.locator('[data-part=picture]')
-      : page.getByRole('tabpanel', { name: name === 'Rules' ? 'Checks' : name });
+      : page.getByRole('tabpanel', { name: name === 'Rules' || name === 'Settings' ? 'Checks' : name });
     await expect(content).toBeVisible();
     await expect(lab.root).not.toHaveAttribute('data-loading');
     const region = `section[aria-label="${isPicture ? 'Main picture' : 'Details'}"]`;
@@ -62,7 +63,13 @@ const fromMenu = (of: (lab: Lab) => ReturnType<Lab['node']>, item: RegExp) => as
 const DIALOGS: readonly (readonly [name: string, open: (lab: Lab) => Promise<void>])[] = [
   ['request', (lab) => lab.command('Send a client request')],
   ['partition', (lab) => lab.command('Partition the cluster')],
-  ['network', (lab) => lab.command('Network: latency and loss')],
+  [
+    'network',
+    async (lab) => {
+      await lab.command('Network: latency and loss');
+      await lab.network.getByRole('button', { name: 'All links, Latency' }).click();
+    },
+  ],
   [
     'scenario',
     async (lab) => {
@@ -75,7 +82,6 @@ const DIALOGS: readonly (readonly [name: string, open: (lab: Lab) => Promise<voi
   ['help', (lab) => lab.command('Help and shortcuts')],
   ['palette', (lab) => lab.press('Control+k')],
   ['clock', fromMenu((lab) => lab.node('n1'), /^Set the clock/)],
-  ['link', fromMenu((lab) => lab.link('n1', 'n3'), /^Latency and loss/)],
   ['delay', fromMenu((lab) => lab.message('').first(), /^Deliver later/)],
   [
     'branches',

@@ -164,3 +164,23 @@ test('two pages show the same run, a reload keeps the position, and acting in th
   await expect(state(page)).toHaveText('Earlier branch');
   await expect(answered(page, 1)).toBeVisible();
 });
+
+test('the Network drawer delivers a program’s held message, and Heal ends its faults in one round', async ({
+  lab,
+  page,
+}) => {
+  skipUnlessSampled();
+  await withoutCaching(page);
+  await open(page);
+  await page.evaluate(() => window.lab.choose({ type: 'holdLink', links: ['n0>n2'] }));
+  await broadcast(page, 1);
+  await button(page, 'Network').click();
+  await lab.network.getByRole('button', { name: /^Deliver: tell .* from n0 to n2/ }).click();
+  await expect(lab.message('tell from n0 to n2')).toHaveCount(0);
+  await button(page, 'All links, Loss: 0 %').click();
+  await button(page, '30 %').click();
+  await expect(lab.cluster).toContainText('30 % of messages are lost');
+  await lab.faults.getByRole('button', { name: 'Heal' }).click();
+  await expect(page.locator('[data-part=network-faults]')).toHaveCount(0);
+  await expect(page.locator('[data-part=rounds]').getByRole('button', { name: /Heal/ })).toHaveCount(1);
+});

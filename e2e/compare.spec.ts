@@ -20,7 +20,7 @@ test('by keyboard: a rule offers a comparison, and the changed run can continue 
   skipUnlessSampled();
   await lab.openAt(150);
   await lab.drawerButton('Checks').press('Enter');
-  await page.getByRole('button', { name: 'Rules and settings' }).press('Enter');
+  await page.getByRole('button', { name: 'Rules', exact: true }).press('Enter');
   const rule = page.getByRole('switch', { name: 'Sync to disk before acknowledging' });
   await expect(lab.details.getByRole('button', { name: 'Compare on and off' })).toHaveCount(5);
   await page.getByText(/^\d+ more rules$/).press('Enter');
@@ -143,4 +143,15 @@ test.describe('on a phone', () => {
 test('the landmarks of a comparison have unique names', async ({ lab }) => {
   await openPair(lab, 'none');
   expect(await findings(lab, undefined, ['landmark-unique'])).toEqual([]);
+});
+
+test('the Network drawer shows and controls the active run', async ({ lab, page }) => {
+  skipUnlessSampled();
+  const [a, b] = [await linkTo({ length: 150, plan: '' }), await linkTo({ length: 150, plan: '0ms slow n1>n2 90ms' })];
+  await lab.open(`${a}${b.replace('#s=', '&b=').replace('&t=', '&bt=')}&open=network`);
+  await expect(lab.network.getByRole('rowheader')).toHaveText(['All links']);
+  const notice = run(lab, 'B').locator('[data-part=network-faults]');
+  await notice.click();
+  await page.getByRole('button', { name: 'Restore: n1 → n2' }).click();
+  await expect(notice).toHaveCount(0);
 });

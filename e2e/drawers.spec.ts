@@ -38,15 +38,16 @@ test('the Timeline keeps the event and is remembered, and a link without “open
 });
 
 const BUTTONS = [
-  ...['Play', 'Back', 'Next round', 'Crash', 'Partition', 'Heal', 'Request', 'Undo', 'Copy link'],
+  ...['Play', 'Back', 'Next round', 'Crash', 'Partition', 'Network', 'Heal', 'Request', 'Undo', 'Copy link'],
   ...['Go to the start', 'Previous event', 'Next event', 'Previous key event', 'Next key event'],
-  ...['Go to cause', 'Go to effect', 'Zoom in (W)', 'Zoom out (S)', 'Rules and settings', 'Branches'],
+  ...['Go to cause', 'Go to effect', 'Zoom in (W)', 'Zoom out (S)', 'Rules', 'Settings', 'Branches'],
   'Search or ask…',
   'Show an order that explains the operations (O)',
 ];
 
 const MENUS = {
   Menu: [
+    /^Redo/,
     /^New scenario/,
     /^Edit the start/,
     /^Restart this scenario/,
@@ -61,7 +62,6 @@ const MENUS = {
     /^Tools/,
     /^Dark/,
   ],
-  'More faults': [/^Pause n1/, /^Partition the cluster/, /^Network: latency and loss/, /^Redo/],
   'More subjects and tools': [/^About Raft/, /^Multi-Paxos/, /^Build a store/, /^Find violations/, /^Make an exercise/],
   '5 servers': [/^9/],
   Branches: [/original run/, /^Compare with/, /^Rename/],

@@ -32,10 +32,11 @@ test('slowing a link counts as one action, and a forbidden action is reported im
   await expect(bar).toContainText('Actions: 0');
   await lab.settles();
   await lab.link('n1', 'n3').press('Enter');
-  await lab.selected.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem', { name: /^Latency and loss/ }).click();
-  await page.getByRole('checkbox', { name: 'Network default' }).uncheck();
-  await page.getByRole('button', { name: 'Apply' }).click();
+  await lab.selected.getByRole('button', { name: 'Latency and loss' }).click();
+  for (const preset of [/^Normal/, /^Slow/]) {
+    await lab.network.getByRole('button', { name: 'n1 ↔ n3, Latency' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: preset }).click();
+  }
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await lab.command('crash n2');
   await expect(bar).toContainText('the run uses an action that the task does not allow');

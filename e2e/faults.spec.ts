@@ -38,7 +38,9 @@ async function useFaults(lab: Lab, input: 'click' | 'tap' | 'keyboard'): Promise
   await expect(lab.node('n2')).toHaveAccessibleName(/, down/);
   await press(faultButton(lab, 'Undo'));
   await expect(lab.node('n2')).not.toHaveAccessibleName(/, down/);
-  await choose('More faults', /^Redo/);
+  await press(page.getByRole('button', { name: 'Menu', exact: true }));
+  await press(item(lab, /^Redo/));
+  await expect(page.getByRole('menu')).toHaveCount(0);
   await onServer('Crash', 'Restart', 'n2');
   await expect(lab.node('n2')).toHaveAccessibleName(/follower/);
 
@@ -53,7 +55,9 @@ async function useFaults(lab: Lab, input: 'click' | 'tap' | 'keyboard'): Promise
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(lab.message('').first()).toBeVisible();
 
-  await choose('More faults', / from \w+ to \w+…$/);
+  await press(faultButton(lab, 'Network'));
+  await press(lab.network.getByRole('button', { name: / from c\d to / }).first());
+  await press(lab.selected.getByRole('button', { name: 'Deliver later' }));
   await press(page.getByRole('dialog').locator('[type=submit]'));
   await expect
     .poll(() => page.evaluate(() => window.lab.trace().script.map(([, , { type }]) => type)))

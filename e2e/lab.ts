@@ -191,9 +191,9 @@ export class Lab extends ScreenParts {
     await this.fromMenu('menuitem', 'Share a link');
   }
 
-  async openRules(): Promise<void> {
+  async openRules(part: 'Rules' | 'Settings' = 'Rules'): Promise<void> {
     await this.openTab('Checks');
-    await this.page.getByRole('button', { name: 'Rules and settings' }).click();
+    await this.details.getByRole('group', { name: 'Checks' }).getByRole('button', { name: part }).click();
   }
 
   /** Shows one of the subject's pictures beside the stage. */

@@ -85,5 +85,6 @@ test('every protocol can be chosen, with its own settings and rules', async ({ l
   await expect(dialog).toHaveCount(0);
   await lab.openRules();
   await expect(page.getByRole('switch', { name: title })).not.toBeChecked();
+  await lab.openRules('Settings');
   await expect(page.getByRole('textbox', { name: /^Heartbeat/ })).toHaveValue('70');
 });

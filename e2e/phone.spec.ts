@@ -17,7 +17,7 @@ test('the stage, picture and sentence show together, Details has all drawers, an
     await expect(part).toBeInViewport({ ratio: 1 });
   const place = await lab.playButton.boundingBox();
   await lab.drawerButton('Details').tap();
-  await expect(lab.details.getByRole('tab')).toHaveText(['Timeline', 'State', 'Clients', 'Checks']);
+  await expect(lab.details.getByRole('tab')).toHaveText(['Timeline', 'Network', 'State', 'Clients', 'Checks']);
   for (const name of ['State', 'Clients', 'Checks', 'Timeline']) {
     await lab.details.getByRole('tab', { name }).tap();
     await expect(lab.details.getByRole('tabpanel')).toHaveAccessibleName(name);
@@ -157,14 +157,14 @@ test('menus and dialogs stay on the screen', async ({ lab, page }) => {
   await lab.openRun({ length: 150, open: 'none' });
   for (const name of ['New scenario…', 'Partition the cluster…', 'Help and shortcuts']) {
     if (name.startsWith('Partition')) {
-      await lab.faults.getByRole('button', { name: 'More faults' }).tap();
-      await page.getByRole('menuitem', { name }).tap();
+      await lab.faults.getByRole('button', { name: 'Network' }).tap();
+      await lab.network.getByRole('button', { name: 'Partition…' }).tap();
     } else await lab.fromMenu('menuitem', name);
     const { x, width } = (await page.getByRole('dialog').boundingBox())!;
     expect(x).toBeGreaterThanOrEqual(0);
     expect(x + width).toBeLessThanOrEqual(390);
     await fits(lab);
-    await page.getByRole('button', { name: 'Close' }).tap();
+    await page.getByRole('dialog').getByRole('button', { name: 'Close' }).tap();
     await expect(page.getByRole('dialog')).toHaveCount(0);
   }
 });

@@ -78,11 +78,11 @@ test('the bar has room for Traffic at every width', async ({ lab, page }) => {
     for (const width of [1440, 1366, 1100, 1075, 1000, 915, 390, 320]) {
       await page.setViewportSize({ width, height: 700 });
       await expect(lab.faults.getByRole('button', { name: 'Traffic' })).toHaveCount(width < 380 ? 0 : 1);
+      if (width >= 1366) await expect(lab.faults.getByText('Request')).toHaveCSS('clip-path', 'none');
       await expect(lab.controls.getByRole('button').last()).toBeInViewport({ ratio: 1 });
     }
   }
-  await lab.faults.getByRole('button', { name: 'More faults' }).click();
-  await page.getByRole('menuitem', { name: 'Start traffic' }).click();
+  await lab.fromMenu('menuitem', 'Start traffic');
   await lab.plays();
 });
 

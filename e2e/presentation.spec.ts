@@ -1,7 +1,8 @@
 /** Tests presentation mode at 1280 × 720, the size of a small projector. */
 import type { Page } from '@playwright/test';
 import { findings } from './axe.ts';
-import { expect, test } from './lab.ts';
+import { expect, linkTo, test } from './lab.ts';
+import { skipUnlessSampled } from './sampled.ts';
 
 /** Visible texts that are drawn smaller than 24 px. The stage, the picture and the strip keep their small print. */
 function smallTexts(page: Page): Promise<readonly string[]> {
@@ -96,4 +97,16 @@ test('the ring’s bar fits on a projector of 1024 × 768', async ({ lab, page }
   await lab.open('?present#/ring/clockwise-write');
   await expect(lab.controls.getByRole('button', { name: 'Add a server' })).toBeVisible();
   await expect(lab.controls.getByRole('button').last()).toBeInViewport({ ratio: 1 });
+});
+
+test('a presentation and a frame have Redo in their menu', async ({ lab }) => {
+  skipUnlessSampled();
+  for (const query of ['?present', '?embed=1']) {
+    await lab.open(`${query}${await linkTo({ length: 60 })}`);
+    await lab.rests(60);
+    await lab.node('n2').press('c');
+    await lab.faults.getByRole('button', { name: 'Undo' }).click();
+    await lab.fromMenu('menuitem', 'Redo');
+    await expect(lab.node('n2')).toHaveAccessibleName(/, down/);
+  }
 });

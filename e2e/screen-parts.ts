@@ -80,6 +80,10 @@ export class ScreenParts {
     return this.region('Details');
   }
 
+  get network(): Locator {
+    return this.page.getByRole('tabpanel', { name: 'Network' });
+  }
+
   /** The status line at the foot of State, Clients and Checks. */
   get strip(): Locator {
     return this.region('Properties, history and cost');

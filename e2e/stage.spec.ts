@@ -64,7 +64,7 @@ test('healthy links appear around the server under the pointer, and the hint fol
   await lab.node('n1').hover();
   await expect(lab.link('n1', 'n3')).toHaveAttribute('data-shown', 'true');
   await expect(lab.link('n2', 'n3')).toHaveAttribute('data-shown', 'false');
-  await expect(lab.cluster).toContainText('Click a server to act on it.');
+  await expect(lab.cluster).toContainText('Click a server or a message.');
   await lab.faults.getByRole('button', { name: 'Crash' }).click();
   await expect(lab.cluster).toContainText('Choose the server to crash.');
   await expect(shown).toHaveCount(0);

@@ -47,7 +47,6 @@ export type Dialog =
   | { readonly type: 'request'; readonly client: NodeId; readonly to: NodeId | null; readonly anyClient?: true }
   | { readonly type: 'clock'; readonly node: NodeId }
   | { readonly type: 'delay'; readonly packet: PacketId }
-  | { readonly type: 'link'; readonly link: LinkId }
   /** `cited` is the name of the work to highlight, or null to show all works. */
   | { readonly type: 'references'; readonly cited: string | null }
   /** `rule` is the rule whose switch was pressed. */
@@ -64,8 +63,11 @@ export type Dialog =
       readonly answer: (answer: CodeAnswer) => void;
     }
   | {
-      readonly type: 'partition' | 'network' | 'share' | 'exercise' | 'help' | 'terms' | 'palette' | 'branches';
+      readonly type: 'partition' | 'share' | 'exercise' | 'help' | 'terms' | 'palette' | 'branches';
     };
+
+/** A row of the Network drawer's table. Scripts open it with `lab.openDialog`, like a dialog. */
+export type NetworkRow = { readonly type: 'network' } | { readonly type: 'link'; readonly link: LinkId };
 
 export type CodeAnswer = 'run' | 'edit' | 'cancel';
 
@@ -77,8 +79,6 @@ const DIALOG_TYPES: { readonly [type in Dialog['type']]: true } = {
   delay: true,
   exercise: true,
   help: true,
-  link: true,
-  network: true,
   palette: true,
   partition: true,
   picture: true,

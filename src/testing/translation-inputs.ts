@@ -1,6 +1,5 @@
 /** A plan and two files whose contents need no translation, for the walk in `ui/root/translated.browser.test.ts`. */
 import type { Dialog } from '#app/state.ts';
-import { linkId } from '#model/world.ts';
 
 /** A plan with every kind of choice, including some impossible ones. */
 export const EVERYTHING = `
@@ -66,11 +65,10 @@ export function allDialogs(packet: string): readonly Dialog[] {
     { type: 'request', client: 'c1', to: null },
     { type: 'clock', node: 'n1' },
     { type: 'delay', packet },
-    { type: 'link', link: linkId('n1', 'n2') },
     { type: 'exercise' },
     { type: 'references', cited: 'Raft' },
-    ...(['partition', 'network', 'scenario', 'share', 'compare', 'help', 'terms', 'palette', 'branches'] as const).map(
-      (type) => ({ type }),
-    ),
+    ...(['partition', 'scenario', 'share', 'compare', 'help', 'terms', 'palette', 'branches'] as const).map((type) => ({
+      type,
+    })),
   ];
 }

@@ -25,7 +25,7 @@ const RULES_OF_LINKS: readonly PreloadRule[] = [
     address: /&open=.*conclusion/,
     modules: ['app/narration/rounds/conclusion/conclude.ts', 'ui/root/narration/Conclusion.tsx'],
   },
-  { address: /&open=(timeline|by-round|state|clients|laws|rules|table)|view=lab/, modules: DRAWERS },
+  { address: /&open=(timeline|by-round|network|state|clients|laws|rules|settings|table)|view=lab/, modules: DRAWERS },
   { address: /&open=.*source/, modules: ['ui/run/source/SourceDrawer.tsx'] },
   { address: /[#&]lesson=/, modules: ['app/learn/open/lesson.ts', 'ui/root/narration/LessonNarration.tsx'] },
   {

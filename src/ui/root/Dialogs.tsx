@@ -10,8 +10,6 @@ import { BranchesDialog } from '#ui/run/dialogs/BranchesDialog.tsx';
 import { ClockDialog } from '#ui/run/dialogs/faults/ClockDialog.tsx';
 import { DelayDialog } from '#ui/run/dialogs/faults/DelayDialog.tsx';
 import { HelpDialog } from './help/HelpDialog.tsx';
-import { LinkDialog } from '#ui/run/dialogs/faults/LinkDialog.tsx';
-import { NetworkDialog } from '#ui/run/dialogs/faults/NetworkDialog.tsx';
 import { PartitionDialog } from '#ui/run/dialogs/faults/PartitionDialog.tsx';
 import { RequestDialog } from '#ui/run/dialogs/RequestDialog.tsx';
 import { ScenarioDialog } from '#ui/run/dialogs/scenario/ScenarioDialog.tsx';
@@ -25,7 +23,7 @@ const ExerciseDialog = lazyPart(
 );
 
 /** When two runs are compared, these dialogs apply to the active one. */
-const ABOUT_ONE_RUN = new Set(['request', 'clock', 'delay', 'link', 'partition', 'network', 'terms', 'references']);
+const ABOUT_ONE_RUN = new Set(['request', 'clock', 'delay', 'partition', 'terms', 'references']);
 
 export function Dialogs() {
   const lab = useLab();
@@ -50,12 +48,8 @@ function OpenDialog() {
       return <ClockDialog node={dialog.node} />;
     case 'delay':
       return <DelayDialog packet={dialog.packet} />;
-    case 'link':
-      return <LinkDialog link={dialog.link} />;
     case 'partition':
       return <PartitionDialog />;
-    case 'network':
-      return <NetworkDialog />;
     case 'scenario':
       return <ScenarioDialog key={dialog.plan} plan={dialog.plan} />;
     case 'exercise':

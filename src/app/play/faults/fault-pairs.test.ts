@@ -74,7 +74,7 @@ function clicksIn(state: LabState): readonly Click[] {
   const nodes = Object.keys(world.nodes);
   const offered = (target: string, faults: readonly Fault[], promises: { [id in FaultId]?: readonly string[] }) =>
     faults.flatMap(({ id, does, refused }): Click[] =>
-      'choice' in does && refused === null && CATEGORY[does.choice.type] === 'fault'
+      'choice' in does && refused === null && CATEGORY[does.choice.type] === 'fault' && id !== 'restoreSpeed'
         ? [{ label: `${id} ${target}`, choice: does.choice, promised: promises[id] ?? [] }]
         : [],
     );
@@ -87,6 +87,7 @@ function clicksIn(state: LabState): readonly Click[] {
       offered(node, nodeFaults(state, node), {
         crash: [`down ${node}`],
         powerFailure: [`down ${node}`],
+        slowDown: scenario.servers.filter((peer) => peer !== node).map((peer) => `slow ${node}>${peer}`),
         pause: [`stopped ${node}`],
         isolate: cuts(linksBetween(isolate(nodes, node).groups)),
       }),

@@ -1,5 +1,6 @@
 /** A command as an item of a menu. */
 import { Menu } from '@base-ui/react/menu';
+import { activeLab } from '#app/play/compare/comparison-status.ts';
 import { shownKey, type Command } from '#ui/shared/command.ts';
 import { isAvailable } from '#ui/root/commands/commands.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
@@ -10,7 +11,7 @@ export function CommandItem({ command }: { readonly command: Command }) {
   const lab = useLab();
   const strings = useStrings(shellStrings);
   const label = useStrings(command.label);
-  const available = useLabState((state) => isAvailable(command, state));
+  const available = useLabState(() => isAvailable(command, activeLab(lab).store.getState()));
   // The run's shortcuts are disabled while a page is open.
   const key = useLabState(({ page }) => (page === null ? command.keys?.[0] : undefined));
   if (command.hidden === true) return null;

@@ -1,22 +1,25 @@
-/** The commands that name a menu section, and the menu of an embedded lab, which has no header. */
+/** The commands that name a menu section, and the menu of an embedded lab or a presentation, which have no header. */
 import { Menu } from '@base-ui/react/menu';
 import { Ellipsis } from 'lucide-react';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { MenuPopup } from '#ui/shared/theme/MenuPopup.tsx';
-import { COMMANDS_WITHOUT_RUN, isOffered, menuSections } from '#ui/root/commands/commands.ts';
+import { commandOf, COMMANDS_WITHOUT_RUN, isOffered, menuSections } from '#ui/root/commands/commands.ts';
 import { PreferenceItems } from '#ui/root/navigation/PreferenceItems.tsx';
 import { shellStrings } from '#ui/root/strings/en.ts';
+import { Traffic } from '#ui/run/fault-bar/FaultBar.tsx';
 import { CommandItem } from './CommandItem.tsx';
 
 export function MainMenu() {
   const strings = useStrings(shellStrings);
+  const presenting = useLabState((state) => state.presenting);
   return (
     <Menu.Root>
       <Menu.Trigger className={controls.icon} aria-label={strings.more} title={strings.more}>
         <Ellipsis size={18} aria-hidden />
       </Menu.Trigger>
-      <MenuPopup align="end">
+      <MenuPopup align="end" isLong>
+        {presenting && <CommandItem command={commandOf('palette')} />}
         <MenuSections />
         <div className={controls.separator} />
         <PreferenceItems />
@@ -31,12 +34,14 @@ export function MenuSections() {
       .flat()
       .filter((command) => isOffered(command, state) && (state.page === null || COMMANDS_WITHOUT_RUN.has(command.id))),
   );
+  const showsRun = useLabState(({ page }) => page === null);
   const sections = menuSections
     .map((section) => section.filter((command) => offered.includes(command)))
     .filter((section) => section.length > 0);
   return sections.map((section, index) => (
     <div key={section[0]!.menu}>
       {index > 0 && <div className={controls.separator} />}
+      {index === 0 && showsRun && <Traffic place="menu" />}
       {section.map((command) => (
         <CommandItem key={command.id} command={command} />
       ))}

@@ -1,5 +1,6 @@
 /** The two large areas of a run, each under its title: the stage, and the subject's main picture. */
 import { useEffect, useRef, type ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { isAttached } from '#app/run/branch.ts';
 import { LoadTestButton } from '#ui/pages/load/LoadTestButton.tsx';
 import { LanguageSwitch } from '#ui/shared/page/LanguageSwitch.tsx';
@@ -15,7 +16,8 @@ import { useLayout, useSmallWindow } from '#ui/run/use-layout.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { BranchMenu } from './BranchMenu.tsx';
 import { Pane } from './Pane.tsx';
 import { ScenarioPicker } from './ScenarioPicker.tsx';
 import { SizeMenu } from './SizeMenu.tsx';
@@ -31,6 +33,8 @@ export function StageArea({ isTitled = true }: { readonly isTitled?: boolean }) 
   // A phone's header has no room for the language switch.
   const isPhone = useMedia('(width < 700px)');
   const isSmall = useSmallWindow();
+  // The Timeline can cover a small window's stage, so it has the menu of branches there.
+  const showsTimeline = useStore(useLab().screen.drawers, ({ timeline, tab }) => timeline && tab === null);
   const isIntroducing = useControl((now) => now.isIntroducing);
   const area = useRef<HTMLDivElement>(null);
   const armed = useArmed();
@@ -53,6 +57,7 @@ export function StageArea({ isTitled = true }: { readonly isTitled?: boolean }) 
           ) : (
             <>
               <LazyPart>{attached ? <Subject /> : <ScenarioPicker />}</LazyPart>
+              {!(isSmall && showsTimeline) && <BranchMenu />}
               <RuleLabel />
               <LoadTestButton className={controls.plain} labelClassName={isSmall ? controls.hidden : undefined} />
               {hasHeader && !attached && <SizeMenu />}

@@ -1,7 +1,6 @@
 /** The bar at the foot of the screen: stepping, faults and drawers. Nothing in it ever moves. */
-import { ArrowLeft, ArrowRight, Eye, EyeOff, Pause, Play, Search, X } from 'lucide-react';
+import { ArrowLeft, ArrowRight, Eye, EyeOff, Pause, Play, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { commandOf } from '#ui/root/commands/commands.ts';
 import { togglePresentation } from '#ui/root/commands/toggle-presentation.ts';
 import { MainMenu } from '#ui/root/header/MainMenu.tsx';
 import { shellStrings } from '#ui/root/strings/en.ts';
@@ -38,7 +37,7 @@ export function Bar({ results }: { readonly results: Results }) {
       <div className={styles.end} data-after-introduction>
         <DrawerButtons />
         {presenting && <PresenterTools results={results} />}
-        {embedded && <MainMenu />}
+        {embedded && !presenting && <MainMenu />}
       </div>
     </div>
   );
@@ -97,11 +96,10 @@ function Stepping() {
   );
 }
 
-/** A presentation has no header. All other commands are available through the search or their usual shortcuts. */
+/** A presentation has no header. All other commands are available through the menu or their usual shortcuts. */
 function PresenterTools({ results }: { readonly results: Results }) {
   const lab = useLab();
   const strings = useStrings(shellStrings);
-  const search = useStrings(commandOf('palette').label);
   const Icon = results.shown ? Eye : EyeOff;
   return (
     <>
@@ -115,9 +113,7 @@ function PresenterTools({ results }: { readonly results: Results }) {
         <Icon size={18} aria-hidden />
         {strings.results}
       </button>
-      <IconButton label={search} onClick={() => lab.openDialog({ type: 'palette' })}>
-        <Search size={18} aria-hidden />
-      </IconButton>
+      <MainMenu />
       <IconButton label={strings.leavePresentation} onClick={() => togglePresentation(lab)}>
         <X size={18} aria-hidden />
       </IconButton>

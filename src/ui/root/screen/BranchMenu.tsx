@@ -18,7 +18,12 @@ export function BranchMenu() {
   if (branches.length < 2) return null;
   return (
     <Menu.Root>
-      <Menu.Trigger className={controls.button} aria-label={strings.branches} title={strings.branches}>
+      <Menu.Trigger
+        className={controls.button}
+        aria-label={strings.branches}
+        title={strings.branches}
+        data-part="branches"
+      >
         <GitBranch size={14} aria-hidden />
         {branchId}/{branches.length}
       </Menu.Trigger>

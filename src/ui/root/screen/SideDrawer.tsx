@@ -1,4 +1,4 @@
-/** The drawer with the state of the nodes, the clients and the checks, above the status line. */
+/** The drawer with the network, the state of the nodes, the clients and the checks. The last three have the status line. */
 import { Tabs } from '@base-ui/react/tabs';
 import { X } from 'lucide-react';
 import { useRef, type ReactNode } from 'react';
@@ -18,6 +18,7 @@ import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './drawers.module.css';
 import { tabOf } from './toggle-drawer.ts';
 
+const NetworkTab = lazyPart(async () => (await import('#ui/run/network/NetworkTab.tsx')).NetworkTab);
 const ComparisonTable = lazyPart(async () => (await import('#ui/run/compare/ComparisonTable.tsx')).ComparisonTable);
 
 /** A phone has one sheet for all drawers, so it passes the content of a Timeline tab. */
@@ -32,6 +33,7 @@ export function SideDrawer({ timeline }: { readonly timeline?: ReactNode }) {
   const titles = {
     ...(timeline === undefined ? {} : { timeline: strings.timeline }),
     ...(comparison === null ? {} : { table: strings.comparison }),
+    network: tabs.network,
     state: tabs.state,
     clients: tabs.clients,
     laws: tabs.checks,
@@ -39,12 +41,7 @@ export function SideDrawer({ timeline }: { readonly timeline?: ReactNode }) {
   const open = (value: SideTab | 'timeline'): void =>
     drawers.setState(value === 'timeline' ? { timeline: true, tab: null } : { tab: value, item: null });
   const close = (): void => drawers.setState(timeline === undefined ? { tab: null } : { tab: null, timeline: false });
-  const ofRun = tab !== 'timeline' && tab !== 'table' && (
-    <>
-      <DrawerTab key={tab} tab={tab} />
-      <Strip />
-    </>
-  );
+  const ofRun = tab !== 'timeline' && tab !== 'table' && <RunTab tab={tab} />;
   return (
     <Tabs.Root
       render={<section aria-label={strings.panels} />}
@@ -79,5 +76,20 @@ export function SideDrawer({ timeline }: { readonly timeline?: ReactNode }) {
       )}
       {comparison === null ? ofRun : <ActiveRun comparison={comparison}>{ofRun}</ActiveRun>}
     </Tabs.Root>
+  );
+}
+
+function RunTab({ tab }: { readonly tab: 'network' | 'state' | 'clients' | 'laws' }) {
+  return tab === 'network' ? (
+    <Tabs.Panel value={tab} className={panels.scroller}>
+      <LazyPart>
+        <NetworkTab />
+      </LazyPart>
+    </Tabs.Panel>
+  ) : (
+    <>
+      <DrawerTab key={tab} tab={tab} />
+      <Strip />
+    </>
   );
 }

@@ -40,7 +40,7 @@ export function TimelineDrawer({ isInSheet = false }: { readonly isInSheet?: boo
         <ViewSwitch view={view} isRemembered={!isInSheet} />
         {view === 'time' ? <Transport /> : <div ref={setNoteSlot} className={styles.noteSlot} />}
         {view === 'rounds' && !isSingle && <div ref={setSecondNoteSlot} className={styles.noteSlot} />}
-        <BranchMenu />
+        {(isInSheet || !isSingle) && <BranchMenu />}
         <ForActiveRun>{view === 'time' && <Toolbar />}</ForActiveRun>
         <SaveFigure view={view} />
         {!isInSheet && (

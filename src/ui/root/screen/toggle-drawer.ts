@@ -9,6 +9,6 @@ export function setTimelineOpen(lab: Lab, timeline: boolean): void {
 }
 
 /** The tab of the side drawer that shows a part. */
-export function tabOf(part: SideTab | null): Exclude<SideTab, 'rules'> | null {
-  return part === 'rules' ? 'laws' : part;
+export function tabOf(part: SideTab | null): Exclude<SideTab, 'rules' | 'settings'> | null {
+  return part === 'rules' || part === 'settings' ? 'laws' : part;
 }

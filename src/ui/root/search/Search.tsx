@@ -49,9 +49,10 @@ export function Search() {
   const lab = useLab();
   const strings = useStrings(searchStrings);
   const restoresFocus = useRef(true);
-  const choose = ({ kind, opens }: Entry): void => {
-    // A page takes the focus, and so does the row of a rule, a property or a setting.
-    restoresFocus.current = typeof opens !== 'string' && !['rule', 'property', 'setting'].includes(kind);
+  const choose = ({ id, kind, opens }: Entry): void => {
+    // A page takes the focus, and so does the row of a rule, a property, a setting or the network.
+    const opensRow = ['rule', 'property', 'setting'].includes(kind) || id === 'command:network';
+    restoresFocus.current = typeof opens !== 'string' && !opensRow;
     lab.openDialog(null);
     if (typeof opens === 'string') location.hash = opens;
     else opens(lab);

@@ -22,7 +22,10 @@ async function showItem(lab: Lab, plugin: ProtocolPlugin, item: Item): Promise<v
   if (current !== plugin || !hasRun) await lab.open(plugin, first!.scenario, first!.id);
   lab.closePage();
   comparisonOf(lab).getState()?.activate(0);
-  lab.screen.drawers.setState({ tab: item.kind === 'law' ? 'laws' : 'rules', item });
+  lab.screen.drawers.setState({
+    tab: item.kind === 'law' ? 'laws' : item.kind === 'rule' ? 'rules' : 'settings',
+    item,
+  });
 }
 
 /** The weight of stories, of the scenarios that the subject's page features, and of those that only show a missing rule. */

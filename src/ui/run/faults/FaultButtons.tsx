@@ -6,7 +6,9 @@ import {
   CircleMinus,
   CirclePlus,
   Clock,
+  Copy,
   Eye,
+  Gauge,
   Hand,
   Link,
   Lock,
@@ -54,6 +56,8 @@ const COMMON: readonly (readonly [FaultId, ComponentType<{ readonly size: number
   ['restart', RotateCcw, false],
   ['isolate', Unplug, true],
   ['rejoin', Link, false],
+  ['slowDown', Gauge, true],
+  ['restoreSpeed', Gauge, false],
   ['pause', Pause, true],
   ['resume', Play, false],
   ['fire', Timer, false],
@@ -69,6 +73,8 @@ const COMMON: readonly (readonly [FaultId, ComponentType<{ readonly size: number
   ['releaseLink', Play, false],
   ['delay', Clock, true],
   ['drop', X, true],
+  ['duplicate', Copy, true],
+  ['tuneLink', Gauge, true],
 ];
 
 /** `children` are further controls, which share the last row with the menu. */

@@ -8,32 +8,37 @@ import { Clients } from './clients/Clients.tsx';
 import styles from './Panels.module.css';
 import { Properties } from './properties/Properties.tsx';
 import { Rules } from './rules/Rules.tsx';
+import { Settings } from './rules/Settings.tsx';
 import { State } from './State.tsx';
 import { panelStrings } from './strings/en.ts';
 import { usePictures } from './use-pictures.ts';
 
 export function DrawerTab({ tab }: { readonly tab: 'state' | 'clients' | 'laws' }) {
-  const { pictures, state } = usePictures();
   const scroller = useRef<HTMLDivElement>(null);
   return (
     <Tabs.Panel ref={scroller} value={tab} className={styles.scroller}>
-      {tab === 'state' && <State state={state} main={pictures[0]?.panels[0]} />}
+      {tab === 'state' && <StateTab />}
       {tab === 'clients' && <Clients scroller={scroller} />}
       {tab === 'laws' && <Checks />}
     </Tabs.Panel>
   );
 }
 
-/** The properties that are checked, and the rules that protect them. Attached programs have no rules to switch off. */
+function StateTab() {
+  const { pictures, state } = usePictures();
+  return <State state={state} main={pictures[0]?.panels[0]} />;
+}
+
+/** The properties that are checked, the rules that protect them, and the settings. Attached programs have only the first. */
 function Checks() {
   const { tabs } = useStrings(panelStrings);
   const opened = useLab().screen.drawers;
-  const part = useStore(opened, ({ tab }) => (tab === 'rules' ? 'rules' : 'laws'));
+  const part = useStore(opened, ({ tab }) => (tab === 'rules' || tab === 'settings' ? tab : 'laws'));
   if (useLabState(isAttached)) return <Properties />;
   return (
     <>
       <div className={styles.segments} role="group" aria-label={tabs.checks}>
-        {(['laws', 'rules'] as const).map((id) => (
+        {(['laws', 'rules', 'settings'] as const).map((id) => (
           <button
             key={id}
             type="button"
@@ -44,7 +49,9 @@ function Checks() {
           </button>
         ))}
       </div>
-      {part === 'laws' ? <Properties /> : <Rules />}
+      {part === 'laws' && <Properties />}
+      {part === 'rules' && <Rules />}
+      {part === 'settings' && <Settings />}
     </>
   );
 }

@@ -2,13 +2,14 @@
 import { useMemo, type ReactNode } from 'react';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import type { Size } from '#base/geometry.ts';
+import { networkFaultsIn } from '#app/run/network-faults.ts';
 import { clientsIn } from '#model/clients.ts';
 import { lookOfNode } from '#ui/run/looks.ts';
 import { useNow } from '#ui/run/now.ts';
 import { lazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useView } from '#ui/shared/use-lab.ts';
 import type { ArrangementProps } from './arrangement.ts';
-import { roomOf } from './geometry/layout.ts';
+import { roomOf, withNoticeLine } from './geometry/layout.ts';
 import { layoutTorn, layoutWhole, type Plan } from './ground/ground-layout.ts';
 import { sidesOf, type Cast } from './ground/sides.ts';
 import { useStageView } from '#ui/run/stage-view.ts';
@@ -17,6 +18,8 @@ import { useStable, type Setting } from './use-scene.ts';
 const Layers = lazyPart(async () => (await import('./layers/Layers.tsx')).Layers);
 const Ring = lazyPart(async () => (await import('./ring/RingArrangement.tsx')).RingArrangement);
 const System = lazyPart(async () => (await import('./system/SystemArrangement.tsx')).SystemArrangement);
+
+const LASTING_FAULTS = new Set(['slow', 'lossy', 'latency', 'loss', 'duplication', 'hold', 'holdLink', 'clock']);
 
 /** Chooses the subject's arrangement. */
 function Arrange(props: ArrangementProps) {
@@ -30,11 +33,13 @@ function Arrange(props: ArrangementProps) {
 interface Props {
   readonly size: Size;
   readonly forAudience: boolean;
+  /** Leaves room for the notice about lasting faults whenever the run needs it. */
+  readonly hasNotice?: boolean;
   readonly children: (setting: Setting) => ReactNode;
 }
 
 /** It suspends while code is loading, so it must be inside a `LazyPart`. */
-export function Arranged({ size, forAudience, children }: Props) {
+export function Arranged({ size, forAudience, hasNotice = false, children }: Props) {
   const view = useView();
   const { branch, world } = useNow();
   const cluster = clusterOf(branch);
@@ -42,7 +47,13 @@ export function Arranged({ size, forAudience, children }: Props) {
   const servers = cluster.servers.filter((id) => id !== resource);
   const cast = useStable<Cast>({ servers, clients: clientsIn(world, branch.scenario), resource });
   const sides = useStable(useMemo(() => sidesOf(cast, world.links), [cast, world.links]));
-  const room = useMemo(() => roomOf(size, forAudience), [size, forAudience]);
+  // A scenario with such faults has the line from its start, so that the nodes stay where they are.
+  const isPlanned = branch.scenario.plan.some(([, { type }]) => LASTING_FAULTS.has(type));
+  const whole = useMemo(() => roomOf(size, forAudience), [size, forAudience]);
+  // A partition's labels, the ring and the whole store use the hint's line themselves.
+  const isLineFree = whole.hasHint && sides.length < 2 && view.coloursMeanServers !== true && view.system === undefined;
+  const needsLine = hasNotice && !isLineFree && (isPlanned || networkFaultsIn(branch, world).length > 0);
+  const room = useMemo(() => (needsLine ? withNoticeLine(whole) : whole), [whole, needsLine]);
   return <Arrange {...{ room, cast, sides }}>{(arrangement) => children({ cast, sides, ...arrangement })}</Arrange>;
 }
 

@@ -126,7 +126,7 @@ describe('following', () => {
           } else if (what === 'act') void lab.choose(parse('hold n0-n2'));
           else {
             isOpen = what === 'open';
-            lab.openDialog(isOpen ? { type: 'network' } : null);
+            lab.openDialog(isOpen ? { type: 'partition' } : null);
           }
           await pass(wait);
         }
@@ -179,7 +179,7 @@ describe('following', () => {
 
   test('the programs are stopped while a dialog is open', async () => {
     const { session, page } = await begun();
-    page.lab.openDialog({ type: 'network' });
+    page.lab.openDialog({ type: 'partition' });
     await pass(100);
     expect(session.live.isStopped).toBe(true);
     page.lab.openDialog(null);
@@ -256,7 +256,13 @@ describe('faults', () => {
 
   test('faults that cannot be applied to a program are not offered, and are refused with a reason', async () => {
     const { page } = await stopped();
-    expect(nodeFaults(shown(page), 'n0').map(({ id }) => id)).toEqual(['crash', 'pause', 'isolate', 'request']);
+    expect(nodeFaults(shown(page), 'n0').map(({ id }) => id)).toEqual([
+      'crash',
+      'pause',
+      'isolate',
+      'slowDown',
+      'request',
+    ]);
     expect(await choose(page, 'fire n0 retry')).toBe(false);
     expect(shown(page).problem?.detail).toMatch(/their own clocks and timers/);
     expect(await onTestClock(page.lab.choose(parse('crash n0'), 60_000))).toBe(false);

@@ -24,7 +24,7 @@ export function PresetBar({ presets }: Props) {
       <button
         type="button"
         className={controls.plain}
-        onClick={() => lab.screen.drawers.setState({ tab: 'rules', item: null })}
+        onClick={() => lab.screen.drawers.setState({ tab: 'settings', item: null })}
       >
         <SlidersHorizontal size={14} aria-hidden />
         {strings.options}

@@ -15,7 +15,6 @@ import { drawerStrings } from '#ui/run/panels/strings/drawers.ts';
 import { ExploreLinks } from './ExploreLinks.tsx';
 import { firstRules } from './first-rules.ts';
 import styles from './Rules.module.css';
-import { Settings } from './Settings.tsx';
 import { switchRule } from './switch-rule.ts';
 import { Toggle } from './Toggle.tsx';
 
@@ -23,22 +22,12 @@ export function Rules() {
   const { rules: strings } = useStrings(drawerStrings);
   const rules = useLabState(({ plugin }) => plugin.rules);
   const name = useLabState(({ plugin }) => plugin.protocol.name);
-  // Where the settings choose a product, they matter more than the rules.
-  const hasPresets = useLabState(({ plugin }) => plugin.presets !== undefined);
-  const settings = (
-    <>
-      <h2 className={styles.heading}>{strings.settings}</h2>
-      <Settings />
-    </>
-  );
   return (
     <div className={styles.rules}>
-      {hasPresets && settings}
       <h2 className={styles.heading}>{strings.rules}</h2>
       <p className={styles.soft}>{rules.length === 0 ? strings.none : strings.intro}</p>
       <ExploreLinks />
       <RuleList key={name} />
-      {!hasPresets && settings}
     </div>
   );
 }

@@ -17,15 +17,18 @@ import { Toggle } from './Toggle.tsx';
 
 export function Settings() {
   const { plugin, config } = useLabState(({ branch }) => ({ plugin: branch.plugin, config: branch.scenario.config }));
+  const { rules: strings } = useStrings(drawerStrings);
   return (
-    <>
+    <div className={styles.rules}>
+      <h2 className={styles.heading}>{strings.settings}</h2>
+      {plugin.protocol.settings.length === 0 && <p className={styles.soft}>{strings.noSettings}</p>}
       {plugin.presets !== undefined && <PresetCard presets={plugin.presets} />}
       <ul className={styles.list}>
         {formSettings(plugin, config).map(({ setting, value }) => (
           <SettingItem key={setting.key} setting={setting} value={value} />
         ))}
       </ul>
-    </>
+    </div>
   );
 }
 

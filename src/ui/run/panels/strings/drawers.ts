@@ -135,6 +135,7 @@ const rules = {
   rules: 'Rules',
   settings: 'Scenario settings',
   none: 'This protocol has no rules to switch off.',
+  noSettings: 'This protocol has no settings.',
   guards: 'Protects',
   on: 'on',
   off: 'off',

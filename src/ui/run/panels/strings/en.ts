@@ -11,12 +11,14 @@ const en = {
   tabs: {
     /** The first tab normally has the title of its picture. */
     picture: 'Picture',
+    network: 'Network',
     state: 'State',
     clients: 'Clients',
     checks: 'Checks',
-    /** The two parts of the Checks tab. */
+    /** The parts of the Checks tab. */
     laws: 'Properties',
-    rules: 'Rules and settings',
+    rules: 'Rules',
+    settings: 'Settings',
     editStart: 'Edit the start',
     doneEditing: 'Done',
     otherPictures: 'Other pictures',

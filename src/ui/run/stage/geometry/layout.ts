@@ -57,6 +57,7 @@ export const SMALL_TYPE: Type = { main: 13, small: 11, min: 9.5, isLarge: false 
 
 /** The height of the scenario's title in px. */
 const TITLE_PX = 44;
+const NOTICE_PX = 22;
 /** A larger stage shows this one magnified. */
 const FULL_SIZE = { width: 864, height: 572 } as const;
 /** A presentation magnifies the smallest stage that has room for all roles, message names and counters. */
@@ -77,6 +78,12 @@ export function roomOf({ width, height }: Size, forAudience: boolean): Room {
     type: isMagnified ? AUDIENCE_TYPE : isLarge ? LARGE_TYPE : SMALL_TYPE,
     hasHint,
   };
+}
+
+/** Keeps a line free below the drawing. Where the hint has one already, `bottom` does not change. */
+export function withNoticeLine(room: Room): Room {
+  const height = room.height - NOTICE_PX / room.scale;
+  return { ...room, height, bottom: Math.min(room.bottom, height - 4 / room.scale) };
 }
 
 export function areaOf({ width, top, bottom }: Room): Box {

@@ -1,7 +1,7 @@
 /**
  * Draws the links. A link is visible only if it has a fault that the torn ground does not show, or around the node
- * under the pointer or with the focus. One-way cuts have an arrow, held links have bars, and slow or lossy links show
- * their numbers.
+ * under the pointer or with the focus. One-way cuts have an arrow, held links have bars, and slow or lossy links are
+ * amber.
  */
 import { memo, useEffect, useRef, useState, type RefObject } from 'react';
 import type { NodeId } from '#model/protocol.ts';
@@ -63,6 +63,7 @@ export const Links = memo(function Links(props: Props) {
         className={styles.link}
         data-key={key}
         data-cut={cut}
+        data-degraded={[there, back].some((link) => Boolean(link?.latency ?? link?.loss)) || undefined}
         data-marked={hasFault}
         data-shown={hasFault || (!isTorn && (isNear || hasWires || isChained))}
         data-chained={isChained || undefined}

@@ -69,23 +69,27 @@ export function figuresOf(viewpoint: Viewpoint): readonly Figure[] {
   ];
 }
 
+/** The part of a figure that needs no layout. It decides the colours of the node's messages. */
+export type Tint = Pick<Figure, 'id' | 'summary' | 'colour'>;
+
+export function tintOf(id: NodeId, { now, view, stageView }: Pick<Viewpoint, 'now' | 'view' | 'stageView'>): Tint {
+  const record = now.world.nodes[id]!;
+  if (now.branch.scenario.servers.includes(id)) {
+    const summary = stageView.server(record, id, now.checkState.observed);
+    return { id, summary, colour: colourOf(summary, lookOfNode(view, record, id), view) };
+  }
+  const summary = stageView.client?.(record, id, now.checkState.observed) ?? { values: [] };
+  return { id, summary, colour: summary.colour == null ? null : paletteColour(summary.colour) };
+}
+
 function serverFigure(place: Place, viewpoint: Viewpoint): Figure {
-  const { now, view, stageView, strings, protocolStrings } = viewpoint;
+  const { now, view, strings, protocolStrings } = viewpoint;
   const { id } = place;
   const record = now.world.nodes[id]!;
   const look = lookOfNode(view, record, id);
-  const summary = stageView.server(record, id, now.checkState.observed);
+  const { summary, colour } = tintOf(id, viewpoint);
   const name = serverName(strings, protocolStrings, id, record, look);
-  const known = {
-    id,
-    place,
-    record,
-    look,
-    summary,
-    name,
-    voters: summary.voters,
-    colour: colourOf(summary, look, view),
-  };
+  const known = { id, place, record, look, summary, name, voters: summary.voters, colour };
   return place.shape === 'box' ? asCard(known, summary.values, null, viewpoint) : asCircle(known, viewpoint);
 }
 
@@ -143,15 +147,14 @@ function timerOf(
 }
 
 function clientFigure(place: Place, viewpoint: Viewpoint): Figure {
-  const { now, view, stageView, strings, commands } = viewpoint;
+  const { now, view, strings, commands } = viewpoint;
   const { id } = place;
   const record = now.world.nodes[id]!;
   const look = lookOfNode(view, record, id);
-  const summary = stageView.client?.(record, id, now.checkState.observed) ?? { values: [] };
+  const { summary, colour } = tintOf(id, viewpoint);
   const operation = latestOperation(now.history, id);
   const pending = operation?.returned === null ? commands.print(operation.command) : null;
   const name = strings.client(id, stateName(strings, record), pending, look.queue ?? [], look.holds?.text);
-  const colour = summary.colour == null ? null : paletteColour(summary.colour);
   const known = { id, place, record, look, summary, name, voters: undefined, colour };
   return asCard(known, [...summary.values, ...operationEntry(operation, summary, viewpoint)], operation, viewpoint);
 }

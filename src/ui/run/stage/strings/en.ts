@@ -6,8 +6,8 @@ import type { NodeRecord } from '#model/world.ts';
 const en = {
   stage: 'Nodes and messages. Arrow keys move between nodes, messages and links; Shift+F10 opens the action menu.',
   hint: {
-    mouse: 'Click a server to act on it. Draw a line to split the network.',
-    touch: 'Tap a server to act on it. Draw a line to split the network.',
+    mouse: 'Click a server or a message. Draw a line to split the network.',
+    touch: 'Tap a server or a message. Draw a line to split the network.',
     crash: 'Choose the server to crash.',
     partition: 'Draw a line between the servers, or choose one to isolate.',
   },
@@ -35,7 +35,10 @@ const en = {
   progress: { waiting: 'waiting', idle: 'idle', fail: 'failed', unknown: 'no reply' },
   timeLeft: (millis: number) => `times out in ${millis} ms`,
   queued: (count: number) => `+${count} queued`,
-  delayed: (words: string) => `${words} (delayed)`,
+  heldMessage: (words: string) => `${words} (held)`,
+  lostMessage: (words: string) => `${words} (lost)`,
+  /** Follows the names of the first faults. */
+  moreFaults: (count: number) => `· and ${count} more`,
   connectionLost: 'connection lost',
   /** A value as a screen reader says it. */
   value: (text: string, state: string) =>

@@ -122,6 +122,7 @@ const rules = {
   rules: '规则',
   settings: '场景设置',
   none: '此协议没有可以关闭的规则。',
+  noSettings: '此协议没有设置项。',
   guards: '保护',
   on: '开启',
   off: '关闭',

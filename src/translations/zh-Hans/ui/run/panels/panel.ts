@@ -6,11 +6,13 @@ import { logs, terms } from './zh-tabs.ts';
 export const table = translate<typeof panelStrings>('panel', {
   tabs: {
     picture: '图示',
+    network: '网络',
     state: '状态',
     clients: '客户端',
     checks: '检查',
     laws: '性质',
-    rules: '规则与设置',
+    rules: '规则',
+    settings: '设置',
     editStart: '编辑初始状态',
     doneEditing: '完成',
     otherPictures: '其他图示',

@@ -6,8 +6,8 @@ import type { stageStrings } from '#ui/run/stage/strings/en.ts';
 export const table = translate<typeof stageStrings>('stage', {
   stage: '节点与消息。用方向键在节点、消息和链路之间移动，按 Shift+F10 打开操作菜单。',
   hint: {
-    mouse: '点击节点即可操作，画一条线即可制造网络分区。',
-    touch: '轻点节点即可操作，画一条线即可制造网络分区。',
+    mouse: '点击节点或消息即可操作，画一条线即可制造网络分区。',
+    touch: '轻点节点或消息即可操作，画一条线即可制造网络分区。',
     crash: '选择要让哪个节点崩溃。',
     partition: '在节点之间画一条线，或选择要隔离的节点。',
   },
@@ -27,7 +27,9 @@ export const table = translate<typeof stageStrings>('stage', {
   progress: { waiting: '等待中', idle: '空闲', fail: '失败', unknown: '无响应' },
   timeLeft: (millis) => zh`${millis} ms 后超时`,
   queued: (count) => zh`+${count} 排队中`,
-  delayed: (words) => `${words}（已延迟）`,
+  heldMessage: (words) => `${words}（已扣留）`,
+  lostMessage: (words) => `${words}（已丢失）`,
+  moreFaults: (count) => zh`· 另有 ${count} 项`,
   connectionLost: '连接断开',
   value: (text, state) =>
     state === 'pending' ? `${text}（待定）` : state === 'wrong' || state === 'excused' ? `${text}（错误）` : text,

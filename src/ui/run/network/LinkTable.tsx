@@ -1,0 +1,206 @@
+/** The table of latency, loss and duplicates. It is both the control and the list of the network's lasting faults. */
+import { useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { nameFault } from '#app/narration/network/fault-names.ts';
+import { linkRowsOf, type LinkRow } from '#app/play/faults/link-settings.ts';
+import type { LinkGroup } from '#app/run/link-groups.ts';
+import { choicesToEnd, networkFaultsIn } from '#app/run/network-faults.ts';
+import { isRecording, momentOf } from '#app/state.ts';
+import { joinPhrases, withLabel } from '#base/prose.ts';
+import type { Choice } from '#model/choice.ts';
+import type { LinkId } from '#model/ids.ts';
+import { endsOf, type Network } from '#model/world.ts';
+import { useNow } from '#ui/run/now.ts';
+import { bothDirections } from '#ui/run/stage/links/groups.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { LinkMenu } from './LinkMenu.tsx';
+import styles from './network.module.css';
+import { LatencyPicker, Option, ProbabilityPicker } from './Pickers.tsx';
+import { networkStrings, type NetworkStrings } from './strings/en.ts';
+
+export function LinkTable() {
+  const lab = useLab();
+  const strings = useStrings(networkStrings);
+  // The table is redrawn when the links change, and not at every event.
+  const { branch, network, isFixed } = useLabState((state) => {
+    const { links, network } = momentOf(state).world;
+    return { branch: state.branch, links, network, isFixed: isRecording(state) };
+  });
+  const { table, wanted, setWanted } = useWantedRow();
+  const rows = linkRowsOf(branch, momentOf(lab.store.getState()).world, wanted ?? []);
+  const act = (choices: readonly Choice[]): void => void lab.chooseAll(choices).then(() => setWanted(null));
+  const { links, ...columns } = strings.columns;
+  return (
+    <div className={styles.settings}>
+      <table ref={table} aria-label={strings.table}>
+        <thead>
+          <tr>
+            <th scope="col">
+              <span className={controls.hidden}>{links}</span>
+            </th>
+            {Object.values(columns).map((title) => (
+              <th key={title} scope="col">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          <AllLinks network={network} normal={branch.scenario.network} />
+          {rows.map((row) => (
+            <SomeLinks key={row.key} {...{ row, network, act }} />
+          ))}
+          <OtherFaults />
+        </tbody>
+      </table>
+      {!isFixed && (
+        <div className={styles.tools}>
+          <LinkMenu onChoose={setWanted} />
+          <button type="button" className={styles.link} onClick={() => lab.openDialog({ type: 'partition' })}>
+            {strings.partition}
+          </button>
+        </div>
+      )}
+      {branch.plugin.protocol.connections !== undefined && <p>{network.silentCuts ? strings.tcp : strings.ordered}</p>}
+      {network.exponential && <p>{strings.exponential}</p>}
+      {network.zones !== undefined && <p>{strings.zones(network.zones.latency)}</p>}
+    </div>
+  );
+}
+
+/** The links that the user has asked for in the menu, on a card or in the search. Their row takes the focus. */
+function useWantedRow() {
+  const { drawers } = useLab().screen;
+  const table = useRef<HTMLTableElement>(null);
+  const [wanted, setWanted] = useState<readonly LinkId[] | null>(null);
+  const item = useStore(drawers, (state) => state.item);
+  const [seen, setSeen] = useState<typeof item>(null);
+  if (item?.kind === 'link' && item !== seen) {
+    setSeen(item);
+    setWanted(item.id === '' ? [] : bothDirections(...endsOf(item.id)));
+  }
+  useEffect(() => {
+    if (wanted === null) return;
+    drawers.setState({ item: null });
+    const rows = [...table.current!.tBodies[0]!.rows];
+    const row = rows.find(({ dataset }) => dataset['links']?.split(',').every((link) => wanted.includes(link)));
+    table.current!.parentElement!.scrollIntoView({ block: 'nearest' });
+    (row ?? rows[0]!).querySelector('button')!.focus();
+  }, [drawers, wanted]);
+  return { table, wanted, setWanted };
+}
+
+function AllLinks({ network, normal }: { readonly network: Network; readonly normal: Network }) {
+  const lab = useLab();
+  const { allLinks, columns, reorder } = useStrings(networkStrings);
+  const probabilityCell = (type: 'loss' | 'duplication', title: string, value: number) => (
+    <td>
+      <ProbabilityPicker
+        label={joinPhrases([allLinks, title])}
+        value={value}
+        state={value > 0 ? 'changed' : 'normal'}
+        onChange={(probability) => void lab.choose({ type, probability })}
+      />
+    </td>
+  );
+  return (
+    <tr>
+      <th scope="row">{allLinks}</th>
+      <td>
+        <LatencyPicker
+          label={joinPhrases([allLinks, columns.latency])}
+          value={network.latency}
+          state={network.latency.join() === normal.latency.join() ? 'normal' : 'changed'}
+          onChange={(latency) => void lab.choose({ type: 'latency', latency })}
+        >
+          <div className={controls.separator} />
+          <Option isOn={network.reorder} onClick={() => void lab.choose({ type: 'reorder', on: !network.reorder })}>
+            {reorder}
+          </Option>
+        </LatencyPicker>
+      </td>
+      {probabilityCell('loss', columns.loss, network.loss)}
+      {probabilityCell('duplication', columns.duplicates, network.duplicate)}
+    </tr>
+  );
+}
+
+interface RowProps {
+  readonly row: LinkRow;
+  readonly network: Network;
+  readonly act: (choices: readonly Choice[]) => void;
+}
+
+/** Choosing the network's own value makes the links follow the network again. */
+function SomeLinks({ row: { key, group, own, restore, latency, loss }, network, act }: RowProps) {
+  const strings = useStrings(networkStrings);
+  const name = nameGroup(group, strings);
+  const { links } = group;
+  return (
+    <tr data-links={key}>
+      <th scope="row">{name}</th>
+      <td>
+        <LatencyPicker
+          label={joinPhrases([name, strings.columns.latency])}
+          value={latency}
+          state={own.includes('latency') ? 'changed' : 'inherited'}
+          onChange={(next) =>
+            act([{ type: 'slow', links, latency: next.join() === network.latency.join() ? null : next }])
+          }
+        />
+      </td>
+      <td>
+        <ProbabilityPicker
+          label={joinPhrases([name, strings.columns.loss])}
+          value={loss}
+          state={own.includes('loss') ? 'changed' : 'inherited'}
+          onChange={(next) => act([{ type: 'lossy', links, loss: next === network.loss ? null : next }])}
+        />
+      </td>
+      <RestoreCell name={name} onClick={() => act(restore)} />
+    </tr>
+  );
+}
+
+function nameGroup(group: LinkGroup, strings: NetworkStrings): string {
+  if (group.kind === 'servers') return strings.allServers;
+  if (group.kind === 'server') return strings.linksOf(group.node);
+  const { node, direction } = group;
+  const peers = group.peers.join(', ');
+  return direction === 'in' ? `${peers} → ${node}` : `${node} ${direction === 'out' ? '→' : '↔'} ${peers}`;
+}
+
+/** The faults that the stage names, but that have no column. */
+function OtherFaults() {
+  const lab = useLab();
+  const language = useLabState((state) => state.language);
+  const { branch, world } = useNow();
+  const faults = networkFaultsIn(branch, world).filter(({ kind }) =>
+    ['heldLinks', 'reordering', 'clock'].includes(kind),
+  );
+  return faults.map((fault) => {
+    const name = nameFault(fault, language);
+    return (
+      <tr key={name}>
+        <th scope="row" colSpan={3} className={styles.fault}>
+          {name}
+        </th>
+        <RestoreCell name={name} onClick={() => void lab.chooseAll(choicesToEnd(branch, fault))} />
+      </tr>
+    );
+  });
+}
+
+function RestoreCell({ name, onClick }: { readonly name: string; readonly onClick: () => void }) {
+  const { restore } = useStrings(networkStrings);
+  return (
+    <td>
+      {!useLabState(isRecording) && (
+        <button type="button" className={styles.link} aria-label={withLabel(restore, name)} onClick={onClick}>
+          {restore}
+        </button>
+      )}
+    </td>
+  );
+}
