@@ -9,38 +9,17 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import { parsePlan } from '#model/text.ts';
 import { busyCluster, loadProtocol } from './cluster.ts';
 import { figure, medianOf, type Figure } from './figures.ts';
-import { loadOf } from './playback.ts';
+import { loadOf, millisecondsPerPress, PRESSES } from './playback.ts';
 import { SITE, withSite } from './site.ts';
 
+/** The presses lead up to these rounds. Before round 400, the diagram lays out as many rounds as it ever does. */
 const [EARLY_ROUND, LATE_ROUND] = [10, 400];
 /** This many events reach the late round. */
 const EVENTS = 6_000;
-/** These lead up to the round. Before round 400, the diagram lays out as many rounds as it ever does. */
-const PRESSES = 7;
 
 export const full = () => measure(5);
 
 export const summary = () => measure(1);
-
-/** The median processor time of the page's main thread, from a press until it has been painted. */
-async function millisecondsPerPress(page: Page): Promise<number> {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  const session = await page.context().newCDPSession(page);
-  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const used = async (): Promise<number> =>
-    1_000 * (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')!.value;
-  const times: number[] = [];
-  for (let press = 0; press < PRESSES; press++) {
-    const before = await used();
-    await page.evaluate(async () => {
-      document.querySelector<HTMLElement>('[data-next]')!.click();
-      await window.lab.screen.queue(async () => {});
-      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-    });
-    times.push((await used()) - before);
-  }
-  return medianOf(times);
-}
 
 const framesPerSecond = async (page: Page): Promise<number> => (await loadOf(page)).frames;
 

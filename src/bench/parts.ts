@@ -173,6 +173,12 @@ export const PARTS: readonly Part[] = [
     load: () => import('./diagram.ts'),
   },
   {
+    name: 'network',
+    description: 'cost of the Network drawer: the frames that Play moves, and a press while 1,000 messages wait',
+    needsBuild: true,
+    load: () => import('./network.ts'),
+  },
+  {
     name: 'compare',
     description: 'cost of showing two runs side by side in the page',
     needsBuild: true,

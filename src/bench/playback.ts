@@ -1,8 +1,10 @@
-/** Measures the frame rate and the processor time of the page while it plays a run. */
+/** Measures the frame rate and the processor time of the page while it plays or steps through a run. */
 import type { Page } from 'playwright';
+import { medianOf } from './figures.ts';
 
 /** Processor time is measured over this much real time. */
 const PLAYED_MS = 6_000;
+export const PRESSES = 7;
 
 /** The load per second of playback. */
 export interface Load {
@@ -42,4 +44,24 @@ async function countFrames(duration: number): Promise<{ moving: number; delivere
     shown = time;
   }
   return frames;
+}
+
+/** The median processor time of the page's main thread, from a press until it has been painted. */
+export async function millisecondsPerPress(page: Page): Promise<number> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const used = async (): Promise<number> =>
+    1_000 * (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')!.value;
+  const times: number[] = [];
+  for (let press = 0; press < PRESSES; press++) {
+    const before = await used();
+    await page.evaluate(async () => {
+      document.querySelector<HTMLElement>('[data-next]')!.click();
+      await window.lab.screen.queue(async () => {});
+      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+    });
+    times.push((await used()) - before);
+  }
+  return medianOf(times);
 }
