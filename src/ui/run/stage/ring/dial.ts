@@ -1,5 +1,5 @@
 /** The circle of a hash ring and the seats of its servers. Positions on it are fractions of a turn from the top. */
-import type { Point, Size } from '#base/geometry.ts';
+import type { Box, Point, Size } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { RingSeat } from '#model/server-ring.ts';
 
@@ -21,6 +21,8 @@ export interface Dial extends Size {
   readonly isCompact: boolean;
   /** A server that is not a member has a seat too, so that no other seat moves when it joins. */
   readonly seats: readonly Seat[];
+  /** The space that the scenario's title may cover. */
+  readonly title?: Box;
 }
 
 const FULL_SIDE_PX = 572;

@@ -44,7 +44,7 @@ export function layoutRing(given: Room, seats: Seating, clients: readonly NodeId
   const card = cornersOf(room, dialOf(room, [], top, CROWDED_SIDE_PX), usual).length < needed ? CARDS.name : usual;
   let side = Math.min(room.width, room.height - top);
   while (side > MIN_SIDE_PX && cornersOf(room, dialOf(room, [], top, side), card).length < needed) side -= SHRINK_PX;
-  const dial = dialOf(room, seats, top, side);
+  const dial = { ...dialOf(room, seats, top, side), title: { left: 0, top: 0, right: TITLE_PX, bottom: room.top } };
   const corners = cornersOf(room, dial, card);
   const corner = (index: number): Point => corners[index % corners.length] ?? dial.centre;
   const circle = (id: NodeId, { x, y }: Point, radius: number): Place => ({

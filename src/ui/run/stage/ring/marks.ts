@@ -207,6 +207,15 @@ function walkOf(
   const turn = at - turnsOf(behind);
   const { x, y } = pointAt(dial, turn, walkRadius + Math.max(0, reachOf(text, size, turn) - numberRadius));
   const half = textWidth(text, size) / 2;
-  const label = textAt({ x: Math.max(half, Math.min(width - half, x)), y }, text, size);
+  const outside = textAt({ x: Math.max(half, Math.min(width - half, x)), y }, text, size);
+  const label = dial.title && overlap(outside.box, dial.title) > 0 ? labelInside(dial, members, at, outside) : outside;
   return { from: at, dot: pointAt(dial, at, dial.radius), label, stops: placed };
+}
+
+/** Moves a key's label inside the ring, as close to its position as the servers allow. */
+function labelInside(dial: Dial, members: readonly Seat[], turn: number, { text, size }: Text): Text {
+  for (let radius = dial.radius - reachOf(text, size, turn) - 2 * DOT_PX; ; radius -= 2) {
+    const label = textAt(pointAt(dial, turn, radius), text, size);
+    if (radius <= 0 || members.every((seat) => distanceTo(label.box, seat) > dial.seatRadius + 1)) return label;
+  }
 }

@@ -175,3 +175,13 @@ test.each([
   const { dial } = layoutRing(roomOf({ width, height: 240 }, false), seats, clients);
   expect(dial.radius).toBeGreaterThan(3 * dial.seatRadius);
 });
+
+test('the label of a request’s key stays clear of the scenario’s title', () => {
+  const room = roomOf({ width: 830, height: 358 }, false);
+  const figure = figureOf([[0], [0.22], [0.52], [0.66], [0.79]]);
+  const { dial } = layoutRing(room, figure.seats, ['c1']);
+  for (let at = 0; at < 1; at += 0.01) {
+    const { box } = marksOf(dial, { ...figure, walk: { key: 'user42', at, stops: [] } }).walk!.label;
+    expect(overlap(box, { left: 0, top: 0, right: 400, bottom: room.top })).toBe(0);
+  }
+});
