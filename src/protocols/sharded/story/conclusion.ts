@@ -1,5 +1,6 @@
 /** How a run of the sharded store turned out: which keys are unavailable, and where the shards have moved. */
 import { at } from '#base/sequence.ts';
+import { CATEGORY } from '#model/choice.ts';
 import {
   defineConcluder,
   ranked,
@@ -24,14 +25,14 @@ import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import { keysIn } from '#protocols/sharded/node/machine.ts';
 import type { ClientCommand, Durable, Message, Replica, RequestId, State } from '#protocols/sharded/node/state.ts';
 import { availabilityStrings } from '#protocols/sharded/strings/en-conclusion.ts';
-import { holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
+import { committedConfig, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import { leaderIn } from '#protocols/sharded/verify/records.ts';
 import { describeStopped } from '#protocols/shared/kit/story/conclusion.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { isTransaction } from '#protocols/shared/transactions/node/operations.ts';
 import { harmStrings } from '#protocols/shared/kit/strings/en-harms.ts';
-import { ALL_AVAILABLE, committedConfig, keysInUse, shardedOutlook } from './outlook.ts';
+import { ALL_AVAILABLE, keysInUse, shardedOutlook } from './outlook.ts';
 
 type End = EndOfRun<State, Message, Durable, ShardedObserved>;
 
@@ -67,7 +68,7 @@ function summarise(end: End, language: Language): Summary {
   const keys = [...new Set([...keysInUse(world, observed), ...asked])].toSorted();
   const outlook = end.isPredictable ? shardedOutlook(world, scenario, observed, language, keys) : [];
   const obstacles = ranked(
-    'blocked',
+    isUnaffected(end) ? 'state' : 'blocked',
     outlook.filter(({ expects }) => expects?.kind !== 'writable').map(({ text }) => text),
   );
   const available = outlook.filter(({ expects }) => expects?.kind === 'writable').map(({ text }) => text);
@@ -100,6 +101,14 @@ function summarise(end: End, language: Language): Summary {
       return kind === 'crash' ? (obstacles[0] ?? ranked('answer', available)[0] ?? null) : null;
     },
   };
+}
+
+/** Whether the user's last request began after every fault, and has succeeded. A move can still be stuck after that. */
+function isUnaffected({ lastRequest, moments }: End): boolean {
+  if (lastRequest?.returned?.outcome !== 'ok' || isAdmin(lastRequest.command)) return false;
+  return moments
+    .slice(lastRequest.invoked.seq)
+    .every(({ choice, refused }) => refused !== null || CATEGORY[choice!.type] !== 'fault');
 }
 
 /** The checker's own sentence is clear enough for the other properties. */

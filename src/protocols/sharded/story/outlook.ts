@@ -5,13 +5,12 @@ import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Prediction } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
 import { isClientCommand } from '#protocols/sharded/node/commands.ts';
-import { latestConfig } from '#protocols/sharded/node/controller.ts';
 import { CONTROLLER, liveShards, membersOf, shardOf } from '#protocols/sharded/node/layout.ts';
 import { keysIn } from '#protocols/sharded/node/machine.ts';
 import { numberSetting } from '#protocols/sharded/node/settings.ts';
 import type { Config, GroupId, ShardId } from '#protocols/sharded/node/state.ts';
 import { availabilityStrings, type Health } from '#protocols/sharded/strings/en-conclusion.ts';
-import { groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
+import { committedConfig, groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import { envIn, type ShardedWorld } from '#protocols/sharded/verify/records.ts';
 import { isKeyValue } from '#protocols/shared/client/node/key-value.ts';
 import type { WriteExpectation } from '#protocols/shared/client/story/writable.ts';
@@ -31,11 +30,6 @@ interface Situation {
 export const ALL_AVAILABLE = 'all-available';
 
 const isHalted = (health: Health): boolean => health === 'down' || health === 'no-majority';
-
-export function committedConfig({ groups }: ShardedObserved): Config | null {
-  const machine = groups[CONTROLLER]?.machine;
-  return machine?.kind === 'controller' ? latestConfig(machine) : null;
-}
 
 const pendingCommands = ({ nodes }: ShardedWorld) =>
   Object.values(nodes).flatMap(({ state }) =>

@@ -8,10 +8,11 @@ import type { Scenario } from '#model/trace.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { updateSince, type Since } from '#protocols/shared/kit/verify/liveness.ts';
 import { appliedEntries, memberAtCrash, raftGroupChecker, type RaftObserved } from '#protocols/raft/verify/group.ts';
-import { allGroups } from '#protocols/sharded/node/layout.ts';
+import { CONTROLLER, allGroups } from '#protocols/sharded/node/layout.ts';
 import { applied, emptyMachine } from '#protocols/sharded/node/machine.ts';
 import { isMoving } from '#protocols/sharded/node/shards.ts';
 import type {
+  Config,
   RequestId,
   Event,
   GroupId,
@@ -209,4 +210,9 @@ export function holdersOf(observed: ShardedObserved, shard: ShardId) {
   return [...groupMachines(observed)].flatMap(([group, { shards }]) =>
     shards[shard] === undefined ? [] : [[group, shards[shard]] as const],
   );
+}
+
+export function committedConfig({ groups }: ShardedObserved): Config | null {
+  const machine = groups[CONTROLLER]?.machine;
+  return machine?.kind === 'controller' ? machine.configs.at(-1)! : null;
 }

@@ -7,7 +7,7 @@ import { getOwn } from '#base/own.ts';
 import type { RingArc, RingKey, RingOwner, RingPanel, Statement } from '#model/panels.ts';
 import { crc16 } from '#placement/hashes/checksums.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
-import { groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
+import { committedConfig, groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import { leaderIn, newestConfig, type ShardedWorld } from '#protocols/sharded/verify/records.ts';
 import { shardOf, ringPosition } from '#protocols/sharded/node/layout.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
@@ -16,7 +16,7 @@ import type { Config, Shard, ShardId } from '#protocols/sharded/node/state.ts';
 import type { ViewStrings } from '#protocols/sharded/strings/en-view.ts';
 
 export function placementPanel(world: ShardedWorld, observed: ShardedObserved, strings: ViewStrings): RingPanel {
-  const config = newestConfig(world);
+  const config = newestConfig(world) ?? committedConfig(observed);
   const base = { type: 'ring', id: 'ring', ...strings.panels.ring } as const;
   if (config === null) return { ...base, form: 'slots', owners: [], arcs: [], keys: [], lines: [] };
   const spans = spansOf(config);
