@@ -2,9 +2,11 @@
 import { violationText } from '#app/plugins/property-strings.ts';
 import { NODE_THREW } from '#checks/fuzz/run.ts';
 import type { Verdict } from '#checks/properties.ts';
+import { CATEGORY } from '#model/choice.ts';
+import { cancelsRequests } from '#model/detours.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { print } from '#model/text.ts';
-import type { Trace } from '#model/trace.ts';
+import type { Planned, Trace } from '#model/trace.ts';
 import { NEWEST_FORMAT } from '#app/share/format.ts';
 import { LANGUAGE } from './input.ts';
 import type { Result } from './types.ts';
@@ -21,11 +23,18 @@ export function violationOf(
   return `${property}: ${text}`;
 }
 
-/** Returns the run's choices up to the given event and time as plan lines, in order. */
+/**
+ * Returns the run's choices up to the given event and time as plan lines, in order. In a plan, a cancellation would
+ * also cancel the user's own requests, so the cancelled lines are left out instead.
+ */
 export function stepsOf({ scenario, script }: Trace, event: number, now: number): readonly string[] {
+  const manual = script.filter(([seq]) => seq < event).map(([, at, choice]): Planned => [at, choice]);
+  const cancellations = manual.filter(([, choice]) => choice.type === 'skip' && choice.lines !== undefined);
+  const isCancelled = ([at, { type }]: Planned): boolean =>
+    cancellations.some(([since, skip]) => since < at && (!cancelsRequests(skip) || CATEGORY[type] === 'request'));
   const lines = [
-    ...scenario.plan.filter(([at]) => at <= now),
-    ...script.filter(([seq]) => seq < event).map(([, at, choice]) => [at, choice] as const),
+    ...scenario.plan.filter((line) => line[0] <= now && !isCancelled(line)),
+    ...manual.filter((line) => !cancellations.includes(line)),
   ];
   return lines.sort(([a], [b]) => a - b).map(([at, choice]) => `${at}ms ${print(choice)}`);
 }

@@ -1,5 +1,5 @@
 /** What a user can ask of one node with a single click. `app/play/faults/server-actions.ts` turns an offer into choices. */
-import type { NodeId } from './protocol.ts';
+import type { NodeId, Plain } from './protocol.ts';
 import type { Refusal } from './refusal.ts';
 import type { Scenario } from './trace.ts';
 import type { World } from './world.ts';
@@ -15,6 +15,8 @@ export type ActionKind =
   | 'use'
   | 'promote'
   | 'move'
+  | 'takeBackup'
+  | 'restore'
   | 'join'
   | 'remove';
 
@@ -35,6 +37,8 @@ export interface ActionOffer {
   readonly target?: string;
   /** A command to the node itself, which for a server is an operator's command. It precedes the request. */
   readonly operation?: string;
+  /** Another such command, which must come first. */
+  readonly preparation?: string;
   readonly request?: ActionRequest;
   readonly refused?: Refusal;
 }
@@ -46,11 +50,33 @@ export interface ActionContext<S = unknown, M = unknown, D = unknown> {
   readonly used: string;
 }
 
+/** Where a command can go if the user names no server. */
+export interface Route {
+  /** The running servers that reach enough others to serve it, if necessary after an election. */
+  readonly servers: readonly NodeId[];
+  /** Where it goes if its client reaches none of those. By default, the client then chooses. */
+  readonly fallbacks?: readonly NodeId[];
+  /** Whether it needs a leader, which the servers elect by themselves. */
+  readonly electsLeader?: boolean;
+  /** Whether it is a write that competes with pending ones, instead of waiting behind them. */
+  readonly competes?: boolean;
+  /** A read that this client must send first, if any. */
+  readonly readFirst?: (client: NodeId) => string | null;
+}
+
+export type RouteContext<S = unknown, M = unknown, D = unknown> = Omit<ActionContext<S, M, D>, 'used'>;
+
 export interface Actions<S = unknown, M = unknown, D = unknown> {
   /** Called for servers that are down, too. */
   offers(server: NodeId, context: ActionContext<S, M, D>): readonly ActionOffer[];
   /** For subjects in which it matters which client acts. */
   clientOffers?(client: NodeId, context: ActionContext<S, M, D>): readonly ActionOffer[];
+  /** Null or absent if the client finds a working server by itself. */
+  route?(command: Plain, context: RouteContext<S, M, D>): Route | null;
+  /** The command that the request dialog starts with. */
+  usualCommand?(context: ActionContext<S, M, D>): string | null;
+  /** Fits one of the language's examples to this cluster. Returns null if it cannot work here. */
+  adaptExample?(example: string, context: RouteContext<S, M, D>): string | null;
 }
 
 /** A number that a command writes, or that a starting disk stores under x. */

@@ -111,7 +111,7 @@ export interface WriteStatus {
 }
 
 export interface Suggestion {
-  readonly kind: Exclude<ActionKind, 'join' | 'remove'> | 'crash' | 'crashAndLose' | 'pause' | 'isolate';
+  readonly kind: Exclude<ActionKind, 'join' | 'remove' | 'takeBackup'> | 'crash' | 'crashAndLose' | 'pause' | 'isolate';
   readonly node: NodeId;
   /** An earlier event to branch from. */
   readonly at?: number;

@@ -3,6 +3,7 @@ import { definePlugin } from '#model/plugin.ts';
 import { sentence } from '#model/sentence.ts';
 import { clientNotes } from '#protocols/shared/client/verify/notes.ts';
 import { keyValueOffers } from '#protocols/shared/client/view/actions.ts';
+import { anyServer } from '#protocols/shared/client/view/routes.ts';
 import { stringsAndViews } from '#protocols/shared/kit/strings/protocol-strings.ts';
 import { timersOf } from '#protocols/shared/kit/view/timers.ts';
 import { multiPrimary } from './multi-primary.ts';
@@ -33,7 +34,7 @@ export default definePlugin({
   rules: RULES,
   spec,
   commands,
-  actions: { offers: keyValueOffers },
+  actions: { offers: keyValueOffers, route: (_command, context) => anyServer(context) },
   guarantee: () => 'convergent',
   randomTests: async () => (await import('./verify/random-tests.ts')).randomTests,
   scenarios: SCENARIOS,

@@ -13,6 +13,7 @@ import { recoveryCommands } from './text/commands.ts';
 import type { Observed } from './verify/observed.ts';
 import { recoveryObserver } from './verify/observer.ts';
 import { RECOVERY_PROPERTIES, RECOVERY_RULES, recoverySearch } from './verify/properties.ts';
+import { recoveryActions } from './view/actions.ts';
 import { lostWrites, measure, recoveryReport } from './view/measurements.ts';
 import { recoveryView } from './view/view.ts';
 import { withoutResponses } from '#protocols/shared/kit/verify/older-checks.ts';
@@ -32,6 +33,7 @@ export default definePlugin({
   spec: null,
   guarantee: () => null,
   commands: recoveryCommands,
+  actions: recoveryActions,
   scenarios: RECOVERY_SCENARIOS,
   randomTests: async () => (await import('./verify/random-tests.ts')).recoveryTests,
   stageView: async () => (await import('./view/stage.ts')).recoveryStageView,

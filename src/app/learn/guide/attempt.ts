@@ -9,6 +9,7 @@ import { linksBetween } from '#kernel/partitions.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import type { Task } from '#model/guide.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
+import type { NodeId } from '#model/protocol.ts';
 import { parse, print } from '#model/text.ts';
 import { INITIAL_PROGRESS, type OfferedAction } from './guide-state.ts';
 import { withNames } from './names.ts';
@@ -22,6 +23,11 @@ export type BegunAction = OfferedAction & { readonly left: readonly Choice[] };
 
 export const restoresLinks = ({ type }: Choice): boolean => ['heal', 'mend', 'releaseLink'].includes(type);
 
+export function linesOf({ actions }: Task, { action, node }: OfferedAction, at: At): readonly Choice[] {
+  const lines = withNames(actions[action]!.does, at, { on: node }).split('; ');
+  return lines.map((line) => parse(line));
+}
+
 /** `tasks` starts with the open task, which was set at `at`. Returns null if it did not ask for one of the choices. */
 export function begunActions(
   tasks: readonly Task[],
@@ -31,10 +37,7 @@ export function begunActions(
   const task = tasks[0]!;
   const all = offersOf(task, INITIAL_PROGRESS, at)
     .filter((offer) => isIntended(task, offer, at))
-    .map((offer) => {
-      const lines = withNames(task.actions[offer.action]!.does, at, { on: offer.node }).split('; ');
-      return { ...offer, left: lines.map((line) => parse(line)) };
-    });
+    .map((offer) => ({ ...offer, left: linesOf(task, offer, at) }));
   const named = wordsUsedBy(tasks);
   const expectsRepair = all.some(({ left }) => left.some(({ type }) => CATEGORY[type] === 'repair'));
   // Heal makes these whether or not the task asks for them.
@@ -54,10 +57,21 @@ export function begunActions(
     if (match === undefined) return null;
     begun.add(match.action);
     if (!restoresLinks(choice)) match.action.left = match.action.left.filter((line) => line !== match.line);
+    if (choice.type === 'crash' && match.line.type === 'crash')
+      match.action.left = swapServers(match.action.left, choice.node, match.line.node);
     // A `heal` that only prepares the task's partition must not undo it.
     if (choice.type === 'partition') match.action.left = match.action.left.filter((line) => !restoresLinks(line));
   }
   return [...begun];
+}
+
+/** If the reader crashes another server than the task's, the two change places as the targets of its requests. */
+function swapServers(lines: readonly Choice[], one: NodeId, other: NodeId): readonly Choice[] {
+  return lines.map((line) =>
+    line.type === 'request' && (line.to === one || line.to === other)
+      ? { ...line, to: line.to === one ? other : one }
+      : line,
+  );
 }
 
 /** Lines of one kind may come in any order, but a write must not come before the crash that it is meant to follow. */

@@ -2,6 +2,7 @@
  * Translates a choice from one run to another. Nodes are matched by name or role, and messages by their endpoints and
  * type. Within one protocol, a fault is repeated by name, so that `restart n3` undoes `crash n3` in both runs.
  */
+import { readdressRequest } from '#app/play/requests/address.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { problemIn } from '#app/share/scenario.ts';
@@ -24,6 +25,10 @@ export interface Situation extends Setup {
 /** Returns null if the other run has no such message, node or command. */
 export function counterpart(choice: Choice, from: Situation, to: Situation): Choice | null {
   const scenario = { ...to.scenario, clients: clientsIn(to.world, to.scenario) };
+  if (choice.type === 'request') {
+    const request = readdressRequest(choice, from, to);
+    return isUnderstood({ ...to, scenario }, request) ? request : null;
+  }
   if (!('packet' in choice)) return choice.type === 'plan' || isUnderstood({ ...to, scenario }, choice) ? choice : null;
   const packet = from.world.packets.find(({ id }) => id === choice.packet);
   if (packet === undefined) return null;

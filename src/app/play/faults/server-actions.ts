@@ -31,7 +31,7 @@ export interface ServerAction {
 }
 
 /** The timer at which the shared client gives up. It runs exactly while an operation is pending. */
-const DEADLINE = 'deadline';
+export const DEADLINE = 'deadline';
 
 /** The actions of a server or client at event `seq`. */
 export function serverActions(branch: Branch, seq: number, node: NodeId): readonly ServerAction[] {
@@ -40,9 +40,11 @@ export function serverActions(branch: Branch, seq: number, node: NodeId): readon
   if (plugin.actions === undefined) return [];
   const context = { scenario, world, used: usedIn(branch, seq) };
   const offers = plugin.actions[scenario.servers.includes(node) ? 'offers' : 'clientOffers']?.(node, context) ?? [];
-  return offers.map(({ kind, about = '', target, operation, request, refused }): ServerAction => {
+  return offers.map(({ kind, about = '', target, preparation, operation, request, refused }): ServerAction => {
     const sent = request && routeRequest(branch, seq, request);
-    const orders: Choice[] = operation === undefined ? [] : [{ type: 'request', node, command: operation }];
+    const orders = [preparation, operation].flatMap((command): Choice[] =>
+      command === undefined ? [] : [{ type: 'request', node, command }],
+    );
     const choices = [...orders, ...(sent?.choices ?? [])];
     const why: Refusal | null =
       refused ?? (sent === null ? { kind: 'no-client' } : refusal(scenario, world, choices[0]!, plugin.protocol));
@@ -50,7 +52,7 @@ export function serverActions(branch: Branch, seq: number, node: NodeId): readon
   });
 }
 
-function usedIn({ plugin, scenario, script, histories }: Branch, seq: number): string {
+export function usedIn({ plugin, scenario, script, histories }: Branch, seq: number): string {
   const manual = script.filter(([after]) => after < seq).map(([, , choice]) => choice);
   const choices = [...scenario.plan.map(([, choice]) => choice), ...manual];
   return [
@@ -60,7 +62,7 @@ function usedIn({ plugin, scenario, script, histories }: Branch, seq: number): s
   ].join('\n');
 }
 
-interface RoutedRequest {
+export interface RoutedRequest {
   readonly sender: Sender;
   readonly choices: readonly Choice[];
 }

@@ -1,4 +1,5 @@
 /** What kind of command a client is given, according to the plugin's parser. */
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 
@@ -11,6 +12,13 @@ export function parseIfValid(commands: CommandLanguage, text: string): Plain | n
   } catch {
     return null;
   }
+}
+
+/** A workload or traffic belongs to its client, and chooses its own servers. */
+export const isWorkload = (command: Plain): boolean => fieldsOf(command).op === 'workload';
+
+export function isWrite({ spec }: ProtocolPlugin, command: Plain): boolean {
+  return command !== null && !isWorkload(command) && spec?.reads?.(command) === false;
 }
 
 export function endsWorkload(command: Plain): boolean {

@@ -1,7 +1,10 @@
 /** What the user's actions do to the scenario's plan, which the page calls the script. */
+import { findDifference } from '#app/share/scenario-difference.ts';
 import { momentOf, type RunState } from '#app/state.ts';
 import type { Choice } from '#model/choice.ts';
 import { isHeldRequest, linesAhead } from '#model/detours.ts';
+import { isOwnName } from '#model/own-name.ts';
+import { openingScenario } from '#model/scenario-preset.ts';
 import { endsWorkload, parseIfValid } from './commands.ts';
 
 type At = Pick<RunState, 'branch' | 'cursor'>;
@@ -20,4 +23,20 @@ export function stopScript(at: At): readonly Choice[] {
     return endsWorkload(command);
   });
   return [...stops, { type: 'skip', lines: 'rest' }];
+}
+
+/** The choice with which the user's write takes the place of the requests in a subject's first story, if any are left. */
+export function cancelStoryRequests(at: At & Pick<RunState, 'scenarioId'>): readonly Choice[] {
+  const isDue = remainingLines(at).some(({ type }) => type === 'request') && isFirstStory(at);
+  return isDue ? [{ type: 'skip', lines: 'requests' }] : [];
+}
+
+/** A scenario loses its id when the user changes its size, rules or start. */
+function isFirstStory({ branch: { plugin, scenario }, scenarioId }: Pick<RunState, 'branch' | 'scenarioId'>): boolean {
+  if (isOwnName(scenario.protocol)) return false;
+  const story = openingScenario(plugin);
+  if (scenarioId !== null) return scenarioId === story.id;
+  return (
+    findDifference(plugin.protocol, story.scenario, scenario, ['servers', 'stopped', 'disks', 'config', 'off']) === null
+  );
 }

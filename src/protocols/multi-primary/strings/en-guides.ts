@@ -23,7 +23,7 @@ const en = {
       crashTwo: {
         ask: 'Crash two of the three servers, and write again.',
         button: 'Crash n2 and n3, then write',
-        stops: { stillWritable: 'n1 still accepts the write. It needs no majority and no failover.' },
+        stops: { stillWritable: 'The remaining server still accepts the write. It needs no majority and no failover.' },
       },
     },
     saw: [

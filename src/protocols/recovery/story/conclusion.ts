@@ -1,6 +1,14 @@
 /** What the latest recovery restored and lost, from the same figures as the picture. */
-import { defineConcluder, ranked, type Concluder, type EndOfRun, type Statement } from '#model/conclusion.ts';
+import {
+  defineConcluder,
+  ranked,
+  type Concluder,
+  type EndOfRun,
+  type Rank,
+  type Statement,
+} from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
+import type { Millis } from '#model/protocol.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
 import { recoveryStrings } from '#protocols/recovery/strings/en.ts';
 import type { ViewStrings } from '#protocols/recovery/strings/en-view.ts';
@@ -12,6 +20,8 @@ import {
   exposedWrites,
   lostWrites,
 } from '#protocols/recovery/view/measurements.ts';
+
+type End = EndOfRun<State, Message, Durable, Observed>;
 
 const LOSS = 'AcknowledgedWritesSurvive';
 /** A later recovery can make up for these failures, so the conclusion tells the present state instead. */
@@ -32,9 +42,16 @@ export function recoveryConcluder(language: Language): Concluder {
         ...(downSince === null ? [] : [strings.down(primary)]),
         ...(mistakeAt === null || latest?.opened?.keepsMistake ? [] : [strings.deleted]),
       ];
+      // What has happened since a recovery leads, because its loss would seem to be the result of that.
+      const isPast = latest?.opened != null && !latest.opened.keepsMistake && hasMovedOn(end, latest.endedAt!);
+      const attempt =
+        latest === undefined
+          ? []
+          : [tellAttempt(latest, view, troubles.length > 0 || isPast, lastRequest === null ? 'state' : 'result')];
       const statements: readonly Statement[] = [
         ...(isLossTold ? [] : [{ rank: 'loss', text: strings.lost(lost.length), about: [LOSS] } as const]),
-        ...(latest === undefined ? [] : [tellAttempt(latest, view, troubles.length > 0)]),
+        ...(isPast ? tellNewBackup(end, latest.endedAt!, view) : []),
+        ...attempt,
         ...ranked('blocked', troubles),
         {
           ...tellArchive(end, view),
@@ -43,28 +60,57 @@ export function recoveryConcluder(language: Language): Concluder {
       ];
       return {
         statements,
-        answer: ({ asksAbout }) =>
-          asksAbout === 'recovery' && troubles.length === 0 ? { reply: 'yes', text: strings.serving(primary) } : null,
+        suggestions:
+          mistakeAt === null
+            ? []
+            : [
+                {
+                  kind: 'restore',
+                  node: primary,
+                  question: { id: `restore-${mistakeAt}`, text: strings.doRowsReturn },
+                },
+              ],
+        answer({ kind, asksAbout }) {
+          if (kind === 'restore' && attempt[0] !== undefined)
+            return { ...attempt[0], ...(troubles.length === 0 && mistakeAt === null && { reply: 'yes' }) };
+          return asksAbout === 'recovery' && troubles.length === 0
+            ? { reply: 'yes', text: strings.serving(primary) }
+            : null;
+        },
       };
     },
   });
 }
 
-function tellArchive({ observed, world }: EndOfRun<State, Message, Durable, Observed>, view: ViewStrings): Statement {
+/** When the user's last request began, or 0 if there is none. */
+const requestedAt = ({ lastRequest, moments }: End): Millis => moments[lastRequest?.invoked.seq ?? 0]!.world.now;
+
+function hasMovedOn(end: End, since: Millis): boolean {
+  return requestedAt(end) >= since || end.observed.backups.some(({ at }) => at > since);
+}
+
+/** The latest backup, if it is newer than the recovery and the user's last request. */
+function tellNewBackup(end: End, since: Millis, view: ViewStrings): readonly Statement[] {
+  const latest = end.observed.backups.at(-1);
+  const isNew = latest !== undefined && latest.at > Math.max(since, requestedAt(end));
+  return isNew ? ranked('result', [view.conclusion.backedUp(latest.backup.name)]) : [];
+}
+
+function tellArchive({ observed, world }: End, view: ViewStrings): Statement {
   const { isAvailable, sentences } = describeArchive(exposedWrites(observed, world), world, view);
   const [text, sequel] = sentences;
   return { rank: isAvailable ? 'state' : 'blocked', text: text!, ...(sequel && { sequel }) };
 }
 
-/** A finished recovery gives way to any trouble that has come since. */
-function tellAttempt(attempt: Attempt, view: ViewStrings, hasTrouble: boolean): Statement {
+/** A finished recovery gives way to any trouble, request or backup that has come since. */
+function tellAttempt(attempt: Attempt, view: ViewStrings, isOutdated: boolean, rank: Rank): Statement {
   const { node, opened, reached } = attempt;
   if (opened === null) return { rank: 'blocked', text: describeAttempt(attempt, view) };
   const { lost, cause, keepsMistake } = opened;
   const { rtoMs } = costOf(attempt);
   const rows = Object.keys(reached?.rows ?? {}).length;
   return {
-    rank: !hasTrouble && (keepsMistake || lost.length > 0) ? 'loss' : 'state',
+    rank: isOutdated ? 'state' : keepsMistake || lost.length > 0 ? 'loss' : rank,
     text: view.conclusion.recovered({ node, rows, lost: lost.length, cause, keepsMistake }),
     about: lost.length > 0 ? [LOSS, node] : [],
     ...(rtoMs ? { sequel: view.conclusion.downtime(rtoMs) } : {}),

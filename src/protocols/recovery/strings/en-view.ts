@@ -219,6 +219,8 @@ export const englishView = {
     downtime: (time: Millis) => `The data was unavailable for ${duration(time)}.`,
     lost: (count: number) => `The database has lost ${writes(count)}.`,
     down: (node: NodeId) => `The primary, ${node}, is not serving, and no server has taken over.`,
+    backedUp: (name: string) => `Backup ${name} is stored in the archive.`,
+    doRowsReturn: 'Do the rows come back?',
     serving: (node: NodeId) => `The primary, ${node}, accepts writes.`,
     archiveUnavailable: (node: NodeId, why: 'down' | 'paused' | 'cut off') =>
       `Nothing can be archived or restored while the archive, ${node}, is ${why}.`,

@@ -1,12 +1,17 @@
 /** The requests on the card of a server of the ring. */
-import type { ActionContext, ActionOffer, Actions } from '#model/actions.ts';
+import { getOwn } from '#base/own.ts';
+import type { ActionContext, ActionOffer, Actions, RouteContext } from '#model/actions.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
+import { isAdmin, isRingCommand, isWrite } from '#protocols/ring/node/commands.ts';
 import { statusOf, type Status } from '#protocols/ring/node/membership.ts';
-import { conflicts } from '#protocols/ring/node/settings.ts';
+import { positionOf, routesOf } from '#protocols/ring/node/routes.ts';
+import { booleanSetting, conflicts, quorumOf } from '#protocols/ring/node/settings.ts';
 import type { RingClientState, ServerState } from '#protocols/ring/node/state.ts';
+import { ringCommands } from '#protocols/ring/text/commands.ts';
 import { keyValueOffers } from '#protocols/shared/client/view/actions.ts';
 import { covers, join } from '#protocols/shared/conflicts/node/dvv.ts';
+import { opOf } from '#protocols/shared/kit/node/command.ts';
 
 export const ringActions: Actions = {
   offers(to, context) {
@@ -15,26 +20,63 @@ export const ringActions: Actions = {
     if (status === 'gone') return [{ kind: 'join', request: { to, command: `join ${to}` } }];
     const offers = keyValueOffers(to, context).map((offer) =>
       offer.kind === 'write'
-        ? { ...offer, request: { ...offer.request!, readFirst: (client: NodeId) => missingRead(client, context) } }
+        ? { ...offer, request: { ...offer.request!, readFirst: (client: NodeId) => missingRead(client, context, 'x') } }
         : offer,
     );
     return status === 'normal' ? [...offers, { kind: 'remove', request: { to, command: `leave ${to}` } }] : offers;
   },
+  route(command, context) {
+    if (!isRingCommand(command)) return null;
+    const { world, scenario } = context;
+    const members = runningAmong(world, scenario.servers).filter((id) => statusAt(id, id, context) === 'normal');
+    if (isAdmin(command))
+      return {
+        servers:
+          command.op === 'remove' ? members.filter((id) => id !== command.node) : runningAmong(world, [command.node]),
+      };
+    const stateOf = (id: NodeId) => world.nodes[id]!.state as ServerState;
+    const replicasAt = (id: NodeId) =>
+      routesOf(stateOf(id).env, stateOf(id).disk.ring).at(positionOf(command.key)).natural;
+    const servers = members.filter((id) => {
+      const { env } = stateOf(id);
+      if (booleanSetting(env, 'smartClients') && !replicasAt(id).includes(id)) return false;
+      const reached = contactsOf(world, id, booleanSetting(env, 'sloppy') ? members : replicasAt(id));
+      return reached.length >= quorumOf(env, isWrite(command) ? 'put' : 'get');
+    });
+    const readFirst = (client: NodeId) =>
+      isWriting(client, context, command.key) ? `get ${command.key}` : missingRead(client, context, command.key);
+    return { servers, fallbacks: members, ...(isWrite(command) && !command.blind && { readFirst }) };
+  },
+  adaptExample(example, context) {
+    if (opOf(ringCommands.parse(example)) !== 'join') return example;
+    const spare = runningAmong(context.world, context.scenario.servers).find(
+      (id) => statusAt(id, id, context) === 'gone',
+    );
+    return spare === undefined ? null : `join ${spare}`;
+  },
 };
 
 /** A write replaces only the versions that its client has read (Dynamo §4.4), so the client reads any that it lacks. */
-function missingRead(client: NodeId, { world, scenario }: ActionContext): string | null {
-  const seen = (world.nodes[client]?.state as RingClientState | null | undefined)?.contexts?.['x']?.context ?? [];
+function missingRead(client: NodeId, { world, scenario }: RouteContext, key: string): string | null {
+  const state = world.nodes[client]?.state as RingClientState | null | undefined;
+  const seen = getOwn(state?.contexts, key)?.context ?? [];
   const isBehind = runningAmong(world, scenario.servers).some((server) => {
     const { env, disk } = world.nodes[server]!.state as ServerState;
-    const item = disk.store['x']?.item;
+    const item = getOwn(disk.store, key)?.item;
     return item != null && conflicts(env) === 'siblings' && !join(item).every((dot) => covers(seen, dot));
   });
-  return isBehind ? 'get x' : null;
+  return isBehind ? `get ${key}` : null;
+}
+
+/** Whether the client has a pending write of the key, with which its next write would conflict. */
+function isWriting(client: NodeId, { world }: RouteContext, key: string): boolean {
+  const state = world.nodes[client]?.state as RingClientState | null | undefined;
+  if (state?.current == null || conflicts(state.env) !== 'siblings') return false;
+  return [state.current, ...state.queue].some(({ command }) => isWrite(command) && command.key === key);
 }
 
 /** The status of `server` as far as `observer` knows. */
-function statusAt(observer: NodeId, server: NodeId, { world }: ActionContext): Status {
+function statusAt(observer: NodeId, server: NodeId, { world }: RouteContext): Status {
   return statusOf((world.nodes[observer]!.state as ServerState).disk.ring, server);
 }
 

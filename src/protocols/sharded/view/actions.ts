@@ -1,9 +1,12 @@
 /** A server's card writes, reads and moves a key of one of its groups. */
 import { nextNumber, type ActionOffer, type Actions } from '#model/actions.ts';
+import { adminText, isAdmin } from '#protocols/sharded/node/commands.ts';
+import { applyAdmin } from '#protocols/sharded/node/controller.ts';
 import { isLeader } from '#protocols/sharded/node/group-log.ts';
-import { CONTROLLER, membersOf, ownerOf, shardOf } from '#protocols/sharded/node/layout.ts';
-import type { Durable, Message, State } from '#protocols/sharded/node/state.ts';
-import { leaderIn, newestConfig } from '#protocols/sharded/verify/records.ts';
+import { CONTROLLER, dataGroups, liveShards, membersOf, ownerOf, shardOf } from '#protocols/sharded/node/layout.ts';
+import type { AdminCommand, ControllerMachine, Durable, Message, State } from '#protocols/sharded/node/state.ts';
+import { shardedCommands } from '#protocols/sharded/text/commands.ts';
+import { envIn, leaderIn, newestConfig } from '#protocols/sharded/verify/records.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 
 const LETTER_KEYS = 'abcdefghijklmnopqrstuvwxyz'.split('');
@@ -35,5 +38,20 @@ export const shardedActions: Actions<State, Message, Durable> = {
       ];
     }
     return [];
+  },
+  adaptExample(example, { world }) {
+    const command = shardedCommands.parse(example);
+    // The first scenario leaves only 1 in a.
+    if (!isAdmin(command)) return example === 'transfer a b 5' ? 'transfer a b 1' : example;
+    const [env, config] = [envIn(world), newestConfig(world)];
+    if (env === null || config === null) return null;
+    const machine: ControllerMachine = { kind: 'controller', configs: [config], sessions: {} };
+    const isAccepted = (one: AdminCommand): boolean =>
+      applyAdmin(env, machine, { kind: 'admin', client: '', seq: 1, command: one })[0].configs.length > 1;
+    const variants = liveShards(config).flatMap((shard) =>
+      dataGroups(env).map((group) => ({ ...command, shard, group })),
+    );
+    const accepted = command.op === 'query' ? command : [command, ...variants].find(isAccepted);
+    return accepted === undefined ? null : adminText(accepted);
   },
 };

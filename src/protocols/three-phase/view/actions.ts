@@ -1,5 +1,6 @@
 /** The requests on the cards of the coordinator and the participants. */
 import type { ActionOffer, Actions } from '#model/actions.ts';
+import { anyEnv, anyServer } from '#protocols/shared/client/view/routes.ts';
 import { isVoteNo } from '#protocols/shared/transactions/node/operation-text.ts';
 import { transactionAt, upcomingParticipants } from '#protocols/shared/transactions/view/actions.ts';
 import { ownersIn } from '#protocols/three-phase/node/settings.ts';
@@ -19,5 +20,10 @@ export const threePhaseActions: Actions<State, Message, Durable> = {
     const upcoming = upcomingParticipants(context, owners, parse, (tid) => decisionOf(state, tid) !== null);
     const isInvolved = Object.keys(state.live).length > 0 || upcoming.includes(server);
     return [{ kind: 'voteNo', operation: 'vote no', ...(!isInvolved && { request }) }];
+  },
+  route: (_command, context) => anyServer(context),
+  usualCommand(context) {
+    const env = anyEnv(context);
+    return env && transactionAt(env.self, ownersIn(env), context).command;
   },
 };

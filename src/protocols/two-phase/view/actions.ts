@@ -1,6 +1,7 @@
 /** The requests on the cards of coordinators and participants. */
 import type { ActionContext, ActionOffer, Actions } from '#model/actions.ts';
 import { runningAmong } from '#model/reach.ts';
+import { anyEnv, serversWithQuorum } from '#protocols/shared/client/view/routes.ts';
 import { transactionAt, upcomingParticipants } from '#protocols/shared/transactions/view/actions.ts';
 import { isOperation } from '#protocols/two-phase/node/operator.ts';
 import { coordinates, coordinatorsIn, participantsIn } from '#protocols/two-phase/node/settings.ts';
@@ -27,6 +28,11 @@ export const twoPhaseActions: Actions<State, Message, Durable> = {
       offers.push({ kind: 'voteNo', operation: 'vote no', ...(!expectsTransaction(state, context) && { request }) });
     }
     return offers;
+  },
+  route: (_command, context) => ({ servers: serversWithQuorum(context, ({ env }) => coordinates(env)).servers }),
+  usualCommand(context) {
+    const env = anyEnv(context);
+    return env && transactionAt(env.self, participantsIn(env), context).command;
   },
 };
 

@@ -155,7 +155,7 @@ function useResults(query: string) {
     // Without a run there is nothing for a plan line to act on.
     const line = state.hasRun && findLink(text) === null ? typedLine(state, text) : null;
     if (line === null) return readQuestion(text);
-    return typeof line === 'string' ? line : planLineEntry(line, state.language);
+    return typeof line === 'string' ? line : planLineEntry(line, text, state.language);
   };
   const withLine = (line: ReturnType<typeof parse>, entries: readonly Entry[]): readonly Entry[] =>
     line === null || typeof line === 'string' ? entries : [line, ...entries];

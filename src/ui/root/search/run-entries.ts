@@ -2,6 +2,8 @@
 import { activeLab } from '#app/play/compare/comparison-status.ts';
 import { nodeFaults } from '#app/play/faults/faults.ts';
 import type { TypedLine } from '#app/play/faults/typed-line.ts';
+import { requestIn } from '#app/play/requests/from-line.ts';
+import { sendTyped } from '#app/play/requests/send.ts';
 import { serversOnStage } from '#app/plugins/plugin-view.ts';
 import { clientsOf, isAttached } from '#app/run/branch.ts';
 import { momentOf, type LabState } from '#app/state.ts';
@@ -92,14 +94,18 @@ function faultEntries(state: LabState): readonly Entry[] {
 }
 
 /** The entry that carries out a typed plan line, such as `crash n2`. */
-export function planLineEntry({ choice, at, warning = '' }: TypedLine, language: Language): Entry {
+export function planLineEntry(line: TypedLine, typed: string, language: Language): Entry {
+  const { choice, at, warning = '' } = line;
   const strings = searchStrings[language];
   return createEntry(language, 'command', 'plan-line', {
     title: at === null ? strings.now(print(choice)) : strings.at(at, print(choice)),
     description: warning,
     opens: (lab) => {
       lab.closePage();
-      void activeLab(lab).choose(choice, at ?? undefined);
+      const active = activeLab(lab);
+      const request = requestIn(active, line, typed);
+      if (request === null) void active.choose(choice, at ?? undefined);
+      else void sendTyped(active, request);
     },
   });
 }

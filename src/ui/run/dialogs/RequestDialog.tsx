@@ -1,47 +1,41 @@
 /** The dialog for sending a command from any client to any server. */
 import { useState } from 'react';
-import { routeCommand } from '#app/play/faults/server-actions.ts';
-import { typedCommand } from '#app/play/faults/typed-command.ts';
+import { guessCommand, isCommand, typedCommand } from '#app/play/faults/typed-command.ts';
+import { defaultRequest, offeredExamples } from '#app/play/requests/defaults.ts';
+import { isSentAsTyped, routeTyped, sendTyped } from '#app/play/requests/send.ts';
 import { clientsOf, isAttached } from '#app/run/branch.ts';
-import { momentOf, type Dialog } from '#app/state.ts';
+import type { Dialog } from '#app/state.ts';
 import { toHalfWidth } from '#base/half-width.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { errorSentence, sentenceIn } from '#model/sentence.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import { attachedStrings } from '#ui/run/attach/strings/en.ts';
 import { faultStrings } from '#ui/run/faults/strings/en.ts';
-import { lookOfNode } from '#ui/run/looks.ts';
 import { useGroups, useServers } from '#ui/run/stage/use-servers.ts';
-import { useLab, useLabState, useView, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { Select } from '#ui/shared/theme/Select.tsx';
 import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
 import styles from '#ui/shared/dialog/dialogs.module.css';
 import { dialogStrings } from './strings/en.ts';
 
-export function RequestDialog({ client: first, to: preset, anyClient }: Extract<Dialog, { readonly type: 'request' }>) {
+export function RequestDialog(dialog: Extract<Dialog, { readonly type: 'request' }>) {
   const lab = useLab();
   const strings = useRequestStrings();
-  const view = useView();
-  const { nodes } = useLabState(momentOf).world;
   const { senders } = useStrings(faultStrings);
   const { branch, cursor, language } = useLabState(({ branch, cursor, language }) => ({ branch, cursor, language }));
   const [{ commands }, clients] = [branch.plugin, clientsOf(branch, cursor)];
-  const begun = branch.histories[cursor]!.operations.length;
-  const queued = clients.flatMap((id) => lookOfNode(view, nodes[id]!, id).queue ?? []);
-  const [chosen, setClient] = useState(anyClient ? null : first);
-  const [to, setTo] = useState(preset ?? '');
-  const [typed, setTyped] = useState(() => commands.usual ?? suggestion(commands.examples, begun + queued.length));
+  const [fields, setFields] = useState(() => defaultRequest(lab, dialog));
+  const typed = fields.command;
+  const setTyped = (text: string): void => setFields({ ...fields, command: text });
   const command = typedCommand(commands, typed);
-  // A workload belongs to its client, so it is never given to another one.
-  const isRouted = chosen === null && to !== '' && !/^(?:workload|traffic)/.test(command);
-  const routed = isRouted ? routeCommand(branch, cursor, to, command) : null;
-  const { client, kind } = routed?.sender ?? { client: chosen ?? first, kind: 'idle' as const };
+  const { client, kind } = routeTyped(lab, { ...fields, command }).sender;
   const reading = command === typed.trim() ? undefined : strings.sentAs(command);
-  const wrong = commandError(command, (text) => commands.parse(text), language);
+  const wrong = commandError(command, commands, language);
+  const isRouted = branch.plugin.actions?.route !== undefined && !isSentAsTyped(lab, { ...fields, to: null });
   const send = (): void => {
-    if (routed !== null) void lab.chooseAll(routed.choices);
-    else void lab.choose({ type: 'request', node: client, command, ...(to === '' ? {} : { to }) });
+    void sendTyped(lab, { ...fields, command });
     lab.openDialog(null);
   };
   return (
@@ -73,12 +67,16 @@ export function RequestDialog({ client: first, to: preset, anyClient }: Extract<
               id,
               id === client && kind !== 'idle' ? senders[kind](id) : id,
             ])}
-            onChange={setClient}
+            onChange={(id) => setFields({ ...fields, client: id, anyClient: false })}
           />
         </Field>
         <Field label={strings.server}>
-          <select className={controls.field} value={to} onChange={(event) => setTo(event.target.value)}>
-            <option value="">{strings.anyServer}</option>
+          <select
+            className={controls.field}
+            value={fields.to ?? ''}
+            onChange={(event) => setFields({ ...fields, to: event.target.value || null })}
+          >
+            <option value="">{isRouted ? strings.workingServer : strings.anyServer}</option>
             <Servers />
           </select>
         </Field>
@@ -90,18 +88,19 @@ export function RequestDialog({ client: first, to: preset, anyClient }: Extract<
 function Examples({ onChoose }: { readonly onChoose: (example: string) => void }) {
   const strings = useStrings(dialogStrings).request;
   const { commands, actions } = useLabState(({ plugin }) => plugin);
+  const examples = offeredExamples(useLab().store.getState());
   const meanings: { readonly [example: string]: string } = strings.meanings;
   const isExplained = actions !== undefined && commands.examples.every((example) => example in meanings);
   return (
     <div className={isExplained ? styles.examples : styles.chips} role="group" aria-label={strings.examples}>
-      {commands.examples.map((example) => (
+      {examples.map(({ example, command }) => (
         <button
           key={example}
           type="button"
           className={isExplained ? undefined : controls.button}
-          onClick={() => onChoose(example)}
+          onClick={() => onChoose(command)}
         >
-          <code className={styles.chip}>{example}</code> {isExplained && <span>{meanings[example]}</span>}
+          <code className={styles.chip}>{command}</code> {isExplained && <span>{meanings[example]}</span>}
         </button>
       ))}
     </div>
@@ -136,18 +135,15 @@ function Servers() {
     ));
 }
 
-/** Suggests a command that is ready to send: the first example with a new number. */
-function suggestion(examples: readonly string[], asked: number): string {
-  const first = examples[0] ?? '';
-  return /\d$/.test(first) ? first.replace(/\d+$/, String(asked + 1)) : (examples[asked % examples.length] ?? '');
-}
-
 /** Full-width characters may be part of a value, so they are pointed out instead of replaced. */
-function commandError(command: string, parse: (text: string) => unknown, language: Language): string | null {
-  const error = command === '' ? null : inputError(() => parse(command), language);
+function commandError(command: string, commands: CommandLanguage, language: Language): string | null {
+  const strings = dialogStrings[language].request;
+  const error = command === '' ? null : inputError(() => commands.parse(command), language);
+  if (error === null) return null;
   const plain = toHalfWidth(command);
-  const isOnlyWidth = error !== null && inputError(() => parse(plain), language) === null;
-  return isOnlyWidth ? dialogStrings[language].request.halfWidth(plain) : error;
+  if (isCommand(commands, typedCommand(commands, plain))) return strings.halfWidth(plain);
+  const guess = guessCommand(commands, command);
+  return guess === null ? error : strings[guess.problem](guess.text, command);
 }
 
 /** Returns the parser's error message, or null if the input is valid. */

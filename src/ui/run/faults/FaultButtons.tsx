@@ -1,5 +1,6 @@
 /** The actions of the context menu without the gesture: buttons for the common ones, and a menu for the rest. */
 import {
+  Archive,
   ArrowRight,
   ArrowUp,
   CircleHelp,
@@ -52,6 +53,8 @@ const COMMON: readonly (readonly [FaultId, ComponentType<{ readonly size: number
   ['use', Pencil, false],
   ['promote', ArrowUp, false],
   ['move', ArrowRight, false],
+  ['takeBackup', Archive, false],
+  ['restore', RotateCcw, false],
   ['crash', Zap, true],
   ['restart', RotateCcw, false],
   ['isolate', Unplug, true],

@@ -151,6 +151,7 @@ const en = {
     lock: (node: NodeId, lock: string) => `let ${node} lock ${lock}`,
     unlock: (node: NodeId, lock: string) => `let ${node} unlock ${lock}`,
     use: (node: NodeId, lock: string) => `let ${node} update ${lock}`,
+    restore: (node: NodeId) => `restore ${node} to before the deletion`,
     promote: (node: NodeId) => `promote ${node}`,
     move: (_node: NodeId, shard: string) => `move shard ${shard}`,
   },

@@ -22,7 +22,7 @@ export const table = translate<typeof multiPrimaryGuideStrings>('multiPrimaryGui
       crashTwo: {
         ask: '让三个节点中的两个崩溃，再写一次。',
         button: '让 n2、n3 崩溃后写入',
-        stops: { stillWritable: 'n1 照样接受写入，既不需要多数派，也不需要故障切换。' },
+        stops: { stillWritable: '剩下的节点照样接受写入，既不需要多数派，也不需要故障切换。' },
       },
     },
     saw: ['写入可以发给任意一个运行中的节点，只需一次网络往返。', '其他节点事后才收到，所以两次写入可能冲突。'],

@@ -163,6 +163,8 @@ export const chineseView = {
     downtime: (time) => zh`数据有 ${duration(time)} 不可用。`,
     lost: (count) => zh`数据库丢失了 ${count} 次已确认的写入。`,
     down: (node) => zh`主节点 ${node} 没有在提供服务，也没有节点接替它。`,
+    backedUp: (name) => zh`备份 ${name} 已存入归档。`,
+    doRowsReturn: '数据能找回来吗？',
     serving: (node) => zh`主节点 ${node} 可以接受写入。`,
     archiveUnavailable: (node, why) =>
       zh`归档节点 ${node} ${{ down: '宕机', paused: '暂停', 'cut off': '断开' }[why]}期间，无法归档，也无法从归档恢复。`,

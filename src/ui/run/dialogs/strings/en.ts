@@ -15,11 +15,14 @@ const formats: { readonly [name: string]: string } = {
 const en = {
   request: {
     title: 'Send a client request',
-    text: 'The client retries and follows redirects until it gets a response or gives up.',
+    text: 'The client follows redirects. It repeats an unanswered write only where that is safe.',
     client: 'Client',
     command: 'Command',
     halfWidth: (command: string) => `The command has full-width characters. Write ${command}`,
+    spaces: (write: string) => `A value cannot contain spaces. Write ${write}`,
+    bareValue: (write: string, word: string) => `'${word}' is not a command. To use it as a value, write ${write}`,
     server: 'Send first to',
+    workingServer: 'a working server',
     anyServer: 'the client’s choice',
     /** Describes one side of a partition. */
     side: (servers: number, of: number) =>
@@ -38,7 +41,7 @@ const en = {
       'append x 2': 'Appends 2 to the value of x',
       'cas x 1 2': 'Writes x = 2, but only if x is 1',
       'delete x': 'Deletes x',
-      'add n4': 'Makes n4 a voter, if the run has such a server',
+      'add n4': 'Makes n4 a voter',
       'learner n4': 'Lets n4 receive the log without voting',
       'remove n2': 'Removes n2 from the cluster',
       'members n1,n2,n3': 'Sets all voters at once, by joint consensus',
@@ -49,7 +52,7 @@ const en = {
       'propose y': 'Proposes the value y',
       read: 'Asks which value was chosen',
       'put x 2 blind': 'Writes x = 2 without the version that the client last read',
-      'join n5': 'Adds n5 to the ring, if it is a spare server',
+      'join n5': 'Adds a spare server to the ring',
       'leave n2': 'Lets n2 hand over its keys and leave',
       'remove n3': 'Removes n3 without a handover',
       'put x 1; put y 2': 'Writes both values or neither',

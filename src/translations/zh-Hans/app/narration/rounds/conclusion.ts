@@ -107,6 +107,7 @@ export const table = translate<typeof conclusionStrings>('conclusion', {
     lock: (node, lock) => zh`让 ${node} 获取锁 ${lock}`,
     unlock: (node, lock) => zh`让 ${node} 释放锁 ${lock}`,
     use: (node, lock) => zh`让 ${node} 更新 ${lock}`,
+    restore: (node) => zh`把 ${node} 恢复到删除之前`,
     promote: (node) => zh`提升 ${node}`,
     move: (_node, shard) => zh`迁移分片 ${shard}`,
   },

@@ -1,0 +1,36 @@
+/** The requests on the primary's card, including the operator's two main commands. */
+import { nextNumber, type ActionOffer, type Actions } from '#model/actions.ts';
+import { printTarget } from '#protocols/recovery/node/commands.ts';
+import { archiveOf } from '#protocols/recovery/node/settings.ts';
+import type { Database, Durable, Message, State } from '#protocols/recovery/node/state.ts';
+import { isOnHistory, targetBeforeDelete } from '#protocols/recovery/node/wal.ts';
+import { serversWithQuorum } from '#protocols/shared/client/view/routes.ts';
+import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
+import { archiveIn, type Cluster } from './measurements.ts';
+
+export const recoveryActions: Actions<State, Message, Durable> = {
+  offers(to, { world, used }) {
+    const state = memoryOf(world.nodes[to]);
+    if (state?.role !== 'primary') return [];
+    const value = nextNumber(used);
+    const requests: readonly ActionOffer[] = [
+      { kind: 'write', about: `a = ${value}`, request: { to, command: `put a ${value}` } },
+      { kind: 'read', about: 'a', request: { to, command: 'get a' } },
+    ];
+    if (archiveOf(state.env) === null) return requests;
+    return [...requests, { kind: 'takeBackup', operation: 'basebackup' }, ...restoreOffers(state.db, world)];
+  },
+  route: (_command, context) => serversWithQuorum(context, ({ role }) => role === 'primary'),
+};
+
+/** The open segment is archived first. `wal=keep` lets the restore succeed even if it overtakes that segment. */
+function restoreOffers({ history, unarchived, open }: Database, world: Cluster): readonly ActionOffer[] {
+  const { segments, backups } = archiveIn(world);
+  const closed = [...segments, ...unarchived].flatMap(({ timeline, records }) =>
+    records.filter(({ lsn }) => isOnHistory(history, timeline, lsn)),
+  );
+  const target = targetBeforeDelete([...closed, ...open]);
+  if (target === null || backups.length === 0) return [];
+  const operation = `restore ${printTarget(target)} wal=keep action=promote`;
+  return [{ kind: 'restore', operation, ...(open.length > 0 && { preparation: 'switch-wal' }) }];
+}
