@@ -226,6 +226,20 @@ test('in a challenge, a request is neither addressed nor held', async () => {
 });
 
 describe('the result leads', () => {
+  test('when a repair lets a held write through', async () => {
+    const lab = await after('raft', 'crash n3', 'hold request c1 put x 5', 'crash n1');
+    await startExperiment(lab, (await conclude(lab)).experiments[0]!);
+    expect((await conclude(lab)).conclusion.text).toMatch(/^Yes. x = 5 is committed/);
+  });
+
+  test('without an older transaction passing for one that never began', async () => {
+    const lab = await after('two-phase', 'crash n1');
+    await lab.chooseAll(fromDialog(lab));
+    const { text, facts } = (await conclude(lab)).conclusion;
+    expect(text).toContain('never accepted');
+    expect(JSON.stringify(facts)).not.toContain('The transaction is committed');
+  });
+
   test('in recovery, where one button restores the deleted rows', async () => {
     const lab = await after('recovery');
     const buttons = () =>
@@ -242,7 +256,10 @@ describe('the result leads', () => {
     expect(buttons()).toEqual(['takeBackup', 'restore']);
     await startExperiment(lab, experiments[0]!);
     expect((await conclude(lab)).conclusion.text).toMatch(/^Yes.*n1 recovered 4 rows, and that recovery lost nothing/);
-    expect(resultOf(lab, fromDialog(lab, { command: 'count' })).result).toBe(4);
+    await send(lab, 'count');
+    expect((await conclude(lab)).conclusion.text).toContain('returned 4');
+    await send(lab, 'get d');
+    expect((await conclude(lab)).conclusion.text).toContain('lost 1 acknowledged write');
     expect(buttons()).toEqual(['takeBackup']);
   });
 

@@ -1,4 +1,5 @@
 /** What the latest recovery restored and lost, from the same figures as the picture. */
+import { items } from '#base/sequence.ts';
 import {
   defineConcluder,
   ranked,
@@ -9,6 +10,7 @@ import {
 } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
+import type { Query } from '#protocols/recovery/node/queries.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
 import { recoveryStrings } from '#protocols/recovery/strings/en.ts';
 import type { ViewStrings } from '#protocols/recovery/strings/en-view.ts';
@@ -35,22 +37,15 @@ export function recoveryConcluder(language: Language): Concluder {
       const { observed, operations, lastRequest } = end;
       const { attempts, primary, downSince, mistakeAt } = observed;
       const latest = attempts.at(-1);
-      const lost = lostWrites(observed);
-      const isLossTold = lost.length <= (latest?.opened?.lost.length ?? 0);
       const succeeded = operations.filter((one) => one !== lastRequest && one.returned?.outcome === 'ok');
       const troubles = [
         ...(downSince === null ? [] : [strings.down(primary)]),
         ...(mistakeAt === null || latest?.opened?.keepsMistake ? [] : [strings.deleted]),
       ];
-      // What has happened since a recovery leads, because its loss would seem to be the result of that.
-      const isPast = latest?.opened != null && !latest.opened.keepsMistake && hasMovedOn(end, latest.endedAt!);
-      const attempt =
-        latest === undefined
-          ? []
-          : [tellAttempt(latest, view, troubles.length > 0 || isPast, lastRequest === null ? 'state' : 'result')];
+      const attempt = latest === undefined ? [] : [tellAttempt(latest, view, rankOf(latest, end, troubles.length > 0))];
       const statements: readonly Statement[] = [
-        ...(isLossTold ? [] : [{ rank: 'loss', text: strings.lost(lost.length), about: [LOSS] } as const]),
-        ...(isPast ? tellNewBackup(end, latest.endedAt!, view) : []),
+        ...tellOtherLosses(end, view),
+        ...(latest?.opened == null ? [] : tellNewBackup(end, latest.endedAt!, view)),
         ...attempt,
         ...ranked('blocked', troubles),
         {
@@ -85,8 +80,38 @@ export function recoveryConcluder(language: Language): Concluder {
 /** When the user's last request began, or 0 if there is none. */
 const requestedAt = ({ lastRequest, moments }: End): Millis => moments[lastRequest?.invoked.seq ?? 0]!.world.now;
 
-function hasMovedOn(end: End, since: Millis): boolean {
-  return requestedAt(end) >= since || end.observed.backups.some(({ at }) => at > since);
+/** Whether a request or backup has followed this recovery, other than a read of a row that it lost. */
+function isPast({ opened, endedAt }: Attempt, end: End): boolean {
+  if (opened === null || opened.keepsMistake) return false;
+  const query = end.lastRequest?.command as Query | undefined;
+  const isAffected =
+    query?.op === 'get' &&
+    items(opened.lost).some(({ record: { change } }) => 'key' in change && change.key === query.key);
+  return !isAffected && (requestedAt(end) >= endedAt! || end.observed.backups.some(({ at }) => at > endedAt!));
+}
+
+/** A finished recovery gives way to whatever has come since, because its loss would seem to be the result of that. */
+function rankOf(attempt: Attempt, end: End, hasTrouble: boolean): Rank {
+  const { opened } = attempt;
+  if (opened === null) return 'blocked';
+  if (isPast(attempt, end)) return end.lastRequest === null ? 'state' : 'detail';
+  if (hasTrouble) return 'state';
+  if (opened.keepsMistake || opened.lost.length > 0) return 'loss';
+  return end.lastRequest === null ? 'state' : 'result';
+}
+
+/** Counts all lost writes, if the latest recovery does not account for them. */
+function tellOtherLosses(end: End, view: ViewStrings): readonly Statement[] {
+  const { attempts } = end.observed;
+  const lost = lostWrites(end.observed);
+  if (lost.length <= (attempts.at(-1)?.opened?.lost.length ?? 0)) return [];
+  const past = new Set(
+    attempts
+      .filter((one) => isPast(one, end))
+      .flatMap(({ opened }) => items(opened!.lost).map(({ record }) => record.op)),
+  );
+  const isOld = end.lastRequest !== null && lost.every(({ op }) => past.has(op));
+  return [{ rank: isOld ? 'detail' : 'loss', text: view.conclusion.lost(lost.length), about: [LOSS] }];
 }
 
 /** The latest backup, if it is newer than the recovery and the user's last request. */
@@ -102,15 +127,14 @@ function tellArchive({ observed, world }: End, view: ViewStrings): Statement {
   return { rank: isAvailable ? 'state' : 'blocked', text: text!, ...(sequel && { sequel }) };
 }
 
-/** A finished recovery gives way to any trouble, request or backup that has come since. */
-function tellAttempt(attempt: Attempt, view: ViewStrings, isOutdated: boolean, rank: Rank): Statement {
+function tellAttempt(attempt: Attempt, view: ViewStrings, rank: Rank): Statement {
   const { node, opened, reached } = attempt;
-  if (opened === null) return { rank: 'blocked', text: describeAttempt(attempt, view) };
+  if (opened === null) return { rank, text: describeAttempt(attempt, view) };
   const { lost, cause, keepsMistake } = opened;
   const { rtoMs } = costOf(attempt);
   const rows = Object.keys(reached?.rows ?? {}).length;
   return {
-    rank: isOutdated ? 'state' : keepsMistake || lost.length > 0 ? 'loss' : rank,
+    rank,
     text: view.conclusion.recovered({ node, rows, lost: lost.length, cause, keepsMistake }),
     about: lost.length > 0 ? [LOSS, node] : [],
     ...(rtoMs ? { sequel: view.conclusion.downtime(rtoMs) } : {}),

@@ -48,8 +48,15 @@ export function tellOutcomes(
 ): readonly Statement[] {
   if (transactions.length === 0) return ranked('state', [commitConclusionStrings[language].none]);
   const told = new Set([transactions.findLast((one) => resultOf(one) === 'mixed'), transactions.at(-1)]);
+  // Beside a later request that began no transaction, a bare "is committed" would seem to be about that request.
+  const isOutdated = (one: Transaction): boolean =>
+    resultOf(one) === 'commit' &&
+    end.lastRequest?.returned?.outcome === 'unknown' &&
+    end.lastRequest.invoked.seq > one.began;
   return [...told].flatMap((one) =>
-    one === undefined ? [] : [tellOutcome(end, one, transactions.length === 1, causeOf(one), language)],
+    one === undefined || isOutdated(one)
+      ? []
+      : [tellOutcome(end, one, transactions.length === 1, causeOf(one), language)],
   );
 }
 
