@@ -112,3 +112,23 @@ test('no other scenario is shown while a link replays', async ({ lab, page }) =>
   resume();
   await expect(lab.narration).toContainText('c1.1 = c1.2 is committed');
 });
+
+test('on a slow network, a timeout gives its cause, and the conclusion offers to end the fault', async ({
+  lab,
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.open('#/two-phase/all-or-nothing');
+  await expect(lab.next).toBeEnabled();
+  await lab.press('ArrowRight', 'ArrowRight', 'ArrowRight');
+  await expect(lab.sentence).toContainText('whether they can commit');
+  await page.evaluate(() => window.lab.choose({ type: 'latency', latency: [1000, 1000] }));
+  await lab.press('ArrowRight', 'ArrowRight', 'ArrowRight');
+  await expect(lab.sentence).toContainText('n1 gets no vote');
+  const cause = '3 VOTE messages from n2, n3 and n4 to n1 are still in flight.';
+  await expect(lab.narration.locator('[data-line=network]')).toHaveText(cause);
+  await conclude(lab);
+  await expect(lab.narration).toContainText('A fault remains: messages take 1000 ms.');
+  await lab.narration.getByRole('button', { name: 'Restore the network' }).click();
+  await expect(lab.sentence).toHaveText('Messages now take 10 ms.');
+});

@@ -1,4 +1,6 @@
 /** Reports a run, either as a JSON document or as a few lines of text. */
+import { tellLimit } from '#app/narration/rounds/network/limit.ts';
+import { storyStrings } from '#app/narration/rounds/strings/en.ts';
 import { violationText } from '#app/plugins/property-strings.ts';
 import { transcriptOf } from '#app/narration/rounds/transcript.ts';
 import { describeRulesOff, rulesOff } from '#app/narration/rules/rules-off.ts';
@@ -42,6 +44,7 @@ export function printReport(
     ] as const;
   });
   const off = rulesOff({ plugin, scenario }, LANGUAGE, { violated });
+  const { overflow } = record;
   const document: RunDocument = {
     protocol: shortName(scenario.protocol),
     events: record.world.seq,
@@ -58,6 +61,9 @@ export function printReport(
     lostWrites,
     withoutEffect: record.withoutEffect,
     ...(off.length > 0 && { rulesOff: off }),
+    ...(overflow && {
+      messageLimit: { at: overflow.world.now, text: tellLimit(storyStrings[LANGUAGE].network, overflow) },
+    }),
     ...story,
     link,
   };
@@ -110,6 +116,7 @@ function summary(
           .join(', ')}`,
     ),
     headed('messages', strings.messages(messages.sent, messages.delivered, messages.lost, forcedWrites)),
+    ...(document.messageLimit === undefined ? [] : [headed('limit', strings.since(document.messageLimit))]),
     headed('operations', strings.operations(operations.length, ended('ok'), ended('fail'), ended('unknown'))),
     ...(plugin.listsOperations ? operationLines(document) : []),
     ...document.withoutEffect.map(({ line, why }) => headed('idle', strings.withoutEffect(line, why))),

@@ -28,7 +28,7 @@ import type { Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
-import type { Moment, World } from '#model/world.ts';
+import { isOverLimit, type Moment, type World } from '#model/world.ts';
 import { LANGUAGE, strings } from './input.ts';
 import { propertiesOf } from './result.ts';
 import { statesOf, withUnjudged } from './states.ts';
@@ -61,6 +61,8 @@ export class RunRecord {
   private last: Moment | null = null;
   private readonly clients: Clients | null;
   private failure: Verdict | null = null;
+  /** The first event in which the lab's limit on messages in flight dropped one. */
+  overflow: Moment | null = null;
 
   /** Deadlines can expire after the last event, up to `until`. A saved run has no such limit. */
   constructor(general: ProtocolPlugin, scenario: Scenario, until: Millis = Infinity) {
@@ -92,6 +94,7 @@ export class RunRecord {
     const { node, world } = moment;
     const error = node === null ? null : world.nodes[node]?.error;
     if (error != null) this.failure ??= { property: NODE_THREW, seq: world.seq, params: { node, error } };
+    if (moment.losses.some(isOverLimit)) this.overflow ??= moment;
     this.times.push(world.now);
     this.last = moment;
   }

@@ -24,6 +24,8 @@ export interface Round {
   };
   /** After a fault, what is still possible. */
   readonly outlook?: string;
+  /** What the network or a clock has to do with it, such as the loss behind a timeout. */
+  readonly network?: string;
   /** Further sentences, which the page shows in the Timeline. */
   readonly details?: readonly string[];
   /** In a built-in story, the title of the part that begins with this round. */

@@ -100,6 +100,8 @@ export interface WriteStatus {
   readonly say: (writes: readonly string[]) => string;
   /** Where a committed write is in a log whose order decides the keys' values. */
   readonly position?: number | undefined;
+  /** At how many positions of the log it was executed. */
+  readonly executions?: number;
   /** The servers that were out of reach when it was committed, and have received it since. */
   readonly caughtUp?: () => readonly NodeId[];
   /** A lost write would stay lost even if its request arrived again. */
@@ -201,7 +203,10 @@ export interface Conclusion extends Explained, Required<Pick<Summary, 'details' 
   readonly text: string;
   readonly rank: Rank;
   /** What the headline leaves out, with the most important first. */
-  readonly facts: readonly Pick<Statement, 'rank' | 'text' | 'kind'>[];
+  readonly facts: readonly (Pick<Statement, 'rank' | 'text' | 'kind'> & {
+    /** The headline would mislead without it, so it is shown however little room there is. */
+    readonly isEssential?: true;
+  })[];
   /** The event that it describes. */
   readonly event: number;
   /** The full account of the writes or clients, and the checker's verdict, whatever the headline says. */

@@ -32,7 +32,7 @@ export interface Scene<N = AnyNotes, S = unknown, M = unknown, D = unknown> {
   readonly observed: unknown;
   /** The user is waiting for this event, such as the arrival of a message that they held. */
   readonly isAwaited: boolean;
-  /** The messages from or to this node that the user has dropped or held, until a round reports a retry. */
+  /** The messages from or to this node that a round has told as lost or held, until a round reports a retry. */
   readonly missed: readonly Packet<M>[];
   /** The parameters of another note of the same event, if it has that note. */
   also<K extends keyof N>(note: K): N[K] | undefined;
@@ -69,6 +69,8 @@ export interface Line<P = Params, E = Scene> {
   readonly isSeparateRole?: true;
   /** The node repeats this while it gets nowhere. Only its first two attempts are narrated. */
   readonly retry?: true;
+  /** The peers that a timeout is about, if its timer also waits for others. */
+  readonly awaits?: readonly NodeId[];
   /** The note that shows that a retry has succeeded. An attempt that leads to it is narrated, however many came before. */
   readonly succeedsWith?: string;
   /** The attempt cannot succeed until a fault is repaired. Only two such steps are narrated, whichever nodes take them. */
@@ -194,6 +196,11 @@ export interface RoundTable<N = AnyNotes, S = unknown, M = unknown, D = unknown>
   readonly lines: { readonly [K in keyof N]?: Entry<N[K], Scene<N, S, M, D>> };
   /** Notes of normal operation that the first story lacks. The page folds their rounds, too. */
   readonly routine?: readonly (keyof N & string)[];
+  /**
+   * The kinds of timer that wait for messages. Their steps say what became of those. By default, that applies to retries,
+   * and it always applies to the clients' retries and failures.
+   */
+  readonly timeouts?: readonly string[];
   /** The servers elect a leader, which the page names while it has no round to tell. */
   readonly electsLeaders?: true;
   /** What the messages that keep moving in an idle cluster are for. */
@@ -254,6 +261,8 @@ export interface Round {
   readonly verdict?: string;
   readonly quorum?: Quorum;
   readonly outlook?: string;
+  /** What the network or a clock has to do with it, such as the loss behind a timeout. */
+  readonly network?: string;
   /** Further sentences for readers who ask why. */
   readonly details?: readonly string[];
   /** The title of the chapter that begins with this round. */

@@ -116,6 +116,8 @@ export interface Loss<M = unknown> {
   readonly why: 'loss' | 'cut' | 'down' | 'drop' | 'limit' | 'reset';
 }
 
+export const isOverLimit = ({ why }: Loss): boolean => why === 'limit';
+
 /** One event of a run: the choice, the node that acted, its effects and the resulting world. */
 export interface Moment<S = unknown, M = unknown, D = unknown> {
   /** Null for the initial moment. */

@@ -4,6 +4,7 @@ import { groupBy } from '#base/maps.ts';
 import type { Choice } from '#model/choice.ts';
 import type { PacketId } from '#model/ids.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { Link, Network, World } from '#model/world.ts';
 import type { Branch } from './branch.ts';
 import { groupLinks, type LinkGroup } from './link-groups.ts';
@@ -79,4 +80,12 @@ export function choicesToEnd({ scenario }: Pick<Branch, 'scenario'>, fault: Netw
     case 'heldMessages':
       return fault.packets.map((packet) => ({ type: 'release', packet }));
   }
+}
+
+/** From this latency on, a round trip can outlast the shortest default timeouts. */
+const SLOW_LATENCY_MS = 50;
+
+/** The scenario's own latency, unless the run was started on a slow network. */
+export function healthyLatency({ network: { latency } }: Scenario): Network['latency'] {
+  return latency[1] < SLOW_LATENCY_MS ? latency : DEFAULT_NETWORK.latency;
 }

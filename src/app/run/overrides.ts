@@ -6,6 +6,7 @@ import { CATEGORY, type Choice, type ChoiceOf } from '#model/choice.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
+import { healthyLatency } from './network-faults.ts';
 
 /** A choice that sets a single value. A `slow` has exactly one link. */
 type Assignment = ChoiceOf<'latency' | 'reorder' | 'slow' | 'clock'>;
@@ -41,10 +42,11 @@ function currentIn({ network, links, nodes }: World, one: Assignment): Assignmen
   }
 }
 
-function isNormal({ network }: Scenario, one: Assignment): boolean {
+function isNormal(scenario: Scenario, one: Assignment): boolean {
+  const { network } = scenario;
   switch (one.type) {
     case 'latency':
-      return isSame(one, { ...one, latency: network.latency });
+      return [network.latency, healthyLatency(scenario)].some((latency) => isSame(one, { ...one, latency }));
     case 'reorder':
       return one.on === network.reorder;
     case 'slow':

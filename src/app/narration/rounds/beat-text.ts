@@ -142,7 +142,7 @@ export function speak(voice: Voice, beats: readonly Beat[]): Spoken {
   const last = beats.at(-1)!;
   const { line, note, params } = last;
   const group = groupOf(beats);
-  const text =
+  const sentence =
     line.say?.(params, group) ??
     (line.givesReason
       ? reasonSentence(voice, note, last.node, params)
@@ -151,6 +151,7 @@ export function speak(voice: Voice, beats: readonly Beat[]): Spoken {
           note,
           beats.map((beat) => [beat.node, beat.params]),
         ));
+  const text = last.opening === undefined ? sentence : joinSentences([last.opening, sentence]);
   const tally = line.quorum?.(params, group);
   return {
     first: beats[0]!,

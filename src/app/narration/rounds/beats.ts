@@ -22,6 +22,8 @@ export interface Beat extends ChosenLine {
   readonly isDecisive?: true;
   /** It is about one of the traffic's reads, so it is never news, and is shown only if its round has nothing else. */
   readonly isProbe?: true;
+  /** A sentence that precedes its own, and says that its message is a copy. */
+  readonly opening?: string;
   /** What the server did in another of its roles in the same event. */
   readonly otherRole?: Beat;
 }

@@ -31,6 +31,8 @@ export class Freshness {
   private told = new Map<string, boolean>();
   /** How often each node's note was narrated since the last result. The bare note marks that any node told it. */
   private attempts = new Map<string, number>();
+  /** The notes that have ever been narrated. It is replaced instead of changed. */
+  private notes: ReadonlySet<string> = new Set();
   /** The event at which each node last took a step of its own. */
   private movedOn = new Map<NodeId, number>();
   /** The events whose messages stem from a retry that was not told. */
@@ -43,6 +45,8 @@ export class Freshness {
   private hopelessSteps = 0;
   /** The nodes whose retries were left out since the last result or fault. */
   retrying = new Set<NodeId>();
+  /** On a bad network, responses can still arrive after a timeout, and a resent request may be the first to get through. */
+  isDisturbed = false;
 
   copy(): Freshness {
     const copy = new Freshness();
@@ -54,6 +58,8 @@ export class Freshness {
     copy.setbacks = this.setbacks;
     copy.setbacksLeft = this.setbacksLeft;
     copy.hopelessSteps = this.hopelessSteps;
+    copy.isDisturbed = this.isDisturbed;
+    copy.notes = this.notes;
     return copy;
   }
 
@@ -74,10 +80,15 @@ export class Freshness {
       return this.accept(beat, moment);
     }
     if (beat.line.retry) this.retrying.add(beat.node);
-    return this.leaveOut(moment);
+    const isResent = this.isDisturbed && packet === null && this.isTold(beat);
+    return isResent ? null : this.leaveOut(moment);
   }
 
-  private isTold({ node, key }: Beat): boolean {
+  isFirst(beat: Beat): boolean {
+    return !this.notes.has(beat.note) && !this.isSilenced(beat);
+  }
+
+  isTold({ node, key }: Beat): boolean {
     return this.told.has(`${node} ${key}`);
   }
 
@@ -131,14 +142,16 @@ export class Freshness {
   }
 
   /** Records a beat that is narrated. */
-  accept(beat: Beat, { effects, world }: Moment): Beat {
+  accept(beat: Beat, { effects, world, choice }: Moment): Beat {
     const { node, note, line } = beat;
-    // A node that repeats its step for a further peer has not moved on.
-    if (line.weight !== 'detail' && !this.isTold(beat)) this.movedOn.set(node, world.seq);
+    // A node has not moved on if it repeats its step for a further peer, or has merely run out of time.
+    const isImpatient = this.isDisturbed && choice!.type === 'fire';
+    if (line.weight !== 'detail' && !isImpatient && !this.isTold(beat)) this.movedOn.set(node, world.seq);
     const isWorthRepeating = line.once ?? (line.weight === 'detail' || effects.some(({ type }) => type === 'send'));
     this.told.set(`${node} ${beat.key}`, isWorthRepeating);
     if (this.told.size > MOST_REMEMBERED) this.told.delete(this.told.keys().next().value!);
     this.attempts.set(`${node} ${note}`, this.attemptsAt(beat) + 1).set(note, 0);
+    if (!this.notes.has(note)) this.notes = new Set([...this.notes, note]);
     if (line.isHopeless) this.hopelessSteps += 1;
     if (line.endsAfter !== undefined) this.setbacksLeft = line.endsAfter - ++this.setbacks;
     if (line.weight === 'result') {

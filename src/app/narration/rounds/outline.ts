@@ -34,6 +34,10 @@ export function isScenarioOf({ plugin, scenario }: Voice, preset: ScenarioPreset
   return versions.some((one) => findDifference(plugin.protocol, withoutFixes(one), withoutFixes(scenario)) === null);
 }
 
+export function isBuiltInScenario(voice: Voice): boolean {
+  return voice.plugin.scenarios.some((preset) => isScenarioOf(voice, preset));
+}
+
 /** Follows a run through its outline. */
 export class OutlineTracker {
   /** The chapters, and the goals that are still to come. */

@@ -14,12 +14,13 @@ export function transcriptOf({ rounds, ending }: ToldRun, language: Language): s
     old === undefined
       ? strings.quorum(have, need, of)
       : strings.jointQuorum(counted(old), strings.quorum(have, need, of));
-  const lines = rounds.flatMap(({ at, name, text, quorum, outlook, chapter }, index) => {
+  const lines = rounds.flatMap(({ at, name, text, quorum, network, outlook, chapter }, index) => {
     const count = quorum === undefined ? '' : ` [${counted(quorum)}]`;
     const place = `${String(index + 1).padStart(numberWidth)}  ${alignRight(strings.time(at), timeWidth)}`;
     return [
       ...(chapter === undefined ? [] : [`${indent}== ${chapter}`]),
       `${place}  ${name}${count} | ${text}`,
+      ...(network === undefined ? [] : [`${indent}~> ${network}`]),
       ...(outlook === undefined ? [] : [`${indent}=> ${outlook}`]),
     ];
   });

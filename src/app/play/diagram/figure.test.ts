@@ -12,6 +12,7 @@ import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { sweep } from '#testing/sweep.ts';
+import { drawCaption } from './drawing/caption.ts';
 import { LIGHT_COLOURS } from './drawing/colours.ts';
 import { checkRange, defaultRange, drawFigure, placeRows, printFigure } from './figure.ts';
 import { describeOmissions, layOut } from './layout/layout.ts';
@@ -133,4 +134,9 @@ test('figures without a browser have the colours of the light theme', () => {
   const tokens = readFileSync('src/ui/shared/theme/tokens.css', 'utf8');
   for (const [colour, value] of Object.entries(LIGHT_COLOURS))
     expect(tokens).toContain(`${colour.slice('var('.length, -1)}: light-dark(${value},`);
+});
+
+test('the caption gives the cause of a timeout', async () => {
+  const { layout } = await firstStory(twoPhase, '100ms request c1 put x 1; put y 2', '135ms slow n2>n1 900ms');
+  expect(JSON.stringify(drawCaption(layout, 4_000))).toContain('abort. The VOTE from n2 to n1 is still in flight.');
 });

@@ -17,7 +17,7 @@ import zab from '#protocols/zab/index.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { controllerOf } from './controller.ts';
-import { experimentsAfter, findOpenQuestion, offersRule, startExperiment } from './experiments.ts';
+import { experimentsAfter, finaleAt, findOpenQuestion, offersRule, startExperiment } from './experiments.ts';
 import { nextStory } from './next-story.ts';
 import { nextRound, previousRound } from './step-round.ts';
 
@@ -106,4 +106,21 @@ test('“Without this rule” is offered in free play, but not in a lesson, afte
   expect(offersRule(controller)).toBe(false);
   await openExercise(lab, plugins, '#challenge=first-leader');
   expect([controller.activity.kind, offersRule(controller)]).toEqual(['exercise', false]);
+});
+
+test('Try this ends the faults that a run was started with, and the conclusion answers its question', async () => {
+  const { scenario } = presetOf(raft, 'election-and-write');
+  const lab = await idleLab(raft, { ...scenario, network: { ...scenario.network, loss: 1, latency: [900, 900] } });
+  const blocked = await finish(lab);
+  expect(blocked.conclusion.rank).toBe('blocked');
+  expect(blocked.conclusion.facts[0]!.text).toBe('Faults remain: 100 % of messages are lost; messages take 900 ms.');
+  const [repair] = experimentsAfter(lab.store.getState().branch, blocked, 'en');
+  expect(repair!.label).toBe('Restore the network');
+  await startExperiment(lab, repair!);
+  expect((await finish(lab)).networkRepairs).toEqual([]);
+  const { branch, cursor } = lab.store.getState();
+  const conclusions = await conclusionsOf(await readingOf(branch, 'en'));
+  expect(finaleAt(conclusions, branch, cursor, { name: '', text: '' }, 'en').conclusion.text).toMatch(
+    /^Yes\. n\d leads/,
+  );
 });

@@ -82,11 +82,12 @@ function* writeColumns(writer: MermaidWriter, run: Run, layout: Layout): Generat
   }
 }
 
-/** Only key rounds get their sentence. A failed property has a note of its own. */
-function headingOf({ events }: Run, { number, name, text, isKey, verdict, to }: NumberedRound): string {
+/** Only key rounds and those that the network affects get their sentence. A failed property has a note of its own. */
+function headingOf({ events }: Run, { number, name, text, network, isKey, verdict, to }: NumberedRound): string {
   const { violated, excused } = events[to - 1]!;
   const hasNote = verdict !== undefined && violated.length + excused.length > 0;
-  return `${number} · ${isKey && !hasNote ? withLabel(name, text) : name}`;
+  const sentences = network === undefined ? text : joinSentences([text, network]);
+  return `${number} · ${(isKey || network !== undefined) && !hasNote ? withLabel(name, sentences) : name}`;
 }
 
 function* writeNotes(writer: MermaidWriter, { events }: Run, layout: Layout): Generator<Line> {

@@ -14,6 +14,7 @@ import { describeRestart } from './restart.ts';
 export const multiPaxosRoundTable = inEachLanguage((language) => {
   const strings = multiPaxosStoryStrings[language];
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
+    timeouts: ['election', 'heartbeat'],
     lines: {
       ...phase1Lines(strings),
       ...preemptionLines(strings),

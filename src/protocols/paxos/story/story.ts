@@ -17,6 +17,7 @@ export const paxosRoundTable = inEachLanguage((language) => {
   const strings = paxosStoryStrings[language];
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     reasons: paxosReasons(language),
+    timeouts: ['prepare', 'accept', 'election'],
     lines: {
       ...prepareLines(strings),
       ...promiseLines(strings),

@@ -5,6 +5,7 @@ import { contactsOf } from '#model/reach.ts';
 import type { Line } from '#model/story.ts';
 import type { Moment } from '#model/world.ts';
 import { isQuorum, isVoter } from '#protocols/raft/node/configuration.ts';
+import { lastIndex } from '#protocols/raft/node/log.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import type { ServerDurable } from '#protocols/raft/node/state.ts';
 import type { RaftStoryStrings } from '#protocols/raft/strings/en-story.ts';
@@ -144,7 +145,11 @@ export function voteLines(strings: RaftStoryStrings): RaftLines {
     },
     'vote-refused-log-behind': {
       ...vote,
-      say: ({ candidate }, { nodes }) => strings.logBehind(nodes, candidate),
+      say({ candidate, lastLogIndex }, { nodes, world }) {
+        const log = world.nodes[candidate]!.state?.log;
+        const hasChanged = log !== undefined && lastIndex(log) !== lastLogIndex;
+        return strings[hasChanged ? 'logWasBehind' : 'logBehind'](nodes, candidate);
+      },
       why: ({ candidate, lastLogIndex, lastLogTerm }) => strings.whyLogBehind(candidate, lastLogIndex, lastLogTerm),
     },
     'vote-ignored-leader-alive': {

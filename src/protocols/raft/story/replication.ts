@@ -52,6 +52,7 @@ function resendLine(strings: RaftStoryStrings, { moment, missed }: RaftScene): L
     weight: 'step',
     retry: true,
     isAlwaysTold: true,
+    awaits: followers,
     say: (_, { node }) => strings.resends(node, followers),
   };
 }

@@ -21,6 +21,7 @@ export const raftRoundTable = inEachLanguage((language) => {
     reasons: raftReasons(language),
     electsLeaders: true,
     heartbeats: strings.heartbeats,
+    timeouts: ['election', 'quorum', 'heartbeat'],
     lines: {
       ...preVoteLines(strings),
       ...voteLines(strings),

@@ -122,6 +122,8 @@ const en = {
     `${does(nodes, 'refuses', 'refuse')} to vote twice. Term ${term} has a split vote between ${nodeList(rivals)}, and no candidate has a majority.`,
   logBehind: (nodes: Nodes, candidate: NodeId) =>
     `${does(nodes, 'refuses', 'refuse')} to vote for ${candidate}, whose log is less up to date.`,
+  logWasBehind: (nodes: readonly NodeId[], candidate: NodeId) =>
+    `${does(nodes, 'refuses', 'refuse')} to vote for ${candidate}, whose request describes an outdated log.`,
   whyLogBehind: (candidate: NodeId, index: number, term: number) =>
     index === 0
       ? `${candidate}’s log is empty.`

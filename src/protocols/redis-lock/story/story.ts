@@ -43,6 +43,7 @@ export const redisLockRoundTable = lockRoundTable<Notes>((shared, language) => {
   return {
     grantor: 'server',
     notes: NOTES,
+    timeouts: ['answers'],
     lines: { ...keyLines(shared, language), ...libraryLines(shared, language), ...replication },
     causeOfLoss: causeOfLoss(language),
     leader: { title: shared.master, protocol: redisLock },

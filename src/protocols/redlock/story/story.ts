@@ -28,6 +28,7 @@ export const redlockRoundTable = lockRoundTable<RedisNotes & RestartNotes>((shar
   return {
     grantor: 'majority',
     notes: NOTES,
+    timeouts: ['answers'],
     lines: {
       ...keyLines(shared, language, mastersWithKey),
       ...libraryLines(shared, language),

@@ -29,6 +29,7 @@ export const ringRoundTable = inEachLanguage((language) => {
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     reasons: ringReasons(language),
     heartbeats: strings.heartbeats,
+    timeouts: ['request', 'stream'],
     lines: {
       ...requestLines(strings),
       ...writeQuorumLines(strings),

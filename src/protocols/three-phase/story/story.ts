@@ -17,6 +17,7 @@ export const threePhaseRoundTable = inEachLanguage((language) => {
   const strings = threePhaseStoryStrings[language];
   const shared = transactionStoryStrings[language];
   return defineRoundTable<NoteParams, SiteState, Message, Durable>({
+    timeouts: ['wait'],
     lines: {
       ...votingLines(strings),
       ...participantLines(shared),

@@ -25,6 +25,7 @@ export const twoPhaseRoundTable = inEachLanguage((language) => {
   const shared = transactionStoryStrings[language];
   return defineRoundTable<NoteParams, ServerState, Message, Durable>({
     reasons: twoPhaseReasons(language),
+    timeouts: ['votes', 'resend', 'prepare', 'decision'],
     lines: {
       ...collectingLines(strings),
       ...withDeadlocks(strings, participantLines(shared)),

@@ -98,8 +98,8 @@ export const englishNotes = noteTexts<NoteParams, TwoPhaseRule>({
     }`,
   redirected: ({ client, to }, node) => `${node} redirects ${client}
     The request must go to ${to}.`,
-  'request-runs-already': ({ tid, client }, node) => `${node} already has this request
-    ${client} retries ${tid}, which is not decided yet.`,
+  'request-runs-already': ({ tid }, node) => `${node} already has this request
+    It is not begun again, because ${tid} is still in progress.`,
   'request-answered-again': ({ client, seq, outcome }, node) => `${node} resends its reply to ${client}
     Operation ${seq} has already been ${DONE[outcome]}, so it is not executed again.`,
   'request-outdated': ({ client, seq, heard }, node) => `${node} ignores an old request from ${client}

@@ -113,6 +113,12 @@ export function electionLines(strings: ZabStoryStrings): ZabLines {
   };
 }
 
+/** A timeout's real length differs from its setting if the node's clock is fast or slow. */
+function shortestWait(scenes: readonly ZabScene[], timer: 'read' | 'init'): number {
+  const timers = scenes.map(({ was, node }) => was.nodes[node]!.timers[timer]!);
+  return Math.min(...timers.map(({ set, due }) => due - set));
+}
+
 export function givingUpLines(strings: ZabStoryStrings): ZabLines {
   const { names } = strings;
   const leaderLost = {
@@ -130,7 +136,7 @@ export function givingUpLines(strings: ZabStoryStrings): ZabLines {
     'gives-up-leader-gone': { ...leaderLost, say: ({ leader }, { nodes }) => strings.losesConnection(nodes, leader) },
     'gives-up-leader-silent': {
       ...leaderLost,
-      say: ({ leader, after }, { nodes }) => strings.hearsNothing(nodes, leader, after),
+      say: ({ leader }, group) => strings.hearsNothing(group.nodes, leader, shortestWait(group.scenes, 'read')),
     },
     'gives-up-connecting': { ...leaderLost, say: ({ leader }, { nodes }) => strings.cannotConnect(nodes, leader) },
     'gives-up-not-in-time': {
@@ -138,10 +144,11 @@ export function givingUpLines(strings: ZabStoryStrings): ZabLines {
       weight: 'step',
       retry: true,
       same: (_, { state }) => state.round,
-      say: ({ after }, { nodes }) => strings.takesTooLong(nodes, after),
+      say: (_, group) => strings.takesTooLong(group.nodes, shortestWait(group.scenes, 'init')),
     },
     'commit-unknown': { name: names.commit, weight: 'step' },
-    'learner-silent': {
+    'learner-silent': (_params, event) => ({
+      awaits: notesIn(event, 'learner-silent').map(({ learner }) => learner),
       name: names.followerLost,
       weight: 'step',
       retry: true,
@@ -152,7 +159,7 @@ export function givingUpLines(strings: ZabStoryStrings): ZabLines {
           group.node,
           notesIn(group, 'learner-silent').map(({ learner }) => learner),
         ),
-    },
+    }),
     'gives-up-no-quorum': {
       ...stepDown,
       say: (_, { node }) => strings.lacksQuorum(node),

@@ -22,6 +22,7 @@ export const zabRoundTable = inEachLanguage((language) => {
     reasons: zabReasons(language),
     electsLeaders: true,
     heartbeats: strings.heartbeats,
+    timeouts: ['read', 'tick', 'notify', 'init'],
     lines: {
       ...electionLines(strings),
       ...givingUpLines(strings),

@@ -67,7 +67,7 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
       ? `${node} sends its vote to ${to}
     Both are looking for a leader. ${node} replies with its current vote: ${leader}, in round ${round}.`
       : `${node} tells ${to} who the leader is
-    ${to} is looking for a leader. ${node} ${DOING[state]}, so it replies with the winning vote: ${leader}, in round ${round}.`,
+    ${to} was looking for a leader when it sent its vote. ${node} ${DOING[state]}, so it replies with the winning vote: ${leader}, in round ${round}.`,
   'notification-ignored': ({ from, state, role }, node) => `${node} ignores a vote from ${from}
     ${from} ${DOING[state]}, and ${node} ${DOING[role]}.`,
   'fast-forward': ({ from, to }, node) => `${node} bases its vote on its log

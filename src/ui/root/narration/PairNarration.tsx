@@ -90,7 +90,11 @@ function Line({ side, conclusion, isExplained }: LineProps) {
       </p>
       <LineLink message={error ?? null} />
       {conclusion === undefined && verdict === '' && !isExplained && (
-        <SecondLine failure={failure} outlook={round?.kind === 'fault' ? 'always' : 'whileBroken'} />
+        <SecondLine
+          failure={failure}
+          network={round?.network}
+          outlook={round?.kind === 'fault' ? 'always' : 'whileBroken'}
+        />
       )}
       {conclusion === undefined && <OpenAnswer />}
       {isExplained && <Reasons conclusion={conclusion} />}

@@ -1,5 +1,5 @@
-/** The line under the sentence: a property that has just failed, or else how the outlook has changed. */
-import { Bandage, Scissors, ShieldAlert, Zap } from 'lucide-react';
+/** The line under the sentence: a property that has just failed, what the network did, or how the outlook has changed. */
+import { Bandage, Network, Scissors, ShieldAlert, Zap } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { repairsOf } from '#app/play/faults/faults.ts';
 import { isPlayingLive } from '#app/play/stepping/play-rounds.ts';
@@ -37,12 +37,13 @@ const nodesOf = (repairs: readonly Choice[], type: 'restart' | 'resume'): readon
 
 interface Props {
   readonly failure: NewFailure | null;
+  readonly network?: string | undefined;
   /** A fault or a repair shows the whole outlook. While something is broken, other rounds show what is new in it. */
   readonly outlook: 'never' | 'whileBroken' | 'always';
 }
 
-/** There is room for one line. A violation comes first, then a prediction, another failure, and what is broken. */
-export function SecondLine({ failure, outlook: when }: Props) {
+/** There is room for one line. A violation comes first, then the network or a prediction, another failure and what is broken. */
+export function SecondLine({ failure, network, outlook: when }: Props) {
   const strings = useStrings(narrationStrings);
   const reading = useReading();
   const { branch, cursor, world, checkState } = useNow();
@@ -68,6 +69,13 @@ export function SecondLine({ failure, outlook: when }: Props) {
         <span>
           {failure.text} <Remedy repairs={repairs} />
         </span>
+      </p>
+    );
+  if (network !== undefined && when === 'whileBroken')
+    return (
+      <p className={styles.second} data-line="network">
+        <Network size="1em" aria-hidden />
+        <span>{network}</span>
       </p>
     );
   const [down, paused] = [nodesOf(repairs, 'restart'), nodesOf(repairs, 'resume')];

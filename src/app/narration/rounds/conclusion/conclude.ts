@@ -19,6 +19,7 @@ import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import type { RunOutcome } from '#app/narration/verdicts/outcome.ts';
 import { joinSentences } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
+import type { Choice } from '#model/choice.ts';
 import type {
   Answer,
   AskedQuestion,
@@ -36,9 +37,11 @@ import type { World } from '#model/world.ts';
 import { answerTo, insertAnswer, isWorthTrying, type Findings } from './answers.ts';
 import { backgroundIn, backgroundStatements, extendHeadline } from './background.ts';
 import { clientLines, lastRequestIn } from './clients.ts';
+import { conditionsAt, type Conditions } from './conditions.ts';
 import { failuresIn, tellFailure } from './failures.ts';
 import { tellHeld } from './held.ts';
 import { rankStatements, topicsOf } from './ranking.ts';
+import { tellRepeats } from './repeats.ts';
 import { requestStatements } from './requests.ts';
 import { resultStatements } from './results.ts';
 import { settledEvent } from './settle.ts';
@@ -54,6 +57,8 @@ export interface Concluded extends Pick<Summary, 'repairQuestion'>, Pick<EndOfRu
   /** The topics of the headline, followed by those of each fact. */
   readonly topics: readonly (readonly string[])[];
   readonly suggestions: readonly Suggestion[];
+  /** The choices that end the faults which the conclusion names as still in force. */
+  readonly networkRepairs: readonly Choice[];
   /** Whether the headline tells a harm or a loss in the subject's own words. */
   readonly isHarmPlain: boolean;
 }
@@ -134,7 +139,8 @@ function conclude(
   const findings: Findings = { end, summary, accounts, statements };
   const answer = asked === undefined ? null : answerTo(voice, branch, asked, findings);
   const answered = answer === null ? extendHeadline(statements) : insertAnswer(voice, statements, answer);
-  const { topics, ...headline } = chooseHeadline(voice, answered, summary, ending);
+  const conditions = conditionsAt(voice, end);
+  const { topics, ...headline } = addConditions(chooseHeadline(voice, answered, summary, ending), answered, conditions);
 
   const verdict: ConclusionLine = {
     kind: outcome.state === 'violated' ? 'violation' : 'failure',
@@ -158,6 +164,7 @@ function conclude(
     conclusion: readable(branch, conclusion),
     topics,
     background: end.background,
+    networkRepairs: conditions.repairs,
     repairQuestion: summary.repairQuestion,
     suggestions: suggestions.filter((one) => account === undefined || isWorthTrying(one, accounts)),
     isHarmPlain: (headline.rank === 'harm' || headline.rank === 'loss') && answered[0]?.quotesChecker !== true,
@@ -178,6 +185,7 @@ function gatherStatements(
   const topics = topicsOf([...summary.statements, ...results]);
   const outcomes = [
     ...summary.statements,
+    ...tellRepeats(voice, accounts, end),
     ...tellHeld(voice, world),
     ...results,
     ...backgroundStatements(voice, branch, end, accounts, topics),
@@ -228,6 +236,26 @@ function chooseHeadline(
     rank,
     topics,
     facts: [...facts.slice(1), ...(ending.isCutShort ? [howItEnded] : [])],
+  };
+}
+
+/** The page has room for few facts, so the conditions come first if something has gone wrong, and otherwise second. */
+function addConditions(
+  headline: Headline & Pick<Concluded, 'topics'>,
+  statements: readonly Statement[],
+  { facts, isSevere }: Conditions,
+): Headline & Pick<Concluded, 'topics'> {
+  if (facts.length === 0) return headline;
+  const isTrouble = ({ rank }: Statement): boolean => rank === 'harm' || rank === 'loss' || rank === 'blocked';
+  const [first] = statements;
+  const isUrgent = isSevere || statements.some(isTrouble) || first?.rank === 'answer';
+  const hasSequel = first?.sequel !== undefined && first.rank === headline.rank && first.rank !== 'blocked';
+  const added = headline.rank === 'blocked' ? facts.with(0, { ...facts[0]!, isEssential: true }) : facts;
+  const index = isUrgent && !hasSequel ? 0 : 1;
+  return {
+    ...headline,
+    facts: headline.facts.toSpliced(index, 0, ...added),
+    topics: headline.topics.toSpliced(index + 1, 0, ...facts.map(() => [])),
   };
 }
 

@@ -22,7 +22,7 @@ import { findDeadEnd, hasAvoidedRetry, requestIn } from './request-path.ts';
 
 type Knowledge = keyof ConclusionStrings['knowledge'];
 
-export interface Account extends Pick<WriteStatus, 'say' | 'harm' | 'position' | 'caughtUp'> {
+export interface Account extends Pick<WriteStatus, 'say' | 'harm' | 'position' | 'caughtUp' | 'executions'> {
   readonly write: ConcludedWrite;
   readonly name: string;
   readonly knowledge: Knowledge;

@@ -131,11 +131,18 @@ const en = {
   canHappen: (condition: string) => `This can happen ${condition}.`,
   held: (type: string, from: NodeId, to: NodeId) => `The ${type} message from ${from} to ${to} is still held.`,
   severalHeld: (count: number) => `${formatNumber(count)} messages are still held.`,
+  inForce: (faults: readonly string[], others: number) =>
+    `${plural(faults.length, 'A fault remains', 'Faults remain')}: ${faults.join('; ')}${others > 0 ? `; and ${others} more` : ''}.`,
+  appliedAgain: (write: string, times: number, others: number) =>
+    `${write} was applied ${times === 2 ? 'twice' : `${times} times`}, because the network duplicated its request.${others > 0 ? ` ${formatNumber(others)} other ${plural(others, 'write was', 'writes were')} also repeated.` : ''}`,
+  sessionsPrevent: 'Client sessions would prevent that, but they are off in this run.',
   tryThis: 'Try this',
   nextStory: 'Next story',
   label: (action: string, goesBack: boolean) => (goesBack ? `Go back and ${action}` : capitalise(action)),
   actions: {
     heal: 'heal',
+    restoreNetwork: 'restore the network',
+    restoreClocks: 'restore the clocks',
     deliver: (count: number) => `deliver the held ${plural(count, 'message', 'messages')}`,
     restart: (nodes: Nodes) => `restart ${nodeList(nodes)}`,
     resume: (nodes: Nodes) => `resume ${nodeList(nodes)}`,

@@ -17,9 +17,13 @@ export function drawCaption(layout: Layout, room: number): Block {
   const indent = widthOf(String(rounds.at(-1)?.number ?? ''), FONT.size) + 10;
   const list = (some: readonly NumberedRound[], width: number): Block =>
     stack(
-      some.map(({ number, kind, text }) => {
+      some.map(({ number, kind, text, network }) => {
         const label = paragraph(String(number), { ...FONT, fill: kind === 'fault' ? WARN : INK, weight: 600 }, indent);
-        return sideBySide(label, paragraph(text, FONT, width - indent), indent);
+        return sideBySide(
+          label,
+          paragraph(network ? joinSentences([text, network]) : text, FONT, width - indent),
+          indent,
+        );
       }),
     );
   if (rounds.length <= MOST_IN_ONE_COLUMN) return list(rounds, room);
@@ -27,11 +31,14 @@ export function drawCaption(layout: Layout, room: number): Block {
   return sideBySide(list(rounds.slice(0, half), room / 2 - 8), list(rounds.slice(half), room / 2), room / 2);
 }
 
-/** The caption has the sentences about faults, what follows them, and the main event. Faults are the last to be cut. */
+/** The caption has the sentences about faults, what follows them, the network and the main event. Faults are the last to be cut. */
 function captionedRounds({ rounds }: Layout): readonly NumberedRound[] {
   const rankOf = ({ kind, isKey }: NumberedRound): number => Number(kind !== 'protocol') + Number(isKey);
   return rounds
-    .filter(({ isKey, isFolded }, index) => !isFolded && (isKey || rounds[index - 1]?.kind === 'fault'))
+    .filter(
+      ({ isKey, isFolded, network }, index) =>
+        !isFolded && (isKey || network !== undefined || rounds[index - 1]?.kind === 'fault'),
+    )
     .filter(({ text }, index, all) => all.findIndex((other) => other.text === text) === index)
     .sort((a, b) => rankOf(b) - rankOf(a))
     .slice(0, MOST_CAPTIONS)

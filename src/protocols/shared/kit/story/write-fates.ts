@@ -41,6 +41,8 @@ interface Copies<S, M, D> {
 export interface LogHistory<S, M, D> {
   /** False if a safety rule is off or an assumption was broken, so that neither a commit nor a loss is final. */
   readonly isSound: boolean;
+  /** Every execution of a command by any server, with its position in the log. */
+  readonly executions: readonly (readonly [op: OpId, position: number])[];
   /** Null if no leader has accepted the write. */
   readonly trace: (op: OpId) => (Progress<S, M, D> & Copies<S, M, D>) | null;
 }
@@ -50,7 +52,7 @@ const epochWonIn = ({ effects }: Moment): number | undefined =>
 
 export function decideFates<S, M, D>(
   end: EndOfRun<S, M, D>,
-  { isSound, trace }: LogHistory<S, M, D>,
+  { isSound, executions, trace }: LogHistory<S, M, D>,
   leader: NodeId | null,
   language: Language,
 ): Summary['statusOf'] {
@@ -60,6 +62,8 @@ export function decideFates<S, M, D>(
   const leaderEpoch = (leaderElection && epochWonIn(leaderElection)) ?? -Infinity;
   const mayLoseCommits = !isSound || end.failures.some(({ isViolated }) => isViolated);
   const decisions = firstDecisionsIn(end.moments);
+  const executed = new Map<OpId, Set<number>>();
+  for (const [op, position] of executions) executed.set(op, (executed.get(op) ?? new Set<number>()).add(position));
 
   function tellCommit(commit: Commit<S, M, D> & Copies<S, M, D>, servers: readonly NodeId[]): WriteStatus {
     const { epoch, event, position, author, committer, isOverwritten, isRecoveredIn } = commit;
@@ -87,7 +91,7 @@ export function decideFates<S, M, D>(
     const servers = end.scenario.servers.filter((node) => write.holds(end.world, node));
     switch (write.stage) {
       case 'committed':
-        return tellCommit(write, servers);
+        return { ...tellCommit(write, servers), executions: executed.get(op)?.size ?? 1 };
       case 'safe':
         return { fate: 'open', servers, say: initialEntryStrings[language].safeWrites };
       case 'proposed':

@@ -96,6 +96,7 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
   splitVote: (nodes, rivals, term) =>
     zh`${nodeList(nodes)} 拒绝再次投票。任期 ${term} 的选票被 ${nodeList(rivals)} 瓜分，谁都没有得到多数票。`,
   logBehind: (nodes, candidate) => zh`${candidate} 的日志不够新，${nodeList(nodes)} 拒绝投票给它。`,
+  logWasBehind: (nodes, candidate) => zh`${candidate} 的请求描述的是过时的日志，${nodeList(nodes)} 拒绝投票给它。`,
   whyLogBehind: (candidate, index, term) =>
     index === 0
       ? zh`${candidate} 的日志是空的。`

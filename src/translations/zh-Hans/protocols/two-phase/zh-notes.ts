@@ -96,8 +96,8 @@ export const chineseNotes = noteTexts<NoteParams, TwoPhaseRule>({
     }`,
   redirected: ({ client, to }, node) => zh`${node} 重定向 ${client} 的请求
     这个请求必须发给 ${to}。`,
-  'request-runs-already': ({ tid, client }, node) => zh`${node} 已收到过这个请求
-    ${client} 在重试 ${tid}，而该事务还没有决定。`,
+  'request-runs-already': ({ tid }, node) => zh`${node} 已收到过这个请求
+    ${tid} 还在处理中，所以不会重新开始。`,
   'request-answered-again': ({ client, seq, outcome }, node) => zh`${node} 向 ${client} 重发响应
     操作 ${seq} ${DONE[outcome]}，所以不会再次执行。`,
   'request-outdated': ({ client, seq, heard }, node) => zh`${node} 忽略 ${client} 的旧请求

@@ -90,7 +90,7 @@ export const chineseNotes = noteTexts<NoteParams, ZabRule>({
       ? zh`${node} 把自己的选票发给 ${to}
     双方都在寻找 Leader。${node} 回复了自己当前的选票：第 ${round} 轮的 ${leader}。`
       : zh`${node} 告诉 ${to} 谁是 Leader
-    ${to} 正在寻找 Leader。${node} ${DOING[state]}，所以回复了胜出的选票：第 ${round} 轮的 ${leader}。`,
+    ${to} 发出选票时还在寻找 Leader。${node} ${DOING[state]}，所以回复了胜出的选票：第 ${round} 轮的 ${leader}。`,
   'notification-ignored': ({ from, state, role }, node) => zh`${node} 忽略 ${from} 的选票
     ${from} ${DOING[state]}，${node} ${DOING[role]}。`,
   'fast-forward': ({ from, to }, node) => zh`${node} 根据日志投票

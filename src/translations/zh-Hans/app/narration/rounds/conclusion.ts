@@ -87,11 +87,17 @@ export const table = translate<typeof conclusionStrings>('conclusion', {
   canHappen: (condition) => zh`${condition}，可能出现这种情况。`,
   held: (type, from, to) => zh`${from} 发给 ${to} 的 ${type} 消息仍被扣留。`,
   severalHeld: (count) => zh`还有 ${formatNumber(count)} 条消息被扣留。`,
+  inForce: (faults, others) => zh`故障仍在持续：${faults.join('；')}${others > 0 ? `；另有 ${others} 项` : ''}。`,
+  appliedAgain: (write, times, others) =>
+    zh`网络重复发送了请求，所以 ${write} 应用了${times === 2 ? '两' : times}次。${others > 0 ? `另有 ${formatNumber(others)} 次写入也重复应用了。` : ''}`,
+  sessionsPrevent: '客户端会话可以避免这种情况，但本次运行没有开启。',
   tryThis: '试一试',
   nextStory: '下一个故事',
   label: (action, goesBack) => (goesBack ? zh`回到之前，${action}` : action),
   actions: {
     heal: '全部恢复',
+    restoreNetwork: '恢复网络',
+    restoreClocks: '恢复时钟',
     deliver: () => '放行被扣留的消息',
     restart: (nodes) => zh`重启 ${nodeList(nodes)}`,
     resume: (nodes) => zh`让 ${nodeList(nodes)} 继续`,

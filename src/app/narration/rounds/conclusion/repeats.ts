@@ -1,0 +1,35 @@
+/** The writes that were applied more than once, because the network duplicated their requests. */
+import { conclusionStrings } from '#app/narration/rounds/strings/en-conclusion.ts';
+import type { Voice } from '#app/narration/rounds/voice.ts';
+import type { EndOfRun, Statement } from '#model/conclusion.ts';
+import type { OpId } from '#model/protocol.ts';
+import type { Moment } from '#model/world.ts';
+import { requestIn } from './request-path.ts';
+import type { Account } from './writes.ts';
+
+/** The operations for which a server has handled two copies of one request. A client's retry is a different request. */
+function duplicatedIn(moments: readonly Moment[]): ReadonlySet<OpId> {
+  const handled = new Set<string>();
+  const duplicated = new Set<OpId>();
+  for (const { node, packet } of moments) {
+    const op = node === null || packet === null ? null : requestIn(packet);
+    if (op === null) continue;
+    const request = `${op} ${packet!.seq} ${node}`;
+    if (handled.has(request)) duplicated.add(op);
+    handled.add(request);
+  }
+  return duplicated;
+}
+
+export function tellRepeats({ language }: Voice, accounts: readonly Account[], end: EndOfRun): readonly Statement[] {
+  const repeated = accounts.filter(({ executions = 1 }) => executions > 1);
+  if (repeated.length === 0) return [];
+  const duplicated = duplicatedIn(end.moments);
+  const all = repeated.filter(({ write }) => duplicated.has(write.op));
+  const last = all.findLast(({ write }) => !end.background.has(write.op)) ?? all.at(-1);
+  if (last === undefined) return [];
+  const strings = conclusionStrings[language];
+  const text = strings.appliedAgain(last.name, last.executions!, all.length - 1);
+  const lacksSessions = end.scenario.config['sessions'] === false;
+  return [{ rank: 'loss', kind: 'failure', text, ...(lacksSessions && { sequel: strings.sessionsPrevent }) }];
+}
