@@ -56,6 +56,16 @@ test('two leaders take different writes, which can be shared and undone', async 
   await expect(page.getByRole('button', { name: /^client c2/ })).toHaveCount(0);
 });
 
+test('the default write replaces the story’s, and commits although a server is down', async ({ lab, page }) => {
+  await openStory(lab, 'raft/election-and-write');
+  await act(lab, lab.node('n1'), 'Crash');
+  await lab.faults.getByRole('button', { name: 'Request' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Send', exact: true }).click();
+  await expect(lab.sentence).toContainText(/The lab holds.*requests are cancelled/);
+  await expect(page.getByRole('button', { name: /^client c1/ })).toBeVisible();
+  await goOnUntil(lab, lab.entry(/x = 2, committed/));
+});
+
 test('a rival proposes before the first value is chosen', async ({ lab }) => {
   await openStory(lab, 'paxos/choosing-a-value');
   await goOnUntil(lab, lab.message('Prepare from n1'));
