@@ -1,4 +1,5 @@
 /** Chooses the model and the consistency by which a history is checked: those requested, or those that its operations suggest. */
+import { withNullReadsChecked } from '#checks/linearizability/models/null-reads.ts';
 import { CONSISTENCIES, INVARIANTS, type Consistency, type InvariantName } from '#checks/linearizability/result.ts';
 import { sameValue, type Model } from '#checks/linearizability/model.ts';
 import { strictCasRegister } from '#checks/linearizability/models/registers.ts';
@@ -78,7 +79,8 @@ export function chooseChecker(
       initial,
     };
   }
-  const usual = modelFor(events, name);
+  const found = modelFor(events, name);
+  const usual = name === undefined && format === 'jsonl' ? withNullReadsChecked(found) : found;
   const isStrict = name === undefined && usual.name === 'cas-register' && format === 'porcupine';
   const started = withInitialValue(isStrict ? strictCasRegister : usual, initial);
   const model = returns === undefined ? started : withResults(started, events, returns);

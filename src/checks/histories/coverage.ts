@@ -42,7 +42,7 @@ export function modelCoverage({ notes = [] }: ReadEvents, choice: ModelChoice): 
   const causeOf = (operation: Operation): UncheckedKind | null => {
     if (isDropped(model, operation) || (operation.outcome === 'fail' && operation.f !== 'cas')) return 'failed';
     if (operation.outcome === 'unknown') return 'indeterminate';
-    if (isSkippedNilRead(model.name, operation)) return 'nil-read';
+    if (!model.checksNullReads && isNilRead(model.name, operation)) return 'nil-read';
     if (consistency === 'convergent' && operation.f === 'read' && !finals.has(operation)) return 'non-final-read';
     return consistency === 'constant-total' && operation.f === 'transfer' ? 'transfer' : null;
   };
@@ -103,12 +103,16 @@ function sentencesOf(assumptions: readonly (Assumption | false)[]): readonly Sen
 }
 
 /** Knossos' registers accept a read of nil in every state. */
-function isSkippedNilRead(model: string, { f, answered }: Operation): boolean {
+function isNilRead(model: string, { f, answered }: Operation): boolean {
   if (model === 'register' || model === 'cas-register') return f === 'read' && answered === null;
   if (model !== 'multi-register') return false;
   return (answered as readonly (readonly Plain[])[]).some(
     ([name, , value = null]) => (name === 'r' || name === 'read') && value === null,
   );
+}
+
+export function hasCheckedNullRead({ model, operations }: ModelChoice): boolean {
+  return model.checksNullReads === true && operations.some((one) => one.outcome === 'ok' && isNilRead(model.name, one));
 }
 
 function modelAssumptions(choice: ModelChoice): readonly (Assumption | false)[] {
@@ -124,6 +128,7 @@ function modelAssumptions(choice: ModelChoice): readonly (Assumption | false)[] 
   return [
     ...initialAssumptions(choice),
     (strings) => strings.models[name],
+    hasCheckedNullRead(choice) && ((strings) => strings.nullReads),
     (name === 'set' || name === 'counter') &&
       reads.some(({ answered }) => answered === null) &&
       ((strings) => strings.nilIs(name === 'set' ? '[]' : '0')),

@@ -10,7 +10,7 @@ import type { Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import type { HistoryOutcome } from './check-history.ts';
 import type { CheckerChoice, ModelChoice } from './choose-checker.ts';
-import type { Coverage } from './coverage.ts';
+import { hasCheckedNullRead, type Coverage } from './coverage.ts';
 import type { ReadEvents } from './event.ts';
 import { fieldsIn, type Question } from './question.ts';
 import type { HistoryNoteStrings } from './strings/en-notes.ts';
@@ -95,6 +95,9 @@ export function otherCandidates(
     operations.every((one) => one.key === undefined && (one.outcome !== 'ok' || isPair(one.answered ?? one.asked)));
   return [
     ...initialCandidate(unwrittenValue(choice, checkResult)),
+    ...(hasCheckedNullRead(choice)
+      ? [candidate('model', model.name, (strings, passes) => strings.skipNullReads(passes))]
+      : []),
     ...(hasPairs ? [remedy('key', 'value', (strings) => strings.pairs)] : []),
     ...(model.name === 'bank' ? [remedy('model', overdraftBank.name, (strings) => strings.overdrafts)] : []),
     ...weaker.map((name) => remedy('consistency', name, (strings) => strings.invariants[name])),

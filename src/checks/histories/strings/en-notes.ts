@@ -103,6 +103,7 @@ export const historyNotesEnglish = {
     initialBalances: 'the initial balances are those that fit the first read',
     firstTotal: (total: number) => `the total is ${total}, as in the first read`,
     nilIs: (value: string) => `a read of nil means ${value}`,
+    nullReads: 'a read of null found no value, because the history is in JSON lines and no model was named',
     emptyDequeue: 'a completed drain, or a dequeue that returned nil, saw an empty queue',
     updateResults: (returned: string) => `an update with a result returns the ${returned} value`,
     readArguments: 'the value with which a read is invoked has no meaning',
@@ -126,6 +127,7 @@ export const historyNotesEnglish = {
   },
   suggestions: {
     checkNilReads: (passes: boolean | null) => `to check the reads of nil too${which(passes)}`,
+    skipNullReads: (passes: boolean | null) => `if a read of null fits any state, as in Knossos${then(passes)}`,
     checkOrder: (passes: boolean | null) => `to check the order of the elements too${which(passes)}`,
     checkAllReads: (passes: boolean | null) => `to require every read to be up to date${which(passes)}`,
     key: (name: string, passes: boolean | null) => `if the field ${name} holds the key${then(passes)}`,
