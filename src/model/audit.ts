@@ -62,7 +62,7 @@ export interface AuditPlan {
   readonly resets?: readonly Choice[];
   /** What an operator or an application has to do now, besides repairing the network and restarting nodes. */
   readonly repairs?: readonly Choice[];
-  /** False while these running servers are still recovering. Requests then wait, but no longer than `patience`. */
+  /** False while these running servers are still recovering. Requests then wait, but no longer than half of `patience`. */
   readonly isReady?: (running: readonly NodeId[]) => boolean;
   /** The default is every key that a client has used. */
   readonly keys?: readonly string[];

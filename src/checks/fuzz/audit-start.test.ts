@@ -5,8 +5,9 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import { print } from '#model/text.ts';
 import type { Trace } from '#model/trace.ts';
 import fileStore from '#protocols/file-store/index.ts';
+import multiPaxos from '#protocols/multi-paxos/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
-import { auditPlan } from '#testing/audits.ts';
+import { auditPlan, withAuditPlan } from '#testing/audits.ts';
 import { Run } from './run.ts';
 
 const linesOf = ({ script }: Trace) => script.map(([, , choice]) => print(choice));
@@ -36,3 +37,16 @@ test.each([
   expect([failure, obstacle]).toEqual([null, null]);
   expect(linesOf(trace).some((line) => line.endsWith('read b'))).toBe(isRead);
 });
+
+test(
+  'a cluster that does not become ready on its own is asked while it still has time to recover',
+  { tags: 'slow' },
+  async () => {
+    const patience = 4_000;
+    const waiting = withAuditPlan(multiPaxos, { patience, isReady: () => false });
+    const { trace } = await auditPlan(waiting, '1s request c1 put x 1', { servers: 3 });
+    const [, askedAt] = trace.script.find(([, , choice]) => print(choice).includes('get x'))!;
+    const beganAt = 2_000;
+    expect(askedAt - beganAt).toBeLessThan(0.6 * patience);
+  },
+);
