@@ -224,3 +224,36 @@ test('a ring exercise is typed in, and a server joins at its position', async ({
   await expect(view(page).getByRole('row', { name: 'Owner' }).getByRole('cell')).toHaveText(['N26', 'N8']);
   await expect(button(page, 'Add a server')).toBeFocused();
 });
+
+test('there is no answer while a field is refused, and its text survives a drawer and a reload', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('#/placement?example=exercise');
+  const field = (name: string): Locator => view(page).getByRole('textbox', { name });
+  const refusal = pane(page, 'No answer yet');
+  await field('Ring size').fill('360');
+  await field('Key positions').fill('20');
+  await field('Server positions').fill('A=120, B=240, C=36');
+  await page.keyboard.type('0');
+  await expect(refusal).toContainText('360');
+  await expect(view(page).getByRole('table')).toBeHidden();
+  await expect(button(page, 'Fail a server')).toBeDisabled();
+  await button(page, 'Servers').click();
+  await page.keyboard.press('Escape');
+  await expect(field('Server positions')).toHaveValue('A=120, B=240, C=360');
+  await expect(page).toHaveURL(/C%3D360/);
+  await page.reload();
+  await expect(refusal).toContainText('360');
+  await field('Server positions').fill('A1=120, A2=200, B1=240');
+  await expect(headline(page)).toHaveText('Key 20 belongs to A1.');
+  await expect(pane(page, 'Conclusion')).toContainText('repeat a name');
+
+  const copies = view(page).getByRole('spinbutton');
+  await copies.fill('3');
+  await page.keyboard.type('00');
+  await expect(refusal).toContainText('Enter a whole number from 1 to');
+  await button(page, 'Servers').click();
+  await page.keyboard.press('Escape');
+  await expect(copies).toHaveValue('1');
+});

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readKeys, readServers } from './exercise.ts';
+import { findDoubt, readKeys, readServers } from './exercise.ts';
 import { readEntries, readRingSize, writeEntries } from './read-positions.ts';
 
 const read = (text: string): string =>
@@ -55,6 +55,14 @@ test.each([
   ['A=10,40; B=20', 'A@10+40 B@20'],
   ['A=10, B=20, A=40', 'A@10+40 B@20'],
   ['10.0.0.1:80=58.8', '10.0.0.1:80@58.8'],
+  ['| Machine | Ring positions |\n|---|---|\n| A | 8, 44 |\n| B | 21, 70 |', 'A@8+44 B@21+70'],
+  ['| name | position |\n| A | 8, 44 |', 'A@8+44'],
+  ['Tokens held\tHost\n8, 44\tA', 'A@8+44'],
+  ['Host;Hashes\nA;8, 44', 'A@8+44'],
+  ['A -> 8, 44; B → 21, 70', 'A@8+44 B@21+70'],
+  ['rack (a) 1=10, rack (a) 2 (20), db:main east=30', 'rack (a) 1@10 rack (a) 2@20 db:main east@30'],
+  ['node 1 at 5\nnode 2 at 9', 'node 1@5 node 2@9'],
+  ['node at 5\nhash = 9', '5@5 9@9'],
   ['100,200,300', '100@100 200@200 300@300'],
 ])('%j is %s', (text, servers) => {
   expect(read(text)).toBe(servers);
@@ -73,6 +81,13 @@ test.each([
   ['node 5, 20', 'not-a-position'],
   ['node,position,weight\nA,5,2', 'two-columns'],
   ['node,position\n7,n/a', 'no-position-in-row'],
+  ['A (90°) B (180°)', 'not-a-position'],
+  ['A(90)B(180)', 'not-a-position'],
+  ['A:0x10 B:0x20', 'not-a-position'],
+  ['A (hash=10)', 'not-a-position'],
+  ['Node\t1\t2\t3\nPosition\t10\t40\t70', 'two-columns'],
+  ['| Machine | 1 | 2 | 3 |\n| Hash value | 10 | 40 | 70 |', 'two-columns'],
+  ['name\tposition\nA\t58,8', 'comma-in-number'],
   ['0101', 'not-a-position'],
   ['0-15', 'not-a-position'],
   ['Exercise 3\n0\n16', 'not-a-position'],
@@ -104,3 +119,16 @@ test.each(['A', '7', 'N8', 'keys', 'a, b', 'say "x"', 'x=y', '#1', '[::1]', 'a a
     expect(readEntries(writeEntries(entries), 8)).toEqual(entries);
   },
 );
+
+test.each([
+  ['A#1=10, A#2=35, B#1=50, B#2=90', 'numberedNames'],
+  ['A1=10, A2=35, B1=50', 'numberedNames'],
+  ['S1-0=10, S1-1=35, S2-0=50, S2-1=90', 'numberedNames'],
+  ['Node IDs: 4, 20, 41', 'oneServer'],
+  ['Peer 1, Peer 5, Peer 12', 'oneServer'],
+  ['N8, N14, N15, N21', null],
+  ['A=10, A=35, B=50', null],
+  ['10.0.0.1=1, 10.0.0.2=2, 10.0.1.1=3', null],
+])('the doubt about %j is %s', (text, doubt) => {
+  expect(findDoubt(readServers(text, 360))).toBe(doubt);
+});

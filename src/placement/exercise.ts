@@ -15,6 +15,15 @@ export function readServers(text: string, size: number, known: readonly Member[]
   return members;
 }
 
+/** Says whether separate servers were probably meant as virtual nodes, or the reverse. */
+export function findDoubt(members: readonly Member[]): 'oneServer' | 'numberedNames' | null {
+  if (members.some(({ positions = [] }) => positions.length > 1)) return members.length === 1 ? 'oneServer' : null;
+  const stems = members.flatMap(({ id }) => /^(.*?\p{L}.*?)\p{N}+\)?$/u.exec(id)?.[1] ?? []);
+  const families = new Set(stems);
+  const hasFamilies = families.size > 1 || stems.some((stem) => stem.endsWith('#'));
+  return hasFamilies && families.size < stems.length ? 'numberedNames' : null;
+}
+
 /** Returns the position of each key. Keys may share one. */
 export function readKeys(text: string, size: number): ReadonlyMap<string, number> {
   const keys = new Map<string, number>();

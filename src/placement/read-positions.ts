@@ -12,6 +12,11 @@ export interface Entry {
   readonly isLoose?: boolean;
 }
 
+interface Row {
+  readonly line: string;
+  readonly cells: readonly string[];
+}
+
 export const MAX_RING_SIZE = 2 ** 48;
 const MAX_CELL_LENGTH = 200;
 
@@ -23,6 +28,7 @@ const LABEL = /^(?:(?:keys|nodes|servers|positions|ids|are|at)[:= ]+)+(?=\S)/i;
 const HEADING =
   /^(?:[\s_()°:]|(?:key|node|server|name|id|item|object|value|ring|position|hash|token|angle)s?|键|节点|名称|位置)+$/i;
 const POSITION_HEADING = /position|hash|token|angle|位置/i;
+const POSITION_WORD = /(?:^| )(?:position|hash|token|angle)(?:e?s)?(?:$|[ (])|位置/i;
 const CELL = /(?:"(?:[^"]|"")*"|[^,;|\t])+/g;
 /** The space after a complete entry, as in `A=1 B=2` or `N8 N14`. */
 const BETWEEN_ENTRIES = / (?:and|&) |(?<=[=@:] ?[\d.]+°?) (?=\p{L}\S* ?[=@:])|(?<=\b[NK]\d+) (?=[NK]\d)/u;
@@ -57,10 +63,10 @@ export function readEntries(text: string, size: number): readonly Entry[] {
     .filter((line) => !COMMENT_OR_RULE.test(line))
     .map((line) => ({ line, cells: splitCells(line) }))
     .filter(({ cells }) => cells.length > 0);
-  const titles = rows[0]?.cells.filter((cell) => HEADING.test(unquote(cell))) ?? [];
-  const heading = titles.length > 1 || titles.length === rows[0]?.cells.length ? rows.shift()!.cells : [];
+  const heading = rows.length > 0 && isHeading(rows[0]!) ? rows.shift()! : null;
   if (rows.length === 0) throw new PlacementError('no-entries');
-  if (heading.length > 1) return rows.map(({ line, cells }) => readTableRow(line, cells, heading));
+  if (heading !== null && heading.cells.length > 1) return rows.map((row) => readTableRow(row, heading));
+  if (isSideways(rows)) throw new PlacementError('two-columns', { text: excerpt(rows[0]!.line) });
   const entries = rows.map(({ line, cells }) => {
     if (hasCommaInNumber(line, size)) throw new PlacementError('comma-in-number', { text: excerpt(line) });
     return readLine(line, cells);
@@ -105,7 +111,28 @@ function readNumbers(text: string): readonly number[] | undefined {
   return numbers.every((number) => number !== undefined) ? numbers : undefined;
 }
 
-function readTableRow(line: string, cells: readonly string[], heading: readonly string[]): Entry {
+function isHeading({ line, cells }: Row): boolean {
+  const titles = cells.filter((cell) => HEADING.test(unquote(cell)));
+  const namesPositions =
+    cells.length > 1 && !/\d/.test(line) && cells.some((cell) => POSITION_WORD.test(unquote(cell)));
+  return namesPositions || titles.length > 1 || titles.length === cells.length;
+}
+
+/** Whether one row has numbered names and another their positions, which would all be read as positions. */
+function isSideways(rows: readonly Row[]): boolean {
+  const labels = rows.flatMap(
+    ({ line }) => /^[|\s"]*(\p{L}[\p{L} ]*)[^\p{L}\d]+\d[\w.°]*[\s,;|"]+\d/u.exec(line)?.[1] ?? [],
+  );
+  const positions = labels.filter((label) => HEADING.test(label) && POSITION_HEADING.test(label));
+  return positions.length > 0 && positions.length < labels.length;
+}
+
+function readTableRow({ line, cells: parts }: Row, { line: headingLine, cells: heading }: Row): Entry {
+  // A comma inside a cell separates positions, unless it is the table's own separator.
+  const separator = parts.length > 2 ? /[|\t;]/.exec(headingLine)?.[0] : undefined;
+  const cells =
+    separator && line.includes(separator) ? line.split(separator).filter((cell) => cell.trim() !== '') : parts;
+  if (cells !== parts && /\d,\d/.test(line)) throw new PlacementError('comma-in-number', { text: excerpt(line) });
   const [name, numbers = ''] = POSITION_HEADING.test(heading[0]!) ? cells.toReversed() : cells;
   const positions = readNumbers(numbers);
   if (cells.length > 2 || heading.length > 2) throw new PlacementError('two-columns', { text: excerpt(line) });
@@ -120,7 +147,7 @@ function readLine(line: string, cells: readonly string[]): readonly Entry[] {
   if (numbers.every((some) => some === undefined)) return cells.map(readCell);
   const rest = numbers.slice(1);
   if (!rest.every((some) => some !== undefined)) {
-    if (!line.includes(';') || !/[=:@]/.test(line)) throw unreadable(line);
+    if (!line.includes(';') || !/[=:@→]|->/.test(line)) throw unreadable(line);
     return line.split(';').flatMap((part) => readLine(part, splitCells(part)));
   }
   const { name, positions, isImplied, isLoose } = readCell(cells[0]!);
@@ -129,13 +156,20 @@ function readLine(line: string, cells: readonly string[]): readonly Entry[] {
   return [{ name: unquote(cells[0]!), positions: rest.flat() }];
 }
 
+/** Whether a name has an unclosed bracket or contains another entry. `binder` is the character that follows it. */
+function isGarbled(name: string, binder: string): boolean {
+  const inner = /([:@(])([^\s:@()]+)(?: |\) ?)\p{L}/u.exec(name);
+  const hasEntry = inner?.[1] === binder && readNumber(inner[2]!) !== undefined;
+  return hasEntry || /[=→]|: |->| at |\d°?\) |\([^)]*$/.test(name);
+}
+
 function readCell(cell: string): Entry {
   if (cell.length > MAX_CELL_LENGTH) throw unreadable(cell);
   const [, before = '', after = ''] = BINDER.exec(cell) ?? [];
   const positions = readNumbers(after);
   if (positions !== undefined) {
     const name = unquote(before.trim().replace(/^(?:h|hash)\((.+)\)$| is$/i, '$1'));
-    if (name === '' || (!cell.startsWith('"') && /[=→]|: |->| at |\d\) /.test(name))) throw unreadable(cell);
+    if (name === '' || (!cell.startsWith('"') && isGarbled(name, cell[before.length]!))) throw unreadable(cell);
     return { name, positions };
   }
   const [, implied] = IMPLIED.exec(unquote(cell)) ?? [];

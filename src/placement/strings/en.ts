@@ -161,6 +161,10 @@ export const en = {
   /** Keyed by step, or by 'SCHEME STEP' if the step has a special meaning in one scheme. */
   steps,
   /** Keyed by the ID of a PlacementError. Each is one line without a full stop. */
+  doubts: {
+    oneServer: 'all positions belong to one server; for separate servers, write only the numbers',
+    numberedNames: 'each numbered name is a separate server; for virtual nodes, repeat a name, as in A=10, A=35',
+  },
   errors,
 };
 

@@ -9,15 +9,18 @@ import type { LoadError } from '#app/share/strings/load-error.ts';
 import { PLACEMENT_ADDRESS } from './example-address.ts';
 import { EXAMPLES, planForScheme } from './examples.ts';
 import { decodePlan, encodePlan } from './plan-link.ts';
-import { applyChanges, openPlan, placement } from './placement-store.ts';
+import { applyChanges, currentDraft, openPlan, placement } from './placement-store.ts';
+import { enterExercise } from './typed-exercise.ts';
 
 /** How long the plan must be idle before the URL is written, in real ms. Browsers throttle frequent updates. */
 const PACE_MS = 400;
 /** Saved links have no slash. */
 const OWN_ADDRESS = /^#\/?placement\/?(?:\?(.*))?$/s;
 
-/** Returns the fragment of the link to the plan on screen. */
+/** Returns the fragment of the link to the plan on screen. An exercise that cannot be read is linked as it was typed. */
 export async function placementLink(): Promise<string> {
+  const draft = currentDraft(placement.getState());
+  if (draft?.problem) return `${PLACEMENT_ADDRESS}?${new URLSearchParams({ example: 'exercise', ...draft.texts })}`;
   const { plan, at, follow } = placement.getState();
   return `${PLACEMENT_ADDRESS}?${await encodePlan({ plan, at, follow })}`;
 }
@@ -51,7 +54,7 @@ export function followPlacement(language: Language): () => void {
   };
   const onHash = (): void => void read();
   const stop = placement.subscribe((state, before) => {
-    if (state.plan !== before.plan || state.at !== before.at || state.follow !== before.follow) soon();
+    if ((['plan', 'draft', 'at', 'follow'] as const).some((part) => state[part] !== before[part])) soon();
   });
   window.addEventListener('hashchange', onHash);
   onHash();
@@ -73,6 +76,8 @@ function openExample(query: URLSearchParams): boolean {
   const plan = EXAMPLES.find(({ id }) => id === query.get('example'))?.plan ?? planForScheme(query.get('scheme') ?? '');
   if (plan === undefined) return false;
   openPlan(plan);
+  const { example, size, servers = '', keys = '' } = Object.fromEntries(query);
+  if (example === 'exercise' && size !== undefined) enterExercise({ size, servers, keys });
   if (query.has('add')) applyChanges({ type: 'add', member: newMembers(rosterOf(plan), 1)[0]! });
   return true;
 }

@@ -15,11 +15,21 @@ import {
   type Plan,
 } from '#placement/lab/plan.ts';
 import type { Answer } from '#placement/lab/stats.ts';
-import { member } from '#placement/placement.ts';
+import { member, type PlacementError } from '#placement/placement.ts';
 import { OPENING_PLAN } from './examples.ts';
+
+export type ExerciseTexts = Readonly<Record<'size' | 'servers' | 'keys', string>>;
+
+/** A ring exercise as the user typed it. It applies for as long as the plan keeps these members and keys. */
+interface Draft extends Pick<Plan, 'members' | 'keys'> {
+  readonly texts: ExerciseTexts;
+  /** While there is a problem, the plan is that of an earlier text, so its results must not be shown. */
+  readonly problem: { readonly field: keyof ExerciseTexts; readonly error: PlacementError } | null;
+}
 
 export interface PlacementState {
   readonly plan: Plan;
+  readonly draft: Draft | null;
   /** The number of the plan's changes that have been applied. */
   readonly at: number;
   /** The selected member. `follow` is the key being followed. */
@@ -40,8 +50,11 @@ export interface PlacementState {
   readonly problem: string | null;
 }
 
-const beginning = (plan: Plan): Pick<PlacementState, 'plan' | 'at' | 'selected' | 'asking' | 'follow' | 'problem'> => ({
+const beginning = (
+  plan: Plan,
+): Pick<PlacementState, 'plan' | 'draft' | 'at' | 'selected' | 'asking' | 'follow' | 'problem'> => ({
   plan,
+  draft: null,
   at: plan.changes.length,
   selected: null,
   asking: null,
@@ -57,6 +70,10 @@ export const placement = createStore<PlacementState>(() => ({
   working: false,
   failed: null,
 }));
+
+export function currentDraft({ draft, plan }: PlacementState): Draft | null {
+  return draft?.members === plan.members && draft.keys === plan.keys ? draft : null;
+}
 
 /** Computes statistics while the view is open. Returns a function that stops it. */
 export function startPlacementStats(): () => void {

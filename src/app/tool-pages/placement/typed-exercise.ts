@@ -5,14 +5,7 @@ import { membersAfter, PLAN_LIMITS, type Plan } from '#placement/lab/plan.ts';
 import { PlacementError, type Member } from '#placement/placement.ts';
 import { readRingSize, writeEntries } from '#placement/read-positions.ts';
 import { seatMembers } from '#placement/schemes/given-ring.ts';
-import { applyChanges, placement } from './placement-store.ts';
-
-export type ExerciseTexts = Readonly<Record<'size' | 'servers' | 'keys', string>>;
-
-export interface ExerciseProblem {
-  readonly field: keyof ExerciseTexts;
-  readonly error: PlacementError;
-}
+import { applyChanges, placement, type ExerciseTexts } from './placement-store.ts';
 
 export function writeExercise({ members, keys }: Pick<Plan, 'members' | 'keys'>): ExerciseTexts {
   const { size, positions } = givenRingOf(keys)!;
@@ -23,9 +16,9 @@ export function writeExercise({ members, keys }: Pick<Plan, 'members' | 'keys'>)
   };
 }
 
-/** Shows the exercise, unless it has a problem. Other servers start a new list of changes. */
-export function enterExercise(texts: ExerciseTexts): ExerciseProblem | null {
-  let field: ExerciseProblem['field'] = 'size';
+/** Shows the exercise, or else its problem, which it also returns. Other servers start a new list of changes. */
+export function enterExercise(texts: ExerciseTexts): PlacementError | null {
+  let field: keyof ExerciseTexts = 'size';
   const error = attempt(() => {
     const size = readRingSize(texts.size);
     field = 'servers';
@@ -39,7 +32,9 @@ export function enterExercise(texts: ExerciseTexts): ExerciseProblem | null {
     if (hasSameServers) placement.setState({ plan: { ...plan, keys }, problem: null });
     else placement.setState({ plan: { ...plan, keys, members, changes: [] }, at: 0, selected: null, problem: null });
   });
-  return error && { field, error };
+  const { members, keys } = placement.getState().plan;
+  placement.setState({ draft: { members, keys, texts, problem: error && { field, error } } });
+  return error;
 }
 
 /** Lets the typed servers join one after the other, unless one of them has a problem. */

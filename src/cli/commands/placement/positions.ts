@@ -1,11 +1,12 @@
 /** The input of `place` and `move` with --ring-size, where nodes and keys have given positions. */
 import { BadInput, type Context } from '#cli/command.ts';
 import { isMissing, textOf } from '#cli/file-text.ts';
-import { cli } from '#cli/strings/strings.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { asBadInput, withPositions } from '#library/place.ts';
-import { readKeys, readServers } from '#placement/exercise.ts';
+import { findDoubt, readKeys, readServers } from '#placement/exercise.ts';
 import type { Member, Scheme } from '#placement/placement.ts';
 import { readRingSize, writeEntries } from '#placement/read-positions.ts';
+import { placementStrings } from '#placement/strings/strings.ts';
 import { FILE_NAME, type PlacingFlags } from './placing.ts';
 
 export interface Exercise {
@@ -35,6 +36,8 @@ export function readExercise(
   const lists: (readonly Member[])[] = [];
   for (const [flag, value] of given) lists.push(read(flag, value, (text) => readServers(text, size, lists[0])));
   const keys = read('--keys', flags.keys, (text) => readKeys(text, size));
+  for (const doubt of new Set(lists.map(findDoubt)))
+    if (doubt !== null) context.warn(placementStrings[LANGUAGE].doubts[doubt]);
   const nodes = lists.map((list) =>
     writeEntries(list.map(({ id, positions }) => ({ name: id, positions: positions! }))),
   );

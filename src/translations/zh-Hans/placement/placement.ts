@@ -119,6 +119,10 @@ export const table = translate<typeof placementStrings>('placement', {
     owner: ({ member }) => zh`这个键由 ${member} 存储。`,
     nobody: () => '没有节点在运行。',
   },
+  doubts: {
+    oneServer: '所有位置都属于同一个节点；要表示不同的节点，请只写数字',
+    numberedNames: '每个带编号的名称都是独立的节点；要表示虚拟节点，请重复同一名称，例如 A=10, A=35',
+  },
   errors: {
     'no-members': () => '没有可以存放键的节点',
     'taken-name': ({ member }) => zh`有两个节点都叫“${member}”`,

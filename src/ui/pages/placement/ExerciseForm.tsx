@@ -2,15 +2,9 @@
 import { Fragment, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { appStrings } from '#app/strings/en.ts';
-import { openPanel, placement } from '#app/tool-pages/placement/placement-store.ts';
-import {
-  addTypedServers,
-  enterExercise,
-  writeExercise,
-  type ExerciseProblem,
-  type ExerciseTexts,
-} from '#app/tool-pages/placement/typed-exercise.ts';
-import type { Plan } from '#placement/lab/plan.ts';
+import { currentDraft, openPanel, placement } from '#app/tool-pages/placement/placement-store.ts';
+import { addTypedServers, enterExercise, writeExercise } from '#app/tool-pages/placement/typed-exercise.ts';
+import { clamp } from '#base/numbers.ts';
 import type { PlacementError } from '#placement/placement.ts';
 import { placementStrings } from '#placement/strings/strings.ts';
 import page from '#ui/shared/page/page.module.css';
@@ -21,23 +15,12 @@ import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './placement.module.css';
 import { placementViewStrings } from './strings/en.ts';
 
-/** What the user typed. It is shown for as long as the plan keeps these members and keys. */
-interface Draft extends Pick<Plan, 'members' | 'keys'> {
-  readonly texts: ExerciseTexts;
-  readonly problem: ExerciseProblem | null;
-}
+const [MIN_ROWS, MAX_ROWS] = [2, 8];
 
 export function ExerciseForm() {
-  const { fields } = useStrings(placementViewStrings).exercise;
+  const { fields, virtualNodes } = useStrings(placementViewStrings).exercise;
   const plan = useStore(placement, (state) => state.plan);
-  const [draft, setDraft] = useState<Draft | null>(null);
-  const { texts, problem } =
-    draft?.members === plan.members && draft.keys === plan.keys ? draft : { texts: writeExercise(plan), problem: null };
-  const enter = (next: ExerciseTexts): void => {
-    const found = enterExercise(next);
-    const { members, keys } = placement.getState().plan;
-    setDraft({ members, keys, texts: next, problem: found });
-  };
+  const { texts, problem } = useStore(placement, currentDraft) ?? { texts: writeExercise(plan), problem: null };
   return (
     <div className={styles.fields}>
       {(['size', 'servers', 'keys'] as const).map((field) => {
@@ -47,13 +30,15 @@ export function ExerciseForm() {
             <Field label={fields[field]}>
               <Input
                 className={controls.field}
+                {...(field !== 'size' && { rows: clamp(texts[field].split('\n').length, MIN_ROWS, MAX_ROWS) })}
                 spellCheck={false}
                 aria-invalid={problem?.field === field}
                 value={texts[field]}
-                onChange={({ target }) => enter({ ...texts, [field]: target.value })}
+                onChange={({ target }) => enterExercise({ ...texts, [field]: target.value })}
               />
             </Field>
             {problem?.field === field && <Problem error={problem.error} />}
+            {field === 'servers' && problem?.field !== field && <small className={controls.soft}>{virtualNodes}</small>}
           </Fragment>
         );
       })}

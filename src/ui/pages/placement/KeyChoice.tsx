@@ -5,6 +5,7 @@ import { EXERCISE_PLAN } from '#app/tool-pages/placement/examples.ts';
 import { changePlan, openPlan, placement } from '#app/tool-pages/placement/placement-store.ts';
 import { givenRingOf, type KeyPlan } from '#placement/lab/keys.ts';
 import { PLAN_LIMITS } from '#placement/lab/plan.ts';
+import { useRefusedInput } from '#ui/shared/dialog/refused-input.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { Select } from '#ui/shared/theme/Select.tsx';
 import page from '#ui/shared/page/page.module.css';
@@ -103,6 +104,7 @@ function Pasted({ keys }: { readonly keys: readonly string[] }) {
   const strings = useStrings(placementViewStrings).keys;
   const [typed, setTyped] = useState(() => keys.join('\n'));
   const [isCut, setIsCut] = useState(false);
+  useRefusedInput(/^\n*$/.test(typed) ? 'empty' : null);
   return (
     <label className={page.field}>
       {strings.pasted}

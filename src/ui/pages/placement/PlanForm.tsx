@@ -1,6 +1,6 @@
 /** The placement form: one or two schemes, the copies and the keys. Its short form ends with the list of changes. */
 import { useStore } from 'zustand';
-import { changePlan, placement } from '#app/tool-pages/placement/placement-store.ts';
+import { changePlan, currentDraft, placement } from '#app/tool-pages/placement/placement-store.ts';
 import { givenRingOf } from '#placement/lab/keys.ts';
 import { PLAN_LIMITS, type Plan } from '#placement/lab/plan.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
@@ -21,6 +21,7 @@ const APARTS = ['nothing', 'rack', 'zone', 'hdfs'] as const satisfies readonly P
 export function PlanForm({ showsAll = false }: { readonly showsAll?: boolean }) {
   const strings = useStrings(placementViewStrings);
   const { panes, replicas, apart, keys } = useStore(placement, ({ plan }) => plan);
+  const draft = useStore(placement, currentDraft);
   return (
     <>
       {givenRingOf(keys) ? (
@@ -55,7 +56,7 @@ export function PlanForm({ showsAll = false }: { readonly showsAll?: boolean }) 
         )}
         <KeyChoice showsAll={showsAll} />
       </div>
-      {!showsAll && <ChangeHistory />}
+      {!showsAll && !draft?.problem && <ChangeHistory />}
     </>
   );
 }

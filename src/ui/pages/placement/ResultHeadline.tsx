@@ -1,9 +1,12 @@
 /** The conclusion, what it assumes, and under Why? the example's point and each scheme's guarantees. */
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { appStrings } from '#app/strings/en.ts';
 import { findExample } from '#app/tool-pages/placement/examples.ts';
 import { placement } from '#app/tool-pages/placement/placement-store.ts';
 import { joinSentences, withLabel } from '#base/prose.ts';
+import { findDoubt } from '#placement/exercise.ts';
+import { givenRingOf } from '#placement/lab/keys.ts';
 import { rosterOf } from '#placement/lab/plan.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
 import { assumptionsText, placementStrings } from '#placement/strings/strings.ts';
@@ -18,12 +21,14 @@ import { placementViewStrings } from './strings/en.ts';
 
 export function ResultHeadline({ results }: ResultsProps) {
   const strings = useStrings(placementViewStrings);
-  const { schemes } = useStrings(placementStrings);
+  const { schemes, doubts } = useStrings(placementStrings);
+  const { sentence } = useStrings(appStrings);
   const language = useLabState((state) => state.language);
   const plan = useStore(placement, ({ answer }) => answer?.question.plan);
   const [headline = '', ...facts] = useMemo(() => conclude(results, language), [results, language]);
   if (plan === undefined) return <Headline name={strings.conclusion.title} text={strings.working} />;
   const roster = rosterOf(plan);
+  const doubt = givenRingOf(plan.keys) && findDoubt(plan.members);
   const example = findExample(plan);
   const assumptions = results.flatMap(({ scheme, stats }) => {
     const text = assumptionsText(stats.assumptions, language);
@@ -46,6 +51,7 @@ export function ResultHeadline({ results }: ResultsProps) {
   );
   return (
     <Headline name={strings.conclusion.title} text={headline} marked={colourNames(headline, roster)} why={why}>
+      {doubt && <Fact tone="warn">{sentence(doubts[doubt])}</Fact>}
       {facts.map((fact, index) => (
         <Fact key={index}>{colourNames(fact, roster)}</Fact>
       ))}

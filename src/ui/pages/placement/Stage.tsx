@@ -19,7 +19,7 @@ import styles from './placement.module.css';
 import type { ResultsProps } from './results.ts';
 import { placementViewStrings } from './strings/en.ts';
 
-export function Stage({ results }: ResultsProps) {
+export function Stage({ results, isStale }: ResultsProps & { readonly isStale: boolean }) {
   const strings = useStrings(placementViewStrings);
   const { plan, answer, working, lit, asking } = useStore(placement);
   const isPhone = usePhone();
@@ -48,7 +48,7 @@ export function Stage({ results }: ResultsProps) {
         </TitleMenu>
         <span className={isPhone ? tool.end : styles.hint}>{isPhone ? <LanguageSwitch /> : hint}</span>
       </div>
-      <div className={styles.panes} aria-busy={working}>
+      <div className={styles.panes} aria-busy={working} inert={isStale}>
         {answer?.paneStats.map((_, index) => (
           <Pane key={index} answer={answer} index={index} />
         ))}

@@ -1,10 +1,12 @@
 /** Puts the parts of the placement tool on the shared layout, and defines its toolbar. */
 import { ArrowLeft, ArrowRight, ChartLine, Flag, Highlighter, Minus, Plus, Search, Server, Zap } from 'lucide-react';
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import { appStrings } from '#app/strings/en.ts';
 import {
   addServer,
   askForServer,
+  currentDraft,
   goToChange,
   highlightMoved,
   openPanel,
@@ -13,7 +15,10 @@ import {
 } from '#app/tool-pages/placement/placement-store.ts';
 import { givenRingOf } from '#placement/lab/keys.ts';
 import { membersAfter, PLAN_LIMITS } from '#placement/lab/plan.ts';
+import { errorText } from '#placement/strings/strings.ts';
+import { RefusedInputs, type Refused } from '#ui/shared/dialog/refused-input.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import { Headline } from '#ui/shared/tool/Headline.tsx';
 import type { ToolAction } from '#ui/shared/tool/Toolbar.tsx';
 import { ToolPage } from '#ui/shared/tool/ToolPage.tsx';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -30,6 +35,28 @@ import { Stage } from './Stage.tsx';
 import { placementViewStrings } from './strings/en.ts';
 
 export function Workbench({ title }: { readonly title: string }) {
+  const [refused, setRefused] = useState<readonly Refused[]>([]);
+  const refusal = useRefusal(refused[0]);
+  return (
+    <RefusedInputs value={setRefused}>
+      <Parts title={title} refusal={refusal} />
+    </RefusedInputs>
+  );
+}
+
+/** Says why there is no answer for what the user has typed, or returns null if there is one. */
+function useRefusal(refused: Refused | undefined): string | null {
+  const { noAnswer } = useStrings(placementViewStrings);
+  const { sentence } = useStrings(appStrings);
+  const language = useLabState((state) => state.language);
+  const problem = useStore(placement, currentDraft)?.problem;
+  if (problem) return sentence(errorText(problem.error, language));
+  if (refused === undefined) return null;
+  return refused === 'empty' ? noAnswer.noKeys : noAnswer.range(refused.min, refused.max, refused.isWhole);
+}
+
+function Parts({ title, refusal }: { readonly title: string; readonly refusal: string | null }) {
+  const isRefused = refusal !== null;
   const strings = useStrings(placementViewStrings);
   const language = useLabState((state) => state.language);
   const { plan, at, answer, panel, failed, problem, asking } = useStore(placement);
@@ -40,22 +67,24 @@ export function Workbench({ title }: { readonly title: string }) {
     <ToolPage
       title={title}
       problem={error ?? (isFull ? strings.history.full : null)}
-      stage={<Stage results={results} />}
-      headline={<ResultHeadline results={results} />}
-      moment={panel === null && <Shares results={results} />}
+      stage={<Stage results={results} isStale={isRefused} />}
+      headline={
+        isRefused ? <Headline name={strings.noAnswer.title} text={refusal} /> : <ResultHeadline results={results} />
+      }
+      moment={panel === null && !isRefused && <Shares results={results} />}
       settings={{ label: strings.form, title: strings.form, main: <PlanForm />, all: <PlanForm showsAll /> }}
       primary={
         <button
           type="button"
           className={controls.primary}
-          aria-disabled={isFull || membersAfter(plan, at).length >= PLAN_LIMITS.members}
-          onClick={() => (givenRingOf(plan.keys) ? askForServer('add') : addServer())}
+          aria-disabled={isRefused || isFull || membersAfter(plan, at).length >= PLAN_LIMITS.members}
+          onClick={() => isRefused || (givenRingOf(plan.keys) ? askForServer('add') : addServer())}
         >
           <Plus size={16} aria-hidden />
           {strings.members.add}
         </button>
       }
-      actions={useActions()}
+      actions={useActions().map((action) => (isRefused ? { ...action, disabled: true } : action))}
       drawers={[
         { id: 'follow', label: strings.follow.title, icon: Search, content: <KeyLookup results={results} /> },
         {
@@ -65,11 +94,11 @@ export function Workbench({ title }: { readonly title: string }) {
           content: asking === 'add' ? <JoinForm /> : <Members />,
         },
         { id: 'figures', label: strings.numbers.title, icon: ChartLine, content: <SchemeFigures results={results} /> },
-      ]}
+      ].map((drawer) => (isRefused ? { ...drawer, content: <p>{refusal}</p> } : drawer))}
       open={panel}
       onOpen={openPanel}
     >
-      <LoadCharts key={plan.keys.kind} results={results} />
+      {!isRefused && <LoadCharts key={plan.keys.kind} results={results} />}
     </ToolPage>
   );
 }

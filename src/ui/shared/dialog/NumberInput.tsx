@@ -1,11 +1,13 @@
 /** A number input that accepts any text and is validated when its value is used. */
-import { useState, type ComponentProps } from 'react';
+import { useMemo, useRef, useState, type ComponentProps } from 'react';
 import controls from '#ui/shared/theme/controls.module.css';
+import { useRefusedInput } from './refused-input.ts';
 
 /** With `required`, the form cannot be submitted while the input is empty. */
 export function NumberInput({
   value,
   onChange,
+  onFocus,
   min,
   max,
   step = 1,
@@ -14,6 +16,7 @@ export function NumberInput({
 }: {
   readonly value: number;
   readonly onChange: (value: number) => void;
+  readonly onFocus?: () => void;
   readonly min: number;
   readonly max: number;
   readonly step?: number | 'any';
@@ -32,12 +35,16 @@ export function NumberInput({
       aria-label={label}
       aria-invalid={wrong}
       value={Number.isNaN(value) ? '' : value}
+      onFocus={onFocus}
       onChange={(event) => onChange(event.target.valueAsNumber)}
     />
   );
 }
 
-/** Reports only valid values. An invalid one stays as typed and blocks its form, and the previous value stays in effect. */
+/**
+ * Reports only valid values. An invalid one stays as typed and blocks its form. The value from before the edit then
+ * applies again, because the last valid one was only half typed.
+ */
 export function ValidNumberInput({ value, onChange, ...rest }: ComponentProps<typeof NumberInput>) {
   const { min, max, step = 1 } = rest;
   const [typed, setTyped] = useState(value);
@@ -46,9 +53,19 @@ export function ValidNumberInput({ value, onChange, ...rest }: ComponentProps<ty
     setKnown(value);
     setTyped(value);
   }
+  const range = useMemo(() => ({ min, max, isWhole: step === 1 }), [min, max, step]);
+  const isValid = (next: number): boolean => next >= min && next <= max && (!range.isWhole || Number.isInteger(next));
+  useRefusedInput(typed === value || isValid(typed) ? null : range);
+  const beforeEdit = useRef(value);
   const accept = (next: number): void => {
     setTyped(next);
-    if (next >= min && next <= max && (step !== 1 || Number.isInteger(next))) onChange(next);
+    if (isValid(next)) onChange(next);
+    else if (value !== beforeEdit.current) {
+      setKnown(beforeEdit.current);
+      onChange(beforeEdit.current);
+    }
   };
-  return <NumberInput {...rest} required value={typed} onChange={accept} />;
+  return (
+    <NumberInput {...rest} required value={typed} onChange={accept} onFocus={() => (beforeEdit.current = value)} />
+  );
 }

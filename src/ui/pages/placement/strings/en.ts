@@ -22,7 +22,14 @@ const en = {
   },
   pointsEach: (points: number) => `${groupedQuantity(points, 'virtual node')} each`,
   onePoint: 'A key goes to the next server clockwise.',
+  noAnswer: {
+    title: 'No answer yet',
+    noKeys: 'Enter at least one key.',
+    range: (min: number, max: number, isWhole: boolean) =>
+      `Enter a ${isWhole ? 'whole ' : ''}number from ${formatNumber(min)} to ${formatNumber(max)}.`,
+  },
   exercise: {
+    virtualNodes: 'For virtual nodes, repeat a name: A=10, A=35.',
     rule: 'A key goes to the first server at or after its position.',
     fields: { size: 'Ring size', servers: 'Server positions', keys: 'Key positions' },
     joinsAt: 'Position, such as 24 or E=24',

@@ -86,7 +86,14 @@ export const table = translate<typeof placementViewStrings>('placementView', {
   },
   pointsEach: (points) => zh`每节点 ${formatNumber(points)} 个虚拟节点`,
   onePoint: '键归顺时针方向的下一个节点。',
+  noAnswer: {
+    title: '暂无结果',
+    noKeys: '请至少输入一个键。',
+    range: (min, max, isWhole) =>
+      zh`请输入 ${formatNumber(min)} 到 ${formatNumber(max)} 之间的${isWhole ? '整数' : '数'}。`,
+  },
   exercise: {
+    virtualNodes: '要表示虚拟节点，请重复同一名称：A=10, A=35。',
     rule: '键归位于它所在位置或之后的第一个节点。',
     fields: { size: '环的大小', servers: '节点的位置', keys: '键的位置' },
     joinsAt: '位置，例如 24 或 E=24',
