@@ -88,3 +88,17 @@ test('every protocol can be chosen, with its own settings and rules', async ({ l
   await lab.openRules('Settings');
   await expect(page.getByRole('textbox', { name: /^Heartbeat/ })).toHaveValue('70');
 });
+
+test('a typed line without effect is named in the dialog, and in the run once it is reached', async ({ lab, page }) => {
+  await lab.open('#/raft/election-and-write');
+  await lab.command('New scenario');
+  const warning = page
+    .getByRole('status')
+    .filter({ hasText: '“20ms crash leader” has no effect: there is no leader.' });
+  await page.getByRole('textbox', { name: 'Plan' }).fill('20ms crash leader');
+  await expect(warning).toBeVisible();
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await expect(warning).toBeHidden();
+  await lab.playFromStart();
+  await expect(warning).toBeVisible();
+});

@@ -1,11 +1,14 @@
 /** Warnings about failures for which the protocol is not to blame. */
 import { diagnosisStrings } from '#app/play/diagnosis/strings/en.ts';
 import { findUnworkableSettings } from '#app/play/diagnosis/unworkable-settings.ts';
+import { planWarningStrings } from '#app/play/plan-warnings/strings/en.ts';
 import { encodeLink } from '#app/share/codec.ts';
 import type { Shared } from '#app/share/shared.ts';
+import { rehearsePlan } from '#checks/rehearse-plan.ts';
 import { planWarningsOf } from '#library/plan-warnings.ts';
 import type { RunRecord } from '#library/record.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Context } from './command.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
@@ -21,6 +24,18 @@ export function warnOfUnworkableSettings(context: Context, plugin: ProtocolPlugi
 
 export function warnOfPlan(context: Context, plugin: ProtocolPlugin, scenario: Scenario): void {
   for (const warning of planWarningsOf(plugin, scenario)) context.warn(warning);
+}
+
+/** For commands whose report does not list the plan lines that had no effect. */
+export function warnOfIdleLines(
+  context: Context,
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  end: { readonly until: Millis; readonly events: number },
+): void {
+  const { idle, unreached } = rehearsePlan(plugin, scenario, end);
+  for (const { line, why } of idle) context.warn(planWarningStrings[LANGUAGE].idle(line, why));
+  if (unreached.length > 0) context.warn(cli.ignored.unreached(unreached));
 }
 
 /** `record` holds the results of `shared`, which is replayed again only if something failed. */

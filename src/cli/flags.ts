@@ -42,6 +42,8 @@ export type FlagValues<Table extends FlagTable> = {
 export interface ParsedArgs<Table extends FlagTable> {
   readonly flags: FlagValues<Table>;
   readonly positionals: readonly string[];
+  /** Warnings about the values that a repeated flag has replaced. */
+  readonly warnings: readonly string[];
 }
 
 export const JSON_FLAG = { about: 'prints one JSON document' } as const satisfies Flag;
@@ -74,8 +76,52 @@ export function parseFlags<Table extends FlagTable>(args: readonly string[], tab
       { type: value === undefined ? 'boolean' : 'string', multiple: repeatable } as const,
     ]),
   );
-  const { values, positionals } = parseArgs({ args: normalize(args, table), options, allowPositionals: true });
-  return { flags: values as FlagValues<Table>, positionals };
+  const { values, positionals, tokens } = parseArgs({
+    args: normalize(args, table),
+    options,
+    allowPositionals: true,
+    tokens: true,
+  });
+  const warnings = Object.keys(values).flatMap((name) => {
+    const given = tokens.flatMap((token) =>
+      token.kind === 'option' && token.name === name ? (token.value ?? []) : [],
+    );
+    return findReplacedValues(`--${name}`, table[name]!, given);
+  });
+  return { flags: values as FlagValues<Table>, positionals, warnings };
+}
+
+/** The last value of a flag wins, and so does the last value of each setting. Inline plans add up. */
+function findReplacedValues(
+  flag: string,
+  { value = '', repeatable }: FlagTable[string],
+  given: readonly string[],
+): readonly string[] {
+  const isSetting = value === SET_FLAG.value;
+  if ((repeatable && !isSetting) || (value === PLAN_VALUE && given.some(isInlinePlan))) return [];
+  const keyOf = (text: string): string =>
+    isSetting
+      ? text
+          .split('=')[0]!
+          .toLowerCase()
+          .replace(/[-_\s]/g, '')
+      : '';
+  return [...new Set(given.map(keyOf))].flatMap((key) => {
+    const all = given.filter((text) => keyOf(text) === key);
+    const distinct = [...new Set(all)];
+    if (distinct.length === 1) return [];
+    const separator = value === 'SCRIPT' ? '; ' : /,…$|^(?:LIST|KINDS|NAMES)$/.test(value) ? ',' : null;
+    // `--servers` takes either a count or a list.
+    const isList = separator !== null && !(value.startsWith('N |') && all.some((text) => /^\d+$/.test(text)));
+    const { repeated, joinValues, joinFiles, giveOnce } = cli.ignored;
+    const advice = isList ? joinValues(flag, distinct.join(separator)) : value === PLAN_VALUE ? joinFiles : giveOnce;
+    return repeated(
+      flag,
+      all.at(-1)!,
+      distinct.filter((text) => text !== all.at(-1)),
+      advice,
+    );
+  });
 }
 
 /** Blogs and word processors turn `--` into a dash. Such a word is an ordinary argument, which is easy to overlook. */

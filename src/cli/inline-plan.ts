@@ -1,4 +1,5 @@
 /** A plan that is typed in place of a file's name, as in `--plan "1s crash leader; 3s restart crashed"`. */
+import { splitInlinePlan } from '#model/plan-lines.ts';
 import { isVerb } from '#model/text.ts';
 
 /** The placeholder of every flag that takes a plan. */
@@ -12,12 +13,6 @@ export function isInlinePlan(value: string): boolean {
     !/\.(?:txt|plan)$/i.test(value) &&
     (/^\d/.test(words[0]!) || words.some(isVerb) || /^(?:isolate|reconnect|kill)$/.test(words[0]!))
   );
-}
-
-/** Commands and lists of nodes contain semicolons and commas too, so these end a line only before a time or an action. */
-export function splitInlinePlan(value: string): readonly string[] {
-  const separated = value.replace(/;\s*(\w+)/g, (whole, word: string) => (isVerb(word) ? `\n${word}` : whole));
-  return separated.split(/;?\r?\n|;\s*$|(?:[;,]|\\n)\s*(?=[\d.]+m?s\s+[a-z])/i);
 }
 
 /** The start of a message about one line of a plan. */

@@ -10,12 +10,12 @@ import { fuzzerInPlace } from '#hosts/fuzz/in-place.ts';
 import { FuzzPool, shrinkInWorker, type FuzzProgress, type FuzzRange } from '#hosts/fuzz/pool.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
+import { splitPlan } from '#model/plan-lines.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { exemptionOf } from '#model/property.ts';
 import { traceUntil, type Trace } from '#model/trace.ts';
 import { BadInput } from './bad-input.ts';
 import { throwFirstLoadError, knownRules, LANGUAGE, strings } from './input.ts';
-import { splitPlan } from './plan-lines.ts';
 import { propertiesOf } from './result.ts';
 import { replayRun } from './run.ts';
 import { statesOf, withSearchError, withUnjudged } from './states.ts';
@@ -43,7 +43,10 @@ export async function fuzzProtocol(
   const examined = tally.runs;
   if (found !== null) {
     const trace = await shrinkViolation(found, plugin, spawn);
-    const small = replayRun({ plugin, shared: { trace, position: trace.length, checksum: null } });
+    const small = replayRun(
+      { plugin, shared: { trace, position: trace.length, checksum: null } },
+      found.verdict.property,
+    );
     const { ok, reason, violation, steps, laws, nothingToJudge, properties, propertyDetails, outcome } = small;
     const states = { laws, properties, propertyDetails, outcome, nothingToJudge };
     return { ok, reason, violation, steps, trace: small.trace, examined, complete: false, ...states, ...counts };

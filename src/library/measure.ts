@@ -11,6 +11,7 @@ import { usualRate } from '#checks/measure/sweep.ts';
 import type { Design } from '#model/design-review.ts';
 import type { Bucket, Experiment, Measurable, Report } from '#model/load.ts';
 import { shortName } from '#model/own-name.ts';
+import { endAfterPlan, splitPlan } from '#model/plan-lines.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
@@ -18,9 +19,8 @@ import type { Scenario } from '#model/trace.ts';
 import { BadInput } from './bad-input.ts';
 import { LANGUAGE, strings, throwFirstLoadError, withSuggestion } from './input.ts';
 import type { MeasureOptions, MeasureResult } from './measure-types.ts';
-import { splitPlan } from './plan-lines.ts';
 import { planWarningsOf } from './plan-warnings.ts';
-import { endAfterPlan, partsOf } from './run.ts';
+import { partsOf } from './run.ts';
 import { statesOf } from './states.ts';
 
 export const DEFAULT_DURATION_MS: Millis = 20_000;

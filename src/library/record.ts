@@ -1,6 +1,6 @@
 /** Collects the results of a run event by event. Past events are not kept, so the run can be of any length. */
 import { valueText } from '#app/site/exports/events.ts';
-import { idleLine } from '#app/run/idle-lines.ts';
+import { idleLine } from '#kernel/idle-lines.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { items } from '#base/sequence.ts';
 import { Clients } from '#checks/fuzz/clients.ts';

@@ -2,6 +2,7 @@
 import type { ProtocolPlugin } from './plugin.ts';
 import type { Millis, Params } from './protocol.ts';
 import type { RandomTest, RandomTests } from './random-test.ts';
+import type { Refusal } from './refusal.ts';
 import type { Setup } from './search-config.ts';
 import type { Scenario, Trace } from './trace.ts';
 import type { NodeRecord } from './world.ts';
@@ -127,6 +128,15 @@ export interface TestFailure {
   readonly tear?: readonly [node: string, at: Millis, call: string];
 }
 
+/** Why a scenario may not test what it appears to: the name of a text, followed by its parameters. */
+export type Doubt =
+  | [kind: 'idle', line: string, why: Refusal, isInEveryRun: boolean]
+  | [kind: 'unreached', lines: readonly string[], until: Millis]
+  | [kind: 'readAs', line: string, reading: string]
+  | [kind: 'notSplit', line: string, invalidPart: string]
+  | [kind: 'unknownName', condition: string, why: string]
+  | [kind: 'trueAtStart', goal: string];
+
 export interface TestResult {
   readonly title: string;
   readonly hint: string | null;
@@ -135,6 +145,7 @@ export interface TestResult {
   readonly coverage?: TestCoverage;
   /** An advisory test would have failed. Its hint is the warning. */
   readonly isWarning?: true;
+  readonly doubts?: readonly Doubt[];
 }
 
 /** What the runs of a test exercised. */
@@ -179,7 +190,7 @@ export interface OwnPlugin extends ProtocolPlugin {
   readonly description: OwnDescription;
   /** A server's state, or its disk while it is down. */
   fieldsOf(record: NodeRecord): { readonly [field: string]: unknown };
-  /** Throws a TextError if the plan cannot be read. */
+  /** The test must be valid, which `testProblem` checks. */
   setUp(test: ScenarioTest, graded: boolean): { readonly scenario: Scenario; readonly until: Millis };
   randomRuns(test: RandomRunsTest, graded: boolean): RandomTests;
   /** Short runs in which requests overlap with each other and with faults. */

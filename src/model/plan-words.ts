@@ -61,6 +61,17 @@ export const beginsPhrase = (word: string): boolean => USAGES.has(word.toLowerCa
 /** Whether a valid line, with or without its time, is a request that names no client. */
 export const impliesClient = (line: string): boolean => /^\s*(?:\d\S*\s+)?(?:write|read|propose)\s/i.test(line);
 
+/** Whether a valid line looks like several requests, as `write x=1, y=2` does, although it is read as one. */
+export const joinsRequests = (line: string): boolean =>
+  impliesClient(line) && /,\s+\S|=.*[,;].*=|\bread\s+\S+,\S/i.test(withoutComment(line));
+
+/** The ways to read a line, in order. In `put x #1` the # is data, so it begins a comment only if that is not valid. */
+export const listReadings = (line: string): readonly string[] => [
+  line,
+  line.replace(/\s#\s.*$/s, ''),
+  withoutComment(line),
+];
+
 const ROLE =
   /(?<=[ ,|>-])(?:the )?(?:(leader|coordinator|primary|master)|(follower|participant|replica|(?<!from |from the )backup(?!:)))\b/g;
 

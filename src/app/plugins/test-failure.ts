@@ -6,6 +6,7 @@ import { verifyStrings } from '#checks/verify/strings/en.ts';
 import type { Language } from '#model/language.ts';
 import type { TestFailure, TestResult } from '#model/own-tests.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import { resolveText } from '#model/text-ref.ts';
 import { violationText } from './property-strings.ts';
 
 export function failureText(
@@ -49,8 +50,11 @@ export function hintText(hint: string | null, failure: TestFailure | null, langu
     : joinSentences([hint, describeDiagnosis(failure.diagnosis, language)]);
 }
 
-/** What the reader should know about a test that passed. */
-export function warningText({ hint, isWarning, coverage }: TestResult, language: Language): string | null {
+/** What the reader should know about a test, apart from its verdict. */
+export function warningText({ hint, isWarning, coverage, doubts = [] }: TestResult, language: Language): string | null {
   if (isWarning) return hint;
-  return coverage?.neverDue.length ? verifyStrings[language].neverDue(coverage.neverDue) : null;
+  const strings = verifyStrings[language];
+  const warnings = doubts.map((doubt) => resolveText(strings.doubts, doubt));
+  if (coverage?.neverDue.length) warnings.push(strings.neverDue(coverage.neverDue));
+  return warnings.length === 0 ? null : joinSentences(warnings);
 }

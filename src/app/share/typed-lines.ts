@@ -8,6 +8,9 @@ import type { Planned } from '#model/trace.ts';
 /** No link keeps this text. */
 export const typedLines = new WeakMap<Choice, string>();
 
+/** The plans that the user started from the scenario dialog. Built-in and generated plans may have idle lines on purpose. */
+export const typedPlans = new WeakSet<readonly Planned[]>();
+
 export function rememberTypedLine(choice: Choice, line: string): void {
   const nodes = 'node' in choice ? choice.node.split(',') : nodesOf(choice);
   const listsRole = nodes.length > 1 && nodes.some((id) => parseAlias(id) !== null);

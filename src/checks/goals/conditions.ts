@@ -6,6 +6,7 @@ import { items } from '#base/sequence.ts';
 import type { History, Operation } from '#checks/history.ts';
 import { contains } from '#checks/lost-writes.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
+import { isOwnPlugin } from '#model/own-tests.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
 import { parse, print } from '#model/text.ts';
@@ -84,7 +85,7 @@ export const MEANINGS: { readonly [kind in ConditionKind]: Meaning } = {
     ({ value, servers }, run) =>
     (seq) =>
       isEnough(
-        countServers(run, seq, ({ durable }) => contains(durable, value!)),
+        countServers(run, seq, (record) => contains(diskOf(run, record), value!)),
         servers,
       ),
   off:
@@ -117,6 +118,11 @@ export const MEANINGS: { readonly [kind in ConditionKind]: Meaning } = {
     throw goalError((strings) => strings.onlyPlacement);
   },
 };
+
+/** The disk of a user's protocol is JSON text, which has to be parsed. */
+function diskOf({ plugin }: CheckedRun, record: NodeRecord): unknown {
+  return isOwnPlugin(plugin) ? plugin.fieldsOf({ ...record, state: null }) : record.durable;
+}
 
 /** A number in a condition is a minimum, except that 0 means exactly none. */
 function isEnough(count: number, wanted: string | undefined): boolean {

@@ -30,6 +30,7 @@ import type { RandomTest } from '#model/random-test.ts';
 import { traceUntil, type Scenario, type Scripted, type Trace } from '#model/trace.ts';
 import { NOT_SEARCHED } from './coverage.ts';
 import { findCrashPoints, runsFor } from './crash-points.ts';
+import { isMiss, withDoubts } from './doubts.ts';
 import { explainFailure } from './explain.ts';
 import { findHiddenState } from './hidden-state.ts';
 import { checkModel } from './model-check.ts';
@@ -72,13 +73,20 @@ export interface VerifyOptions {
 
 /** The coverage of a test, which each of its runs adds to. */
 interface Totals {
+  hasRun: boolean;
   sent: number;
   succeeded: number;
   readonly exercised: Set<string>;
   readonly searched: { -readonly [count in keyof SearchCoverage]: number };
 }
 
-const emptyTotals = (): Totals => ({ sent: 0, succeeded: 0, exercised: new Set(), searched: { ...NOT_SEARCHED } });
+const emptyTotals = (): Totals => ({
+  hasRun: false,
+  sent: 0,
+  succeeded: 0,
+  exercised: new Set(),
+  searched: { ...NOT_SEARCHED },
+});
 
 /** The runs of one test, counting from 1. */
 interface Series {
@@ -106,6 +114,7 @@ export function defaultTests({ description: { scenarios, faults, maxDown }, scen
 export function* verify(plugin: OwnPlugin, tests: Tests, options: VerifyOptions = {}): Generator<TestResult> {
   const { runs = ownRuns(), graded = false, hasTrustedApplication, isChosen } = options;
   const given = Object.values(tests);
+  const rehearsal = { graded, seeds: SEEDS, events: MAX_EVENTS, onEvent: () => options.onProgress?.(SEEDS - 1) };
   for (const [index, [title, test]] of Object.entries(tests).entries()) {
     if (isChosen?.(title) === false) continue;
     const totals = emptyTotals();
@@ -120,7 +129,16 @@ export function* verify(plugin: OwnPlugin, tests: Tests, options: VerifyOptions 
       continue;
     }
     const eventual = 'plan' in test && test.violates === undefined ? plugin.description.eventually : [];
-    yield resultOf(title, test.hint ?? null, failure && explainFailure(plugin, test, failure), totals, eventual);
+    const result = resultOf(
+      title,
+      test.hint ?? null,
+      failure && explainFailure(plugin, test, failure),
+      totals,
+      eventual,
+    );
+    // The track's plans cover several ways in which a run can go, so some of their lines do nothing on purpose.
+    // A thread that got none of the runs does not know whether the code terminates.
+    yield 'plan' in test && !test.track && totals.hasRun ? withDoubts(plugin, test, result, rehearsal) : result;
   }
 }
 
@@ -128,7 +146,7 @@ function resultOf(
   title: string,
   hint: string | null,
   failure: TestFailure | null,
-  totals: Totals,
+  { hasRun: _, ...totals }: Totals,
   eventual: readonly string[],
 ): TestResult {
   if (failure !== null) return { title, hint, failure };
@@ -289,6 +307,7 @@ function playOut(
     onSlice();
     const outcome = run.advance(SLICE_EVENTS);
     if (outcome === null) continue;
+    totals.hasRun = true;
     totals.sent += run.requests.sent;
     totals.succeeded += run.requests.succeeded;
     if (run.hasCheckedReplies) totals.exercised.add(PROMISES.linearizable);
@@ -310,7 +329,7 @@ function runScenario(
   if (failure === null || test.track !== undefined) return failure;
   const passes = (other: Scenario, end: Millis, given = test): boolean =>
     checkScenario(plugin, given, other, end, totals, onSlice) === null;
-  const isMissed = ['goal', 'not-violated'].includes(failure.kind);
+  const isMissed = isMiss(failure);
   // The scenario may have failed only because a client moved on before a slow reply arrived.
   if (isMissed && passes(withPatientClients(scenario), until)) return null;
   // It may also have been written for clients that give up after 300 ms, and thus need no extra time for a timeout.

@@ -2,6 +2,7 @@
 import { joinQuestions, readQuestion } from '#app/play/ask/question-text.ts';
 import { describeRulesOff, rulesOff } from '#app/narration/rules/rules-off.ts';
 import { askStrings } from '#app/play/ask/strings/en.ts';
+import { warnOfIdleLines } from '#cli/diagnosis.ts';
 import type { AskAnswer } from '#library/ask-types.ts';
 import { askAbout } from '#library/ask.ts';
 import { BadInput, defineCommand, EXIT, type Context } from '#cli/command.ts';
@@ -73,6 +74,7 @@ async function openState(
   // A flag such as --servers must not move the question away from the state that the file describes.
   const staysAtStart = (isSaved || names.length > 0) && (flags.until ?? flags.events ?? flags.plan) === undefined;
   const [until, events] = staysAtStart ? [0, 0] : end;
+  if (flags.plan !== undefined) warnOfIdleLines(context, plugin, scenario, { until, events });
   return { plugin, shared: playScenario(plugin, scenario, until, events), loadError: null, names };
 }
 

@@ -26,6 +26,7 @@ import { RETURNED_VALUES } from '#checks/linearizability/models/update-results.t
 import type { HistoryVerdict } from '#checks/linearizability/result.ts';
 import { specModel } from '#checks/linearizability/spec-model.ts';
 import { runToEnd } from '#base/run-to-end.ts';
+import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { badInputOf, readText } from '#library/input.ts';
 import { badCompletion, detailsOf, doubtOf, eventText, lacksEvidence } from '#library/judge.ts';
 import { findingsOf } from '#library/transactions.ts';
@@ -203,7 +204,7 @@ function historyCase(context: Context, text: string, question: Options): Case {
 /**
  * Replays a run and checks it against its plugin's specification or, if a model is named, checks its exported history.
  */
-async function runCase(context: Context, file: string, question: Question): Promise<Case> {
+async function runCase(context: Context, file: string, question: Options): Promise<Case> {
   const { plugin: general, shared } = await openRun(context, file);
   const { scenario } = shared.trace;
   const plugin = pluginFor(general, scenario);
@@ -214,7 +215,12 @@ async function runCase(context: Context, file: string, question: Question): Prom
   if (loadError !== null && !differed) throw badInputOf(loadError);
   if (loadError !== null) context.warn(explain(loadError, LANGUAGE));
   const run = runOf(plugin, scenario, moments, LANGUAGE);
-  if (model !== undefined || (plugin.spec === null && defaults.model !== undefined)) {
+  const usesModel = model !== undefined || (plugin.spec === null && defaults.model !== undefined);
+  warnOfIgnoredFlags(context, question, [
+    [['format'], true, cli.ignored.savedRun],
+    [['key', 'time', 'returns', 'ignore'], !usesModel, cli.ignored.savedRun],
+  ]);
+  if (usesModel) {
     const history = { events: withoutBroadcasts(historyOf(plugin, scenario, run.events)), defaults };
     return { format: 'run', answer: (options) => runToEnd(answering(history, question, options)), opText: eventText };
   }

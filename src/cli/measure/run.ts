@@ -4,8 +4,9 @@ import { bucketsCsv, sweepCsv } from '#checks/measure/export.ts';
 import { measureProblem } from '#checks/measure/limits.ts';
 import { pointOf } from '#checks/measure/sweep.ts';
 import { BadInput, EXIT, pluginOf, writeJson, type Context } from '#cli/command.ts';
+import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
-import { LANGUAGE } from '#cli/strings/strings.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import type { MeasureResult } from '#library/measure-types.ts';
 import { measureResult, type MeasuredSetup } from '#library/measure.ts';
 import type { Bucket } from '#model/load.ts';
@@ -44,6 +45,7 @@ export async function runMeasurement(subject: Subject, flags: MeasureFlags, give
   const setup = setupOf(context, plugin, flags, start, settings);
   const job: Job = { context, plugin, flags, remarks, threads: threadsOf(context, flags.workers) };
   if (flags.sweep !== undefined) return printSweep(job, setup, ratesOf(plugin, setup.scenario, flags.sweep));
+  warnOfIgnoredFlags(context, flags, [[['workers'], flags.variants !== true && job.threads > 1, cli.ignored.oneRun]]);
   if (flags.variants !== true) return printRun(job, setup, subject.names);
   if (start?.variants === undefined || start.variants.length === 0) {
     const offered = plugin.measurable!.experiments.filter(({ variants = [] }) => variants.length > 0);

@@ -6,6 +6,7 @@ import { sweepRates } from '#checks/measure/sweep.ts';
 import { settingsIn, splitList, time, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { scenarioOf } from '#cli/commands/run.ts';
+import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { isLink, openScenario, requireLoaded, warnOfOldFormat, warnOfUnreadParts } from '#cli/input.ts';
 import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
@@ -91,6 +92,8 @@ export function setupOf(
   const load = { rate, users: wholeNumber('--users', flags.users, 1, LOAD_LIMITS.users), think: timeOf('think') };
   const base = startParts(plugin, start, flags.design);
   const chosen = settingsIn(plugin.protocol.settings, flags.set);
+  for (const name of ['rate', 'users', 'think'] as const)
+    warnOfIgnoredFlags(context, flags, [[[name], name in chosen, cli.ignored.overriddenBy(`--set ${name}`)]]);
   const parts = { ...base, settings: loadSettings(plugin, load, { ...base.settings, ...settings }, chosen) };
   const scenario = scenarioOf(context, flags, { plugin, parts });
   const problem = startProblem({ plugin, scenario });

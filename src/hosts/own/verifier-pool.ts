@@ -12,8 +12,8 @@ const MAX_TESTS = 50_000;
 
 /** Adds up passes, or returns the earliest failure. Code that got stuck comes first, because its run is not known. */
 function combine(results: readonly TestResult[]): TestResult {
-  const rank = ({ failure, isWarning }: TestResult): number =>
-    failure === null ? Number.MAX_SAFE_INTEGER - (isWarning ? 1 : 0) : (failure.run ?? 0);
+  const rank = ({ failure, isWarning, doubts }: TestResult): number =>
+    failure === null ? Number.MAX_SAFE_INTEGER - (isWarning || doubts ? 1 : 0) : (failure.run ?? 0);
   const first = results.toSorted((a, b) => rank(a) - rank(b))[0]!;
   return first.coverage === undefined ? first : { ...first, coverage: sumCoverage(results) };
 }

@@ -1,5 +1,5 @@
 /** Turns each action in a run into a flag, and each period with network faults into a band. */
-import { reasonWithoutEffect } from '#app/run/idle-lines.ts';
+import { reasonWithoutEffect } from '#kernel/idle-lines.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';

@@ -1,6 +1,8 @@
 /** The titles of the tests that `verify` adds, and the reasons why a test fails or cannot be run. */
 import { formatNumber } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
+import type { Refusal } from '#model/refusal.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 
 const oneOf = (known: readonly string[]): string =>
   known.length === 0 ? 'there are none' : `use one of: ${known.join(', ')}`;
@@ -10,6 +12,17 @@ export const verifyStrings = defineStrings('verify', {
   searches: { crashes: 'Crash points in the scenarios', races: 'Overlapping requests', model: 'Model checking' },
   neverDue: (names: readonly string[]) =>
     `This scenario did not check ${names.join(', ')}, because a fault lasts or the run ends too early. If servers may stay down, set maxDown.`,
+  doubts: {
+    idle: (line: string, why: Refusal, isInEveryRun: boolean) =>
+      `“${line}” had no effect${isInEveryRun ? '' : ' in some runs'}: ${explainRefusal(why, 'en')}.`,
+    unreached: (lines: readonly string[], until: number) =>
+      `The run ended at ${until} ms, before it reached “${lines.join('; ')}”.`,
+    readAs: (line: string, reading: string) => `“${line}” is read as “${reading}”. Write one action per line.`,
+    notSplit: (line: string, part: string) => `“${line}” is read as one action, because “${part}” is not a valid line.`,
+    unknownName: (condition: string, why: string) => `The condition “${condition}” can never be true (${why}).`,
+    trueAtStart: (goal: string) =>
+      `The goal “${goal}” is already true at the start, so it checks nothing. Combine it with something that must happen, such as “and c1.1 = ok”.`,
+  },
   tear: (node: string, millis: number, call: string) => `At ${millis} ms, ${node} crashed right after ${call}.`,
   hiddenState: {
     title: 'All state is in node.state',
@@ -65,6 +78,7 @@ export const verifyStrings = defineStrings('verify', {
     noCrashFault: "`faults` must include 'crash' in a search for crash points",
     noCrashPoints: 'crash points need a scenario among the tests in which a server handles a message or a timer',
     noLeads: 'the file has no `leads`, so the lab cannot tell who the leader is',
+    neverLeads: 'its plan names the leader, but `leads` never reports one',
     notKeyValue:
       'graded tests need `application: keyValue`, so that the lab can check the replies itself, unless their file exports its own `application`',
   },

@@ -9,6 +9,7 @@ test('the lab’s flags may come before or after the program, and other argument
   expect(split('-w echo python3 -u node.py --verbose --test --RUNS=20')).toEqual({
     flags: { workload: 'echo', test: true, runs: '20' },
     command: ['python3', '-u', 'node.py', '--verbose'],
+    warnings: [],
   });
   expect(split('--seed -3 -- ./node --seed 4')).toEqual({ flags: { seed: '-3' }, command: ['./node', '--seed', '4'] });
   expect(() => split('--nodse 3 ./node')).toThrow(/--nodes/);
@@ -18,6 +19,7 @@ test('Maelstrom’s flags are not passed to the program, except for names that p
   expect(split('./echo --nemesis-interval 3 --log-stderr -n 4 --password x')).toEqual({
     flags: { 'nemesis-interval': '3', 'log-stderr': true },
     command: ['./echo', '-n', '4', '--password', 'x'],
+    warnings: [],
   });
 });
 

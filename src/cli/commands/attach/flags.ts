@@ -1,6 +1,6 @@
 /** The flags of `attach`, and how they are separated from the arguments of the attached program. */
 import { BadInput } from '#cli/command.ts';
-import { findFlag, parseFlags, type FlagTable, type FlagValues } from '#cli/flags.ts';
+import { findFlag, parseFlags, type FlagTable, type FlagValues, type ParsedArgs } from '#cli/flags.ts';
 import { cli } from '#cli/strings/strings.ts';
 import { TOPOLOGIES, WORKLOADS } from '#protocols/attached/node/state.ts';
 
@@ -158,7 +158,9 @@ export function checkCombinations(flags: Flags): void {
  * The lab's flags may come before or after the program's name. All other arguments after the name, and everything after
  * `--`, go to the program.
  */
-export function splitArgs(args: readonly string[]): { readonly flags: Flags; readonly command: readonly string[] } {
+export function splitArgs(
+  args: readonly string[],
+): Omit<ParsedArgs<typeof ATTACH_FLAGS>, 'positionals'> & { readonly command: readonly string[] } {
   const table: FlagTable = ATTACH_FLAGS;
   const own: string[] = [];
   const command: string[] = [];
@@ -178,8 +180,8 @@ export function splitArgs(args: readonly string[]): { readonly flags: Flags; rea
     const takesValue = name !== undefined && table[name]!.value !== undefined;
     if (takesValue && value === undefined && at + 1 < args.length) own.push(args[(at += 1)]!);
   }
-  const { flags } = parseFlags(own, ATTACH_FLAGS);
-  return { flags, command: commandOf(flags.bin, command) };
+  const { flags, warnings } = parseFlags(own, ATTACH_FLAGS);
+  return { flags, warnings, command: commandOf(flags.bin, command) };
 }
 
 /** The program and its arguments, given the value of `--bin` and the positional arguments. */

@@ -2,13 +2,16 @@
 import { createInterface } from 'node:readline';
 import { wholeNumber } from '#cli/arguments.ts';
 import { EXIT, type Context } from '#cli/command.ts';
+import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { cli } from '#cli/strings/strings.ts';
 import { checkCombinations, splitArgs, type Flags } from './flags.ts';
+import { ignoredBySetup } from './ignored.ts';
 import { servePage } from './page/server.ts';
 import { openSaved, requireWritable, saveRun } from './save.ts';
 import { Session } from './session.ts';
 import { setupOf } from './setup.ts';
 import { rerunLines, Terminal } from './terminal.ts';
+import type { TestFlags } from './test-flags.ts';
 import { runTests } from './test-runs/test-mode.ts';
 
 const strings = cli.attach;
@@ -16,12 +19,18 @@ const strings = cli.attach;
 const ENDINGS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 export async function runAttach(given: readonly string[], context: Context): Promise<number> {
-  const { flags, command } = splitArgs(given);
+  const { flags, warnings, command } = splitArgs(given);
+  for (const warning of warnings) context.warn(warning);
   checkCombinations(flags);
   if (flags.save !== undefined) requireWritable(context, flags.save);
   const setup = await setupOf(flags, command, context);
-  if (flags.test === true) return runTests(setup, flags, command, context);
   const saved = flags.rerun === undefined ? null : await openSaved(context, flags.rerun);
+  warnOfIgnoredFlags<Flags & TestFlags>(
+    context,
+    flags,
+    ignoredBySetup({ ...setup, scenario: (saved ?? setup).scenario }),
+  );
+  if (flags.test === true) return runTests(setup, flags, command, context);
   const last = (saved?.moments.length ?? 1) - 1;
   const until = wholeNumber('--at', flags.at, 0, last) ?? last;
   const session = new Session(saved === null ? setup : { ...setup, scenario: saved.scenario });

@@ -10,6 +10,7 @@ import { matchName } from '#base/names.ts';
 import { splitList, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, EXIT, table, writeJson, type Context } from '#cli/command.ts';
 import type { BalanceDocument } from '#cli/documents.ts';
+import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { refuseOtherKinds, textOf } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
@@ -67,6 +68,17 @@ const entriesOf = (notices: readonly Notice[]): BalanceDocument['warnings'] =>
 
 export function showPicks(context: Context, { config, chosen }: OpenedPool, flags: PickFlags): number {
   const picks = picksFor(chosen, flags);
+  const { algorithm, sticky, hashKey } = chosen.pool;
+  const hashed = algorithm === 'hash' || algorithm === 'consistent-hash' ? hashKey : '';
+  warnOfIgnoredFlags(context, flags, [
+    [['seed'], !isRandom(chosen.pool), cli.ignored.notRandom],
+    [
+      ['source'],
+      algorithm !== 'source-hash' && sticky !== 'source' && !/remote_addr/i.test(hashed),
+      cli.ignored.notHashed,
+    ],
+    [['uri'], !/uri|request|arg|query/i.test(hashed), cli.ignored.notHashed],
+  ]);
   const { servers } = chosen.pool;
   const document: BalanceDocument = {
     product: config.product,

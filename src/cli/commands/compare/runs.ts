@@ -18,8 +18,9 @@ import { isCodeFile } from '#cli/own-file.ts';
 import { warnOfPlan } from '#cli/diagnosis.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
-import { endAfterPlan, partsOf } from '#library/run.ts';
+import { partsOf } from '#library/run.ts';
 import { shortName } from '#model/own-name.ts';
+import { endAfterPlan } from '#model/plan-lines.ts';
 import type { Millis } from '#model/protocol.ts';
 import { LIMITS } from '#model/world.ts';
 import { linkInWebPage } from '#app/share/web-page.ts';
@@ -104,6 +105,7 @@ function changed(context: Context, flags: Flags, { plugin, scenario }: Setup): S
     ...scenario,
     // --set is applied again, because a value that is the default in A's protocol may not be the default in B's.
     config: { ...scenario.config, ...chosenSettings([], settings, settingsIn(settings, flags.set)) },
+    plan: flags['b-plan'] === undefined ? scenario.plan : [],
     off: scenario.off.filter((rule) => !on.includes(rule)),
   });
   const { 'b-off': off = [], 'b-set': set = [], 'b-plan': plan } = flags;

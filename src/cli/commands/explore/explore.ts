@@ -3,6 +3,7 @@ import { isCommand } from '#app/play/faults/typed-command.ts';
 import { matchName } from '#base/names.ts';
 import { MODEL_NAMES, MODEL_SIZES, type ModelName } from '#checks/explore/models/models.ts';
 import { NO_BOUNDS, type Bounds as SearchBounds, type Order } from '#checks/explore/search.ts';
+import { warnOfIgnoredFlags, type IgnoreRule } from '#cli/ignored-flags.ts';
 import { Exploration, type ExploreResult } from '#hosts/explore/pool.ts';
 import type { Subject } from '#hosts/explore/wire.ts';
 import { findFailingSetup, setupOf as searchSetup, variantOf } from '#library/explore.ts';
@@ -89,10 +90,11 @@ export const explore = defineCommand({
   async run({ flags, positionals: [name, extra] }, context) {
     if (name === undefined) throw new BadInput(cli.wrong.noProtocol([...listedProtocols(context), ...MODEL_NAMES]));
     if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, 'explore'));
-    const model = MODEL_NAMES.find((one) => one === matchName(name, MODEL_NAMES));
+    const model = modelNamed(name, flags);
     const loaded = model === undefined ? await pluginOf(context, name, MODEL_NAMES) : null;
     const plugin = loaded && pluginForSearch(loaded);
     if (plugin !== null) warnOfSettings(context, plugin.protocol.settings, flags.set);
+    warnOfIgnoredFlags(context, flags, listIgnored(plugin ?? model!, flags));
     if (flags.liveness === true) {
       if (plugin === null) throw new BadInput(strings.noLiveness(name));
       return answerLiveness(
@@ -107,9 +109,7 @@ export const explore = defineCommand({
         },
       );
     }
-    const isPlain = Object.entries(flags).every(
-      ([flag, value]) => value === undefined || flag === 'json' || flag === 'workers',
-    );
+    const isPlain = Object.keys(flags).every((flag) => flag === 'json' || flag === 'workers');
     const failing = loaded !== null && isPlain ? await findFailingSetup(loaded) : undefined;
     const options = plugin === null ? {} : optionsOf(plugin, flags);
     const variant = flags.depth === undefined ? variantOf(options) : options.variant;
@@ -134,6 +134,59 @@ export const explore = defineCommand({
     return result.end === 'failed' ? EXIT.failure : result.violations.length > 0 ? EXIT.broken : EXIT.ok;
   },
 });
+
+function modelNamed(name: string, { off, set }: Flags): ModelName | undefined {
+  const model = MODEL_NAMES.find((one) => one === matchName(name, MODEL_NAMES));
+  // Only the protocol has rules and settings, and all other commands read `2pc` as its name.
+  return model === '2pc' && (off ?? set) !== undefined ? undefined : model;
+}
+
+function listIgnored(subject: ProtocolPlugin | ModelName, flags: Flags): readonly IgnoreRule<Flags>[] {
+  const own = typeof subject === 'string' ? ignoredByModel(subject) : ignoredByProtocol(subject, flags);
+  return [...own, ...ignoredBySearch(flags)];
+}
+
+function ignoredByModel(name: ModelName): readonly IgnoreRule<Flags>[] {
+  const protocol = name === '2pc' ? 'two-phase' : name.includes('paxos') ? 'paxos' : 'raft';
+  const advice = cli.ignored.referenceModel(name, protocol);
+  return [
+    [[...COUNTS, 'requests', 'timers', 'set', 'off', 'no-symmetry', 'goal', 'early'], true, advice],
+    [['servers'], name === 'tla-paxos' || name === 'ping-pong', advice],
+    [['clients'], MODEL_SIZES[name].clients === 0, advice],
+  ];
+}
+
+function ignoredByProtocol(plugin: ProtocolPlugin, flags: Flags): readonly IgnoreRule<Flags>[] {
+  const options = optionsOf(plugin, flags);
+  const countNodes = (kind: 'servers' | 'clients', wanted: number | undefined): number =>
+    searchSetup(plugin, { ...options, [kind]: wanted }).scenario[kind].length;
+  // Some protocols add nodes of their own, so a different count alone does not show that the flag is ignored.
+  const isFixed = (kind: 'servers' | 'clients'): boolean =>
+    options[kind] !== undefined &&
+    countNodes(kind, options[kind]) !== options[kind] &&
+    countNodes(kind, options[kind]) === countNodes(kind, undefined) &&
+    options[kind] !== plugin.search.usual(options.off ?? [], options.variant)[kind];
+  const { noTerms, fixedNodes, choose } = cli.ignored;
+  return [
+    [['terms'], isOwnPlugin(plugin), noTerms],
+    [(['servers', 'clients'] as const).filter(isFixed), true, fixedNodes(shortName(plugin.protocol.name))],
+    [['requests'], options.clients === 0, choose('--clients 1')],
+  ];
+}
+
+function ignoredBySearch({ liveness = false, order = 'breadth' }: Flags): readonly IgnoreRule<Flags>[] {
+  const { add, choose, notForLiveness } = cli.ignored;
+  return [
+    [
+      ['terms', 'timeouts', 'inflight', 'order', 'workers', 'depth', 'memory', 'seed', 'all', 'no-symmetry'],
+      liveness,
+      notForLiveness,
+    ],
+    [['goal', 'early'], !liveness, add('--liveness')],
+    [['seed'], order.toLowerCase() !== 'random', choose('--order random')],
+    [['workers'], order.toLowerCase() === 'depth', choose('--order breadth', '--order random')],
+  ];
+}
 
 function modelOf(name: ModelName, flags: Flags): Subject {
   if (flags.variant !== undefined) throw new BadInput(strings.noVariants(name));

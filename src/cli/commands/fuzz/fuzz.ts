@@ -79,8 +79,8 @@ export const fuzz = defineCommand({
     const progress = await runFuzzer(range, workers, minutes, spawn);
     const { found, failures, error } = progress;
     for (const failure of error === null ? failures : [error]) context.warn(failure);
-    const small =
-      found === null ? null : flags['no-shrink'] === true ? found.trace : await shrinkViolation(found, plugin, spawn);
+    const shrinks = flags['no-shrink'] !== true;
+    const small = found && (shrinks ? await shrinkViolation(found, plugin, spawn) : found.trace);
     const document = await documentOf(plugin, range, shard, progress, small);
     if (flags.json === true) writeJson(context, document);
     else context.write(summary(plugin.strings[LANGUAGE].name, document));
@@ -179,7 +179,8 @@ async function documentOf(
             law: found.verdict.property,
             ...(found.verdict.property === NODE_THREW && { error: violationOf(plugin, found.verdict) }),
             ...(found.verdict.property === AUDIT && {
-              error: replayRun({ plugin, shared: { trace: small, position: small.length, checksum: null } }).violation!,
+              error: replayRun({ plugin, shared: { trace: small, position: small.length, checksum: null } }, AUDIT)
+                .violation!,
             }),
             seed: found.seed,
             events: small.length,

@@ -2,6 +2,7 @@
 import { stepStrings } from '#app/learn/track/strings/en.ts';
 import { matchName } from '#base/names.ts';
 import { describeCoverage } from '#checks/verify/coverage.ts';
+import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { readTestsInWorker } from '#hosts/own/verifier.ts';
 import { withSuggestion } from '#library/input.ts';
 import type { VerifyDocument, VerifyResult } from '#library/own-types.ts';
@@ -46,6 +47,9 @@ export const verify = defineCommand({
   },
   async run({ flags, positionals }, context) {
     const path = singleArgument(positionals, strings.aFile);
+    warnOfIgnoredFlags(context, flags, [
+      [['only', 'bail', 'all', 'workers', 'json'], flags.rules === true, cli.ignored.onlyRules],
+    ]);
     if (flags.rules === true) return printRules(context, flags.tests);
     const source = codeIn(context, path);
     const workers =
@@ -107,7 +111,7 @@ function printResult(
         .slice(0, LISTED_FAILURES)
         .map((test, i) =>
           i > 0 && test.reason !== 'stopped'
-            ? { ...test, message: null, hint: null, link: null }
+            ? { ...test, message: null, hint: null, warning: null, link: null }
             : fits(test.link)
               ? test
               : { ...test, link: null },

@@ -1,4 +1,5 @@
 /** `move`: lists the keys that move when the nodes change, and compares their share with the minimum. */
+import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { apartOf, asBadInput } from '#library/place.ts';
 import { listAssumptions } from '#placement/assumptions.ts';
 import {
@@ -20,6 +21,7 @@ import { memberLists } from './nodes.ts';
 import { printableKey } from './place.ts';
 import {
   withFailures,
+  ignoredInPlacing,
   keysOf,
   withFailureDomains,
   PLACING_FLAGS,
@@ -93,6 +95,7 @@ export const move = defineCommand({
       const is = built(exercise?.scheme ?? scheme, changed, settings, { keys, roster, before: was });
       return documentOf(keys, was, is, replicas, exercise !== null);
     });
+    warnOfIgnoredFlags(context, flags, ignoredInPlacing(scheme, flags, replicas));
     if (flags.json === true) writeJson(context, document);
     else context.write(report(document, keys.length, exercise));
     return EXIT.ok;

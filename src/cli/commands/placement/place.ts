@@ -1,4 +1,5 @@
 /** `place`: shows the owner and replicas of each key under a scheme, and how even the load is. */
+import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { apartOf, asBadInput, resultOf } from '#library/place.ts';
 import { built } from '#placement/build.ts';
 import type { Placement } from '#placement/placement.ts';
@@ -10,6 +11,7 @@ import type { PlaceDocument, Points } from '#cli/documents.ts';
 import { memberLists } from './nodes.ts';
 import {
   withFailures,
+  ignoredInPlacing,
   keysOf,
   withFailureDomains,
   PLACING_FLAGS,
@@ -84,6 +86,13 @@ export const place = defineCommand({
       const { measures, loads, ...placed } = resultOf(placement, keys, count, apart);
       return { ...placed, ...(flags.points === true ? { points: pointsOf(placement) } : {}), measures, loads };
     });
+    const { add, noPoints } = cli.ignored;
+    warnOfIgnoredFlags(context, flags, [
+      ...ignoredInPlacing(scheme, flags, count),
+      [['apart'], (count ?? 1) === 1, add('--replicas 3')],
+      [['apart'], apart !== 'nothing' && apartOf(members) === 'nothing', add('--racks', '--zones')],
+      [['points'], document.points === null && flags.json !== true, noPoints],
+    ]);
     if (flags.json === true) writeJson(context, document);
     else context.write(report(document, keys.length, exercise));
     return EXIT.ok;

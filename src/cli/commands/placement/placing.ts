@@ -1,5 +1,6 @@
 /** The input handling that `place` and `move` share: the scheme, its settings, the members and the keys. */
 import { matchName } from '#base/names.ts';
+import type { IgnoreRule } from '#cli/ignored-flags.ts';
 import { schemeOf as schemeNamed, settingsOf as allSettings } from '#library/place.ts';
 import type { Member, Scheme, Settings } from '#placement/placement.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
@@ -76,6 +77,18 @@ export function withFailures(members: readonly Member[], { down }: PlacingFlags)
   return members.map((one) => ({ ...one, up: !failed.has(one.id) }));
 }
 
+export function ignoredInPlacing(
+  scheme: Scheme,
+  { set }: PlacingFlags,
+  replicas: number | null,
+): readonly IgnoreRule<PlacingFlags>[] {
+  return [
+    // In Kafka, racks also decide which broker leads a partition.
+    [['racks', 'zones'], (replicas ?? 1) === 1 && scheme.id !== 'kafka', cli.ignored.add('--replicas 3')],
+    [['hash'], 'hash' in settingsIn(scheme.settings, set), cli.ignored.overriddenBy('--set hash')],
+  ];
+}
+
 export const FILE_NAME = /\.(?:txt|[ct]sv|json|ya?ml|conf|cfg|ini|li?st)$/i;
 
 /**
@@ -116,8 +129,10 @@ export function warnOfHashedPositions(
 ): void {
   const areNumbers = (names: readonly string[]): boolean =>
     names.length > 0 && names.every((name) => /^\d+\r?$/.test(name));
-  if (scheme.id === 'ring' && areNumbers(members.map(({ id }) => id)) && areNumbers(keys))
-    context.warn(cli.place.hashedPositions);
+  // One of the positions may be 1, which is also the default weight.
+  const weighted = members.filter(({ weight }) => weight !== 1).length;
+  const mayBePositions = areNumbers(members.map(({ id }) => id)) || weighted >= Math.max(1, members.length - 1);
+  if (scheme.id === 'ring' && mayBePositions && areNumbers(keys)) context.warn(cli.place.hashedPositions);
 }
 
 /**

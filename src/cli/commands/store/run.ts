@@ -5,12 +5,13 @@ import { bucketsCsv } from '#checks/measure/export.ts';
 import { time } from '#cli/arguments.ts';
 import { BadInput, EXIT, pluginOf, writeJson, type Context } from '#cli/command.ts';
 import { save } from '#cli/commands/run.ts';
+import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { measureAll, measureOne, threadsOf } from '#cli/measure/pool.ts';
 import { exitCodeOf, writeCsv } from '#cli/measure/run.ts';
 import { setupOf, startOf, withoutRepeats } from '#cli/measure/setup.ts';
 import { measureEnglish } from '#cli/strings/en-measure.ts';
 import { storeEnglish as strings } from '#cli/strings/en-store.ts';
-import { LANGUAGE } from '#cli/strings/strings.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import type { MeasuredSetup, Start } from '#library/measure.ts';
 import { shortReport } from '#library/store.ts';
 import type { Bucket } from '#model/load.ts';
@@ -66,8 +67,9 @@ export async function runStore(given: Context, positionals: readonly string[], f
   }
   if (flags.list === true) return printList(context, plugin, flags);
   const start = await startIn(context, plugin, positionals, flags);
-  if (!BATCH_FLAGS.some((flag) => flag in flags))
-    return printRun(context, plugin, setupOf(context, plugin, flags, start, {}), expectations, flags);
+  const isOneRun = !BATCH_FLAGS.some((flag) => flag in flags);
+  warnOfIgnoredFlags(context, flags, [[['workers'], isOneRun && threads > 1, cli.ignored.oneRun]]);
+  if (isOneRun) return printRun(context, plugin, setupOf(context, plugin, flags, start, {}), expectations, flags);
   const { batch, setups } = batchOf(context, plugin, flags, start, expectations);
   saveScenario(context, plugin, setups[0]!, flags);
   const measure = (chosen: readonly MeasuredSetup[]) =>

@@ -8,6 +8,7 @@ import { textOfFileOrLog } from '#app/site/files/log-files.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { matchName } from '#base/names.ts';
+import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { badInputOf, withSuggestion } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
 import type { PropertyStates } from '#library/types.ts';
@@ -62,6 +63,7 @@ export const trace = defineCommand({
     if (text !== null && (flags.expression !== undefined || isForeign(text)))
       return printForeignTrace(context, word, { files: [{ path: word, text }], notes: [] }, flags);
     const { plugin, shared } = await openRun(text === null ? context : { ...context, read: () => text }, word);
+    warnOfIgnoredFlags(context, flags, [[['expression'], true, cli.ignored.notALog]]);
     const { scenario } = shared.trace;
     const source = context.plugins.find((other) => other.name === shortName(scenario.protocol)) ?? {};
     const name = formatOf(source, flags.format ?? 'text');

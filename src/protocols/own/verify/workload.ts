@@ -1,7 +1,9 @@
 /** The commands that the lab's own tests send to a user's protocol. */
 import { canonical } from '#base/fingerprint.ts';
 import type { Rng } from '#base/rng.ts';
+import type { Scenario } from '#model/trace.ts';
 import type { OwnApplication } from '#protocols/own/application.ts';
+import { isWorkload, WORKLOAD_KEYS } from '#protocols/shared/client/node/service.ts';
 
 export interface Workload {
   /** Without a specification, every command counts as a write. */
@@ -19,6 +21,21 @@ export function workloadOf({ examples, spec }: OwnApplication, isKeyValue: boole
   );
   if (writes.length === 0) return { writes: examples, reads: [] };
   return { writes, reads: examples.filter((command) => !writes.includes(command)) };
+}
+
+/** For a key-value store, reads every key that the plan writes, and writes the first. Returns null if there is none. */
+export function workloadOnWrittenKeys({ service, spec }: OwnApplication, { plan }: Scenario): Workload | null {
+  const { language } = service;
+  const commands = plan.flatMap(([, choice]) => (choice.type === 'request' ? [language.parse(choice.command)] : []));
+  const keys = commands.flatMap((command) => {
+    if (isWorkload(command)) return WORKLOAD_KEYS;
+    return spec!.reads!(command) ? [] : spec!.touches!(command);
+  });
+  if (keys.length === 0) return null;
+  return {
+    reads: [...new Set(keys)].map((key) => language.print({ op: 'get', key })),
+    writes: [language.print({ op: 'put', key: keys[0]!, value: '4' })],
+  };
 }
 
 /** Returns a generator of all kinds of commands on two keys. A `cas` expects the last value, so that it often succeeds. */

@@ -1,18 +1,32 @@
-/** Warns about the first line of the plan on screen that probably does not do what its author meant. */
+/** Names the typed plan's latest lines that had no effect, or else the first that probably does not do what its author meant. */
 import { useState } from 'react';
+import { planWarningStrings } from '#app/play/plan-warnings/strings/en.ts';
+import { idleLinesAt } from '#app/run/idle-lines.ts';
+import { typedPlans } from '#app/share/typed-lines.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { Scenario } from '#model/trace.ts';
 import { usePlanWarnings } from '#ui/run/dialogs/scenario/use-plan-warnings.ts';
-import { useLabState } from '#ui/shared/use-lab.ts';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { Note } from './Note.tsx';
 import styles from './Notices.module.css';
 
+const NAMED_LINES = 3;
+
 export function PlanNote() {
   const { plugin, scenario } = useLabState(({ plugin, branch }) => ({ plugin, scenario: branch.scenario }));
-  const [warning] = usePlanWarnings(plugin, scenario);
-  const [dismissed, setDismissed] = useState<Scenario | null>(null);
-  if (warning === undefined || dismissed === scenario) return null;
+  const strings = useStrings(planWarningStrings);
+  const idle = useLabState(({ branch, cursor }) => {
+    const lines = typedPlans.has(branch.scenario.plan) ? idleLinesAt(branch, cursor) : [];
+    return joinSentences(lines.slice(-NAMED_LINES).map(({ line, why }) => strings.idle(line, why)));
+  });
+  const [doubt] = usePlanWarnings(plugin, scenario);
+  const [dismissed, setDismissed] = useState<readonly (readonly [Scenario, string])[]>([]);
+  const warning = [idle, doubt].find(
+    (text) => text && !dismissed.some(([of, seen]) => of === scenario && seen === text),
+  );
+  if (warning === undefined) return null;
   return (
-    <Note isWarning dismiss={() => setDismissed(scenario)}>
+    <Note isWarning dismiss={() => setDismissed([...dismissed, [scenario, warning]])}>
       <span className={styles.text}>{warning}</span>
     </Note>
   );

@@ -122,7 +122,8 @@ function Result({ editor, tests, index }: ResultProps) {
       <div>
         <span className={styles.title}>{title}</span>
         {isNext && tests.runs > 0 && <span className={styles.runs}>{strings.runs(tests.runs)}</span>}
-        {verdict !== 'passed' && <p>{message ?? warning}</p>}
+        {message !== null && <p>{message}</p>}
+        {warning !== null && <p>{warning}</p>}
         {message !== null && result!.hint !== null && (
           <p className={controls.soft}>
             <b>{strings.hint}</b>

@@ -1,10 +1,15 @@
 /** Why a plan line probably does not do what its author meant, and what to write instead. */
 import { joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
+import type { Refusal } from '#model/refusal.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 
 const quoteAll = (lines: readonly string[]): string => joinList(lines.map((line) => `“${line}”`));
 
 const en = {
+  idle: (line: string, why: Refusal) => `“${line}” has no effect: ${explainRefusal(why, 'en')}.`,
+  oneRequest: (line: string, reading: string) =>
+    `“${line}” is read as one request, “${reading}”. Write one request per line.`,
   waitingRequest: (line: string, client: string, instead: readonly string[]) =>
     `“${line}” waits until ${client} has finished an earlier request. ${
       instead.length > 0

@@ -4,10 +4,12 @@ import { mkdirSync, readlinkSync, symlinkSync, unlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { wholeNumber } from '#cli/arguments.ts';
 import { checkCombinations, commandOf, type Flags } from '#cli/commands/attach/flags.ts';
+import { ignoredBySetup } from '#cli/commands/attach/ignored.ts';
 import { requireWritable } from '#cli/commands/attach/save.ts';
 import { setupOf } from '#cli/commands/attach/setup.ts';
 import type { TestFlags } from '#cli/commands/attach/test-flags.ts';
 import { BadInput, type Context } from '#cli/command.ts';
+import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { fileProblem } from '#cli/input.ts';
 import { cli } from '#cli/strings/strings.ts';
 import { MOST_PROGRAMS } from '#protocols/attached/node/names.ts';
@@ -75,6 +77,11 @@ export async function runMaelstromTest(
   if (flags.save !== undefined) requireWritable(context, flags.save);
   // Checks all flags before anything is written to the disk.
   const checked = await setupOf(flags, command, context, 'maelstrom');
+  warnOfIgnoredFlags<Flags & TestFlags>(context, typed, [
+    ...ignoredBySetup(checked),
+    [['nodes', 'node', 'nodes-file'], 'node-count' in typed, cli.ignored.overriddenBy('--node-count')],
+    [['shrink'], 'no-shrink' in typed, cli.ignored.overriddenBy('--no-shrink')],
+  ]);
   const store = flags.logs === undefined ? createStore(context, String(checked.scenario.config['workload'])) : null;
   const setup = store === null ? checked : await setupOf({ ...flags, logs: store.logs }, command, context, 'maelstrom');
   if (store !== null) context.warn(cli.attach.test.logsIn(store.logs));

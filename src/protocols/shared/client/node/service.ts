@@ -31,14 +31,14 @@ export interface CommandSemantics {
 
 export type Service = CommandReader & CommandSemantics;
 
-const KEYS = ['x', 'y', 'z'] as const;
+export const WORKLOAD_KEYS = ['x', 'y', 'z'] as const;
 
 /** The semantics of the key-value store's commands. */
 export const keyValueSemantics: CommandSemantics = {
   effect: (command, { config }) =>
     readMode(command, config) !== null ? 'none' : mutates(command) ? 'changes' : 'idempotent',
   workload: workloadCommand,
-  traffic: keysInTurn(KEYS),
+  traffic: keysInTurn(WORKLOAD_KEYS),
 };
 
 /**
@@ -57,7 +57,7 @@ const MIX = ['put', 'get', 'append', 'get', 'put', 'get', 'cas', 'get'] as const
 
 /** Returns the nth command of a client's workload. */
 export function workloadCommand(client: NodeId, n: number): KeyValueCommand {
-  const key = KEYS[Math.floor(n / 2) % KEYS.length]!;
+  const key = WORKLOAD_KEYS[Math.floor(n / 2) % WORKLOAD_KEYS.length]!;
   const op = MIX[n % MIX.length]!;
   const value = `${client}.${n}`;
   switch (op) {

@@ -1,7 +1,8 @@
 import { formatNumber } from '#base/english.ts';
 import type { verifyStrings } from '#checks/verify/strings/en.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import { translate } from '#model/translation.ts';
-import { list, zh } from '#translations/zh-Hans/zh-text.ts';
+import { CHINESE, list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 const oneOf = (known: readonly string[]): string =>
   known.length === 0 ? '也没有其他可用的' : `可用的有：${list(known)}`;
@@ -11,6 +12,16 @@ export const table = translate<typeof verifyStrings>('verify', {
   searches: { crashes: '场景中的崩溃点', races: '相互重叠的请求', model: '模型检查' },
   neverDue: (names) =>
     `此场景没有检查 ${names.join('、')}，因为故障一直存在，或运行结束得太早。如果允许节点一直宕机，请设置 maxDown。`,
+  doubts: {
+    idle: (line, why, isInEveryRun) =>
+      `“${line}”${isInEveryRun ? '' : '在部分运行中'}未生效：${explainRefusal(why, CHINESE)}。`,
+    unreached: (lines, until) => `运行在 ${until} ms 结束，尚未执行到“${lines.join('; ')}”。`,
+    readAs: (line, reading) => `“${line}”被理解为“${reading}”。请每行只写一个操作。`,
+    notSplit: (line, part) => `“${line}”被当作一个操作，因为“${part}”不是有效的计划行。`,
+    unknownName: (condition) => `条件“${condition}”永远不会成立，请检查其中的名称和数量。`,
+    trueAtStart: (goal) =>
+      `目标“${goal}”在开始时就已成立，因此没有检查任何内容。请加上必须发生的事，例如“and c1.1 = ok”。`,
+  },
   tear: (node, millis, call) => `在 ${millis} ms，${node} 刚执行完 ${call} 就崩溃了。`,
   hiddenState: {
     title: '所有状态都在 node.state 中',
@@ -61,6 +72,7 @@ export const table = translate<typeof verifyStrings>('verify', {
     noCrashFault: "搜索崩溃点时，`faults` 必须包含 `'crash'`",
     noCrashPoints: '搜索崩溃点时，测试中至少要有一个场景让节点处理消息或定时器',
     noLeads: '文件中没有 `leads`，实验室无法知道谁是 Leader',
+    neverLeads: '计划中用到了 Leader，但 `leads` 从未报告过 Leader',
     notKeyValue:
       '用于评分的测试需要 `application: keyValue`，这样实验室才能自行检查响应，除非测试文件自己导出 `application`',
   },

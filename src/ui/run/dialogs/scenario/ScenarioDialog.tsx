@@ -7,6 +7,7 @@ import { openPaused } from '#app/play/scenarios/open-scenario.ts';
 import { derivedNodes } from '#app/play/start/resize.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { explain } from '#app/share/strings/strings.ts';
+import { typedPlans } from '#app/share/typed-lines.ts';
 import { withLabel } from '#base/prose.ts';
 import { LIMITS } from '#model/world.ts';
 import { shortName } from '#model/own-name.ts';
@@ -35,7 +36,10 @@ export function ScenarioDialog({ plan: given }: { readonly plan: string | undefi
     if (typed === null || loadError !== undefined) return;
     lab.openDialog(null);
     void completeStart(typed.plugin, typed.scenario)
-      .then((scenario) => openPaused(lab, typed.plugin, scenario))
+      .then((scenario) => {
+        typedPlans.add(scenario.plan);
+        return openPaused(lab, typed.plugin, scenario);
+      })
       .then(() => controllerOf(lab).editStart(editedRow));
   };
   return (

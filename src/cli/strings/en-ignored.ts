@@ -1,0 +1,37 @@
+/** The warnings about flags without effect. Each says what to type instead. */
+import { joinList, plural } from '#base/english.ts';
+
+export const ignoredEnglish = {
+  noEffect: (names: readonly string[], advice: string) =>
+    `${joinList(names.map((name) => `--${name}`))} ${plural(names.length, 'has', 'have')} no effect here; ${advice}`,
+  unread: (count: number, command: string) => `leave ${plural(count, 'it', 'them')} out (see: help ${command})`,
+  repeated: (flag: string, kept: string, dropped: readonly string[], advice: string) =>
+    `${flag} is repeated, so '${kept}' replaces ${joinList(dropped.map((value) => `'${value}'`))}; ${advice}`,
+  joinValues: (flag: string, list: string) =>
+    `to use them all, write ${flag} ${/[\s;]/.test(list) ? `"${list}"` : list}`,
+  joinFiles: 'to use them all, put their lines in one file',
+  giveOnce: 'give only one value',
+  planReplaced: (count: number, lines: readonly string[] | null) =>
+    `--plan replaces the scenario’s own plan, and drops ${count} of its lines; to keep them, ${
+      lines === null
+        ? 'save the scenario with run --save FILE and add your lines to the plan in that file'
+        : `add "${lines.join('; ')}" to your plan`
+    }`,
+  unreached: (lines: readonly string[]) =>
+    `the run ends before "${lines.join('; ')}"; to go further, use a later --until`,
+  add: (...choices: readonly string[]) => `add ${joinList(choices, 'or')}`,
+  choose: (...choices: readonly string[]) => `use ${joinList(choices, 'or')}`,
+  overriddenBy: (flag: string) => `${flag} takes precedence, so give only one of them`,
+  fixedNodes: (protocol: string) => `the protocol and its settings determine these nodes (see: settings ${protocol})`,
+  referenceModel: (model: string, protocol: string) =>
+    `${model} is a reference model with fixed rules and faults, so name a protocol instead, as in: explore ${protocol}`,
+  notForLiveness: 'to search for safety violations with these options, leave out --liveness',
+  noTerms: 'the search does not count terms in this protocol, so limit it with --timeouts',
+  onlyRules: 'to run the tests, leave out --rules',
+  savedRun: 'this is a saved run, so to check it as a history, export it first with trace --format',
+  notALog: 'this is a run, so name a log file instead',
+  noPoints: 'this scheme has no positions or slots, so choose another one, such as ring',
+  notRandom: 'this method does not pick at random, so add --rate to measure random arrivals',
+  notHashed: 'this method does not hash that part of a request, so choose one in the file that does',
+  oneRun: 'a single run uses one thread, so add --sweep or --variants',
+};

@@ -1,0 +1,66 @@
+/** Reads the plan of a user's test with the separators and phrases that `run --plan` accepts. */
+import { splitLines } from '#base/lines.ts';
+import { nodesOf } from './choice-nodes.ts';
+import { parseAlias, type Choice } from './choice.ts';
+import { splitInlinePlan } from './plan-lines.ts';
+import { listReadings, translatePlanLine } from './plan-words.ts';
+import type { NodeId } from './protocol.ts';
+import { TextError, type Sentence } from './sentence.ts';
+import type { CommandLanguage } from './spec.ts';
+import { parsePlanned, withoutComment } from './text.ts';
+import type { Planned, Scenario } from './trace.ts';
+
+interface Cluster extends Pick<Scenario, 'servers' | 'clients'> {
+  readonly commands: CommandLanguage;
+}
+
+type Misfit = ['noClients'] | ['noNode', NodeId, readonly NodeId[]] | ['notAClient', NodeId];
+
+export interface TestLine {
+  readonly typed: string;
+  /** Null for a comment, and for a line that cannot be parsed. */
+  readonly planned: Planned | null;
+  readonly problem: Misfit | Sentence | null;
+  /** The part that is not a valid line, if that is why the line was not split. */
+  readonly invalidPart?: string;
+}
+
+const ANY_NODES = { servers: ['n1', 'n2'], clients: ['c1'] };
+
+/** Without a cluster, only the syntax is checked. */
+export function readTestPlan(plan: string, cluster: Cluster | null): readonly TestLine[] {
+  return splitLines(plan).flatMap((line) => {
+    const whole = readLine(line.trim(), cluster);
+    const texts = whole.typed.startsWith('#') ? [] : splitInlinePlan(withoutComment(line));
+    if (texts.length < 2) return whole;
+    const parts = texts.map((text) => readLine(text.trim(), cluster));
+    const invalid = parts.find(({ problem }) => problem !== null);
+    // A user's application accepts any text as a command, and saved files with such a line must still load.
+    return invalid !== undefined && whole.problem === null ? { ...whole, invalidPart: invalid.typed } : parts;
+  });
+}
+
+function readLine(typed: string, cluster: Cluster | null): TestLine {
+  const readings = [...new Set(listReadings(typed))].map((text): TestLine => {
+    let planned: Planned | null = null;
+    try {
+      planned = parsePlanned(translatePlanLine(text, cluster ?? ANY_NODES));
+      return { typed, planned, problem: planned && cluster && findMisfit(planned[1], cluster) };
+    } catch (error) {
+      if (error instanceof TextError) return { typed, planned, problem: error.said };
+      throw error;
+    }
+  });
+  return readings.find(({ problem }) => problem === null) ?? readings.at(-1)!;
+}
+
+/** Throws a TextError for an invalid command. */
+function findMisfit(choice: Choice, { servers, clients, commands }: Cluster): Misfit | null {
+  if (choice.type === 'request' && clients.length === 0) return ['noClients'];
+  const known = [...servers, ...clients];
+  const stranger = nodesOf(choice).find((id) => !known.includes(id) && parseAlias(id)?.shard !== null);
+  if (stranger !== undefined) return ['noNode', stranger, known];
+  if (choice.type !== 'request') return null;
+  commands.parse(choice.command);
+  return clients.includes(choice.node) ? null : ['notAClient', choice.node];
+}
