@@ -94,7 +94,7 @@ test('a typed line without effect is named in the dialog, and in the run once it
   await lab.command('New scenario');
   const warning = page
     .getByRole('status')
-    .filter({ hasText: '“20ms crash leader” has no effect: there is no leader.' });
+    .filter({ hasText: '“20ms crash leader” has no effect at that time: there is no leader.' });
   await page.getByRole('textbox', { name: 'Plan' }).fill('20ms crash leader');
   await expect(warning).toBeVisible();
   await page.getByRole('button', { name: 'Start', exact: true }).click();

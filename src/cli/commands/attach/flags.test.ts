@@ -11,7 +11,11 @@ test('the lab’s flags may come before or after the program, and other argument
     command: ['python3', '-u', 'node.py', '--verbose'],
     warnings: [],
   });
-  expect(split('--seed -3 -- ./node --seed 4')).toEqual({ flags: { seed: '-3' }, command: ['./node', '--seed', '4'] });
+  expect(split('--seed -3 -- ./node --seed 4')).toEqual({
+    flags: { seed: '-3' },
+    command: ['./node', '--seed', '4'],
+    warnings: [],
+  });
   expect(() => split('--nodse 3 ./node')).toThrow(/--nodes/);
 });
 

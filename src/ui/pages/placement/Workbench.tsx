@@ -26,6 +26,7 @@ import { JoinForm } from './ExerciseForm.tsx';
 import { KeyLookup } from './KeyLookup.tsx';
 import { LoadCharts } from './LoadCharts.tsx';
 import { Members } from './Members.tsx';
+import styles from './placement.module.css';
 import { PlanForm } from './PlanForm.tsx';
 import { ResultHeadline } from './ResultHeadline.tsx';
 import { listResults } from './results.ts';
@@ -77,8 +78,9 @@ function Parts({ title, refusal }: { readonly title: string; readonly refusal: s
         <button
           type="button"
           className={controls.primary}
-          aria-disabled={isRefused || isFull || membersAfter(plan, at).length >= PLAN_LIMITS.members}
-          onClick={() => isRefused || (givenRingOf(plan.keys) ? askForServer('add') : addServer())}
+          disabled={isRefused}
+          aria-disabled={isFull || membersAfter(plan, at).length >= PLAN_LIMITS.members}
+          onClick={() => (givenRingOf(plan.keys) ? askForServer('add') : addServer())}
         >
           <Plus size={16} aria-hidden />
           {strings.members.add}
@@ -98,7 +100,9 @@ function Parts({ title, refusal }: { readonly title: string; readonly refusal: s
       open={panel}
       onOpen={openPanel}
     >
-      {!isRefused && <LoadCharts key={plan.keys.kind} results={results} />}
+      <div className={styles.evidence} inert={isRefused}>
+        <LoadCharts key={plan.keys.kind} results={results} />
+      </div>
     </ToolPage>
   );
 }

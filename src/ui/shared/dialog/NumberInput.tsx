@@ -42,8 +42,8 @@ export function NumberInput({
 }
 
 /**
- * Reports only valid values. An invalid one stays as typed and blocks its form. The value from before the edit then
- * applies again, because the last valid one was only half typed.
+ * Reports only valid values. An invalid one stays as typed and blocks its form. If the last valid value was only its
+ * first digits, the value from before the edit applies again.
  */
 export function ValidNumberInput({ value, onChange, ...rest }: ComponentProps<typeof NumberInput>) {
   const { min, max, step = 1 } = rest;
@@ -60,7 +60,7 @@ export function ValidNumberInput({ value, onChange, ...rest }: ComponentProps<ty
   const accept = (next: number): void => {
     setTyped(next);
     if (isValid(next)) onChange(next);
-    else if (value !== beforeEdit.current) {
+    else if (value !== beforeEdit.current && String(next).startsWith(String(value))) {
       setKnown(beforeEdit.current);
       onChange(beforeEdit.current);
     }

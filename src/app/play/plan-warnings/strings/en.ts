@@ -7,7 +7,7 @@ import { explainRefusal } from '#model/strings/strings.ts';
 const quoteAll = (lines: readonly string[]): string => joinList(lines.map((line) => `“${line}”`));
 
 const en = {
-  idle: (line: string, why: Refusal) => `“${line}” has no effect: ${explainRefusal(why, 'en')}.`,
+  idle: (line: string, why: Refusal) => `“${line}” has no effect at that time: ${explainRefusal(why, 'en')}.`,
   oneRequest: (line: string, reading: string) =>
     `“${line}” is read as one request, “${reading}”. Write one request per line.`,
   waitingRequest: (line: string, client: string, instead: readonly string[]) =>

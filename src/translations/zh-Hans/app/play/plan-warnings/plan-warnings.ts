@@ -6,7 +6,7 @@ import { CHINESE, zh } from '#translations/zh-Hans/zh-text.ts';
 const quoteAll = (lines: readonly string[]): string => lines.map((line) => `“${line}”`).join('和');
 
 export const table = translate<typeof planWarningStrings>('plan-warnings', {
-  idle: (line, why) => `“${line}”未生效：${explainRefusal(why, CHINESE)}。`,
+  idle: (line, why) => `“${line}”在该时刻未生效：${explainRefusal(why, CHINESE)}。`,
   oneRequest: (line, reading) => `“${line}”被理解为一个请求：“${reading}”。请每行只写一个请求。`,
   waitingRequest: (line, client, instead) =>
     zh`“${line}”要等 ${client} 完成之前的请求。${
