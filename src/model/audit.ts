@@ -62,8 +62,10 @@ export interface AuditPlan {
   readonly resets?: readonly Choice[];
   /** What an operator or an application has to do now, besides repairing the network and restarting nodes. */
   readonly repairs?: readonly Choice[];
-  /** False while these running servers are still recovering. Requests then wait, but no longer than half of `patience`. */
+  /** False while these running servers are still recovering. Requests then wait, but no longer than `patience`. */
   readonly isReady?: (running: readonly NodeId[]) => boolean;
+  /** Only a request completes the recovery, so requests wait half as long. Elsewhere, early reads could repair a bug's damage. */
+  readonly recoversOnRequest?: boolean;
   /** The default is every key that a client has used. */
   readonly keys?: readonly string[];
   /** The command that reads a key. Without it, the audit only writes. */

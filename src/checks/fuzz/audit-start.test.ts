@@ -44,7 +44,10 @@ test(
   async () => {
     const patience = 4_000;
     const waiting = withAuditPlan(multiPaxos, { patience, isReady: () => false });
-    const { trace } = await auditPlan(waiting, '1s request c1 put x 1', { servers: 3 });
+    const { trace } = await auditPlan(waiting, '1s request c1 put x 1', {
+      servers: 3,
+      settings: { variant: 'leader' },
+    });
     const [, askedAt] = trace.script.find(([, , choice]) => print(choice).includes('get x'))!;
     const beganAt = 2_000;
     expect(askedAt - beganAt).toBeLessThan(0.6 * patience);

@@ -2,6 +2,7 @@
 import type { AuditedRun, AuditPlan } from '#model/audit.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { initialMembers, membersNow } from '#protocols/multi-paxos/node/configuration.ts';
+import { isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
 import { knownSlots } from '#protocols/multi-paxos/node/slots.ts';
 import type { ServerDurable, State } from '#protocols/multi-paxos/node/state.ts';
 import {
@@ -21,6 +22,7 @@ export function multiPaxosAudit(run: AuditedRun): AuditPlan {
     ...replicatedLogAudit(run, members, members),
     departed: departedServers(run),
     administration: [...OTHER_WRITES, ...(members.length > 1 ? [`remove ${members[1]}`, `add ${members[1]}`] : [])],
+    recoversOnRequest: isPerSlot(env),
     isReady: (running) =>
       areClientsQuiet(run) &&
       states.every(({ env: { self }, applied }) => !running.includes(self) || applied === latest!.commitUpTo),
