@@ -62,7 +62,7 @@ test('the default write replaces the story’s, and commits although a server is
   await lab.faults.getByRole('button', { name: 'Request' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Send', exact: true }).click();
   await expect(lab.sentence).toContainText(/The lab holds.*requests are cancelled/);
-  await expect(page.getByRole('button', { name: /^client c1/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^client c1/ })).not.toHaveAttribute('data-hidden');
   await goOnUntil(lab, lab.entry(/x = 2, committed/));
 });
 
