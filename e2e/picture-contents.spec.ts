@@ -44,6 +44,7 @@ for (const [story, rounds] of [
     const { words } = await readTexts(page, svg);
     expect(words).toContain(sentence);
     expect(words.includes('Filled entries are committed.')).toBe(/^(raft|zab)/.test(story));
+    expect(/n1: voted tea|n3: \d+ keys · x = 1/.test(words), words).toBe(/^(paxos|ring)/.test(story));
     expect(svg).not.toMatch(/127\.0\.0\.1|Scan the code|pathLength|dominant-baseline="central/);
     await dialog.getByLabel('Content').selectOption('timeline');
     expect((await readTexts(page, await saveSvg(dialog))).overlaps).toEqual([]);
@@ -78,7 +79,7 @@ test('a transaction is legible to scale, and its diagram concludes only when the
   expect(png.toString('latin1', 1, 4)).toBe('PNG');
   await expect(dialog.getByRole('status')).toContainText('two-phase-rounds-1-6.png');
   const early = await readTexts(page, await saveSvg(dialog));
-  expect(early.words).toMatch(/^A transaction commits on three servers/);
+  expect(early.words).toMatch(/^Two-phase commit · A transaction commits on three servers/);
   await lab.press('Escape');
 
   while ((await lab.narration.getAttribute('data-kind')) !== 'ending') await lab.goOn();
@@ -91,6 +92,33 @@ test('a transaction is legible to scale, and its diagram concludes only when the
   expect((await readTexts(page, svg)).words).toContain(`<b>Week 1 & 2</b> ${conclusion}`);
   expect(svg).toContain('data:font/woff2');
   expect(svg).not.toMatch(/var\(|oklab/);
+});
+
+test('the pictures of an experiment make sense without its question, and include its fault', async ({ lab, page }) => {
+  const conclude = async (): Promise<void> => {
+    while ((await lab.narration.getAttribute('data-kind')) !== 'ending') await lab.goOn();
+  };
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openStory(lab, 'raft/election-and-write', 0);
+  await conclude();
+  await page.getByRole('button', { name: 'Go back and crash n3 mid-write' }).click();
+  await expect(lab.sentence).toContainText('n3 has crashed');
+  await conclude();
+  await expect(lab.sentence).toHaveText(/^(Yes|No)\./);
+  await lab.drawerButton('Timeline').click();
+  await expect(page.locator('h2 + * > [data-line=question]')).toBeInViewport({ ratio: 1 });
+  await expect(lab.sentence).toBeInViewport({ ratio: 1 });
+
+  const dialog = await openDialog(lab);
+  await expect(dialog.getByLabel('Caption')).toHaveValue(/^(?!Yes\.|No\.)\w/);
+  await dialog.getByLabel('Format').selectOption('gif');
+  expect(Number(await dialog.getByLabel('From (ms)').inputValue())).toBeLessThan(630);
+  await expect(dialog.getByRole('button', { name: 'Save' })).toBeInViewport({ ratio: 1 });
+  await dialog.getByLabel('Content').selectOption('diagram');
+  await expect(dialog.getByLabel('Title')).toHaveValue('Raft');
+  const { words } = await readTexts(page, await saveSvg(dialog));
+  expect(words).toContain('Crash');
+  expect(words).not.toMatch(/\b(Yes|No)\./);
 });
 
 test('a range of rounds that cannot be drawn says how to choose one', async ({ lab }) => {
@@ -129,7 +157,7 @@ test('at a lesson’s question, a picture says no more than the screen', async (
   await lab.press('Escape');
   await openDialog(lab);
   await dialog.getByLabel('Content').selectOption('diagram');
-  await expect(dialog.getByLabel('Title')).toHaveValue(title);
+  await expect(dialog.getByLabel('Title')).toHaveValue(`Raft · ${title}`);
 });
 
 test('the drawer saves the view that it shows', async ({ lab, page }) => {

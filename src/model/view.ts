@@ -19,6 +19,8 @@ export interface NodeView {
   readonly tone: Tone;
   /** The term, ballot or zxid epoch, which determines the colour. Null for clients. */
   readonly epoch: number | null;
+  /** It has been elected but has no epoch of its own yet, so it does not lead `epoch`. */
+  readonly isProspective?: true;
   /** Which of the record's timers is drawn as the arc. */
   readonly timer: string | null;
   /** Short labels beside the node, such as 'put x 1 …', 'learner' or 'transfer to n3'. */

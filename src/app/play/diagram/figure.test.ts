@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
-import type { Round } from '#model/story.ts';
 import { parsePlan } from '#model/text.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
@@ -14,7 +13,9 @@ import { playedBranch } from '#testing/played-branch.ts';
 import { sweep } from '#testing/sweep.ts';
 import { drawCaption } from './drawing/caption.ts';
 import { LIGHT_COLOURS } from './drawing/colours.ts';
-import { checkRange, defaultRange, drawFigure, placeRows, printFigure } from './figure.ts';
+import { defaultRange } from './default-range.ts';
+import { checkRange, drawFigure, placeRows, printFigure } from './figure.ts';
+import { FONT_PX } from './geometry/text.ts';
 import { describeOmissions, layOut } from './layout/layout.ts';
 import { loadSource } from './source.ts';
 
@@ -106,18 +107,30 @@ test('a user’s text stays text', async () => {
   expect(svg).toContain('>&#60;b&#62;&#38; is chosen</text>');
 });
 
-test.each([
-  [24, 0, 1],
-  [40, 0, 21],
-  [40, 15, 14],
-  [40, 30, 21],
-  [400, 15, 381],
-])('by default, %i rounds with a fault in round %i are drawn from round %i', (last, fault, first) => {
-  const rounds = Array.from(
-    { length: last },
-    (_, index) => ({ kind: index + 1 === fault ? 'fault' : 'protocol' }) as Round,
+test('a range has the messages that were sent before it and end in it', async () => {
+  const { source } = await firstStory(twoPhase, '100ms request c1 put x 1; put y 2; put z 3', '145ms cut n3>n1');
+  const { arrows } = layOut(source, { first: 5, last: 6 });
+  const votes = arrows.filter(({ name }) => name === 'VOTE').map(({ from, fate }) => `${from} ${fate}`);
+  expect(votes).toEqual(['n2 received', 'n3 cut', 'n4 received']);
+});
+
+test('a message that waits throughout a range is declared', async () => {
+  const { source } = await firstStory(paxos, '10ms pause n5', '30ms request c1>n1 propose tea');
+  expect(describeOmissions(layOut(source, { first: 3, last: 3 }))).toBe(
+    'Not drawn: 1 earlier message still in flight.',
   );
-  expect(defaultRange({ rounds })).toEqual({ first, last });
+});
+
+test('a short range has large text on a slide', async () => {
+  const { source } = await firstStory(twoPhase);
+  const { width, height } = drawFigure(source, { range: { first: 3, last: 5 }, title: 'Voting' });
+  expect(FONT_PX.small * Math.min(1280 / width, 720 / height)).toBeGreaterThan(15);
+});
+
+test('a label keeps the assignments of hints whole', { tags: 'slow' }, async () => {
+  const { layout } = await firstStory(ring, '100ms request c1>n1 put x 1', '121ms partition n3 | n1,n2,n4,n5,c1');
+  const texts = layout.columns.flatMap(({ labels }) => labels.map(({ text }) => text));
+  expect(texts).toContain('x = 1 | x = 1 for n4 | x = 1 for n5');
 });
 
 test.each([

@@ -20,6 +20,8 @@ export interface FigureOptions {
   readonly title: string;
   /** A sentence below the title, such as the run's conclusion. */
   readonly subtitle?: string;
+  /** For a page of known width. By default, the figure gets the width at which its text is largest on a slide. */
+  readonly width?: number | undefined;
 }
 
 export interface Figure extends Size {
@@ -29,22 +31,10 @@ export interface Figure extends Size {
 
 /** A figure of more rounds would be several pages long. */
 export const MOST_FIGURE_ROUNDS = 60;
-const DEFAULT_ROUNDS = 20;
-const MOST_ADDED_FOR_FAULT = 10;
-const MOST_ADDED_FOR_START = 4;
-const WIDTHS_PX = [1240, 1420, 1600, 1800];
+const WIDTHS_PX = [800, 900, 1000, 1120, 1240, 1330, 1420, 1510, 1600, 1800];
 const SLIDE_RATIO = 16 / 9;
 const PADDING_PX = 24;
 const FONTS = "'Inter Variable', Inter, 'Segoe UI', Roboto, Arial, 'Liberation Sans', sans-serif";
-
-/** The last rounds. A few more are added if they complete the run, or include its first fault and the round before. */
-export function defaultRange({ rounds }: Pick<DiagramSource, 'rounds'>): RoundRange {
-  const last = rounds.length;
-  const usual = last - DEFAULT_ROUNDS + 1;
-  const fault = rounds.findIndex(({ kind }) => kind === 'fault');
-  const first = fault >= 0 && fault >= usual - MOST_ADDED_FOR_FAULT ? Math.min(usual, fault) : usual;
-  return { first: usual - 1 <= MOST_ADDED_FOR_START ? 1 : Math.max(1, first), last };
-}
 
 /** Why a range of a run with `count` rounds cannot be drawn, or null if it can. */
 export function checkRange({ first, last }: RoundRange, count: number): 'no-rounds' | 'invalid' | 'too-long' | null {
@@ -54,15 +44,16 @@ export function checkRange({ first, last }: RoundRange, count: number): 'no-roun
   return last - first >= MOST_FIGURE_ROUNDS ? 'too-long' : null;
 }
 
-/** The range must pass `checkRange`. The figure gets the width at which its text is largest on a slide. */
+/** The range must pass `checkRange`. */
 export function drawFigure(source: DiagramSource, options: FigureOptions): Figure {
   const layout = layOut(source, options.range);
+  if (options.width !== undefined) return drawAtWidth(source, layout, options, options.width);
   const slideWidthFor = ({ width, height }: Size): number => Math.max(width, height * SLIDE_RATIO);
   let best = drawAtWidth(source, layout, options, WIDTHS_PX[0]!);
   for (const width of WIDTHS_PX.slice(1)) {
     if (width >= slideWidthFor(best)) break;
     const wider = drawAtWidth(source, layout, options, width);
-    if (slideWidthFor(wider) < slideWidthFor(best)) best = wider;
+    if (slideWidthFor(wider) <= slideWidthFor(best)) best = wider;
   }
   return best;
 }

@@ -15,7 +15,8 @@ import { Draws } from '#testing/fault-schedules.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { samplePairs } from '#testing/sample.ts';
 import { CORRECT_FILES } from '#testing/textbook-mistakes.ts';
-import { defaultRange, drawFigure, placeRows, printFigure } from './figure.ts';
+import { defaultRange } from './default-range.ts';
+import { drawFigure, placeRows, printFigure } from './figure.ts';
 import { layOut, type Layout } from './layout/layout.ts';
 import { loadSource, type DiagramSource } from './source.ts';
 import { drawStrip, measureStrip } from './strip.ts';
@@ -50,7 +51,9 @@ function checkCount({ branch: { moments }, reached, rounds }: DiagramSource, lay
   const last = layout.rounds.at(-1)!;
   const events = moments.slice(from, 1 + (last.number === rounds.length ? reached : last.to));
   const packets = events.flatMap(({ world, losses }) => [...world.packets, ...losses.map(({ packet }) => packet)]);
-  const sent = new Set(packets.filter(({ seq, reset }) => seq >= from && !reset).map(({ id }) => id));
+  const sent = new Set(
+    [...moments[from - 1]!.world.packets, ...packets].filter(({ reset }) => !reset).map(({ id }) => id),
+  );
   const drawn = layout.arrows.filter(({ packet }) => !packet.reset).length;
   const declared = Object.values(layout.omitted).reduce((sum, count) => sum + count);
   expect(drawn + declared, 'drawn and declared messages do not add up').toBe(sent.size);

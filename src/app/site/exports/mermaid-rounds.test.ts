@@ -41,7 +41,8 @@ test('faults and losses are drawn, but not first starts, routine timers or idle 
   expect(text).toContain('The network splits');
   expect(text).toMatch(/n\d-xn3: RequestVote.* \(cut\)/);
   expect(text.match(/restart.*/g)).toEqual([expect.stringContaining('restart n1 (not carried out')]);
-  expect(text).not.toMatch(/fire n\d heartbeat/);
+  expect(text).toMatch(/Note over n3: n3’s .*election.* fires/);
+  expect(text).not.toMatch(/fire n\d|heartbeat.* fires/);
   expect(text).toMatch(/Not drawn: \d+ heartbeat.*$/);
   expect(text.split('· Heal')[0]).not.toContain('heartbeat');
 });

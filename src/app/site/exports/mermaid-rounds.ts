@@ -96,7 +96,9 @@ function* writeNotes(writer: MermaidWriter, { events }: Run, layout: Layout): Ge
   for (const { seq, node, text } of layout.decisions) yield { position: seq, text: writer.note(node, text) };
   for (const event of events) {
     const { seq, moment } = event;
-    if (timers.has(seq) || (moment.refused !== null && !narrated.has(seq)))
+    if (timers.has(seq) && moment.choice?.type === 'fire')
+      yield { position: seq + BEFORE, text: writer.timeout(moment.choice.node, moment.choice.timer) };
+    else if (moment.refused !== null && !narrated.has(seq))
       yield { position: seq + BEFORE, text: writer.action(event) };
     for (const text of writer.results(event)) yield { position: seq, text };
   }

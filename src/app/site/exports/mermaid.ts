@@ -2,6 +2,8 @@
  * A run's events as a Mermaid sequence diagram, with an arrow for each delivered message, a cross for each lost one, and
  * notes for other actions. This is the export of a run without rounds; `mermaid-rounds.ts` has that of all others.
  */
+import { storyStrings } from '#app/narration/rounds/strings/en.ts';
+import { timerName } from '#app/plugins/notation.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { escapeControls } from '#base/escape-controls.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -62,6 +64,11 @@ export class MermaidWriter {
     const { refused } = event.moment;
     const remark = refused === null ? '' : ` (${exportStrings[language].refused(explainRefusal(refused, language))})`;
     return this.note(placeOf(event), event.choice + remark);
+  }
+
+  timeout(node: NodeId, timer: string): string {
+    const { plugin, language } = this.run;
+    return this.note(node, storyStrings[language].actions.fires(node, timerName(plugin, language, timer)));
   }
 
   /** The new leaders and the failed properties of an event. */

@@ -1,5 +1,6 @@
 /** The formats of `trace` that draw a run by rounds. */
-import { checkRange, defaultRange, MOST_FIGURE_ROUNDS } from '#app/play/diagram/figure.ts';
+import { defaultRange } from '#app/play/diagram/default-range.ts';
+import { checkRange, MOST_FIGURE_ROUNDS } from '#app/play/diagram/figure.ts';
 import { loadSource, type RoundRange } from '#app/play/diagram/source.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Run } from '#app/site/exports/events.ts';

@@ -1,5 +1,5 @@
 /** The leaderless store on the stage: each server's colour, status and counter, and the words on messages. */
-import type { Label } from '#model/stage-view.ts';
+import type { Label, ShownValue } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
 import { seatColour } from '#model/server-ring.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
@@ -9,11 +9,11 @@ import { defineStageView, labelFor, valueLabel } from '#protocols/shared/kit/vie
 import { answerOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
 import { statusOf } from '#protocols/ring/node/membership.ts';
 import { numberSetting, quorumOf } from '#protocols/ring/node/settings.ts';
-import type { Durable, Message, RingMessage, State } from '#protocols/ring/node/state.ts';
+import type { Durable, Message, RingMessage, Slots, State } from '#protocols/ring/node/state.ts';
 import { ringStageViewStrings } from '#protocols/ring/strings/stage.ts';
 import { ringCommands } from '#protocols/ring/text/commands.ts';
 import type { RingObserved } from '#protocols/ring/verify/observer.ts';
-import { contents, memoryOf } from '#protocols/ring/verify/records.ts';
+import { contents, memoryOf, type Disk } from '#protocols/ring/verify/records.ts';
 
 export const ringStageView = defineStageView<State, Message, Durable, RingObserved>((words, language) => {
   const strings = ringStageViewStrings[language];
@@ -21,13 +21,13 @@ export const ringStageView = defineStageView<State, Message, Durable, RingObserv
   return {
     ...operations,
     hasValuesInPicture: true,
-    server(record, id, { servers }) {
+    server(record, id, { servers, versions }) {
       const state = memoryOf(record);
       const status = statusOf(contents(record)?.ring ?? {}, id);
       const open = Object.values(state?.requests ?? {}).find(({ answered }) => !answered);
       return {
         role: strings.roles[status],
-        values: [],
+        values: copiesOn(contents(record), versions, language),
         colour: status === 'gone' ? null : seatColour(servers.indexOf(id)),
         isInCharge: status === 'joining',
         ...(open !== undefined && {
@@ -55,6 +55,21 @@ function copyLabel(key: string, item: Item | null, home: string | null, language
   const value = valuesOf(item).join(', ');
   const label = value === '' ? { text: strings.deleted(key) } : valueLabel(sharedStageStrings[language], key, value);
   return home === null ? label : { ...label, text: strings.hint(label.text, home) };
+}
+
+/** A server starts with many keys, so they are counted, and only those that were written during the run are listed. */
+function copiesOn(disk: Disk, written: RingObserved['versions'], language: Language): readonly ShownValue[] {
+  if (disk === null) return [];
+  const list = (slots: Slots, home: string | null): readonly ShownValue[] =>
+    Object.entries(slots)
+      .filter(([key]) => Object.hasOwn(written, key))
+      .map(([key, { item }]) => ({ ...copyLabel(key, item, home, language), state: 'settled' }));
+  const count = Object.keys(disk.store).length;
+  return [
+    ...(count === 0 ? [] : [{ text: ringStageViewStrings[language].keys(count), state: 'none' as const }]),
+    ...list(disk.store, null),
+    ...Object.entries(disk.hints).flatMap(([home, slots]) => list(slots, home)),
+  ];
 }
 
 function messageLabel(message: RingMessage, operations: OperationLabels, language: Language): Label | null {

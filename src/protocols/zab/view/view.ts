@@ -52,6 +52,7 @@ export function serverView(record: ZabRecord, strings: ViewStrings): NodeView {
     role: strings.roles[role],
     tone: toneOf(state),
     epoch: currentEpoch,
+    ...(role === 'LEADING' && state.phase === 'DISCOVERY' && { isProspective: true }),
     timer: timer ?? null,
     badges: badgesOf(state, strings),
     fields: [...onDisk, ...memoryFields(state, strings)],

@@ -8,7 +8,7 @@ import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import { drawPicture } from './draw.ts';
 import { PictureFields } from './PictureFields.tsx';
 import styles from './pictures.module.css';
-import { fileNameOf, optionsOf, suggestedSettings, type Options, type Settings } from './settings.ts';
+import { optionsOf, suggestedSettings, type Options, type Settings } from './settings.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
 import { dataUrlOf } from './svg.ts';
 import { useSaving, type Saving } from './use-saving.ts';
@@ -57,7 +57,7 @@ function PictureForm({ snapshot, parts }: Props & { readonly snapshot: Snapshot 
   const [settings, setSettings] = useState(() => suggestedSettings(snapshot, parts));
   const options = useMemo(() => optionsOf(snapshot, settings), [snapshot, settings]);
   const preview = useResult(useMemo(() => options && ((signal: AbortSignal) => previewOf(options, signal)), [options]));
-  const { saving, save, cancel } = useSaving();
+  const { saving, save, cancel } = useSaving(snapshot);
   const { failure } = preview;
   const working = saving.phase === 'working';
   return (
@@ -77,7 +77,7 @@ function PictureForm({ snapshot, parts }: Props & { readonly snapshot: Snapshot 
           type="button"
           className={working ? controls.button : controls.primary}
           disabled={!working && options === null}
-          onClick={() => (working ? cancel() : void save(options!, settings, fileNameOf(snapshot, settings)))}
+          onClick={() => (working ? cancel() : void save(options!, settings))}
         >
           {working ? strings.cancel : strings.save}
         </button>

@@ -7,11 +7,12 @@ import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { Select } from '#ui/shared/theme/Select.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
+import { SECONDS } from './frames.ts';
 import { logsOf } from './logs-picture.ts';
 import { whyNoCode } from './qr-code.ts';
-import { captionOf, LONGEST_CAPTION, mistakeIn, usesTimes, type Settings } from './settings.ts';
+import { captionOf, LONGEST_CAPTION, mistakeIn, timesOf, usesTimes, type Settings } from './settings.ts';
 import type { Snapshot } from './snapshot.ts';
-import { SECONDS } from './time-range.ts';
+import type { TimeRange } from './time-range.ts';
 import { pictureStrings } from './strings/en.ts';
 
 interface Props {
@@ -120,14 +121,16 @@ function Rounds({ snapshot: { runs }, settings: { rounds }, change, side }: Prop
 function Times({ snapshot: { end }, settings, change }: Props) {
   const strings = useStrings(pictureStrings);
   const mistake = mistakeIn(settings, end);
+  const range = timesOf(settings);
+  const setRange = (typed: TimeRange): void => change({ times: { still: typed, animated: typed } });
   return (
     <div className={dialogs.field}>
       <div className={dialogs.row}>
         <Field label={strings.from}>
-          <NumberInput value={settings.from} min={0} max={end} onChange={(from) => change({ from })} />
+          <NumberInput value={range.from} min={0} max={end} onChange={(from) => setRange({ ...range, from })} />
         </Field>
         <Field label={strings.to}>
-          <NumberInput value={settings.to} min={0} max={end} onChange={(to) => change({ to })} />
+          <NumberInput value={range.to} min={0} max={end} onChange={(to) => setRange({ ...range, to })} />
         </Field>
         {settings.format === 'gif' && (
           <Field label={strings.seconds}>

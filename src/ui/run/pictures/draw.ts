@@ -9,24 +9,28 @@ import { latestAt } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
 import type { Size } from '#base/geometry.ts';
 import type { Millis } from '#model/protocol.ts';
+import type { StageView } from '#model/stage-view.ts';
 import type { Round } from '#model/story.ts';
 import { cutToWidth, textWidth } from '#base/text-width.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
 import { drawDiagrams, type DiagramOptions } from './diagram-picture.ts';
 import { drawFooter, MARGIN } from './footer.ts';
-import { drawLogs, logsHeight } from './logs-picture.ts';
+import { drawLogs, logsHeight, logsOf } from './logs-picture.ts';
 import { pictureStrings } from './strings/en.ts';
 import { OffscreenStage } from './offscreen-stage.tsx';
 import { withPaper, type Paper, type Theme } from './paper.ts';
 import { element, moved, type Picture } from './svg.ts';
 import type { TimeRange } from './time-range.ts';
 import { drawTimeline, timelineHeight, type TimelineFilter } from './timeline-picture.ts';
+import { drawValues, valuesHeight } from './values-picture.ts';
 
 export interface PicturedRun {
   readonly title: string;
   readonly state: LabState;
   /** The round on screen, whose quorum stays visible. */
   readonly round: Round | null;
+  /** If it is given, the values that neither the cluster nor the logs would show are listed below the cluster. */
+  readonly stage?: StageView;
 }
 
 export interface PictureOptions {
@@ -77,7 +81,14 @@ function drawing(options: PictureOptions, paper: Paper, stages: readonly Offscre
   const common = { ...options, ...paper };
   const width = size.width * runs.length;
   const logsTop = parts === 'timeline' ? HEADING_PX : size.height;
-  const upper = logsTop + (options.logs === true ? Math.max(...runs.map(({ state }) => logsHeight(state))) : 0);
+  const listsValues = runs.map(
+    ({ state, stage }) => parts !== 'timeline' && stage?.hasValuesInPicture === true && logsOf(state) === null,
+  );
+  const tableHeights = runs.map(({ state }, index) => {
+    if (listsValues[index]) return valuesHeight(state);
+    return options.logs === true ? logsHeight(state) : 0;
+  });
+  const upper = logsTop + Math.max(...tableHeights);
   const lower =
     parts === 'stage' ? 0 : Math.max(size.height - logsTop, ...runs.map(({ state }) => timelineHeight(state)));
   const footer = drawFooter({
@@ -95,7 +106,9 @@ function drawing(options: PictureOptions, paper: Paper, stages: readonly Offscre
       const isStill = time === undefined;
       const look = { isAsking, round: isStill ? run.round : null, showsIdleClients: isAsking || !isStill };
       if (parts !== 'timeline') column.append(await stages[index]!.draw(state, look));
-      if (options.logs === true) column.append(moved(0, logsTop, await drawLogs(state, isAsking, size.width, palette)));
+      if (listsValues[index]) column.append(moved(0, logsTop, ...drawValues(state, run.stage!, size.width, palette)));
+      else if (options.logs === true)
+        column.append(moved(0, logsTop, await drawLogs(state, isAsking, size.width, palette)));
       if (parts !== 'stage') column.append(moved(0, upper, drawTimeline(state, { ...common, ...size, height: lower })));
       if (index > 0) column.append(element('rect', { width: 1, height: upper + lower, fill: palette('var(--line)') }));
       const title = cutToWidth(run.title, HEADING_FONT_PX, size.width - 2 * MARGIN - TIME_PX);

@@ -1,18 +1,24 @@
 /** The settings of the picture dialog, their defaults, and the picture options that result from them. */
-import { checkRange, defaultRange } from '#app/play/diagram/figure.ts';
+import { defaultRange } from '#app/play/diagram/default-range.ts';
+import { checkRange } from '#app/play/diagram/figure.ts';
+import { nameProtocol, subtitleOf } from '#app/play/diagram/heading.ts';
 import type { RoundRange } from '#app/play/diagram/source.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { shortName } from '#model/own-name.ts';
+import type { Millis } from '#model/protocol.ts';
 import type { DiagramOptions } from './diagram-picture.ts';
 import type { PictureOptions } from './draw.ts';
+import { frameTimes, pacingOf, SECONDS, spanOfRounds, suggestedSeconds } from './frames.ts';
 import { whyNoCode } from './qr-code.ts';
 import type { Snapshot } from './snapshot.ts';
-import { activityOf, isWithin, SECONDS, suggestedRange, suggestedSeconds, type TimeRange } from './time-range.ts';
+import { activityOf, isWithin, suggestedRange, type TimeRange } from './time-range.ts';
 
 export type Options = PictureOptions | DiagramOptions;
 
-export interface Settings extends TimeRange, Pick<Options, 'parts' | 'theme'> {
+export interface Settings extends Pick<Options, 'parts' | 'theme'> {
   readonly format: 'svg' | 'png' | 'gif';
+  /** The defaults differ, because a timeline to scale has room for few rounds. Typing a time sets both. */
+  readonly times: { readonly still: TimeRange; readonly animated: TimeRange };
   /** One range per run. */
   readonly rounds: readonly RoundRange[];
   /** Null until the user types one. */
@@ -25,30 +31,45 @@ export interface Settings extends TimeRange, Pick<Options, 'parts' | 'theme'> {
 export const LONGEST_CAPTION = 400;
 
 export function suggestedSettings({ runs, timeline, end }: Snapshot, parts: Settings['parts']): Settings {
-  const range = suggestedRange({
+  const sources = runs.flatMap(({ source }) => source ?? []);
+  const situation = {
     markers: timeline.markers,
     viewport: parts === 'timeline' || !timeline.follow ? timeline.viewport : null,
     activity: runs.flatMap(({ state }) => activityOf(state)),
     time: runs[0]!.state.time,
     end,
-  });
+  };
+  const animated = suggestedRange({ ...situation, rounds: spanOfRounds(sources, situation.time) });
   return {
-    ...range,
+    times: { still: suggestedRange(situation), animated },
     parts,
-    rounds: runs.map(({ source }) => defaultRange({ rounds: source?.rounds ?? [] })),
+    rounds: runs.map(({ source }) => (source === null ? { first: 1, last: 0 } : defaultRange(source))),
     theme: 'light',
     caption: null,
     format: 'png',
-    seconds: suggestedSeconds(range),
+    seconds: suggestedSeconds(animated, pacingOf(sources)),
     linked: parts !== 'diagram',
     logs: parts !== 'timeline',
   };
 }
 
 /** The headline describes one moment, so a picture of many moments gets the title. */
-export function captionOf({ headline, title }: Snapshot, { caption, parts, format }: Settings): string {
+export function captionOf({ headline, title, runs }: Snapshot, { caption, parts, format }: Settings): string {
   const showsMoment = format !== 'gif' && (parts === 'stage' || parts === 'both');
-  return caption ?? ((showsMoment && headline) || title.slice(0, LONGEST_CAPTION));
+  // Every other picture names the protocol above each run.
+  const { branch, language } = runs[0]!.state;
+  const heading = parts === 'diagram' && runs.length === 1 ? nameProtocol(branch, language, title) : title;
+  return caption ?? ((showsMoment && headline) || heading.slice(0, LONGEST_CAPTION));
+}
+
+export function timesOf({ times, format }: Settings): TimeRange {
+  return format === 'gif' ? times.animated : times.still;
+}
+
+/** Rounds are known only up to the event on screen, so a range that goes beyond it runs at a constant speed. */
+export function framesOf({ runs }: Snapshot, { times: { animated }, seconds }: Settings): readonly Millis[] {
+  const sources = animated.to > Math.ceil(runs[0]!.state.time) ? [] : runs.flatMap(({ source }) => source ?? []);
+  return frameTimes(animated, seconds, pacingOf(sources));
 }
 
 export function usesTimes({ parts, format }: Settings): boolean {
@@ -57,14 +78,14 @@ export function usesTimes({ parts, format }: Settings): boolean {
 
 export function mistakeIn(settings: Settings, end: number): 'range' | 'seconds' | null {
   const { format, seconds } = settings;
-  if (usesTimes(settings) && !isWithin(settings, end)) return 'range';
+  if (usesTimes(settings) && !isWithin(timesOf(settings), end)) return 'range';
   return format === 'gif' && !(seconds >= SECONDS.least && seconds <= SECONDS.most) ? 'seconds' : null;
 }
 
 /** Returns null if the settings contain a mistake. */
 export function optionsOf(snapshot: Snapshot, settings: Settings): Options | null {
   const { runs, address, isAsking, timeline, end } = snapshot;
-  const { parts, theme, from, to, linked, logs, rounds } = settings;
+  const { parts, theme, linked, logs, rounds } = settings;
   const caption = captionOf(snapshot, settings);
   const link = linked && whyNoCode(address) === null ? address : null;
   if (parts !== 'diagram') {
@@ -72,21 +93,21 @@ export function optionsOf(snapshot: Snapshot, settings: Settings): Options | nul
     // A ring needs room for the messages inside it.
     const hasRing = runs.some(({ state }) => viewOf(state.plugin, state.language).coloursMeanServers === true);
     const size = { width: runs.length > 1 ? 720 : 960, height: hasRing ? 620 : 460 };
-    return { runs, parts, logs, isAsking, size, theme, caption, range: { from, to }, filter: timeline, link };
+    return { runs, parts, logs, isAsking, size, theme, caption, range: timesOf(settings), filter: timeline, link };
   }
   const figures = runs.flatMap(({ source, title, conclusion }, side) => {
     const range = rounds[side]!;
     if (source === null || checkRange(range, source.rounds.length) !== null) return [];
-    const subtitle = range.last === source.rounds.length ? conclusion : '';
+    const subtitle = range.last === source.rounds.length && conclusion !== null ? subtitleOf(conclusion) : '';
     return [{ source, range, title: runs.length > 1 ? title : caption, subtitle }];
   });
   if (figures.length < runs.length) return null;
   return { parts, figures, theme, caption: runs.length > 1 ? caption : '', link };
 }
 
-export function fileNameOf({ runs }: Snapshot, { parts, format, from, to, rounds }: Settings): string {
+export function fileNameOf({ runs }: Snapshot, { parts, format, times: { animated }, rounds }: Settings): string {
   const { branch, time } = runs[0]!.state;
   const { first, last } = rounds[0]!;
-  const times = format === 'gif' ? `${from}-${to}ms` : `${Math.floor(time)}ms`;
+  const times = format === 'gif' ? `${animated.from}-${animated.to}ms` : `${Math.floor(time)}ms`;
   return `${shortName(branch.scenario.protocol)}-${parts === 'diagram' ? `rounds-${first}-${last}` : times}.${format}`;
 }

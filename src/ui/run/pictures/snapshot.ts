@@ -1,16 +1,18 @@
 /** What the screen shows when the picture dialog opens. Pictures are drawn from it, even if the run plays on. */
 import type { Lab } from '#app/lab.ts';
-import { isPlainWitness } from '#app/play/ask/shown-witness.ts';
+import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { activeLab, comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { LETTERS, mapPair } from '#app/play/compare/pair.ts';
 import { runTitles } from '#app/play/compare/titles.ts';
+import { findScenarioTitle } from '#app/play/diagram/heading.ts';
 import { loadLabSource } from '#app/play/diagram/lab-source.ts';
-import type { DiagramSource } from '#app/play/diagram/source.ts';
+import { loadStageView, type DiagramSource } from '#app/play/diagram/source.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { runTitles as givenTitles } from '#app/plugins/run-titles.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
 import { linkTo } from '#app/site/address/address.ts';
 import { joinSentences } from '#base/prose.ts';
+import type { Conclusion } from '#model/conclusion.ts';
 import type { Millis } from '#model/protocol.ts';
 import { endTime } from '#ui/run/timeline/commands.ts';
 import { pageAddress } from '#ui/shared/page-address.ts';
@@ -20,12 +22,13 @@ import { pictureStrings } from './strings/en.ts';
 interface RunOnScreen extends PicturedRun {
   /** Null if there is no round yet. */
   readonly source: DiagramSource | null;
-  /** Empty until the screen shows it. */
-  readonly conclusion: string;
+  /** Null until the screen shows it. */
+  readonly conclusion: Conclusion | null;
 }
 
 export interface Snapshot {
   readonly runs: readonly RunOnScreen[];
+  /** The title of the scenario, lesson or exercise. It may be empty. */
   readonly title: string;
   /** The sentence under the stage. It may be empty. */
   readonly headline: string;
@@ -41,11 +44,12 @@ export async function takeSnapshot(lab: Lab): Promise<Snapshot> {
   const labs = comparisonOf(lab).getState()?.labs ?? [lab];
   const { isAsking, hidesFuture, roundTarget } = controllerOf(lab);
   // While a round is being played, its sentence is ahead of the stage.
-  const headline = (roundTarget ?? 0) > state.cursor ? '' : readHeadline('[data-part=round]');
+  const sentence = (roundTarget ?? 0) > state.cursor ? '' : readHeadline('[data-part=round]');
   const [link, runs] = await Promise.all([linkTo(lab), Promise.all(loadRuns(lab))]);
+  const headline = (runs.length === 1 && runs[0]!.conclusion?.text) || sentence;
   return {
     runs,
-    title: titleOf(lab) ?? (runs.length > 1 ? '' : runs[0]!.title),
+    title: titleOf(lab),
     headline: headline || (runs.length > 1 || !hidesFuture ? tellRounds(runs) : ''),
     isAsking,
     timeline: activeLab(lab).timeline.getState(),
@@ -71,31 +75,44 @@ function tellRounds(runs: readonly RunOnScreen[]): string {
 function loadRuns(lab: Lab): readonly Promise<RunOnScreen>[] {
   const { plugin, language } = lab.store.getState();
   const comparison = comparisonOf(lab).getState();
-  if (comparison === null)
-    return [loadRun(lab, plugin.strings[language].name, readHeadline('[data-part=round][data-kind=ending]'))];
+  if (comparison === null) return [loadRun(lab, plugin.strings[language].name, loadConclusion(lab))];
   const branches = mapPair(comparison.labs, ({ store }) => store.getState().branch);
   const titles = runTitles(branches, language);
   const { ending } = comparison.store.getState();
   return mapPair(comparison.labs, (each, side) =>
-    loadRun(each, `${LETTERS[side]} · ${titles[side]}`, ending?.conclusions[side].text ?? ''),
+    loadRun(each, `${LETTERS[side]} · ${titles[side]}`, ending?.conclusions[side] ?? null),
   );
 }
 
-async function loadRun(lab: Lab, title: string, conclusion: string): Promise<RunOnScreen> {
-  const state = lab.store.getState();
-  const source = await loadLabSource(lab);
-  return { title, state, source, conclusion, round: source?.rounds.at(-1) ?? null };
+/** The conclusion on screen may answer an experiment's question. A picture omits the question, so it concludes without one. */
+async function loadConclusion(lab: Lab): Promise<Conclusion | null> {
+  if (readHeadline('[data-part=round][data-kind=ending]') === '') return null;
+  const { branch, cursor, language } = lab.store.getState();
+  const { lull } = controllerOf(lab);
+  const reading = await readingOf(branch, language);
+  const ending = lull?.ending ?? reading.ending(branch, cursor);
+  return ending && (await conclusionsOf(reading)).at(branch, lull?.since ?? cursor, ending).conclusion;
 }
 
-/** A scenario's title can give away an answer, and may no longer be true once the user has changed the run. */
-function titleOf(lab: Lab): string | undefined {
-  const { plugin, language, scenarioId, about, branch } = lab.store.getState();
-  const { scenarios } = plugin.strings[language];
+async function loadRun(
+  lab: Lab,
+  title: string,
+  concluding: Promise<Conclusion | null> | Conclusion | null,
+): Promise<RunOnScreen> {
+  const state = lab.store.getState();
+  const [source, stage, conclusion] = await Promise.all([
+    loadLabSource(lab),
+    loadStageView(state.branch, state.language),
+    concluding,
+  ]);
+  return { title, state, source, stage, conclusion, round: source?.rounds.at(-1) ?? null };
+}
+
+/** A scenario's title can give away the answer of a lesson or an exercise. */
+function titleOf(lab: Lab): string {
+  const { language, about, branch } = lab.store.getState();
   const { activity, exercise, secrecy } = controllerOf(lab);
   if (activity.kind === 'lesson') return activity.player.lesson.title;
-  if (secrecy !== null) return exercise?.exercise.title || undefined;
-  if (about) return about;
-  const title = scenarios[scenarioId ?? '']?.title;
-  if (title === undefined) return givenTitles.get(branch.scenario);
-  return branch.script.length > 0 && !isPlainWitness(branch) ? pictureStrings[language].changed(title) : title;
+  if (secrecy !== null) return exercise?.exercise.title ?? '';
+  return about || findScenarioTitle(branch, language) || (givenTitles.get(branch.scenario) ?? '');
 }

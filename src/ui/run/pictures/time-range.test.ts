@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { frameTimes, isWithin, suggestedRange } from './time-range.ts';
+import { isWithin, suggestedRange } from './time-range.ts';
 
 const viewport = { start: 100, scale: 2, extent: 800 };
 
@@ -35,9 +35,4 @@ test.each([
   [NaN, 5],
 ])('the range from %d to %d is invalid for a run of 10 ms', (from, to) => {
   expect(isWithin({ from, to }, 10)).toBe(false);
-});
-
-test('an animation includes both ends of its range', () => {
-  const times = frameTimes({ from: 100, to: 200 }, 3);
-  expect([times.length, times[0], times[1], times.at(-1)]).toEqual([51, 100, 102, 200]);
 });

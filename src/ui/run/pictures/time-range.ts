@@ -1,4 +1,4 @@
-/** The part of a run that a picture shows, and the times of an animation's frames. */
+/** The part of a run that a picture shows. */
 import { extendTracks, tracksOf, type Arrow } from '#app/play/tracks/tracks.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { Viewport } from '#app/screen/timeline.ts';
@@ -11,11 +11,6 @@ export interface TimeRange {
   readonly to: Millis;
 }
 
-/** The duration of a frame in real milliseconds. A GIF counts in hundredths of a second. */
-export const FRAME_MS = 60;
-export const SECONDS = { least: 1, most: 30 } as const;
-/** Real milliseconds per virtual millisecond, which matches the lab's default speed. */
-const SLOW_MOTION = 15;
 /** In a range of more message delays than this, the arrows are too steep for names. */
 const MOST_DELAYS = 20;
 
@@ -39,6 +34,8 @@ interface Situation {
   /** The timeline's window, if the user is looking at it or has moved it. */
   readonly viewport: Viewport | null;
   readonly activity: readonly TimeRange[];
+  /** An animation's rounds, which replace the latest activity. */
+  readonly rounds?: TimeRange;
   readonly time: Millis;
   readonly end: Millis;
 }
@@ -47,11 +44,16 @@ interface Situation {
  * Returns the range from the first marker to the last, or between a single marker and the current time. Without
  * markers, it fits the activity in the timeline's window, or else the latest activity.
  */
-export function suggestedRange({ markers, viewport, activity, time, end }: Situation): TimeRange {
+export function suggestedRange({ markers, viewport, activity, rounds, time, end }: Situation): TimeRange {
   const marked = markers.length === 1 ? [...markers, Math.round(time)] : markers;
   const window =
     viewport === null ? latestWindow(activity, time) : { from: viewport.start, to: viewport.start + spanOf(viewport) };
-  const candidates = [{ from: Math.min(...marked), to: Math.max(...marked) }, trimSilence(window, activity), window];
+  const candidates = [
+    { from: Math.min(...marked), to: Math.max(...marked) },
+    ...(rounds !== undefined && viewport === null ? [rounds] : []),
+    trimSilence(window, activity),
+    window,
+  ];
   const range = candidates
     .map(({ from, to }) => ({ from: Math.max(0, Math.floor(from)), to: Math.min(end, Math.ceil(to)) }))
     .find(({ from, to }) => from < to);
@@ -76,14 +78,4 @@ function trimSilence(window: TimeRange, activity: readonly TimeRange[]): TimeRan
 
 export function isWithin({ from, to }: TimeRange, end: Millis): boolean {
   return from >= 0 && from < to && to <= end;
-}
-
-export function suggestedSeconds({ from, to }: TimeRange): number {
-  return Math.max(2, Math.min(SECONDS.most / 2, Math.round(((to - from) * SLOW_MOTION) / 1_000)));
-}
-
-/** Returns evenly spaced frame times, including both ends. */
-export function frameTimes({ from, to }: TimeRange, seconds: number): readonly Millis[] {
-  const steps = Math.round((seconds * 1_000) / FRAME_MS);
-  return Array.from({ length: steps + 1 }, (_, step) => from + ((to - from) * step) / steps);
 }

@@ -1,11 +1,13 @@
 /** Creates and downloads the file. Closing the dialog cancels it. */
 import { useEffect, useRef, useState } from 'react';
+import type { Millis } from '#model/protocol.ts';
 import { download } from '#ui/shared/files.ts';
 import { drawPicture, withDrawing, type PictureOptions } from './draw.ts';
+import { FRAME_MS } from './frames.ts';
 import { GifWriter } from './gif.ts';
 import { pngOf, rasterize } from './raster.ts';
-import type { Options, Settings } from './settings.ts';
-import { FRAME_MS, frameTimes } from './time-range.ts';
+import { fileNameOf, framesOf, type Options, type Settings } from './settings.ts';
+import type { Snapshot } from './snapshot.ts';
 
 /** How long the last frame is shown before the loop restarts, in real milliseconds. */
 const LAST_FRAME_MS = 1_500;
@@ -16,13 +18,12 @@ const LAST_FRAME_MS = 1_500;
  */
 function gifOf(
   options: PictureOptions,
-  seconds: number,
+  times: readonly Millis[],
   progress: (share: number) => void,
   signal: AbortSignal,
 ): Promise<Blob> {
   return withDrawing(options, async (draw) => {
     const gif = new GifWriter();
-    const times = frameTimes(options.range, seconds);
     for (const [index, time] of times.entries()) {
       await new Promise((resolve) => setTimeout(resolve)); // Decoding an SVG does not yield to the event loop.
       const picture = await draw(time);
@@ -43,18 +44,20 @@ export type Saving =
   | { readonly phase: 'saved'; readonly name: string; readonly bytes: number }
   | { readonly phase: 'failed'; readonly why: string };
 
-export function useSaving() {
+export function useSaving(snapshot: Snapshot) {
   const [saving, setSaving] = useState<Saving>({ phase: 'idle' });
   const running = useRef<AbortController>(null);
   useEffect(() => () => running.current?.abort(), []);
-  const save = async (options: Options, { format, seconds }: Settings, name: string): Promise<void> => {
+  const save = async (options: Options, settings: Settings): Promise<void> => {
+    const { format } = settings;
+    const name = fileNameOf(snapshot, settings);
     running.current = new AbortController();
     const { signal } = running.current;
     const progress = (share: number): void => setSaving({ phase: 'working', share });
     progress(0);
     try {
       const file = await (format === 'gif' && options.parts !== 'diagram'
-        ? gifOf(options, seconds, progress, signal)
+        ? gifOf(options, framesOf(snapshot, settings), progress, signal)
         : stillOf(options, format));
       signal.throwIfAborted();
       download(file, name, file.type);

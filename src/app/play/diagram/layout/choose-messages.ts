@@ -10,6 +10,8 @@ export interface Emphasis {
   readonly narrated: ReadonlySet<number>;
   /** The events that change the look of a lane. */
   readonly changes: ReadonlySet<number>;
+  /** The arrivals that a later quorum counts. */
+  readonly counted: ReadonlySet<number>;
   readonly isFolded: (seq: number) => boolean;
 }
 
@@ -66,21 +68,24 @@ function findNews(
   emphasis: Emphasis,
   { causeOf }: Relations,
 ): { readonly shown: Set<Message>; readonly repeats: Set<Message> } {
-  const { narrated, changes, isFolded } = emphasis;
+  const { narrated, changes, counted, isFolded } = emphasis;
   const shown = new Set<Message>();
   const repeats = new Set<Message>();
   const seen = new Set<string>();
   const narratedContents = new Set<string>();
   for (const message of sent) {
     const { from, to, name, text, colour, kind, fate, ended } = message;
-    const hasEffect = fate === 'drop' || (fate === 'received' && (narrated.has(ended) || changes.has(ended)));
+    const matters = narrated.has(ended) || changes.has(ended) || counted.has(ended);
+    const hasEffect = fate === 'drop' || (fate === 'received' && matters);
     if (hasEffect) shown.add(message);
     // A timer may send a narrated message to a further server, as Raft's leader does for a slow follower.
     const content = [from, name, text].join('\n');
     if (narrated.has(message.sent) && !message.isQuiet && !message.packet.reset) narratedContents.add(content);
     if (isBackground(message, emphasis) && !narratedContents.has(content)) continue;
     const cause = causeOf(message);
-    const key = [from, to, name, text, colour, isLost(message), kind === 'reply' && cause?.name].join('\n');
+    // A response that waited for the disk has no cause.
+    const answers = kind === 'reply' && (cause?.name ?? message.content);
+    const key = [from, to, name, text, colour, isLost(message), answers].join('\n');
     const isNew = !seen.has(key);
     seen.add(key);
     const followsNews = cause !== undefined && shown.has(cause) && narrated.has(cause.sent);

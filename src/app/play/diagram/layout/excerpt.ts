@@ -1,4 +1,5 @@
 /** The part of a run that one diagram covers. */
+import type { Beat } from '#app/narration/rounds/beats.ts';
 import { isFaultOrRepair } from '#app/narration/rounds/narrator.ts';
 import type { DiagramSource, RoundRange } from '#app/play/diagram/source.ts';
 import { diagramStrings, type DiagramStrings } from '#app/play/diagram/strings/en.ts';
@@ -11,6 +12,7 @@ import type { Round } from '#model/story.ts';
 export interface NumberedRound extends Round {
   readonly number: number;
   readonly isFolded: boolean;
+  readonly beats: readonly Beat[];
   /** The events that it narrates, in order. There is at least one. */
   readonly events: readonly number[];
   /** It is a fault, a violation or a main event, or tells a fault's consequence. */
@@ -36,6 +38,7 @@ export function excerptOf(source: DiagramSource, { first, last }: RoundRange): E
     ...round,
     number: first + index,
     isFolded: source.isFolded?.(round) === true,
+    beats: beatsIn(round),
     events: narratedEvents(source, round),
     isKey: round.kind !== 'protocol' || round.key === 'event' || beatsIn(round).some(({ line }) => line.isConsequence),
   }));

@@ -83,6 +83,7 @@ function lookOfServer(excerpt: Excerpt, record: NodeRecord, id: NodeId, seq: num
   const { branch, tracks, stage, language, strings } = excerpt;
   const words = branch.plugin.strings[language];
   const look = tracks.view.node(record, id);
+  if (look.isProspective) return { ...PLAIN, shape: 'seeking', role: strings.prospectiveLeader };
   const { tone } = look;
   const { role = look.role, outcome, colour } = stage.server(record, id, branch.checkStates[seq]!.observed);
   const epoch = tracks.view.coloursMeanServers === true ? 0 : (look.epoch ?? 0);

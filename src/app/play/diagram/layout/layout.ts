@@ -15,8 +15,9 @@ import { labelColumn, type LabelledColumn } from './labels.ts';
 import { listLanes, type Lane } from './lanes.ts';
 import { listCuts, listDecisions, listTimers, type Cut, type Decision, type Mark } from './marks.ts';
 import { listMessages, type Message } from './messages.ts';
+import { findCountedArrivals } from './quorums.ts';
 
-const OMISSIONS = ['background', 'repeated', 'folded', 'later'] as const;
+const OMISSIONS = ['background', 'repeated', 'folded', 'earlier', 'later'] as const;
 type Omission = (typeof OMISSIONS)[number];
 
 export interface Layout {
@@ -41,17 +42,29 @@ interface Contents {
   readonly lanes: readonly Lane[];
   readonly messages: readonly Message[];
   readonly decisions: readonly Decision[];
+  readonly cuts: readonly Cut[];
 }
 
 /** The work is proportional to the range, however long the run is. */
 export function layOut(source: DiagramSource, range: RoundRange): Layout {
   const excerpt = excerptOf(source, range);
   const messages = listMessages(excerpt, range.last < source.rounds.length ? excerpt.end : source.reached);
-  const contents = { messages, lanes: listLanes(excerpt, messages), decisions: listDecisions(excerpt) };
+  // The lanes reach back to the sending of the messages that arrive in the range.
+  const firstSent = messages.find((message) => !isEarlier(message, excerpt))?.sent ?? Infinity;
+  const extended = { ...excerpt, start: Math.min(excerpt.start, firstSent) };
+  const contents = {
+    messages,
+    lanes: listLanes(extended, messages),
+    cuts: listCuts(extended),
+    decisions: listDecisions(excerpt),
+  };
   const whole = arrange(excerpt, contents, []);
   const skipped = findLongStretches(whole.columns);
   return skipped.length === 0 ? whole : arrange(excerpt, contents, skipped);
 }
+
+/** Whether a message is in flight from before the excerpt until after it. */
+const isEarlier = ({ sent, fate }: Message, { start }: Excerpt): boolean => sent < start && fate === 'in-flight';
 
 function arrange(excerpt: Excerpt, contents: Contents, skipped: readonly Stretch[]): Layout {
   const { rounds, end, strings } = excerpt;
@@ -61,7 +74,10 @@ function arrange(excerpt: Excerpt, contents: Contents, skipped: readonly Stretch
   const decisions = contents.decisions.filter(({ seq, node }) => lanes.has(node) && !isFolded(seq));
   const emphasis = emphasisOf(excerpt, { ...contents, decisions }, isFolded);
   const hasLanes = ({ from, to }: Message): boolean => lanes.has(from) && lanes.has(to);
-  const drawable = contents.messages.filter((one) => hasLanes(one) && one.sent <= end && !contains(skipped, one.sent));
+  const isSkipped = ({ sent, ended }: Message): boolean => contains(skipped, sent) && !emphasis.counted.has(ended);
+  const drawable = contents.messages.filter(
+    (one) => hasLanes(one) && one.sent <= end && !isEarlier(one, excerpt) && !isSkipped(one),
+  );
 
   const { arrows, repeats } = chooseMessages(drawable, emphasis);
   const { columns: bare, places } = makeColumns(excerpt, arrows, emphasis, skipped);
@@ -70,10 +86,11 @@ function arrange(excerpt: Excerpt, contents: Contents, skipped: readonly Stretch
   const labelled = new Set(columns.flatMap(({ labels }) => labels).flatMap((label) => label.arrows));
   const stragglers = findStragglers(columns, emphasis);
   const drawn = new Set(arrows);
-  const omitted = { background: 0, repeated: 0, folded: 0, later: 0 };
+  const omitted = { background: 0, repeated: 0, folded: 0, earlier: 0, later: 0 };
   for (const message of contents.messages) {
     if (drawn.has(message) || message.packet.reset) continue;
     if (isBackground(message, emphasis) || !hasLanes(message)) omitted.background++;
+    else if (isEarlier(message, excerpt)) omitted.earlier++;
     else if (message.sent > end) omitted.later++;
     else omitted[isFolded(message.sent) ? 'folded' : 'repeated']++;
   }
@@ -87,17 +104,22 @@ function arrange(excerpt: Excerpt, contents: Contents, skipped: readonly Stretch
     pale: new Set(arrows.filter((arrow) => repeats.has(arrow) || stragglers.has(arrow) || !labelled.has(arrow))),
     decisions,
     timers: listTimers(excerpt, columns).filter(({ seq }) => !decisions.some((decision) => decision.seq === seq)),
-    cuts: listCuts(excerpt),
+    cuts: contents.cuts,
     omitted,
   };
 }
 
-function emphasisOf({ rounds }: Excerpt, { lanes, decisions }: Contents, isFolded: Emphasis['isFolded']): Emphasis {
+function emphasisOf(
+  excerpt: Excerpt,
+  { lanes, messages, decisions }: Contents,
+  isFolded: Emphasis['isFolded'],
+): Emphasis {
   const decided = decisions.map(({ seq }) => seq);
   const changes = lanes.flatMap(({ states }) => states.map(({ seq }) => seq)).filter((seq) => !isFolded(seq));
   return {
-    narrated: new Set([...rounds.flatMap((round) => (round.isFolded ? [] : round.events)), ...decided]),
+    narrated: new Set([...excerpt.rounds.flatMap((round) => (round.isFolded ? [] : round.events)), ...decided]),
     changes: new Set([...changes, ...decided]),
+    counted: findCountedArrivals(excerpt, messages, decisions),
     isFolded,
   };
 }

@@ -1,5 +1,6 @@
 /** What a diagram marks besides messages and roles: decisions, timers and cuts in the network. */
 import { isBuiltIn } from '#app/plugins/notation.ts';
+import { groupBy } from '#base/maps.ts';
 import { stringOrJson } from '#base/value-text.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { DecisionFact } from '#model/stage-view.ts';
@@ -26,33 +27,48 @@ export interface Cut extends Stretch {
 export function listDecisions(excerpt: Excerpt): readonly Decision[] {
   const { branch, tracks, start, end } = excerpt;
   if (excerpt.hidesDecisions === true || tracks.view.decisionsAreRoutine === true) return [];
-  const newSlots = new Map(between(tracks.decisions, start, end).map(({ seq, number }) => [seq, number]));
+  const newSlots = groupBy(between(tracks.decisions, start, end), ({ seq }) => seq);
   const decisions: Decision[] = [];
   for (let seq = start; seq <= end; seq++) {
     const { node, effects } = branch.moments[seq]!;
     if (node === null) continue;
     // Decisions outside a log have slot 0, which the tracks leave out.
-    const slot = newSlots.get(seq) ?? 0;
-    let fact: DecisionFact | null = null;
-    for (const effect of effects)
-      if (effect.type === 'fact' && effect.fact.type === 'decides' && effect.fact.slot === slot) fact = effect.fact;
-    const words = wordDecision(excerpt, seq, fact);
+    const slots = new Set(newSlots.get(seq)?.map(({ number }) => number) ?? [0]);
+    const facts = effects.flatMap((one) =>
+      one.type === 'fact' && one.fact.type === 'decides' && slots.has(one.fact.slot) ? [one.fact] : [],
+    );
+    const words = wordDecision(excerpt, seq, facts);
     if (words !== null) decisions.push({ seq, node, ...words });
   }
   return decisions;
 }
 
-function wordDecision(excerpt: Excerpt, seq: number, fact: DecisionFact | null): Omit<Decision, keyof Mark> | null {
+/** One event can decide several entries of a log, which then share a mark. */
+function wordDecision(
+  excerpt: Excerpt,
+  seq: number,
+  facts: readonly DecisionFact[],
+): Omit<Decision, keyof Mark> | null {
   const { plugin, checkStates } = excerpt.branch;
-  const words = excerpt.strings.decisions;
-  const shown = excerpt.stage.decision?.(fact, checkStates[seq]!.observed, checkStates[seq - 1]!.observed);
+  const { decisions: words, severalDecisions } = excerpt.strings;
+  const [first = null, last = null] = [facts[0], facts.at(-1)];
+  const [opening, shown] = [first, last].map((fact) =>
+    excerpt.stage.decision?.(fact, checkStates[seq]!.observed, checkStates[seq - 1]!.observed),
+  );
+  const areSeveral = first?.slot !== last?.slot;
   if (shown != null) {
-    const text = 'value' in shown ? words[shown.kind](shown.value) : words[shown.kind];
-    return { text, isLearned: shown.kind === 'learned' };
+    if (!('value' in shown)) return { text: words[shown.kind], isLearned: false };
+    const { kind, value } = shown;
+    if (areSeveral && opening?.kind === kind && kind !== 'chosen' && kind !== 'learned')
+      return { text: severalDecisions[kind](opening.value, value), isLearned: false };
+    return { text: words[kind](value), isLearned: kind === 'learned' };
   }
-  if (fact === null) return null;
-  const slot = plugin.strings[excerpt.language].slotText?.(fact.slot) ?? String(fact.slot);
-  return { text: isBuiltIn(plugin) ? words.numbered(slot) : words.value(stringOrJson(fact.value)), isLearned: false };
+  if (first === null || last === null) return null;
+  if (!isBuiltIn(plugin))
+    return { text: words.value(facts.map(({ value }) => stringOrJson(value)).join(', ')), isLearned: false };
+  const nameOf = ({ slot }: DecisionFact): string => plugin.strings[excerpt.language].slotText?.(slot) ?? String(slot);
+  const text = areSeveral ? severalDecisions.numbered(nameOf(first), nameOf(last)) : words.numbered(nameOf(last));
+  return { text, isLearned: false };
 }
 
 /** The timers that make an idle node act. Those in the middle of an exchange are mostly syncs to disk. */

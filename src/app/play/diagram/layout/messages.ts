@@ -19,6 +19,8 @@ interface Look {
 
 export interface Message extends Look, Pick<MessageView, 'type' | 'kind' | 'answer'> {
   readonly packet: Packet;
+  /** A response's fields as text, or ''. Responses with the same label, such as "stored", can answer different requests. */
+  readonly content: string;
   /** A request that a server sent because a timer fired. */
   readonly isTimed: boolean;
   readonly from: NodeId;
@@ -38,14 +40,14 @@ export const isResponse = ({ kind }: Message): boolean => kind === 'reply' || ki
 /** The page makes a new layout after every round, mostly of the same messages. */
 const looks = new WeakMap<Arrow, Look>();
 
-/** The messages that were sent from the excerpt's start up to event `until`, in that order. */
+/** The messages that are in flight at the excerpt's start or are sent up to event `until`, in the order of sending. */
 export function listMessages(excerpt: Excerpt, until: number): readonly Message[] {
   const { branch, tracks, start, horizon } = excerpt;
   const timeOf = (seq: number): number => branch.moments[seq]!.world.now;
   const messages: Message[] = [];
   tracks.arrows.visit(timeOf(start - 1), timeOf(until), (arrow) => {
     const { packet, type, kind, answer, began, end } = arrow;
-    if (began > until || packet.seq < start) return;
+    if (began > until || (end !== null && end.seq < start)) return;
     const look = looks.get(arrow) ?? lookOf(excerpt, arrow);
     looks.set(arrow, look);
     const hasEnded = end !== null && end.seq <= horizon;
@@ -55,6 +57,7 @@ export function listMessages(excerpt: Excerpt, until: number): readonly Message[
     const fate = hasEnded ? end.why : 'in-flight';
     messages.push({
       packet,
+      content: kind === 'reply' ? JSON.stringify(packet.message) : '',
       isTimed: kind === 'request' && branch.moments[packet.seq]!.choice?.type === 'fire',
       from: packet.from,
       to: packet.to,

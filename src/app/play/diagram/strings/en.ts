@@ -4,6 +4,7 @@ import { defineStrings } from '#model/language.ts';
 const en = {
   titles: { folded: 'Folded', request: 'Request', response: 'Response' },
   statuses: { down: 'down', paused: 'paused' },
+  prospectiveLeader: 'prospective leader',
   outcomes: { commit: 'committed', abort: 'aborted' },
   decisions: {
     commit: 'decides commit',
@@ -15,6 +16,12 @@ const en = {
     learned: (value: string) => `learns ${value}`,
     value: (value: string) => `decides ${value}`,
     numbered: (slot: string) => `decision ${slot}`,
+  },
+  severalDecisions: {
+    entry: (first: string, last: string) => `commits entries ${first}–${last}`,
+    slot: (first: string, last: string) => `decides slots ${first}–${last}`,
+    zxid: (first: string, last: string) => `commits ${first}–${last}`,
+    numbered: (first: string, last: string) => `decisions ${first}–${last}`,
   },
   senders: (count: number) => `${count} senders`,
   to: (client: string) => `to ${client}`,
@@ -34,6 +41,7 @@ const en = {
     background: (count: number) => groupedQuantity(count, 'heartbeat or background message'),
     repeated: (count: number) => groupedQuantity(count, 'repeated message'),
     folded: (count: number) => `${groupedQuantity(count, 'message')} in folded columns`,
+    earlier: (count: number) => `${groupedQuantity(count, 'earlier message')} still in flight`,
     later: (count: number) => `${groupedQuantity(count, 'message')} after the last round`,
   },
 };

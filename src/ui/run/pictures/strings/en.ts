@@ -33,7 +33,6 @@ const en = {
   },
   /** `letter` names one run of a comparison. */
   ofRun: (letter: string, text: string) => `${letter}: ${text}`,
-  changed: (title: string) => `A variation of “${title}”`,
   figureTitle: 'Title',
   caption: 'Caption',
   logs: 'Include the servers’ logs',

@@ -5,6 +5,7 @@ import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 export const table = translate<typeof diagramStrings>('message-diagram', {
   titles: { folded: '已折叠', request: '请求', response: '响应' },
   statuses: { down: '已宕机', paused: '已暂停' },
+  prospectiveLeader: '准 Leader',
   outcomes: { commit: '已提交', abort: '已中止' },
   decisions: {
     commit: '决定提交',
@@ -16,6 +17,12 @@ export const table = translate<typeof diagramStrings>('message-diagram', {
     learned: (value) => zh`得知 ${value}`,
     value: (value) => zh`决定 ${value}`,
     numbered: (slot) => zh`决定 ${slot}`,
+  },
+  severalDecisions: {
+    entry: (first, last) => zh`提交条目 ${first}–${last}`,
+    slot: (first, last) => zh`确定槽位 ${first}–${last}`,
+    zxid: (first, last) => zh`提交 ${first}–${last}`,
+    numbered: (first, last) => zh`决定 ${first}–${last}`,
   },
   senders: (count) => zh`${count} 个发送方`,
   to: (client) => zh`发给 ${client}`,
@@ -35,6 +42,7 @@ export const table = translate<typeof diagramStrings>('message-diagram', {
     background: (count) => zh`${count} 条心跳或后台消息`,
     repeated: (count) => zh`${count} 条重复消息`,
     folded: (count) => zh`折叠列中的 ${count} 条消息`,
+    earlier: (count) => zh`${count} 条此前发出、仍在途中的消息`,
     later: (count) => zh`最后一轮之后的 ${count} 条消息`,
   },
 });

@@ -26,7 +26,6 @@ export const table = translate<typeof pictureStrings>('picture', {
     tooLong: (most, first, last) => zh`一张时序图最多容纳 ${most} 轮。请缩小范围，例如第 ${first} 到 ${last} 轮。`,
   },
   ofRun: (letter, text) => zh`${letter}：${text}`,
-  changed: (title) => zh`“${title}”的变体`,
   figureTitle: '标题',
   caption: '说明文字',
   logs: '包含各节点的日志',

@@ -1,0 +1,53 @@
+/** Finds the messages on which a quorum rests. A decision that is drawn without them would seem to need fewer servers. */
+import { cachedPerObject, groupBy } from '#base/maps.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { linkId } from '#model/world.ts';
+import type { Excerpt } from './excerpt.ts';
+import type { Mark } from './marks.ts';
+import type { Message } from './messages.ts';
+
+/** The events at which they arrive. A heartbeat's response is among them if it makes up for a lost acknowledgement. */
+export function findCountedArrivals(
+  excerpt: Excerpt,
+  messages: readonly Message[],
+  decisions: readonly Mark[],
+): ReadonlySet<number> {
+  const beats = excerpt.rounds.flatMap((round) => (round.isFolded ? [] : round.beats));
+  const received = messages.filter(({ fate }) => fate === 'received').sort((a, b) => a.ended - b.ended);
+  const byLink = groupBy(received, ({ from, to }) => linkId(from, to));
+  const arrivals = new Set<number>();
+  for (const { seq, node } of [...decisions, ...beats.filter(({ line }) => line.quorum !== undefined)]) {
+    const members = countedBy(excerpt, node, seq - 1);
+    if (members.length === 0) for (const { ended } of findEqualResponses(received, seq)) arrivals.add(ended);
+    for (const member of members) {
+      const isCountedAt = (event: number): boolean => countedBy(excerpt, node, event).includes(member);
+      const last = byLink.get(linkId(member, node))?.findLast(({ ended }) => ended < seq && !isCountedAt(ended - 1));
+      if (last !== undefined && isCountedAt(last.ended)) arrivals.add(last.ended);
+    }
+  }
+  return arrivals;
+}
+
+/** A learner shows no counter. It counts each sender's first response that equals the one that arrives at event `seq`. */
+function findEqualResponses(received: readonly Message[], seq: number): readonly Message[] {
+  const last = received.find(({ ended }) => ended === seq);
+  if (last?.kind !== 'reply') return [];
+  const equal = received.filter(({ to, ended, content }) => to === last.to && ended < seq && content === last.content);
+  return [...groupBy(equal, ({ from }) => from).values()].map(([first]) => first!);
+}
+
+/** The page makes a new layout after every round, and a server's summary can take as long as reading its log. */
+const knownCounts = cachedPerObject(() => new Map<string, readonly NodeId[]>());
+
+/** The servers in the node's counter after event `seq`. */
+function countedBy({ branch, stage, tracks }: Excerpt, node: NodeId, seq: number): readonly NodeId[] {
+  const record = branch.moments[seq]!.world.nodes[node];
+  if (record === undefined || !branch.scenario.servers.includes(node)) return [];
+  const known = knownCounts(tracks);
+  const key = `${seq} ${node}`;
+  if (!known.has(key)) {
+    const { counter } = stage.server(record, node, branch.checkStates[seq]!.observed);
+    known.set(key, [...(counter?.nodes ?? []), ...(counter?.old?.nodes ?? [])]);
+  }
+  return known.get(key)!;
+}
