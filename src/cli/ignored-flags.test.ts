@@ -51,6 +51,7 @@ test.each([
   ['explore 2pc --crashes 1 --clients 1', /--crashes has no effect.*explore two-phase\n.*--clients/],
   ['explore paxos --states 5 --goal Chosen --early --seed 2', /--goal and --early .* add --liveness\n.*--order random/],
   ['explore paxos --liveness --states 5 --terms 1 --depth 3', /--terms and --depth .* leave out --liveness/],
+  ['explore ring --states 5 --terms 3', /limit it with --timeouts/],
   ['run paxos --until 20ms --plan a.plan --plan b.plan', /put their lines in one file/],
   ['run raft --until 0 --set diskLatency=1 --set disklatency=2', /replaces 'diskLatency=1'/],
   ['run raft/figure-8 --until 0 --plan "5s crash n3"', /drops \d+ of its lines.*--save/],

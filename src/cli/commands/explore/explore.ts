@@ -168,7 +168,8 @@ function ignoredByProtocol(plugin: ProtocolPlugin, flags: Flags): readonly Ignor
     options[kind] !== plugin.search.usual(options.off ?? [], options.variant)[kind];
   const { noTerms, fixedNodes, choose } = cli.ignored;
   return [
-    [['terms'], isOwnPlugin(plugin), noTerms],
+    // If `epochOf` takes no state, the epoch never changes.
+    [['terms'], plugin.search.epochOf.length === 0 && options.terms !== 0, noTerms],
     [(['servers', 'clients'] as const).filter(isFixed), true, fixedNodes(shortName(plugin.protocol.name))],
     [['requests'], options.clients === 0, choose('--clients 1')],
   ];
