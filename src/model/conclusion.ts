@@ -66,7 +66,12 @@ export interface EndOfRun<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly world: World<S, M, D>;
   readonly observed: G;
   /** The predictions for `world`. */
-  readonly outlook: readonly { readonly id?: string; readonly text: string; readonly expects: unknown }[];
+  readonly outlook: readonly {
+    readonly id?: string;
+    readonly text: string;
+    readonly expects: unknown;
+    readonly isHalt?: boolean;
+  }[];
   /** False after a disk was replaced or another assumption of the protocol was broken. */
   readonly isPredictable: boolean;
   readonly failures: readonly FailedProperty[];

@@ -3,7 +3,7 @@ import { joinSentences } from '#base/prose.ts';
 import type { EndOfRun, Statement } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { runningAmong } from '#model/reach.ts';
+import { contactsOf, runningAmong } from '#model/reach.ts';
 import { memberInTransit, statusOf } from '#protocols/ring/node/membership.ts';
 import { numberSetting } from '#protocols/ring/node/settings.ts';
 import { ringConclusionStrings, type Shortage } from '#protocols/ring/strings/en-conclusion.ts';
@@ -109,12 +109,23 @@ function tellLoss({ contents: { world }, census, short, strings }: Survey): Sent
   return lost === 0 ? null : { kind: 'lost', text: strings.keysLost(lost, census.length, short.length - lost) };
 }
 
-/** Hints show that the copies are missing because writes could not reach the servers that are cut off. */
+/** Hints show that the copies are missing because writes could not cross a partition, from either side. */
 function tellMissedWrites(survey: Survey, lacking: readonly NodeId[], cutOff: readonly NodeId[]): Sentences | null {
-  const { strings } = survey;
+  const {
+    strings,
+    short,
+    contents: { world, ring },
+  } = survey;
   const hinted = hintedFor(survey, lacking).length;
-  if (hinted === 0 || !lacking.every((node) => cutOff.includes(node))) return null;
-  return { text: strings.cutOffShort(lacking, shortageOf(survey)), sequel: strings.hintsWait(hinted), about: lacking };
+  if (hinted === 0) return null;
+  const shortage = shortageOf(survey);
+  // "No live copy" would sound like data loss for a key that is kept as a hint.
+  const isKept = short.every(hasSource);
+  if (lacking.every((node) => cutOff.includes(node)) && (shortage.fewest > 0 || !isKept))
+    return { text: strings.cutOffShort(lacking, shortage), sequel: strings.hintsWait(hinted), about: lacking };
+  const running = runningAmong(world, Object.keys(ring));
+  const isSplit = runningAmong(world, lacking).some((node) => contactsOf(world, node, running).length < running.length);
+  return isSplit && isKept ? { text: strings.splitWithHints(cutOff, hinted), about: cutOff } : null;
 }
 
 function hintedFor({ short }: Survey, nodes: readonly NodeId[]): readonly CountedKey[] {

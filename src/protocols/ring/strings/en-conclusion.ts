@@ -54,6 +54,8 @@ const en = {
     `${does(nodes, 'is', 'are')} ${status}, so ${shortageText(shortage, 'live ')}.`,
   cutOffShort: (nodes: Nodes, shortage: Shortage) =>
     `${does(nodes, 'is', 'are')} cut off, and ${shortageText(shortage, 'live ')}.`,
+  splitWithHints: (cutOff: Nodes, keys: number) =>
+    `${cutOff.length === 0 ? 'The network is split' : `${does(cutOff, 'is', 'are')} cut off`}, and the missed writes to ${quantity(keys, 'key')} are kept as hints.`,
   cutOffWith: (nodes: Nodes, keys: number, all: number) =>
     `${does(nodes, 'is', 'are')} cut off, with copies of ${share(keys, all)}.`,
   stillOnRing: (nodes: Nodes) => `No key moves, because ${does(nodes, 'is', 'are')} still on the ring.`,

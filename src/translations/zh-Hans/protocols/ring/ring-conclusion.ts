@@ -35,6 +35,8 @@ export const table = translate<typeof ringConclusionStrings>('ring-conclusion', 
   stopped: (nodes, status, shortage) =>
     zh`${nodeList(nodes)} 已${status === 'down' ? '宕机' : '暂停'}，所以 ${shortageText(shortage)}。`,
   cutOffShort: (nodes, shortage) => zh`${nodeList(nodes)} 已被隔离，${shortageText(shortage)}。`,
+  splitWithHints: (cutOff, keys) =>
+    zh`${cutOff.length === 0 ? '网络已分区' : zh`${nodeList(cutOff)} 已被隔离`}，${keys} 个键上错过的写入已暂存。`,
   cutOffWith: (nodes, keys, all) => zh`${nodeList(nodes)} 已被隔离，${all} 个键中有 ${keys} 个在那里有副本。`,
   stillOnRing: (nodes) => zh`${nodeList(nodes)} 仍在环上，所以没有键迁移。`,
   hintsWait: (keys) => zh`其他节点暂存了 ${keys} 个键上错过的写入。`,
