@@ -71,6 +71,27 @@ test('the default comparison shows a difference, and a ready-made pair plays unt
   await expect(lab.next).toBeDisabled();
 });
 
+test('an action that B skips is listed in the dialog, and stays beside the conclusion', async ({ lab, page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.open('#/two-phase/all-or-nothing');
+  await page.evaluate(async () => {
+    await window.lab.choose({ type: 'request', node: 'c1', command: 'traffic 100ms' });
+    await window.lab.choose({ type: 'request', node: 'c1', command: 'traffic off' });
+  });
+  await lab.command('Compare with');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('radio', { name: 'Protocol' }).check();
+  await expect(dialog.getByRole('option')).toHaveText(['Three-phase commit', 'Sharded store']);
+  await expect(dialog.getByRole('status')).toContainText(/not possible in B: .*traffic 100ms/);
+  await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
+  await expect(run(lab, 'B')).toBeAttached();
+  await page.evaluate(async () => {
+    while (window.lab.storyEnd.getState() === null) await window.lab.paired!.rounds.next(false);
+  });
+  await expect(lab.narration).toContainText(/The experiments differ\. Only A ran .*traffic 100ms/);
+  await expect(headline(lab)).toHaveCount(0);
+});
+
 test('a file holds both runs, and an export the one that is chosen', async ({ lab, page }) => {
   await openPair(lab);
   await lab.openShare();

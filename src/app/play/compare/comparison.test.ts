@@ -18,8 +18,10 @@ import { goTo, idleLab, settled } from '#testing/idle-lab.ts';
 import { sweep } from '#testing/sweep.ts';
 import { fileOfPair } from './address.ts';
 import { comparisonOf } from './comparison-status.ts';
+import { findMismatches } from './mismatches.ts';
 import { nodeDifferences } from './node-differences.ts';
 import { forProtocol } from './other-protocol.ts';
+import { mapPair } from './pair.ts';
 import { changeRun, compareWith } from './start.ts';
 import { runTitles } from './titles.ts';
 
@@ -89,7 +91,8 @@ test('with different settings, manual actions are repeated in B at the same time
   await lab.choose(parse('restart n2'), 600);
   const { b, comparison, sentence } = await beside(lab, { config: { electionTimeout: 900 } });
   expect(done(b)).toEqual(['100 crash n2', '600 restart n2']);
-  expect(at(lab).problem?.detail).toMatch(/not possible in [AB]: “500ms fire n\d heartbeat”/);
+  const ends = mapPair(comparison.branches, (branch) => ({ branch, cursor: branch.moments.length - 1 }));
+  expect(findMismatches(ends, 'en')[0]!.text).toMatch(/^Only A ran “500ms fire n\d heartbeat”\.$/);
   await comparison.toFirstDifference();
   expect(sentence()).toMatch(/^At 0 ms, in A: n1 set .* 150–\d+ ms; in B: n1 set .* 900–\d+ ms\.$/);
   expect(runTitles(comparison.branches, 'en')[1]).toMatch(/^Raft · .*: 900 ms$/);

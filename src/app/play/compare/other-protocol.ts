@@ -3,6 +3,7 @@
  * supports.
  */
 import { chosenSettings } from '#app/share/scenario.ts';
+import type { Choice } from '#model/choice.ts';
 import { withPlannedClients } from '#model/clients.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { kindOfTimer } from '#model/protocol.ts';
@@ -32,14 +33,19 @@ export function forProtocol(from: Setup, plugin: ProtocolPlugin, isRelated = fal
     off: [],
     disks: {},
   };
-  const withClients = withPlannedClients(plugin.protocol, scenario);
-  const fits = ([, choice]: Planned): boolean =>
-    (isRelated || !('packet' in choice)) &&
-    (choice.type !== 'fire' || plugin.timers.includes(kindOfTimer(choice.timer))) &&
-    isUnderstood({ plugin, scenario: withClients }, choice);
+  const fits = ([, choice]: Planned): boolean => canRunLine({ plugin, scenario }, choice, isRelated);
   return {
     plugin,
     scenario: { ...scenario, plan: scenario.plan.filter(fits) },
     leftOut: scenario.plan.filter((line) => !fits(line)).map((line) => printPlan([line]).trim()),
   };
+}
+
+/** Whether a line of another protocol's plan means anything in this one. */
+export function canRunLine({ plugin, scenario }: Setup, choice: Choice, isRelated = false): boolean {
+  return (
+    (isRelated || !('packet' in choice)) &&
+    (choice.type !== 'fire' || plugin.timers.includes(kindOfTimer(choice.timer))) &&
+    isUnderstood({ plugin, scenario: withPlannedClients(plugin.protocol, scenario) }, choice)
+  );
 }

@@ -213,7 +213,7 @@ const ROWS: readonly Row[] = [
     'raft',
     'c1’s read of x returned “old” with PostgreSQL, asynchronous, but “new” with Raft.',
   ],
-  ['mistaken-delete', 'multi-primary', 'raft', 'The longest wait was 20 ms with Multi-primary, but 40 ms with Raft.'],
+  ['mistaken-delete', 'multi-primary', 'raft', 'The clients got the same outcomes in both runs.'],
   ['partition', 'redis', 'mongodb-w1', 'Both runs lost 1 acknowledged write.'],
 ];
 

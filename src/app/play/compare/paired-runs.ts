@@ -7,8 +7,9 @@ import { momentOf } from '#app/state.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
-import { counterpart, isSameChoice, type Situation } from './counterpart.ts';
+import { isSameChoice, type Situation } from './counterpart.ts';
 import { mapPair, otherSide, type Pair, type Side } from './pair.ts';
+import { repeatChoice } from './repeat.ts';
 
 interface Listener {
   isLocked(): boolean;
@@ -95,8 +96,10 @@ export class PairedRuns {
     const refused = await run.choose(choice, at, continues);
     if (refused !== null || !this.listener.isLocked()) return refused;
     if (other.store.getState().time !== time) await other.reach(time);
-    const same = counterpart(choice, here, situationOf(other));
-    const why = same === null ? null : await other.choose(same, at ?? time, continues);
+    const same = repeatChoice(choice, here, situationOf(other));
+    let why: Refusal | null = null;
+    for (const [index, one] of (same ?? []).entries())
+      why ??= await other.choose(one, at ?? time, continues || index > 0);
     if (same === null || why !== null) this.listener.notRepeated(otherSide(side), choice, why);
     return null;
   }

@@ -37,14 +37,12 @@ export async function openBeside(
 export function compareWith(lab: Lab, other: Setup | Branch): Promise<void> {
   const task = async (): Promise<void> => {
     const { branch, cursor, time, language } = lab.store.getState();
-    const { trace, leftOut } =
-      'moments' in other ? { trace: traceOf(other), leftOut: [] } : await carryOver(branch, other);
+    const trace = 'moments' in other ? traceOf(other) : (await carryOver(branch, other)).trace;
     const { comparison } = await openBeside(lab, other.plugin, atStart(trace));
     const isSame = other.plugin === branch.plugin;
     const past = isSame ? await differences(comparison.branches, time, language).next() : null;
     const seq = past === null ? 0 : past.done === true ? cursor : Math.min(cursor, Math.max(...past.value.events) - 1);
     await comparison.show([seq, seq], branch.moments[seq]!.world.now);
-    reportLeftOut(lab, 1, leftOut);
   };
   return lab.screen.act(lab.run, task, undefined);
 }

@@ -45,6 +45,13 @@ test('when the coordinator crashes after the votes, only two-phase commit blocks
   );
 });
 
+test.each([
+  ['ring raft --scenario clockwise-write', 'The cluster’s size is 5 in A, but 8 in B.'],
+  ['raft ring --scenario election-and-write', 'Only A ran “600ms request c1>leader put x 1”.'],
+])('compare %s runs, and warns that the experiments differ', { tags: 'slow' }, async (line, warning) => {
+  expect(await call(`compare ${line} --until 700ms`)).toMatchObject({ code: 0, err: expect.stringContaining(warning) });
+});
+
 test('a pending operation counts as time without service', { tags: 'slow' }, async () => {
   const { runs } = await documentOf('raft --b-plan majority.txt --until 1s');
   expect(runs).toMatchObject([{ withoutService: 0 }, { withoutService: 400, roundTrips: null }]);

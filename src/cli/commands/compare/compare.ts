@@ -1,6 +1,7 @@
 /** `compare`: two runs under the same faults, their differences, and one table of both. */
 import { latestAt, type Branch } from '#app/run/branch.ts';
 import { computeUntil, differences, type Difference } from '#app/play/compare/differences.ts';
+import { findMismatches } from '#app/play/compare/mismatches.ts';
 import { encodePair } from '#app/play/compare/pair-link.ts';
 import { LETTERS, mapPair, SIDES, type Pair } from '#app/play/compare/pair.ts';
 import { summaryAt, type Position, type Summary } from '#app/play/compare/summary.ts';
@@ -48,7 +49,7 @@ export const compare = defineCommand({
   about: 'Compares two runs, A and B, under the same faults.',
   flags: COMPARE_FLAGS,
   async run({ flags, positionals }, context) {
-    const { branches, until: end, leftOut } = await runsOf(context, flags, positionals);
+    const { branches, until: end, leftOut, isSaved } = await runsOf(context, flags, positionals);
     const until = await computeBoth(
       context,
       branches,
@@ -57,6 +58,9 @@ export const compare = defineCommand({
     const found: Difference[] = [];
     for await (const difference of differences(branches, until, LANGUAGE)) found.push(difference);
     const positions = mapPair(branches, (branch) => ({ branch, cursor: latestAt(branch, until) }));
+    for (const { kind, text: why } of findMismatches(positions, LANGUAGE))
+      if (isSaved || (kind !== 'plan' && kind !== 'disks'))
+        context.warn(`${comparisonStrings[LANGUAGE].mismatch.lead} ${why}`);
     const [a, b] = mapPair(runTitles(branches, LANGUAGE), (title, side) => check(positions[side], until, title));
     const link = `#${(await encodePair(positions, until, true)).fragment}&open=none`;
     const document: CompareDocument = { until, runs: [a.run, b.run], differences: found, leftOut, link };

@@ -59,6 +59,8 @@ interface Runs {
   readonly until: Millis;
   /** Lines of A's plan that B's protocol does not understand. */
   readonly leftOut: readonly string[];
+  /** For new runs, the user has already been warned of those lines, and of disks that B lacks. */
+  readonly isSaved?: true;
 }
 
 const { problems } = comparisonStrings[LANGUAGE];
@@ -122,7 +124,7 @@ async function savedRuns(context: Context, flags: Flags, first: string, second?:
       : [await openRun(context, first), await openRun(context, second), 0];
   const branches = [await replayed(a), await replayed(b)] as const;
   const until = Math.max(time, ...branches.map(({ moments }) => moments.at(-1)!.world.now));
-  return { branches, until, leftOut: [] };
+  return { branches, until, leftOut: [], isSaved: true };
 }
 
 /** Returns both runs from the link or file of a comparison, and its saved time. */

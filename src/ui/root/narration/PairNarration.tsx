@@ -26,7 +26,7 @@ export function PairNarration({ comparison }: ComparisonProps) {
   const { labs } = comparison;
   const strings = useStrings(compareStrings);
   const { narration, conclusion } = useStrings(narrationStrings);
-  const { noDifference } = useStrings(comparisonStrings);
+  const { noDifference, mismatch } = useStrings(comparisonStrings);
   const { finding, isSearching, ending } = useStore(comparison.store);
   const isExplained = useStore(whyOf(labs[0]), ({ isOpen }) => isOpen);
   const found = finding && (finding.difference?.sentence ?? noDifference(finding.until, finding.isFirst));
@@ -50,11 +50,16 @@ export function PairNarration({ comparison }: ComparisonProps) {
       </div>
       <div className={styles.text} data-spoken>
         {ending === null && difference !== null && <Say text={difference}>{difference}</Say>}
-        {ending !== null && (
+        {ending !== null && ending.kind !== 'none' && (
           <Say text={ending.clauses.join('')}>
             {ending.clauses[0]}
             <span data-contrast={ending.kind}>{ending.clauses[1]}</span>
           </Say>
+        )}
+        {ending !== null && ending.mismatches.length > 0 && (
+          <p className={own.mismatch} data-line="mismatch">
+            {joinSentences([mismatch.lead, ...ending.mismatches.map(({ text }) => text)])}
+          </p>
         )}
         {SIDES.map((side) => (
           <LabContext key={side} value={labs[side]}>

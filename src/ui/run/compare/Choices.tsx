@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import type { Branch } from '#app/run/branch.ts';
 import type { Setup } from '#app/play/compare/counterpart.ts';
-import { forProtocol } from '#app/play/compare/other-protocol.ts';
+import { forPartner, partnersOf } from '#app/play/compare/partners.ts';
 import { startProblem } from '#app/share/start-problem.ts';
 import { LETTERS } from '#app/play/compare/pair.ts';
 import { comparisonStrings } from '#app/play/compare/strings/en.ts';
@@ -184,32 +184,36 @@ export function ProtocolChoice({ propose }: ChoiceProps) {
   const { problems } = useStrings(comparisonStrings);
   const { fetching } = useStrings(commonStrings);
   const { branch, language } = useLabState(({ branch, language }) => ({ branch, language }));
-  const others = usePlugins().known.filter(({ name }) => name !== branch.scenario.protocol);
+  const { known } = usePlugins();
   const [chosen, choose] = useState('');
-  // Default to a protocol whose clients use the same commands.
-  const alike = others.find(({ plugin }) => plugin?.commands.examples[0] === branch.plugin.commands.examples[0]);
-  const loading = others.some(({ plugin, failed }) => plugin === null && !failed);
-  const other = others.find(({ name }) => name === chosen) ?? alike ?? others[0];
-  const plugin = loading ? null : (other?.plugin ?? null);
-  const setup = useTranslated(branch, plugin);
+  const loading = known.some(({ plugin, failed }) => plugin === null && !failed);
+  const partners = useMemo(
+    () =>
+      loading
+        ? []
+        : partnersOf(
+            branch,
+            known.flatMap(({ plugin }) => plugin ?? []),
+          ),
+    [branch, known, loading],
+  );
+  const plugin = partners.find(({ protocol }) => protocol.name === chosen) ?? partners[0];
+  const setup = useMemo(() => (plugin === undefined ? null : forPartner(branch, plugin)), [branch, plugin]);
   const why = setup === null ? null : startProblem(setup);
   useLayoutEffect(() => propose(why === null ? setup : null), [propose, setup, why]);
   if (loading) return <Hint text={fetching('')} />;
-  const options = others.map((one) => [one.name, one.plugin?.strings[language].name ?? one.name] as const);
+  const failure = known.some(({ failed }) => failed) && <Wrong text={strings.notLoaded} />;
+  if (plugin === undefined) return failure || <Hint text={strings.noProtocols} />;
+  const options = partners.map((one) => [one.protocol.name, one.strings[language].name] as const);
   return (
     <>
-      <Select label={strings.kinds.protocol} value={other?.name ?? ''} options={options} change={choose} />
+      <Select label={strings.kinds.protocol} value={plugin.protocol.name} options={options} change={choose} />
       <Hint text={strings.sameScript} />
       {Object.keys(branch.scenario.disks).length > 0 && <p>{problems.noDisks}</p>}
-      {setup !== null && setup.leftOut.length > 0 && <p>{problems.leftOut(LETTERS[1], setup.leftOut)}</p>}
-      {setup === null && <Wrong text={strings.notLoaded} />}
+      {failure}
       {why !== null && <Wrong text={problems.cannotStart(sentenceIn(why, language))} />}
     </>
   );
-}
-
-function useTranslated(branch: Branch, plugin: Setup['plugin'] | null) {
-  return useMemo(() => (plugin === null ? null : forProtocol(branch, plugin)), [branch, plugin]);
 }
 
 export function BranchChoice({ propose }: ChoiceProps) {

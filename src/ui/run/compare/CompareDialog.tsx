@@ -14,6 +14,7 @@ import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { playOrWait } from '#app/play/compare/play-or-wait.ts';
 import styles from './compare.module.css';
 import { BranchChoice, ExampleChoice, ProtocolChoice, RuleChoice, SettingChoice, type Candidate } from './Choices.tsx';
+import { SkippedActions } from './SkippedActions.tsx';
 import { compareStrings } from './strings/en.ts';
 
 const CHOICES = {
@@ -69,6 +70,9 @@ export function CompareDialog({ rule }: { readonly rule: RuleId | undefined }) {
       </div>
       <div className={styles.choice}>
         <Choice rule={rule} propose={setCandidate} />
+        {candidate !== null && 'plugin' in candidate && !('moments' in candidate) && (
+          <SkippedActions setup={candidate} />
+        )}
       </div>
     </DialogFrame>
   );

@@ -13,6 +13,7 @@ import raft from '#protocols/raft/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
+import { alarmClaims } from '#testing/clicks/progress.ts';
 import { ALL_ROUNDS, runExperiment, type Step } from '#testing/experiment.ts';
 
 const SUBJECTS = { raft, zab, twoPhase, ring, multiPaxos };
@@ -39,6 +40,7 @@ async function conclude(subject: Subject, ...steps: readonly Step[]) {
     news: news.map(({ text }) => text),
     counts: countWrites(branch.histories[cursor]!),
     experiments,
+    end: { branch, cursor },
   };
 }
 
@@ -79,7 +81,8 @@ test.each<[Subject, string, string]>([
   ['ring', '300ms, Isolate n4, 1500ms', 'n4 is cut off, and 6 of 29 keys have only 2 live copies.'],
   ['ring', '600ms', 'Every key has its 3 copies.'],
 ])('in %s after %s, the cluster leads, writes are counted and no probe is news', async (subject, steps, expected) => {
-  const { headline, facts, news, counts } = await underTraffic(subject, steps);
+  const { headline, facts, news, counts, end } = await underTraffic(subject, steps);
+  expect(alarmClaims(end, headline).filter(({ holds }) => !holds)).toEqual([]);
   expect(headline).toBe(expected);
   const counted = facts
     .find((text) => text.startsWith('Writes:'))!
@@ -89,6 +92,27 @@ test.each<[Subject, string, string]>([
   // The story's own write is x = 1.
   expect(facts.filter((text) => /=|read|no value/.test(text) && !/x.=.1\b/.test(text))).toEqual([]);
   expect(news.filter((text) => /\bread|no value|for the lock/.test(text))).toEqual([]);
+});
+
+const STOPPED = 'c1’s writes stopped succeeding.';
+const NO_COPY = '2 of 28 keys have no live copy.';
+
+test.each<[Subject, string, RegExp, string]>([
+  ['zab', '500ms, crash n3, 150ms', /^n2 leads/, STOPPED],
+  ['raft', '500ms, crash n3, 150ms', /^n\d leads/, STOPPED],
+  ['twoPhase', '200ms, crash n3, 900ms, Heal', /abort/, STOPPED],
+  ['ring', 'partition n1,n2,c1 | n3,n4,n5,n6,n7,n8, 1200ms', /^n1 and n2 are cut off, and .* hints\.$/, NO_COPY],
+  [
+    'ring',
+    'crash n5, partition n1,n2,c1 | n3,n4,n5,n6,n7,n8, 1200ms',
+    /^The network is split, and .* hints\.$/,
+    NO_COPY,
+  ],
+])('%s raises no false alarm after %s, and the probes catch a planted one', async (subject, steps, expected, alarm) => {
+  const { headline, facts, end } = await underTraffic(subject, steps);
+  expect(alarmClaims(end, [headline, ...facts].join(' ')).filter(({ holds }) => !holds)).toEqual([]);
+  expect(headline).toMatch(expected);
+  expect(alarmClaims(end, alarm)).toMatchObject([{ holds: false }]);
 });
 
 test('discarded writes are named below the cluster’s fate', async () => {

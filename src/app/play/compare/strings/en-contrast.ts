@@ -69,6 +69,7 @@ const en = {
     halt: 'Neither cluster can make progress.',
     otherRequests: 'The runs had different requests, and neither violated a property.',
     noRequests: 'Neither run violated a property.',
+    onlyOutcomes: 'The clients got the same outcomes in both runs.',
     outcomes: 'The clients got the same outcomes in both runs, and their longest waits were similar.',
   },
 };

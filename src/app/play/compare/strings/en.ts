@@ -1,4 +1,4 @@
-import { formatNumber } from '#base/english.ts';
+import { formatNumber, joinList } from '#base/english.ts';
 import { LETTERS, otherSide, type Pair, type Side } from '#app/play/compare/pair.ts';
 import { defineStrings } from '#model/language.ts';
 import { resultText } from '#model/result.ts';
@@ -21,6 +21,11 @@ const onOff = (on: boolean) => (on ? 'on' : 'off');
 const OUTCOMES = { ok: 'ok', fail: 'failed', unknown: 'unknown' } as const;
 /** The maximum number of lines that a message quotes. */
 const QUOTED = 3;
+
+function quoteLines(lines: readonly string[]): string {
+  const quoted = lines.slice(0, QUOTED).map((line) => `“${line}”`);
+  return quoted.join(', ') + (lines.length > QUOTED ? ` and ${lines.length - QUOTED} more` : '');
+}
 
 const measures: { readonly [measure in Measure]: { readonly title: string; readonly hint?: string } } = {
   laws: { title: 'Properties' },
@@ -114,16 +119,23 @@ const en = {
   },
   /** Fields that are compared in addition to the protocol's own. */
   fields: { status: 'status', role: 'role' },
+  mismatch: {
+    lead: 'The experiments differ.',
+    members: (a: number, b: number) => `The cluster’s size is ${a} in A, but ${b} in B.`,
+    disks: (run: string) => `Only ${run} started with data on its disks.`,
+    actions: (run: string, lines: readonly string[]) => `Only ${run} ran ${quoteLines(lines)}.`,
+    messages: (run: string, sender: NodeId, receivers: readonly NodeId[]) =>
+      `Only ${run} lost messages from ${sender} to ${joinList(receivers)}.`,
+    leader: (run: string, at: Millis, leader: NodeId) =>
+      `The fault at ${millis(at)} hit the leader (${leader}) only in ${run}.`,
+  },
   problems: {
     onlyIn: (choice: string, run: string) => `“${choice}” was applied only to ${run}.`,
     notIn: (run: string, why: string | null) =>
       why === null ? `${run} has no such message, node or command.` : `In ${run}: ${why}`,
     notAll: 'Some of your actions could not be repeated.',
-    leftOut: (run: string | null, lines: readonly string[]): string => {
-      const quoted = lines.slice(0, QUOTED).map((line) => `“${line}”`);
-      const more = lines.length > QUOTED ? ` and ${lines.length - QUOTED} more` : '';
-      return `Skipped because they are not possible in ${run ?? 'the new run'}: ${quoted.join(', ')}${more}.`;
-    },
+    leftOut: (run: string | null, lines: readonly string[]) =>
+      `Skipped because they are not possible in ${run ?? 'the new run'}: ${quoteLines(lines)}.`,
     noDisks: 'B starts with empty disks, because initial disk contents are specific to a protocol.',
     cannotStart: (why: string) => `B cannot start with these servers and settings: ${why}`,
     secondRun: {

@@ -38,7 +38,8 @@ const en = {
     sameValue: 'Enter a value that differs from the one in A.',
     sameScript:
       'B gets the same nodes, network, requests and faults. A line such as “crash leader”, in the plan or typed into “Search”, means each run’s own leader.',
-    notLoaded: 'This protocol could not be loaded. Check the connection and reload the page.',
+    notLoaded: 'Some protocols could not be loaded. Check the connection and reload the page.',
+    noProtocols: 'No other protocol can run this scenario’s requests. Compare a rule or a setting instead.',
     noRules: 'This protocol has no rules to switch off.',
     findingRules: 'Checking which rules change this run…',
     rulesThatMatter: 'Rules that change this run',

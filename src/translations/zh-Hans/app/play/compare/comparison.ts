@@ -4,6 +4,7 @@ import { formatNumber } from '#base/english.ts';
 import { resultText } from '#model/result.ts';
 import { translate } from '#model/translation.ts';
 import { timerText } from '#translations/zh-Hans/app/zh-timers.ts';
+import { nodeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 const millis = (value: number): string => `${formatNumber(Math.round(value))} ms`;
@@ -12,6 +13,11 @@ const OUTCOMES = { ok: '成功', fail: '失败', unknown: '未知' };
 
 /** The maximum number of lines that a message quotes. */
 const QUOTED = 3;
+
+function quoteLines(lines: readonly string[]): string {
+  const quoted = lines.slice(0, QUOTED).map((line) => `“${line}”`);
+  return list(quoted) + (lines.length > QUOTED ? zh`，另有 ${lines.length - QUOTED} 项` : '');
+}
 
 export const table = translate<typeof comparisonStrings>('comparison', {
   difference: (at, texts, first = texts[0] === null ? 1 : 0) => {
@@ -94,15 +100,19 @@ export const table = translate<typeof comparisonStrings>('comparison', {
     notSent: '未发送',
   },
   fields: { status: '状态', role: '角色' },
+  mismatch: {
+    lead: '两边的实验不同。',
+    members: (a, b) => `A 的集群有 ${a} 个节点，而 B 有 ${b} 个。`,
+    disks: (run) => `只有 ${run} 启动时磁盘上已有数据。`,
+    actions: (run, lines) => `只有 ${run} 执行了${quoteLines(lines)}。`,
+    messages: (run, sender, receivers) => zh`只有 ${run} 丢失了 ${sender} 发给 ${nodeList(receivers)} 的消息。`,
+    leader: (run, at, leader) => `${millis(at)} 时的故障只在 ${run} 中影响了 Leader（${leader}）。`,
+  },
   problems: {
     onlyIn: (choice, run) => zh`“${choice}”只在 ${run} 中执行了。`,
     notIn: (run, why) => (why === null ? zh`${run} 中没有对应的消息、节点或命令。` : zh`在 ${run} 中：${why}`),
     notAll: '你的部分操作无法重现。',
-    leftOut: (run, lines) => {
-      const quoted = lines.slice(0, QUOTED).map((line) => `“${line}”`);
-      const more = lines.length > QUOTED ? zh`，另有 ${lines.length - QUOTED} 项` : '';
-      return zh`以下操作在 ${run ?? '新的运行'} 中无法执行，已跳过：${list(quoted)}${more}。`;
-    },
+    leftOut: (run, lines) => zh`以下操作在 ${run ?? '新的运行'} 中无法执行，已跳过：${quoteLines(lines)}。`,
     noDisks: '磁盘的初始内容只适用于特定协议，所以 B 以空磁盘启动。',
     cannotStart: (why) => `B 无法以这些节点和设置启动：${why}`,
     secondRun: { link: '无法正常打开此链接中的运行 B。', file: '无法正常打开此文件中的运行 B。' },

@@ -49,6 +49,7 @@ export const table = translate<typeof contrastStrings>('contrast', {
     halt: '两个集群都无法继续工作。',
     otherRequests: '两次运行的请求不同，但都没有违反性质。',
     noRequests: '两次运行都没有违反性质。',
+    onlyOutcomes: '客户端在两次运行中得到的结果相同。',
     outcomes: '客户端在两次运行中得到的结果相同，最长等待时间也相近。',
   },
 });

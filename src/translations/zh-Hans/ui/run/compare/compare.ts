@@ -33,7 +33,8 @@ export const table = translate<typeof compareStrings>('compare', {
     sameValue: '请输入与 A 不同的值。',
     sameScript:
       'B 使用相同的节点、网络、请求和故障。像“crash leader”这样的指令，无论写在计划里还是在“搜索”中输入，都作用于两边各自的 Leader。',
-    notLoaded: '无法加载此协议。请检查网络连接并刷新页面。',
+    notLoaded: '部分协议无法加载。请检查网络连接并刷新页面。',
+    noProtocols: '其他协议都无法执行本场景的请求。可以改为对比规则或设置。',
     noRules: '此协议没有可以关闭的规则。',
     findingRules: '正在检查哪些规则会影响本次运行…',
     rulesThatMatter: '会影响本次运行的规则',

@@ -1,0 +1,102 @@
+/**
+ * Both runs get the same experiment, or the conclusion says how they differ.
+ *
+ * @module-tag slow
+ */
+import { expect, test } from 'vitest';
+import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import { firstBranch } from '#app/run/branch.ts';
+import { linkTo, openFragment } from '#app/site/address/address.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { openingScenario } from '#model/scenario-preset.ts';
+import { parse, print } from '#model/text.ts';
+import { plugins } from '#protocols/index.ts';
+import { ALL_ROUNDS, runExperiment, type Step } from '#testing/experiment.ts';
+import { settled } from '#testing/idle-lab.ts';
+import { comparisonOf } from './comparison-status.ts';
+import { forPartner, partnersOf } from './partners.ts';
+import { compareWith } from './start.ts';
+
+const LOADED = await Promise.all(plugins.map(({ load }) => load()));
+const named = (name: string): ProtocolPlugin => LOADED.find(({ protocol }) => protocol.name === name)!;
+const pairOf = (lab: Lab) => comparisonOf(lab).getState()!;
+
+async function compare(a: string, b: string, steps: readonly Step[]): Promise<Lab> {
+  const lab = await runExperiment(named(a), steps);
+  await compareWith(lab, forPartner(lab.store.getState().branch, named(b)));
+  return lab;
+}
+
+/** Returns the headline, followed by the mismatches. */
+async function finish(lab: Lab): Promise<string> {
+  while (controllerOf(lab).canAdvance) await controllerOf(lab).next();
+  await settled(lab);
+  const { clauses, mismatches } = pairOf(lab).store.getState().ending!;
+  return [clauses.join(''), ...mismatches.map(({ text }) => text)].join(' ').trim();
+}
+
+const trafficWith = (fault: string): Step[] => [ALL_ROUNDS, 'Traffic', '300ms', fault, '900ms', 'Traffic'];
+
+test.each<[string, string, readonly Step[], RegExp]>([
+  ['raft', 'multi-paxos', ['620ms', 'crash n3', 'Lose'], /^c1’s write x = 1 got no .*response in either run\.$/],
+  ['raft', 'multi-paxos', [ALL_ROUNDS, 'Traffic', '200ms', 'Traffic'], /^Only A ran “.* traffic .*traffic off”\.$/],
+  ['zab', 'raft', trafficWith('crash n3'), /^The fault at \d+ ms hit the leader \(n3\) only in A\.$/],
+  ['raft', 'zab', trafficWith('crash n3'), /^Neither run violated a property\.$/],
+  ['zab', 'raft', [], /^The clients got the same outcomes in both runs\.$/],
+  ['zab', 'multi-paxos', [ALL_ROUNDS, 'crash n1,n2'], /^Neither cluster can make progress/],
+  ['primary-backup', 'raft', [ALL_ROUNDS, 'crash n1'], /^The cluster can make no progress with PostgreSQL/],
+  ['raft', 'ring', [], /^The clients got the same outcomes/],
+  ['ring', 'raft', [], /^The clients got the same outcomes in both runs\.$/],
+  ['ring', 'raft', [ALL_ROUNDS, 'crash n3,n4,n5'], /^The cluster can make no progress with Raft\.$/],
+  ['ring', 'raft', [ALL_ROUNDS, 'request c1 get elk'], /^Only A started with data on its disks\.$/],
+])('%s against %s after %j concludes fairly, also from its link', async (a, b, steps, expected) => {
+  const lab = await compare(a, b, steps);
+  expect(await finish(lab)).toMatch(expected);
+  await openFragment(lab, plugins, `#${(await linkTo(lab)).fragment}&open=conclusion`);
+  expect(await finish(lab)).toMatch(expected);
+});
+
+test('an action in one run is a mismatch until it is undone, and a crash of each leader is none', async () => {
+  const lab = await compare('zab', 'raft', []);
+  await finish(lab);
+  await lab.choose(parse('crash leader'));
+  pairOf(lab).setLocked(false);
+  await lab.choose(parse('crash n1'));
+  expect(await finish(lab)).toMatch(/^Only A ran “\d+ms crash n1”\.$/);
+  lab.undo();
+  await settled(lab);
+  expect(await finish(lab)).toBe('The clients got the same outcomes in both runs.');
+});
+
+test.each([
+  ['partition n1,n2 | n3,n4,n5', 'partition n1,n2 | n3,n4,n5,n6,n7,n8'],
+  ['cut n1-n2,n1-n3,n1-n4,n1-n5', 'cut n1-n2,n1-n3,n1-n4,n1-n5,n1-n6,n1-n7,n1-n8'],
+  ['cut n1-n2', 'cut n1-n2'],
+])('%s in Raft corresponds to %s in a ring with spares', async (inRaft, inRing) => {
+  const lab = await compare('ring', 'raft', [ALL_ROUNDS, inRing]);
+  await finish(lab);
+  await pairOf(lab).labs[1].choose(parse(inRaft));
+  const scripts = pairOf(lab).branches.map(({ script }) => script.map(([, , choice]) => print(choice)));
+  expect(scripts).toEqual([
+    [inRing, inRing],
+    [inRaft, inRaft],
+  ]);
+  expect(await finish(lab)).not.toContain('Only');
+});
+
+test.each([
+  ['paxos', []],
+  ['two-phase', ['three-phase', 'sharded']],
+])('the first story of %s can be compared with %j', (name, expected) => {
+  const branch = firstBranch(named(name), openingScenario(named(name)).scenario);
+  expect(partnersOf(branch, LOADED).map(({ protocol }) => protocol.name)).toEqual(expected);
+});
+
+test.each<[string, readonly Step[]]>([
+  ['multi-paxos', []],
+  ['zab', ['Traffic', 'Traffic']],
+])('Raft’s default partner is %s after %j', async (name, steps) => {
+  const { branch } = (await runExperiment(named('raft'), steps)).store.getState();
+  expect(partnersOf(branch, LOADED)[0]).toBe(named(name));
+});
