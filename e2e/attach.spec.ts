@@ -182,5 +182,11 @@ test('the Network drawer delivers a program’s held message, and Heal ends its 
   await expect(lab.cluster).toContainText('30 % of messages are lost');
   await lab.faults.getByRole('button', { name: 'Heal' }).click();
   await expect(page.locator('[data-part=network-faults]')).toHaveCount(0);
-  await expect(page.locator('[data-part=rounds]').getByRole('button', { name: /Heal/ })).toHaveCount(1);
+  const script = await page.evaluate(() => window.lab.trace().script);
+  const timeOf = (type: string): number => script.findLast(([, , choice]) => choice.type === type)![1];
+  expect(timeOf('heal')).toBe(timeOf('loss'));
+  await expect(state(page)).toHaveText('Live');
+  await lab.openTab('Timeline', 'as it opens');
+  await button(page, 'By round').click();
+  await expect(lab.timeline.getByRole('button', { name: /^Round \d+: Heal/ })).toHaveCount(1);
 });
