@@ -11,8 +11,8 @@ import { loadOf, millisecondsPerPress } from './playback.ts';
 import { SITE, withSite } from './site.ts';
 
 const WAITING = 1_000;
-/** This many events fill the held links. */
-const MAX_EVENTS = 20_000;
+/** This many events fill the inboxes of two paused servers. */
+const MAX_EVENTS = 6_000;
 /** Playback starts at this event, when the cluster has a leader. */
 const START = 150;
 
@@ -23,10 +23,10 @@ export const summary = () => measure(1);
 async function measure(repeats: number): Promise<readonly Figure[]> {
   const plugin = await loadProtocol('raft');
   const busy = busyCluster('raft', 7);
-  const plan = parsePlan('0ms hold n5-n1,n5-n2,n5-n3,n5-n4\n400ms request c1 traffic 120ms');
-  const held = { ...busy, plan };
-  const moments = [...play(plugin.protocol, held, clockScheduler(held), MAX_EVENTS)];
-  const filled = moments.find(({ world }) => world.packets.length >= WAITING)!.world.seq;
+  const paused = { ...busy, plan: parsePlan('1ms pause n4,n5') };
+  const moments = [...play(plugin.protocol, paused, clockScheduler(paused), MAX_EVENTS)];
+  const { seq, now } = moments.find(({ world }) => world.packets.length >= WAITING)!.world;
+  const queued = { ...paused, plan: [...paused.plan, ...parsePlan(`${now + 1}ms request c1 traffic 120ms`)] };
   return withSite(async (inPage) => {
     /** The two screens take turns, so that a change in the machine's load affects both. */
     const compare = async (scenario: Scenario, length: number, take: (page: Page) => Promise<number>) => {
@@ -47,7 +47,7 @@ async function measure(repeats: number): Promise<readonly Figure[]> {
       return { ratio: a / b, values: `${a.toFixed(1)} and ${b.toFixed(1)}` };
     };
     const frames = await compare(busy, START, async (page) => (await loadOf(page)).frames);
-    const press = await compare(held, filled, millisecondsPerPress);
+    const press = await compare(queued, seq, millisecondsPerPress);
     return [
       figure(
         `moving frames, open against closed (${frames.values} per second)`,
@@ -56,7 +56,13 @@ async function measure(repeats: number): Promise<readonly Figure[]> {
         0.95,
         'at least',
       ),
-      figure(`a press with 1,000 held, open against closed (${press.values} ms)`, press.ratio, 'times', 1.5, 'at most'),
+      figure(
+        `a press with 1,000 waiting, open against closed (${press.values} ms)`,
+        press.ratio,
+        'times',
+        1.5,
+        'at most',
+      ),
     ];
   });
 }
