@@ -92,6 +92,17 @@ test('a long queue is cut after 50 rows, and a held link can be restored', async
   await expect(notice(lab)).toHaveCount(0);
 });
 
+test('messages that would read the same name their terms', async ({ lab }) => {
+  skipUnlessSampled();
+  await lab.openRun({
+    length: 8,
+    config: { preVote: false },
+    plan: '1ms fire n1 election\n2ms fire n1 election',
+    open: 'network',
+  });
+  await expect(rows(lab).filter({ hasText: 'n2' })).toContainText(['vote? · term 1', 'vote? · term 2']);
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

@@ -88,6 +88,8 @@ test('every subject runs in a saved page', async ({ page }) => {
     await page.goto(address + (await fragmentFor(source)));
     await expect(page.locator(`html[data-protocol="${source.name}"][data-seq="12"]`)).toBeVisible();
   }
+  await button(page, 'Network').click();
+  await expect(new Lab(page).network).toContainText('in flight');
   await page.goto(`${address}#/docs`);
   await expect(page.getByRole('heading', { name: 'Not included in this file' })).toBeVisible();
   expect(problems).toEqual([]);

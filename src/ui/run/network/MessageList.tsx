@@ -10,11 +10,12 @@ import { useNow, type Now } from '#ui/run/now.ts';
 import { useStageView } from '#ui/run/stage-view.ts';
 import type { Flight } from '#ui/run/stage/messages/flight.ts';
 import { captionOf, isReply, keyOfFlight, withFate } from '#ui/run/stage/messages/pills.ts';
+import { epochName } from '#ui/run/stage/names.ts';
 import { tintOf } from '#ui/run/stage/nodes/figures.ts';
 import { stageStrings } from '#ui/run/stage/strings/en.ts';
 import { useControl } from '#ui/run/use-controller.ts';
-import { useLab, useLabState, useStrings, useView } from '#ui/shared/use-lab.ts';
-import { foldHeartbeats, groupByReceiver, listFlights } from './inboxes.ts';
+import { useLab, useLabState, useProtocolStrings, useStrings, useView } from '#ui/shared/use-lab.ts';
+import { differsOnlyInEpoch, foldHeartbeats, groupByReceiver, listFlights, type Captioned } from './inboxes.ts';
 import styles from './network.module.css';
 import { MessageRow, SyncRow } from './Rows.tsx';
 import { networkStrings } from './strings/en.ts';
@@ -63,10 +64,12 @@ function Inboxes({ flights, syncs, now }: InboxesProps) {
   const state = useLab().store.getState();
   const strings = useStrings(networkStrings);
   const stage = { view: useView(), stageView: useStageView(), strings: useStrings(stageStrings) };
+  const protocolStrings = useProtocolStrings();
   const [limit, setLimit] = useState(PAGE_ROWS);
   if (flights.length + syncs.length === 0) return null;
   const nodes = Object.keys(now.world.nodes);
   const figures = stage.view.system === undefined ? nodes.map((id) => tintOf(id, { ...stage, now })) : [];
+  const context = { ...stage, figures, namesAll: true };
   const inboxes = groupByReceiver(flights, limit);
   // While the run moves, the list lags a little behind it.
   const shown = { ...state, branch: now.branch, cursor: now.cursor };
@@ -74,15 +77,16 @@ function Inboxes({ flights, syncs, now }: InboxesProps) {
     const refused = refusalOf(shown, { type, packet: id });
     return refused === null ? undefined : explainRefusal(refused, state.language);
   };
-  const rowOf = (flight: Flight): ReactNode => {
+  const rowOf = (message: Captioned, _: number, inbox: readonly Captioned[]): ReactNode => {
+    const { flight, name, content, colour, look } = message;
     const { packet, held, lost } = flight;
-    const { name, content, colour, look } = captionOf(flight, { ...stage, figures, namesAll: true });
+    const epoch = differsOnlyInEpoch(message, inbox) ? epochName(protocolStrings, look) : null;
     return (
       <MessageRow
         key={keyOfFlight(flight)}
         {...{ packet, name, colour }}
         isReply={isReply(look, !now.branch.scenario.servers.includes(packet.to))}
-        text={withFate(content, flight, stage.strings)}
+        text={withFate(epoch === null ? content : `${content} · ${epoch}`, flight, stage.strings)}
         fate={lost !== null ? 'lost' : held ? 'held' : undefined}
         cannotDeliver={whyNot('deliver', packet)}
         cannotDrop={whyNot('drop', packet)}
@@ -91,7 +95,7 @@ function Inboxes({ flights, syncs, now }: InboxesProps) {
   };
   const inboxOf = (node: string): ReactNode => {
     const rows = [
-      ...(inboxes.get(node) ?? []).map(rowOf),
+      ...(inboxes.get(node) ?? []).map((flight) => ({ flight, ...captionOf(flight, context) })).map(rowOf),
       ...syncs.filter((sync) => sync.node === node).map((sync) => <SyncRow key={sync.timer} sync={sync} />),
     ];
     if (rows.length === 0) return null;

@@ -7,6 +7,7 @@ import type { Packet } from '#model/world.ts';
 import { lookOfMessage } from '#ui/run/looks.ts';
 import type { Now } from '#ui/run/now.ts';
 import { flightsAt, type Flight } from '#ui/run/stage/messages/flight.ts';
+import type { Caption } from '#ui/run/stage/messages/pills.ts';
 
 /** The messages on the stage, and those that a node has sent to itself, oldest first. */
 export function listFlights({ branch, cursor, world }: Now): readonly Flight[] {
@@ -48,4 +49,13 @@ export function groupByReceiver(flights: readonly Flight[], limit: number): Read
     left -= shown.length;
   }
   return inboxes;
+}
+
+export type Captioned = Caption & { readonly flight: Flight };
+
+/** Whether its sender has sent the same words in another term or ballot, so that the row must name its own. */
+export function differsOnlyInEpoch({ flight, look, content }: Captioned, inbox: readonly Captioned[]): boolean {
+  return inbox
+    .filter((other) => other.flight.packet.from === flight.packet.from && other.content === content)
+    .some((other) => other.look.type === look.type && other.look.epoch !== look.epoch);
 }

@@ -19,8 +19,8 @@ export function serverName(
   );
 }
 
-/** Returns a text such as 'term 3', or null if the node has no epoch. */
-export function epochName(protocolStrings: ProtocolStrings, { epoch }: NodeView): string | null {
+/** Returns a text such as 'term 3', or null if the node or message has no epoch. */
+export function epochName(protocolStrings: ProtocolStrings, { epoch }: Pick<NodeView, 'epoch'>): string | null {
   return epoch === null ? null : `${protocolStrings.epoch} ${protocolStrings.epochText(epoch)}`;
 }
 

@@ -88,7 +88,7 @@ const outline = (points: readonly Point[]): string =>
 function tearPath(x: number, { height, type }: Layout): string {
   const reach = tearReachOf(type);
   const step = 1.7 * reach;
-  const edge = Array.from({ length: Math.ceil(height / step) + 2 }, (_, i) => ({
+  const edge = Array.from({ length: Math.ceil(height / step) + 3 }, (_, i) => ({
     x: x + reach * ((i % 2 === 0 ? -0.32 : 0.32) + 0.1 * Math.sin(2.3 * i)),
     y: i * step - 6,
   }));
