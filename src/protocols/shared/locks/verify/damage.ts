@@ -56,8 +56,12 @@ export function withDamage(
     const isLost = why === 'reset' ? isImpaired(packet, world) : why !== 'down' && why !== 'limit';
     if (isLost) record(hazardOn(hazards, packet.id, cluster), [packet.from, packet.to]);
   }
+  let previous: Packet | undefined;
   for (const packet of was.packets) {
     if (world.now - packet.sent <= MOST_LATENCY) continue;
+    // Thousands of messages can wait for a paused node. Another one on the same link adds nothing, unless it is delayed.
+    if (packet.from === previous?.from && packet.to === previous.to && !isDelayed(packet)) continue;
+    previous = packet;
     if (was.nodes[packet.to]!.status === 'paused') record(pauseOf(hazards, packet.to), [packet.to]);
     if (isImpaired(packet, was)) record(hazardOn(hazards, packet.id, cluster, 'delay'), [packet.from, packet.to]);
   }
@@ -121,7 +125,10 @@ function pauseOf(hazards: readonly Hazard[], node: NodeId): Hazard | undefined {
   return hazards.findLast((one) => one.node === node && (one.kind === 'delay' || one.kind.endsWith('-pause')));
 }
 
-function isImpaired({ from, to, held, sent, due }: Packet, { links, network }: LockWorld): boolean {
-  if (held || due - sent > MOST_LATENCY || ofNetwork(network).length > 0) return true;
+const isDelayed = ({ held, sent, due }: Packet): boolean => held || due - sent > MOST_LATENCY;
+
+function isImpaired(packet: Packet, { links, network }: LockWorld): boolean {
+  const { from, to } = packet;
+  if (isDelayed(packet) || ofNetwork(network).length > 0) return true;
   return linkId(from, to) in links || linkId(to, from) in links;
 }
