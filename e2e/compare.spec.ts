@@ -74,6 +74,10 @@ test('the default comparison shows a difference, and a ready-made pair plays unt
 test('an action that B skips is listed in the dialog, and stays beside the conclusion', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('#/two-phase/all-or-nothing');
+  await page.waitForFunction(() => {
+    const { plugin, branch, cursor } = window.lab.store.getState();
+    return plugin.protocol.name === 'two-phase' && branch.moments[cursor]!.world.nodes['c1']!.status === 'up';
+  });
   await page.evaluate(async () => {
     await window.lab.choose({ type: 'request', node: 'c1', command: 'traffic 100ms' });
     await window.lab.choose({ type: 'request', node: 'c1', command: 'traffic off' });
