@@ -11,6 +11,7 @@ import { readFile, writeFile } from '#app/share/file.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import { CATEGORY } from '#model/choice.ts';
+import { isHeldRequest } from '#model/detours.ts';
 import { parsePlan } from '#model/text.ts';
 import { BUILT_LAB, LAB, LAB_FROM_SOURCES } from '#testing/lab-program.ts';
 import { sample } from '#testing/sample.ts';
@@ -112,7 +113,8 @@ test(
 test('the examples in help plan and help file are valid and complete', async () => {
   const plan = PLAN.map(([line]) => line);
   expect(assemble(raft, { plan }).loadErrors).toEqual([]);
-  const verbs = new Set(parsePlan(plan.join('\n')).map(([, choice]) => choice.type));
+  const choices = parsePlan(plan.join('\n')).map(([, choice]) => choice);
+  const verbs = new Set(choices.map((choice) => (isHeldRequest(choice) ? 'hold request' : choice.type)));
   expect(verbs.size).toBe(PLAN.length);
   // Users cannot write `plan`, `say` or `audit`, which come from the scheduler, attached programs and random tests.
   const said = PLAN.flat().join(' ').match(/\w+/g);

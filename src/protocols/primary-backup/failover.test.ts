@@ -18,7 +18,7 @@ function run(
   servers: number,
   settings: Settings,
   plan: string,
-  ...uncorrected: (keyof typeof PRIMARY_BACKUP_CORRECTIONS)[]
+  ...uncorrected: (keyof typeof PRIMARY_BACKUP_CORRECTIONS | 'notice-every-lost-connection')[]
 ) {
   const { world, results } = playPlan(plugin, plan, { servers, clients: 2, settings, uncorrected });
   const primaries = Object.keys(world.nodes).filter((id) => {
@@ -151,7 +151,9 @@ test.each([
   const plan = `100ms request c1 put x 1; 1s pause n1; 1s request n2 disconnect; 1s request n2 connect; 2s ${fault};
     2100ms resume n1; 3s request c1 put y 2; 5s request c2>n2 get x`;
   expect(run(2, settings, plan).last).toBe('1');
-  expect(run(2, settings, plan, 'attempts-outlast-restart').last).not.toBe('1');
+  // The response only gets through if the primary misses the loss of that connection.
+  expect(run(2, settings, plan, 'notice-every-lost-connection').last).toBe('1');
+  expect(run(2, settings, plan, 'notice-every-lost-connection', 'attempts-outlast-restart').last).not.toBe('1');
 });
 
 sweep([
