@@ -135,6 +135,17 @@ describe('the turning point', () => {
     expect(told.ending.turningPoint).toBeUndefined();
   });
 
+  test('is not the abort of an earlier transaction', async () => {
+    const request = 'request c1>n1 put x 4; put y 5; put z 6';
+    const aborted = [ALL_ROUNDS, 'crash n2', request, ALL_ROUNDS, 'Heal', ALL_ROUNDS];
+    const committed = await explain(twoPhase, ...aborted, request);
+    expect(textsOf(committed).join()).toContain('decides to abort');
+    expect(committed.ending.text).toContain('committed');
+    expect(committed.ending.turningPoint).toBeUndefined();
+    const { ending } = await explain(twoPhase, ...aborted, 'crash n3', request);
+    expect(ending.turningPoint?.text).toMatch(/n3.*decides to abort/);
+  });
+
   test('is not a step that its round has no room for', async () => {
     const faults = ['1045ms cut n1-n3', '1065ms crash n1,n3', '2s heal', '2s restart n3', '3s restart n1'];
     const { scenario } = assemble(twoPhase, { servers: 3, plan: ['1s request c1 put x 1; put y 2', ...faults] });

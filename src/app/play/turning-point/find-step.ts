@@ -2,8 +2,10 @@
 import { packetsToFollow } from '#app/narration/rounds/action-text.ts';
 import { shownSentences } from '#app/narration/rounds/beat-text.ts';
 import type { Beat } from '#app/narration/rounds/beats.ts';
+import { lastRequestIn } from '#app/narration/rounds/conclusion/clients.ts';
 import { beatsOfRounds } from '#app/narration/rounds/narrator.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
+import { isWrite } from '#app/play/requests/commands.ts';
 import { readable } from '#app/plugins/notation.ts';
 import { isAttached, type Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
@@ -93,12 +95,13 @@ async function findNewStep(
   const calm = await replayWith(run, { script: run.script.filter((one) => !isFault(one)) }, EXTRA_TIME_MS, pause);
   const ever = notesIn(calm.moments);
   const sinceFault = notesIn(calm.moments.slice(firstFault));
+  const start = Math.max(firstFault, startOfNewAttempt(run));
   const end = endOfLastRead(run);
   const beats = rounds.flatMap((round) => beatsOfRounds.get(round) ?? []);
   const results = new Set(beats.filter(({ line }) => line.weight === 'result').map(({ seq }) => seq));
   const shown = rounds
     .flatMap((round) => stepsShownIn(voice, run, round))
-    .filter((step) => step.seq >= firstFault && step.seq <= end)
+    .filter((step) => step.seq >= start && step.seq <= end)
     .filter((step) => !isRoutine(voice, step) && !isFutile(step) && !isFruitless(step, run, results));
   const steps = shown.filter(
     (step) => step.line.isConsequence || step === shown.find(({ note }) => note === step.note),
@@ -137,6 +140,23 @@ function isFruitless({ line, seq }: Beat, { moments }: Branch, results: Readonly
 function isFutile({ line, node, scene: { moment, world } }: Beat): boolean {
   const receivers = moment.effects.flatMap((one) => (one.type === 'send' && one.to !== node ? [one.to] : []));
   return line.retry === true && receivers.length > 0 && !receivers.some((to) => reaches(world, node, to));
+}
+
+/**
+ * If the user has written again after a request that did not succeed, earlier steps would explain that failure instead of
+ * the new result. Otherwise, this is 0.
+ */
+function startOfNewAttempt(run: Branch): number {
+  const { plugin, histories, moments } = run;
+  const operations = items(histories.at(-1)!.operations).filter(
+    ({ invoked }) => !isTrafficRequest(moments[invoked.seq]!),
+  );
+  const last = lastRequestIn(run, moments.length - 1, operations);
+  if (last === null || !isWrite(plugin, last.command)) return 0;
+  const { seq } = last.invoked;
+  return operations.some(({ returned }) => returned !== null && returned.outcome !== 'ok' && returned.seq <= seq)
+    ? seq
+    : 0;
 }
 
 /** If a successful read follows the last fault, no later step can explain its result. Otherwise, this is Infinity. */
