@@ -71,7 +71,7 @@ function resultOf(plugin: ProtocolPlugin, setup: Setup, found: ExploreResult): R
     ok: first === undefined,
     reason: first !== undefined ? 'violation' : complete ? 'passed' : 'limit',
     violation: first === undefined ? null : violationOf(plugin, proof?.verdict ?? first),
-    steps: proof === null ? [] : stepsOf(proof.trace, Infinity, Infinity),
+    steps: proof === null ? [] : stepsOf(plugin.protocol, proof.trace, Infinity, Infinity),
     trace: proof && withFormat(proof.trace),
     examined: distinct,
     complete,

@@ -25,9 +25,12 @@ export function stopScript(at: At): readonly Choice[] {
   return [...stops, { type: 'skip', lines: 'rest' }];
 }
 
-/** The choice with which the user's write takes the place of the requests in a subject's first story, if any are left. */
-export function cancelStoryRequests(at: At & Pick<RunState, 'scenarioId'>): readonly Choice[] {
-  const isDue = remainingLines(at).some(({ type }) => type === 'request') && isFirstStory(at);
+/**
+ * The choice with which the user's write takes the place of the requests in a subject's first story, if any are left.
+ * `original` is run A of a comparison, whose story run B may play in another protocol.
+ */
+export function cancelStoryRequests(at: RunState, original: RunState = at): readonly Choice[] {
+  const isDue = remainingLines(at).some(({ type }) => type === 'request') && [at, original].some(isFirstStory);
   return isDue ? [{ type: 'skip', lines: 'requests' }] : [];
 }
 

@@ -8,7 +8,9 @@ import { forProtocol } from '#app/play/compare/other-protocol.ts';
 import { compareWith } from '#app/play/compare/start.ts';
 import { nodeFaults } from '#app/play/faults/faults.ts';
 import { routeTraffic, serverActions } from '#app/play/faults/server-actions.ts';
+import { resizeRun } from '#app/play/scenarios/resize-run.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { canStopScript } from '#app/play/stepping/detour.ts';
 import { finaleAt, startExperiment, type Finale } from '#app/play/stepping/experiments.ts';
 import { startsOfActions } from '#app/run/user-actions.ts';
 import { writtenScenario } from '#app/share/format.ts';
@@ -162,10 +164,45 @@ describe('the script', () => {
     expect([world.nodes['n1']!.status, hasWorkload(world, 'c1')]).toEqual(['up', false]);
   });
 
+  test('can be stopped after a change of size, once the user has acted', async () => {
+    const lab = await idleLab(raft, presetOf(raft, 'new-leader').scenario);
+    const isOffered = (): boolean => canStopScript(controllerOf(lab));
+    await resizeRun(lab, 5);
+    expect(isOffered()).toBe(false);
+    await lab.choose(parse('crash n5'));
+    expect(isOffered()).toBe(true);
+    await lab.chooseAll(stopScript(stateOf(lab)));
+    expect(isOffered()).toBe(false);
+    expect(await historyOf(lab)).toEqual([]);
+    const crashes = stateOf(lab).branch.moments.filter(({ choice, refused }) => choice?.type === 'crash' && !refused);
+    expect(crashes.map(({ node }) => node)).toEqual(['n5']);
+  });
+
+  test.each([0, 1] as const)('gives way in both protocols of a comparison to a write in run %i', async (side) => {
+    const lab = await after('raft');
+    await compareWith(lab, forProtocol(stateOf(lab).branch, zab));
+    await goTo(lab, 100);
+    const { labs } = comparisonOf(lab).getState()!;
+    await send(labs[side], 'put x 42');
+    for (const one of labs) expect(await historyOf(one)).toEqual(['put x 42 ok']);
+  });
+
+  test.each(['skip requests', 'skip rest'])(
+    'is exported without the waiting request that “%s” cancels',
+    async (skip) => {
+      const kept = ['10ms request c1>leader put y 1', '1000ms crash leader'];
+      const plan = parsePlan([...kept, '1010ms request c1>leader put y 1'].join('\n'));
+      const lab = await idleLab(raft, { ...presetOf(raft, 'election-and-write').scenario, plan }, 1_020);
+      await lab.choose(parse(skip));
+      expect(await historyOf(lab)).toEqual(['put y 1 ok']);
+      expect(stepsOf(raft.protocol, lab.trace(), Infinity, Infinity)).toEqual(kept);
+    },
+  );
+
   test('and the user’s write are exported as a plan with the same result', async () => {
     const lab = await openFirstStory('raft', { time: 100 });
     await send(lab, 'put x 42');
-    const steps = stepsOf(lab.trace(), Infinity, Infinity);
+    const steps = stepsOf(raft.protocol, lab.trace(), Infinity, Infinity);
     expect(steps).toEqual(['100ms hold request c1 put x 42']);
     const other = await idleLab(raft, { ...lab.trace().scenario, plan: parsePlan(steps.join('\n')) });
     expect(await historyOf(other)).toEqual(['put x 42 ok']);

@@ -1,5 +1,6 @@
 /** The choices for a request from the dialog, a card or the search. */
 import type { Lab } from '#app/lab.ts';
+import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { DEADLINE, routeCommand, type RoutedRequest, type ServerAction } from '#app/play/faults/server-actions.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { isIntroduction } from '#app/play/stepping/mode.ts';
@@ -85,7 +86,8 @@ const writes = ({ plugin }: Cluster, command: string): boolean =>
 function cancellationIn(lab: Lab): readonly Choice[] {
   const { mode, guide } = controllerOf(lab);
   const needsScript = isIntroduction(mode) || mode.kind === 'lesson' || guide?.store.getState().phase === 'task';
-  return needsScript ? [] : cancelStoryRequests(lab.store.getState());
+  const original = comparisonOf(lab).getState()?.labs[0];
+  return needsScript ? [] : cancelStoryRequests(lab.store.getState(), original?.store.getState());
 }
 
 /** Returns the request with a client that can send it, or else with a server beside which a client must be found. */

@@ -2,9 +2,9 @@
 import { ChevronDown, CornerUpLeft, ZapOff } from 'lucide-react';
 import { useStore } from 'zustand';
 import type { Lab } from '#app/lab.ts';
-import { remainingLines, stopScript } from '#app/play/requests/script.ts';
-import { controllerOf, type Controller } from '#app/play/stepping/controller.ts';
-import { isAttached } from '#app/run/branch.ts';
+import { stopScript } from '#app/play/requests/script.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import { canStopScript, hasLeftStory } from '#app/play/stepping/detour.ts';
 import { appStrings } from '#app/strings/en.ts';
 import type { Round } from '#model/story.ts';
 import { askAbout } from '#ui/run/asking.ts';
@@ -52,13 +52,6 @@ export function OpenAnswer() {
   return <LazyPart>{!useOpenQuestion() && isOpen && <WhyAnswer />}</LazyPart>;
 }
 
-/** Whether the user has left a built-in scenario or a guide. In an exercise, their actions are the answer. */
-export function hasLeftStory({ lab, narrated, guide: player }: Controller): boolean {
-  if (player !== null) return player.hasStrayed || player.store.getState().phase === 'elsewhere';
-  const { scenarioId, branch, cursor } = lab.store.getState();
-  return narrated.kind === 'free' && scenarioId !== null && (branch.script[0]?.[0] ?? Infinity) < cursor;
-}
-
 export function returnToStory(lab: Lab): void {
   const player = controllerOf(lab).guide;
   const { branch, language } = lab.store.getState();
@@ -82,12 +75,6 @@ export function BackToStory() {
       {backToStory}
     </button>
   );
-}
-
-function canStopScript(controller: Controller): boolean {
-  const state = controller.lab.store.getState();
-  const hasActed = controller.narrated.kind === 'free' && (state.branch.script[0]?.[0] ?? Infinity) < state.cursor;
-  return (hasActed || hasLeftStory(controller)) && !isAttached(state) && remainingLines(state).length > 0;
 }
 
 /** Offered during a detour, while the scenario's plan has further lines. */

@@ -1,0 +1,17 @@
+/** Whether the user has departed from the scenario, which decides the controls that the narration offers. */
+import { remainingLines } from '#app/play/requests/script.ts';
+import { isAttached } from '#app/run/branch.ts';
+import type { Controller } from './controller.ts';
+
+/** Whether the user has left a built-in scenario or a guide. In an exercise, their actions are the answer. */
+export function hasLeftStory({ lab, narrated, guide: player }: Controller): boolean {
+  if (player !== null) return player.hasStrayed || player.store.getState().phase === 'elsewhere';
+  const { scenarioId, branch, cursor } = lab.store.getState();
+  return narrated.kind === 'free' && scenarioId !== null && (branch.script[0]?.[0] ?? Infinity) < cursor;
+}
+
+export function canStopScript(controller: Controller): boolean {
+  const state = controller.lab.store.getState();
+  const hasActed = controller.narrated.kind === 'free' && (state.branch.script[0]?.[0] ?? Infinity) < state.cursor;
+  return (hasActed || hasLeftStory(controller)) && !isAttached(state) && remainingLines(state).length > 0;
+}
