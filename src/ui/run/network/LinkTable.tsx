@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { nameFault } from '#app/narration/network/fault-names.ts';
 import { linkRowsOf, type LinkRow } from '#app/play/faults/link-settings.ts';
+import { mainChannelOf } from '#app/run/channel.ts';
 import type { LinkGroup } from '#app/run/link-groups.ts';
 import { choicesToEnd, networkFaultsIn } from '#app/run/network-faults.ts';
 import { isRecording, momentOf } from '#app/state.ts';
@@ -27,6 +28,7 @@ export function LinkTable() {
     const { links, network } = momentOf(state).world;
     return { branch: state.branch, links, network, isFixed: isRecording(state) };
   });
+  const channel = useLabState((state) => mainChannelOf(state.branch.plugin.protocol, momentOf(state).world));
   const { table, wanted, setWanted } = useWantedRow();
   const rows = linkRowsOf(branch, momentOf(lab.store.getState()).world, wanted ?? []);
   const act = (choices: readonly Choice[]): void => void lab.chooseAll(choices).then(() => setWanted(null));
@@ -62,7 +64,7 @@ export function LinkTable() {
           </button>
         </div>
       )}
-      {branch.plugin.protocol.connections !== undefined && <p>{network.silentCuts ? strings.tcp : strings.ordered}</p>}
+      {channel !== 'datagram' && <p>{network.silentCuts ? strings.tcp : strings.ordered}</p>}
       {network.exponential && <p>{strings.exponential}</p>}
       {network.zones !== undefined && <p>{strings.zones(network.zones.latency)}</p>}
     </div>

@@ -49,9 +49,10 @@ export function findWait(voice: Voice, { line, scene: { moment, was, node } }: B
   const isOwn = ({ from, to, reset }: Packet): boolean => reset !== true && (from === node || to === node);
   // A periodic timer may notice a loss only in the following period.
   const period = line.awaits ? eventsSince(trail, ({ world }) => world.now < set - (due - set)) : events;
-  const lost = period
-    .flatMap(({ losses }) => losses.flatMap(({ packet, why }) => (why === 'loss' || why === 'drop' ? [packet] : [])))
-    .filter(isOwn);
+  const allLost = period.flatMap(({ losses }) =>
+    losses.flatMap(({ packet, why }) => (why === 'loss' || why === 'drop' ? [packet] : [])),
+  );
+  const lost = allLost.filter(isOwn);
   const pending = was.packets.filter(isOwn);
   const isOverdue = ({ sent }: Packet): boolean => due - sent > healthyLatency(voice.scenario)[1];
   const heard = events.slice(1).flatMap((one) => (one.node === node && one.packet !== null ? [one.packet] : []));
@@ -82,9 +83,12 @@ export function findWait(voice: Voice, { line, scene: { moment, was, node } }: B
     missing.includes(packet.to) &&
     requests.get(packet.to)?.seq === packet.seq &&
     !heard.some(({ from, seq }) => from === packet.to && seq >= world.seq);
+  const isUnexplained = isClient && awaited.size === 0 && heard.length === 0;
+  const isRelayed = (packet: Packet): boolean =>
+    missing.includes(packet.to) && isResponseToRelay(packet, requests.get(packet.to));
   const skewed = clock.rate > 1 ? node : missing.find(isSlowPeer);
   return {
-    lost: lost.filter((packet) => awaited.has(packet)),
+    lost: isUnexplained ? allLost.filter(isRelayed) : lost.filter((packet) => awaited.has(packet)),
     pending: pending.filter((packet) => awaited.has(packet)),
     lateRequest: events.findLast((one) => isUnanswered(one) && isLate(voice, one)),
     clock: skewed === undefined ? null : { node: skewed, rate: was.nodes[skewed]!.clock.rate, waited: due - set },
@@ -99,6 +103,14 @@ function isPresent(world: World, node: NodeId, peer: NodeId): boolean {
 }
 
 type Request = Pick<Packet, 'to' | 'seq' | 'message'>;
+
+/** A response that a server is to pass on names the client and the number of its request. */
+function isResponseToRelay({ message }: Packet, request: Request | undefined): boolean {
+  type Fields = Partial<Record<'type' | 'client' | 'seq', unknown>>;
+  const response = (message ?? {}) as Fields;
+  const { client, seq } = (request?.message ?? {}) as Fields;
+  return response.type === 'ClientReply' && client !== undefined && response.client === client && response.seq === seq;
+}
 
 /** The node's latest request to each peer. */
 function requestsIn(voice: Voice, node: NodeId, events: readonly Moment[]): ReadonlyMap<NodeId, Request> {

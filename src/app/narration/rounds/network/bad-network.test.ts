@@ -41,6 +41,13 @@ describe('a timeout', () => {
     expect(rounds.find(({ text }) => text.startsWith('c1 still has no result'))!.network).toBeUndefined();
   });
 
+  test('of a client names the lost response that its server would have relayed', async () => {
+    const line = 'ring --servers 7 --seed 3 --loss 20% --plan "100ms request c1 put x 1" --until 1500ms --rounds';
+    expect(await run(line)).toMatch(
+      /c1 cannot tell.*\n *~> The response from n3 to n1 never arrived \(lost in round 4\)/,
+    );
+  });
+
   test('on a fast clock gives the time that has really passed', async () => {
     const { rounds } = await tellStory('zab', '416ms clock n1 rate 10');
     expect(rounds.find(({ text }) => text.includes('heard nothing'))).toMatchObject({
@@ -73,6 +80,20 @@ test.each(['raft', 'multi-paxos'])('%s applies a duplicated write twice only wit
   const line = `${subject} --plan "1s duplication 100%; 1s slow c1>leader 70ms; 2s request c1>leader append x a" --until 4s --rounds`;
   expect(await run(`${line} --set sessions=false`)).toContain('was applied twice');
   expect(await run(line)).toMatch(/^(?!.*(applied twice|TCP)).*A second copy of c1’s request/s);
+});
+
+test('ZAB applies a duplicated write twice only without client connections and sessions', async () => {
+  const line = 'zab --plan "1s duplication 100%; 2s request c1>leader put x 1" --until 4s --rounds';
+  const unconnected = `${line} --set clientConnections=false`;
+  expect(await run(`${unconnected} --set sessions=false`)).toMatch(/was applied twice.*\n.*sessions would prevent/);
+  for (const safe of [`${line} --set sessions=false`, `${unconnected} --set sessions=true`])
+    expect(await run(safe)).toMatch(/^(?!.*applied twice).*is committed/s);
+});
+
+test.each(['redis-lock', 'redlock'])('%s says that its connections do not duplicate messages', async (subject) => {
+  const out = await run(`${subject} --plan "10ms duplication 100%; 20ms crash n1" --until 1s --rounds`);
+  for (const place of ['are now duplicated', 'A fault remains: 100 % of messages are duplicated'])
+    expect(out).toContain(`${place}. However, the servers’ connections never duplicate`);
 });
 
 test('a conclusion does not name a fault that has ended', async () => {

@@ -55,6 +55,7 @@ export const network = {
   fullInbox: (limit: number, node: NodeId) =>
     `The lab itself dropped messages for ${node}, at its limit of ${formatNumber(limit)} in flight to one node.`,
   stillFull: 'The lab’s network is full, so the lab has dropped further messages.',
+  ordered: 'However, the servers’ connections never duplicate or reorder messages.',
   tcp: {
     resends: 'On TCP connections, lost messages are resent and only arrive later.',
     resets: 'In this run, a loss on a TCP connection closes it.',

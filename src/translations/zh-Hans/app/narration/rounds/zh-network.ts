@@ -35,6 +35,7 @@ export const network = {
     zh`在途消息达到 ${formatNumber(limit)} 条的上限，实验室自己丢弃了消息：有 ${formatNumber(count)} 条${kind === 'paused' ? zh`在等待已暂停的 ${nodeList(nodes)}` : zh`积压在 ${nodeList(nodes)} 之间的链路上`}。`,
   fullInbox: (limit, node) => zh`发给 ${node} 的在途消息达到 ${formatNumber(limit)} 条的上限，实验室自己丢弃了消息。`,
   stillFull: '实验室的网络已满，所以它又丢弃了一些消息。',
+  ordered: '不过，服务器连接上的消息不会重复，也不会乱序。',
   tcp: {
     resends: '在 TCP 连接上，丢失的消息会重传，只是到得更晚。',
     resets: '本次运行中，TCP 连接一旦丢包就会断开。',
