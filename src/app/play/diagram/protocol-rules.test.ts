@@ -23,6 +23,7 @@ import { Draws } from '#testing/fault-schedules.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { sample } from '#testing/sample.ts';
 import { defaultRange } from './default-range.ts';
+import { placeRows } from './figure.ts';
 import { layOut, type Layout } from './layout/layout.ts';
 import { loadSource } from './source.ts';
 
@@ -51,12 +52,13 @@ const QUORUMS: Readonly<Record<string, readonly [field: string, type: string, co
   'ring read-done': ['nodes', 'GetOk', same('op')],
 };
 
-const eventsIn = ({ moments }: Branch, { rounds }: Layout) =>
+/** A folded column declares that it leaves out messages. */
+const unfoldedEvents = ({ moments }: Branch, { rounds }: Layout) =>
   rounds.flatMap(({ from, to, isFolded }) => (isFolded ? [] : moments.slice(from, to + 1)));
 
 /** The events in the range at which a response arrived that a decision in the range counted. */
 function countedArrivals(branch: Branch, layout: Layout) {
-  const arrivals = eventsIn(branch, layout).flatMap(({ node, effects, world }) =>
+  const arrivals = unfoldedEvents(branch, layout).flatMap(({ node, effects, world }) =>
     effects.flatMap((effect) => {
       if (effect.type !== 'note') return [];
       const quorum = QUORUMS[`${branch.scenario.protocol} ${effect.note}`];
@@ -94,12 +96,20 @@ function findUnmarkedEntries(branch: Branch, layout: Layout) {
     effects.flatMap((one) => (one.type === 'fact' && one.fact.type === 'decides' ? one.fact.slot : []));
   const decided = branch.moments.map(slotsOf);
   const name = protocol === 'zab' ? zxidText : String;
-  return eventsIn(branch, layout).flatMap(({ world: { seq } }) => {
+  const names = [...new Set(decided.flat())].map((slot) => name(slot));
+  const covers = (text: string, slot: number): boolean => {
+    if (protocol !== 'raft' && protocol !== 'zab') return true;
+    const ends = text.split(' ').at(-1)!.split('–');
+    return names.slice(names.indexOf(ends[0]!), names.indexOf(ends.at(-1)!) + 1).includes(name(slot));
+  };
+  const { rounds, decisions } = layout;
+  return branch.moments.slice(rounds[0]!.from, rounds.at(-1)!.to + 1).flatMap(({ node, world: { seq } }) => {
     const slots = decided[seq]!.filter((slot) => decided.findIndex((all) => all.includes(slot)) === seq);
-    if (slots.length === 0) return [];
-    const span = [...new Set([slots[0]!, slots.at(-1)!])].map((slot) => name(slot)).join('–');
-    const ending = protocol === 'raft' || protocol === 'zab' ? ` ${span}` : '';
-    return layout.decisions.some((mark) => mark.seq === seq && mark.text.endsWith(ending)) ? [] : [span];
+    // A folded entry may share the mark of a later one in the same fold.
+    const foldEnd = rounds.find(({ to, isFolded }) => to >= seq && !isFolded)?.from ?? Infinity;
+    const marks = decisions.filter((mark) => mark.seq === seq || (mark.seq > seq && mark.seq < foldEnd));
+    const isMarked = (slot: number) => marks.some((mark) => mark.node === node && covers(mark.text, slot));
+    return slots.filter((slot) => !isMarked(slot)).map((slot) => name(slot));
   });
 }
 
@@ -196,6 +206,19 @@ test('entries that commit together share a mark', async () => {
   const plan = parsePlan('600ms request c1>leader put x 1\n640ms crash leader');
   const { mermaid } = await drawWhole(playedBranch(raft, 'election-and-write', { plan, until: 1_500 }));
   expect(mermaid.match(/(?<=n\d: )commits.*/g)).toEqual(['commits entry 1', 'commits entries 2–3']);
+});
+
+test.each([
+  { plugin: raft, texts: ['commits entries 1–3', 'commits entries 4–6'] },
+  { plugin: zab, texts: ['commits 1.1–1.2', 'commits 2.1–2.2'] },
+])('a folded column has one mark per leader in $plugin.protocol.name', async ({ plugin, texts }) => {
+  const write = (at: number) => `${at}ms request c1>leader put x ${at}`;
+  const plan = parsePlan([write(600), write(800), '1s crash leader', write(3_000), write(3_200)].join('\n'));
+  const source = await loadSource(playedBranch(plugin, openingScenario(plugin).id, { plan, until: 3_500 }), 'en');
+  const layout = layOut({ ...source, isFolded: () => true }, { first: 1, last: source.rounds.length });
+  expect(layout.columns.map(({ title }) => title)).toEqual(['Folded']);
+  const written = placeRows(layout, 1_200).flatMap(({ decisions }) => decisions.map(({ text }) => text));
+  expect(written.toSorted()).toEqual(texts);
 });
 
 test.each([raft, zab, paxos, twoPhase, ring])(

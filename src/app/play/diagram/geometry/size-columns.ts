@@ -14,6 +14,8 @@ export interface SizedColumn extends LabelledColumn {
 }
 
 const TITLE_PADDING_PX = 12;
+/** The room for a decision's diamond, and around its words. */
+const MARK_PADDING_PX = 30;
 const LONGEST_TITLE_PX = 220;
 const LONGEST_STEPS_PX = 6 * STEP_PX;
 /** The length of a column that only receives messages. */
@@ -25,7 +27,9 @@ const MOST_STRETCH_PX = 130;
 export function sizeColumn(column: LabelledColumn, style: Style): SizedColumn {
   const steps = Math.min(LONGEST_STEPS_PX, column.steps * STEP_PX);
   const isVertical = style.form === 'vertical';
-  const length = isVertical ? verticalLength(column, steps) : horizontalLength(column, steps, style);
+  const usual = isVertical ? verticalLength(column, steps) : horizontalLength(column, steps, style);
+  const marks = column.marks.map((text) => (isVertical ? LINE_PX : widthOf(text, FONT_PX.decision)));
+  const length = Math.max(usual, ...marks.map((mark) => steps + mark + MARK_PADDING_PX));
   const gap = isVertical ? 18 : 34;
   return {
     ...column,

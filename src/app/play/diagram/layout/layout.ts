@@ -13,7 +13,15 @@ import { findLongStretches, findStragglers, makeColumns, type Place, type Stretc
 import { excerptOf, type Excerpt, type NumberedRound } from './excerpt.ts';
 import { labelColumn, type LabelledColumn } from './labels.ts';
 import { listLanes, type Lane } from './lanes.ts';
-import { listCuts, listDecisions, listTimers, type Cut, type Decision, type Mark } from './marks.ts';
+import {
+  listCuts,
+  listDecisions,
+  listTimers,
+  mergeFoldedDecisions,
+  type Cut,
+  type Decision,
+  type Mark,
+} from './marks.ts';
 import { listMessages, type Message } from './messages.ts';
 import { findCountedArrivals } from './quorums.ts';
 
@@ -71,8 +79,14 @@ function arrange(excerpt: Excerpt, contents: Contents, skipped: readonly Stretch
   const lanes = new Map(contents.lanes.map((lane) => [lane.id, lane]));
   const folded = rounds.flatMap(({ from, to, isFolded }) => (isFolded ? [{ from, to: to + 1 }] : []));
   const isFolded = (seq: number): boolean => contains(folded, seq) || contains(skipped, seq);
-  const decisions = contents.decisions.filter(({ seq, node }) => lanes.has(node) && !isFolded(seq));
-  const emphasis = emphasisOf(excerpt, { ...contents, decisions }, isFolded);
+  const onLanes = contents.decisions.filter(({ node }) => lanes.has(node));
+  const unfolded = onLanes.filter(({ seq }) => !isFolded(seq));
+  const merged = mergeFoldedDecisions(
+    excerpt,
+    onLanes.filter(({ seq }) => isFolded(seq)),
+  );
+  const decisions = [...unfolded, ...merged].sort((a, b) => a.seq - b.seq);
+  const emphasis = emphasisOf(excerpt, { ...contents, decisions: unfolded }, isFolded);
   const hasLanes = ({ from, to }: Message): boolean => lanes.has(from) && lanes.has(to);
   const isSkipped = ({ sent, ended }: Message): boolean => contains(skipped, sent) && !emphasis.counted.has(ended);
   const drawable = contents.messages.filter(
@@ -80,7 +94,10 @@ function arrange(excerpt: Excerpt, contents: Contents, skipped: readonly Stretch
   );
 
   const { arrows, repeats } = chooseMessages(drawable, emphasis);
-  const { columns: bare, places } = makeColumns(excerpt, arrows, emphasis, skipped);
+  const { columns: bare, places } = makeColumns(excerpt, arrows, emphasis, {
+    skipped,
+    marks: new Map(merged.map(({ seq, text }) => [seq, text])),
+  });
   const columns = bare.map((column) => labelColumn(column, { lanes, narrated: emphasis.narrated, strings }));
 
   const labelled = new Set(columns.flatMap(({ labels }) => labels).flatMap((label) => label.arrows));

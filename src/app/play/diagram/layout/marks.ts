@@ -1,5 +1,6 @@
 /** What a diagram marks besides messages and roles: decisions, timers and cuts in the network. */
 import { isBuiltIn } from '#app/plugins/notation.ts';
+import { countWhile } from '#base/binary-search.ts';
 import { groupBy } from '#base/maps.ts';
 import { stringOrJson } from '#base/value-text.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -17,6 +18,14 @@ export interface Decision extends Mark {
   readonly text: string;
   /** The node only learns what has already been decided. */
   readonly isLearned: boolean;
+  /** The entries that it decides, if they are in a log. */
+  readonly entries?: Entries | undefined;
+}
+
+interface Entries {
+  readonly kind: keyof Excerpt['strings']['severalDecisions'];
+  readonly first: { readonly slot: number; readonly name: string };
+  readonly last: Entries['first'];
 }
 
 /** A period in which some links are cut. `to` is Infinity if it outlasts the excerpt. */
@@ -56,11 +65,17 @@ function wordDecision(
     excerpt.stage.decision?.(fact, checkStates[seq]!.observed, checkStates[seq - 1]!.observed),
   );
   const areSeveral = first?.slot !== last?.slot;
+  const entriesOf = (kind: Entries['kind'], from: string, to: string): Entries | undefined =>
+    first === null || last === null || first.slot === 0
+      ? undefined
+      : { kind, first: { slot: first.slot, name: from }, last: { slot: last.slot, name: to } };
   if (shown != null) {
     if (!('value' in shown)) return { text: words[shown.kind], isLearned: false };
     const { kind, value } = shown;
-    if (areSeveral && opening?.kind === kind && kind !== 'chosen' && kind !== 'learned')
-      return { text: severalDecisions[kind](opening.value, value), isLearned: false };
+    if (opening?.kind === kind && kind !== 'chosen' && kind !== 'learned') {
+      const text = areSeveral ? severalDecisions[kind](opening.value, value) : words[kind](value);
+      return { text, isLearned: false, entries: entriesOf(kind, opening.value, value) };
+    }
     return { text: words[kind](value), isLearned: kind === 'learned' };
   }
   if (first === null || last === null) return null;
@@ -68,7 +83,29 @@ function wordDecision(
     return { text: words.value(facts.map(({ value }) => stringOrJson(value)).join(', ')), isLearned: false };
   const nameOf = ({ slot }: DecisionFact): string => plugin.strings[excerpt.language].slotText?.(slot) ?? String(slot);
   const text = areSeveral ? severalDecisions.numbered(nameOf(first), nameOf(last)) : words.numbered(nameOf(last));
-  return { text, isLearned: false };
+  return { text, isLearned: false, entries: entriesOf('numbered', nameOf(first), nameOf(last)) };
+}
+
+/** Within a fold, a node's consecutive entries share one mark, as do its equal decisions. It is at the latest of them. */
+export function mergeFoldedDecisions({ rounds, strings }: Excerpt, folded: readonly Decision[]): readonly Decision[] {
+  const shown = rounds.filter(({ isFolded }) => !isFolded);
+  const foldOf = (seq: number): number => countWhile(shown.length, (index) => shown[index]!.events[0]! <= seq);
+  const groups = groupBy(folded, ({ seq, node, text, entries }) => `${foldOf(seq)} ${node} ${entries?.kind ?? text}`);
+  return [...groups.values()].flatMap((group) => {
+    if (group[0]!.entries === undefined) return group.slice(-1);
+    const merged: Decision[] = [];
+    for (const decision of group.toSorted((a, b) => a.entries!.first.slot - b.entries!.first.slot)) {
+      const before = merged.at(-1);
+      if (before === undefined || before.entries!.last.slot + 1 !== decision.entries!.first.slot) {
+        merged.push(decision);
+        continue;
+      }
+      const entries = { ...decision.entries!, first: before.entries!.first };
+      const text = strings.severalDecisions[entries.kind](entries.first.name, entries.last.name);
+      merged[merged.length - 1] = { ...decision, seq: Math.max(before.seq, decision.seq), text, entries };
+    }
+    return merged;
+  });
 }
 
 /** The timers that make an idle node act. Those in the middle of an exchange are mostly syncs to disk. */
