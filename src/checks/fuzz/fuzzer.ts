@@ -13,6 +13,7 @@ import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import { traceUntil, type Scenario, type Scripted, type Trace } from '#model/trace.ts';
 import { splitAtAudit } from './past.ts';
+import { PlanEffects } from './plan-effects.ts';
 import { Run, type Outcome } from './run.ts';
 import { randomVariant } from './random-variant.ts';
 import { hasUnworkableSettings, isRejected } from './settings-error.ts';
@@ -79,8 +80,12 @@ export class Fuzzer {
   private readonly plugin: ProtocolPlugin;
   private readonly randomTests: RandomTests;
   private readonly options: FuzzerOptions;
-  private current: { readonly randomTest: RandomTest; readonly script: readonly Scripted[]; readonly run: Run } | null =
-    null;
+  private current: {
+    readonly randomTest: RandomTest;
+    readonly script: readonly Scripted[];
+    readonly run: Run;
+    readonly effects: PlanEffects | undefined;
+  } | null = null;
 
   /** `randomTests` is the loaded result of the plugin's `randomTests`. */
   constructor(plugin: ProtocolPlugin, randomTests: RandomTests, options: FuzzerOptions) {
@@ -118,11 +123,13 @@ export class Fuzzer {
     const randomTest = runOf(plugin, randomTests, this.seed, off, shape);
     if ((off.length > 0 || shape !== undefined) && isRejected(plugin, randomTest.scenario)) return null;
     const script: Scripted[] = [];
+    const effects = shape?.plan && new PlanEffects(plugin, shape.plan.length);
     const run = new Run(plugin, randomTest, withTornSteps(randomTest, script), this.fired, {
       ...(properties && { properties }),
       audit: (properties?.includes(AUDIT) ?? true) ? randomTests.audit : undefined,
+      observer: effects,
     });
-    return { randomTest, script, run };
+    return { randomTest, script, run, effects };
   }
 
   private ended(outcome: Outcome): FoundViolation | null {
@@ -132,7 +139,7 @@ export class Fuzzer {
       violation?.property === AUDIT &&
       isDueToSettings(this.plugin, current!.randomTest.scenario, this.options.shape?.settings, this.randomTests.audit!);
     const obstacle = current === null || isUnworkable ? 'settings' : current.run.auditObstacle;
-    this.tally = addTallies(tally, tallyOf(outcome, obstacle));
+    this.tally = addTallies(tally, tallyOf(outcome, obstacle, current?.effects?.lines));
     this.current = null;
     this.seed += this.options.step;
     if (violation === null || current === null || isUnworkable) return null;

@@ -53,6 +53,8 @@ export interface RunOptions {
   readonly most?: number;
   /** The audit that follows if the run ends without a violation. */
   readonly audit?: Audit | undefined;
+  /** Sees every moment before the audit. */
+  readonly observer?: { see(moment: Moment, was: World): void } | undefined;
 }
 
 const MAX_INSTANT_TIMERS = 10_000;
@@ -71,6 +73,7 @@ export class Run {
   private readonly most: number;
   private readonly clients: Clients | null;
   private readonly fired: Set<string>;
+  private readonly observer: RunOptions['observer'];
   private audit: Audit | undefined;
   private auditor: Auditor | null = null;
   private beforeAudit: Outcome | null = null;
@@ -92,7 +95,7 @@ export class Run {
     { scenario, until, waitsUntil = until }: Pick<RandomTest, 'scenario' | 'until' | 'waitsUntil'>,
     scheduler: Scheduler,
     fired = new Set<string>(),
-    { properties, most = LIMITS.moments, audit }: RunOptions = {},
+    { properties, most = LIMITS.moments, audit, observer }: RunOptions = {},
   ) {
     const plugin = pluginFor(general, scenario);
     this.plugin = plugin;
@@ -102,6 +105,7 @@ export class Run {
     this.scheduler = scheduler;
     this.properties = properties === undefined ? null : new Set(properties);
     this.most = most;
+    this.observer = observer;
     this.audit = audit;
     this.auditObstacle = audit === undefined ? 'no-audit' : 'violation';
     this.clients =
@@ -204,6 +208,7 @@ export class Run {
     if (this.auditor !== null) this.auditor.see(moment);
     else {
       this.clients?.see(moment);
+      this.observer?.see(moment, world);
       if (this.audit !== undefined) this.past = recordPast(this.past, moment);
     }
     const before = this.verdicts;

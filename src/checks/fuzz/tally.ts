@@ -2,6 +2,7 @@
 import { sumUnguaranteed, type UnguaranteedRuns } from '#checks/search-states.ts';
 import { AUDIT_OBSTACLES, type AuditObstacle } from '#model/audit.ts';
 import type { Millis } from '#model/protocol.ts';
+import type { Refusal } from '#model/refusal.ts';
 import type { Outcome } from './run.ts';
 
 export interface AuditTally {
@@ -17,6 +18,13 @@ export function addAudits(a: AuditTally, b: AuditTally): AuditTally {
   return { audited: a.audited + b.audited, notAudited: Object.fromEntries(sums.filter(([, runs]) => runs > 0)) };
 }
 
+/** A plan line had an effect in some run, or this is why it had none in one of them. */
+export type LineEffect = 'effective' | Refusal;
+
+function addLineEffects(a: readonly LineEffect[], b: readonly LineEffect[]): readonly LineEffect[] {
+  return [...a.map((effect, line) => (b[line] === 'effective' ? 'effective' : effect)), ...b.slice(a.length)];
+}
+
 export interface Tally {
   readonly runs: number;
   readonly events: number;
@@ -26,6 +34,8 @@ export interface Tally {
   readonly unguaranteedRuns: number;
   readonly unguaranteed: readonly UnguaranteedRuns[];
   readonly audit: AuditTally;
+  /** The lines of the user's plan, as far as any run has reached. */
+  readonly planLines: readonly LineEffect[];
 }
 
 export const NO_RUNS: Tally = {
@@ -35,10 +45,15 @@ export const NO_RUNS: Tally = {
   unguaranteedRuns: 0,
   unguaranteed: [],
   audit: NO_AUDITS,
+  planLines: [],
 };
 
 /** The tally of one run. `obstacle` is null if it was audited. */
-export function tallyOf({ events, now, unguaranteed }: Outcome, obstacle: AuditObstacle | null): Tally {
+export function tallyOf(
+  { events, now, unguaranteed }: Outcome,
+  obstacle: AuditObstacle | null,
+  planLines: readonly LineEffect[] = [],
+): Tally {
   return {
     runs: 1,
     events,
@@ -46,6 +61,7 @@ export function tallyOf({ events, now, unguaranteed }: Outcome, obstacle: AuditO
     unguaranteedRuns: Math.min(1, unguaranteed.length),
     unguaranteed: unguaranteed.map((one) => ({ ...one, runs: 1 })),
     audit: obstacle === null ? { audited: 1, notAudited: {} } : { audited: 0, notAudited: { [obstacle]: 1 } },
+    planLines,
   };
 }
 
@@ -57,5 +73,6 @@ export function addTallies(a: Tally, b: Tally): Tally {
     unguaranteedRuns: a.unguaranteedRuns + b.unguaranteedRuns,
     unguaranteed: sumUnguaranteed([...a.unguaranteed, ...b.unguaranteed]),
     audit: addAudits(a.audit, b.audit),
+    planLines: addLineEffects(a.planLines, b.planLines),
   };
 }

@@ -19,6 +19,8 @@ export const ignoredEnglish = {
     }`,
   unreached: (lines: readonly string[]) =>
     `the run ends before "${lines.join('; ')}"; to go further, use a later --until`,
+  idleInAllRuns: (line: string, why: string) => `"${line}" had no effect in any run: ${why}`,
+  unreachedInAllRuns: (lines: readonly string[]) => `no run reached "${lines.join('; ')}"`,
   add: (...choices: readonly string[]) => `add ${joinList(choices, 'or')}`,
   choose: (...choices: readonly string[]) => `use ${joinList(choices, 'or')}`,
   overriddenBy: (flag: string) => `${flag} takes precedence, so give only one of them`,

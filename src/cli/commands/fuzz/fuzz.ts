@@ -2,6 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { describeAudits } from '#app/narration/verdicts/audits.ts';
 import { AUDIT } from '#checks/audit-requests.ts';
+import type { LineEffect } from '#checks/fuzz/tally.ts';
 import { NODE_THREW } from '#checks/properties.ts';
 import { fuzzerInPlace } from '#hosts/fuzz/in-place.ts';
 import type { FuzzProgress, FuzzRange } from '#hosts/fuzz/pool.ts';
@@ -11,7 +12,9 @@ import { violationOf } from '#library/result.ts';
 import { linkOf, replayRun } from '#library/run.ts';
 import { isShortName, shortName } from '#model/own-name.ts';
 import { countedNotes, type ProtocolPlugin } from '#model/plugin.ts';
-import { choicesOf, type Trace } from '#model/trace.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
+import { printPlan } from '#model/text.ts';
+import { choicesOf, type Planned, type Trace } from '#model/trace.ts';
 import { rulesIn, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, defineCommand, listedProtocols, pluginOf, EXIT, writeJson, type Context } from '#cli/command.ts';
 import { JSON_FLAG, OFF_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
@@ -79,6 +82,7 @@ export const fuzz = defineCommand({
     const progress = await runFuzzer(range, workers, minutes, spawn);
     const { found, failures, error } = progress;
     for (const failure of error === null ? failures : [error]) context.warn(failure);
+    if (progress.tally.runs > 0) warnOfLinesWithoutEffect(context, shape?.plan ?? [], progress.tally.planLines);
     const shrinks = flags['no-shrink'] !== true;
     const small = found && (shrinks ? await shrinkViolation(found, plugin, spawn) : found.trace);
     const document = await documentOf(plugin, range, shard, progress, small);
@@ -90,6 +94,14 @@ export const fuzz = defineCommand({
 });
 
 type Flags = FlagValues<typeof FLAGS>;
+
+function warnOfLinesWithoutEffect(context: Context, plan: readonly Planned[], effects: readonly LineEffect[]): void {
+  const lines = plan.map((line) => printPlan([line]));
+  for (const [index, effect] of effects.entries())
+    if (effect !== 'effective')
+      context.warn(cli.ignored.idleInAllRuns(lines[index]!, explainRefusal(effect, LANGUAGE)));
+  if (effects.length < lines.length) context.warn(cli.ignored.unreachedInAllRuns(lines.slice(effects.length)));
+}
 
 async function checkDeep(plugin: ProtocolPlugin, flags: Flags): Promise<void> {
   const other = (['faults', 'every', 'plan'] as const).find((flag) => flags[flag] !== undefined);
