@@ -90,6 +90,7 @@ test('every protocol can be chosen, with its own settings and rules', async ({ l
 });
 
 test('a typed line without effect is named in the dialog, and in the run once it is reached', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
   await lab.open('#/raft/election-and-write');
   await lab.command('New scenario');
   const warning = page
@@ -97,7 +98,9 @@ test('a typed line without effect is named in the dialog, and in the run once it
     .filter({ hasText: '“20ms crash leader” has no effect at that time: there is no leader.' });
   await page.getByRole('textbox', { name: 'Plan' }).fill('20ms crash leader');
   await expect(warning).toBeVisible();
-  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  const start = page.getByRole('button', { name: 'Start', exact: true });
+  await expect(start).toBeInViewport({ ratio: 1 });
+  await start.click();
   await expect(warning).toBeHidden();
   await lab.playFromStart();
   await expect(warning).toBeVisible();

@@ -70,7 +70,7 @@ function PictureForm({ snapshot, parts }: Props & { readonly snapshot: Snapshot 
         snapshot={snapshot}
         change={(change) => setSettings({ ...settings, ...change })}
       />
-      <div className={styles.actions}>
+      <div className={`${styles.actions} ${dialogs.pinned}`}>
         <Status saving={failure === null ? saving : { phase: 'failed', why: failure }} />
         {/* Save and Cancel are the same button, so that it keeps the focus. */}
         <button

@@ -69,7 +69,7 @@ export function DialogFrame({
           <form className={styles.form} noValidate onSubmit={onSubmit}>
             {children}
             {submit !== undefined && (
-              <div className={styles.actions}>
+              <div className={`${styles.actions} ${styles.pinned}`}>
                 <Dialog.Close className={controls.button}>{strings.cancel}</Dialog.Close>
                 {alternative}
                 <button type="submit" className={controls.primary} disabled={invalid}>
