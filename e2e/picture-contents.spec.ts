@@ -98,6 +98,8 @@ test('the pictures of an experiment make sense without its question, and include
   const conclude = async (): Promise<void> => {
     while ((await lab.narration.getAttribute('data-kind')) !== 'ending') await lab.goOn();
   };
+  // This steps through two whole runs, and checks nothing about their animation.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 1366, height: 650 });
   await openStory(lab, 'raft/election-and-write', 0);
   await conclude();
