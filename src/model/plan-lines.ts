@@ -22,7 +22,7 @@ export function splitInlinePlan(value: string): readonly string[] {
 }
 
 /** How long a run continues after a plan that outlasts the usual end, so that the last line can take effect. */
-const AFTER_PLAN_MS = 5_000;
+export const AFTER_PLAN_MS = 5_000;
 
 /** The default end of a run: the usual time, or later if that leaves the plan's last line less than `margin`. */
 export function endAfterPlan({ plan }: Pick<Scenario, 'plan'>, usual: Millis, margin: Millis = 0): Millis {

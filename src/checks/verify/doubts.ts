@@ -15,6 +15,7 @@ import { TextError } from '#model/sentence.ts';
 import type { TestLine } from '#model/test-plan.ts';
 import { printPlan, readingWithoutExtraWords } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
+import { setUpTest } from './set-up.ts';
 import { verifyStrings } from './strings/en.ts';
 import { linesOf } from './test-problem.ts';
 
@@ -53,7 +54,7 @@ function findDoubts(
   seeds: readonly number[],
   options: Options,
 ): readonly Doubt[] {
-  const { scenario, until } = plugin.setUp(test, options.graded);
+  const { scenario, until } = setUpTest(plugin, test, options.graded);
   const runs = seeds.map((seed) => rehearsePlan(plugin, { ...scenario, seed }, { ...options, until }));
   const idle = new Map(runs.flatMap((run) => run.idle).map(({ line, why }) => [line, why]));
   const isAlwaysIdle = (line: string): boolean => runs.every((run) => run.idle.some((one) => one.line === line));
@@ -88,7 +89,7 @@ function findGoalDoubts(plugin: OwnPlugin, scenario: Scenario, goal: string): re
 /** Whether the plan names the leader, but no server ever leads, with or without the plan's faults. */
 function lacksLeader(plugin: OwnPlugin, test: ScenarioTest, { graded, events, onEvent }: Options): boolean {
   const { protocol, description } = plugin;
-  const { scenario, until } = plugin.setUp(test, graded);
+  const { scenario, until } = setUpTest(plugin, test, graded);
   if (!scenario.plan.some(([, choice]) => nodesOf(choice).includes(LEADER))) return false;
   if (!description.hasLeaders) return true;
   const calm = { ...scenario, plan: scenario.plan.filter(([, { type }]) => type === 'request') };

@@ -40,6 +40,44 @@ sweep([4_000, 100, 2_399, 2_400, 2_401, 60_000])(
   },
 );
 
+/** Writes the value "late" to its disk this long after it has answered a request. */
+const lateWriter = (delay: number, fields = '') =>
+  loadOwnPlugin(
+    ownFile(`application: keyValue, persistent: ['data'], rules: { spare: 'It changes nothing.' },
+request(node, request) { node.reply(request, keyValue.execute({}, request.command)[1]); node.setTimer('flush', ${delay}); },
+timers: { flush(node) { node.state.data = { x: 'late' }; node.persist(); } }, ${fields}`),
+  );
+
+test.each([1_500, 4_500, 5_500])(
+  'what happens %i ms after the plan counts the same whenever it starts',
+  { tags: 'slow' },
+  async (delay) => {
+    const plain = await lateWriter(delay);
+    const strict = await lateWriter(delay, "properties: { Empty: ({ n1 }) => !n1?.data.x || 'written' },");
+    const isSeen = delay < 5_000;
+    for (const start of [100, 1_900, 2_001, 60_000]) {
+      const plan = `${start}ms write x = 1 on n1`;
+      const passes = (plugin: OwnPlugin, fields: Omit<ScenarioTest, 'plan'>) =>
+        resultOf(plugin, { plan, ...fields }).failure === null;
+      expect(passes(plain, { expect: 'stored late on 1' }), plan).toBe(isSeen);
+      expect(passes(strict, { violates: 'Empty' }), plan).toBe(isSeen);
+      expect(passes(strict, {}), plan).toBe(!isSeen);
+      expect(passes(strict, { off: ['spare'] }), plan).toBe(!isSeen);
+      expect(passes(plain, { expect: 'stored late on 1', until: start + 1_000 }), plan).toBe(false);
+    }
+  },
+);
+
+test('a busy protocol is not failed for the events in the time that a test adds', { tags: 'slow' }, () => {
+  const busy = (servers: number) =>
+    nativePlugin(
+      ownFile(`servers: ${servers}, start(node) { node.setTimer('tick', 1); },
+timers: { tick(node) { node.setTimer('tick', 1); } },`),
+    );
+  expect(resultOf(busy(5), { plan: '' })).toEqual(PASS);
+  expect(resultOf(busy(7), { plan: '' }).failure).toContain('events');
+});
+
 sweep(['50ms write balance = 3', '50ms write x = 3', '9s request c1 append log a'])(
   'crash points read back the key of “%s”',
   (plan) => {

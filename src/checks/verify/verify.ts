@@ -10,7 +10,6 @@ import { clockScheduler, scriptScheduler, type Scheduler } from '#kernel/schedul
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { CodeError } from '#model/own-name.ts';
 import {
-  FAULTS,
   RANDOM_RUNS,
   REPLY_WAIT_MS,
   SEARCHES,
@@ -35,6 +34,7 @@ import { explainFailure } from './explain.ts';
 import { findHiddenState } from './hidden-state.ts';
 import { checkModel } from './model-check.ts';
 import { diagnose } from './raft/diagnose.ts';
+import { setUpTest, withAssumptions } from './set-up.ts';
 import { verifyStrings } from './strings/en.ts';
 import { needsKeyValue, problemText, testProblem } from './test-problem.ts';
 
@@ -219,18 +219,6 @@ function testSeries(
   };
 }
 
-/** A graded search takes its faults and scenarios from the tests, so that the file cannot make it easier. */
-function withAssumptions(plugin: OwnPlugin, test: SearchTest, suite: readonly Test[], graded: boolean): OwnPlugin {
-  const { faults = graded ? FAULTS : plugin.description.faults } = test;
-  const description = { ...plugin.description, faults };
-  if (!graded) return { ...plugin, description };
-  const scenarios = suite
-    .filter((one) => 'plan' in one)
-    .filter((one) => testProblem(one, plugin) === null)
-    .map((one, index) => ({ id: String(index), ...plugin.setUp(one, true), violates: one.violates ?? null }));
-  return { ...plugin, scenarios, description: { ...description, maxDown: 0 } };
-}
-
 function searchSeries(plugin: OwnPlugin, { search }: SearchTest, graded: boolean, totals: Totals): Series {
   const { searched } = totals;
   const { faults } = plugin.description;
@@ -323,7 +311,7 @@ function runScenario(
   totals: Totals,
   onSlice: () => void,
 ): TestFailure | null {
-  const { scenario: first, until } = plugin.setUp(test, graded);
+  const { scenario: first, until } = setUpTest(plugin, test, graded);
   const scenario = { ...first, seed };
   const failure = checkScenario(plugin, test, scenario, until, totals, onSlice);
   if (failure === null || test.track !== undefined) return failure;
@@ -334,7 +322,7 @@ function runScenario(
   if (isMissed && passes(withPatientClients(scenario), until)) return null;
   // It may also have been written for clients that give up after 300 ms, and thus need no extra time for a timeout.
   const plain = { ...test, expect: undefined, violates: undefined };
-  const end = plugin.setUp(plain, graded).until;
+  const end = setUpTest(plugin, plain, graded).until;
   // What happens in the extra time does not count against a scenario that shows a failure on purpose.
   const showsFailure = end < until || scenario.off.length > 0;
   const mayBeOlder = isMissed || (showsFailure && passes(scenario, end, { ...plain, until: end }));
@@ -361,7 +349,9 @@ function checkScenario(
   );
   const trace = traceUntil(scenario, [], events);
   if (violation !== null && violation.property !== violates) return violationFailure(violation, trace);
-  if (violation === null && events === MAX_EVENTS && now <= until) return failed('too-long', { events }, trace);
+  // A busy protocol may use up its events in the time that a test adds to the scenario.
+  if (violation === null && events === MAX_EVENTS && now <= Math.min(until, plugin.setUp(test, false).until))
+    return failed('too-long', { events }, trace);
   if (violation === null && violates !== undefined) return failed('not-violated', { property: violates }, trace);
   const forbidden = test.track?.forbids;
   if (expect === undefined && forbidden === undefined) return null;

@@ -97,7 +97,7 @@ export type Fault = 'crash' | 'pause' | 'partition' | 'latency' | 'loss' | 'dupl
 export interface Scenario {
   /** Timed actions, one per line, such as `500ms crash leader`. */
   readonly plan: string;
-  /** The default is 3,000 ms, or 5 s after the plan if its last line comes after 2,000 ms. */
+  /** By default, a test ends 5 s after the plan's last line. */
   readonly until?: number;
   readonly servers?: number;
   readonly off?: readonly string[];

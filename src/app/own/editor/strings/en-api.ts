@@ -56,7 +56,7 @@ const en = {
   scenario: {
     plan: 'Timed actions, one per line, such as 500ms crash leader.',
     about: 'One sentence about what to watch.',
-    until: 'The length of the test in ms. The default is 3,000.',
+    until: 'The length of the test in ms. By default, it ends 5 s after the plan’s last line.',
     servers: 'The number of servers.',
     byzantine: 'The servers that lie in this scenario.',
     off: 'The rules that are switched off.',

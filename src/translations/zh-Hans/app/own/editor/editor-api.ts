@@ -54,7 +54,7 @@ export const table = translate<typeof apiStrings>('editor-api', {
   scenario: {
     plan: '定时执行的动作，每行一个，例如 500ms crash leader。',
     about: '用一句话说明要观察什么。',
-    until: '测试的时长，单位是 ms。默认为 3,000。',
+    until: '测试的时长，单位是 ms。默认在计划的最后一行之后 5 秒结束。',
     servers: '节点数。',
     byzantine: '在本场景中撒谎的节点。',
     off: '要关闭的规则。',
