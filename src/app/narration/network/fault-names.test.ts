@@ -8,7 +8,7 @@ import { parse } from '#model/text.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import plugin from '#protocols/two-phase/index.ts';
-import { nameFault } from './fault-names.ts';
+import { labelFault, nameFault } from './fault-names.ts';
 
 const scenario = {
   ...openingScenario(plugin).scenario,
@@ -39,6 +39,8 @@ test.each([
   const world = applyAll(initialWorld(plugin.protocol, scenario), choices);
   const faults = networkFaultsIn(setup, world);
   expect(faults.map((fault) => nameFault(fault, 'en'))).toEqual(names);
+  const labels = names.map((name) => name.replace(/^messages/, 'Messages'));
+  expect(faults.map((fault) => labelFault(fault, 'en'))).toEqual(labels);
   const endings = faults.flatMap((fault) => choicesToEnd(setup, fault));
   expect(networkFaultsIn(setup, applyAll(world, endings))).toEqual([]);
 });

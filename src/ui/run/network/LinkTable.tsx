@@ -1,7 +1,7 @@
 /** The table of latency, loss and duplicates. It is both the control and the list of the network's lasting faults. */
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { nameFault } from '#app/narration/network/fault-names.ts';
+import { labelFault } from '#app/narration/network/fault-names.ts';
 import { linkRowsOf, type LinkRow } from '#app/play/faults/link-settings.ts';
 import { mainChannelOf } from '#app/run/channel.ts';
 import type { LinkGroup } from '#app/run/link-groups.ts';
@@ -182,7 +182,7 @@ function OtherFaults() {
     ['heldLinks', 'reordering', 'clock'].includes(kind),
   );
   return faults.map((fault) => {
-    const name = nameFault(fault, language);
+    const name = labelFault(fault, language);
     return (
       <tr key={name}>
         <th scope="row" colSpan={3} className={styles.fault}>

@@ -1,6 +1,6 @@
 /** The line at the foot of the stage that names the network's lasting faults, and opens the Network drawer. */
 import { Network } from 'lucide-react';
-import { nameFault } from '#app/narration/network/fault-names.ts';
+import { labelFault } from '#app/narration/network/fault-names.ts';
 import type { NetworkFault } from '#app/run/network-faults.ts';
 import { useOpenQuestion } from '#ui/run/use-controller.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -15,7 +15,7 @@ export function FaultNotice({ faults, width }: { readonly faults: readonly Netwo
   const { moreFaults } = useStrings(stageStrings);
   const language = useLabState((state) => state.language);
   const isAsking = useOpenQuestion();
-  const names = faults.map((fault) => nameFault(fault, language));
+  const names = faults.map((fault) => labelFault(fault, language));
   const shown = names.slice(0, width < TWO_NAMES_WIDTH ? 1 : 2);
   const open = (): void => {
     if (faults[0]!.kind === 'heldMessages') lab.screen.drawers.setState({ tab: 'network', item: null });
