@@ -17,7 +17,7 @@ type Check = readonly [kind: string, pattern: RegExp, holds: (...parts: string[]
 
 const NODES = String.raw`(?:\d servers|[nc]\d)(?:(?:, | and )[nc]\d)*`;
 const GROUP = new RegExp(
-  String.raw`(?:[Tt]he ([\w ]+?)|(\d+) (?:([\w ]+?) )??messages) (?:from (${NODES}) to (${NODES})|between (${NODES}))`,
+  String.raw`(?:(?:[Tt]he|[Aa]nother) ([\w ]+?)|(\d+) (?:more )?(?:([\w ]+?) )??messages) (?:just sent )?(?:from (${NODES}) to (${NODES})|between (${NODES}))`,
   'g',
 );
 
@@ -35,6 +35,7 @@ function checksOf(plugin: ProtocolPlugin, { rounds, moments }: Run, round: Round
   const { packets, links, nodes } = past.at(-1)!.world;
   const isHeld = ({ held, from, to }: Packet): boolean => held || links[linkId(from, to)]?.held === true;
   const isMoving = (packet: Packet): boolean => !isHeld(packet);
+  const isNew = ({ seq }: Packet): boolean => seq >= round.from;
   const timeouts = eventsOf(round).filter(({ choice }) => choice!.type === 'fire');
   const atTimeouts = [...new Set(timeouts.flatMap(({ world }) => moments[world.seq - 1]!.world.packets))];
 
@@ -68,7 +69,7 @@ function checksOf(plugin: ProtocolPlugin, { rounds, moments }: Run, round: Round
   const lostInRounds = (list: string): readonly Packet[] =>
     lostIn(list.match(/\d+/g)!.flatMap((number) => eventsOf(rounds[Number(number) - 1]!)));
   return [
-    ['loss', /^(.*) (?:is|are) lost\.$/, (some) => areAmong(some, lostIn(eventsOf(round)))],
+    ['loss', /^(.*) (?:is|are) lost\.$/, (some) => areAmong(some, lostIn(eventsOf(round)).filter(isNew))],
     ['earlier loss', /^(.*) (?:was|were) lost(?: \(.*\))?\.$/, (some) => areAmong(some, lostIn(past))],
     ['told loss', /^(.*) never arrived \(lost in (.*)\)\.$/, (some, list) => areAmong(some, lostInRounds(list))],
     ['held', /^(.*) (?:is|are) still held\.$/, (some) => areAmong(some, packets.filter(isHeld))],

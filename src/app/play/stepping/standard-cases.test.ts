@@ -27,7 +27,7 @@ test('Figure 7 begins with RequestVote, and shows that the leader goes back in i
 });
 
 test.each([
-  ['three-wishes', 'The value tea is chosen, not soup: n3 found it in a promise', paxos],
+  ['three-wishes', 'The value tea is chosen, not soup: n3 found tea in a promise', paxos],
   ['accepted-value-loses', 'The value cake is chosen, not tea', paxos],
   ['crash-before-vote', 'The transaction is aborted, because n1 timed out waiting for n2', twoPhase],
   ['skipped-proposal', 'x = 2 is lost', zab],

@@ -30,7 +30,7 @@ const en = {
     `The value ${value} is chosen, not ${other}, because a quorum accepted it first.`,
   tooFewVotes: (nodes: Nodes, value: string) => `${nodeList(nodes)} had accepted ${value}, but that is not a quorum.`,
   adopted: (value: string, other: string, node: NodeId) =>
-    `The value ${value} is chosen, not ${other}: ${node} found it in a promise and had to adopt it.`,
+    `The value ${value} is chosen, not ${other}: ${node} found ${value} in a promise and had to adopt it.`,
   wasEnough: (kind: 'promises' | 'accepts', quorum: Nodes, missing: Nodes) =>
     `No ${kind === 'promises' ? 'promise' : 'vote'} was needed from ${nodeList(missing, 'or')}, because ${does(quorum, 'forms', 'form')} a quorum.`,
   endlessDuel: (nodes: Nodes) =>

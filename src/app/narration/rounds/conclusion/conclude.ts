@@ -40,7 +40,7 @@ import { clientLines, lastRequestIn } from './clients.ts';
 import { conditionsAt, type Conditions } from './conditions.ts';
 import { failuresIn, tellFailure } from './failures.ts';
 import { tellHeld } from './held.ts';
-import { rankStatements, topicsOf } from './ranking.ts';
+import { bringWriteForward, rankStatements, topicsOf } from './ranking.ts';
 import { tellRepeats } from './repeats.ts';
 import { requestStatements } from './requests.ts';
 import { resultStatements } from './results.ts';
@@ -140,7 +140,10 @@ function conclude(
   const answer = asked === undefined ? null : answerTo(voice, branch, asked, findings);
   const answered = answer === null ? extendHeadline(statements) : insertAnswer(voice, statements, answer);
   const conditions = conditionsAt(voice, end);
-  const { topics, ...headline } = addConditions(chooseHeadline(voice, answered, summary, ending), answered, conditions);
+  const writes = accounts.map(({ write }) => write.op);
+  // The conditions take one of the page's two lines for facts.
+  const ordered = conditions.facts.length === 0 ? answered : bringWriteForward(answered, writes);
+  const { topics, ...headline } = addConditions(chooseHeadline(voice, ordered, summary, ending), ordered, conditions);
 
   const verdict: ConclusionLine = {
     kind: outcome.state === 'violated' ? 'violation' : 'failure',

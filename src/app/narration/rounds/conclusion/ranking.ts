@@ -5,6 +5,15 @@ import type { OpId } from '#model/protocol.ts';
 export const topicsOf = (statements: readonly Statement[]): ReadonlySet<string> =>
   new Set(statements.flatMap(({ about = [] }) => about));
 
+/** Below a blocked headline, moves the first statement about one of `writes` ahead of the others of its rank. */
+export function bringWriteForward(statements: readonly Statement[], writes: readonly string[]): readonly Statement[] {
+  const index = statements.findIndex(({ about = [] }) => about.some((topic) => writes.includes(topic)));
+  const write = statements[index];
+  if (statements[0]?.rank !== 'blocked' || write?.rank !== 'state') return statements;
+  const place = statements.findIndex(({ rank }) => rank === 'state');
+  return statements.toSpliced(index, 1).toSpliced(place, 0, write);
+}
+
 /** Leaves out a statement if an earlier one is identical, or if earlier ones have told all of its topics. */
 export function rankStatements(statements: readonly Statement[], lastRequest?: OpId): readonly Statement[] {
   const promote = (one: Statement): Statement =>

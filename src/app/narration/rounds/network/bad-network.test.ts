@@ -27,7 +27,10 @@ const run = async (line: string): Promise<string> => (await commandLine(`run ${l
 
 describe('a timeout', () => {
   test.each([
-    ['135ms loss 30%', 'The VOTE from n4 to n1 never arrived (lost in round 5). Now the ABORT from n1 to n4 is lost.'],
+    [
+      '135ms loss 30%',
+      'The VOTE from n4 to n1 never arrived (lost in round 5). The ABORT just sent from n1 to n4 is lost.',
+    ],
     ['135ms latency 1000ms', '3 VOTE messages from n2, n3 and n4 to n1 are still in flight.'],
     ['135ms hold n3>n1', 'The VOTE from n3 to n1 is still held.'],
     ['135ms crash n3 / 135ms slow n2-n1 100ms', undefined],
@@ -96,6 +99,27 @@ test.each(['redis-lock', 'redlock'])('%s says that its connections do not duplic
     expect(out).toContain(`${place}. However, the servers’ connections never duplicate`);
 });
 
+const tellUnevenRaft = () =>
+  tellBranch(
+    playVariation(raft, 'election-and-write until 30000ms / 510ms loss 30% / 510ms slow n1-n2,n1-n3 13-210ms'),
+    'en',
+  );
+
+test('if no leader lasts, the write’s fate follows the faults', async () => {
+  const { ending } = await tellUnevenRaft();
+  expect([ending, ...ending.facts.slice(0, 2)].map(({ text }) => text)).toEqual([
+    'No leader lasts: new elections have deposed 4 in a row.',
+    'Faults remain: 30 % of messages are lost; n1’s links are slow.',
+    'x = 1 is committed, and c1 knows it.',
+  ]);
+});
+
+test('messages of one type on one link are told apart', async () => {
+  const transcript = transcriptOf(await tellUnevenRaft(), 'en');
+  expect(transcript).toMatch(/n3 commits it\.\n *~> The AppendEntries just sent from n3 to n2 is lost\./);
+  expect(transcript).toContain('from n1 to n3 were lost. Another AppendEntries from n1 to n3 is still in flight.');
+});
+
 test('a conclusion does not name a fault that has ended', async () => {
   const { ending } = await tellStory('paxos', '0ms loss 10% / 0ms clock n2 rate 2 / 200ms loss 0%');
   expect(ending.facts.map(({ text }) => text)).toContain('A fault remains: n2’s clock runs at 2× speed.');
@@ -105,7 +129,7 @@ test('the faults of flags are told in the JSON', async () => {
   const { rounds, ending } = JSON.parse(
     await run('two-phase --scenario all-or-nothing --loss 30% --until 6s --rounds --json'),
   );
-  expect(rounds[1].network).toBe('The WORKED from n2 to n1 is lost.');
+  expect(rounds[1].network).toBe('The WORKED just sent from n2 to n1 is lost.');
   expect(ending.facts).toContainEqual(expect.objectContaining({ text: 'A fault remains: 30 % of messages are lost.' }));
 });
 

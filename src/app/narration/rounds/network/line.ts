@@ -2,7 +2,7 @@
 import { shownSentences } from '#app/narration/rounds/beat-text.ts';
 import type { Beat } from '#app/narration/rounds/beats.ts';
 import { describeMessages, nameOf } from '#app/narration/rounds/fault-text.ts';
-import type { LastMessages } from '#app/narration/rounds/strings/en-faults.ts';
+import type { MessageGroup } from '#app/narration/rounds/strings/en-network.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
 import { groupBy } from '#base/maps.ts';
 import { joinSentences } from '#base/prose.ts';
@@ -53,7 +53,7 @@ export function composeLine(voice: Voice, round: OpenRound): NetworkLine | null 
     .flatMap(({ moment }) => moment.losses.flatMap(({ packet, why }) => (why === 'loss' ? [packet] : [])))
     .filter((packet) => !waits.some((wait) => wait.lost.includes(packet)));
   const causes = [...(round.isFull ? [{ text: network.stillFull }] : []), ...tellWaits(voice, waits, round)];
-  const losses = describe(voice, lost);
+  const losses = describe(voice, lost).map((group): MessageGroup => ({ ...group, which: 'justSent' }));
   const tellsLosses = causes.length === 0 ? losses.length > 0 : losses.length === 1;
   const sentences: readonly NetworkLine[] = [
     ...causes,
@@ -61,22 +61,33 @@ export function composeLine(voice: Voice, round: OpenRound): NetworkLine | null 
       voice,
       findings.findLast(({ arrival }) => arrival !== null),
     ),
-    ...(tellsLosses ? [{ text: network.lost(losses, causes.length > 0), lost }] : []),
+    ...(tellsLosses ? [{ text: network.lost(losses), lost }] : []),
   ].slice(0, MOST_SENTENCES);
   if (sentences.length === 0) return null;
   return { text: joinSentences(sentences.map(({ text }) => text)), lost: sentences.flatMap((one) => one.lost ?? []) };
 }
 
-function describe(voice: Voice, packets: readonly Packet[]): readonly LastMessages[] {
+/** `named` are the messages of the line's earlier sentences. */
+function describe(voice: Voice, packets: readonly Packet[], named: readonly Packet[] = []): readonly MessageGroup[] {
   const groups = [...groupBy(packets, (packet) => nameOf(voice, packet)).values()];
-  return (groups.length > MOST_TYPES ? [packets] : groups).map((group) => describeMessages(voice, group));
+  const resemblesNamed = (packet: Packet): boolean =>
+    named.some(
+      (one) => one.from === packet.from && one.to === packet.to && nameOf(voice, one) === nameOf(voice, packet),
+    );
+  return (groups.length > MOST_TYPES ? [packets] : groups).map((group): MessageGroup => {
+    const messages = describeMessages(voice, group);
+    return group.some(resemblesNamed) ? { ...messages, which: 'further' } : messages;
+  });
 }
 
 function tellWaits(voice: Voice, waits: readonly Wait[], { world, toldLosses }: OpenRound): readonly NetworkLine[] {
   if (waits.length === 0) return [];
   const { network } = voice.strings;
-  const tell = (packets: readonly Packet[], say: (messages: readonly LastMessages[]) => string): NetworkLine[] =>
-    packets.length === 0 ? [] : [{ text: say(describe(voice, packets)) }];
+  const tell = (
+    packets: readonly Packet[],
+    named: readonly Packet[],
+    say: (messages: readonly MessageGroup[]) => string,
+  ): NetworkLine[] => (packets.length === 0 ? [] : [{ text: say(describe(voice, packets, named)) }]);
   const roundOf = ({ id }: Packet): number | undefined => toldLosses.find((told) => told.id === id)?.round;
   const lost = [...new Set(waits.flatMap((wait) => wait.lost))];
   const fresh = lost.filter((packet) => roundOf(packet) === undefined);
@@ -90,9 +101,9 @@ function tellWaits(voice: Voice, waits: readonly Wait[], { world, toldLosses }: 
   const clock = waits.find((wait) => wait.clock !== null)?.clock;
   const fates = [
     ...(clock ? [{ text: network.clock(clock.node, clock.rate, clock.waited) }] : []),
-    ...tell(lost, (messages) => sayLost(messages, rounds)).map((line) => ({ ...line, lost: fresh })),
-    ...tell(held, (messages) => network.held(messages, isPast)),
-    ...tell(moving, (messages) => network.inFlight(messages, isPast)),
+    ...tell(lost, [], (messages) => sayLost(messages, rounds)).map((line) => ({ ...line, lost: fresh })),
+    ...tell(held, lost, (messages) => network.held(messages, isPast)),
+    ...tell(moving, [...lost, ...held], (messages) => network.inFlight(messages, isPast)),
   ];
   const moment = waits.find(({ lateRequest }) => lateRequest)?.lateRequest;
   return fates.length > 0 ? fates : tellArrival(voice, moment && { moment, arrival: 'late' });

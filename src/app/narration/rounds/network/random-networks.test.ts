@@ -97,12 +97,13 @@ describe.each(Object.entries({ raft, paxos, zab, 'two-phase': twoPhase, ring }))
 });
 
 test.each([
-  'The WORKED from n3 to n1 is lost.',
+  'The WORKED just sent from n3 to n1 is lost.',
   '2 WORKED messages from n2 to n1 were lost.',
   'The VOTE from n2 to n1 was lost.',
   'The WORKED from n2 to n1 never arrived (lost in round 1).',
   'The WORKED from n2 to n1 is still in flight.',
   'The WORKED from n3 to n1 is still held.',
+  'Another WORKED from n2 to n1 is still in flight.',
   'The WORK from n1 took 900 ms to reach n2.',
   'n2 is handling a second copy of n1’s WORK.',
   'n1’s clock runs at 10× speed, so its timer fires after only 60 ms.',
@@ -111,7 +112,7 @@ test.each([
   const round = rounds[1]!;
   const network = `${round.network} ${planted}`;
   expect(checkNetworkClaims(twoPhase, { moments, rounds: rounds.with(1, { ...round, network }) })).toMatchObject([
-    { sentence: 'The WORKED from n2 to n1 is lost.', isTrue: true },
+    { sentence: 'The WORKED just sent from n2 to n1 is lost.', isTrue: true },
     { sentence: planted, kind: expect.not.stringMatching('unknown'), isTrue: false },
   ]);
 });

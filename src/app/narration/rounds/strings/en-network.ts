@@ -4,7 +4,12 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import { nodeList } from '#model/strings/en-phrases.ts';
 import type { LastMessages } from './en-faults.ts';
 
-type Messages = readonly LastMessages[];
+export interface MessageGroup extends LastMessages {
+  /** Tells them apart from similar messages: they were sent in this round, or the line has already named others. */
+  readonly which?: 'justSent' | 'further';
+}
+
+type Messages = readonly MessageGroup[];
 
 /** The largest group of messages in a full network. `nodes` are the paused receivers, or the two ends of a link. */
 export interface Filler {
@@ -13,11 +18,13 @@ export interface Filler {
   readonly nodes: readonly NodeId[];
 }
 
-function phrase({ type, count, from, to }: LastMessages): string {
+function phrase({ type, count, from, to, which }: MessageGroup): string {
   const ends = from.some((node) => to.includes(node))
     ? `between ${nodeList([...from, ...to])}`
     : `from ${nodeList(from)} to ${nodeList(to)}`;
-  return count === 1 ? `the ${type} ${ends}` : `${count} ${type === null ? '' : `${type} `}messages ${ends}`;
+  const [one, many] = which === 'further' ? ['another', `${count} more`] : ['the', `${count}`];
+  const name = count === 1 ? `${one} ${type}` : `${many} ${type === null ? '' : `${type} `}messages`;
+  return `${name} ${which === 'justSent' ? 'just sent ' : ''}${ends}`;
 }
 
 const subject = (messages: Messages): string => joinList(messages.map(phrase));
@@ -32,8 +39,7 @@ const roundList = (rounds: readonly number[]): string =>
 
 export const network = {
   names: { copy: 'Second copy', limit: 'Message limit' },
-  lost: (messages: Messages, followsCause: boolean) =>
-    capitalise(`${followsCause ? 'now ' : ''}${are(messages)} lost.`),
+  lost: (messages: Messages) => capitalise(`${are(messages)} lost.`),
   /** `rounds` have already told some of these losses. */
   wereLost: (messages: Messages, rounds: readonly number[]) =>
     capitalise(`${are(messages, true)} lost${rounds.length === 0 ? '' : ` (see also ${roundList(rounds)})`}.`),

@@ -20,7 +20,7 @@ export const table = translate<typeof paxosConclusionStrings>('paxos-conclusion'
   },
   chosenFirst: (value, other) => zh`选定的是 ${value} 而不是 ${other}，因为它先得到了 Quorum 的接受。`,
   tooFewVotes: (nodes, value) => zh`${nodeList(nodes)} 曾接受 ${value}，但不足以构成 Quorum。`,
-  adopted: (value, other, node) => zh`选定的是 ${value} 而不是 ${other}：${node} 在承诺中发现了它，必须沿用。`,
+  adopted: (value, other, node) => zh`选定的是 ${value} 而不是 ${other}：${node} 在承诺中发现了 ${value}，必须沿用。`,
   wasEnough: (kind, quorum, missing) =>
     zh`${nodeList(quorum)} 已构成 Quorum，所以不需要 ${nodeList(missing)} 的${kind === 'promises' ? '承诺' : '选票'}。`,
   endlessDuel: (nodes) => withCause(zh`没有选定任何值`, zh`，因为 ${nodeList(nodes)} 不断互相抢占。`),

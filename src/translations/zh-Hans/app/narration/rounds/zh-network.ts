@@ -1,23 +1,23 @@
-import type { LastMessages } from '#app/narration/rounds/strings/en-faults.ts';
-import type { NetworkStrings } from '#app/narration/rounds/strings/en-network.ts';
+import type { MessageGroup, NetworkStrings } from '#app/narration/rounds/strings/en-network.ts';
 import { formatNumber } from '#base/english.ts';
 import type { Translated } from '#model/translation.ts';
 import { nodeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { joinList, zh } from '#translations/zh-Hans/zh-text.ts';
 
-function phrase({ type, count, from, to }: LastMessages): string {
+function phrase({ type, count, from, to, which }: MessageGroup): string {
   const ends = from.some((node) => to.includes(node))
-    ? zh`${nodeList([...from, ...to])} 之间`
-    : zh`${nodeList(from)} 发给 ${nodeList(to)}`;
+    ? zh`${nodeList([...from, ...to])} 之间${which === 'justSent' ? '刚发出' : ''}`
+    : zh`${nodeList(from)} ${which === 'justSent' ? '刚发给' : '发给'} ${nodeList(to)}`;
   const name = type === null ? '消息' : zh`${type} 消息`;
+  if (which === 'further') return zh`${ends} 的另外 ${count} 条 ${name}`;
   return count === 1 ? zh`${ends} 的 ${name}` : zh`${ends} 的 ${count} 条 ${name}`;
 }
 
-const subject = (messages: readonly LastMessages[]): string => joinList(messages.map(phrase));
+const subject = (messages: readonly MessageGroup[]): string => joinList(messages.map(phrase));
 
 export const network = {
   names: { copy: '重复消息', limit: '消息上限' },
-  lost: (messages, followsCause) => zh`${followsCause ? '这一轮，' : ''}${subject(messages)}丢失了。`,
+  lost: (messages) => zh`${subject(messages)}丢失了。`,
   wereLost: (messages, rounds) =>
     zh`${subject(messages)}此前已丢失${rounds.length === 0 ? '' : `（另见第 ${rounds.join('、')} 轮）`}。`,
   neverArrived: (messages, rounds) => zh`${subject(messages)}一直没有送达（在第 ${rounds.join('、')} 轮丢失）。`,
