@@ -78,6 +78,9 @@ export function withHastyClients(scenario: Scenario): Scenario {
 /** How long a client waits for a reply by default. */
 export const REPLY_WAIT_MS = 5_000;
 
+/** The length of a scenario whose plan is short. */
+export const DEFAULT_UNTIL_MS = 3_000;
+
 export type Test = ScenarioTest | RandomRunsTest | SearchTest;
 export type Tests = { readonly [title: string]: Test };
 

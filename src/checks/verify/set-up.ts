@@ -1,6 +1,14 @@
 /** Decides how long a scenario is tested, and which faults and scenarios a search uses. */
-import { FAULTS, type OwnPlugin, type ScenarioTest, type SearchTest, type Test } from '#model/own-tests.ts';
+import {
+  DEFAULT_UNTIL_MS,
+  FAULTS,
+  type OwnPlugin,
+  type ScenarioTest,
+  type SearchTest,
+  type Test,
+} from '#model/own-tests.ts';
 import { AFTER_PLAN_MS } from '#model/plan-lines.ts';
+import type { Scenario } from '#model/trace.ts';
 import { testProblem } from './test-problem.ts';
 
 /**
@@ -13,6 +21,12 @@ export function setUpTest(plugin: OwnPlugin, test: ScenarioTest, graded: boolean
   const last = usual.scenario.plan.at(-1)?.[0] ?? 0;
   const extended = plugin.setUp({ ...test, until: last + AFTER_PLAN_MS }, graded);
   return extended.until > usual.until ? extended : usual;
+}
+
+/** A scenario that switches a rule off need not wait for a request that is pending at the end of a short plan. */
+export function mayLeaveRequestPending(plugin: OwnPlugin, test: ScenarioTest, { off, plan }: Scenario): boolean {
+  if (test.until !== undefined || plugin.description.eventually.length > 0) return false;
+  return off.length > 0 && plan.every(([at]) => at <= DEFAULT_UNTIL_MS);
 }
 
 /** A graded search takes its faults and scenarios from the tests, so that the file cannot make it easier. */

@@ -10,6 +10,7 @@ import { clockScheduler, scriptScheduler, type Scheduler } from '#kernel/schedul
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { CodeError } from '#model/own-name.ts';
 import {
+  DEFAULT_UNTIL_MS,
   RANDOM_RUNS,
   REPLY_WAIT_MS,
   SEARCHES,
@@ -34,7 +35,7 @@ import { explainFailure } from './explain.ts';
 import { findHiddenState } from './hidden-state.ts';
 import { checkModel } from './model-check.ts';
 import { diagnose } from './raft/diagnose.ts';
-import { setUpTest, withAssumptions } from './set-up.ts';
+import { mayLeaveRequestPending, setUpTest, withAssumptions } from './set-up.ts';
 import { verifyStrings } from './strings/en.ts';
 import { needsKeyValue, problemText, testProblem } from './test-problem.ts';
 
@@ -322,7 +323,8 @@ function runScenario(
   if (isMissed && passes(withPatientClients(scenario), until)) return null;
   // It may also have been written for clients that give up after 300 ms, and thus need no extra time for a timeout.
   const plain = { ...test, expect: undefined, violates: undefined };
-  const end = setUpTest(plugin, plain, graded).until;
+  const endsEarly = failure.property === 'Progress' && mayLeaveRequestPending(plugin, test, scenario);
+  const end = endsEarly ? DEFAULT_UNTIL_MS : setUpTest(plugin, plain, graded).until;
   // What happens in the extra time does not count against a scenario that shows a failure on purpose.
   const showsFailure = end < until || scenario.off.length > 0;
   const mayBeOlder = isMissed || (showsFailure && passes(scenario, end, { ...plain, until: end }));

@@ -78,10 +78,8 @@ test('a scenario that expects a timeout fails if the server replies at once', as
   expect(await failureOf(1, { plan: ONE, expect: 'c1.1 = unknown' })).toContain('unknown');
 });
 
-test.each([100, 2_900])('only `until` lets a scenario end while its request from %i ms is pending', async (start) => {
-  const plan = `${start}ms request c1 work`;
+test('a scenario that switches a rule off may end with a request pending', async () => {
   const respond = "if (node.enabled('reply')) node.reply(request)";
-  expect(await failureOf(1, { plan, off: ['reply'], until: 3_000 }, respond)).toBeNull();
-  expect(await failureOf(1, { plan, off: ['reply'] }, respond)).toMatch(/^Progress/);
-  expect(await failureOf(1, { plan }, '')).toMatch(/^Progress/);
+  expect(await failureOf(1, { plan: '2900ms request c1 work', off: ['reply'] }, respond)).toBeNull();
+  expect(await failureOf(1, { plan: '2900ms request c1 work' }, '')).toMatch(/^Progress/);
 });
