@@ -9,6 +9,7 @@ import { createProject, start } from '#testing/fake-project.ts';
 
 async function builtProject(script = 'build.mjs') {
   const folder = createProject();
+  writeFileSync(join(folder, 'src/setup/run-program.mjs'), 'console.log(...process.argv.slice(2))');
   await start(`node src/setup/${script}`, {}, folder).ended;
   mkdirSync(join(folder, 'lib/cli'));
   writeFileSync(join(folder, 'lib/cli/main.js'), 'console.log("built", ...process.argv.slice(2))');

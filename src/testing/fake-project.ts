@@ -57,10 +57,11 @@ if (name !== 'vite' && name !== 'tsc') console.log('details from ' + name);
 process.exitCode = fails ? 1 : 0;
 `;
 
+/** Stands in for the program that packs the templates, and runs any other program as usual. */
 const FAKE_PACKER = `
 import { renameSync } from 'node:fs';
 if (process.argv[2] === 'src/tools/web-page/main.ts') renameSync('dist/web-page-deferred.json', 'dist/web-page.txt');
-else console.log(...process.argv.slice(2));
+else await import('./run-program.mjs');
 `;
 
 export function createProject(): string {
@@ -74,6 +75,7 @@ export function createProject(): string {
     cpSync(join(root, path), join(folder, path), { recursive: true });
   for (const path of [...TOP_LEVEL_INPUTS, 'public/icon', 'docs/README.md']) write(path, '');
   for (const path of ['package-lock.json', 'node_modules/.package-lock.json']) write(path, '{"packages":{}}');
+  cpSync(join(root, 'src/setup/run.mjs'), join(folder, 'src/setup/run-program.mjs'));
   write('src/setup/run.mjs', FAKE_PACKER);
   write('src/protocols/index.ts', '');
   write('e2e/quick.spec.ts', '@smoke');

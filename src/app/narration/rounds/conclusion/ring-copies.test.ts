@@ -120,7 +120,9 @@ test('a write that is stored only as hints can still be repaired', async () => {
     playOn('450ms partition n1,n2 | n3,n4,n5,n6,n7,n8 / 500ms request c1>n1 put x 2', {}, 2_000),
   );
   expect(text).toContain('x = 2 is on none of its replicas.');
-  expect(text).toContain('Repair has not brought n3, n4 and n5 up to date.');
+  for (const replica of ['n3', 'n4', 'n5']) expect(text).toContain(`keeps a hint for ${replica}.`);
+  expect(text).toContain('n1 and n2 are cut off.');
+  expect(text).not.toMatch(/lost|no live copy|cannot/);
 });
 
 test('a value whose replicas have all crashed is only on their disks', async () => {
