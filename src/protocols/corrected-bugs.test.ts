@@ -89,6 +89,11 @@ const BUGS: readonly Bug[] = [
   ['sharded/transactions-read-any-key', 'ExactlyOnce'],
 ];
 
+/** Later corrections that keep a run from reaching its bug. Both runs of such a bug go without them. */
+const HIDDEN_BY: Record<string, readonly string[]> = {
+  'primary-backup/attempts-outlast-restart': ['notice-every-lost-connection'],
+};
+
 /** The audit begins this long after the plan's last line. */
 const SETTLING_MS = 3_000;
 
@@ -97,7 +102,7 @@ test.for(BUGS)('%s: without the correction, %s fails', async ([name, check, part
   const { audit } = await plugin.randomTests();
   const given = parts === undefined ? trace.scenario : assemble(plugin, parts).scenario;
   const failureWithout = (...corrections: string[]): string | undefined => {
-    const scenario = withUncorrected(given, corrections);
+    const scenario = withUncorrected(given, [...corrections, ...(HIDDEN_BY[name] ?? [])]);
     const until = scenario.plan.at(-1)![0] + SETTLING_MS;
     // Another property may notice the bug first.
     const options = { audit, ...(corrections.length > 0 && { properties: [check] }) };
