@@ -87,7 +87,7 @@ function cancellationIn(lab: Lab): readonly Choice[] {
   const { mode, guide } = controllerOf(lab);
   const needsScript = isIntroduction(mode) || mode.kind === 'lesson' || guide?.store.getState().phase === 'task';
   const original = comparisonOf(lab).getState()?.labs[0];
-  return needsScript ? [] : cancelStoryRequests(lab.store.getState(), original?.store.getState());
+  return needsScript ? [] : cancelStoryRequests(lab.run.store.getState(), original?.run.store.getState());
 }
 
 /** Returns the request with a client that can send it, or else with a server beside which a client must be found. */
