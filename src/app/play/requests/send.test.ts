@@ -10,7 +10,7 @@ import { nodeFaults } from '#app/play/faults/faults.ts';
 import { routeTraffic, serverActions } from '#app/play/faults/server-actions.ts';
 import { resizeRun } from '#app/play/scenarios/resize-run.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import { canStopScript } from '#app/play/stepping/detour.ts';
+import { canStopScript } from './detour.ts';
 import { finaleAt, startExperiment, type Finale } from '#app/play/stepping/experiments.ts';
 import { startsOfActions } from '#app/run/user-actions.ts';
 import { writtenScenario } from '#app/share/format.ts';

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import type { Lab } from '#app/lab.ts';
 import { stopScript } from '#app/play/requests/script.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import { canStopScript, hasLeftStory } from '#app/play/stepping/detour.ts';
+import { canStopScript, hasLeftStory } from '#app/play/requests/detour.ts';
 import { appStrings } from '#app/strings/en.ts';
 import type { Round } from '#model/story.ts';
 import { askAbout } from '#ui/run/asking.ts';

@@ -10,7 +10,7 @@ import { useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.
 import controls from '#ui/shared/theme/controls.module.css';
 import styles from './ScenarioPicker.module.css';
 import { useControl } from '#ui/run/use-controller.ts';
-import { hasLeftStory } from '#app/play/stepping/detour.ts';
+import { hasLeftStory } from '#app/play/requests/detour.ts';
 import { narrationStrings } from '#ui/root/narration/strings/en.ts';
 import { ALL, BACK } from './scenario-items.ts';
 

@@ -1,7 +1,7 @@
 /** Whether the user has departed from the scenario, which decides the controls that the narration offers. */
-import { remainingLines } from '#app/play/requests/script.ts';
+import { remainingLines } from './script.ts';
 import { isAttached } from '#app/run/branch.ts';
-import type { Controller } from './controller.ts';
+import type { Controller } from '#app/play/stepping/controller.ts';
 
 /** Whether the user has left a built-in scenario or a guide. In an exercise, their actions are the answer. */
 export function hasLeftStory({ lab, narrated, guide: player }: Controller): boolean {
