@@ -6,7 +6,7 @@ import { canServe, heldFor } from '#model/detours.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
-import { isWorkload, isWrite, parseIfValid } from './commands.ts';
+import { isWorkload, isWrite, parseIfValid } from '#app/plugins/command-kinds.ts';
 
 type Request = ChoiceOf<'request'>;
 

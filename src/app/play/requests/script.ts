@@ -5,7 +5,7 @@ import type { Choice } from '#model/choice.ts';
 import { isHeldRequest, linesAhead } from '#model/detours.ts';
 import { isOwnName } from '#model/own-name.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
-import { endsWorkload, parseIfValid } from './commands.ts';
+import { endsWorkload, parseIfValid } from '#app/plugins/command-kinds.ts';
 
 type At = Pick<RunState, 'branch' | 'cursor'>;
 

@@ -1,6 +1,5 @@
 /** The choices for a request from the dialog, a card or the search. */
 import type { Lab } from '#app/lab.ts';
-import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { DEADLINE, routeCommand, type RoutedRequest, type ServerAction } from '#app/play/faults/server-actions.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { isIntroduction } from '#app/play/stepping/mode.ts';
@@ -12,7 +11,7 @@ import { heldFor } from '#model/detours.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import { addressRequest, routeOf, type Cluster } from './address.ts';
-import { isWorkload, isWrite, parseIfValid } from './commands.ts';
+import { isWorkload, isWrite, parseIfValid } from '#app/plugins/command-kinds.ts';
 import { cancelStoryRequests } from './script.ts';
 
 export interface TypedRequest {
@@ -86,8 +85,7 @@ const writes = ({ plugin }: Cluster, command: string): boolean =>
 function cancellationIn(lab: Lab): readonly Choice[] {
   const { mode, guide } = controllerOf(lab);
   const needsScript = isIntroduction(mode) || mode.kind === 'lesson' || guide?.store.getState().phase === 'task';
-  const original = comparisonOf(lab).getState()?.labs[0];
-  return needsScript ? [] : cancelStoryRequests(lab.run.store.getState(), original?.run.store.getState());
+  return needsScript ? [] : cancelStoryRequests(lab.run.store.getState(), lab.screen.firstRun.store.getState());
 }
 
 /** Returns the request with a client that can send it, or else with a server beside which a client must be found. */

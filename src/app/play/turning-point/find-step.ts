@@ -5,7 +5,7 @@ import type { Beat } from '#app/narration/rounds/beats.ts';
 import { lastRequestIn } from '#app/narration/rounds/conclusion/clients.ts';
 import { beatsOfRounds } from '#app/narration/rounds/narrator.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
-import { isWrite } from '#app/play/requests/commands.ts';
+import { isWrite } from '#app/plugins/command-kinds.ts';
 import { readable } from '#app/plugins/notation.ts';
 import { isAttached, type Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
