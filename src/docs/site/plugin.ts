@@ -37,8 +37,8 @@ function moduleFor(root: string, path: string, markdown: string, query: URLSearc
   }
   // Pictures are imported, so that Vite copies them and their addresses work under any base path.
   const pictures: string[] = [];
-  const readSvg = (picture: string): string => readFileSync(join(root, 'docs', path, '..', picture), 'utf8');
-  const page = renderPage(path, markdown, (picture) => `@picture-${pictures.push(picture) - 1}@`, readSvg);
+  const readPicture = (picture: string): Buffer => readFileSync(join(root, 'docs', path, '..', picture));
+  const page = renderPage(path, markdown, (picture) => `@picture-${pictures.push(picture) - 1}@`, readPicture);
   const imports = pictures.map((picture, i) => `import picture${i} from ${JSON.stringify(`./${picture}?url`)};\n`);
   return `${imports.join('')}export const page = ${JSON.stringify(page).replaceAll(/@picture-(\d+)@/g, '" + picture$1 + "')};`;
 }

@@ -69,8 +69,16 @@ test('a page has its title, unique anchors, pictures and no unknown tags', () =>
 });
 
 test('a message diagram has its size, and a box that the keyboard can scroll', () => {
-  const { html } = renderPage('guide.md', '![Votes](raft.svg)', String, () => '<svg width="12" height="5"/>');
+  const { html } = renderPage('guide.md', '![Votes](raft.svg)', String, () =>
+    Buffer.from('<svg width="12" height="5"/>'),
+  );
   expect(html).toContain('<span data-diagram tabindex="0"><img src="raft.svg" alt="Votes" width="12" height="5">');
+});
+
+test('a screenshot has its size before it has loaded', () => {
+  const header = Buffer.from('89504e470d0a1a0a0000000d494844520000044c0000026c', 'hex');
+  const { html } = renderPage('guide.md', '![A card](card.png)', String, () => header);
+  expect(html).toContain('<img src="card.png" alt="A card" width="1100" height="620" loading="lazy">');
 });
 
 test('a Mermaid diagram is shown as text', () => {

@@ -33,7 +33,7 @@ export function renderPage(
   path: string,
   markdown: string,
   pictureAddress: (path: string) => string,
-  readSvg: (path: string) => string = () => '',
+  readPicture: (path: string) => Buffer = () => Buffer.alloc(0),
 ): ManualPage {
   const slugger = new Slugger();
   const headings: { anchor: string; title: string }[] = [];
@@ -59,11 +59,10 @@ export function renderPage(
     // The content security policy forbids pictures from other sites, so those become links.
     if (/^https?:/.test(href))
       return `<a href="${escapeHtml(href)}" target="_blank" rel="noreferrer">${escapeHtml(text)}</a>`;
-    const attributes = `src="${pictureAddress(href)}" alt="${escapeHtml(text)}"`;
+    const attributes = `src="${pictureAddress(href)}" alt="${escapeHtml(text)}"${sizeAttributes(readPicture(href))}`;
     if (!href.endsWith('.svg')) return `<img ${attributes} loading="lazy">`;
-    // A diagram loads with its page, so both are kept for offline use. Its size keeps a linked section from moving.
-    const size = / width="\d+" height="\d+"/.exec(readSvg(href))?.[0] ?? '';
-    return `<span data-diagram tabindex="0"><img ${attributes}${size}></span>`;
+    // A diagram loads with its page, so both are kept for offline use.
+    return `<span data-diagram tabindex="0"><img ${attributes}></span>`;
   };
   // Wide code and tables scroll, so the keyboard must be able to reach them.
   renderer.code = ({ text, lang }) =>
@@ -74,6 +73,13 @@ export function renderPage(
   renderer.html = ({ text }) => escapeHtml(text.replaceAll(/<!--[^]*?-->/g, '')).replaceAll(ALLOWED_TAGS, '<$1>');
   const html = new Marked().parse(markdown, { renderer, async: false });
   return { title: title || manualPageName(path), html, headings };
+}
+
+/** Reads the size of a PNG or an SVG. Reserving that space keeps a linked section from moving when the picture loads. */
+function sizeAttributes(picture: Buffer): string {
+  const isPng = picture.toString('latin1', 1, 4) === 'PNG';
+  if (isPng) return ` width="${picture.readUInt32BE(16)}" height="${picture.readUInt32BE(20)}"`;
+  return / width="\d+" height="\d+"/.exec(picture.toString())?.[0] ?? '';
 }
 
 /** Mermaid is too large to ship for a few diagrams. Without its header and with real arrows, the source is readable. */
