@@ -1,4 +1,8 @@
-/** Decides which rounds of the run on screen are folded. */
+/**
+ * Decides which rounds of the run on screen are folded. A written guide folds those without a caption, except for faults
+ * after its first caption. Otherwise, routine rounds are folded up to the user's first action. Stories, comparisons and
+ * the user's own scenarios and protocols show every round.
+ */
 import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
 import type { Lab } from '#app/lab.ts';
 import type { ExercisePlayer } from '#app/learn/exercises/exercise-player.ts';

@@ -1,4 +1,13 @@
-/** Finds the turning point of a run: the step that a replay without the user's faults does not take. */
+/**
+ * Finds the turning point of a run: the step that a replay without the user's faults does not take. The first of these
+ * that exists is chosen:
+ *
+ * 1. the arrival of a message that the user held, delayed or duplicated, if no action follows it;
+ * 2. a kind of step that occurs nowhere in the replay or, after a repair, a catch-up or a discarded write;
+ * 3. a kind of step, other than a response, that the replay does not take after the time of the first fault.
+ *
+ * Among several such steps, the first one after the user's latest action is preferred.
+ */
 import { packetsToFollow } from '#app/narration/rounds/action-text.ts';
 import { shownSentences } from '#app/narration/rounds/beat-text.ts';
 import type { Beat } from '#app/narration/rounds/beats.ts';

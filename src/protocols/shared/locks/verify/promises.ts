@@ -1,4 +1,9 @@
-/** Decides whether a service still guarantees a property after the disturbances in a run. */
+/**
+ * Decides whether a service still guarantees a property after the disturbances in a run. A disturbance excuses a failure
+ * only if it did damage, such as stopping a message, to a lock server or to one of the clients involved. Its effect ends
+ * once every lease of that time has been renewed or has expired. If none can be traced, the latest one is presumed to be
+ * the cause, but not a pause, cut or delay that was over more than twice the handover time before the lease ended.
+ */
 import { findCause, findPossibleCause, namesNode, presumeCause } from '#model/cause.ts';
 import type { Exemption } from '#model/property.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
