@@ -1,4 +1,8 @@
-/** Runs every command shown in the docs, in order, on small sample files with the names that the docs use. */
+/**
+ * Runs every command shown in the docs, in order, on small sample files with the names that the docs use. A block that is
+ * marked `text output` must be part of what the command before it prints.
+ */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { lab } from '#cli/lab.ts';
 import { plugins } from '#protocols/index.ts';
@@ -30,45 +34,68 @@ const files = new Map<string, string>([
     [...text.matchAll(/^cat > (\S+) <<'END'\n([^]*?)^END$/gm)].map(([, name, body]) => [name!, body!] as const),
   ),
   ['links.txt', 'student 1,#challenge=two-leaders\n'],
+  ['etcd.log', readFileSync(new URL('../checks/traces/leaders/testdata/etcd-3.5.16.txt', import.meta.url), 'utf8')],
   ['keys.txt', 'apple\nbanana\n'],
   ['servers.log', 'n1-1  | starts\nn2-1  | starts\n'],
 ]);
 
+const outputsIn = (text: string): readonly string[] =>
+  [...text.matchAll(/```text output\n([^]*?)```/g)].map(([, output]) => output!);
+
 const examples = written.flatMap(({ path, text }) =>
-  [...text.matchAll(/```sh\n([^]*?)```/g)].flatMap(([, block]) =>
+  [...text.matchAll(/```sh\n([^]*?)```([^]*?)(?=```sh\n|$)/g)].flatMap(([, block, after]) =>
     [...block!.replaceAll('\\\n', ' ').matchAll(/^(?:npx consensus-lab|npm run --silent lab --)\b *([^#\n]*)/gm)]
-      .map(([, line]) => line!.trim())
-      .filter((line) => !line.includes('$') && ![...ENDLESS, READS_THE_DISK].includes(line.split(' ')[0]!))
-      .map((line) => ({ path, line })),
+      .map(([, line], index, all) => ({
+        path,
+        line: line!.trim(),
+        shown: index === all.length - 1 ? outputsIn(after!) : [],
+      }))
+      .filter(({ line }) => !line.includes('$') && ![...ENDLESS, READS_THE_DISK].includes(line.split(' ')[0]!)),
   ),
 );
 
 test('the docs contain examples to run', () => expect(examples.length).toBeGreaterThan(5));
 
-test.each([{ path: 'a file that others read', line: 'run raft --until 1s --save run.lab.json' }, ...examples])(
-  '$path: $line',
-  { tags: 'slow' },
-  async ({ line }) => {
-    const [command = '', target] = SHORT.reduce((text, [as, instead]) => text.replace(as, instead), line).split(' > ');
-    const words = [...command.matchAll(/"([^"]*)"|\S+/g)]
-      .map(([word, quoted]) => quoted ?? word)
-      .flatMap((word) => (word.includes('*') ? [...files.keys()].filter((name) => matches(name, word)) : [word]));
-    const [said, warned]: [string[], string[]] = [[], []];
-    const exit = await lab(
-      words.filter((word) => word !== '').map((word) => word.replaceAll("'", '')),
-      {
-        plugins,
-        write: (text) => void said.push(text),
-        log: (text) => void warned.push(text),
-        read: (path) => files.get(path) ?? missing(path),
-        save: (path, text) => void files.set(path, text),
-      },
-    );
-    if (target !== undefined) files.set(target, said.join(''));
-    expect({ exit, warned: exit < 2 ? [] : warned }).toEqual({ exit: expect.toBeOneOf([0, 1]), warned: [] });
-    expect(said.join('')).not.toBe('');
-  },
-);
+test('every shown output belongs to a command that is run', () => {
+  const outputs = written.flatMap(({ text }) => outputsIn(text));
+  expect(outputs.length).toBeGreaterThan(5);
+  expect(examples.flatMap(({ shown }) => shown)).toEqual(outputs);
+});
+
+test('a shown output may wrap lines and mark omissions, but may not differ', () => {
+  const shown = ['n1\n  leads', 'n1 … 2.', 'n1 term 2.', 'term 3.', 'term … n1', 'leads.'];
+  expect(shown.filter((output) => patternOf(output).test('n1 leads term 2.'))).toEqual(shown.slice(0, 2));
+});
+
+test.each([
+  { path: 'a file that others read', line: 'run raft --until 1s --save run.lab.json', shown: [] },
+  ...examples,
+])('$path: $line', { tags: 'slow' }, async ({ line, shown }) => {
+  const [command = '', target] = SHORT.reduce((text, [as, instead]) => text.replace(as, instead), line).split(' > ');
+  const words = [...command.matchAll(/"([^"]*)"|\S+/g)]
+    .map(([word, quoted]) => quoted ?? word)
+    .flatMap((word) => (word.includes('*') ? [...files.keys()].filter((name) => matches(name, word)) : [word]));
+  const [said, warned]: [string[], string[]] = [[], []];
+  const exit = await lab(
+    words.filter((word) => word !== '').map((word) => word.replaceAll("'", '')),
+    {
+      plugins,
+      write: (text) => void said.push(text),
+      log: (text) => void warned.push(text),
+      read: (path) => files.get(path) ?? missing(path),
+      save: (path, text) => void files.set(path, text),
+    },
+  );
+  if (target !== undefined) files.set(target, said.join(''));
+  expect({ exit, warned: exit < 2 ? [] : warned }).toEqual({ exit: expect.toBeOneOf([0, 1]), warned: [] });
+  expect(said.join('')).not.toBe('');
+  for (const output of shown) expect(said.join('')).toMatch(patternOf(output));
+});
+
+function patternOf(output: string): RegExp {
+  const parts = output.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&').split('…');
+  return new RegExp(parts.map((part) => part.trim().replaceAll(/\s+/g, '\\s+')).join('[^]*?'));
+}
 
 function matches(name: string, pattern: string): boolean {
   const [before = '', after = ''] = pattern.split('*');

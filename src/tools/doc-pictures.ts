@@ -1,4 +1,4 @@
-/** `npm run docs:pictures` regenerates the pictures of the README and the manual from the built page. */
+/** `npm run docs:pictures [-- FILE…]` regenerates the pictures of the README and the manual from the built page. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
@@ -10,10 +10,15 @@ import raft from '#protocols/raft/index.ts';
 import { root } from '#setup/dependencies.mjs';
 import { recordLiveCluster } from './live-animation.ts';
 
-/** n1 leads five servers and takes two writes. The screenshot cuts it off between them, as a user would. */
-const CLUSTER: Scenario = {
+/** The manual shows pictures 800 px wide, so the text of a larger window would be hard to read. */
+const WINDOW = { width: 1_100, height: 660 };
+/** The guide names the buttons, and some have no label in a narrower window. */
+const GUIDE_WINDOW = { width: 1_440, height: 720 };
+
+/** n3 misses a write, and is then the first to ask for votes. */
+const STALE_CANDIDATE: Scenario = {
   protocol: 'raft',
-  servers: ['n1', 'n2', 'n3', 'n4', 'n5'],
+  servers: ['n1', 'n2', 'n3'],
   clients: ['c1'],
   config: {
     checkQuorum: false,
@@ -30,16 +35,6 @@ const CLUSTER: Scenario = {
   disks: {},
   plan: parsePlan(`
     1ms    fire n1 election
-    120ms  request c1>n1 put x 1
-    260ms  request c1>n1 put y 2`),
-};
-
-/** n3 misses a write, and is then the first to ask for votes. */
-const STALE_CANDIDATE: Scenario = {
-  ...CLUSTER,
-  servers: ['n1', 'n2', 'n3'],
-  plan: parsePlan(`
-    1ms    fire n1 election
     110ms  crash n3
     120ms  request c1>n1 put x 1
     240ms  crash n1
@@ -47,9 +42,7 @@ const STALE_CANDIDATE: Scenario = {
     300ms  fire n3 election`),
 };
 
-const pathOf = (name: string): string => join(root, 'docs', name);
-
-async function press(page: Page, name: string): Promise<void> {
+async function press(page: Page, name: string | RegExp): Promise<void> {
   await page.getByRole('button', { name, exact: true }).last().click();
   await page.evaluate(() => window.lab.screen.queue(async () => undefined));
   await page.locator('html:not([data-loading])').waitFor();
@@ -57,69 +50,136 @@ async function press(page: Page, name: string): Promise<void> {
 
 /** Presses Next round until the narration matches. */
 async function stepUntil(page: Page, text: RegExp): Promise<void> {
-  for (let presses = 0; presses < 20; presses++) {
+  for (let presses = 0; presses < 60; presses++) {
     await press(page, 'Next round');
     if (text.test(await page.locator('[data-part=round]').innerText())) return;
   }
   throw new Error(`no round matches ${text}`);
 }
 
-async function openRun(page: Page, scenario: Scenario): Promise<void> {
-  const trace = { version: 1 as const, scenario, script: [], length: 0 };
-  const { fragment } = await encodeLink(raft, { trace, position: 0, checksum: null });
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto(`${SITE}#${fragment}&open=none`);
+async function openRun(page: Page, fragment: string): Promise<void> {
+  await page.goto(`${SITE}#${fragment}`);
   await page.locator('html[data-workers]:not([data-loading]) [data-part=round]').waitFor();
 }
 
-/** Tells the story up to the election of a new leader. */
-async function partition(page: Page): Promise<void> {
-  await openRun(page, CLUSTER);
-  await stepUntil(page, /commits it/);
+/** Returns a function that brings the page into some state with `prepare`, and takes a screenshot of it. */
+function screenshotAfter(prepare: (page: Page) => Promise<void>, size = WINDOW): (page: Page) => Promise<Uint8Array> {
+  return async (page) => {
+    // The benchmarks' preferences open the Timeline, which a new user does not see.
+    await page.addInitScript(() => localStorage.removeItem('consensus-lab.preferences'));
+    await page.setViewportSize(size);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await prepare(page);
+    await page.mouse.move(0, 0);
+    await page.waitForLoadState('networkidle');
+    await page.evaluate(() => document.fonts.ready);
+    return page.screenshot({ animations: 'disabled' });
+  };
+}
+
+async function commitFirstWrite(page: Page): Promise<void> {
+  await openRun(page, '/raft/election-and-write');
   await stepUntil(page, /x = 1 succeeded/);
-  await page.evaluate(() =>
-    window.lab.choose({
-      type: 'partition',
-      groups: [
-        ['n3', 'n4', 'n5'],
-        ['n1', 'n2', 'c1'],
-      ],
-    }),
-  );
-  await stepUntil(page, /becomes the leader/);
 }
 
-async function saveScreenshot(page: Page, name: string): Promise<void> {
-  await page.waitForLoadState('networkidle');
-  await page.evaluate(() => document.fonts.ready);
-  await page.screenshot({ path: pathOf(name), animations: 'disabled' });
+async function openServerCard(page: Page): Promise<void> {
+  await commitFirstWrite(page);
+  await press(page, /^node n3,/);
+  await page.getByRole('button', { name: /^Write x = 2/ }).waitFor();
 }
 
-async function runScreen(page: Page): Promise<void> {
-  await partition(page);
-  await saveScreenshot(page, 'screenshot.png');
+async function partitionLeader(page: Page): Promise<void> {
+  await commitFirstWrite(page);
+  await page.evaluate(() => window.lab.choose({ type: 'partition', groups: [['n3'], ['n1', 'n2', 'c1']] }));
+  await press(page, /^node n3,/);
+  await press(page, /^Write x = 2/);
+  await stepUntil(page, /Conclusion/);
 }
 
-async function code(page: Page): Promise<void> {
-  await page.setViewportSize({ width: 1366, height: 650 });
-  await openRun(page, STALE_CANDIDATE);
+async function openNetwork(page: Page): Promise<void> {
+  await openRun(page, '/raft/election-and-write');
+  await press(page, 'Next round');
+  await press(page, 'Network');
+  await page.getByRole('list', { name: 'To n1' }).waitFor();
+}
+
+async function openEntryCard(page: Page): Promise<void> {
+  await openRun(page, '/raft/figure-8-panels');
+  await stepUntil(page, /^\(d\)/m);
+  await press(page, 'Back');
+  await press(page, 'Can x = 2 still be lost?');
+  await page
+    .getByRole('button', { name: /^Show me/ })
+    .nth(1)
+    .waitFor();
+}
+
+async function compareFigure8(page: Page): Promise<void> {
+  await openRun(page, '/raft/election-and-write');
+  await press(page, 'Menu');
+  await page.getByRole('menuitem', { name: 'Compare with' }).click();
+  await page.getByRole('radio', { name: 'Ready-made pair' }).check();
+  await page.getByRole('combobox', { name: 'Ready-made pair' }).selectOption('figure-8-broken');
+  await press(page, 'Compare');
+  await press(page, 'First difference');
+  await stepUntil(page, /Conclusion/);
+}
+
+async function writeToFallbacks(page: Page): Promise<void> {
+  await openRun(page, '/ring/replicas-down');
+  await stepUntil(page, /succeeded/);
+}
+
+async function addRingServer(page: Page): Promise<void> {
+  await openRun(page, '/ring/add-a-server');
+  await stepUntil(page, /Conclusion/);
+}
+
+async function pauseHolder(page: Page): Promise<void> {
+  await openRun(page, '/etcd-lock/paused-holder');
+  await stepUntil(page, /refuses the write/);
+}
+
+/** The page's default experiment crashes a leader, and shows that moment once it has been measured. */
+async function openStore(page: Page): Promise<void> {
+  await page.goto(`${SITE}#/store`);
+  await page.locator('[data-checksum]').waitFor({ timeout: 120_000 });
+}
+
+async function openCode(page: Page): Promise<void> {
+  const trace = { version: 1 as const, scenario: STALE_CANDIDATE, script: [], length: 0 };
+  const { fragment } = await encodeLink(raft, { trace, position: 0, checksum: null });
+  await openRun(page, `${fragment}&open=none`);
   await stepUntil(page, /n2 refuses/);
   await press(page, 'Code');
   await page.locator('[data-outcome-line]').waitFor();
-  await saveScreenshot(page, 'code.png');
 }
 
-async function animation(page: Page): Promise<void> {
-  writeFileSync(pathOf('partition.gif'), await recordLiveCluster(page));
-}
-
-async function placement(page: Page): Promise<void> {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
+async function openPlacement(page: Page): Promise<void> {
   await page.goto(`${SITE}#/placement`);
   await page.getByRole('region', { name: 'Keys that change owner' }).waitFor();
-  await saveScreenshot(page, 'placement.png');
 }
 
+const PICTURES: { readonly [file: string]: (page: Page) => Promise<Uint8Array> } = {
+  'server-card.png': screenshotAfter(openServerCard, GUIDE_WINDOW),
+  'partitioned.png': screenshotAfter(partitionLeader, GUIDE_WINDOW),
+  'network.png': screenshotAfter(openNetwork, GUIDE_WINDOW),
+  'entry-card.png': screenshotAfter(openEntryCard),
+  'comparison.png': screenshotAfter(compareFigure8, { width: 1_200, height: 800 }),
+  'running-ring.png': screenshotAfter(writeToFallbacks),
+  'ring-grid.png': screenshotAfter(addRingServer),
+  'paused-holder.png': screenshotAfter(pauseHolder),
+  'store.png': screenshotAfter(openStore, { width: 1_200, height: 800 }),
+  'code.png': screenshotAfter(openCode, { width: 1_366, height: 650 }),
+  'placement.png': screenshotAfter(openPlacement, { width: 1_200, height: 750 }),
+  'partition.gif': recordLiveCluster,
+};
+
+const named = process.argv.slice(2);
 await withSite(async (inPage) => {
-  for (const draw of [runScreen, code, placement, animation]) await inPage(draw);
+  for (const file of named.length > 0 ? named : Object.keys(PICTURES)) {
+    const draw = PICTURES[file];
+    if (draw === undefined) throw new Error(`${file} is not one of ${Object.keys(PICTURES).join(', ')}`);
+    writeFileSync(join(root, 'docs', file), await inPage(draw));
+  }
 });
