@@ -8,6 +8,7 @@ import store from '#protocols/store/index.ts';
 import { reportOf, smallLoadTest, smallStoreTest } from '#testing/load-tests.ts';
 import { sample } from '#testing/sample.ts';
 import { findOthers, type OtherBrowser } from './other-browsers.ts';
+import { cachedSite, OwnSite } from './own-site.ts';
 
 /** The number of events to replay from each protocol's first scenario. */
 const LENGTH = 12;
@@ -67,3 +68,24 @@ for (const { name, launch, needs } of findOthers())
     await expectLinksToReplay(browser, baseURL!, sample(`links in ${name}`, SUBJECTS, { oneIn: 15 }));
     await expectLoadTestsToMatchNode(browser, baseURL!);
   });
+
+test('WebKit: one reload recovers from a failed download', async () => {
+  const { launch, needs } = findOthers().find(({ name }) => name === 'WebKit')!;
+  test.skip(launch === null, `WebKit is not here: it takes ${needs}`);
+  const browser = await launch!();
+  started = browser;
+  const site = new OwnSite();
+  const serve = cachedSite();
+  site.answer = (request, response) =>
+    request.url!.includes('/assets/react-') ? response.writeHead(503).end() : serve(request, response);
+  await site.start();
+  try {
+    await browser.open(`${site.address()}#/paxos/choosing-a-value`);
+    await expect.poll(() => browser.evaluate('document.body.innerText')).toContain('reload the page');
+    site.answer = serve;
+    await browser.reload();
+    await expect.poll(() => attribute(browser, 'protocol')).toBe('paxos');
+  } finally {
+    await site.stop();
+  }
+});

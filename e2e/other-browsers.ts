@@ -14,6 +14,7 @@ export type Point = readonly [x: number, y: number];
 
 export interface OtherBrowser {
   open(url: string): Promise<void>;
+  reload(): Promise<void>;
   /** Evaluates an expression in the page. */
   evaluate(expression: string): Promise<unknown>;
   /** Clicks at one point, or drags through several. */
@@ -139,6 +140,7 @@ async function launchFirefox(path: string): Promise<OtherBrowser> {
   return {
     ...createInput((parameters) => marionette.command('WebDriver:PerformActions', parameters)),
     open: async (url) => void (await marionette.command('WebDriver:Navigate', { url })),
+    reload: async () => void (await marionette.command('WebDriver:Refresh', {})),
     evaluate: async (expression) => {
       const answer = await marionette.command('WebDriver:ExecuteScript', { script: `return ${expression}`, args: [] });
       return (answer as { readonly value: unknown }).value;
@@ -235,6 +237,7 @@ async function launchWebKit(path: string, virtual: string | null): Promise<Other
   return {
     ...createInput((parameters) => ask(`/${sessionId}/actions`, parameters)),
     open: async (url) => void (await ask(`/${sessionId}/url`, { url })),
+    reload: async () => void (await ask(`/${sessionId}/refresh`, {})),
     evaluate: (expression) => ask(`/${sessionId}/execute/sync`, { script: `return ${expression}`, args: [] }),
     close: async () => {
       await ask(`/${sessionId}`, null, 'DELETE');
