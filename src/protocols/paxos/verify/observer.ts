@@ -264,9 +264,19 @@ export function safeValues(world: PaxosWorld, observed: PaxosObserved, ballot: B
   return [...values].filter((value) => unsafeAt(world, observed, ballot, value) === null);
 }
 
+/** The values that a quorum voted for in a ballot. A ballot that is used twice can have several. */
+export function chosenIn(observed: PaxosObserved, record: BallotRecord): readonly Value[] {
+  if (record.chosen === null) return NONE;
+  const values = new Set([record.chosen, ...record.votes.map(({ value }) => value)]);
+  return [...values].filter((value) => isChosenBy(observed, votersFor(record, value)));
+}
+
 /** The first ballot that chose each value; a second value is the violation that Paxos must prevent. */
-export function firstChoices({ ballots, chosen }: PaxosObserved): readonly BallotRecord[] {
-  const all = items(ballots).filter((record) => record.chosen !== null);
+export function firstChoices(observed: PaxosObserved): readonly BallotRecord[] {
+  const { ballots, chosen } = observed;
+  const all = items(ballots).flatMap((record) =>
+    chosenIn(observed, record).map((value) => ({ ...record, chosen: value })),
+  );
   const first = all.filter((record) => all.find((other) => other.chosen === record.chosen) === record);
   return first.toSorted((a, b) => Number(b.chosen === chosen?.value) - Number(a.chosen === chosen?.value));
 }

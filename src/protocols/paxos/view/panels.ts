@@ -9,7 +9,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { statement, tablePanel } from '#protocols/shared/kit/view/panels.ts';
-import { firstChoices, highestVote, safeValues, votersFor } from '#protocols/paxos/verify/observer.ts';
+import { chosenIn, firstChoices, highestVote, safeValues, votersFor } from '#protocols/paxos/verify/observer.ts';
 import type { BallotRecord, PaxosObserved, PaxosMoment, PaxosWorld } from '#protocols/paxos/verify/observer.ts';
 import { isQuorum, type Phase } from '#protocols/paxos/node/roles.ts';
 import type { ServerState, Value } from '#protocols/paxos/node/state.ts';
@@ -90,11 +90,13 @@ function rowOf(node: NodeId, records: readonly BallotRecord[], { world, observed
     ...acceptor,
     promised: epoch === null ? null : { epoch, label: ballotLabel(epoch), text: matrix.promised(node, epoch) },
     snapshot: null,
-    cells: records.flatMap(({ ballot, votes, chosen }): readonly MatrixCell[] => {
+    cells: records.flatMap((record): readonly MatrixCell[] => {
+      const { ballot, votes } = record;
       const label = votes.findLast((vote) => vote.node === node)?.value;
       if (label === undefined) return [];
       const other = observed.chosen !== null && observed.chosen.value !== label;
-      const state = chosen === label ? (known === label ? 'learned' : 'chosen') : other ? 'doomed' : 'accepted';
+      const isChosen = chosenIn(observed, record).includes(label);
+      const state = isChosen ? (known === label ? 'learned' : 'chosen') : other ? 'doomed' : 'accepted';
       return [
         {
           column: ballot,
@@ -103,7 +105,7 @@ function rowOf(node: NodeId, records: readonly BallotRecord[], { world, observed
           text: matrix.vote(node, label, ballot),
           state,
           subject: label,
-          decision: chosen === label ? '1' : undefined,
+          decision: isChosen ? '1' : undefined,
         },
       ];
     }),

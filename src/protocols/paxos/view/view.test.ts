@@ -254,3 +254,10 @@ test('the report uses the papers’ field names, and reads the disk of a server 
   });
   expect(paxos.report(world.nodes['c1']!, 'c1')).toEqual({ status: 'up', role: 'client', waitsFor: 'propose tea' });
 });
+
+test('both values are shown as chosen when one ballot chooses two', () => {
+  const { table, matrix } = shown('ballot-reuse', 2_000);
+  expect(table.conclusion).toMatchObject({ mood: 'bad', headline: expect.stringMatching(/cake.*tea/) });
+  expect(texts(matrix.lines)[1]).toMatch(/^bad: .*tea/);
+  expect(matrix.rows.flatMap((row) => row.cells).filter(({ state }) => state === 'doomed')).toEqual([]);
+});
