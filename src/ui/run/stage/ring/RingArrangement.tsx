@@ -31,9 +31,14 @@ interface Props extends ArrangementProps {
 function OnRing({ panel: { arcs, keys }, ring, room, cast: { clients }, children }: Props) {
   const seating = useStable(ring.seats.map(({ isDown: _, ...seat }) => seat));
   const offstage = useStable(ring.seats.filter(({ isOffstage }) => isOffstage).map(({ node }) => node));
-  const { packets, links } = useNow().world;
+  const { world, branch } = useNow();
+  const { packets, links } = world;
+  const hasRuleLabel = branch.scenario.off.length > 0;
   const isBusy = packets.some(({ from, to }) => areDrawn(offstage, from, to));
-  const { dial, layout } = useMemo(() => layoutRing(room, seating, clients), [room, seating, clients]);
+  const { dial, layout } = useMemo(
+    () => layoutRing(room, seating, clients, hasRuleLabel),
+    [room, seating, clients, hasRuleLabel],
+  );
   const { sides, islands } = useMemo(() => partitionRing(dial, layout, seating, links), [dial, layout, seating, links]);
   // Most events change nothing on the ring.
   const figure = useStable({

@@ -34,17 +34,24 @@ const COUNTERS = 0.3;
 /** The keys' names lie outside this share of the radius. */
 const NAMES = 0.7;
 
-export function layoutRing(given: Room, seats: Seating, clients: readonly NodeId[]): { dial: Dial; layout: Layout } {
+/** The ring reaches up beside the title, unless the label of a rule that is off takes the rest of that row. */
+export function layoutRing(
+  given: Room,
+  seats: Seating,
+  clients: readonly NodeId[],
+  hasRuleLabel = false,
+): { dial: Dial; layout: Layout } {
   const room = { ...given, bottom: given.height - 2 };
   const spares = seats.filter(({ isMember, isOffstage }) => !isMember && !isOffstage).map(({ node }) => node);
   // One corner is kept for a server that leaves, so that the ring does not change its size.
   const needed = clients.length + Math.max(1, spares.length);
-  const top = room.width > 2 * TITLE_PX ? 0 : Math.max(0, room.top - 16);
+  const title: Box = { left: 0, top: 0, right: hasRuleLabel ? room.width : TITLE_PX, bottom: room.top };
+  const top = room.width > 2 * title.right ? 0 : Math.max(0, room.top - (hasRuleLabel ? 8 : 16));
   const usual = room.type.isLarge ? CARDS.large : CARDS.small;
   const card = cornersOf(room, dialOf(room, [], top, CROWDED_SIDE_PX), usual).length < needed ? CARDS.name : usual;
   let side = Math.min(room.width, room.height - top);
   while (side > MIN_SIDE_PX && cornersOf(room, dialOf(room, [], top, side), card).length < needed) side -= SHRINK_PX;
-  const dial = { ...dialOf(room, seats, top, side), title: { left: 0, top: 0, right: TITLE_PX, bottom: room.top } };
+  const dial = { ...dialOf(room, seats, top, side), title };
   const corners = cornersOf(room, dial, card);
   const corner = (index: number): Point => corners[index % corners.length] ?? dial.centre;
   const circle = (id: NodeId, { x, y }: Point, radius: number): Place => ({

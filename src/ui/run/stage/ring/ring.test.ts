@@ -185,3 +185,12 @@ test('the label of a request’s key stays clear of the scenario’s title', () 
     expect(overlap(box, { left: 0, top: 0, right: 400, bottom: room.top })).toBe(0);
   }
 });
+
+test.each([358, 420, 600])(
+  'on a stage %i px high, the top server is below the label of a rule that is off',
+  (height) => {
+    const room = roomOf({ width: 830, height }, false);
+    const { dial } = layoutRing(room, figureOf([[0], [0.3], [0.6]]).seats, ['c1'], true);
+    expect(dial.seats[0]!.y - dial.seatRadius).toBeGreaterThanOrEqual(room.top);
+  },
+);
