@@ -1,5 +1,5 @@
 /**
- * A matrix of acceptors and slots. Each row has a bar for the acceptor's promise and a cell for each vote, and the
+ * A matrix of acceptors and slots. Each row has the acceptor's name and promise and a cell for each vote, and the
  * header shows the chosen values. Only the visible columns are drawn. The matrix is one tab stop, and arrow keys move
  * within it.
  */

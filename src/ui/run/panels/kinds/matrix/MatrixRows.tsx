@@ -89,7 +89,6 @@ export function Row({
         {row.snapshot !== null && covered === 0 && <span className={controls.hidden}>{row.snapshot.text}</span>}
       </div>
       <div className={frame.places} role="presentation">
-        <Bar row={row} />
         {row.snapshot !== null && (
           <Snapshot
             row={row}
@@ -133,12 +132,7 @@ export function Row({
   );
 }
 
-/** Adds the promise to the row's accessible name. Sighted users see it as the bar. */
-function Promised({ row: { promised } }: { readonly row: MatrixRow }) {
-  return promised !== null && <span className={controls.hidden}>{promised.text}</span>;
-}
-
-function Bar({ row: { node, promised } }: { readonly row: MatrixRow }) {
+function Promised({ row: { node, promised } }: { readonly row: MatrixRow }) {
   const protocolStrings = useProtocolStrings();
   const { matrix: strings } = useStrings(kindStrings);
   if (promised === null) return null;
@@ -146,13 +140,13 @@ function Bar({ row: { node, promised } }: { readonly row: MatrixRow }) {
   const shown = label === protocolStrings.epochText(epoch) ? strings.promisedLabel(label) : label;
   return (
     <div
-      className={styles.bar}
+      className={styles.promise}
       data-tip={strings.promised(node, text)}
       data-none={epoch <= 0 || undefined}
       style={{ '--epoch': epochColour(epoch) } as React.CSSProperties}
-      aria-hidden
     >
-      <span className={styles.barText}>{shown}</span>
+      <span aria-hidden>{shown}</span>
+      <span className={controls.hidden}>{text}</span>
     </div>
   );
 }

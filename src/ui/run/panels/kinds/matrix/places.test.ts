@@ -38,7 +38,7 @@ test('arrows end at the centre of a cell or header, and have no end if it does n
   const places = placesOf(rows, slots, 0);
   expect(pointOf({ row: 'n2', column: 3 }, rows, slots, places)).toEqual({
     x: HEADER + 2 * CELL + 27,
-    y: HEAD + ROW + 33,
+    y: HEAD + 1.5 * ROW,
   });
   expect(pointOf({ row: null, column: 2 }, rows, slots, places)?.y).toBeLessThan(HEAD);
   expect([

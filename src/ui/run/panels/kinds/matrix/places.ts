@@ -7,12 +7,9 @@ import type { MatrixColumn, MatrixPlace, MatrixRow } from '#model/panels.ts';
 
 /** Sizes in px. The style sheet uses the same values. */
 export const CELL = 56;
-export const HEADER = 86;
+export const HEADER = 104;
 export const HEAD = 50;
-export const ROW = 58;
-/** The height of the promise bar above a row's cells. */
-export const BAR_HEIGHT = 17;
-const CELL_HEIGHT = 32;
+export const ROW = 39;
 const OVERSCAN = 3;
 
 export interface Places {
@@ -61,7 +58,7 @@ export function pointOf(
   if (across < 0 || (row !== null && down < 0)) return null;
   return {
     x: HEADER + (across + box) * CELL + (CELL - 2) / 2,
-    y: row === null ? HEAD - 14 : HEAD + down * ROW + BAR_HEIGHT + CELL_HEIGHT / 2,
+    y: row === null ? HEAD - 14 : HEAD + down * ROW + ROW / 2,
   };
 }
 

@@ -56,7 +56,7 @@ const en = {
       doomed: 'accepted, but another value is chosen',
     } satisfies Record<MatrixCell['state'], string>,
     promised: (node: NodeId, text: string) => named(node, text),
-    /** Used in the bar when the plugin provides only the epoch. */
+    /** Shown with the node's name when the plugin provides only the epoch. */
     promisedLabel: (epoch: string) => `promised ${epoch}`,
     snapshot: (node: NodeId, text: string) => named(node, text),
     snapshotLabel: (upTo: number) => `≤ ${upTo}`,
