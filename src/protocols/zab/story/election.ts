@@ -11,6 +11,8 @@ import { notesIn, reachesQuorum, tallyOf, type ZabLines, type ZabScene } from '.
 
 type Voted = { readonly leader: NodeId; readonly zxid: number; readonly peerEpoch: number; readonly round: number };
 
+const observes = ({ node, state }: ZabScene): boolean => isObserver(state.env, node);
+
 /** A vote is not worth telling if the node is about to hear of a better one. */
 function isPassing({ world, node, state: { env, vote } }: ZabScene): boolean {
   // The last vote of a server that has crashed can still be in flight.
@@ -60,7 +62,7 @@ export function electionLines(strings: ZabStoryStrings): ZabLines {
       leader === scene.node ||
       leader !== scene.state.vote.leader ||
       scene.also('elected') !== undefined ||
-      isObserver(scene.state.env, scene.node) ||
+      observes(scene) ||
       isPassing(scene),
     say: (vote: Voted, group: Group<Voted, ZabScene>) =>
       strings.switchesVote(group.nodes, vote.leader, meritOf(vote, group)),
@@ -74,10 +76,11 @@ export function electionLines(strings: ZabStoryStrings): ZabLines {
       weight: 'step',
       retry: true,
       isTentative: true,
-      same: (_, scene) => reachesQuorum(scene),
+      same: (_, scene) => (observes(scene) ? 'observer' : reachesQuorum(scene)),
       // One quiet period can be part of a normal election.
       skip: ({ next }, scene) => reachesQuorum(scene) && next <= 2 * numberSetting(scene.state.env, 'finalizeWait'),
-      say: (_, group) => strings.resendsVote(group.nodes, reachesQuorum(group)),
+      say: (_, group) =>
+        observes(group) ? strings.asksWhoLeads(group.nodes) : strings.resendsVote(group.nodes, reachesQuorum(group)),
     },
     elected: {
       name: names.elected,
@@ -133,18 +136,26 @@ export function givingUpLines(strings: ZabStoryStrings): ZabLines {
     same: (_: unknown, { node, state }: ZabScene) => [node, state.round],
   } as const;
   return {
-    'gives-up-leader-gone': { ...leaderLost, say: ({ leader }, { nodes }) => strings.losesConnection(nodes, leader) },
+    'gives-up-leader-gone': {
+      ...leaderLost,
+      say: ({ leader }, { nodes, scenes }) => strings.losesConnection(nodes, leader, scenes.some(observes)),
+    },
     'gives-up-leader-silent': {
       ...leaderLost,
-      say: ({ leader }, group) => strings.hearsNothing(group.nodes, leader, shortestWait(group.scenes, 'read')),
+      say: ({ leader }, group) =>
+        strings.hearsNothing(group.nodes, leader, shortestWait(group.scenes, 'read'), group.scenes.some(observes)),
     },
-    'gives-up-connecting': { ...leaderLost, say: ({ leader }, { nodes }) => strings.cannotConnect(nodes, leader) },
+    'gives-up-connecting': {
+      ...leaderLost,
+      say: ({ leader }, { nodes, scenes }) => strings.cannotConnect(nodes, leader, scenes.some(observes)),
+    },
     'gives-up-not-in-time': {
       name: names.timeout,
       weight: 'step',
       retry: true,
       same: (_, { state }) => state.round,
-      say: (_, group) => strings.takesTooLong(group.nodes, shortestWait(group.scenes, 'init')),
+      say: (_, group) =>
+        strings.takesTooLong(group.nodes, shortestWait(group.scenes, 'init'), group.scenes.some(observes)),
     },
     'commit-unknown': { name: names.commit, weight: 'step' },
     'learner-silent': (_params, event) => ({

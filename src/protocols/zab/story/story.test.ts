@@ -45,6 +45,13 @@ test.each(['one-write', 'epoch-and-write'])(
   },
 );
 
+test('observers ask who leads, and neither vote nor start an election', async () => {
+  const { scenario, until } = presetOf(zab, 'observers');
+  const told = (await tell(zab, scenario, until)).rounds.map(({ text }) => text).join('\n');
+  expect(told).toContain('n4 and n5 ask again who leads.');
+  expect(told).not.toMatch(/n[45] (resend|lose[^.]* an election)/);
+});
+
 describe('without a quorum', () => {
   async function roundsAfter(request: string): Promise<readonly string[]> {
     const plan = parsePlan(`1s crash n2,n3\n2s request ${request}`);

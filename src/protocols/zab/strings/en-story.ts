@@ -39,7 +39,11 @@ const them = ({ length }: readonly unknown[]): string => (length > 1 ? 'them' : 
 const their = ({ length }: Nodes): string => (length > 1 ? 'their' : 'its');
 const request = (client: NodeId, command: string | null): string =>
   `${client}’s ${command === null ? 'request' : requestText(command)}`;
-const elect = (nodes: Nodes): string => `${nodes.length > 1 ? 'start' : 'starts'} an election`;
+/** An observer cannot start an election. */
+const elect = (nodes: Nodes, hasObserver: boolean): string =>
+  hasObserver
+    ? `${nodes.length > 1 ? 'look' : 'looks'} for a leader`
+    : `${nodes.length > 1 ? 'start' : 'starts'} an election`;
 const responds = (clients: Nodes): string => (clients.length === 0 ? '' : ` and responds to ${nodeList(clients)}`);
 
 const MERITS: { readonly [merit in Merit]: string } = {
@@ -114,6 +118,7 @@ const en = {
     'Each server first votes for itself, and then for any better candidate that it hears of: the newest epoch wins, then the latest transaction, then the highest id.',
   resendsVote: (nodes: Nodes, reachesQuorum: boolean) =>
     `${does(nodes, 'resends its vote', 'resend their votes')}, ${reachesQuorum ? 'having found no leader yet' : 'but cannot reach a quorum'}.`,
+  asksWhoLeads: (nodes: Nodes) => `${does(nodes, 'asks', 'ask')} again who leads. Observers do not vote.`,
   wins: (leader: NodeId, followers: Nodes) =>
     `${leader} has a quorum of votes and is elected.${followers.length === 0 ? '' : ` ${does(followers, 'contacts', 'contact')} it.`}`,
   whyWins: 'The winner is only a prospective leader. It serves no client until a quorum accepts its epoch and history.',
@@ -125,14 +130,14 @@ const en = {
       : `${does(nodes, 'hears', 'hear')} that a quorum has already chosen ${leader}, and ${nodes.length > 1 ? 'contact' : 'contacts'} it.`,
   cannotJoin: (node: NodeId, leader: NodeId) =>
     `${node} hears that a quorum has chosen ${leader}. With the rule off, it does not join, because their votes differ in round or zxid.`,
-  losesConnection: (nodes: Nodes, leader: NodeId) =>
-    `${does(nodes, 'loses', 'lose')} ${their(nodes)} connection to ${leader} and ${elect(nodes)}.`,
-  hearsNothing: (nodes: Nodes, leader: NodeId, millis: number) =>
-    `${does(nodes, 'has', 'have')} heard nothing from ${leader} for ${millis} ms, and ${elect(nodes)}.`,
-  cannotConnect: (nodes: Nodes, leader: NodeId) =>
-    `${does(nodes, 'gives', 'give')} up connecting to ${leader} and ${elect(nodes)}.`,
-  takesTooLong: (nodes: Nodes, millis: number) =>
-    `${does(nodes, 'has', 'have')} not reached the broadcast phase after ${millis} ms, and ${elect(nodes)}.`,
+  losesConnection: (nodes: Nodes, leader: NodeId, hasObserver: boolean) =>
+    `${does(nodes, 'loses', 'lose')} ${their(nodes)} connection to ${leader} and ${elect(nodes, hasObserver)}.`,
+  hearsNothing: (nodes: Nodes, leader: NodeId, millis: number, hasObserver: boolean) =>
+    `${does(nodes, 'has', 'have')} heard nothing from ${leader} for ${millis} ms, and ${elect(nodes, hasObserver)}.`,
+  cannotConnect: (nodes: Nodes, leader: NodeId, hasObserver: boolean) =>
+    `${does(nodes, 'gives', 'give')} up connecting to ${leader} and ${elect(nodes, hasObserver)}.`,
+  takesTooLong: (nodes: Nodes, millis: number, hasObserver: boolean) =>
+    `${does(nodes, 'has', 'have')} not reached the broadcast phase after ${millis} ms, and ${elect(nodes, hasObserver)}.`,
   dropsLearners: (leader: NodeId, learners: Nodes) =>
     `${leader} has heard nothing from ${nodeList(learners, 'or')} for too long, and disconnects ${them(learners)}.`,
   lacksQuorum: (leader: NodeId) =>

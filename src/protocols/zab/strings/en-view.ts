@@ -108,6 +108,7 @@ export const englishView = {
       `down; its disk has acceptedEpoch ${acceptedEpoch}, currentEpoch ${currentEpoch} and its history`,
     stopped: (last: Zxid, currentEpoch: number, acceptedEpoch: number) =>
       `refuses to start: transactions up to ${zxid(last)}, currentEpoch ${currentEpoch} and acceptedEpoch ${acceptedEpoch} contradict each other`,
+    asksWhoLeads: 'asking who leads; an observer has no vote',
     voting: (leader: NodeId, peerEpoch: number, last: Zxid, supporters: Nodes, needed: number) =>
       `voting for ${leader} (epoch ${peerEpoch}, ${zxidText(last)}); ${supporters.length} of ${needed} votes needed: ${list(supporters)}`,
     finalizing: (leader: NodeId, supporters: Nodes) =>
@@ -138,6 +139,7 @@ export const englishView = {
   },
   votes: {
     vote: (leader: NodeId, peerEpoch: number, last: Zxid) => `${leader} (${peerEpoch}; ${zxidText(last)})`,
+    observer: 'none (observer)',
     inRound: (text: string, round: number) => `${text}, round ${round}`,
     decided: (text: string, state: Role) =>
       `${text}, ${state === 'LEADING' ? 'leading' : state === 'OBSERVING' ? 'observing' : 'following'}`,

@@ -5,6 +5,8 @@ export const zabStageStrings = defineStrings('zab-stage', {
   epoch: (epoch: number) => `epoch ${epoch}`,
   roles: { LOOKING: 'looking', FOLLOWING: 'follower', LEADING: 'leader', OBSERVING: 'observer', STOPPED: 'stopped' },
   votesFor: (node: string) => `votes for ${node}`,
+  asksWhoLeads: 'asks who leads',
+  whoLeads: 'who leads?',
   syncing: 'synchronising',
   vote: (node: string) => `vote for ${node}`,
   leads: (node: string) => `${node} is leader`,

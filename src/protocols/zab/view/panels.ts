@@ -54,7 +54,8 @@ function votesPanel(world: ZabWorld, strings: ViewStrings) {
   return { ...table, columns: [...table.columns, ...voters] };
 }
 
-function ownCell({ vote, role }: ServerState, { votes }: ViewStrings): TableCell {
+function ownCell({ env, vote, role }: ServerState, { votes }: ViewStrings): TableCell {
+  if (role === 'LOOKING' && !isVoter(env, env.self)) return { text: votes.observer, mood: 'muted' };
   const text = votes.vote(vote.leader, vote.peerEpoch, vote.zxid);
   return role === 'LOOKING'
     ? { text, epoch: vote.peerEpoch }
@@ -223,6 +224,7 @@ function statusText(state: ServerState, observed: ZabObserved, strings: ViewStri
 }
 
 function electionText({ env, vote, electing }: ServerState, { standing: strings }: ViewStrings): string {
+  if (!isVoter(env, env.self)) return strings.asksWhoLeads;
   const { recvset = {}, finalizing = false } = electing ?? {};
   const agree = Object.keys(recvset).filter((id) => recvset[id]!.leader === vote.leader && isVoter(env, id));
   return finalizing

@@ -20,6 +20,8 @@ export function zabMessageLabel(message: Handshake | Notification | QuorumPacket
   const [words, strings] = [sharedStageStrings[language], zabStageStrings[language]];
   switch (message.type) {
     case 'Notification':
+      // Only an observer that knows of no candidate sends a negative epoch.
+      if (message.peerEpoch < 0) return { text: strings.whoLeads };
       return { text: (message.state === 'LOOKING' ? strings.vote : strings.leads)(message.leader) };
     case 'LEADERINFO':
       return { text: strings.epoch(message.epoch) };

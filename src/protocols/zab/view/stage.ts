@@ -4,7 +4,7 @@ import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire
 import { clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
 import { defineStageView, replicaValues } from '#protocols/shared/kit/view/stage.ts';
 import { agreeing } from '#protocols/zab/node/election.ts';
-import { quorumSize, votersOf } from '#protocols/zab/node/settings.ts';
+import { isObserver, quorumSize, votersOf } from '#protocols/zab/node/settings.ts';
 import type { Durable, Message, ServerState, State } from '#protocols/zab/node/state.ts';
 import { zxidText } from '#protocols/zab/node/zxid.ts';
 import { zabStageStrings } from '#protocols/zab/strings/stage.ts';
@@ -31,10 +31,12 @@ export const zabStageView = defineStageView<State, Message, Durable, ZabObserved
       const { role, phase, vote } = state;
       const epoch = currentEpoch === 0 ? '' : strings.epoch(currentEpoch);
       const isSyncing = phase !== 'BROADCAST' && role !== 'STOPPED' && role !== 'LOOKING';
+      const isAsking = role === 'LOOKING' && isObserver(state.env, state.env.self);
+      const looking = isAsking ? strings.asksWhoLeads : strings.votesFor(vote.leader);
       const counter = counterOf(state);
       return {
-        role: strings.roles[role],
-        detail: role === 'LOOKING' ? strings.votesFor(vote.leader) : isSyncing ? strings.syncing : epoch,
+        role: strings.roles[isAsking ? 'OBSERVING' : role],
+        detail: role === 'LOOKING' ? looking : isSyncing ? strings.syncing : epoch,
         values,
         voters: votersOf(state.env),
         ...(counter !== null && { counter }),

@@ -12,6 +12,7 @@ import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import type { Message } from '#protocols/zab/node/state.ts';
 import { english } from '#protocols/zab/strings/en.ts';
 import { zxidOf } from '#protocols/zab/node/zxid.ts';
+import { zabStageView } from './stage.ts';
 
 const view = zab.views.en;
 
@@ -329,4 +330,18 @@ test('a server that is down is reported from its disk', () => {
       { zxid: '1.2', txn: 'x ← 1' },
     ],
   });
+});
+
+test('an observer without a leader is not shown as voting', () => {
+  const { moment, votes, phases } = shown('observers', 0);
+  const { nodes, packets } = moment.world;
+  const stage = zabStageView.en;
+  const summaries = ['n3', 'n4'].map((id) => stage.server(nodes[id] as never, id, null as never));
+  expect(summaries).toMatchObject([
+    { role: 'looking', detail: 'votes for n3' },
+    { role: 'observer', detail: 'asks who leads' },
+  ]);
+  expect(stage.message(packets.find(({ from }) => from === 'n4')!.message as Message)?.text).toBe('who leads?');
+  expect(cells(votes)[3]).toContain('none (observer)');
+  expect(phases.rows[3]!.text).toContain('asking who leads');
 });

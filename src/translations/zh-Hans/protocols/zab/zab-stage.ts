@@ -6,6 +6,8 @@ export const table = translate<typeof zabStageStrings>('zab-stage', {
   epoch: (epoch) => `epoch ${epoch}`,
   roles: { LOOKING: 'LOOKING', FOLLOWING: 'Follower', LEADING: 'Leader', OBSERVING: 'Observer', STOPPED: '已停止' },
   votesFor: (node) => zh`投票给 ${node}`,
+  asksWhoLeads: '寻找 Leader',
+  whoLeads: '谁是 Leader？',
   syncing: '同步中',
   vote: (node) => zh`投给 ${node}`,
   leads: (node) => zh`${node} 是 Leader`,

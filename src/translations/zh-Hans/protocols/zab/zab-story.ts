@@ -60,6 +60,8 @@ function synchronises(leader: NodeId, transfers: readonly Transfer[]): string {
   return zh`${leader} ${parts.join('，')}，然后${level.length === 0 ? '' : zh`向 ${learners(transfers)}`}发送 NEWLEADER。`;
 }
 
+const elect = (hasObserver: boolean): string => (hasObserver ? '重新寻找 Leader' : '发起选举');
+
 export const table = translate<typeof zabStoryStrings>('zabStory', {
   heartbeats: 'Leader 与 Follower 互发心跳（PING），以便发现故障。',
   names: {
@@ -102,6 +104,7 @@ export const table = translate<typeof zabStoryStrings>('zabStory', {
   whyVotes: '每个节点先投票给自己，得知有更优的候选节点就改投：先比谁的 epoch 新，再比谁的事务新，最后比谁的 ID 大。',
   resendsVote: (nodes, reachesQuorum) =>
     zh`${nodeList(nodes)} ${reachesQuorum ? '还没有找到 Leader，于是重发选票' : '重发选票，但能连上的节点不足 Quorum'}。`,
+  asksWhoLeads: (nodes) => zh`${nodeList(nodes)} 再次询问谁是 Leader。Observer 不参与投票。`,
   wins: (leader, followers) =>
     zh`${leader} 的得票达到 Quorum，成功当选。${followers.length === 0 ? '' : zh`${nodeList(followers)} 向它发起连接。`}`,
   whyWins: '胜出的节点还只是准 Leader。要等它的 epoch 和事务历史得到 Quorum 接受，它才为客户端提供服务。',
@@ -113,11 +116,13 @@ export const table = translate<typeof zabStoryStrings>('zabStory', {
       : zh`${nodeList(nodes)} 得知 ${leader} 的得票早已达到 Quorum，于是向它发起连接。`,
   cannotJoin: (node, leader) =>
     zh`${node} 得知一个 Quorum 已选出 ${leader}。但这些选票的轮次或 zxid 不同，由于规则已关闭，它没有加入。`,
-  losesConnection: (nodes, leader) => zh`${nodeList(nodes)} 与 ${leader} 的连接断开，于是发起选举。`,
-  hearsNothing: (nodes, leader, millis) =>
-    zh`${nodeList(nodes)} 已有 ${millis} ms 没收到 ${leader} 的消息，于是发起选举。`,
-  cannotConnect: (nodes, leader) => zh`${nodeList(nodes)} 放弃连接 ${leader}，转而发起选举。`,
-  takesTooLong: (nodes, millis) => zh`${nodeList(nodes)} 过了 ${millis} ms 仍未进入广播阶段，于是发起选举。`,
+  losesConnection: (nodes, leader, hasObserver) =>
+    zh`${nodeList(nodes)} 与 ${leader} 的连接断开，于是${elect(hasObserver)}。`,
+  hearsNothing: (nodes, leader, millis, hasObserver) =>
+    zh`${nodeList(nodes)} 已有 ${millis} ms 没收到 ${leader} 的消息，于是${elect(hasObserver)}。`,
+  cannotConnect: (nodes, leader, hasObserver) => zh`${nodeList(nodes)} 放弃连接 ${leader}，转而${elect(hasObserver)}。`,
+  takesTooLong: (nodes, millis, hasObserver) =>
+    zh`${nodeList(nodes)} 过了 ${millis} ms 仍未进入广播阶段，于是${elect(hasObserver)}。`,
   dropsLearners: (leader, learners) => zh`${leader} 太久没收到 ${nodeList(learners)} 的消息，于是断开连接。`,
   lacksQuorum: (leader) => zh`${leader} 的 Follower 已凑不够 Quorum，于是它退位并发起选举。`,
   counterFull: (leader) => zh`${leader} 用完了本 epoch 的事务编号，于是退位并发起选举。`,

@@ -112,6 +112,7 @@ export const chineseView = {
       `已宕机；磁盘上保存着 acceptedEpoch ${acceptedEpoch}、currentEpoch ${currentEpoch} 和事务历史`,
     stopped: (last, currentEpoch, acceptedEpoch) =>
       `拒绝启动：${history(last)}，currentEpoch 为 ${currentEpoch}，acceptedEpoch 为 ${acceptedEpoch}，三者互相矛盾`,
+    asksWhoLeads: '正在询问谁是 Leader；Observer 没有投票权',
     voting: (leader, peerEpoch, last, supporters, needed) =>
       zh`投票给 ${leader}（epoch ${peerEpoch}，${zxidText(last)}）；需要 ${needed} 票，已有 ${supporters.length} 票：${list(supporters)}`,
     finalizing: (leader, supporters) => zh`${list(supporters)} 投票给 ${leader}；正在等待更优的选票`,
@@ -135,6 +136,7 @@ export const chineseView = {
   },
   votes: {
     vote: (leader, peerEpoch, last) => `${leader} (${peerEpoch}; ${zxidText(last)})`,
+    observer: '无（Observer）',
     inRound: (text, round) => `${text}，第 ${round} 轮`,
     decided: (text, state) =>
       `${text}，${state === 'LEADING' ? '已是 Leader' : state === 'OBSERVING' ? '观察中' : '跟随中'}`,
