@@ -11,7 +11,7 @@ const loadErrors: {
   damaged: ({ detail }) => `it cannot be read: ${detail.en}`,
   'too-large': ({ limit }) => `it is too large: more than ${formatNumber(limit)} characters`,
   'newer-version': ({ version, newest }) =>
-    `it was created by a newer version of the lab (format ${version}; this one reads formats up to ${newest})`,
+    `it was created by a newer version of the lab (format ${version}; this one reads formats up to ${newest}); reload the page or update the lab, and then open it again`,
   'unknown-protocol': ({ name, known }) => `there is no protocol '${name}'; use one of: ${known.join(', ')}`,
   'absent-protocol': ({ name, why }) =>
     `the code of '${name}' could not be loaded (${why}); try again, or reload the page`,
@@ -128,7 +128,7 @@ export const en = {
   unread: {
     title: 'Part of the link could not be read',
     detail: (parts: readonly string[]) =>
-      `The lab could not use ${parts.map((part) => `“${part}”`).join(', ')}, so this may not be what the sender saw. Check that the whole link was copied.`,
+      `The lab could not use ${parts.map((part) => `“${part}”`).join(', ')}, so this may not be what the sender saw. Check that the whole link was copied. If it comes from a newer version, reload the page or update the lab.`,
   },
 };
 

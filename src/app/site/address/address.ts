@@ -207,7 +207,9 @@ async function openWhatCanBe(
   const report = (loadError: NonNullable<Opened['loadError']>, rest: (kept: Kept) => string): void =>
     lab.showProblem((language) => {
       const { problems, sentence } = appStrings[language];
-      const detail = joinSentences([sentence(explain(loadError, language)), rest(shareStrings[language].kept)]);
+      // A run from a newer version is not damaged, so there is nothing to recover.
+      const kept = loadError.kind === 'newer-version' ? [] : [rest(shareStrings[language].kept)];
+      const detail = joinSentences([sentence(explain(loadError, language)), ...kept]);
       return { kind, title: problems[kind], detail };
     });
   if (opened.plugin === null) {

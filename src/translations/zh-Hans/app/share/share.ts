@@ -43,7 +43,7 @@ export const table = translate<typeof shareStrings>('share', {
     damaged: ({ detail }) => `无法读取：${said(detail)}`,
     'too-large': ({ limit }) => zh`内容太大，超过了 ${formatNumber(limit)} 个字符`,
     'newer-version': ({ version, newest }) =>
-      zh`它是用较新版本的实验室创建的（格式 ${version}，而当前版本最高支持格式 ${newest}）`,
+      zh`它是用较新版本的实验室创建的（格式 ${version}，而当前版本最高支持格式 ${newest}），请刷新页面或升级实验室，然后重新打开`,
     'unknown-protocol': ({ name, known }) => zh`没有协议“${name}”，可用的协议有：${list(known)}`,
     'absent-protocol': ({ name, why }) => zh`无法加载“${name}”的代码（${why}），请重试或刷新页面`,
     'own-code': ({ reason, line }) => zh`协议代码${line === null ? '' : zh`第 ${line} 行`}有错误：${reason}`,
@@ -134,6 +134,6 @@ export const table = translate<typeof shareStrings>('share', {
   unread: {
     title: '链接中有一部分无法读取',
     detail: (parts) =>
-      `实验室无法使用${list(parts.map((part) => `“${part}”`))}，因此当前内容可能与发送者看到的不同。请检查链接是否复制完整。`,
+      `实验室无法使用${list(parts.map((part) => `“${part}”`))}，因此当前内容可能与发送者看到的不同。请检查链接是否复制完整。如果它来自较新的版本，可以刷新页面或升级实验室。`,
   },
 });
