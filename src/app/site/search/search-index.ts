@@ -27,6 +27,8 @@ export interface Searchable {
   readonly subject: string | null;
   /** Only for a subject itself: a question that contains one of these names is about this subject. */
   readonly names?: readonly string[];
+  /** Whether people may add “protocol” or “algorithm” to its name. */
+  readonly isTopic?: boolean;
   /** Multiplies its score. */
   readonly weight: number;
 }
@@ -40,6 +42,10 @@ const OTHER_SUBJECT = 0.55;
 /** Multiplies the score once for each better result with the same title, so that no title fills the list. */
 const REPEATED_TITLE = 0.8;
 const TYPED_TITLE = 1.5;
+/** Words that add nothing to the name of a topic. Other languages list theirs as synonyms of these. */
+const GENERIC_WORDS = 'protocol algorithm';
+/** An entry with at least this name bonus has a name that says the same as the whole question. */
+const SAME_NAME = 1.85;
 const FINAL_MARK = /[.…]$/;
 /** Results below this share of the best score are left out. */
 const CUTOFF = 0.12;
@@ -97,7 +103,20 @@ export class SearchIndex<T extends Searchable> {
     const matches = concepts
       .map((concept, i) => this.match(concept, i === concepts.length - 1 && /[\p{L}\p{N}]$/u.test(query)))
       .filter(({ scores }) => scores.size > 0);
-    const named = this.subjectsNamedIn(concepts);
+    const results = this.rank(query, matches, boost);
+    const generic = this.conceptsOf(GENERIC_WORDS);
+    const specific = matches.filter(({ concept }) => generic.every((word) => sameness(word, concept) === 0));
+    if (specific.length === matches.length) return results;
+    const aboutTopic = this.rank(query, specific, boost);
+    const [topic] = aboutTopic;
+    if (topic?.isTopic !== true) return results;
+    // “Paxos algorithm” means Paxos, but “termination protocol” is a name in itself.
+    const isSubject = topic.names !== undefined && this.subjectsNamedIn(concepts).has(topic.subject);
+    return isSubject || this.nameBonus(results[0]!, matches) < SAME_NAME ? aboutTopic : results;
+  }
+
+  private rank(query: string, matches: readonly Match[], boost: (entry: T) => number): readonly T[] {
+    const named = this.subjectsNamedIn(matches.map(({ concept }) => concept));
     const candidates = [...new Set(matches.flatMap(({ scores }) => [...scores.keys()]))].map((id) => {
       const entry = this.entries.get(id)!;
       const isOther = named.size > 0 && entry.subject !== null && !named.has(entry.subject);

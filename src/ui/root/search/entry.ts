@@ -53,6 +53,7 @@ export function createEntry(language: Language, kind: Kind, name: string, parts:
     text: `${text} ${ownName}`,
     keywords: parts.keywords ?? [],
     answers: listed,
+    isTopic: ['subject', 'scheme', 'term'].includes(kind),
     context: `${namesOf(kind).join(' ')} ${place ?? ''} ${context}`,
     weight: KIND_WEIGHTS[kind] * weight,
   };
@@ -71,6 +72,12 @@ export function withEnglishNames(
     const original = byId.get(entry.id) ?? (english.length === translated.length ? english[index] : undefined);
     if (original === undefined) return entry;
     const keywords = [...new Set([...entry.keywords, original.title, ...original.keywords])];
-    return { ...entry, keywords, ...(original.names && { names: [...(entry.names ?? []), ...original.names] }) };
+    const answers = [...new Set([...entry.answers, ...vocabularies[language].keywordsOf(original.id)])];
+    return {
+      ...entry,
+      keywords,
+      answers,
+      ...(original.names && { names: [...(entry.names ?? []), ...original.names] }),
+    };
   });
 }

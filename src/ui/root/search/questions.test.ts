@@ -79,6 +79,19 @@ test('every subject is the first result for its title', async () => {
     expect(search((await describe!()).strings.en.title)[0]?.id).toBe(`subject:${name}`);
 });
 
+test.each([
+  [' algorithm', 'en', catalogue],
+  [' protocol', 'en', catalogue],
+  ['算法', CHINESE, chinese],
+  ['协议', CHINESE, chinese],
+] as const)('every subject is the first result for its title followed by “%s”', async (suffix, language, within) => {
+  within.setRun(onRaft);
+  for (const { name, describe } of plugins) {
+    const query = (await describe!()).strings[language].title + suffix;
+    expect.soft(within.search(query, onRaft)[0]?.id, query).toBe(`subject:${name}`);
+  }
+});
+
 test('every scenario is among the first three results for its subject and title', async () => {
   catalogue.setRun(onRaft);
   for (const { name, load } of plugins) {
