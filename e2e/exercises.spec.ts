@@ -80,5 +80,7 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(
       /#s=.*&exercise=.*&answer=1&open=[\w.-]+$/,
     );
+    const offers = page.getByRole('dialog', { name: 'Hand in' }).locator('form').getByRole('button');
+    await expect(offers).toHaveText([/^Copy/, 'Save as a web page']);
   });
 });

@@ -62,9 +62,8 @@ export type Dialog =
       readonly wasInterrupted: boolean;
       readonly answer: (answer: CodeAnswer) => void;
     }
-  | {
-      readonly type: 'partition' | 'share' | 'exercise' | 'help' | 'terms' | 'palette' | 'branches';
-    };
+  | { readonly type: 'share'; readonly isHandIn?: boolean }
+  | { readonly type: 'partition' | 'exercise' | 'help' | 'terms' | 'palette' | 'branches' };
 
 /** A row of the Network drawer's table. Scripts open it with `lab.openDialog`, like a dialog. */
 export type NetworkRow = { readonly type: 'network' } | { readonly type: 'link'; readonly link: LinkId };

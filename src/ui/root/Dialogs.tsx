@@ -55,7 +55,7 @@ function OpenDialog() {
     case 'exercise':
       return <ExerciseDialog />;
     case 'share':
-      return <ShareDialog />;
+      return <ShareDialog isHandIn={dialog.isHandIn ?? false} />;
     case 'compare':
       return <CompareDialog rule={dialog.rule} />;
     case 'picture':

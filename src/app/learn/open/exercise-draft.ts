@@ -1,8 +1,4 @@
-/**
- * The exercise that a teacher is writing. It outlives its dialog, which the teacher may close to try something in the
- * run.
- */
-import { createStore, type StoreApi } from 'zustand/vanilla';
+/** The exercise that a teacher is writing. */
 import { latestAt } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import { lastSeq, type Exercise, type ExerciseForm, type Option } from '#app/learn/exercises/exercise.ts';
@@ -25,19 +21,9 @@ export const BLANK_FORM: ExerciseForm = {
   hint: '',
 };
 
-const drafts = new WeakMap<Lab | Exercise, StoreApi<Draft>>();
-
 /** If an exercise is open, the draft starts as a copy of it. This is how exercises are edited. */
-export function draftOf(lab: Lab): StoreApi<Draft> {
-  const exercise = controllerOf(lab).exercise?.exercise ?? null;
-  const draft =
-    drafts.get(exercise ?? lab) ??
-    createStore<Draft>(() => ({
-      ...trimmed(exercise ?? BLANK_FORM),
-      startsAt: exercise === null ? 'screen' : 'exercise',
-    }));
-  drafts.set(exercise ?? lab, draft);
-  return draft;
+export function draftOf(exercise: Exercise | null): Draft {
+  return { ...trimmed(exercise ?? BLANK_FORM), startsAt: exercise === null ? 'screen' : 'exercise' };
 }
 
 export function trimmed({ title, question, options, task, goal, hint }: ExerciseForm): ExerciseForm {

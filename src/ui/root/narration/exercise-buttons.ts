@@ -18,7 +18,7 @@ export function exerciseButtons(lab: Lab, player: ExercisePlayer, strings: Strin
     'share',
     Link,
     challenge === null ? strings.handIn : strings.link,
-    () => lab.openDialog({ type: 'share' }),
+    () => lab.openDialog({ type: 'share', isHandIn: challenge === null }),
   ];
   const startOver: TaskButton = ['again', RotateCcw, strings.startOver, () => player.restart()];
   if (part === 'result')

@@ -15,6 +15,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { findLink } from '#app/share/link-repair.ts';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
+import { discardDraft, useDraftField } from '#ui/shared/dialog/drafts.ts';
 import { catalogueIn, type CatalogueState } from './catalogue.ts';
 import { createEntry, type Entry } from './entry.ts';
 import { Result } from './Result.tsx';
@@ -53,6 +54,7 @@ export function Search() {
     // A page takes the focus, and so does the row of a rule, a property, a setting or the network.
     const opensRow = ['rule', 'property', 'setting'].includes(kind) || id === 'command:network';
     restoresFocus.current = typeof opens !== 'string' && !opensRow;
+    discardDraft(lab);
     lab.openDialog(null);
     if (typeof opens === 'string') location.hash = opens;
     else opens(lab);
@@ -76,7 +78,8 @@ export function Search() {
 
 function Content({ choose }: { readonly choose: (entry: Entry) => void }) {
   const strings = useStrings(searchStrings);
-  const [query, setQuery] = useState(takeTyped);
+  const [typedAhead] = useState(takeTyped);
+  const [query, setQuery] = useDraftField<string>('query', '', typedAhead || undefined);
   const { results, problem, status, retry, firstResultOf } = useResults(query);
   /** Whether the arrow keys or the pointer have picked a result since the last keystroke. */
   const picked = useRef(false);
@@ -113,6 +116,8 @@ function Content({ choose }: { readonly choose: (entry: Entry) => void }) {
           aria-label={strings.title}
           enterKeyHint="go"
           onKeyDownCapture={chooseFirst}
+          // Typing replaces an earlier query, but continues one that was begun while the dialog was loading.
+          onFocus={({ currentTarget }) => typedAhead === '' && currentTarget.select()}
           autoFocus
         />
         <Dialog.Close className={controls.button}>{strings.close}</Dialog.Close>

@@ -22,6 +22,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { valueText } from '#ui/shared/format/value-text.ts';
 import { commonStrings } from '#ui/shared/strings/en.ts';
+import { useDraftField } from '#ui/shared/dialog/drafts.ts';
 import { compareStrings } from './strings/en.ts';
 
 /** The second run or the ready-made pair that the fields describe, or null if they describe no valid run. */
@@ -111,7 +112,7 @@ export function SettingChoice({ propose }: ChoiceProps) {
   const strings = useStrings(compareStrings).dialog;
   const said = useProtocolStrings().settings;
   const settings = useLabState(({ plugin }) => plugin.protocol.settings);
-  const [chosen, choose] = useState('');
+  const [chosen, choose] = useDraftField('setting', '');
   const setting = settings.find(({ key }) => key === chosen) ?? settings[0];
   useLayoutEffect(() => {
     if (setting === undefined) propose(null);
@@ -134,7 +135,7 @@ function SettingValue({ setting, propose }: Pick<ChoiceProps, 'propose'> & { rea
   const language = useLabState((state) => state.language);
   const { plugin, scenario } = useLabState(({ branch }) => branch);
   const current = scenario.config[setting.key] ?? setting.value;
-  const [value, setValue] = useState(() => anotherValue(setting, current));
+  const [value, setValue] = useDraftField(`value of ${setting.key}`, anotherValue(setting, current));
   const outcome = useMemo((): Setup | string => {
     if (value === current || Number.isNaN(value)) return strings.sameValue;
     const loadErrors: LoadError[] = [];

@@ -12,6 +12,7 @@ import { rerun } from '#ui/run/panels/rules/rerun.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { playOrWait } from '#app/play/compare/play-or-wait.ts';
+import { discardDraft, useDraftField } from '#ui/shared/dialog/drafts.ts';
 import styles from './compare.module.css';
 import { BranchChoice, ExampleChoice, ProtocolChoice, RuleChoice, SettingChoice, type Candidate } from './Choices.tsx';
 import { SkippedActions } from './SkippedActions.tsx';
@@ -30,7 +31,11 @@ export function CompareDialog({ rule }: { readonly rule: RuleId | undefined }) {
   const lab = useLab();
   const strings = useStrings(compareStrings).dialog;
   const branched = useLabState(({ branches }) => branches.length > 1);
-  const [kind, setKind] = useState<keyof typeof CHOICES>(rule === undefined && branched ? 'branch' : 'rule');
+  const [kind, setKind] = useDraftField<keyof typeof CHOICES>(
+    'kind',
+    branched ? 'branch' : 'rule',
+    rule === undefined ? undefined : 'rule',
+  );
   const [candidate, setCandidate] = useState<Candidate>(null);
   const [started, setStarted] = useState(false);
   const Choice = CHOICES[kind];
@@ -42,6 +47,7 @@ export function CompareDialog({ rule }: { readonly rule: RuleId | undefined }) {
     await playOrWait(lab);
   };
   const replace = (): void => {
+    discardDraft(lab);
     if (candidate !== null && 'scenario' in candidate) void rerun(lab, candidate.scenario);
   };
   const canReplace = (kind === 'rule' || kind === 'setting') && comparisonOf(lab).getState() === null;

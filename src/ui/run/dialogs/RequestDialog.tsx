@@ -18,6 +18,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { Select } from '#ui/shared/theme/Select.tsx';
 import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
 import styles from '#ui/shared/dialog/dialogs.module.css';
+import { useDraftField } from '#ui/shared/dialog/drafts.ts';
 import { dialogStrings } from './strings/en.ts';
 
 export function RequestDialog(dialog: Extract<Dialog, { readonly type: 'request' }>) {
@@ -27,13 +28,13 @@ export function RequestDialog(dialog: Extract<Dialog, { readonly type: 'request'
   const { branch, cursor, language } = useLabState(({ branch, cursor, language }) => ({ branch, cursor, language }));
   const [{ commands }, clients] = [branch.plugin, clientsOf(branch, cursor)];
   const [fields, setFields] = useState(() => defaultRequest(lab, dialog));
-  const typed = fields.command;
-  const setTyped = (text: string): void => setFields({ ...fields, command: text });
+  const [typed, setTyped] = useDraftField('command', fields.command);
   const command = typedCommand(commands, typed);
   const { client, kind } = routeTyped(lab, { ...fields, command }).sender;
   const reading = command === typed.trim() ? undefined : strings.sentAs(command);
   const wrong = commandError(command, commands, language);
-  const isRouted = branch.plugin.actions?.route !== undefined && !isSentAsTyped(lab, { ...fields, to: null });
+  const isRouted =
+    branch.plugin.actions?.route !== undefined && !isSentAsTyped(lab, { ...fields, command: typed, to: null });
   const send = (): void => {
     void sendTyped(lab, { ...fields, command });
     lab.openDialog(null);

@@ -5,6 +5,7 @@ import dialogs from '#ui/shared/dialog/dialogs.module.css';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
+import { discardDraft, useDraftField } from '#ui/shared/dialog/drafts.ts';
 import { drawPicture } from './draw.ts';
 import { PictureFields } from './PictureFields.tsx';
 import styles from './pictures.module.css';
@@ -52,12 +53,29 @@ export function PictureDialog({ parts }: Props) {
   return value && <PictureForm snapshot={value} parts={parts} />;
 }
 
+/** A typed caption is kept when the run moves on. The other edits, such as a range, fit only the moment that they were made for. */
+function useSettings(snapshot: Snapshot, parts: Props['parts']): [Settings, (change: Partial<Settings>) => void] {
+  const moments = snapshot.runs.map(({ state }) => [state.branchId, state.cursor]);
+  const [edits, setEdits] = useDraftField<Partial<Settings>>(`${parts} at ${moments.join()}`, {});
+  const [caption, setCaption] = useDraftField<Settings['caption']>('caption', null);
+  const suggested = useMemo(() => suggestedSettings(snapshot, parts), [snapshot, parts]);
+  const change = (next: Partial<Settings>): void => {
+    if (next.caption !== undefined) setCaption(next.caption);
+    setEdits({ ...edits, ...next });
+  };
+  return [useMemo(() => ({ ...suggested, ...edits, caption }), [suggested, edits, caption]), change];
+}
+
 function PictureForm({ snapshot, parts }: Props & { readonly snapshot: Snapshot }) {
   const strings = useStrings(pictureStrings);
-  const [settings, setSettings] = useState(() => suggestedSettings(snapshot, parts));
+  const lab = useLab();
+  const [settings, change] = useSettings(snapshot, parts);
   const options = useMemo(() => optionsOf(snapshot, settings), [snapshot, settings]);
   const preview = useResult(useMemo(() => options && ((signal: AbortSignal) => previewOf(options, signal)), [options]));
   const { saving, save, cancel } = useSaving(snapshot);
+  useEffect(() => {
+    if (saving.phase === 'saved') discardDraft(lab);
+  }, [lab, saving]);
   const { failure } = preview;
   const working = saving.phase === 'working';
   return (
@@ -65,11 +83,7 @@ function PictureForm({ snapshot, parts }: Props & { readonly snapshot: Snapshot 
       <div className={styles.preview}>
         {options !== null && preview.value !== null && <img src={preview.value} alt={strings.preview} />}
       </div>
-      <PictureFields
-        settings={settings}
-        snapshot={snapshot}
-        change={(change) => setSettings({ ...settings, ...change })}
-      />
+      <PictureFields settings={settings} snapshot={snapshot} change={change} />
       <div className={`${styles.actions} ${dialogs.pinned}`}>
         <Status saving={failure === null ? saving : { phase: 'failed', why: failure }} />
         {/* Save and Cancel are the same button, so that it keeps the focus. */}

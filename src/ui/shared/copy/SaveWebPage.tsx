@@ -5,6 +5,7 @@ import dialogs from '#ui/shared/dialog/dialogs.module.css';
 import { isSavedPage } from '#ui/shared/saved-page.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useDraftField } from '#ui/shared/dialog/drafts.ts';
 import styles from './copy.module.css';
 import type { Outcome } from './save-web-page.ts';
 import { copyStrings } from './strings/en.ts';
@@ -12,7 +13,8 @@ import { copyStrings } from './strings/en.ts';
 /** The button with its options, for the Share dialog. */
 export function WebPageFields() {
   const strings = useStrings(copyStrings);
-  const [note, setNote] = useState(useLabState(({ about }) => about));
+  const about = useLabState((state) => state.about);
+  const [note, setNote] = useDraftField('note', about);
   const [hasAllSubjects, setAllSubjects] = useState(false);
   // A saved page can only copy itself.
   const hasChoice = useLabState(({ plugin }) => isCoreSubject(plugin.protocol.name) && !isSavedPage);
@@ -42,6 +44,7 @@ interface Props {
 export function SaveWebPage({ note, hasAllSubjects = false, onSaved }: Props) {
   const lab = useLab();
   const strings = useStrings(copyStrings);
+  const isHandIn = useLabState(({ dialog }) => dialog?.type === 'share' && dialog.isHandIn);
   const [status, setStatus] = useState<Outcome | 'saving' | null>(null);
   const save = async (): Promise<void> => {
     if (status === 'saving') return;
@@ -59,7 +62,7 @@ export function SaveWebPage({ note, hasAllSubjects = false, onSaved }: Props) {
       </button>
       {(status === 'tooLarge' || status === 'noTemplate') && (
         <p className={styles.warning} role="alert">
-          {strings[status]}
+          {isHandIn ? strings.handIn[status] : strings[status]}
         </p>
       )}
     </>

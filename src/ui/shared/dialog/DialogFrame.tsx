@@ -6,6 +6,7 @@ import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 import styles from './dialogs.module.css';
+import { discardDraft } from './drafts.ts';
 
 interface FrameProps {
   readonly title: string;
@@ -37,7 +38,9 @@ export function DialogFrame({
   const popup = useRef<HTMLDivElement>(null);
   const onSubmit = (event: SubmitEvent): void => {
     event.preventDefault();
-    if (!invalid) submit?.();
+    if (invalid || submit === undefined) return;
+    discardDraft(lab);
+    submit();
   };
   return (
     <Dialog.Root
@@ -70,7 +73,9 @@ export function DialogFrame({
             {children}
             {submit !== undefined && (
               <div className={`${styles.actions} ${styles.pinned}`}>
-                <Dialog.Close className={controls.button}>{strings.cancel}</Dialog.Close>
+                <Dialog.Close className={controls.button} onClick={() => discardDraft(lab)}>
+                  {strings.cancel}
+                </Dialog.Close>
                 {alternative}
                 <button type="submit" className={controls.primary} disabled={invalid}>
                   {submitLabel ?? strings.apply}

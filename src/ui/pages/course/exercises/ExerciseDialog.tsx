@@ -3,16 +3,17 @@
  * is typed.
  */
 import { useMemo } from 'react';
-import { useStore } from 'zustand';
 import { cutAfter } from '#app/run/branch.ts';
 import { checkForm } from '#app/learn/exercises/check-form.ts';
 import { draftOf, possibleStarts, trimmed } from '#app/learn/open/exercise-draft.ts';
 import { FORM_LIMITS } from '#app/learn/exercises/exercise.ts';
 import { listOutcomes } from '#app/learn/exercises/outcomes.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
 import dialog from '#ui/shared/dialog/dialogs.module.css';
 import { Select } from '#ui/shared/theme/Select.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useDraftField } from '#ui/shared/dialog/drafts.ts';
 import { CheckedField } from './CheckedField.tsx';
 import { ExerciseLink } from './ExerciseLink.tsx';
 import { GoalReference } from './GoalReference.tsx';
@@ -26,8 +27,8 @@ export function ExerciseDialog() {
   const lab = useLab();
   const strings = useStrings(exercisePageStrings).form;
   const branch = useLabState((state) => state.branch);
-  const store = draftOf(lab);
-  const draft = useStore(store);
+  const exercise = controllerOf(lab).exercise?.exercise ?? null;
+  const [draft, setDraft] = useDraftField(exercise?.address ?? 'new', draftOf(exercise));
   const starts = useLabState(() => possibleStarts(lab));
   const startsAt = starts.has(draft.startsAt) ? draft.startsAt : 'screen';
   const from = starts.get(startsAt)!;
@@ -39,7 +40,7 @@ export function ExerciseDialog() {
   const field = (name: 'title' | 'question' | 'task' | 'hint') => ({
     label: strings[name],
     value: draft[name],
-    change: (value: string) => store.setState({ [name]: value }),
+    change: (value: string) => setDraft({ ...draft, [name]: value }),
   });
   return (
     <DialogFrame title={strings.heading} text={strings.text} wide>
@@ -49,7 +50,7 @@ export function ExerciseDialog() {
           <Select
             value={startsAt}
             options={[...starts].map(([kind, seq]) => [kind, strings.starts[kind](branch.moments[seq]!.world.now)])}
-            onChange={(chosen) => store.setState({ startsAt: chosen })}
+            onChange={(chosen) => setDraft({ ...draft, startsAt: chosen })}
           />
         </Field>
       </div>
@@ -64,7 +65,7 @@ export function ExerciseDialog() {
         options={draft.options}
         outcomes={outcomes}
         remarks={checked.options}
-        change={(options) => store.setState({ options })}
+        change={(options) => setDraft({ ...draft, options })}
       />
       <h3 className={dialog.sub}>{strings.solve}</h3>
       <CheckedField {...field('task')} most={FORM_LIMITS.text} example={strings.taskExample} />
@@ -76,7 +77,7 @@ export function ExerciseDialog() {
         textFor={strings.taskFor}
         example={GOAL_EXAMPLE}
         remark={checked.goal}
-        change={(goal, task) => store.setState({ goal, task })}
+        change={(goal, task) => setDraft({ ...draft, goal, task })}
       />
       <CheckedField {...field('hint')} most={FORM_LIMITS.text} />
       <GoalReference start={start} whole={branch} />

@@ -1,5 +1,4 @@
 /** The dialog for changing a node's clock rate or making its clock jump. */
-import { useState } from 'react';
 import { momentOf } from '#app/state.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -8,13 +7,14 @@ import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
 import styles from '#ui/shared/dialog/dialogs.module.css';
 import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
 import { dialogStrings } from '#ui/run/dialogs/strings/en.ts';
+import { useDraftField } from '#ui/shared/dialog/drafts.ts';
 
 export function ClockDialog({ node }: { readonly node: NodeId }) {
   const lab = useLab();
   const strings = useStrings(dialogStrings).clock;
   const current = useLabState((state) => momentOf(state).world.nodes[node]?.clock.rate ?? 1);
-  const [rate, setRate] = useState(current);
-  const [jump, setJump] = useState(0);
+  const [rate, setRate] = useDraftField(`rate of ${node}`, current);
+  const [jump, setJump] = useDraftField(`jump of ${node}`, 0);
   const apply = (): void => {
     void lab.choose({ type: 'clock', node, ...(rate === current ? {} : { rate }), ...(jump === 0 ? {} : { jump }) });
     lab.openDialog(null);

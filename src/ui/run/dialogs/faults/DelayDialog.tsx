@@ -1,5 +1,4 @@
 /** The dialog for delaying one message. */
-import { useState } from 'react';
 import type { PacketId } from '#model/ids.ts';
 import { useLab, useStrings, useView } from '#ui/shared/use-lab.ts';
 import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
@@ -8,6 +7,7 @@ import { dialogStrings } from '#ui/run/dialogs/strings/en.ts';
 import { useNow } from '#ui/run/now.ts';
 import { titleOf } from '#ui/run/panels/selected/fate.ts';
 import { drawerStrings } from '#ui/run/panels/strings/drawers.ts';
+import { useDraftField } from '#ui/shared/dialog/drafts.ts';
 
 export function DelayDialog({ packet }: { readonly packet: PacketId }) {
   const lab = useLab();
@@ -16,7 +16,7 @@ export function DelayDialog({ packet }: { readonly packet: PacketId }) {
   const view = useView();
   const inFlight = useNow().world.packets.find(({ id }) => id === packet);
   const title = strings.title(inFlight === undefined ? packet : titleOf(inFlight, view, selected));
-  const [by, setBy] = useState(100);
+  const [by, setBy] = useDraftField('delay', 100);
   const apply = (): void => {
     void lab.choose({ type: 'delay', packet, by: Math.round(by) });
     lab.openDialog(null);

@@ -23,6 +23,7 @@ import { RuleFields, SettingFields } from './ScenarioFields.tsx';
 import { useTypedScenario, type Shared } from './use-typed-scenario.ts';
 import { dialogStrings } from '#ui/run/dialogs/strings/en.ts';
 import { completeStart } from '#app/share/complete-start.ts';
+import { discardDraft } from '#ui/shared/dialog/drafts.ts';
 
 /** `given` is a plan loaded from a file. The current run stays on screen until the new one starts. */
 export function ScenarioDialog({ plan: given }: { readonly plan: string | undefined }) {
@@ -34,6 +35,7 @@ export function ScenarioDialog({ plan: given }: { readonly plan: string | undefi
   const wrong = loadError === undefined ? undefined : withLabel(strings.invalid, explain(loadError, language));
   const start = (editedRow: number | null): void => {
     if (typed === null || loadError !== undefined) return;
+    discardDraft(lab);
     lab.openDialog(null);
     void completeStart(typed.plugin, typed.scenario)
       .then((scenario) => {

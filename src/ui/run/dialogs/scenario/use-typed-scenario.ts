@@ -2,7 +2,6 @@
  * The state of the scenario dialog. Choosing another protocol loads the defaults of its first scenario but keeps what
  * the user typed. Protocol-specific edits are restored when the user returns to that protocol.
  */
-import { useState } from 'react';
 import { assembleNew } from '#app/share/start-problem.ts';
 import type { Plain, RuleId } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
@@ -10,6 +9,7 @@ import type { Scenario } from '#model/trace.ts';
 import { usePluginsWithOwn } from '#ui/shared/loading/plugins.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
 import { planWithStops } from '#app/share/stopped.ts';
+import { useDraftField } from '#ui/shared/dialog/drafts.ts';
 
 /** A scenario that is being edited. */
 interface Draft extends Shared, Own {}
@@ -75,9 +75,10 @@ export function useTypedScenario(given: string | undefined) {
     own: scenarioId === null,
   }));
   const { known, retry } = usePluginsWithOwn();
-  const [protocol, setProtocol] = useState(scenario.protocol);
-  const [edits, setEdits] = useState<Partial<Shared>>(given === undefined ? {} : editsFor(given, scenario));
-  const [ownEdits, setOwnEdits] = useState<{ readonly [protocol: string]: Partial<Own> }>({});
+  const [protocol, setProtocol] = useDraftField('protocol', scenario.protocol);
+  const imported = given === undefined ? undefined : editsFor(given, scenario);
+  const [edits, setEdits] = useDraftField<Partial<Shared>>('edits', {}, imported);
+  const [ownEdits, setOwnEdits] = useDraftField<{ readonly [protocol: string]: Partial<Own> }>('own edits', {});
   const isCurrent = protocol === scenario.protocol;
   const plugin = isCurrent ? current : (known.find(({ name }) => name === protocol)?.plugin ?? null);
   const base = isCurrent ? scenario : plugin?.scenarios[0]?.scenario;
@@ -94,9 +95,9 @@ export function useTypedScenario(given: string | undefined) {
     protocol,
     /** Null until the protocol's code has loaded. */
     typed: plugin === null || draft === null || assembled === null ? null : { plugin, draft, ...assembled },
-    edit: (change: Partial<Shared>): void => setEdits((before) => ({ ...before, ...change })),
+    edit: (change: Partial<Shared>): void => setEdits({ ...edits, ...change }),
     editOwn: (change: Partial<Own>): void =>
-      setOwnEdits((before) => ({ ...before, [protocol]: { ...before[protocol], ...change } })),
+      setOwnEdits({ ...ownEdits, [protocol]: { ...ownEdits[protocol], ...change } }),
     choose: (name: string): void => {
       const { servers, clients, seed } = others;
       // Keep the plan that the user typed for the current run, along with the nodes that it mentions.

@@ -118,6 +118,8 @@ const en = {
   },
   share: {
     asExercise: 'As an exercise…',
+    handInTitle: 'Hand in',
+    handInTooLong: 'This run is too long for a link. Save it as a web page and hand that in.',
     handIn: 'This link contains the exercise, your answer and your run. To hand it in, send it to your teacher.',
     title: 'Share this moment',
     text: 'The link contains the scenario, all your actions and the current position. It replays the run exactly.',

@@ -19,6 +19,11 @@ const en = {
   tooLarge: 'This run is too large for a web page. Save it as a file instead.',
   noTemplate:
     'The copy of the lab that goes into the web page could not be downloaded. Check your connection and try again, or save the run as a file.',
+  /** A plain file cannot be graded, so these do not suggest one. */
+  handIn: {
+    tooLarge: 'This run is too large for a web page. Start over, and solve the task with fewer actions.',
+    noTemplate: 'The web page could not be made. Check your connection and try again, or hand in the link.',
+  },
   notIncluded: 'Not included in this file',
   needsSite:
     'This file contains only the run screen. The manual, the tools and the other pages need the full Consensus Lab.',

@@ -98,6 +98,8 @@ export const table = translate<typeof dialogStrings>('dialog', {
   },
   share: {
     asExercise: '作为练习分享…',
+    handInTitle: '提交作业',
+    handInTooLong: '本次运行太长，无法放进链接。请保存为网页后提交。',
     handIn: '此链接包含练习题、你的答案和运行记录。把它发给老师即可提交作业。',
     title: '分享此刻',
     text: '链接包含场景、你的所有操作和当前位置，可以原样重放本次运行。',

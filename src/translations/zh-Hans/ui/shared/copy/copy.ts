@@ -18,6 +18,10 @@ export const table = translate<typeof copyStrings>('copy', {
   saving: '正在保存…',
   tooLarge: '此运行太大，无法保存为网页。请改为保存为文件。',
   noTemplate: '无法下载网页所需的实验室副本。请检查网络连接后重试，或把运行保存为文件。',
+  handIn: {
+    tooLarge: '本次运行太大，无法保存为网页。请重新开始，用更少的操作完成任务。',
+    noTemplate: '无法生成网页。请检查网络连接后重试，或改为提交链接。',
+  },
   notIncluded: '此文件不包含该内容',
   needsSite: '此文件只包含运行界面。手册、工具和其他页面需要完整的 Consensus Lab。',
   onlyCore:
