@@ -83,9 +83,11 @@ const writes = ({ plugin }: Cluster, command: string): boolean =>
 
 /** Any write outside a task leaves an ordinary guide, and Back to the story then restores its script. */
 function cancellationIn(lab: Lab): readonly Choice[] {
-  const { mode, guide } = controllerOf(lab);
+  const { mode, guide, isFreePlay } = controllerOf(lab);
   const needsScript = isIntroduction(mode) || mode.kind === 'lesson' || guide?.store.getState().phase === 'task';
-  return needsScript ? [] : cancelStoryRequests(lab.run.store.getState(), lab.screen.firstRun.store.getState());
+  return needsScript && !isFreePlay
+    ? []
+    : cancelStoryRequests(lab.run.store.getState(), lab.screen.firstRun.store.getState());
 }
 
 /** Returns the request with a client that can send it, or else with a server beside which a client must be found. */

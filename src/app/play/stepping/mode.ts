@@ -3,6 +3,7 @@ import type { LessonPlayer } from '#app/learn/course/lesson-player.ts';
 import type { ExercisePlayer } from '#app/learn/exercises/exercise-player.ts';
 import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';
 import type { ShownWitness } from '#app/play/ask/shown-witness.ts';
+import type { RunState } from '#app/state.ts';
 import type { Guide } from '#model/guide.ts';
 
 export type Mode =
@@ -27,6 +28,11 @@ export type Activity = Exclude<Mode, { kind: 'editing-start' | 'witness' | 'comp
 export function isIntroduction(mode: Mode): boolean {
   if (mode.kind === 'loading') return mode.isIntroduction === true;
   return mode.kind === 'guide' && mode.player.options.isIntroduction === true;
+}
+
+/** An introduction that the visitor has only watched gives way to the first story. Any other run is theirs. */
+export function isWorthKeeping({ branches }: Pick<RunState, 'branches'>, activity: Activity): boolean {
+  return !isIntroduction(activity) || branches.some(({ script }) => script.length > 0);
 }
 
 export interface TourPlayer extends Pick<GuidePlayer, 'store' | 'attach' | 'showHow' | 'end'> {

@@ -29,7 +29,8 @@ export function CopiesSwitch({ options }: { readonly options: readonly CopiesOpt
   const { current, ending } = useRound();
   const round = ending === null ? (current?.number ?? 0) : Infinity;
   // The captions of a guide or a lesson hold only for its own settings.
-  if (useControl(({ activity }) => activity.kind !== 'free')) return null;
+  if (useControl(({ activity: { kind }, isFreePlay }) => (kind === 'guide' ? !isFreePlay : kind !== 'free')))
+    return null;
   return (
     <div className={styles.switch} role="group" aria-label={strings.copies}>
       <span aria-hidden>{strings.copies}</span>
