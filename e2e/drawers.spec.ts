@@ -50,7 +50,7 @@ const MENUS = {
     /^Redo/,
     /^New scenario/,
     /^Edit the start/,
-    /^Restart this scenario/,
+    /^Start again/,
     /^Write your own protocol/,
     /^Open a file/,
     /^Share a link/,

@@ -108,7 +108,7 @@ const CLICKS: readonly (readonly [what: string, click: (lab: Lab) => Promise<voi
   [
     'a choice of a menu',
     async (lab) => {
-      await lab.fromMenu('menuitem', 'Restart this scenario');
+      await lab.fromMenu('menuitem', 'Start again');
       await lab.plays();
     },
   ],

@@ -233,7 +233,8 @@ export class Lab extends ScreenParts {
     const all = this.page.getByRole('option', { name: /^All scenarios/ });
     const option = this.page.getByRole('option', { name: new RegExp(`^${literal(title)}(?! *,)`) }).first();
     if ((await option.count()) === 0) await all.click();
-    await option.click();
+    const isOnScreen = (await option.getAttribute('aria-selected')) === 'true';
+    await (isOnScreen ? this.page.getByRole('option', { name: 'Start again' }) : option).click();
   }
 
   /** The corners of a loop around the given adjacent nodes. */

@@ -49,6 +49,22 @@ test.describe('with reduced motion', () => {
     await visit('?opening', true);
   });
 
+  test('a visitor who goes on alone gets Traffic, and keeps the run after a visit to Docs', async ({ page }) => {
+    await page.goto('./');
+    await expect(page.locator('[data-part=announcer]')).toContainText(PROBLEM);
+    await page
+      .locator('[data-stage-area]')
+      .getByRole('button', { name: /n1.*follower/ })
+      .click();
+    await crash(page).click();
+    await expect(button(page, 'Traffic')).toBeVisible();
+    await page.getByRole('banner').getByRole('link', { name: 'Docs' }).click();
+    await expect(page).toHaveURL(/docs/);
+    await page.getByRole('banner').getByRole('button', { name: 'Raft', exact: true }).click();
+    await expect(button(page, 'Undo')).toBeEnabled();
+    await expect(caption(page)).toContainText('n1');
+  });
+
   for (const viewport of [
     { width: 1366, height: 650 },
     { width: 390, height: 664 },

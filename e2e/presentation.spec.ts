@@ -110,3 +110,16 @@ test('a presentation and a frame have Redo in their menu', async ({ lab }) => {
     await expect(lab.node('n2')).toHaveAccessibleName(/, down/);
   }
 });
+
+test('Escape closes a card first, and then leaves the presentation', async ({ lab, page }) => {
+  await lab.open('?present#/raft/election-and-write');
+  await lab.settles();
+  await lab.node('n1').click();
+  await expect(page.locator('[data-card]')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('[data-card]')).toHaveCount(0);
+  await expect(page).toHaveURL(/\?present/);
+  await page.keyboard.press('Escape');
+  await expect(page.locator('main[data-presenting]')).toHaveCount(0);
+  await expect(page).not.toHaveURL(/\?present/);
+});

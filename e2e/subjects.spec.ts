@@ -191,22 +191,22 @@ test('the menu of scenarios is short until All scenarios is chosen', async ({ la
   const options = page.getByRole('option');
   const { length } = (await plugins[0]!.load()).scenarios.filter(({ unlisted }) => !unlisted);
   await lab.picker.click();
-  await expect(options).toHaveCount(7);
+  await expect(options).toHaveCount(8);
   await options.last().click();
-  await expect(options).toHaveCount(length + 1);
+  await expect(options).toHaveCount(length + 2);
   await expect(lab.picker).toContainText('An election and a write');
   await page.keyboard.press('Escape');
   await expect(options).toHaveCount(0);
 
   await lab.picker.press('Enter');
-  await expect(options).toHaveCount(7);
-  await expect(options.first()).toBeFocused();
+  await expect(options).toHaveCount(8);
+  await expect(options.nth(1)).toBeFocused();
   await page.keyboard.press('End');
   await expect(options.last()).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(options).toHaveCount(length + 1);
+  await expect(options).toHaveCount(length + 2);
   await page.keyboard.press('ArrowDown');
-  await expect(options.nth(7)).toBeFocused();
+  await expect(options.nth(8)).toBeFocused();
 
   await options.filter({ hasText: 'Figure 7: seven different logs' }).click();
   await expect(lab.picker).toContainText('Figure 7');

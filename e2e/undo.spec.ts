@@ -53,3 +53,27 @@ test('a request sent from the dialog is recorded and can be undone', async ({ la
   await lab.rests(150);
   await expect(page.getByRole('toolbar', { name: 'Actions in this run' }).getByText('put y 7')).toHaveCount(0);
 });
+
+test('the scenario’s menu loses no run, and opens what was clicked', async ({ lab, page }) => {
+  const choose = async (name: RegExp): Promise<void> => {
+    await lab.picker.click();
+    await expect(page.getByRole('option').first()).toHaveText('Start again');
+    await page.getByRole('option', { name }).click();
+    await expect(page.getByRole('option')).toHaveCount(0);
+  };
+  await lab.open('#/raft/election-and-write');
+  await lab.rests(5);
+  await lab.node('n3').press('c');
+  await choose(/^An election and a write/);
+  await lab.rests(6);
+  await choose(/^Start again/);
+  await lab.rests(5);
+  await page.getByRole('button', { name: 'Undo', exact: true }).click();
+  await lab.rests(6);
+
+  await lab.choose('Figure 7');
+  await expect(lab.picker).toContainText('Figure 7');
+  await expect(page.getByRole('option')).toHaveCount(0);
+  await choose(/^The leader crashes, and another/);
+  await expect(lab.picker).toContainText('The leader crashes, and another');
+});

@@ -26,14 +26,27 @@ export type Selection =
 /** A position for undo and redo. Restoring it truncates the branches to their earlier lengths. */
 export type Waypoint = Pick<
   RunState,
-  'branches' | 'branch' | 'length' | 'cursor' | 'time' | 'scenarioId' | 'about' | 'property'
->;
+  'branches' | 'branch' | 'length' | 'cursor' | 'time' | 'scenarioId' | 'original' | 'about' | 'property'
+> & {
+  /** Brings back the conclusion, or whatever else the screen showed in place of the round. */
+  readonly restoreNarration?: (() => void) | undefined;
+};
+
+/** A scenario as it was opened, before the user changed its size, rules or settings. */
+export interface Original {
+  readonly scenarioId: string | null;
+  readonly scenario: Scenario;
+}
+
+/** Where a scenario comes from: the id of its preset, the original of which it is a variant, or null for neither. */
+export type ScenarioSource = string | Original | null;
 
 /** One run: its branches and its current position. */
 export interface RunState {
   readonly plugin: ProtocolPlugin;
-  /** The id of the built-in scenario, or null for a custom one. */
+  /** The id of the built-in scenario, or null for a custom one and for a variant. */
   readonly scenarioId: string | null;
+  readonly original: Original;
   /** The plain-text description from the run's file, or ''. */
   readonly about: string;
   /**

@@ -18,6 +18,7 @@ export const LINK_PARTS: ReadonlyMap<string, PartKind> = new Map(
     s: 'packed',
     t: NUMBER,
     g: 'place',
+    story: 'name',
     open: 'screen',
     view: /^lab$/,
     lang: 'name',
@@ -74,6 +75,7 @@ export function isScreen(value: string, isNode: (word: string) => boolean): bool
 interface LinkedRun {
   readonly events: number;
   readonly nodes?: readonly string[];
+  readonly scenarioIds?: readonly string[];
 }
 
 /** Lists the parts of a repaired fragment that have no effect: unknown names, invalid values and conflicting repeats. */
@@ -85,6 +87,7 @@ export function findUnreadParts(fragment: string, run?: LinkedRun): readonly str
     const kind = LINK_PARTS.get(name);
     if (kind === undefined || value !== parameters.get(name)) return false;
     if (name === 't' && run !== undefined && Number(value) > run.events) return false;
+    if (name === 'story') return run?.scenarioIds?.includes(value) ?? true;
     if (kind === 'screen') return isScreen(value, (word) => run?.nodes?.includes(word) ?? true);
     return kind === 'place' ? PLACE.test(value) : typeof kind === 'string' || kind.test(value);
   };

@@ -4,12 +4,9 @@ import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { admitFile, textOfFile } from '#app/site/files/file-text.ts';
 import { fileProblem } from '#app/tool-pages/load/refuse-in-second.ts';
-import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { sentenceIn, TextError } from '#model/sentence.ts';
 import { shortName } from '#model/own-name.ts';
-import { playOrWait } from '#app/play/compare/play-or-wait.ts';
-import { controllerOf } from '#app/play/stepping/controller.ts';
 import { followerOf } from './hooks/use-live.ts';
 import { plugins } from './loading/plugins.ts';
 
@@ -101,26 +98,4 @@ async function openCode(lab: Lab, file: File): Promise<void> {
   admitFile(file.size, LARGEST_CODE_FILE);
   const text = textOfFile(new Uint8Array(await file.arrayBuffer()));
   (await import('#app/own/editor/open.ts')).openCodeFile(lab, file.name, text);
-}
-
-/** Restarts the current scenario without the user's actions. */
-export function restartScenario(lab: Lab): void {
-  const { activity } = controllerOf(lab);
-  if (activity.kind === 'exercise') return void activity.player.restart();
-  if (activity.kind === 'lesson')
-    return void import('#app/learn/open/lesson.ts').then(({ openLesson }) =>
-      openLesson(lab, plugins(), activity.player.lesson, { hideWhy: activity.player.lesson.hideWhy }),
-    );
-  const comparison = comparisonOf(lab).getState();
-  if (comparison !== null) return void comparison.restart().then(() => playOrWait(lab));
-  const { plugin, branch, scenarioId: id } = lab.store.getState();
-  const { origin, scenario } = branch;
-  if (origin !== undefined)
-    return void import('#app/tool-pages/load/open-second.ts').then(({ openSecond }) =>
-      openSecond(lab, plugin, { scenario, duration: origin.duration }, origin.world.now),
-    );
-  const preset = plugin.scenarios.find((other) => other.id === id);
-  if (preset === undefined) return void lab.open(plugin, branch.scenario, id).then(() => playOrWait(lab));
-  // Use the preset's plan, because a guide discards the rest of the plan when it is the user's turn to act.
-  void beginScenario(lab, plugin, { ...preset, scenario: { ...branch.scenario, plan: preset.scenario.plan } });
 }

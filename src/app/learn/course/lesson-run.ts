@@ -39,7 +39,11 @@ export function beginsAnew({ solution }: Task): boolean {
 }
 
 /** The scenario's plan may be shorter, because a task drops the remaining lines. */
-function isBegunBy({ plugin, scenario: own }: PreparedLesson, task: Task | undefined, scenario: Scenario): boolean {
+export function isBegunBy(
+  { plugin, scenario: own }: PreparedLesson,
+  task: Task | undefined,
+  scenario: Scenario,
+): boolean {
   const begun = asOfFormatOf(plugin, scenario, task === undefined ? own : varied(own, task.solution));
   const { latency, loss, duplicate, reorder } = begun.network;
   // The network's other fields follow from the format.

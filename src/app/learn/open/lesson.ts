@@ -8,7 +8,7 @@ import type { Lab } from '#app/lab.ts';
 import { alternativeOf } from '#app/learn/course/alternative.ts';
 import { lessonNamed, type Lesson } from '#app/learn/course/course.ts';
 import { LessonPlayer, type OpenLesson } from '#app/learn/course/lesson-player.ts';
-import { beginsAnew, lessonWithRun } from '#app/learn/course/lesson-run.ts';
+import { beginsAnew, isBegunBy, lessonWithRun } from '#app/learn/course/lesson-run.ts';
 import { placementLesson, stepAt, type PlacementLessonState } from '#app/learn/course/placement-status.ts';
 import { answerKey, prepareLesson, prepareWithPlugin } from '#app/learn/course/prepare.ts';
 import { courseStrings } from '#app/learn/course/strings/en.ts';
@@ -18,13 +18,14 @@ interface OpenOptions {
   readonly hideWhy?: boolean;
   /** Skips everything before the question. */
   readonly atQuestion?: boolean;
+  readonly canUndo?: boolean;
 }
 
 export async function openLesson(
   lab: Lab,
   plugins: readonly PluginSource[],
   wanted: Lesson,
-  { hideWhy = false, atQuestion = false }: OpenOptions = {},
+  { hideWhy = false, atQuestion = false, canUndo = false }: OpenOptions = {},
 ): Promise<void> {
   if (wanted.opens === null) return openPlacementLesson(lab, { ...wanted, hideWhy }, parsePlace(wanted.id));
   const lesson = await fetchLesson(lab, plugins, wanted, hideWhy);
@@ -35,7 +36,7 @@ export async function openLesson(
       await lab.openShared(plugin, { trace: key.asked, position: key.asked.length, checksum: null }, null);
       return resumeLesson(lab, lesson, parsePlace(id));
     }
-    await lab.open(plugin, scenario, null);
+    await lab.open(plugin, scenario, null, canUndo);
     await startPlayer(lab, lesson).begin();
   });
 }
@@ -125,8 +126,9 @@ async function resumeLesson(lab: Lab, lesson: OpenLesson, place: GuidePlace): Pr
   if (lab.store.getState().branch !== state.branch) return;
   // A task may have started another run, to which the earlier captions and answer do not apply.
   const isAnother = lesson.guide.tasks.slice(0, before.place.task + 1).some(beginsAnew);
+  const isFirstRun = isBegunBy(lesson, undefined, state.branch.scenario);
   const marks = before.marks
-    .filter(({ progress }) => progress.task === before.place.task)
+    .filter(({ progress }) => isFirstRun || progress.task >= 0 || before.place.task < 0)
     .map((mark) => (isAnother ? { ...mark, progress: { ...mark.progress, truth: null } } : mark));
   startPlayer(lab, lesson).resume({ ...before, marks });
 }

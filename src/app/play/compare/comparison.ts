@@ -7,6 +7,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Branch } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { findDifference } from '#app/share/scenario-difference.ts';
 import { whyOf } from '#app/play/stepping/why-state.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -154,12 +155,13 @@ export class Comparison {
 
   /** Restarts both scenarios, discarding manual actions. */
   restart(): Promise<void> {
-    return this.act(async () => {
+    const restartBoth = async (): Promise<void> => {
       for (const { run } of this.labs) {
-        const { plugin, branch, scenarioId } = run.store.getState();
-        await this.replacing(() => run.open(plugin, branch.scenario, scenarioId));
+        const { branch, original } = run.store.getState();
+        await this.replacing(() => run.restartFrom(branch.scenario, original));
       }
-    });
+    };
+    return this.act(() => this.runs.recorded(restartBoth));
   }
 
   /** Ends the comparison and continues with the given run. */
@@ -172,7 +174,10 @@ export class Comparison {
       if (side === 0) return;
       // If B is one of A's branches, switch to that branch so that the others are kept.
       const own = a.store.getState().branches.find((other) => isSameRun(other, branch));
-      if (own === undefined) await a.run.openShared(plugin, { trace, position: cursor, checksum: null }, null, true);
+      const { original, branch: before } = a.store.getState();
+      const isVariant = findDifference(plugin.protocol, before.scenario, branch.scenario, ['off', 'config']) === null;
+      const source = isVariant ? original : null;
+      if (own === undefined) await a.run.openShared(plugin, { trace, position: cursor, checksum: null }, source, true);
       else a.run.openBranch(own.id);
       if (a.store.getState().time !== time) await a.run.reach(time);
     });

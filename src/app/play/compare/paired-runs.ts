@@ -124,7 +124,8 @@ export class PairedRuns {
     return mapPair(this.runs, (run) => run.store.getState().undoable);
   }
 
-  private async recorded<T>(act: () => Promise<T>): Promise<T> {
+  /** If `act` changes both runs, they are undone together. */
+  async recorded<T>(act: () => Promise<T>): Promise<T> {
     const before = this.depths();
     const result = await act();
     const after = this.depths();

@@ -55,7 +55,9 @@ export function changeRun(comparison: Comparison, side: Side, change: Partial<Sc
     const branch = comparison.branches[side];
     const { run } = comparison.labs[side];
     const { trace, leftOut } = await carryOver(branch, { ...branch, scenario: { ...branch.scenario, ...change } });
-    await comparison.replacing(() => run.openShared(branch.plugin, atStart(trace), null, true));
+    await comparison.replacing(() =>
+      run.openShared(branch.plugin, atStart(trace), run.store.getState().original, true),
+    );
     await run.reach(time);
     reportLeftOut(lab, side, leftOut);
   };
@@ -68,9 +70,9 @@ export function changeRun(comparison: Comparison, side: Side, change: Partial<Sc
  */
 export function changeSingleRun(lab: Lab, change: Partial<Scenario>): Promise<void> {
   const task = async (): Promise<void> => {
-    const { branch, time, about } = lab.store.getState();
+    const { branch, time, about, original } = lab.store.getState();
     const { trace, leftOut } = await carryOver(branch, { ...branch, scenario: { ...branch.scenario, ...change } });
-    await lab.run.openShared(branch.plugin, { ...atStart(trace), about }, null, true);
+    await lab.run.openShared(branch.plugin, { ...atStart(trace), about }, original, true);
     await lab.run.reach(time);
     reportLeftOut(lab, null, leftOut);
   };

@@ -34,8 +34,8 @@ export function cancelStoryRequests(at: RunState, original: RunState = at): read
   return isDue ? [{ type: 'skip', lines: 'requests' }] : [];
 }
 
-/** A scenario loses its id when the user changes its size, rules or start. */
-function isFirstStory({ branch: { plugin, scenario }, scenarioId }: Pick<RunState, 'branch' | 'scenarioId'>): boolean {
+/** After a change of its start, and in a file, a changed story can only be recognised by its plan. */
+function isFirstStory({ branch: { plugin, scenario }, original: { scenarioId } }: RunState): boolean {
   if (isOwnName(scenario.protocol)) return false;
   const story = openingScenario(plugin);
   if (scenarioId !== null) return scenarioId === story.id;

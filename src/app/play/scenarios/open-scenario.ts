@@ -5,6 +5,7 @@ import { pluginNamed } from '#app/plugins/plugins.ts';
 import { bootNodes } from '#app/run/boot-nodes.ts';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { isWorthKeeping } from '#app/play/stepping/mode.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { shortName } from '#model/own-name.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -54,8 +55,9 @@ export async function beginScenario(
   const { embedded, preferences } = lab.store.getState();
   const waits = !embedded && preferences.guides;
   const mayHaveGuide = waits && preset.isStory !== true && preset.opensUnguided !== true;
+  const canUndo = isRestart(lab, preset);
   const open = async (): Promise<void> => {
-    await lab.open(plugin, preset.scenario, preset.id);
+    await lab.open(plugin, preset.scenario, preset.id, canUndo);
     const { branch } = lab.store.getState();
     await shown;
     const isGuided = mayHaveGuide && (await hasGuide(lab, plugin, preset));
@@ -65,6 +67,18 @@ export async function beginScenario(
   };
   controllerOf(lab).enter();
   await (mayHaveGuide ? controllerOf(lab).whileLoading(open) : open());
+}
+
+/** Whether the preset would replace a run of the same scenario that has something to go back to. */
+function isRestart(lab: Lab, { id, scenario }: ScenarioPreset): boolean {
+  const state = lab.store.getState();
+  const {
+    original,
+    branch: { moments, script },
+  } = state;
+  const isSame = original.scenarioId === id && original.scenario.protocol === scenario.protocol;
+  const hasBegun = moments.at(-1)!.world.now > 0 || script.length > 0 || state.undoable > 0;
+  return isSame && hasBegun && isWorthKeeping(state, controllerOf(lab).activity);
 }
 
 /** Opens a scenario of the user's own, paused and with its nodes running. */

@@ -2,31 +2,68 @@
 import type { Lab } from '#app/lab.ts';
 import { problemIn } from '#app/share/scenario.ts';
 import { sentence, sentenceIn, type Sentence } from '#model/sentence.ts';
-import { withClusterSize } from '#app/play/start/cluster-size.ts';
+import { foundersOf, withClusterSize } from '#app/play/start/cluster-size.ts';
 import { emptyDiskOf } from '#app/play/start/larger.ts';
 import { startNodes } from './open-scenario.ts';
 import { completeStart } from '#app/share/complete-start.ts';
 import { keepLeftOutFacts } from '#app/share/start-notes.ts';
+import { canonical } from '#base/fingerprint.ts';
 import { joinSentences } from '#base/prose.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { startStrings } from '#app/play/start/strings/en.ts';
+import { translatePlan } from '#app/play/start/translate-plan.ts';
 import { startWarning } from '#app/play/start/warning.ts';
 
-/** Restarts the run, paused, in a way that can be undone. Shows the reason if that is not possible. */
+/**
+ * Restarts the run, paused, in a way that can be undone. Shows the reason if that is not possible. It resizes the original
+ * scenario, so whatever a smaller cluster had to leave out comes back in a larger one.
+ */
 export async function resizeRun(lab: Lab, size: number): Promise<void> {
-  const { plugin, branch } = lab.store.getState();
-  const result = await resizeStart(plugin, branch.scenario, size);
+  const { plugin, branch, original } = lab.store.getState();
+  const base = withChangesOf(plugin, original.scenario, branch.scenario);
+  const originalSize = foundersOf(plugin, base).length;
+  const hasOriginalSettings = canonical(base.config) === canonical(original.scenario.config);
+  const result = size === originalSize && hasOriginalSettings ? base : await resizeStart(plugin, base, size);
   if (!('servers' in result))
     return lab.showProblem((language) => {
       const { title, advice } = startStrings[language].resize;
       return { kind: 'choice', title: title(size), detail: joinSentences([sentenceIn(result, language), advice]) };
     });
-  keepLeftOutFacts(branch.scenario, result);
-  await lab.screen.act(lab.run, () => lab.run.restartFrom(result), undefined);
+  // The names in the user's own plan are meant literally, and listed members have already been renamed.
+  const keepsNames = original.scenarioId === null || size === originalSize || plugin.founders?.listedIn(base).length;
+  const scenario = keepsNames ? result : { ...result, plan: translatePlan(plugin, original.scenario, result) };
+  keepLeftOutFacts(original.scenario, scenario);
+  await lab.screen.act(lab.run, () => lab.run.restartFrom(scenario, original), undefined);
   await startNodes(lab);
+  const leftOut = base.plan.length - scenario.plan.length;
+  if (leftOut > 0)
+    lab.showProblem((language) => {
+      const { shortened, leftOut: explain } = startStrings[language].resize;
+      return { kind: 'choice', title: shortened, detail: explain(leftOut, originalSize) };
+    });
+}
+
+/** The original with the rules and settings that the user has changed, but without the effects of earlier resizing. */
+function withChangesOf(plugin: ProtocolPlugin, original: Scenario, changed: Scenario): Scenario {
+  const { servers, clients, stopped, disks, plan } = original;
+  if (changed.servers.length === servers.length && changed.disks === disks) return { ...changed, plan };
+  const resized = withClusterSize(plugin, original, foundersOf(plugin, changed).length).config;
+  const settings = Object.keys({ ...original.config, ...changed.config }).flatMap((key) => {
+    const value = (changed.config[key] === resized[key] ? original : changed).config[key];
+    return value === undefined ? [] : [[key, value] as const];
+  });
+  return {
+    ...changed,
+    servers,
+    clients,
+    ...(stopped && { stopped }),
+    disks,
+    plan,
+    config: Object.fromEntries(settings),
+  };
 }
 
 /** New servers start empty. If no run could produce that state, they get a copy of another server's disk. */

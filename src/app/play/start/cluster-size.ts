@@ -40,7 +40,7 @@ export function withClusterSize(plugin: ProtocolPlugin, scenario: Scenario, size
 }
 
 /** Leaves out a line that names a server without a new name. */
-function renameLine([at, choice]: Planned, names: ReadonlyMap<NodeId, NodeId | undefined>): readonly Planned[] {
+export function renameLine([at, choice]: Planned, names: ReadonlyMap<NodeId, NodeId | undefined>): readonly Planned[] {
   let isKept = true;
   const rename = (id: NodeId): NodeId => {
     isKept &&= !names.has(id) || names.get(id) !== undefined;

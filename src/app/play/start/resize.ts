@@ -23,17 +23,28 @@ export function resized(
   const parts = { servers, clients, seed, network, off, uncorrected };
   const kept = assemble(plugin, { ...parts, settings }).scenario;
   const scenario = starts(plugin, kept) ? kept : assemble(plugin, parts).scenario;
-  const placed = plan.filter(([, choice]) => choice.type === 'client' && !gone.includes(choice.to));
-  const withClients = withPlannedClients(plugin.protocol, scenario, placed);
   const stopped = down.filter((id) => scenario.servers.includes(id));
   return {
     ...scenario,
     ...(stopped.length > 0 && { stopped }),
-    plan: plan.filter(([, choice]) => problemIn(() => planLineProblem(plugin, withClients, choice)) === null),
+    plan: keepValidLines(
+      plugin,
+      scenario,
+      plan.filter(([, choice]) => choice.type !== 'client' || !gone.includes(choice.to)),
+    ),
     disks: Object.fromEntries(
       Object.entries(disks).filter(([id]) => scenario.servers.includes(id) || scenario.clients.includes(id)),
     ),
   };
+}
+
+export function keepValidLines(plugin: ProtocolPlugin, scenario: Scenario, plan: Scenario['plan']): Scenario['plan'] {
+  const withClients = withPlannedClients(
+    plugin.protocol,
+    scenario,
+    plan.filter(([, { type }]) => type === 'client'),
+  );
+  return plan.filter(([, choice]) => problemIn(() => planLineProblem(plugin, withClients, choice)) === null);
 }
 
 /** Whether every node starts without an error. */

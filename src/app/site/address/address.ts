@@ -18,7 +18,7 @@ import { linkInWebPage } from '#app/share/web-page.ts';
 import { BY_TIME } from '#app/screen/drawers.ts';
 import { splitLanguage } from './link-language.ts';
 import { screenPlaceOf, showScreenOfLink } from './screen-place.ts';
-import { scenarioIdOf } from './scenario-id.ts';
+import { originalNamed, scenarioIdOf, storyParameter } from './scenario-id.ts';
 import { parseCodeAddress, parseScenarioAddress, type ScenarioAddress } from './site-address.ts';
 import { reportUnreadParts } from './unread-parts.ts';
 
@@ -90,7 +90,7 @@ async function linkToRun(lab: Lab): Promise<Link> {
   const rest =
     origin === undefined ? controllerOf(lab).linkParameters : `&from=${origin.world.now}&for=${origin.duration}`;
   const link = await encodeLink(plugin, sharedRun(lab));
-  return { ...link, fragment: link.fragment + rest };
+  return { ...link, fragment: link.fragment + storyParameter(lab.store.getState()) + rest };
 }
 
 /**
@@ -187,7 +187,7 @@ async function openRunLink(lab: Lab, plugins: readonly PluginSource[], fragment:
   const { decodeLink } = await codec();
   const opened = await lab.fetched('', decodeLink(plugins, fragment));
   if (opened === null) return true;
-  const shown = await openWhatCanBe(lab, opened, 'link', parameters.get('g'));
+  const shown = await openWhatCanBe(lab, opened, 'link', parameters);
   const [question, { branch }] = [parameters.get('ask'), lab.store.getState()];
   if (shown && question !== null)
     await (await import('./question-in-link.ts')).showQuestionOfLink(lab, branch, question);
@@ -200,7 +200,7 @@ async function openWhatCanBe(
   lab: Lab,
   opened: Opened,
   kind: 'link' | 'file',
-  led: string | null = null,
+  parameters = new URLSearchParams(),
 ): Promise<boolean> {
   const { explain, shareStrings } = await loadShareStrings();
   type Kept = (typeof shareStrings.en)['kept'];
@@ -218,13 +218,14 @@ async function openWhatCanBe(
   }
   const { plugin, shared } = opened;
   if (opened.omittedFixes !== undefined) fixesOmittedFrom.set(shared.trace.scenario, opened.omittedFixes);
-  const place = placeIn(plugin, shared.trace.scenario, led);
-  const scenarioId = place?.scenarioId ?? scenarioIdOf(plugin, shared.trace.scenario);
+  const place = placeIn(plugin, shared.trace.scenario, parameters.get('g'));
+  const source =
+    place?.scenarioId ?? originalNamed(plugin, parameters.get('story')) ?? scenarioIdOf(plugin, shared.trace.scenario);
   const { embedded, preferences } = lab.store.getState();
   // The run opens without its guide if guides are turned off or the lab is embedded.
   const isGuided = place !== null && !embedded && preferences.guides;
   const open = async (): Promise<void> => {
-    const loadError = (await lab.openShared(plugin, shared, scenarioId)) ?? opened.loadError;
+    const loadError = (await lab.openShared(plugin, shared, source)) ?? opened.loadError;
     const { length } = lab.store.getState();
     if (loadError !== null)
       report(loadError, (kept) =>

@@ -1,9 +1,21 @@
 /** Finds the built-in scenario that a link contains, so that the picker can show its name. */
+import type { Original, RunState } from '#app/run/run-state.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
+import { encodeLinkText } from '#base/link-text.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Setting } from '#model/protocol.ts';
-import { versionsOf, type ScenarioPreset } from '#model/scenario-preset.ts';
+import { presetNamed, versionsOf, type ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
+
+/** A variant cannot be recognised by value, so its link names the scenario that it came from. */
+export function storyParameter({ scenarioId, original }: Pick<RunState, 'scenarioId' | 'original'>): string {
+  return scenarioId === null && original.scenarioId !== null ? `&story=${encodeLinkText(original.scenarioId)}` : '';
+}
+
+export function originalNamed(plugin: ProtocolPlugin, name: string | null): Original | undefined {
+  const preset = presetNamed(plugin, name ?? '');
+  return preset && { scenarioId: preset.id, scenario: preset.scenario };
+}
 
 /** Some scenarios differ only in their settings, which users change too. Of those, the most similar one is returned. */
 export function scenarioIdOf(plugin: ProtocolPlugin, shared: Scenario): string | null {

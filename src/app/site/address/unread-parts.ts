@@ -8,6 +8,7 @@ export function reportUnreadParts(lab: Lab, fragment: string): void {
   const parts = findUnreadParts(fragment, {
     events: (branch.origin?.checkpoint.seq ?? 0) + branch.moments.length - 1,
     nodes: Object.keys(branch.moments.at(-1)!.world.nodes),
+    scenarioIds: branch.plugin.scenarios.map(({ id }) => id),
   });
   if (problem !== null || parts.length === 0) return;
   lab.showProblem((language) => {

@@ -48,7 +48,9 @@ const MAX_PIXELS_PER_MS = 60;
 
 async function show(lab: Lab, plugin: ProtocolPlugin, shared: Shared, events: number): Promise<LoadError | null> {
   controllerOf(lab).enter();
-  const error = await lab.openShared(plugin, shared, null);
+  const { origin, scenario } = lab.store.getState().branch;
+  const isRestart = scenario === shared.trace.scenario && origin?.world.now === shared.origin?.world.now;
+  const error = await lab.openShared(plugin, shared, null, isRestart);
   const scale = Math.max(FIRST_SCALE, Math.min(MAX_PIXELS_PER_MS, (PIXELS_PER_EVENT * events) / CHECKPOINT_MS));
   const { time } = lab.store.getState();
   lab.timeline.setState(({ viewport }) => ({

@@ -90,7 +90,7 @@ function BackToRun() {
 /** Names the browser's tab after the run. A page has its own title and heading. */
 function RunHeading() {
   const { brand } = useStrings(commonStrings);
-  const title = useLabState(({ plugin, scenarioId, language }) => {
+  const title = useLabState(({ plugin, original: { scenarioId }, language }) => {
     const { name, scenarios } = plugin.strings[language];
     return [scenarios[scenarioId ?? '']?.title, name, brand].filter(Boolean).join(' · ');
   });

@@ -1,6 +1,6 @@
 /** The list that the scenario picker opens. It is not part of the first load. */
 import { Select } from '@base-ui/react/select';
-import { ChevronDown, CornerUpLeft } from 'lucide-react';
+import { ChevronDown, CornerUpLeft, RotateCcw } from 'lucide-react';
 import type { Ref } from 'react';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
 import type { ScenarioMenu } from '#model/subject.ts';
@@ -12,7 +12,9 @@ import styles from './ScenarioPicker.module.css';
 import { useControl } from '#ui/run/use-controller.ts';
 import { hasLeftStory } from '#app/play/requests/detour.ts';
 import { narrationStrings } from '#ui/root/narration/strings/en.ts';
-import { ALL, BACK } from './scenario-items.ts';
+import { commandOf, isAvailable } from '#ui/root/commands/commands.ts';
+import { commandStrings } from '#ui/root/commands/strings/en.ts';
+import { ALL, BACK, RESTART } from './scenario-items.ts';
 
 interface Props {
   readonly popup: Ref<HTMLDivElement>;
@@ -25,11 +27,23 @@ export function ScenarioList({ popup, menu, isExpanded }: Props) {
     <Select.Portal>
       <Select.Positioner sideOffset={4} alignItemWithTrigger={false} className={styles.positioner}>
         <Select.Popup ref={popup} className={`${controls.popup} ${styles.popup}`}>
+          <RestartItem />
           <BackItem />
           <Scenarios menu={menu} isExpanded={isExpanded} />
         </Select.Popup>
       </Select.Positioner>
     </Select.Portal>
+  );
+}
+
+function RestartItem() {
+  const { restart } = useStrings(commandStrings);
+  if (!useLabState((state) => isAvailable(commandOf('restart'), state))) return null;
+  return (
+    <Select.Item value={RESTART} className={controls.item}>
+      <RotateCcw size={14} aria-hidden />
+      <Select.ItemText className={styles.title}>{restart}</Select.ItemText>
+    </Select.Item>
   );
 }
 

@@ -3,3 +3,4 @@
 /** Shows the remaining scenarios. */
 export const ALL = '(all)';
 export const BACK = '(back)';
+export const RESTART = '(restart)';

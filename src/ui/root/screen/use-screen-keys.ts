@@ -4,6 +4,7 @@ import { comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { controllerOf, type Controller } from '#app/play/stepping/controller.ts';
 import { showsEvents } from '#app/play/stepping/timeline-view.ts';
 import type { OwnKeys } from '#ui/root/commands/keys.ts';
+import { togglePresentation } from '#ui/root/commands/toggle-presentation.ts';
 import { skipIntroduction } from '#ui/run/guide/open-next.ts';
 import { PRESENTER_KEYS } from '#ui/shared/keyboard/presenter-keys.ts';
 import { useLab, useLabState } from '#ui/shared/use-lab.ts';
@@ -69,6 +70,11 @@ function presenterKeys(controller: Controller, toggle: () => void, setShown: (sh
   };
   return [
     { keys: [PRESENTER_KEYS.results], run: toggle },
+    {
+      keys: [PRESENTER_KEYS.leave],
+      enabled: () => document.querySelector(DISMISSIBLE) === null,
+      run: togglePresentation,
+    },
     { keys: [PRESENTER_KEYS.next], run: next(() => setShown(true)) },
     { keys: [PRESENTER_KEYS.remote], run: next(forward) },
     { keys: [PRESENTER_KEYS.remoteBack], run: () => void controller.back() },

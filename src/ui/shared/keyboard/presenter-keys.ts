@@ -5,6 +5,7 @@ export const PRESENTER_KEYS = {
   remote: 'PageDown',
   remoteBack: 'PageUp',
   results: 'y',
+  leave: 'Escape',
 } as const;
 
 export const NEXT_STEP_KEYS = [PRESENTER_KEYS.next, PRESENTER_KEYS.remote];

@@ -209,7 +209,7 @@ export class RemoteRun extends Run {
   }
 
   /** The actions of real programs cannot be undone. */
-  protected override remember(): void {}
+  override remember(): void {}
 
   // Opening other runs
 

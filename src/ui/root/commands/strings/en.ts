@@ -11,7 +11,7 @@ const en = {
   scenario: 'New scenario…',
   editStart: 'Edit the start',
   savedRun: 'Back to the saved run',
-  restart: 'Restart this scenario',
+  restart: 'Start again',
   code: 'Write your own protocol',
   share: 'Share a link to this moment…',
   save: 'Save this run as a file',

@@ -27,6 +27,7 @@ const en = {
     remote: 'Go to the next step; without a guide, to the next round',
     remoteBack: 'Go to the previous step; without a guide, to the previous round',
     results: 'Show or hide the results',
+    leave: 'Leave presentation mode',
   },
 };
 

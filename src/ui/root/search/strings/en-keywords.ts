@@ -126,6 +126,7 @@ export const keywords: { readonly [id: string]: string | undefined } = {
   'page:home': 'subjects, list of protocols, all algorithms',
   'command:theme-dark': 'dark mode',
   'command:theme-light': 'light mode',
+  'command:restart': 'restart this scenario, start over',
   'command:help': 'keyboard shortcuts',
   'command:opening': 'what is consensus, getting started',
   'docs:guide': 'timeline, share a run, step through a run, crash a server, draw a partition',

@@ -32,7 +32,7 @@ export function withSetting(
 
 /** With `keepsTime`, the run is replayed to the time on screen, because the change leads to other events. */
 export async function rerun(lab: Lab, change: Partial<Scenario>, keepsTime = false): Promise<void> {
-  const { plugin, language, about, branch: before } = lab.store.getState();
+  const { plugin, language, about, original, branch: before } = lab.store.getState();
   const problem =
     change.config === undefined ? null : startProblem({ plugin, scenario: { ...before.scenario, ...change } });
   if (problem !== null) {
@@ -57,7 +57,7 @@ export async function rerun(lab: Lab, change: Partial<Scenario>, keepsTime = fal
     checksum: null,
     about,
   };
-  const loadError = await lab.openShared(plugin, shared, null, true);
+  const loadError = await lab.openShared(plugin, shared, original, true);
   const { branch, length } = lab.store.getState();
   const violation = firstViolation(branch, 0, length - 1);
   if (violation !== null) lab.seek(violation);

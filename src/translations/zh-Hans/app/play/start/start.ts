@@ -7,6 +7,8 @@ export const table = translate<typeof startStrings>('start', {
     title: (size) => zh`无法把服务器数量改为 ${size}`,
     refersTo: (node, removed) => zh`${node} 的初始状态引用了将被移除的 ${removed}。`,
     advice: '请选择其他数量，或先修改初始状态。',
+    shortened: '已略去部分脚本',
+    leftOut: (steps, size) => zh`有 ${steps} 步不适用于当前集群。脚本是为 ${size} 个节点的集群编写的。`,
   },
   impossible: (protocol) => zh`${protocol} 不可能产生这个初始状态。`,
   assumesSize: (size, larger) =>

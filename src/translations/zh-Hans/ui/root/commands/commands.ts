@@ -11,7 +11,7 @@ export const table = translate<typeof commandStrings>('commands', {
   scenario: '新建场景…',
   editStart: '编辑初始状态',
   savedRun: '返回保存的运行',
-  restart: '重新开始本场景',
+  restart: '重新开始',
   code: '编写自己的协议',
   share: '分享此刻的链接…',
   save: '将本次运行保存为文件',

@@ -27,5 +27,6 @@ export const table = translate<typeof helpStrings>('help', {
     remote: '进入下一步；没有讲解时跳到下一轮',
     remoteBack: '回到上一步；没有讲解时跳到上一轮',
     results: '显示或隐藏结果',
+    leave: '退出演示模式',
   },
 });

@@ -109,6 +109,7 @@ export const keywords = {
   'page:home': '专题, 协议列表, 全部算法',
   'command:theme-dark': '深色模式, 深色主题',
   'command:theme-light': '浅色模式, 亮色主题',
+  'command:restart': '重新开始本场景',
   'command:help': '快捷键',
   'command:opening': '什么是共识, 入门',
   'docs:guide': '使用说明, 时间线, 分享运行, 单步执行',
