@@ -26,11 +26,13 @@ export function progressAt({ progress }: GuideSnapshot, cursor: number): Progres
 
 /** Shows the snapshot's moment again, and undoes what was done since. */
 export async function returnTo(lab: Lab, { moment, run, undoable }: GuideSnapshot): Promise<void> {
-  const { branch, plugin, scenarioId, undoable: done } = lab.store.getState();
+  const { branch, plugin, scenarioId, waypoints } = lab.store.getState();
   const position = moment.world.seq;
   if (run.beginning !== branch.moments[0])
     return void (await lab.openShared(plugin, { trace: run.trace, position, checksum: null }, scenarioId));
-  for (let i = undoable; i < done; i += 1) lab.undo();
+  // After a reload, actions from before the snapshot can be undone too, and those must stay.
+  for (const { branch: then, length } of waypoints.past.slice(undoable))
+    if (then.moments[0] === run.beginning && length > position) lab.undo();
   lab.seek(position);
   await lab.screen.queue(async () => undefined);
 }

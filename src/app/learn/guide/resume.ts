@@ -3,6 +3,7 @@ import type { Guide } from '#model/guide.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import type { RunState } from '#app/state.ts';
+import { begunActions } from './attempt.ts';
 import { INITIAL_PROGRESS, EMPTY_DISPLAY, type GuideOptions, type Progress, type GuideDisplay } from './guide-state.ts';
 import { resultInSlices } from './in-slices.ts';
 import { lookAhead, type Forecast } from './look-ahead.ts';
@@ -53,20 +54,53 @@ async function marksBefore(
   const { arrivals, answer: truth } = await ahead(guide, here, 0, INITIAL_PROGRESS, until);
   const led = marksOf(guide, here, { ...INITIAL_PROGRESS, truth }, place, shownAtBeginning(guide, at(here, 0)));
   // The first captions are not true of a run that a task has restarted with changes.
-  const isRestarted = guide.tasks
+  const restart = guide.tasks
     .slice(0, from === null ? Math.max(0, task) : task + 1)
-    .some(({ solution }) => isVariation(solution));
-  const stops = isRestarted ? [] : led(0, arrivals, task < 0 ? last : (from ?? last));
-  if (task < 0) return stops;
-  const progress: Progress = { ...INITIAL_PROGRESS, truth, task, on: place.on, done: place.done, acted: from !== null };
-  if (from === null)
-    return [...stops, { ...markAt(here, last), progress, shown: shownAtTask(guide, at(here, last), task) }];
-  const { arrivals: results } = await ahead(guide, here, from, progress, until);
-  const end = Math.min(last, results[0]?.seq ?? last);
-  const solved = Math.max(from, (here.branch.script.findLast(([after]) => after < end)?.[0] ?? -1) + 1);
-  const say = withNames(guide.tasks[task]!.now ?? '', at(here, solved), { on: place.on });
+    .findLastIndex(({ solution }) => isVariation(solution));
+  const end = task < 0 ? last : (from ?? last);
+  const marks = restart >= 0 ? [] : [...led(0, arrivals, end)];
+  if (task < 0) return marks;
+  const addTask = (progress: Progress, seq: number): void =>
+    void marks.push({ ...markAt(here, seq), progress, shown: shownAtTask(guide, at(here, seq), progress.task) });
+  for (let index = Math.max(0, restart); index < task || (index === task && from !== null); index++) {
+    const open: Progress = { ...INITIAL_PROGRESS, truth, task: index };
+    const given = marks.at(-1)?.moment.world.seq ?? 0;
+    const solution =
+      index === task ? place : index === restart ? { ...open, from: 0 } : findSolution(guide, at(here, given), index);
+    if (solution === null || (index < task && solution.from! > end)) continue;
+    if (index !== restart) addTask(open, given);
+    const solved = { ...open, on: solution.on, done: solution.done, acted: true };
+    marks.push(
+      ...(await marksAfterTask(guide, at(here, index === task ? last : end), solved, { ...place, ...solution }, until)),
+    );
+  }
+  if (from === null) addTask({ ...INITIAL_PROGRESS, truth, task, on: place.on, done: place.done }, last);
+  return marks;
+}
+
+/** A link describes only its latest task. An earlier one began with the first action after it was given. */
+function findSolution({ tasks }: Guide, given: Here, task: number): Pick<GuidePlace, 'from' | 'on' | 'done'> | null {
+  const actions = given.branch.script.filter(([after]) => after >= given.cursor);
+  const first = actions.find(([, , { type }]) => type !== 'client');
+  const begun = first && begunActions(tasks.slice(task), given, [first[2]]);
+  return begun ? { from: actions[0]![0], on: begun[0]?.node ?? null, done: [] } : null;
+}
+
+/** The captions that follow a solved task, up to the cursor. */
+async function marksAfterTask(
+  guide: Guide,
+  here: Here,
+  progress: Progress,
+  place: GuidePlace,
+  until: Millis,
+): Promise<readonly GuideSnapshot[]> {
+  const { task, on } = progress;
+  const { arrivals } = await ahead(guide, here, place.from!, progress, until);
+  const end = Math.min(here.cursor, arrivals[0]?.seq ?? Infinity);
+  const solved = Math.max(place.from!, (here.branch.script.findLast(([after]) => after < end)?.[0] ?? -1) + 1);
+  const say = withNames(guide.tasks[task]!.now ?? '', at(here, solved), { on });
   const shown = { ...EMPTY_DISPLAY, say, step: shownAtTask(guide, here, task).step };
-  return [...stops, ...marksOf(guide, here, progress, place, shown)(solved, results, last)];
+  return marksOf(guide, here, progress, place, shown)(solved, arrivals, here.cursor);
 }
 
 /** Drops the parts of a position that no longer exist in the guide. */
