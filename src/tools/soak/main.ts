@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { plugins } from '#protocols/index.ts';
+import { soakWalks } from '#testing/walk/walk.ts';
 import { soakSubject } from './soak.ts';
 
 const USAGE = 'Usage: npm run soak -- [SUBJECT…] [--minutes M] [--from SEED] [--deep]';
@@ -32,7 +33,7 @@ async function soak(): Promise<number> {
   const from = Number(values.from ?? randomInt(1_000_000, 900_000_000));
   if (!(minutes >= 0)) throw new Error('--minutes must be a positive number, or 0 for a single run.');
   if (!Number.isInteger(from) || from < 1) throw new Error('--from must be a whole number from 1.');
-  const names = [...plugins.map(({ name }) => name), 'page'];
+  const names = [...plugins.map(({ name }) => name), 'walk', 'page'];
   const unknown = positionals.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`There is no subject "${unknown}". Choose from ${names.join(', ')}.`);
 
@@ -46,7 +47,12 @@ async function soak(): Promise<number> {
       failures += await soakSubject(plugin, from, () => readProcessorMinutes() < end, console.log, isDeep);
     }
   }
-  if ((positionals.length === 0 && !values.deep) || positionals.includes('page')) failures += soakPage(from, minutes);
+  const includes = (name: string): boolean => (positionals.length === 0 && !values.deep) || positionals.includes(name);
+  if (includes('walk')) {
+    const end = readProcessorMinutes() + minutes;
+    failures += await soakWalks(from, () => readProcessorMinutes() < end, console.log);
+  }
+  if (includes('page')) failures += soakPage(from, minutes);
   return failures;
 }
 

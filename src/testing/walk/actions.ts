@@ -1,0 +1,163 @@
+/** The actions of a walk, with their checks. An action that the screen does not offer does nothing. */
+import { lastMessagesOfRounds } from '#app/narration/rounds/narrator.ts';
+import { readingOf } from '#app/narration/rounds/stops.ts';
+import { changeSingleRun } from '#app/play/compare/start.ts';
+import { isolateNode } from '#app/play/faults/cuts.ts';
+import { repairsOf } from '#app/play/faults/faults.ts';
+import { serverActions } from '#app/play/faults/server-actions.ts';
+import { hasLeftStory } from '#app/play/requests/detour.ts';
+import { resizeRun } from '#app/play/scenarios/resize-run.ts';
+import { startExperiment } from '#app/play/stepping/experiments.ts';
+import { loseLastMessages } from '#app/play/stepping/lose-messages.ts';
+import { isWorthKeeping } from '#app/play/stepping/mode.ts';
+import { offersTraffic, toggleTraffic } from '#app/play/stepping/traffic-toggle.ts';
+import { withRulesOff } from '#app/share/format.ts';
+import { openSubject } from '#app/site/address/open-subject.ts';
+import { startAgain } from '#app/site/address/start-again.ts';
+import { coreSubjectStrings } from '#app/site/subjects/strings/core.ts';
+import { momentOf, type LabState } from '#app/state.ts';
+import type { Choice } from '#model/choice.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { plugins } from '#protocols/index.ts';
+import { playFrames } from '#testing/frames.ts';
+import { readView, type View } from './view.ts';
+import { openLinkOf, type Walker } from './walker.ts';
+
+export const CORE_SUBJECTS: readonly string[] = Object.keys(coreSubjectStrings.en);
+const MAX_PRESSES_TO_END = 25;
+
+/** `option` chooses among servers, experiments and the like. */
+type Action = (walker: Walker, before: View, option: number) => Promise<void>;
+
+function pick<T>(items: readonly T[], option: number): T | undefined {
+  return items[option % items.length];
+}
+
+function onServer(choose: (state: LabState, server: NodeId, option: number) => readonly Choice[]): Action {
+  return async ({ state, controller }, _, option) => {
+    const { nodes } = momentOf(state).world;
+    const running = state.branch.scenario.servers.filter((id) => nodes[id]!.status === 'up');
+    if (running.length > 0) await controller.act(choose(state, pick(running, option)!, option));
+  };
+}
+
+/** A link leaves the introduction out, so its receiver is always on their own. */
+function viewOfReceiver({ controller }: Walker, sent: View): View {
+  return controller.guide?.address === '' ? { ...sent, isFreePlay: true } : sent;
+}
+
+export const ACTIONS = {
+  async next(walker, before) {
+    const { controller } = walker;
+    const mustMove = before.isFreePlay && before.kind !== 'conclusion' && controller.guide?.waits !== true;
+    await controller.next();
+    if (mustMove) await walker.expectChange('Next round', before);
+  },
+  async end({ controller }) {
+    for (let press = 0; press < MAX_PRESSES_TO_END && controller.canAdvance; press++) await controller.next();
+  },
+  async task({ controller }) {
+    await controller.guide?.showHow();
+  },
+  async back(walker, before) {
+    const { controller } = walker;
+    if (!controller.canGoBack) return;
+    const mustMove = controller.guide === null && before.round !== undefined;
+    await controller.back();
+    if (mustMove) await walker.expectChange('Back', before);
+  },
+  async backNext(walker, before) {
+    const { controller } = walker;
+    if (!controller.canGoBack || before.round?.to !== before.cursor) return;
+    await controller.back();
+    await readView(walker.lab);
+    if (controller.guide?.waits === true) return; // Back has reopened a task.
+    await controller.next();
+    await walker.expectView('Back and Next round', before);
+  },
+  async strip({ controller, state: { branch } }, before, option) {
+    const round = pick((await readingOf(branch, 'en')).whole(branch), option);
+    if (before.isFreePlay && round !== undefined) await controller.showRound(round.to);
+  },
+  async play({ controller, lab }, _, option) {
+    if (!controller.isPlaying) controller.togglePlay();
+    await playFrames(lab, 2_000 + 400 * option);
+    if (option % 2 === 0) lab.pause();
+  },
+  async traffic({ controller, lab }) {
+    if (!offersTraffic(controller)) return;
+    await toggleTraffic(controller);
+    await playFrames(lab, 10_000);
+  },
+  crash: onServer((_, node) => [{ type: 'crash', node }]),
+  isolate: onServer((state, node) => [isolateNode(momentOf(state).world, node) ?? []].flat()),
+  request: onServer(({ branch, cursor }, node, option) => {
+    const offered = serverActions(branch, cursor, node).filter(({ refused }) => refused === null);
+    return pick(offered.slice(0, 2), Math.floor(option / 10))?.choices ?? [];
+  }),
+  heal: ({ controller, state }) => controller.act(repairsOf(momentOf(state).world)),
+  async lose({ controller }, { round }) {
+    if (round !== undefined && lastMessagesOfRounds.get(round)?.length) await loseLastMessages(controller, round);
+  },
+  async experiment({ lab }, { isFreePlay, experiments }, option) {
+    if (isFreePlay && experiments.length > 0) await startExperiment(lab, pick(experiments, option)!);
+  },
+  async backToStory({ controller, lab, state: { branch } }) {
+    if (!hasLeftStory(controller)) return;
+    if (controller.guide !== null) controller.guide.back();
+    else await lab.branchAt(branch.moments[branch.script[0]![0]]!, 'story');
+  },
+  async undo(walker) {
+    const waypoint = walker.state.waypoints.past.at(-1);
+    const expected = waypoint && walker.clickedOn.get(waypoint);
+    walker.lab.undo();
+    if (expected !== undefined) await walker.expectView('Undo', expected);
+  },
+  async undoRedo(walker, before) {
+    if (walker.state.undoable === 0) return;
+    walker.lab.undo();
+    await readView(walker.lab);
+    walker.lab.redo();
+    await walker.expectView('Undo and Redo', before);
+  },
+  async restart(walker) {
+    const { branch } = walker.state;
+    await startAgain(walker.lab, plugins);
+    const isLost = branch.script.length > 0 && walker.state.waypoints.past.at(-1)?.branch !== branch;
+    walker.check('Start again', isLost ? 'it cannot be undone' : null);
+  },
+  async rule(walker, _, option) {
+    const { plugin, scenario, script } = walker.state.branch;
+    const off = scenario.off.length > 0 ? [] : withRulesOff([], [pick(plugin.rules, option)!.id]);
+    await changeSingleRun(walker.lab, { off });
+    const { branch, problem } = walker.state;
+    walker.check(
+      'Rule',
+      branch.script.length < script.length && problem === null ? 'an action is dropped silently' : null,
+    );
+  },
+  size: ({ lab }, _, option) => resizeRun(lab, 3 + (option % 3)),
+  async tab(walker, before, option) {
+    const { lab, controller, state } = walker;
+    if (!isWorthKeeping(state, controller.activity)) return;
+    const { name } = state.plugin.protocol;
+    const others = CORE_SUBJECTS.filter((other) => other !== name);
+    await openSubject(lab, plugins, pick(others, option)!);
+    await controller.next();
+    await openSubject(lab, plugins, name);
+    await walker.expectView('Tab', before);
+  },
+  async link(walker, before) {
+    const receiver = await openLinkOf(walker.lab);
+    await walker.expectView('Link', viewOfReceiver(walker, before), receiver).finally(() => receiver.dispose());
+  },
+  async reload(walker, before) {
+    const { lab } = walker;
+    const expected = viewOfReceiver(walker, before);
+    walker.lab = await openLinkOf(lab, true);
+    lab.dispose();
+    await walker.expectView('Link', expected);
+  },
+} satisfies Record<string, Action>;
+
+export type ActionName = keyof typeof ACTIONS;

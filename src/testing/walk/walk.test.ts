@@ -1,0 +1,40 @@
+/** @module-tag slow */
+import { afterEach, expect, test, vi } from 'vitest';
+import { Controller } from '#app/play/stepping/controller.ts';
+import type { ActionName } from './actions.ts';
+import { planWalk, shrinkWalk, takeWalk, type Walk } from './walk.ts';
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+/** Reads a walk as the soak prints it. */
+function parseWalk(text: string): Walk {
+  const [start = '', ...words] = text.split(' ');
+  const steps = words
+    .map((word) => word.split(':'))
+    .map(([action, option = 0]) => [action as ActionName, Number(option)] as const);
+  return { start, steps };
+}
+
+test.each([1, 2, 3, 4, 5])('the walk with seed %i finds nothing', async (seed) => {
+  expect(await takeWalk(await planWalk(seed))).toBeNull();
+});
+
+test.each([['a tab keeps a run that is back at its start', 'two-phase/request-forgotten crash backToStory tab']])(
+  '%s',
+  async (_, text) => {
+    expect(await takeWalk(parseWalk(text))).toBeNull();
+  },
+);
+
+test('the walk catches and shrinks a planted fault: an experiment rewinds before it saves its undo point', async () => {
+  vi.spyOn(Controller.prototype, 'actAt').mockImplementation(function (this: Controller, seq, choices) {
+    this.rewindTo(seq);
+    return this.act(choices);
+  });
+  const failure = await takeWalk(parseWalk('two-phase/all-or-nothing next end experiment next undo next'));
+  expect(failure?.error.cause).toBe('Undo');
+  expect((await shrinkWalk(failure!)).steps.map(([action]) => action)).toEqual(['end', 'experiment', 'undo']);
+});
