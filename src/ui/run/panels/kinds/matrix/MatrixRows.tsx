@@ -84,7 +84,7 @@ export function Row({
   return (
     <div className={styles.row} role="row" aria-rowindex={number + 2}>
       <div role="rowheader" aria-colindex={1} className={styles.rowHeader}>
-        <NodeName node={row.node} tone={row.tone} epoch={row.epoch} numbered />
+        <NodeName node={row.node} tone={row.tone} epoch={row.epoch} numbered={row.epoch !== row.promised?.epoch} />
         <Promised row={row} />
         {row.snapshot !== null && covered === 0 && <span className={controls.hidden}>{row.snapshot.text}</span>}
       </div>

@@ -9,7 +9,7 @@ import type { MatrixColumn, MatrixPlace, MatrixRow } from '#model/panels.ts';
 export const CELL = 56;
 export const HEADER = 104;
 export const HEAD = 50;
-export const ROW = 39;
+export const ROW = 37;
 const OVERSCAN = 3;
 
 export interface Places {
