@@ -35,6 +35,7 @@ export function suggestedSettings({ runs, timeline, end }: Snapshot, parts: Sett
   const situation = {
     markers: timeline.markers,
     viewport: parts === 'timeline' || !timeline.follow ? timeline.viewport : null,
+    isFollowing: timeline.follow,
     activity: runs.flatMap(({ state }) => activityOf(state)),
     time: runs[0]!.state.time,
     end,

@@ -27,6 +27,22 @@ test.each([
   expect(suggestedRange({ markers: [], viewport: window, activity, time, end: 1_000 })).toEqual(range);
 });
 
+const late = { start: 2_700, scale: 2, extent: 800 };
+
+test.each([
+  ['is the whole of a short run', { time: 600 }, { from: 100, to: 510 }],
+  ['has the latest fault, its exchange and what follows', {}, { from: 980, to: 1_310 }],
+  ['ignores a fault that is still to come', { time: 995 }, { from: 100, to: 510 }],
+  ['leaves a window that has moved past the fault', { viewport: late, isFollowing: true }, { from: 980, to: 1_310 }],
+  ['keeps a window that the user has moved', { viewport: late }, { from: 2_900, to: 2_910 }],
+])('with faults, the default range %s', (_, changes, range) => {
+  const activity = [
+    ...[100, 500, 980, 990, 1_300, 2_900].map((from) => ({ from, to: from + 10 })),
+    ...[105, 1_000].map((at) => ({ from: at, to: at, isFault: true })),
+  ];
+  expect(suggestedRange({ markers: [], viewport: null, activity, time: 3_000, end: 3_000, ...changes })).toEqual(range);
+});
+
 test.each([
   [-1, 5],
   [5, 5],

@@ -13,19 +13,27 @@ export interface TimeRange {
 
 /** In a range of more message delays than this, the arrows are too steep for names. */
 const MOST_DELAYS = 20;
+/** A whole run, or a fault and what follows it, is worth losing some names for. */
+const MOST_STORY_DELAYS = 60;
+/** This is enough for the exchange that a fault interrupts. */
+const DELAYS_BEFORE_FAULT = 10;
+
+interface Activity extends TimeRange {
+  readonly isFault?: boolean;
+}
 
 export function isHeartbeat({ kind }: Arrow): boolean {
   return kind === 'heartbeat' || kind === 'heartbeatReply';
 }
 
 /** The times of a run's faults, requests and messages, apart from heartbeats. */
-export function activityOf({ branch, plugin, language, length, time }: LabState): readonly TimeRange[] {
+export function activityOf({ branch, plugin, language, length, time }: LabState): readonly Activity[] {
   const tracks = tracksOf(branch, viewOf(plugin, language));
   extendTracks(tracks, branch, length);
   const messages = tracks.arrows.items.filter((arrow) => !isHeartbeat(arrow));
   return [
     ...messages.map(({ packet, end }) => ({ from: packet.sent, to: end?.at ?? Math.max(time, packet.due) })),
-    ...tracks.flags.map(({ at }) => ({ from: at, to: at })),
+    ...tracks.flags.map(({ at, harmless, refused }) => ({ from: at, to: at, isFault: !harmless && refused === null })),
   ];
 }
 
@@ -33,7 +41,9 @@ interface Situation {
   readonly markers: readonly Millis[];
   /** The timeline's window, if the user is looking at it or has moved it. */
   readonly viewport: Viewport | null;
-  readonly activity: readonly TimeRange[];
+  /** The window follows the current time, so the user did not choose what it leaves out. */
+  readonly isFollowing?: boolean;
+  readonly activity: readonly Activity[];
   /** An animation's rounds, which replace the latest activity. */
   readonly rounds?: TimeRange;
   readonly time: Millis;
@@ -42,15 +52,16 @@ interface Situation {
 
 /**
  * Returns the range from the first marker to the last, or between a single marker and the current time. Without
- * markers, it fits the activity in the timeline's window, or else the latest activity.
+ * markers, it fits the activity in the timeline's window, or else in the default window.
  */
-export function suggestedRange({ markers, viewport, activity, rounds, time, end }: Situation): TimeRange {
+export function suggestedRange(situation: Situation): TimeRange {
+  const { markers, activity, rounds, time, end } = situation;
   const marked = markers.length === 1 ? [...markers, Math.round(time)] : markers;
-  const window =
-    viewport === null ? latestWindow(activity, time) : { from: viewport.start, to: viewport.start + spanOf(viewport) };
+  const shown = shownWindow(situation);
+  const window = shown ?? defaultWindow(situation);
   const candidates = [
     { from: Math.min(...marked), to: Math.max(...marked) },
-    ...(rounds !== undefined && viewport === null ? [rounds] : []),
+    ...(rounds !== undefined && shown === null ? [rounds] : []),
     trimSilence(window, activity),
     window,
   ];
@@ -60,12 +71,40 @@ export function suggestedRange({ markers, viewport, activity, rounds, time, end 
   return range ?? { from: 0, to: end };
 }
 
-/** Reaches from some message delays before the last message to the current time. */
-function latestWindow(activity: readonly TimeRange[], time: Millis): TimeRange {
-  const messages = activity.filter(({ from, to }) => from < time && from < to);
-  const delays = messages.map(({ from, to }) => to - from).sort((a, b) => a - b);
-  const lastSent = messages.reduce((latest, { from }) => Math.max(latest, from), 0);
-  return { from: lastSent - MOST_DELAYS * (delays[Math.floor(delays.length / 2)] ?? 0), to: time };
+/** Returns null if there is no window, or if it has moved past the latest fault by itself. */
+function shownWindow(situation: Situation): TimeRange | null {
+  const { viewport, isFollowing, activity } = situation;
+  if (viewport === null) return null;
+  const fault = faultWindow(situation);
+  if (isFollowing && fault !== null && trimSilence(fault, activity).from < viewport.start) return null;
+  return { from: viewport.start, to: viewport.start + spanOf(viewport) };
+}
+
+/** A short run is shown whole. A longer one shows its latest fault, or else its latest messages. */
+function defaultWindow(situation: Situation): TimeRange {
+  const { activity, time } = situation;
+  const delay = medianDelay(situation);
+  const busy = trimSilence({ from: 0, to: time }, activity);
+  if (busy.to - busy.from <= MOST_STORY_DELAYS * delay) return { from: 0, to: time };
+  const lastSent = sentMessages(situation).reduce((latest, { from }) => Math.max(latest, from), 0);
+  return faultWindow(situation) ?? { from: lastSent - MOST_DELAYS * delay, to: time };
+}
+
+function faultWindow(situation: Situation): TimeRange | null {
+  const faults = situation.activity.filter(({ isFault, from }) => isFault && from <= situation.time);
+  const delay = medianDelay(situation);
+  if (faults.length === 0 || delay === 0) return null;
+  const from = faults.reduce((latest, { to }) => Math.max(latest, to), 0) - DELAYS_BEFORE_FAULT * delay;
+  return { from, to: Math.min(situation.time, from + MOST_STORY_DELAYS * delay) };
+}
+
+function sentMessages({ activity, time }: Situation): readonly TimeRange[] {
+  return activity.filter(({ from, to }) => from < time && from < to);
+}
+
+function medianDelay(situation: Situation): Millis {
+  const delays = sentMessages(situation).map(({ from, to }) => to - from);
+  return delays.toSorted((a, b) => a - b)[Math.floor(delays.length / 2)] ?? 0;
 }
 
 /** The result is an empty range if nothing happens in the window. */
