@@ -132,7 +132,7 @@ function isOvertaken({ line, owner, seq }: Beat, beats: readonly Beat[]): boolea
   );
 }
 
-function groupOf(beats: readonly Beat[]): Group<Params> {
+export function groupOf(beats: readonly Beat[]): Group<Params> {
   const nodes = [...new Set(beats.map(({ node }) => node))];
   const all = beats.map((beat) => ({ ...beat.params, by: beat.node }));
   return { ...beats.at(-1)!.scene, nodes, all, scenes: beats.map(({ scene }) => scene) };

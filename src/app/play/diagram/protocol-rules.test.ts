@@ -37,11 +37,21 @@ const same =
 const grants: Counts = ({ term, granted }, note) => term === note['term'] && granted === true;
 const holds: Counts = ({ term, success, matchIndex }, note) =>
   term === note['term'] && success === true && Number(matchIndex) >= Number(note['index']);
+const backs: Counts = (vote, note) => same('leader')(vote, note) && same('peerEpoch')(vote, note);
+const backsInRound: Counts = (vote, note) => backs(vote, note) && vote['electionEpoch'] === note['round'];
+
+/** These do not name the epoch that they lead to, so a sender's latest one counts. */
+const DISCOVERY_MESSAGES: readonly string[] = ['FOLLOWERINFO', 'ACKEPOCH'];
+/** These decisions have no mark, so a diagram shows them only if a round narrates them. */
+const UNMARKED_NOTES: ReadonlySet<string> = new Set(['elected', 'proposes-epoch', 'epoch-established']);
 
 /** For each note of a decision: its field that lists the quorum, and the responses that count towards it. */
 const QUORUMS: Readonly<Record<string, readonly [field: string, type: string, counts: Counts]>> = {
   'raft election-won': ['votes', 'RequestVoteResponse', grants],
   'raft committed': ['holders', 'AppendEntriesResponse', holds],
+  'zab elected': ['supporters', 'Notification', backsInRound],
+  'zab proposes-epoch': ['connected', 'FOLLOWERINFO', () => true],
+  'zab epoch-established': ['acks', 'ACKEPOCH', () => true],
   'zab broadcast-begins': ['acks', 'ACK', ({ zxid }, { epoch }) => zxid === zxidOf(Number(epoch), 0)],
   'zab committed': ['acks', 'ACK', same('zxid')],
   'paxos value-free': ['promises', 'Promise', same('ballot')],
@@ -63,12 +73,15 @@ function countedArrivals(branch: Branch, layout: Layout) {
       if (effect.type !== 'note') return [];
       const quorum = QUORUMS[`${branch.scenario.protocol} ${effect.note}`];
       if (quorum === undefined) return [];
+      if (UNMARKED_NOTES.has(effect.note) && !layout.rounds.some(({ events }) => events.includes(world.seq))) return [];
       const [field, type, counts] = quorum;
       const note = effect.with as Fields;
       const received = branch.moments.slice(0, world.seq + 1).filter((one) => {
         const message = one.packet?.message as Fields | undefined;
         return one.node === node && message?.['type'] === type && counts(message, note);
       });
+      // Of a repeated vote, the winner's counter shows the first copy, and the others keep the latest.
+      if (DISCOVERY_MESSAGES.includes(type) || (type === 'Notification' && note['leader'] !== node)) received.reverse();
       const others = (note[field] as readonly string[]).filter((member) => member !== node);
       return others.map((member) => received.find(({ packet }) => packet!.from === member)!);
     }),
@@ -200,6 +213,12 @@ test.each(['next-epoch', 'surviving-proposal'])('in %s, ZAB’s next leader neve
     states: lane.states.map((one) => ({ ...one, epoch: 'epoch 1' })),
   }));
   expect(findSharedEpochs({ ...layout, lanes: planted })).toEqual(['epoch 1']);
+});
+
+test.each(['Notification', ...DISCOVERY_MESSAGES])('ZAB’s missing %s arrows are found', async (type) => {
+  const branch = playedBranch(zab, 'next-epoch');
+  const { layout } = await drawWhole(branch);
+  expect(findMissingArrows(branch, { ...layout, arrows: [] }).join()).toContain(`"${type}"`);
 });
 
 test('entries that commit together share a mark', async () => {

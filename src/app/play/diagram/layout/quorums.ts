@@ -1,4 +1,6 @@
 /** Finds the messages on which a quorum rests. A decision that is drawn without them would seem to need fewer servers. */
+import { groupOf } from '#app/narration/rounds/beat-text.ts';
+import type { Beat } from '#app/narration/rounds/beats.ts';
 import { cachedPerObject, groupBy } from '#base/maps.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { linkId } from '#model/world.ts';
@@ -16,7 +18,8 @@ export function findCountedArrivals(
   const received = messages.filter(({ fate }) => fate === 'received').sort((a, b) => a.ended - b.ended);
   const byLink = groupBy(received, ({ from, to }) => linkId(from, to));
   const arrivals = new Set<number>();
-  for (const { seq, node } of [...decisions, ...beats.filter(({ line }) => line.quorum !== undefined)]) {
+  const counting = beats.filter((beat) => beat.line.quorum !== undefined || endsCount(excerpt, beat));
+  for (const { seq, node } of [...decisions, ...counting]) {
     const members = countedBy(excerpt, node, seq - 1);
     if (members.length === 0) for (const { ended } of findEqualResponses(received, seq)) arrivals.add(ended);
     for (const member of members) {
@@ -25,7 +28,24 @@ export function findCountedArrivals(
       if (last !== undefined && isCountedAt(last.ended)) arrivals.add(last.ended);
     }
   }
+  for (const beat of counting.filter(({ node, seq }) => countedBy(excerpt, node, seq - 1).length === 0))
+    for (const { ended } of findTalliedRequests(byLink, beat)) arrivals.add(ended);
   return arrivals;
+}
+
+/** A round may tell only what a node does with its quorum, as when ZAB's leader starts to synchronise. */
+function endsCount(excerpt: Excerpt, { node, seq, scene }: Beat): boolean {
+  if (scene.moment.packet === null) return false;
+  const after = countedBy(excerpt, node, seq);
+  return countedBy(excerpt, node, seq - 1).some((member) => !after.includes(member));
+}
+
+/** Unsolicited messages, such as ZAB's votes and FOLLOWERINFO, have no counter. Each sender's latest one counts. */
+function findTalliedRequests(byLink: ReadonlyMap<string, readonly Message[]>, beat: Beat): readonly Message[] {
+  const members = beat.line.quorum?.(beat.params, groupOf([beat]))?.nodes ?? [];
+  const counts = ({ ended, kind, packet }: Message): boolean =>
+    ended <= beat.seq && kind === 'request' && !packet.reset;
+  return members.flatMap((member) => byLink.get(linkId(member, beat.node))?.findLast(counts) ?? []);
 }
 
 /** A learner shows no counter. It counts each sender's first response that equals the one that arrives at event `seq`. */
