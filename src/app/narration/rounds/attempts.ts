@@ -2,7 +2,7 @@
 import { movingPackets } from '#kernel/backlog.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Moment, World } from '#model/world.ts';
+import { linkId, type Moment, type World } from '#model/world.ts';
 import type { Beat } from './beats.ts';
 import type { Voice } from './voice.ts';
 
@@ -12,9 +12,12 @@ const MOST_EVENTS = 300;
 const hasNote = ({ effects }: Moment, note: string): boolean =>
   effects.some((effect) => effect.type === 'note' && effect.note === note);
 
-/** A message that is held, or that waits for a paused node, does not keep its attempt alive. */
+/** A message that is held, or that waits for a held link or a paused node, does not keep its attempt alive. */
 const isInFlight = (world: World, events: ReadonlySet<number>): boolean =>
-  movingPackets(world).some(({ seq, held, to }) => !held && events.has(seq) && world.nodes[to]?.status !== 'paused');
+  movingPackets(world).some(
+    ({ seq, held, from, to }) =>
+      !held && events.has(seq) && !world.links[linkId(from, to)]?.held && world.nodes[to]?.status !== 'paused',
+  );
 
 /** Follows the attempt's messages, and those that they cause, in the run as it would go on without the user. */
 export function willSucceed({ plugin, scenario }: Voice, { line, note, scene }: Beat): boolean {
