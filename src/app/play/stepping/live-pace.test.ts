@@ -266,11 +266,11 @@ test('a violation pauses Play at its round', async () => {
 });
 
 describe('traffic', () => {
-  test('is offered in every core subject but Paxos, and not in an embedded lab', async () => {
+  test('is offered in every core subject but Paxos, also in an embedded lab', async () => {
     const labs = await Promise.all(Object.values(SUBJECTS).map(openStory));
     expect(labs.map((lab) => offersTraffic(controllerOf(lab)))).toEqual([true, false, true, true, true]);
     labs[0]!.screen.store.setState({ embedded: true });
-    expect(offersTraffic(controllerOf(labs[0]!))).toBe(false);
+    expect(offersTraffic(controllerOf(labs[0]!))).toBe(true);
   });
 
   test.each(['raft', 'zab'] as const)('in %s, gives the headline to a resumed follower’s catch-up', async (name) => {

@@ -1,6 +1,7 @@
 /** The Traffic button. */
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import { momentOf } from '#app/state.ts';
+import { isCoreSubject } from '#app/site/subjects/strings/core.ts';
 import type { Controller } from './controller.ts';
 import { trafficChoices, trafficIn } from './traffic.ts';
 
@@ -15,6 +16,7 @@ export async function toggleTraffic(controller: Controller): Promise<void> {
   return controller.act(choices);
 }
 
-export function offersTraffic({ isLive, lab }: Controller): boolean {
-  return isLive && lab.store.getState().branch.plugin.commands.hasTraffic === true;
+export function offersTraffic({ mode, lab }: Controller): boolean {
+  const { protocol, commands } = lab.store.getState().branch.plugin;
+  return mode.kind === 'free' && isCoreSubject(protocol.name) && commands.hasTraffic === true;
 }
