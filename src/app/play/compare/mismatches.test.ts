@@ -47,6 +47,13 @@ test.each<[string, string, readonly Step[], RegExp]>([
   ['zab', 'multi-paxos', [ALL_ROUNDS, 'crash n1,n2'], /^Neither cluster can make progress/],
   ['primary-backup', 'raft', [ALL_ROUNDS, 'crash n1'], /^The cluster can make no progress with PostgreSQL/],
   ['raft', 'ring', [], /^The clients got the same outcomes/],
+  ['raft', 'ring', [ALL_ROUNDS, 'request c1 put x 2'], /^In B, a write replaces only .* c1 did not read x first\.$/],
+  ['raft', 'ring', [ALL_ROUNDS, 'request c1 get x', 'request c1 put x 2'], /^The clients got the same outcomes/],
+  ['raft', 'multi-paxos', [ALL_ROUNDS, 'loss 5%'], /^Random loss does not hit the same messages in both runs\.$/],
+  ['zab', 'primary-backup', [], /^The request at \d+ ms went to the leader \(n3\) only in A\.$/],
+  ['two-phase', 'three-phase', [2, 'pause n4'], /^The fault at \d+ ms interrupted a request/],
+  ['two-phase', 'three-phase', [3, 'crash n1'], /^c1’s transaction .* succeeded with Three-phase commit/],
+  ['raft', 'two-phase', [ALL_ROUNDS, 'crash n2', 'request c1 put x 2'], /^c1’s write x = 2 succeeded with Raft/],
   ['ring', 'raft', [], /^The clients got the same outcomes in both runs\.$/],
   ['ring', 'raft', [ALL_ROUNDS, 'crash n3,n4,n5'], /^The cluster can make no progress with Raft\.$/],
   ['ring', 'raft', [ALL_ROUNDS, 'request c1 get elk'], /^Only A started with data on its disks\.$/],
@@ -55,6 +62,13 @@ test.each<[string, string, readonly Step[], RegExp]>([
   expect(await finish(lab)).toMatch(expected);
   await openFragment(lab, plugins, `#${(await linkTo(lab)).fragment}&open=conclusion`);
   expect(await finish(lab)).toMatch(expected);
+});
+
+test('a run that is still electing its leader concludes with the last of two queued reads', async () => {
+  const steps = ['get x', 'put x 2', 'get x'].flatMap((command) => [ALL_ROUNDS, `request c1 ${command}`]);
+  const lab = await compare('ring', 'multi-paxos', steps);
+  await finish(lab);
+  expect(pairOf(lab).store.getState().ending!.conclusions[1].text).toMatch(/^c1 read x = 2 /);
 });
 
 test('an action in one run is a mismatch until it is undone, and a crash of each leader is none', async () => {

@@ -2,12 +2,15 @@
  * Finds the ways in which two runs did not get the same experiment. It reads only the runs, so it is also right after
  * Undo, and for a link or a file.
  */
+import { routeOf } from '#app/play/requests/address.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { dropsLastMessage } from '#app/run/last-messages.ts';
 import { items } from '#base/sequence.ts';
+import type { Operation } from '#checks/history.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { renameNodes } from '#model/choice-nodes.ts';
 import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
+import { isTrafficRequest } from '#model/clients.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
@@ -15,15 +18,18 @@ import { print, printPlan } from '#model/text.ts';
 import type { Planned } from '#model/trace.ts';
 import { endsOf, wasPlanned, type World } from '#model/world.ts';
 import { canRunLine } from './other-protocol.ts';
-import { LETTERS, mapPair, otherSide, SIDES, type Pair } from './pair.ts';
+import { LETTERS, mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
 import { firstMembersOf, ownSpares, removeSpares } from './spares.ts';
 import { comparisonStrings } from './strings/en.ts';
 import type { Position } from './summary.ts';
 
 export interface Mismatch {
-  readonly kind: 'members' | 'disks' | 'plan' | 'actions' | 'messages' | 'leader';
+  readonly kind: 'members' | 'disks' | 'plan' | 'actions' | 'messages' | 'leader' | 'unread' | 'loss' | 'timing';
   readonly text: string;
 }
+
+/** An older request is waiting for something, instead of going through its protocol's steps. */
+const EXCHANGE_DELAYS = 10;
 
 interface Action {
   readonly line: Planned;
@@ -40,6 +46,7 @@ export function findMismatches(ends: Pair<Position>, language: Language): readon
   const sizes = mapPair(ends, ({ branch }) => firstMembersOf(branch).length);
   if (!isOneProtocol && a.servers.length === b.servers.length && sizes[0] !== sizes[1])
     found.push({ kind: 'members', text: strings.members(...sizes) });
+  if (!isOneProtocol && ends.every(hasRandomLoss)) found.push({ kind: 'loss', text: strings.loss });
   for (const side of SIDES) {
     const [own, other] = [ends[side], ends[otherSide(side)]];
     const letter = LETTERS[side];
@@ -59,8 +66,47 @@ export function findMismatches(ends: Pair<Position>, language: Language): readon
       found.push({ kind: 'disks', text: strings.disks(letter) });
     const loss = findOwnLeaderLoss(own, other);
     if (loss !== undefined) found.push({ kind: 'leader', text: strings.leader(letter, ...loss) });
+    const unread = findUnreadOverwrite(own);
+    if (unread !== undefined) found.push({ kind: 'unread', text: strings.unread(letter, ...unread) });
   }
   return found;
+}
+
+/** Finds a difference that may explain why a request succeeded only on `side`, and that would not matter otherwise. */
+export function findAdvantage(
+  ends: Pair<Position>,
+  requests: Pair<Operation>,
+  side: Side,
+  language: Language,
+): Mismatch | null {
+  const strings = comparisonStrings[language].mismatch;
+  const places = mapPair(ends, ({ branch: { plugin, moments } }, one) => {
+    const { choice, world } = moments[requests[one].invoked.seq]!;
+    return { to: choice?.type === 'request' ? choice.to : undefined, leader: leaderOf(plugin.protocol, world) };
+  });
+  const [own, other] = [places[side], places[otherSide(side)]];
+  if (own.to === own.leader && other.to === own.to && other.leader !== null && other.leader !== own.to)
+    return { kind: 'leader', text: strings.addressee(LETTERS[side], requests[side].invoked.at, own.to) };
+  const [a, b] = mapPair(ends, (end, one) => findInterruption(end, requests[one]));
+  return a !== undefined && a === b ? { kind: 'timing', text: strings.timing(a) } : null;
+}
+
+/** The time of the first fault during a request's exchange. */
+function findInterruption(
+  { branch: { moments }, cursor }: Position,
+  { invoked, returned }: Operation,
+): Millis | undefined {
+  const during = moments.slice(invoked.seq, (returned?.seq ?? cursor) + 1);
+  const world = during.find(({ choice }) => CATEGORY[choice!.type] === 'fault')?.world;
+  return world && world.now - invoked.at <= EXCHANGE_DELAYS * world.network.latency[1] ? world.now : undefined;
+}
+
+function hasRandomLoss({ branch, cursor }: Position): boolean {
+  return branch.moments
+    .slice(0, cursor + 1)
+    .some(({ world }) =>
+      [world.network, ...Object.values(world.links)].some(({ loss }) => loss !== null && loss > 0 && loss < 1),
+    );
 }
 
 function actionsIn({ branch: { script, moments }, cursor }: Position): readonly Action[] {
@@ -142,6 +188,23 @@ function dependsOnDisks({ branch, cursor }: Position): boolean {
   return items(histories[cursor]!.operations).some(
     ({ command }) => plugin.spec?.touches?.(command).some((key) => words.has(key)) ?? true,
   );
+}
+
+/** A write that follows another replaces it in most protocols, but on the ring only if its client has read the key since. */
+function findUnreadOverwrite({ branch, cursor }: Position): readonly [client: NodeId, key: string] | undefined {
+  const { plugin, scenario, moments, histories } = branch;
+  const served = items(histories[cursor]!.operations).filter(({ returned }) => returned?.outcome === 'ok');
+  for (const { client, command, invoked } of served) {
+    if (isTrafficRequest(moments[invoked.seq]!)) continue;
+    const route = routeOf({ plugin, scenario, world: moments[invoked.seq - 1]!.world }, plugin.commands.print(command));
+    const [key] = plugin.spec?.touches?.(command) ?? [];
+    if (key === undefined || route?.readFirst?.(client) == null) continue;
+    const previous = served
+      .filter((one) => one.returned!.seq <= invoked.seq && plugin.spec?.touches?.(one.command).includes(key))
+      .findLast((one) => one.client === client || !plugin.spec?.reads?.(one.command));
+    if (previous !== undefined && !plugin.spec?.reads?.(previous.command)) return [client, key];
+  }
+  return undefined;
 }
 
 /** When the first leader was elected, or null if the run began with a leader or has had none. */

@@ -6,6 +6,7 @@ import { joinSentences } from '#base/prose.ts';
 import type { Operation } from '#checks/history.ts';
 import { stopsRequests } from '#model/clients.ts';
 import type { ConclusionLine } from '#model/conclusion.ts';
+import { FIXED_LANGUAGE } from '#model/language.ts';
 import { serverOf } from '#model/operation.ts';
 import { isLinkOpen } from '#model/reach.ts';
 import { resultText } from '#model/result.ts';
@@ -40,14 +41,19 @@ export function lastRequestIn(branch: Branch, seq: number, operations: readonly 
 
 /** A busy client begins the operation later. */
 export function operationRequestedAt(
-  { plugin }: Branch,
+  { plugin, moments }: Branch,
   { choice, world }: Moment,
   operations: readonly Operation[],
 ): Operation | null {
   if (choice?.type !== 'request') return null;
   const later = operations.filter(({ client, invoked }) => client === choice.node && invoked.seq >= world.seq);
+  // The same command may already be waiting in the client's queue.
+  const sender = moments[world.seq - 1]!.world.nodes[choice.node];
+  const queued = (sender && plugin.views[FIXED_LANGUAGE].node(sender, choice.node).queue) ?? [];
+  const alike = later.filter(({ command }) => plugin.commands.print(command) === choice.command);
   return (
-    later.find(({ command }) => plugin.commands.print(command) === choice.command) ??
+    alike.find((one) => later.indexOf(one) >= queued.length) ??
+    alike[0] ??
     later.find(({ invoked }) => invoked.seq === world.seq) ??
     null
   );

@@ -128,6 +128,12 @@ const en = {
       `Only ${run} lost messages from ${sender} to ${joinList(receivers)}.`,
     leader: (run: string, at: Millis, leader: NodeId) =>
       `The fault at ${millis(at)} hit the leader (${leader}) only in ${run}.`,
+    addressee: (run: string, at: Millis, leader: NodeId) =>
+      `The request at ${millis(at)} went to the leader (${leader}) only in ${run}.`,
+    timing: (at: Millis) => `The fault at ${millis(at)} interrupted a request, which may have got further in one run.`,
+    loss: 'Random loss does not hit the same messages in both runs.',
+    unread: (run: string, client: NodeId, key: string) =>
+      `In ${run}, a write replaces only what its client has read, and ${client} did not read ${key} first.`,
   },
   problems: {
     onlyIn: (choice: string, run: string) => `“${choice}” was applied only to ${run}.`,

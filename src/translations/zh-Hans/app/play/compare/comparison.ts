@@ -107,6 +107,10 @@ export const table = translate<typeof comparisonStrings>('comparison', {
     actions: (run, lines) => `只有 ${run} 执行了${quoteLines(lines)}。`,
     messages: (run, sender, receivers) => zh`只有 ${run} 丢失了 ${sender} 发给 ${nodeList(receivers)} 的消息。`,
     leader: (run, at, leader) => `${millis(at)} 时的故障只在 ${run} 中影响了 Leader（${leader}）。`,
+    addressee: (run, at, leader) => `${millis(at)} 时的请求只在 ${run} 中发给了 Leader（${leader}）。`,
+    timing: (at) => `${millis(at)} 时的故障打断了请求，而两边的请求可能处于不同的步骤。`,
+    loss: '随机丢包在两边丢失的消息不同。',
+    unread: (run, client, key) => zh`在 ${run} 中，写入只会替换客户端读过的版本，而 ${client} 没有先读取 ${key}。`,
   },
   problems: {
     onlyIn: (choice, run) => zh`“${choice}”只在 ${run} 中执行了。`,
