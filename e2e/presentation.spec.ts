@@ -99,19 +99,21 @@ test('the ring’s bar fits on a projector of 1024 × 768', async ({ lab, page }
   await expect(lab.controls.getByRole('button').last()).toBeInViewport({ ratio: 1 });
 });
 
-for (const query of ['?present', '?embed=1'])
-  test(`with ${query}, Traffic is in the bar, or in the menu of a small screen`, async ({ lab, page }) => {
+for (const [place, query, width] of [
+  ['a small presentation', '?present', 360],
+  ['a frame', '?embed=1', 800],
+] as const)
+  test(`${place} has Traffic in its menu`, async ({ lab, page }) => {
     skipUnlessSampled();
+    await page.setViewportSize({ width, height: 600 });
     await lab.open(`${query}${await linkTo({ length: 60 })}`);
     await lab.rests(60);
-    const traffic = lab.faults.getByRole('button', { name: 'Traffic' });
-    await traffic.click();
-    await expect(traffic).toHaveAttribute('aria-pressed', 'true');
-    await page.setViewportSize({ width: 360, height: 640 });
-    await expect(traffic).toHaveCount(0);
+    await lab.fromMenu('menuitem', 'Start traffic');
+    await expect(page.getByRole('menu')).toHaveCount(0);
     await lab.fromMenu('menuitem', 'Stop traffic');
-    await page.setViewportSize({ width: 800, height: 600 });
-    await expect(traffic).toHaveAttribute('aria-pressed', 'false');
+    await expect
+      .poll(() => page.evaluate(() => JSON.stringify(window.lab.trace().script)))
+      .toMatch(/traffic \d+ms.*traffic off/);
   });
 
 test('a presentation and a frame have Redo in their menu', async ({ lab }) => {
