@@ -2,6 +2,7 @@
 import type { Branch } from '#app/run/branch.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import type { Language } from '#model/language.ts';
+import { presetIn } from '#model/presets.ts';
 import { print } from '#model/text.ts';
 import { mapPair, otherSide, type Pair } from './pair.ts';
 import { comparisonStrings } from './strings/en.ts';
@@ -44,4 +45,10 @@ function ownChoice(branch: Branch, other: Branch, language: Language): readonly 
   const [own, others] = mapPair(lines, (all, side) => all.find((line) => !lines[otherSide(side)].includes(line)));
   if (own !== undefined) return [own];
   return others === undefined ? [] : [strings.without(others)];
+}
+
+/** What a headline calls a run: the system of its preset, or else its protocol. */
+export function systemName({ plugin, scenario }: Branch, language: Language): string {
+  const { name, values } = plugin.strings[language];
+  return (plugin.presets && values[presetIn(plugin.presets, scenario.config)]) ?? name;
 }
