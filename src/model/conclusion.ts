@@ -123,6 +123,8 @@ export interface Suggestion {
   /** An earlier event to branch from. */
   readonly at?: number;
   readonly question: Identified;
+  /** The question makes no sense in a cluster of one server. */
+  readonly isAboutOthers?: true;
   /**
    * Lets the lab answer yes or no: whether the request succeeds, or whether it reads a stale value. With `statusOf`, the
    * latter is suggested only if the server has an older value.

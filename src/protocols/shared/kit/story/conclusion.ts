@@ -156,7 +156,7 @@ function suggestionsFor(
       suggestions.push({ kind: 'write', node: leader, question, asksAbout: 'success' });
     }
     for (const kind of ['isolate', 'crash'] as const)
-      suggestions.push({ kind, node: leader, question: questions[kind] });
+      suggestions.push({ kind, node: leader, question: questions[kind], isAboutOthers: true });
   }
   if (writer !== undefined)
     suggestions.push({ kind: 'write', node: writer, question: questions.write, asksAbout: 'success' });
