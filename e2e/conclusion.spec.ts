@@ -89,6 +89,21 @@ test('a survived fault links to its turning point, and offers the run without th
   await expect(line).toContainText('n2 refuses to vote for n1');
 });
 
+test('the Timeline leaves room for the turning point in a low window', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await lab.open(`${SURVIVED_CRASH}.timeline`);
+  await expect(lab.timeline).toBeVisible();
+  await expect(lab.narration.locator('[data-line=turning-point]')).toBeInViewport({ ratio: 0.99 });
+});
+
+test('a harmless run without a rule says so, and offers a run that needs it', async ({ lab, page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.openRun({ off: ['vote-once'], plan: '', length: 80, open: 'conclusion' });
+  await expect(lab.narration).toContainText('“One vote per term” is off. This run has no violation');
+  await lab.narration.getByRole('button', { name: 'Watch it fail' }).click();
+  await expect(lab.guide).toContainText('The rule “One vote per term” is off.');
+});
+
 /** The plan crashes n1, writes c1.1 = c1.2 and restarts n1. */
 const OWN_PLAN =
   '#s=8.2o-tKFVRy07DMBD8lWjPS5WkD1AOSEjQUw8gHpcoh62zIVZTu6w3DRXi35GTFoQs2bvjmfGsXIJQo4BzzPAayxvMU4xLpecKv4A7Nmq9e7F79r1CkS1ThJZJdMukUMT2IPzmlaGIKoSgYo0-_gdNy2b31Hvp9xdImOoAxXheWVfzJyA0vuv8wDJd1FbYKCB0TIHvxTYxwixDIBcGlrtGWaBIEYKjQ2i9PhxZTlCsFghbUtNCka0QButqP0xwbcNuQ8rOnKBYXuKuw8mZ3wk4BOvdxu6tTgZHr1OmKYu43-7MDX9TqZzOueZpivBuj_x6OCPLNELilZSfWY6jzSQcyOray4apjsyGusDfWFZYlilCY4UTN08uHwIVlqO9EQpt4rIIZKM5f_QcNDHZrZsnhz5WsyxueeTkEycoiY6yCr_GZ_LFEmG1XeRMKUH1Aw&t=245&open=conclusion';

@@ -14,6 +14,7 @@ import { propertyTitle, violationText } from '#app/plugins/property-strings.ts';
 import { shortName } from '#model/own-name.ts';
 import { nameOperations } from '#app/narration/verdicts/operation-names.ts';
 import { beatsOfRounds } from '#app/narration/rounds/narrator.ts';
+import { findPoint } from '#app/narration/rounds/point.ts';
 import { Reading } from '#app/narration/rounds/reading.ts';
 import { loadVoice, type Voice } from '#app/narration/rounds/voice.ts';
 import type { Round } from '#model/story.ts';
@@ -97,22 +98,48 @@ function* guiding(
             },
             stop,
           ];
-  const sequel = yield* mainEventAfter(guided, seq, voice);
+  const task = taskOf(missed, violates, language);
+  const sequel = yield* findSequel(guided, seq, missed, voice);
   const property = propertyTitle(branch.plugin, language, violates);
   return {
     ...frame,
-    stops: [...stops, ...sequel],
-    tasks: [taskOf(missed, violates, language)],
-    end: { saw: [strings.heldWithRule(property), strings.failedWithout(missed.title, sentence)], next },
+    stops: [...stops, ...sequel.without],
+    tasks: [{ ...task, stops: [...task.stops, ...sequel.withRule] }],
+    end: { saw: [strings.failedWithout(sequel.point ?? sentence), strings.heldWithRule(missed.title, property)], next },
   };
 }
 
-/** A stop for the scenario's main event, if that is a harm that follows the violation. */
-function* mainEventAfter(guided: GuidedRun, seq: number, voice: Voice): Generator<undefined, readonly Stop[]> {
-  if (voice.roundTable?.mainEvents === undefined || guided.trace.length > 0) return [];
+interface Sequel {
+  /** The further stops of the run without the rule, and of the run with it. */
+  readonly without: readonly Stop[];
+  readonly withRule: readonly Stop[];
+  readonly point?: string | undefined;
+}
+
+/** A scenario with a main event goes on after its violation at event `seq`, so that both runs show their consequences. */
+function* findSequel(
+  guided: GuidedRun,
+  seq: number,
+  { rule, ruled }: Missed,
+  voice: Voice,
+): Generator<undefined, Sequel> {
+  if (voice.roundTable?.mainEvents === undefined || guided.trace.length > 0) return { without: [], withRule: [] };
   const whole = yield* playGuidedRun({ ...guided, violates: null });
-  const main = new Reading(voice, whole.moments[0]!).whole(whole).find(({ key }) => key === 'event');
-  return main === undefined || main.to <= seq ? [] : [{ when: `event ${main.to}`, say: '' }];
+  const rounds = new Reading(voice, whole.moments[0]!).whole(whole);
+  const main = Math.max(seq, rounds.find(({ key }) => key === 'event')?.to ?? 0);
+  const repaired = yield* playWithRule(guided.plugin, guided.trace, rule, guided.until);
+  const repairedRounds = new Reading({ ...voice, scenario: repaired.scenario }, repaired.moments[0]!).whole(repaired);
+  return {
+    without: [...(main > seq ? [{ when: `event ${main}`, say: '' }] : []), ...stopAtEnd(rounds, main)],
+    withRule: stopAtEnd(repairedRounds, ruled.moments.length - 1),
+    point: findPoint(voice, whole, rounds, whole.moments.length - 1)?.text,
+  };
+}
+
+/** A stop at the last round, if that follows event `seq`. It is optional, because the run of an older link may be shorter. */
+function stopAtEnd(rounds: readonly Round[], seq: number): readonly Stop[] {
+  const last = rounds.at(-1)?.to ?? 0;
+  return last > seq ? [{ when: `event ${last}`, say: '', maybe: true }] : [];
 }
 
 /** A rule that is off, and the same run with it on, in which the property holds. */

@@ -16,6 +16,7 @@ import { findingsAt } from './findings.ts';
 import { Narrator } from './narrator.ts';
 import { outlineOf, OutlineTracker } from './outline.ts';
 import { outlookIn } from './outlook.ts';
+import { findPoint, type Point } from './point.ts';
 import type { Voice } from './voice.ts';
 
 /** How many events without a round end the story. */
@@ -142,6 +143,12 @@ export class Reading {
   /** What is still possible at event `seq` if there are no further faults, or '' if nothing can be said. */
   outlook(branch: Branch, seq: number): string {
     return outlookIn(this.voice, branch.moments[seq]!.world, branch.checkStates[seq]!);
+  }
+
+  /** The scenario's description, if it tells what has happened up to event `seq`. */
+  point(branch: Branch, seq: number): Point | null {
+    const later = this.settle(branch, seq);
+    return findPoint(this.voice, branch, [...this.rounds, ...later], seq);
   }
 
   /** The sentence for the choice of event `seq`, without its consequences. */

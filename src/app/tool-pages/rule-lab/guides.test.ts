@@ -50,7 +50,7 @@ sweep(SAMPLED)(
     const ruled = result(playWithRule(plugin!, guided.trace, rule, now));
     expect(arrivalsIn(ruled, tasks[0]!.stops)).toHaveLength(tasks[0]!.stops.length);
     expect(ruled.checkStates.at(-1)!.violated.filter((verdict) => verdict.property === property)).toEqual([]);
-    expect(end.saw[0]).toContain(strings.properties[property]?.title ?? '');
+    expect(end.saw[1]).toContain(strings.properties[property]?.title ?? '');
     expect(end.next.at(-1)!.opens).toBe('#rules');
   },
 );

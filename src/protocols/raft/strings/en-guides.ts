@@ -116,7 +116,7 @@ const en = {
       },
     },
     saw: [
-      'A leader that cannot reach a majority cannot finish a write.',
+      'With check-quorum, a leader that no longer hears from a majority steps down by itself.',
       'Uncommitted entries may be replaced. They were never acknowledged to a client.',
     ],
     next: { staleRead: 'Read from the old leader', zabNoQuorum: 'The same in ZAB' },

@@ -117,7 +117,7 @@ export const englishScenarios = scenarioTexts<ScenarioId>({
   'first-epoch': `From election to broadcast
     Five servers start with different histories. They elect n3, which has the longest, accept its epoch and history, and then serve c1.`,
   election: `An election, vote by vote
-    Watch the Votes table. n2 has the longest history but an older epoch, so all servers switch to n3. After n3 crashes, they vote again in round 2.`,
+    The Votes table shows that n2 has the longest history but an older epoch, so all servers switch to n3. After n3 crashes, they vote again in round 2.`,
   'epoch-ignored': `Votes without the epoch
     n1 wins with its longer history and commits 1.2. Then n3 wins with its larger zxid, 2.1, and 1.2 is lost.`,
   'leader-crash': `The leader crashes

@@ -88,6 +88,7 @@ function Summary({ player }: Props) {
       data-part="round"
       data-kind="ending"
       data-phase="ended"
+      data-dense={player.guide.isGenerated}
     >
       <div className={conclusion.result}>
         <div className={styles.head}>

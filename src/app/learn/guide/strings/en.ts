@@ -40,8 +40,8 @@ const en = {
   now: 'Here is the same run from the start, with the rule on.',
   holds: (property: string) => `This time “${property}” is not violated.`,
   /** Shown at the end of the run with the rule on. */
-  heldWithRule: (property: string) => `With the rule on, “${property}” is not violated.`,
-  failedWithout: (rule: string, violation: string) => `Without the rule “${rule}”, it was violated. ${violation}`,
+  heldWithRule: (rule: string, property: string) => `With “${rule}” on, “${property}” is not violated.`,
+  failedWithout: (outcome: string) => `Without the rule: ${outcome}`,
   allRules: 'See the rules',
 };
 

@@ -15,6 +15,10 @@ const en = {
   },
   count: (rules: number) => `${rules} rules off`,
   inTask: (title: string) => `The rule is “${title}”.`,
+  untested: (titles: readonly string[]) =>
+    `${titles.length === 1 ? `“${titles[0]}” is` : `${titles.length} rules are`} off. This run has no violation, but another may.`,
+  watchFailure: 'Watch it fail',
+  whyNeeded: 'Why is the rule needed?',
   switchOn: 'Switch on',
   switchOnHint: 'Replay the same actions with this rule on',
 };

@@ -109,7 +109,10 @@ export const table = translate<typeof raftGuideStrings>('raftGuide', {
         stops: { logTruncated: 'n1 用多数派的条目覆盖了自己未提交的条目。' },
       },
     },
-    saw: ['Leader 连不上多数派，就无法完成写入。', '未提交的条目可能被覆盖，不过客户端也从未收到这些写入的确认。'],
+    saw: [
+      '开启 CheckQuorum 后，Leader 收不到多数派的消息就会主动退位。',
+      '未提交的条目可能被覆盖，不过客户端也从未收到这些写入的确认。',
+    ],
     next: { staleRead: '从旧 Leader 读取', zabNoQuorum: 'ZAB 中的同一情形' },
   },
   'figure-8-broken': {

@@ -115,7 +115,7 @@ export const chineseScenarios = scenarioTexts({
   'first-epoch': `从选举到广播
     5 个节点启动时的事务历史各不相同。它们选出事务历史最长的 n3，接受它的 epoch 和事务历史，然后为 c1 提供服务。`,
   election: `逐张选票看选举
-    注意“选票”表。n2 的事务历史最长，但 epoch 较旧，所以所有节点都改投 n3。n3 崩溃后，它们在第 2 轮重新投票。`,
+    “选票”表显示，n2 的事务历史最长，但 epoch 较旧，所以所有节点都改投 n3。n3 崩溃后，它们在第 2 轮重新投票。`,
   'epoch-ignored': `选票不比较 epoch
     n1 凭更长的事务历史当选，并提交了 1.2。随后 n3 凭更大的 zxid 2.1 当选，1.2 就此丢失。`,
   'leader-crash': `Leader 崩溃

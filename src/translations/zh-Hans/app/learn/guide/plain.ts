@@ -31,7 +31,7 @@ export const table = translate<typeof plainStrings>('plain', {
   ruleOn: '开启规则',
   now: '规则已开启，下面从头重放同一次运行。',
   holds: (property) => `这一次没有违反“${property}”。`,
-  heldWithRule: (property) => `开启规则后，没有违反“${property}”。`,
-  failedWithout: (rule, violation) => `关闭规则“${rule}”时，违反了该性质。${violation}`,
+  heldWithRule: (rule, property) => `开启“${rule}”后，没有违反“${property}”。`,
+  failedWithout: (outcome) => `关闭此规则后：${outcome}`,
   allRules: '查看规则',
 });

@@ -15,6 +15,10 @@ export const table = translate<typeof rulesOffStrings>('rules-off', {
   },
   count: (rules) => zh`已关闭${rules}条规则`,
   inTask: (title) => `这条规则是“${title}”。`,
+  untested: (titles) =>
+    zh`已关闭${titles.length === 1 ? `“${titles[0]}”` : zh`${titles.length}条规则`}。本次运行没有违反性质，但其他运行可能违反。`,
+  watchFailure: '查看如何出错',
+  whyNeeded: '为什么需要此规则？',
   switchOn: '开启',
   switchOnHint: '开启此规则，重放相同的操作',
 });
