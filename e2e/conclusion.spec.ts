@@ -102,6 +102,17 @@ test('a harmless run without a rule says so, and offers a run that needs it', as
   await expect(lab.narration).toContainText('“One vote per term” is off. This run has no violation');
   await lab.narration.getByRole('button', { name: 'Watch it fail' }).click();
   await expect(lab.guide).toContainText('The rule “One vote per term” is off.');
+  await lab.faults.getByRole('button', { name: 'Undo' }).click();
+  await expect(lab.narration).toContainText('This run has no violation');
+});
+
+test('an unchanged scenario concludes with its point, and then its final state', async ({ lab, page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.open('#/ring/smart-client');
+  await expect(lab.next).toBeEnabled();
+  await conclude(lab);
+  await expect(lab.sentence).toContainText('none has to be forwarded');
+  await expect(lab.narration).toContainText('z = 2 is on all 3 replicas');
 });
 
 /** The plan crashes n1, writes c1.1 = c1.2 and restarts n1. */

@@ -1,5 +1,6 @@
 /** Plays a known violation from the start of its run. */
 import type { PluginSource } from '#model/plugin.ts';
+import { decodeLink } from '#app/share/codec.ts';
 import { openFragment } from '#app/site/address/address.ts';
 import type { Lab } from '#app/lab.ts';
 import { guideThrough } from '#app/tool-pages/explore/watch.ts';
@@ -12,4 +13,16 @@ export function watchViolation(
   { fragment, property }: Pick<KnownViolation, 'fragment' | 'property'>,
 ): Promise<boolean> {
   return guideThrough(lab, property, () => openFragment(lab, plugins, `#${fragment.replace(/&t=\d+$/, '&t=0')}`));
+}
+
+/** The same from a run of that protocol, to which Undo returns. The drawers stay as they are. */
+export function visitViolation(
+  lab: Lab,
+  plugins: readonly PluginSource[],
+  { fragment, property }: KnownViolation,
+): Promise<boolean> {
+  return guideThrough(lab, property, async () => {
+    const { plugin, shared } = await decodeLink(plugins, fragment);
+    return (await lab.openShared(plugin!, { ...shared!, position: 0 }, null, true)) === null;
+  });
 }

@@ -3,7 +3,7 @@ import { Play, Radar } from 'lucide-react';
 import type { RuleOff } from '#app/narration/rules/rules-off.ts';
 import { rulesOffStrings } from '#app/narration/rules/strings/en.ts';
 import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
-import { watchViolation } from '#app/tool-pages/rule-lab/watch.ts';
+import { visitViolation } from '#app/tool-pages/rule-lab/watch.ts';
 import { openSearch } from '#ui/run/panels/rules/ExploreLinks.tsx';
 import { drawerStrings } from '#ui/run/panels/strings/drawers.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
@@ -25,7 +25,7 @@ export function ViolationButton({ rules }: { readonly rules: readonly RuleOff[] 
       onClick={(event) => {
         if (known === undefined) return openSearch(lab);
         focusNextRound(event);
-        void watchViolation(lab, plugins(), known);
+        void visitViolation(lab, plugins(), known);
       }}
     >
       <Icon size="1em" aria-hidden />
