@@ -1,4 +1,7 @@
-/** The frame rate of the run screen while it plays Raft with five servers: continuously, and at 1× under Traffic. */
+/**
+ * The frame rate of the run screen while it plays Raft with five servers: continuously, and at 1× under Traffic. The
+ * processor time per frame depends on the machine, so it is also reported as a ratio to that of the first case.
+ */
 import type { Page } from 'playwright';
 import { encodeLink } from '#app/share/codec.ts';
 import { freeClientNames } from '#model/clients.ts';
@@ -63,6 +66,7 @@ async function measureFrames(screens: Screens, underTraffic: Screens): Promise<r
   ];
   return withSite(async (inPage) => {
     const figures: Figure[] = [];
+    let baselineMs: number | undefined;
     for (const { name, open, scenario } of cases) {
       const trace = { version: 1 as const, scenario, script: [], length: START };
       const { fragment } = await encodeLink(plugin, { trace, position: START, checksum: null });
@@ -71,7 +75,11 @@ async function measureFrames(screens: Screens, underTraffic: Screens): Promise<r
         await page.locator(`html[data-seq="${START}"]:not([data-loading]) [data-next]`).waitFor();
         return loadOf(page, scenario === idle ? startTraffic : undefined);
       });
-      const details = `${frames.toFixed(0)} per second, ${(time / frames).toFixed(1)} ms of processor time each`;
+      const frameMs = time / frames;
+      const ratio =
+        baselineMs === undefined ? 'the baseline' : `${(frameMs / baselineMs).toFixed(2)} times the baseline`;
+      baselineMs ??= frameMs;
+      const details = `${frames.toFixed(0)} per second, ${frameMs.toFixed(1)} ms of processor time each, ${ratio}`;
       figures.push(figure(`moving frames with five servers, ${name} (${details})`, movingPercent, '%', 95, 'at least'));
     }
     return figures;
