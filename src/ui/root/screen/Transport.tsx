@@ -1,6 +1,6 @@
 /** The Timeline's controls: go to the start, step by event or key event, speed and position. */
 import { ChevronLeft, ChevronRight, SkipBack } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { withRemark } from '#base/prose.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
@@ -94,19 +94,32 @@ function SpeedSelect() {
   );
 }
 
-/** A separate component, because the clock is the only part of the bar that changes on every frame. */
+/** The clock changes in every frame, so it writes its own text instead of making React render. */
 function Position() {
+  const { store } = useLab();
   const strings = useStrings(shellStrings);
   const { clock } = useStrings(measureStrings);
-  const { time, cursor, length } = useLabState(({ time, cursor, length }) => ({
-    time: Math.floor(time),
-    cursor,
-    length,
-  }));
+  const [timeLabel, eventLabel] = [useRef<HTMLSpanElement>(null), useRef<HTMLSpanElement>(null)];
+  useLayoutEffect(() => {
+    const [timeText, eventText] = [new Text(), new Text()];
+    timeLabel.current!.replaceChildren(timeText);
+    eventLabel.current!.replaceChildren(eventText);
+    const show = (): void => {
+      const { time, cursor, length } = store.getState();
+      updateText(timeText, clock(Math.floor(time)));
+      updateText(eventText, ` · ${strings.position(cursor, length - 1)}`);
+    };
+    show();
+    return store.subscribe(show);
+  });
   return (
     <output className={styles.position} aria-live="off">
-      {clock(time)}
-      <span className={styles.event}> · {strings.position(cursor, length - 1)}</span>
+      <span ref={timeLabel} />
+      <span ref={eventLabel} className={styles.event} />
     </output>
   );
+}
+
+function updateText(node: Text, text: string): void {
+  if (node.data !== text) node.data = text;
 }

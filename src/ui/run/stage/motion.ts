@@ -37,6 +37,11 @@ export function useMoving(move: Mover): void {
   });
 }
 
+/** Setting an SVG attribute invalidates the element's style or layout, even if the value is the same. */
+export function updateAttribute(element: Element, name: string, value: string): void {
+  if (element.getAttribute(name) !== value) element.setAttribute(name, value);
+}
+
 /** Returns the user's motion preference, which defaults to the system setting. */
 export function useReducedMotion(): boolean {
   const system = useMedia('(prefers-reduced-motion: reduce)');
