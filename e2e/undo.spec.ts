@@ -62,14 +62,14 @@ test('the scenario’s menu loses no run, and opens what was clicked', async ({ 
     await expect(page.getByRole('option')).toHaveCount(0);
   };
   await lab.open('#/raft/election-and-write');
-  await lab.rests(5);
+  await lab.rests(4);
   await lab.node('n3').press('c');
   await choose(/^An election and a write/);
-  await lab.rests(6);
-  await choose(/^Start again/);
   await lab.rests(5);
+  await choose(/^Start again/);
+  await lab.rests(4);
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
-  await lab.rests(6);
+  await lab.rests(5);
 
   await lab.choose('Figure 7');
   await expect(lab.picker).toContainText('Figure 7');
