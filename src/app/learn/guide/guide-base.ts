@@ -96,6 +96,10 @@ export abstract class GuideBase {
     return last < this.progress.next || this.ahead!.some(({ index }) => index === last);
   }
 
+  hasActedBetween(from: number, to: number): boolean {
+    return this.actionsBetween(from, to).length > 0;
+  }
+
   /** The choices of a counterexample are manual too, but they are not the user's. */
   protected actionsBetween(from: number, to: number): readonly Scripted[] {
     const given = this.begun.trace.script;
