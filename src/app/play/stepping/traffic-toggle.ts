@@ -16,7 +16,8 @@ export async function toggleTraffic(controller: Controller): Promise<void> {
   return controller.act(choices);
 }
 
-export function offersTraffic({ mode, lab }: Controller): boolean {
+export function offersTraffic({ mode, isFreePlay, lab }: Controller): boolean {
   const { protocol, commands } = lab.store.getState().branch.plugin;
-  return mode.kind === 'free' && isCoreSubject(protocol.name) && commands.hasTraffic === true;
+  if (!isFreePlay || mode.kind === 'witness' || mode.kind === 'editing-start') return false;
+  return isCoreSubject(protocol.name) && commands.hasTraffic === true;
 }
