@@ -80,8 +80,7 @@ function countedArrivals(branch: Branch, layout: Layout) {
         const message = one.packet?.message as Fields | undefined;
         return one.node === node && message?.['type'] === type && counts(message, note);
       });
-      // Of a repeated vote, the winner's counter shows the first copy, and the others keep the latest.
-      if (DISCOVERY_MESSAGES.includes(type) || (type === 'Notification' && note['leader'] !== node)) received.reverse();
+      if (DISCOVERY_MESSAGES.includes(type)) received.reverse();
       const others = (note[field] as readonly string[]).filter((member) => member !== node);
       return others.map((member) => received.find(({ packet }) => packet!.from === member)!);
     }),

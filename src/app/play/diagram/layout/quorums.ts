@@ -45,7 +45,13 @@ function findTalliedRequests(byLink: ReadonlyMap<string, readonly Message[]>, be
   const members = beat.line.quorum?.(beat.params, groupOf([beat]))?.nodes ?? [];
   const counts = ({ ended, kind, packet }: Message): boolean =>
     ended <= beat.seq && kind === 'request' && !packet.reset;
-  return members.flatMap((member) => byLink.get(linkId(member, beat.node))?.findLast(counts) ?? []);
+  return members.flatMap((member) => {
+    const requests = byLink.get(linkId(member, beat.node))?.filter(counts) ?? [];
+    if (beat.scene.moment.packet !== null) return requests.slice(-1);
+    // While a node waits for its timer, further copies of a vote add nothing.
+    const latest = JSON.stringify(requests.at(-1)?.packet.message);
+    return requests.find(({ packet }) => JSON.stringify(packet.message) === latest) ?? [];
+  });
 }
 
 /** A learner shows no counter. It counts each sender's first response that equals the one that arrives at event `seq`. */
