@@ -74,7 +74,7 @@ function tellMissing(voice: Voice, step: Step): readonly string[] {
   return isSyncing ? [count, deliveries.stillSyncing] : [count];
 }
 
-/** A step without a note is told by its effects. */
+/** A step without a note is described by its effects. */
 function tellReaction(voice: Voice, { moment, was, node }: Step): readonly string[] {
   const { plugin, language, strings, stageView } = voice;
   const { deliveries } = strings;

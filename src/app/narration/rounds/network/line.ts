@@ -41,7 +41,7 @@ const MOST_SENTENCES = 2;
 /** Messages of more types than this are only counted. */
 const MOST_TYPES = 2;
 
-/** Causes come first. A loss for which there is no room is told at the timeout that it causes. */
+/** Causes come first. A loss that does not fit is reported at the timeout that it causes. */
 export function composeLine(voice: Voice, round: OpenRound): NetworkLine | null {
   const { network } = voice.strings;
   const notable = round.findings.filter(({ moment, wait, arrival }) => wait || arrival || moment.losses.length > 0);
