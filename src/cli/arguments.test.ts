@@ -122,7 +122,7 @@ test('numeric node names cause no warning if all names are numeric', async () =>
   expect((await call('place ketama --nodes 1,2,3 --keys keys.txt')).err).toBe('');
 });
 
-test('control characters in a client command never reach the terminal', async () => {
+test('control characters in a client command never reach the terminal', { tags: 'slow' }, async () => {
   const files = { 'p.txt': '400ms request c1 put x \u001b[31mred\u0007\n' };
   const ran = await call('run raft --until 1s --plan p.txt', files);
   expect(ran.out).toContain('put x \\u001b[31mred\\u0007');

@@ -131,7 +131,7 @@ function pending(count: number, last: number): readonly HistoryEvent[] {
   return historyOf(...lost, ...reads, '999 read', `999 ok ${last}`);
 }
 
-test('dozens of indeterminate operations do not slow the check down', () => {
+test('dozens of indeterminate operations do not slow the check down', { tags: 'slow' }, () => {
   for (const count of [18, 60]) {
     // Each value is written once. The last read returns one that is still available, was already read, or was never
     // written.

@@ -388,7 +388,7 @@ test('a run of an eventually consistent store can be checked only with --model',
   expect((await call(`check ${link} --model key-value`)).out).toMatch(/^the link: NOT linearizable/);
 });
 
-test('a run without a client guarantee cannot be checked', async () => {
+test('a run without a client guarantee cannot be checked', { tags: 'slow' }, async () => {
   const { out } = await call('run gossip --until 50ms --json');
   const { link } = JSON.parse(out) as { readonly link: string };
   expect(await call(`check ${link}`)).toMatchObject({

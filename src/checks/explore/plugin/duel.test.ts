@@ -133,7 +133,7 @@ test('a fair scheduler reaches a decision within the bound, unless the coordinat
   expect(actions.map((action, i) => space.describe(states, i * space.width, action))).toEqual(['crash n1']);
 });
 
-test('a search finds a blocked participant if the coordinator never returns', () => {
+test('a search finds a blocked participant if the coordinator never returns', { tags: 'slow' }, () => {
   const setup = twoPhase.search.setup(3, 1, []);
   const seen = (crashes: number): readonly string[] => {
     const space = new PluginSpace(twoPhase, { ...setup, bounds: { ...setup.bounds, timeouts: 0, crashes } });

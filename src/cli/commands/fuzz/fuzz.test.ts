@@ -95,13 +95,17 @@ test('shards divide up the seeds, and their merged result matches that of one ma
   );
 });
 
-test('a merge reports the violation with the lowest seed, regardless of the order of the files', async () => {
-  const files = await shardsOf('fuzz paxos --off record-promise --seeds 12', 3);
-  const seeds = Object.values(files).flatMap((text) => (JSON.parse(text) as FuzzDocument).violation?.seed ?? []);
-  expect(seeds.length).toBeGreaterThan(1);
-  const { code, document } = await merge(files, ['3.json', '2.json', '1.json']);
-  expect([code, document.violation?.seed]).toEqual([1, Math.min(...seeds)]);
-});
+test(
+  'a merge reports the violation with the lowest seed, regardless of the order of the files',
+  { tags: 'slow' },
+  async () => {
+    const files = await shardsOf('fuzz paxos --off record-promise --seeds 12', 3);
+    const seeds = Object.values(files).flatMap((text) => (JSON.parse(text) as FuzzDocument).violation?.seed ?? []);
+    expect(seeds.length).toBeGreaterThan(1);
+    const { code, document } = await merge(files, ['3.json', '2.json', '1.json']);
+    expect([code, document.violation?.seed]).toEqual([1, Math.min(...seeds)]);
+  },
+);
 
 test('a merge that rejects a report or lacks a shard gives no verdict', { tags: 'slow' }, async () => {
   const passed = await shardsOf('fuzz paxos --seeds 2', 2);

@@ -12,7 +12,7 @@ afterEach(() => void vi.useRealTimers());
 
 const CALM = '--nemesis none --time-limit 1 --settle 1 --timeout 100ms';
 
-test('a program that does not do its work never passes', async () => {
+test('a program that does not do its work never passes', { tags: 'slow' }, async () => {
   let sum = 0;
   const cases: readonly (readonly [ProgramCode, string])[] = [
     [serverOf(() => ({})), '-w broadcast'],
