@@ -33,19 +33,15 @@ describe.skipIf(!existsSync(SHARED))('published histories (skipped without ../sh
     }
   });
 
-  test(
-    'the etcd logs equal their EDN versions, and a timeout takes its value from the invocation',
-    { tags: 'slow' },
-    () => {
-      const twins = readdirSync(`${SHARED}/porcupine/etcd-jepsen-edn`);
-      expect(twins).toHaveLength(50);
-      for (const twin of twins) {
-        expect(readHistory(text(`porcupine/etcd-jepsen/${twin.replace('.edn', '.log')}`)).events).toEqual(
-          readHistory(text(`porcupine/etcd-jepsen-edn/${twin}`)).events,
-        );
-      }
-    },
-  );
+  test('the etcd logs equal their EDN versions, and a timeout takes its value from the invocation', () => {
+    const twins = readdirSync(`${SHARED}/porcupine/etcd-jepsen-edn`);
+    expect(twins).toHaveLength(50);
+    for (const twin of twins) {
+      expect(readHistory(text(`porcupine/etcd-jepsen/${twin.replace('.edn', '.log')}`)).events).toEqual(
+        readHistory(text(`porcupine/etcd-jepsen-edn/${twin}`)).events,
+      );
+    }
+  });
 
   test('the JSON and EDN files of elle-cli are equal', () => {
     const { events } = readHistory(text('elle-cli/knossos/mutex/bad/etcd.json'));
