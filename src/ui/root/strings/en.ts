@@ -9,6 +9,7 @@ const keyNames: { readonly [key: string]: string } = {
   End: 'End',
   PageUp: 'PageUp',
   PageDown: 'PageDown',
+  Escape: 'Esc',
   Left: 'Left',
   Right: 'Right',
   Enter: 'Enter',

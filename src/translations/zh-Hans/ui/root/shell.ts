@@ -58,6 +58,7 @@ export const table = translate<typeof shellStrings>('shell', {
     End: 'End',
     PageUp: 'PageUp',
     PageDown: 'PageDown',
+    Escape: 'Esc',
     Left: '←',
     Right: '→',
     Enter: 'Enter',
