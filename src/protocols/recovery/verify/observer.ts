@@ -184,8 +184,13 @@ const segmentsIn = ({ nodes }: Cluster): readonly Segment[] =>
 
 /** Whether the archive has had the next record of the recovery's timeline ever since it had the segments `archived`. */
 function hasNextRecord(archived: readonly Segment[], world: Cluster, { follows }: Recovery, db: Database): boolean {
+  // After a history file is removed, a later timeline reuses its number, but not its earlier segments.
+  const fork = follows.at(-1)!;
   const isNext = ({ timeline, number, records }: Segment) =>
-    timeline === timelineOf(follows) && number <= db.segment && records.some(({ prev }) => prev === db.last.id);
+    timeline === fork.timeline &&
+    number >= fork.segment &&
+    number <= db.segment &&
+    records.some(({ prev }) => prev === db.last.id);
   return archived.some(isNext) && segmentsIn(world).some(isNext);
 }
 
