@@ -18,6 +18,14 @@ test.each([
   );
 });
 
+test.each([1, 2, 3, 4])(
+  'the audit restarts the database, which spare servers cannot replace (seed %i)',
+  async (seed) => {
+    const plan = '0s request c1 cycle x; 1s crash n1';
+    expect(await auditPlan(rowLock, plan, { ...parts, servers: 4, seed })).toMatchObject(PASSED);
+  },
+);
+
 test('the audit does not take a Chubby lock that a queued command will deny', async () => {
   const plan = '1s request c1 lock e; 2s request c2 lock e; 2s request c2 acl e write none';
   expect(await auditPlan(chubby, plan, parts)).toMatchObject(PASSED);

@@ -8,7 +8,7 @@ import { lockAudit } from '#protocols/shared/locks/verify/audit.ts';
 import { clientOf, serverOf, type LockWorld } from '#protocols/shared/locks/verify/records.ts';
 
 export function rowAudit(run: AuditedRun): AuditPlan {
-  const plan = lockAudit(run);
+  const plan = lockAudit(run, true);
   const repairs = absentOwners(run).map((client) => request(databaseOf(run.env), `end-session ${client}`));
   return {
     ...plan,
