@@ -56,6 +56,14 @@ test.each<[string, string, readonly Step[], RegExp]>([
   ['raft', 'two-phase', [ALL_ROUNDS, 'crash n2', 'request c1 put x 2'], /^c1’s write x = 2 succeeded with Raft/],
   ['ring', 'raft', [], /^The clients got the same outcomes in both runs\.$/],
   ['ring', 'raft', [ALL_ROUNDS, 'crash n3,n4,n5'], /^The cluster can make no progress with Raft\.$/],
+  [
+    'ring',
+    'zab',
+    [ALL_ROUNDS, 'Isolate n1', 'client c2 at n1', 'request c2>n1 get x'],
+    /^Only A had finished c1’s write x = 1 before the action at 290 ms\.$/,
+  ],
+  ['ring', 'zab', [ALL_ROUNDS, 'client c2 at n1', 'request c2>n1 get x'], /^Only A had finished c1’s write/],
+  ['ring', 'zab', [ALL_ROUNDS, 'client c2 at n1', 'request c2>n1 get y'], /^Only A had finished c1’s write/],
   ['ring', 'raft', [ALL_ROUNDS, 'request c1 get elk'], /^Only A started with data on its disks\.$/],
 ])('%s against %s after %j concludes fairly, also from its link', async (a, b, steps, expected) => {
   const lab = await compare(a, b, steps);

@@ -6,7 +6,6 @@ import { routeOf } from '#app/play/requests/address.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { dropsLastMessage } from '#app/run/last-messages.ts';
 import { items } from '#base/sequence.ts';
-import type { Operation } from '#checks/history.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { renameNodes } from '#model/choice-nodes.ts';
 import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
@@ -18,7 +17,7 @@ import { print, printPlan } from '#model/text.ts';
 import type { Planned } from '#model/trace.ts';
 import { endsOf, wasPlanned, type World } from '#model/world.ts';
 import { canRunLine } from './other-protocol.ts';
-import { LETTERS, mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
+import { LETTERS, mapPair, otherSide, SIDES, type Pair } from './pair.ts';
 import { firstMembersOf, ownSpares, removeSpares } from './spares.ts';
 import { comparisonStrings } from './strings/en.ts';
 import type { Position } from './summary.ts';
@@ -27,9 +26,6 @@ export interface Mismatch {
   readonly kind: 'members' | 'disks' | 'plan' | 'actions' | 'messages' | 'leader' | 'unread' | 'loss' | 'timing';
   readonly text: string;
 }
-
-/** An older request is waiting for something, instead of going through its protocol's steps. */
-const EXCHANGE_DELAYS = 10;
 
 interface Action {
   readonly line: Planned;
@@ -70,35 +66,6 @@ export function findMismatches(ends: Pair<Position>, language: Language): readon
     if (unread !== undefined) found.push({ kind: 'unread', text: strings.unread(letter, ...unread) });
   }
   return found;
-}
-
-/** Finds a difference that may explain why a request succeeded only on `side`, and that would not matter otherwise. */
-export function findAdvantage(
-  ends: Pair<Position>,
-  requests: Pair<Operation>,
-  side: Side,
-  language: Language,
-): Mismatch | null {
-  const strings = comparisonStrings[language].mismatch;
-  const places = mapPair(ends, ({ branch: { plugin, moments } }, one) => {
-    const { choice, world } = moments[requests[one].invoked.seq]!;
-    return { to: choice?.type === 'request' ? choice.to : undefined, leader: leaderOf(plugin.protocol, world) };
-  });
-  const [own, other] = [places[side], places[otherSide(side)]];
-  if (own.to === own.leader && other.to === own.to && other.leader !== null && other.leader !== own.to)
-    return { kind: 'leader', text: strings.addressee(LETTERS[side], requests[side].invoked.at, own.to) };
-  const [a, b] = mapPair(ends, (end, one) => findInterruption(end, requests[one]));
-  return a !== undefined && a === b ? { kind: 'timing', text: strings.timing(a) } : null;
-}
-
-/** The time of the first fault during a request's exchange. */
-function findInterruption(
-  { branch: { moments }, cursor }: Position,
-  { invoked, returned }: Operation,
-): Millis | undefined {
-  const during = moments.slice(invoked.seq, (returned?.seq ?? cursor) + 1);
-  const world = during.find(({ choice }) => CATEGORY[choice!.type] === 'fault')?.world;
-  return world && world.now - invoked.at <= EXCHANGE_DELAYS * world.network.latency[1] ? world.now : undefined;
 }
 
 function hasRandomLoss({ branch, cursor }: Position): boolean {

@@ -109,6 +109,7 @@ export const table = translate<typeof comparisonStrings>('comparison', {
     leader: (run, at, leader) => `${millis(at)} 时的故障只在 ${run} 中影响了 Leader（${leader}）。`,
     addressee: (run, at, leader) => `${millis(at)} 时的请求只在 ${run} 中发给了 Leader（${leader}）。`,
     timing: (at) => `${millis(at)} 时的故障打断了请求，而两边的请求可能处于不同的步骤。`,
+    lag: (run, at, request) => zh`在 ${millis(at)} 时的操作之前，只有 ${run} 完成了${request}。`,
     loss: '随机丢包在两边丢失的消息不同。',
     unread: (run, client, key) => zh`在 ${run} 中，写入只会替换客户端读过的版本，而 ${client} 没有先读取 ${key}。`,
   },

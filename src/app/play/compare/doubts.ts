@@ -1,0 +1,67 @@
+/** Accidents of timing and placement that may explain why two protocols gave their clients different outcomes. */
+import type { Operation } from '#checks/history.ts';
+import { leaderOf } from '#kernel/plan.ts';
+import { CATEGORY } from '#model/choice.ts';
+import type { Language } from '#model/language.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { Mismatch } from './mismatches.ts';
+import { LETTERS, mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
+import { commonRequests, hasSucceeded, nameRequest, type Result } from './results.ts';
+import { comparisonStrings } from './strings/en.ts';
+import type { Position } from './summary.ts';
+
+/** An older request is waiting for something, instead of going through its protocol's steps. */
+const EXCHANGE_DELAYS = 10;
+
+/** Actions keep their times, so one that followed a request in one run can overtake it in a slower protocol. */
+export function findLag(ends: Pair<Position>, results: Pair<Result>, language: Language): Mismatch | null {
+  for (const pair of commonRequests(...results)) {
+    for (const side of SIDES) {
+      const [served, other] = [pair[side], pair[otherSide(side)]];
+      if (!hasSucceeded(served)) continue;
+      const { seq } = served.returned!;
+      const { firstFault } = results[side];
+      // A request that never succeeds after a fault may be blocked by that fault, instead of being slow.
+      if (firstFault >= 0 && firstFault < seq && !hasSucceeded(other)) continue;
+      const at = findNextAction(ends[side], seq);
+      if (at === undefined || (other.returned?.at ?? Infinity) <= at) continue;
+      const request = nameRequest(results[side], served, language);
+      return { kind: 'timing', text: comparisonStrings[language].mismatch.lag(LETTERS[side], at, request) };
+    }
+  }
+  return null;
+}
+
+/** The time of the user's first action after an event. */
+function findNextAction({ branch, cursor }: Position, event: number): Millis | undefined {
+  return branch.script.find(([seq]) => seq >= event && seq < cursor)?.[1];
+}
+
+/** Finds a difference that may explain why a request succeeded only on `side`, and that would not matter otherwise. */
+export function findAdvantage(
+  ends: Pair<Position>,
+  requests: Pair<Operation>,
+  side: Side,
+  language: Language,
+): Mismatch | null {
+  const strings = comparisonStrings[language].mismatch;
+  const places = mapPair(ends, ({ branch: { plugin, moments } }, one) => {
+    const { choice, world } = moments[requests[one].invoked.seq]!;
+    return { to: choice?.type === 'request' ? choice.to : undefined, leader: leaderOf(plugin.protocol, world) };
+  });
+  const [own, other] = [places[side], places[otherSide(side)]];
+  if (own.to === own.leader && other.to === own.to && other.leader !== null && other.leader !== own.to)
+    return { kind: 'leader', text: strings.addressee(LETTERS[side], requests[side].invoked.at, own.to) };
+  const [a, b] = mapPair(ends, (end, one) => findInterruption(end, requests[one]));
+  return a !== undefined && a === b ? { kind: 'timing', text: strings.timing(a) } : null;
+}
+
+/** The time of the first fault during a request's exchange. */
+function findInterruption(
+  { branch: { moments }, cursor }: Position,
+  { invoked, returned }: Operation,
+): Millis | undefined {
+  const during = moments.slice(invoked.seq, (returned?.seq ?? cursor) + 1);
+  const world = during.find(({ choice }) => CATEGORY[choice!.type] === 'fault')?.world;
+  return world && world.now - invoked.at <= EXCHANGE_DELAYS * world.network.latency[1] ? world.now : undefined;
+}
