@@ -1,5 +1,6 @@
 /** `window.lab`, the embedding messages and the addresses of views are still as `testdata/page.txt` lists them. */
 import { expect, onTestFinished, test, vi } from 'vitest';
+import type { Lab } from '#app/lab.ts';
 import * as address from '#app/site/address/address.ts';
 import { connectPage } from '#app/site/address/embedding.ts';
 import { syncAddress } from '#app/site/address/sync-address.ts';
@@ -10,7 +11,7 @@ import { settled } from '#testing/idle-lab.ts';
 import { routes } from '#ui/root/routes.ts';
 import { claimInAddress } from '#ui/shared/claim-address.ts';
 import { blocksOfKind, fieldMismatches, parseBlocks } from './fields.ts';
-import { labInFakePage, SOURCES } from './page.ts';
+import { describeScreen, labInFakePage, SOURCES } from './page.ts';
 import { textOf } from './saved.ts';
 
 const BLOCKS = parseBlocks(textOf('page.txt'));
@@ -29,14 +30,24 @@ test('members of window.lab in a comparison', { tags: 'slow' }, async () => {
   expect(fieldMismatches([lab], members)).toEqual([]);
 });
 
-test.each(blocksOfKind(BLOCKS, 'state after'))('the state of window.lab after %s', async (calls, fields) => {
+async function openAndCall(calls: string): Promise<Lab> {
   const lab = await labInFakePage();
   await address.openFragment(lab, SOURCES, LINK);
   for (const [name, ...values] of JSON.parse(calls) as [string, ...unknown[]][]) {
     await Reflect.apply(Reflect.get(lab, name), lab, values);
     await settled(lab);
   }
+  return lab;
+}
+
+test.each(blocksOfKind(BLOCKS, 'state after'))('the state of window.lab after %s', async (calls, fields) => {
+  const lab = await openAndCall(calls);
   expect(fieldMismatches([lab.store.getState()], fields)).toEqual([]);
+});
+
+test.each(blocksOfKind(BLOCKS, 'screen after'))('the screen after %s', async (calls, fields) => {
+  const lab = await openAndCall(calls);
+  expect(fieldMismatches([describeScreen(lab)], fields)).toEqual([]);
 });
 
 test.each(blocksOfKind(BLOCKS, 'state of'))('the state of window.lab for %s', async (_, [link = '', ...fields]) => {

@@ -63,10 +63,11 @@ export function savedFile(lab: Lab): string {
 }
 
 function describeRun(lab: Lab): object {
-  const { branch, cursor, length, time, about, scenarioId } = lab.store.getState();
+  const { branch, cursor, length, time, about, scenarioId, original } = lab.store.getState();
   return {
     protocol: branch.scenario.protocol,
     scenario: scenarioId,
+    originalScenario: original.scenarioId,
     about,
     event: cursor,
     events: length - 1,
