@@ -10,7 +10,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Ending, Round } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
-import { LIMITS, type Moment, type World } from '#model/world.ts';
+import { isOverLimit, LIMITS, type Moment, type World } from '#model/world.ts';
 import { tellChoice } from './action-text.ts';
 import { findingsAt } from './findings.ts';
 import { Narrator } from './narrator.ts';
@@ -23,6 +23,8 @@ import type { Voice } from './voice.ts';
 const QUIET_EVENTS = 3_000;
 /** The same while the plan has further lines. No press of Round simulates more events than this. */
 export const MOST_EVENTS_AHEAD = 20_000;
+/** After this long without a round, the story ends before routine messages for paused nodes fill the network. */
+const IDLE_MS = 5_000;
 /** After a fault or an undo, at most this many events are read again. */
 const CHECKPOINT_EVENTS = 256;
 
@@ -256,6 +258,8 @@ export class Reading {
       future.isOver = next === null;
       if (next === null) break;
       const moment = apply(plugin.protocol, scenario, world, next[1], next[0]);
+      future.isOver = moment.losses.some(isOverLimit) && this.isIdle(future, world);
+      if (future.isOver) break;
       if (future.tip.moments.length > CHECKPOINT_EVENTS) future.tip = tipOf(future.tip);
       extend(future.tip, moment);
       const findings = findingsAt(this.voice, future.tip, future.tip.moments.length - 1, false);
@@ -263,6 +267,12 @@ export class Reading {
       if (world.planned < moment.world.planned) future.quietSince = moment.world.seq;
     }
     return future;
+  }
+
+  private isIdle({ narrator, rounds, scenario }: Future, { now, seq, planned }: World): boolean {
+    if (planned < scenario.plan.length || narrator.stalledSince(seq).clients.length > 0) return false;
+    const latest = narrator.open() ?? rounds.at(-1) ?? this.rounds.at(-1);
+    return now - (latest?.at ?? 0) >= IDLE_MS;
   }
 }
 
