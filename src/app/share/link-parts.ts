@@ -49,6 +49,9 @@ export const LINK_PARTS: ReadonlyMap<string, PartKind> = new Map(
     example: 'name',
     scheme: 'name',
     add: 'name',
+    size: 'text',
+    servers: 'text',
+    keys: 'text',
     // Other pages
     claim: 'name',
     family: 'name',

@@ -70,6 +70,11 @@ test('a saved link may end with a key that ends with punctuation', () => {
   }
 });
 
+test.each(['A=10\nB=60', 'A=10，B=60'])('the lists of a typed ring exercise keep the separator in %j', (list) => {
+  const fragment = `#/placement?${new URLSearchParams({ example: 'exercise', size: '100', servers: list, keys: list })}`;
+  expect(repairLink(fragment)).toBe(fragment);
+});
+
 test('no frozen link is changed, or has an unread part', { tags: 'slow' }, () => {
   const folder = 'src/testing/saved-runs/testdata';
   const links = readdirSync(folder)

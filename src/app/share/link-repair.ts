@@ -76,8 +76,8 @@ function undoEscapes(fragment: string): string {
       .replace(/%(?:25)*3F/i, '?')
       .replace(ESCAPED_NAME, decode)
       .replace(/^[^=]*/, decode);
-  // Of all text values, only a key can contain a Chinese comma or full stop.
-  const ended = fragment.includes('key=') ? fragment : fragment.replace(/%EF%BC%8C|%E3%80%82/, decode);
+  // Of all text values, only a key and the lists of a ring exercise can contain a Chinese comma or full stop.
+  const ended = /(?:keys?|servers)=/.test(fragment) ? fragment : fragment.replace(/%EF%BC%8C|%E3%80%82/, decode);
   return ended.replace(ESCAPES, (escapes, data?: string) => data ?? decode(escapes));
 }
 
