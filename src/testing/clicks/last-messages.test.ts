@@ -123,7 +123,13 @@ test.each([
   ['raft', 'election-and-write', 'n3', 'AppendEntries', 'x = 1 is lost: n3 crashed before replicating it'],
   ['zab', 'epoch-and-write', 'n3', 'PROPOSAL (broadcast)', 'x = 1 is lost: n3 crashed before replicating it'],
   ['two-phase', 'all-or-nothing', 'n1', 'Work', 'is undecided, because n1 crashed before any other server heard of it'],
-  ['two-phase', 'all-or-nothing', 'n1', 'Prepare (phase 1)', 'is aborted, because n1 crashed before it decided'],
+  [
+    'two-phase',
+    'all-or-nothing',
+    'n1',
+    'Prepare (phase 1)',
+    'is aborted, because n1 crashed before n2, n3 and n4 had voted',
+  ],
   ['two-phase', 'all-or-nothing', 'n2', 'Vote', 'is aborted, because n1 timed out waiting for n2'],
   [
     'two-phase',

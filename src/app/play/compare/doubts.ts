@@ -17,19 +17,24 @@ const EXCHANGE_DELAYS = 10;
 export function findLag(ends: Pair<Position>, results: Pair<Result>, language: Language): Mismatch | null {
   for (const pair of commonRequests(...results)) {
     for (const side of SIDES) {
-      const [served, other] = [pair[side], pair[otherSide(side)]];
-      if (!hasSucceeded(served)) continue;
-      const { seq } = served.returned!;
-      const { firstFault } = results[side];
-      // A request that never succeeds after a fault may be blocked by that fault, instead of being slow.
-      if (firstFault >= 0 && firstFault < seq && !hasSucceeded(other)) continue;
-      const at = findNextAction(ends[side], seq);
+      const [ended, other] = [pair[side], pair[otherSide(side)]];
+      if (ended.returned === null || !mayLagMatter(results[side], ended, other)) continue;
+      const at = findNextAction(ends[side], ended.returned.seq);
       if (at === undefined || (other.returned?.at ?? Infinity) <= at) continue;
-      const request = nameRequest(results[side], served, language);
-      return { kind: 'timing', text: comparisonStrings[language].mismatch.lag(LETTERS[side], at, request) };
+      const { finished, gaveUp } = comparisonStrings[language].mismatch;
+      const tell = hasSucceeded(ended) ? finished : gaveUp;
+      return { kind: 'timing', text: tell(LETTERS[side], at, nameRequest(results[side], ended, language)) };
     }
   }
   return null;
+}
+
+function mayLagMatter({ plugin, firstFault }: Result, ended: Operation, other: Operation): boolean {
+  // A more patient client may have waited until the fault was repaired.
+  if (!hasSucceeded(ended)) return hasSucceeded(other);
+  if (plugin.spec?.reads?.(ended.command)) return false;
+  // A write that never succeeds after a fault may be blocked by that fault, instead of being slow.
+  return hasSucceeded(other) || firstFault < 0 || firstFault > ended.returned!.seq;
 }
 
 /** The time of the user's first action after an event. */
@@ -52,6 +57,16 @@ export function findAdvantage(
   const [own, other] = [places[side], places[otherSide(side)]];
   if (own.to === own.leader && other.to === own.to && other.leader !== null && other.leader !== own.to)
     return { kind: 'leader', text: strings.addressee(LETTERS[side], requests[side].invoked.at, own.to) };
+  return findSharedInterruption(ends, requests, language);
+}
+
+/** One fault can meet two protocols at different steps of a request. */
+export function findSharedInterruption(
+  ends: Pair<Position>,
+  requests: Pair<Operation>,
+  language: Language,
+): Mismatch | null {
+  const strings = comparisonStrings[language].mismatch;
   const [a, b] = mapPair(ends, (end, one) => findInterruption(end, requests[one]));
   return a !== undefined && a === b ? { kind: 'timing', text: strings.timing(a) } : null;
 }

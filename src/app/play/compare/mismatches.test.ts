@@ -6,6 +6,7 @@
 import { expect, test } from 'vitest';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { offersTraffic, toggleTraffic } from '#app/play/stepping/traffic-toggle.ts';
 import { firstBranch } from '#app/run/branch.ts';
 import { linkTo, openFragment } from '#app/site/address/address.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -13,7 +14,7 @@ import { openingScenario } from '#model/scenario-preset.ts';
 import { parse, print } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import { ALL_ROUNDS, runExperiment, type Step } from '#testing/experiment.ts';
-import { settled } from '#testing/idle-lab.ts';
+import { goTo, settled } from '#testing/idle-lab.ts';
 import { comparisonOf } from './comparison-status.ts';
 import { forPartner, partnersOf } from './partners.ts';
 import { compareWith } from './start.ts';
@@ -64,6 +65,16 @@ test.each<[string, string, readonly Step[], RegExp]>([
   ],
   ['ring', 'zab', [ALL_ROUNDS, 'client c2 at n1', 'request c2>n1 get x'], /^Only A had finished c1’s write/],
   ['ring', 'zab', [ALL_ROUNDS, 'client c2 at n1', 'request c2>n1 get y'], /^Only A had finished c1’s write/],
+  ['ring', 'raft', [ALL_ROUNDS, 'client c2 at n1', 'request c2>n1 get x'], /^The clients got the same outcomes/],
+  ['ring', 'zab', [ALL_ROUNDS, 'crash n3,n4,n5'], /^Only A had finished c1’s write/],
+  [
+    'ring',
+    'multi-paxos',
+    [ALL_ROUNDS, 'Isolate n3', 'client c2 at n3', 'request c2>n3 get x', ALL_ROUNDS, 'Heal'],
+    /^Only A had given up on c2’s read of x/,
+  ],
+  ['multi-paxos', 'zab', [ALL_ROUNDS, 'crash n1,n2'], /^Neither cluster .* Only A had finished c1’s write/],
+  ['two-phase', 'three-phase', [2, 'Isolate n1'], /^Neither cluster .* The fault at 125 ms interrupted a request/],
   ['ring', 'raft', [ALL_ROUNDS, 'request c1 get elk'], /^Only A started with data on its disks\.$/],
 ])('%s against %s after %j concludes fairly, also from its link', async (a, b, steps, expected) => {
   const lab = await compare(a, b, steps);
@@ -77,6 +88,16 @@ test('a run that is still electing its leader concludes with the last of two que
   const lab = await compare('ring', 'multi-paxos', steps);
   await finish(lab);
   expect(pairOf(lab).store.getState().ending!.conclusions[1].text).toMatch(/^c1 read x = 2 /);
+});
+
+test('traffic that was carried into a comparison can be stopped, and then both runs conclude', async () => {
+  const lab = await compare('raft', 'zab', [ALL_ROUNDS, 'Traffic']);
+  const controller = controllerOf(lab);
+  expect(offersTraffic(controller)).toBe(false);
+  await goTo(lab, 1_500);
+  expect(offersTraffic(controller)).toBe(true);
+  await toggleTraffic(controller);
+  expect(await finish(lab)).toBe('Neither run violated a property.');
 });
 
 test('an action in one run is a mismatch until it is undone, and a crash of each leader is none', async () => {

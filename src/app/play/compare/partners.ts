@@ -1,10 +1,11 @@
 /** The protocols that the page offers for a comparison, and the scenario that it gives them. */
 import type { Branch } from '#app/run/branch.ts';
+import { leaderOf } from '#kernel/plan.ts';
 import { play } from '#kernel/replay.ts';
-import { clockSchedulerUntil } from '#kernel/schedule.ts';
+import { clockScheduler, clockSchedulerUntil } from '#kernel/schedule.ts';
 import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Planned } from '#model/trace.ts';
+import type { Planned, Scenario } from '#model/trace.ts';
 import type { Setup } from './counterpart.ts';
 import { canRunLine, forProtocol, type Translated } from './other-protocol.ts';
 import { firstMembersOf, removeSpares } from './spares.ts';
@@ -39,7 +40,28 @@ export function forPartner(from: Setup, plugin: ProtocolPlugin): Translated {
   const stopped = down.filter((id) => servers.includes(id));
   const plan = rest.plan.map(([at, choice]): Planned => [at, removeSpares(choice, spares)]);
   const scenario = { ...rest, servers, plan, ...(stopped.length > 0 && { stopped }) };
-  return unaddressLeaderless(forProtocol({ plugin: from.plugin, scenario }, plugin));
+  return unaddressLeaderless(electEarly(forProtocol({ plugin: from.plugin, scenario }, plugin)));
+}
+
+/** A story that needs no election leaves no time for one, so the first timeout moves to the start if that is enough. */
+function electEarly(setup: Translated): Translated {
+  const {
+    plugin: { protocol },
+    scenario,
+  } = setup;
+  const [firstRequestAt] = scenario.plan.find(([, { type }]) => type === 'request') ?? [];
+  if (firstRequestAt === undefined || scenario.plan.some(([, { type }]) => type === 'fire')) return setup;
+  const isReadyIn = (one: Scenario): boolean =>
+    [...play(protocol, one, clockSchedulerUntil(one, firstRequestAt), TRIAL_EVENTS)].some(
+      ({ world }) => leaderOf(protocol, world) !== null,
+    );
+  if (isReadyIn(scenario)) return setup;
+  for (const { choice } of play(protocol, scenario, clockScheduler(scenario), TRIAL_EVENTS)) {
+    if (choice?.type !== 'fire' || !scenario.servers.includes(choice.node)) continue;
+    const early: Scenario = { ...scenario, plan: [[0, choice], ...scenario.plan] };
+    return isReadyIn(early) ? { ...setup, scenario: early } : setup;
+  }
+  return setup;
 }
 
 /** A request for `leader` is refused where there is none, so the client chooses the server instead. */

@@ -18,6 +18,8 @@ export async function toggleTraffic(controller: Controller): Promise<void> {
 
 export function offersTraffic({ mode, isFreePlay, lab }: Controller): boolean {
   const { protocol, commands } = lab.store.getState().branch.plugin;
-  if (!isFreePlay || mode.kind === 'witness' || mode.kind === 'editing-start') return false;
+  // Traffic that was carried into a comparison must be stopped before the runs can conclude.
+  const canStop = mode.kind === 'comparison' && trafficIn(momentOf(lab.store.getState()).world).length > 0;
+  if (!(isFreePlay || canStop) || mode.kind === 'witness' || mode.kind === 'editing-start') return false;
   return isCoreSubject(protocol.name) && commands.hasTraffic === true;
 }

@@ -35,9 +35,8 @@ export function causeOfAbort(end: End, transaction: Begun, language: Language): 
   const { tid, coordinator, began } = transaction;
   const decision = claimsAbout(end, transaction, 'decides')[0]?.moment;
   const decided = decision?.world.seq ?? Infinity;
-  const refusals = claimsAbout(end, transaction, 'votes').filter(
-    ({ vote, moment }) => vote === 'no' && moment.world.seq <= decided,
-  );
+  const votes = claimsAbout(end, transaction, 'votes');
+  const refusals = votes.filter(({ vote, moment }) => vote === 'no' && moment.world.seq <= decided);
   // A participant that aborts alone also claims a No, without having been asked.
   const refusers = refusals.filter(({ moment }) => moment.packet?.message.type === 'PREPARE').map(({ by }) => by);
   const obstacle = refusals
@@ -49,8 +48,12 @@ export function causeOfAbort(end: End, transaction: Begun, language: Language): 
     moment.effects.some((one) => one.type === 'note' && one.note === 'gives-up-locks'),
   );
   if (impatient !== undefined) return causes.lockTimeout(impatient.by);
-  if (end.moments.slice(began, decided).some(({ world }) => world.nodes[coordinator]!.status === 'down'))
-    return causes.crashed(coordinator, false);
+  if (end.moments.slice(began, decided).some(({ world }) => world.nodes[coordinator]!.status === 'down')) {
+    // The crash would have blocked the participants if they had all voted.
+    const unasked = refusals.filter((one) => one.by !== coordinator && one === votes.find(({ by }) => by === one.by));
+    const nodes = end.scenario.servers.filter((node) => unasked.some(({ by }) => by === node));
+    return nodes.length > 0 ? causes.crashedEarly(coordinator, nodes) : causes.crashed(coordinator, false);
+  }
   const waiting =
     decision?.node === coordinator && decision.choice!.type === 'fire'
       ? stateOf(end.moments[decided - 1]!.world, coordinator).coordinating[tid]

@@ -119,7 +119,7 @@ test('a planned write that never finds a leader is accounted for', { tags: 'slow
 
 test.each([
   ['125ms request n3 vote no', 'The transaction is aborted, because n3 voted no.'],
-  ['125ms crash n1', 'The transaction is aborted, because n1 crashed before it decided.'],
+  ['125ms crash n1', 'The transaction is aborted, because n1 crashed before n2, n3 and n4 had voted.'],
 ])('after %s, only participants that were asked have voted', async (line, text) => {
   const plan = `100ms request c1>n1 put x 1; put y 2; put z 3 / ${line}`;
   expect(await conclude(twoPhase, 'all-or-nothing', plan)).toMatchObject({ text });

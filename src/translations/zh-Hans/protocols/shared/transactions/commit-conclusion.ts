@@ -40,6 +40,7 @@ export const table = translate<typeof commitConclusionStrings>('commit-conclusio
     refused: (node, operation, found) =>
       zh`${node} 投了反对票：“${operation}”${found === null ? '没有找到值' : zh`找到的值是 ${found}`}`,
     crashed: (node, hasDecided) => zh`${node} 在${hasDecided ? '决定送达' : '作出决定'}之前崩溃了`,
+    crashedEarly: (node, unasked) => zh`${node} 在 ${nodeList(unasked)} 投票之前就崩溃了`,
     unheard: (node) => zh`${node} 在其他节点得知该事务之前就崩溃了`,
     timedOut: (node, silent) => zh`${node} 等待 ${nodeList(silent)} 超时`,
     paused: (node) => zh`协调者 ${node} 已暂停`,
