@@ -1,10 +1,12 @@
 /** Accidents of timing and placement that may explain why two protocols gave their clients different outcomes. */
+import type { Branch } from '#app/run/branch.ts';
 import type { Operation } from '#checks/history.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { CATEGORY } from '#model/choice.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { Mismatch } from './mismatches.ts';
+import type { Moment } from '#model/world.ts';
+import { canLead, firstElectionIn, type Mismatch } from './mismatches.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
 import { commonRequests, hasSucceeded, nameRequest, type Result } from './results.ts';
 import { comparisonStrings } from './strings/en.ts';
@@ -40,6 +42,31 @@ function mayLagMatter({ plugin, firstFault }: Result, ended: Operation, other: O
 /** The time of the user's first action after an event. */
 function findNextAction({ branch, cursor }: Position, event: number): Millis | undefined {
   return branch.script.find(([seq]) => seq >= event && seq < cursor)?.[1];
+}
+
+/** Election timeouts are random, so an action can meet a leader in one run and an election in the other. */
+export function findLateElection(ends: Pair<Position>, language: Language): Mismatch | null {
+  if (ends.some((end) => firstElectionIn(end) === null)) return null;
+  for (const at of new Set(ends[0].branch.script.map(([, time]) => time))) {
+    const states = mapPair(ends, (end) => leadershipAt(end, at));
+    const side = SIDES.find((one) => states[one] === 'led' && states[otherSide(one)] === 'electing');
+    if (side !== undefined)
+      return { kind: 'leader', text: comparisonStrings[language].mismatch.led(LETTERS[side], at) };
+  }
+  return null;
+}
+
+/** Just before the user's actions at that time. Returns null if there are none, or if no leader ever follows. */
+function leadershipAt({ branch, cursor }: Position, time: Millis): 'led' | 'electing' | null {
+  const [seq] = branch.script.find(([event, at]) => at === time && event < cursor) ?? [];
+  if (seq === undefined) return null;
+  const wait = branch.moments.slice(seq, cursor + 1).findIndex((moment) => isLed(branch, moment));
+  return wait < 0 ? null : wait === 0 ? 'led' : 'electing';
+}
+
+function isLed(branch: Branch, { world }: Moment): boolean {
+  const leader = leaderOf(branch.plugin.protocol, world);
+  return leader !== null && canLead(branch, world, leader);
 }
 
 /** Finds a difference that may explain why a request succeeded only on `side`, and that would not matter otherwise. */

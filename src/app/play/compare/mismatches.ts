@@ -188,17 +188,21 @@ function findOwnLeaderLoss(own: Position, other: Position): readonly [Millis, No
   return loss && [loss[0], loss[1].leader];
 }
 
+/** Whether a server is running and in contact with a majority. */
+export function canLead({ scenario: { servers } }: Branch, world: World, id: NodeId): boolean {
+  return world.nodes[id]!.status === 'up' && 2 * contactsOf(world, id, servers).length > servers.length;
+}
+
 /** For each time at which faults met a working leader, whether they stopped it or took its majority. */
 function leadersAtFaults({ branch, cursor }: Position): ReadonlyMap<Millis, { leader: NodeId; isLost: boolean }> {
-  const { plugin, scenario, moments } = branch;
-  const works = (world: World, id: NodeId): boolean =>
-    world.nodes[id]!.status === 'up' && 2 * contactsOf(world, id, scenario.servers).length > scenario.servers.length;
+  const { plugin, moments } = branch;
   const leaders = new Map<Millis, { leader: NodeId; isLost: boolean }>();
   for (const { choice, world } of moments.slice(1, cursor + 1)) {
     if (CATEGORY[choice!.type] !== 'fault') continue;
     const before = moments[world.seq - 1]!.world;
     const leader = leaderOf(plugin.protocol, before);
-    if (leader !== null && works(before, leader)) leaders.set(world.now, { leader, isLost: !works(world, leader) });
+    if (leader !== null && canLead(branch, before, leader))
+      leaders.set(world.now, { leader, isLost: !canLead(branch, world, leader) });
   }
   return leaders;
 }

@@ -135,6 +135,7 @@ const en = {
       `Only ${run} had finished ${request} before the action at ${millis(at)}.`,
     gaveUp: (run: string, at: Millis, request: string) =>
       `Only ${run} had given up on ${request} before the action at ${millis(at)}.`,
+    led: (run: string, at: Millis) => `Only ${run} had a working leader before the action at ${millis(at)}.`,
     loss: 'Random loss does not hit the same messages in both runs.',
     unread: (run: string, client: NodeId, key: string) =>
       `In ${run}, a write replaces only what its client has read, and ${client} did not read ${key} first.`,

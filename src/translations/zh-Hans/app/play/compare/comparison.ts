@@ -111,6 +111,7 @@ export const table = translate<typeof comparisonStrings>('comparison', {
     timing: (at) => `${millis(at)} 时的故障打断了请求，而两边的请求可能处于不同的步骤。`,
     finished: (run, at, request) => zh`在 ${millis(at)} 时的操作之前，只有 ${run} 完成了 ${request}。`,
     gaveUp: (run, at, request) => zh`在 ${millis(at)} 时的操作之前，只有 ${run} 放弃了 ${request}。`,
+    led: (run, at) => `在 ${millis(at)} 时的操作之前，只有 ${run} 有正常工作的 Leader。`,
     loss: '随机丢包在两边丢失的消息不同。',
     unread: (run, client, key) => zh`在 ${run} 中，写入只会替换客户端读过的版本，而 ${client} 没有先读取 ${key}。`,
   },
