@@ -2,7 +2,7 @@
 import type { Branch } from '#app/run/branch.ts';
 import type { Operation } from '#checks/history.ts';
 import { leaderOf } from '#kernel/plan.ts';
-import { CATEGORY } from '#model/choice.ts';
+import { CATEGORY, type Choice } from '#model/choice.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
@@ -84,26 +84,26 @@ export function findAdvantage(
   const [own, other] = [places[side], places[otherSide(side)]];
   if (own.to === own.leader && other.to === own.to && other.leader !== null && other.leader !== own.to)
     return { kind: 'leader', text: strings.addressee(LETTERS[side], requests[side].invoked.at, own.to) };
-  return findSharedInterruption(ends, requests, language);
+  return findInterruption(ends, requests, language);
 }
 
-/** One fault can meet two protocols at different steps of a request. */
-export function findSharedInterruption(
+/** One fault can meet two protocols at different steps of a request, or before one of them has sent it. */
+export function findInterruption(
   ends: Pair<Position>,
   requests: Pair<Operation>,
   language: Language,
+  ignored: readonly Choice['type'][] = [],
 ): Mismatch | null {
-  const strings = comparisonStrings[language].mismatch;
-  const [a, b] = mapPair(ends, (end, one) => findInterruption(end, requests[one]));
-  return a !== undefined && a === b ? { kind: 'timing', text: strings.timing(a) } : null;
+  const times = SIDES.flatMap((side) => faultsDuring(ends[side], requests[side]))
+    .filter(({ choice }) => !ignored.includes(choice!.type))
+    .map(({ world }) => world.now);
+  if (times.length === 0) return null;
+  return { kind: 'timing', text: comparisonStrings[language].mismatch.timing(Math.min(...times)) };
 }
 
-/** The time of the first fault during a request's exchange. */
-function findInterruption(
-  { branch: { moments }, cursor }: Position,
-  { invoked, returned }: Operation,
-): Millis | undefined {
-  const during = moments.slice(invoked.seq, (returned?.seq ?? cursor) + 1);
-  const world = during.find(({ choice }) => CATEGORY[choice!.type] === 'fault')?.world;
-  return world && world.now - invoked.at <= EXCHANGE_DELAYS * world.network.latency[1] ? world.now : undefined;
+function faultsDuring({ branch: { moments }, cursor }: Position, { invoked, returned }: Operation): readonly Moment[] {
+  return moments
+    .slice(invoked.seq, (returned?.seq ?? cursor) + 1)
+    .filter(({ choice }) => CATEGORY[choice!.type] === 'fault')
+    .filter(({ world }) => world.now - invoked.at <= EXCHANGE_DELAYS * world.network.latency[1]);
 }

@@ -81,6 +81,8 @@ test.each<[string, string, readonly Step[], RegExp]>([
   ],
   ['multi-paxos', 'zab', [ALL_ROUNDS, 'crash n1,n2'], /^Neither cluster .* Only A had finished c1’s write/],
   ['two-phase', 'three-phase', [2, 'Isolate n1'], /^Neither cluster .* The fault at 125 ms interrupted a request/],
+  ['two-phase', 'three-phase', [4, 'Isolate n3'], /^The fault at 145 ms interrupted a request/],
+  ['ring', 'multi-paxos', [ALL_ROUNDS, 'request c1>n2 put x 2', 1, 'crash n2'], /^The fault at 305 ms interrupted/],
   ['ring', 'raft', [ALL_ROUNDS, 'request c1 get elk'], /^Only A started with data on its disks\.$/],
 ])('%s against %s after %j concludes fairly, also from its link', async (a, b, steps, expected) => {
   const lab = await compare(a, b, steps);
