@@ -43,6 +43,11 @@ test.each([
   expect(await inspectGuide(clickOf(...click))).toEqual([]);
 });
 
+test('a run concludes although a removed server keeps starting elections', async () => {
+  const click = clickOf('#lesson=majority', 0, 'client c2 at n1');
+  expect(await inspectGuide({ ...click, choices: [...click.choices, parse('request c2>n1 remove n4')] })).toEqual([]);
+});
+
 test('a player that overlooks the click is caught', async () => {
   const mistakes = await inspectGuide(clickOf('#lesson=majority', 1, 'crash n2'), (lab) => {
     vi.spyOn(controllerOf(lab).guide!, 'hasActedBetween').mockReturnValue(false);

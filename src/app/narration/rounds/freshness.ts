@@ -153,7 +153,8 @@ export class Freshness {
     this.attempts.set(`${node} ${note}`, this.attemptsAt(beat) + 1).set(note, 0);
     if (!this.notes.has(note)) this.notes = new Set([...this.notes, note]);
     if (line.isHopeless) this.hopelessSteps += 1;
-    if (line.endsAfter !== undefined) this.setbacksLeft = line.endsAfter - ++this.setbacks;
+    if (line.endsAfter !== undefined)
+      this.setbacksLeft = Math.min(this.setbacksLeft - 1, line.endsAfter - ++this.setbacks);
     if (line.weight === 'result') {
       this.attempts.clear();
       this.retrying.clear();

@@ -21,14 +21,19 @@ export function withDisruptions<S extends Summary>(
   const depositions = depositionsIn(moments, 'newer-term', 'leader');
   const last = depositions.at(-1);
   if (last === undefined) return summary;
-  const node = deposerAt(last);
-  const state = memoryOf(world.nodes[node]);
+  const isDisruptive = (id: NodeId): boolean => {
+    const state = memoryOf(world.nodes[id]);
+    return state !== null && mayCampaign(state) && !isVoter(observed.configs.at(-1)!.config, id);
+  };
+  // A voter may have deposed the last leader in the elections that a removed server set off.
+  const recent = depositions.slice(-MOST_DEPOSED.byRemoved).map(deposerAt);
+  const node = contactsOf(world, last.node!, recent).findLast(isDisruptive) ?? deposerAt(last);
   const lead = (statement: Statement): S => ({
     ...summary,
     statements: [statement, ...summary.statements],
     answer: ({ asksAbout }: AskedQuestion) => (asksAbout === undefined ? statement : null),
   });
-  if (state !== null && mayCampaign(state) && !isVoter(observed.configs.at(-1)!.config, node))
+  if (isDisruptive(node))
     return {
       ...lead({ rank: 'blocked', text: strings.disrupts(node), sequel: strings.remedy(node) }),
       suggestions: [
