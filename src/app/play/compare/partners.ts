@@ -45,10 +45,8 @@ export function forPartner(from: Setup, plugin: ProtocolPlugin): Translated {
 
 /** A story that needs no election leaves no time for one, so the first timeout moves to the start if that is enough. */
 function electEarly(setup: Translated): Translated {
-  const {
-    plugin: { protocol },
-    scenario,
-  } = setup;
+  const { scenario } = setup;
+  const { protocol } = setup.plugin;
   const [firstRequestAt] = scenario.plan.find(([, { type }]) => type === 'request') ?? [];
   if (firstRequestAt === undefined || scenario.plan.some(([, { type }]) => type === 'fire')) return setup;
   const isReadyIn = (one: Scenario): boolean =>
