@@ -129,7 +129,7 @@ for (const [zoom, viewport] of Object.entries(ZOOMED))
 
     for (const story of [...STORIES, 'raft/figure-7'])
       test(`axe finds nothing in ${story}, its card and its drawers`, async ({ lab }) => {
-        skipUnlessSampled();
+        if (story !== 'raft/figure-7') skipUnlessSampled();
         test.slow();
         await lab.open(`#/${story}`);
         await lab.settles();

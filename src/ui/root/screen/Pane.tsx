@@ -5,6 +5,7 @@ import styles from './screen.module.css';
 export function Pane({ children }: { readonly children: ReactNode }) {
   const pane = useRef<HTMLDivElement>(null);
   useEffect(() => markOverflow(pane.current!), []);
+  useEffect(() => allowKeyboardScrolling(pane.current!), []);
   useEffect(() => rewindAtNewSentence(pane.current!), []);
   return (
     <div ref={pane} className={styles.pane} data-part="pane">
@@ -14,16 +15,22 @@ export function Pane({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** Watches the empty last child. The margin ignores an overflow that is only padding. */
+/** The margin ignores an overflow that is only padding. */
 function markOverflow(pane: HTMLElement): () => void {
-  const observer = new IntersectionObserver(
-    (entries) => {
-      pane.toggleAttribute('data-more', !entries.at(-1)!.isIntersecting);
-      // The keyboard must be able to scroll it.
-      pane.tabIndex = pane.hasAttribute('data-more') || pane.scrollTop > 0 ? 0 : -1;
-    },
-    { root: pane, rootMargin: '6px' },
-  );
+  return watchEnd(pane, '6px', (isHidden) => pane.toggleAttribute('data-more', isHidden));
+}
+
+/** Even a few hidden pixels can be part of a line. */
+function allowKeyboardScrolling(pane: HTMLElement): () => void {
+  return watchEnd(pane, '1px', (isHidden) => {
+    pane.tabIndex = isHidden || pane.scrollTop > 0 ? 0 : -1;
+  });
+}
+
+/** Watches the empty last child. */
+function watchEnd(pane: HTMLElement, rootMargin: string, onChange: (isHidden: boolean) => void): () => void {
+  const options = { root: pane, rootMargin };
+  const observer = new IntersectionObserver((entries) => onChange(!entries.at(-1)!.isIntersecting), options);
   observer.observe(pane.lastElementChild!);
   return () => observer.disconnect();
 }
