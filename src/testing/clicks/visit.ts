@@ -48,11 +48,9 @@ export async function openStory(plugin: ProtocolPlugin, id: string, quietMs: Sto
   const voice = await loadVoice(branch.plugin, branch.scenario, 'en');
   const stageView = (await branch.plugin.stageView!()).en;
   const questioner = await plugin.questions?.();
-  const conclusions = await loadConclusions(voice);
-  const leg = playToEnd(
-    { preset, voice, conclusions, stageView, questioner, reading: new Reading(voice, branch.moments[0]!), quietMs },
-    branch,
-  );
+  const reading = new Reading(voice, branch.moments[0]!);
+  const conclusions = await loadConclusions(voice, reading);
+  const leg = playToEnd({ preset, voice, conclusions, stageView, questioner, reading, quietMs }, branch);
   return { ...leg, stops: leg.stops.with(0, endOfStart(branch)) };
 }
 

@@ -2,8 +2,9 @@
 import type { Lab } from '#app/lab.ts';
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
-import { finaleAt, type Experiment } from '#app/play/stepping/experiments.ts';
+import { finaleAt, offersRule, type Experiment } from '#app/play/stepping/experiments.ts';
 import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
+import { tellConclusion } from '#app/play/stepping/told-conclusion.ts';
 import { signature } from '#app/share/signature.ts';
 import type { Round } from '#model/story.ts';
 import { settled } from '#testing/idle-lab.ts';
@@ -44,7 +45,8 @@ export async function readView(lab: Lab): Promise<View> {
   };
   if (ending !== null) {
     const { conclusion, experiments } = finaleAt(await conclusionsOf(reading), branch, since, ending, 'en');
-    return { ...common, kind: 'conclusion', text: conclusion.text, experiments };
+    const { told } = tellConclusion(reading, branch, conclusion, offersRule(controller));
+    return { ...common, kind: 'conclusion', text: told.text, experiments };
   }
   if (lull !== null) return { ...common, kind: 'now', text: '' };
   const round = roundAt(reading, branch, cursor, runWithStop(controller, branch, cursor))?.round;

@@ -74,14 +74,12 @@ describe('a write without a leader', () => {
   });
 
   test.each([
-    ['crash n2', 'no leader could serve it'],
-    ['crash c1', 'c1 is not running'],
-  ])('is reported as never sent after %s', async (fault, reason) => {
+    ['crash n2', 'a leader can serve it'],
+    ['crash c1', 'c1 returns'],
+  ])('is reported as still held after %s', async (fault, reason) => {
     const lab = await after('raft', 'crash n3', 'hold request c1 put x 5', fault);
     const { conclusion } = await conclude(lab);
-    expect([conclusion.text, conclusion.facts[0]!.text]).toContain(
-      `c1’s write x = 5 was never sent, because ${reason}.`,
-    );
+    expect([conclusion.text, conclusion.facts[0]!.text]).toContain(`c1’s write x = 5 is still held until ${reason}.`);
   });
 
   test.each(['n1', 'n2'])('still goes to %s if its card was clicked', async (server) => {

@@ -29,7 +29,7 @@ import {
 import { paxosConclusionStrings } from '#protocols/paxos/strings/en-conclusion.ts';
 import { isChosenBy, votersFor, type PaxosMoment, type PaxosObserved } from '#protocols/paxos/verify/observer.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
-import { describeStopped, statementAbout } from '#protocols/shared/kit/story/conclusion.ts';
+import { statementAbout, tellStopped } from '#protocols/shared/kit/story/conclusion.ts';
 import { keepsRules } from '#protocols/shared/kit/story/conditions.ts';
 import { argueFates } from '#protocols/shared/kit/story/initial-entries.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
@@ -99,8 +99,15 @@ function summarise(end: End, language: Language): Summary {
     ...statementAbout(trying, isDuel ? strings.duel : strings.trying),
     ...(obstacle === undefined
       ? []
-      : [{ rank: 'state', text: obstacle.text, about: [obstacle.id!, ...unable] } as const]),
-    ...ranked('state', describeStopped(end, language)),
+      : [
+          {
+            rank: 'state',
+            text: obstacle.text,
+            about: [obstacle.id!, ...unable],
+            isLasting: obstacle.isHalt === true,
+          } as const,
+        ]),
+    ...tellStopped(end, language),
   ];
   // If nothing is chosen, the first trouble is part of the headline.
   const reasons = value === undefined ? troubles.slice(0, 1) : [];
@@ -111,7 +118,11 @@ function summarise(end: End, language: Language): Summary {
   const isLate = end.failures.some(({ name, isViolated }) => isViolated && name === 'DecidedInTime');
   const main: Statement =
     value === undefined
-      ? { ...reasons[0], ...nothing, rank: isLate && isDuel ? 'harm' : ballots.length > 0 ? 'blocked' : 'state' }
+      ? {
+          ...nothing,
+          about: reasons[0]?.about ?? [],
+          rank: isLate && isDuel ? 'harm' : ballots.length > 0 ? 'blocked' : 'state',
+        }
       : values.length > 1
         ? tellConflict(end, values, language)
         : tellChoice(end, value, aware, language);

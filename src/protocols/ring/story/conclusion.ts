@@ -14,6 +14,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Prediction } from '#model/story.ts';
 import { commandText } from '#model/strings/en-phrases.ts';
+import { serverStatusStrings } from '#model/strings/en-server-status.ts';
 import { identify } from '#model/wording.ts';
 import { isWrite, keyOf } from '#protocols/ring/node/commands.ts';
 import { operationOf } from '#protocols/ring/node/items.ts';
@@ -29,7 +30,7 @@ import { replicasOn } from '#protocols/ring/verify/ring-changes.ts';
 import { takeCensus } from '#protocols/ring/view/census.ts';
 import { ringContents } from '#protocols/ring/view/contents.ts';
 import { idsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
-import { describeStopped, statementAbout } from '#protocols/shared/kit/story/conclusion.ts';
+import { statementAbout, tellStopped } from '#protocols/shared/kit/story/conclusion.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
 import { harmStrings } from '#protocols/shared/kit/strings/en-harms.ts';
@@ -65,12 +66,12 @@ export function ringConcluder(language: Language): Concluder {
 }
 
 function summarise(end: End, language: Language): Pick<Summary, 'statements' | 'stuck' | 'suggestions' | 'answer'> {
-  const [strings, shared] = [ringConclusionStrings[language], serverConclusionStrings[language]];
+  const strings = ringConclusionStrings[language];
   const { world, scenario, observed, lastRequest } = end;
   const situation = situationOf(world, scenario, observed.latestKey);
-  const stopped = describeStopped(end, language);
+  const stopped = tellStopped(end, language);
   if (situation === null || situation.replicas.length === 0)
-    return { statements: ranked('state', stopped.length > 0 ? stopped : [strings.noRing]), stuck: [], suggestions: [] };
+    return { statements: stopped.length > 0 ? stopped : ranked('state', [strings.noRing]), stuck: [], suggestions: [] };
   const { members } = situation;
   const contents = ringContents(end.moments.at(-1)!, observed, end.moments)!;
   const census = takeCensus(contents);
@@ -87,6 +88,7 @@ function summarise(end: End, language: Language): Pick<Summary, 'statements' | '
   const leads = since > 0 && !hasLaterRequest(end, since);
   const placement = sentences.map((one, index): Statement => ({
     ...one,
+    isWarning: one === shortage,
     // Only the user's last request could otherwise outrank it.
     rank: one.kind === 'lost' ? 'loss' : leads && lastRequest !== null ? 'result' : 'state',
     about: [...(one.about ?? []), ...(index === 0 && moving === null ? change : [])],
@@ -99,7 +101,8 @@ function summarise(end: End, language: Language): Pick<Summary, 'statements' | '
   );
   const isUnwritten = leads && !contents.keys.includes(situation.key);
   const versions = isUnwritten ? [] : statements.filter(({ rank }) => !isIncidental || rank !== 'state');
-  const aboutKey = [...read, ...versions, ...statementAbout(cutOff, shared.cutOff)];
+  const away = statementAbout(cutOff, serverStatusStrings[language].cutOff).map((one) => ({ ...one, isBare: true }));
+  const aboutKey = [...read, ...versions, ...away];
   const tellRecovery = (): Answer | null => {
     if (shortage !== undefined) return { ...shortage, reply: 'no' };
     if (moving !== null || cutOff.length > 0) return null;
@@ -114,11 +117,9 @@ function summarise(end: End, language: Language): Pick<Summary, 'statements' | '
       ...placement.filter(({ rank }) => rank === 'loss'),
       ...(leads ? [...placement, ...aboutKey] : [...aboutKey, ...placement]),
       ...tellForgottenRing(end, language),
-      ...ranked('state', [
-        ...(isIncidental ? [] : hints),
-        ...(isStopTold ? [] : stopped),
-        ...(obstacle === undefined ? [] : [obstacle.text]),
-      ]),
+      ...ranked('state', isIncidental ? [] : hints),
+      ...(isStopTold ? [] : stopped),
+      ...(obstacle ? [{ rank: 'state', text: obstacle.text, isLasting: obstacle.isHalt === true } as const] : []),
     ],
     stuck: cutOff,
     suggestions: suggestionsFor(end, situation, behind, language),

@@ -72,10 +72,19 @@ export function tellVersions(
     text: strings.conflict(key, values, end.scenario.off.length === 0),
     sequel: strings.resolve,
   };
+  const isWarning = cells.length > 0 && behind.length + stopped.length > 0;
   const main: readonly Statement[] =
     values.length > 1
       ? [conflict, { rank: 'state', text: text! }]
-      : [{ rank: 'state', about: [...about, 'placement'], text: text!, ...(outcome && { sequel: outcome }) }];
+      : [
+          {
+            rank: 'state',
+            about: [...about, 'placement'],
+            text: text!,
+            isWarning,
+            ...(outcome && { sequel: outcome }),
+          },
+        ];
   return { behind, hints: rest, statements: [...tellReturnedWrite(end, situation, language), ...main] };
 }
 

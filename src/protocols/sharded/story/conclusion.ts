@@ -27,7 +27,7 @@ import type { ClientCommand, Durable, Message, Replica, RequestId, State } from 
 import { availabilityStrings } from '#protocols/sharded/strings/en-conclusion.ts';
 import { committedConfig, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import { leaderIn } from '#protocols/sharded/verify/records.ts';
-import { describeStopped } from '#protocols/shared/kit/story/conclusion.ts';
+import { tellStopped } from '#protocols/shared/kit/story/conclusion.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { isTransaction } from '#protocols/shared/transactions/node/operations.ts';
@@ -72,7 +72,7 @@ function summarise(end: End, language: Language): Summary {
     outlook.filter(({ expects }) => expects?.kind !== 'writable').map(({ text }) => text),
   );
   const available = outlook.filter(({ expects }) => expects?.kind === 'writable').map(({ text }) => text);
-  const stopped = describeStopped(end, language);
+  const stopped = tellStopped(end, language);
   const moves = tellLatestMove(end, keys, language);
   const placement = Object.keys(config.groups)
     .map((group) => [group, keys.filter((key) => ownerOf(config, key) === group)] as const)
@@ -87,7 +87,7 @@ function summarise(end: End, language: Language): Summary {
       ...moves,
       ...tellTransaction(end, language),
       ...ranked('state', isUneventful ? [strings.placement(placement)] : available),
-      ...ranked('state', stopped),
+      ...stopped,
     ],
     stuck: [],
     statusOf: writeStatuses(end, language),

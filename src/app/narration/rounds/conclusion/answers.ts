@@ -14,7 +14,7 @@ export interface Findings {
   readonly end: EndOfRun;
   readonly summary: Summary;
   readonly accounts: readonly Account[];
-  /** In the order of their ranks. */
+  /** The subject's and the lab's. They are ranked before a question is answered. */
   readonly statements: readonly Statement[];
 }
 
@@ -56,8 +56,13 @@ function tellResult(
 ): Answer | null {
   const sent = end.lastRequest !== null && end.lastRequest.invoked.seq > at ? end.lastRequest : undefined;
   // A fault's question is about the request that had just begun.
-  const request =
-    sent ?? end.operations.findLast(({ op, invoked }) => asksAbout && (ops?.includes(op) ?? invoked.seq === at));
+  const begun = end.operations.findLast(({ op, invoked }) => asksAbout && (ops?.includes(op) ?? invoked.seq === at));
+  // A repair may release a held write, and the user's later requests with it.
+  const released =
+    asksAbout && ops?.length === 0
+      ? accounts.find(({ operation: { op, invoked } }) => invoked.seq > at && !end.background.has(op))
+      : undefined;
+  const request = released?.operation ?? sent ?? begun;
   if (request === undefined) return statements.find(({ rank }) => rank !== 'harm') ?? null;
   const account = accounts.find(({ operation }) => operation === request);
   const result =

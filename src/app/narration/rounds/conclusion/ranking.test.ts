@@ -8,3 +8,19 @@ test('rankStatements drops a statement for its topics, and never for being part 
   const sameWrite: Statement = { rank: 'state', text: 'c1’s write failed.', about: ['c1.1'] };
   expect(rankStatements([sameWrite, first, otherWrite])).toEqual([first, otherWrite]);
 });
+
+test.each([
+  ['harm', 'old'],
+  ['blocked', 'old'],
+  ['loss', 'new'],
+  ['result', 'new'],
+] as const)(
+  'if the previous conclusion told a statement of rank %s, rankStatements puts the %s one first',
+  (rank, first) => {
+    const statements: Statement[] = [
+      { rank, text: 'old' },
+      { rank: 'state', text: 'new' },
+    ];
+    expect(rankStatements(statements, undefined, new Set(['old']))[0]!.text).toBe(first);
+  },
+);

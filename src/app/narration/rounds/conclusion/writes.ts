@@ -22,7 +22,10 @@ import { findDeadEnd, hasAvoidedRetry, requestIn } from './request-path.ts';
 
 type Knowledge = keyof ConclusionStrings['knowledge'];
 
-export interface Account extends Pick<WriteStatus, 'say' | 'harm' | 'position' | 'caughtUp' | 'executions'> {
+export interface Account extends Pick<
+  WriteStatus,
+  'say' | 'harm' | 'position' | 'caughtUp' | 'executions' | 'isWarning'
+> {
   readonly write: ConcludedWrite;
   readonly name: string;
   readonly knowledge: Knowledge;
@@ -139,7 +142,14 @@ function tellGroup(group: readonly Account[], rank: Rank, strings: ConclusionStr
   if (isSplit) return { rank, about, kind, text: first!, sequel };
   const latest = group.at(-1)!;
   const caughtUp = latest.caughtUp?.() ?? [];
-  return { rank, about, kind, text, ...(caughtUp.length > 0 && { sequel: strings.caughtUp(caughtUp, latest.name) }) };
+  return {
+    rank,
+    about,
+    kind,
+    text,
+    isWarning: latest.isWarning === true,
+    ...(caughtUp.length > 0 && { sequel: strings.caughtUp(caughtUp, latest.name) }),
+  };
 }
 
 /** A write that ended before the user's last request belongs to an earlier experiment. */

@@ -6,6 +6,7 @@ import {
   WIDEST_HEADLINE,
   type Answer,
   type EndOfRun,
+  type Rank,
   type Statement,
   type Suggestion,
   type Summary,
@@ -15,6 +16,7 @@ import { serversAsked } from '#model/operation.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Prediction } from '#model/story.ts';
+import { serverStatusStrings } from '#model/strings/en-server-status.ts';
 import type { Moment } from '#model/world.ts';
 import { identify } from '#model/wording.ts';
 import { opOf } from '#protocols/shared/kit/node/command.ts';
@@ -46,13 +48,15 @@ function joinStatements(statements: readonly Statement[]): readonly Statement[] 
   return [{ rank: 'state', text: texts[0]!, about }, ...statements.slice(2)];
 }
 
-export function describeStopped({ world, scenario }: EndOfRun, language: Language): readonly string[] {
-  return (['down', 'paused'] as const).flatMap((status) =>
-    sentenceAbout(
-      scenario.servers.filter((node) => world.nodes[node]!.status === status),
-      serverConclusionStrings[language][status],
-    ),
-  );
+export function tellStopped(
+  { world, scenario }: EndOfRun,
+  language: Language,
+  rank: Rank = 'state',
+): readonly Statement[] {
+  return (['down', 'paused'] as const).flatMap((status) => {
+    const nodes = scenario.servers.filter((node) => world.nodes[node]!.status === status);
+    return nodes.length === 0 ? [] : [{ rank, text: serverStatusStrings[language][status](nodes), isBare: true }];
+  });
 }
 
 /** The functions are called only for running servers. */
@@ -105,7 +109,7 @@ export function summariseLeadership(
       (nodes) => leadership.describeSeeking(nodes, false),
     ),
     ...statementAbout(others.filter(isCutOff), (nodes) => strings.outOfTouch(nodes, leader!)),
-    ...ranked('state', describeStopped(end, language)),
+    ...tellStopped(end, language),
   ];
   const describeLeader = (node: NodeId): string => {
     if (standstill === null && unable.includes(node)) return strings.strandedLeader(node);

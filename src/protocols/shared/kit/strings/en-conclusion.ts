@@ -32,9 +32,6 @@ const en = {
     `${does(nodes, 'had a copy, but its disk was', 'had copies, but their disks were')} replaced.`,
   unaware: (client: NodeId) => `${client} got no result.`,
   writeWithout: (node: NodeId) => `Can it commit without ${node}?`,
-  down: (nodes: Nodes) => `${does(nodes, 'is', 'are')} down.`,
-  paused: (nodes: Nodes) => `${does(nodes, 'is', 'are')} paused.`,
-  cutOff: (nodes: Nodes) => `${does(nodes, 'is', 'are')} cut off.`,
   noLeader: 'No running server is the leader.',
   /** `epoch` includes its word: 'term 2'. */
   leads: (leader: NodeId, epoch: string, followers: Nodes) =>

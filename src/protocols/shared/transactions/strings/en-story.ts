@@ -64,8 +64,7 @@ const en = {
   aborted: (client: NodeId) => `${client} learns that its transaction aborted.`,
 
   noCoordinator: (coordinator: NodeId) => `No new transaction can start without ${coordinator}.`,
-  needsAll: (away: Nodes) =>
-    `A new transaction that needs ${nodeList(away, 'or')} cannot commit, because every participant must vote.`,
+  needsAll: (away: Nodes) => `A new transaction that needs a vote from ${nodeList(away, 'or')} cannot commit.`,
   canCommit: (coordinator: NodeId) => `${coordinator} can reach every participant, so new transactions can commit.`,
 };
 

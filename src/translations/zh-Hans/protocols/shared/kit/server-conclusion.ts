@@ -17,9 +17,6 @@ export const table = translate<typeof serverConclusionStrings>('server-conclusio
   erased: (nodes) => zh`${nodeList(nodes)} 曾有副本，但磁盘被替换了。`,
   unaware: (client) => zh`${client} 没有得到结果。`,
   writeWithout: (node) => zh`没有 ${node} 也能提交吗？`,
-  down: (nodes) => zh`${nodeList(nodes)} 已宕机。`,
-  paused: (nodes) => zh`${nodeList(nodes)} 已暂停。`,
-  cutOff: (nodes) => zh`${nodeList(nodes)} 已被隔离。`,
   noLeader: '运行中的节点里没有 Leader。',
   leads: (leader, epoch, followers) =>
     zh`${leader} 是 ${epoch} 的 Leader${followers.length === 0 ? '' : zh`，${nodeList(followers)} 跟随它`}。`,

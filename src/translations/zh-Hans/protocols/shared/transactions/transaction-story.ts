@@ -26,6 +26,6 @@ export const table = translate<typeof transactionStoryStrings>('transactionStory
   aborted: (client) => zh`${client} 得知自己的事务已中止。`,
 
   noCoordinator: (coordinator) => zh`没有 ${coordinator}，新事务就无法开始。`,
-  needsAll: (away) => zh`每个参与者都必须投票，所以涉及 ${nodeList(away, 'or')} 的新事务无法提交。`,
+  needsAll: (away) => zh`需要 ${nodeList(away, 'or')} 投票的新事务无法提交。`,
   canCommit: (coordinator) => zh`${coordinator} 与所有参与者都连通，新事务可以提交。`,
 });

@@ -1,0 +1,52 @@
+/** @module-tag slow */
+import { expect, test } from 'vitest';
+import type { Conclusion } from '#model/conclusion.ts';
+import { parsePlan } from '#model/text.ts';
+import { finaleOf } from '#testing/clicks/experiments.ts';
+import { FIRST_SCENARIOS, playStory, STORIES } from '#testing/clicks/inspect.ts';
+import { act } from '#testing/clicks/visit.ts';
+
+/** Takes each action at the conclusion of the one before it, starting from the subject's first story. */
+async function concludeAfter(protocol: string, actions: string): Promise<Conclusion> {
+  let leg = await playStory(...[...STORIES, ...FIRST_SCENARIOS].find(([name]) => name === protocol)!);
+  for (const line of actions.split('; '))
+    leg = act(leg, finaleOf(leg).conclusion.event, [parsePlan(`0ms ${line}`)[0]![1]]);
+  return finaleOf(leg).conclusion;
+}
+
+test.each([
+  ['raft', 'request c1 put x 2; fire n2 election', 'n2 leads term 2, and n1 and n3 follow it.'],
+  ['raft', 'request c1 put x 2; crash n1', 'n3 leads term 1, and n2 follows it. n1 is down.'],
+  ['raft', 'request c1 put x 2; crash n1; partition n1 | n2', 'n3 leads term 1, and n2 follows it. n1 is down.'],
+  ['two-phase', 'crash n3', 'n3 is down. A new transaction that needs a vote from n3 cannot commit.'],
+  ['two-phase', 'partition n1 | n3', 'A new transaction that needs a vote from n3 cannot commit.'],
+  [
+    'two-phase',
+    'crash n2; request c1 put x 4; restart n2',
+    'Yes. n2 is back. n1 can reach every participant, so new transactions can commit.',
+  ],
+])('in %s, the headline after “%s” tells what the last action did', async (protocol, actions, headline) => {
+  expect((await concludeAfter(protocol, actions)).text).toBe(headline);
+});
+
+test.each([
+  ['ring', 'crash n2; partition n1,n2 | n3,n4,n5', 'n2 is down, so 10 of 21 keys have only 2 live copies.'],
+  [
+    'multi-primary',
+    'partition n1,n2 | n3; request c1>n3 put x 3; partition n2 | n1',
+    'x = 3 is stored only on n3 (acknowledged to c1).',
+  ],
+])('in %s, a warning about the data stays ahead of who is cut off', async (protocol, actions, headline) => {
+  const { text, facts } = await concludeAfter(protocol, actions);
+  expect(text).toBe(headline);
+  expect(facts.slice(0, 2).map((fact) => fact.text)).toContainEqual(expect.stringContaining('cut off'));
+});
+
+test.each([
+  ['raft', 'crash n1; crash n3; request c1 put x 2', 'a majority is 2 of 3'],
+  ['zab', 'crash n1; crash n2; loss 10%; request c1 put x 2', 'a majority is 2 of 3'],
+  ['ring', 'pause n1; pause n3; crash n2; crash n5', 'cannot get W = 2'],
+])('in %s, the missing quorum after “%s” is the first fact, and is always shown', async (protocol, actions, words) => {
+  const { facts } = await concludeAfter(protocol, actions);
+  expect(facts[0]).toMatchObject({ text: expect.stringContaining(words), isEssential: true });
+});

@@ -1,0 +1,97 @@
+/** What the user's latest fault or repair has changed, so that an earlier request does not keep the headline. */
+import type { Voice } from '#app/narration/rounds/voice.ts';
+import { rosterOf } from '#app/plugins/plugin-view.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { startsOfActions } from '#app/run/user-actions.ts';
+import { displayWidth } from '#base/display-width.ts';
+import { groupBy } from '#base/maps.ts';
+import { joinSentences } from '#base/prose.ts';
+import { WIDEST_HEADLINE, type EndOfRun, type Statement } from '#model/conclusion.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { isLinkOpen } from '#model/reach.ts';
+import { serverStatusStrings } from '#model/strings/en-server-status.ts';
+import type { World } from '#model/world.ts';
+import type { Findings } from './answers.ts';
+
+/** What is remembered of the previous conclusion. */
+export interface Earlier {
+  readonly world: World;
+  /** The sentences that are no longer news. */
+  readonly texts: ReadonlySet<string>;
+}
+
+type Status = keyof (typeof serverStatusStrings)['en'];
+
+/** Finding out whether a run was over takes a look ahead, so only the latest actions are examined. */
+const MOST_ACTIONS = 3;
+
+/** The events after which the user has acted since the last request ended. Until then, that request is the news. */
+export function actionsAfterRequests(branch: Branch, { world, operations }: EndOfRun): readonly number[] {
+  const script = branch.script.filter(([at]) => at < world.seq);
+  if (operations.length === 0 || script.at(-1)?.[2].type === 'request') return [];
+  return startsOfActions(branch, script)
+    .slice(-MOST_ACTIONS)
+    .map(([at]) => at)
+    .filter((at) => operations.every(({ invoked, returned }) => (returned ?? invoked).seq <= at));
+}
+
+/** A request that failed is over. Any other loss stays news, such as a conflict or the loss of an acknowledged write. */
+export function remember({ world, operations }: EndOfRun, statements: readonly Statement[]): Earlier {
+  const failed = new Set(operations.flatMap(({ op, returned }) => (returned?.outcome === 'ok' ? [] : op)));
+  const old = statements.filter(({ rank, about = [] }) =>
+    rank === 'loss' ? about.length > 0 && about.every((op) => failed.has(op)) : rank !== 'detail',
+  );
+  return { world, texts: new Set(old.map(({ text }) => text)) };
+}
+
+function linksOf(world: World, node: NodeId, servers: readonly NodeId[]): readonly NodeId[] {
+  return servers.filter(
+    (other) => other === node || (isLinkOpen(world, node, other) && isLinkOpen(world, other, node)),
+  );
+}
+
+/** A running server is cut off unless it is linked to the server that has the most links. */
+function statusesIn(world: World, servers: readonly NodeId[]): (node: NodeId) => Status {
+  const [largest = []] = servers.map((node) => linksOf(world, node, servers)).toSorted((a, b) => b.length - a.length);
+  const connected = largest.length > 1 || servers.length === 1 ? largest : [];
+  return (node) => {
+    const { status } = world.nodes[node]!;
+    return status === 'up' && !connected.includes(node) ? 'cutOff' : status;
+  };
+}
+
+/** Names the servers that are back. If one has gone, it names all that are away for the same reason. */
+function describeChanges(voice: Voice, before: World, world: World): readonly string[] {
+  const servers = rosterOf(voice, world).members;
+  const [was, is] = [statusesIn(before, servers), statusesIn(world, servers)];
+  // A further cut can make another side the largest, although none of its servers has come back.
+  const isBack = (node: NodeId): boolean =>
+    was(node) !== 'cutOff' || linksOf(world, node, servers).length > linksOf(before, node, servers).length;
+  return [...groupBy(servers, is)].flatMap(([status, nodes]) => {
+    const changed = nodes.filter((node) => was(node) !== status && (status !== 'up' || isBack(node)));
+    return changed.length === 0 ? [] : serverStatusStrings[voice.language][status](status === 'up' ? changed : nodes);
+  });
+}
+
+/** If the subject has no other news, this adds which servers have gone or come back, and what is possible now. */
+export function withNews(voice: Voice, findings: Findings, earlier: Earlier): Findings {
+  const { end, summary, statements } = findings;
+  const own = summary.statements.filter(({ rank, isBare }) => rank !== 'detail' && !isBare);
+  if (own.some(({ rank, text }) => rank === 'blocked' || !earlier.texts.has(text))) return findings;
+  const changes = describeChanges(voice, earlier.world, end.world);
+  // If no server has changed either, the outlook is needed only to replace a sentence about a request.
+  if (changes.length === 0 && !end.operations.some(({ op }) => own[0]?.about?.includes(op))) return findings;
+  const prospects = end.outlook
+    .filter(({ isProgress, isHalt, text }) => (isProgress || isHalt) && statements.every((one) => one.text !== text))
+    .map(({ text }) => text)
+    .slice(0, 1);
+  const text = joinSentences([...changes, ...prospects]);
+  if (text === '') return findings;
+  const isSplit = changes.length > 0 && prospects.length > 0 && displayWidth(text) > WIDEST_HEADLINE;
+  const wording = isSplit ? { text: joinSentences(changes), sequel: prospects[0]! } : { text };
+  const addTo = (others: readonly Statement[]): readonly Statement[] => [
+    { rank: 'state', isBare: true, ...wording },
+    ...others.filter((one) => !changes.includes(one.text)),
+  ];
+  return { ...findings, summary: { ...summary, statements: addTo(summary.statements) }, statements: addTo(statements) };
+}
