@@ -112,7 +112,7 @@ test('the help begins with three commands and puts every command in one group', 
     .slice(1, 4)
     .map((line) => line.replace('npx consensus-lab', ''));
   for (const line of [story!, crash!]) expect(await call(line)).toMatchObject({ code: 0, err: '' });
-  // The test of the README runs this one.
+  // The test of the manual’s examples runs this one.
   expect(search!.trim()).toBe('explore raft --off vote-once');
   const commands = (await allCommands()).map(({ name }) => name);
   expect(cli.help.groups.flatMap(({ names }) => names).toSorted()).toEqual(commands.toSorted());
