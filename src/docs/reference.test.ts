@@ -5,6 +5,7 @@ import { isCoreSubject } from '#app/site/subjects/strings/core.ts';
 import { plugins } from '#protocols/index.ts';
 import { root } from '#setup/dependencies.mjs';
 import { commandsPage } from './commands.ts';
+import { correctionsPage } from './corrections.ts';
 import { drawFirstStory } from './figures.ts';
 import { keysPage } from './keys.ts';
 import { limitsPage } from './limits.ts';
@@ -40,6 +41,11 @@ test.each([
 test.each(plugins)('$name', async ({ name, load, describe }) => {
   const subject = await describe?.();
   await expect(await protocolPage(await load(), subject?.comparedWith)).toMatchFileSnapshot(pageOf(name));
+});
+
+// This page needs every subject, which the tests above have loaded.
+test('corrections', async () => {
+  await expect(await correctionsPage()).toMatchFileSnapshot(pageOf('corrections'));
 });
 
 test.each(plugins.filter(({ name }) => isCoreSubject(name)))(

@@ -2,7 +2,21 @@
 import type { Section } from './markdown.ts';
 
 export const SUBJECT_NOTES: { readonly [subject: string]: readonly Section[] } = {
+  'two-phase': [
+    {
+      title: 'Which participant has a key',
+      text: `A key is assigned to a participant by its first letter, so \`account1\` and \`account2\` always share one. For a
+transaction that spans participants, use keys with consecutive first letters, such as x and y.`,
+    },
+  ],
   ring: [
+    {
+      title: 'Hashing and spare servers',
+      text: `Keys and tokens are hashed with 32-bit Murmur3, unless \`positions\` places a server’s tokens.
+
+The scenario \`clockwise-write\` has spare servers that are not on the ring yet, including n7 and n8. Name them in a
+\`partition\`, or they reach both sides. Any \`--servers\`, even 8, selects a version without background repair.`,
+    },
     {
       title: 'Forwarding, leaving and restarting',
       text: `A server that is not one of a key’s replicas forwards a write to the first healthy replica. If it gets no response

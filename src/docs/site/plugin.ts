@@ -32,8 +32,10 @@ function moduleFor(root: string, path: string, markdown: string, query: URLSearc
   if (query.has('sections')) {
     // The search already has the scenarios, rules and settings that a protocol's reference page lists.
     const isProtocol = existsSync(join(root, 'src/protocols', posix.basename(path, '.md'), 'index.ts'));
+    // Fixed bugs would crowd out the answers about today's behaviour.
+    const isOpeningOnly = (isProtocol && path.includes('/')) || path === 'reference/corrections.md';
     const sections = splitIntoSections(markdown);
-    return `export const sections = ${JSON.stringify(isProtocol && path.includes('/') ? sections.slice(0, 1) : sections)};`;
+    return `export const sections = ${JSON.stringify(isOpeningOnly ? sections.slice(0, 1) : sections)};`;
   }
   // Pictures are imported, so that Vite copies them and their addresses work under any base path.
   const pictures: string[] = [];

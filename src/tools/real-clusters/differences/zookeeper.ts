@@ -19,7 +19,7 @@ export const ZOOKEEPER_DIFFERENCES: readonly Difference[] = [
   },
   {
     situation: 'A new leader needs a follower that is behind',
-    real: 'Sometimes loses an epoch, because the follower acknowledges a proposal before NEWLEADER.',
+    real: 'Sometimes loses an epoch, and once lost an acknowledged write, because the follower acknowledges a proposal before NEWLEADER.',
     lab: 'Does not have this bug.',
     source: 'ZOOKEEPER-4685',
     experiments: ['unacknowledged-write-kept', 'higher-id-older-history'],

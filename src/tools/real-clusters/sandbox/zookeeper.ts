@@ -81,7 +81,12 @@ export class ZooKeeper implements Product {
     const affected = this.#servers.filter(({ log }) =>
       log.some((line) => /NEWLEADER ACK .* different epoch/.test(line)),
     );
-    return [...this.#remarks, ...affected.map(({ id }) => `${id} hit ZOOKEEPER-4685, a race that can cost an epoch.`)];
+    return [
+      ...this.#remarks,
+      ...affected.map(
+        ({ id }) => `${id} hit ZOOKEEPER-4685, a race that can cost an epoch and once lost an acknowledged write.`,
+      ),
+    ];
   }
 
   execute(caller: Caller, command: KeyValueCommand): Promise<Plain> {
