@@ -82,6 +82,32 @@ test('the table and a card set faults, which the stage names until they end', as
   await expect(button(lab, /^All links, Latency/)).toBeFocused();
 });
 
+test('the table cuts one direction, and lists it apart from a partition', async ({ lab, page }) => {
+  await lab.openRun({ length: 150, plan: '1ms partition n1,n2,n3,c1 | n4,n5', open: 'network' });
+  const names = lab.network.getByRole('rowheader');
+  await button(lab, 'Change one server or link').click();
+  await page.getByRole('menuitem', { name: /^n1/ }).click();
+  await page.getByRole('menuitem', { name: 'n3 → n1' }).click();
+  await expect(page.getByRole('menu')).toHaveCount(0);
+  await button(lab, /^n3 → n1, Loss/).click();
+  await button(lab, 'Cut').click();
+  await expect(names).toHaveText(['All links', 'Partition: n1, n2, n3, c1 | n4, n5', 'Cut: n3 → n1']);
+  await expect(button(lab, /^All links, Latency/)).toBeFocused();
+  await button(lab, /^Restore: Partition/).click();
+  await expect(names).toHaveText(['All links', 'Cut: n3 → n1']);
+  await button(lab, /^Restore: Cut/).click();
+  await expect(names).toHaveText(['All links']);
+});
+
+test('a row shortens a long value, and names an outdated term', async ({ lab }) => {
+  const plan = ['fire n1 election', 'fire n2 election', 'fire n2 election', `request c1 put x ${'a'.repeat(160)}`];
+  const config = { preVote: false, sessions: false, waitForLeader: false };
+  await lab.openRun({ length: 10, config, plan: plan.map((line) => `1ms ${line}`).join('\n'), open: 'network' });
+  await expect(button(lab, 'RequestVote vote? · term 1 from n1 to n2')).toBeVisible();
+  await expect(button(lab, 'RequestVote vote? from n1 to n3')).toBeVisible();
+  expect((await rows(lab).filter({ hasText: 'aaa…' }).boundingBox())!.height).toBeLessThan(80);
+});
+
 test('a long queue is cut after 50 rows, and a held link can be restored', async ({ lab }) => {
   skipUnlessSampled();
   await lab.openRun({ length: 900, plan: '0ms hold n5-n1,n5-n2,n5-n3,n5-n4', open: 'network' });

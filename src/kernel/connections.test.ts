@@ -195,7 +195,9 @@ test('messages on a connection cannot be duplicated, and its loss notification c
   expect(flying(world)).toEqual(['n1>n2 1', 'n1>n2 2', 'n1>n2 3', 'n1>n2 !', 'n1>n2 !']);
   expect(() => after(['duplicate n1>n2#1'], world)).toThrow('n1>n2#1 travels on a connection');
   const cut = after(['deliver n1>n2#1', 'cut n1-n2'], world).world;
-  expect(() => after([`drop ${cut.packets.find(({ reset }) => reset)!.id}`], cut)).toThrow('travels on a connection');
+  expect(() => after([`drop ${cut.packets.find(({ reset }) => reset)!.id}`], cut)).toThrow(
+    'this notice cannot be dropped',
+  );
 });
 
 test('an interrupted step closes the connections of its node', () => {

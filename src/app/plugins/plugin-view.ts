@@ -6,6 +6,7 @@ import type { CheckState } from '#checks/properties.ts';
 import type { Panel } from '#model/panels.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
+import type { NodeId } from '#model/protocol.ts';
 import type { Roster } from '#model/roster.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Cluster, MessageView, View } from '#model/view.ts';
@@ -83,4 +84,11 @@ export function rosterOf({ plugin, scenario }: Pick<CheckedRun, 'plugin' | 'scen
   return (
     plugin.views[FIXED_LANGUAGE].roster?.(scenario, world) ?? { members: scenario.servers, spares: [], offstage: [] }
   );
+}
+
+/** The node's term, if the message is from an earlier one. It applies only to terms that are won in elections. */
+export function laterEpochAt(view: View, { nodes }: World, node: NodeId, message: MessageView): number | null {
+  if (view.asksAboutElections !== true || message.epoch === null) return null;
+  const { epoch } = view.node(nodes[node]!, node);
+  return epoch !== null && epoch > message.epoch ? epoch : null;
 }

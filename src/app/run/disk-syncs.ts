@@ -1,10 +1,10 @@
 /** Manual deliveries take no time, so a disk sync stays pending until the user finishes it or lets time pass. */
 import { isBuiltIn } from '#app/plugins/notation.ts';
-import { clockReading } from '#kernel/clock.ts';
 import type { ChoiceOf } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { kindOfTimer, type NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
+import { previewTimer } from './timers.ts';
 
 /** One choice per pending sync of a running node. Making the choice finishes that sync. */
 export function pendingSyncsIn(plugin: ProtocolPlugin, world: World): readonly ChoiceOf<'fire'>[] {
@@ -16,11 +16,9 @@ export function pendingSyncsIn(plugin: ProtocolPlugin, world: World): readonly C
   );
 }
 
-function finishesSync({ protocol }: ProtocolPlugin, { nodes, now }: World, node: NodeId, timer: string): boolean {
+function finishesSync(plugin: ProtocolPlugin, world: World, node: NodeId, timer: string): boolean {
   const kind = kindOfTimer(timer);
   if (kind !== 'sync') return kind === 'fsync' || kind === 'disk-sync';
   // Anti-entropy timers have this name too, and Raft's timer keeps running if another write has synced the log.
-  const { state, clock } = nodes[node]!;
-  const [, effects] = protocol.step(state, { type: 'timer', timer, clock: clockReading(clock, now) });
-  return effects.some(({ type }) => type === 'persist');
+  return previewTimer(plugin, world, node, timer).some(({ type }) => type === 'persist');
 }

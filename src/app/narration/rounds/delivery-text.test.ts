@@ -6,6 +6,7 @@
 import { expect, test } from 'vitest';
 import { cutAfter, extend, type Branch } from '#app/run/branch.ts';
 import { pendingSyncsIn } from '#app/run/disk-syncs.ts';
+import { offeredTimers } from '#app/run/timers.ts';
 import { apply } from '#kernel/kernel.ts';
 import { refusal } from '#kernel/permits.ts';
 import type { Choice } from '#model/choice.ts';
@@ -16,14 +17,16 @@ import type { Leg } from '#testing/clicks/visit.ts';
 
 const worldOf = ({ moments }: Branch): World => moments.at(-1)!.world;
 
-/** The page offers the timer on a server's card, and the pending disk syncs. */
+/** The page offers the timers on a node's card, and the pending disk syncs. */
 function isOffered(branch: Branch, choice: Choice): boolean {
   const { plugin, scenario } = branch;
   const world = worldOf(branch);
   if (refusal(scenario, world, choice, plugin.protocol) !== null) return false;
   if (choice.type !== 'fire') return true;
-  const { timer } = plugin.views.en.node(world.nodes[choice.node]!, choice.node);
-  return timer === choice.timer || pendingSyncsIn(plugin, world).some((sync) => print(sync) === print(choice));
+  return (
+    offeredTimers(branch, world, choice.node).some(({ timer }) => timer === choice.timer) ||
+    pendingSyncsIn(plugin, world).some((sync) => print(sync) === print(choice))
+  );
 }
 
 /** Makes the first of the choices that the page offers, and returns whether there was one. */
@@ -65,15 +68,10 @@ function deliverOldestFirst({ branch: story, stops }: Leg): Branch {
   return branch;
 }
 
-/** The leaders, the decisions, and the successes of the clients that never had to retry. */
-function resultsOf({ moments }: Branch, { branch: story }: Leg): ReadonlySet<string> {
-  const retried = story.moments.flatMap(({ choice }) =>
-    choice?.type === 'fire' && choice.timer === 'retry' ? [choice.node] : [],
-  );
-  const results = moments.flatMap(({ effects, node }) =>
-    effects.filter((effect) =>
-      effect.type === 'reply' ? !retried.includes(node!) : effect.type === 'fact' && effect.fact.type !== 'claims',
-    ),
+/** The leaders, the decisions and the clients' results. */
+function resultsOf({ moments }: Branch): ReadonlySet<string> {
+  const results = moments.flatMap(({ effects }) =>
+    effects.filter((effect) => effect.type === 'reply' || (effect.type === 'fact' && effect.fact.type !== 'claims')),
   );
   return new Set(results.map((effect) => JSON.stringify(effect)));
 }
@@ -95,7 +93,7 @@ test.each([
 test.each(STORIES)('the %s story %s reaches its result, and every delivery is explained', async (protocol, id) => {
   const leg = await playStory(protocol, id);
   const branch = followStory(leg);
-  expect(resultsOf(branch, leg)).toEqual(resultsOf(cutAfter(leg.branch, leg.stops.at(-1)!), leg));
+  expect(resultsOf(branch)).toEqual(resultsOf(cutAfter(leg.branch, leg.stops.at(-1)!)));
   const ends = new Set(leg.story.reading.whole(branch).map(({ to }) => to));
   const deliveries = branch.moments.filter(({ packet }) => packet !== null).map(({ world }) => world.seq);
   expect(deliveries.length).toBeGreaterThan(10);
@@ -113,7 +111,7 @@ test.each([
   const leg = await playStory(...STORIES.find(([name]) => name === protocol)!);
   const branch = deliverOldestFirst(leg);
   const texts = textsOf(leg, branch);
-  expect(resultsOf(branch, leg)).toEqual(resultsOf(leg.branch, leg));
+  expect(resultsOf(branch)).toEqual(resultsOf(leg.branch));
   expect(texts).toContain(sentence);
   expect(texts.filter(onlyNamesMessage)).toEqual([]);
 });

@@ -1,7 +1,8 @@
-/** Says what a manual delivery or disk sync has changed, or what is still missing, where the round table has no line for it. */
+/** Says what a manual delivery, heartbeat or disk sync has changed, or what is still missing, where the round table has no line for it. */
 import { messageName, messagePhrase, timerName } from '#app/plugins/notation.ts';
-import { viewOf } from '#app/plugins/plugin-view.ts';
+import { laterEpochAt, viewOf } from '#app/plugins/plugin-view.ts';
 import { pendingSyncsIn } from '#app/run/disk-syncs.ts';
+import { offeredTimers, previewTimer } from '#app/run/timers.ts';
 import { countWords, firstSentence, joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Counter } from '#model/stage-view.ts';
@@ -25,11 +26,25 @@ export function wordManualStep(voice: Voice, event: Omit<Step, 'node'>): Wording
   const isSync =
     choice!.type === 'fire' &&
     pendingSyncsIn(voice.plugin, was).some((sync) => sync.node === node && sync.timer === choice!.timer);
-  if (!isSync && packet === null) return null;
+  if (!isSync && packet === null) return wordHeartbeat(voice, { ...event, node });
   const name = isSync ? voice.strings.names.diskSync : tellChoice(voice, moment, was).name;
   const text = joinSentences((isSync ? tellSync : tellDelivery)(voice, { ...event, node }));
   const detail = explainStep(voice, moment)?.text ?? '';
   return { kind: 'protocol', name, text, ...(detail !== '' && { details: [detail] }) };
+}
+
+/** A leader may wait for a whole heartbeat interval before it resends, so this says if another heartbeat would do that. */
+function wordHeartbeat(voice: Voice, { moment: { choice, effects, world }, was, node }: Step): Wording | null {
+  const timer = offeredTimers(voice, was, node).find(({ purpose }) => purpose === 'heartbeat')?.timer;
+  if (choice?.type !== 'fire' || choice.timer !== timer || !(timer in world.nodes[node]!.timers)) return null;
+  const { deliveries } = voice.strings;
+  const view = viewOf(voice.plugin, voice.language);
+  const receiversOf = (kind: 'heartbeat' | 'request', some: typeof effects): readonly NodeId[] =>
+    some.flatMap((one) => (one.type === 'send' && view.message(one.message).kind === kind ? [one.to] : []));
+  const followers = receiversOf('heartbeat', effects);
+  if (followers.length === 0 || receiversOf('request', effects).length > 0) return null;
+  const willResend = receiversOf('request', previewTimer(voice.plugin, world, node, timer)).length > 0;
+  return { kind: 'protocol', name: deliveries.heartbeat, text: deliveries.sendsHeartbeat(node, followers, willResend) };
 }
 
 function tellSync(voice: Voice, step: Step): readonly string[] {
@@ -44,7 +59,7 @@ function tellDelivery(voice: Voice, step: Step): readonly string[] {
   const countsSender = (world: World) => countedBy(counterIn(voice, step, world)).includes(moment.packet!.from);
   if (missing.length > 0 && countsSender(moment.world) && !countsSender(was)) return missing;
   const explained = explainStep(voice, moment);
-  if (explained === undefined) return [...tellReaction(voice, step), ...missing];
+  if (explained === undefined) return tellOutdated(voice, step) ?? [...tellReaction(voice, step), ...missing];
   const { text } = explained;
   const title = voice.strings.noteTitle(explained.title);
   if (text === '') return [title, ...missing];
@@ -72,6 +87,27 @@ function tellMissing(voice: Voice, step: Step): readonly string[] {
   const lacksOwnCopy = counter.unit === 'ack' && !countedBy(counter).includes(node);
   const isSyncing = lacksOwnCopy && pendingSyncsIn(voice.plugin, world).some((sync) => sync.node === node);
   return isSyncing ? [count, deliveries.stillSyncing] : [count];
+}
+
+/** Null unless the node ignores a message from an earlier term. */
+function tellOutdated({ plugin, language, strings }: Voice, { moment, was, node }: Step): readonly string[] | null {
+  const { from, message, reset } = moment.packet!;
+  if (reset || moment.effects.length > 0 || !keepsState(node, moment, was)) return null;
+  const view = viewOf(plugin, language);
+  const look = view.message(message);
+  const current = laterEpochAt(view, was, node, look);
+  if (current === null) return null;
+  const words = plugin.strings[language];
+  const nameEpoch = (epoch: number): string => `${words.epoch} ${words.epochText(epoch)}`;
+  return [
+    strings.deliveries.outdated(
+      node,
+      from,
+      messageName(look.type, language),
+      nameEpoch(look.epoch!),
+      nameEpoch(current),
+    ),
+  ];
 }
 
 /** A step without a note is described by its effects. */

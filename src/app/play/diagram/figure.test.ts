@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { parsePlan } from '#model/text.ts';
@@ -13,6 +13,8 @@ import { playedBranch } from '#testing/played-branch.ts';
 import { sweep } from '#testing/sweep.ts';
 import { drawCaption } from './drawing/caption.ts';
 import { LIGHT_COLOURS } from './drawing/colours.ts';
+import { drawArrows } from './drawing/draw-arrows.ts';
+import type { Pen } from './drawing/pen.ts';
 import { defaultRange } from './default-range.ts';
 import { checkRange, drawFigure, placeRows, printFigure } from './figure.ts';
 import { FONT_PX } from './geometry/text.ts';
@@ -152,4 +154,19 @@ test('figures without a browser have the colours of the light theme', () => {
 test('the caption gives the cause of a timeout', async () => {
   const { layout } = await firstStory(twoPhase, '100ms request c1 put x 1; put y 2', '135ms slow n2>n1 900ms');
   expect(JSON.stringify(drawCaption(layout, 4_000))).toContain('abort. The VOTE from n2 to n1 is still in flight.');
+});
+
+test('a message in flight is drawn only as far as its dot, which is clear of its receiver', async () => {
+  const { source } = await firstStory(paxos);
+  const early = { ...source, rounds: source.rounds.slice(0, 1), reached: source.rounds[0]!.to };
+  const row = placeRows(layOut(early, { first: 1, last: 1 }), 1200)[0]!;
+  const pending = row.routes.filter(({ message }) => message.fate === 'in-flight');
+  expect(pending).toHaveLength(4);
+  for (const route of pending) {
+    const path = vi.fn<Pen['path']>();
+    drawArrows({ path, stamp: vi.fn<Pen['stamp']>() } as unknown as Pen, { ...row, routes: [route] });
+    const lowest = Math.max(...path.mock.calls.flatMap(([points]) => points.map(({ y }) => y)));
+    expect(lowest).toBe(route.lines.at(-1)![1].y);
+    expect(lowest).toBeLessThan(row.grid.laneOf(route.message.to).y - 10);
+  }
 });

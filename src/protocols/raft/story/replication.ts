@@ -8,11 +8,13 @@ import { entryAt, entryText, lastIndex, termAt } from '#protocols/raft/node/log.
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import { numberSetting } from '#protocols/raft/node/settings.ts';
 import type { ServerState } from '#protocols/raft/node/state.ts';
-import type { Described, RaftStoryStrings } from '#protocols/raft/strings/en-story.ts';
+import type { Described, RaftStoryStrings, Recipients } from '#protocols/raft/strings/en-story.ts';
 import { isPlaceholder } from '#protocols/raft/view/placeholder.ts';
-import { explainedOnce } from '#protocols/shared/kit/story/notes.ts';
+import { everyTime, explainedOnce } from '#protocols/shared/kit/story/notes.ts';
 import { commitTally, discardedWrites, isJoint, receiversOf, type RaftLines, type RaftScene } from './scene.ts';
 import { isStuck } from './stuck-followers.ts';
+
+const NO_RECIPIENTS: Recipients = { sent: [], awaited: [] };
 
 /** Null if the entry is already part of a snapshot. */
 function describe({ log }: ServerState, index: number): Described | null {
@@ -147,6 +149,15 @@ function mismatchLine(
   };
 }
 
+/** The followers that get a new entry at once, and those that must first respond to an earlier message. */
+function recipientsOf(scene: RaftScene): Recipients {
+  const sent = [...new Set(receiversOf(scene, 'AppendEntries'))];
+  const peers = Object.entries(scene.state.leading?.peers ?? {});
+  const awaited = peers.filter(([id, { awaits }]) => !sent.includes(id) && awaits !== 'nothing').map(([id]) => id);
+  // The stage already shows why a follower that is down or cut off gets nothing.
+  return { sent, awaited: awaited.filter((id) => reaches(scene.world, scene.node, id)) };
+}
+
 function requestLines(strings: RaftStoryStrings): RaftLines {
   const { names } = strings;
   return {
@@ -161,16 +172,23 @@ function requestLines(strings: RaftStoryStrings): RaftLines {
         return all.every((one) => one.leader === leader) ? strings.redirects(node, clients, leader) : undefined;
       },
     },
+    'duplicate-answered': {
+      name: names.retry,
+      weight: 'step',
+      same: everyTime,
+      skip: (_, scene) => receiversOf(scene, 'ClientReply').length === 0,
+      say: ({ client }, { node }) => strings.recognisesDuplicate(node, client),
+    },
     proposed: {
       name: names.append,
       weight: 'step',
-      say: ({ index }, group) =>
-        strings.appends(group.node, describe(group.state, index)!, receiversOf(group, 'AppendEntries').length > 0),
+      say: ({ index }, group) => strings.appends(group.node, describe(group.state, index)!, recipientsOf(group)),
       sayAll({ node, all, scenes }) {
         if (all.at(-1)!.index - all[0]!.index !== all.length - 1) return undefined;
         const entries = all.map(({ index }, place) => describe(scenes[place]!.state, index)!);
-        const isSent = scenes.every((scene) => receiversOf(scene, 'AppendEntries').length > 0);
-        return strings.appendsAll(node, entries, isSent);
+        const recipients = scenes.map(recipientsOf);
+        const areSame = new Set(recipients.map(({ sent }) => sent.join())).size === 1;
+        return strings.appendsAll(node, entries, areSame ? recipients[0]! : NO_RECIPIENTS);
       },
     },
   };
@@ -246,7 +264,7 @@ function aroundCommit(strings: RaftStoryStrings, commit: string, { moment, node,
     if (effect.note === 'steps-down-removed') return [strings.wasRemoved(node)];
     if (effect.note === 'snapshot-taken') return [strings.takesSnapshot(node, index)];
     const appended = effect.note === 'proposed' ? describe(state, index) : null;
-    return appended?.entry.kind === 'config' ? [strings.appends(node, appended, false)] : [];
+    return appended?.entry.kind === 'config' ? [strings.appends(node, appended, NO_RECIPIENTS)] : [];
   });
   return joinSentences([...new Set(sentences)]);
 }

@@ -14,6 +14,15 @@ export type Described = { readonly entry: Entry; readonly command: string | null
 const entries = (from: number, to: number): string =>
   from >= to ? `entry ${to}` : `entries ${from} ${to === from + 1 ? 'and' : 'to'} ${to}`;
 
+export type Recipients = Readonly<Record<'sent' | 'awaited', Nodes>>;
+
+function andSends(pronoun: string, { sent, awaited }: Recipients): string {
+  if (sent.length === 0)
+    return awaited.length === 0 ? '' : `, but sends ${pronoun} only once earlier entries are acknowledged`;
+  if (awaited.length === 0) return ` and sends ${pronoun} to its followers`;
+  return ` and sends ${pronoun} to ${nodeList(sent)}. ${nodeList(awaited)} must first acknowledge earlier entries`;
+}
+
 const members = ({ voters, old }: Configuration): string =>
   old === null
     ? `the configuration ${voters.join(', ')}`
@@ -160,10 +169,10 @@ const en = {
       ? `${node} knows of no leader, and tells ${nodeList(clients)} so.`
       : `${node} is not the leader, and redirects ${nodeList(clients)} to ${leader}.`,
 
-  appends: (node: NodeId, described: Described, hasFollowers: boolean) =>
-    `${node} appends ${content(described)} to its log as entry ${described.entry.index}${hasFollowers ? ' and sends it to its followers' : ''}.`,
-  appendsAll: (node: NodeId, all: readonly Described[], hasFollowers: boolean) =>
-    `${node} appends ${writeList(all.map(content))} to its log as ${entries(all[0]!.entry.index, all.at(-1)!.entry.index)}${hasFollowers ? ' and sends them to its followers' : ''}.`,
+  appends: (node: NodeId, described: Described, recipients: Recipients) =>
+    `${node} appends ${content(described)} to its log as entry ${described.entry.index}${andSends('it', recipients)}.`,
+  appendsAll: (node: NodeId, all: readonly Described[], recipients: Recipients) =>
+    `${node} appends ${writeList(all.map(content))} to its log as ${entries(all[0]!.entry.index, all.at(-1)!.entry.index)}${andSends('them', recipients)}.`,
   stores: (nodes: Nodes, leader: NodeId, from: number, to: number, last: Described | null) =>
     `${does(nodes, 'stores', 'store')} ${range(from, to, last)} from ${leader}.`,
   storesResent: (nodes: Nodes, leader: NodeId, from: number, to: number, last: Described | null) =>
@@ -200,6 +209,8 @@ const en = {
     `${does(nodes, 'learns', 'learn')} that ${entries(from, to)} ${from < to ? 'are' : 'is'} committed.`,
   confirmsUnsynced: (nodes: Nodes, index: number) =>
     `With the rule off, ${does(nodes, 'acknowledges', 'acknowledge')} entry ${index} before it is synced to disk.`,
+  recognisesDuplicate: (node: NodeId, client: NodeId) =>
+    `${node} recognises ${client}’s request as a duplicate, and returns the saved result without executing it again.`,
   executesAgain: (nodes: Nodes, client: NodeId, index: number) =>
     `${does(nodes, 'applies', 'apply')} entry ${index}, which executes ${client}’s request again.`,
   takesSnapshot: (node: NodeId, index: number) => `${node} takes a snapshot up to entry ${index} and compacts its log.`,

@@ -64,6 +64,9 @@ const COMMON: readonly (readonly [FaultId, ComponentType<{ readonly size: number
   ['pause', Pause, true],
   ['resume', Play, false],
   ['fire', Timer, false],
+  ['heartbeat', Timer, false],
+  ['retry', RotateCcw, false],
+  ['giveUp', X, false],
   ['request', Send, false],
   ['join', CirclePlus, false],
   ['remove', CircleMinus, false],
@@ -114,6 +117,7 @@ export function FaultButtons({ target, children }: { readonly target: FaultTarge
           <Icon size={15} aria-hidden />
           {strings.short[fault.id] ?? faultLabel(strings, fault)}
           {index === 0 && <SenderHint fault={fault} />}
+          {fault.refused?.kind === 'no-session' && <span className={styles.sender}>{strings.needsSessions}</span>}
           {keys && fault.key !== null && <kbd className={styles.key}>{keyLabel(strings, fault.key)}</kbd>}
         </button>
       ))}

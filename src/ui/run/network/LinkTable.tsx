@@ -2,7 +2,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { labelFault } from '#app/narration/network/fault-names.ts';
+import { listCuts } from '#app/play/faults/cut-list.ts';
 import { linkRowsOf, type LinkRow } from '#app/play/faults/link-settings.ts';
+import { rosterOf } from '#app/plugins/plugin-view.ts';
 import { mainChannelOf } from '#app/run/channel.ts';
 import type { LinkGroup } from '#app/run/link-groups.ts';
 import { choicesToEnd, networkFaultsIn } from '#app/run/network-faults.ts';
@@ -32,6 +34,8 @@ export function LinkTable() {
   const { table, wanted, setWanted } = useWantedRow();
   const rows = linkRowsOf(branch, momentOf(lab.store.getState()).world, wanted ?? []);
   const act = (choices: readonly Choice[]): void => void lab.chooseAll(choices).then(() => setWanted(null));
+  // The row makes way for that of the cut, so the focus moves to the top of the table.
+  const cut = (links: readonly LinkId[]): void => void lab.choose({ type: 'cut', links }).then(() => setWanted([]));
   const { links, ...columns } = strings.columns;
   return (
     <div className={styles.settings}>
@@ -51,7 +55,7 @@ export function LinkTable() {
         <tbody>
           <AllLinks network={network} normal={branch.scenario.network} />
           {rows.map((row) => (
-            <SomeLinks key={row.key} {...{ row, network, act }} />
+            <SomeLinks key={row.key} {...{ row, network, act, cut }} />
           ))}
           <OtherFaults />
         </tbody>
@@ -132,13 +136,15 @@ interface RowProps {
   readonly row: LinkRow;
   readonly network: Network;
   readonly act: (choices: readonly Choice[]) => void;
+  readonly cut: (links: readonly LinkId[]) => void;
 }
 
 /** Choosing the network's own value makes the links follow the network again. */
-function SomeLinks({ row: { key, group, own, restore, latency, loss }, network, act }: RowProps) {
+function SomeLinks({ row: { key, group, own, restore, latency, loss }, network, act, cut }: RowProps) {
   const strings = useStrings(networkStrings);
   const name = nameGroup(group, strings);
   const { links } = group;
+  const isCut = useLabState((state) => links.every((link) => momentOf(state).world.links[link]?.cut));
   return (
     <tr data-links={key}>
       <th scope="row">{name}</th>
@@ -158,7 +164,12 @@ function SomeLinks({ row: { key, group, own, restore, latency, loss }, network, 
           value={loss}
           state={own.includes('loss') ? 'changed' : 'inherited'}
           onChange={(next) => act([{ type: 'lossy', links, loss: next === network.loss ? null : next }])}
-        />
+        >
+          <div className={controls.separator} />
+          <Option isOn={isCut} onClick={() => (isCut ? act([{ type: 'mend', links }]) : cut(links))}>
+            {strings.cut}
+          </Option>
+        </ProbabilityPicker>
       </td>
       <RestoreCell name={name} onClick={() => act(restore)} />
     </tr>
@@ -173,25 +184,30 @@ function nameGroup(group: LinkGroup, strings: NetworkStrings): string {
   return direction === 'in' ? `${peers} → ${node}` : `${node} ${direction === 'out' ? '→' : '↔'} ${peers}`;
 }
 
-/** The faults that the stage names, but that have no column. */
+/** The faults that have no column. */
 function OtherFaults() {
   const lab = useLab();
   const language = useLabState((state) => state.language);
   const { branch, world } = useNow();
-  const faults = networkFaultsIn(branch, world).filter(({ kind }) =>
-    ['heldLinks', 'reordering', 'clock'].includes(kind),
-  );
-  return faults.map((fault) => {
-    const name = labelFault(fault, language);
-    return (
-      <tr key={name}>
-        <th scope="row" colSpan={3} className={styles.fault}>
-          {name}
-        </th>
-        <RestoreCell name={name} onClick={() => void lab.chooseAll(choicesToEnd(branch, fault))} />
-      </tr>
-    );
-  });
+  const strings = useStrings(networkStrings);
+  const cuts = listCuts(rosterOf(branch, world), world).map((cut) => ({
+    name:
+      cut.kind === 'partition'
+        ? strings.sides(cut.sides.map((side) => side.join(', ')).join(' | '))
+        : strings.cutLinks(nameGroup(cut, strings)),
+    repairs: [{ type: 'mend', links: cut.links }] as const,
+  }));
+  const others = networkFaultsIn(branch, world)
+    .filter(({ kind }) => ['heldLinks', 'reordering', 'clock'].includes(kind))
+    .map((fault) => ({ name: labelFault(fault, language), repairs: choicesToEnd(branch, fault) }));
+  return [...cuts, ...others].map(({ name, repairs }) => (
+    <tr key={name}>
+      <th scope="row" colSpan={3} className={styles.fault}>
+        {name}
+      </th>
+      <RestoreCell name={name} onClick={() => void lab.chooseAll(repairs)} />
+    </tr>
+  ));
 }
 
 function RestoreCell({ name, onClick }: { readonly name: string; readonly onClick: () => void }) {

@@ -1,14 +1,16 @@
 /** The messages in flight and the pending disk syncs, grouped by the node that waits for them. */
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
+import { laterEpochAt } from '#app/plugins/plugin-view.ts';
 import { pendingSyncsIn } from '#app/run/disk-syncs.ts';
 import { refusalOf } from '#app/state.ts';
+import { cutToColumns } from '#base/display-width.ts';
 import type { ChoiceOf } from '#model/choice.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { Packet } from '#model/world.ts';
 import { useNow, type Now } from '#ui/run/now.ts';
 import { useStageView } from '#ui/run/stage-view.ts';
-import type { Flight } from '#ui/run/stage/messages/flight.ts';
+import { isManualStep, type Flight } from '#ui/run/stage/messages/flight.ts';
 import { captionOf, isReply, keyOfFlight, withFate } from '#ui/run/stage/messages/pills.ts';
 import { epochName } from '#ui/run/stage/names.ts';
 import { tintOf } from '#ui/run/stage/nodes/figures.ts';
@@ -22,6 +24,8 @@ import { networkStrings } from './strings/en.ts';
 import { useNextRowFocus } from './use-next-row-focus.ts';
 
 const PAGE_ROWS = 50;
+/** About two lines. The message's card has the whole value. */
+const MOST_COLUMNS = 36;
 
 /** `children` are shown beside the heading. */
 export function MessageList({ children }: { readonly children: ReactNode }) {
@@ -30,7 +34,9 @@ export function MessageList({ children }: { readonly children: ReactNode }) {
   const isPlaying = useControl((controller) => controller.isPlaying);
   const [isFolded, setFolded] = useState(useLabState(({ preferences }) => preferences.foldHeartbeats));
   const flights = listFlights(now).filter(({ held }) => held || !isPlaying);
-  const { listed, folded } = foldHeartbeats(flights, useView());
+  const isManual = ({ seq }: Packet): boolean =>
+    now.branch.moments[seq]!.choice?.type === 'fire' && isManualStep(now.branch, seq);
+  const { listed, folded } = foldHeartbeats(flights, useView(), isManual);
   const syncs = isPlaying ? [] : pendingSyncsIn(now.branch.plugin, now.world);
   const lost = flights.filter((flight) => flight.lost !== null).length;
   const note = isPlaying ? strings.playing : flights.length === 0 ? strings.empty : null;
@@ -80,13 +86,17 @@ function Inboxes({ flights, syncs, now }: InboxesProps) {
   const rowOf = (message: Captioned, _: number, inbox: readonly Captioned[]): ReactNode => {
     const { flight, name, content, colour, look } = message;
     const { packet, held, lost } = flight;
-    const epoch = differsOnlyInEpoch(message, inbox) ? epochName(protocolStrings, look) : null;
+    const isOutdated = [packet.from, packet.to].some(
+      (node) => laterEpochAt(stage.view, now.world, node, look) !== null,
+    );
+    const epoch = isOutdated || differsOnlyInEpoch(message, inbox) ? epochName(protocolStrings, look) : null;
+    const words = cutToColumns(content, MOST_COLUMNS);
     return (
       <MessageRow
         key={keyOfFlight(flight)}
         {...{ packet, name, colour }}
         isReply={isReply(look, !now.branch.scenario.servers.includes(packet.to))}
-        text={withFate(epoch === null ? content : `${content} · ${epoch}`, flight, stage.strings)}
+        text={withFate(epoch === null ? words : `${words} · ${epoch}`, flight, stage.strings)}
         fate={lost !== null ? 'lost' : held ? 'held' : undefined}
         cannotDeliver={whyNot('deliver', packet)}
         cannotDrop={whyNot('drop', packet)}

@@ -14,7 +14,7 @@ function flight(id: string, kind = 'request', change: Partial<Packet> = {}): Fli
 
 const idsOf = (flights: readonly Flight[]) => flights.map(({ packet }) => packet.id);
 
-test('heartbeats are folded, unless they are held or ahead of another message on a connection', () => {
+test('heartbeats are folded, unless they are held, manual or ahead of another message on a connection', () => {
   const onConnection = { channel: 'connection' } as const;
   const flights = [
     flight('n1>n2#1', 'heartbeat'),
@@ -22,9 +22,10 @@ test('heartbeats are folded, unless they are held or ahead of another message on
     flight('n1>n3#3', 'heartbeat', onConnection),
     flight('n1>n3#4', 'request', onConnection),
     flight('n1>n3#5', 'heartbeat', onConnection),
+    flight('n1>n4#6', 'heartbeat'),
   ];
-  const { listed, folded } = foldHeartbeats(flights, view);
-  expect(idsOf(listed)).toEqual(['n1>n2#2', 'n1>n3#3', 'n1>n3#4']);
+  const { listed, folded } = foldHeartbeats(flights, view, ({ id }) => id === 'n1>n4#6');
+  expect(idsOf(listed)).toEqual(['n1>n2#2', 'n1>n3#3', 'n1>n3#4', 'n1>n4#6']);
   expect(idsOf(folded)).toEqual(['n1>n2#1', 'n1>n3#5']);
 });
 

@@ -22,8 +22,12 @@ export function listFlights({ branch, cursor, world }: Now): readonly Flight[] {
 
 const numberOf = ({ id }: Packet): number => Number(id.slice(id.indexOf('#') + 1));
 
-/** A heartbeat is folded, unless it is held or another message has to wait for it on a connection. */
-export function foldHeartbeats(flights: readonly Flight[], view: View): Record<'listed' | 'folded', readonly Flight[]> {
+/** A heartbeat is folded, unless it is held, the user has sent it, or another message waits for it on a connection. */
+export function foldHeartbeats(
+  flights: readonly Flight[],
+  view: View,
+  isManual: (packet: Packet) => boolean,
+): Record<'listed' | 'folded', readonly Flight[]> {
   const listed: Flight[] = [];
   const folded: Flight[] = [];
   const busyChannels = new Set<string>();
@@ -31,7 +35,8 @@ export function foldHeartbeats(flights: readonly Flight[], view: View): Record<'
     const { packet, held, lost } = flight;
     const channel = packet.channel !== undefined && lost === null && `${packet.channel} ${packet.from} ${packet.to}`;
     const isInTheWay = channel !== false && busyChannels.has(channel);
-    const isListed = held || isInTheWay || !lookOfMessage(view, packet).kind.startsWith('heartbeat');
+    const isListed =
+      held || isInTheWay || isManual(packet) || !lookOfMessage(view, packet).kind.startsWith('heartbeat');
     (isListed ? listed : folded).push(flight);
     if (isListed && channel !== false) busyChannels.add(channel);
   }

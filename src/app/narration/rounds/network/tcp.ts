@@ -4,9 +4,16 @@ import { mainChannelOf } from '#app/run/channel.ts';
 import type { Choice } from '#model/choice.ts';
 import type { World } from '#model/world.ts';
 
+/** Whether the choice drops a message from a connection of which neither end is down. */
+export function breaksConnection({ packets, nodes }: World, choice: Choice): boolean {
+  const packet = choice.type === 'drop' ? packets.find(({ id }) => id === choice.packet) : undefined;
+  return packet?.channel === 'connection' && [packet.from, packet.to].every((end) => nodes[end]!.status !== 'down');
+}
+
 /** Returns null if the fault reaches the protocol unchanged. */
 export function tellTcp(voice: Voice, world: World, choice: Choice): string | null {
   const { tcp, ordered } = voice.strings.network;
+  if (breaksConnection(world, choice)) return tcp.breaks;
   const loss = choice.type === 'loss' ? choice.probability : choice.type === 'lossy' ? (choice.loss ?? 0) : 0;
   const channel = mainChannelOf(voice.plugin.protocol, world);
   if (channel === 'datagram') return null;

@@ -2,6 +2,7 @@
 import { plural } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Counter } from '#model/stage-view.ts';
+import { nodeList } from '#model/strings/en-phrases.ts';
 
 const UNITS = {
   vote: 'vote',
@@ -26,5 +27,10 @@ export const deliveries = {
   records: (node: NodeId, from: NodeId, message: string) => `${node} records ${from}’s ${message}.`,
   responds: (node: NodeId, to: NodeId, message: string) => `${node} responds to ${to} with ${message}.`,
   changesNothing: (node: NodeId, from: NodeId, message: string) => `${from}’s ${message} changes nothing at ${node}.`,
+  outdated: (node: NodeId, from: NodeId, type: string, old: string, current: string) =>
+    `${node} ignores ${from}’s ${type}. It is from ${old}, and ${node} is now in ${current}.`,
+  heartbeat: 'Heartbeat',
+  sendsHeartbeat: (node: NodeId, to: readonly NodeId[], willResend: boolean) =>
+    `${node} sends a heartbeat to ${nodeList(to)}.${willResend ? ' With the next one, it will resend what is still unacknowledged.' : ''}`,
   keepsState: (node: NodeId, from: NodeId, message: string) => `${node}’s state is unchanged by ${from}’s ${message}.`,
 };

@@ -65,6 +65,7 @@ export const network = {
   tcp: {
     resends: 'On TCP connections, lost messages are resent and only arrive later.',
     resets: 'In this run, a loss on a TCP connection closes it.',
+    breaks: 'TCP cannot skip a message, so their connection breaks.',
     discards: 'On TCP connections, the copies are discarded before the protocol sees them.',
     orders: 'On TCP connections, they still arrive in order.',
   },

@@ -11,7 +11,7 @@ export interface Route {
   readonly lines: readonly Line[];
   /** False if it continues in the next row. */
   readonly hasTip: boolean;
-  /** Where a message in flight is heading, if nothing is in its way. */
+  /** Where a message in flight is heading, if nothing is in its way. It places labels, and is not drawn. */
   readonly target: Point | null;
 }
 

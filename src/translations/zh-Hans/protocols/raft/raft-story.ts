@@ -2,12 +2,18 @@ import type { Tally } from '#model/story.ts';
 import { translate } from '#model/translation.ts';
 import type { Configuration } from '#protocols/raft/node/state.ts';
 import { isProvisional } from '#protocols/shared/client/node/machine.ts';
-import type { Described, raftStoryStrings } from '#protocols/raft/strings/en-story.ts';
+import type { Described, Recipients, raftStoryStrings } from '#protocols/raft/strings/en-story.ts';
 import { commandText, nodeList, shortList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 const entries = (from: number, to: number): string =>
   from >= to ? `条目 ${to}` : `条目 ${from}${to === from + 1 ? '、' : '–'}${to}`;
+
+function andSends({ sent, awaited }: Recipients): string {
+  if (sent.length === 0) return awaited.length === 0 ? '' : '，但要等之前的条目得到确认后才发送';
+  if (awaited.length === 0) return '，并发给各 Follower';
+  return zh`，并发给 ${nodeList(sent)}。${nodeList(awaited)} 要先确认之前的条目`;
+}
 
 const members = ({ voters, old }: Configuration): string =>
   old === null ? `成员配置（${list(voters)}）` : `联合配置（${list(old)} → ${list(voters)}）`;
@@ -127,10 +133,10 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
       ? zh`${node} 告诉 ${nodeList(clients)}，自己不知道谁是 Leader。`
       : zh`${node} 不是 Leader，于是把 ${nodeList(clients)} 重定向到 ${leader}。`,
 
-  appends: (node, described, hasFollowers) =>
-    zh`${node} 把 ${content(described)} 追加到日志，记为条目 ${described.entry.index}${hasFollowers ? '，并发给各 Follower' : ''}。`,
-  appendsAll: (node, all, hasFollowers) =>
-    zh`${node} 把 ${writeList(all.map(content))} 追加到日志，记为${entries(all[0]!.entry.index, all.at(-1)!.entry.index)}${hasFollowers ? '，并发给各 Follower' : ''}。`,
+  appends: (node, described, recipients) =>
+    zh`${node} 把 ${content(described)} 追加到日志，记为条目 ${described.entry.index}${andSends(recipients)}。`,
+  appendsAll: (node, all, recipients) =>
+    zh`${node} 把 ${writeList(all.map(content))} 追加到日志，记为${entries(all[0]!.entry.index, all.at(-1)!.entry.index)}${andSends(recipients)}。`,
   stores: (nodes, leader, from, to, last) => zh`${nodeList(nodes)} 保存了 ${leader} 发来的${range(from, to, last)}。`,
   storesResent: (nodes, leader, from, to, last) =>
     zh`${leader} 重发了 AppendEntries，这次 ${nodeList(nodes)} 保存了${range(from, to, last)}。`,
@@ -160,6 +166,7 @@ export const table = translate<typeof raftStoryStrings>('raftStory', {
     zh`条目 ${index} 来自任期 ${term}，但由于规则已关闭，${node} 仅凭副本数就提交了它。`,
   applies: (nodes, from, to) => zh`${nodeList(nodes)} 得知${entries(from, to)} 已提交。`,
   confirmsUnsynced: (nodes, index) => zh`由于规则已关闭，${nodeList(nodes)} 在条目 ${index} 刷盘之前就确认了它。`,
+  recognisesDuplicate: (node, client) => zh`${node} 认出 ${client} 的请求是重复的，于是返回保存的结果，不再执行。`,
   executesAgain: (nodes, client, index) => zh`${nodeList(nodes)} 应用条目 ${index}，于是再次执行了 ${client} 的请求。`,
   takesSnapshot: (node, index) => zh`${node} 生成截至条目 ${index} 的快照，并压缩日志。`,
   sendsSnapshot: (node, to, index) => zh`${node} 已丢弃 ${to} 需要的条目，所以改发截至条目 ${index} 的快照。`,

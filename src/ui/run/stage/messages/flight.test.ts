@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { parse } from '#model/text.ts';
 import type { Link, Loss, Moment, Packet, World } from '#model/world.ts';
+import plugin from '#protocols/raft/index.ts';
 import { FADE, flightsAt, fractionAt, fractionWithoutMotion, opacityAt } from './flight.ts';
 
 const packet = (change: Partial<Packet> = {}): Packet => ({
@@ -37,7 +39,8 @@ const moment = (
     prng: [0, 0, 0, 0],
   } as unknown as World,
 });
-const only = (moments: readonly Moment[]) => flightsAt({ moments: [...moments] }, moments.length - 1)[0]!;
+const only = (moments: readonly Moment[]) =>
+  flightsAt({ plugin, script: [], moments: [...moments] }, moments.length - 1)[0]!;
 
 describe('a message', () => {
   it('moves from sender to receiver over time', () => {
@@ -49,7 +52,7 @@ describe('a message', () => {
   it('keeps the same flight object between moments, so that it is rendered once', () => {
     const flown = packet();
     const moments = [moment(100, [flown]), moment(105, [flown])];
-    expect(flightsAt({ moments }, 1)[0]).toBe(flightsAt({ moments }, 0)[0]);
+    expect(flightsAt({ plugin, script: [], moments }, 1)[0]).toBe(flightsAt({ plugin, script: [], moments }, 0)[0]);
   });
 
   it('never moves backwards or leaves its lane', () => {
@@ -87,7 +90,7 @@ describe('a held message', () => {
     const links = { 'n1>n2': link };
     const [early, late] = [packet(), packet({ id: 'n1>n2#2', sent: 150, due: 160 })];
     const moments = [moment(100, [early]), moment(105, [early], links), moment(300, [early, late], links)];
-    const flights = flightsAt({ moments }, 2);
+    const flights = flightsAt({ plugin, script: [], moments }, 2);
     expect(flights.map((flight) => fractionAt(flight, 300))).toEqual([0.25, 0.5 - 0.1]);
   });
 });
@@ -114,7 +117,12 @@ describe('a lost message', () => {
     expect(opacityAt(flight, 110)).toBe(1);
     expect(opacityAt(flight, 110 + FADE / 2)).toBe(0.5);
     const loss: Loss = { packet: packet(), why: 'drop' };
-    expect(flightsAt({ moments: [moment(0, []), moment(110, [], {}, [loss]), moment(110 + FADE, [])] }, 2)).toEqual([]);
+    expect(
+      flightsAt(
+        { plugin, script: [], moments: [moment(0, []), moment(110, [], {}, [loss]), moment(110 + FADE, [])] },
+        2,
+      ),
+    ).toEqual([]);
   });
 });
 
@@ -124,4 +132,17 @@ it('waits before the scissors of a silent cut, and continues when the link is re
   const silent = { ...cut, world: { ...cut.world, network: { ...cut.world.network, silentCuts: true as const } } };
   expect(fractionAt(only([silent]), 200)).toBeLessThan(0.5);
   expect(fractionAt(only([silent, moment(200, [waiting])]), 200)).toBe(1);
+});
+
+it.each([
+  ['deliver n1>n3#2', ['n1>n2#3']],
+  ['fire n1 election', ['n1>n2#3']],
+  ['drop n1>n2#3', ['n1>n2#3', 'n1>n2#1']],
+])('after a drop and the manual action “%s”, the messages marked as lost are %j', (action, expected) => {
+  const losing = (id: string) => moment(100, [], {}, [{ packet: packet({ id }), why: 'drop' }]);
+  const moments = [moment(100, []), losing('n1>n2#1'), losing('n1>n2#3')];
+  const script = ['drop n1>n2#1', action].map((line, seq) => [seq, 100, parse(line)] as const);
+  const lostAt = (cursor: number) => flightsAt({ plugin, moments, script }, cursor).map((flight) => flight.packet.id);
+  expect(lostAt(1)).toEqual(['n1>n2#1']);
+  expect(lostAt(2)).toEqual(expected);
 });

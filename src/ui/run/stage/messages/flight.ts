@@ -2,7 +2,8 @@
  * Computes a message's position at a virtual time from its send time, its due time and its fate. A held message stays
  * where it was held, and a lost message travels to its end point and fades out there.
  */
-import type { Branch } from '#app/run/branch.ts';
+import { isAttached, type Branch } from '#app/run/branch.ts';
+import { pendingSyncsIn } from '#app/run/disk-syncs.ts';
 import { firstIndex } from '#base/binary-search.ts';
 import { cachedPerObject } from '#base/maps.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -17,7 +18,7 @@ export interface Flight {
   readonly lost: { readonly at: Millis; readonly why: Loss['why'] } | null;
 }
 
-type Lived = Pick<Branch, 'moments'>;
+type Lived = Pick<Branch, 'moments' | 'script' | 'plugin'>;
 
 /** How long a lost message takes to fade out, in virtual milliseconds. */
 export const FADE: Millis = 40;
@@ -114,7 +115,9 @@ function since(branch: Lived, cursor: number, thing: Packet | Link, isIn: (world
   return now;
 }
 
-function recentLosses({ moments }: Lived, cursor: number): readonly Flight[] {
+/** Manual deliveries and timeouts take no time, so each of them clears the earlier losses. */
+function recentLosses(branch: Lived, cursor: number): readonly Flight[] {
+  const { moments } = branch;
   const { now } = moments[cursor]!.world;
   const flights: Flight[] = [];
   for (let i = cursor; i > Math.max(0, cursor - LOOK_BACK) && moments[i]!.world.now > now - HORIZON_MS; i--) {
@@ -123,8 +126,20 @@ function recentLosses({ moments }: Lived, cursor: number): readonly Flight[] {
       const flight = lostFlight(loss, world.now);
       if (flight.lost!.at + FADE > now && loss.packet.from !== loss.packet.to) flights.push(flight);
     }
+    if (isManualStep(branch, i)) break;
   }
   return flights;
+}
+
+/** Whether the event is a delivery or a timeout that the user chose. Finishing a disk sync is neither. */
+export function isManualStep(branch: Lived, seq: number): boolean {
+  // In an attached run, the script also holds everything that the programs do.
+  const script = isAttached(branch) ? [] : branch.script;
+  const [after, , choice] = script[firstIndex(script.length, (index) => script[index]![0] >= seq - 1)] ?? [];
+  if (after !== seq - 1) return false;
+  if (choice?.type !== 'fire') return choice?.type === 'deliver';
+  const syncs = pendingSyncsIn(branch.plugin, branch.moments[after]!.world);
+  return !syncs.some(({ node, timer }) => node === choice.node && timer === choice.timer);
 }
 
 const ended = new WeakMap<Loss, Flight>();

@@ -39,6 +39,7 @@ export const network = {
   tcp: {
     resends: '在 TCP 连接上，丢失的消息会重传，只是到得更晚。',
     resets: '本次运行中，TCP 连接一旦丢包就会断开。',
+    breaks: 'TCP 不能跳过消息，所以双方的连接断开。',
     discards: '在 TCP 连接上，重复的消息在交给协议之前就会被丢弃。',
     orders: '在 TCP 连接上，消息仍按顺序到达。',
   },
