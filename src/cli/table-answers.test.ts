@@ -86,6 +86,7 @@ test.each([
   ['myid,zxid\n101,0x100000008\n20,0x100000008\n3,0x100000007', '101'],
   ['dc1-zk5: 1.8\ndc1-zk3: 1.8\ndc1-zk1: 1.7', 'dc1-zk5'],
   ['rome (myid=5): 1.8\nparis (myid=3): 1.8\noslo (myid=1): 1.7', 'rome'],
+  ['Server1: (myid=1, zxid=41)\nServer2: (myid=2, zxid=41)\nServer3: (myid=3, zxid=38)', 'Server2'],
   ['zk10: 1.8\nzk9: 1.8\nzk2: 1.7', 'zk10'],
   ['host,myid,zxid\nparis,5,1.8\nlondon,3,1.8\ntokyo,1,1.7', 'paris'],
 ])('the highest id wins the tie in %j', async (table, winner) => {
@@ -109,4 +110,18 @@ test.each([
   const { out, err } = await withTable('ask table.txt "leader london"', table);
   expect(err).toContain('Read 3 servers');
   expect(out).toContain('? Yes.');
+});
+
+test.each([
+  'Server|lastLogTerm|lastLogIndex\nS1|2|9\nS2|3|7',
+  'Acceptor|Promised|Last accepted\nA1|3|(3, tea)\nA2|2|(2, milk)',
+  'Server|epoch|lastLoggedZxid\nS1|1|0x100000009\nS2|1|0x100000008',
+])('%j is refused with rows that work', async (table) => {
+  const { code, err } = await withTable('run table.txt', table);
+  expect(code).toBe(2);
+  for (const row of err.match(/(?<=“)[SA]1[^”]*/g)!)
+    expect(await withTable('run table.txt --events 0', row)).toMatchObject({
+      code: 0,
+      err: expect.not.stringContaining('Left out'),
+    });
 });

@@ -7,6 +7,12 @@ import { resolveText, type TextRef } from '#model/text-ref.ts';
 
 const EXAMPLES = { logs: 'S1: 1 1 2', votes: 'A1: tea 2', histories: 'S1: 1.1 1.2' };
 
+const ADVICE = {
+  logs: `Give the term of every entry in rows such as “${EXAMPLES.logs}” or “S1 (term 3): 1 1 2”.`,
+  votes: 'Give each acceptor’s promise and vote in a row such as “A1: promised 3, accepted (2, tea)”.',
+  histories: `Give each server’s zxids in a row such as “${EXAMPLES.histories}” or “S1 (epoch 2): 0x100000009”.`,
+};
+
 const quote = (text: string): string => `“${text.length > 40 ? `${text.slice(0, 40)}…` : text}”`;
 
 const en = {
@@ -30,6 +36,8 @@ const en = {
   laterTerm: (term: number) => `These logs need a later election, so the servers start in term ${term}.`,
   promises: (nodes: readonly string[]) => `A ballot without a value is read as a promise, on ${joinList(nodes)}.`,
   orderedById: 'The servers are ordered by id, because the highest id wins a tie.',
+  plainZxids: (typed: string, zxid: string) =>
+    `A plain number is read as the last counter of its row’s epoch, or else of epoch 1, so ${typed} appears as ${zxid}.`,
   plainBallots: (example: number) =>
     `Plain proposal numbers are assigned to n1, so ${example} appears as ${example}:n1.`,
   emptyServers: (nodes: readonly string[], servers: number) =>
@@ -39,7 +47,12 @@ const en = {
   noRows: (kind: StartKind) => `No server was found. Write one line per server, such as “${EXAMPLES[kind]}”.`,
   notARow: (line: number, text: string, kind: StartKind) =>
     `Line ${line}, ${quote(text)}, is not a row like “${EXAMPLES[kind]}”. Correct it or remove it.`,
-  noLogColumn: (line: number) => `The heading in line ${line} has no column for the entries. Call that column “log”.`,
+  noLogColumn: (line: number, kind: StartKind) =>
+    `The heading in line ${line} has no column for the entries. ${ADVICE[kind]}`,
+  unreadColumns: (line: number, titles: readonly string[], kind: StartKind) =>
+    `The ${plural(titles.length, 'column')} ${joinList(titles.slice(0, 5).map(quote))} in line ${line} cannot be read. ${ADVICE[kind]}`,
+  unreadPart: (line: number, text: string, kind: StartKind) =>
+    `${quote(text)} in line ${line} cannot be read. ${ADVICE[kind]}`,
   tooManyLines: (limit: number) => `The text has more than ${limit} lines. Write one line per server.`,
   tooManyRows: (count: number, limit: number) =>
     `The text has ${count} rows, and a cluster has at most ${limit} servers.`,

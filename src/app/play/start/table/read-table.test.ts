@@ -151,7 +151,8 @@ test.each([
   ['S1: … 3 4\nS2: … 3', 'Line 1 omits earlier entries'],
   ['index S1 S2\n1 1 1\n2 2', 'Line 3 does not have one cell per server'],
   ['1 1\n?? 1\n1', 'Line 2, “?? 1”, is not a row'],
-  ['server,term,data\nS1,2,1 1', 'no column for the entries'],
+  ['server,term,data\nS1,2,1 1', 'The column “data” in line 1 cannot be read'],
+  ['server,term\nS1,2', 'no column for the entries'],
   ['1\n'.repeat(10), 'has 10 rows'],
   ['Dear all,\nsee below', 'No server was found'],
 ])('%j is refused with %j', (text, message) => {
@@ -180,4 +181,97 @@ test.each([
 
 test('a pair keeps its command', () => {
   expect(read('logs', 'S1: 1:1(x=1) 2:1(y=2)\nS2: 1:1(x=1)')).toBe('1(x=1) 1(y=2) | 1(x=1)');
+});
+
+test.each<[StartKind, string, string]>([
+  [
+    'logs',
+    '| Server | lastLogTerm | lastLogIndex |\n|-|-|-|\n| S1 | 2 | 9 |\n| S2 | 3 | 7 |',
+    '“lastLogTerm” and “lastLogIndex” in line 1',
+  ],
+  ['logs', 'Quiz\nNode,LLT,LLI\nA,2,9\nB,3,7', '“LLT” and “LLI” in line 2'],
+  ['logs', 'id,lastTerm,lastIndex\n1,2,9\n2,3,7', '“lastTerm” and “lastIndex”'],
+  ['logs', 'Server lastLogTerm lastLogIndex\nS1 2 9\nS2 3 7', 'lastLogTerm'],
+  ['logs', 'Server  Last term  Log length\nS1      2          9\nS2      3          7', '“Last term” and “Log length”'],
+  ['logs', '(last term, last index)\nS1: 2 9\nS2: 3 7', 'last index'],
+  ['logs', ',S1,S2\nlastLogTerm,2,3\nlastLogIndex,9,7', '“lastLogIndex”'],
+  ['logs', '节点\t最后任期\t最后索引\nS1\t2\t9\nS2\t3\t7', '“最后索引”'],
+  ['logs', 'Server,Log length\nS1,9\nS2,7', '“Log length”'],
+  ['logs', 'Server,Log (length)\nS1,9\nS2,7', '“Log (length)”'],
+  ['logs', 'Server,Term,Index\nS1,2,9\nS2,3,7', '“Index”'],
+  ['logs', 'Server,Term,votedFor,lastLogIndex\nS1,2,S1,9\nS2,3,S1,7', '“lastLogIndex”'],
+  ['logs', 'Server,curTerm,Log\nS1,5,1 1\nS2,3,1', '“curTerm”'],
+  ['logs', 'Server,Snapshot index,Log\nS1,5,1\nS2,0,1 1', '“Snapshot index”'],
+  ['logs', 'S1 (term 2, index 9)\nS2 (term 3, index 7)', '“index 9” in line 1'],
+  ['logs', 'S1: 1 1\nS2 (leader, last index 7)', '“last index 7” in line 2'],
+  ['votes', 'Acceptor|Promised|Last accepted\nA1|3|(3, tea)\nA2|2|-', '“Last accepted”'],
+  ['votes', 'Acceptor|Ballot|Last value\nA1|3|tea\nA2|2|milk', '“Last value”'],
+  ['votes', 'Acceptor|Highest prepare|Accepted\nA1|5|(3, tea)\nA2|5|-', '“Highest prepare”'],
+  ['votes', 'Acceptor|Last promise|Last vote\nA1|5|(3, tea)\nA2|5|-', '“Last promise” and “Last vote”'],
+  ['votes', 'A1: promised 3, lastAccepted=(3, tea)\nA2: -', 'lastAccepted'],
+  ['votes', 'A1: promised 3, last accepted (3, tea)\nA2: -', '(3, tea)” in line 1'],
+  ['histories', 'Server|epoch|lastLoggedZxid\nS1|1|0x100000009\nS2|1|0x100000008', '“lastLoggedZxid”'],
+  ['histories', 'Server|peerEpoch|zxid\nS1|1|1.9\nS2|2|1.8', '“peerEpoch”'],
+  ['histories', 'Server|epoch|lastCommitted\nS1|1|1.9\nS2|1|1.8', '“lastCommitted”'],
+  ['histories', 'Server|myid\nS1|1\nS2|2', 'no column for the entries'],
+  ['histories', 'Server|Votes\nS1|2\nS2|1', '“Votes”'],
+])('in %s, the half-read %j is refused, naming %s', (kind, text, named) => {
+  expect(() => readTable(kind, text)).toThrow(named);
+});
+
+test.each<[StartKind, string, string]>([
+  ['logs', 'Server,Log,lastLogTerm,lastLogIndex\nS1,1 2,2,2\nS2,,0,0', '1 2 | -'],
+  ['logs', 'Server,Log,Disk,Leader in term\nS1,,3,1\nS2,,4,', '- | -'],
+  ['logs', 'Server,first,second\nS1,1,2\nS2,1,1', '1 2 | 1 1'],
+  ['logs', 'Server,Entry A,Entry B\nS1,1,2\nS2,1,1', '1 2 | 1 1'],
+  ['logs', 'Server|Terms by index\nS1|1 2\nS2|1', '1 2 | 1'],
+  ['logs', 'Logs, oldest first, by term\nS1: 1, 1, 2\nS2: 1, 1, 1', '1 1 2 | 1 1 1'],
+  ['logs', 'Compare the last term\nS1: 1 2\nS2: 1 1', '1 2 | 1 1'],
+  ['logs', 'S1 (last index 2): 1 2\nS2 (joined on day 3): -\nS3 (wiped on day 2):', '1 2 | - | -'],
+  ['votes', 'Acceptor,Promised,Rack\nA1,3,1\nA2,2,2', '- promised=3 | - promised=2'],
+  ['votes', 'Acceptor|Num|Cmd\nA1|3|tea\nA2|2|last', 'tea 3 | last 2'],
+  ['histories', 'Server|lastLoggedZxid\nS1|1.9\nS2|1.8', '1.9 | 1.8'],
+  ['histories', 'S1 (last zxid 1.2): 1.1 1.2(id=3)\nS2: 1.1', '1.1 1.2(id=3) | 1.1'],
+])('in %s, nothing that matters is left out of %j', (kind, text, rows) => {
+  expect(read(kind, text)).toBe(rows);
+});
+
+test.each([
+  'Server#: (myid=#, zxid=Z)',
+  'Server#(myid=#,zxid=Z)',
+  'Server # (zxid: Z, sid: #)',
+  'Server # (myid=#): zxid=Z',
+  'S#: id=#, lastZxid=Z',
+  'S#: zxid = Z, myid = #',
+  'S#: myid #, zxid 1.Z',
+  'S#: {"myid": #, "zxid": Z}',
+  'S# -> [sid=#, zxid=Z]',
+  'S#: Z',
+  '(myid=#, zxid=Z)',
+  'myid: #, zxid: Z',
+  '服务器#：（myid=#，ZXID=Z）',
+])('the election exercise %j is read in the order of its ids', (row) => {
+  const text = [
+    ['2', '41'],
+    ['1', '40'],
+    ['3', '38'],
+  ]
+    .map(([id, zxid]) => row.replaceAll('#', id!).replace(/Z\b/, zxid!))
+    .join('\n');
+  const { rows, notes } = readTable('histories', text);
+  expect(rows.map((one) => [one.text, ...one.facts!])).toEqual([['1.40'], ['1.41'], ['1.38']]);
+  expect(notes.some(({ en }) => en.includes('40 appears as 1.40'))).toBe(!row.includes('1.Z'));
+  expect(protocolOfTable(text)).toBe(row === 'S#: Z' ? 'raft' : 'zab');
+});
+
+test.each([
+  [
+    'A: (myid=9, epoch=3, zxid=7, crashed)\nB: (myid=4, zxid=6, epoch=3)',
+    '3.6 currentEpoch=3 | 3.7 currentEpoch=3 stopped',
+  ],
+  ['S1: (myid=1, zxid=0)\nS2: (myid=2, zxid=0)', '- | -'],
+  ['Server,myid,zxid\nA,2,41\nB,1,38', '1.38 | 1.41'],
+  ['S1: zxid=41\nS2: zxid=2.3', '41 | 2.3'],
+])('the zxids of %j are %s', (text, rows) => {
+  expect(read('histories', text)).toBe(rows);
 });

@@ -11,6 +11,8 @@ export interface Servers {
   readonly servers: readonly TableRow[];
   /** A line of indexes without a label. */
   readonly indexRow: TableRow | undefined;
+  /** Whether the ids beside the names have decided the order. */
+  readonly usesIds?: boolean;
   readonly notes: readonly TableText[];
 }
 
@@ -66,7 +68,11 @@ function orderById(kind: StartKind, rows: readonly TableRow[]): Omit<Servers, 'i
   const sorted = rows.toSorted((one, other) => idOf(one) - idOf(other));
   const ids = sorted.map(idOf);
   if (!(breaksTies ? ids.every(Number.isFinite) : countsUp(ids))) return { servers: rows, notes: [] };
-  return { servers: sorted, notes: breaksTies && sorted.some((row, at) => row !== rows[at]) ? [['orderedById']] : [] };
+  return {
+    servers: sorted,
+    usesIds: breaksTies,
+    notes: breaksTies && sorted.some((row, at) => row !== rows[at]) ? [['orderedById']] : [],
+  };
 }
 
 /** Below a heading, an empty row or one with an unusual name is a server too, and not a title. */

@@ -12,6 +12,8 @@ export interface TableRow {
   readonly cells: string;
   readonly fields: { readonly [field: string]: string };
   readonly remarks: readonly string[];
+  /** Set if the row follows the heading's columns. These cells are among the remarks too. */
+  readonly unread?: readonly (readonly [title: string, value: string])[];
 }
 
 const NAMES = [
@@ -33,6 +35,13 @@ const CLAIM = new RegExp(
   'giu',
 );
 
+/** A ZooKeeper server's id, unless it is part of a transaction's command, as in `1.1(id=3)`. */
+const SERVER_ID =
+  /(?<![\p{L}_]|(?:\d\.\d+|0x\w+)(?::|\([^()]{0,99}))"?((?:my|s|server[ _]?)?id)"?(?: ?[=:] ?| )(\d+)(?!\w|\.\d)[,;]? ?/giu;
+/** A row with nothing outside the brackets around its zxid, as in `(zxid=41, crashed)`. */
+const BRACKETED_ZXID =
+  /^[\s:=>→-]*[({[] *([^()]*?)\b(?:last[ _]?)?zxid(?: ?[=:] ?| )([\w.]+)[,;]? *([^()]*)[)}\]](\D*)$/i;
+
 export function hasCells(kind: StartKind, text: string): boolean {
   const [first] = readRow(kind, text);
   if (kind === 'votes')
@@ -50,12 +59,32 @@ function splitName(kind: StartKind, line: string): readonly [name: string, rest:
 }
 
 export function readTableRow(kind: StartKind, line: Line, heading: Heading | null): TableRow {
-  const row = (heading && readColumns(kind, line, heading)) ?? readFreeText(kind, line);
+  const row =
+    (heading && readColumns(kind, line, heading)) ??
+    (kind === 'histories' ? readWithId(line) : readFreeText(kind, line));
   const { ballot = '', value = '', ...fields } = row.fields;
   const vote = isNoValue(value) ? ballot.replace(/^(?:0|-1)$/, '') : `"${value}" ${ballot}`;
   const hasOnlyFields = kind === 'votes' && Object.keys(row.fields).length > 0 && isNoValue(row.cells);
   const cells = `${vote} ${hasOnlyFields ? '' : row.cells}`.trim();
   return { ...row, fields, cells: isEmptyRow(cells) ? '' : cells };
+}
+
+/** The id becomes a remark, and also names a row that has no other name. */
+function readWithId(line: Line): TableRow {
+  const [found, again] = line.text.matchAll(SERVER_ID);
+  if (found !== undefined && again === undefined) {
+    const text = line.text.slice(0, found.index) + line.text.slice(found.index + found[0].length);
+    const isUnnamed = /^\W*(?:(?:last[ _]?)?zxid|epoch|[\d.]+\W*$)/i.test(text);
+    const row = readFreeText('histories', { ...line, text: isUnnamed ? `S: ${text}` : text });
+    if (hasCells('histories', row.cells))
+      return {
+        ...row,
+        line,
+        name: isUnnamed ? found[2]! : row.name,
+        remarks: [`${found[1]} ${found[2]}`, ...row.remarks],
+      };
+  }
+  return readFreeText('histories', line);
 }
 
 function readFreeText(kind: StartKind, line: Line): TableRow {
@@ -71,6 +100,7 @@ function readFreeText(kind: StartKind, line: Line): TableRow {
     fields[field] = field === 'value' ? found[1]! : found[1]!.replace(/^#|\.$/g, '');
     rest = rest.replace(found[0], '');
   }
+  if (kind === 'histories') rest = rest.replace(BRACKETED_ZXID, ' ($1$3) $2$4');
   const takeRemark = (whole: string, remark: string | undefined): string => {
     if (remark === undefined || (kind === 'votes' && /\d/.test(remark))) return whole;
     remarks.push(remark.replace(/[\s,;]+$/, ''));
@@ -106,16 +136,16 @@ function readColumns(kind: StartKind, line: Line, { titles, columns, delimiter, 
   const all = hasExtraName ? ['name', ...columns] : columns;
   const fields: Record<string, string> = {};
   const cells: string[] = [];
-  const remarks: string[] = [];
+  const unread: [title: string, value: string][] = [];
   for (const [at, value] of values.entries()) {
     const column = at < all.length ? (all[at] ?? null) : 'cells';
     if (column === 'cells' || typeof column === 'number') cells.push(value || (kind === 'votes' ? '' : '-'));
-    else if (column === null || column in fields)
-      remarks.push(
-        STOPPED.test(value) || value === '' ? value : `${titles[at - Number(hasExtraName)] ?? ''} ${value}`.trim(),
-      );
+    else if (column === null || column in fields) unread.push([titles[at - Number(hasExtraName)] ?? '', value]);
     else fields[column] = value;
   }
+  const remarks = unread.map(([title, value]) =>
+    STOPPED.test(value) || value === '' ? value : `${title} ${value}`.trim(),
+  );
   const { name = '', ...others } = fields;
   const named = readFreeText(kind, { ...line, text: `${name.replace(/:$/, '')}:` });
   // In its own column, a name can be a number or contain symbols, as in `o'hare`.
@@ -130,6 +160,7 @@ function readColumns(kind: StartKind, line: Line, { titles, columns, delimiter, 
     name: isLiteral ? name : named.name,
     fields: { ...named.fields, ...others },
     remarks: [...named.remarks, ...remarks],
+    unread,
     cells: kind === 'votes' ? cells.join(' ') : tidyEntries(cells.join(' ')),
   };
 }

@@ -4,6 +4,12 @@ import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 const EXAMPLES = { logs: 'S1: 1 1 2', votes: 'A1: tea 2', histories: 'S1: 1.1 1.2' };
 
+const ADVICE = {
+  logs: `请写出每个条目的任期，例如“${EXAMPLES.logs}”或“S1 (term 3): 1 1 2”。`,
+  votes: '请写出每个 Acceptor 的承诺和投票，例如“A1: promised 3, accepted (2, tea)”。',
+  histories: `请写出每个节点的 zxid，例如“${EXAMPLES.histories}”或“S1 (epoch 2): 0x100000009”。`,
+};
+
 const quote = (text: string): string => `“${text.length > 40 ? `${text.slice(0, 40)}…` : text}”`;
 
 export const table = translate<typeof tableStrings>('start-table', {
@@ -26,6 +32,7 @@ export const table = translate<typeof tableStrings>('start-table', {
   laterTerm: (term) => zh`这些日志需要一次更晚的选举，所以各节点从任期 ${term} 开始。`,
   promises: (nodes) => zh`${list(nodes)} 的提案编号没有对应的值，因此按承诺读取。`,
   orderedById: '节点已按 id 排序，因为平局时 id 最大的节点获胜。',
+  plainZxids: (typed, zxid) => zh`纯数字按该行 epoch（未写明则为 1）中最后的计数器读取，所以 ${typed} 显示为 ${zxid}。`,
   plainBallots: (example) => zh`纯数字的提案编号都算作 n1 的，所以 ${example} 显示为 ${`${example}:n1`}。`,
   emptyServers: (nodes, servers) =>
     zh`文件没有 "servers"，所以集群有 ${servers} 个节点，其中 ${list(nodes)} 在文件里没有磁盘数据。请用 "servers" 指定节点数。`,
@@ -33,7 +40,10 @@ export const table = translate<typeof tableStrings>('start-table', {
     zh`没有哪一行能说明 ${node} 在条目 ${first} 之前有什么。请让这一行从其他节点也有的条目开始。`,
   noRows: (kind) => zh`没有找到节点。请每个节点写一行，例如“${EXAMPLES[kind]}”。`,
   notARow: (line, text, kind) => zh`第 ${line} 行${quote(text)}不是“${EXAMPLES[kind]}”这样的行，请改正或删除。`,
-  noLogColumn: (line) => zh`第 ${line} 行的表头没有条目所在的列。请把该列命名为“日志”。`,
+  noLogColumn: (line, kind) => zh`第 ${line} 行的表头没有条目所在的列。${ADVICE[kind]}`,
+  unreadColumns: (line, titles, kind) =>
+    zh`无法读取第 ${line} 行的${titles.slice(0, 5).map(quote).join('、')}列。${ADVICE[kind]}`,
+  unreadPart: (line, text, kind) => zh`无法读取第 ${line} 行的${quote(text)}。${ADVICE[kind]}`,
   tooManyLines: (limit) => zh`文本超过了 ${limit} 行。请每个节点写一行。`,
   tooManyRows: (count, limit) => zh`文本有 ${count} 行，而集群最多只有 ${limit} 个节点。`,
   unnamed: (line, text) =>
