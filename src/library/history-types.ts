@@ -82,6 +82,8 @@ export interface CheckDetails {
     readonly count: number;
     readonly text: string;
   }[];
+  /** Present if the history passes only because its reads of null were not checked. */
+  readonly failsWithNullReads?: true;
   /** Options that would check more, or that the caller may have intended. Each has been tried. An initial value is given as JSON. */
   readonly suggestions: readonly {
     readonly option: 'model' | 'consistency' | 'initial' | 'key' | 'time' | 'returns' | 'ignore';

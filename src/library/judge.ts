@@ -82,6 +82,7 @@ export function detailsOf({
   unusedFields,
   checkResult,
   porcupine,
+  failsWithNullReads,
 }: HistoryAnswer): CheckDetails {
   const { keys, firstBad } = checkResult;
   const say = (text: Sentence): string => sentenceIn(text, LANGUAGE);
@@ -94,6 +95,7 @@ export function detailsOf({
     ...(unusedFields.length === 0
       ? {}
       : { unusedFields: unusedFields.map(({ name, text }) => ({ name, text: say(text) })) }),
+    ...(failsWithNullReads && { failsWithNullReads }),
     ...(porcupine && {
       porcupine: {
         passed: porcupine.passed,

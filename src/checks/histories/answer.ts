@@ -4,6 +4,7 @@
  * It withholds a verdict that contradicts the result in a Porcupine page, unless the user has named the model.
  */
 import { DEFAULT_CONFIGURATIONS, type CheckOptions } from '#checks/linearizability/check.ts';
+import { strictCasRegister } from '#checks/linearizability/models/registers.ts';
 import type { HistoryVerdict } from '#checks/linearizability/result.ts';
 import { TextError, type Sentence } from '#model/sentence.ts';
 import { checkingHistory, type HistoryOutcome } from './check-history.ts';
@@ -31,6 +32,8 @@ export interface HistoryAnswer extends HistoryOutcome {
   /** The fields because of which the verdict is unknown. */
   readonly unusedFields: readonly UnusedField[];
   readonly suggestions: readonly Suggestion[];
+  /** Present if the history passes only because its reads of null were not checked. */
+  readonly failsWithNullReads?: true;
   /** Present if the history comes from a page that holds Porcupine's own result. */
   readonly porcupine?: {
     readonly passed: boolean;
@@ -87,7 +90,13 @@ function* deciding(read: History, question: Question, options: CheckOptions): Ge
   const candidates = isInDoubt
     ? fieldCandidates(first.history, first.choice, first.unusedFields, question, MOST_KEYS)
     : [...otherCandidates(first.choice, first, question), ...(disagrees ? [ownVerdictCandidate(first.choice)] : [])];
-  return { ...answer, suggestions: yield* tried(candidates, trial) };
+  const { suggestions, passing } = yield* tried(candidates, trial);
+  const skipsNullReads =
+    answer.checkResult.verdict === true && first.coverage.causes.some(({ kind }) => kind === 'nil-read');
+  // The strict register may also fail because of a compare-and-set, so only a pass settles the matter.
+  if (!skipsNullReads || passing.includes(strictCasRegister.name)) return { ...answer, suggestions };
+  const stricter = yield* trialOf({ ...read, checksNullReads: true }, question, options, steps)({});
+  return { ...answer, suggestions, ...(stricter?.verdict === false && { failsWithNullReads: true }) };
 }
 
 function reportPage({ pageResult }: History, withheld: HistoryVerdict | null): Pick<HistoryAnswer, 'porcupine'> {
@@ -189,13 +198,19 @@ function withoutVerdict<A extends HistoryOutcome>(outcome: A): A {
   };
 }
 
-function* tried(candidates: readonly Candidate[], trial: Trial): Generator<number, readonly Suggestion[]> {
+/** `passing` has the values of the options with which the history passes. */
+function* tried(
+  candidates: readonly Candidate[],
+  trial: Trial,
+): Generator<number, { suggestions: readonly Suggestion[]; passing: readonly string[] }> {
+  const passing: string[] = [];
   const suggestions: Suggestion[] = [];
   for (const { option, value, change = { [option]: value }, mustPass, reason } of candidates) {
     const found = yield* trial(change);
     if (found === null || (mustPass && found.verdict !== true)) continue;
     const passes = found.isSettled && found.verdict !== 'unknown' ? found.verdict : null;
+    if (passes === true) passing.push(value);
     suggestions.push({ option, value, reason: historyNote((strings) => reason(strings.suggestions, passes)) });
   }
-  return suggestions;
+  return { suggestions, passing };
 }

@@ -49,13 +49,16 @@ export interface WorkloadChoice extends Choice {
 export type CheckerChoice = ModelChoice | WorkloadChoice;
 
 /** What the reader knows about a history. */
-export type Source = Partial<Pick<ReadHistory, 'format' | 'isLongFork' | 'defaults'>>;
+export type Source = Partial<Pick<ReadHistory, 'format' | 'isLongFork' | 'defaults'>> & {
+  /** Checks a register's reads of null, whatever the format and the model. */
+  readonly checksNullReads?: true;
+};
 
 /** Throws a TextError if a name does not exist, or if the model cannot interpret the history. */
 export function chooseChecker(
   events: readonly HistoryEvent[],
   { model: asked, consistency, initial, returns }: Question = {},
-  { format, isLongFork, defaults = {} }: Source = {},
+  { format, isLongFork, defaults = {}, checksNullReads }: Source = {},
 ): CheckerChoice {
   const name = asked ?? defaults.model;
   refuseUnsupported(name ?? (isLongFork ? 'long-fork' : undefined));
@@ -80,7 +83,8 @@ export function chooseChecker(
     };
   }
   const found = modelFor(events, name);
-  const usual = name === undefined && format === 'jsonl' ? withNullReadsChecked(found) : found;
+  const isJson = format === 'json' || format === 'jsonl';
+  const usual = checksNullReads || (name === undefined && isJson) ? withNullReadsChecked(found) : found;
   const isStrict = name === undefined && usual.name === 'cas-register' && format === 'porcupine';
   const started = withInitialValue(isStrict ? strictCasRegister : usual, initial);
   const model = returns === undefined ? started : withResults(started, events, returns);

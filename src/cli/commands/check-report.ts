@@ -49,9 +49,11 @@ export function report(name: string, found: Found): string {
   return `${name}: ${headline(document)}\n${lines.map((line) => `  ${line}\n`).join('')}`;
 }
 
-function headline({ verdict, undecided, consistency, nothingToJudge, operations, unchecked }: CheckDocument): string {
+function headline(document: CheckDocument): string {
+  const { verdict, undecided, consistency, nothingToJudge, operations, unchecked } = document;
   if (operations === 0) return strings.nothingAsked;
   if (verdict === 'unknown') return strings.unknown(consistency, strings.undecided[undecided!]);
+  if (!nothingToJudge && document.failsWithNullReads) return strings.onlyWithoutNullReads(consistency);
   if (!nothingToJudge) return strings.verdict(verdict, consistency);
   return unchecked === operations ? strings.nothingAnswered : strings.nothingRead;
 }

@@ -103,7 +103,7 @@ export const historyNotesEnglish = {
     initialBalances: 'the initial balances are those that fit the first read',
     firstTotal: (total: number) => `the total is ${total}, as in the first read`,
     nilIs: (value: string) => `a read of nil means ${value}`,
-    nullReads: 'a read of null found no value, because the history is in JSON lines and no model was named',
+    nullReads: 'a read of null found no value, because the history is in JSON and no model was named',
     emptyDequeue: 'a completed drain, or a dequeue that returned nil, saw an empty queue',
     updateResults: (returned: string) => `an update with a result returns the ${returned} value`,
     readArguments: 'the value with which a read is invoked has no meaning',

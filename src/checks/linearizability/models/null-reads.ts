@@ -1,7 +1,7 @@
 /** Variants of Knossos' registers in which a read of null is a result like any other. */
 import type { Model } from '#checks/linearizability/model.ts';
 import { checkedMultiRegister, multiRegister } from './multi-register.ts';
-import { casRegister, strictCasRegister } from './registers.ts';
+import { casRegister, register, strictCasRegister } from './registers.ts';
 
 /** Unlike in the strict register, a failed compare-and-set did not happen. */
 const checkedCasRegister: Model = {
@@ -12,6 +12,6 @@ const checkedCasRegister: Model = {
 
 /** Returns any other model as it is. */
 export function withNullReadsChecked(model: Model): Model {
-  if (model === casRegister) return checkedCasRegister;
+  if (model === casRegister || model === register) return checkedCasRegister;
   return model === multiRegister ? checkedMultiRegister : model;
 }

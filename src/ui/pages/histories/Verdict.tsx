@@ -42,8 +42,9 @@ export function Verdict({
   const isEmpty = coverage.isEmpty && checkResult.verdict !== false;
   const verdict = isEmpty ? 'empty' : checkResult.verdict;
   const said = verdictStringsOf(strings, consistency);
-  const tone = verdict === true ? 'good' : verdict === false ? 'bad' : 'warn';
-  const text = isEmpty ? strings.nothingToCheck : { good: said.holds, bad: said.broken, warn: said.unknown }[tone];
+  const tone = verdict === true && !opened.failsWithNullReads ? 'good' : verdict === false ? 'bad' : 'warn';
+  const doubt = opened.failsWithNullReads ? strings.onlyWithoutNullReads(said.holds) : said.unknown;
+  const text = isEmpty ? strings.nothingToCheck : { good: said.holds, bad: said.broken, warn: doubt }[tone];
   return (
     <Headline
       name={strings.verdict}

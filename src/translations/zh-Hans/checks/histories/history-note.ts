@@ -87,7 +87,7 @@ export const table = translate<typeof historyNoteStrings>('historyNote', {
     initialBalances: '初始余额根据第一次读取的结果推定',
     firstTotal: (total) => zh`总额是 ${total}，以第一次读取为准`,
     nilIs: (value) => zh`读到 nil 就表示读到 ${value}`,
-    nullReads: '读到 null 表示没有值，因为操作历史是每行一个 JSON 对象的格式，且没有指定模型',
+    nullReads: '读到 null 表示没有值，因为操作历史是 JSON 格式，且没有指定模型',
     emptyDequeue: 'drain 完成或 dequeue 返回 nil，都说明当时队列为空',
     updateResults: (returned) => `更新操作如果有返回值，返回的就是${returnedValue(returned)}`,
     readArguments: '调用读操作时传入的值没有意义',

@@ -178,6 +178,7 @@ export const en = {
       means: 'Convergent: the final reads include every acknowledged update. Earlier reads may be stale.',
     },
   } satisfies Record<Consistency | InvariantName, VerdictStrings>,
+  onlyWithoutNullReads: (verdict: string) => `${verdict} only because reads of nil were not checked`,
   nothingToCheck: 'Nothing to check',
   nothingToCheckText: (hasUpdates: boolean) =>
     `${hasUpdates ? 'No read succeeded, so the updates were never observed' : 'No operation has a result that can be checked'}. This is not a pass.`,

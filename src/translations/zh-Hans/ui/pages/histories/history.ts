@@ -130,6 +130,7 @@ export const table = translate<typeof historyStrings>('history', {
       means: '收敛：最终读取包含所有已确认的更新，在此之前允许读到旧值。',
     },
   },
+  onlyWithoutNullReads: (verdict) => `${verdict}，但只是因为没有检查读到 nil 的操作`,
   nothingToCheck: '没有可检查的内容',
   nothingToCheckText: (hasUpdates) =>
     `${hasUpdates ? '没有一次读取成功，所以无从观察更新的效果' : '所有操作都没有可供检查的结果'}。这不算通过检查。`,
