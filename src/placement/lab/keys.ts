@@ -2,8 +2,11 @@
 import { Rng } from '#base/rng.ts';
 
 export type KeyPlan =
-  /** `uniform` generates random names, and `sequential` generates `key-0`, `key-1` and so on. */
-  | { readonly kind: 'uniform' | 'sequential'; readonly count: number; readonly seed: number }
+  /**
+   * `uniform` generates random names, and `sequential` generates `key-0`, `key-1` and so on. `padded` generates
+   * `key-00000`, `key-00001` and so on, which sort in the order of their creation.
+   */
+  | { readonly kind: 'uniform' | 'sequential' | 'padded'; readonly count: number; readonly seed: number }
   /** Skewed requests over `distinct` keys. The key of rank r is requested in proportion to 1 / r^exponent. */
   | {
       readonly kind: 'zipf';
@@ -39,6 +42,8 @@ export function keysOf(plan: KeyPlan): Keys {
   switch (plan.kind) {
     case 'sequential':
       return once(Array.from({ length: plan.count }, (_, i) => `key-${i}`));
+    case 'padded':
+      return once(Array.from({ length: plan.count }, (_, i) => `key-${String(i).padStart(5, '0')}`));
     case 'uniform':
       return once(uniform(plan.count, plan.seed));
     case 'zipf':
@@ -46,6 +51,13 @@ export function keysOf(plan: KeyPlan): Keys {
     case 'pasted':
       return pasted(plan.keys);
   }
+}
+
+const NEWEST = { share: 0.05, most: 500 };
+
+/** How many of the last keys stand for the current writes. It is 0 unless the keys ascend. */
+export function countNewest(plan: KeyPlan): number {
+  return plan.kind === 'padded' ? Math.min(NEWEST.most, Math.ceil(plan.count * NEWEST.share)) : 0;
 }
 
 function once(names: readonly string[]): Keys {

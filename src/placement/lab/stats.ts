@@ -35,7 +35,7 @@ import { schemeNamed } from '#placement/schemes/schemes.ts';
 import type { Assumption } from '#placement/strings/en-assumptions.ts';
 import type { Params } from '#model/protocol.ts';
 import { placeArcLabels } from './arc-labels.ts';
-import { keysOf, type Keys } from './keys.ts';
+import { countNewest, keysOf, type Keys } from './keys.ts';
 import { markLoss, markMoves } from './marks.ts';
 import { changesHealth, membersAfter, rosterOf, type Pane, type Plan } from './plan.ts';
 import { canFollow, solveExercise, type Solution } from './solution.ts';
@@ -79,6 +79,8 @@ export interface PlacementStats {
   /** The balance of requests, so a key counts as often as it is requested. */
   readonly balance: Balance;
   readonly requests: number;
+  /** The owners of the last `count` keys, if the keys ascend. */
+  readonly newest: (Balance & { readonly count: number }) | null;
   readonly histogram: Histogram;
   /** The keys that moved, each counted once. In a scheme that keeps its replicas, a failure has only a `loss`. */
   readonly moves: Moves | null;
@@ -261,6 +263,7 @@ export class StatsCalculator {
     const loss = movesNothing || keepsFailed(placement) ? countLoss(copies) : null;
     const exercise = solveExercise(plan, copies, before);
     const balance = keeps ? balanceOf(copies, asked) : balanceOf({ members, owners: served });
+    const count = countNewest(plan.keys);
     return {
       members,
       places,
@@ -269,6 +272,7 @@ export class StatsCalculator {
       times,
       balance,
       requests: served.length,
+      newest: count === 0 ? null : { count, ...balanceOf({ members, owners: copies.owners.slice(-count) }) },
       width: copies.width,
       stored: balanceOf({ members, owners: copies.holders }),
       owned: balanceOf(copies.homes).loads,

@@ -122,6 +122,8 @@ const errors: { readonly [id: string]: (params: Params) => string } = {
   'no-entries': () => 'the list is empty; write positions as in 0, 16 or A=0, B=16',
   'too-many-entries': ({ most, length }) =>
     `a list may have up to ${String(most)} positions, and names of up to ${String(length)} characters; the command line has no such limit`,
+  'list-too-long': ({ most, length }) =>
+    `a list may have up to ${String(most)} positions and ${String(length)} characters; the command line has no such limit`,
   'no-position': ({ name }) => `'${String(name)}' has no position; write it as NAME=POSITION, or remove it`,
   'no-position-in-row': ({ text }) => `the row '${String(text)}' needs a name and a number such as 1500 or 0.5`,
   'not-a-position': ({ text }) =>

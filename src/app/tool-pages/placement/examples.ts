@@ -96,7 +96,7 @@ const PLANS: { readonly [id in ExampleId]: Plan } = {
   rendezvous: plan({ panes: [pane('rendezvous'), pane('ring')], changes: [{ type: 'remove', id: 'n3' }] }),
   bounded: plan({ members: nodes(10), panes: [pane('bounded'), pane('ring', { points: 1 })] }),
   dynamo: plan({ replicas: 3, members: nodes(6), panes: [pane('dynamo-1'), pane('dynamo-3')], changes: [joins('n7')] }),
-  sequential: plan({ keys: SEQUENTIAL, panes: [pane('range'), pane('ring')] }),
+  sequential: plan({ keys: { ...SEQUENTIAL, kind: 'padded' }, panes: [pane('range'), pane('ring')] }),
   directory: plan({ keys: ZIPF, panes: [pane('directory'), pane('mod')], changes: [joins('n6')] }),
   racks: plan({
     replicas: 3,

@@ -49,6 +49,7 @@ const ChangeEntry = v.variant('type', [
 const KeyEntry = v.variant('kind', [
   v.strictObject({ kind: v.literal('uniform'), count: Keys, seed: Seed }),
   v.strictObject({ kind: v.literal('sequential'), count: Keys, seed: Seed }),
+  v.strictObject({ kind: v.literal('padded'), count: Keys, seed: Seed }),
   v.strictObject({
     kind: v.literal('zipf'),
     count: Keys,

@@ -7,6 +7,9 @@ import { readRingSize, writeEntries } from '#placement/read-positions.ts';
 import { seatMembers } from '#placement/schemes/given-ring.ts';
 import { applyChanges, placement, type ExerciseTexts } from './placement-store.ts';
 
+/** Leaves room for the longest list, even as a table with wide columns. */
+const MAX_LIST_LENGTH = 200 * PLAN_LIMITS.positions;
+
 export function writeExercise({ members, keys }: Pick<Plan, 'members' | 'keys'>): ExerciseTexts {
   const { size, positions } = givenRingOf(keys)!;
   return {
@@ -24,6 +27,7 @@ export function enterExercise(texts: ExerciseTexts): PlacementError | null {
     field = 'servers';
     const members = readFewServers(texts.servers, size);
     field = 'keys';
+    checkLength(texts.keys);
     const typed = readKeys(texts.keys, size);
     const keys = { kind: 'pasted', keys: [...typed.keys()], ring: { size, positions: [...typed.values()] } } as const;
     checkListSize(keys.keys, PLAN_LIMITS);
@@ -56,12 +60,18 @@ export function addTypedServers(text: string): PlacementError | null {
 }
 
 function readFewServers(text: string, size: number): readonly Member[] {
+  checkLength(text);
   const members = readServers(text, size);
   checkListSize(
     members.flatMap(({ id, positions }) => positions!.map(() => id)),
     PLAN_LIMITS,
   );
   return members;
+}
+
+function checkLength(text: string): void {
+  if (text.length > MAX_LIST_LENGTH)
+    throw new PlacementError('list-too-long', { most: PLAN_LIMITS.positions, length: MAX_LIST_LENGTH });
 }
 
 function attempt(work: () => void): PlacementError | null {

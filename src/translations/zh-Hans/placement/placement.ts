@@ -131,6 +131,7 @@ export const table = translate<typeof placementStrings>('placement', {
     'no-entries': () => '列表是空的，请输入位置，例如 0、16，或 A=0、B=16',
     'too-many-entries': ({ most, length }) =>
       zh`一个列表最多有 ${most} 个位置，名称最长 ${length} 个字符，命令行没有这个限制`,
+    'list-too-long': ({ most, length }) => zh`一个列表最多有 ${most} 个位置、${length} 个字符，命令行没有这个限制`,
     'no-position': ({ name }) => zh`“${name}”没有位置，请写成“名称=位置”，或将它删除`,
     'no-position-in-row': ({ text }) => zh`“${text}”这一行需要一个名称和一个数字，例如 1500 或 0.5`,
     'not-a-position': ({ text }) => zh`无法识别“${text}”，请只写数字（如 0、16），或给每个位置写上名称（如 A=0、B=16）`,

@@ -14,7 +14,7 @@ import { ValidNumberInput } from '#ui/shared/dialog/NumberInput.tsx';
 import { Field } from '#ui/shared/tool/Panel.tsx';
 import { placementViewStrings } from './strings/en.ts';
 
-const KINDS = ['uniform', 'sequential', 'zipf', 'pasted'] as const satisfies readonly KeyPlan['kind'][];
+const KINDS = ['uniform', 'sequential', 'padded', 'zipf', 'pasted'] as const satisfies readonly KeyPlan['kind'][];
 
 const countOf = (keys: KeyPlan): number => (keys.kind === 'pasted' ? keys.keys.length : keys.count);
 
@@ -65,7 +65,7 @@ function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly ki
           onChange={(next) => changePlan({ keys: { ...keys, count: next } })}
         />
       </Field>
-      {keys.kind !== 'sequential' && (
+      {(keys.kind === 'uniform' || keys.kind === 'zipf') && (
         <Field label={strings.seed}>
           <ValidNumberInput
             value={keys.seed}

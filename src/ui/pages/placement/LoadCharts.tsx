@@ -8,25 +8,28 @@ import styles from './charts.module.css';
 import { KeyTable } from './KeyTable.tsx';
 import { LoadBars } from './LoadBars.tsx';
 import { LoadHistogram } from './LoadHistogram.tsx';
-import { isSkewed, type ResultsProps } from './results.ts';
+import { isSkewed, showsNewest, type ResultsProps } from './results.ts';
 import { placementViewStrings } from './strings/en.ts';
 
-type Kind = 'keys' | 'copies' | 'requests' | 'histogram';
+type Kind = 'keys' | 'newest' | 'copies' | 'requests' | 'histogram';
+
+function defaultKind(all: readonly PlacementStats[]): Kind {
+  if (all[0]?.exercise) return 'keys';
+  if (all.some(showsNewest)) return 'newest';
+  return all.some(isSkewed) ? 'requests' : 'copies';
+}
 
 export function LoadCharts({ results }: ResultsProps) {
   const strings = useStrings(placementViewStrings).charts;
   const [chosen, choose] = useState<Kind | null>(null);
   const all = results.map(({ stats }) => stats);
   const exercise = all[0]?.exercise;
-  const kinds = Object.entries(strings.kinds).filter(([one]) => exercise || one !== 'keys');
-  const kind = kinds.some(([one]) => one === chosen)
-    ? chosen!
-    : exercise
-      ? 'keys'
-      : all.some(isSkewed)
-        ? 'requests'
-        : 'copies';
-  const balanceOf = (stats: PlacementStats) => (kind === 'copies' ? stats.stored : stats.balance);
+  const kinds = Object.entries(strings.kinds).filter(
+    ([one]) => (exercise || one !== 'keys') && (all[0]?.newest || one !== 'newest'),
+  );
+  const kind = kinds.some(([one]) => one === chosen) ? chosen! : defaultKind(all);
+  const balanceOf = (stats: PlacementStats) =>
+    kind === 'copies' ? stats.stored : kind === 'newest' ? stats.newest! : stats.balance;
   const most = Math.max(1, ...all.map(balanceOf).flatMap(({ loads, targets }) => [...loads, ...targets]));
   const legend = [
     ...(kind === 'copies' && all.some(({ width }) => width > 1) ? (['owner', 'replica'] as const) : []),
@@ -61,7 +64,7 @@ export function LoadCharts({ results }: ResultsProps) {
                 <LoadBars
                   stats={stats}
                   balance={balanceOf(stats)}
-                  solid={kind === 'copies' ? stats.owned : stats.balance.loads}
+                  solid={kind === 'copies' ? stats.owned : balanceOf(stats).loads}
                   most={most}
                 />
               )}

@@ -16,7 +16,7 @@ import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { ChartView } from './ChartView.tsx';
 import { paneTitle } from './pane-title.ts';
 import styles from './placement.module.css';
-import type { ResultsProps } from './results.ts';
+import { showsNewest, type ResultsProps } from './results.ts';
 import { placementViewStrings } from './strings/en.ts';
 
 export function Stage({ results, isStale }: ResultsProps & { readonly isStale: boolean }) {
@@ -24,8 +24,10 @@ export function Stage({ results, isStale }: ResultsProps & { readonly isStale: b
   const { plan, answer, working, lit, asking } = useStore(placement);
   const isPhone = usePhone();
   const example = findExample(plan);
-  const { dots, moved, lost, unavailable, click } = strings.hints;
-  const marks = results.flatMap(({ stats: { moves, loss, width } }) => {
+  const { dots, newest, moved, lost, unavailable, click } = strings.hints;
+  const marks = results.flatMap(({ stats }) => {
+    const { moves, loss, width } = stats;
+    if (showsNewest(stats)) return newest;
     if (moves) return moved;
     if (!loss?.someCopy) return [];
     return width > 1 ? lost : unavailable;

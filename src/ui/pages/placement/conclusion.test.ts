@@ -13,9 +13,9 @@ const add = (id: string): Change => ({ type: 'add', member: member(id) });
 const fail = (id: string): Change => ({ type: 'fail', id });
 const FEW = { kind: 'uniform', count: 200, seed: 1 } as const;
 
-function resultsOf(example: ExampleId, parts: Partial<Plan>) {
+function resultsOf(example: ExampleId, parts: Partial<Plan>, follow: string | null = null) {
   const plan = { ...EXAMPLES.find(({ id }) => id === example)!.plan, ...parts };
-  const question = { plan, at: plan.changes.length, follow: null };
+  const question = { plan, at: plan.changes.length, follow };
   return listResults({ question, paneStats: new StatsCalculator(() => 0).computeStats(question) }, 'en');
 }
 
@@ -58,6 +58,20 @@ test.each<[Partial<Plan>, readonly string[]]>([
   ],
 ])('an exercise with %j names its keys', (parts, lines) => {
   expect(tell('exercise', parts)).toEqual(lines);
+});
+
+test('the newest sequential keys, and the next one, go to the last range', { tags: 'slow' }, () => {
+  const { stats } = resultsOf('sequential', {}, 'key-10000')[0]!;
+  expect(new Set([...stats.positions.slice(-500), stats.followed!.position])).toEqual(
+    new Set([Math.max(...stats.positions)]),
+  );
+  expect(tell('sequential')).toEqual([
+    `With ranges, the 500 newest keys all go to ${stats.members[stats.followed!.owner]!.id}.`,
+    expect.stringMatching(
+      /^With consistent hashing, the 500 newest keys go to 5 servers, and none gets more than 1\d\d\.$/,
+    ),
+  ]);
+  expect(tell('sequential', { changes: [add('n6')] })[1]).toContain('the 500 newest keys all go to');
 });
 
 test('a lost majority gets a cross, and a lost copy does not', () => {

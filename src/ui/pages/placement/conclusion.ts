@@ -3,7 +3,7 @@ import { joinSentences } from '#base/prose.ts';
 import type { Language } from '#model/language.ts';
 import { changesHealth, type Change } from '#placement/lab/plan.ts';
 import type { PlacedKey } from '#placement/lab/solution.ts';
-import { findBaseline, isSkewed, type Result } from './results.ts';
+import { findBaseline, isSkewed, showsNewest, type Result } from './results.ts';
 import { placementViewStrings, type PlacementViewStrings } from './strings/en.ts';
 
 type Strings = PlacementViewStrings['conclusion'];
@@ -23,7 +23,9 @@ export function conclude(results: readonly Result[], language: Language): readon
     ? tellMoves(results, language)
     : loss
       ? tellLoss(first, second, strings)
-      : tellBalance(first, second, strings);
+      : showsNewest(first.stats)
+        ? results.map((result) => tellNewest(result, strings))
+        : tellBalance(first, second, strings);
   // A loss is always told, even if something else leads.
   const losses = (moves ? results : results.slice(1)).flatMap((result) =>
     result.stats.loss ? strings.withScheme(result, strings.loss(result.stats.loss, result.stats.owners.length)) : [],
@@ -70,7 +72,7 @@ function tellMoves(results: readonly Result[], language: Language): readonly str
     );
   const loaded =
     loss || second?.stats.loss ? [] : isSkewed(first.stats) || second?.scheme === first.scheme ? results : [first];
-  const excesses = loaded.map((result) => tellExcess(result, strings));
+  const excesses = loaded.map((result) => (result.stats.newest ? tellNewest : tellExcess)(result, strings));
   // With one copy, the first line has room for another sentence.
   if (width === 1) detail.push(...excesses.splice(0, 1));
   return [joinSentences(headline), joinSentences(detail), ...excesses];
@@ -115,6 +117,17 @@ function tellBalance(first: Result, second: Result | undefined, strings: Strings
     );
   }
   return [...lines, joinSentences(detail)];
+}
+
+function tellNewest(result: Result, strings: Strings): string {
+  const { count, loads } = result.stats.newest!;
+  const most = Math.max(...loads);
+  const { id } = result.stats.members[loads.indexOf(most)]!;
+  const servers = loads.filter((load) => load > 0).length;
+  return strings.withScheme(
+    result,
+    most === count ? strings.newestOnOne(count, id) : strings.newestSpread(count, servers, most),
+  );
 }
 
 function tellExcess(result: Result, strings: Strings): string {

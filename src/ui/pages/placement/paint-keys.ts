@@ -1,6 +1,7 @@
 /** Draws all keys as dots, and the key that is being followed. */
 import { MARK } from '#placement/lab/marks.ts';
 import { angleOf, crossSpots, keySpot, onCircle, placeKey, pointOf } from './geometry.ts';
+import { showsNewest } from './results.ts';
 import type { Sheet } from './sheet.ts';
 
 /** The size of a dot in px, for up to this many keys. */
@@ -15,7 +16,7 @@ const FULL_SIZE_RADIUS_PX = 75;
 
 /**
  * Draws one dot per key directly into pixel data, so that 100,000 keys do not delay a frame. `lit` highlights the keys
- * that moved or lost copies.
+ * that moved or lost copies, or else the newest ones.
  */
 export function keyDots(sheet: Sheet, ratio: number, lit: boolean): ImageData {
   const { geometry, stats, selected } = sheet;
@@ -23,6 +24,7 @@ export function keyDots(sheet: Sheet, ratio: number, lit: boolean): ImageData {
   const pixels = new Uint32Array(image.data.buffer);
   const { positions, owners } = stats;
   const marks = lit && (stats.moves || stats.loss?.someCopy) ? stats.marks : null;
+  const firstBold = lit && showsNewest(stats) ? positions.length - stats.newest!.count : 0;
   const [warn, bad] = [pixelOf(sheet.palette('var(--warn)')), pixelOf(sheet.palette('var(--bad)'))];
   const scale = ratio * Math.min(1, geometry.radius / FULL_SIZE_RADIUS_PX);
   const size = Math.max(1, Math.round(scale * DOT_SIZES.find(([most]) => positions.length <= most)![1]));
@@ -33,7 +35,11 @@ export function keyDots(sheet: Sheet, ratio: number, lit: boolean): ImageData {
   for (let i = 0; i < positions.length; i += 1) {
     const place = owners[i]!;
     const mark = marks?.[i];
-    const dim = marks ? mark === MARK.none || mark === MARK.lostMajority : selected >= 0 && selected !== place;
+    const dim = marks
+      ? mark === MARK.none || mark === MARK.lostMajority
+      : selected >= 0
+        ? selected !== place
+        : i < firstBold;
     const colour = mark === MARK.lostMajority ? bad : mark === MARK.lostCopy ? warn : inks[place + 1]!;
     const ink = dim ? (colour & 0x00ffffff) | 0x48000000 : colour;
     placeKey(spot, geometry, stats.figure, positions[i]!, i);

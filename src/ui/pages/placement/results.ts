@@ -43,3 +43,8 @@ export function findBaseline(
 export function isSkewed({ requests, owners }: PlacementStats): boolean {
   return requests > owners.length;
 }
+
+/** Whether the result is about the newest keys. A change or a loss takes precedence. */
+export function showsNewest({ newest, marks }: PlacementStats): boolean {
+  return newest !== null && marks === null;
+}

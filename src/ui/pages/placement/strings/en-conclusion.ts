@@ -96,5 +96,9 @@ export const conclusionEnglish = {
   disagree: (share: number) => `The two schemes choose different owners for ${percent(share)} of the keys.`,
   excess: (unit: Unit, id: string, times: number) =>
     `${id} ${verb(unit)}s ${times < 2 ? `${Math.round(100 * (times - 1))}\u00a0% more than` : `${times.toFixed(1)} times`} its fair share${unit === 'keys' ? '' : ' of the requests'}`,
+  newestOnOne: (count: number, id: string) =>
+    `${count === 1 ? 'the newest key goes' : `the ${formatNumber(count)} newest keys all go`} to ${id}`,
+  newestSpread: (count: number, servers: number, most: number) =>
+    `the ${formatNumber(count)} newest keys go to ${servers} servers, and none gets more than ${formatNumber(most)}`,
   noExcess: 'no server is more than 1\u00a0% above its fair share',
 };

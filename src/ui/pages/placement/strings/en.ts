@@ -15,6 +15,7 @@ const en = {
   ownPlan: 'Your own placement',
   hints: {
     dots: 'Each dot is a key.',
+    newest: 'The bold ones are the newest.',
     moved: 'The bold ones moved.',
     lost: 'Bold ones lost a copy, and crosses mark lost majorities.',
     unavailable: 'Crosses mark those with no live copy.',
@@ -131,6 +132,7 @@ const en = {
     kinds: {
       uniform: (count: number) => groupedQuantity(count, 'random key'),
       sequential: (count: number) => groupedQuantity(count, 'sequential key'),
+      padded: (count: number) => groupedQuantity(count, 'zero-padded key'),
       zipf: (count: number) => groupedQuantity(count, 'skewed request'),
       pasted: (): string => 'Your own keys',
     } satisfies Record<KeyPlan['kind'], (count: number) => string>,
@@ -212,6 +214,7 @@ const en = {
     bar: (server: string, load: number) => `${server}: ${formatNumber(load)}`,
     kinds: {
       keys: 'Where each key is stored',
+      newest: 'Newest keys on each server',
       copies: 'Copies stored on each server',
       requests: 'Requests to each server',
       histogram: 'Servers by their share of requests',

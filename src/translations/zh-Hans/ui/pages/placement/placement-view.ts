@@ -73,12 +73,16 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     disagree: (share) => zh`${percent(share)} 的键在两个方案中归属不同。`,
     excess: (unit, id, times) =>
       zh`${id} ${unit === 'keys' ? '存储的键' : '收到的请求'}${times < 2 ? `比应得份额多 ${Math.round(100 * (times - 1))}%` : `是应得份额的 ${times.toFixed(1)} 倍`}`,
+    newestOnOne: (count, id) => zh`最新的 ${formatNumber(count)} 个键全都落在 ${id} 上`,
+    newestSpread: (count, servers, most) =>
+      zh`最新的 ${formatNumber(count)} 个键分散在 ${servers} 个节点上，每个节点最多 ${formatNumber(most)} 个`,
     noExcess: '没有节点超出应得份额 1% 以上',
   },
   examples: '示例',
   ownPlan: '自定义数据分布',
   hints: {
     dots: '每个点是一个键。',
+    newest: '醒目的点是最新的键。',
     moved: '醒目的点已迁移。',
     lost: '醒目的点缺少副本，叉号表示失去了多数派。',
     unavailable: '叉号表示没有可用副本。',
@@ -174,6 +178,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     kinds: {
       uniform: (count) => `${formatNumber(count)} 个随机键`,
       sequential: (count) => `${formatNumber(count)} 个递增的键`,
+      padded: (count) => `${formatNumber(count)} 个补零的递增键`,
       zipf: (count) => `${formatNumber(count)} 个倾斜的请求`,
       pasted: () => '自定义',
     },
@@ -231,6 +236,7 @@ export const table = translate<typeof placementViewStrings>('placementView', {
     bar: (server, load) => `${server}：${formatNumber(load)}`,
     kinds: {
       keys: '每个键存放在哪里',
+      newest: '各节点分到的最新键',
       copies: '各节点存储的副本',
       requests: '各节点收到的请求',
       histogram: '按请求份额统计节点数',
