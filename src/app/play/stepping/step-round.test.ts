@@ -70,6 +70,18 @@ test('quick presses all count, and Back returns round by round to the started cl
   expect(stops).toEqual([rounds[1]!.to, rounds[0]!.to, started, started]);
 });
 
+test('a press during a round never brings back an earlier caption', async () => {
+  const lab = await story();
+  const controller = controllerOf(lab);
+  await nextRound(controller, { isAnimated: true });
+  const told: number[] = [];
+  controller.subscribe(() => told.push(controller.roundTarget ?? lab.store.getState().cursor));
+  await Promise.all([1, 2].map(() => nextRound(controller, { isAnimated: true })));
+  await atRest(lab);
+  expect(told.filter((seq, at) => seq !== told[at - 1])).toEqual(rounds.slice(0, 3).map(({ to }) => to));
+  expect(controller.roundTarget).toBeNull();
+});
+
 test('Heal restarts, resumes and reconnects in one step of Undo', async () => {
   const lab = await story();
   for (const line of ['crash n1', 'pause n2', 'partition n3 | n1,n2']) await lab.choose(parse(line));

@@ -25,15 +25,17 @@ export function nextRound(modes: Modes, { isAnimated }: Options): Promise<void> 
   const { run, screen } = lab;
   const interrupted = modes.roundTarget;
   const task = async (): Promise<void> => {
-    const unfinished = modes.roundTarget ?? interrupted;
+    const unfinished = modes.roundTarget;
     lab.pause();
     // Once the round's last event is past, a leap to it would turn the clock back.
     if (unfinished === run.store.getState().cursor) await comeToRest(lab);
     else if (unfinished !== null) await leap(lab, 1, stopAt(unfinished));
+    modes.setRoundTarget(null);
     const player = modes.guide;
     await player?.ready();
     // A quick press must not skip a question before it can have been read.
-    const isUnread = unfinished !== null && player?.isAsking() === true && player.store.getState().answer === null;
+    const isQuick = (unfinished ?? interrupted) !== null;
+    const isUnread = isQuick && player?.isAsking() === true && player.store.getState().answer === null;
     if (modes.exercise?.waits === true) return;
     if (player !== null && (isUnread || player.acting || player.waits || player.turn())) return;
     const reading = await readingOf(run.store.getState().branch, lab.store.getState().language);
@@ -50,7 +52,7 @@ export function nextRound(modes: Modes, { isAnimated }: Options): Promise<void> 
     screen.playAt(new RoundPace(branch, time, to, round.at, () => lab.pause()));
     modes.setRoundTarget(to);
   };
-  return screen.act(run, task, undefined);
+  return modes.keepingRoundTarget(() => screen.act(run, task, undefined));
 }
 
 /** Delivers the messages that follow the last round, so that the conclusion describes a settled picture. */
