@@ -12,7 +12,7 @@ test('a challenge is won by keyboard alone, and the list remembers it', async ({
   await expect(bar).toContainText('Actions: 0');
   await lab.settles();
   await bar.getByRole('button', { name: 'Hint' }).press('Enter');
-  await expect(bar).toContainText('fire its election timeout');
+  await expect(bar).toContainText('Time out now');
   await lab.command('fire n3 election');
   await expect(bar).toContainText('Actions: 1');
   await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -43,6 +43,26 @@ test('slowing a link counts as one action, and a forbidden action is reported im
   await expect(bar).toContainText('Actions: 2');
   await bar.getByRole('button', { name: 'Start over' }).click();
   await expect(bar).toContainText('Actions: 0');
+});
+
+test('an unsolved run says so, keeps its controls, and can wait for the right moment', async ({ lab, page }) => {
+  await lab.open('#challenge=crashes-only');
+  const bar = page.getByRole('region', { name: 'Challenge 6' });
+  await expect(bar).toContainText('Actions: 0');
+  await lab.goOn();
+  await expect(bar).toContainText('Not solved yet');
+  await expect(bar).toContainText('Actions: 0');
+  await expect(bar.getByRole('button', { name: 'Leave the challenge' })).toBeVisible();
+  const wait = bar.getByRole('button', { name: 'Wait 50 ms' });
+  for (const time of [230, 280]) {
+    await wait.press('Enter');
+    await expect.poll(() => page.evaluate(() => window.lab.store.getState().time)).toBe(time);
+    await expect(wait).toBeFocused();
+  }
+  await lab.command('crash n1');
+  await expect(bar).toContainText('Actions: 1');
+  for (let round = 0; round < 5; round++) await lab.goOn();
+  await expect(bar).toContainText('Solved with 1 action.');
 });
 
 test.describe('on a phone', () => {

@@ -86,6 +86,17 @@ test.each([2, 8, NEWEST_FORMAT])(
   },
 );
 
+test.each([
+  [{ sessions: false }, { changed: null, reached: expect.any(Number), actions: 1 }],
+  [{ sessions: false, preVote: false }, { changed: 'settings' }],
+])('only the former settings of two-leaders count besides its own: %j', async (settings, standing) => {
+  const exercise = await challengeNamed(plugins, 'two-leaders', 'en');
+  const { plugin } = exercise.start;
+  const { scenario } = assemble(plugin, { ...exercise.challenge!.scenario, settings }, 11);
+  const branch = playManually(firstBranch(plugin, scenario), parsePlan('200 pause n1'));
+  expect(watchAttempt(exercise, playOn(branch, 700))()).toMatchObject(standing);
+});
+
 test('random faults do not solve the last challenge', { tags: 'slow' }, async () => {
   const {
     start: { plugin, scenario },

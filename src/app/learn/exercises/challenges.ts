@@ -7,6 +7,8 @@ interface ChallengeSpec {
   readonly protocol: string;
   /** Defaults to seed 1, no clients and a latency of 10 ms. */
   readonly scenario: ScenarioParts;
+  /** The settings of earlier releases. Attempts that have them still count. */
+  readonly formerSettings?: ScenarioParts['settings'];
   /** The time at which the user takes over. */
   readonly begins: Millis;
   readonly goal: Goal;
@@ -36,7 +38,9 @@ const SPECS = {
   },
   'two-leaders': {
     protocol: 'raft',
-    scenario: STEADY_RAFT,
+    // With check-quorum, an isolated leader steps down before its successor is elected.
+    scenario: { ...STEADY_RAFT, settings: { preVote: false, checkQuorum: false, sessions: false } },
+    formerSettings: STEADY_RAFT.settings,
     begins: 200,
     goal: 'leaders 2 and calm',
     solution: ['200 pause n1'],

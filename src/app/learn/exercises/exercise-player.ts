@@ -9,6 +9,7 @@ import type { LabState } from '#app/state.ts';
 import type { Moment } from '#model/world.ts';
 import { watchAttempt, type Standing } from './attempt.ts';
 import { lastSeq, traceOf, untouchedRun, type Exercise } from './exercise.ts';
+import { findGoalAhead } from './goal-ahead.ts';
 import { answerIn, parametersOf } from './link.ts';
 import { changeableNames } from './start-change.ts';
 import { exerciseStrings } from './strings/en.ts';
@@ -95,6 +96,12 @@ export class ExercisePlayer {
     const { part, changed, actions } = this.store.getState();
     if (part === 'question') return start.moments.at(-1)!;
     return part === 'task' || changed !== null || actions > 0 ? null : untouchedRun(start).moments[key!.seq]!;
+  }
+
+  /** Where the open task is solved if the student does nothing more. This simulates the run, so it may be slow. */
+  findGoal(): Moment | null {
+    const { branch } = this.lab.store.getState();
+    return this.store.getState().part === 'task' ? findGoalAhead(this.exercise, branch) : null;
   }
 
   asksForSwitch(rule: string): boolean {

@@ -54,7 +54,7 @@ export const OTHERWISE = 'else';
 export const FORM_LIMITS = { title: 80, text: 300, option: 80, options: 6 } as const;
 
 /** How far a run is played to answer a question. Saved links depend on both figures. */
-const HORIZON: { readonly time: Millis; readonly events: number } = { time: 10_000, events: 5_000 };
+export const HORIZON: { readonly time: Millis; readonly events: number } = { time: 10_000, events: 5_000 };
 
 export function lastSeq({ moments }: Branch): number {
   return moments.length - 1;

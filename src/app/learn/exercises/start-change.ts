@@ -2,6 +2,7 @@
 import { firstBranch, type Branch } from '#app/run/branch.ts';
 import { asOfFormatOf } from '#app/share/format.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
+import { assemble } from '#app/share/scenario.ts';
 import { conditionsOf, parseGoal } from '#checks/goals/syntax/parse.ts';
 import { withUncorrected } from '#model/corrections.ts';
 import { printPlan } from '#model/text.ts';
@@ -17,16 +18,28 @@ export function changeableNames({ goal }: Pick<Exercise, 'goal'>): readonly stri
   return goal === '' ? [] : conditionsOf(parseGoal(goal)).flatMap(({ rule, setting }) => rule ?? setting ?? []);
 }
 
+/** The exercise's scenario in the release that an attempt with this scenario comes from. */
+function givenScenario({ start, challenge }: Exercise, scenario: Scenario): Scenario {
+  const { plugin } = start;
+  if (challenge?.formerSettings !== undefined) {
+    const parts = { ...challenge.scenario, settings: challenge.formerSettings };
+    const former = asOfFormatOf(plugin, scenario, assemble(plugin, parts).scenario);
+    if (findDifference(plugin.protocol, former, { ...former, config: scenario.config }) === null) return former;
+  }
+  return asOfFormatOf(plugin, scenario, start.scenario);
+}
+
 /** The start of an attempt with this scenario. Older code may take another number of events to reach a challenge's start. */
-export function startOf({ start, challenge }: Exercise, scenario: Scenario): Branch {
+export function startOf(exercise: Exercise, scenario: Scenario): Branch {
+  const { start, challenge } = exercise;
   if (challenge === null) return start;
-  const given = withUncorrected(asOfFormatOf(start.plugin, scenario, start.scenario), scenario.uncorrected);
+  const given = withUncorrected(givenScenario(exercise, scenario), scenario.uncorrected);
   return playOn(firstBranch(start.plugin, given), challenge.begins);
 }
 
 export function scenarioChange(exercise: Exercise, scenario: Scenario): StartChange | null {
   const { plugin } = exercise.start;
-  const given = asOfFormatOf(plugin, scenario, exercise.start.scenario);
+  const given = givenScenario(exercise, scenario);
   const free = changeableNames(exercise);
   const fixed = (one: Scenario): Scenario => ({
     ...one,

@@ -24,7 +24,7 @@ const foldedUntil = new WeakMap<Moment, Millis>();
 export function foldingOf({ lab, guide: player, exercise }: Modes, reading: Reading): Folding {
   const { branch } = lab.store.getState();
   const canFold = lab.paired === null && !isOwnName(branch.scenario.protocol);
-  if (exercise !== null) return { reading, branch, ...foldExercise(exercise) };
+  if (exercise !== null) return { reading, branch, ...foldExercise(exercise), findGoal: () => exercise.findGoal() };
   const captions = stopsOfWitness(branch);
   if (captions.length > 0) return { reading, branch, stops: captions, isFolded: ({ to }) => to < captions.at(-1)!.to };
   const stops = player === null ? [] : stopsOf(player, branch);

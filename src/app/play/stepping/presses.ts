@@ -7,6 +7,7 @@ import type { Branch } from '#app/run/branch.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Round } from '#model/story.ts';
+import type { Moment } from '#model/world.ts';
 
 export interface Folding {
   readonly reading: Reading;
@@ -15,6 +16,8 @@ export interface Folding {
   readonly stops: readonly Pick<Round, 'to' | 'at'>[];
   /** `next` returns the following round, for which it may simulate the run up to the time `until`. */
   readonly isFolded: (round: Round, next: (until: Millis) => Round | null) => boolean;
+  /** An exercise's goal may need more time than the rounds take. One more press then leads to it. */
+  readonly findGoal?: () => Moment | null;
 }
 
 function hides({ reading, branch, stops, isFolded }: Folding, round: Round): boolean {
@@ -42,7 +45,9 @@ export function pressAfter(folding: Folding, seq: number): Pick<Round, 'to' | 'a
     if (stop !== null && stop.to <= round.to) break;
     if (isOpen || !hides(folding, round)) return round;
   }
-  return stop;
+  if (stop !== null) return stop;
+  const goal = folding.findGoal?.()?.world;
+  return goal !== undefined && goal.seq > seq ? { to: goal.seq, at: goal.now } : null;
 }
 
 /** The folded rounds that come directly before event `seq`. There are none inside an open fold. */

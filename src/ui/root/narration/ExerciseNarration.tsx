@@ -79,7 +79,7 @@ export function ExerciseNarration({ player }: { readonly player: ExercisePlayer 
   const state = useStore(player.store);
   const { ending } = useRound();
   const { exercise } = player;
-  const { challenge, best, question: ask } = exercise;
+  const { challenge, question: ask } = exercise;
   const { part, answer, actions } = state;
   const isCaption = useCaption(exercise, state);
   const isAsking = part === 'question';
@@ -90,7 +90,11 @@ export function ExerciseNarration({ player }: { readonly player: ExercisePlayer 
   const hint = isGeneral ? (isCaption ? (presenting ? strings.howPresented : more) : '') : more;
   // An exercise stays in the words of its author.
   const inWords = (text: string): ReactNode => (challenge === null ? text : <GlossaryText text={text} />);
-  const repeated = isCaption ? '' : ending === null ? say : joinSentences([say, hint]).trim();
+  const isOpen = part === 'task' && (state.reached ?? state.changed ?? state.obstacle) === null;
+  const note = ending === null ? '' : isGeneral ? strings.howToGoOn : hint;
+  const buttons = (
+    <TaskButtons text={isCaption ? '' : say} note={note} buttons={exerciseButtons(lab, player, strings)} />
+  );
   return (
     <section
       ref={useStepFocus(step, step === 'task')}
@@ -108,21 +112,37 @@ export function ExerciseNarration({ player }: { readonly player: ExercisePlayer 
         choices={
           isAsking && <QuestionOptions ask={ask} options={exercise.options.map((one) => one.say)} chosen={answer} />
         }
-        task={<TaskButtons text={repeated} buttons={exerciseButtons(lab, player, strings)} />}
-        tools={
-          <span className={styles.tools}>
-            {part === 'task' && <span aria-live="polite">{strings.actions(actions)}</span>}
-            {part === 'task' && best !== null && <span>&nbsp;· {strings.best(best)}</span>}
-            {isAsking && answer === null && <SkipQuestion />}
-            <IconButton
-              label={challenge === null ? strings.leave : strings.leaveChallenge}
-              onClick={() => player.end()}
-            >
-              <X size={15} aria-hidden />
-            </IconButton>
-          </span>
+        task={
+          ending === null ? (
+            buttons
+          ) : (
+            <div className={styles.standing}>
+              <div className={styles.head}>
+                <h2 data-spoken>{isOpen ? strings.notSolved : name}</h2>
+                <Tools player={player} />
+              </div>
+              {buttons}
+            </div>
+          )
         }
+        tools={<Tools player={player} />}
       />
     </section>
+  );
+}
+
+function Tools({ player }: { readonly player: ExercisePlayer }) {
+  const strings = useStrings(exercisePageStrings).bar;
+  const { part, answer, actions } = useStore(player.store);
+  const { challenge, best } = player.exercise;
+  return (
+    <span className={styles.tools}>
+      {part === 'task' && <span aria-live="polite">{strings.actions(actions)}</span>}
+      {part === 'task' && best !== null && <span>{`\u00a0· ${strings.best(best)}`}</span>}
+      {part === 'question' && answer === null && <SkipQuestion />}
+      <IconButton label={challenge === null ? strings.leave : strings.leaveChallenge} onClick={() => player.end()}>
+        <X size={15} aria-hidden />
+      </IconButton>
+    </span>
   );
 }

@@ -53,10 +53,18 @@ export function Task({ player, repeatsTask, isWhole }: Props) {
 /** Buttons with the same key share an element, so it keeps the focus. */
 export type TaskButton = readonly [key: string, Icon: LucideIcon, text: string, press: () => unknown];
 
-export function TaskButtons({ text, buttons }: { readonly text: string; readonly buttons: readonly TaskButton[] }) {
+interface ButtonsProps {
+  readonly text: string;
+  /** A quieter line below the text. */
+  readonly note?: string;
+  readonly buttons: readonly TaskButton[];
+}
+
+export function TaskButtons({ text, note = '', buttons }: ButtonsProps) {
   return (
     <div className={styles.task} data-actions>
       {text !== '' && <p>{text}</p>}
+      {note !== '' && <p className={styles.note}>{note}</p>}
       {buttons.map(([key, Icon, label, press]) => (
         <button key={key} type="button" className={styles.experiment} data-first onClick={() => void press()}>
           <Icon size="1em" aria-hidden />

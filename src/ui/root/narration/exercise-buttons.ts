@@ -1,9 +1,11 @@
 /** The buttons for each stage of an exercise. */
-import { ArrowRight, Eye, Lightbulb, Link, RotateCcw, Search } from 'lucide-react';
+import { ArrowRight, Eye, Hourglass, Lightbulb, Link, RotateCcw, Search } from 'lucide-react';
 import { CHALLENGES } from '#app/learn/exercises/challenges.ts';
 import type { ExercisePlayer } from '#app/learn/exercises/exercise-player.ts';
+import { WAIT_MS, waitBriefly } from '#app/learn/exercises/wait.ts';
 import { openExercise } from '#app/learn/open/exercise.ts';
 import type { Lab } from '#app/lab.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { hasSubject, isSavedPage } from '#ui/shared/saved-page.ts';
 import type { ExercisePageStrings } from '#ui/pages/course/exercises/strings/en.ts';
@@ -25,8 +27,14 @@ export function exerciseButtons(lab: Lab, player: ExercisePlayer, strings: Strin
     return [goal === '' ? share : ['task', ArrowRight, strings.toTask, () => player.restart('task')]];
   if (part !== 'task') return [];
   if ((changed ?? obstacle) !== null) return [startOver];
+  const wait: TaskButton = ['wait', Hourglass, strings.wait(WAIT_MS), () => waitBriefly(lab)];
   if (reached === null)
-    return [...helpButtons(lab, player, strings), ...(challenge === null ? [share] : []), startOver];
+    return [
+      ...(controllerOf(lab).isConcluded ? [wait] : []),
+      ...helpButtons(lab, player, strings),
+      ...(challenge === null ? [share] : []),
+      startOver,
+    ];
   const next =
     challenge === null || lab.store.getState().embedded
       ? undefined

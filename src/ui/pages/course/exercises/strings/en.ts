@@ -18,6 +18,8 @@ const en = {
     /** Presentation mode has no selection card. */
     howPresented: 'Right-click or hold a node or a message to act on it.',
     how: 'Select a node or a message to act on it, then let the run continue.',
+    notSolved: 'Not solved yet',
+    howToGoOn: 'Try another action, or press Play to let time pass.',
     yourAnswer: (option: string) => `Your answer: ${option}`,
     right: (option: string) => `Correct. The run shows: ${option}`,
     shows: (option: string) => `The run shows: ${option}`,
@@ -27,6 +29,7 @@ const en = {
     outOfReach: (why: string) => `The goal is out of reach: ${why}. Undo, or start over.`,
     doesNotCount: (why: string) => `This run does not count: ${why}. Start over to try again.`,
     solutionIs: (steps: readonly string[]) => `One solution, to type line by line into Search: ${steps.join('; ')}`,
+    wait: (millis: number) => `Wait ${millis} ms`,
     toTask: 'Go to the task',
     hint: 'Hint',
     solution: 'Solution',
