@@ -30,6 +30,7 @@ test('a lesson can be completed by keyboard alone, from the list to its explanat
   await lab.open('#learn');
   await page.getByRole('link', { name: 'Two votes to one' }).press('Enter');
   await expect(bar).toHaveAttribute('data-step', 'before');
+  await expect(lab.next).toBeEnabled();
   await enter('Next round', 'n4 votes no');
   await expect(bar.getByRole('group', { name: 'What happens to the transaction?' })).toBeFocused();
   await expect(lab.why).toBeHidden();
@@ -78,6 +79,18 @@ test('the placement lesson can be completed, and its progress exported, reset an
     .locator('input')
     .setInputFiles(await download.path());
   await expect(page.getByText(`finished 1 of ${COURSE.length}`)).toBeVisible();
+});
+
+test('the short course survives a reload, and leads on to the challenges', async ({ lab, page }) => {
+  await lab.open('#/learn');
+  await page.getByRole('link', { name: 'Adding a node', exact: true }).click();
+  await expect(page.getByText('Lesson 10 of 10')).toBeVisible();
+  await page.reload();
+  await expect(page.getByText('Lesson 10 of 10')).toBeVisible();
+  await page.getByRole('button', { name: 'Ring 20%, mod N 80%' }).click();
+  await page.getByRole('button', { name: 'Add the node' }).click();
+  await page.getByRole('link', { name: 'Go on to the challenges' }).click();
+  await expect(page.getByRole('link', { name: /Choose the first leader/ })).toBeVisible();
 });
 
 test('the lesson on placement follows a presenter’s keys, and its link holds the answer', async ({ lab, page }) => {

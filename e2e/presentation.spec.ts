@@ -29,6 +29,7 @@ test('by keyboard: a lesson has large text, and an answer reveals nothing until 
   await lab.open('?present#lesson=election');
   await expect(page.getByRole('button', { name: 'Results' })).toBeVisible();
   await expect(lab.lesson).toHaveAttribute('data-step', 'before');
+  await expect(lab.next).toBeEnabled();
   await page.getByRole('button', { name: 'Next round' }).press('Enter');
   const options = page.getByRole('group', { name: /Which server/ });
   await expect(options).toBeFocused();

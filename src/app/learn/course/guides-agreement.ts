@@ -67,11 +67,11 @@ export const agreementScripts: GuideScripts<typeof agreementTexts> = {
       options: {
         diffForAll: 'note diff-received n3',
         snapshotForAll: 'note snap-received n1',
-        eachDifferently: 'note truncated n2',
+        eachDifferently: 'note snap-received n3',
       },
     },
     stops: {
-      logsDiffer: 'down n2',
+      logsDiffer: 'note elected n5',
       diffReceived: 'note diff-received n1',
       snapReceived: 'note snap-received n3',
       truncated: 'note truncated n2',

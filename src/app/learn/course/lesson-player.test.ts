@@ -11,6 +11,7 @@ import { linkTo, openFragment } from '#app/site/address/address.ts';
 import type { GuideState } from '#app/learn/guide/guide-state.ts';
 import { Lab } from '#app/lab.ts';
 import type { ScreenState } from '#app/state.ts';
+import { settled } from '#testing/idle-lab.ts';
 import { pressOn } from '#testing/presses.ts';
 import type { LessonPlayer } from './lesson-player.ts';
 import { reachesEnd } from './lesson-run.ts';
@@ -221,4 +222,26 @@ test('a lesson starts all its servers, even on a machine so slow that each slice
   const { branch, cursor } = lab.store.getState();
   const { nodes } = branch.moments[cursor]!.world;
   expect(branch.scenario.servers.filter((id) => nodes[id]!.boots === 0)).toEqual([]);
+});
+
+test.each(['majority', 'local-read'])('%s skips its set-up unseen, and ignores presses until then', async (id) => {
+  const { lab } = await opened('');
+  const controller = controllerOf(lab);
+  const shown = new Map<number, boolean>();
+  const stop = controller.subscribe(() => {
+    if (controller.mode.kind !== 'lesson' || playerOf(lab).marks.upTo(0).length === 0) return;
+    const { cursor } = lab.store.getState();
+    if (shown.has(cursor)) return;
+    shown.set(cursor, playerOf(lab).isAtCaption);
+    void controller.next();
+    controller.togglePlay();
+  });
+  await openFragment(lab, plugins, `#lesson=${id}`);
+  await settled(lab);
+  stop();
+  expect([...shown]).toEqual([
+    [0, true],
+    [playerOf(lab).openedAt, true],
+  ]);
+  expect([controller.canAdvance, controller.isPlaying]).toEqual([true, false]);
 });

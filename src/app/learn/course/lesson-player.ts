@@ -9,6 +9,8 @@ import type { Resumed } from '#app/learn/guide/resume.ts';
 import { asOfFormatOf } from '#app/share/format.ts';
 import { isVariation, varied } from '#app/learn/guide/variation.ts';
 import type { Lab } from '#app/lab.ts';
+import { stopAt } from '#app/narration/rounds/stops.ts';
+import { latestAt } from '#app/run/branch.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import type { LabState } from '#app/state.ts';
 import type { AnswerKey, PreparedLesson } from './prepare.ts';
@@ -24,12 +26,21 @@ export class LessonPlayer extends GuidePlayer {
   lesson: OpenLesson;
   /** True if this player shows the run in which a wrong option is right. */
   readonly isAlternative: boolean;
+  /** True while the set-up is being skipped. The run cannot be moved until then. Read-only for callers. */
+  isOpening = false;
 
   constructor(lab: Lab, lesson: OpenLesson, guide: Guide, ended: GuideOptions['ended']) {
     super(lab, guide, { showsSetUp: guide !== lesson.guide, until: lesson.until, ended });
     this.lesson = lesson;
     this.isAlternative = guide !== lesson.guide;
     if (!this.isAlternative) this.store.subscribe((state, before) => this.record(state, before));
+  }
+
+  override async begin(): Promise<void> {
+    this.isOpening = true;
+    await super.begin();
+    this.isOpening = false;
+    this.store.setState({}); // Subscribers read `isOpening`.
   }
 
   get isFinished(): boolean {
@@ -50,12 +61,13 @@ export class LessonPlayer extends GuidePlayer {
 
   /** Before the lesson begins, skips to just before the last planned action that leads to its first stop. */
   protected override async skipSetUp(first: Arrival): Promise<void> {
-    const { run, store } = this.lab;
+    const { run } = this.lab;
     const until = Math.max(0, (this.branch.scenario.plan.findLast(([at]) => at <= first.at)?.[0] ?? 0) - 1);
-    const options = { stop: (_: unknown, seq: number) => seq >= first.seq - 1, rushing: true };
-    // On a slow machine, a slice can end between two events that happen at the same time.
-    const isBehind = (): boolean => store.getState().time < until || run.nextEvent() <= until;
-    while ((await run.advance(until, options)) === 'advanced' && isBehind());
+    const last = Math.min(latestAt(first.branch, until), first.seq - 1);
+    // With this set first, the opening text stays on screen throughout.
+    this.openedAt = last;
+    await run.leap(1, stopAt(last));
+    if (last < first.seq - 1) await run.reach(until);
   }
 
   /** A link from before the first stop shows the lesson's aim. */

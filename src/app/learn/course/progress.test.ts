@@ -57,6 +57,16 @@ test('passed steps of the track survive reopening, an export and an import', () 
   expect(to.store.getState().steps).toEqual({ 'raft-1': [40, 20], 'raft-2': [30, null] });
 });
 
+test('the choice of the short course survives a reload, and the import of an older file', () => {
+  const storage = device();
+  const progress = new ProgressStore(storage);
+  for (const isShortCourse of [true, false]) {
+    progress.chooseCourse(isShortCourse);
+    progress.import(file({}));
+    expect(new ProgressStore(storage).store.getState()).toMatchObject({ isShortCourse });
+  }
+});
+
 const file = (lessons: object) =>
   JSON.stringify({ format: 'consensus-lab progress 1', lessons, challenges: {}, reviews: {} });
 

@@ -20,6 +20,8 @@ export interface CourseProgress {
   readonly reviews: Records<readonly [when: number, count: number]>;
   /** The steps of "Build Raft yourself": when each was last opened, and when its tests first passed. */
   readonly steps: Records<readonly [opened: number, passed: number | null]>;
+  /** True if the user is taking only the short course. */
+  readonly isShortCourse?: boolean | undefined;
 }
 type Records<T> = { readonly [name: string]: T };
 
@@ -35,6 +37,7 @@ const ProgressFile = v.object({
   reviews: records(v.tuple([Count, Count])),
   // Files from earlier releases have no steps.
   steps: v.optional(records(v.tuple([Count, v.nullable(Count)])), {}),
+  isShortCourse: v.optional(v.boolean()),
 });
 
 type DeviceStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
@@ -76,6 +79,10 @@ export class ProgressStore {
 
   passedStep(step: string, now = Date.now()): void {
     this.add({ steps: { [step]: [0, now] } });
+  }
+
+  chooseCourse(isShortCourse: boolean): void {
+    this.add({ isShortCourse });
   }
 
   export(): string {
@@ -155,6 +162,7 @@ function merged(old: CourseProgress, news: CourseProgress): CourseProgress {
     challenges: joined(old.challenges, news.challenges, (a, b) => (b[1] < a[1] ? b : a)),
     reviews: joined(old.reviews, news.reviews, (a, b) => [Math.max(a[0], b[0]), Math.max(a[1], b[1])] as const),
     steps: joined(old.steps, news.steps, (a, b) => [Math.max(a[0], b[0]), a[1] ?? b[1]] as const),
+    isShortCourse: news.isShortCourse ?? old.isShortCourse,
   };
 }
 

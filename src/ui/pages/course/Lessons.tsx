@@ -2,6 +2,7 @@
 import { CircleCheck, Play } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { useStore } from 'zustand';
+import type { Lab } from '#app/lab.ts';
 import { COURSE, PARTS, SHORT_COURSE, type Lesson, type PartId } from '#app/learn/course/course.ts';
 import { openLesson } from '#app/learn/open/lesson.ts';
 import { progressOf } from '#app/learn/course/progress.ts';
@@ -12,10 +13,12 @@ import { Section } from '#ui/shared/page/Section.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './learn.module.css';
-import { shortCourse } from '#ui/pages/lesson/short-course.ts';
+import { lessonStrings } from '#ui/pages/lesson/strings/en.ts';
 import { learnStrings } from './strings/en.ts';
 
 export function ShortCourse() {
+  const lab = useLab();
+  const { toChallenges } = useStrings(lessonStrings);
   const strings = useStrings(learnStrings).list;
   const { lessons, parts } = useStrings(courseStrings);
   const isFinished = useFinished();
@@ -24,8 +27,12 @@ export function ShortCourse() {
   return (
     <Section title={strings.core} text={strings.coreText(SHORT_COURSE.length)}>
       <div className={styles.tools}>
-        {next !== undefined && (
-          <a className={`${controls.primary} ${content.action}`} {...lessonLink(next, true)}>
+        {next === undefined ? (
+          <a className={`${controls.primary} ${content.action}`} href="#/learn/challenges">
+            {toChallenges}
+          </a>
+        ) : (
+          <a className={`${controls.primary} ${content.action}`} {...lessonLink(lab, next, true)}>
             <Play size={14} aria-hidden />
             {(finished === 0 ? strings.start : strings.continue)(lessons[next.id].title)}
           </a>
@@ -41,7 +48,7 @@ export function ShortCourse() {
                 <CircleCheck size={16} className={styles.finished} role="img" aria-label={strings.finished} />
               )}
             </span>
-            <a {...lessonLink(lesson, true)}>{lessons[lesson.id].title}</a>
+            <a {...lessonLink(lab, lesson, true)}>{lessons[lesson.id].title}</a>
             <p>{lessons[lesson.id].aim}</p>
           </li>
         ))}
@@ -89,7 +96,7 @@ function Part({ part }: { readonly part: PartId }) {
           aria-label={strings.knownPart(title)}
           title={strings.knownPart(title)}
           onClick={() => {
-            shortCourse.setState(false, true);
+            progressOf(lab).chooseCourse(false);
             void openLesson(lab, plugins(), lessons.at(-1)!, { atQuestion: true });
           }}
         >
@@ -108,11 +115,12 @@ function Part({ part }: { readonly part: PartId }) {
 }
 
 function LessonLink({ lesson }: { readonly lesson: Lesson }) {
+  const lab = useLab();
   const strings = useStrings(learnStrings).list;
   const { title, aim } = useStrings(courseStrings).lessons[lesson.id];
   const finished = useFinished()(lesson);
   return (
-    <a className={styles.lesson} {...lessonLink(lesson, false)}>
+    <a className={styles.lesson} {...lessonLink(lab, lesson, false)}>
       <span className={styles.number}>{lesson.number}</span>
       <span>
         <strong>{title}</strong>
@@ -127,8 +135,8 @@ function LessonLink({ lesson }: { readonly lesson: Lesson }) {
  * Returns the props of a real link, so that a teacher can copy it. With `short`, “Next lesson” stays within the short
  * course.
  */
-function lessonLink(lesson: Lesson, short: boolean): ComponentProps<'a'> {
-  return { href: `#lesson=${lesson.id}`, onClick: () => shortCourse.setState(short, true) };
+function lessonLink(lab: Lab, lesson: Lesson, short: boolean): ComponentProps<'a'> {
+  return { href: `#lesson=${lesson.id}`, onClick: () => progressOf(lab).chooseCourse(short) };
 }
 
 function useFinished(): (lesson: Lesson) => boolean {

@@ -3,6 +3,7 @@ import { X } from 'lucide-react';
 import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import { COURSE, SHORT_COURSE, type Lesson } from '#app/learn/course/course.ts';
+import { progressOf } from '#app/learn/course/progress.ts';
 import { openLesson } from '#app/learn/open/lesson.ts';
 import { courseStrings } from '#app/learn/course/strings/en.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
@@ -13,7 +14,6 @@ import { hasSubject, isSavedPage } from '#ui/shared/saved-page.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './lesson.module.css';
 import type { LessonStep } from './lesson-step.ts';
-import { shortCourse } from './short-course.ts';
 import { lessonStrings } from './strings/en.ts';
 
 export type ShownLesson = Lesson & { readonly hideWhy: boolean };
@@ -35,10 +35,15 @@ export function LessonFrame({ children, ...head }: Props) {
   );
 }
 
+/** Whether the lesson is being taken as part of the short course. */
+function useShortCourse({ core }: Lesson): boolean {
+  return useStore(progressOf(useLab()).store, ({ isShortCourse }) => isShortCourse === true && core === true);
+}
+
 export function useLessonHeading(lesson: Lesson): string {
   const strings = useStrings(lessonStrings);
   const { title } = useStrings(courseStrings).lessons[lesson.id];
-  const place = useStore(shortCourse) ? SHORT_COURSE.findIndex(({ id }) => id === lesson.id) + 1 : 0;
+  const place = useShortCourse(lesson) ? SHORT_COURSE.findIndex(({ id }) => id === lesson.id) + 1 : 0;
   return place > 0 ? strings.shortHeading(place, SHORT_COURSE.length, title) : strings.heading(lesson.number, title);
 }
 
@@ -80,9 +85,10 @@ export function LessonButtons({ lesson, step, close }: Omit<Props, 'children'>) 
  * Returns a function that opens the next lesson, staying within the short course if the user chose it. Returns null if
  * there is no next lesson or this one is embedded.
  */
-export function useNextLesson({ number, hideWhy }: ShownLesson): (() => void) | null {
+export function useNextLesson(lesson: ShownLesson): (() => void) | null {
+  const { number, hideWhy } = lesson;
   const lab = useLab();
-  const short = useStore(shortCourse);
+  const short = useShortCourse(lesson);
   // The placement lesson has no run, but a page of its own.
   const available = COURSE.slice(number).filter(({ opens }) => (opens === null ? !isSavedPage : hasSubject(opens)));
   const next = available.find(({ core }) => core === true || !short);

@@ -5,7 +5,8 @@ import type { AnsweredQuestion } from '#app/learn/course/prepare.ts';
 import { courseStrings } from '#app/learn/course/strings/en.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useStrings } from '#ui/shared/use-lab.ts';
+import { isSavedPage } from '#ui/shared/saved-page.ts';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './lesson.module.css';
 import { useNextLesson, type ShownLesson } from './LessonFrame.tsx';
 import { lessonStrings } from './strings/en.ts';
@@ -27,6 +28,7 @@ export function LessonResult(props: Props) {
   const strings = useStrings(lessonStrings);
   const { why } = useStrings(courseStrings).lessons[lesson.id];
   const next = useNextLesson(lesson);
+  const isAlone = useLabState(({ embedded }) => embedded) || isSavedPage;
   const id = useId();
   return (
     <div className={styles.result} onClickCapture={ignoreRepeated}>
@@ -45,6 +47,11 @@ export function LessonResult(props: Props) {
           <button type="button" className={controls.primary} onClick={next}>
             {strings.next}
           </button>
+        )}
+        {next === null && !isAlone && (
+          <a className={controls.primary} href="#/learn/challenges">
+            {strings.toChallenges}
+          </a>
         )}
         <button type="button" className={controls.button} onClick={again}>
           {strings.again}

@@ -70,11 +70,11 @@ export const agreementTexts = {
   },
   synchronisation: {
     question: {
-      ask: 'n5 will be the leader. How does it bring these three up to date?',
+      ask: 'n5 has been elected. What does it send to bring n1 and n3 up to date?',
       options: {
-        diffForAll: 'It sends each the missing transactions',
-        snapshotForAll: 'It sends each a snapshot',
-        eachDifferently: 'It treats each differently',
+        diffForAll: 'Transactions to both',
+        snapshotForAll: 'A snapshot to both',
+        eachDifferently: 'Transactions to n1, a snapshot to n3',
       },
     },
     stops: {
@@ -138,7 +138,7 @@ export const agreementTexts = {
     },
     tasks: {
       laterCrash: {
-        ask: 'Run it again, but crash n1 7 ms later.',
+        ask: 'Run it again, but crash n1 just after it sends its decision.',
         button: 'Crash n1 at 152 ms',
         stops: {
           commits: 'n1 sent its decision just before the crash. All three commit and send an acknowledgement (ACK).',

@@ -24,6 +24,7 @@ const en = {
   explore: 'Explore',
   aboutFirstRun: (question: string) => `The question was about the first run: “${question}”`,
   next: 'Next lesson',
+  toChallenges: 'Go on to the challenges',
 };
 
 export const lessonStrings = defineStrings('lesson', en);

@@ -70,11 +70,11 @@ export const agreementTexts = {
   },
   synchronisation: {
     question: {
-      ask: 'n5 将成为 Leader。它会怎样让这 3 个节点与自己保持一致？',
+      ask: 'n5 已当选。它会发送什么，让 n1 和 n3 追上进度？',
       options: {
         diffForAll: '都补发缺少的事务',
         snapshotForAll: '都发送一份快照',
-        eachDifferently: '各用不同的办法',
+        eachDifferently: '给 n1 发事务，给 n3 发快照',
       },
     },
     stops: {
@@ -134,7 +134,7 @@ export const agreementTexts = {
     },
     tasks: {
       laterCrash: {
-        ask: '再运行一次，这次让 n1 晚 7 ms 崩溃。',
+        ask: '再运行一次，这次让 n1 刚发出决定就崩溃。',
         button: '让 n1 在 152 ms 崩溃',
         stops: { commits: 'n1 恰好在崩溃前发出了决定，3 个参与者都提交了，并发回确认（ACK）。' },
       },

@@ -24,4 +24,5 @@ export const table = translate<typeof lessonStrings>('lesson', {
   explore: '自由探索',
   aboutFirstRun: (question) => `问题针对的是第一次运行：“${question}”`,
   next: '下一课',
+  toChallenges: '接着做挑战',
 });
