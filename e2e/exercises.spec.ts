@@ -56,7 +56,7 @@ test('an unsolved run says so, keeps its controls, and can wait for the right mo
   const wait = bar.getByRole('button', { name: 'Wait 50 ms' });
   for (const time of [230, 280]) {
     await wait.press('Enter');
-    await expect.poll(() => page.evaluate(() => window.lab.store.getState().time)).toBe(time);
+    await expect(bar).toContainText(`Not solved yet at ${time} ms`);
     await expect(wait).toBeFocused();
   }
   await lab.command('crash n1');

@@ -189,6 +189,7 @@ export function limitsPage(): string {
           ['nodes', number(PLAN_LIMITS.members), 'refused'],
           ['keys', number(PLAN_LIMITS.keys), 'refused; a pasted list is truncated'],
           ['given positions per list', number(PLAN_LIMITS.positions), 'refused'],
+          ['characters per list of positions', number(PLAN_LIMITS.listLength), 'refused'],
           ['changes', number(PLAN_LIMITS.changes), 'refused'],
           ['replicas per key', String(PLAN_LIMITS.replicas), 'refused'],
         ]),

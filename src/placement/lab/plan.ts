@@ -40,6 +40,8 @@ export const PLAN_LIMITS = {
   replicas: 7,
   name: 60,
   positions: 500,
+  /** The characters in a typed list of positions. That is enough even for a table with wide columns. */
+  listLength: 100_000,
 } as const;
 
 /** Applies one change to the members. A change that does not apply is ignored. */

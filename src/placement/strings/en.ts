@@ -1,3 +1,4 @@
+import { formatNumber } from '#base/english.ts';
 import type { Params } from '#model/protocol.ts';
 import { assumptionsEnglish } from './en-assumptions.ts';
 import { schemesEnglish } from './en-schemes.ts';
@@ -123,7 +124,7 @@ const errors: { readonly [id: string]: (params: Params) => string } = {
   'too-many-entries': ({ most, length }) =>
     `a list may have up to ${String(most)} positions, and names of up to ${String(length)} characters; the command line has no such limit`,
   'list-too-long': ({ most, length }) =>
-    `a list may have up to ${String(most)} positions and ${String(length)} characters; the command line has no such limit`,
+    `a list may have up to ${String(most)} positions and ${formatNumber(Number(length))} characters; the command line has no such limit`,
   'no-position': ({ name }) => `'${String(name)}' has no position; write it as NAME=POSITION, or remove it`,
   'no-position-in-row': ({ text }) => `the row '${String(text)}' needs a name and a number such as 1500 or 0.5`,
   'not-a-position': ({ text }) =>

@@ -61,13 +61,31 @@ test.each(LANGUAGES)('no explanation in %s has more than 60 words, or 75 in a tr
 });
 
 test.each([
-  ...['partition', 'member', 'liveness', 'learner', 'ZAB', 'transaction', 'snapshot', 'participant', 'three-phase'],
-  ...['shard', 'version vector', 'timestamp', 'primary', 'archive', 'round robin', 'router', 'monitor', 'cache'],
-  ...['chunk', 'parity', 'checksum'],
+  'partition',
+  'member',
+  'liveness',
+  'learner',
+  'ZAB',
+  'transaction',
+  'snapshot',
+  'participant',
+  'three-phase',
+  'shard',
+  'version vector',
+  'timestamp',
+  'primary',
+  'archive',
+  'round robin',
+  'router',
+  'monitor',
+  'cache',
+  'chunk',
+  'parity',
+  'checksum',
 ])('the first lesson whose opening or question mentions “%s” introduces it', (term) => {
   const pattern = new RegExp(term, 'i');
   const first = lessons.find(({ aim, guide: { stops, question } }) => {
-    const said = [...stops.slice(0, question.before), ...question.options].map(({ say }) => say);
+    const said = [...stops.slice(0, question.before), ...question.options].map((one) => ('say' in one ? one.say : ''));
     return pattern.test([aim, question.ask, ...said].join());
   });
   expect(first!.background).toMatch(pattern);

@@ -1,6 +1,7 @@
 /** The lessons in order, and the run that each one uses. Their ids appear in links and in stored progress. */
 import type { GuideTexts } from '#model/guide-script.ts';
 import type { Variation } from '#model/guide.ts';
+import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 
 export type PartId =
@@ -27,6 +28,8 @@ interface Outline {
    * may contain the run without them.
    */
   readonly plain?: { readonly changes: Variation; readonly disks?: Scenario['disks'] } | undefined;
+  /** The time at which the lesson opens, if the picture is too busy just before its last planned action. */
+  readonly begins?: Millis;
   /** Set for the ten lessons of the short course. */
   readonly core?: true;
 }
@@ -135,7 +138,7 @@ const OUTLINES = {
   'competing-proposers': { part: 'paxos', opens: 'paxos/duel' },
   chosen: { part: 'paxos', opens: 'paxos/chosen-unknown', changes: 'set retryAfter 1000' },
 
-  synchronisation: { part: 'zab', opens: 'zab/diff-trunc-snap' },
+  synchronisation: { part: 'zab', opens: 'zab/diff-trunc-snap', begins: 200 },
   'zookeeper-read': { part: 'zab', opens: 'zab/stale-read' },
 
   'no-vote': { part: 'commit', opens: 'two-phase/majority-commits', changes: 'rule unanimous on' },

@@ -62,7 +62,8 @@ export class LessonPlayer extends GuidePlayer {
   /** Before the lesson begins, skips to just before the last planned action that leads to its first stop. */
   protected override async skipSetUp(first: Arrival): Promise<void> {
     const { run } = this.lab;
-    const until = Math.max(0, (this.branch.scenario.plan.findLast(([at]) => at <= first.at)?.[0] ?? 0) - 1);
+    const until =
+      this.lesson.begins ?? Math.max(0, (this.branch.scenario.plan.findLast(([at]) => at <= first.at)?.[0] ?? 0) - 1);
     const last = Math.min(latestAt(first.branch, until), first.seq - 1);
     // With this set first, the opening text stays on screen throughout.
     this.openedAt = last;

@@ -46,7 +46,7 @@ test.each([
   ['truncated-entry', ['200 partition n1 | n2,n3,n4,n5', '200 request c1>n1 put x 1', '900 heal']],
   ['disruptive-server', ['200 partition n5 | n1,n2,n3,n4', '1200 heal']],
   ['no-leader', ['200 partition n1,n2 | n3,n4 | n5']],
-])('%s can also be solved by following its hint', async (id, lines) => {
+])('%s can also be solved in another way', async (id, lines) => {
   expect((await attempt(id, lines)).reached).not.toBeNull();
 });
 

@@ -5,7 +5,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Lab } from '#app/lab.ts';
 import { openExercise } from '#app/learn/open/exercise.ts';
-import { linkFaults, nodeFaults, packetFaults, type Fault, type FaultId } from '#app/play/faults/faults.ts';
+import { nodeFaults, packetFaults, repairsOf, type Fault, type FaultId } from '#app/play/faults/faults.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { momentOf } from '#app/state.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
@@ -51,11 +51,7 @@ const onNode =
   (node: string, id: FaultId): Step =>
   (lab) =>
     click(lab, nodeFaults(lab.store.getState(), node), id);
-const cut =
-  (link: string): Step =>
-  (lab) =>
-    click(lab, linkFaults(lab.store.getState(), link), 'cutBoth');
-/** What a dialog, the Network drawer or Heal does. */
+/** What a dialog or the Network drawer does. */
 const choose =
   (line: string): Step =>
   async (lab) =>
@@ -74,6 +70,7 @@ const dropReply: Step = async (lab) => {
   await click(lab, packetFaults(lab.store.getState(), findReply()!), 'drop');
 };
 
+const heal: Step = (lab) => controllerOf(lab).act(repairsOf(momentOf(lab.store.getState()).world));
 const next: Step = (lab) => controllerOf(lab).next();
 
 /** What each hint tells the user to do. Every action happens where a press of Next round ends. */
@@ -84,7 +81,7 @@ const HINTS: Record<Exclude<ChallengeId, 'break-raft'>, readonly Step[]> = {
   'two-leaders-one-term': [choose('partition n1,n2 | n3,n4')],
   'no-leader': [choose('loss 100%')],
   'crashes-only': [next, waitBriefly, waitBriefly, onNode('n1', 'crash')],
-  'disruptive-server': [onNode('n5', 'isolate'), next, choose('heal')],
+  'disruptive-server': [onNode('n5', 'isolate'), next, heal],
   'unknown-outcome': [dropReply],
   'coordinator-crashes': [
     until('note decides-commit n1'),
@@ -96,7 +93,7 @@ const HINTS: Record<Exclude<ChallengeId, 'break-raft'>, readonly Step[]> = {
     onNode('n1', 'isolate'),
     onNode('n1', 'write'),
     until('leads n2 or leads n3 or leads n4 or leads n5'),
-    choose('heal'),
+    heal,
   ],
   'chosen-unknown': [until('seen Chosen'), onNode('n1', 'crash')],
   'three-siblings': [
@@ -105,24 +102,32 @@ const HINTS: Record<Exclude<ChallengeId, 'break-raft'>, readonly Step[]> = {
     onNode('n1', 'read'),
   ],
   'last-writer-loses': [choose('clock n3 jump 1s'), onNode('n3', 'write'), until('any = ok'), onNode('n2', 'write')],
-  'stale-read': [cut('n3>n1'), onNode('n3', 'write'), until('any = ok'), choose('request c2>n1 get x')],
+  'stale-read': [onNode('n1', 'isolate'), onNode('n3', 'write'), until('any = ok'), onNode('n1', 'read')],
   'slow-network': [until('note votes-yes'), choose('latency 400ms')],
   'expired-lease': [choose('clock n1 rate 0.1'), onNode('n1', 'isolate'), until('leaders 2'), onNode('n1', 'read')],
   'lost-write': [
-    cut('n1>n3'),
+    onNode('n3', 'isolate'),
     onNode('n1', 'write'),
     until('any = ok'),
     onNode('n2', 'powerFailure'),
-    onNode('n2', 'restart'),
+    heal,
     onNode('n3', 'fire'),
   ],
-  'figure-8': [cut('n1>n5'), onNode('n1', 'fire')],
+  'figure-8': [
+    onNode('n5', 'isolate'),
+    onNode('n1', 'fire'),
+    until('broken Electable'),
+    onNode('n1', 'crash'),
+    onNode('n5', 'rejoin'),
+    onNode('n5', 'fire'),
+    onNode('n5', 'fire'),
+  ],
   'bug-of-2015': [
     choose('partition n1,n5 | n2,n3,n4'),
     choose('request c1>n1 add n5'),
     onNode('n2', 'fire'),
     until('leads n2'),
-    cut('n2>n4'),
+    onNode('n4', 'isolate'),
     choose('request c2>n2 remove n1'),
   ],
 };

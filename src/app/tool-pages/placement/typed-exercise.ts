@@ -7,9 +7,6 @@ import { readRingSize, writeEntries } from '#placement/read-positions.ts';
 import { seatMembers } from '#placement/schemes/given-ring.ts';
 import { applyChanges, placement, type ExerciseTexts } from './placement-store.ts';
 
-/** Leaves room for the longest list, even as a table with wide columns. */
-const MAX_LIST_LENGTH = 200 * PLAN_LIMITS.positions;
-
 export function writeExercise({ members, keys }: Pick<Plan, 'members' | 'keys'>): ExerciseTexts {
   const { size, positions } = givenRingOf(keys)!;
   return {
@@ -70,8 +67,8 @@ function readFewServers(text: string, size: number): readonly Member[] {
 }
 
 function checkLength(text: string): void {
-  if (text.length > MAX_LIST_LENGTH)
-    throw new PlacementError('list-too-long', { most: PLAN_LIMITS.positions, length: MAX_LIST_LENGTH });
+  if (text.length > PLAN_LIMITS.listLength)
+    throw new PlacementError('list-too-long', { most: PLAN_LIMITS.positions, length: PLAN_LIMITS.listLength });
 }
 
 function attempt(work: () => void): PlacementError | null {

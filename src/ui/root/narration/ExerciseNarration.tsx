@@ -90,7 +90,6 @@ export function ExerciseNarration({ player }: { readonly player: ExercisePlayer 
   const hint = isGeneral ? (isCaption ? (presenting ? strings.howPresented : more) : '') : more;
   // An exercise stays in the words of its author.
   const inWords = (text: string): ReactNode => (challenge === null ? text : <GlossaryText text={text} />);
-  const isOpen = part === 'task' && (state.reached ?? state.changed ?? state.obstacle) === null;
   const note = ending === null ? '' : isGeneral ? strings.howToGoOn : hint;
   const buttons = (
     <TaskButtons text={isCaption ? '' : say} note={note} buttons={exerciseButtons(lab, player, strings)} />
@@ -116,18 +115,37 @@ export function ExerciseNarration({ player }: { readonly player: ExercisePlayer 
           ending === null ? (
             buttons
           ) : (
-            <div className={styles.standing}>
-              <div className={styles.head}>
-                <h2 data-spoken>{isOpen ? strings.notSolved : name}</h2>
-                <Tools player={player} />
-              </div>
+            <Standing player={player} name={name}>
               {buttons}
-            </div>
+            </Standing>
           )
         }
         tools={<Tools player={player} />}
       />
     </section>
+  );
+}
+
+interface StandingProps {
+  readonly player: ExercisePlayer;
+  readonly name: string;
+  readonly children: ReactNode;
+}
+
+/** Goes beside the run's conclusion, which knows nothing of the exercise. */
+function Standing({ player, name, children }: StandingProps) {
+  const strings = useStrings(exercisePageStrings).bar;
+  const { part, reached, changed, obstacle } = useStore(player.store);
+  const time = useLabState((state) => Math.floor(state.time));
+  const isOpen = part === 'task' && (reached ?? changed ?? obstacle) === null;
+  return (
+    <div className={styles.standing}>
+      <div className={styles.head}>
+        <h2 data-spoken>{isOpen ? strings.notSolved(time) : name}</h2>
+        <Tools player={player} />
+      </div>
+      {children}
+    </div>
   );
 }
 

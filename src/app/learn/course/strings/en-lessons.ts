@@ -130,7 +130,7 @@ export const lessons: { readonly [id in LessonId]: LessonTexts } = {
     title: 'How followers catch up',
     aim: 'See where ZAB differs from Raft.',
     background:
-      'ZAB, ZooKeeper’s protocol, calls entries transactions and terms epochs: 2.3 is the third transaction of epoch 2. A snapshot of the data replaces old ones. n2 is cut off from this election.',
+      'In ZAB, ZooKeeper’s protocol, an entry is a transaction and a term is an epoch, so 2.3 is the third transaction of epoch 2. n5 has replaced its oldest ones with a snapshot of the data. n2 is cut off and down.',
     why: 'A Raft leader searches backwards for the point where the logs match, and accepts requests in the meantime. A ZAB leader first synchronises a quorum, using DIFF, TRUNC or SNAP, and only then serves clients. Followers that join later are synchronised the same way. ZAB calls these phases discovery, synchronisation and broadcast.',
   },
   'zookeeper-read': {

@@ -139,7 +139,7 @@ const en = {
     'stale-read': {
       title: 'A legal stale read',
       task: 'In ZAB, give a client a result that is not linearizable, without violating any property.',
-      hint: 'Cut the link between the leader and one follower, and write at the leader. Then use “Request” to let c2 read from that follower.',
+      hint: 'Isolate one follower, and write at the leader. As soon as that has succeeded, select the follower and read there.',
       why: 'ZooKeeper serves reads locally and does not guarantee that they are up to date.',
     },
     'slow-network': {
@@ -157,19 +157,19 @@ const en = {
     'lost-write': {
       title: 'Acknowledged, then lost',
       task: 'Servers acknowledge entries before syncing them to disk. Get a write acknowledged, then elect a leader that is missing a committed entry.',
-      hint: 'Cut the link between n1 and n3, and write at n1. Once that succeeds, cut n2’s power under “More actions”, restart it, and let n3 time out.',
+      hint: 'Isolate n3, and write at n1. Once that succeeds, cut n2’s power under “More actions”. Then press “Heal”, and make n3 time out.',
       why: 'A copy must not count towards a majority until it can survive a power failure.',
     },
     'figure-8': {
       title: 'Recreate Figure 8',
       task: 'Here leaders commit entries from older terms by counting copies. Elect a leader that is missing a committed entry.',
-      hint: 'Let n1 or n2 become leader without reaching n5. n5 can still win a later election, because its last entry has term 3.',
+      hint: 'Isolate n5, and make n1 time out. Crash n1 once it commits entry 2. Then reconnect n5, whose last entry has term 3, and make it time out twice.',
       why: 'An entry from an older term can be overwritten even if a majority has it, until the leader commits an entry from its own term.',
     },
     'bug-of-2015': {
       title: 'The membership bug of 2015',
       task: 'New leaders can change the membership immediately, and n5 is not a member yet. Make it possible to elect a server that is missing a committed entry.',
-      hint: 'Have n1 add n5 while it is partitioned from n2, n3 and n4. Then have the next leader remove n1 while it can reach only one follower.',
+      hint: 'Partition n1 and n5 from the other servers, and ask n1 to add n5. Make n2 time out. As soon as it wins, isolate n4, and let c2 ask n2 to remove n1.',
       why: 'Two single-server changes made in different terms can have majorities that do not overlap.',
     },
     'break-raft': {

@@ -132,7 +132,7 @@ const en = {
     kinds: {
       uniform: (count: number) => groupedQuantity(count, 'random key'),
       sequential: (count: number) => groupedQuantity(count, 'sequential key'),
-      padded: (count: number) => groupedQuantity(count, 'zero-padded key'),
+      padded: (count: number) => groupedQuantity(count, 'padded key'),
       zipf: (count: number) => groupedQuantity(count, 'skewed request'),
       pasted: (): string => 'Your own keys',
     } satisfies Record<KeyPlan['kind'], (count: number) => string>,

@@ -116,7 +116,7 @@ export const lessons = {
     title: 'Follower 如何追上进度',
     aim: '看看 ZAB 与 Raft 有何不同。',
     background:
-      'ZAB 是 ZooKeeper 的协议，它把条目叫作事务，把任期叫作 epoch：2.3 是 epoch 2 的第 3 个事务。数据快照会取代旧事务。n2 被隔开，无法参加这次选举。',
+      'ZAB 是 ZooKeeper 的协议，它把条目叫作事务，把任期叫作 epoch：2.3 是 epoch 2 的第 3 个事务。n5 已用数据快照取代了最早的事务。n2 被隔开，且已宕机。',
     why: 'Raft 的 Leader 一边逐步回退，寻找日志一致的位置，一边照常接受请求。ZAB 的 Leader 则先用 DIFF、TRUNC 或 SNAP 同步节点，凑够一个 Quorum，然后才为客户端服务。之后加入的 Follower 也用同样的方式同步。ZAB 把这几个阶段称为发现、同步和广播。',
   },
   'zookeeper-read': {

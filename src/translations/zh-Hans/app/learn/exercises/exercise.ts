@@ -133,7 +133,7 @@ export const table = translate<typeof exerciseStrings>('exercise', {
     'stale-read': {
       title: '合法的过期读',
       task: '在 ZAB 中，让客户端得到不满足线性一致性的结果，但不能违反任何性质。',
-      hint: '切断 Leader 与某个 Follower 之间的链路，并在 Leader 上写入。再通过“请求”让 c2 从这个 Follower 读取。',
+      hint: '隔离一个 Follower，并在 Leader 上写入。写入一成功，就选中这个 Follower 并在此读取。',
       why: 'ZooKeeper 在本地处理读请求，不保证读到最新的值。',
     },
     'slow-network': {
@@ -151,19 +151,19 @@ export const table = translate<typeof exerciseStrings>('exercise', {
     'lost-write': {
       title: '确认了，又丢失了',
       task: '在这里，节点不等刷盘就确认条目。先让一次写入得到确认，再选出一个缺少已提交条目的 Leader。',
-      hint: '切断 n1 与 n3 之间的链路，并在 n1 上写入。成功后，在“更多操作”中让 n2 断电，再重启它，并让 n3 超时。',
+      hint: '隔离 n3，并在 n1 上写入。成功后，在“更多操作”中让 n2 断电。再点击“全部恢复”，并让 n3 超时。',
       why: '副本必须经得起断电，才能计入多数派。',
     },
     'figure-8': {
       title: '重现图 8',
       task: '在这里，Leader 凭副本数就会提交旧任期的条目。选出一个缺少已提交条目的 Leader。',
-      hint: '让 n1 或 n2 当选 Leader，但不要让它连上 n5。n5 的最后一个条目来自任期 3，所以仍能赢得之后的选举。',
+      hint: '隔离 n5，并让 n1 超时。等 n1 提交条目 2，就让它崩溃。n5 的最后一个条目来自任期 3，重新连接它，并让它超时两次。',
       why: '在 Leader 提交本任期的条目之前，旧任期的条目即使已在多数派上，也可能被覆盖。',
     },
     'bug-of-2015': {
       title: '2015 年的成员变更缺陷',
       task: '新 Leader 可以立即变更成员，而 n5 还不是成员。设法让缺少已提交条目的节点有可能当选。',
-      hint: '用网络分区把 n1 与 n2、n3、n4 隔开，让 n1 添加 n5。再让下一任 Leader 在只能联系到一个 Follower 时移除 n1。',
+      hint: '用网络分区把 n1、n5 与其他节点隔开，请求 n1 添加 n5。让 n2 超时，它一当选就隔离 n4，再让 c2 请求 n2 移除 n1。',
       why: '两次单节点变更如果发生在不同的任期，两份新配置的多数派可能不相交。',
     },
     'break-raft': {

@@ -18,7 +18,7 @@ const en = {
     /** Presentation mode has no selection card. */
     howPresented: 'Right-click or hold a node or a message to act on it.',
     how: 'Select a node or a message to act on it, then let the run continue.',
-    notSolved: 'Not solved yet',
+    notSolved: (at: number) => `Not solved yet at ${at} ms`,
     howToGoOn: 'Try another action, or press Play to let time pass.',
     yourAnswer: (option: string) => `Your answer: ${option}`,
     right: (option: string) => `Correct. The run shows: ${option}`,

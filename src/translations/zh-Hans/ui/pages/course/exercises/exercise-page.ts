@@ -16,7 +16,7 @@ export const table = translate<typeof exercisePageStrings>('exercisePage', {
     reach: (goal) => `达成目标：${goal}`,
     howPresented: '右键点击或长按节点、消息，即可操作。',
     how: '选中节点或消息来操作，然后继续运行。',
-    notSolved: '尚未完成',
+    notSolved: (at) => zh`${at} ms 时尚未完成`,
     howToGoOn: '试试别的操作，或点击“播放”让时间继续。',
     yourAnswer: (option) => `你的答案：${option}`,
     right: (option) => `答对了。运行结果：${option}`,
