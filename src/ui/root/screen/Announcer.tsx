@@ -12,7 +12,7 @@ const GATHER_MS = 150;
 
 /** Cards are rendered outside the screen's element, so the whole document is searched. */
 function readLines(): readonly string[] {
-  return [...document.querySelectorAll('[data-spoken] :is(p, h3)')]
+  return [...document.querySelectorAll('[data-spoken] :is(p, h3), h2[data-spoken]')]
     .filter((line) => line.checkVisibility())
     .map((line) => textWithoutActions(line));
 }
