@@ -16,6 +16,8 @@ import { asTyped, hasSeveralWords } from './typed-text.ts';
 export interface Searchable {
   readonly id: string;
   readonly title: string;
+  /** Of several results with the same title and description, only the best is listed. */
+  readonly description?: string;
   /** Other names that should find it. Each counts as much as a title. */
   readonly keywords: readonly string[];
   /** Topics and questions for which it has been picked as the best answer. */
@@ -131,7 +133,7 @@ export class SearchIndex<T extends Searchable> {
       score: score * this.nameBonus(entry, matches) * (isTyped(entry) ? TYPED_TITLE : 1),
     }));
     const repeats = new Map<string, number>();
-    const varied = best(ranked, MAX_CANDIDATES).map(({ entry, score }) => {
+    const varied = withoutDuplicates(best(ranked, MAX_CANDIDATES)).map(({ entry, score }) => {
       const count = repeats.get(entry.title) ?? 0;
       repeats.set(entry.title, count + 1);
       return { entry, score: score * REPEATED_TITLE ** count };
@@ -204,6 +206,11 @@ function best<T>(scored: readonly Scored<T>[], count: number): readonly Scored<T
     .filter(({ score }) => score > 0)
     .toSorted((a, b) => b.score - a.score)
     .slice(0, count);
+}
+
+function withoutDuplicates<T extends Searchable>(scored: readonly Scored<T>[]): readonly Scored<T>[] {
+  const labels = scored.map(({ entry }) => `${entry.title}\n${entry.description || entry.id}`);
+  return scored.filter((_, index) => labels.indexOf(labels[index]!) === index);
 }
 
 /** The weighted sum of an entry's scores, reduced by the share of the question that it does not match. */

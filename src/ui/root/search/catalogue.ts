@@ -19,6 +19,8 @@ const SLICE_MS = 8;
 /** These multiply the scores of the subject on screen, and of the kinds that a question asks for. */
 const ON_SCREEN = 1.1;
 const ASKED_KIND = 1.4;
+/** “How do I …” is usually answered by a section of the guide to the page, and not by the reference. */
+const GUIDE_SECTION = 2.1;
 /** Multiplies the score of a command if the user has typed the start of its label, and more than one word of it. */
 const TYPED_COMMAND = 4;
 /** A question can ask for these kinds by name, as in “election timeout setting”. */
@@ -96,7 +98,7 @@ export class Catalogue {
   }
 
   search(query: string, { embedded, live, page, plugin }: LabState): readonly Entry[] {
-    const { definitions, instructions, namesOf } = vocabularies[this.language];
+    const { definitions, instructions, forManual, namesOf } = vocabularies[this.language];
     const typed = asTyped(query);
     const asks = (phrases: readonly string[]): boolean => phrases.some((phrase) => isPhrasedAs(typed, phrase));
     const asked = [
@@ -105,12 +107,15 @@ export class Catalogue {
       ...(asks(instructions) ? ['docs', 'tool', 'command'] : []),
     ];
     const onScreen = page?.type === 'subject' ? page.path : plugin.protocol.name;
-    return this.index.search(query, ({ kind, title, subject, opens }) => {
+    const wantsManual = asks(forManual);
+    const results = this.index.search(query, ({ id, kind, title, subject, opens }) => {
       // An embedded, saved or live run has no site around it.
       if (typeof opens === 'string' && (embedded || isSavedPage || live !== undefined)) return 0;
       if (kind === 'command' && hasSeveralWords(typed) && asTyped(title).startsWith(typed)) return TYPED_COMMAND;
+      if (wantsManual && id.startsWith('docs:guide#')) return GUIDE_SECTION;
       return (subject === onScreen ? ON_SCREEN : 1) * (asked.includes(kind) ? ASKED_KIND : 1);
     });
+    return wantsManual ? withManualBeforeScenarios(results) : results;
   }
 
   /** The list of results changes once per call. Returns false if a part failed to load. */
@@ -126,6 +131,14 @@ export class Catalogue {
     this.store.setState(({ version }) => ({ version: version + 1 }));
     return results.every(({ status }) => status === 'fulfilled');
   }
+}
+
+/** Moves the manual's best result ahead of the first scenario. */
+function withManualBeforeScenarios(results: readonly Entry[]): readonly Entry[] {
+  const answer = results.findIndex(({ kind }) => kind === 'docs');
+  const scenario = results.findIndex(({ kind }) => kind === 'scenario');
+  if (scenario < 0 || answer < scenario) return results;
+  return results.toSpliced(answer, 1).toSpliced(scenario, 0, results[answer]!);
 }
 
 const catalogues = new Map<Language, Catalogue>();

@@ -10,8 +10,10 @@ import type { PluginSource } from '#model/plugin.ts';
 import { plugins, draftPlugins } from '#protocols/index.ts';
 import { LANGUAGES } from '#testing/languages.ts';
 import { sample } from '#testing/sample.ts';
+import { openLab } from '#testing/walk/walker.ts';
 import { Catalogue } from './catalogue.ts';
 import type { Entry } from './entry.ts';
+import { runEntries } from './run-entries.ts';
 import { keywords } from './strings/en-keywords.ts';
 import chineseQuestions from './testdata/questions-zh-Hans.txt?raw';
 import questions from './testdata/questions.txt?raw';
@@ -155,6 +157,28 @@ test('every line of the keyword table belongs to an entry', () => {
     ([pattern, line]) => !catalogue.search(line!, onRaft).some(({ id }) => matches(pattern, id)),
   );
   expect(unused.map(([pattern]) => pattern)).toEqual([]);
+});
+
+test.each(plugins)('every command in a run of $name has an id of its own', async ({ name, load }) => {
+  const lab = await openLab(`#/${name}/${(await load()).scenarios[0]!.id}`);
+  const ids = runEntries(lab.store.getState()).map(({ id }) => id);
+  lab.dispose();
+  expect(ids.some((id) => id.includes(' crash'))).toBe(true);
+  expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
+});
+
+test.each([
+  ['shared lock', catalogue],
+  ['共享锁', chinese],
+])('“%s” lists a definition that several subjects share only once', (query, within) => {
+  const terms = search(query, onRaft, within).filter(({ kind }) => kind === 'term');
+  const labels = terms.map(({ title, description }) => `${title}: ${description}`);
+  expect(labels).not.toEqual([]);
+  expect(labels).toEqual([...new Set(labels)]);
+});
+
+test('in a run, the Chinese for packet loss finds the Network drawer', () => {
+  expect(search('丢包', onRaft, chinese)[0]?.id).toBe('command:network');
 });
 
 test('an embedded run is not offered the pages of the site', () => {

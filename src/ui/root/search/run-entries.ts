@@ -83,13 +83,15 @@ function faultEntries(state: LabState): readonly Entry[] {
   return [...serversOnStage(branch, momentOf(state).world), ...clientsOf(branch)].flatMap((node) =>
     nodeFaults(state, node)
       .filter(({ refused }) => refused === null)
-      .map((fault) =>
-        createEntry(language, 'command', `${node} ${fault.id}`, {
+      .map((fault, index) => ({
+        ...createEntry(language, 'command', `${node} ${fault.id}`, {
           title: withLabel(node, faultLabel(faultStrings[language], fault)),
           weight: 0.75,
           opens: (lab) => perform(lab, fault),
         }),
-      ),
+        // All of a node's requests or operator commands have the same fault id.
+        id: `command:${node} ${fault.id} ${index}`,
+      })),
   );
 }
 

@@ -11,6 +11,7 @@ export const vocabularies = inEachLanguage((language: Language) => {
     synonyms: tables.flatMap(({ synonyms }) => synonyms),
     definitions: phrases(tables.map(({ intents }) => intents.definition)),
     instructions: phrases(tables.map(({ intents }) => intents.instructions)),
+    forManual: phrases(tables.map(({ intents }) => intents.manual)),
     keywordsOf: (id: string) => phrases(tables.map(({ keywords }) => keywords[id])),
     namesOf: (kind: Kind) => tables.map(({ kinds }) => kinds[kind]),
   };

@@ -15,6 +15,7 @@ export const stopWords = `a about actually after again also am an and any anyone
 export const intents = {
   definition: "what is, what are, what's, whats, what does, define, meaning of, definition of",
   instructions: 'how do i, how can i, how to, can i, where do i, where can i, where is',
+  manual: 'how do i, how can i',
 };
 
 /** Each line lists words and phrases with the same meaning. Stop words inside a phrase are ignored. */

@@ -1,7 +1,7 @@
 /** The Chinese topics and questions for which an entry is the best answer. The English ones apply as well. */
 export const keywords = {
   'scenario:raft/election-and-write': 'Leader 选举, 选主, 随机选举超时, 日志复制, 条目什么时候提交, 提交索引',
-  'scenario:raft/new-leader': 'Leader 崩溃, 故障切换, 重新选举, 选出新 Leader',
+  'scenario:raft/new-leader': 'Leader 崩溃, Leader 失效, 故障切换, 重新选举, 选出新 Leader',
   'scenario:raft/minority-leader':
     '脑裂, 同时有两个 Leader, 网络分区, Leader 被隔离时的写入, Leader 在少数派, 旧 Leader, 未提交的条目被覆盖',
   'scenario:raft/split-vote': '选票瓜分, 两个 Candidate 同时发起选举, 选举超时为什么要随机',
@@ -57,6 +57,8 @@ export const keywords = {
   'scenario:*/paused-holder-unprotected': '没有 fencing 校验, 两个客户端同时持有锁, 两个持有者',
   'scenario:*/holder-crashes': '客户端持有锁时崩溃, 锁一直不释放',
   'scenario:zookeeper-lock/holder-cut-off': '会话过期',
+  'scenario:*/readers-together': '共享锁, 共享锁与独占锁',
+  'subject:redis-lock': '基于缓存的分布式锁, 基于缓存系统的分布式锁',
   'scenario:redis-lock/failover-hole': 'Redis 分布式锁是否安全, 哨兵, 主节点崩溃, 主从切换锁丢失, 异步复制',
   'scenario:redis-lock/plain-del': '释放了别人的锁, 误删锁, Lua 脚本',
   'scenario:redlock/token-or-owner': 'Kleppmann 与 antirez 之争, Redlock 争议',
@@ -86,7 +88,7 @@ export const keywords = {
   'tool:safeguards': '安全规则, 关闭规则, 不变式, 安全性质',
   'tool:replication': '哪个数据库会丢数据, 同步复制与异步复制的区别, 对比 PostgreSQL、MySQL 和 MongoDB 的故障切换',
   'tool:locks':
-    '分布式锁选型, 哪种分布式锁最好, Redis 锁够不够安全, 锁是否安全, Redis 锁与 ZooKeeper 锁的区别, 对比 etcd 锁与 Consul 锁',
+    '分布式锁选型, 独占锁, 哪种分布式锁最好, Redis 锁够不够安全, 锁是否安全, Redis 锁与 ZooKeeper 锁的区别, 对比 etcd 锁与 Consul 锁',
   'tool:load': '压测, 基准测试, 延迟图表, 长尾延迟, 吞吐量, 测试 nginx 配置, 测试 HAProxy 配置',
   'tool:pipeline': '去重, 内容定义分块, 纠删码, 校验片段, 布隆过滤器, 收敛加密, MD5 碰撞',
   'tool:compare': '对比协议',
@@ -110,9 +112,14 @@ export const keywords = {
   'command:theme-dark': '深色模式, 深色主题',
   'command:theme-light': '浅色模式, 亮色主题',
   'command:restart': '重新开始本场景',
+  'command:network': '丢包',
   'command:help': '快捷键',
   'command:opening': '什么是共识, 入门',
   'docs:guide': '使用说明, 时间线, 分享运行, 单步执行',
+  'docs:guide#crash-pause-or-restart-the-leader': '点击节点或协调者使其崩溃',
+  'docs:guide#change-the-number-of-servers': '添加或移除节点的菜单',
+  'docs:guide#partition-the-network': '画线隔离 Leader',
+  'docs:guide#undo-a-fault': '撤销上一步',
   'page:overview': '共识算法对比, 共识协议对比, 共识与 2PC 的区别, 协议概览, Raft 和 Paxos 哪个好',
   'docs:reference/raft#compared-with-etcd': '真实的 etcd, 与真实系统的区别',
   'docs:reference/zab#compared-with-zookeeper': '真实的 ZooKeeper',
