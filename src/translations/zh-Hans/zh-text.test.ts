@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { joinList, zh } from './zh-text.ts';
+import { joinList, quoteChinese, zh } from './zh-text.ts';
 
 test.each([
   ['n1', '由 n1 提交。'],
@@ -22,4 +22,9 @@ test('a list has its conjunction before the last item', () => {
     '崩溃',
     '崩溃、丢包或 GC',
   ]);
+});
+
+test('only a Chinese value is quoted', () => {
+  const sentences = ['创建文件', 'tea'].map((value) => zh`提案 ${quoteChinese(value)} 已选定`);
+  expect(sentences).toEqual(['提案“创建文件”已选定', '提案 tea 已选定']);
 });

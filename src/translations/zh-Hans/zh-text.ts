@@ -25,6 +25,11 @@ function join(left: string, right: string): string {
   return chineseSides === 1 ? `${before} ${after}` : left + right;
 }
 
+/** Quotes a user's value if it is Chinese, because no space would separate it from the rest of the sentence. */
+export function quoteChinese(value: string): string {
+  return HAN.test(value) ? `“${value}”` : value;
+}
+
 type Items = readonly (string | number)[];
 
 /** 'n1、n2、n3', for names and numbers. */

@@ -1,6 +1,6 @@
 import { translate } from '#model/translation.ts';
 import type { paxosOriginStrings } from '#protocols/paxos/strings/en-origin.ts';
-import { list, zh } from '#translations/zh-Hans/zh-text.ts';
+import { list, quoteChinese, zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof paxosOriginStrings>('paxos-origin', {
   question: 'Paxos 能产生这些投票吗？',
@@ -16,7 +16,7 @@ export const table = translate<typeof paxosOriginStrings>('paxos-origin', {
   manyValues: (values, quorum, acceptors) =>
     zh`提议新值需要 ${quorum} 个尚未投票的 Acceptor 的承诺。这 ${values} 个值中的最后一个出现时，${acceptors} 个 Acceptor 中至少有 ${values - 1} 个已经投过票。`,
   noQuorum: (ballot, value, quorum) =>
-    zh`编号 ${ballot} 不可能提议 ${value}。无论更小的编号中发生了什么，任意 ${quorum} 个 Acceptor 中最新的一票都投给了其他值，Proposer 必须采用那个值。`,
+    zh`编号 ${ballot} 不可能提议 ${quoteChinese(value)}。无论更小的编号中发生了什么，任意 ${quorum} 个 Acceptor 中最新的一票都投给了其他值，Proposer 必须采用那个值。`,
   wholeNumbers: '前提是编号都是从 1 开始的整数。',
   ownBallots: '前提是只有这些节点拥有编号。',
   noPlan: '实验室没有找到这样的运行，但也无法排除。',
@@ -29,7 +29,7 @@ export const table = translate<typeof paxosOriginStrings>('paxos-origin', {
   prepare: (ballot) => zh`Prepare ${ballot}`,
   accept: (ballot) => zh`Accept ${ballot}`,
   proposes: (node, promises, value, from) =>
-    zh`${node} 得到 ${list(promises)} 的承诺。${from === null ? zh`承诺中没有投票，所以它可以自由提议 ${value}` : zh`其中最新的一票来自 ${from}，所以它必须提议 ${value}`}。`,
+    zh`${node} 得到 ${list(promises)} 的承诺。${from === null ? zh`承诺中没有投票，所以它可以自由提议 ${quoteChinese(value)}` : zh`其中最新的一票来自 ${from}，所以它必须提议 ${quoteChinese(value)}`}。`,
   accepts: (voters, value, hasLosses) =>
-    zh`${list(voters)} 接受 ${value}。${hasLosses ? '提案没有到达其他 Acceptor。' : ''}`,
+    zh`${list(voters)} 接受 ${quoteChinese(value)}。${hasLosses ? '提案没有到达其他 Acceptor。' : ''}`,
 });

@@ -4,7 +4,7 @@ import type { ViewStrings } from '#protocols/paxos/strings/en-view.ts';
 import { ballotLabel, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { asTyped } from '#translations/texts.ts';
 import { inBallot } from '#translations/zh-Hans/protocols/shared/kit/zh-ballots.ts';
-import { joinList, list, zh } from '#translations/zh-Hans/zh-text.ts';
+import { joinList, list, quoteChinese, zh } from '#translations/zh-Hans/zh-text.ts';
 
 const STATES = { preparing: '处于第一阶段', accepting: '处于第二阶段', chosen: '已选定', abandoned: '已放弃' };
 
@@ -17,7 +17,11 @@ const MARKS = {
 
 function safe(values: 'any' | readonly string[]): string {
   if (values === 'any') return '任意值';
-  return values.length === 0 ? '暂无' : values.length === 1 ? zh`只有 ${values[0]}` : joinList(values, '或');
+  return values.length === 0
+    ? '暂无'
+    : values.length === 1
+      ? zh`只有 ${quoteChinese(values[0]!)}`
+      : joinList(values.map(quoteChinese), '或');
 }
 
 const votedFor = (voters: readonly NodeId[], ballot: Ballot): string =>
@@ -48,7 +52,7 @@ export const chineseView = {
     accept: ({ ballot, value }) => `第二阶段 · ${ballotLabel(ballot)} ${value ?? ''}`,
     ready: ({ ballot }) => `就绪 · ${ballotLabel(ballot)}`,
     backoff: ({ tries }) => (tries === 1 ? '退避中' : `退避中（${tries}）`),
-    knows: (value) => zh`已获知 ${value}`,
+    knows: (value) => zh`已获知 ${quoteChinese(value)}`,
   },
   fields: {
     ...asTyped('promised', 'vBal', 'vVal', 'round'),

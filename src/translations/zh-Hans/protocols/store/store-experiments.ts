@@ -16,7 +16,7 @@ export const table = translate<typeof experimentStrings>(
     'design/elastic': `随时可扩容
       3 个 Multi-Paxos 分片，外加 3 个备用分片。目录会把键迁移到负载最低的分片。`,
     'design/archive': `带备份的文件归档
-      文件以去重后的数据块形式保存在同步复制的主节点上，按区间分片，并持续备份。`,
+      文件以去重后的数据块形式保存在同步复制的主节点上，采用范围分片，并持续备份。`,
     'leader-crash': `有负载时 Leader 崩溃
       s1 的 Leader 在 8 s 时崩溃，此时有 1,000 个活跃用户。选举期间延迟陡增，但没有请求失败。`,
     standard: `标准运行
@@ -137,7 +137,7 @@ export const table = translate<typeof experimentStrings>(
       用键的哈希值对分片数取模，得到所在的分片。`,
     'consistent-hash': `一致性哈希
       只迁移分给新分片的键。`,
-    'sequential-inserts': `按区间分片时顺序插入
+    'sequential-inserts': `范围分片下的顺序插入
       新键彼此相邻，大部分读请求又都访问新键。新键过多地集中在一个分片上，该分片的队列越排越长。`,
     'sequential-inserts/main': `区间
       每个分片负责若干区间，区间内的键彼此相邻。`,

@@ -15,10 +15,10 @@ function messages(on: LinkGroup | null): string {
 }
 
 export const table = translate<typeof networkFaultStrings>('network-faults', {
-  loss: (on, share) => zh`${messages(on)}有 ${percent(share)} 会丢失`,
+  loss: (on, share) => zh`${on === null ? '' : messages(on)}丢包率 ${percent(share)}`,
   slow: (on) => (on.kind === 'server' ? zh`${on.node} 的链路很慢` : zh`${messages(on)}很慢`),
   latency: (on, min, max) => zh`${messages(on)}延迟为 ${min === max ? min : `${min}–${max}`} ms`,
-  duplication: (share) => zh`消息有 ${percent(share)} 会重复`,
+  duplication: (share) => zh`消息重复率 ${percent(share)}`,
   reordering: '消息可能乱序',
   clock: (node, rate) => zh`${node} 的时钟以 ${rate} 倍速运行`,
   heldLinks: (on) => zh`${messages(on)}被扣留`,

@@ -1,6 +1,6 @@
 import type { diagramStrings } from '#app/play/diagram/strings/en.ts';
 import { translate } from '#model/translation.ts';
-import { list, zh } from '#translations/zh-Hans/zh-text.ts';
+import { list, quoteChinese, zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof diagramStrings>('message-diagram', {
   titles: { folded: '已折叠', request: '请求', response: '响应' },
@@ -13,9 +13,9 @@ export const table = translate<typeof diagramStrings>('message-diagram', {
     entry: (index) => zh`提交条目 ${index}`,
     slot: (slot) => zh`确定槽位 ${slot}`,
     zxid: (zxid) => zh`提交 ${zxid}`,
-    chosen: (value) => zh`${value} 被选定`,
-    learned: (value) => zh`得知 ${value}`,
-    value: (value) => zh`决定 ${value}`,
+    chosen: (value) => zh`${quoteChinese(value)} 被选定`,
+    learned: (value) => zh`得知 ${quoteChinese(value)}`,
+    value: (value) => zh`决定 ${quoteChinese(value)}`,
     numbered: (slot) => zh`决定 ${slot}`,
   },
   severalDecisions: {

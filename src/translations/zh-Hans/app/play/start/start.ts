@@ -1,6 +1,6 @@
 import type { startStrings } from '#app/play/start/strings/en.ts';
 import { translate } from '#model/translation.ts';
-import { list, zh } from '#translations/zh-Hans/zh-text.ts';
+import { list, quoteChinese, zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof startStrings>('start', {
   resize: {
@@ -43,7 +43,7 @@ export const table = translate<typeof startStrings>('start', {
       zh`${node} 有任期 ${term} 的条目，说明多数派已在该任期投票，但 ${list(behind)} 的 currentTerm 更小。`,
     twoValues: (one, other, ballot) => zh`${one}、${other} 在编号 ${ballot} 下接受了不同的值，但一个编号只能有一个值。`,
     alreadyChosen: (node, value, chosen, ballot) =>
-      zh`已有 Quorum 在编号 ${ballot} 下接受 ${chosen}，更大的编号都只会提议该值，所以 ${node} 不可能在其中接受 ${value}。`,
+      zh`已有 Quorum 在编号 ${ballot} 下接受 ${quoteChinese(chosen)}，更大的编号都只会提议该值，所以 ${node} 不可能在其中接受 ${quoteChinese(value)}。`,
     notPromised: (node, ballot, behind) =>
       zh`${node} 在编号 ${ballot} 下接受了值，说明已有 Quorum 承诺该编号，但 ${list(behind)} 的 promised 更小。`,
     roundNotUsed: (proposer, ballot) => zh`${proposer} 用过编号 ${ballot}，但其磁盘上的 round 更小。`,

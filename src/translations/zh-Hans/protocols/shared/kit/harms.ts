@@ -1,7 +1,7 @@
 import { translate } from '#model/translation.ts';
 import { withCause } from '#model/wording.ts';
 import type { harmStrings } from '#protocols/shared/kit/strings/en-harms.ts';
-import { zh } from '#translations/zh-Hans/zh-text.ts';
+import { quoteChinese, zh } from '#translations/zh-Hans/zh-text.ts';
 
 export const table = translate<typeof harmStrings>('harms', {
   durability: () => withCause('一个已确认的写入丢失了', '，因为没有节点保留它的副本。'),
@@ -55,9 +55,9 @@ export const table = translate<typeof harmStrings>('harms', {
     withCause(zh`${node} 无法为客户端提供服务`, zh`，因为它没能跟随 Leader ${leader}。`),
   AC5: ({ node }) => withCause(zh`${node} 无法结束一个事务`, '，而此前所有故障都已修复。'),
   Learned: ({ node, value }) =>
-    withCause(zh`${node} 把 ${value} 当成了已选定的值`, '，但在该编号下并没有 Quorum 接受它。'),
+    withCause(zh`${node} 把 ${quoteChinese(value)} 当成了已选定的值`, '，但在该编号下并没有 Quorum 接受它。'),
   wrongChoice: ({ node }) => zh`关于选定了哪个值，${node} 给了客户端错误的回答。`,
-  ShowsSafe: ({ value }) => withCause('可能有两个值被选定', zh`，因为提议 ${value} 时没有排除更早的值。`),
+  ShowsSafe: ({ value }) => withCause('可能有两个值被选定', zh`，因为提议 ${quoteChinese(value)} 时没有排除更早的值。`),
   PromiseMonotone: ({ node }) => withCause('可能有两个值被选定', zh`，因为 ${node} 的承诺或投票倒退了。`),
   WriteQuorum: ({ key, node }) =>
     withCause(zh`读取可能漏掉对 ${key} 的写入`, zh`，因为 ${node} 在副本不足时就确认了它。`),

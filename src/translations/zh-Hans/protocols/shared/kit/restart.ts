@@ -1,6 +1,6 @@
 import { translate } from '#model/translation.ts';
 import type { restartStrings } from '#protocols/shared/kit/strings/en-restart.ts';
-import { list, zh } from '#translations/zh-Hans/zh-text.ts';
+import { list, quoteChinese, zh } from '#translations/zh-Hans/zh-text.ts';
 
 const DECISIONS = { commit: '提交', abort: '中止' };
 const keyList = (keys: readonly string[]): string =>
@@ -14,7 +14,7 @@ export const table = translate<typeof restartStrings>('restart', {
     first === last ? zh`日志条目 ${last}` : zh`日志条目 ${first} ${first + 1 === last ? '和' : '至'} ${last}`,
   vote: (candidate, term) => zh`任期 ${term} 投给 ${candidate} 的选票`,
   promise: (ballot) => zh`对编号 ${ballot} 的承诺`,
-  value: (value, ballot) => zh`在编号 ${ballot} 中对 ${value} 的投票`,
+  value: (value, ballot) => zh`在编号 ${ballot} 中对 ${quoteChinese(value)} 的投票`,
   slots: (count) => zh`${count} 个槽位的投票`,
   snapshot: (slot) => zh`截至槽位 ${slot} 的快照`,
   epoch: (epoch) => zh`已接受 epoch ${epoch} 的记录`,
@@ -42,7 +42,7 @@ export const table = translate<typeof restartStrings>('restart', {
     leader: '谁是 Leader',
     commitIndex: '提交索引',
     attempt: '自己发起的提案',
-    chosen: (value) => zh`${value} 已被选定`,
+    chosen: (value) => zh`${quoteChinese(value)} 已被选定`,
     chosenSlots: '最近选定了哪些槽位',
     acknowledgements: '哪些节点已确认',
     votes: '已收到的投票',

@@ -3,7 +3,7 @@ import { translate } from '#model/translation.ts';
 import { withCause } from '#model/wording.ts';
 import type { commitConclusionStrings } from '#protocols/shared/transactions/strings/en-conclusion.ts';
 import { assignmentList, nodeList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
-import { zh } from '#translations/zh-Hans/zh-text.ts';
+import { quoteChinese, zh } from '#translations/zh-Hans/zh-text.ts';
 
 const because = (cause: string | null): string => (cause === null ? '' : zh`，因为 ${cause}`);
 
@@ -24,7 +24,8 @@ export const table = translate<typeof commitConclusionStrings>('commit-conclusio
       cause && `${because(cause)}。`,
     ),
   blocked: (nodes, cause) => zh`${nodeList(nodes)} 陷入阻塞：已投赞成票，但 ${cause ?? '无法获知结果'}。`,
-  raced: (key, value, later, earlier) => zh`${key} 的值是 ${value}，因为 ${later} 的事务在 ${earlier} 的事务之后提交。`,
+  raced: (key, value, later, earlier) =>
+    zh`${key} 的值是 ${quoteChinese(value)}，因为 ${later} 的事务在 ${earlier} 的事务之后提交。`,
   unblocked: '运行中的参与者都已不再阻塞。',
   traffic: {
     committed: '持续发送的写入都没有被中止。',

@@ -25,7 +25,7 @@ export const table = translate<typeof subjectPageStrings>('subjectPage', {
   },
   keyPlacement: {
     summary:
-      '数据分布方案决定每个键存放在哪个节点上。这里采用真实系统的算法，对比哈希环、哈希槽和区间划分，并统计集群变化时有多少键需要迁移。',
+      '数据分布方案决定每个键存放在哪个节点上。这里采用真实系统的算法，对比哈希环、哈希槽和范围分片，并统计集群变化时有多少键需要迁移。',
     caption: '第 6 个节点加入哈希环，只有大圆点会迁移过去。',
     picture: '由 5 个节点组成的哈希环。第 6 个节点加入时，只有落在它区间内的键会迁移。',
     guarantees: {
