@@ -16,7 +16,7 @@ export type Context = 'embedded' | 'attached' | 'live' | 'recording';
 
 /** Where the user finds a command. */
 export interface CommandOptions {
-  /** Shortcuts in the syntax of tinykeys. Menus show the first one, and the help shows the first two. */
+  /** Shortcuts in the syntax of tinykeys, with no Shift for punctuation. Menus show the first one, and the help shows the first two. */
   readonly keys?: readonly string[];
   /** Its section of the main menu. Without one, the command is not in the menu. */
   readonly menu?: (typeof MENU_SECTIONS)[number];
@@ -56,9 +56,6 @@ export function shownKey({ keyNames }: { readonly keyNames: { readonly [key: str
     key
       .replace('$mod', mac ? '⌘' : 'Control')
       .replace('Arrow', '')
-      .replace('Shift+?', '?')
-      .replace('Shift+<', '<')
-      .replace('Shift+>', '>')
       .split('+')
       .map((part) => (part.length === 1 ? part.toUpperCase() : (keyNames[part] ?? part)))
       .join(mac ? '' : '+') || '+'

@@ -117,6 +117,7 @@ function CommandsField({ commands, errorId }: Pick<Setup, 'commands'> & { readon
         value={text}
         placeholder={strings.noCommands}
         spellCheck={false}
+        autoCapitalize="off"
         aria-invalid={errorId !== undefined}
         aria-describedby={errorId}
         onChange={({ target: { value } }) => {

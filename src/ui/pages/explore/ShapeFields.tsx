@@ -74,6 +74,7 @@ export function ShapeFields({ draft: { shape, seed, workers }, plugin, showsAll,
             value={shape.plan}
             placeholder={strings.planHint}
             spellCheck={false}
+            autoCapitalize="off"
             aria-invalid={errorId !== undefined}
             aria-describedby={errorId}
             onChange={({ target }) => change({ plan: target.value })}

@@ -93,6 +93,7 @@ function InitialField({ given }: { readonly given: string }) {
         defaultValue={given}
         placeholder={strings.initialHint}
         spellCheck={false}
+        autoCapitalize="off"
         onBlur={(event) => check(event.target.value)}
         onKeyDown={(event) => {
           if (event.key === 'Enter') check(event.currentTarget.value);

@@ -32,6 +32,7 @@ export function ExerciseForm() {
                 className={controls.field}
                 {...(field !== 'size' && { rows: clamp(texts[field].split('\n').length, MIN_ROWS, MAX_ROWS) })}
                 spellCheck={false}
+                autoCapitalize="off"
                 aria-invalid={problem?.field === field}
                 value={texts[field]}
                 onChange={({ target }) => enterExercise({ ...texts, [field]: target.value })}
@@ -70,7 +71,13 @@ export function JoinForm() {
       >
         <label className={page.field}>
           {strings.exercise.joinsAt}
-          <input ref={input} className={controls.field} spellCheck={false} aria-invalid={error !== null} />
+          <input
+            ref={input}
+            className={controls.field}
+            spellCheck={false}
+            autoCapitalize="off"
+            aria-invalid={error !== null}
+          />
         </label>
         <button type="submit" className={controls.button}>
           {strings.exercise.add}

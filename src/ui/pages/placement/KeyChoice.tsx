@@ -112,6 +112,7 @@ function Pasted({ keys }: { readonly keys: readonly string[] }) {
         className={controls.field}
         rows={5}
         spellCheck={false}
+        autoCapitalize="off"
         placeholder={strings.pastedHint}
         value={typed}
         onChange={({ target }) => {

@@ -29,6 +29,7 @@ export function KeyLookup({ results }: ResultsProps) {
           value={follow ?? ''}
           maxLength={200}
           spellCheck={false}
+          autoCapitalize="off"
           onChange={({ target }) => followKey(target.value)}
         />
         {follow !== null && (

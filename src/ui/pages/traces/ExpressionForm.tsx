@@ -51,6 +51,7 @@ export function ExpressionForm({ name, text, given, wrong, working, aside, read,
           className={controls.field}
           value={lines}
           spellCheck={false}
+          autoCapitalize="off"
           onChange={(event) => setLines(event.target.value)}
         />
       </label>
@@ -61,6 +62,7 @@ export function ExpressionForm({ name, text, given, wrong, working, aside, read,
           className={controls.field}
           value={executions}
           spellCheck={false}
+          autoCapitalize="off"
           onChange={(event) => setExecutions(event.target.value)}
         />
         <small>{strings.executionsHint}</small>

@@ -4,6 +4,7 @@ import type { Execution } from '#app/tool-pages/traces/trace.ts';
 import { Tooltip, type Hover } from '#ui/shared/drawing/Tooltip.tsx';
 import diagram from '#ui/shared/tool/diagram.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { singleKeyOf } from '#ui/shared/keyboard/layout.ts';
 import { TraceChart } from './chart.ts';
 import type { Fold } from './fold.ts';
 import styles from './traces.module.css';
@@ -119,8 +120,8 @@ function obey(
   chart: TraceChart | null,
   { search, toFound, toggle, apart }: PictureProps,
 ): void {
-  if (event.ctrlKey || event.metaKey || event.altKey) return;
-  const way = WAYS[event.key];
+  const key = singleKeyOf(event);
+  const way = WAYS[key];
   if (way !== undefined) go(way[matchMedia('(width < 700px)').matches ? 1 : 0]);
   else {
     const others: { readonly [key: string]: () => void } = {
@@ -133,7 +134,7 @@ function obey(
       Enter: apart,
       n: () => toFound(event.shiftKey ? -1 : 1),
     };
-    const act = others[event.key.length === 1 ? event.key.toLowerCase() : event.key];
+    const act = others[key];
     if (act === undefined) return;
     act();
   }

@@ -2,10 +2,10 @@
  * Keyboard handling. Command shortcuts work everywhere, 1 to 9 select a node, and fault keys act on the selection.
  * A control that was focused by keyboard handles keys first, so Space presses it. A control that was clicked does not,
  * so Space still plays or pauses. Single-key shortcuts are disabled while the user is typing or a menu is open, and can
- * be switched off (WCAG 2.1.4). No shortcut works inside `data-own-keys`. See also `input-method.ts`.
+ * be switched off (WCAG 2.1.4). No shortcut works inside `data-own-keys`. See also `input-method.ts` and `layout.ts`.
  */
 import { useEffect, useRef, type RefObject } from 'react';
-import { createKeybindingsHandler } from 'tinykeys';
+import { matchKeyBindingPress, parseKeybinding } from 'tinykeys';
 import { activeLab } from '#app/play/compare/comparison-status.ts';
 import { clusterOf, serversOnStage } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
@@ -21,6 +21,7 @@ import { followFocus, reachedByPointer } from '#ui/shared/keyboard/reached.ts';
 import { timeCommands } from './time-commands.ts';
 import { keptForDialog } from '#ui/shared/keyboard/typed-ahead.ts';
 import { TYPING } from '#ui/shared/keyboard/typing.ts';
+import { normaliseKey, singleKeyOf } from '#ui/shared/keyboard/layout.ts';
 
 /** Shortcuts of one layout. They override commands with the same keys. */
 export type OwnKeys = readonly Pick<Command, 'keys' | 'enabled' | 'run'>[];
@@ -55,19 +56,22 @@ function bindKeys(lab: Lab, ownKeys: OwnKeys = []): () => void {
     bind(command, (state) => isQueued || isAvailable(command, state), command.id === 'undo' || command.id === 'redo');
   }
   for (const own of ownKeys) bind(own, own.enabled);
-  const obeyCommand = createKeybindingsHandler(bindings);
   const obey = (event: KeyboardEvent): void => {
+    if (!(event instanceof KeyboardEvent)) return; // Autofill sends a keydown event without a key.
     if (hasKeyboard(lab) && keptForDialog(lab, event)) return event.preventDefault();
     const active = activeLab(lab);
     const state = active.store.getState();
     // The selection's keys take precedence over commands. For example, Q sends a request to the selected node.
-    if (!event.ctrlKey && !event.metaKey && !event.altKey && !rests(lab, event, 'single'))
-      if (selectByDigit(active, event.key) || performByKey(active, state, event.key)) event.preventDefault();
+    const key = singleKeyOf(event);
+    if (key !== '' && !rests(lab, event, 'single'))
+      if (selectByDigit(active, key) || performByKey(active, state, key)) event.preventDefault();
     if (event.key === 'Escape' && state.selection !== null && !rests(lab, event, 'edits')) {
       event.preventDefault();
       active.select(null);
     }
-    obeyCommand(event);
+    const pressed = new KeyboardEvent(event.type, normaliseKey(event));
+    for (const [shortcut, run] of Object.entries(bindings))
+      if (matchKeyBindingPress(pressed, parseKeybinding(shortcut)[0]!)) run(event);
   };
   const obeyFirst = (event: KeyboardEvent): void => {
     // A focused element handles letters and Shift itself, even if it is not selected, to crash a server or move a flag.

@@ -11,6 +11,7 @@ import { Loading } from '#ui/shared/loading/Loading.tsx';
 import { commonStrings } from '#ui/shared/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { normaliseKey } from '#ui/shared/keyboard/layout.ts';
 import styles from './OpenPage.module.css';
 
 /**
@@ -22,7 +23,7 @@ function bindPageKeys(lab: Lab): () => void {
     const target = event.target instanceof HTMLElement ? event.target : null;
     if (event.defaultPrevented || target?.closest('[role=dialog], [role=menu], [role=listbox]')) return;
     if (keptForDialog(lab, event)) event.preventDefault();
-    else if (event.key.toLowerCase() === 'k' && (event.ctrlKey || event.metaKey)) {
+    else if ((event.ctrlKey || event.metaKey) && normaliseKey(event).key.toLowerCase() === 'k') {
       event.preventDefault();
       lab.openDialog({ type: 'palette' });
     } else if (event.key === 'Escape') escape(lab, target);

@@ -56,6 +56,7 @@ export function RequestDialog(dialog: Extract<Dialog, { readonly type: 'request'
           autoFocus
           autoComplete="off"
           spellCheck={false}
+          autoCapitalize="off"
           aria-invalid={wrong !== null}
         />
       </Field>

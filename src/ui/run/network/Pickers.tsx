@@ -4,6 +4,7 @@ import { Check, ChevronDown, CornerDownLeft } from 'lucide-react';
 import { Fragment, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { slowLatencyOf, type Latency } from '#app/play/faults/link-settings.ts';
 import { isRecording } from '#app/state.ts';
+import { withDecimalPoint } from '#base/decimal-comma.ts';
 import { withLabel } from '#base/prose.ts';
 import { stageStrings } from '#ui/run/stage/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -143,7 +144,9 @@ function CustomValue<T>({ format: { fields, unit, parse, error }, isOn, choose }
   const submit = (event: React.SyntheticEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const typed = [...event.currentTarget.querySelectorAll('input')].map(({ value }) => value.normalize('NFKC').trim());
-    const value = parse(typed.filter((text) => text !== '').map((text) => Number(text.replace(unit, '') || NaN)));
+    const value = parse(
+      typed.filter((text) => text !== '').map((text) => Number(withDecimalPoint(text).replace(unit, '') || NaN)),
+    );
     setWrong(value === null);
     if (value !== null) choose(value);
   };

@@ -8,6 +8,7 @@ import type { Drawn } from '#ui/shared/glossary/word-at.ts';
 import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
 import { Tooltip, type Hover } from '#ui/shared/drawing/Tooltip.tsx';
 import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { singleKeyOf } from '#ui/shared/keyboard/layout.ts';
 import { timelineCommands, type TimelineCommand } from './commands.ts';
 import { Diagram } from './diagram/diagram.ts';
 import { Flags, type FlagBoard } from './flags/Flags.tsx';
@@ -127,16 +128,8 @@ const KEYS: { readonly [key: string]: TimelineCommand } = {
 
 /** Handles the diagram's shortcuts while it has the focus, even if single-key shortcuts are switched off. */
 function obey(lab: Lab, event: KeyboardEvent): void {
-  const command = KEYS[event.key.toLowerCase()];
-  if (
-    event.defaultPrevented ||
-    event.ctrlKey ||
-    event.metaKey ||
-    event.altKey ||
-    command === undefined ||
-    event.target instanceof HTMLInputElement
-  )
-    return;
+  const command = KEYS[singleKeyOf(event)];
+  if (event.defaultPrevented || command === undefined || event.target instanceof HTMLInputElement) return;
   event.preventDefault();
   timelineCommands[command](lab);
 }

@@ -148,6 +148,7 @@ function Filter() {
         aria-label={strings.filter}
         title={strings.filter}
         spellCheck={false}
+        autoCapitalize="off"
         onChange={(event) => lab.timeline.setState({ query: event.target.value })}
         onFocus={({ relatedTarget }) => {
           from.current = relatedTarget;

@@ -38,7 +38,15 @@ export function SettingInput({ setting, value, change, inWords, reports, textPro
   if (reports === 'enter') {
     const inputMode = setting.kind === 'number' ? 'decimal' : 'text';
     return (
-      <TextInput {...names} {...textProps} initial={text} commit={change} inputMode={inputMode} spellCheck={false} />
+      <TextInput
+        {...names}
+        {...textProps}
+        initial={text}
+        commit={change}
+        inputMode={inputMode}
+        spellCheck={false}
+        autoCapitalize="off"
+      />
     );
   }
   if (setting.kind === 'text')

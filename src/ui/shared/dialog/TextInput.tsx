@@ -3,6 +3,7 @@
  * surrounding dialog.
  */
 import { useState } from 'react';
+import { withDecimalPoint } from '#base/decimal-comma.ts';
 import { toHalfWidth } from '#base/half-width.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 
@@ -26,7 +27,7 @@ export function TextInput({
     setTyped(initial);
   }
   // The field itself is never rewritten, because that would interrupt an input method.
-  const text = rest.inputMode === 'decimal' ? toHalfWidth(typed) : typed;
+  const text = rest.inputMode === 'decimal' ? withDecimalPoint(toHalfWidth(typed)) : typed;
   const take = (): void => {
     if (typed !== initial) commit(text);
   };

@@ -6,6 +6,7 @@ import { describeChoice, withFault } from '#app/tool-pages/load/fault-plan.ts';
 import { loadPage } from '#app/tool-pages/load/load-store.ts';
 import { parseSeconds, type LoadTest } from '#app/tool-pages/load/load-test.ts';
 import { changePlan } from '#app/tool-pages/load/playhead.ts';
+import { withDecimalPoint } from '#base/decimal-comma.ts';
 import { toHalfWidth } from '#base/half-width.ts';
 import { withRemark } from '#base/prose.ts';
 import type { LoadForm } from '#model/load-form.ts';
@@ -81,6 +82,7 @@ function PlanText({ plan, isWrong }: { readonly plan: string; readonly isWrong: 
       aria-invalid={isWrong}
       placeholder={strings.planHint}
       spellCheck={false}
+      autoCapitalize="off"
       rows={4}
       defaultValue={plan}
       onBlur={({ target }) => target.value !== plan && changePlan(target.value)}
@@ -124,7 +126,7 @@ function NewFault({ test, form, scenario }: NewFaultProps) {
   const fault = form.faults[kind]!;
   const add = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    const read = (name: string) => toHalfWidth(String(new FormData(event.currentTarget).get(name)));
+    const read = (name: string) => withDecimalPoint(toHalfWidth(String(new FormData(event.currentTarget).get(name))));
     const at = parseSeconds(read('at'), 1);
     const length = fault.end === undefined || read('for').trim() === '' ? null : parseSeconds(read('for'), 1);
     const isValid = at < parseSeconds(test.duration) && (length === null || length > 0);

@@ -38,6 +38,7 @@ export function PlanField({
           onChange={(event) => edit({ plan: event.target.value })}
           placeholder={strings.planHint(plugin.commands.examples[0] ?? '')}
           spellCheck={false}
+          autoCapitalize="off"
           aria-invalid={wrong !== undefined}
         />
       </Field>

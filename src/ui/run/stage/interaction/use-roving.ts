@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef, useState, type FocusEvent, type KeyboardEvent,
 import { perform } from '#ui/run/faults/perform.ts';
 import { faultsOf, type FaultTarget } from '#ui/run/faults/target.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
+import { singleKeyOf } from '#ui/shared/keyboard/layout.ts';
 import { stopAfter, targetOfKey, type TabStop } from './stops.ts';
 
 interface Roving {
@@ -53,7 +54,7 @@ export function useRoving(
       const next = event.shiftKey ? null : stopAfter(stops, key, event.key);
       const state = lab.store.getState();
       const target = targetOfKey(key);
-      const wanted = event.key.toLowerCase();
+      const wanted = singleKeyOf(event).toLowerCase();
       const fault =
         state.preferences.keys && !event.shiftKey
           ? faultsOf(state, target).find((candidate) => candidate.key?.toLowerCase() === wanted)

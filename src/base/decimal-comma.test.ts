@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { withDecimalPoint } from './decimal-comma.ts';
+
+test('withDecimalPoint replaces a decimal comma', () => {
+  expect(['0,5', ',5', '12,25 %', '0,125'].map(withDecimalPoint)).toEqual(['0.5', '.5', '12.25 %', '0.125']);
+});
+
+test('withDecimalPoint leaves thousands and lists alone', () => {
+  const texts = ['1,000', '60,000ms', '1,000.5', '1,2,3', '1, 2', '0.5', ','];
+  expect(texts.map(withDecimalPoint)).toEqual(texts);
+});
