@@ -24,6 +24,9 @@ export function focusSelection(lab: Lab, main: HTMLElement): () => void {
     keepFocus(main, {
       owns: () => hasKeyboard(lab),
       successorOf(lost) {
+        // A small window's sheet has closed. Its neighbour is the picture, in which the focus would open a tooltip.
+        if (lost.closest('[data-sheet]')?.isConnected === false)
+          return main.querySelector<HTMLElement>('[data-part=drawers] > :last-child');
         // The tour has a Next button of its own.
         if (lost.closest('[data-first]') !== null)
           return (
