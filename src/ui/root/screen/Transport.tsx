@@ -101,13 +101,10 @@ function Position() {
   const { clock } = useStrings(measureStrings);
   const [timeLabel, eventLabel] = [useRef<HTMLSpanElement>(null), useRef<HTMLSpanElement>(null)];
   useLayoutEffect(() => {
-    const [timeText, eventText] = [new Text(), new Text()];
-    timeLabel.current!.replaceChildren(timeText);
-    eventLabel.current!.replaceChildren(eventText);
     const show = (): void => {
       const { time, cursor, length } = store.getState();
-      updateText(timeText, clock(Math.floor(time)));
-      updateText(eventText, ` · ${strings.position(cursor, length - 1)}`);
+      updateText(timeLabel.current!, clock(Math.floor(time)));
+      updateText(eventLabel.current!, ` · ${strings.position(cursor, length - 1)}`);
     };
     show();
     return store.subscribe(show);
@@ -120,6 +117,9 @@ function Position() {
   );
 }
 
-function updateText(node: Text, text: string): void {
-  if (node.data !== text) node.data = text;
+/** Changing a text node is cheaper than replacing it, but a browser's translator may have taken it away. */
+function updateText(label: HTMLElement, text: string): void {
+  const node = label.firstChild;
+  if (!(node instanceof Text) || node !== label.lastChild) label.textContent = text;
+  else if (node.data !== text) node.data = text;
 }
