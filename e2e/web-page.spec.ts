@@ -265,6 +265,23 @@ test('a saved page runs in a sandboxed srcdoc frame', async ({ page }) => {
   expect(problems).toEqual([]);
 });
 
+for (const [locale, notice] of [
+  ['en-US', /^This browser is too old .* Firefox 120/],
+  ['zh-CN', /^此浏览器版本过旧.* Firefox 120/],
+] as const)
+  test(`the site and a saved page tell an old browser what they need, in ${locale}`, async ({ browser }) => {
+    const page = await browser.newPage({ locale });
+    await page.addInitScript(() => (CSS.supports = (...parts: string[]) => !parts.join().includes('light-dark')));
+    for (const address of ['./#/raft/new-leader', writePage(await fragmentFor(plugins[0]!))]) {
+      await page.goto(address, { waitUntil: 'networkidle' });
+      await expect(page.getByText(notice)).toBeVisible();
+      await expect(page.locator('#root')).toBeEmpty();
+      await expect(page.locator('meta[name=darkreader-lock]')).toBeAttached();
+    }
+    await expect(page.getByText('The preview')).toBeVisible();
+    await page.close();
+  });
+
 for (const { name, launch, needs } of findOthers())
   test(`${name}: a saved page opens, and crashes a server that runs in a worker`, async () => {
     skipUnlessSampled();

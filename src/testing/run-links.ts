@@ -24,7 +24,7 @@ export interface Run extends Partial<Omit<Scenario, 'plan'>> {
   readonly length: number;
   /** The event to show. Defaults to the last one. */
   readonly at?: number;
-  /** The drawers to open, such as `timeline.state` or `none`. By default a link opens the Timeline. */
+  /** The drawers to open, such as `timeline.state` or `none`. By default a link opens the Timeline, except in a small window. */
   readonly open?: string;
 }
 

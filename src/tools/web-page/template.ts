@@ -52,7 +52,7 @@ async function createTemplate(site: string, kind: TemplateKind, leftOut: Readonl
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policyFor(loader)}">
 <meta name="${RUN_META}" content="">
-${index.match(/<meta name="(?:viewport|color-scheme|public-url|consensus-lab-build)"[^>]*>/g)!.join('\n')}
+${index.match(/<meta name="(?:viewport|color-scheme|darkreader-lock|public-url|consensus-lab-build)"[^>]*>/g)!.join('\n')}
 <title>Consensus Lab</title>
 <link rel="icon" href="data:image/svg+xml;base64,${wrapLines(Buffer.from(read('favicon.svg')).toString('base64'))}">
 ${/<style>.*?<\/style>/s.exec(index)![0]}

@@ -1,4 +1,5 @@
 /** How the run screen is arranged in this window. Style sheets read it from `data-layout` and `data-small`. */
+import { SMALL_WINDOW } from '#app/screen/drawers.ts';
 import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 
@@ -11,7 +12,7 @@ import { useMedia } from '#ui/shared/hooks/use-media.ts';
 type ScreenLayout = 'wide' | 'phone' | 'low' | 'page';
 
 export function useSmallWindow(): boolean {
-  return useMedia('(width < 700px), (height < 540px)');
+  return useMedia(SMALL_WINDOW);
 }
 
 export function useLayout(): ScreenLayout {

@@ -17,6 +17,7 @@ import { repairLink } from '#app/share/link-repair.ts';
 import { linkInWebPage } from '#app/share/web-page.ts';
 import { BY_TIME } from '#app/screen/drawers.ts';
 import { splitLanguage } from './link-language.ts';
+import { markReceived } from './received-run.ts';
 import { screenPlaceOf, showScreenOfLink } from './screen-place.ts';
 import { originalNamed, scenarioIdOf, storyParameter } from './scenario-id.ts';
 import { parseCodeAddress, parseScenarioAddress, type ScenarioAddress } from './site-address.ts';
@@ -129,19 +130,21 @@ export async function openFileText(
 async function openRun(lab: Lab, plugins: readonly PluginSource[], text: string): Promise<void> {
   const { readFile } = await import('#app/share/file.ts');
   const opened = await lab.fetched('', readFile(plugins, text));
-  if (opened !== null && (await openWhatCanBe(lab, opened, 'file')) && text.includes('"comparison"'))
-    await (await pairs()).openSecondRun(lab, plugins, 'file', text);
+  if (opened === null || !(await openWhatCanBe(lab, opened, 'file'))) return;
+  if (text.includes('"comparison"')) await (await pairs()).openSecondRun(lab, plugins, 'file', text);
+  markReceived(lab);
 }
 
 /**
  * Opens a link's fragment. Returns false if no run was opened; any error has then been shown. `isOwn` means that the user
- * returns to the run, by reloading the page or through the browser's history.
+ * returns to the run, by reloading the page or through the browser's history. `isReceived` means that someone else made it.
  */
 export async function openFragment(
   lab: Lab,
   plugins: readonly PluginSource[],
   link: string,
   isOwn = false,
+  isReceived = !isOwn,
 ): Promise<boolean> {
   const { language, rest: fragment } = splitLanguage(repairLink(link));
   if (language !== null) lab.screen.showLanguage(language);
@@ -150,7 +153,9 @@ export async function openFragment(
   const { branch } = lab.store.getState();
   const isOpened = await openRepaired(lab, plugins, fragment, isOwn);
   // A link that was superseded counts as opened, but the run on screen is not its own.
-  if (!isOpened || lab.store.getState().branch !== branch) reportUnreadParts(lab, fragment);
+  const isShown = isOpened && lab.store.getState().branch !== branch;
+  if (!isOpened || isShown) reportUnreadParts(lab, fragment);
+  if (isShown && isReceived && /[#&]s=/.test(fragment)) markReceived(lab);
   return isOpened;
 }
 

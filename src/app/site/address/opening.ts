@@ -10,3 +10,7 @@ export function isFirstVisit({ hash, search }: Pick<Location, 'hash' | 'search'>
 
 /** Whether the run of the current history entry has been on screen. `sync-address.ts` marks such entries. */
 export const wasEntryVisited = (): boolean => (history.state as { visited?: true } | null)?.visited === true;
+
+/** Whether the current history entry is a new link, or one whose run the reader has not changed. */
+export const wasEntryReceived = (): boolean =>
+  !wasEntryVisited() || (history.state as { received?: boolean }).received === true;

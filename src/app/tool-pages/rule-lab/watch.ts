@@ -12,7 +12,9 @@ export function watchViolation(
   plugins: readonly PluginSource[],
   { fragment, property }: Pick<KnownViolation, 'fragment' | 'property'>,
 ): Promise<boolean> {
-  return guideThrough(lab, property, () => openFragment(lab, plugins, `#${fragment.replace(/&t=\d+$/, '&t=0')}`));
+  const link = `#${fragment.replace(/&t=\d+$/, '&t=0')}`;
+  // The run is neither the user's own nor a sender's.
+  return guideThrough(lab, property, () => openFragment(lab, plugins, link, false, false));
 }
 
 /** The same from a run of that protocol, to which Undo returns. The drawers stay as they are. */

@@ -12,6 +12,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
 import { useLab, useLabState, useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
 import conclusion from './Conclusion.module.css';
+import { WatchFromStart } from './Links.tsx';
 import styles from './narration.module.css';
 import { RoundNarration } from './RoundNarration.tsx';
 import { Sentence } from './Sentence.tsx';
@@ -93,6 +94,7 @@ function Summary({ player }: Props) {
       <div className={conclusion.result}>
         <div className={styles.head}>
           <h2>{strings.conclusion}</h2>
+          <WatchFromStart />
           {isCompact && close}
         </div>
         <div className={styles.text} data-spoken>

@@ -1,15 +1,18 @@
 /** The small controls in the narration's first row. */
-import { ChevronDown, CornerUpLeft, ZapOff } from 'lucide-react';
+import { ChevronDown, CornerUpLeft, SkipBack, ZapOff } from 'lucide-react';
 import { useStore } from 'zustand';
 import type { Lab } from '#app/lab.ts';
 import { stopScript } from '#app/play/requests/script.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { canStopScript, hasLeftStory } from '#app/play/requests/detour.ts';
+import { canWatchFromStart, watchFromStart } from '#app/site/address/received-run.ts';
+import { arrivalOf } from '#app/site/address/screen-place.ts';
+import { momentOf } from '#app/state.ts';
 import { appStrings } from '#app/strings/en.ts';
 import type { Round } from '#model/story.ts';
 import { askAbout } from '#ui/run/asking.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { whyOf } from '#app/play/stepping/why-state.ts';
 import { useControl, useOpenQuestion } from '#ui/run/use-controller.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
@@ -60,10 +63,31 @@ export function returnToStory(lab: Lab): void {
   else if (after !== undefined) void lab.branchAt(branch.moments[after]!, appStrings[language].continued);
 }
 
+export function WatchFromStart() {
+  const lab = useLab();
+  const { fromStart } = useStrings(narrationStrings);
+  const arrival = useStore(arrivalOf(lab));
+  const isArrival = useLabState((state) => momentOf(state) === arrival);
+  if (!useControl(canWatchFromStart)) return null;
+  return (
+    <button
+      type="button"
+      className={`${controls.link} ${styles.link} ${styles.end}`}
+      data-first
+      data-arrival={isArrival || undefined}
+      onClick={() => void watchFromStart(controllerOf(lab))}
+    >
+      <SkipBack size={14} aria-hidden />
+      {fromStart}
+    </button>
+  );
+}
+
+/** In a run that someone has sent, Watch from the start takes its place. The scenario menu still offers it. */
 export function BackToStory() {
   const lab = useLab();
   const { backToStory } = useStrings(narrationStrings);
-  if (!useControl(hasLeftStory)) return null;
+  if (!useControl((controller) => hasLeftStory(controller) && !canWatchFromStart(controller))) return null;
   return (
     <button
       type="button"

@@ -14,7 +14,7 @@ import { usePanels } from '#ui/run/panels/use-panels.ts';
 import { useRound } from '#ui/run/use-round.ts';
 import type { ComparisonProps } from '#ui/shared/hooks/use-comparison.ts';
 import { LabContext, useStrings } from '#ui/shared/use-lab.ts';
-import { OpenAnswer, WhyButton } from './Links.tsx';
+import { OpenAnswer, WatchFromStart, WhyButton } from './Links.tsx';
 import styles from './narration.module.css';
 import { Say } from './RoundNarration.tsx';
 import { SecondLine, useFailure } from './SecondLine.tsx';
@@ -47,6 +47,7 @@ export function PairNarration({ comparison }: ComparisonProps) {
             {difference}
           </span>
         )}
+        <WatchFromStart />
       </div>
       <div className={styles.text} data-spoken>
         {ending === null && difference !== null && <Say text={difference}>{difference}</Say>}

@@ -16,6 +16,7 @@ import { readQuestion } from '#app/play/ask/question-text.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { WatchFromStart } from './Links.tsx';
 import styles from './narration.module.css';
 import { RoundNarration, Say } from './RoundNarration.tsx';
 import { SecondLine, useFailure } from './SecondLine.tsx';
@@ -101,6 +102,7 @@ function Result({ text, hint }: { readonly text: string; readonly hint: string }
           {strings.goOn}
           <ArrowRight size={14} aria-hidden />
         </button>
+        <WatchFromStart />
       </div>
       <div className={styles.text} data-spoken>
         <Say text={text} />

@@ -2,11 +2,9 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { endOfStart } from '#app/narration/rounds/stops.ts';
 import { arrivalOf } from '#app/site/address/screen-place.ts';
 import { momentOf } from '#app/state.ts';
 import { withLabel } from '#base/prose.ts';
-import { useControl, useController } from '#ui/run/use-controller.ts';
 import { copyStrings } from '#ui/shared/copy/strings/en.ts';
 import { savedPage } from '#ui/shared/saved-page.ts';
 import { commonStrings } from '#ui/shared/strings/en.ts';
@@ -17,29 +15,21 @@ import styles from './Notices.module.css';
 /** The sender's note and the way back to the saved run. A reader who came through a link to another run has no use for them. */
 export function SavedPageBar() {
   const page = savedPage!;
-  const controller = useController();
-  const { fromStart, saved, backToSaved } = useStrings(copyStrings);
+  const { saved, backToSaved } = useStrings(copyStrings);
   const { dismiss } = useStrings(commonStrings);
   const [isDismissed, setDismissed] = useState(false);
   const arrival = useStore(arrivalOf(useLab()));
-  const isAssignment = useControl(({ activity }) => activity.kind === 'lesson' || activity.kind === 'exercise');
-  const { isShown, start, moment } = useLabState((state) => ({
+  const { isShown, moment } = useLabState((state) => ({
     isShown: page.isFromSavedRun() && !state.embedded && !state.presenting,
-    start: endOfStart(state.branch),
     moment: momentOf(state),
   }));
   if (!isShown || isDismissed) return null;
-  const canRewind = moment === arrival && moment.world.seq > start && !isAssignment;
   return (
     <div className={styles.scenarioLine} data-part="saved-page">
       <p className={styles.watch}>{page.note || withLabel(saved, page.title)}</p>
-      {(canRewind || moment !== arrival) && (
-        <button
-          type="button"
-          className={controls.link}
-          onClick={() => (canRewind ? controller.seek(start) : page.openSavedRun())}
-        >
-          {canRewind ? fromStart : backToSaved}
+      {moment !== arrival && (
+        <button type="button" className={controls.link} onClick={() => page.openSavedRun()}>
+          {backToSaved}
         </button>
       )}
       <button

@@ -30,6 +30,7 @@ const en = {
   /** Replaces the scenario's title while that could give away an answer. */
   hiddenScenario: 'A question',
   changed: '+ your changes',
+  changedBySender: '+ changes',
   ownScenario: 'Custom scenario',
   transport: 'Time',
   steps: {

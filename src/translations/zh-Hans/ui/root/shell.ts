@@ -14,6 +14,7 @@ export const table = translate<typeof shellStrings>('shell', {
   scenario: '场景',
   hiddenScenario: '思考题',
   changed: '+ 你的改动',
+  changedBySender: '+ 改动',
   ownScenario: '自定义场景',
   transport: '时间控制',
   steps: {

@@ -32,7 +32,6 @@ const en = {
   note: 'Note for the web page’s reader (optional)',
   allSubjects: 'Include all subjects and the code editor (twice the size)',
   saved: 'Saved run',
-  fromStart: 'Watch from the start',
   backToSaved: 'Back to the saved run',
   openSubject: 'Run this subject’s first scenario',
   publish: 'How to get public links',

@@ -29,7 +29,6 @@ export const table = translate<typeof copyStrings>('copy', {
   note: '给网页读者的留言（可选）',
   allSubjects: '包含全部主题和代码编辑器（文件大一倍）',
   saved: '保存的运行',
-  fromStart: '从头观看',
   backToSaved: '返回保存的运行',
   openSubject: '运行此主题的第一个场景',
   publish: '如何获得公开链接',
