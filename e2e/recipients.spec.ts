@@ -33,7 +33,7 @@ test('Watch from the start rewinds both runs of a comparison', async ({ lab }) =
 });
 
 test('shortcuts work on French, German and Russian keyboards, and leave the browser’s alone', async ({ lab, page }) => {
-  const isHandled = (key: KeyboardEventInit) =>
+  const isHandled = (key: Omit<KeyboardEventInit, 'view'>) =>
     page.evaluate((init) => {
       const event = new KeyboardEvent('keydown', { ...init, bubbles: true, cancelable: true });
       return !document.activeElement!.dispatchEvent(event);
