@@ -64,8 +64,8 @@ export interface LogRow {
   readonly node: NodeId;
   readonly tone: Tone | 'down';
   readonly epoch: number | null;
-  /** The prefix that was compacted away. */
-  readonly snapshot: { readonly index: number; readonly epoch: number; readonly text: string } | null;
+  /** The prefix that was compacted away. `reach` names the snapshot's last entry, if that is still in the log. */
+  readonly snapshot: Readonly<{ index: number; epoch: number; text: string; reach?: string }> | null;
   readonly cells: readonly LogCell[];
   /** The entries that messages in flight are carrying to this node. */
   readonly incoming: readonly Pick<LogCell, 'index' | 'epoch'>[];
@@ -78,6 +78,8 @@ export interface LogCell {
   readonly epoch: number;
   /** A short label, such as 'x = 1' or 'no-op'. It is empty for an entry without a command, which shows its epoch instead. */
   readonly label: string;
+  /** The label without marks that change while the entry stays the same. It is null for a gap in the log. */
+  readonly content?: string | null;
   /** Replaces the epoch number in the corner, for example with the zxid '2.5'. */
   readonly corner?: string;
   /** The full description, for tooltips and screen readers. */
@@ -133,9 +135,11 @@ export interface MatrixRow {
   readonly tone: Tone | 'down';
   readonly epoch: number | null;
   readonly promised: { readonly epoch: number; readonly label: string; readonly text: string } | null;
-  /** The slots that this row has compacted into a snapshot, such as '≤12', or null. */
-  readonly snapshot: { readonly upTo: number; readonly text: string } | null;
+  /** The slots that this row has compacted into a snapshot, or null. The snapshot itself may `reach` further. */
+  readonly snapshot: { readonly upTo: number; readonly reach?: number; readonly text: string } | null;
   readonly cells: readonly MatrixCell[];
+  /** Its last slot, which may be before the first column. */
+  readonly end?: number;
 }
 
 export interface MatrixCell {

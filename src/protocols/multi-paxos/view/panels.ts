@@ -93,8 +93,10 @@ function rowOf(node: NodeId, slots: readonly number[], scene: Scene): MatrixRow 
     tone: state === null ? 'down' : toneOf(state),
     epoch: state === null ? null : ballotShown(state),
     promised: epoch === 0 ? null : { epoch, label, text: textOf(label) },
-    snapshot: accepted.base === 0 ? null : { upTo: accepted.base, text: strings.snapshot(snapshot.upTo) },
+    snapshot:
+      accepted.base === 0 ? null : { upTo: accepted.base, reach: snapshot.upTo, text: strings.snapshot(snapshot.upTo) },
     cells: slots.flatMap((slot) => cellOf(slot, state, kept.accepted, scene) ?? []),
+    end: Math.max(lastSlot(accepted), state === null ? 0 : lastSlot(state.decided)),
   };
 }
 

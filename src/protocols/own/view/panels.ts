@@ -82,11 +82,13 @@ function logCells({ log, commitIndex }: Fields, skipped: number): readonly LogCe
     const [command] = commandsIn(entry);
     const fields = isFields(entry) ? entry : {};
     const [epoch, mark] = [epochIn(fields), fields['mark']];
+    const content = labelOf(entry, command);
     return {
       index: i + 1,
       epoch: epoch ?? 0,
       ...(epoch === null && { corner: '' }),
-      label: labelOf(entry, command) + (typeof mark === 'string' ? ` ${truncate(mark, MAX_CELL_CHARS)}`.trimEnd() : ''),
+      content: entry === null ? null : content,
+      label: content + (typeof mark === 'string' ? ` ${truncate(mark, MAX_CELL_CHARS)}`.trimEnd() : ''),
       text: truncate(textOf(entry), MAX_VALUE_CHARS),
       state: typeof commitIndex === 'number' && i < commitIndex ? 'committed' : 'local',
     };

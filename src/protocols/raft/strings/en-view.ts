@@ -66,7 +66,8 @@ export const englishView = {
   followersOf: (leader: string) => `Followers, as seen by the leader ${leader}`,
   cells: {
     noop: 'no-op',
-    config: 'C±',
+    config: 'new',
+    jointConfig: 'old+new',
     register: '+',
     cell: (index: number, term: number, command: string) => `entry ${index}, term ${term}${command && `: ${command}`}`,
   },

@@ -162,11 +162,12 @@ function rowOf(
   const { log, snapshot, currentTerm } = latest;
   const { base: index, baseTerm: epoch } = log;
   const text = strings.log.snapshot(snapshot.lastIndex, snapshot.lastTerm);
+  const reach = snapshot.lastIndex > index && { reach: String(snapshot.lastIndex) };
   return {
     node,
     tone: state === null ? 'down' : TONES[shownRole(state)],
     epoch: currentTerm,
-    snapshot: index === 0 ? null : { index, epoch, text },
+    snapshot: index === 0 ? null : { index, epoch, text, ...reach },
     cells: log.entries.map((entry) => {
       const decided = committedAt(observed, entry.index)?.term === entry.term;
       return {
@@ -208,7 +209,8 @@ function cellState({ index, term }: Entry, record: RaftRecord, observed: RaftObs
 /** Returns a label that fits in a cell, for example `x = 1`. */
 function labelOf(entry: Entry, { cells }: ViewStrings, label = keyValueLabel): string {
   if (entry.kind === 'register') return `${cells.register}${entry.client}`;
-  if (entry.kind !== 'command') return entry.kind === 'no-op' ? cells.noop : cells.config;
+  if (entry.kind === 'config') return entry.config.old === null ? cells.config : cells.jointConfig;
+  if (entry.kind === 'no-op') return cells.noop;
   return isPlaceholder(entry) ? '' : label(entry.command as KeyValueCommand);
 }
 

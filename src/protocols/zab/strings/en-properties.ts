@@ -120,7 +120,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
     LeaderLogCompleteness: ({ leader, epoch, zxid: id, committedIn, found }) =>
       `${zxid(id)} was committed in epoch ${committedIn}, but ${leader}, the leader of epoch ${epoch}, has ${holds(found)}.`,
     ProcessConsistency: ({ node, leader, epoch, zxid: id, expected }) =>
-      `${node} acknowledges ${leader}’s history in epoch ${epoch}, but has ${id === null ? 'nothing' : zxid(id)} where ${leader} has ${expected === null ? 'nothing' : zxid(expected)}.`,
+      `${node} acknowledges ${leader}’s history in epoch ${epoch}, but has ${id === null ? 'nothing' : zxid(id)} on disk where ${leader} has ${expected === null ? 'nothing' : zxid(expected)}.`,
     ProposalConsistency: ({ node, zxid: id, previous }) =>
       `${node} writes ${zxid(id)} to its log directly after ${zxid(previous)}, leaving a gap.`,
     SyncOrder: ({ node, epoch, missing, acked }) =>

@@ -97,11 +97,12 @@ function rowOf(
   const last = log.txns.at(-1)?.zxid ?? log.base;
   const more = state?.following?.sync?.packetsNotCommitted.filter(({ zxid }) => zxid > last) ?? [];
   const text = joinClauses([strings.purged(log.base), strings.snapshot(snapshot.zxid, snapshot.through)]);
+  const reach = snapshot.zxid > log.base && { reach: zxidText(snapshot.zxid) };
   return {
     node,
     tone: state === null ? 'down' : toneOf(state),
     epoch: currentEpoch,
-    snapshot: base === 0 ? null : { index: base, epoch: epochOf(log.base), text },
+    snapshot: base === 0 ? null : { index: base, epoch: epochOf(log.base), text, ...reach },
     cells: [...log.txns, ...more].map((txn, place) => {
       const { zxid } = txn;
       const index = base + place + 1;

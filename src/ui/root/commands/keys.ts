@@ -78,6 +78,7 @@ function bindKeys(lab: Lab, ownKeys: OwnKeys = []): () => void {
     const own = event.shiftKey || (event.key !== ' ' && event.key.length === 1);
     const marks = own && (event.target as Element).closest?.('[data-key]');
     if (!reachedByPointer() || marks) return;
+    if (event.key === 'Escape' && (event.target as Element).closest?.('[data-own-escape]')) return;
     obey(event);
     if (!event.defaultPrevented) return;
     event.stopPropagation();

@@ -8,7 +8,18 @@ import { useRound } from '#ui/run/use-round.ts';
 import { useLabState, useView } from '#ui/shared/use-lab.ts';
 
 /** The latest result of each view. Several components ask for the same event, and a long log is costly to describe. */
-const latest = new WeakMap<View, { moment: Moment; observed: unknown; panels: readonly Panel[] }>();
+type Cache = WeakMap<View, Source & { readonly panels: readonly Panel[] }>;
+type Source = { readonly moment: Moment; readonly observed: unknown };
+const latest: Cache = new WeakMap();
+const beforeRound: Cache = new WeakMap();
+
+function reuse(cache: Cache, view: View, source: Source, describe: () => readonly Panel[]): readonly Panel[] {
+  const known = cache.get(view);
+  if (known?.moment === source.moment && known.observed === source.observed) return known.panels;
+  const panels = describe();
+  cache.set(view, { ...source, panels });
+  return panels;
+}
 
 /** The plugin's panels for the event on screen. */
 export function usePanels(): readonly Panel[] {
@@ -16,25 +27,24 @@ export function usePanels(): readonly Panel[] {
   const language = useLabState((state) => state.language);
   const { moment, checkState, branch, cursor } = useNow();
   const { observed } = checkState;
-  const known = latest.get(view);
-  if (known?.moment === moment && known.observed === observed) return known.panels;
-  const panels = panelsOf(branch, cursor, language);
-  latest.set(view, { moment, observed, panels });
-  return panels;
+  return reuse(latest, view, { moment, observed }, () => panelsOf(branch, cursor, language));
 }
 
 /** The same panel as it was before the current round. It is undefined if that is unknown, or if it is not `wanted`. */
 export function usePanelBeforeRound<P extends Panel>({ id, type }: P, wanted: boolean): P | undefined {
+  const view = useView();
   const language = useLabState((state) => state.language);
   const { branch, cursor } = useNow();
   const { current, ending } = useRound();
   const round = current?.round;
   // Nothing is new at the conclusion. Past the end of a round, the next one is in progress.
   const seq = ending !== null ? cursor : round === undefined ? -1 : cursor > round.to ? round.to : round.from - 1;
-  const moment = wanted ? branch.moments[seq] : undefined;
-  const panels = useMemo(
-    () => (moment === undefined ? [] : panelsOf(branch, seq, language, { usesHistory: false })),
-    [branch, seq, moment, language],
-  );
+  // While a press skips several rounds, the screen has not reached the start of the last one yet.
+  const moment = wanted && seq <= cursor ? branch.moments[seq] : undefined;
+  const panels = useMemo(() => {
+    if (moment === undefined) return [];
+    const source = { moment, observed: branch.checkStates[seq]!.observed };
+    return reuse(beforeRound, view, source, () => panelsOf(branch, seq, language, { usesHistory: false }));
+  }, [view, branch, seq, moment, language]);
   return panels.find((panel): panel is P => panel.id === id && panel.type === type);
 }

@@ -1,15 +1,17 @@
 /** Draws the servers' logs for a saved picture, with one row per server. */
 import { marksToExplain } from '#app/play/ask/fate.ts';
-import type { Inquiry } from '#app/play/ask/inquiry.ts';
 import { hasQuestions, loadInquire } from '#app/play/ask/load-inquiry.ts';
 import { panelsOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
-import { logsAmong, type LogEntry, type LogRows } from '#ui/run/panels/logs/log-table.ts';
+import type { LogPanel } from '#model/panels.ts';
+import { labelColumn } from '#ui/run/panels/logs/labels.ts';
+import { epochWordOf, findOnlyLogs } from '#ui/run/panels/logs/log-table.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import { cutToWidth, textWidth } from '#base/text-width.ts';
 import type { Palette } from '#ui/shared/drawing/palette.ts';
 import { epochInk } from '#app/plugins/epoch-colours.ts';
 import { MARGIN } from './footer.ts';
+import { boxesOf, foldLogs, type LogBox } from './log-boxes.ts';
 import { pictureStrings } from './strings/en.ts';
 import { element } from './svg.ts';
 
@@ -17,11 +19,12 @@ const ROW_PX = 28;
 const NAME_WIDTH_PX = 44;
 const MAX_CELL_WIDTH_PX = 110;
 const FONT_SIZE_PX = 13;
+/** The edge of a further sheet shows beside a pile. */
+const SHEET_PX = 3;
 
 /** Returns null if the subject has no logs that fit in one table. */
-export function logsOf({ plugin, branch, cursor, language }: LabState, inquiry: Inquiry | null = null): LogRows | null {
-  const panels = panelsOf(branch, cursor, language, { usesHistory: false });
-  return logsAmong(panels, plugin.strings[language], inquiry);
+export function logsOf({ branch, cursor, language }: LabState): LogPanel | null {
+  return findOnlyLogs(panelsOf(branch, cursor, language, { usesHistory: false }));
 }
 
 /** Leaves room for every server, so that all frames of an animation have the same size. */
@@ -29,11 +32,12 @@ export function logsHeight(state: LabState): number {
   return logsOf(state) === null ? 0 : (state.branch.scenario.servers.length + 3) * ROW_PX + MARGIN / 2;
 }
 
-type Mark = 'committed' | ReturnType<typeof marksToExplain>[number];
+type Mark = LogBox['mark'] | ReturnType<typeof marksToExplain>[number];
+type Box = Readonly<{ x: number; y: number; width: number; height: number }>;
 
-function drawBox(mark: Mark, box: { x: number; y: number; width: number; height: number }, colour: string): SVGElement {
+function drawBox(mark: Mark, box: Box, colour: string): SVGElement {
   const paint =
-    mark === 'committed'
+    mark === 'committed' || mark === 'mixed'
       ? { fill: colour, 'fill-opacity': 0.25 }
       : { fill: 'none', ...(mark === 'safe' ? { 'stroke-width': 2 } : { 'stroke-dasharray': '4 3' }) };
   const strike =
@@ -54,39 +58,51 @@ function drawKey({ language, branch }: LabState, hasArguments: boolean, colour: 
   });
 }
 
+function drawEntries({ mark, epoch, oldestEpoch }: LogBox, box: Box, palette: Palette): readonly SVGElement[] {
+  const colour = palette(mark === 'mixed' ? 'var(--line-strong)' : epochInk(epoch));
+  if (oldestEpoch === undefined) return [drawBox(mark, box, colour)];
+  const top = { ...box, width: box.width - SHEET_PX };
+  const edge = `M${box.x + top.width} ${box.y}q${SHEET_PX} 0 ${SHEET_PX} 4v${box.height - 8}q0 4 ${-SHEET_PX} 4`;
+  const pile = [drawBox(mark, top, colour), element('path', { d: edge, fill: 'none', stroke: colour })];
+  if (mark !== 'committed' || oldestEpoch === epoch) return pile;
+  const half = { ...top, width: top.width / 2, rx: 4 };
+  return [element('rect', { ...half, fill: palette(epochInk(oldestEpoch)), 'fill-opacity': 0.3 }), ...pile];
+}
+
 export async function drawLogs(
   state: LabState,
   isAsking: boolean,
   width: number,
   palette: Palette,
 ): Promise<SVGElement> {
-  const { branch, cursor } = state;
+  const { plugin, branch, cursor, language } = state;
   const inquiry = hasQuestions(branch) && !isAsking ? (await loadInquire(branch.plugin))(branch, cursor) : null;
-  const logs = logsOf(state, inquiry);
+  const logs = logsOf(state);
   if (logs === null) return element('g', {});
-  const cell = Math.min(MAX_CELL_WIDTH_PX, (width - 2 * MARGIN - NAME_WIDTH_PX) / logs.indices.length);
+  const { rows, columns } = foldLogs(logs.rows, inquiry);
+  const cell = Math.min(MAX_CELL_WIDTH_PX, (width - 2 * MARGIN - NAME_WIDTH_PX) / columns.length);
   const left = (column: number): number => MARGIN + NAME_WIDTH_PX + column * cell;
   const text = (x: number, row: number, content: string, colour: string, anchor = 'middle'): SVGElement =>
     element('text', { x, y: row * ROW_PX + 19, fill: palette(colour), 'text-anchor': anchor }, content);
-  const drawEntry = (entry: LogEntry | 'snapshot' | null, row: number, column: number): readonly SVGElement[] => {
-    const centre = left(column) + cell / 2;
-    if (entry === null) return [];
-    if (entry === 'snapshot') return [text(centre, row, '…', 'var(--ink-soft)')];
-    const colour = palette(epochInk(entry.epoch));
-    const box = { x: left(column) + 2, y: row * ROW_PX + 2, width: cell - 4, height: ROW_PX - 4 };
-    const mark = entry.fate ?? (entry.state === 'committed' ? 'committed' : 'local');
-    const label = cutToWidth(entry.epochText + (entry.label && ` · ${entry.label}`), FONT_SIZE_PX, cell - 8);
-    return [drawBox(mark, box, colour), text(centre, row, label, 'var(--ink)')];
+  const fits = (label: string, span = 1): boolean => textWidth(label, FONT_SIZE_PX) <= span * cell - 8;
+  const epochText = (epoch: number): string => plugin.strings[language].epochText(epoch);
+  const wording = { strings: panelStrings[language].logs, epochText, fits };
+  const draw = (entries: LogBox, row: number): readonly SVGElement[] => {
+    const box = { x: left(entries.place) + 2, y: row * ROW_PX + 2, width: entries.span * cell - 4, height: ROW_PX - 4 };
+    const label = cutToWidth(entries.label, FONT_SIZE_PX, box.width - 4);
+    return [...drawEntries(entries, box, palette), text(box.x + box.width / 2, row, label, 'var(--ink)')];
   };
+  const title = pictureStrings[language].logsKey(logs.title, epochWordOf(logs, plugin.strings[language]));
+  const headings = columns.map((column) => labelColumn(column, logs.firstIndex ?? 1, fits));
   return element(
     'g',
     { 'font-size': FONT_SIZE_PX },
     element('rect', { width, height: 1, fill: palette('var(--line)') }),
-    text(MARGIN, 0, pictureStrings[state.language].logsKey(logs.title, logs.epochWord), 'var(--ink-soft)', 'start'),
-    ...logs.indices.map((index, column) => text(left(column) + cell / 2, 1, String(index), 'var(--ink-soft)')),
-    ...logs.rows.flatMap(({ node, entries }, row) => [
-      text(MARGIN, row + 2, node, 'var(--ink)', 'start'),
-      ...entries.flatMap((entry, column) => drawEntry(entry, row + 2, column)),
+    text(MARGIN, 0, title, 'var(--ink-soft)', 'start'),
+    ...headings.map((heading, place) => text(left(place) + cell / 2, 1, heading, 'var(--ink-soft)')),
+    ...rows.flatMap((row, number) => [
+      text(MARGIN, number + 2, row.node, 'var(--ink)', 'start'),
+      ...boxesOf(row, columns, wording).flatMap((box) => draw(box, number + 2)),
     ]),
     ...drawKey(state, inquiry?.doubt === null, palette('var(--ink-soft)')),
   );

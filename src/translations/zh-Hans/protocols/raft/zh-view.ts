@@ -78,7 +78,8 @@ export const chineseView = {
   followersOf: (leader) => zh`Leader ${leader} 视角下的 Follower`,
   cells: {
     noop: 'no-op',
-    config: 'C±',
+    config: '新配置',
+    jointConfig: '旧+新',
     register: '+',
     cell: (index, term, command) => `条目 ${index}，任期 ${term}${command && `：${command}`}`,
   },

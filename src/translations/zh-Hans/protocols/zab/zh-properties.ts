@@ -117,7 +117,7 @@ export const chineseProperties = propertyTexts<PropertyParams>(
     LeaderLogCompleteness: ({ leader, epoch, zxid: id, committedIn, found }) =>
       zh`${zxid(id)} 已在 epoch ${committedIn} 中提交，但在 epoch ${epoch} 的 Leader ${leader} 上，该位置${holds(found)}。`,
     ProcessConsistency: ({ node, leader, epoch, zxid: id, expected }) =>
-      zh`${node} 在 epoch ${epoch} 中确认了 ${leader} 的事务历史，但同一位置在 ${node} 上${holds(id)}，在 ${leader} 上却${holds(expected)}。`,
+      zh`${node} 在 epoch ${epoch} 中确认了 ${leader} 的事务历史，但同一位置在 ${node} 的磁盘上${holds(id)}，在 ${leader} 上却${holds(expected)}。`,
     ProposalConsistency: ({ node, zxid: id, previous }) =>
       zh`${node} 在日志中紧接着 ${zxid(previous)} 写入了 ${zxid(id)}，留下了空洞。`,
     SyncOrder: ({ node, epoch, missing, acked }) =>

@@ -1,7 +1,7 @@
 /** The button that scrolls back to the newest column. */
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
-import styles from './ToNewest.module.css';
+import frame from './scrolling-grid.module.css';
 import type { Window } from './use-window.ts';
 
 interface Props {
@@ -16,7 +16,7 @@ export function ToNewest({ window: { following, follow, width }, total, top }: P
   const { logs } = useStrings(panelStrings);
   if (following || total <= width) return null;
   return (
-    <button type="button" className={styles.newest} style={{ top }} onClick={follow}>
+    <button type="button" className={frame.back} style={{ top }} onClick={follow}>
       {logs.newest} →
     </button>
   );

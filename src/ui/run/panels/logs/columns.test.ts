@@ -7,7 +7,7 @@ import {
   columnsOf,
   compactCellWidth,
   isNewlyFinal,
-  visibleRange,
+  visiblePlaces,
   marksOn,
   placeOf,
 } from './columns.ts';
@@ -31,31 +31,23 @@ function row(node: string, from: number, to: number, marks: LogRow['marks'] = []
 }
 
 describe('columns of the log grid', () => {
-  test('short logs are padded with empty columns', () => {
-    expect(columnsOf([row('n1', 1, 3), row('n2', 1, 0)], 8)).toEqual({ base: 0, last: 3, count: 8 });
-  });
-  test('a long log is followed by one empty column', () => {
-    expect(columnsOf([row('n1', 1, 30)], 8)).toEqual({ base: 0, last: 30, count: 31 });
+  test('a log is followed by its spare columns', () => {
+    expect(columnsOf([row('n1', 1, 30)], 1)).toEqual({ base: 0, last: 30, count: 31 });
+    expect(columnsOf([], 1)).toEqual({ base: 0, last: 0, count: 1 });
   });
   test('the prefix that all nodes have compacted is a single box', () => {
-    const columns = columnsOf([row('n1', 65, 70), row('n2', 41, 70)], 4);
-    expect(columns).toEqual({ base: 40, last: 70, count: 32 });
-    expect([placeOf(41, columns), placeOf(70, columns)]).toEqual([1, 30]);
+    expect(columnsOf([row('n1', 65, 70), row('n2', 41, 70)])).toEqual({ base: 40, last: 70, count: 31 });
   });
-  test('an empty grid has one column', () => {
-    expect(columnsOf([], 0)).toEqual({ base: 0, last: 0, count: 1 });
+  test('an index is placed in the column that contains it, or else in the nearest one', () => {
+    const columns = [
+      { from: 1, to: 40 },
+      { from: 41, to: 41 },
+    ];
+    expect([0, 40, 41, 42].map((index) => placeOf(index, columns))).toEqual([0, 0, 1, 1]);
   });
   test('only the visible columns and three on each side are drawn', () => {
-    const columns = columnsOf([row('n1', 1, 5_000)], 8);
-    expect(visibleRange(columns, 0, 500, 50)).toEqual({ from: 1, to: 13 });
-    expect(visibleRange(columns, 50_000, 500, 50)).toEqual({ from: 998, to: 1_013 });
-    expect(visibleRange(columns, 249_550, 500, 50)).toEqual({ from: 4_989, to: 5_001 });
-  });
-  test('a snapshot box shifts the columns by one', () => {
-    const columns = columnsOf([row('n1', 41, 5_000)], 8);
-    expect(visibleRange(columns, 0, 500, 50)).toEqual({ from: 41, to: 52 });
-    expect(visibleRange(columns, 5_000, 500, 50)).toEqual({ from: 137, to: 152 });
-    expect(placeOf(140, columns)).toBe(100);
+    const drawn = [0, 50_000, 249_550].map((scrolled) => visiblePlaces(5_001, scrolled, 500, 50));
+    expect(drawn.map((places) => `${places[0]}–${places.at(-1)}`)).toEqual(['0–12', '997–1012', '4988–5000']);
   });
   test('cells are found by index', () => {
     const compacted = row('n1', 41, 50);
@@ -85,11 +77,11 @@ describe('columns of the log grid', () => {
   });
 });
 
-test('columns fill the room, and get narrower before the log scrolls', () => {
+test('columns fill the room, and get narrower before the log folds', () => {
   expect([1, 5, 6, 7, 500].map((count) => cellWidth(426, count))).toEqual([85, 85, 71, 60, 60]);
 });
 
-test('a log that scrolls on a phone shows fewer columns instead of clipping its values', () => {
+test('a log that folds on a phone shows fewer columns instead of clipping its values', () => {
   const columnsFor = (corner: string, label: string, isLow = true): number => {
     const log = row('n1', 1, 30);
     const rows = [{ ...log, cells: log.cells.map((cell) => ({ ...cell, corner, label })) }];
@@ -112,18 +104,18 @@ test('an entry is newly final only if its running server did not know that it wa
   expect(fresh(committedTo(2))).toEqual([]);
 });
 
-test('a log shows its newest commands once it scrolls anyway, or the user has sent requests', () => {
-  const widthOf = (length: number, hasRequests: boolean): number | null => {
-    const bare = row('n1', 1, length);
-    const log = { ...bare, cells: bare.cells.map((cell) => ({ ...cell, label: `x = ${cell.index}` })) };
-    return compactCellWidth(400, [log], columnsOf([log], 0, 0), hasRequests);
+test('a log is compact only if some entry has no command, and shows its newest commands once it folds anyway', () => {
+  const widthOf = (length: number, bare: number): number | null => {
+    const terms = row('n1', 1, length);
+    const log = { ...terms, cells: terms.cells.map((cell) => ({ ...cell, label: cell.index > bare ? 'x = 1' : '' })) };
+    return compactCellWidth(400, [log], columnsOf([log]));
   };
-  expect([8, 18, 19, 220].map((length) => widthOf(length, false))).toEqual([50, 22, null, null]);
-  expect(widthOf(8, true)).toBeNull();
+  expect([8, 18, 19, 220].map((length) => widthOf(length, 1))).toEqual([50, 22, null, null]);
+  expect(widthOf(8, 0)).toBeNull();
 });
 
 test('a log whose commands do not fit shows only terms, and shrinks until its indices would not fit', () => {
-  const widthOf = (log: LogRow): number | null => compactCellWidth(400, [log], columnsOf([log], 0, 0));
+  const widthOf = (log: LogRow): number | null => compactCellWidth(400, [log], columnsOf([log]));
   expect([6, 7, 12, 50, 5_000].map((length) => widthOf(row('n1', 1, length)))).toEqual([null, 52, 33, 22, 34]);
   const log = row('n1', 1, 12);
   expect(widthOf({ ...log, cells: log.cells.map((cell) => ({ ...cell, epoch: 0 })) })).toBeNull();

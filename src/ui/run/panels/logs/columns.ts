@@ -1,20 +1,17 @@
-/**
- * The layout of the log grid. It uses only arithmetic, so the cost depends on the visible columns and not on the log
- * length.
- */
+/** The widths and positions of the log grid's columns. */
 import { displayWidth } from '#base/display-width.ts';
 import type { LogCell, LogRow } from '#model/panels.ts';
 
-export interface Columns {
+interface Columns {
   /** Entries up to this index are in every row's snapshot and are drawn as one box. It is 0 if there is no such box. */
   readonly base: number;
-  /** The newest index of any log. */
+  /** The newest index of any log, or of the entries that this round deleted. */
   readonly last: number;
   /** The number of columns, including the snapshot box and the empty columns at the end. */
   readonly count: number;
 }
 
-/** An inclusive range of indices. It is empty when `to < from`. */
+/** An inclusive range of indices. */
 export interface IndexRange {
   readonly from: number;
   readonly to: number;
@@ -32,23 +29,18 @@ const NEWEST_CELLS = 8;
 
 /**
  * Returns the width of a column whose cells show only their epoch, as in Figure 7 of the Raft paper. It is null if the
- * commands fit too, or if the entries have no epochs. It is also null if the log would scroll anyway, or the user has
- * sent requests, because the newest commands then matter more.
+ * commands fit too, or if every entry has a command or none has an epoch. It is also null if the log would fold anyway
+ * and its newest entries have commands, because those then matter more.
  */
-export function compactCellWidth(
-  room: number,
-  rows: readonly LogRow[],
-  { base, last, count }: Columns,
-  hasRequests = false,
-): number | null {
+export function compactCellWidth(room: number, rows: readonly LogRow[], { base, last, count }: Columns): number | null {
   const newest = rows.flatMap((row) => row.cells.slice(-1));
   if (count <= Math.max(FEWEST_COLUMNS, room / NARROW_CELL_PX) || !newest.some(({ epoch }) => epoch > 0)) return null;
-  const texts = [last, base > 0 ? `≤ ${base}` : '', ...newest.map(({ corner, epoch }) => corner ?? epoch)];
+  const texts = [last, base > 0 ? `1–${base}` : '', ...newest.map(({ corner, epoch }) => corner ?? epoch)];
   const { min, max, letter, padding } = COMPACT_CELL_PX;
   const needed = texts.map((text) => Math.ceil(String(text).length * letter + padding));
   const width = Math.max(min, ...needed, Math.min(max, Math.floor(room / count)));
   if (newest.every(({ label }) => label === '')) return width;
-  return width * count <= room && (!hasRequests || hasBareCells(rows)) ? width : null;
+  return width * count <= room && hasBareCells(rows) ? width : null;
 }
 
 /** The width at which the newest commands are not clipped, except for very long ones. A low cell has its corner beside them. */
@@ -61,8 +53,8 @@ export function legibleCellWidth(rows: readonly LogRow[], isLow: boolean): numbe
 }
 
 /**
- * Returns the width of a column. Columns fill the `room`, and get narrower before a log of `count` columns scrolls.
- * Once it scrolls anyway, they are at least `legible` wide.
+ * Returns the width of a column. Columns fill the `room`, and get narrower before a log of `count` columns folds.
+ * Once it folds anyway, they are at least `legible` wide.
  */
 export function cellWidth(room: number, count: number, legible = NARROW_CELL_PX): number {
   const fitting = (width: number): number => Math.max(1, Math.floor(room / width));
@@ -71,15 +63,16 @@ export function cellWidth(room: number, count: number, legible = NARROW_CELL_PX)
   return Math.max(NARROW_CELL_PX, Math.floor(room / shown));
 }
 
-/**
- * Returns at least `fitting` columns, so that a short log is padded with empty cells. The `spare` columns after the last
- * entry have room for the leader's next index.
- */
-export function columnsOf(rows: readonly LogRow[], fitting: number, spare = 1): Columns {
+export function endOf({ cells, snapshot }: LogRow): number {
+  return cells.at(-1)?.index ?? snapshot?.index ?? 0;
+}
+
+/** The columns that the logs need without folds. The `spare` ones after the last entry are for the leader's next index. */
+export function columnsOf(rows: readonly (LogRow & { readonly deleted?: readonly LogCell[] })[], spare = 0): Columns {
   const base = rows.length === 0 ? 0 : Math.min(...rows.map((row) => row.snapshot?.index ?? 0));
-  const last = Math.max(base, ...rows.map((row) => row.cells.at(-1)?.index ?? row.snapshot?.index ?? 0));
+  const last = Math.max(base, ...rows.flatMap((row) => [endOf(row), row.deleted?.at(-1)?.index ?? 0]));
   const box = base > 0 ? 1 : 0;
-  return { base, last, count: Math.max(last - base + spare + box, fitting) };
+  return { base, last, count: last - base + spare + box };
 }
 
 /** Whether some entries have no command, as in the figures of the papers, and show only their epoch. */
@@ -100,32 +93,37 @@ export function firstDisagreement(
   return found.sort((a, b) => a[2] - b[2])[0] ?? null;
 }
 
-/** Returns the zero-based column of a log index. */
-export function placeOf(index: number, { base }: Columns): number {
-  return index - base - (base > 0 ? 0 : 1);
+export function isWithin(index: number, { from, to }: IndexRange): boolean {
+  return index >= from && index <= to;
 }
 
-/** Returns the indices of the visible columns, plus a few on each side. */
-export function visibleRange(columns: Columns, scrolled: number, width: number, cell: number): IndexRange {
-  const { base, count } = columns;
-  const shift = base > 0 ? 0 : 1;
-  const first = Math.floor(scrolled / cell) - OVERSCAN;
-  const end = Math.ceil((scrolled + width) / cell) + OVERSCAN;
-  return {
-    from: Math.max(base + 1, first + base + shift),
-    to: Math.min(base + count - 1 + shift, end + base + shift - 1),
-  };
+/** Returns the zero-based column of a log index, or the nearest one. */
+export function placeOf(index: number, columns: readonly IndexRange[]): number {
+  const place = columns.findLastIndex(({ from }) => from <= index);
+  return Math.max(0, place);
+}
+
+/** The number of columns that a row's snapshot covers completely. */
+export function countCovered({ snapshot }: LogRow, columns: readonly IndexRange[]): number {
+  return snapshot === null ? 0 : columns.findLastIndex(({ to }) => to <= snapshot.index) + 1;
+}
+
+/** Returns the visible ones of `count` zero-based columns, plus a few on each side. */
+export function visiblePlaces(count: number, scrolled: number, width: number, cell: number): readonly number[] {
+  const first = Math.max(0, Math.floor(scrolled / cell) - OVERSCAN);
+  const end = Math.min(count, Math.ceil((scrolled + width) / cell) + OVERSCAN);
+  return Array.from({ length: end - first }, (_, i) => first + i);
 }
 
 /** Looks a cell up by its offset, because cells are sorted and usually contiguous. Falls back to a search. */
 export function cellAt(row: LogRow, index: number): LogCell | null {
   const first = row.cells[0];
-  if (first === undefined || index > row.cells.at(-1)!.index) return null;
+  if (first === undefined || index < first.index || index > row.cells.at(-1)!.index) return null;
   const guess = row.cells[index - first.index];
   return guess?.index === index ? guess : (row.cells.find((cell) => cell.index === index) ?? null);
 }
 
-const isFinal = (cell: LogCell | null): boolean => cell?.state === 'committed' || cell?.state === 'applied';
+export const isFinal = (cell: LogCell | null): boolean => cell?.state === 'committed' || cell?.state === 'applied';
 
 /** True if the server has learned since `before` that this entry is committed. */
 export function isNewlyFinal(cell: LogCell, row: LogRow, before: LogRow | undefined): boolean {

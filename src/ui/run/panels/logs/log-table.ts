@@ -1,6 +1,4 @@
-/** The newest entries of all logs as plain rows, for places where scrolling and tooltips are not available. */
-import { fateOf, type CellFate } from '#app/play/ask/fate.ts';
-import type { Inquiry } from '#app/play/ask/inquiry.ts';
+/** The newest entries of all logs as plain rows, for worksheets. */
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { LogCell, LogPanel, Panel } from '#model/panels.ts';
 import { cellAt, columnsOf } from './columns.ts';
@@ -9,8 +7,6 @@ export interface LogEntry extends Pick<LogCell, 'epoch' | 'label'> {
   readonly epochText: string;
   /** The state as the node itself knows it. Entries that will be overwritten are deliberately not marked. */
   readonly state: 'unsynced' | 'local' | 'committed';
-  /** Present only if the table was made with the protocol's arguments. */
-  readonly fate?: CellFate;
 }
 
 export interface LogRows {
@@ -31,26 +27,25 @@ const STATES = {
 } as const;
 
 /** Returns null if the protocol has no log, or has one per group of servers, which a single table cannot show. */
-export function logsAmong(
-  panels: readonly Panel[],
-  protocolStrings: ProtocolStrings,
-  inquiry: Inquiry | null = null,
-): LogRows | null {
+export function findOnlyLogs(panels: readonly Panel[]): LogPanel | null {
   const logs = panels.filter((panel) => panel.type === 'logs');
-  return logs.length === 1 ? logRows(logs[0]!, protocolStrings, inquiry) : null;
+  return logs.length === 1 ? logs[0]! : null;
 }
 
-function logRows(
-  { title, rows, firstIndex = 1 }: LogPanel,
-  protocolStrings: ProtocolStrings,
-  inquiry: Inquiry | null,
-): LogRows {
-  const last = Math.max(1, columnsOf(rows, 0).last);
+export function epochWordOf({ rows }: LogPanel, { epoch }: ProtocolStrings): LogRows['epochWord'] {
+  return rows.some(({ cells }) => cells[0]?.corner !== undefined) ? null : epoch;
+}
+
+export function logsAmong(panels: readonly Panel[], protocolStrings: ProtocolStrings): LogRows | null {
+  const panel = findOnlyLogs(panels);
+  if (panel === null) return null;
+  const { title, rows, firstIndex = 1 } = panel;
+  const last = Math.max(1, columnsOf(rows).last);
   const length = Math.min(last, MOST_COLUMNS);
   const indices = Array.from({ length }, (_, i) => last - length + 1 + i);
   return {
     title,
-    epochWord: rows.some(({ cells }) => cells[0]?.corner !== undefined) ? null : protocolStrings.epoch,
+    epochWord: epochWordOf(panel, protocolStrings),
     indices: indices.map((index) => index - 1 + firstIndex),
     rows: rows.map((row) => ({
       node: row.node,
@@ -58,14 +53,7 @@ function logRows(
         const cell = cellAt(row, index);
         if (cell === null) return index <= (row.snapshot?.index ?? 0) ? 'snapshot' : null;
         const { epoch, label, corner, state } = cell;
-        const fate = inquiry !== null && cell.isLostCommit ? 'lost' : fateOf(inquiry, cell);
-        return {
-          epoch,
-          label,
-          epochText: corner ?? protocolStrings.epochText(epoch),
-          state: STATES[state],
-          ...(fate && { fate }),
-        };
+        return { epoch, label, epochText: corner ?? protocolStrings.epochText(epoch), state: STATES[state] };
       }),
     })),
   };

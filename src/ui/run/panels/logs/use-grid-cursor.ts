@@ -43,7 +43,7 @@ export function useGridCursor(
 }
 
 /** Returns null if the key does not move the cursor. */
-function afterKey(key: string, { row, column }: Cursor, { first, last }: Bounds): Cursor | null {
+export function afterKey(key: string, { row, column }: Cursor, { first, last }: Bounds): Cursor | null {
   const toRow = (to: number) => ({ row: clamped(to, first.row, last.row), column });
   const toColumn = (to: number) => ({ row, column: clamped(to, first.column, last.column) });
   switch (key) {

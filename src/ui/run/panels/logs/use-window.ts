@@ -12,6 +12,8 @@ export interface Window {
   readonly following: boolean;
   readonly follow: () => void;
   readonly onScroll: () => void;
+  /** Scrolls an offset, given in px from the left, to the left edge. */
+  readonly startAt: (offset: number) => void;
   /** Scrolls a range into view, given in px from the left. */
   readonly reveal: (from: number, to: number) => void;
 }
@@ -38,6 +40,11 @@ export function useWindow(
     known.current = total;
     if (!following && grown !== 0) scroller.current!.scrollBy({ left: -grown });
   }, [scroller, following, total]);
+  const onScroll = (): void => {
+    const element = scroller.current!;
+    setLeft(Math.floor(fromLeft(element) / cell) * cell);
+    setFollowing(element.scrollLeft > -cell);
+  };
   return {
     width,
     following,
@@ -46,10 +53,10 @@ export function useWindow(
       setFollowing(true);
       scroller.current!.scrollTo({ left: 0 });
     },
-    onScroll: () => {
-      const element = scroller.current!;
-      setLeft(Math.floor(fromLeft(element) / cell) * cell);
-      setFollowing(element.scrollLeft > -cell);
+    onScroll,
+    startAt: (offset) => {
+      scroller.current!.scrollBy({ left: offset - fromLeft(scroller.current!) });
+      onScroll();
     },
     reveal: (from, to) => {
       const element = scroller.current!;

@@ -1,12 +1,14 @@
 /** The English text of the logs and the terms. */
+import { joinList, plural } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
 
 export const logs = {
   grid: (title: string) => `${title}: one row per node, one column per index`,
-  help: 'Arrow keys move from entry to entry.',
+  help: 'Arrow keys move from entry to entry. Enter opens folded entries, and Escape folds them again.',
   nodes: 'Node',
   entry: (node: NodeId, text: string, state: string) => `${node}, ${text}, ${state}`,
-  nothing: (node: NodeId, index: number) => `${node} has no entry at index ${index}`,
+  nothing: (node: NodeId, from: number, to: number) =>
+    from === to ? `${node} has no entry at index ${to}` : `${node} has no entries from index ${from} to ${to}`,
   states: {
     local: 'not known to be committed',
     unsynced: 'not yet on this node’s disk',
@@ -19,6 +21,17 @@ export const logs = {
     lostCommit: 'committed, then lost',
   },
   was: (label: string) => `was ${label}`,
+  deleted: 'deleted',
+  replaced: 'replaced',
+  discarded: (labels: readonly string[]) => `discarded ${joinList(labels)}`,
+  removedInRound: (wasCommitted: boolean) => `${wasCommitted ? 'committed, but ' : ''}removed in this round`,
+  notOnDisk: 'not on disk',
+  /** Follows the number of a server's entries in a fold. */
+  pileUnit: (count: number, isMixed: boolean) => (isMixed ? 'mixed' : plural(count, 'entry', 'entries')),
+  range: (from: number, to: number) => (from === to ? `entry ${to}` : `entries ${from} to ${to}`),
+  fromTo: (oldest: string, newest: string) => `${oldest} to ${newest}`,
+  part: (count: number, state: string) => `${count} ${state}`,
+  fold: 'Fold',
   /** The same for the votes of Paxos. */
   votes: {
     local: 'accepted',
@@ -35,8 +48,11 @@ export const logs = {
     lanes: (verb: string) => `${verb} a bar to ask: can it still commit or abort?`,
   },
   snapshot: (node: NodeId, index: number, text: string) => `${node}: entries up to ${index} are in a snapshot: ${text}`,
-  snapshotTo: (index: number) => `snapshot up to ${index}`,
-  snapshotLabel: (index: number) => `≤ ${index}`,
+  inSnapshot: (index: number) => `${index > 1 ? '1–' : ''}${index} in snapshot`,
+  /** Follows `inSnapshot` if the snapshot also covers entries that are still in the log. */
+  snapshotReach: (end: string) => `which ends at ${end}`,
+  snapshotWord: 'snapshot',
+  upTo: (end: string) => `up to ${end}`,
   match: (leader: NodeId, node: NodeId, index: number) => `${leader} knows that ${node} matches up to ${index}`,
   next: (leader: NodeId, node: NodeId, index: number) => `${leader} will send ${node} index ${index} next`,
   compared: 'compared',

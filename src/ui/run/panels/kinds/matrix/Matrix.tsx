@@ -86,6 +86,7 @@ export function Matrix({ panel, explained }: { readonly panel: MatrixPanel; read
   // Keep a whole number of cells visible beside the row headers, even when scrolled to the end.
   if (width !== total) setTotal(width);
   const stretch = visibleColumns(places, sight.scrolled(width), sight.width);
+  const firstVisible = Math.max(0, Math.round(sight.scrolled(width) / CELL) - places.box);
   const tip = useTip();
   const { cursor, onKeyDown } = useGridCursor(
     { first: { row: HEADS, column: 0 }, last: { row: rows.length - 1, column: columns.length - 1 } },
@@ -123,12 +124,7 @@ export function Matrix({ panel, explained }: { readonly panel: MatrixPanel; read
             {rows.map((row, number) => (
               <Row
                 key={row.node}
-                row={row}
-                number={number}
-                corner={corner}
-                columns={columns}
-                places={places}
-                stretch={stretch}
+                {...{ row, number, corner, columns, places, stretch, firstVisible }}
                 active={activeIn(number)}
               />
             ))}

@@ -66,15 +66,22 @@ export function Head({ corner, columns, places, stretch, active }: Shared) {
   );
 }
 
-export function Row({
-  row,
-  number,
-  corner,
-  columns,
-  places,
-  stretch,
-  active,
-}: Shared & { readonly row: MatrixRow; readonly number: number }) {
+interface RowProps extends Shared {
+  readonly row: MatrixRow;
+  readonly number: number;
+  readonly firstVisible: number;
+}
+
+/** A row whose slots are all out of view would look as if it had none. */
+function End({ row: { end = 0 }, corner, columns, places, firstVisible }: RowProps) {
+  const { matrix: strings } = useStrings(kindStrings);
+  if (end === 0 || end >= (columns[firstVisible]?.key ?? 0)) return null;
+  const style = { marginLeft: firstVisible === 0 ? places.box * CELL : 0 };
+  return <span className={styles.end} style={style}>{`← ${strings.endsAt(corner, end)}`}</span>;
+}
+
+export function Row(props: RowProps) {
+  const { row, number, corner, columns, places, stretch, active } = props;
   const covered = coveredBy(row, columns);
   const [snapshotColumn, ...coveredColumns] = placesIn(stretch)
     .filter((column) => column < covered)
@@ -86,6 +93,7 @@ export function Row({
       <div role="rowheader" aria-colindex={1} className={styles.rowHeader}>
         <NodeName node={row.node} tone={row.tone} epoch={row.epoch} numbered={row.epoch !== row.promised?.epoch} />
         <Promised row={row} />
+        <End {...props} />
         {row.snapshot !== null && covered === 0 && <span className={controls.hidden}>{row.snapshot.text}</span>}
       </div>
       <div className={frame.places} role="presentation">
@@ -163,7 +171,7 @@ interface SnapshotProps {
 
 function Snapshot({ row: { node, snapshot }, number, column, width, down, active }: SnapshotProps) {
   const { matrix: strings } = useStrings(kindStrings);
-  const { upTo, text } = snapshot!;
+  const { upTo, reach = upTo, text } = snapshot!;
   return (
     <div
       role="gridcell"
@@ -176,7 +184,7 @@ function Snapshot({ row: { node, snapshot }, number, column, width, down, active
       tabIndex={active ? 0 : -1}
       style={{ width: width - 2 }}
     >
-      <span className={styles.snapshotText}>{strings.snapshotLabel(upTo)}</span>
+      <span className={styles.snapshotText}>{strings.snapshotLabel(reach)}</span>
     </div>
   );
 }

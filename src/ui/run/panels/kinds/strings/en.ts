@@ -59,7 +59,8 @@ const en = {
     /** Shown with the node's name when the plugin provides only the epoch. */
     promisedLabel: (epoch: string) => `promised ${epoch}`,
     snapshot: (node: NodeId, text: string) => named(node, text),
-    snapshotLabel: (upTo: number) => `≤ ${upTo}`,
+    snapshotLabel: (upTo: number) => `snapshot to ${upTo}`,
+    endsAt: (corner: string, end: number) => `ends at ${corner} ${end}`,
     arrows: 'Votes that force a value',
   },
   ladder: {

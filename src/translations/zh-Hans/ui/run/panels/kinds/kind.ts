@@ -43,7 +43,8 @@ export const table = translate<typeof kindStrings>('kind', {
     promised: named,
     promisedLabel: (epoch) => zh`已承诺 ${epoch}`,
     snapshot: named,
-    snapshotLabel: (upTo) => `≤ ${upTo}`,
+    snapshotLabel: (upTo) => `快照截至 ${upTo}`,
+    endsAt: (corner, end) => zh`止于 ${corner} ${end}`,
     arrows: '这些投票决定了必须沿用的值',
   },
   ladder: {
