@@ -10,6 +10,8 @@ import { idleLab } from '#testing/idle-lab.ts';
 import type { Scenario } from '#model/trace.ts';
 import { resizeRun, resizeStart } from './resize-run.ts';
 import { startWarning } from '#app/play/start/warning.ts';
+import { tell } from '#testing/story.ts';
+import { openLab } from '#testing/walk/walker.ts';
 import { sweep } from '#testing/sweep.ts';
 
 test.each([
@@ -44,4 +46,31 @@ test('the size that a verdict names works for the ends of logs, and keeps the un
     answer: 'yes',
     unchecked: ['n1: leader'],
   });
+});
+
+test.each([3, 4, 6, 7, 9])(
+  'with %i servers, the leader is still cut off from its majority',
+  { tags: 'slow' },
+  async (size) => {
+    const lab = await openLab('#/raft/minority-leader');
+    await resizeRun(lab, size);
+    const { branch, problem } = lab.store.getState();
+    const { ending } = await tell(raft, branch.scenario, 6_000);
+    expect(problem).toBeNull();
+    expect(ending.writes.map(({ fate }) => fate)).toEqual(['committed', 'lost', 'committed']);
+  },
+);
+
+test('a notice says that the experiment has changed if no side can have the majority', { tags: 'slow' }, async () => {
+  const lab = await openLab('#/raft/minority-leader');
+  await resizeRun(lab, 2);
+  expect(lab.store.getState().problem?.title).toBe('The experiment has changed');
+});
+
+test('the user’s own partition is kept, with a notice if new servers bridge it', { tags: 'slow' }, async () => {
+  const { scenario } = presetNamed(raft, 'minority-leader')!;
+  const lab = await idleLab(raft, scenario);
+  await resizeRun(lab, 7);
+  expect(lab.store.getState().branch.scenario.plan).toEqual(scenario.plan);
+  expect(lab.store.getState().problem?.title).toBe('The experiment has changed');
 });

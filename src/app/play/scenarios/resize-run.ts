@@ -13,6 +13,7 @@ import { envOf } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
+import { splitsAlike } from '#app/play/start/regroup.ts';
 import { startStrings } from '#app/play/start/strings/en.ts';
 import { translatePlan } from '#app/play/start/translate-plan.ts';
 import { startWarning } from '#app/play/start/warning.ts';
@@ -39,11 +40,14 @@ export async function resizeRun(lab: Lab, size: number): Promise<void> {
   await lab.screen.act(lab.run, () => lab.run.restartFrom(scenario, original), undefined);
   await startNodes(lab);
   const leftOut = base.plan.length - scenario.plan.length;
-  if (leftOut > 0)
-    lab.showProblem((language) => {
-      const { shortened, leftOut: explain } = startStrings[language].resize;
-      return { kind: 'choice', title: shortened, detail: explain(leftOut, originalSize) };
-    });
+  const clusterOf = (one: Scenario) => ({ plan: one.plan, servers: foundersOf(plugin, one) });
+  if (leftOut <= 0 && splitsAlike(clusterOf(base), clusterOf(scenario))) return;
+  lab.showProblem((language) => {
+    const strings = startStrings[language].resize;
+    return leftOut > 0
+      ? { kind: 'choice', title: strings.shortened, detail: strings.leftOut(leftOut, originalSize) }
+      : { kind: 'choice', title: strings.changed, detail: strings.splitsDifferently(originalSize) };
+  });
 }
 
 /** The original with the rules and settings that the user has changed, but without the effects of earlier resizing. */

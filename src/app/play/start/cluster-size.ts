@@ -4,6 +4,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
+import { actorsIn, regroup } from './regroup.ts';
 import { resized } from './resize.ts';
 
 export function foundersOf(plugin: ProtocolPlugin, scenario: Scenario): readonly NodeId[] {
@@ -30,17 +31,29 @@ export function withClusterSize(plugin: ProtocolPlugin, scenario: Scenario, size
     const disk = disks[founders[hasCommonDisk ? 0 : i] ?? ''];
     return disk === undefined ? [] : [[id, disk]];
   });
+  const original = { plan: scenario.plan, servers: founders };
+  const cluster = {
+    servers: members,
+    added: members.slice(founders.length),
+    actors: actorsIn(original).flatMap((id) => names.get(id) ?? []),
+  };
   const changed: Scenario = {
     ...scenario,
     config: plugin.founders.resize(config, servers, size),
-    plan: scenario.plan.flatMap((line) => renameLine(line, names)),
+    plan: scenario.plan.flatMap((line, index) =>
+      renameLine(line, names).flatMap((one) => regroup(original, index, one, cluster)),
+    ),
     disks: Object.fromEntries(given),
   };
   return resized(plugin, changed, servers.length);
 }
 
-/** Leaves out a line that names a server without a new name. */
+/** Leaves out a line that names a server without a new name. A partition only loses that server, and must be regrouped. */
 export function renameLine([at, choice]: Planned, names: ReadonlyMap<NodeId, NodeId | undefined>): readonly Planned[] {
+  if (choice.type === 'partition') {
+    const groups = choice.groups.map((group) => group.flatMap((id) => (names.has(id) ? (names.get(id) ?? []) : id)));
+    return [[at, { ...choice, groups }]];
+  }
   let isKept = true;
   const rename = (id: NodeId): NodeId => {
     isKept &&= !names.has(id) || names.get(id) !== undefined;

@@ -12,6 +12,7 @@ import type { Millis, NodeId, Protocol } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { renameLine } from './cluster-size.ts';
+import { actorsIn, regroup } from './regroup.ts';
 import { keepValidLines } from './resize.ts';
 
 /** The page waits for the translation, so the names no longer change after this many events. */
@@ -21,7 +22,7 @@ const MAX_EVENTS = 5_000;
 export function translatePlan(plugin: ProtocolPlugin, original: Scenario, resized: Scenario): Scenario['plan'] {
   const { protocol } = plugin;
   const names = new Map([...original.servers, ...resized.servers].map((id) => [id, id]));
-  const named = new Set(original.plan.flatMap(([, choice]) => nodesOf(choice)));
+  const named = new Set(actorsIn(original));
   const exists = (id: NodeId): boolean => resized.servers.includes(names.get(id)!);
   let [before, after] = [initialWorld(protocol, original), initialWorld(protocol, resized)];
   let hasFollowers = false;
@@ -38,10 +39,14 @@ export function translatePlan(plugin: ProtocolPlugin, original: Scenario, resize
     // A server that was removed hands its part to one that has none. Without a leader, only requests can be moved.
     for (const id of hasFollowers || choice.type === 'request' ? nodesOf(choice) : []) {
       const spare = original.servers.find((other) => !named.has(other) && exists(other));
-      if (names.has(id) && !exists(id) && spare !== undefined) swapNames(names, id, names.get(spare)!);
+      if (names.has(id) && named.has(id) && !exists(id) && spare !== undefined) swapNames(names, id, names.get(spare)!);
     }
     const remaining = new Map([...names].map(([id, name]) => [id, exists(id) ? name : undefined]));
-    plan = keepValidLines(plugin, resized, [...plan, ...renameLine([at, choice], remaining)]);
+    const rename = (ids: readonly NodeId[]): readonly NodeId[] => ids.flatMap((id) => remaining.get(id) ?? []);
+    const { servers } = resized;
+    const cluster = { servers, added: rename(servers.slice(original.servers.length)), actors: rename([...named]) };
+    const lines = renameLine([at, choice], remaining).flatMap((line) => regroup(original, index, line, cluster));
+    plan = keepValidLines(plugin, resized, [...plan, ...lines]);
   }
   return plan;
 }

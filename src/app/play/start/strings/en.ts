@@ -36,6 +36,9 @@ const en = {
     refersTo: (node: string, removed: string) =>
       `${node}’s starting state refers to ${removed}, which would be removed.`,
     advice: 'Choose another number, or change the start first.',
+    changed: 'The experiment has changed',
+    splitsDifferently: (size: number) =>
+      `The script was written for a cluster of ${size}, and does not split this one in the same way.`,
     shortened: 'Part of the script is left out',
     leftOut: (steps: number, size: number) =>
       `${steps === 1 ? 'One step does' : `${steps} steps do`} not fit this cluster. The script was written for a cluster of ${size}.`,

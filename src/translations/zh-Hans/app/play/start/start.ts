@@ -7,6 +7,8 @@ export const table = translate<typeof startStrings>('start', {
     title: (size) => zh`无法把服务器数量改为 ${size}`,
     refersTo: (node, removed) => zh`${node} 的初始状态引用了将被移除的 ${removed}。`,
     advice: '请选择其他数量，或先修改初始状态。',
+    changed: '实验已改变',
+    splitsDifferently: (size) => zh`脚本是为 ${size} 个节点的集群编写的，在当前集群中造成的网络分区与原来不同。`,
     shortened: '已略去部分脚本',
     leftOut: (steps, size) => zh`有 ${steps} 步不适用于当前集群。脚本是为 ${size} 个节点的集群编写的。`,
   },
