@@ -6,6 +6,10 @@ import type { Voice } from '#app/narration/rounds/voice.ts';
 import { scenarioIdOf } from '#app/site/address/scenario-id.ts';
 import { presetNamed } from '#model/scenario-preset.ts';
 import { run } from '#library/index.ts';
+import { readingOf } from '#app/narration/rounds/stops.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
+import { readView } from '#testing/walk/view.ts';
+import { openLab } from '#testing/walk/walker.ts';
 import { openSaved } from './replayed.ts';
 import { savedIn } from './saved.ts';
 
@@ -49,3 +53,28 @@ test.each([6, 7])('the ring’s first story still runs with %i servers', { tags:
     Array.from({ length: servers }, () => 'up'),
   );
 });
+
+// 1.8.0 wrote the same links for these scenarios.
+test.each([
+  ['election-and-write', 'n3 leads term 1, and n1 and n2 follow it.'],
+  ['new-leader', null],
+  ['minority-leader', null],
+])(
+  'an old link to raft/%s keeps its title, its chapters and its conclusion',
+  { tags: 'slow' },
+  async (id, headline) => {
+    const saved = savedIn('format-9.txt').find(({ name }) => name === `raft/${id}`)!;
+    const { plugin, trace } = await openSaved(saved);
+    const { scenario } = presetNamed(plugin, id)!;
+    expect(trace.scenario.config['giveUpAfter']).not.toBe(scenario.config['giveUpAfter']);
+    const lab = await openLab(`#${saved.source}`);
+    const controller = controllerOf(lab);
+    for (await readView(lab); controller.canAdvance; await readView(lab)) await controller.next();
+    const text = headline ?? plugin.strings.en.scenarios[id]!.watch;
+    expect(await readView(lab)).toMatchObject({ story: id, kind: 'conclusion', text });
+    const { branch } = lab.store.getState();
+    const reading = await readingOf(branch, 'en');
+    const titles = (reading.voice.roundTable!.chapters![id] ?? []).map(({ title }) => title);
+    expect(reading.whole(branch).flatMap(({ chapter }) => chapter ?? [])).toEqual(titles);
+  },
+);

@@ -2,7 +2,7 @@
 import type { Branch } from '#app/run/branch.ts';
 import { findDifference } from '#app/share/scenario-difference.ts';
 import type { Millis } from '#model/protocol.ts';
-import { openingScenario } from '#model/scenario-preset.ts';
+import { openingScenario, versionsOf } from '#model/scenario-preset.ts';
 import type { Round } from '#model/story.ts';
 import type { Voice } from './voice.ts';
 
@@ -22,10 +22,14 @@ export function findPoint(
   if (branch.script.some(([after]) => after < seq)) return null;
   if (!rounds.some(({ key, to }) => key === 'event' && to <= seq)) return null;
   // `isScenarioOf` would overlook a change to one of the newer rules or settings.
-  const preset = plugin.scenarios.find(
-    ({ scenario }) =>
-      scenario.plan.length === branch.scenario.plan.length &&
-      findDifference(plugin.protocol, scenario, branch.scenario) === null,
+  const preset = plugin.scenarios.find((one) =>
+    versionsOf(one).some(
+      (version) =>
+        version.plan.length === branch.scenario.plan.length &&
+        findDifference(plugin.protocol, version, branch.scenario) === null &&
+        // The description does not fit a former version with another seed or plan.
+        findDifference(plugin.protocol, version, one.scenario, ['config']) === null,
+    ),
   );
   // The first story and its unlisted predecessors show the normal case, whose point is the final state.
   if (preset === undefined || preset.unlisted || preset === openingScenario(plugin)) return null;

@@ -33,8 +33,10 @@ export function scenarioIdOf(plugin: ProtocolPlugin, shared: Scenario): string |
   );
   const { settings } = plugin.protocol;
   const original = settings.filter(({ later }) => later === undefined);
+  const distance = (by: readonly Setting[], preset: ScenarioPreset): number =>
+    Math.min(...versionsOf(preset).map((version) => countDifferences(by, version, shared)));
   const compare = (by: readonly Setting[], a: ScenarioPreset, b: ScenarioPreset): number =>
-    countDifferences(by, a.scenario, shared) - countDifferences(by, b.scenario, shared);
+    distance(by, a) - distance(by, b);
   return candidates.toSorted((a, b) => compare(original, a, b) || compare(settings, a, b))[0]?.id ?? null;
 }
 

@@ -7,7 +7,7 @@ import { DISK_SPECS } from './disks.ts';
 import { FIRST_SCENARIOS, USUAL_SCENARIO } from './first-election.ts';
 import { LEASE_SPECS } from './leases.ts';
 import { PRE_VOTE_SPECS } from './pre-votes.ts';
-import { CALM, STORY_SPECS } from './stories.ts';
+import { FEW_ATTEMPTS, STORY_SPECS } from './stories.ts';
 
 type RaftSpec = PresetSpec<RaftRule, RaftProperty>;
 
@@ -95,7 +95,7 @@ const SPECS = {
   'minority-leader': {
     clients: ['c1', 'c2'],
     network: FIXED_LATENCY,
-    config: CALM.config,
+    ...FEW_ATTEMPTS,
     plan: `
       20ms   fire n1 election
       200ms  request c1>n1 put x 1

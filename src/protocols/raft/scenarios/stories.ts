@@ -21,12 +21,19 @@ export const CALM = {
   },
 } as const;
 
+/** A client gives up after three attempts. In a minute, an isolated server would raise its term to over 100. */
+export const FEW_ATTEMPTS = {
+  config: { ...CALM.config, giveUpAfter: 8_000 },
+  formerly: { config: CALM.config },
+} as const;
+
 const FIRST_ENTRY = { currentTerm: 1, log: [{ term: 1, command: 'put x 1' }] };
 
 export const STORY_SPECS = {
-  'election-and-write': { ...CALM, plan: '600ms request c1>leader put x 1', until: 900 },
+  'election-and-write': { ...CALM, ...FEW_ATTEMPTS, plan: '600ms request c1>leader put x 1', until: 900 },
   'new-leader': {
     ...CALM,
+    ...FEW_ATTEMPTS,
     plan: `
       600ms  request c1>leader put x 1
       800ms  crash leader
