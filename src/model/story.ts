@@ -79,6 +79,8 @@ export interface Line<P = Params, E = Scene> {
   readonly isTentative?: true;
   /** The step undoes progress. After this many without a fault or a request, the run is repeating itself, and its story ends. */
   readonly endsAfter?: number;
+  /** That count starts again if the last result has lasted for this long. */
+  readonly lastingMs?: Millis;
   /** Only the first case is told until the next fault, even if others follow at once. It suits events under load. */
   readonly once?: true;
   /** It moves to the details if the round has anything else to say. */

@@ -3,7 +3,7 @@
  * last fault, and a node's third retry without a result, together with whatever that retry sets off. A retry that is
  * going to succeed is always narrated. Once the run repeats itself, only the ends of requests are.
  */
-import type { NodeId } from '#model/protocol.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
 import { isOverdue, type Moment, type Packet } from '#model/world.ts';
 import { isReply, type Beat } from './beats.ts';
 
@@ -41,6 +41,7 @@ export class Freshness {
   private setbacks = 0;
   /** How many more of them mean that the run is repeating itself. With one left, a retry is narrated only once. */
   private setbacksLeft = Infinity;
+  private lastResultAt: Millis = 0;
   /** How many hopeless steps were narrated since the last fault or request. */
   private hopelessSteps = 0;
   /** The nodes whose retries were left out since the last result or fault. */
@@ -57,6 +58,7 @@ export class Freshness {
     copy.retrying = new Set(this.retrying);
     copy.setbacks = this.setbacks;
     copy.setbacksLeft = this.setbacksLeft;
+    copy.lastResultAt = this.lastResultAt;
     copy.hopelessSteps = this.hopelessSteps;
     copy.isDisturbed = this.isDisturbed;
     copy.notes = this.notes;
@@ -132,9 +134,14 @@ export class Freshness {
   /** A new request makes the same steps worth telling again, even if the previous one got nowhere. */
   noteRequest(): void {
     this.hopelessSteps = 0;
+    this.forgetSetbacks();
+    this.attempts.clear();
+  }
+
+  /** The setbacks so far do not show that the run is repeating itself. */
+  forgetSetbacks(): void {
     this.setbacks = 0;
     this.setbacksLeft = Infinity;
-    this.attempts.clear();
   }
 
   private attemptsAt({ node, note }: Beat): number {
@@ -153,9 +160,11 @@ export class Freshness {
     this.attempts.set(`${node} ${note}`, this.attemptsAt(beat) + 1).set(note, 0);
     if (!this.notes.has(note)) this.notes = new Set([...this.notes, note]);
     if (line.isHopeless) this.hopelessSteps += 1;
-    if (line.endsAfter !== undefined)
+    if (world.now - this.lastResultAt >= (line.lastingMs ?? Infinity)) this.forgetSetbacks();
+    else if (line.endsAfter !== undefined)
       this.setbacksLeft = Math.min(this.setbacksLeft - 1, line.endsAfter - ++this.setbacks);
     if (line.weight === 'result') {
+      this.lastResultAt = world.now;
       this.attempts.clear();
       this.retrying.clear();
     }

@@ -6,9 +6,13 @@ import { narrateFailure, type RunOutcome } from '#app/narration/verdicts/outcome
 import { joinSentences } from '#base/prose.ts';
 import { worstResult } from '#checks/property-states.ts';
 import { predictionsIn } from './outlook.ts';
+import type { Reading } from './reading.ts';
 import type { Voice } from './voice.ts';
 
-export type NewFailure = Pick<RunOutcome, 'state' | 'text'>;
+export interface NewFailure extends Pick<RunOutcome, 'state' | 'text'> {
+  /** Its event, if that is known. */
+  readonly seq: number | null;
+}
 
 /** The worst of the properties that failed after event `since`, up to event `seq`. */
 export function failureSince(
@@ -26,9 +30,18 @@ export function failureSince(
   return (
     worst && {
       state: worst.state,
+      seq: worst.failure!.seq,
       text: nameOperations(narrateFailure(plugin, language, worst), branch, seq, language),
     }
   );
+}
+
+/** The worst failure up to event `seq`. A checker speaks in the present tense, so this says when it happened. */
+export function tellEarlierFailure(reading: Reading, branch: Branch, seq: number): string | null {
+  const failure = failureSince(reading.voice, branch, 0, seq);
+  if (failure === null) return null;
+  const round = failure.seq === null ? null : (reading.latest(branch, failure.seq - 1)?.number ?? 0) + 1;
+  return joinSentences([reading.voice.strings.earlier(round), failure.text]);
 }
 
 /** The sentences of the outlook at event `seq` that it did not have at event `since`. */

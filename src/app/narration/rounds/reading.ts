@@ -6,6 +6,7 @@ import { extend, isAttached, type Branch } from '#app/run/branch.ts';
 import { countWhile } from '#base/binary-search.ts';
 import { joinSentences } from '#base/prose.ts';
 import { apply } from '#kernel/kernel.ts';
+import { leaderOf } from '#kernel/plan.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Ending, Round } from '#model/story.ts';
@@ -25,6 +26,8 @@ const QUIET_EVENTS = 3_000;
 export const MOST_EVENTS_AHEAD = 20_000;
 /** After this long without a round, the story ends before routine messages for paused nodes fill the network. */
 const IDLE_MS = 5_000;
+/** Even a calm cluster is simulated this far ahead, so that Play does not run past its next round. */
+const LEAST_AHEAD_MS = 1_000;
 /** After a fault or an undo, at most this many events are read again. */
 const CHECKPOINT_EVENTS = 256;
 
@@ -254,7 +257,7 @@ export class Reading {
     const schedule = clockScheduler(scenario);
     while (!future.isOver && !isEnough(future)) {
       const { world } = future.tip.moments.at(-1)!;
-      const next = isTooFar(world, future) ? null : schedule(world);
+      const next = isTooFar(world, future) || this.isCalmDespiteLoss(future, world) ? null : schedule(world);
       future.isOver = next === null;
       if (next === null) break;
       const moment = apply(plugin.protocol, scenario, world, next[1], next[0]);
@@ -269,10 +272,23 @@ export class Reading {
     return future;
   }
 
+  /** Random loss deposes every leader sooner or later. An election minutes later is not part of this story. */
+  private isCalmDespiteLoss(future: Future, world: World): boolean {
+    const { now, network, links, nodes } = world;
+    if (now - future.head.world.now < LEAST_AHEAD_MS || !this.voice.roundTable?.electsLeaders) return false;
+    const isLossy = (one?: { readonly loss?: number | null }): boolean => (one?.loss ?? 0) > 0 && one!.loss! < 1;
+    if (!isLossy(network) && !Object.values(links).some(isLossy)) return false;
+    // A long timeout that is still running may yet lead to a round.
+    const isWaiting = Object.values(nodes).some(
+      ({ status, timers }) => status === 'up' && Object.values(timers).some(({ set }) => now - set > IDLE_MS / 2),
+    );
+    return !isWaiting && leaderOf(this.voice.plugin.protocol, world) !== null && this.isIdle(future, world);
+  }
+
   private isIdle({ narrator, rounds, scenario }: Future, { now, seq, planned }: World): boolean {
     if (planned < scenario.plan.length || narrator.stalledSince(seq).clients.length > 0) return false;
-    const latest = narrator.open() ?? rounds.at(-1) ?? this.rounds.at(-1);
-    return now - (latest?.at ?? 0) >= IDLE_MS;
+    const latest = narrator.openAt ?? (rounds.at(-1) ?? this.rounds.at(-1))?.at;
+    return now - (latest ?? 0) >= IDLE_MS;
   }
 }
 

@@ -119,7 +119,7 @@ describe('the turning point', () => {
 
   test('is not a retry that also occurs without faults', async () => {
     const told = await explain(zab, '1ms', 'crash n1');
-    expect(textsOf(told).join()).toContain('n2 contacted n3, which did not consider itself the leader');
+    expect(textsOf(told).join()).toContain('n2 contacted n3 before n3 had finished its election');
     expect(told.ending.turningPoint).toBeUndefined();
   });
 

@@ -1,5 +1,7 @@
 /** The lines of Multi-Paxos's story about phase 1 and leaders. */
+import { numberSetting } from '#protocols/multi-paxos/node/settings.ts';
 import type { MultiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-story.ts';
+import { LASTING_TIMEOUTS } from '#protocols/shared/kit/story/depositions.ts';
 import { explained, explainedOnce } from '#protocols/shared/kit/story/notes.ts';
 import { adoptsHighest, notesOf, tallyOf, type LogLines } from './scene.ts';
 
@@ -64,11 +66,14 @@ export function phase1Lines(strings: MultiPaxosStoryStrings): LogLines {
 export function preemptionLines(strings: MultiPaxosStoryStrings): LogLines {
   const { names } = strings;
   return {
-    preempted: ({ role }) => ({
+    preempted: ({ role }, { state }) => ({
       name: names.preempted,
       weight: 'step',
       same: byBallot,
-      ...(role === 'leading' && { endsAfter: MOST_PREEMPTED }),
+      ...(role === 'leading' && {
+        endsAfter: MOST_PREEMPTED,
+        lastingMs: LASTING_TIMEOUTS * numberSetting(state.env, 'electionTimeout'),
+      }),
       say: ({ by }, { node }) => strings.yields(node, by, role === 'leading'),
     }),
     abandons: {

@@ -5,11 +5,12 @@ import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
 import type { Moment } from '#model/world.ts';
 import { isVoter, mayCampaign } from '#protocols/raft/node/configuration.ts';
+import { numberSetting } from '#protocols/raft/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/raft/node/state.ts';
 import { raftConclusionStrings } from '#protocols/raft/strings/en-conclusion.ts';
 import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
 import { memoryOf, type RaftMoment } from '#protocols/raft/verify/records.ts';
-import { depositionsIn, isRecurring } from '#protocols/shared/kit/story/depositions.ts';
+import { depositionsIn, endsOfShortTerms, isRecurring } from '#protocols/shared/kit/story/depositions.ts';
 import { deposerAt, MOST_DEPOSED } from './elections.ts';
 
 export function withDisruptions<S extends Summary>(
@@ -41,15 +42,23 @@ export function withDisruptions<S extends Summary>(
         ...(summary.suggestions ?? []),
       ],
     };
-  if (isRecurring(depositions, MOST_DEPOSED.byVoter, world.now))
-    return lead({ rank: 'blocked', text: strings.unstable(depositions.length) });
+  const leaderBefore = (end: Moment) => memoryOf(moments[end.world.seq - 1]!.world.nodes[end.node!])!;
+  const unwilling = depositions.filter((end) => leaderBefore(end).leading?.transfer == null);
+  const short = endsOfShortTerms(
+    moments,
+    unwilling,
+    'leader',
+    numberSetting(leaderBefore(last).env, 'electionTimeout'),
+  );
+  if (isRecurring(short, MOST_DEPOSED.byVoter, world.now))
+    return lead({ rank: 'blocked', text: strings.unstable(short.length) });
   // Under traffic, that round is long past, and the turning point tells only how the election went.
   if (depositions.length === 1 && background.size > 0 && isForcedByReturn(moments, last, node))
     return { ...summary, statements: [...summary.statements, { rank: 'state', text: strings.forcedElection(node) }] };
-  if (depositions.length === 1) return summary;
+  if (short.length < 2) return summary;
   return {
     ...summary,
-    statements: [...summary.statements, { rank: 'state', text: strings.wasUnstable(depositions.length) }],
+    statements: [...summary.statements, { rank: 'state', text: strings.wasUnstable(short.length) }],
   };
 }
 

@@ -7,9 +7,11 @@ import type { Moment } from '#model/world.ts';
 import { isQuorum, isVoter } from '#protocols/raft/node/configuration.ts';
 import { lastIndex } from '#protocols/raft/node/log.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
+import { numberSetting } from '#protocols/raft/node/settings.ts';
 import type { ServerDurable } from '#protocols/raft/node/state.ts';
 import type { RaftStoryStrings } from '#protocols/raft/strings/en-story.ts';
 import { memoryOf, type RaftWorld } from '#protocols/raft/verify/records.ts';
+import { LASTING_TIMEOUTS } from '#protocols/shared/kit/story/depositions.ts';
 import { discardedWrites, isJoint, tallyOf, type RaftLines, type RaftScene } from './scene.ts';
 
 /** A run concludes once this many leaders in a row were deposed. */
@@ -218,6 +220,7 @@ export function leaderLines(strings: RaftStoryStrings): RaftLines {
         : {
             ...stepDown,
             endsAfter: MOST_DEPOSED[isVoter(state.config, deposerAt(moment)) ? 'byVoter' : 'byRemoved'],
+            lastingMs: LASTING_TIMEOUTS * numberSetting(state.env, 'electionTimeout'),
             say({ term }, group) {
               if (group.moment.packet!.message.type === 'RequestVote' && !isVoter(state.config, from))
                 return strings.isDisrupted(group.node, term, from);

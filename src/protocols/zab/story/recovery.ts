@@ -2,6 +2,7 @@
 import { joinSentences } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { txnAt } from '#protocols/zab/node/history.ts';
 import { ruleOn } from '#protocols/zab/node/rules.ts';
 import { isObserver, isQuorum } from '#protocols/zab/node/settings.ts';
@@ -22,12 +23,11 @@ export function discoveryLines(strings: ZabStoryStrings): ZabLines {
       weight: 'step',
       retry: true,
       same: ({ leader }, { state }) => [leader, state.round],
-      say: ({ leader }, { nodes, scenes }) =>
-        strings.refused(
-          nodes,
-          leader,
-          scenes.every((scene) => scene.also('connection-refused') !== undefined),
-        ),
+      say({ leader }, { nodes, scenes, world }) {
+        const wasRefused = scenes.every((scene) => scene.also('connection-refused') !== undefined);
+        const isElected = memoryOf(world.nodes[leader])?.role === 'LEADING';
+        return wasRefused && isElected ? strings.tooEarly(nodes, leader) : strings.refused(nodes, leader, wasRefused);
+      },
     },
     'learner-connected': shortCount(strings, names.followerInfo, ({ connected }) => connected),
     'proposes-epoch': {

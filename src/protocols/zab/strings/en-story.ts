@@ -145,6 +145,8 @@ const en = {
   counterFull: (leader: NodeId) =>
     `${leader} has used up the transaction numbers of its epoch, so it steps down and starts an election.`,
 
+  tooEarly: (nodes: Nodes, leader: NodeId) =>
+    `${nodeList(nodes)} contacted ${leader} before ${leader} had finished its election, and will try again.`,
   refused: (nodes: Nodes, leader: NodeId, wasRefused: boolean) =>
     wasRefused
       ? `${nodeList(nodes)} contacted ${leader}, which did not consider itself the leader, and will try again.`

@@ -77,7 +77,7 @@ export const englishView = {
     REQUEST: 'request',
     SYNC: 'sync',
     EXPIRED: 'session expired',
-    REFUSED: 'not leading',
+    REFUSED: 'try again',
   },
   tabs: { phases: 'Phases', history: 'History', leader: 'Leader', reads: 'Reads' },
   panels: {

@@ -24,6 +24,6 @@ export const zabStageStrings = defineStrings('zab-stage', {
     UPTODATE: 'up to date',
     SYNC: 'sync',
     EXPIRED: 'session expired',
-    REFUSED: 'not the leader',
+    REFUSED: 'try again',
   },
 });

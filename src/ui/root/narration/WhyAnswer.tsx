@@ -1,6 +1,6 @@
 /** The answer to Why?, in the place of the second line. */
 import { useEffect, useMemo } from 'react';
-import { failureSince } from '#app/narration/rounds/news.ts';
+import { tellEarlierFailure } from '#app/narration/rounds/news.ts';
 import { whyOf } from '#app/play/stepping/why-state.ts';
 import { explainEvent, explainRound, type WhyAnswer as Answer } from '#app/play/stepping/why.ts';
 import { inPageNotation } from '#app/plugins/page-notation.ts';
@@ -45,18 +45,19 @@ export function WhyAnswer() {
 }
 
 function useAnswer(): Answer | null {
-  const voice = useReading()?.voice;
+  const reading = useReading();
   const round = useRound().current?.round;
   const { branch } = useNow();
   const caption = useCaptionEvent(round);
   // Some answers need the event itself, which a round that is still playing has not reached.
   const known = Math.min(caption ?? round?.to ?? 0, branch.moments.length - 1);
   return useMemo(() => {
-    if (voice === undefined) return null;
+    if (reading === null) return null;
+    const { voice } = reading;
     if (caption !== undefined || round === undefined) return explainEvent(voice, branch, known);
     const answer = explainRound(voice, branch, round);
     // A failure appears only in its own round, so a reader who arrives later finds it here.
-    const earlier = failureSince(voice, branch, 0, Math.min(known, round.from - 1));
-    return earlier === null ? answer : { ...answer, lines: [...answer.lines, earlier.text] };
-  }, [voice, branch, round, caption, known]);
+    const earlier = tellEarlierFailure(reading, branch, Math.min(known, round.from - 1));
+    return earlier === null ? answer : { ...answer, lines: [...answer.lines, earlier] };
+  }, [reading, branch, round, caption, known]);
 }

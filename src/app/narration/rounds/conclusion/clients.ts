@@ -8,7 +8,7 @@ import { stopsRequests } from '#model/clients.ts';
 import type { ConclusionLine } from '#model/conclusion.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { serverOf } from '#model/operation.ts';
-import { isLinkOpen } from '#model/reach.ts';
+import { isLinkOpen, reaches } from '#model/reach.ts';
 import { resultText } from '#model/result.ts';
 import { assignmentsIn, keyReadBy } from '#model/strings/en-phrases.ts';
 import type { Moment } from '#model/world.ts';
@@ -92,8 +92,12 @@ function toldRequest({ plugin, roundTable }: Voice, operation: Operation, moment
   return { command, outcome, result: result.length > LONGEST_RESULT ? '' : result };
 }
 
-/** Says so if the client's latest message went to a server that cannot respond. */
-function obstacleOf({ language }: Voice, { client }: Operation, moments: readonly Moment[]): readonly string[] {
+/** Says so if the client's latest message went to a server that cannot respond, unless that began after the request ended. */
+function obstacleOf(
+  { language }: Voice,
+  { client, returned }: Operation,
+  moments: readonly Moment[],
+): readonly string[] {
   const { world } = moments.at(-1)!;
   const sending = moments.findLast(
     ({ node, effects }) => node === client && effects.some(({ type }) => type === 'send'),
@@ -101,7 +105,8 @@ function obstacleOf({ language }: Voice, { client }: Operation, moments: readonl
   const [to, ...others] = new Set(sending?.effects.flatMap((effect) => (effect.type === 'send' ? [effect.to] : [])));
   const status = world.nodes[to ?? '']?.status;
   if (to === undefined || status === undefined || others.length > 0) return [];
-  if (status === 'up' && isLinkOpen(world, client, to)) return [];
+  const atEnd = returned === null ? world : moments[returned.seq]!.world;
+  if (reaches(world, client, to) || reaches(atEnd, client, to)) return [];
   return [conclusionStrings[language].lastAsked(client, to, status === 'up' ? 'cut' : status)];
 }
 

@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { failureSince, outlookSince } from '#app/narration/rounds/news.ts';
+import { failureSince, outlookSince, tellEarlierFailure } from '#app/narration/rounds/news.ts';
 import { isolate } from '#kernel/partitions.ts';
 import type { LogPanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
@@ -136,6 +136,10 @@ test('blocking and its outlook are told once, and not after the repair', async (
   const { story, branch, stops } = blocked;
   const spans = stops.map((stop, index) => [story.voice, branch, stops[index - 1] ?? stop - 1, stop] as const);
   expect(spans.flatMap((span) => failureSince(...span)?.text ?? [])).toEqual([expect.stringMatching(/^n2 is blocked/)]);
+  const round = story.reading.whole(branch).findIndex(({ to }) => failureSince(story.voice, branch, 0, to)) + 1;
+  expect(tellEarlierFailure(story.reading, branch, stops.at(-1)!)).toContain(
+    `Earlier, in round ${round}: n2 is blocked`,
+  );
   expect(spans.filter((span) => outlookSince(...span).includes('blocked'))).toHaveLength(1);
   const { text, facts, failed } = finaleOf(clickCard(tryThis(blocked, 'Restart n1'), 'n1', 'transact')).conclusion;
   expect(JSON.stringify([text, facts])).not.toContain('blocked');

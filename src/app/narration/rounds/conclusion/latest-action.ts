@@ -44,6 +44,16 @@ export function remember({ world, operations }: EndOfRun, statements: readonly S
   return { world, texts: new Set(old.map(({ text }) => text)) };
 }
 
+/** A read that had already failed is no news either, even if a fault or repair has changed its sentence. */
+export function oldTextsIn({ end, accounts, statements }: Findings, earlier: Earlier): ReadonlySet<string> {
+  const writes = new Set(accounts.map(({ write }) => write.op));
+  const failed = new Set(
+    end.operations.flatMap(({ op, returned }) => (returned?.outcome === 'fail' && !writes.has(op) ? op : [])),
+  );
+  const retold = statements.filter(({ about = [] }) => about.length > 0 && about.every((op) => failed.has(op)));
+  return new Set([...earlier.texts, ...retold.map(({ text }) => text)]);
+}
+
 function linksOf(world: World, node: NodeId, servers: readonly NodeId[]): readonly NodeId[] {
   return servers.filter(
     (other) => other === node || (isLinkOpen(world, node, other) && isLinkOpen(world, other, node)),

@@ -99,17 +99,17 @@ test.each(['redis-lock', 'redlock'])('%s says that its connections do not duplic
     expect(out).toContain(`${place}. However, the servers’ connections never duplicate`);
 });
 
-const tellUnevenRaft = () =>
+const tellUnevenRaft = (loss = '30%') =>
   tellBranch(
-    playVariation(raft, 'election-and-write until 30000ms / 510ms loss 30% / 510ms slow n1-n2,n1-n3 13-210ms'),
+    playVariation(raft, `election-and-write until 30000ms / 510ms loss ${loss} / 510ms slow n1-n2,n1-n3 13-210ms`),
     'en',
   );
 
 test('if no leader lasts, the write’s fate follows the faults', async () => {
-  const { ending } = await tellUnevenRaft();
+  const { ending } = await tellUnevenRaft('40%');
   expect([ending, ...ending.facts.slice(0, 2)].map(({ text }) => text)).toEqual([
-    'No leader lasts: new elections have deposed 4 in a row.',
-    'Faults remain: 30 % of messages are lost; n1’s links are slow.',
+    'No leader lasts: new elections have deposed 10 in a row.',
+    'Faults remain: 40 % of messages are lost; n1’s links are slow.',
     'x = 1 is committed, and c1 knows it.',
   ]);
 });

@@ -24,6 +24,6 @@ export const table = translate<typeof zabStageStrings>('zab-stage', {
     UPTODATE: '已是最新',
     SYNC: 'sync',
     EXPIRED: '会话已过期',
-    REFUSED: '不是 Leader',
+    REFUSED: '稍后重试',
   },
 });

@@ -127,6 +127,7 @@ export const table = translate<typeof zabStoryStrings>('zabStory', {
   lacksQuorum: (leader) => zh`${leader} 的 Follower 已凑不够 Quorum，于是它退位并发起选举。`,
   counterFull: (leader) => zh`${leader} 用完了本 epoch 的事务编号，于是退位并发起选举。`,
 
+  tooEarly: (nodes, leader) => zh`${nodeList(nodes)} 联系 ${leader} 时，${leader} 还没结束选举，所以稍后会重试。`,
   refused: (nodes, leader, wasRefused) =>
     zh`${wasRefused ? zh`${leader} 当时不认为自己是 Leader，所以` : ''}${nodeList(nodes)} 没能连上 ${leader}，稍后会重试。`,
   fallsShort: (leader, have, need) => zh`${leader} 需要 ${need} 个节点，算上自己却只有 ${have} 个，凑不够 Quorum。`,

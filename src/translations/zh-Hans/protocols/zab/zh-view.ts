@@ -77,7 +77,7 @@ export const chineseView = {
     REQUEST: '请求',
     SYNC: 'sync',
     EXPIRED: '会话已过期',
-    REFUSED: '不是 Leader',
+    REFUSED: '稍后重试',
   },
   tabs: { phases: '阶段', history: '事务历史', leader: 'Leader', reads: '读取' },
   panels: {
