@@ -82,7 +82,7 @@ function checkRules({ branch }: Leg, choices: readonly Choice[], was: Screen, no
     fateIn(was, op) === fateIn(now, op) &&
     !/"open"/.test(fateIn(now, op));
   const placeIn = (world: World, node: string) =>
-    `${world.nodes[node]!.status} ${servers.filter((other) => isLinkOpen(world, node, other))}`;
+    `${world.nodes[node]!.status} ${servers.filter((other) => isLinkOpen(world, node, other)).join()}`;
   const touched = servers.filter((node) => placeIn(was.world, node) !== placeIn(now.world, node));
   const earlier = [was.text, ...was.facts.map(({ text }) => text)].join(' ');
   const news = now.shown

@@ -67,13 +67,13 @@ export function regroup(
 function describeSplits(cluster: Cluster): readonly string[] {
   return cluster.plan.flatMap(([, choice], index) => {
     if (choice.type !== 'partition' && choice.type !== 'cut') return [];
-    const cut = choice.type === 'cut' ? choice.links : linksBetween(choice.groups);
+    const cut = choice.type === 'partition' ? linksBetween(choice.groups) : choice.links;
     const running = runningAt(cluster, index);
     const side = new Set(running.slice(0, 1));
     for (const a of side)
       for (const b of running) if (!cut.includes(linkId(a, b)) && !cut.includes(linkId(b, a))) side.add(b);
     if (side.size === running.length) return 'connected';
-    return choice.type === 'cut' ? 'split' : `majority ${majorityIn(choice.groups, cluster.servers)}`;
+    return choice.type === 'partition' ? `majority ${majorityIn(choice.groups, cluster.servers)}` : 'split';
   });
 }
 

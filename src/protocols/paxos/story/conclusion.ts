@@ -70,6 +70,10 @@ export function paxosConcluder(language: Language): Concluder {
   });
 }
 
+function tellObstacle({ id, text, isHalt = false }: Prediction, unable: readonly NodeId[]): Statement {
+  return { rank: 'state', text, about: [id!, ...unable], isLasting: isHalt };
+}
+
 function summarise(end: End, language: Language): Summary {
   const strings = paxosConclusionStrings[language];
   const { world, scenario, observed } = end;
@@ -97,16 +101,7 @@ function summarise(end: End, language: Language): Summary {
   const voters = decisive?.votes.filter((vote) => vote.value === value).map(({ node }) => node) ?? [];
   const troubles: readonly Statement[] = [
     ...statementAbout(trying, isDuel ? strings.duel : strings.trying),
-    ...(obstacle === undefined
-      ? []
-      : [
-          {
-            rank: 'state',
-            text: obstacle.text,
-            about: [obstacle.id!, ...unable],
-            isLasting: obstacle.isHalt === true,
-          } as const,
-        ]),
+    ...(obstacle === undefined ? [] : [tellObstacle(obstacle, unable)]),
     ...tellStopped(end, language),
   ];
   // If nothing is chosen, the first trouble is part of the headline.
@@ -116,13 +111,10 @@ function summarise(end: End, language: Language): Summary {
     : { text: joinSentences([strings.nothingChosen, ...reasons.map(({ text }) => text)]) };
   const questions = identify(strings.questions);
   const isLate = end.failures.some(({ name, isViolated }) => isViolated && name === 'DecidedInTime');
+  const rankOfNothing = isLate && isDuel ? 'harm' : ballots.length > 0 ? 'blocked' : 'state';
   const main: Statement =
     value === undefined
-      ? {
-          ...nothing,
-          about: reasons[0]?.about ?? [],
-          rank: isLate && isDuel ? 'harm' : ballots.length > 0 ? 'blocked' : 'state',
-        }
+      ? { ...reasons[0], ...nothing, rank: rankOfNothing, isBare: false }
       : values.length > 1
         ? tellConflict(end, values, language)
         : tellChoice(end, value, aware, language);
