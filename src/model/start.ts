@@ -96,4 +96,6 @@ export interface Founders {
   listedIn(scenario: Scenario): readonly NodeId[];
   /** The settings that make the first `size` of these servers the members. */
   resize(config: Scenario['config'], servers: readonly NodeId[], size: number): Scenario['config'];
+  /** The settings that give the servers places that are easy to read, without changing what the plan does. */
+  arrange?(scenario: Scenario): Scenario['config'];
 }

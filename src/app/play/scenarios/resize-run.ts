@@ -2,7 +2,7 @@
 import type { Lab } from '#app/lab.ts';
 import { problemIn } from '#app/share/scenario.ts';
 import { sentence, sentenceIn, type Sentence } from '#model/sentence.ts';
-import { foundersOf, withClusterSize } from '#app/play/start/cluster-size.ts';
+import { foundersOf, listsMembers, withClusterSize } from '#app/play/start/cluster-size.ts';
 import { emptyDiskOf } from '#app/play/start/larger.ts';
 import { startNodes } from './open-scenario.ts';
 import { completeStart } from '#app/share/complete-start.ts';
@@ -34,7 +34,7 @@ export async function resizeRun(lab: Lab, size: number): Promise<void> {
       return { kind: 'choice', title: title(size), detail: joinSentences([sentenceIn(result, language), advice]) };
     });
   // The names in the user's own plan are meant literally, and listed members have already been renamed.
-  const keepsNames = original.scenarioId === null || size === originalSize || plugin.founders?.listedIn(base).length;
+  const keepsNames = original.scenarioId === null || size === originalSize || listsMembers(plugin, base);
   const scenario = keepsNames ? result : { ...result, plan: translatePlan(plugin, original.scenario, result) };
   keepLeftOutFacts(original.scenario, scenario);
   await lab.screen.act(lab.run, () => lab.run.restartFrom(scenario, original), undefined);

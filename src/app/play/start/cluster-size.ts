@@ -2,6 +2,7 @@
 import { renameNodes } from '#model/choice-nodes.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
+import { formerSettings } from '#model/scenario-preset.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { actorsIn, regroup } from './regroup.ts';
@@ -16,6 +17,19 @@ export function foundersOf(plugin: ProtocolPlugin, scenario: Scenario): readonly
 
 /** The scenario with `size` members. Its spare servers follow them, as far as the limit allows. */
 export function withClusterSize(plugin: ProtocolPlugin, scenario: Scenario, size: number): Scenario {
+  const config = formerSettings(plugin, scenario.config);
+  if (config === scenario.config) return withMembers(plugin, scenario, size);
+  if (size === foundersOf(plugin, scenario).length) return scenario;
+  const former = withMembers(plugin, { ...scenario, config }, size);
+  return { ...former, config: plugin.founders?.arrange?.({ ...former, plan: scenario.plan }) ?? former.config };
+}
+
+/** Whether `withClusterSize` renames the servers in the plan itself. */
+export function listsMembers(plugin: ProtocolPlugin, scenario: Scenario): boolean {
+  return Boolean(plugin.founders?.listedIn({ ...scenario, config: formerSettings(plugin, scenario.config) }).length);
+}
+
+function withMembers(plugin: ProtocolPlugin, scenario: Scenario, size: number): Scenario {
   const { config, disks } = scenario;
   if (!plugin.founders?.listedIn(scenario).length) return resized(plugin, scenario, size);
   const founders = foundersOf(plugin, scenario);

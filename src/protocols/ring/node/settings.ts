@@ -26,7 +26,7 @@ export const RING_SETTINGS = [
   { key: 'writeQuorum', kind: 'number', value: 2, min: 1, max: LIMITS.servers, unit: '' },
   { key: 'sloppy', kind: 'switch', value: true },
   { key: 'conflicts', kind: 'choice', value: 'siblings', options: CONFLICTS },
-  { key: 'tokens', kind: 'number', value: 3, min: 1, max: MOST_TOKENS, unit: '' },
+  { key: 'tokens', kind: 'number', value: 3, min: 1, max: MOST_TOKENS, unit: '', overriddenBy: 'positions' },
   { key: 'positions', kind: 'text', value: '', later: { since: 5, before: '' } },
   { key: 'members', kind: 'text', value: '' },
   { key: 'racks', kind: 'text', value: '' },

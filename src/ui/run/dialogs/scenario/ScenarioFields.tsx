@@ -10,6 +10,7 @@ import { valueText } from '#ui/shared/format/value-text.ts';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { Field } from '#ui/shared/dialog/DialogFrame.tsx';
 import styles from '#ui/shared/dialog/dialogs.module.css';
+import { withSetting } from '#ui/run/panels/rules/rerun.ts';
 import { SettingInput, titleWithUnit } from '#ui/shared/dialog/SettingInput.tsx';
 import { dialogStrings } from '#ui/run/dialogs/strings/en.ts';
 
@@ -48,7 +49,7 @@ export function SettingFields({
         field(presets.setting, presetIn(presets, config), (next) => withPreset(plugin, config, String(next)))}
       <Fold title={strings.settings} state={strings.changed(changed)}>
         <div className={styles.pairs}>
-          {settings.map(({ setting, value }) => field(setting, value, (next) => ({ ...config, [setting.key]: next })))}
+          {settings.map(({ setting, value }) => field(setting, value, (next) => withSetting(config, setting, next)))}
         </div>
       </Fold>
     </>

@@ -23,10 +23,10 @@ export function withRuleToggled(scenario: Scenario, rule: RuleId): Partial<Scena
 /** Keeps only the settings that differ from their defaults. */
 export function withSetting(
   config: { readonly [key: string]: Plain },
-  { key, value }: Setting,
+  { key, value, overriddenBy = key }: Setting,
   next: Plain,
 ): { readonly [key: string]: Plain } {
-  const { [key]: _, ...rest } = config;
+  const { [key]: _, [overriddenBy]: __, ...rest } = config;
   return next === value ? rest : { ...rest, [key]: next };
 }
 

@@ -1,0 +1,108 @@
+/**
+ * Most of the ring's scenarios had three hashed tokens per server until 1.8.0. Whatever varies them must behave as it did.
+ * @module-tag slow
+ */
+import { expect, test } from 'vitest';
+import { resizeRun } from '#app/play/scenarios/resize-run.ts';
+import { scenarioIdOf } from '#app/site/address/scenario-id.ts';
+import { runOf } from '#checks/fuzz/fuzzer.ts';
+import { run } from '#library/index.ts';
+import { scenarioOf } from '#library/run.ts';
+import { baseForChanges } from '#model/scenario-preset.ts';
+import { printPlan } from '#model/text.ts';
+import { plugins } from '#protocols/index.ts';
+import ring from '#protocols/ring/index.ts';
+import { commandLine } from '#testing/command-line.ts';
+import { idleLab } from '#testing/idle-lab.ts';
+import { sample } from '#testing/sample.ts';
+
+const CONVERTED = ring.scenarios.filter(({ variesFormer }) => variesFormer);
+/** The plugin as it was before. */
+const former = {
+  ...ring,
+  scenarios: ring.scenarios.map(baseForChanges).map(({ variesFormer: _, ...preset }) => preset),
+};
+const PLAN = '100ms request c1 put y 1';
+
+test('only the scenarios that need virtual nodes have them', () => {
+  const ids = ring.scenarios.filter(({ scenario }) => scenario.config['tokens'] !== 1).map(({ id }) => id);
+  expect(ids.toSorted().join(' ')).toBe(
+    'join joining-not-written leave older-ring permanent-loss preference-lists smart-client',
+  );
+});
+
+test('old links keep their names', () => {
+  expect(CONVERTED.map(({ formerly }) => scenarioIdOf(ring, formerly!))).toEqual(CONVERTED.map(({ id }) => id));
+});
+
+test.each([
+  'run ring put-and-get --set tokens=8',
+  'run ring put-and-get --set positions=n1:10',
+  'run ring put-and-get --servers 6',
+  'run ring serve-unready --servers 4',
+  'run ring put-and-get --plan plan.txt',
+  'compare ring --scenario put-and-get --b-set tokens=8',
+  'compare ring --scenario put-and-get --b-plan plan.txt',
+])('“%s” uses the former ring', async (line) => {
+  const source = plugins.find(({ name }) => name === 'ring')!;
+  const outputOf = async (plugin: typeof ring): Promise<unknown> => {
+    const given = { plugins: [{ ...source, load: async () => plugin }], files: { 'plan.txt': PLAN } };
+    return JSON.parse((await commandLine(`${line} --json`, given)).out);
+  };
+  const output = await outputOf(ring);
+  expect(output).toHaveProperty('link');
+  expect(output).toEqual(await outputOf(former));
+});
+
+test('the library uses the former ring for its own plan, servers or tokens, but not for another seed', () => {
+  const configOf = (options: object) => scenarioOf(ring, { scenario: 'put-and-get', ...options }).scenario.config;
+  for (const options of [{ plan: PLAN }, { servers: 5 }, { settings: { tokens: 8 } }])
+    expect(configOf(options)).toHaveProperty('positions', '');
+  expect(configOf({ seed: 2 })).toHaveProperty('tokens', 1);
+});
+
+test('random tests with a rule off keep the run of every seed', async () => {
+  const tests = await ring.randomTests();
+  for (let seed = 1; seed <= 80; seed++)
+    expect(runOf(ring, tests, seed, ['write-quorum']).scenario).toEqual(
+      runOf(former, tests, seed, ['write-quorum']).scenario,
+    );
+});
+
+async function resizedOutcome(plugin: typeof ring, id: string, size: number) {
+  const preset = plugin.scenarios.find((one) => one.id === id)!;
+  const lab = await idleLab(plugin, preset.scenario);
+  await lab.run.restartFrom(preset.scenario, { scenarioId: id, scenario: preset.scenario });
+  await resizeRun(lab, size);
+  const { scenario } = lab.store.getState().branch;
+  const { laws, operations } = run('ring', {
+    scenario: id,
+    servers: scenario.servers,
+    settings: scenario.config,
+    plan: printPlan(scenario.plan),
+    until: preset.until,
+  });
+  const results = operations.map(({ outcome, result }) => [outcome, result]);
+  return { config: scenario.config, point: { plan: scenario.plan, results, laws } };
+}
+
+const SAMPLED = sample(
+  'resized rings',
+  CONVERTED.map(({ id }) => id),
+  { oneIn: 8 },
+);
+const RESIZED = [...new Set(['names-reused', 'put-and-get', ...SAMPLED])].flatMap((id) =>
+  [3, 5, 7].map((size) => ({ id, size })),
+);
+
+test.each(RESIZED)(
+  '$id with $size servers has the same plan, responses and verdicts as before',
+  async ({ id, size }) => {
+    expect((await resizedOutcome(ring, id, size)).point).toEqual((await resizedOutcome(former, id, size)).point);
+  },
+);
+
+test('a resized scenario about one key still has one token per server', async () => {
+  const { config } = await resizedOutcome(ring, 'hinted-handoff', 5);
+  expect(config).toMatchObject({ tokens: 1, positions: expect.stringMatching(/^n3:124 n4:196 n2:268 \S+ \S+$/) });
+});
