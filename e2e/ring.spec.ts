@@ -3,7 +3,7 @@ import type { Locator } from '@playwright/test';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { skipUnlessSampled } from './sampled.ts';
-import { partition } from './stage-checks.ts';
+import { expectClearStage, expectTorn, partition } from './stage-checks.ts';
 
 const listed = (lab: Lab, name: string): Locator => lab.cluster.getByRole('list', { name }).getByRole('listitem');
 const addButton = (lab: Lab): Locator => lab.faults.getByRole('button', { name: /^Add/ });
@@ -135,7 +135,7 @@ test('Now counts only the members of the ring', async ({ lab }) => {
   await expect(lab.sentence).toHaveText('Servers running: 5 of 5.');
 });
 
-test('a partition joins each side on the stage and in the grid, whose cells match their headers', async ({
+test('a partition marks each side on the stage and in the grid, whose cells match their headers', async ({
   lab,
   page,
 }) => {
@@ -145,8 +145,9 @@ test('a partition joins each side on the stage and in the grid, whose cells matc
     ['n2', 'n4', 'n5', 'n6'],
   ]);
   await expect(lab.cluster.locator('[data-tears]')).toHaveAccessibleName('Partition 2 | 3');
-  await expect(lab.cluster.locator('[data-island=torn]')).toHaveCount(1);
-  await expect(lab.cluster.locator('[data-moat]')).toHaveCount(2);
+  await expect(lab.cluster.locator('[data-side-of=n1], [data-side-of=n3]')).toHaveText(['B', 'B']);
+  await expect(lab.cluster.locator('[data-sides]')).toContainText('c1 reaches both sides');
+  await expect(lab.cluster.locator('[data-island]')).toHaveCount(0);
   await expect(listed(lab, 'Keys').locator('text')).toHaveCount(20);
   await expect(lab.picture.getByRole('rowheader', { name: 'side 1' }).getByRole('button')).toHaveText(['n1', 'n3']);
   await expect(lab.picture.getByRole('row').filter({ has: page.locator('[data-tear]') })).toContainText('n2');
@@ -163,4 +164,27 @@ test('a partition joins each side on the stage and in the grid, whose cells matc
     expect(row.length).toBeGreaterThan(20);
     expect(row.filter((key, column) => key !== '' && key !== headers![column])).toEqual([]);
   }
+});
+
+test('a straight tear separates the sides and counts the messages that are lost at it', async ({ lab, page }) => {
+  await openStory(lab, 'partition-siblings');
+  await page.evaluate(() => window.lab.screen.act(window.lab.run, () => window.lab.run.reach(515), 'stuck'));
+  await expect(lab.cluster.locator('[data-loss=n2]')).toHaveText('2 lost');
+  await expectTorn(
+    page,
+    [
+      ['n1', 'n2', 'c1'],
+      ['n3', 'n4', 'c2'],
+    ],
+    'during the writes',
+  );
+  await expectClearStage(lab, 'during the writes');
+});
+
+test('changing the tokens per server replaces the scenario’s positions', async ({ lab, page }) => {
+  await lab.open('#/ring/hinted-handoff?open=settings');
+  const tokens = page.getByLabel('Tokens per server').and(page.locator('input:not([type=range])'));
+  await tokens.fill('3');
+  await tokens.press('Enter');
+  await expect(lab.cluster.locator('[data-tick]')).toHaveCount(8);
 });

@@ -1,7 +1,7 @@
 /** What the stage must look like, whole and with a partition. */
 import type { Page } from '@playwright/test';
 import { expect, type Lab } from './lab.ts';
-import { labelProblems, sidesOn } from './stage-labels.ts';
+import { labelProblems, sidesOn, sidesOnRing } from './stage-labels.ts';
 
 /** A failure does not end the test, so that one run reports every subject. */
 export async function expectClearStage(lab: Lab, when: string): Promise<void> {
@@ -21,6 +21,11 @@ export async function expectTorn(page: Page, groups: readonly (readonly string[]
   const moats = await page
     .locator('[data-moat]')
     .evaluateAll((all) => all.map((one) => one.getAttribute('data-moat')!));
-  if (moats.length > 0) expect.soft(sorted(groups), when).toContain(moats.toSorted().join());
+  if ((await page.locator('[data-ring]').count()) > 0) {
+    // The ring draws only the first of its spare servers.
+    const shown = await sidesOnRing(page);
+    const drawn = groups.map((side) => side.filter((id) => shown.flat().includes(id)));
+    expect.soft(sorted(shown), when).toEqual(sorted(drawn));
+  } else if (moats.length > 0) expect.soft(sorted(groups), when).toContain(moats.toSorted().join());
   else expect.soft(sorted(await sidesOn(page)), when).toEqual(sorted(groups));
 }

@@ -104,3 +104,23 @@ export function sidesOn(page: Page): Promise<readonly (readonly string[])[]> {
     );
   });
 }
+
+/** The nodes on each side of a ring's tear, or else those with each letter. */
+export function sidesOnRing(page: Page): Promise<readonly (readonly string[])[]> {
+  const stage = page.getByRole('main').locator('svg[role=toolbar]').first();
+  return stage.evaluate((svg) => {
+    const tear = svg.querySelector<SVGPathElement>('[data-tear]');
+    const [a, b] = [0, 0.45].map((share) => tear?.getPointAtLength(share * tear.getTotalLength()));
+    const sides = new Map<unknown, string[]>();
+    for (const node of svg.querySelectorAll<SVGGElement>('[data-key^=node]')) {
+      const id = node.dataset['key']!.replace('node ', '');
+      const { e: x, f: y } = node.transform.baseVal.getItem(0).matrix;
+      const side =
+        a && b
+          ? (b.x - a.x) * (y - a.y) > (b.y - a.y) * (x - a.x)
+          : svg.querySelector(`[data-side-of=${id}]`)?.textContent;
+      sides.set(side, [...(sides.get(side) ?? []), id]);
+    }
+    return [...sides.values()];
+  });
+}

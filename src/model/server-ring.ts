@@ -100,6 +100,8 @@ export interface WalkStop {
   readonly isFallback: boolean;
   /** Why the walk stops here, such as 'first server after x'. */
   readonly reason: string;
+  /** The replicas for which it keeps a hint of the key, other than the one that it stands in for. */
+  readonly hints?: readonly NodeId[];
   /** What the server has, such as 'x = 1'. A `pending` value belongs to a write that has not been acknowledged. */
   readonly value: {
     readonly text: string;

@@ -93,3 +93,7 @@ test('the switch offers one to three copies, each with majority quorums', () => 
     [false, { copies: 3, readQuorum: 2, writeQuorum: 2 }],
   ]);
 });
+
+test('a replica lists the hints that it keeps for the others', () => {
+  expect(pictureAt('hints-count', 511).walk!.stops.map(({ hints }) => hints)).toEqual([['n1', 'n2'], [], []]);
+});

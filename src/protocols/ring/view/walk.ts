@@ -34,6 +34,9 @@ export function walkOf(
     order: replicas.indexOf(home) + 1,
     isFallback: node !== home,
     reason,
+    hints: hintsOn(contents, node, key)
+      .filter((other) => other !== home)
+      .sort(),
     value: valueOn(contents, key, node, home, requests, says),
     copy: columns.find((column) => column.key === key)?.cells[node],
   });
@@ -46,13 +49,19 @@ export function walkOf(
   return { key, at: position / CIRCLE, stops: stops.toSorted((a, b) => distanceTo(a.node) - distanceTo(b.node)) };
 }
 
+/** The replicas for which a server keeps a hint of the key. */
+function hintsOn({ disks }: RingContents, node: NodeId, key: string): readonly NodeId[] {
+  const hints = disks.get(node)?.hints ?? {};
+  return Object.keys(hints).filter((home) => getOwn(hints[home], key) !== undefined);
+}
+
 /** The servers that were asked in place of a replica or keep a hint for it, each mapped to that replica. */
-function fallbacksOf({ disks }: RingContents, key: string, request: Request | undefined): Map<NodeId, NodeId> {
+function fallbacksOf(contents: RingContents, key: string, request: Request | undefined): Map<NodeId, NodeId> {
   const asked = Object.entries(request?.asked ?? {}).flatMap(([node, home]) =>
     home === null ? [] : [[node, home] as const],
   );
-  const hinted = [...disks].flatMap(([node, { hints }]) =>
-    Object.keys(hints).flatMap((home) => (getOwn(hints[home], key) === undefined ? [] : [[node, home] as const])),
+  const hinted = [...contents.disks.keys()].flatMap((node) =>
+    hintsOn(contents, node, key).map((home) => [node, home] as const),
   );
   return new Map([...asked, ...hinted]);
 }

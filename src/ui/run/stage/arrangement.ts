@@ -24,6 +24,8 @@ export interface Arrangement {
   readonly sides?: Groups;
   /** The islands of those sides, if the backdrop makes room for them. */
   readonly islands?: readonly Island[];
+  /** The space that the layout's `tear` takes. */
+  readonly tears?: readonly Box[];
   /** The parts of the backdrop that labels and counters must not cover. */
   readonly obstacles?: readonly Box[];
   /** Nodes that have a place, but are not drawn. Nor are their links and messages. */

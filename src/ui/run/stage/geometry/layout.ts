@@ -1,5 +1,5 @@
 /** Where everything on the stage is. Lengths are in the units of the stage's SVG, which `Room.scale` turns into px. */
-import type { Box, Point, Size } from '#base/geometry.ts';
+import type { Box, Line, Point, Size } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Slot } from './free-space.ts';
 import type { Place } from './lane.ts';
@@ -36,6 +36,16 @@ export interface Ground {
   readonly nodes: readonly NodeId[];
 }
 
+/** A straight tear at any angle, between two sides whose servers keep their places. */
+export interface Tear {
+  /** Both ends lie outside the stage. */
+  readonly line: Line;
+  /** Half its width. */
+  readonly reach: number;
+  /** The nodes to the left of the line, and those to its right. */
+  readonly sides: readonly (readonly NodeId[])[];
+}
+
 export interface Layout extends Room, Placement {
   /** The widest tag that fits under every server. With 0, a tag's text goes into the server's slot. */
   readonly tagWidth: number;
@@ -43,10 +53,11 @@ export interface Layout extends Room, Placement {
   readonly crown: number;
   /** From left to right. It is absent if the nodes keep their places during a partition. */
   readonly grounds?: readonly Ground[];
+  readonly tear?: Tear;
   /** The control point of the route between two nodes, if the arrangement bends it. */
   readonly via?: (a: Place, b: Place) => Point | undefined;
-  /** Counters go to these places instead of beside their nodes. */
-  readonly counterPlaces?: readonly Point[];
+  /** The possible places for a node's counter, if the arrangement chooses them. The cost is in px of distance. */
+  readonly counterPlaces?: (layout: Layout, node: Place, size: Size) => readonly { box: Box; cost: number }[];
   /** The nodes slide to their new places when this changes. */
   readonly formation?: string;
 }

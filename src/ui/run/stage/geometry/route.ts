@@ -1,5 +1,5 @@
 /** The paths between nodes. A path is straight unless it has to bend around another node. */
-import type { Point } from '#base/geometry.ts';
+import type { Line, Point } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contains, outlineOf, tagBoxOf } from './free-space.ts';
 import { along, type Place } from './lane.ts';
@@ -40,6 +40,12 @@ export const shifted = ({ x, y }: Point, by: Point, times: number): Point => ({
   x: x + by.x * times,
   y: y + by.y * times,
 });
+
+/** How far a point is to the right of a line. It is negative on the left. */
+export function offsetFrom([from, to]: Line, { x, y }: Point): number {
+  const right = rightOf(from, to);
+  return (x - from.x) * right.x + (y - from.y) * right.y;
+}
 
 /** The offset of a message's route from the link, so that messages in opposite directions never meet. */
 const ASIDE = 6;

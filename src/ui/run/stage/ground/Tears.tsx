@@ -1,10 +1,10 @@
 /** A partition tears the ground. Nodes that keep their places are on torn islands instead. */
-import type { Point } from '#base/geometry.ts';
+import type { Line, Point } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { mentionedAmong, type Roster } from '#model/roster.ts';
-import type { Place } from '#ui/run/stage/geometry/lane.ts';
+import { along, type Place } from '#ui/run/stage/geometry/lane.ts';
 import { tearReachOf, type Ground, type Layout } from '#ui/run/stage/geometry/layout.ts';
-import { rightOf, shifted } from '#ui/run/stage/geometry/route.ts';
+import { distance, rightOf, shifted } from '#ui/run/stage/geometry/route.ts';
 import { textWidth } from '#base/text-width.ts';
 import { sizesText, type Groups } from '#ui/run/stage/links/groups.ts';
 import type { Figure } from '#ui/run/stage/nodes/figures.ts';
@@ -29,15 +29,26 @@ interface Props {
 export function Tears(props: Props) {
   const { layout, sides, islands, roster, servers, strings } = props;
   if (sides.length < 2) return null;
-  const { grounds } = layout;
+  const { grounds, tear, height, type } = layout;
   const groups = (grounds?.map(({ nodes }) => nodes) ?? sides).map((side) =>
     mentionedAmong(roster, side).filter((id) => servers.includes(id)),
   );
   return (
     <g className={styles.tears} role="img" aria-label={strings.groups(sizesText(groups))} data-tears>
       {grounds?.slice(1).map(({ left }) => (
-        <path key={left} d={tearPath(left, layout)} data-tear />
+        <path
+          key={left}
+          d={tearPath(
+            [
+              { x: left, y: -6 },
+              { x: left, y: height },
+            ],
+            tearReachOf(type),
+          )}
+          data-tear
+        />
       ))}
+      {tear && <path d={tearPath(tear.line, tear.reach)} data-tear />}
       {islands.map((island, index) => (
         <IslandMark key={index} {...island} />
       ))}
@@ -50,10 +61,9 @@ export function Tears(props: Props) {
 
 /** The land is drawn over the edges, so that only the outline of the whole island remains. */
 export function IslandMark({ places, bridges }: Island) {
-  const isTorn = places.length > 0;
-  const paths = [...places.map(shorePath), ...bridges.map((bridge) => bridgePath(bridge, isTorn))];
+  const paths = [...places.map(shorePath), ...bridges.map(bridgePath)];
   return (
-    <g className={styles.island} data-island={isTorn ? 'torn' : 'main'}>
+    <g className={styles.island} data-island>
       <path className={styles.edge} d={paths.join('')} />
       {paths.map((path, index) => (
         <path key={index} d={path} data-moat={places[index]?.id} />
@@ -85,15 +95,14 @@ const outline = (points: readonly Point[]): string =>
   `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}Z`;
 
 /** The ends lie outside the stage. */
-function tearPath(x: number, { height, type }: Layout): string {
-  const reach = tearReachOf(type);
-  const step = 1.7 * reach;
-  const edge = Array.from({ length: Math.ceil(height / step) + 3 }, (_, i) => ({
-    x: x + reach * ((i % 2 === 0 ? -0.32 : 0.32) + 0.1 * Math.sin(2.3 * i)),
-    y: i * step - 6,
-  }));
-  const moved = (by: number) => edge.map((point) => ({ ...point, x: point.x + by * reach }));
-  return outline([...moved(-0.55), ...moved(0.55).toReversed()]);
+function tearPath([from, to]: Line, reach: number): string {
+  const steps = distance(from, to) / (1.7 * reach);
+  const edge = (aside: number): readonly Point[] =>
+    Array.from({ length: Math.ceil(steps) + 3 }, (_, i) => {
+      const tooth = (i % 2 === 0 ? -0.32 : 0.32) + 0.1 * Math.sin(2.3 * i);
+      return shifted(along({ from, to }, i / steps), rightOf(to, from), reach * (tooth + aside));
+    });
+  return outline([...edge(-0.55), ...edge(0.55).toReversed()]);
 }
 
 function shorePath(place: Place): string {
@@ -110,10 +119,10 @@ function shorePath(place: Place): string {
   );
 }
 
-function bridgePath({ points, halfWidth }: Bridge, isTorn: boolean): string {
+function bridgePath({ points, halfWidth }: Bridge): string {
   const bank = (side: 0 | 1): readonly Point[] =>
     points.map((point, i) => {
-      const out = halfWidth * (isTorn && i % 2 === side ? 1 : 0.65);
+      const out = halfWidth * (i % 2 === side ? 1 : 0.65);
       return shifted(point, rightOf(points[i - 1] ?? point, points[i + 1] ?? point), side === 0 ? out : -out);
     });
   return outline([...bank(0), ...bank(1).toReversed()]);

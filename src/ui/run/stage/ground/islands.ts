@@ -16,7 +16,7 @@ export interface Bridge {
 }
 
 export interface Island {
-  /** The nodes that get a torn edge. The largest side has none, because it keeps the rest of the stage. */
+  /** The nodes that get a torn edge. */
   readonly places: readonly Place[];
   readonly bridges: readonly Bridge[];
 }
@@ -30,7 +30,7 @@ const COST = { free: 1, crowded: 6, blocked: 200 } as const;
 /** How far the torn edge reaches beyond a node. */
 export const shoreOf = ({ halfHeight }: Place): number => Math.max(6, Math.min(11, 0.38 * halfHeight));
 
-/** The largest side comes first. Bridges avoid other nodes, and cross as little as they can of what `isCrowded`. */
+/** The largest side keeps the rest of the stage. Bridges avoid other nodes, and as far as they can what `isCrowded`. */
 export function islandsOf(
   layout: Layout,
   sides: Groups,
@@ -51,22 +51,17 @@ export function islandsOf(
       return isCrowded(point) ? COST.crowded : COST.free;
     };
     const candidates = places
-      .flatMap((a, i) => places.slice(0, i).flatMap((b) => (isCut(links, a.id, b.id) ? [] : bridgesOf(layout, a, b))))
+      .flatMap((a, i) => places.slice(0, i).flatMap((b) => (isCut(links, a.id, b.id) ? [] : bridgesOf(a, b))))
       .map((bridge) => ({ bridge, cost: bridge.points.reduce((sum, point) => sum + costAt(point), 0) }));
     return spanningTree(candidates.sort((a, b) => a.cost - b.cost).map(({ bridge }) => bridge));
   };
-  const islands = cutOff.map((places) => ({ places, bridges: connect(places) }));
-  if (islands.every(({ bridges }) => bridges.length === 0)) return islands;
-  // A bridge across a ring would seem to divide the other servers, so they are joined too.
-  const onRing = mainland.filter((place) => layout.via?.(place, place) !== undefined);
-  return [{ places: [], bridges: connect(onRing) }, ...islands];
+  return cutOff.map((places) => ({ places, bridges: connect(places) }));
 }
 
-/** The possible bridges between two nodes. If the arrangement bends their messages, the bridge follows them. */
-function bridgesOf(layout: Layout, from: Place, to: Place): readonly Bridge[] {
-  const bent = layout.via?.(from, to);
+/** The possible bridges between two nodes. */
+function bridgesOf(from: Place, to: Place): readonly Bridge[] {
   const middle = along({ from, to }, 0.5);
-  const vias = bent ? [bent] : BENDS.map((bend) => shifted(middle, rightOf(from, to), bend * distance(from, to)));
+  const vias = BENDS.map((bend) => shifted(middle, rightOf(from, to), bend * distance(from, to)));
   return vias.map((via) => {
     const steps = 1 + Math.round((distance(from, via) + distance(via, to) + distance(from, to)) / 2 / STEP_PX);
     const points = Array.from({ length: steps + 1 }, (_, step) => pointOn({ from, via, to }, step / steps));

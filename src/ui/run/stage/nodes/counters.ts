@@ -128,11 +128,8 @@ const DIRECTIONS = Array.from({ length: 24 }, (_, i) => ({
 const GAPS = [10, 24, 44, 70];
 
 function placesBeside(place: Place, size: Size, layout: Layout, taken: readonly Box[]) {
-  // Of the given places, the furthest is least in the way of the node's own messages.
   if (layout.counterPlaces !== undefined)
-    return layout.counterPlaces
-      .map((at) => ({ box: boxAt(at, size), cost: -Math.hypot(at.x - place.x, at.y - place.y) / 4 }))
-      .filter(({ box }) => isFree(box, taken, areaOf(layout)));
+    return layout.counterPlaces(layout, place, size).filter(({ box }) => isFree(box, taken, areaOf(layout)));
   const ground = layout.grounds?.find(({ nodes }) => nodes.includes(place.id));
   const area = { ...areaOf(layout), left: (ground?.left ?? 0) + 8, right: (ground?.right ?? layout.width) - 8 };
   const others = Object.values(layout.places).filter(

@@ -3,12 +3,20 @@ import { useMemo, type ComponentType } from 'react';
 import type { RingPanel } from '#model/panels.ts';
 import type { ServerRing } from '#model/server-ring.ts';
 import { useNow } from '#ui/run/now.ts';
+import { ringStrings } from '#ui/run/panels/kinds/ring/strings/en.ts';
 import { usePanels } from '#ui/run/panels/use-panels.ts';
 import type { ArrangementProps } from '#ui/run/stage/arrangement.ts';
 import { areDrawn, useStable } from '#ui/run/stage/use-scene.ts';
-import { layoutRing, partitionRing } from './layout.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { layoutRing } from './layout.ts';
 import { marksOf } from './marks.ts';
+import { partitionRing } from './partition.ts';
+import styles from './ring.module.css';
 import { RingDrawing } from './RingDrawing.tsx';
+import { SideMarks } from './SideMarks.tsx';
+
+/** A value with more characters does not fit on a client's usual card. */
+const SHORT_VALUE = 11;
 
 /** `Fallback` arranges a run that has no ring to show. */
 export function RingArrangement({
@@ -35,11 +43,15 @@ function OnRing({ panel: { arcs, keys }, ring, room, cast: { clients }, children
   const { packets, links } = world;
   const hasRuleLabel = branch.scenario.off.length > 0;
   const isBusy = packets.some(({ from, to }) => areDrawn(offstage, from, to));
-  const { dial, layout } = useMemo(
-    () => layoutRing(room, seating, clients, hasRuleLabel),
-    [room, seating, clients, hasRuleLabel],
+  const hasLongValues = ring.walk?.stops.some(({ value }) => value.text.length > SHORT_VALUE) === true;
+  const whole = useMemo(
+    () => layoutRing(room, seating, clients, hasRuleLabel, hasLongValues),
+    [room, seating, clients, hasRuleLabel, hasLongValues],
   );
-  const { sides, islands } = useMemo(() => partitionRing(dial, layout, seating, links), [dial, layout, seating, links]);
+  const { dial } = whole;
+  const strings = useStrings(ringStrings).partition;
+  const partition = useMemo(() => partitionRing(whole, seating, links, strings), [whole, seating, links, strings]);
+  const { layout, sides, islands, tears } = partition;
   // Most events change nothing on the ring.
   const figure = useStable({
     arcs,
@@ -50,11 +62,16 @@ function OnRing({ panel: { arcs, keys }, ring, room, cast: { clients }, children
     hidesCount: ring.change !== null && isBusy,
   });
   const drawn = useMemo(() => {
-    const marks = marksOf(dial, figure, islands);
+    const marks = marksOf(dial, figure, partition);
     return {
-      backdrop: <RingDrawing dial={dial} figure={figure} marks={marks} />,
-      obstacles: [...marks.taken, ...marks.names],
+      backdrop: (
+        <g className={partition.layout.tear && styles.torn}>
+          <RingDrawing dial={dial} figure={figure} marks={marks} />
+          <SideMarks partition={partition} />
+        </g>
+      ),
+      obstacles: [...marks.taken, ...partition.taken],
     };
-  }, [dial, figure, islands]);
-  return children({ layout, offstage, sides, islands, ...drawn });
+  }, [dial, figure, partition]);
+  return children({ layout, offstage, sides, islands, tears, ...drawn });
 }

@@ -7,8 +7,10 @@ import { pointingAt, usePointedKey } from '#ui/run/panels/kinds/ring/pointed-key
 import { ringStrings } from '#ui/run/panels/kinds/ring/strings/en.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { arcPath, pointAt, type Dial } from './dial.ts';
-import { spareLabelOf, type KeyMark, type RingFigure, type RingMarks, type Text, type WalkMarks } from './marks.ts';
+import { spareLabelOf, type KeyMark, type RingFigure, type RingMarks } from './marks.ts';
 import styles from './ring.module.css';
+import type { Text } from './text.ts';
+import type { WalkMarks } from './walk-marks.ts';
 
 const shownOwner = ({ move, owner }: RingArc): string => move?.to ?? owner;
 
@@ -44,22 +46,15 @@ export function RingDrawing({ dial, figure: { arcs, seats, walk }, marks }: Prop
         ))}
       </g>
       <g aria-hidden>
-        {marks.displaced.map(({ node, token }) => {
-          const [from, to] = [-1, 1].map((side) => pointAt(dial, token, dial.radius + side * (dial.seatRadius + 6)));
-          return (
-            <path
-              key={node}
-              className={styles.tick}
-              style={ownerStyle(indexOf(node))}
-              d={`M${from!.x} ${from!.y}L${to!.x} ${to!.y}`}
-            />
-          );
-        })}
-        {marks.tokens.map(({ node, x, y }, index) => (
-          <g key={index} className={styles.token} style={ownerStyle(indexOf(node))} transform={`translate(${x} ${y})`}>
-            <circle r={10} />
-            <text fontSize={10}>{node.slice(-2)}</text>
-          </g>
+        {marks.ticks.map(({ node, line: [from, to], isBold }, index) => (
+          <path
+            key={index}
+            className={styles.tick}
+            style={ownerStyle(indexOf(node))}
+            strokeWidth={isBold ? 3 : 1.25}
+            d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
+            data-tick={node}
+          />
         ))}
       </g>
       {marks.keys.length > 0 && (
@@ -168,7 +163,18 @@ function Walk({ dial, walk: { from, dot, label, stops } }: { readonly dial: Dial
           <path key={along} className={styles.arrow} style={appearsAt(along)} transform={transform} d="M-5-6 5 0-5 6" />
         );
       })}
-      {stops.map(({ stop, along, token, x, y }) => (
+      {stops.map(
+        ({ stop, along, token, x, y }) =>
+          token !== null && (
+            <path
+              key={stop.node}
+              className={styles.leader}
+              style={appearsAt(along)}
+              d={`M${x} ${y}L${token.x} ${token.y}`}
+            />
+          ),
+      )}
+      {stops.map(({ stop, along, x, y, box, text, size }) => (
         <g
           key={stop.node}
           className={styles.stop}
@@ -176,10 +182,9 @@ function Walk({ dial, walk: { from, dot, label, stops } }: { readonly dial: Dial
           data-stop={stop.node}
           data-fallback={stop.isFallback || undefined}
         >
-          {token !== null && <path d={`M${x} ${y}L${token.x} ${token.y}`} />}
-          <circle cx={x} cy={y} r={numberRadius} />
-          <text x={x} y={y} fontSize={numberRadius + 2}>
-            {stop.order}
+          <rect x={box.left} y={box.top} width={box.right - box.left} height={2 * numberRadius} rx={numberRadius} />
+          <text x={x} y={y} fontSize={size}>
+            {text}
           </text>
         </g>
       ))}

@@ -2,16 +2,12 @@
 import type { Box, Point, Size } from '#base/geometry.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { RingSeat } from '#model/server-ring.ts';
-import type { World } from '#model/world.ts';
 import { boxAt, isFree } from '#ui/run/stage/geometry/free-space.ts';
 import type { Place } from '#ui/run/stage/geometry/lane.ts';
 import { placementOf, type Layout, type Room } from '#ui/run/stage/geometry/layout.ts';
-import { distance } from '#ui/run/stage/geometry/route.ts';
-import { islandsOf, type Island } from '#ui/run/stage/ground/islands.ts';
-import { sidesOf } from '#ui/run/stage/ground/sides.ts';
-import type { Groups } from '#ui/run/stage/links/groups.ts';
-import { dialOf, pointAt, type Dial } from './dial.ts';
-import { distanceTo } from './marks.ts';
+import { counterPlaces } from './counter-places.ts';
+import { dialOf, type Dial } from './dial.ts';
+import { distanceTo } from './text.ts';
 
 export type Seating = readonly Pick<RingSeat, 'node' | 'tokens' | 'isMember' | 'isOffstage'>[];
 
@@ -29,10 +25,15 @@ const MIN_SIDE_PX = 160;
 const CROWDED_SIDE_PX = 192;
 /** Messages between members pass at most this share of the radius from the centre, which keeps them off the keys. */
 const INSIDE = 0.52;
-/** The distance of a counter from the centre, as a share of the radius. */
-const COUNTERS = 0.3;
-/** The keys' names lie outside this share of the radius. */
-const NAMES = 0.7;
+/** The width of a client's card for long values, such as several versions. */
+const WIDE_CARD_PX = 196;
+
+export interface RingLayout {
+  readonly dial: Dial;
+  readonly layout: Layout;
+  /** The size of a client's card. */
+  readonly card: Size;
+}
 
 /** The ring reaches up beside the title, unless the label of a rule that is off takes the rest of that row. */
 export function layoutRing(
@@ -40,7 +41,8 @@ export function layoutRing(
   seats: Seating,
   clients: readonly NodeId[],
   hasRuleLabel = false,
-): { dial: Dial; layout: Layout } {
+  hasLongValues = false,
+): RingLayout {
   const room = { ...given, bottom: given.height - 2 };
   const spares = seats.filter(({ isMember, isOffstage }) => !isMember && !isOffstage).map(({ node }) => node);
   // One corner is kept for a server that leaves, so that the ring does not change its size.
@@ -48,10 +50,12 @@ export function layoutRing(
   const title: Box = { left: 0, top: 0, right: hasRuleLabel ? room.width : TITLE_PX, bottom: room.top };
   const top = room.width > 2 * title.right ? 0 : Math.max(0, room.top - (hasRuleLabel ? 8 : 16));
   const usual = room.type.isLarge ? CARDS.large : CARDS.small;
-  const card = cornersOf(room, dialOf(room, [], top, CROWDED_SIDE_PX), usual).length < needed ? CARDS.name : usual;
+  const least = cornersOf(room, dialOf(room, [], top, CROWDED_SIDE_PX), usual).length < needed ? CARDS.name : usual;
   let side = Math.min(room.width, room.height - top);
-  while (side > MIN_SIDE_PX && cornersOf(room, dialOf(room, [], top, side), card).length < needed) side -= SHRINK_PX;
+  while (side > MIN_SIDE_PX && cornersOf(room, dialOf(room, [], top, side), least).length < needed) side -= SHRINK_PX;
   const dial = { ...dialOf(room, seats, top, side), title };
+  const wide = { height: CARDS.small.height + (room.type.isLarge ? 8 : 0), width: WIDE_CARD_PX };
+  const card = hasLongValues && cornersOf(room, dial, wide).length >= clients.length + spares.length ? wide : least;
   const corners = cornersOf(room, dial, card);
   const corner = (index: number): Point => corners[index % corners.length] ?? dial.centre;
   const circle = (id: NodeId, { x, y }: Point, radius: number): Place => ({
@@ -85,33 +89,17 @@ export function layoutRing(
     ...room,
     ...placementOf(servers, cards),
     hasHint: room.hasHint && room.type.isLarge && distanceTo(hint, dial.centre) > dial.walkRadius,
-    tagWidth: card === usual ? card.width + 4 : 0,
+    tagWidth: least === usual ? usual.width + 4 : 0,
     crown: 0,
     via,
-    counterPlaces: Array.from({ length: 8 }, (_, i) => pointAt(dial, i / 8, COUNTERS * dial.radius)),
+    counterPlaces: (...parts) => counterPlaces(dial, ...parts),
     formation: spares.join(),
   };
-  return { dial, layout };
-}
-
-/** Only members connect the sides of a partition. Like a client, a spare belongs to the side that it reaches. */
-export function partitionRing(
-  { centre, radius, seatRadius }: Dial,
-  layout: Layout,
-  seats: Seating,
-  links: World['links'],
-): { sides: Groups; islands: readonly Island[] } {
-  const servers = seats.filter(({ isMember }) => isMember).map(({ node }) => node);
-  const isDrawn = (id: NodeId): boolean => !seats.some(({ node, isOffstage }) => node === id && isOffstage);
-  const guests = Object.keys(layout.places).filter((id) => !servers.includes(id) && isDrawn(id));
-  const sides = sidesOf({ servers, clients: guests, resource: null }, links);
-  const isAmongKeys = (point: Point): boolean =>
-    distance(point, centre) > NAMES * radius && distance(point, centre) < radius + seatRadius;
-  return { sides, islands: islandsOf(layout, sides, links, isAmongKeys) };
+  return { dial, layout, card };
 }
 
 /** The places along the left and right edges that are clear of the ring and its walk, corners first. */
-function cornersOf(room: Room, { centre, walkRadius, numberRadius }: Dial, card: Size): readonly Point[] {
+export function cornersOf(room: Room, { centre, walkRadius, numberRadius }: Dial, card: Size): readonly Point[] {
   const margin = room.type.isLarge ? 20 : 5;
   const [left, right] = [margin + card.width / 2, room.width - margin - card.width / 2];
   const [first, last] = [room.top + card.height / 2, room.height - margin - card.height / 2];

@@ -1,25 +1,23 @@
 /** Places what is drawn on a ring besides its servers: tokens, keys with their labels, and the walk to the replicas. */
-import { boxAround, overlap, type Box, type Point } from '#base/geometry.ts';
+import { boxAround, overlap, type Box, type Line, type Point } from '#base/geometry.ts';
 import type { RingKey, RingPanel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { RingChange, RingWalk, ServerRing, WalkStop } from '#model/server-ring.ts';
-import { shoreOf, type Island } from '#ui/run/stage/ground/islands.ts';
+import type { RingChange, ServerRing } from '#model/server-ring.ts';
+import { distance } from '#ui/run/stage/geometry/route.ts';
+import { shoreOf } from '#ui/run/stage/ground/islands.ts';
 import { cutToWidth, textWidth } from '#base/text-width.ts';
-import { apart, clockwise, pointAt, type Dial, type Seat } from './dial.ts';
+import { apart, pointAt, type Dial, type Seat } from './dial.ts';
+import type { RingPartition } from './partition.ts';
+import { distanceTo, MAX_LABEL_PX, reachOf, textAt, type Text } from './text.ts';
+import { walkOf, type WalkMarks } from './walk-marks.ts';
 
-/** With more than these, tokens get no discs, and keys no names. */
-const MOST_DISCS = 12;
+/** With more tokens than this, their ticks are fine, and servers may cover them. */
+const MOST_BOLD_TICKS = 30;
 const MOST_NAMED_KEYS = 24;
 
 export interface RingFigure extends Pick<RingPanel, 'arcs' | 'keys'>, Pick<ServerRing, 'seats' | 'walk' | 'change'> {
   /** Messages are crossing the middle of the ring. */
   readonly hidesCount?: boolean;
-}
-
-export interface Text extends Point {
-  readonly text: string;
-  readonly size: number;
-  readonly box: Box;
 }
 
 export interface KeyMark extends Point {
@@ -29,25 +27,16 @@ export interface KeyMark extends Point {
   readonly label: Text | null;
 }
 
-export interface WalkMarks {
-  readonly from: number;
-  readonly dot: Point;
-  readonly label: Text;
-  /** `along` is the distance from the key, in turns. `token` is set unless the number is beside the server's seat. */
-  readonly stops: readonly (Point & {
-    readonly stop: WalkStop;
-    readonly along: number;
-    readonly token: Point | null;
-  })[];
+interface Tick {
+  readonly node: NodeId;
+  readonly at: number;
+  readonly line: Line;
+  readonly isBold: boolean;
 }
 
 export interface RingMarks {
   /** The tokens at which no server is drawn. */
-  readonly tokens: readonly (Point & { readonly node: NodeId })[];
-  /** The room that those tokens take. */
-  readonly names: readonly Box[];
-  /** The members that are not drawn at their tokens. */
-  readonly displaced: readonly Seat[];
+  readonly ticks: readonly Tick[];
   readonly keys: readonly KeyMark[];
   readonly walk: WalkMarks | null;
   /** The lines in the middle of the ring. */
@@ -57,12 +46,7 @@ export interface RingMarks {
 }
 
 const DOT_PX = 5;
-/** The radius of a token's disc that shows its server's name. */
-const DISC_PX = 10;
-/** A mark that makes way for a server leaves room for the edge of its island. */
-const CLEARANCE_PX = 20;
 const WORD_GAP_PX = 5;
-const MAX_LABEL_PX = 80;
 /** On a narrow stage or a small ring, only a few keys have room for labels. */
 const NARROW_PX = 480;
 const SMALL_RADIUS_PX = 100;
@@ -73,23 +57,19 @@ const CAPTION_SHARE = 1.4;
 export function marksOf(
   dial: Dial,
   { seats, keys, walk, change, hidesCount }: RingFigure,
-  islands: readonly Island[] = [],
+  partition?: RingPartition,
 ): RingMarks {
   const members = dial.seats.filter((_, index) => seats[index]!.isMember);
-  const further = seats.flatMap(({ node, tokens: all, isMember }, index) =>
-    all.filter((at) => isMember && at !== dial.seats[index]!.token).map((at) => ({ node, at })),
-  );
-  const hasDiscs = further.length <= MOST_DISCS;
-  const placeToken = (at: number): Point =>
-    hasDiscs ? clearOfSeats(dial, members, at) : pointAt(dial, at, dial.radius);
-  const tokens = hasDiscs ? further.map(({ node, at }) => ({ node, ...placeToken(at) })) : [];
+  const ticks = ticksOf(dial, members, { seats, walk });
+  const obstacles = partition?.taken ?? [];
+  const clearance = partition?.badges[0]?.place ? shoreOf(partition.badges[0].place) : 1;
   const middle = change === null || walk !== null || hidesCount || keys.length === 0 ? [] : middleOf(dial, change);
-  const walkMarks = walk && walkOf(dial, members, walk, placeToken);
+  const walkMarks = walk && walkOf(dial, members, walk, ticks.length > 0, obstacles);
   const taken = [
     ...middle.map(({ box }) => box),
     ...(walkMarks === null
       ? []
-      : [walkMarks.label.box, ...walkMarks.stops.map((at) => boxAround(at, dial.numberRadius))]),
+      : [walkMarks.label.box, boxAround(walkMarks.dot, DOT_PX), ...walkMarks.stops.map(({ box }) => box)]),
   ];
   const moving = new Set(change?.keys);
   const dots = keys.map((key) => ({ key, isMoving: moving.has(key.label), ...pointAt(dial, key.at, dial.radius) }));
@@ -97,21 +77,19 @@ export function marksOf(
   const labels = new Map<RingKey, Text>();
   for (const { key } of dots.toSorted((a, b) => Number(b.isMoving) - Number(a.isMoving) || a.key.at - b.key.at)) {
     if (key.label === walk?.key || keys.length > mostNamed) continue;
-    const label = labelsAt(dial, key, dial.radius, islands.length > 0).find(
+    const label = labelsAt(dial, key, dial.radius, clearance > 1).find(
       ({ box }) =>
         taken.every((other) => overlap(box, other) === 0) &&
-        members.every((seat) => distanceTo(box, seat) > dial.seatRadius + 1) &&
+        members.every((seat) => distanceTo(box, seat) > dial.seatRadius + clearance) &&
         dots.every((dot) => distanceTo(box, dot) > DOT_PX) &&
-        islands.every((island) => isOffshore(box, island)),
+        obstacles.every((other) => overlap(box, other) === 0),
     );
     if (label === undefined) continue;
     labels.set(key, label);
     taken.push({ ...label.box, left: label.box.left - WORD_GAP_PX, right: label.box.right + WORD_GAP_PX });
   }
   return {
-    tokens,
-    names: tokens.map((token) => boxAround(token, DISC_PX)),
-    displaced: members.filter(({ token, turn }) => hasDiscs && 2 * Math.PI * dial.radius * apart(token, turn) > 2),
+    ticks,
     keys: dots.map((dot) => ({ ...dot, label: labels.get(dot.key) ?? null })),
     walk: walkMarks,
     middle,
@@ -119,42 +97,29 @@ export function marksOf(
   };
 }
 
-function isOffshore(box: Box, { places, bridges }: Island): boolean {
-  return (
-    places.every((place) => distanceTo(box, place) > place.halfHeight + shoreOf(place) + 1) &&
-    bridges.every(({ points, halfWidth }) => points.every((point) => distanceTo(box, point) > halfWidth + 2))
+/** A bold tick that lies under a server reaches out from behind it. */
+function ticksOf(
+  dial: Dial,
+  members: readonly Seat[],
+  { seats, walk }: Pick<RingFigure, 'seats' | 'walk'>,
+): readonly Tick[] {
+  const { radius, seatRadius, isCompact } = dial;
+  const tokens = members.flatMap(({ node, turn }) =>
+    seats
+      .find((seat) => seat.node === node)!
+      .tokens.flatMap((at) => (2 * Math.PI * radius * apart(at, turn) > 2 ? [{ node, at }] : [])),
   );
+  return tokens.map(({ node, at }) => {
+    const isBold = tokens.length <= MOST_BOLD_TICKS || walk?.stops.some((stop) => stop.at === at) === true;
+    const reach = (isCompact ? 5 : 7) + (isBold ? 4 : 0);
+    const gap = Math.min(...members.map((seat) => distance(seat, pointAt(dial, at, radius))));
+    const outer = isBold && gap < seatRadius ? Math.max(reach, Math.sqrt(seatRadius ** 2 - gap ** 2) + 4) : reach;
+    return { node, at, isBold, line: [pointAt(dial, at, radius - reach), pointAt(dial, at, radius + outer)] };
+  });
 }
 
-/** A position on the ring, or just inside it if a server would hide part of a token's disc. */
-function clearOfSeats(dial: Dial, members: readonly Seat[], turn: number): Point {
-  const isHidden = (radius: number, margin: number) => {
-    const { x, y } = pointAt(dial, turn, radius);
-    return members.some((seat) => Math.hypot(seat.x - x, seat.y - y) < dial.seatRadius + margin);
-  };
-  let { radius } = dial;
-  if (isHidden(radius, DISC_PX)) radius -= CLEARANCE_PX;
-  while (radius < dial.radius && (isHidden(radius + CLEARANCE_PX, 1) || isHidden(radius, DISC_PX))) radius -= 2;
-  return pointAt(dial, turn, radius);
-}
-
-export function distanceTo({ left, top, right, bottom }: Box, { x, y }: Point): number {
-  return Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
-}
-
-function textAt({ x, y }: Point, text: string, size: number): Text {
-  const [across, down] = [textWidth(text, size) / 2, size * 0.55];
-  return { x, y, text, size, box: { left: x - across, right: x + across, top: y - down, bottom: y + down } };
-}
-
-/** How far a text reaches from its centre in the direction of the ring's centre. */
-function reachOf(text: string, size: number, turn: number): number {
-  const angle = 2 * Math.PI * turn;
-  return (Math.abs(Math.sin(angle)) * textWidth(text, size)) / 2 + Math.abs(Math.cos(angle)) * size * 0.55;
-}
-
-/** The possible places for a key's label inside the ring, nearest first. Islands may push it further away. */
-function labelsAt(dial: Dial, { label, at }: RingKey, radius: number, hasIslands = false): readonly Text[] {
+/** The possible places for a key's label inside the ring, nearest first. The badges of sides may push it further away. */
+function labelsAt(dial: Dial, { label, at }: RingKey, radius: number, hasBadges = false): readonly Text[] {
   const size = dial.isCompact ? 12 : 14;
   const text = cutToWidth(label, size, MAX_LABEL_PX);
   const nearest = radius - reachOf(text, size, at) - (dial.isCompact ? 9 : 13);
@@ -163,7 +128,7 @@ function labelsAt(dial: Dial, { label, at }: RingKey, radius: number, hasIslands
       asides.map((aside) => textAt(pointAt(dial, at + aside / (2 * Math.PI * radius), nearest - further), text, size)),
     );
   const near = placesAt([0, 5, 10, 16, 22, 30], [0, 4, -4, 8, -8]);
-  return hasIslands ? [...near, ...placesAt([0, 10, 20, 30, 40, 50], [0, 8, -8, 16, -16, 24, -24, 34, -34])] : near;
+  return hasBadges ? [...near, ...placesAt([0, 10, 20, 30, 40, 50], [0, 8, -8, 16, -16, 24, -24, 34, -34])] : near;
 }
 
 /** A label that no server covers, for a key that has none until it is pointed at. */
@@ -180,42 +145,4 @@ function middleOf({ centre: { x, y }, radius }: Dial, { count, caption }: RingCh
     textAt({ x, y: y - large * 0.35 }, count, large),
     ...lines.map((text, line) => textAt({ x, y: y + large * 0.3 + small * (0.6 + 1.15 * line) }, text, small)),
   ];
-}
-
-function walkOf(
-  dial: Dial,
-  members: readonly Seat[],
-  { key, at, stops }: RingWalk,
-  placeToken: (at: number) => Point,
-): WalkMarks {
-  const { walkRadius, numberRadius, width } = dial;
-  const turnsOf = (px: number) => px / (2 * Math.PI * walkRadius);
-  let least = 0;
-  const placed = stops.map((stop) => {
-    const along = Math.max(least, clockwise(at, stop.at));
-    least = along + turnsOf(2 * numberRadius + 2);
-    const isAtSeat = members.some(
-      ({ node, turn }) => node === stop.node && apart(turn, at + along) < turnsOf(numberRadius),
-    );
-    const token = isAtSeat ? null : placeToken(stop.at);
-    return { stop, along, token, ...pointAt(dial, at + along, walkRadius) };
-  });
-  const size = dial.isCompact ? 15 : 20;
-  const text = cutToWidth(key, size, MAX_LABEL_PX);
-  // The label comes just before the start of the walk, clear of the first number.
-  const behind = reachOf(text, size, at + 0.25) + Math.max(5, numberRadius + 2 - (placed[0]?.along ?? 1) / turnsOf(1));
-  const turn = at - turnsOf(behind);
-  const { x, y } = pointAt(dial, turn, walkRadius + Math.max(0, reachOf(text, size, turn) - numberRadius));
-  const half = textWidth(text, size) / 2;
-  const outside = textAt({ x: Math.max(half, Math.min(width - half, x)), y }, text, size);
-  const label = dial.title && overlap(outside.box, dial.title) > 0 ? labelInside(dial, members, at, outside) : outside;
-  return { from: at, dot: pointAt(dial, at, dial.radius), label, stops: placed };
-}
-
-/** Moves a key's label inside the ring, as close to its position as the servers allow. */
-function labelInside(dial: Dial, members: readonly Seat[], turn: number, { text, size }: Text): Text {
-  for (let radius = dial.radius - reachOf(text, size, turn) - 2 * DOT_PX; ; radius -= 2) {
-    const label = textAt(pointAt(dial, turn, radius), text, size);
-    if (radius <= 0 || members.every((seat) => distanceTo(label.box, seat) > dial.seatRadius + 1)) return label;
-  }
 }

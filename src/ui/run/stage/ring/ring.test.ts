@@ -8,7 +8,8 @@ import { bodyOf } from '#ui/run/stage/geometry/free-space.ts';
 import { roomOf } from '#ui/run/stage/geometry/layout.ts';
 import { clockwise, dialOf } from './dial.ts';
 import { layoutRing } from './layout.ts';
-import { distanceTo, marksOf, type RingFigure } from './marks.ts';
+import { marksOf, type RingFigure } from './marks.ts';
+import { distanceTo } from './text.ts';
 
 const DESKTOP = { width: 864, height: 572 };
 const SIZES = [DESKTOP, { width: 660, height: 380 }, { width: 366, height: 330 }];
@@ -41,7 +42,7 @@ test('servers with room sit exactly at their tokens, clockwise from the top', ()
     [1, 0],
     [0, 1],
   ]);
-  expect(marksOf(dial, figure).displaced).toEqual([]);
+  expect(marksOf(dial, figure).ticks).toEqual([]);
 });
 
 test('crowded servers are pushed apart in their order, and stay on the stage', () => {
@@ -58,15 +59,16 @@ test('crowded servers are pushed apart in their order, and stay on the stage', (
   );
 });
 
-test('a displaced server gets a tick, and its further tokens get discs', () => {
+test('every token at which no server is drawn gets a tick', () => {
   const figure = figureOf([[0.1], [0.11], [0.12, 0.6, 0.8]]);
   const dial = dialOf(DESKTOP, figure.seats);
-  const { displaced, tokens } = marksOf(dial, figure);
-  expect(displaced.map(({ node, token }) => [node, token])).toEqual([
-    ['n1', 0.1],
-    ['n2', 0.11],
+  expect(marksOf(dial, figure).ticks.map(({ node, at }) => `${node} ${at}`)).toEqual([
+    'n1 0.1',
+    'n2 0.11',
+    'n3 0.12',
+    'n3 0.8',
   ]);
-  expect([dial.seats[2]!.turn, tokens.map(({ node }) => node)]).toEqual([0.6, ['n3', 'n3']]);
+  expect(dial.seats[2]!.turn).toBe(0.6);
 });
 
 test('the caption in the middle is wrapped on a phone', () => {
@@ -150,19 +152,6 @@ test('all twenty keys of the story are labelled on a desktop, before and after t
       unlabelled.push(...marks.keys.flatMap(({ key, label }) => (label === null ? `${key.label} at ${height}` : [])));
     }
   expect(unlabelled).toEqual([]);
-});
-
-test('the disc of a token never touches a server', () => {
-  fc.assert(
-    fc.property(turn, fc.constantFrom(...SIZES), (at, size) => {
-      const figure = figureOf([[0.2505], [0.7505, at]]);
-      const dial = dialOf(size, figure.seats);
-      for (const { x, y } of marksOf(dial, figure).tokens)
-        for (const seat of dial.seats)
-          expect(Math.hypot(seat.x - x, seat.y - y)).toBeGreaterThanOrEqual(dial.seatRadius + 10);
-    }),
-    { numRuns: 500 },
-  );
 });
 
 test.each([

@@ -13,6 +13,7 @@ import styles from './rows.module.css';
 import { ringStrings } from './strings/en.ts';
 
 const MOST_CELLS = 8;
+const MOST_COMING = 2;
 
 interface Props {
   readonly title: string;
@@ -27,6 +28,8 @@ interface Props {
 }
 
 export function KeyRows({ title, seats, walk, isPlain = false, sides, name }: Props) {
+  // Where many keys move at once, their dashed outlines have to say it.
+  const isCrowded = seats.some(({ keys }) => keys.filter(({ state }) => state === 'coming').length > MOST_COMING);
   const groups = sides?.map((side) => side.map((id) => seats.find(({ node }) => node === id)!)) ?? [seats];
   return (
     <ul className={styles.rows} aria-label={title} data-walking={walk !== null || undefined}>
@@ -37,7 +40,7 @@ export function KeyRows({ title, seats, walk, isPlain = false, sides, name }: Pr
           </li>
         ),
         ...rows.map((seat) => (
-          <Row key={seat.node} seat={seat} position={seats.indexOf(seat)} {...{ side, walk, isPlain }}>
+          <Row key={seat.node} seat={seat} position={seats.indexOf(seat)} {...{ side, walk, isPlain, isCrowded }}>
             {name(seat.node)}
           </Row>
         )),
@@ -52,14 +55,16 @@ interface RowProps {
   readonly side: number;
   readonly walk: RingWalk | null;
   readonly isPlain: boolean;
+  readonly isCrowded: boolean;
   readonly children: ReactNode;
 }
 
-function Row({ seat: { node, isDown, keys }, position, side, walk, isPlain, children }: RowProps) {
+function Row({ seat: { node, isDown, keys }, position, side, walk, isPlain, isCrowded, children }: RowProps) {
   const explained = useExplained(node);
   const strings = useStrings(ringStrings);
   const place = walk?.stops.findIndex((one) => one.node === node) ?? -1;
   const stop = walk?.stops[place];
+  const hints = stop?.hints ?? [];
   const flaw = FLAWS.find((state) => state === stop?.copy?.state);
   return (
     <li
@@ -75,7 +80,7 @@ function Row({ seat: { node, isDown, keys }, position, side, walk, isPlain, chil
       </span>
       {stop === undefined && (
         <span className={styles.cells}>
-          {keys.length === 0 ? <small>{strings.noKeys}</small> : <Held node={node} keys={keys} />}
+          {keys.length === 0 ? <small>{strings.noKeys}</small> : <Held {...{ node, keys, isCrowded }} />}
         </span>
       )}
       {stop !== undefined && !isPlain && (
@@ -83,7 +88,10 @@ function Row({ seat: { node, isDown, keys }, position, side, walk, isPlain, chil
           <span className={styles.order} data-fallback={stop.isFallback || undefined} aria-hidden>
             {stop.order}
           </span>
-          <span className={styles.reason}>{stop.reason}</span>
+          <span className={styles.reason}>
+            <span>{stop.reason}</span>
+            {hints.length > 0 && <small>{strings.keepsHints(hints)}</small>}
+          </span>
         </>
       )}
       {stop !== undefined && (
@@ -105,10 +113,11 @@ function Row({ seat: { node, isDown, keys }, position, side, walk, isPlain, chil
 interface HeldProps {
   readonly node: NodeId;
   readonly keys: KeyRow['keys'];
+  readonly isCrowded: boolean;
 }
 
 /** If not all keys fit, those that are not simply stored come first. */
-function Held({ node, keys }: HeldProps) {
+function Held({ node, keys, isCrowded }: HeldProps) {
   const explained = useExplained(node);
   const strings = useStrings(ringStrings);
   const isStored = ({ state }: KeyRow['keys'][number]) => Number(state === 'stored');
@@ -118,18 +127,19 @@ function Held({ node, keys }: HeldProps) {
     <>
       {shown.map(({ key, state, home }) => {
         const text = state === 'hint' ? strings.hint(key, home!) : key;
+        const isTerse = state === 'coming' && isCrowded;
         return (
           <span
             key={text}
             className={styles.cell}
             data-state={state}
+            data-terse={isTerse || undefined}
             data-explained={explained(key)}
             title={strings.held(text, strings.states[state])}
           >
-            {text}
-            <span className={state === 'coming' ? controls.hidden : undefined}>
-              {' '}
-              {state !== 'stored' && `(${strings.states[state]}) `}
+            <span>{text}</span>
+            <span className={isTerse ? controls.hidden : undefined}>
+              {state === 'stored' ? ' ' : ` (${strings.states[state]}) `}
             </span>
           </span>
         );

@@ -1,4 +1,5 @@
 /** The text of the hash ring on the stage and of the keys on each server. */
+import { joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 
 export const ringStrings = defineStrings('ring-stage', {
@@ -25,10 +26,17 @@ export const ringStrings = defineStrings('ring-stage', {
   },
   held: (key: string, state: string) => `${key}: ${state}`,
   hintFor: (home: string) => `hint for ${home}`,
+  keepsHints: (homes: readonly string[]) => `keeps ${homes.length === 1 ? 'a hint' : 'hints'} for ${joinList(homes)}`,
   merged: (first: string, count: number) => `${count} keys from ${first}`,
   perColumn: (count: number) => `${count} keys per column`,
   server: 'Server',
   side: (number: number) => `side ${number} of the partition`,
+  partition: {
+    heading: 'Sides of the partition',
+    servers: (count: number, all: number) => `${count} of ${all} servers`,
+    reachesBoth: (node: string) => `${node} reaches both sides`,
+    reaches: (node: string, sides: readonly string[]) => `${node} reaches ${joinList(sides)}`,
+  },
   keysStored: 'keys stored',
   liveCopies: 'live copies',
   changeOwner: 'Keys that change owner',

@@ -1,5 +1,5 @@
 import { translate } from '#model/translation.ts';
-import { zh } from '#translations/zh-Hans/zh-text.ts';
+import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 import type { ringStrings } from '#ui/run/panels/kinds/ring/strings/en.ts';
 
 export const table = translate<typeof ringStrings>('ring-stage', {
@@ -26,10 +26,17 @@ export const table = translate<typeof ringStrings>('ring-stage', {
   },
   held: (key, state) => `${key}：${state}`,
   hintFor: (home) => zh`代 ${home} 暂存`,
+  keepsHints: (homes) => zh`代 ${list(homes)} 暂存`,
   merged: (first, count) => zh`${first} 起的 ${count} 个键`,
   perColumn: (count) => zh`每列 ${count} 个键`,
   server: '节点',
   side: (number) => `网络分区的第 ${number} 侧`,
+  partition: {
+    heading: '网络分区的各侧',
+    servers: (count, all) => `${count}/${all} 个节点`,
+    reachesBoth: (node) => zh`${node} 与两侧都连通`,
+    reaches: (node, sides) => zh`${node} 与 ${list(sides)} 连通`,
+  },
   keysStored: '存储的键',
   liveCopies: '可用副本',
   changeOwner: '更换归属节点的键',
