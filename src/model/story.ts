@@ -205,6 +205,8 @@ export interface RoundTable<N = AnyNotes, S = unknown, M = unknown, D = unknown>
   readonly timeouts?: readonly string[];
   /** The servers elect a leader, which the page names while it has no round to tell. */
   readonly electsLeaders?: true;
+  /** The page reads a key before it writes it. Only the outcome of that read gets a round. */
+  readonly readsBeforeWrites?: true;
   /** What the messages that keep moving in an idle cluster are for. */
   readonly heartbeats?: string;
   /** A caption is explained by the first note of its event that is listed here. */

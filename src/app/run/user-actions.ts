@@ -24,7 +24,7 @@ function continuesRequest(scenario: Scenario, previous: Choice, next: Choice): b
 }
 
 /** The ring's client reads a key before it writes it. The script's requests may be cancelled in between. */
-function isReadThenWrite(read: Choice, write: Choice): boolean {
+export function isReadThenWrite(read: Choice, write: Choice): boolean {
   if (read.type !== 'request' || !read.command.startsWith('get ')) return false;
   if (write.type !== 'request') return cancelsRequests(write);
   const [op, key] = write.command.split(/\s+/);

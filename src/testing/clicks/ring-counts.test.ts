@@ -152,10 +152,11 @@ test.each(['request c2>n6 join n6', 'crash n1,n2', 'crash n2,n3,n4,n5', ISOLATE_
 
 test('a write on an isolated replica shows its conflict and its hint, and misses its quorum', () => {
   const leg = clickCard(after(ISOLATE_N3), 'n3', 'write');
-  const { event, facts } = finaleOf(leg).conclusion;
+  const { event, text, facts } = finaleOf(leg).conclusion;
   const { cells } = pictureAt(leg, event).columns.find(({ key }) => key === 'x')!;
   expect(cells['n3']).toMatchObject({ state: 'conflict', home: 'n4' });
-  expect(facts.slice(0, 2).map(({ text }) => text)).toContainEqual(expect.stringContaining('W = 2'));
+  expect(text).toContain('W = 2');
+  expect(facts[0]!.text).toContain('conflict');
 });
 
 test('the ring has five members from its first event, and follows joins and removals', () => {

@@ -103,18 +103,18 @@ function summarise(end: End, language: Language): Pick<Summary, 'statements' | '
   const versions = isUnwritten ? [] : statements.filter(({ rank }) => !isIncidental || rank !== 'state');
   const away = statementAbout(cutOff, serverStatusStrings[language].cutOff).map((one) => ({ ...one, isBare: true }));
   const aboutKey = [...read, ...versions, ...away];
+  const conflict = statements.find(({ rank }) => rank === 'loss');
   const tellRecovery = (): Answer | null => {
     if (shortage !== undefined) return { ...shortage, reply: 'no' };
     if (moving !== null || cutOff.length > 0) return null;
-    const conflict = statements.find(({ rank }) => rank === 'loss');
     return conflict ?? (leads && placement.length > 0 ? { ...placement[0]!, reply: 'yes' } : null);
   };
   const isStopTold = scenario.servers.every((node) => world.nodes[node]!.status === 'up' || named.includes(node));
   return {
     statements: [
       ...unfinished.map((text): Statement => ({ rank: 'blocked', text, about: change })),
-      ...tellMissedQuorum(end, language),
       ...placement.filter(({ rank }) => rank === 'loss'),
+      ...tellMissedQuorum(end, conflict, contents.focus, language),
       ...(leads ? [...placement, ...aboutKey] : [...aboutKey, ...placement]),
       ...tellForgottenRing(end, language),
       ...ranked('state', isIncidental ? [] : hints),

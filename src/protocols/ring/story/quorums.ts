@@ -9,6 +9,7 @@ import { ringConclusionStrings } from '#protocols/ring/strings/en-conclusion.ts'
 import { quorumOf } from '#protocols/ring/node/settings.ts';
 import { newestRing, type RingWorld } from '#protocols/ring/verify/records.ts';
 import { replicasOn } from '#protocols/ring/verify/ring-changes.ts';
+import type { Focus } from '#protocols/ring/view/focus.ts';
 import type { Situation } from './situation.ts';
 
 function notesAbout({ op, invoked }: Operation, moments: EndOfRun['moments']) {
@@ -41,7 +42,13 @@ export function tellReadQuorum(
   ];
 }
 
-export function tellMissedQuorum(end: EndOfRun, language: Language): readonly Statement[] {
+/** A write's missed quorum ranks with a `conflict` that it has caused, until the next fault or repair. */
+export function tellMissedQuorum(
+  end: EndOfRun,
+  conflict: Statement | undefined,
+  { faultSeq, recoverySeq }: Focus,
+  language: Language,
+): readonly Statement[] {
   const strings = ringConclusionStrings[language];
   const request = requestInFocus(end);
   if (request === undefined || request.returned?.outcome === 'ok') return [];
@@ -55,9 +62,10 @@ export function tellMissedQuorum(end: EndOfRun, language: Language): readonly St
     const text = strings.readFailed(client, failure.node, nodes.length, needs);
     return returned?.outcome === 'fail' ? [{ rank: 'result', about: [op], text }] : [];
   }
+  const isLatest = Math.max(faultSeq, recoverySeq) < failure.world.seq;
   return [
     {
-      rank: 'result',
+      rank: isLatest && conflict?.about?.includes(op) ? conflict.rank : 'result',
       kind: 'open',
       about: [op, 'quorum'],
       text: strings.writeUnconfirmed(client, keyOf(command)!, needs),

@@ -42,6 +42,7 @@ export const ringRoundTable = inEachLanguage((language) => {
       ...leaveLines(strings),
     },
     accesses,
+    readsBeforeWrites: true,
     refusals: failureReasonStrings[language],
     reply: (reply) => adminReply(strings, reply),
     recovery: (restart) => describeRestart(restart, restartStrings[language]),

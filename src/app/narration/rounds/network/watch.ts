@@ -99,6 +99,11 @@ export class NetworkWatch {
       this.missed = [...this.missed, ...was.packets.filter(({ id }) => id === choice.packet)];
   }
 
+  /** Stops following the messages that event `seq` sent. */
+  unfollow(seq: number, { packets }: World): void {
+    this.followed = this.followed.filter((id) => packets.some((packet) => packet.id === id && packet.seq !== seq));
+  }
+
   missedBy(node: NodeId): readonly Packet[] {
     return this.missed.filter((packet) => peerOf(node, packet) !== null);
   }
