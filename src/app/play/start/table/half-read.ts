@@ -25,10 +25,14 @@ const FIELD_HINTS: Record<StartKind, Readonly<Record<string, RegExp>>> = {
     snapshot: /snapshot|included|快照/i,
   },
   histories: { currentEpoch: /^(?!election).*epoch|纪元/i },
-  votes: { promised: PROMISE },
+  votes: { promised: new RegExp(`${PROMISE.source}|highest|max|min`, 'i') },
 };
 /** The title of one entry among several. */
-const PLACE = /\d|^(?:(?:entry|slot|term) ?)?[a-h]?$|^(?:first|second|third|\w+[^g]th|oldest|newest)\b|^第|^[….]+$/i;
+const PLACE = /\d|^(?:(?:entry|slot|term) ?)?[a-h]$|^$|^(?:first|second|third|\w+[^g]th|oldest|newest)\b|^第|^[….]+$/i;
+const IDENTIFIER = /[a-z][A-Z_]|^[A-Z]{2,3}$/;
+/** Unlike in “Last entry (term, index)”, the order of its two numbers is unknown. */
+const LAST_ENTRY = /^(?:last|latest|最后)(?!.*(?:entries|terms|\())/i;
+const LATER_INDEX = /^(?:last|log|at|[ _])*(?:index|idx|length)\W+(?!1$)\d+$/i;
 /** A line with nothing but the words of titles, unlike a sentence. */
 const ONLY_TITLES =
   /^(?:server|node|id|name|current|last|latest|log|entry|term|index|idx|length|len|size|节点|最后|日志|任期|索引|长度|[\s_,:/()])+$/i;
@@ -48,7 +52,7 @@ export function refuseHalfRead(
     if (titles.length > 0) refuse('unreadColumns', line.number, [...new Set(titles)], kind);
   }
   for (const row of servers) {
-    const text = findUnreadPart(kind, row);
+    const text = findUnreadPart(kind, row, heading !== null);
     if (text !== undefined) refuse('unreadPart', row.line.number, text, kind);
   }
 }
@@ -80,37 +84,53 @@ function findUnreadColumns(
   ];
 }
 
-/** `above` was not recognised as a heading, so every cell below it would be read as an entry. */
-function findUnreadTitles(kind: StartKind, servers: readonly TableRow[], above: Line): readonly string[] {
-  const delimiter = delimiterOf(above.text);
-  const split = (text: string) => (delimiter === ' ' ? text.trim().split(/ {2,}/) : splitCells(text, delimiter));
-  const all = split(above.text);
+/** Returns null if the line is a caption or a sentence. */
+function splitTitles(kind: StartKind, servers: readonly TableRow[], { text }: Line): readonly string[] | null {
+  const delimiter = delimiterOf(text);
+  const split = (line: string) => (delimiter === ' ' ? line.trim().split(/ {2,}/) : splitCells(line, delimiter));
+  const titles = split(text);
   const linesUp = servers.some(({ line, name }) => {
     const cells = split(line.text);
-    return all.length > 1 && cells.length === all.length && (name === '' || !/: *\S/.test(cells[0]!));
+    return cells.length === titles.length && (name === '' || !/: *\S/.test(cells[0]!));
   });
-  if (!linesUp) {
+  if (titles.length > 1 && linesUp) return titles;
+  const words = splitCells(text, delimiter);
+  const isTitle = (word: string): boolean => columnOf(kind, word) !== null || IDENTIFIER.test(word);
+  return columnOf(kind, words[0]!) === 'name' && words.every(isTitle) ? words : null;
+}
+
+/** `above` was not recognised as a heading, so every cell below it would be read as an entry. */
+function findUnreadTitles(kind: StartKind, servers: readonly TableRow[], above: Line): readonly string[] {
+  const all = splitTitles(kind, servers, above);
+  if (all === null) {
     const isSummary =
       kind === 'logs' && ONLY_TITLES.test(above.text) && /last|latest|len|size|最后|长度/i.test(above.text);
     return isSummary ? [above.text.trim()] : [];
   }
   const hasNames = servers[0]!.name !== '' || columnOf(kind, all[0]!) === 'name';
-  const titles = all.slice(hasNames ? 1 : 0).filter((title) => !PLACE.test(title));
+  const titles = [...new Set(all.slice(hasNames ? 1 : 0))].filter((title) => !PLACE.test(title));
   const unknown = titles.filter((title) => [null, 'index'].includes(columnOf(kind, title) as string | null));
   if (kind === 'votes') return titles.length > 1 && titles.some((title) => PROMISE.test(title)) ? unknown : [];
   const counts = servers.map(({ cells }) => readRow(kind, cells).length);
   if (titles.length > 1) return counts.some((count) => count > 1) ? unknown : [];
-  if (counts.some((count) => count > 1)) return [];
+  if (counts.some((count) => count > 1))
+    return kind === 'logs' ? unknown.filter((title) => LAST_ENTRY.test(title)) : [];
   if (kind === 'logs') return unknown.filter((title) => SUMMARY.test(title));
   return servers.some(({ cells }) => /^\d+$/.test(cells)) ? unknown.filter((title) => !/zxid/i.test(title)) : [];
 }
 
 /** Finds the remark that stands in for a row's entries, as in `S1 (term 2, index 9)`. */
-function findUnreadPart(kind: StartKind, { cells, remarks, unread, line }: TableRow): string | undefined {
+function findUnreadPart(
+  kind: StartKind,
+  { cells, remarks, unread, line }: TableRow,
+  hasHeading: boolean,
+): string | undefined {
   if (unread !== undefined) return undefined;
   if (kind === 'votes')
     return !cells.includes('"') && LABEL_IN_VALUE.test(readRow(kind, cells)[0]?.value ?? '') ? cells : undefined;
-  if (cells !== '') return undefined;
+  // In `S1: 2 (index 9)`, the entry would be read as the first.
+  if (cells !== '')
+    return !hasHeading && /^\s*\d+$/.test(cells) ? remarks.find((one) => LATER_INDEX.test(one)) : undefined;
   // After `S1 (…):`, the user has left the entries empty on purpose.
   const isLeftEmpty = !/\)[\s,;.]*$/.test(line.text);
   return remarks

@@ -23,7 +23,7 @@ const NAMES = [
   /^(\p{L}[\p{L}\p{M}\d_.-]*)(?=[\s,;|"]|$)/u,
 ];
 const ROLE_FIRST = new RegExp(String.raw`^\s*(${ROLE}) \(?([a-z]\d)\)?`, 'i');
-const ROLE_LAST = new RegExp(String.raw`(?<=[\d\]]),? +(${ROLE})(?= *(?::|$))`, 'i');
+const ROLE_LAST = new RegExp(String.raw`(?<=[\d\]]|\d\)),? +(${ROLE})(?= *(?::|$))`, 'i');
 /** A vote without a name can begin with its value, as in `a 1` and `green tea 2:n1`. */
 const VALUE_FIRST = /^[\s|]*(?:"[^"]*"|[^\s,;:|]+|\p{Ll}{2,} \p{L}+(?= \d+:n))[\s,;|@"]+\d[\d.:n]*[\s,;|"]*$/u;
 /** A remark in parentheses, unlike a command, stands apart from the entries. */
