@@ -36,6 +36,12 @@ export function readKeys(text: string, size: number): ReadonlyMap<string, number
   return keys;
 }
 
+/** Refuses a text that would take long to parse. */
+export function checkListLength(text: string, limits: Readonly<Record<'positions' | 'listLength', number>>): void {
+  if (text.length > limits.listLength)
+    throw new PlacementError('list-too-long', { most: limits.positions, length: limits.listLength });
+}
+
 /** `names` has one item per position. */
 export function checkListSize(names: readonly string[], limits: Readonly<Record<'positions' | 'name', number>>): void {
   if (names.length > limits.positions || names.some(({ length }) => length > limits.name))

@@ -1,5 +1,5 @@
 /** Converts between a plan with given positions and the texts of its form. */
-import { checkListSize, readKeys, readServers } from '#placement/exercise.ts';
+import { checkListLength, checkListSize, readKeys, readServers } from '#placement/exercise.ts';
 import { givenRingOf, keysOf } from '#placement/lab/keys.ts';
 import { membersAfter, PLAN_LIMITS, type Plan } from '#placement/lab/plan.ts';
 import { PlacementError, type Member } from '#placement/placement.ts';
@@ -24,7 +24,7 @@ export function enterExercise(texts: ExerciseTexts): PlacementError | null {
     field = 'servers';
     const members = readFewServers(texts.servers, size);
     field = 'keys';
-    checkLength(texts.keys);
+    checkListLength(texts.keys, PLAN_LIMITS);
     const typed = readKeys(texts.keys, size);
     const keys = { kind: 'pasted', keys: [...typed.keys()], ring: { size, positions: [...typed.values()] } } as const;
     checkListSize(keys.keys, PLAN_LIMITS);
@@ -57,18 +57,13 @@ export function addTypedServers(text: string): PlacementError | null {
 }
 
 function readFewServers(text: string, size: number): readonly Member[] {
-  checkLength(text);
+  checkListLength(text, PLAN_LIMITS);
   const members = readServers(text, size);
   checkListSize(
     members.flatMap(({ id, positions }) => positions!.map(() => id)),
     PLAN_LIMITS,
   );
   return members;
-}
-
-function checkLength(text: string): void {
-  if (text.length > PLAN_LIMITS.listLength)
-    throw new PlacementError('list-too-long', { most: PLAN_LIMITS.positions, length: PLAN_LIMITS.listLength });
 }
 
 function attempt(work: () => void): PlacementError | null {
