@@ -39,7 +39,7 @@ const SPECS = {
   'two-leaders': {
     protocol: 'raft',
     // With check-quorum, an isolated leader steps down before its successor is elected.
-    scenario: { ...STEADY_RAFT, settings: { preVote: false, checkQuorum: false, sessions: false } },
+    scenario: { ...STEADY_RAFT, settings: { checkQuorum: false, sessions: false } },
     formerSettings: STEADY_RAFT.settings,
     begins: 200,
     goal: 'leaders 2 and calm',

@@ -16,7 +16,7 @@ import { playFrames, stubFrames } from '#testing/frames.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { CHALLENGES, type ChallengeId } from './challenges.ts';
 import { challengeNamed, encodeExercise } from './link.ts';
-import { waitBriefly } from './wait.ts';
+import { waitBriefly } from '#app/play/stepping/wait.ts';
 
 const MOST_PRESSES = 40;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { exerciseStrings } from '#app/learn/exercises/strings/en.ts';
-import { WAIT_MS } from '#app/learn/exercises/wait.ts';
+import { WAIT_MS } from '#app/play/stepping/wait.ts';
 import { LANGUAGES } from '#testing/languages.ts';
 import { exercisePageStrings } from '#ui/pages/course/exercises/strings/en.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';

@@ -2,7 +2,7 @@
 import { ArrowRight, Eye, Hourglass, Lightbulb, Link, RotateCcw, Search } from 'lucide-react';
 import { CHALLENGES } from '#app/learn/exercises/challenges.ts';
 import type { ExercisePlayer } from '#app/learn/exercises/exercise-player.ts';
-import { WAIT_MS, waitBriefly } from '#app/learn/exercises/wait.ts';
+import { WAIT_MS, waitBriefly } from '#app/play/stepping/wait.ts';
 import { openExercise } from '#app/learn/open/exercise.ts';
 import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';

@@ -1,6 +1,6 @@
 /** Lets time pass in a run that has no further rounds, because the moment of an action can decide a task. */
 import type { Lab } from '#app/lab.ts';
-import { controllerOf } from '#app/play/stepping/controller.ts';
+import { controllerOf } from './controller.ts';
 
 /** The interval between Raft's heartbeats. */
 export const WAIT_MS = 50;
