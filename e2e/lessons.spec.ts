@@ -85,12 +85,16 @@ test('the short course survives a reload, and leads on to the challenges', async
   await lab.open('#/learn');
   await page.getByRole('link', { name: 'Adding a node', exact: true }).click();
   await expect(page.getByText('Lesson 10 of 10')).toBeVisible();
+  await expect(page).toHaveURL(/#lesson=adding-a-node$/);
   await page.reload();
   await expect(page.getByText('Lesson 10 of 10')).toBeVisible();
   await page.getByRole('button', { name: 'Ring 20%, mod N 80%' }).click();
   await page.getByRole('button', { name: 'Add the node' }).click();
   await page.getByRole('link', { name: 'Go on to the challenges' }).click();
   await expect(page.getByRole('link', { name: /Choose the first leader/ })).toBeVisible();
+  await page.goBack();
+  await page.getByRole('button', { name: 'Explore', exact: true }).click();
+  await expect(page).toHaveURL(/#\/placement\?p=/);
 });
 
 test('the lesson on placement follows a presenter’s keys, and its link holds the answer', async ({ lab, page }) => {

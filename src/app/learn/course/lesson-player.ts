@@ -37,7 +37,7 @@ export class LessonPlayer extends GuidePlayer {
   }
 
   override async begin(): Promise<void> {
-    this.isOpening = true;
+    this.isOpening = !this.isAlternative;
     await super.begin();
     this.isOpening = false;
     this.store.setState({}); // Subscribers read `isOpening`.

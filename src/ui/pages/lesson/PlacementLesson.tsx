@@ -6,10 +6,11 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { tinykeys } from 'tinykeys';
 import { useStore } from 'zustand';
 import { LESSON_PLAN, movedOnScreen, PLACEMENT_OPTIONS, placementKey } from '#app/learn/course/placement-lesson.ts';
-import { placementLesson, type PlacementLessonState } from '#app/learn/course/placement-status.ts';
+import { placementLesson, placementLessonLink, type PlacementLessonState } from '#app/learn/course/placement-status.ts';
 import type { AnsweredQuestion } from '#app/learn/course/prepare.ts';
 import { recordProgress } from '#app/learn/course/progress.ts';
 import { courseStrings } from '#app/learn/course/strings/en.ts';
+import { placementLink } from '#app/tool-pages/placement/placement-address.ts';
 import { openPlan, placement } from '#app/tool-pages/placement/placement-store.ts';
 import { Choices } from '#ui/run/guide/Choices.tsx';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';
@@ -25,7 +26,17 @@ import { lessonStrings } from './strings/en.ts';
 
 const BEFORE_JOINING = { ...LESSON_PLAN, changes: [] };
 
-const close = (): void => placementLesson.setState(null, true);
+/** Keeps the lesson in the address, so that it survives a reload. Returns a function that closes the lesson. */
+function useLessonAddress({ lesson, step, answer }: PlacementLessonState): () => void {
+  const embedded = useLabState((state) => state.embedded);
+  useEffect(() => {
+    if (!embedded) history.replaceState(null, '', `#${placementLessonLink({ lesson, step, answer })}`);
+  }, [lesson, step, answer, embedded]);
+  return () => {
+    placementLesson.setState(null, true);
+    if (!embedded) void placementLink().then((hash) => history.replaceState(null, '', hash));
+  };
+}
 
 export function PlacementLesson({ lesson, step, answer }: PlacementLessonState) {
   const lab = useLab();
@@ -33,6 +44,7 @@ export function PlacementLesson({ lesson, step, answer }: PlacementLessonState) 
   const language = useLabState((state) => state.language);
   const question = useMemo(() => placementKey(language), [language]);
   const measured = movedOnScreen(useStore(placement, (state) => state.answer));
+  const close = useLessonAddress({ lesson, step, answer });
   // A link can open the lesson at any step.
   useEffect(() => openPlan(placementLesson.getState()?.step === 'result' ? LESSON_PLAN : BEFORE_JOINING), [lesson]);
   const again = (): void => {
