@@ -54,6 +54,8 @@ export interface Layout extends Room, Placement {
   /** From left to right. It is absent if the nodes keep their places during a partition. */
   readonly grounds?: readonly Ground[];
   readonly tear?: Tear;
+  /** The servers that stand apart. Like clients, they go with the side of a drawn line on which they are. */
+  readonly spares?: readonly NodeId[];
   /** The control point of the route between two nodes, if the arrangement bends it. */
   readonly via?: (a: Place, b: Place) => Point | undefined;
   /** The possible places for a node's counter, if the arrangement chooses them. The cost is in px of distance. */

@@ -10,7 +10,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { linkId, type World } from '#model/world.ts';
 import { bothDirections, groupsOf, isCut, pairsOf, separate, type Groups } from '#ui/run/stage/links/groups.ts';
 import { along, type Place } from '#ui/run/stage/geometry/lane.ts';
-import type { Placement } from '#ui/run/stage/geometry/layout.ts';
+import type { Layout } from '#ui/run/stage/geometry/layout.ts';
 
 export interface Stroke {
   readonly choice: Choice;
@@ -24,10 +24,16 @@ export interface Stroke {
 
 type Pair = readonly [NodeId, NodeId];
 
-type Nodes = Pick<Placement, 'servers' | 'clients'>;
+type Nodes = Pick<Layout, 'servers' | 'clients' | 'spares'>;
 
 /** Returns null if the stroke has no effect. In a partition, each client goes with the side on which it is drawn. */
 export function strokeMeaning(points: readonly Point[], nodes: Nodes, links: World['links']): Stroke | null {
+  const spares = nodes.servers.filter(({ id }) => nodes.spares?.includes(id));
+  if (spares.length > 0) {
+    const servers = nodes.servers.filter((place) => !spares.includes(place));
+    const ofMembers = strokeMeaning(points, { servers, clients: [...spares, ...nodes.clients] }, links);
+    if (ofMembers?.choice.type === 'partition') return ofMembers;
+  }
   const stroke = meaningForServers(points, nodes.servers, links);
   if (stroke?.choice.type !== 'partition') return stroke;
   const [first, last] = [points[0]!, points.at(-1)!];

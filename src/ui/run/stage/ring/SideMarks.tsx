@@ -3,7 +3,8 @@ import { BADGE_PX, DIVIDER_PX, letterOf, type RingPartition } from './partition.
 import styles from './ring.module.css';
 
 const HALO_PX = 5;
-const COLOURS = ['var(--accent)', 'var(--warn)', 'var(--ink-soft)', 'var(--good)'];
+/** The accent is left out, because it marks the selected node. */
+const COLOURS = ['var(--ink-soft)', 'var(--warn)', 'var(--good)'];
 
 export function SideMarks({ partition: { badges, labels, list, islands } }: { readonly partition: RingPartition }) {
   const teeth = Math.floor(Math.max(0, ...list.map(({ box }) => box.right - list[0]!.box.left)) / 10);

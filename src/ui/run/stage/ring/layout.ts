@@ -93,6 +93,7 @@ export function layoutRing(
     crown: 0,
     via,
     counterPlaces: (...parts) => counterPlaces(dial, ...parts),
+    spares: seats.flatMap((seat) => (seat.isMember ? [] : [seat.node])),
     formation: spares.join(),
   };
   return { dial, layout, card };

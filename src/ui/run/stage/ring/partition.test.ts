@@ -7,6 +7,7 @@ import { ringStrings } from '#ui/run/panels/kinds/ring/strings/en.ts';
 import { bodyOf } from '#ui/run/stage/geometry/free-space.ts';
 import { roomOf } from '#ui/run/stage/geometry/layout.ts';
 import { offsetFrom, pointOn, wireOf } from '#ui/run/stage/geometry/route.ts';
+import { strokeMeaning } from '#ui/run/stage/interaction/stroke.ts';
 import { pairsOf, type Groups } from '#ui/run/stage/links/groups.ts';
 import { layoutRing, type Seating } from './layout.ts';
 import { marksOf } from './marks.ts';
@@ -65,6 +66,17 @@ test('neighbours are cut off by a straight tear, and their client moves to their
   expect(sorted(shownSides(unmoved))).not.toEqual(sorted(groups));
 });
 
+test('a line across the ring is a partition, although it does not reach the spare server', () => {
+  const { dial, whole } = draw([]);
+  const line = [-1, 1].map((end) => ({ x: dial.centre.x + 130 * end, y: dial.centre.y + 70 * end }));
+  const { spares: _, ...withoutSpares } = whole;
+  expect(strokeMeaning(line, withoutSpares, {})?.choice.type).toBe('cut');
+  expect(strokeMeaning(line, whole, {})?.choice).toEqual({
+    type: 'partition',
+    groups: split('n1 n2 n6 c1 | n3 n4 n5'),
+  });
+});
+
 test('servers that are not neighbours share a letter, and only isolated ones have a torn edge', () => {
   const together = draw(split('n1 n3 | n2 n4 n5 n6 c1'));
   expect(together.badges.flatMap(({ side, place }) => (letterOf(side) === 'B' && place ? [place.id] : []))).toEqual([
@@ -85,7 +97,7 @@ test.each(['n1 n2 | n3 n4 n5', 'n1 n3 | n2 n4 n5'])('nodes that reach both sides
   expect(textsOf(drawn).join(' ')).toContain('c1 reaches both sides n6 reaches both sides');
 });
 
-test.each([DESKTOP, LAPTOP, { width: 366, height: 240 }])(
+test.each([DESKTOP, LAPTOP, { width: 366, height: 240 }, { width: 366, height: 260 }])(
   'at $height px, every split shows its sides, keeps the members in place and covers no name',
   { tags: 'slow' },
   (size) => {

@@ -43,7 +43,9 @@ export const BADGE_PX = 17;
 const ROW_PX = 17;
 /** The space for the torn line between two sides in the list. */
 export const DIVIDER_PX = 12;
-const LIST_WIDTHS_PX = [170, 110, 70, 46];
+const LIST_WIDTHS_PX = [170, 110, 70, 52, 36, 20];
+/** A narrower list has a short heading and no commas. */
+const FULL_LIST_PX = 70;
 
 export const letterOf = (side: number): string => String.fromCodePoint(65 + side);
 
@@ -150,32 +152,40 @@ function placeNote(margin: Margin, place: Place, note: string): readonly Text[] 
   return [];
 }
 
-/** The sizes of the sides face each other across the tear, as near to it and as far from the ring as they can. */
+/** The sizes of the sides are as near to the tear as they can be, and face each other if there is room. */
 function placeCounts(margin: Margin, tear: Tear, counts: readonly string[]): readonly Text[] {
   const right = rightOf(...tear.line);
   const size = margin.layout.type.small + 1;
   const points = pointsOf(tear).toSorted((a, b) => Math.round(a.x - b.x) || b.y - a.y);
   const fits = ({ box }: Text, side: number): boolean =>
     sideOf(tear, box) === side && isVacant(margin, { ...box, left: box.left - 8, right: box.right + 8 });
-  for (const gap of series(tear.reach + 12, 260, 10))
-    for (const point of points) {
-      const pair = counts.map((count, side) => textAt(shifted(point, right, side === 0 ? -gap : gap), count, size));
-      if (!pair.every(fits)) continue;
-      margin.taken.push(...pair.map(({ box }) => box));
-      return pair;
-    }
-  return [];
+  const pairs = series(tear.reach + 12, 260, 10).flatMap((gap) =>
+    points.map((point) =>
+      counts.map((count, side) => textAt(shifted(point, right, side === 0 ? -gap : gap), count, size)),
+    ),
+  );
+  const texts =
+    pairs.find((pair) => pair.every(fits)) ??
+    counts.flatMap((_, side) => pairs.find((pair) => fits(pair[side]!, side))?.[side] ?? []);
+  margin.taken.push(...texts.map(({ box }) => box));
+  return texts;
 }
 
 /** The list goes to the left edge if there is room, and is wrapped until it fits. */
 function placeList(margin: Margin, sides: Groups, strings: Strings): { list: readonly Text[]; keys: readonly Badge[] } {
   const fontSize = margin.layout.type.small + 1;
   for (const most of LIST_WIDTHS_PX) {
+    const isFull = most >= FULL_LIST_PX;
     const linesOf = (text: string, width: number) => wrap(text, (line) => textWidth(line, fontSize) <= width);
     const rows = [
-      ...linesOf(strings.heading, most + ROW_PX).map((text) => ({ text, indent: 0, side: -1, drop: 0 })),
+      ...linesOf(isFull ? strings.heading : strings.shortHeading, most + ROW_PX).map((text) => ({
+        text,
+        indent: 0,
+        side: -1,
+        drop: 0,
+      })),
       ...sides.flatMap((nodes, side) =>
-        linesOf(nodes.join(', '), most).map((text, i) => ({
+        linesOf(nodes.join(isFull ? ', ' : ' '), most).map((text, i) => ({
           text,
           indent: BADGE_PX + 5,
           side: i === 0 ? side : -1,

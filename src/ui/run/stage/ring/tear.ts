@@ -39,7 +39,7 @@ export function tornLayout(ring: RingLayout, sides: Groups, guests: readonly Nod
       (pointsOf(tear).some((point) => contains(dial.title!, point)) ? COST.underTitle : 0) +
       (REACH_PX.max - reach) * COST.narrow +
       Math.min(degrees % 90, 90 - (degrees % 90)) * COST.slanted -
-      (to - from) / 4;
+      (to - from) / 2;
     return [{ tear, points: placed.points, cost }];
   });
   const [best] = options.toSorted((a, b) => a.cost - b.cost);

@@ -33,6 +33,7 @@ export const ringStrings = defineStrings('ring-stage', {
   side: (number: number) => `side ${number} of the partition`,
   partition: {
     heading: 'Sides of the partition',
+    shortHeading: 'Sides',
     servers: (count: number, all: number) => `${count} of ${all} servers`,
     reachesBoth: (node: string) => `${node} reaches both sides`,
     reaches: (node: string, sides: readonly string[]) => `${node} reaches ${joinList(sides)}`,

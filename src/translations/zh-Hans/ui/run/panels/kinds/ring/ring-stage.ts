@@ -33,6 +33,7 @@ export const table = translate<typeof ringStrings>('ring-stage', {
   side: (number) => `网络分区的第 ${number} 侧`,
   partition: {
     heading: '网络分区的各侧',
+    shortHeading: '各侧',
     servers: (count, all) => `${count}/${all} 个节点`,
     reachesBoth: (node) => zh`${node} 与两侧都连通`,
     reaches: (node, sides) => zh`${node} 与 ${list(sides)} 连通`,
