@@ -182,8 +182,9 @@ test('a straight tear separates the sides and counts the messages that are lost 
 });
 
 test('changing the tokens per server replaces the scenario’s positions', async ({ lab, page }) => {
-  await lab.open('#/ring/hinted-handoff?open=settings');
-  const tokens = page.getByLabel('Tokens per server').and(page.locator('input:not([type=range])'));
+  await openStory(lab, 'hinted-handoff');
+  await lab.openRules('Settings');
+  const tokens = page.getByRole('textbox', { name: 'Tokens per server' });
   await tokens.fill('3');
   await tokens.press('Enter');
   await expect(lab.cluster.locator('[data-tick]')).toHaveCount(8);
