@@ -30,15 +30,23 @@ export function usePanels(): readonly Panel[] {
   return reuse(latest, view, { moment, observed }, () => panelsOf(branch, cursor, language));
 }
 
-/** The same panel as it was before the current round. It is undefined if that is unknown, or if it is not `wanted`. */
-export function usePanelBeforeRound<P extends Panel>({ id, type }: P, wanted: boolean): P | undefined {
+/**
+ * The same panel as it was before the current round. It is undefined if that is unknown, or if it is not `wanted`.
+ * Past the end of a round, the next one is `in progress`, but the sentence is still that of the `narrated` one.
+ */
+export function usePanelBeforeRound<P extends Panel>(
+  { id, type }: P,
+  wanted: boolean,
+  which: 'in progress' | 'narrated' = 'in progress',
+): P | undefined {
   const view = useView();
   const language = useLabState((state) => state.language);
   const { branch, cursor } = useNow();
   const { current, ending } = useRound();
   const round = current?.round;
-  // Nothing is new at the conclusion. Past the end of a round, the next one is in progress.
-  const seq = ending !== null ? cursor : round === undefined ? -1 : cursor > round.to ? round.to : round.from - 1;
+  const start = round === undefined ? -1 : which === 'in progress' && cursor > round.to ? round.to : round.from - 1;
+  // Nothing is new at the conclusion.
+  const seq = ending === null ? start : cursor;
   // While a press skips several rounds, the screen has not reached the start of the last one yet.
   const moment = wanted && seq <= cursor ? branch.moments[seq] : undefined;
   const panels = useMemo(() => {

@@ -59,7 +59,7 @@ interface RowProps extends HeaderProps {
   /** The column of the tab stop, if it is in this row. */
   readonly active: number | null;
   readonly isDetailed: boolean;
-  readonly isEndOfRound: boolean;
+  readonly isAtRest: boolean;
 }
 
 export function Row(props: RowProps) {
@@ -93,11 +93,11 @@ interface CellsProps extends RowProps {
   readonly wording: Pick<CellContext, 'strings' | 'epochText' | 'nameEpoch'>;
 }
 
-function Cells({ row, number, pins, active, layout, firstIndex, isEndOfRound, wording }: CellsProps) {
+function Cells({ row, number, pins, active, layout, firstIndex, isAtRest, wording }: CellsProps) {
   const { columns, places, cell, isLow, isCompact, hasTwoLines } = layout;
   const margin = isCompact ? 2 : isLow ? 8 : 12;
   const contextFor = (width: number): CellContext => ({
-    ...{ ...wording, firstIndex, isLow, isCompact, hasTwoLines, isEndOfRound },
+    ...{ ...wording, firstIndex, isLow, isCompact, hasTwoLines, isAtRest },
     fits: (text) => textWidth(text, FONT_PX.cell) <= width - margin,
   });
   const context = contextFor(cell);

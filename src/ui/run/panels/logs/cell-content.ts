@@ -38,7 +38,7 @@ export interface CellContext {
   readonly isCompact: boolean;
   readonly isLow: boolean;
   readonly hasTwoLines: boolean;
-  readonly isEndOfRound: boolean;
+  readonly isAtRest: boolean;
   readonly fits: Fits;
 }
 
@@ -68,7 +68,7 @@ const cornerOf = (cell: LogCell, { epochText }: CellContext): string => cell.cor
 const isBare = ({ label }: LogCell, { isCompact }: CellContext): boolean => isCompact || label === '';
 
 function describeEntry({ node, tone }: MarkedRow, entry: MarkedEntry, context: CellContext): CellContent {
-  const { strings, nameEpoch, isCompact, hasTwoLines, isEndOfRound, fits } = context;
+  const { strings, nameEpoch, isCompact, hasTwoLines, isAtRest, fits } = context;
   const { states } = strings;
   const { cell, fate, emphasis, overwritten: old } = entry;
   const { epoch, label, state, subject, decision, isLostCommit } = cell;
@@ -77,8 +77,8 @@ function describeEntry({ node, tone }: MarkedRow, entry: MarkedEntry, context: C
   const former = cell.replaced ?? oldName;
   const was = former === undefined ? [] : [strings.was(former)];
   const status = [states[state], ...(fate === 'safe' || fate === 'lost' ? [states[fate]] : []), ...was];
-  // Every entry is unsynced for a moment, and the leader's counter on the stage already says so.
-  const unsynced = state === 'unsynced' && isEndOfRound && tone !== 'leading' ? strings.notOnDisk : undefined;
+  // During Play, this would flash at every write. A leader's counter on the stage already says it.
+  const unsynced = state === 'unsynced' && isAtRest && tone !== 'leading' ? strings.notOnDisk : undefined;
   const oldCorner = old && cornerOf(old, context);
   const shortTag = oldCorner ? [strings.was(oldCorner)].find(fits) : undefined;
   const tag = isCompact ? shortTag : (was[0] ?? unsynced);

@@ -18,7 +18,7 @@ const context: CellContext = {
   isCompact: false,
   isLow: false,
   hasTwoLines: true,
-  isEndOfRound: true,
+  isAtRest: true,
   fits: () => true,
 };
 
@@ -84,6 +84,11 @@ test('a deleted entry gets a column, but is not counted and cannot be asked abou
   expect([deleted.text, deleted.secondLine, deleted.subject]).toEqual(['a', 'deleted', undefined]);
 });
 
+test('a removal stays marked during the next round, until that has its own sentence', () => {
+  const [n1] = markRows([log('a')], { before: [log('a')], beforeNarrated: [log('ax')] });
+  expect(n1!.deleted.map(({ label }) => label)).toEqual(['x']);
+});
+
 test('compacting an entry, marking it or filling a gap removes nothing', () => {
   const compacted = { ...log(''), snapshot: { index: 1, epoch: 1, text: '' } };
   expect(show(log('a'), compacted, [1]).kind).toBe('empty');
@@ -100,9 +105,9 @@ test('only another server’s snapshot replaces conflicting entries', () => {
   ]);
 });
 
-test('a follower’s entry that is still unsynced at the end of a round says so', () => {
+test('a follower’s unsynced entry says so, except while the run is moving', () => {
   const unsynced = log('a', 0, { state: 'unsynced' });
-  expect([true, false].map((isEndOfRound) => show(log(''), unsynced, [1], { isEndOfRound }).tag)).toEqual([
+  expect([true, false].map((isAtRest) => show(log(''), unsynced, [1], { isAtRest }).tag)).toEqual([
     'not on disk',
     undefined,
   ]);

@@ -27,6 +27,8 @@ export interface MarkedRow extends LogRow {
 interface Context {
   /** The rows before this round. */
   readonly before?: readonly LogRow[] | undefined;
+  /** The rows before the round whose sentence is on screen. A removal stays marked for as long as that sentence. */
+  readonly beforeNarrated?: readonly LogRow[] | undefined;
   /** Only the servers whose steps the round describes get emphasis. Removals are marked on every server. */
   readonly actors?: readonly NodeId[];
   readonly inquiry?: Inquiry | null;
@@ -62,6 +64,11 @@ function findSuperseded({ snapshot }: LogRow, before: LogRow | undefined): reado
   return isOwn ? [] : before.cells.filter(({ index, state }) => index <= snapshot.index && state === 'doomed');
 }
 
+function compareRow(row: LogRow, before: readonly LogRow[]) {
+  const earlier = before.find(({ node }) => node === row.node);
+  return { earlier, removed: findRemoved(row, earlier), superseded: findSuperseded(row, earlier) };
+}
+
 function chooseEmphasis(row: LogRow, before: LogRow, hasRemoved: boolean): (cell: LogCell) => Emphasis | undefined {
   const isNew = (cell: LogCell): boolean => {
     const old = cellAt(before, cell.index);
@@ -76,11 +83,12 @@ function chooseEmphasis(row: LogRow, before: LogRow, hasRemoved: boolean): (cell
 
 export function markRows(
   rows: readonly LogRow[],
-  { before = [], actors = [], inquiry = null, isDetailed = false }: Context,
+  { before = [], beforeNarrated = before, actors = [], inquiry = null, isDetailed = false }: Context,
 ): readonly MarkedRow[] {
   return rows.map((row) => {
-    const earlier = before.find(({ node }) => node === row.node);
-    const removed = findRemoved(row, earlier);
+    const narrated = compareRow(row, beforeNarrated);
+    const isKept = beforeNarrated === before || narrated.removed.length + narrated.superseded.length > 0;
+    const { earlier, removed, superseded } = isKept ? narrated : compareRow(row, before);
     const removedAt = new Map(removed.map((cell) => [cell.index, cell]));
     const emphasisOf = earlier && actors.includes(row.node) ? chooseEmphasis(row, earlier, removed.length > 0) : null;
     return {
@@ -93,7 +101,7 @@ export function markRows(
         overwritten: removedAt.get(cell.index),
       })),
       deleted: removed.filter(({ index }) => cellAt(row, index) === null),
-      superseded: findSuperseded(row, earlier),
+      superseded,
     };
   });
 }
