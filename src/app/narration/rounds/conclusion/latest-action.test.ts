@@ -18,6 +18,11 @@ test.each([
   ['raft', 'request c1 put x 2; fire n2 election', 'n2 leads term 2, and n1 and n3 follow it.'],
   ['raft', 'request c1 put x 2; crash n1', 'n3 leads term 1, and n2 follows it. n1 is down.'],
   ['raft', 'request c1 put x 2; crash n1; partition n1 | n2', 'n3 leads term 1, and n2 follows it. n1 is down.'],
+  [
+    'ring',
+    'partition n1,n2 | n3,n4,n5; request c1>n4 put x 2; partition n2 | n1',
+    'n1 and n2 are cut off, with copies of 13 of 21 keys.',
+  ],
   ['two-phase', 'crash n3', 'n3 is down. A new transaction that needs a vote from n3 cannot commit.'],
   ['two-phase', 'partition n1 | n3', 'A new transaction that needs a vote from n3 cannot commit.'],
   [
