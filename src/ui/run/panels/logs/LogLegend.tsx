@@ -36,7 +36,12 @@ export function LogKey({ rows, fates, isCompact, hasFresh }: KeyProps) {
     <p className={styles.key} style={sampleColour([oldest])}>
       {(fates.used.has('committed') || fates.used.has('applied')) && (
         <span>
-          <Sample mark="committed" rows={rows} /> {key.final}
+          {committedEpochs(rows, oldest).map((one) => (
+            <span key={one} style={sampleColour([one])}>
+              <Sample mark="committed" rows={rows} />
+            </span>
+          ))}{' '}
+          {key.final}
         </span>
       )}
       {fates.marks
@@ -64,6 +69,14 @@ export function LogKey({ rows, fates, isCompact, hasFresh }: KeyProps) {
       <span>{showsEpochs ? key.number(epoch) : key.colour(epoch)}</span>
     </p>
   );
+}
+
+/** The oldest and newest committed epochs. With only one sample, the other colours would seem to be uncommitted. */
+function committedEpochs(rows: readonly LogRow[], oldest: number): readonly number[] {
+  const newest = rows.map(
+    (row) => row.cells.findLast(({ state }) => state === 'committed' || state === 'applied')?.epoch ?? oldest,
+  );
+  return [...new Set([oldest, Math.max(...newest)])];
 }
 
 /** `marksRound` adds the cell that became final in this round. */
