@@ -145,7 +145,7 @@ test('a partition marks each side on the stage and in the grid, whose cells matc
     ['n2', 'n4', 'n5', 'n6'],
   ]);
   await expect(lab.cluster.locator('[data-tears]')).toHaveAccessibleName('Partition 2 | 3');
-  await expect(lab.cluster.locator('[data-side-of=n1], [data-side-of=n3]')).toHaveText(['B', 'B']);
+  await expect(lab.cluster.locator('[data-side-of=n1], [data-side-of=n3]')).toHaveText(['A', 'A']);
   await expect(lab.cluster.locator('[data-sides]')).toContainText('c1 reaches both sides');
   await expect(lab.cluster.locator('[data-island]')).toHaveCount(0);
   await expect(listed(lab, 'Keys').locator('text')).toHaveCount(20);

@@ -3,23 +3,26 @@ import { BADGE_PX, DIVIDER_PX, letterOf, type RingPartition } from './partition.
 import styles from './ring.module.css';
 
 const HALO_PX = 5;
-/** The accent is left out, because it marks the selected node. */
+/** The largest side is grey. The accent is left out, because it marks the selected node. */
 const COLOURS = ['var(--ink-soft)', 'var(--warn)', 'var(--good)'];
 
-export function SideMarks({ partition: { badges, labels, list, islands } }: { readonly partition: RingPartition }) {
+export function SideMarks({ partition }: { readonly partition: RingPartition }) {
+  const { sides, badges, labels, list, islands } = partition;
+  const bySize = sides.toSorted((a, b) => b.length - a.length);
+  const colours = sides.map((side) => COLOURS[bySize.indexOf(side) % COLOURS.length]);
   const teeth = Math.floor(Math.max(0, ...list.map(({ box }) => box.right - list[0]!.box.left)) / 10);
   return (
     <g className={styles.sides} data-sides data-follows aria-hidden>
       {badges.map(({ x, y, side, place }, index) => (
-        <g key={index} className={styles.badge} color={COLOURS[side % COLOURS.length]} data-side-of={place?.id}>
-          {place !== undefined && !islands.some(({ places }) => places.includes(place)) && (
+        <g key={index} className={styles.badge} color={colours[side]} data-side-of={place?.id}>
+          {place !== undefined && place.shape !== 'box' && !islands.some(({ places }) => places.includes(place)) && (
             <rect
               className={styles.halo}
               x={place.x - place.halfWidth - HALO_PX}
               y={place.y - place.halfHeight - HALO_PX}
               width={2 * (place.halfWidth + HALO_PX)}
               height={2 * (place.halfHeight + HALO_PX)}
-              rx={HALO_PX + (place.shape === 'box' ? 10 : place.halfWidth)}
+              rx={HALO_PX + place.halfWidth}
             />
           )}
           {place === undefined && side > 0 && (

@@ -79,11 +79,11 @@ test('a line across the ring is a partition, although it does not reach the spar
 
 test('servers that are not neighbours share a letter, and only isolated ones have a torn edge', () => {
   const together = draw(split('n1 n3 | n2 n4 n5 n6 c1'));
-  expect(together.badges.flatMap(({ side, place }) => (letterOf(side) === 'B' && place ? [place.id] : []))).toEqual([
+  expect(together.badges.flatMap(({ side, place }) => (letterOf(side) === 'A' && place ? [place.id] : []))).toEqual([
     'n1',
     'n3',
   ]);
-  expect(textsOf(together)).toEqual(['Sides of the partition', 'n2, n4, n5, n6, c1', 'n1, n3']);
+  expect(textsOf(together)).toEqual(['Sides of the partition', 'n1, n3', 'n2, n4, n5, n6, c1']);
   expect(together.islands).toEqual([]);
   expect(draw(split('n1 | n3 | n2 n4 n5 n6 c1')).islands).toMatchObject([
     { places: [{ id: 'n1' }] },

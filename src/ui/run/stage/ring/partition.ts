@@ -75,11 +75,10 @@ export function partitionRing(
   const tears = tear === undefined ? [] : boxesOf(tear);
   const fixed = [...tears, ...guests.flatMap((id) => outlineOf(places[id]!, 0, layout.tagWidth))];
   const margin = { dial, layout, taken: [...fixed] };
-  const bySize = sides.toSorted((a, b) => b.length - a.length);
-  const badges = tear ? [] : bySize.flatMap((side, index) => side.map((id) => placeBadge(margin, places[id]!, index)));
+  const badges = tear ? [] : sides.flatMap((side, index) => side.map((id) => placeBadge(margin, places[id]!, index)));
   // Clients choose before spare servers.
   const notes = guests.toReversed().flatMap((id) => {
-    const reached = bySize.flatMap((side, i) =>
+    const reached = sides.flatMap((side, i) =>
       side.some((one) => servers.includes(one) && !isCut(links, id, one)) ? [letterOf(i)] : [],
     );
     if (reached.length < 2) return [];
@@ -91,9 +90,9 @@ export function partitionRing(
     const labels = [...notes, ...placeCounts(margin, tear, counts)];
     return { ...none, layout, tears, labels, taken: margin.taken.slice(fixed.length) };
   }
-  const { list, keys } = placeList(margin, bySize, strings);
+  const { list, keys } = placeList(margin, sides, strings);
   // A torn edge means "isolated", so only a node that is alone gets one.
-  const islands = bySize.flatMap((side) => (side.length === 1 ? [{ places: [places[side[0]!]!], bridges: [] }] : []));
+  const islands = sides.flatMap((side) => (side.length === 1 ? [{ places: [places[side[0]!]!], bridges: [] }] : []));
   return {
     ...none,
     layout,
