@@ -95,7 +95,7 @@ const DIALOGS: readonly (readonly [name: string, open: (lab: Lab) => Promise<voi
 testOnSharedPages('dialogs are accessible in light and dark', {
   cases: sample('dialogs', DIALOGS, { oneIn: 8 }).map(([name, open]) => ({ name, open })),
   async prepare(lab) {
-    await lab.openRun({ ...troubled, at: 200, open: 'timeline' });
+    await lab.openRun({ ...troubled, at: 200 });
     await lab.node('n3').press('c'); // Acting in the past creates a second branch to compare.
     await lab.rests(201);
     await lab.stepUntil(lab.message(''));

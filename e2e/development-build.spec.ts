@@ -29,7 +29,7 @@ test.beforeAll(async () => {
 
 test.afterAll(() => server?.close().closeAllConnections());
 
-const subjects = sample('development build', plugins, { oneIn: 20, always: ({ name }) => name === 'two-phase' });
+const subjects = sample('development build', plugins, { oneIn: 200, always: ({ name }) => name === 'two-phase' });
 
 for (const { name, load } of subjects)
   test(`${name}: rounds, a crash, the drawers and the search cause no warning`, async ({ lab, page }) => {

@@ -11,7 +11,6 @@ import { expect, linkTo, test, type Lab } from './lab.ts';
 
 test.use({ viewport: { width: 1440, height: 900 }, contextOptions: { reducedMotion: 'reduce' } });
 
-const MOST_PRESSES = 40;
 const MOST_CONTROLS = 8;
 const CORE_SUBJECTS = ['raft', 'paxos', 'zab', 'two-phase', 'ring'];
 const TOOLS = ['violations', 'safeguards', 'replication', 'locks', 'pipeline', 'command-line'];
@@ -29,22 +28,29 @@ async function click(lab: Lab, control: Locator): Promise<void> {
   await check(lab);
 }
 
-/** Presses Next, and does the tasks on the way, until the run concludes. */
-async function stepThrough(lab: Lab, presses = MOST_PRESSES): Promise<void> {
-  await expect(lab.next).toBeEnabled();
-  const choice = lab.page.locator(':is([data-asking=true], [data-task]) [data-actions] button:enabled').first();
+/** Answers the question or does the task if there is one, and otherwise presses Next. */
+async function step(lab: Lab, presses = 1): Promise<void> {
+  await expect(lab.next).toBeVisible();
+  const buttons = lab.page.locator(':is([data-asking=true], [data-task]) [data-actions] button, [data-next]');
   for (let press = 0; press < presses; press++) {
     await check(lab);
-    if (await choice.isVisible()) await choice.click();
-    else if (await lab.canGoOn()) await lab.goOn();
-    else break;
+    // A task's button disappears by itself, so it is found and clicked in one step.
+    await buttons.evaluateAll(([first]: HTMLElement[]) => {
+      first!.click();
+      return window.lab.screen.queue(async () => {});
+    });
   }
   await check(lab);
 }
 
+async function stepToEnd(lab: Lab): Promise<void> {
+  const end = lab.page.locator('[data-part=round][data-kind=ending], [data-step=result]');
+  while ((await end.count()) === 0) await step(lab);
+}
+
 async function walkDrawers(lab: Lab): Promise<void> {
   await lab.settles();
-  await stepThrough(lab, 2);
+  await step(lab, 2);
   const drawers = [
     () => lab.openTab('Timeline', 'as it opens'),
     () => lab.openTab('State'),
@@ -57,7 +63,7 @@ async function walkDrawers(lab: Lab): Promise<void> {
   ];
   for (const open of drawers) {
     await open();
-    await stepThrough(lab, 2);
+    await step(lab, 2);
     await click(lab, lab.controls.getByRole('button', { name: 'Back', exact: true }));
   }
   await lab.openTab('Timeline');
@@ -113,11 +119,11 @@ const runB = await linkTo({ length: 6, plan: '250ms crash n2\n300ms request c1 p
 const comparison = `${runA}${runB.replace('#s=', '&b=').replace('&t=', '&bt=')}&open=table`;
 
 const WALKS = [
-  ...stories.flat().map((address) => at('story', address, stepThrough)),
+  ...stories.flat().map((address) => at('story', address, stepToEnd)),
   ...stories.map(([first]) => at('drawers', first!, walkDrawers)),
-  at('mode', '?opening', stepThrough),
-  at('mode', '#lesson=figure-8', stepThrough),
-  at('mode', comparison, (lab) => stepThrough(lab, 8), 'comparison'),
+  at('mode', '?opening', stepToEnd),
+  at('mode', '#lesson=figure-8', stepToEnd),
+  at('mode', comparison, (lab) => step(lab, 8), 'comparison'),
   ...['placement', 'store', 'load', ...TOOLS.map((tool) => `tools/${tool}`)].map((path) =>
     at('tool', `#/${path}`, walkTool),
   ),

@@ -267,7 +267,7 @@ test('a saved page runs in a sandboxed srcdoc frame', async ({ page }) => {
 
 for (const [locale, notice] of [
   ['en-US', /^This browser is too old .* Firefox 120/],
-  ['zh-CN', /^此浏览器版本过旧.* Firefox 120/],
+  ['zh-CN', /^此浏览器版本过旧.*Firefox 120/],
 ] as const)
   test(`the site and a saved page tell an old browser what they need, in ${locale}`, async ({ browser }) => {
     const page = await browser.newPage({ locale });
