@@ -64,7 +64,8 @@ test('a reader of the guide crashes the leader, and then partitions it', async (
     await expect(lab.next).toBeEnabled();
     await lab.goOn();
     await expect(lab.node('n3')).toHaveAccessibleName(/follower/);
-    await expect(lab.entry(/x = 2/)).toHaveCount(0);
+    await expect(lab.entry(/: x = 2/)).toHaveCount(0);
+    await expect(lab.entry(/^n3, .*was x = 2$/)).toBeVisible();
   });
 });
 
