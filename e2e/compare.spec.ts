@@ -63,12 +63,20 @@ test('the default comparison shows a difference, and a ready-made pair plays unt
   });
   await lab.playButton.click();
   await lab.narration.getByRole('heading', { name: 'Conclusion' }).waitFor();
-  await expect(headline(lab)).toContainText('committed entry” was violated in run B.');
+  await expect(page.locator('[data-part=announcer]')).toHaveText(/^B Committed entry 2 was lost.* A .*cannot be lost/);
   await expect(lab.narration.locator('[data-letter]')).toHaveText([
     /^A .*cannot be lost/,
     /^B Committed entry 2 was lost/,
   ]);
   await expect(lab.next).toBeDisabled();
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expect(lab.narration.getByText('One run each, not a benchmark')).toBeInViewport();
+  await expect(lab.narration.locator('[data-kind=harm] [data-line=say]')).toBeInViewport({ ratio: 1 });
+  expect(await findings(lab)).toEqual([]);
+  const steps = lab.narration.locator('[data-letter=B] li');
+  const count = await steps.count();
+  await lab.narration.getByRole('button', { name: /^Why\? \(\d+ more steps?\)$/ }).click();
+  await expect(steps.nth(count)).toBeVisible();
 });
 
 test('an action that B skips is listed in the dialog, and stays beside the conclusion', async ({ lab, page }) => {
@@ -93,7 +101,7 @@ test('an action that B skips is listed in the dialog, and stays beside the concl
     while (window.lab.storyEnd.getState() === null) await window.lab.paired!.rounds.next(false);
   });
   await expect(lab.narration).toContainText(/The experiments differ\. Only A ran .*traffic 100ms/);
-  await expect(headline(lab)).toHaveCount(0);
+  await expect(headline(lab)).toHaveText([/^A Two-phase commit: /, /^B Three-phase commit: /]);
 });
 
 test('a file holds both runs, and an export the one that is chosen', async ({ lab, page }) => {

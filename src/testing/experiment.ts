@@ -46,7 +46,7 @@ async function loseMessages(lab: Lab): Promise<void> {
   await loseLastMessages(controllerOf(lab), (await readingOf(branch, 'en')).latest(branch, cursor)!.round);
 }
 
-async function choicesOf(lab: Lab, step: string): Promise<readonly Choice[]> {
+export async function choicesOf(lab: Lab, step: string): Promise<readonly Choice[]> {
   const { branch, cursor } = lab.store.getState();
   const { world } = momentOf(lab.store.getState());
   const [button, node] = step.split(' ');

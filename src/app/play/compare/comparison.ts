@@ -13,8 +13,8 @@ import type { TimelineState } from '#app/screen/timeline.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
-import { contrastOf, type Contrast } from './contrast.ts';
 import { differences, type Difference } from './differences.ts';
+import { concludePair, type PairEnding } from './ending.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
 import { PairedRounds } from './paired-rounds.ts';
 import { PairedRuns } from './paired-runs.ts';
@@ -60,7 +60,7 @@ export interface ComparisonState {
   readonly finding: Finding | null;
   readonly isSearching: boolean;
   /** Set while both runs are at their conclusion. */
-  readonly ending: Contrast | null;
+  readonly ending: PairEnding | null;
 }
 
 /** How far past the runs' current end to search for a difference, in virtual ms. */
@@ -109,7 +109,7 @@ export class Comparison {
     this.ends = [
       ...labs.map((lab) => this.watch(lab)),
       ...labs.map(({ storyEnd }) => storyEnd.subscribe((end) => end === null && this.reopen())),
-      labs[1].storyEnd.subscribe((end) => end !== null && this.contrast()),
+      labs[1].storyEnd.subscribe((end) => end !== null && this.conclude()),
       joinTimelines(timelines),
       controllerOf(labs[0]).store.subscribe(({ activity }) => 'player' in activity && this.end()),
       ended,
@@ -231,7 +231,7 @@ export class Comparison {
       if (this.isReplacing) compared.add(first);
       if (lab === this.labs[0] && !compared.has(first)) this.end();
       else if (state.branch !== before.branch || state.cursor !== before.cursor) this.reopen();
-      else if (state.language !== before.language) this.contrast();
+      else if (state.language !== before.language) this.conclude();
     });
   }
 
@@ -242,12 +242,12 @@ export class Comparison {
     for (const { storyEnd } of this.labs) storyEnd.setState(null, true);
   }
 
-  private contrast(): void {
+  private conclude(): void {
     const [{ screen }] = this.labs;
     const task = async (): Promise<void> => {
       const states = mapPair(this.labs, ({ store }) => store.getState());
       const isOver = this.labs.every((lab) => controllerOf(lab).isConcluded);
-      this.store.setState({ finding: null, ending: isOver ? await contrastOf(states, states[0].language) : null });
+      this.store.setState({ finding: null, ending: isOver ? await concludePair(states, states[0].language) : null });
     };
     screen.queue(task).catch((error: unknown) => screen.fail(error));
   }

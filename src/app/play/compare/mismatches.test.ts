@@ -29,62 +29,34 @@ async function compare(a: string, b: string, steps: readonly Step[]): Promise<La
   return lab;
 }
 
-/** Returns the headline, followed by the mismatches. */
+/** Returns the notices. */
 async function finish(lab: Lab): Promise<string> {
   while (controllerOf(lab).canAdvance) await controllerOf(lab).next();
   await settled(lab);
-  const { clauses, mismatches } = pairOf(lab).store.getState().ending!;
-  return [clauses.join(''), ...mismatches.map(({ text }) => text)].join(' ').trim();
+  return pairOf(lab)
+    .store.getState()
+    .ending!.mismatches.map(({ text }) => text)
+    .join(' ');
 }
 
+const NONE = /^$/;
 const trafficWith = (fault: string): Step[] => [ALL_ROUNDS, 'Traffic', '300ms', fault, '900ms', 'Traffic'];
 
 test.each<[string, string, readonly Step[], RegExp]>([
-  ['raft', 'multi-paxos', ['620ms', 'crash n3', 'Lose'], /^c1’s write x = 1 got no .*response in either run\.$/],
+  ['raft', 'multi-paxos', ['620ms', 'crash n3', 'Lose'], NONE],
   ['raft', 'multi-paxos', [ALL_ROUNDS, 'Traffic', '200ms', 'Traffic'], /^Only A ran “.* traffic .*traffic off”\.$/],
   ['zab', 'raft', trafficWith('crash n3'), /^The fault at \d+ ms hit the leader \(n3\) only in A\.$/],
-  ['raft', 'zab', trafficWith('crash n3'), /^Neither run violated a property\.$/],
-  ['zab', 'raft', [], /^The clients got the same outcomes in both runs\.$/],
-  ['zab', 'multi-paxos', [ALL_ROUNDS, 'crash n1,n2'], /^Neither cluster can make progress/],
-  ['primary-backup', 'raft', [ALL_ROUNDS, 'crash n1'], /^The cluster can make no progress with PostgreSQL/],
-  ['raft', 'ring', [], /^The clients got the same outcomes/],
+  ['raft', 'zab', trafficWith('crash n3'), NONE],
+  ['zab', 'raft', [], NONE],
+  ['zab', 'multi-paxos', [ALL_ROUNDS, 'crash n1,n2'], NONE],
+  ['primary-backup', 'raft', [ALL_ROUNDS, 'crash n1'], NONE],
+  ['raft', 'ring', [], NONE],
   ['raft', 'ring', [ALL_ROUNDS, 'request c1 put x 2'], /^In B, a write replaces only .* c1 did not read x first\.$/],
-  ['raft', 'ring', [ALL_ROUNDS, 'request c1 get x', 'request c1 put x 2'], /^The clients got the same outcomes/],
+  ['raft', 'ring', [ALL_ROUNDS, 'request c1 get x', 'request c1 put x 2'], NONE],
   ['raft', 'multi-paxos', [ALL_ROUNDS, 'loss 5%'], /^Random loss does not hit the same messages in both runs\.$/],
-  ['zab', 'primary-backup', [], /^The request at \d+ ms went to the leader \(n3\) only in A\.$/],
-  ['two-phase', 'three-phase', [2, 'pause n4'], /^The fault at \d+ ms interrupted a request/],
-  ['two-phase', 'three-phase', [3, 'crash n1'], /^n2, n3 and n4 are stuck only with Two-phase commit\.$/],
-  [
-    'multi-paxos',
-    'raft',
-    [ALL_ROUNDS, 'crash n1', ALL_ROUNDS, 'request c1>n3 put x 2'],
-    /^Only A had a working leader before the action at 1,?295 ms\.$/,
-  ],
-  ['raft', 'two-phase', [ALL_ROUNDS, 'crash n2', 'request c1 put x 2'], /^c1’s write x = 2 succeeded with Raft/],
-  ['ring', 'raft', [], /^The clients got the same outcomes in both runs\.$/],
-  ['ring', 'raft', [ALL_ROUNDS, 'crash n3,n4,n5'], /^The cluster can make no progress with Raft\.$/],
-  [
-    'ring',
-    'zab',
-    [ALL_ROUNDS, 'Isolate n1', 'client c2 at n1', 'request c2>n1 get x'],
-    /^Only A had finished c1’s write x = 1 before the action at 290 ms\.$/,
-  ],
-  ['ring', 'zab', [ALL_ROUNDS, 'client c2 at n1', 'request c2>n1 get x'], /^Only A had finished c1’s write/],
-  ['ring', 'zab', [ALL_ROUNDS, 'client c2 at n1', 'request c2>n1 get y'], /^Only A had finished c1’s write/],
-  ['ring', 'raft', [ALL_ROUNDS, 'client c2 at n1', 'request c2>n1 get x'], /^The clients got the same outcomes/],
-  ['ring', 'zab', [ALL_ROUNDS, 'crash n3,n4,n5'], /^Only A had finished c1’s write/],
-  [
-    'ring',
-    'multi-paxos',
-    [ALL_ROUNDS, 'Isolate n3', 'client c2 at n3', 'request c2>n3 get x', ALL_ROUNDS, 'Heal'],
-    /^Only A had given up on c2’s read of x/,
-  ],
-  ['multi-paxos', 'zab', [ALL_ROUNDS, 'crash n1,n2'], /^Neither cluster .* Only A had finished c1’s write/],
-  ['two-phase', 'three-phase', [2, 'Isolate n1'], /^Neither cluster .* The fault at 125 ms interrupted a request/],
-  ['two-phase', 'three-phase', [4, 'Isolate n3'], /^The fault at 145 ms interrupted a request/],
-  ['ring', 'multi-paxos', [ALL_ROUNDS, 'request c1>n2 put x 2', 1, 'crash n2'], /^The fault at 305 ms interrupted/],
+  ['ring', 'raft', [ALL_ROUNDS, 'crash n3,n4,n5'], NONE],
   ['ring', 'raft', [ALL_ROUNDS, 'request c1 get elk'], /^Only A started with data on its disks\.$/],
-])('%s against %s after %j concludes fairly, also from its link', async (a, b, steps, expected) => {
+])('%s against %s after %j has the right notice, also from its link', async (a, b, steps, expected) => {
   const lab = await compare(a, b, steps);
   expect(await finish(lab)).toMatch(expected);
   await openFragment(lab, plugins, `#${(await linkTo(lab)).fragment}&open=conclusion`);
@@ -105,7 +77,7 @@ test('traffic that was carried into a comparison can be stopped, and then both r
   await goTo(lab, 1_500);
   expect(offersTraffic(controller)).toBe(true);
   await toggleTraffic(controller);
-  expect(await finish(lab)).toBe('Neither run violated a property.');
+  expect(await finish(lab)).toBe('');
 });
 
 test('an action in one run is a mismatch until it is undone, and a crash of each leader is none', async () => {
@@ -117,7 +89,7 @@ test('an action in one run is a mismatch until it is undone, and a crash of each
   expect(await finish(lab)).toMatch(/^Only A ran “\d+ms crash n1”\.$/);
   lab.undo();
   await settled(lab);
-  expect(await finish(lab)).toBe('The clients got the same outcomes in both runs.');
+  expect(await finish(lab)).toBe('');
 });
 
 test.each([

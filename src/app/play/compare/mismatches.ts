@@ -23,7 +23,7 @@ import { comparisonStrings } from './strings/en.ts';
 import type { Position } from './summary.ts';
 
 export interface Mismatch {
-  readonly kind: 'members' | 'disks' | 'plan' | 'actions' | 'messages' | 'leader' | 'unread' | 'loss' | 'timing';
+  readonly kind: 'members' | 'disks' | 'plan' | 'actions' | 'messages' | 'leader' | 'unread' | 'loss';
   readonly text: string;
 }
 

@@ -47,8 +47,25 @@ function ownChoice(branch: Branch, other: Branch, language: Language): readonly 
   return others === undefined ? [] : [strings.without(others)];
 }
 
-/** What a headline calls a run: the system of its preset, or else its protocol. */
-export function systemName({ plugin, scenario }: Branch, language: Language): string {
-  const { name, values } = plugin.strings[language];
-  return (plugin.presets && values[presetIn(plugin.presets, scenario.config)]) ?? name;
+/** The system of each run's preset, or else its protocol. Null if both have the same name. */
+export function systemNames(branches: Pair<Branch>, language: Language): Pair<string> | null {
+  const names = mapPair(branches, ({ plugin, scenario }) => {
+    const { name, values } = plugin.strings[language];
+    return (plugin.presets && values[presetIn(plugin.presets, scenario.config)]) ?? name;
+  });
+  return names[0] === names[1] ? null : names;
+}
+
+/** The page names the systems if they differ, because that says more than a list of their settings. */
+export function runHeadings(branches: Pair<Branch>, language: Language): Pair<string> {
+  const names = systemNames(branches, language);
+  if (names === null) return runTitles(branches, language);
+  const strings = comparisonStrings[language].title;
+  return mapPair(branches, ({ plugin, scenario }, side) => {
+    const { rules } = plugin.strings[language];
+    return strings.whole(
+      names[side],
+      scenario.off.map((id) => strings.rule(rules[id]?.title ?? id, false)),
+    );
+  });
 }

@@ -22,9 +22,11 @@ import { narrationStrings } from './strings/en.ts';
 const WhyAnswer = lazyPart(async () => (await import('./WhyAnswer.tsx')).WhyAnswer);
 
 export function WhyButton({
+  label,
   isOpen,
   onToggle,
 }: {
+  readonly label?: string;
   readonly isOpen: boolean;
   readonly onToggle: (isOpen: boolean) => void;
 }) {
@@ -36,7 +38,7 @@ export function WhyButton({
       aria-expanded={isOpen}
       onClick={() => onToggle(!isOpen)}
     >
-      {why}
+      <span>{label ?? why}</span>
       <ChevronDown size="0.9em" aria-hidden />
     </button>
   );

@@ -10,10 +10,14 @@ import controls from '#ui/shared/theme/controls.module.css';
 /** The parts of one press arrive in several renders, and are announced together. */
 const GATHER_MS = 150;
 
+/** In a comparison, the run with a violation is announced first. */
+const isUrgent = (line: Element): boolean => line.closest('[data-urgent]') !== null;
+
 /** Cards are rendered outside the screen's element, so the whole document is searched. */
 function readLines(): readonly string[] {
   return [...document.querySelectorAll('[data-spoken] :is(p, h3), h2[data-spoken]')]
     .filter((line) => line.checkVisibility())
+    .toSorted((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)))
     .map((line) => textWithoutActions(line));
 }
 

@@ -2,6 +2,8 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { LETTERS, SIDES, type Side } from '#app/play/compare/pair.ts';
+import { systemNames } from '#app/play/compare/titles.ts';
+import { WatchFromStart } from '#ui/root/narration/Links.tsx';
 import { PairNarration } from '#ui/root/narration/PairNarration.tsx';
 import compare from '#ui/run/compare/compare.module.css';
 import { ComparisonBar } from '#ui/run/compare/ComparisonBar.tsx';
@@ -10,7 +12,7 @@ import { compareStrings } from '#ui/run/compare/strings/en.ts';
 import { useSmallWindow } from '#ui/run/use-layout.ts';
 import type { ComparisonProps } from '#ui/shared/hooks/use-comparison.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
-import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { PictureArea, StageArea } from './Areas.tsx';
 import { Pane } from './Pane.tsx';
 import styles from './screen.module.css';
@@ -33,7 +35,7 @@ export function PairColumns({ comparison }: ComparisonProps) {
   return (
     <>
       <div data-result>
-        <ComparisonBar comparison={comparison} />
+        <ComparisonBar comparison={comparison}>{!isPhone && <WatchFromStart />}</ComparisonBar>
       </div>
       {isSmall && narration}
       {isPhone ? <Pages comparison={comparison}>{runs}</Pages> : <div className={styles.pair}>{runs}</div>}
@@ -46,6 +48,8 @@ export function PairColumns({ comparison }: ComparisonProps) {
 function Pages({ comparison, children }: ComparisonProps & { readonly children: React.ReactNode }) {
   const strings = useStrings(compareStrings);
   const active = useStore(comparison.store, (state) => state.active);
+  const language = useLabState((state) => state.language);
+  const names = systemNames(comparison.branches, language);
   const pages = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = pages.current!;
@@ -57,7 +61,7 @@ function Pages({ comparison, children }: ComparisonProps & { readonly children: 
       <div className={compare.pager}>
         {SIDES.map((side) => (
           <button key={side} type="button" aria-pressed={side === active} onClick={() => comparison.activate(side)}>
-            {strings.run(LETTERS[side])}
+            {names === null ? strings.run(LETTERS[side]) : `${LETTERS[side]} · ${names[side]}`}
           </button>
         ))}
       </div>

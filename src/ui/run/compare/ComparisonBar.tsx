@@ -1,5 +1,6 @@
 /** The bar above both runs: their title, the buttons that find differences, and whether faults apply to both. */
 import { ChevronFirst, ChevronRight, Lock, LockOpen, X } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
@@ -8,14 +9,20 @@ import styles from './compare.module.css';
 import type { ComparisonProps } from '#ui/shared/hooks/use-comparison.ts';
 import { compareStrings } from './strings/en.ts';
 
-export function ComparisonBar({ comparison }: ComparisonProps) {
+/** `children` are shown at the conclusion, which has no row of its own for them. */
+export function ComparisonBar({ comparison, children }: ComparisonProps & { readonly children: ReactNode }) {
   const strings = useStrings(compareStrings);
   const { scenarios } = useProtocolStrings();
   const title = useLabState(({ about, scenarioId }) => about || scenarios[scenarioId ?? '']?.title);
   const locked = useStore(comparison.store, (state) => state.locked);
+  const isConcluded = useStore(comparison.store, (state) => state.ending !== null);
   return (
     <section className={styles.bar} aria-label={strings.comparison}>
-      <p className={styles.about}>{title ?? strings.comparison}</p>
+      <p className={styles.about}>
+        <span>{title ?? strings.comparison}</span>
+        {isConcluded && <span className={styles.caveat}>{strings.caveat}</span>}
+      </p>
+      {isConcluded && children}
       <div className={styles.tools}>
         <button
           type="button"

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { violatedAt } from '#app/run/branch.ts';
 import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
 import { LETTERS, type Side } from '#app/play/compare/pair.ts';
-import { runTitles } from '#app/play/compare/titles.ts';
+import { runHeadings } from '#app/play/compare/titles.ts';
 import { followSelection } from '#ui/run/stage/interaction/focus-selection.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { LabContext, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -21,6 +21,7 @@ interface RunProps extends ComparisonProps {
 export function RunFrame({ comparison, side, children }: RunProps & { readonly children: ReactNode }) {
   const strings = useStrings(compareStrings);
   const active = useStore(comparison.store, (state) => state.active === side);
+  const isConcluded = useStore(comparison.store, (state) => state.ending !== null);
   const lab = comparison.labs[side];
   const frame = useRef<HTMLElement>(null);
   useEffect(() => followSelection(lab, frame.current!), [lab]);
@@ -31,6 +32,7 @@ export function RunFrame({ comparison, side, children }: RunProps & { readonly c
       aria-label={strings.run(LETTERS[side])}
       data-run={LETTERS[side]}
       data-active={active || undefined}
+      data-concluded={isConcluded || undefined}
       onPointerDownCapture={() => comparison.activate(side)}
       onFocusCapture={() => comparison.activate(side)}
     >
@@ -44,7 +46,7 @@ function Heading({ comparison, side }: RunProps) {
   const strings = useStrings(compareStrings);
   const language = useLabState((state) => state.language);
   const { positions } = useBoth(comparison);
-  const title = runTitles([positions[0].branch, positions[1].branch], language)[side];
+  const title = runHeadings([positions[0].branch, positions[1].branch], language)[side];
   const outcome = outcomeAt(positions[side].branch, positions[side].cursor, language);
   return (
     <div className={styles.heading}>

@@ -3,7 +3,7 @@ import type { Lab } from '#app/lab.ts';
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { activeLab, comparisonOf } from '#app/play/compare/comparison-status.ts';
 import { LETTERS, mapPair } from '#app/play/compare/pair.ts';
-import { runTitles } from '#app/play/compare/titles.ts';
+import { runHeadings } from '#app/play/compare/titles.ts';
 import { findScenarioTitle } from '#app/play/diagram/heading.ts';
 import { loadLabSource } from '#app/play/diagram/lab-source.ts';
 import { loadStageView, type DiagramSource } from '#app/play/diagram/source.ts';
@@ -46,7 +46,11 @@ export async function takeSnapshot(lab: Lab): Promise<Snapshot> {
   // While a round is being played, its sentence is ahead of the stage.
   const sentence = (roundTarget ?? 0) > state.cursor ? '' : readHeadline('[data-part=round]');
   const [link, runs] = await Promise.all([linkTo(lab), Promise.all(loadRuns(lab))]);
-  const headline = (runs.length === 1 && runs[0]!.conclusion?.text) || sentence;
+  const headline =
+    joinRuns(
+      runs,
+      runs.map(({ conclusion }) => conclusion?.text),
+    ) || sentence;
   return {
     runs,
     title: titleOf(lab),
@@ -66,8 +70,12 @@ function readHeadline(narration: string): string {
 
 /** The last round of each run, without its verdict, which a presentation may be hiding. */
 function tellRounds(runs: readonly RunOnScreen[]): string {
-  const { ofRun } = pictureStrings[runs[0]!.state.language];
   const texts = runs.map(({ round }) => round?.text.slice(0, round.text.length - (round.verdict?.length ?? 0)).trim());
+  return joinRuns(runs, texts);
+}
+
+function joinRuns(runs: readonly RunOnScreen[], texts: readonly (string | undefined)[]): string {
+  const { ofRun } = pictureStrings[runs[0]!.state.language];
   if (new Set(texts).size === 1) return texts[0] ?? '';
   return joinSentences(texts.flatMap((text, side) => (text ? [ofRun(LETTERS[side]!, text)] : [])));
 }
@@ -77,7 +85,7 @@ function loadRuns(lab: Lab): readonly Promise<RunOnScreen>[] {
   const comparison = comparisonOf(lab).getState();
   if (comparison === null) return [loadRun(lab, plugin.strings[language].name, loadConclusion(lab))];
   const branches = mapPair(comparison.labs, ({ store }) => store.getState().branch);
-  const titles = runTitles(branches, language);
+  const titles = runHeadings(branches, language);
   const { ending } = comparison.store.getState();
   return mapPair(comparison.labs, (each, side) =>
     loadRun(each, `${LETTERS[side]} · ${titles[side]}`, ending?.conclusions[side] ?? null),

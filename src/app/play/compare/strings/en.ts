@@ -128,14 +128,6 @@ const en = {
       `Only ${run} lost messages from ${sender} to ${joinList(receivers)}.`,
     leader: (run: string, at: Millis, leader: NodeId) =>
       `The fault at ${millis(at)} hit the leader (${leader}) only in ${run}.`,
-    addressee: (run: string, at: Millis, leader: NodeId) =>
-      `The request at ${millis(at)} went to the leader (${leader}) only in ${run}.`,
-    timing: (at: Millis) => `The fault at ${millis(at)} interrupted a request, which may have got further in one run.`,
-    finished: (run: string, at: Millis, request: string) =>
-      `Only ${run} had finished ${request} before the action at ${millis(at)}.`,
-    gaveUp: (run: string, at: Millis, request: string) =>
-      `Only ${run} had given up on ${request} before the action at ${millis(at)}.`,
-    led: (run: string, at: Millis) => `Only ${run} had a working leader before the action at ${millis(at)}.`,
     loss: 'Random loss does not hit the same messages in both runs.',
     unread: (run: string, client: NodeId, key: string) =>
       `In ${run}, a write replaces only what its client has read, and ${client} did not read ${key} first.`,

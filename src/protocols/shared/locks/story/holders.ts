@@ -123,3 +123,15 @@ export function tellShortDelay(end: LockEnding): readonly Statement[] {
     { rank: 'loss', kind: 'failure', text: end.strings.delayCut(client, lock, after, delay), about: [failure.name] },
   ];
 }
+
+const MOST_GRANTS = 5;
+
+/** The order of the latest lock's last grants, with their tokens. Empty unless the lock has changed hands. */
+export function tellGrants({ observed: { ledger }, strings }: LockEnding): readonly string[] {
+  const all = ledger.grants.filter(({ lock }) => lock === ledger.grants.at(-1)!.lock);
+  const grants = all.slice(-MOST_GRANTS);
+  const clients = grants.map(({ client }) => client);
+  if (new Set(clients).size < 2) return [];
+  const tokens = grants.some(({ token }) => token === null) ? [] : grants.map(({ token }) => String(token));
+  return [strings.grantOrder(grants[0]!.lock, clients, tokens, all.length > grants.length)];
+}

@@ -46,6 +46,8 @@ const en = {
   free: (lock: string) => `No client holds ${lock} now.`,
   holds: ({ client, lock, mode, token }: GrantRecord, status: NodeStatus) =>
     `${client} ${status === 'up' ? '' : `is ${status}, but still `}holds ${lock}${mode === 'shared' ? ' as a reader' : ''}${token === null ? '' : `, with fencing token ${token}`}.`,
+  grantOrder: (lock: string, clients: readonly NodeId[], tokens: readonly string[], isPartial: boolean) =>
+    `${isPartial ? 'Most recently, the' : 'The'} lock ${lock} went to ${clients.join(', then ')}, ${tokens.length === 0 ? 'without fencing tokens' : `with fencing tokens ${joinList(tokens)}`}.`,
   unused: ({ client, lock }: GrantRecord) => `${client} is not using ${lock}, but its grant has not ended yet.`,
   holdTogether: (clients: readonly NodeId[], lock: string, areReaders: boolean) =>
     `${nodeList(clients)} hold ${lock} ${areReaders ? 'as readers' : 'at the same time'}.`,

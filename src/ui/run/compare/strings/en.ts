@@ -1,3 +1,4 @@
+import { quantity } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 
 const en = {
@@ -14,6 +15,8 @@ const en = {
   locked: 'Faults in both',
   lockedHint: 'Faults and requests go to both runs. Press to act on one run at a time.',
   unlockedHint: 'Faults and requests go to one run only. Press to act on both.',
+  caveat: 'One run each, not a benchmark',
+  whyWithSteps: (count: number) => `Why? (${quantity(count, 'more step')})`,
   both: 'Both runs',
   at: (time: string) => `At ${time}`,
   nodes: 'Where the nodes differ',

@@ -25,6 +25,8 @@ export const table = translate<typeof lockConclusionStrings>('lock-conclusion', 
   free: (lock) => zh`现在没有客户端持有 ${lock}。`,
   holds: ({ client, lock, mode, token }, status) =>
     zh`${client} ${STATUSES[status]}持有 ${lock}${mode === 'shared' ? '的共享锁' : ''}${token === null ? '' : `，fencing token 为 ${token}`}。`,
+  grantOrder: (lock, clients, tokens, isPartial) =>
+    zh`锁 ${lock} ${isPartial ? '最近' : ''}依次授予 ${clients.join('、')}，${tokens.length === 0 ? '没有 fencing token' : `fencing token 分别为 ${tokens.join('、')}`}。`,
   unused: ({ client, lock }) => zh`${client} 没有在使用 ${lock}，但它的授权还没有结束。`,
   holdTogether: (clients, lock, areReaders) =>
     zh`${nodeList(clients)} 同时持有 ${lock}${areReaders ? '的共享锁' : ''}。`,

@@ -26,7 +26,7 @@ export const table = translate<typeof commitConclusionStrings>('commit-conclusio
   blocked: (nodes, cause) => zh`${nodeList(nodes)} 陷入阻塞：已投赞成票，但 ${cause ?? '无法获知结果'}。`,
   raced: (key, value, later, earlier) =>
     zh`${key} 的值是 ${quoteChinese(value)}，因为 ${later} 的事务在 ${earlier} 的事务之后提交。`,
-  unblocked: '运行中的参与者都已不再阻塞。',
+  unblocked: '至少有一个参与者一度阻塞。',
   traffic: {
     committed: '持续发送的写入都没有被中止。',
     aborted: (areSeveral, cause, hasRecovered) =>

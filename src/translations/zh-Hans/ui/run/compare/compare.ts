@@ -16,6 +16,8 @@ export const table = translate<typeof compareStrings>('compare', {
   locked: '同时注入故障',
   lockedHint: '故障和请求会同时作用于两边。点击后改为分别操作。',
   unlockedHint: '故障和请求只作用于一边。点击后改为同时操作两边。',
+  caveat: '各运行一次，并非基准测试',
+  whyWithSteps: (count) => `为什么？（还有 ${count} 步）`,
   both: '两次运行',
   at: (time) => zh`${time} 时`,
   nodes: '节点的差异',
