@@ -6,6 +6,7 @@ import { LETTERS, SIDES } from '#app/play/compare/pair.ts';
 import { forPartner } from '#app/play/compare/partners.ts';
 import { playOrWait } from '#app/play/compare/play-or-wait.ts';
 import { compareWith } from '#app/play/compare/start.ts';
+import { openReadyMadePair, readyMadePairs } from '#app/play/compare/suggestions.ts';
 import { serverActions } from '#app/play/faults/server-actions.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { openCells } from '#app/tool-pages/experiments/open.ts';
@@ -23,8 +24,8 @@ const MOST_PRESSES = 250;
 const load = (name: string): Promise<ProtocolPlugin> => plugins.find((one) => one.name === name)!.load();
 
 /**
- * `start` is `row ROW A B`, a subject, or `subject/scenario`. A step is a number of presses, `all`, `Card n1 write`, an
- * action of `experiment.ts`, or `Compare` with a protocol, `off=RULE` or `SETTING=JSON`.
+ * `start` is `row ROW A B`, `pair subject/scenario`, a subject, or `subject/scenario`. A step is a number of presses, `all`,
+ * `Card n1 write`, an action of `experiment.ts`, or `Compare` with a protocol, `off=RULE` or `SETTING=JSON`.
  */
 export async function playComparison(start: string, steps: readonly string[]): Promise<Lab> {
   const lab = await open(start);
@@ -45,6 +46,7 @@ export async function playComparison(start: string, steps: readonly string[]): P
 
 async function open(start: string): Promise<Lab> {
   const [name = '', id, a, b] = start.split(/[ /]/);
+  if (name === 'pair') return openPair(await load(id!), a!);
   if (name !== 'row') {
     const plugin = await load(name);
     return idleLab(plugin, (id === undefined ? openingScenario(plugin) : presetNamed(plugin, id)!).scenario);
@@ -52,6 +54,14 @@ async function open(start: string): Promise<Lab> {
   const cells = [await runCell(a!, id!), await runCell(b!, id!)] as const;
   const lab = await idleLab(cells[0].plugin, cells[0].scenario);
   await openCells(lab, ...cells, id!);
+  return lab;
+}
+
+async function openPair(plugin: ProtocolPlugin, id: string): Promise<Lab> {
+  const pair = readyMadePairs(plugin).find(({ preset }) => preset.id === id)!;
+  const lab = await idleLab(plugin, pair.withRule);
+  await openReadyMadePair(lab, plugin, pair);
+  await playOrWait(lab);
   return lab;
 }
 

@@ -40,6 +40,18 @@ test.each(CASES)('%s', async (line) => {
   lab.dispose();
 });
 
+test.each([
+  ['two-phase/guess-told', '“Agreement”'],
+  ['raft/double-vote', '“At most one leader per term”'],
+])('both runs of %s do harm, but only B names %s', async (pair, property) => {
+  const { conclusions } = endingOf(await playComparison(`pair ${pair}`, []))!;
+  expect(conclusions.map(({ rank }) => rank)).toEqual(['harm', 'harm']);
+  expect(conclusions.map(({ facts }) => facts.slice(0, 2).some(({ text }) => text.includes(property)))).toEqual([
+    false,
+    true,
+  ]);
+});
+
 const FAULTS = ['Compare three-phase', 'all', 'crash n2', 'all', 'restart n2', 'all', 'pause n3', 'all'];
 
 test('a pair with four steps shows them all, even if three are faults or repairs', async () => {

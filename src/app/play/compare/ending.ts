@@ -1,14 +1,16 @@
 /**
  * What two concluded runs show. One run of each cannot tell luck from design, so no text compares their results. The other
- * run only affects which requests are listed.
+ * run only affects which requests and properties are listed.
  */
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
+import { propertyTitle } from '#app/plugins/property-strings.ts';
 import type { Conclusion } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { findMismatches, type Mismatch } from './mismatches.ts';
 import { mapPair, type Pair } from './pair.ts';
 import { listSteps, type Step } from './steps.ts';
-import type { Position } from './summary.ts';
+import { stepStrings } from './strings/en-steps.ts';
+import { violatedAt, type Position } from './summary.ts';
 
 export interface PairEnding {
   readonly conclusions: Pair<Conclusion>;
@@ -32,8 +34,12 @@ export async function concludePair(ends: Pair<Position>, language: Language): Pr
     const added = own.filter((step) => !steps[side].includes(step)).slice(-MOST_ADDED_STEPS);
     return own.filter((step) => steps[side].includes(step) || added.includes(step));
   });
+  const conclusions = [a.conclusion, b.conclusion] as const;
+  const areBothHarmful = conclusions.every(({ rank }) => rank === 'harm');
   return {
-    conclusions: [a.conclusion, b.conclusion],
+    conclusions: mapPair(conclusions, (own, side) =>
+      areBothHarmful ? nameViolations(own, ends[side], language) : own,
+    ),
     steps,
     expandedSteps,
     mismatches: findMismatches(ends, language),
@@ -49,6 +55,14 @@ async function concludeRun(
   const conclusions = await conclusionsOf(reading);
   const ending = reading.ending(branch, cursor);
   return ending && { conclusion: conclusions.at(branch, cursor, ending).conclusion, steps: listSteps(end, reading) };
+}
+
+/** If both headlines are red, their colour does not say which run has violated which property. */
+function nameViolations(conclusion: Conclusion, { branch, cursor }: Position, language: Language): Conclusion {
+  const titles = new Set(violatedAt(branch, cursor).map((name) => propertyTitle(branch.plugin, language, name)));
+  if (titles.size === 0) return conclusion;
+  const text = stepStrings[language].violates([...titles]);
+  return { ...conclusion, facts: [{ rank: 'harm', text, isEssential: true }, ...conclusion.facts] };
 }
 
 /** The last faults, and then the requests with different results, those that were not served, and the latest. */

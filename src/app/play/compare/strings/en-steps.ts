@@ -1,4 +1,4 @@
-import { roughDuration } from '#base/english.ts';
+import { joinList, roughDuration } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { requestText } from '#model/strings/en-phrases.ts';
@@ -13,6 +13,7 @@ const en = {
     `asked ${servers.length > 3 ? `${servers.length} servers` : servers.join(', ')}`,
   sentLeaderless: 'sent with no working leader',
   leader: (id: NodeId | null) => (id === null ? 'no leader' : `leader: ${id}`),
+  violates: (titles: readonly string[]) => `This run violates ${joinList(titles.map((title) => `“${title}”`))}.`,
   afterRound: (name: string) => `after the round “${name}”`,
 };
 

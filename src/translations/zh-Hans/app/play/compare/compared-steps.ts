@@ -13,5 +13,6 @@ export const table = translate<typeof stepStrings>('compared-steps', {
   asked: (servers) => `发给 ${servers.length > 3 ? `${servers.length} 个节点` : servers.join('、')}`,
   sentLeaderless: '发送时没有可用的 Leader',
   leader: (id) => (id === null ? '没有 Leader' : `Leader：${id}`),
+  violates: (titles) => `这次运行违反了${titles.map((title) => `“${title}”`).join('、')}。`,
   afterRound: (name) => `在“${name}”一轮之后`,
 });
