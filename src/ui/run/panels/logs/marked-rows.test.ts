@@ -125,7 +125,10 @@ function rowsAtEnd(id: string, until: number): readonly LogRow[] {
 
 test('a snapshot that reaches beyond the discarded entries says where it ends', { tags: 'slow' }, () => {
   const [n1] = markRows(rowsAtEnd('snapshot', 2_322), {});
-  expect(describeSnapshot(n1!, context)).toMatchObject({ text: '1–14 in snapshot', secondLine: 'which ends at 16' });
+  expect(describeSnapshot(n1!, context)).toMatchObject({
+    text: '1–14 in snapshot',
+    secondLine: 'also covers up to 16',
+  });
 });
 
 test('joint and final configurations have different labels', { tags: 'slow' }, () => {

@@ -50,7 +50,7 @@ export const logs = {
   snapshot: (node: NodeId, index: number, text: string) => `${node}: entries up to ${index} are in a snapshot: ${text}`,
   inSnapshot: (index: number) => `${index > 1 ? '1–' : ''}${index} in snapshot`,
   /** Follows `inSnapshot` if the snapshot also covers entries that are still in the log. */
-  snapshotReach: (end: string) => `which ends at ${end}`,
+  snapshotReach: (end: string) => `also covers up to ${end}`,
   snapshotWord: 'snapshot',
   upTo: (end: string) => `up to ${end}`,
   match: (leader: NodeId, node: NodeId, index: number) => `${leader} knows that ${node} matches up to ${index}`,

@@ -42,7 +42,7 @@ export const logs = {
   },
   snapshot: (node, index, text) => zh`${node}：索引 ${index} 及之前的条目已存入快照：${text}`,
   inSnapshot: (index) => `${index > 1 ? '1–' : ''}${index} 已存入快照`,
-  snapshotReach: (end) => `快照截至 ${end}`,
+  snapshotReach: (end) => `快照还覆盖到 ${end}`,
   snapshotWord: '快照',
   upTo: (end) => `截至 ${end}`,
   match: (leader, node, index) => zh`${leader} 知道 ${node} 的日志已匹配到 ${index}`,
