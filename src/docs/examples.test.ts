@@ -42,9 +42,14 @@ const files = new Map<string, string>([
 const outputsIn = (text: string): readonly string[] =>
   [...text.matchAll(/```text output\n([^]*?)```/g)].map(([, output]) => output!);
 
+/** In a clone, `--html` builds the site first, so that form is left to the end-to-end tests. */
 const examples = written.flatMap(({ path, text }) =>
   [...text.matchAll(/```sh\n([^]*?)```([^]*?)(?=```sh\n|$)/g)].flatMap(([, block, after]) =>
-    [...block!.replaceAll('\\\n', ' ').matchAll(/^(?:npx consensus-lab|npm run --silent lab --)\b *([^#\n]*)/gm)]
+    [
+      ...block!
+        .replaceAll('\\\n', ' ')
+        .matchAll(/^(?:npx consensus-lab\b|npm run --silent lab --(?!.* --html )) *([^#\n]*)/gm),
+    ]
       .map(([, line], index, all) => ({
         path,
         line: line!.trim(),

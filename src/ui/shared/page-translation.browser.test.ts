@@ -36,21 +36,19 @@ const name = createElement('b', null, 'n1');
 const Words = ({ text }: { readonly text: string | Promise<string> }) => (typeof text === 'string' ? text : use(text));
 
 const word = fc.constantFrom(' votes for ', 'n2', '3', ' ', '');
-const piece = fc
-  .tuple(word, word)
-  .chain(([a, b]) =>
-    fc.constantFrom<{ node: ReactNode; text: string }>(
-      { node: a, text: a },
-      { node: createElement(Words, { text: a }), text: a },
-      { node: createElement('b', null, a), text: a },
-      { node: createElement('b', null, a, b), text: a + b },
-      {
-        node: [a, b].map((text, index) => createElement(Fragment, { key: a === b ? index : text }, text)),
-        text: a + b,
-      },
-      { node: createPortal(a, document.createElement('div')), text: '' },
-    ),
-  );
+const piece = fc.tuple(word, word).chain(([a, b]) =>
+  fc.constantFrom<{ node: ReactNode; text: string }>(
+    { node: a, text: a },
+    { node: createElement(Words, { text: a }), text: a },
+    { node: createElement('b', null, a), text: a },
+    { node: createElement('b', null, a, b), text: a + b },
+    {
+      node: [a, b].map((text, index) => createElement(Fragment, { key: a === b ? index : text }, text)),
+      text: a + b,
+    },
+    { node: createPortal(a, document.createElement('div')), text: '' },
+  ),
+);
 
 describe.each(TRANSLATORS)('translated by $browser', ({ translate }) => {
   test('a paragraph shows its current text after any series of changes', async () => {
