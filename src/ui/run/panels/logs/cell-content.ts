@@ -158,7 +158,8 @@ export function describeSnapshot({ node, snapshot, superseded = [] }: MarkedRow,
   const named = strings.discarded(superseded.map((cell) => cell.label || cornerOf(cell, context)));
   const hasSecondLine = hasTwoLines && replaced.length === 0 && fits(strings.snapshotWord);
   const isWide = fits(strings.inSnapshot(index));
-  const end = isWide ? reach && strings.snapshotReach(reach) : strings.upTo(reach ?? String(index));
+  const shortEnd = strings.upTo(reach ?? String(index));
+  const end = isWide ? reach && ([strings.snapshotReach(reach)].find(fits) ?? shortEnd) : shortEnd;
   return {
     kind: 'snapshot',
     name: joinPhrases([strings.snapshot(node, index, text), ...replaced]),
