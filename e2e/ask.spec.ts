@@ -39,7 +39,12 @@ for (const [language, invitation, back, ...results] of sample('Figure 8', LANGUA
     const [link, texts] = [page.url(), await parts.allTextContents()];
     await page.goto('./favicon.svg');
     await page.goto(`${link}&lang=${language}`);
-    await expect(parts).toHaveText(texts);
+    // Only the recipient is offered the start of the run.
+    const rewind = language === 'en' ? 'Watch from the start' : '从头观看';
+    await expect(page.getByRole('button', { name: rewind })).toBeVisible();
+    await expect
+      .poll(async () => (await parts.allTextContents()).map((text) => text.replace(rewind, '')))
+      .toEqual(texts);
   });
 
 test('a pasted Figure 7 answers for cells and servers, and its Show me can be shared', async ({ lab, page }) => {
