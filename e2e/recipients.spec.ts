@@ -67,7 +67,9 @@ test.describe('on a phone', () => {
 
   test('a link shows the main picture unless it names a drawer, and offers Watch from the start', async ({ lab }) => {
     for (const open of ['network', 'by-round']) {
-      await lab.openRun({ ...SENT, open });
+      // The diagram replaces the stage, which `openRun` would wait for.
+      await lab.open(await linkTo({ ...SENT, open }));
+      await lab.rests(SENT.length);
       await expect(
         lab.details.getByRole('tabpanel', { name: open === 'network' ? 'Network' : 'Timeline' }),
       ).toBeVisible();
