@@ -61,7 +61,7 @@ export class PageTexts extends SeenTexts {
     // The manual is not translated.
     if (parent === null || parent.closest('script, style, [data-manual]') !== null) return;
     const parents = [
-      isInsideMarks(text) ? null : text,
+      isInsideMarks(text) || isInsideMarks(parent) ? null : text,
       parent,
       parent.parentElement,
       parent.parentElement?.parentElement,
@@ -76,8 +76,8 @@ function isWhole(text: string): boolean {
 }
 
 /** True if an earlier sibling opened a mark that is still open, as for the text between two glossary terms. */
-function isInsideMarks(text: Text): boolean {
+function isInsideMarks(part: Node): boolean {
   let before = '';
-  for (let node = text.previousSibling; node !== null; node = node.previousSibling) before += node.textContent;
+  for (let node = part.previousSibling; node !== null; node = node.previousSibling) before += node.textContent;
   return !isWhole(before);
 }
