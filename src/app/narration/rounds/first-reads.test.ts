@@ -36,7 +36,7 @@ test('so does one that succeeds, also if the click cancels the script’s reques
   ]);
 });
 
-test('a read that the user asked for is told in full', async () => {
+test('a read that the user asked for is narrated in full', async () => {
   const { texts } = await press(await isolated(), 'read', 5_000);
   expect(texts[0]).toBe('c2 sends its read of x to n3.');
   expect(texts.length).toBeGreaterThan(4);

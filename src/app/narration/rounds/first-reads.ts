@@ -1,4 +1,4 @@
-/** The page may read a key before it writes it. The user asked for the write, so only the outcome of that read is told. */
+/** The page may read a key before it writes it. The user asked for the write, so only that read's outcome is narrated. */
 import { isReadThenWrite } from '#app/run/user-actions.ts';
 import { joinSentences } from '#base/prose.ts';
 import { cancelsRequests } from '#model/detours.ts';

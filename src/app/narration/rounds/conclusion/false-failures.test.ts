@@ -59,7 +59,7 @@ test.each([
   expect((await play(lab, 'request c1 put x 2')).at(-1)).toBe('x = 2 is committed, and c1 knows it.');
 });
 
-test('a plan that forces many elections is told to its end', async () => {
+test('a plan that forces many elections is narrated to its end', async () => {
   const { scenario } = presetNamed(raft, 'election-and-write')!;
   const plan = parsePlan([1, 2, 1, 2, 1].map((node, index) => `${1 + 6 * index}s fire n${node} election`).join('\n'));
   expect((await tell(raft, { ...scenario, plan }, 30_000)).ending.text).toMatch(/^n1 leads term 6/);
