@@ -1,6 +1,7 @@
 /** Serves the built page and opens it in Chromium. The page exposes its lab as `window.lab`. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { createServer, type AddressInfo } from 'node:net';
 import { chromium, type Browser, type Page } from 'playwright';
 import type { Lab } from '#app/lab.ts';
 import { browserArguments, ensureBrowser } from '#setup/browser.mjs';
@@ -11,7 +12,15 @@ declare global {
   }
 }
 
-const PORT = 4_799;
+async function findFreePort(): Promise<number> {
+  const probe = createServer().listen(0, '127.0.0.1');
+  await once(probe, 'listening');
+  const { port } = probe.address() as AddressInfo;
+  await once(probe.close(), 'close');
+  return port;
+}
+
+const PORT = await findFreePort();
 export const SITE = `http://127.0.0.1:${PORT}/`;
 
 export type InPage = <T>(measure: (page: Page) => Promise<T>) => Promise<T>;

@@ -7,10 +7,14 @@ import { nextRound } from '#app/play/stepping/step-round.ts';
 import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { assert } from '#base/assert.ts';
+import { goalTest } from '#checks/goals/goals.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Round } from '#model/story.ts';
 import { idleLab } from './idle-lab.ts';
 import { presetOf } from './scenario-run.ts';
+
+const MAX_PRESSES = 50;
 
 export interface Press {
   readonly round: Round;
@@ -57,4 +61,28 @@ export async function pressOn(lab: Lab): Promise<void> {
     ? player.showHow()
     : nextRound(controllerOf(lab), { isAnimated: false }));
   await player?.ready();
+}
+
+/** The event at which the page first stops once the scenario's main event has happened. */
+export async function stopOfMainEvent(plugin: ProtocolPlugin, id: string): Promise<number> {
+  const preset = presetOf(plugin, id);
+  const goals = [(await plugin.roundTable!()).en.mainEvents![id]!].flat().map(goalTest);
+  const lab = await idleLab(plugin, preset.scenario);
+  await beginScenario(lab, plugin, preset);
+  for (let presses = 0, seq = 1; goals.length > 0; presses++) {
+    assert(presses < MAX_PRESSES, `${id} does not reach its main event`);
+    await pressOn(lab);
+    const { branch, cursor } = lab.store.getState();
+    for (; seq <= cursor; seq++) {
+      const step = {
+        moment: branch.moments[seq]!,
+        was: branch.moments[seq - 1]!.world,
+        checkState: branch.checkStates[seq]!,
+      };
+      while (goals[0]?.(step)) goals.shift();
+    }
+  }
+  const { cursor } = lab.store.getState();
+  lab.dispose();
+  return cursor;
 }

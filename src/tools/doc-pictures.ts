@@ -1,6 +1,10 @@
-/** `npm run docs:pictures [-- FILE…]` regenerates the pictures of the README and the manual from the built page. */
+/**
+ * `npm run docs:pictures [-- FILE…]` regenerates the pictures of the README and the manual from the built page.
+ * With `-- --sheets FOLDER [NAME…]`, it saves contact sheets of the core scenarios instead.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import type { Page } from 'playwright';
 import { encodeLink } from '#app/share/codec.ts';
 import { SITE, withSite } from '#bench/site.ts';
@@ -8,7 +12,9 @@ import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import raft from '#protocols/raft/index.ts';
 import { root } from '#setup/dependencies.mjs';
+import { saveContactSheets } from './contact-sheets.ts';
 import { recordLiveCluster } from './live-animation.ts';
+import { openRun, setUpAsNewUser, waitUntilIdle } from './page-steps.ts';
 
 /** The manual shows pictures 800 px wide, so the text of a larger window would be hard to read. */
 const WINDOW = { width: 1_100, height: 660 };
@@ -44,8 +50,7 @@ const STALE_CANDIDATE: Scenario = {
 
 async function press(page: Page, name: string | RegExp): Promise<void> {
   await page.getByRole('button', { name, exact: true }).last().click();
-  await page.evaluate(() => window.lab.screen.queue(async () => undefined));
-  await page.locator('html:not([data-loading])').waitFor();
+  await waitUntilIdle(page);
 }
 
 /** Presses Next round until the narration matches. */
@@ -57,18 +62,10 @@ async function stepUntil(page: Page, text: RegExp): Promise<void> {
   throw new Error(`no round matches ${text}`);
 }
 
-async function openRun(page: Page, fragment: string): Promise<void> {
-  await page.goto(`${SITE}#${fragment}`);
-  await page.locator('html[data-workers]:not([data-loading]) [data-part=round]').waitFor();
-}
-
 /** Returns a function that brings the page into some state with `prepare`, and takes a screenshot of it. */
 function screenshotAfter(prepare: (page: Page) => Promise<void>, size = WINDOW): (page: Page) => Promise<Uint8Array> {
   return async (page) => {
-    // The benchmarks' preferences open the Timeline, which a new user does not see.
-    await page.addInitScript(() => localStorage.removeItem('consensus-lab.preferences'));
-    await page.setViewportSize(size);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await setUpAsNewUser(page, size);
     await prepare(page);
     await page.mouse.move(0, 0);
     await page.waitForLoadState('networkidle');
@@ -175,11 +172,15 @@ const PICTURES: { readonly [file: string]: (page: Page) => Promise<Uint8Array> }
   'partition.gif': recordLiveCluster,
 };
 
-const named = process.argv.slice(2);
-await withSite(async (inPage) => {
-  for (const file of named.length > 0 ? named : Object.keys(PICTURES)) {
-    const draw = PICTURES[file];
-    if (draw === undefined) throw new Error(`${file} is not one of ${Object.keys(PICTURES).join(', ')}`);
-    writeFileSync(join(root, 'docs', file), await inPage(draw));
-  }
-});
+async function saveManualPictures(named: readonly string[]): Promise<void> {
+  await withSite(async (inPage) => {
+    for (const file of named.length > 0 ? named : Object.keys(PICTURES)) {
+      const draw = PICTURES[file];
+      if (draw === undefined) throw new Error(`${file} is not one of ${Object.keys(PICTURES).join(', ')}`);
+      writeFileSync(join(root, 'docs', file), await inPage(draw));
+    }
+  });
+}
+
+const { values, positionals } = parseArgs({ options: { sheets: { type: 'string' } }, allowPositionals: true });
+await (values.sheets === undefined ? saveManualPictures(positionals) : saveContactSheets(values.sheets, positionals));
