@@ -18,12 +18,16 @@ interface Props {
   readonly below?: readonly Panel[];
 }
 
+function useFitSubject(explained: boolean): unknown {
+  const scenario = useLabState(({ branch }) => branch.scenario);
+  return useMemo(() => [scenario, explained], [scenario, explained]);
+}
+
 /** It fills its parent, which must have a definite height, and is scaled so that all of it is visible. */
 export function MainPicture({ maxScale = 1.6, explained = false, below }: Props) {
   const view = useView();
   const panel = mainPanelOf(view, usePanels());
-  const scenario = useLabState(({ branch }) => branch.scenario);
-  const subject = useMemo(() => [scenario, explained], [scenario, explained]);
+  const subject = useFitSubject(explained);
   if (panel === undefined) return null;
   // The title of one of several panels, such as a transaction, says which one this is.
   const titled = panel.type === view.main?.type && panel.title !== view.main.title;
@@ -40,6 +44,21 @@ export function MainPicture({ maxScale = 1.6, explained = false, below }: Props)
         <div key={table.id} className={styles.below}>
           <PluginPanel panel={table} titled explained={false} />
         </div>
+      ))}
+    </Fitted>
+  );
+}
+
+interface ScenarioProps extends Required<Omit<Props, 'below'>> {
+  readonly panels: readonly Panel[];
+}
+
+/** The panels that a scenario shows in place of the main picture. The menu above them names the first. */
+export function ScenarioPicture({ panels, maxScale, explained }: ScenarioProps) {
+  return (
+    <Fitted maxScale={maxScale} subject={useFitSubject(explained)}>
+      {panels.map((panel, index) => (
+        <PluginPanel key={panel.id} panel={panel} titled={index > 0} explained={explained} />
       ))}
     </Fitted>
   );

@@ -1,7 +1,7 @@
 /** The subject's pictures, of which one is shown beside the stage. Its title is the menu of the others. */
 import { useEffect, useRef, useState, type RefObject, type SyntheticEvent } from 'react';
-import { useStore } from 'zustand';
 import { hasQuestions } from '#app/play/ask/load-inquiry.ts';
+import { panelIdsIn } from '#app/screen/scenario-picture.ts';
 import { askAbout } from '#ui/run/asking.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
@@ -10,12 +10,12 @@ import { ASKED } from '#ui/shared/tips/use-tip.ts';
 import { useLab, useLabState, useView } from '#ui/shared/use-lab.ts';
 import { QuestionHint, Questions } from './Questions.tsx';
 import { useToDecision } from './decided.ts';
-import { MainPicture } from './MainPicture.tsx';
+import { MainPicture, ScenarioPicture } from './MainPicture.tsx';
 import styles from './Panels.module.css';
 import { PictureTools } from './PictureTools.tsx';
 import { PluginPanel } from './PluginPanel.tsx';
-import { isDrawing, TERMS, type Picture } from './tabs.ts';
-import { usePictures } from './use-pictures.ts';
+import { isDrawing, MAIN, TERMS, type Picture } from './tabs.ts';
+import { usePictureChoice } from './use-pictures.ts';
 import { useStartEditing } from './start/use-start-editing.ts';
 
 /** The margin below the row, in px. */
@@ -65,10 +65,8 @@ const MAX_SCALE = 1.25;
 const MAX_SCALE_PRESENTING = 2.2;
 
 export function Pictures() {
-  const { pictures } = usePictures();
+  const { pictures, picture } = usePictureChoice();
   const { drawers } = useLab().screen;
-  const chosen = useStore(drawers, (state) => state.picture);
-  const picture = pictures.find(({ id }) => id === chosen) ?? pictures[0];
   const [explained, setExplained] = useState(false);
   const { row, toggle } = useStartEditing();
   const area = useRef<HTMLDivElement>(null);
@@ -80,13 +78,13 @@ export function Pictures() {
         shown={picture}
         onChoose={(id) => {
           if (row !== null) toggle();
-          drawers.setState({ picture: id === pictures[0]!.id ? null : id });
+          drawers.setState({ picture: id === MAIN ? null : id });
         }}
         explained={explained}
         onExplain={setExplained}
       />
       {row === null ? (
-        <Shown picture={picture} isMain={picture === pictures[0]} explained={explained} />
+        <Shown picture={picture} isMain={picture.id === MAIN} explained={explained} />
       ) : (
         <LazyPart>
           <StartEditor row={row} />
@@ -126,6 +124,8 @@ function Shown({ picture, isMain, explained }: PictureProps) {
   // Beside a system's diagram, the main picture may consist of tables, which are then kept short.
   const isSystem = useView().system !== undefined;
   const isFitted = isMain && (isSystem || (picture.panels.length === 1 && isDrawing(picture.panels[0]!)));
+  const isOfScenario = panelIdsIn(picture.id).length > 0;
+  const maxScale = presenting ? MAX_SCALE_PRESENTING : MAX_SCALE;
   const lab = useLab();
   const canAsk = useControl(({ exercise }) => exercise === null && hasQuestions(lab.store.getState().branch));
   const activate = (event: SyntheticEvent): void => {
@@ -152,14 +152,11 @@ function Shown({ picture, isMain, explained }: PictureProps) {
           <PresetBar presets={presets} />
         </LazyPart>
       )}
-      {isFitted && (
-        <MainPicture
-          maxScale={presenting ? MAX_SCALE_PRESENTING : MAX_SCALE}
-          below={picture.panels.slice(1)}
-          explained={explained}
-        />
+      {isFitted && <MainPicture maxScale={maxScale} below={picture.panels.slice(1)} explained={explained} />}
+      {isOfScenario && (
+        <ScenarioPicture key={picture.id} panels={picture.panels} maxScale={maxScale} explained={explained} />
       )}
-      {!isFitted && <Scrolling key={picture.id} picture={picture} explained={explained} />}
+      {!isFitted && !isOfScenario && <Scrolling key={picture.id} picture={picture} explained={explained} />}
       {canAsk && <QuestionHint picture={picture} />}
       <WordTips area={area} focusable="[role=columnheader], [role=rowheader] *" />
     </div>

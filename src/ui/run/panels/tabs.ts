@@ -1,9 +1,12 @@
 /** How a plugin's panels are divided between the pictures and the State tab. */
+import { panelIdsIn } from '#app/screen/scenario-picture.ts';
 import { groupBy } from '#base/maps.ts';
 import type { Panel } from '#model/panels.ts';
 
 /** The id of the chart of terms, which every plugin with epochs gets in addition to its own pictures. */
 export const TERMS = 'terms';
+
+export const MAIN = 'main';
 
 export interface Picture {
   readonly id: string;
@@ -37,7 +40,7 @@ export function dividePanels(
   allOf: (title: string) => string,
 ): Division {
   const groups = groupBy(panels, groupOf);
-  const pictures: Picture[] = main === undefined ? [] : [{ id: 'main', title: titleOf(main), panels: [main] }];
+  const pictures: Picture[] = main === undefined ? [] : [{ id: MAIN, title: titleOf(main), panels: [main] }];
   const state: Panel[] = [];
   for (const [id, group] of groups) {
     const [title, drawings] = [titleOf(group[0]!), group.filter(isDrawing)];
@@ -47,9 +50,32 @@ export function dividePanels(
     } else if (isDrawing(main)) {
       if (drawings.length > 1) pictures.push({ id, title: allOf(title), panels: drawings });
       state.push(...group.filter((panel) => !isDrawing(panel)));
-    } else pictures[0] = { id: 'main', title, panels: group };
+    } else pictures[0] = { id: MAIN, title, panels: group };
   }
   return { pictures, state };
+}
+
+/**
+ * Puts the picture that a scenario or a link composes of `panels` first. If the subject already has a picture of the same
+ * panels, only one of the two is offered.
+ */
+export function offerPictures(
+  pictures: readonly Picture[],
+  panels: readonly Panel[],
+  ofScenario: string | null,
+  chosen: string | null,
+): readonly Picture[] {
+  const id = panelIdsIn(chosen).length > 0 ? chosen : ofScenario;
+  const listed = panelIdsIn(id).flatMap((wanted) => panels.filter((panel) => panel.id === wanted));
+  if (id === null || listed.length === 0) return pictures;
+  const same = pictures.find(
+    (picture) => picture.panels.length === listed.length && picture.panels.every((panel, at) => panel === listed[at]),
+  );
+  const others = pictures.filter((picture) => picture !== same);
+  if (same?.id === MAIN || same?.id === chosen) return [same, ...others];
+  const titles = listed.map(({ title }) => title);
+  const isTitleTaken = others.some(({ title }) => title === titles[0]);
+  return [{ id, title: isTitleTaken ? titles.join(' · ') : titles[0]!, panels: listed }, ...others];
 }
 
 const groupOf = ({ id, tab }: Panel): string => (tab === undefined ? `own:${id}` : `own:tab:${tab}`);

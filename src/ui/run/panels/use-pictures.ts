@@ -1,8 +1,10 @@
+import { useStore } from 'zustand';
+import { scenarioPictureOf } from '#app/screen/scenario-picture.ts';
 import { mainPanelOf } from '#model/main-panel.ts';
 import { useNow } from '#ui/run/now.ts';
-import { useProtocolStrings, useStrings, useView } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useProtocolStrings, useStrings, useView } from '#ui/shared/use-lab.ts';
 import { panelStrings } from './strings/en.ts';
-import { dividePanels, TERMS, type Division } from './tabs.ts';
+import { dividePanels, MAIN, offerPictures, TERMS, type Division, type Picture } from './tabs.ts';
 import { haveEpochs } from './terms/epochs.ts';
 import { usePanels } from './use-panels.ts';
 
@@ -17,4 +19,12 @@ export function usePictures(): Division {
   if (!haveEpochs(view, world, branch.scenario.servers)) return { pictures, state };
   const title = pictures.some((picture) => picture.title === tabs.terms(epoch)) ? tabs.overTime : tabs.terms(epoch);
   return { pictures: [...pictures, { id: TERMS, title, panels: [] }], state };
+}
+
+/** The pictures in the menu, and the one on screen. */
+export function usePictureChoice(): { readonly pictures: readonly Picture[]; readonly picture: Picture | undefined } {
+  const chosen = useStore(useLab().screen.drawers, (state) => state.picture);
+  const pictures = offerPictures(usePictures().pictures, usePanels(), useLabState(scenarioPictureOf), chosen);
+  const picture = pictures.find(({ id }) => id === chosen) ?? pictures.find(({ id }) => id === MAIN) ?? pictures[0];
+  return { pictures, picture };
 }
