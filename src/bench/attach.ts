@@ -1,7 +1,7 @@
 /** How far the page lags behind attached programs. The lab and the browser run on one machine and share its clock. */
 import type { Page } from 'playwright';
 import { attachProcess } from '#testing/attach/attach-process.ts';
-import { figure, type Figure } from './figures.ts';
+import { timing, type Figure } from './figures.ts';
 import { withSite } from './site.ts';
 
 const SECONDS = 8;
@@ -49,9 +49,9 @@ async function following(page: Page, address: string): Promise<readonly Figure[]
   const at = (share: number) => delays[Math.floor(delays.length * share)]!;
   const name = 'attached programs at 100 operations a second';
   return [
-    figure('attached programs: first message on screen', first, 'ms after load', 2_000, 'at most'),
-    figure(`${name}: delay from a message to the screen, median`, at(0.5), 'ms', 200, 'at most'),
-    figure(`${name}: the same, 95th percentile`, at(0.95), 'ms', 200, 'at most'),
-    figure(`${name}: frame rate`, frames.length / SECONDS, 'frames/s', 30, 'at least'),
+    timing('attached programs: first message on screen', first, 'ms after load'),
+    timing(`${name}: delay from a message to the screen, median`, at(0.5), 'ms'),
+    timing(`${name}: the same, 95th percentile`, at(0.95), 'ms'),
+    timing(`${name}: frame rate`, frames.length / SECONDS, 'frames/s'),
   ];
 }

@@ -5,7 +5,7 @@ import { encodeLink } from '#app/share/codec.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { checkLoadSizes, FIRST_LOAD_LIMIT_KB, readLoadReport } from '#setup/load-sizes.mjs';
 import { busyCluster, loadProtocol } from './cluster.ts';
-import { figure, type Figure } from './figures.ts';
+import { figure, timing, type Figure } from './figures.ts';
 import { SITE, withSite, type InPage } from './site.ts';
 
 /** A log published with ShiViz. It is not in this repository, and its figure is omitted when the file is absent. */
@@ -15,26 +15,16 @@ export async function full(): Promise<readonly Figure[]> {
   const plugin = await loadProtocol('raft');
   return withSite(async (inPage) => [
     ...(await headlineFigures(inPage, plugin)),
-    figure(
-      'panning 10,000 events, 95th percentile of frames',
-      await inPage((page) => panning(page, plugin)),
-      'ms',
-      16.7,
-      'at most',
-    ),
-    figure(
+    timing('panning 10,000 events, 95th percentile of frames', await inPage((page) => panning(page, plugin)), 'ms'),
+    timing(
       'longest task while two workers model check Raft (0: none over 50 ms)',
       await inPage((page) => searching(page, 'Every schedule')),
       'ms',
-      50,
-      'at most',
     ),
-    figure(
+    timing(
       'longest task while random tests run (0: none over 50 ms)',
       await inPage((page) => searching(page, 'Random tests')),
       'ms',
-      50,
-      'at most',
     ),
     ...(await inPage(foreignTrace)),
     ...(await inPage(placing)),
@@ -52,7 +42,7 @@ async function headlineFigures(inPage: InPage, plugin: ProtocolPlugin): Promise<
     figure('JavaScript of the first load, gzip', firstLoad, 'KB', FIRST_LOAD_LIMIT_KB, 'at most'),
     ...(await inPage(flatOut)),
     ...(await inPage((page) => seeks(page, plugin))),
-    figure('a link of 10,000 events, opened', await inPage((page) => opening(page, plugin)), 'ms', 1_000, 'at most'),
+    timing('a link of 10,000 events, opened', await inPage((page) => opening(page, plugin)), 'ms'),
   ];
 }
 
@@ -93,9 +83,9 @@ async function flatOut(page: Page): Promise<readonly Figure[]> {
     return Math.max(...tasks);
   });
   return [
-    figure('live run at full speed, one worker per node', rate, 'events/s', 1_500, 'at least'),
-    figure('longest task while playing at five speeds (0: none over 50 ms)', longest, 'ms', 50, 'at most'),
-    figure('longest task while playing at full speed (0: none over 50 ms)', flat, 'ms', 50, 'at most'),
+    timing('live run at full speed, one worker per node', rate, 'events/s'),
+    timing('longest task while playing at five speeds (0: none over 50 ms)', longest, 'ms'),
+    timing('longest task while playing at full speed (0: none over 50 ms)', flat, 'ms'),
   ];
 }
 
@@ -151,9 +141,9 @@ async function seeks(page: Page, plugin: ProtocolPlugin): Promise<readonly Figur
   });
   const share = (part: number): number => times[Math.floor((times.length - 1) * part)]!;
   return [
-    figure('seek among 50,000 events and redraw, median of 40', share(0.5), 'ms', 50, 'at most'),
-    figure('the same, 95th percentile', share(0.95), 'ms', 50, 'at most'),
-    figure('the same, slowest', share(1), 'ms', 50, 'at most'),
+    timing('seek among 50,000 events and redraw, median of 40', share(0.5), 'ms'),
+    timing('the same, 95th percentile', share(0.95), 'ms'),
+    timing('the same, slowest', share(1), 'ms'),
   ];
 }
 
@@ -238,13 +228,7 @@ async function foreignTrace(page: Page): Promise<readonly Figure[]> {
     (window as unknown as { readonly frames: readonly number[] }).frames.toSorted((a, b) => a - b),
   );
   return [
-    figure(
-      'drawing an imported trace of 5,000 events, median',
-      frames[Math.floor(frames.length / 2)] ?? NaN,
-      'ms',
-      16.7,
-      'at most',
-    ),
+    timing('drawing an imported trace of 5,000 events, median', frames[Math.floor(frames.length / 2)] ?? NaN, 'ms'),
   ];
 }
 
@@ -285,13 +269,11 @@ async function placing(page: Page): Promise<readonly Figure[]> {
   });
   const sorted = frames.toSorted((a, b) => a - b);
   return [
-    figure(
+    timing(
       'placement, 1,000 nodes and 100,000 keys: frame time while keys move, median',
       sorted[Math.floor(sorted.length / 2)] ?? NaN,
       'ms',
-      16.7,
-      'at most',
     ),
-    figure('longest task when a node joins (0: none over 50 ms)', Math.max(...tasks), 'ms', 50, 'at most'),
+    timing('longest task when a node joins (0: none over 50 ms)', Math.max(...tasks), 'ms'),
   ];
 }

@@ -5,7 +5,7 @@
 import type { Page } from 'playwright';
 import { encodeLink } from '#app/share/codec.ts';
 import { busyCluster, loadProtocol } from './cluster.ts';
-import { figure, median, type Figure } from './figures.ts';
+import { figure, median, timing, type Figure } from './figures.ts';
 import { loadOf, type Load } from './playback.ts';
 import { SITE, withSite } from './site.ts';
 
@@ -56,12 +56,10 @@ async function measureComparison(rounds: number): Promise<readonly Figure[]> {
       .join(' and ')} ms per second`,
   ].join('; ');
   return [
-    figure(
+    timing(
       'from Compare until both runs are playing, first use',
       typical(({ wait }) => wait),
       'ms',
-      1_000,
-      'at most',
     ),
     figure(
       `processor time per frame, two runs compared with one, default speed (${details})`,

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright';
-import { figure, medianOf, type Result } from './figures.ts';
+import { figure, medianOf, timing, type Result } from './figures.ts';
 import { SITE, withSite } from './site.ts';
 
 /** The run on screen, which Run has to repeat, has got this far. */
@@ -41,8 +41,8 @@ async function measure(page: Page, edits: number): Promise<readonly Result[]> {
       .filter((path) => pattern.test(path))
       .reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length / 1000, 0);
   return [
-    figure(`from Run to the new picture, example Raft, median of ${edits}`, medianOf(times), 'ms', 1_000, 'at most'),
-    figure('the same, the first time', times[0]!, 'ms', 1_000, 'at most'),
+    timing(`from Run to the new picture, example Raft, median of ${edits}`, medianOf(times), 'ms'),
+    timing('the same, the first time', times[0]!, 'ms'),
     figure(
       `sandboxes in the page after ${edits} edits`,
       await countSandboxes(page),

@@ -8,7 +8,7 @@ import { freeClientNames } from '#model/clients.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { busyCluster, loadProtocol } from './cluster.ts';
-import { figure, type Figure } from './figures.ts';
+import { timing, type Figure } from './figures.ts';
 import { loadOf } from './playback.ts';
 import { SITE, withSite } from './site.ts';
 
@@ -80,7 +80,7 @@ async function measureFrames(screens: Screens, underTraffic: Screens): Promise<r
         baselineMs === undefined ? 'the baseline' : `${(frameMs / baselineMs).toFixed(2)} times the baseline`;
       baselineMs ??= frameMs;
       const details = `${frames.toFixed(0)} per second, ${frameMs.toFixed(1)} ms of processor time each, ${ratio}`;
-      figures.push(figure(`moving frames with five servers, ${name} (${details})`, movingPercent, '%', 95, 'at least'));
+      figures.push(timing(`moving frames with five servers, ${name} (${details})`, movingPercent, '%'));
     }
     return figures;
   });

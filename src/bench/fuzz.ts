@@ -2,11 +2,9 @@
 import { VIOLATIONS } from '#app/tool-pages/rule-lab/violations.ts';
 import { workerThread } from '#library/thread.ts';
 import { loadAllProtocols } from './cluster.ts';
-import { figure, type Figure } from './figures.ts';
+import { figure, timing, type Figure } from './figures.ts';
 import type { FuzzRequest } from './random-tests.worker.ts';
 
-/** The target, in simulated hours of one cluster per minute on one core. */
-const HOURS_PER_MINUTE = 10;
 /** Random tests may take this many times as long with their audits. */
 const AUDIT_RATIO = 1.5;
 /** Disabling a rule must lead to a violation within this much real time. */
@@ -40,7 +38,7 @@ export async function summary(): Promise<readonly Figure[]> {
 
 async function measureSpeed(rounds: number): Promise<Figure> {
   const name = 'fuzz, Raft with 5 servers, all properties on, one core';
-  return figure(name, await inWorker({ protocol: 'raft', rounds }), 'cluster-hours/min', HOURS_PER_MINUTE, 'at least');
+  return timing(name, await inWorker({ protocol: 'raft', rounds }), 'cluster-hours/min');
 }
 
 /** Measures in a new thread that has run no other protocol, which is how random tests normally run. */

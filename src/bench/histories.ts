@@ -10,7 +10,7 @@ import { simulateHistory } from '#checks/linearizability/simulated.ts';
 import { checkingTransactions } from '#checks/transactions/check.ts';
 import { simulatedTransactions } from '#checks/transactions/simulated.ts';
 import { WORKLOADS, type Workload } from '#checks/transactions/workload.ts';
-import { figure, median, type Figure } from './figures.ts';
+import { figure, median, timing, type Figure } from './figures.ts';
 
 const DATA = '../shared/histories';
 
@@ -26,37 +26,26 @@ export function full(): readonly Figure[] {
   const etcd = publishedEtcd();
   const knossos = published('knossos/', null);
   return [
-    ...publishedFigures(etcd, 'logs', 'etcd', 0.5),
-    ...publishedFigures(knossos, 'histories', 'Knossos', 1),
+    ...publishedFigures(etcd, 'logs', 'etcd'),
+    ...publishedFigures(knossos, 'histories', 'Knossos'),
     ...storeFigures(),
     ...WORKLOADS.map((workload) => transactionFigure(workload, 3)),
   ];
 }
 
 export function summary(): readonly Figure[] {
-  return [
-    ...publishedFigures(publishedEtcd(), 'logs', 'etcd', 0.5),
-    ...storeFigures(),
-    transactionFigure(WORKLOADS[0], 1),
-  ];
+  return [...publishedFigures(publishedEtcd(), 'logs', 'etcd'), ...storeFigures(), transactionFigure(WORKLOADS[0], 1)];
 }
 
-function publishedFigures(
-  histories: readonly Published[],
-  unit: string,
-  source: string,
-  goalSeconds: number,
-): readonly Figure[] {
+function publishedFigures(histories: readonly Published[], unit: string, source: string): readonly Figure[] {
   if (histories.length === 0) return [];
   const name = `${histories.length} ${unit} of ${source}`;
   return [
     figure(`correct verdicts for ${name}`, right(histories), unit, histories.length, 'at least'),
-    figure(
+    timing(
       `checking ${name}`,
       median(5, () => seconds(() => right(histories))),
       's',
-      goalSeconds,
-      'at most',
     ),
   ];
 }
@@ -64,12 +53,10 @@ function publishedFigures(
 function storeFigures(): readonly Figure[] {
   return [false, true].map((stale) => {
     const [events, model] = [busyStore(stale), modelNamed('key-value')!];
-    return figure(
+    return timing(
       `checking 1,700 key-value operations from 50 clients, ${stale ? 'invalid' : 'valid'}`,
       median(5, () => seconds(() => check(events, model))),
       's',
-      0.5,
-      'at most',
     );
   });
 }
@@ -83,12 +70,10 @@ function transactionFigure(workload: Workload, rounds: number): Figure {
     lost: 50,
     stale: 50,
   });
-  return figure(
+  return timing(
     `checking 100,000 transactions, ${workload}`,
     median(rounds, () => seconds(() => runToEnd(checkingTransactions(events, workload, 'strict-serializable')))),
     's',
-    5,
-    'at most',
   );
 }
 

@@ -8,8 +8,6 @@ import type { Moment } from '#model/world.ts';
 import { busyCluster } from './cluster.ts';
 
 const EVENTS = 50_000;
-/** The target speed when every property is checked after every event. */
-export const CHECKED_EVENTS_PER_SECOND = 40_000;
 
 type Run = () => readonly Moment[];
 

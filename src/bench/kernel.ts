@@ -1,7 +1,7 @@
 /** How fast the kernel runs a Raft cluster, with and without property checks, and how much memory each event takes. */
 import { loadProtocol } from './cluster.ts';
-import { figure, median, type Figure } from './figures.ts';
-import { bytesPerEvent, CHECKED_EVENTS_PER_SECOND, createRuns, eventsPerSecond } from './kernel-runs.ts';
+import { figure, median, timing, type Figure } from './figures.ts';
+import { bytesPerEvent, createRuns, eventsPerSecond } from './kernel-runs.ts';
 
 export function full(): Promise<readonly Figure[]> {
   return measure(5);
@@ -19,8 +19,8 @@ async function measure(rounds: number): Promise<readonly Figure[]> {
   const plain = median(rounds, () => eventsPerSecond(runs.plain));
   const checked = median(rounds, () => eventsPerSecond(runs.checked));
   return [
-    figure('kernel, Raft with 5 servers, every event kept, properties off', plain, 'events/s', 100_000, 'at least'),
-    figure('the same with all properties on', checked, 'events/s', CHECKED_EVENTS_PER_SECOND, 'at least'),
+    timing('kernel, Raft with 5 servers, every event kept, properties off', plain, 'events/s'),
+    timing('the same with all properties on', checked, 'events/s'),
     figure('memory per event', bytesPerEvent(runs.plain), 'bytes', 1_024, 'at most'),
   ];
 }

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { built } from '#placement/build.ts';
 import { ketamaOriginal } from '#placement/schemes/ketama.ts';
 import { member } from '#placement/placement.ts';
-import { figure, type Figure } from './figures.ts';
+import { timing, type Figure } from './figures.ts';
 
 /** RJ/ketama, libketama/test.sh: the MD5 of "\n" and a million lines "hash point server". */
 const PUBLISHED = '5672b131391f5aa2b280936aec1eea74';
@@ -28,15 +28,7 @@ function ketamaMapping(): string {
 
 export function ketamaFigures(): readonly Figure[] {
   const start = process.cpuUsage().user;
-  const same = ketamaMapping() === PUBLISHED;
+  if (ketamaMapping() !== PUBLISHED) throw new Error('Ketama’s mapping differs from the published one');
   const seconds = (process.cpuUsage().user - start) / 1e6;
-  return [
-    figure(
-      'ketama: a million lookups that match the published mapping',
-      same ? 1_000_000 / seconds : 0,
-      'lookups/s',
-      100_000,
-      'at least',
-    ),
-  ];
+  return [timing('ketama: a million lookups that match the published mapping', 1_000_000 / seconds, 'lookups/s')];
 }

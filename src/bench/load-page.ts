@@ -1,6 +1,6 @@
 /** How quickly the load test page and the store's page respond in Chromium. */
 import type { Page } from 'playwright';
-import { figure, type Figure } from './figures.ts';
+import { timing, type Figure } from './figures.ts';
 import { SITE, withSite } from './site.ts';
 
 export function full(): Promise<readonly Figure[]> {
@@ -46,9 +46,9 @@ async function measurePage(page: Page, seconds: number): Promise<readonly Figure
   await page.keyboard.press('Enter');
   const opened = await timeWhen(page, 'section[aria-label="Load test"]');
   return [
-    figure('first point of the charts', firstPoint, 'ms after load', 1_000, 'at most'),
-    figure(`longest task while ${seconds} s are measured (0: none over 50 ms)`, longest, 'ms', 100, 'at most'),
-    figure('a second of that run, opened', opened - pressed, 'ms', 2_000, 'at most'),
+    timing('first point of the charts', firstPoint, 'ms after load'),
+    timing(`longest task while ${seconds} s are measured (0: none over 50 ms)`, longest, 'ms'),
+    timing('a second of that run, opened', opened - pressed, 'ms'),
   ];
 }
 
@@ -69,8 +69,8 @@ async function measureStorePage(page: Page): Promise<readonly Figure[]> {
   await page.getByRole('textbox', { name: 'Think time' }).fill('0');
   await page.keyboard.press('Enter');
   return [
-    figure('store: first point of the charts', firstPoint, 'ms after load', 1_000, 'at most'),
-    figure('store: the second of a leader crash, opened', usual, 'ms', 2_000, 'at most'),
-    figure('store: the same without think time', await openCrash(), 'ms', 2_000, 'at most'),
+    timing('store: first point of the charts', firstPoint, 'ms after load'),
+    timing('store: the second of a leader crash, opened', usual, 'ms'),
+    timing('store: the same without think time', await openCrash(), 'ms'),
   ];
 }

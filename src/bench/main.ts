@@ -1,4 +1,4 @@
-/** `npm run bench`: measures the selected parts and prints each figure beside its target. A missed target is not an error. */
+/** `npm run bench`: measures the selected parts and prints their figures. A missed target is not an error. */
 import { PARTS } from './parts.ts';
 import { runParts } from './run.ts';
 import { selectParts } from './selection.ts';

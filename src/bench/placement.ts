@@ -4,7 +4,7 @@ import { built } from '#placement/build.ts';
 import { balanceOf, disruptionOf, type Assigned } from '#placement/measures.ts';
 import { member, type Member, type Placement, type Scheme, type Settings } from '#placement/placement.ts';
 import { schemeNamed, SCHEMES } from '#placement/schemes/schemes.ts';
-import { figure, type Figure, type Result } from './figures.ts';
+import { timing, type Figure, type Result } from './figures.ts';
 import { ketamaFigures } from './ketama.ts';
 
 const SIZES = [10, 100, 1000] as const;
@@ -34,13 +34,7 @@ function placementFigures(schemes: readonly Scheme[]): readonly Figure[] {
   const keys = keysOf(100_000);
   return schemes.map((scheme) => {
     const placement = built(scheme, nodes(1000), LARGE[scheme.id], { keys, before: null });
-    return figure(
-      `placing 100,000 keys on 1,000 nodes, ${scheme.id}`,
-      timed(() => placement.assign(keys))[1],
-      's',
-      1,
-      'at most',
-    );
+    return timing(`placing 100,000 keys on 1,000 nodes, ${scheme.id}`, timed(() => placement.assign(keys))[1], 's');
   });
 }
 

@@ -2,8 +2,8 @@
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { plugins } from '#protocols/index.ts';
-import { figure, lineWithoutTarget, median, medianOf, type Figure } from './figures.ts';
-import { CHECKED_EVENTS_PER_SECOND, createRuns, eventsPerSecond } from './kernel-runs.ts';
+import { figure, median, medianOf, timing, type Figure } from './figures.ts';
+import { createRuns, eventsPerSecond } from './kernel-runs.ts';
 
 const ROUNDS = 5;
 /** The summary divides these events among the protocols, so that adding a protocol does not make it longer. */
@@ -15,8 +15,8 @@ function loadProtocolsOfAnySize(): Promise<readonly ProtocolPlugin[]> {
 }
 
 /**
- * Without property checks, each protocol must be at least half as fast as Raft. With them, it has the same target as
- * Raft. Raft has an advantage: most of its events are heartbeats, while every event of a commit protocol does real work.
+ * Without property checks, each protocol must be at least half as fast as Raft. Raft has an advantage:
+ * most of its events are heartbeats, while every event of a commit protocol does real work.
  */
 export async function full(): Promise<readonly Figure[]> {
   const [raft, ...others] = await loadProtocolsOfAnySize();
@@ -29,16 +29,13 @@ export async function full(): Promise<readonly Figure[]> {
     const unit = `events/s, ${(checked / raftSpeeds.checked).toFixed(2)} times Raft`;
     return [
       figure(`${name}, 5 servers, properties off`, plain, 'events/s', raftSpeeds.plain / 2, 'at least'),
-      figure(`${name}, 5 servers, all properties on`, checked, unit, CHECKED_EVENTS_PER_SECOND, 'at least'),
+      timing(`${name}, 5 servers, all properties on`, checked, unit),
     ];
   });
-  return [
-    figure('Raft, 5 servers, all properties on', raftSpeeds.checked, 'events/s', CHECKED_EVENTS_PER_SECOND, 'at least'),
-    ...figures,
-  ];
+  return [timing('Raft, 5 servers, all properties on', raftSpeeds.checked, 'events/s'), ...figures];
 }
 
-export async function summary(): Promise<readonly string[]> {
+export async function summary(): Promise<readonly Figure[]> {
   const all = await loadProtocolsOfAnySize();
   const events = Math.floor(SUMMARY_EVENTS / all.length);
   for (const plugin of all) createRuns(plugin, events).checked();
@@ -49,11 +46,11 @@ export async function summary(): Promise<readonly string[]> {
   }));
   const slowest = others.toSorted((a, b) => a.speed - b.speed)[0]!;
   const typical = medianOf(others.map(({ speed }) => speed));
-  const reason = `runs of only ${events.toLocaleString(FIXED_LANGUAGE)} events`;
+  const length = `runs of only ${events.toLocaleString(FIXED_LANGUAGE)} events`;
   const compared = (name: string, speed: number) =>
-    lineWithoutTarget(name, speed, `events/s, ${(speed / raft!.speed).toFixed(2)} times Raft`, reason);
+    timing(name, speed, `events/s, ${(speed / raft!.speed).toFixed(2)} times Raft`);
   return [
-    lineWithoutTarget('Raft, all properties checked', raft!.speed, 'events/s', reason),
+    timing(`Raft, all properties checked, in ${length}`, raft!.speed, 'events/s'),
     compared(`median of the ${others.length} other protocols`, typical),
     compared(`the slowest of them, ${slowest.name}`, slowest.speed),
   ];

@@ -7,7 +7,7 @@ import type { Space } from '#checks/explore/space.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Setup } from '#model/search-config.ts';
 import { loadProtocol } from './cluster.ts';
-import { figure, median, medianOf, type Figure } from './figures.ts';
+import { figure, median, medianOf, timing, type Figure } from './figures.ts';
 
 /** The number of Raft states that a single-threaded search visits. */
 const STATES = 1_000_000;
@@ -35,10 +35,10 @@ export async function full(): Promise<readonly Figure[]> {
   const small = twoWorkers(`${RAFT} --states ${SMALL}`, SMALL_ROUNDS);
   return [
     ...commit,
-    figure('model checker, a register decided by Paxos, 3 clients', paxos.speed, 'states/s', 200_000, 'at least'),
+    timing('model checker, a register decided by Paxos, 3 clients', paxos.speed, 'states/s'),
     figure('memory per state, including all tables', paxos.bytes, 'bytes', 256, 'at most'),
     ...withoutSymmetry,
-    figure('the same with symmetry reduction', withSymmetry.speed, 'states/s', 200_000, 'at least'),
+    timing('the same with symmetry reduction', withSymmetry.speed, 'states/s'),
     twoWorkerFigure(both.speed),
     figure('two workers compared with one', both.gain, 'times', 1.6, 'at least'),
     figure('the same in a small search (target: 1, minus measurement noise)', small.gain, 'times', 0.95, 'at least'),
@@ -68,7 +68,7 @@ function sharedModelFigures(rounds: number): readonly Figure[] {
 function commitFigures(rounds: number): readonly Figure[] {
   const { speed, bytes } = searched(() => modelSpace('2pc', { ...MODEL_SIZES['2pc'], servers: 8 }), 1_745_408, rounds);
   return [
-    figure('model checker, two-phase commit with 8 resource managers', speed, 'states/s', 700_000, 'at least'),
+    timing('model checker, two-phase commit with 8 resource managers', speed, 'states/s'),
     figure('memory per state, including all tables', bytes, 'bytes', 64, 'at most'),
   ];
 }
@@ -76,14 +76,13 @@ function commitFigures(rounds: number): readonly Figure[] {
 function raftFigures(raft: ProtocolPlugin, rounds: number): readonly Figure[] {
   const { speed, bytes } = searched(() => new PluginSpace(raft, fewFaults(raft), false), null, rounds);
   return [
-    figure('model checker, Raft, 3 servers', speed, 'states/s', 200_000, 'at least'),
+    timing('model checker, Raft, 3 servers', speed, 'states/s'),
     figure('memory per state, including all tables', bytes, 'bytes', 256, 'at most'),
   ];
 }
 
 function twoWorkerFigure(speed: number): Figure {
-  const name = 'two workers, Raft (target: 1.6 times the 200,000 of one worker)';
-  return figure(name, speed, 'states/s', 320_000, 'at least');
+  return timing('two workers, Raft', speed, 'states/s');
 }
 
 function fewFaults(raft: ProtocolPlugin): Setup {

@@ -4,9 +4,7 @@ import { openOwnPlugin } from '#hosts/own/load.ts';
 import { trackTests } from '#hosts/own/track.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { KNOWN_MISTAKES, UNFORESEEN_MISTAKES, type Mistake } from '#testing/raft-mistakes.ts';
-import { figure, medianOf, type Result } from './figures.ts';
-
-const DETECTION_SECONDS = 10;
+import { medianOf, timing, type Result } from './figures.ts';
 
 export function full(): Promise<readonly Result[]> {
   return measure([...KNOWN_MISTAKES, ...UNFORESEEN_MISTAKES]);
@@ -22,7 +20,7 @@ async function measure(mistakes: readonly Mistake[]): Promise<readonly Result[]>
   for (const mistake of mistakes) seconds.push(await secondsToFind(mistake));
   const slowest = Math.max(...seconds);
   const { name } = mistakes[seconds.indexOf(slowest)]!;
-  const found = figure(`track, time to find that ${name}`, slowest, 's', DETECTION_SECONDS, 'at most');
+  const found = timing(`track, time to find that ${name}`, slowest, 's');
   const rest = `info   track: that is the slowest of ${mistakes.length} planted mistakes; the median is ${medianOf(seconds).toFixed(1)} s`;
   return mistakes.length === 1 ? [found] : [found, rest];
 }
