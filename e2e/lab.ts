@@ -39,6 +39,8 @@ export class Lab extends ScreenParts {
     // An embedded lab and a presentation have no header.
     const frame = /[?&](embed|present)/.test(fragment) ? 'main[tabindex]' : 'header';
     await expect(this.page.locator(`${frame}:visible`).first()).toBeVisible();
+    // Text changes its width when the typeface arrives, which would spoil measurements and clicks.
+    await this.rootMatches('[data-typeface]');
   }
 
   /** Stores preferences for the pages that are opened from now on. */
