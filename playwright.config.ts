@@ -1,7 +1,9 @@
 // Browser tests of the built site, which e2e/site.ts serves. Tests tagged `@smoke` are part of `npm test`.
 import { defineConfig, devices } from '@playwright/test';
 import { browserArguments, findBrowser } from './src/setup/browser.mjs';
+import { isMemoryShort } from './src/setup/memory.mjs';
 
+const workers = isMemoryShort() ? 1 : 2;
 const executablePath = findBrowser();
 /** Set by the global setup before the worker processes load this file. */
 const baseURL = process.env['LAB_URL'];
@@ -13,11 +15,11 @@ export default defineConfig({
   fullyParallel: true,
   forbidOnly: true,
   retries: 0,
-  workers: 2,
+  workers,
   timeout: 60_000,
   expect: { timeout: 15_000 },
   // Running every case takes more than twice as long as the sample.
-  globalTimeout: (process.env['LAB_CASES'] === 'all' ? 120 : 60) * 60_000,
+  globalTimeout: ((process.env['LAB_CASES'] === 'all' ? 240 : 120) / workers) * 60_000,
   reporter: [
     ['list'],
     [

@@ -6,6 +6,7 @@ import { type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { manual } from './src/docs/site/plugin.ts';
 import { browserArguments, findBrowser } from './src/setup/browser.mjs';
+import { isMemoryShort } from './src/setup/memory.mjs';
 import { filesOutsideTier } from './src/setup/tiers.mjs';
 import { recordedCode } from './src/tools/code/plugin.ts';
 
@@ -30,6 +31,7 @@ if (!/^-?\d{1,10}$/.test(seedText))
 
 /** The time limits allow for two busy cores. Tests should still take well under a second. */
 const sharedOptions = {
+  maxWorkers: isMemoryShort() ? 1 : 2, // By default Vitest would leave one of two cores unused.
   testTimeout: 30_000,
   hookTimeout: 30_000,
   expect: { poll: { timeout: 30_000 } },
@@ -86,7 +88,6 @@ export default defineConfig({
           // processes.
           pool: 'threads',
           isolate: false,
-          maxWorkers: 2, // By default Vitest would leave one of two cores unused.
           sequence: { groupOrder: 1 }, // A project with its own worker count needs its own group.
         },
       },
@@ -118,7 +119,6 @@ export default defineConfig({
           name: 'browser',
           env: { LAB_CASES: process.env['LAB_CASES'] ?? '' },
           include: ['src/**/*.browser.test.ts'],
-          maxWorkers: 2, // These tests spend much of their time waiting for frames and workers.
           browser: {
             enabled: true,
             headless: true,

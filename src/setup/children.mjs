@@ -12,6 +12,7 @@ const NPM_POLL_MS = 200;
 
 /**
  * @typedef {object} Options
+ * @property {string} [name] What to call the script if it is killed.
  * @property {NodeJS.ProcessEnv} [env] Added to the environment of this process.
  * @property {boolean} [capture] Collects the output instead of printing it.
  * @property {(line: string) => void} [onLine] Receives each line of the captured stdout as it arrives.
@@ -29,7 +30,7 @@ let stopping = false;
  * @param {Options} [options]
  * @returns {Promise<Result>}
  */
-export function runNode(args, { env = {}, capture = false, onLine } = {}) {
+export function runNode(args, { name = args.join(' '), env = {}, capture = false, onLine } = {}) {
   watchForStop();
   return new Promise((resolve, reject) => {
     if (stopping) return;
@@ -51,10 +52,24 @@ export function runNode(args, { env = {}, capture = false, onLine } = {}) {
     child.stderr?.setEncoding('utf8').on('data', (text) => (stderr += text));
     if (onLine && child.stdout) createInterface(child.stdout).on('line', onLine);
     child.on('exit', () => running.delete(pid));
-    child.on('close', (code) => {
-      if (!stopping) resolve({ ok: code === 0, stdout, stderr });
+    child.on('close', (code, signal) => {
+      if (stopping) return;
+      // Ctrl-C reaches a child that shares the terminal, and needs no explanation.
+      if (signal !== null && signal !== 'SIGINT') {
+        const notice = `${name} was killed by ${signal}. ${explainSignal(signal)}\n`;
+        if (capture) stderr += notice;
+        else process.stderr.write(notice);
+      }
+      resolve({ ok: code === 0, stdout, stderr });
     });
   });
+}
+
+/** The system sends SIGKILL when it runs out of memory, and Node aborts when its heap is full. @param {NodeJS.Signals} signal */
+function explainSignal(signal) {
+  if (signal === 'SIGKILL' || signal === 'SIGABRT')
+    return 'It probably ran out of memory. Make 2 GB available, and set LAB_MEMORY_MB=2048 to run one step at a time.';
+  return SIGNALS.includes(signal) ? 'Another program probably stopped it.' : 'It probably crashed.';
 }
 
 function watchForStop() {

@@ -23,5 +23,5 @@ const PACKAGES = {
 export function tool(name, args, options) {
   const folder = join(root, 'node_modules', PACKAGES[name]);
   const { bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  return runNode([join(folder, typeof bin === 'string' ? bin : bin[name]), ...args], options);
+  return runNode([join(folder, typeof bin === 'string' ? bin : bin[name]), ...args], { name, ...options });
 }

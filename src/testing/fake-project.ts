@@ -19,8 +19,9 @@ const TOOLS = {
 };
 
 /**
- * Logs its call and writes what the real tool would. The tool named by FAIL fails. The tool named by HANG reports a
- * failure and never ends. It starts a process in a group of its own that ignores signals, like a stuck browser.
+ * Logs its call and writes what the real tool would. The tool named by FAIL fails, and the one named by KILL is killed.
+ * The tool named by HANG reports a failure and never ends. It starts a process in a group of its own that ignores
+ * signals, like a stuck browser.
  */
 const FAKE_TOOL = `
 const fs = require('node:fs');
@@ -29,6 +30,7 @@ const fails = process.env.FAIL === name;
 fs.appendFileSync('calls', name + ' ' + args + '\\n');
 if (process.env.LAB_CASES === 'all') fs.appendFileSync('all-cases', name + '\\n');
 if (process.env.NODE_ENV) throw new Error('inherited NODE_ENV');
+if (process.env.KILL === name) process.kill(process.pid, 'SIGKILL');
 if (process.env.HANG === name) {
   import('../../src/setup/failures.mjs').then(({ reportFailure }) => reportFailure('a test', [{ message: 'its error' }]));
   const stuck = "for (const s of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(s, () => {});" +
