@@ -1,4 +1,22 @@
-/** What a subject says about the audit that ends each of its random tests. `checks/fuzz/auditor.ts` carries it out. */
+/**
+ * What a subject says about the audit that ends each of its random tests. `checks/fuzz/auditor.ts` carries it out.
+ *
+ * The audit restarts any client that has a long queue of commands. In load balancing and the whole store, whose
+ * deadlines depend on synchronised clocks, it also sets each clock to the right time.
+ *
+ * For Raft, Paxos, Multi-Paxos, ZAB, two-phase commit and the hash ring, some audits also cut the power of one or all
+ * servers during a write, and then read every key again. Some go further:
+ *
+ * - Other kinds of writes, such as `delete`, must succeed too.
+ * - Raft and Multi-Paxos must remove a server and add it again, and Raft must transfer the leadership to it. A server
+ *   of the ring must leave and rejoin.
+ * - A Raft leader must commit an entry with the help of a follower that has compacted more of its log than the leader
+ *   has.
+ * - In two-phase commit, a client makes a heuristic decision while the coordinator is cut off, and then writes to the
+ *   key that this has unlocked. `HeuristicDamage` does not count there.
+ *
+ * The ring's audit waits for anti-entropy before it reads, because read repair would hide a fault in it.
+ */
 import type { Rng } from '#base/rng.ts';
 import type { Choice } from './choice.ts';
 import type { Operation } from './operation.ts';

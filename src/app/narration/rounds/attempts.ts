@@ -1,4 +1,10 @@
-/** Finds out whether a retry is going to succeed, so that the attempt that matters is narrated. */
+/**
+ * Finds out whether a retry is going to succeed, so that the attempt that matters is narrated.
+ *
+ * A node that keeps retrying without a result would produce rounds forever, so only its first two attempts are shown.
+ * If several Paxos proposers cannot reach a quorum, two attempts are shown in all. In Raft, Paxos, ZAB and Paxos
+ * Commit, an election or a ballot that is going to succeed is still narrated.
+ */
 import { movingPackets } from '#kernel/backlog.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';

@@ -1,4 +1,18 @@
-/** The modes of the run screen. The players are imported as types, so each is loaded only when it is needed. */
+/**
+ * The modes of the run screen. The players are imported as types, so each is loaded only when it is needed.
+ *
+ * Players do not know the controller; `app/learn/open` creates them and enters their mode. When a run leaves the
+ * screen, the controller keeps it with its player as a `Bookmark`, which Undo or a subject's tab restores. A witness
+ * belongs to its branch and a comparison to the screen, so those two modes are derived.
+ *
+ * `Controller.isFreePlay` is the only definition of free play. It includes a guide that the reader has finished or
+ * left, whose player stays attached so that they can return to it.
+ *
+ * In free play, a card, a menu or a press suspends playback (`Controller.suspend`), which resumes when the last of them
+ * ends. Any other command to the clock cancels that. In the five core subjects, Play is live (`live-pace.ts`), and
+ * `headlines.ts` decides which rounds are news. Between them, the controller holds a `lull`, during which the screen
+ * shows *Now* or the conclusion.
+ */
 import type { LessonPlayer } from '#app/learn/course/lesson-player.ts';
 import type { ExercisePlayer } from '#app/learn/exercises/exercise-player.ts';
 import type { GuidePlayer } from '#app/learn/guide/guide-player.ts';

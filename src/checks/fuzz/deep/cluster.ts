@@ -1,4 +1,9 @@
-/** Draws the clusters of the deep search from a subject's random tests, together with the commands that suit them. */
+/**
+ * Draws the clusters of the deep search from a subject's random tests, together with the commands that suit them.
+ *
+ * Some clusters get the default settings, and some are reduced to one or two servers, except where the settings
+ * determine the nodes.
+ */
 import type { Rng } from '#base/rng.ts';
 import { hasUnworkableSettings, settingsError } from '#checks/fuzz/settings-error.ts';
 import { shaped } from '#checks/fuzz/shape.ts';

@@ -1,4 +1,9 @@
-/** Recognises a message that is a copy or is old, and tells what its receiver does with it. */
+/**
+ * Recognises a message that is a copy or is old, and tells what its receiver does with it.
+ *
+ * A duplicate or a late message that changes nothing is narrated only the first time that its kind occurs. In a
+ * built-in scenario, it is not narrated until you have acted.
+ */
 import { keepsState, wordAction } from '#app/narration/rounds/action-text.ts';
 import type { Wording } from '#app/narration/rounds/beat-text.ts';
 import { reasonSentence } from '#app/narration/rounds/common-lines.ts';

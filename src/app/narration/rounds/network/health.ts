@@ -1,4 +1,10 @@
-/** What counts as a healthy network. */
+/**
+ * What counts as a healthy network.
+ *
+ * A network counts as bad from its first random loss, duplication, added latency, held message or changed clock,
+ * whether that comes from a click, a plan or a flag. A run that starts with a greatest latency of 50 ms or more counts
+ * too.
+ */
 import { healthyLatency } from '#app/run/network-faults.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, Network } from '#model/world.ts';
