@@ -63,6 +63,16 @@ test('no node covers another, a slot or the title', { tags: 'slow' }, () => {
   );
 });
 
+test('on a magnified stage, the tags stay clear of the labels of the sides', () => {
+  const room = roomOf({ width: 1169, height: 772 }, false);
+  const plan: Plan = { cast: castOf(5, 0), shape: 'circle', hasValues: false };
+  const sides = [plan.cast.servers.slice(0, 3), plan.cast.servers.slice(3)];
+  const { servers, crown, tagWidth } = layoutTorn(room, plan, sides, layoutWhole(room, plan));
+  const bottoms = servers.flatMap((place) => outlineOf(place, crown, tagWidth)).map(({ bottom }) => bottom);
+  // A label is 14 units high, and its baseline is 16 units above the edge.
+  expect(Math.max(...bottoms)).toBeLessThan(room.height - 30);
+});
+
 test('in a partition, every node is on the ground of its side', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.constantFrom(...ROOMS), anyPlan, fc.nat(), (room, plan, bits) => {

@@ -59,7 +59,10 @@ export function layoutTorn(room: Room, plan: Plan, sides: Groups, whole: Layout)
     const servers = side.filter((id) => plan.cast.servers.includes(id));
     return meanX(servers.length > 0 ? servers : side);
   };
-  const labelled = { ...room, bottom: Math.min(room.bottom, room.height - room.type.small - 13) };
+  const labelled = {
+    ...room,
+    bottom: Math.min(room.bottom, room.height - room.type.small - (room.type.isLarge ? 19 : 13)),
+  };
   const ordered = sides.toSorted((a, b) => centreOf(a) - centreOf(b) || meanX(a) - meanX(b));
   const { finish, cost } = bestLayout(labelled, plan, ordered, whole);
   const { grounds: _, ...unmoved } = whole;

@@ -21,6 +21,7 @@ function broadcast(from: string): SeatRequest[] {
       stop: null,
       progress: 0,
       kind: from,
+      isBackground: false,
     }));
 }
 const seat = (requests: readonly SeatRequest[], previous: Seats = new Map()): Seats =>
@@ -42,6 +43,21 @@ test('a label keeps its seat while other messages come and go', () => {
   const before = seat(broadcast('n1'));
   const after = seat([...broadcast('n2').slice(0, 2), ...rest], before);
   expect(rest.map(({ id }) => after.get(id))).toEqual(rest.map(({ id }) => before.get(id)));
+});
+
+test('an older label that is in the way of the round becomes a dot instead of moving', () => {
+  const [request] = broadcast('n1');
+  const old = { ...request!, id: 'old', stop: 0.5 };
+  const only = boxAt(positionOf(old.route, seat([old]).get('old')!, 0), { width: 124, height: 50 });
+  const seats = seatLabels([{ ...old, isBackground: true }, request!], seat([old]), nodes, only);
+  expect([seats.get('old'), seats.get(request!.id)?.form]).toEqual([null, 0]);
+});
+
+test('a label stops short of its arrowhead', () => {
+  const request = { ...broadcast('n1')[0]!, sizes: [{ width: 150, height: 70 }] };
+  const own = seatLabels([request], new Map(), [], areaOf(layout)).get(request.id)!;
+  const box = boxAt(positionOf(request.route, own, 1), request.sizes[0]!);
+  expect(isFree(box, [boxAt(request.route.to, { width: 10, height: 10 })], areaOf(layout))).toBe(true);
 });
 
 test('above six messages, equal ones share a label', () => {

@@ -1,6 +1,7 @@
 /**
  * Finds a stretch of its route for each message's label, along which the label can travel without covering anything. A
- * label keeps its seat until its message arrives, so nothing is placed between events and nothing jumps.
+ * label keeps its seat until its message arrives, so nothing is placed between events and nothing jumps. If the round
+ * on screen needs the seat of an older label, that label becomes a dot.
  */
 import type { Box, Point, Size } from '#base/geometry.ts';
 import { boxAt, isFree } from '#ui/run/stage/geometry/free-space.ts';
@@ -18,6 +19,8 @@ export interface SeatRequest {
   readonly progress: number;
   /** When there are many messages, those with the same value share one label. */
   readonly kind: string;
+  /** The message is no part of the round on screen, so it gets only the room that is left. */
+  readonly isBackground: boolean;
 }
 
 /** The label travels from `at - reach` to `at + reach`, which are fractions of the route. */
@@ -33,9 +36,10 @@ export interface Seat {
 export type Seats = ReadonlyMap<string, Seat | null>;
 
 /** With more messages than this, equal ones share a label. */
-const UNSHARED = 6;
+export const UNSHARED = 6;
 const MAX_LABELS = 10;
 const MARGIN = 3;
+const ARROWHEAD: Size = { width: 14, height: 14 };
 const OFFSETS = [0, -0.07, 0.07, -0.14, 0.14, -0.21, 0.21, -0.28, 0.28, -0.35, 0.35];
 const REACHES = [0.06, 0.12, 0.18, 0.24];
 /** The longest part of a label's way that one box covers. */
@@ -46,7 +50,10 @@ export function positionOf(route: Route, { at, reach, shift }: Seat, progress: n
   return { x: x + shift.x, y: y + shift.y };
 }
 
-/** Earlier requests have priority. Those in `previous` stay as they were, unless an obstacle has appeared in their way. */
+/**
+ * The round's own messages are served first, and otherwise earlier requests. Those in `previous` stay as they were, unless
+ * something has appeared in their way. A new label avoids the round's arrowheads and older labels if it can.
+ */
 export function seatLabels(
   requests: readonly SeatRequest[],
   previous: Seats,
@@ -55,46 +62,68 @@ export function seatLabels(
 ): Seats {
   const seats = new Map<string, Seat | null>();
   const ways = new Map<SeatRequest, readonly Box[]>();
+  const fits = (request: SeatRequest, seat: Seat, boxes: readonly Box[], progress = 0): boolean =>
+    wayOf(request, seat, progress).every((box) => isFree(box, boxes, area));
   const take = (request: SeatRequest, seat: Seat, progress = 0): boolean => {
-    const way = wayOf(request, seat, progress);
+    if (!fits(request, seat, obstacles, progress)) return false;
     const others = [...ways].flatMap(([other, boxes]) => (other === request ? [] : boxes));
-    if (!way.every((box) => isFree(box, obstacles, area) && isFree(box, others, area))) return false;
+    if (!fits(request, seat, others, progress)) return false;
     seats.set(request.id, seat);
-    ways.set(request, way);
+    ways.set(request, wayOf(request, seat, progress));
     return true;
   };
-  for (const request of requests) {
+  const current = requests.filter(({ isBackground }) => !isBackground);
+  const background = requests.filter(({ isBackground }) => isBackground);
+  const heads = current.filter(({ stop }) => stop === null).map(({ route }) => boxAt(route.to, ARROWHEAD));
+  const older = background.flatMap((request) => {
     const seat = previous.get(request.id);
-    if (seat === null) seats.set(request.id, null);
-    else if (seat !== undefined) take(request, seat, request.progress);
-  }
-  const added = requests.filter(({ id }) => !seats.has(id));
+    return seat ? wayOf(request, seat, request.progress) : [];
+  });
+  const isCrowded = requests.length > UNSHARED;
+  const hasRoom = ({ isBackground }: SeatRequest): boolean => ways.size < (isBackground ? UNSHARED : MAX_LABELS);
+  const place = (request: SeatRequest, form: number): boolean => {
+    const taken = [...obstacles, ...[...ways.values()].flat()];
+    const candidates = candidatesOf(request, form);
+    const find = (avoided: readonly Box[]): Seat | undefined =>
+      candidates.find((seat) => fits(request, seat, avoided) && fits(request, seat, taken));
+    const first = find(request.isBackground && isCrowded ? heads : []);
+    const best = first && (find([...heads, ...older]) ?? find(heads) ?? first);
+    return best !== undefined && take(request, best);
+  };
   let attempts = 3 * MAX_LABELS;
-  for (const request of added) {
-    const isShared = requests.length > UNSHARED && [...ways.keys()].some(({ kind }) => kind === request.kind);
-    const isWanted = !isShared && ways.size < MAX_LABELS && attempts-- > 0;
-    if (!isWanted || !candidatesOf(request).some((seat) => take(request, seat))) seats.set(request.id, null);
+  for (const group of [current, background]) {
+    for (const request of group) {
+      const seat = previous.get(request.id);
+      if (seat === undefined || (seat !== null && hasRoom(request) && take(request, seat, request.progress))) continue;
+      if (seat === null || request.isBackground) seats.set(request.id, null);
+    }
+    const shares = group === current ? current.length > UNSHARED : isCrowded;
+    for (const request of group.filter(({ id }) => !seats.has(id))) {
+      const isShared = shares && [...ways.keys()].some(({ kind }) => kind === request.kind);
+      const isWanted = !isShared && hasRoom(request) && attempts-- > 0;
+      if (!isWanted || !request.sizes.some((_, form) => place(request, form))) seats.set(request.id, null);
+    }
   }
   // All labels have a place before any of them gets room to move.
+  const moving = [...ways.keys()].filter(({ id, stop }) => stop === null && seats.get(id) !== previous.get(id));
   for (const reach of REACHES)
-    for (const request of added) {
-      const seat = seats.get(request.id);
-      if (seat && request.stop === null && Math.abs(seat.at - 0.5) + reach < 0.42) take(request, { ...seat, reach });
+    for (const request of moving) {
+      const seat = { ...seats.get(request.id)!, reach };
+      if (Math.abs(seat.at - 0.5) + reach < 0.42 && fits(request, seat, heads)) take(request, seat);
     }
   return seats;
 }
 
 /** A label lies on its route if it can, and otherwise just touches it. */
-function candidatesOf({ route, sizes, stop }: SeatRequest): readonly Seat[] {
+function candidatesOf({ route, sizes, stop }: SeatRequest, form: number): readonly Seat[] {
   const wanted = Math.max(0.3, Math.min(0.7, stop ?? 0.5));
   const fractions = OFFSETS.map((offset) => wanted + offset).filter((at) => at > 0.1 && at < 0.9);
   const right = rightOf(route.from, route.to);
-  return sizes.flatMap(({ width, height }, form) => {
-    const edge = Math.min(width / Math.abs(2 * right.x), height / Math.abs(2 * right.y));
-    return [0, 0.5, -0.5, 0.95, -0.95].flatMap((side) =>
-      fractions.map((at) => ({ at, reach: 0, form, shift: { x: right.x * edge * side, y: right.y * edge * side } })),
-    );
-  });
+  const { width, height } = sizes[form]!;
+  const edge = Math.min(width / Math.abs(2 * right.x), height / Math.abs(2 * right.y));
+  return [0, 0.5, -0.5, 0.95, -0.95].flatMap((side) =>
+    fractions.map((at) => ({ at, reach: 0, form, shift: { x: right.x * edge * side, y: right.y * edge * side } })),
+  );
 }
 
 /** Returns boxes around the area that a label will still pass through on its way to the receiver. */
@@ -122,7 +151,7 @@ export class Seating {
     this.seats = new Map();
   }
 
-  /** While the run plays, a dot stays a dot, so that labels do not flicker. */
+  /** A dot stays a dot, so that labels do not flicker. Only the round's own messages try again when the run rests. */
   update(
     requests: readonly SeatRequest[],
     obstacles: readonly Box[],
@@ -130,7 +159,9 @@ export class Seating {
     { layout, cursor, isPlaying }: { readonly layout: unknown; readonly cursor: number; readonly isPlaying: boolean },
   ): Seats {
     const kept = layout === this.layout && cursor >= this.cursor ? [...this.seats] : [];
-    this.seats = seatLabels(requests, new Map(kept.filter(([, seat]) => isPlaying || seat !== null)), obstacles, area);
+    const retried = new Set(isPlaying ? [] : requests.filter(({ isBackground }) => !isBackground).map(({ id }) => id));
+    const previous = new Map(kept.filter(([id, seat]) => seat !== null || !retried.has(id)));
+    this.seats = seatLabels(requests, previous, obstacles, area);
     this.layout = layout;
     this.cursor = cursor;
     return this.seats;

@@ -2,6 +2,8 @@
 import { joinClauses, withLabel } from '#base/prose.ts';
 import type { Counter } from '#model/stage-view.ts';
 import type { Tally } from '#model/story.ts';
+import { distance, rightOf, shifted } from '#ui/run/stage/geometry/route.ts';
+import { along } from '#ui/run/stage/geometry/lane.ts';
 import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 import { BAR_GAP, isReached, PIP_GAP, type CounterForm, type PlacedCounter } from './counters.ts';
 import styles from './nodes.module.css';
@@ -9,7 +11,14 @@ import styles from './nodes.module.css';
 /** Smaller pips have no room for a name. */
 const NAMED_PIP = 20;
 
-export function CounterMark({ placed, strings }: { readonly placed: PlacedCounter; readonly strings: StageStrings }) {
+interface Props {
+  readonly placed: PlacedCounter;
+  /** Where there are several counters, each points at its server. */
+  readonly hasPointer: boolean;
+  readonly strings: StageStrings;
+}
+
+export function CounterMark({ placed, hasPointer, strings }: Props) {
   const { left, top, figure, counter, form } = placed;
   const { width, height, padding } = form;
   const { units, needed, name, amongOld, amongNew } = strings.counter;
@@ -33,12 +42,24 @@ export function CounterMark({ placed, strings }: { readonly placed: PlacedCounte
       role="img"
       aria-label={joinClauses(rows.map(({ tally, have }) => name(figure.id, have, needed(tally.need))))}
     >
+      {hasPointer && <polygon points={pointerOf(placed)} fill="currentColor" />}
       <rect width={width} height={height} rx={padding + 2} />
       {rows.map((row, index) => (
         <Row key={index} {...row} top={(index * (height - padding)) / rows.length} form={form} strings={strings} />
       ))}
     </g>
   );
+}
+
+/** A triangle whose base is hidden under the counter. */
+function pointerOf({ left, top, figure: { place }, form: { width, height } }: PlacedCounter): string {
+  const inset = 9;
+  const within = (value: number, length: number): number => Math.max(inset, Math.min(length - inset, value));
+  const to = { x: place.x - left, y: place.y - top };
+  const from = { x: within(to.x, width), y: within(to.y, height) };
+  const tip = along({ from, to }, (2 * inset) / distance(from, to));
+  const base = [inset, -inset].map((aside) => shifted(from, rightOf(from, to), aside));
+  return [tip, ...base].map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(' ');
 }
 
 interface RowProps {

@@ -1,4 +1,5 @@
 /** The counters of the nodes that are collecting a quorum, each at a free place beside its node. */
+import { actorsIn, beatsIn } from '#app/play/stepping/round-at.ts';
 import type { Box, Point, Size } from '#base/geometry.ts';
 import { displayWidth } from '#base/display-width.ts';
 import type { Counter, StageView } from '#model/stage-view.ts';
@@ -74,18 +75,39 @@ export function completedCounter(
   return null;
 }
 
-/** A counter that finds no room is left out. */
+/** The nodes that act in a round, and those whose requests they respond to. */
+export function collectorsIn(round: Round | null, { branch }: Pick<Now, 'branch'>): readonly NodeId[] {
+  return round === null ? [] : [...beatsIn(round).map(({ owner }) => owner), ...actorsIn(round, branch)];
+}
+
+type Count = Pick<PlacedCounter, 'figure' | 'counter'>;
+
+/** If not all counters find room, those of the round's `collectors` come first, and then a leader's. */
 export function placeCounters(
   figures: readonly Figure[],
   completed: ReturnType<typeof completedCounter>,
   layout: Layout,
   obstacles: readonly Box[],
+  collectors: readonly NodeId[] = [],
 ): readonly PlacedCounter[] {
-  const placed: PlacedCounter[] = [];
-  for (const figure of figures) {
+  const counts = figures.flatMap((figure): Count[] => {
     const isDone = completed?.node === figure.id && figure.record.status !== 'down';
     const counter = isDone ? completed.counter : figure.summary.counter;
-    if (counter === undefined || placed.length === MAX_COUNTERS) continue;
+    return counter === undefined ? [] : [{ figure, counter }];
+  });
+  const rankOf = ({ figure: { id, look } }: Count): number =>
+    [id === completed?.node, collectors.includes(id), look.tone === 'leading', true].indexOf(true);
+  const ranked = counts.toSorted((a, b) => rankOf(a) - rankOf(b));
+  // Placing them in the servers' order keeps them from swapping places from one round to the next.
+  const chosen = counts.filter((count) => ranked.indexOf(count) < MAX_COUNTERS);
+  const placed = placeInOrder(chosen, layout, obstacles);
+  return placed.length === chosen.length ? placed : placeInOrder(ranked, layout, obstacles);
+}
+
+function placeInOrder(counts: readonly Count[], layout: Layout, obstacles: readonly Box[]): readonly PlacedCounter[] {
+  const placed: PlacedCounter[] = [];
+  for (const { figure, counter } of counts) {
+    if (placed.length === MAX_COUNTERS) break;
     const options = formsOf(counter, layout.type).flatMap((form, rank) =>
       placesBeside(figure.place, form, layout, [...obstacles, ...placed]).map(({ box, cost }) => ({
         placed: { ...box, figure, counter, form },
