@@ -3,13 +3,13 @@
  * time, so changing the rate reschedules running timers.
  */
 import type { Millis } from '#model/protocol.ts';
-import type { Clock, NodeRecord, Timer } from '#model/world.ts';
+import { localTime, type Clock, type NodeRecord, type Timer } from '#model/world.ts';
 
 export const TRUE_CLOCK: Clock = { rate: 1, at: 0, reading: 0 };
 
 /** What the node's clock shows at virtual time `now`. */
 export function clockReading(clock: Clock, now: Millis): Millis {
-  return clock === TRUE_CLOCK ? now : Math.floor(clock.reading + (now - clock.at) * clock.rate);
+  return clock === TRUE_CLOCK ? now : localTime(clock, now);
 }
 
 /** The virtual milliseconds that pass while the clock advances by `interval`, and at least 1. */

@@ -4,7 +4,7 @@
  */
 import type { Fact, NodeId, Plain } from './protocol.ts';
 import type { Tally } from './story.ts';
-import type { NodeRecord } from './world.ts';
+import type { Moment, NodeRecord } from './world.ts';
 
 /** A few words in a box, such as "x = 1". About 16 characters fit. */
 export interface Label {
@@ -74,6 +74,8 @@ export interface StageView<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly hasValuesInPicture?: true;
   /** Called for servers that are down, too. */
   server(record: NodeRecord<S, D>, id: NodeId, observed: G): NodeSummary;
+  /** A server's first note. Unlike `NodeSummary.note`, it can depend on the time and on other nodes. */
+  note?(id: NodeId, moment: Moment<S, M, D>, observed: G): string | undefined;
   /** For clients that keep more than their latest operation. */
   client?(record: NodeRecord<S, D>, id: NodeId, observed: G): NodeSummary;
   /** The content of a message, which is shown under its name. null draws it as a dot. Heartbeats are always dots. */

@@ -85,7 +85,7 @@ export const englishView = {
   },
   cells: {
     noop: 'no-op',
-    config: 'C±',
+    config: 'config',
     register: '+',
     vote: (slot: number, ballot: string, value: string) => `slot ${slot}: accepted “${value}” in ballot ${ballot}`,
     known: (slot: number, value: string) => `slot ${slot}: “${value}” is decided`,

@@ -228,7 +228,8 @@ function holdsLease(turn: ServerTurn, asker: NodeId): boolean {
   return false;
 }
 
-function leaseEnd({ env, leading }: ServerState): Millis | null {
+/** §6.4.1: when the lease expires by the leader's clock, or null if no quorum has acknowledged a round yet. */
+export function leaseEnd({ env, leading }: ServerState): Millis | null {
   const { leaseFrom } = leading!;
   const length = Math.floor(numberSetting(env, 'electionTimeout') / numberSetting(env, 'leaseDrift'));
   return leaseFrom === null ? null : leaseFrom + length;

@@ -47,7 +47,7 @@ export const basicScripts: GuideScripts<typeof basicTexts> = {
     stops: {
       twoCandidates: 'note asks-for-votes n2',
       votesSplit: 'note vote-granted n4',
-      electionLost: 'note election-lost n2',
+      electionLost: 'note vote-refused-already-voted n3',
       n3AsksForVotes: 'note asks-for-votes n3',
       electionWon: 'note election-won n3',
     },

@@ -8,7 +8,7 @@ export const RAFT_MAIN_EVENTS: { readonly [scenario: string]: MainEvent } = {
   'first-election': 'note election-won',
   replication: 'note committed n1 index=3',
   'leader-crash': 'note election-won term=2',
-  'split-vote': 'note election-lost n2',
+  'split-vote': 'note vote-refused-already-voted n3',
   'minority-leader': ['note proposed n1 index=3', 'note log-truncated n1'],
   'cut-off-leader': ['note proposed n1 index=5', 'note log-truncated n1'],
   'disruptive-server': ['note asks-for-votes n5', 'note newer-term n1'],

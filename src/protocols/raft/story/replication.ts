@@ -10,6 +10,7 @@ import { numberSetting } from '#protocols/raft/node/settings.ts';
 import type { ServerState } from '#protocols/raft/node/state.ts';
 import type { Described, RaftStoryStrings, Recipients } from '#protocols/raft/strings/en-story.ts';
 import { isPlaceholder } from '#protocols/raft/view/placeholder.ts';
+import { awaitedIndex, readTally } from '#protocols/raft/view/tally.ts';
 import { everyTime, explainedOnce } from '#protocols/shared/kit/story/notes.ts';
 import { commitTally, discardedWrites, isJoint, receiversOf, type RaftLines, type RaftScene } from './scene.ts';
 import { isStuck } from './stuck-followers.ts';
@@ -341,6 +342,9 @@ export function readLines(strings: RaftStoryStrings): RaftLines {
       name: strings.names.readConfirmed,
       weight: 'step',
       say: (_, group) => strings.leadershipConfirmed(group.node, isJoint(group)),
+      isReport: true,
+      // While a write is pending, the leader's counter is that write's, and the read must not fill it.
+      quorum: ({ round }, { state }) => (awaitedIndex(state) === null && readTally(state, round)) || undefined,
     },
     'read-waits-for-own-term': explainedOnce(read.name),
     'read-by-lease': {

@@ -1,4 +1,4 @@
-/** Raft on the stage: each server's term and store, and the votes or copies that it is counting. */
+/** Raft on the stage: each server's term and store, and the votes, copies or replies that it is counting. */
 import type { NodeSummary } from '#model/stage-view.ts';
 import type { Plain } from '#model/protocol.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
@@ -6,17 +6,18 @@ import { changeLabel, clientMessageLabel, keyValueOperations } from '#protocols/
 import { defineStageView, replicaValues } from '#protocols/shared/kit/view/stage.ts';
 import { matchOf } from '#protocols/raft/node/commit.ts';
 import { membersOf, votersOf } from '#protocols/raft/node/configuration.ts';
-import { lastIndex } from '#protocols/raft/node/log.ts';
 import type { Durable, Message, ServerState, State } from '#protocols/raft/node/state.ts';
 import { raftStageStrings } from '#protocols/raft/strings/stage.ts';
 import { raftCommands } from '#protocols/raft/text/commands.ts';
 import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
 import { memoryOf, writtenOf } from '#protocols/raft/verify/records.ts';
 import { entryLabel, raftMessageLabel } from './stage-messages.ts';
-import { tallyIn } from './tally.ts';
+import { noteOf } from './stage-notes.ts';
+import { awaitedIndex, readTally, tallyIn } from './tally.ts';
 
 export const raftStageView = defineStageView<State, Message, Durable, RaftObserved>((words, language) => {
   const operations = keyValueOperations(words, raftCommands);
+  const strings = raftStageStrings[language];
   const labelOf = (command: Plain) => changeLabel(words, command);
   return {
     ...operations,
@@ -42,8 +43,13 @@ export const raftStageView = defineStageView<State, Message, Durable, RaftObserv
         values,
         showsTimer: true,
         ...quorumOf(state),
-        ...(isRemoved && { role: raftStageStrings[language].removed }),
+        ...(state.role === 'preCandidate' && { role: strings.preVoting }),
+        ...(isRemoved && { role: strings.removed }),
       };
+    },
+    note(node, moment, observed) {
+      const state = memoryOf(moment.world.nodes[node]);
+      return state === null ? undefined : noteOf({ node, state, moment, observed, strings: strings.notes });
     },
     decision: (fact) => fact && { kind: 'entry', value: String(fact.slot) },
     message: (message) =>
@@ -54,13 +60,15 @@ export const raftStageView = defineStageView<State, Message, Durable, RaftObserv
 });
 
 function quorumOf(state: ServerState): Pick<NodeSummary, 'voters' | 'counter'> {
-  const { env, config, votes, leading, commitIndex, log } = state;
+  const { env, config, votes } = state;
   // In a joint configuration, a majority of one set of voters is not enough.
   const voters = config.old === null ? { voters: config.voters } : {};
   if (votes !== null) return { ...voters, counter: { ...tallyIn(env, config, votes.granted), unit: 'vote' } };
-  // Copies of an entry from an earlier term do not commit it (§3.6.2).
-  const index = Math.max(commitIndex + 1, leading?.termStart ?? Infinity);
-  if (index > lastIndex(log)) return voters;
+  const index = awaitedIndex(state);
+  if (index === null) {
+    const replies = readTally(state);
+    return replies === null ? voters : { ...voters, counter: { ...replies, unit: 'reply' } };
+  }
   const nodes = votersOf(config).filter((id) => matchOf(state, id) >= index);
   const pending = config.voters.filter((id) => id === env.self && !nodes.includes(id));
   return { ...voters, counter: { ...tallyIn(env, config, nodes), unit: 'ack', pending } };

@@ -1,7 +1,7 @@
 import type { LogPanel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
-import type { ServerDurable, ServerState } from '#protocols/raft/node/state.ts';
+import type { Message, ServerDurable, ServerState } from '#protocols/raft/node/state.ts';
 import type { MajorityExpectation } from '#protocols/shared/kit/story/majority-outlook.ts';
 import { foldStates, storedAt } from '#testing/clicks/evidence.ts';
 import type { Oracle } from './oracle.ts';
@@ -61,6 +61,16 @@ export const raftOracle: Oracle<MajorityExpectation> = {
     if (counter === undefined) return;
     const size = leg.branch.scenario.servers.length;
     yield ['the quorum', [counter.need, counter.of], [(size + 1) / 2, size]];
+    if (counter.unit === 'reply') {
+      const round = Math.min(...state.reads.map((read) => read.round ?? Infinity));
+      const senders = leg.branch.moments.slice(0, world.seq + 1).flatMap(({ packet }) => {
+        const message = packet?.to === node ? (packet.message as Message) : null;
+        const isReply = message?.type === 'AppendEntriesResponse' && message.term === epoch && message.round >= round;
+        return isReply ? [packet!.from] : [];
+      });
+      yield ['the replies', counter.nodes.toSorted(), [...new Set([node, ...senders])].toSorted()];
+      return;
+    }
     // A server that has moved on to a later term or lost its disk no longer shows what it did in this one.
     for (const other of hasReplacedDisk ? [] : counter.nodes) {
       const { currentTerm, votedFor, log } = storedAt<ServerDurable>(world, other);

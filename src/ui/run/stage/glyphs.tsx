@@ -83,6 +83,7 @@ export function FaultMark({ x = 0, y = 0, size, kind }: At & { readonly kind: ke
 
 const FAULT_PATHS = {
   crashed: 'M1.5 -7L-5.5 1.5H-.5L-1.5 7L5.5 -1.5H.5Z',
+  stopped: 'M-3.5 -3.5H3.5V3.5H-3.5Z',
   paused: 'M-3 -5V5M3 -5V5',
   slow: 'M-4.5 -6H4.5L-4.5 6H4.5Z',
   lost: 'M-4 -4L4 4M4 -4L-4 4',

@@ -81,7 +81,7 @@ export const chineseView = {
   },
   cells: {
     noop: 'no-op',
-    config: 'C±',
+    config: '新配置',
     register: '+',
     vote: (slot, ballot, value) => zh`槽位 ${slot}：在编号 ${ballot} 下接受了“${value}”`,
     known: (slot, value) => zh`槽位 ${slot}：已决定为“${value}”`,

@@ -37,6 +37,7 @@ export function NodeMark(props: Props & Cursor & { readonly isHidden: boolean })
   const isBox = place.shape === 'box';
   const size = Math.max(7, Math.min(14, 0.32 * halfHeight));
   const corner = isBox ? { x: halfWidth - 4, y: 4 - halfHeight } : { x: halfWidth * 0.72, y: -halfHeight * 0.72 };
+  const downMark = figure.isStopped ? 'stopped' : 'crashed';
   const tone =
     record.status === 'down'
       ? 'idle'
@@ -68,7 +69,7 @@ export function NodeMark(props: Props & Cursor & { readonly isHidden: boolean })
       >
         {isBox ? <Card {...props} /> : <Server {...props} />}
         {record.status !== 'up' && !hasNotStarted(record) && (
-          <FaultMark {...corner} size={size} kind={record.status === 'down' ? 'crashed' : 'paused'} />
+          <FaultMark {...corner} size={size} kind={record.status === 'down' ? downMark : 'paused'} />
         )}
       </g>
       {chips.length > 0 && (

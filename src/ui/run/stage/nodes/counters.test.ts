@@ -23,3 +23,10 @@ test('the counter of a joint configuration is full only with both majorities', a
     counter: { nodes: ['n3', 'n4'], old: { nodes: ['n1', 'n2', 'n3'] } },
   });
 });
+
+test('the replies that confirm a read stay on screen for the rest of the round', { tags: 'slow' }, async () => {
+  const branch = playedBranch(raft, 'read-index');
+  const round = (await readingOf(branch, 'en')).whole(branch).find(({ name }) => name === 'Read confirmed')!;
+  const { counter } = completedCounter(round, { branch, cursor: round.to }, raftStageView.en)!;
+  expect([counter.unit, counter.nodes.length, counter.need]).toEqual(['reply', 3, 3]);
+});

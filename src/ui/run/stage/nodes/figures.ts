@@ -1,5 +1,6 @@
 /** What the stage shows in and beside each node at the current event. */
 import { resultStateAt } from '#app/narration/verdicts/client-result.ts';
+import { countWhile } from '#base/binary-search.ts';
 import { joinPhrases } from '#base/prose.ts';
 import type { StageView, NodeSummary } from '#model/stage-view.ts';
 import type { CommandLanguage } from '#model/spec.ts';
@@ -16,7 +17,7 @@ import { epochName, hasNotStarted, serverName, stateName } from '#ui/run/stage/n
 import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 import { epochColour, paletteColour } from '#app/plugins/epoch-colours.ts';
 import { chipsIn, type Chip, type Entry } from './chips.ts';
-import { latestOperation, type Operation } from './operations.ts';
+import { latestOperation, postponedCommands, type Operation } from './operations.ts';
 
 export interface Figure {
   readonly id: NodeId;
@@ -41,6 +42,8 @@ export interface Figure {
   readonly description: string;
   /** A client that has done nothing yet. */
   readonly isIdle: boolean;
+  /** A server that is down without having crashed. */
+  readonly isStopped?: boolean;
 }
 
 export interface Viewpoint {
@@ -89,7 +92,17 @@ function serverFigure(place: Place, viewpoint: Viewpoint): Figure {
   const look = lookOfNode(view, record, id);
   const { summary, colour } = tintOf(id, viewpoint);
   const name = serverName(strings, protocolStrings, id, record, look);
-  const known = { id, place, record, look, summary, name, voters: summary.voters, colour };
+  const known = {
+    id,
+    place,
+    record,
+    look,
+    summary,
+    name,
+    voters: summary.voters,
+    colour,
+    isStopped: isStopped(id, now),
+  };
   return place.shape === 'box' ? asCard(known, summary.values, null, viewpoint) : asCircle(known, viewpoint);
 }
 
@@ -99,7 +112,7 @@ function showsEpoch({ epoch }: NodeView, { epochsRise, coloursMeanServers }: Vie
 
 /** Puts a server's role and detail in its circle, on its tag or beside it, wherever they fit. */
 function asCircle(known: Known, viewpoint: Viewpoint): Figure {
-  const { view, stageView, layout, strings, protocolStrings } = viewpoint;
+  const { now, view, stageView, layout, strings, protocolStrings } = viewpoint;
   const { id, place, record, look, summary } = known;
   const radius = place.halfWidth;
   const isDown = record.status === 'down';
@@ -124,9 +137,12 @@ function asCircle(known: Known, viewpoint: Viewpoint): Figure {
   // That a server is blocked matters more than its values, of which the last is always shown.
   const isUnsaid = look.tone === 'blocked' && status === '' && !hasRole && tag === undefined;
   const entries: readonly Entry[] = isUnsaid ? [...values, { text: role, state: 'note' }] : values;
+  // It comes before a clock's speed, which the notice of faults shows too.
+  const note = stageView.note?.(id, now.branch.moments[now.cursor]!, now.checkState.observed) ?? '';
+  const notes = [note, ...troublesOf(record, strings), ...(isUnsaid ? [] : texts), summary.note ?? ''];
   return {
     ...known,
-    ...beside(id, entries, [...troublesOf(record, strings), ...(isUnsaid ? [] : texts), summary.note ?? ''], viewpoint),
+    ...beside(id, entries, notes, viewpoint),
     timer: timerOf(known, viewpoint),
     role: hasRole ? inside : null,
     tag: tag === undefined ? null : asTag(shorten(tag)),
@@ -147,15 +163,22 @@ function timerOf(
 }
 
 function clientFigure(place: Place, viewpoint: Viewpoint): Figure {
-  const { now, view, strings, commands } = viewpoint;
+  const { now, view, stageView, strings, commands } = viewpoint;
   const { id } = place;
   const record = now.world.nodes[id]!;
-  const look = lookOfNode(view, record, id);
+  const own = lookOfNode(view, record, id);
   const { summary, colour } = tintOf(id, viewpoint);
   const operation = latestOperation(now.history, id);
-  const pending = operation?.returned === null ? commands.print(operation.command) : null;
-  const name = strings.client(id, stateName(strings, record), pending, look.queue ?? [], look.holds?.text);
+  const isBusy = operation?.returned === null;
+  const [current, ...later] = [...(isBusy ? [operation.command] : []), ...postponedCommands(now.world, id, commands)];
+  const look = { ...own, queue: [...(own.queue ?? []), ...later.map((command) => commands.print(command))] };
+  const pending = current === undefined ? null : commands.print(current);
+  const name = strings.client(id, stateName(strings, record), pending, look.queue, look.holds?.text);
   const known = { id, place, record, look, summary, name, voters: undefined, colour };
+  if (current !== undefined && !isBusy) {
+    const held: Entry = { text: pending!, ...stageView.request(current), state: 'pending' };
+    return asCard({ ...known, summary: { ...summary, note: strings.progress.held } }, [held], null, viewpoint);
+  }
   return asCard(known, [...summary.values, ...operationEntry(operation, summary, viewpoint)], operation, viewpoint);
 }
 
@@ -194,9 +217,21 @@ function beside(id: NodeId, values: readonly Entry[], texts: readonly string[], 
   };
 }
 
+/** Whether the scenario starts with the node down, or its own code has shut it down. */
+function isStopped(id: NodeId, { world, branch: { moments, scenario }, cursor }: Now): boolean {
+  const { status, boots } = world.nodes[id]!;
+  if (boots === 1 && scenario.stopped?.includes(id)) return true;
+  if (status !== 'down') return false;
+  const wentDown = countWhile(cursor, (seq) => {
+    const earlier = moments[seq]!.world.nodes[id];
+    return earlier?.status !== 'down' || earlier.boots < boots;
+  });
+  return moments[wentDown]!.effects.some(({ type }) => type === 'exit');
+}
+
 function statusOf(id: NodeId, { now, strings }: Viewpoint): string {
   const record = now.world.nodes[id]!;
-  if (record.boots === 1 && now.branch.scenario.stopped?.includes(id)) return strings.status.stopped;
+  if (isStopped(id, now)) return strings.status.stopped;
   return record.status === 'up' || hasNotStarted(record) ? '' : strings.status[record.status];
 }
 

@@ -2,8 +2,11 @@
  * Finds a client's pending operation, or else its last completed one. It reads the history, so it works for every
  * protocol.
  */
+import { isWorkload, parseIfValid } from '#app/plugins/command-kinds.ts';
 import type { Branch } from '#app/run/branch.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { NodeId, Plain } from '#model/protocol.ts';
+import type { CommandLanguage } from '#model/spec.ts';
+import type { World } from '#model/world.ts';
 
 type Items<S> = S extends { readonly chunks: readonly (readonly (infer T)[])[] } ? T : never;
 export type Operation = Items<Branch['histories'][number]['operations']>;
@@ -16,6 +19,13 @@ export function latestOperation(history: Branch['histories'][number], client: No
     if (operation !== undefined) return operation;
   }
   return null;
+}
+
+/** The commands, from the user or the plan, that a client will get once there is a leader. They are not in the history yet. */
+export function postponedCommands({ postponed }: World, client: NodeId, commands: CommandLanguage): readonly Plain[] {
+  return (postponed?.requests ?? [])
+    .map((one) => (one.type === 'request' && one.node === client ? parseIfValid(commands, one.command) : null))
+    .filter((command) => command !== null && !isWorkload(command));
 }
 
 /** How many events are searched for a client's last message. */
