@@ -11,7 +11,7 @@ import { filesOutsideTier } from './src/setup/tiers.mjs';
 import { recordedCode } from './src/tools/code/plugin.ts';
 
 // Simulations allocate many short-lived objects, so the test threads get a larger young generation.
-setFlagsFromString('--max-semi-space-size=64');
+if (!isMemoryShort()) setFlagsFromString('--max-semi-space-size=64');
 // With both cores busy, the optimising compiler competes with the tests, and deep inlining costs more than it saves.
 setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
 // Newer versions of Node have a cheaper compiler for code that is only briefly hot.

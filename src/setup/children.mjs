@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { createInterface } from 'node:readline';
 import { root } from './dependencies.mjs';
+import { heapFlags } from './memory.mjs';
 import { endProcessTrees, findProcess, isRunning } from './process-tree.mjs';
 
 /** @type {NodeJS.Signals[]} */
@@ -35,7 +36,7 @@ export function runNode(args, { name = args.join(' '), env = {}, capture = false
   return new Promise((resolve, reject) => {
     if (stopping) return;
     const output = capture ? 'pipe' : 'inherit';
-    const child = spawn(process.execPath, args, {
+    const child = spawn(process.execPath, [...heapFlags(), ...args], {
       cwd: root,
       stdio: ['ignore', output, output],
       // Each tool chooses its own NODE_ENV. An inherited value would select the wrong build of React.

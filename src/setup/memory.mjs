@@ -3,6 +3,7 @@ import { totalmem } from 'node:os';
 
 /** A machine with 4 GB reports a little less, and has enough. */
 const SIDE_BY_SIDE_MB = 3_500;
+const MIN_HEAP_MB = 1_024;
 
 /** The memory of this machine or its container. LAB_MEMORY_MB overrides it. */
 export function memoryMb() {
@@ -16,6 +17,11 @@ export function memoryMb() {
 
 export function isMemoryShort() {
   return memoryMb() < SIDE_BY_SIDE_MB;
+}
+
+/** Node's flags for a child. With a smaller heap, it collects its garbage before the system runs out of memory. */
+export function heapFlags() {
+  return isMemoryShort() ? [`--max-old-space-size=${Math.max(MIN_HEAP_MB, Math.round(memoryMb() / 2))}`] : [];
 }
 
 /**

@@ -1,7 +1,7 @@
 import { totalmem } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { isMemoryShort, memoryMb, runAll } from './memory.mjs';
+import { heapFlags, isMemoryShort, memoryMb, runAll } from './memory.mjs';
 
 beforeEach(() => void vi.stubEnv('LAB_MEMORY_MB', ''));
 afterEach(() => {
@@ -12,6 +12,7 @@ afterEach(() => {
 test('a container’s limit counts instead of the machine’s memory', () => {
   vi.spyOn(process, 'constrainedMemory').mockReturnValue(2 ** 30);
   expect([memoryMb(), isMemoryShort()]).toEqual([1024, true]);
+  expect(heapFlags()).toEqual(['--max-old-space-size=1024']);
 });
 
 test.each([0, 2 ** 64])('a limit of %d means that there is none', (limit) => {
