@@ -7,6 +7,7 @@ import type { Shared } from '#app/share/shared.ts';
 import { rehearsePlan } from '#checks/rehearse-plan.ts';
 import { planWarningsOf } from '#library/plan-warnings.ts';
 import type { RunRecord } from '#library/record.ts';
+import { relevantCorrections } from '#model/network-corrections.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -45,7 +46,8 @@ export async function warnOfLabBug(
   shared: Shared,
   record: RunRecord,
 ): Promise<void> {
-  if (shared.trace.scenario.uncorrected === undefined || !hasFailure(record)) return;
+  const { uncorrected = [] } = shared.trace.scenario;
+  if (relevantCorrections(uncorrected, record.overflow !== null).length === 0 || !hasFailure(record)) return;
   const { replayInSlices } = await import('#app/run/replay-in-slices.ts');
   const { findPassingRerun } = await import('#app/play/diagnosis/lab-bug.ts');
   const rerun = await findPassingRerun((await replayInSlices(plugin, shared, () => undefined)).branch);

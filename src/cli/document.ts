@@ -1,5 +1,5 @@
 /** Reports a run, either as a JSON document or as a few lines of text. */
-import { tellLimit } from '#app/narration/rounds/network/limit.ts';
+import { tellFullBuffer, tellLimit } from '#app/narration/rounds/network/limit.ts';
 import { storyStrings } from '#app/narration/rounds/strings/en.ts';
 import { violationText } from '#app/plugins/property-strings.ts';
 import { transcriptOf } from '#app/narration/rounds/transcript.ts';
@@ -44,7 +44,6 @@ export function printReport(
     ] as const;
   });
   const off = rulesOff({ plugin, scenario }, LANGUAGE, { violated });
-  const { overflow } = record;
   const document: RunDocument = {
     protocol: shortName(scenario.protocol),
     events: record.world.seq,
@@ -61,9 +60,7 @@ export function printReport(
     lostWrites,
     withoutEffect: record.withoutEffect,
     ...(off.length > 0 && { rulesOff: off }),
-    ...(overflow && {
-      messageLimit: { at: overflow.world.now, text: tellLimit(storyStrings[LANGUAGE].network, overflow) },
-    }),
+    ...messageLimitOf(record),
     ...story,
     link,
   };
@@ -75,6 +72,16 @@ export function printReport(
     );
   const hasThrown = isOwnName(scenario.protocol) && record.threw !== null;
   return violated.length > 0 || hasThrown ? EXIT.broken : EXIT.ok;
+}
+
+function messageLimitOf({ overflow, fullBuffer }: RunRecord): Pick<RunDocument, 'messageLimit'> {
+  const { network } = storyStrings[LANGUAGE];
+  const reached = [
+    ...(overflow === null ? [] : [{ at: overflow.world.now, text: tellLimit(network, overflow) }]),
+    ...(fullBuffer === null ? [] : [{ at: fullBuffer.world.now, text: tellFullBuffer(network, fullBuffer) }]),
+  ].toSorted((a, b) => a.at - b.at);
+  if (reached.length === 0) return {};
+  return { messageLimit: { at: reached[0]!.at, text: reached.map(({ text }) => text).join(' ') } };
 }
 
 function summary(

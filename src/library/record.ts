@@ -28,7 +28,7 @@ import type { Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
-import { isOverLimit, type Moment, type World } from '#model/world.ts';
+import type { Moment, World } from '#model/world.ts';
 import { LANGUAGE, strings } from './input.ts';
 import { propertiesOf } from './result.ts';
 import { statesOf, withUnjudged } from './states.ts';
@@ -63,6 +63,8 @@ export class RunRecord {
   private failure: Verdict | null = null;
   /** The first event in which the lab's limit on messages in flight dropped one. */
   overflow: Moment | null = null;
+  /** The first event in which a full buffer dropped a message. */
+  fullBuffer: Moment | null = null;
 
   /** Deadlines can expire after the last event, up to `until`. A saved run has no such limit. */
   constructor(general: ProtocolPlugin, scenario: Scenario, until: Millis = Infinity) {
@@ -94,7 +96,10 @@ export class RunRecord {
     const { node, world } = moment;
     const error = node === null ? null : world.nodes[node]?.error;
     if (error != null) this.failure ??= { property: NODE_THREW, seq: world.seq, params: { node, error } };
-    if (moment.losses.some(isOverLimit)) this.overflow ??= moment;
+    for (const { why } of moment.losses) {
+      if (why === 'limit') this.overflow ??= moment;
+      else if (why === 'buffer') this.fullBuffer ??= moment;
+    }
     this.times.push(world.now);
     this.last = moment;
   }

@@ -1,6 +1,7 @@
 /** The contents of a shared run and the result of opening one, common to links and files. */
 import { pluginNamed, tryShared } from '#app/plugins/plugins.ts';
 import type { Origin } from './origin.ts';
+import { relevantCorrections } from '#model/network-corrections.ts';
 import type { PluginSource, ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { parse } from '#model/text.ts';
@@ -31,7 +32,8 @@ function omittedFixes(
       ? []
       : [{ key, value: later.before, current: value }],
   );
-  const corrections = isScenario === true ? correctionsAfter(plugin.protocol, format).length : 0;
+  const missing = isScenario === true ? correctionsAfter(plugin.protocol, format) : [];
+  const corrections = relevantCorrections(missing, false).length;
   if (rules.length + settings.length + corrections === 0) return null;
   const isBuiltIn = plugin.scenarios.some(
     ({ scenario: { plan, off, config } }) =>

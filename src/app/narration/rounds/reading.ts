@@ -11,7 +11,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Ending, Round } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
-import { isOverLimit, LIMITS, type Moment, type World } from '#model/world.ts';
+import { isBufferOverflow, isOverLimit, LIMITS, type Moment, type World } from '#model/world.ts';
 import { tellChoice } from './action-text.ts';
 import { findingsAt } from './findings.ts';
 import { Narrator } from './narrator.ts';
@@ -60,6 +60,8 @@ interface Future {
   readonly scenario: Scenario;
   readonly narrator: Narrator;
   readonly rounds: Round[];
+  /** The round of a buffer that routine messages have filled. It is worth going there only if another round follows. */
+  withheld?: Round | undefined;
   tip: Branch;
   /** The branch's last event, or a later line of the plan. */
   quietSince: number;
@@ -266,7 +268,8 @@ export class Reading {
       if (future.tip.moments.length > CHECKPOINT_EVENTS) future.tip = tipOf(future.tip);
       extend(future.tip, moment);
       const findings = findingsAt(this.voice, future.tip, future.tip.moments.length - 1, false);
-      future.rounds.push(...future.narrator.read(moment, world, findings));
+      const isRoutineOverflow = moment.losses.some(isBufferOverflow) && this.isIdle(future, world);
+      addRounds(future, future.narrator.read(moment, world, findings), isRoutineOverflow);
       if (world.planned < moment.world.planned) future.quietSince = moment.world.seq;
     }
     return future;
@@ -290,6 +293,16 @@ export class Reading {
     const latest = narrator.openAt ?? (rounds.at(-1) ?? this.rounds.at(-1))?.at;
     return now - (latest ?? 0) >= IDLE_MS;
   }
+}
+
+function addRounds(future: Future, finished: readonly Round[], isRoutineOverflow: boolean): void {
+  const { rounds, withheld, narrator, tip } = future;
+  if (finished.length === 0 && narrator.openAt === null) return;
+  if (withheld !== undefined) rounds.push(withheld);
+  rounds.push(...finished);
+  const last = finished.at(-1);
+  const isOwnRound = last?.kind === 'fault' && last.to === tip.moments.at(-1)!.world.seq;
+  future.withheld = isRoutineOverflow && isOwnRound ? rounds.pop() : undefined;
 }
 
 function isTooFar({ seq, planned }: World, { head, quietSince, scenario }: Future): boolean {

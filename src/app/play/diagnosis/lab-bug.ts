@@ -5,9 +5,10 @@ import type { Branch } from '#app/run/branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { items } from '#base/sequence.ts';
 import { withUncorrected } from '#model/corrections.ts';
+import { relevantCorrections } from '#model/network-corrections.ts';
 import type { OpId } from '#model/protocol.ts';
 import type { Trace } from '#model/trace.ts';
-import { LIMITS } from '#model/world.ts';
+import { isOverLimit, LIMITS } from '#model/world.ts';
 
 export interface PassingRerun {
   /** The correction whose absence explains the failure, or null if the rerun may have passed by luck. */
@@ -40,13 +41,18 @@ export function failuresOf(branch: Branch): Failures {
 
 /** Returns null if the run does not fail, if it also fails with the corrections, or if that cannot be told. */
 export async function findPassingRerun(branch: Branch): Promise<PassingRerun | null> {
-  const { scenario, origin } = branch;
+  const { scenario, origin, moments } = branch;
   const { uncorrected = [] } = scenario;
-  if (uncorrected.length === 0 || origin !== undefined) return null;
+  const hasFilledNetwork = moments.some(({ losses }) => losses.some(isOverLimit));
+  const relevant = relevantCorrections(uncorrected, hasFilledNetwork);
+  if (relevant.length === 0 || origin !== undefined) return null;
   const failures = failuresOf(branch);
   if (Object.values(failures).flat().length === 0 || isExplainedByRule(branch, failures)) return null;
   const corrected = await passingRun(branch, failures, []);
   if (corrected === null) return null;
+  // An irrelevant correction can still change the timing, which must not be the only reason why the run passes.
+  const irrelevant = uncorrected.filter((name) => !relevant.includes(name));
+  if (irrelevant.length > 0 && (await passingRun(branch, failures, irrelevant)) === null) return null;
   return { bug: await findBug(branch, failures), corrected };
 }
 

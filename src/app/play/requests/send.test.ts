@@ -66,7 +66,8 @@ describe('a write without a leader', () => {
     await send(lab, 'put x 5');
     expect((await roundsOf(lab)).at(-1)).toBe('Request: The lab holds c1’s write x = 5 until a leader can serve it.');
     await send(lab, 'get x');
-    expect(writtenScenario(raft, lab.trace().scenario, lab.trace().script).format).toBe(11);
+    const older = { ...lab.trace().scenario, uncorrected: ['bounded-buffers'] };
+    expect(writtenScenario(raft, older, lab.trace().script).format).toBe(11);
     const other = await after('raft');
     await openFragment(other, plugins, `#${(await linkTo(lab)).fragment}`);
     expect(await historyOf(other)).toEqual(['put x 1 ok', 'put x 5 ok', 'get x ok 5']);

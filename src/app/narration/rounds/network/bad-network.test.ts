@@ -25,6 +25,12 @@ function tellStory(subject: keyof typeof STORIES, lines: string) {
 
 const run = async (line: string): Promise<string> => (await commandLine(`run ${line}`, { plugins })).out;
 
+/** Runs Raft without bounded buffers, so that the whole network can fill up. */
+async function runUnbounded(plan: readonly string[], flags: string, settings = {}): Promise<string> {
+  const file = { consensusLab: 12, protocol: 'raft', uncorrected: ['bounded-buffers'], plan, settings };
+  return (await commandLine(`run a.json ${flags}`, { plugins, files: { 'a.json': JSON.stringify(file) } })).out;
+}
+
 describe('a timeout', () => {
   test.each([
     [
@@ -137,15 +143,15 @@ test.each([
   ['pause n1', 'waiting for the paused n1'],
   ['hold n3>n1', 'on the link between n1 and n3'],
 ])('after “%s” fills the network, a round, the conclusion and the summary say so', async (fault, filler) => {
-  const plan = `600ms clock n1 rate 0.1; 600ms ${fault}`;
-  const out = await run(`raft --scenario election-and-write --set heartbeat=1 --plan "${plan}" --until 3s --rounds`);
+  const plan = ['0ms fire n3 election', '600ms clock n1 rate 0.1', `600ms ${fault}`];
+  const out = await runUnbounded(plan, '--until 3s --rounds', { heartbeat: 1, electionTimeout: 300 });
   const limit = String.raw`The lab itself dropped messages at its limit of 2,000 in flight: 1,9\d\d were ${filler}\.`;
   for (const place of [String.raw`Message limit \| `, '=> ', String.raw`LIMIT +from \d+ ms: `])
     expect(out).toMatch(new RegExp(place + limit));
 });
 
 test('every timeout in a full network is put down to the lab', async () => {
-  const out = await run('raft --plan "1s pause follower; 1s pause follower" --until 52s --rounds --json');
+  const out = await runUnbounded(['1s pause follower', '1s pause follower'], '--until 52s --rounds --json');
   const { rounds, messageLimit } = JSON.parse(out) as { rounds: Round[]; messageLimit: { at: number } };
   const later = rounds.filter(({ at }) => at > messageLimit.at).map(({ network }) => network);
   expect(later).toEqual(Array(4).fill('The lab’s network is full, so the lab has dropped further messages.'));

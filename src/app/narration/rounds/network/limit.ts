@@ -1,7 +1,7 @@
-/** Tells that the lab has dropped messages because its network is full, and what fills it. */
+/** Tells that the lab has dropped messages because a buffer or its whole network is full, and what fills it. */
 import type { Filler, NetworkStrings } from '#app/narration/rounds/strings/en-network.ts';
 import { groupBy } from '#base/maps.ts';
-import { isOverLimit, LIMITS, type Moment, type Packet, type World } from '#model/world.ts';
+import { isBufferOverflow, isOverLimit, LIMITS, type Moment, type Packet, type World } from '#model/world.ts';
 
 /** The messages for paused nodes count together, and all others by their link. */
 function findFiller({ nodes }: World, packets: readonly Packet[]): Filler {
@@ -22,4 +22,10 @@ export function tellLimit(strings: NetworkStrings, { world, losses }: Moment): s
   const flushed = losses.filter(({ packet }) => packet.seq < world.seq).map(({ packet }) => packet);
   const packets = [...world.packets.filter(({ reset }) => reset !== true), ...flushed];
   return strings.full(LIMITS.packets, findFiller(world, packets));
+}
+
+/** `moment` must have lost a message to a full buffer. */
+export function tellFullBuffer(strings: NetworkStrings, { world, losses }: Moment): string {
+  const { from, to, channel } = losses.find(isBufferOverflow)!.packet;
+  return strings.fullBuffer(from, to, world.nodes[to]?.status === 'paused', channel === 'connection');
 }

@@ -4,14 +4,15 @@ import type { Beat } from '#app/narration/rounds/beats.ts';
 import type { Fault } from '#app/narration/rounds/fault-text.ts';
 import { isBuiltInScenario } from '#app/narration/rounds/outline.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
+import { joinSentences } from '#base/prose.ts';
 import type { PacketId } from '#model/ids.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isLinkOpen } from '#model/reach.ts';
-import { isOverLimit, type Moment, type Packet, type World } from '#model/world.ts';
+import { isBufferOverflow, isOverLimit, type Moment, type Packet, type World } from '#model/world.ts';
 import { isCopy, isLate, isOld, isRejected } from './arrivals.ts';
 import { findWait, isTimeout, lookOf } from './awaited.ts';
 import { disturbs, isUnhealthy } from './health.ts';
-import { tellLimit } from './limit.ts';
+import { tellFullBuffer, tellLimit } from './limit.ts';
 import { composeLine, type Finding, type NetworkLine, type ToldLoss } from './line.ts';
 import type { Trail } from './trail.ts';
 
@@ -44,6 +45,9 @@ export class NetworkWatch {
   private overflow: Moment | null = null;
   private lastOverflow: Moment | null = null;
   private firstOverflow: Moment | null = null;
+  /** The first event in which a buffer was full. Later ones are not told. */
+  private fullBuffer: Moment | null = null;
+  private hasToldBuffer = false;
   /** It stays true after a repair, because late messages may still be in flight. */
   isDisturbed: boolean;
   /** Set if the current event delivers such a message. */
@@ -58,7 +62,7 @@ export class NetworkWatch {
     return Object.assign(new NetworkWatch(this.voice), this);
   }
 
-  /** Makes this the current event. Returns true if it is the run's first to lose a message to the lab's limit. */
+  /** Makes this the current event. Returns true if it is the run's first with a full network, or with a full buffer. */
   read(moment: Moment, was: World, isManual: boolean): boolean {
     const { node, packet, choice, world, losses } = moment;
     const { trail, voice } = this;
@@ -74,16 +78,24 @@ export class NetworkWatch {
       if (node === null || packet === null || packet.reset === true) this.arrival = null;
       else this.arrival = this.hasCopies && isCopy(packet, trail) ? 'copy' : isLate(voice, moment) ? 'late' : null;
     }
-    if (losses.length === 0 || !losses.some(isOverLimit)) return false;
+    if (losses.length === 0) return false;
+    if (losses.some(isBufferOverflow)) this.fullBuffer ??= moment;
+    if (!losses.some(isOverLimit)) return this.fullBuffer === moment;
     this.overflow ??= moment;
     this.lastOverflow = moment;
     this.firstOverflow ??= moment;
     return this.firstOverflow === moment;
   }
 
-  /** Call this if a round's own sentence tells of the limit. */
-  forgetOverflow(): void {
-    this.overflow = null;
+  /** Returns the sentence for an overflow that gets a round of its own. The round's line does not repeat it. */
+  takeOverflow(moment: Moment): string {
+    const { network } = this.voice.strings;
+    if (moment === this.firstOverflow) {
+      this.overflow = null;
+      return tellLimit(network, moment);
+    }
+    this.hasToldBuffer = true;
+    return tellFullBuffer(network, moment);
   }
 
   /** A built-in scenario delays messages to arrange its story, so their arrivals would only distract. */
@@ -152,6 +164,17 @@ export class NetworkWatch {
 
   /** The line for the open round, if it ends in `world`. */
   lineAt(world: World, beats: readonly Beat[]): NetworkLine | null {
+    const line = this.tellFindings(world, beats);
+    if (!this.hasUntoldBuffer(world)) return line;
+    const text = tellFullBuffer(this.voice.strings.network, this.fullBuffer!);
+    return line === null ? { text } : { ...line, text: joinSentences([line.text, text]) };
+  }
+
+  private hasUntoldBuffer({ seq }: World): boolean {
+    return !this.hasToldBuffer && this.fullBuffer !== null && this.fullBuffer.world.seq <= seq;
+  }
+
+  private tellFindings(world: World, beats: readonly Beat[]): NetworkLine | null {
     const { voice, findings, toldLosses, overflow } = this;
     const isFull = overflow !== null && overflow.world.seq <= world.seq;
     if (isFull && overflow === this.firstOverflow) return { text: tellLimit(voice.strings.network, overflow) };
@@ -163,6 +186,7 @@ export class NetworkWatch {
   finishRound(world: World, beats: readonly Beat[], faults: readonly Fault[]): string | undefined {
     const round = ++this.rounds;
     const line = this.lineAt(world, beats);
+    if (this.hasUntoldBuffer(world)) this.hasToldBuffer = true;
     if (this.findings.length > 0) this.findings = [];
     if (this.overflow !== null && this.overflow.world.seq <= world.seq)
       this.overflow = this.lastOverflow!.world.seq > world.seq ? this.lastOverflow : null;

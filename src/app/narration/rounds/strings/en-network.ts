@@ -60,6 +60,11 @@ export const network = {
     `The lab itself dropped messages at its limit of ${formatNumber(limit)} in flight: ${formatNumber(count)} were ${kind === 'paused' ? 'waiting for the paused' : 'on the link between'} ${nodeList(nodes)}.`,
   fullInbox: (limit: number, node: NodeId) =>
     `The lab itself dropped messages for ${node}, at its limit of ${formatNumber(limit)} in flight to one node.`,
+  fullBuffer(from: NodeId, to: NodeId, isPaused: boolean, isConnection: boolean) {
+    const owner = isPaused ? `the paused ${to}` : `the link from ${from} to ${to}`;
+    const drops = `drops further messages ${isPaused ? `to ${to}` : 'on that link'}`;
+    return `The buffer for ${owner} is full, so the lab ${isConnection ? `resets ${from}’s connection to ${to}` : drops}.`;
+  },
   stillFull: 'The lab’s network is full, so the lab has dropped further messages.',
   ordered: 'However, the servers’ connections never duplicate or reorder messages.',
   tcp: {
