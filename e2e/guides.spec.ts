@@ -141,3 +141,10 @@ test('a fold says what it skipped, and a click on its dots opens it', async ({ l
   await lab.goOn();
   expect(await lab.seq()).toBeLessThan(seq);
 });
+
+test('a generated guide says what the server did, then the verdict and then its hint', async ({ lab }) => {
+  await lab.open('#/ring/write-quorum-off');
+  await expect(lab.guide).toBeVisible();
+  await stepTo(lab, 'With the rule on');
+  await expect(lab.guide.locator('[data-line]')).toHaveText([/acknowledges/, /is violated/, /^With the rule on/]);
+});

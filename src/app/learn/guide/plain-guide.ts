@@ -80,7 +80,7 @@ function* guiding(
     return { ...frame, stops: [{ when: `event ${last}`, say: '' }], tasks: [], end: { saw: [text], next } };
   const strings = plainStrings[language];
   const rounds = new Reading(voice, branch.moments[0]!).whole(branch);
-  const { seq, stop, sentence } = violationIn(branch, rounds, violates, language);
+  const { seq, stop, sentence } = violationIn(branch, rounds, violates, voice);
   const missed = yield* missing(guided, branch, language);
   if (missed === null) return { ...frame, stops: [stop], tasks: [], end: { saw: [sentence], next } };
   const { difference } = missed;
@@ -194,7 +194,7 @@ function violationIn(
   branch: Branch,
   rounds: readonly Round[],
   property: string,
-  language: Language,
+  { language, roundTable }: Voice,
 ): { seq: number; stop: Stop; sentence: string } {
   const { plugin, checkStates, promises } = branch;
   const { violated } = checkStates.at(-1)!;
@@ -209,9 +209,9 @@ function violationIn(
   );
   const when = verdict === undefined ? goalOf(branch, seq, null) : `broken ${property}`;
   const isTold = (verdict ?? wrong) != null && violated.find((one) => one.seq === seq) === verdict;
-  // The caption replaces the round's verdict, but must still tell a key event.
-  const key = rounds.find((round) => round.to === seq && round.key !== undefined);
-  const event = key?.text.replace(key.verdict ?? '', '').trim() ?? '';
+  // The caption replaces the round's verdict, but must still tell its event, unless that is only a list of messages.
+  const round = rounds.find(({ to }) => to === seq && roundTable !== null);
+  const event = round?.text.replace(round.verdict ?? '', '').trim() ?? '';
   const caption = {
     say: joinSentences([event, sentence]).trim(),
     ...more(plainStrings[language].broken(propertyTitle(plugin, language, property))),

@@ -15,6 +15,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parse, print } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
 import { eventually } from '#testing/eventually.ts';
 import { idleLab, settled } from '#testing/idle-lab.ts';
 import { pressesOf, pressOn } from '#testing/presses.ts';
@@ -92,6 +93,12 @@ test('no checker’s sentence gives the answer away between two captions', async
   const presses = await pressesOf(raft, 'lost-writes');
   expect(presses.filter(({ text }) => text.includes('is violated'))).toEqual([]);
   expect(presses.flatMap(({ folded }) => folded.map(({ kind }) => kind))).toContain('violation');
+});
+
+test('a generated caption says what the server did before it gives the verdict', SLOW, async () => {
+  const { player } = await guided('slow-coordinator-broken', twoPhase);
+  const { say } = player.guide.stops.find(({ when }) => when.startsWith('broken'))!;
+  expect(say).toMatch(/n2 .+\. The decision on c1’s transaction was commit/);
 });
 
 test('a generated guide quotes its rule instead of a changed field, and names it in the task', SLOW, async () => {
