@@ -23,7 +23,7 @@ export function State({ state, main }: StateProps) {
   const selecting = useLabState(({ selection }) => selection !== null);
   return (
     <>
-      {selecting ? <Selected /> : <Servers />}
+      {selecting ? <Selected /> : <Servers tables={state} />}
       {main?.type === 'locks' && (
         <LazyPart>
           <LockDetails panel={main} />
@@ -36,7 +36,7 @@ export function State({ state, main }: StateProps) {
   );
 }
 
-function Servers() {
+function Servers({ tables }: { readonly tables: readonly Panel[] }) {
   const strings = useStrings(panelStrings);
   const { branch, world } = useNow();
   const { offstage } = rosterOf(branch, world);
@@ -47,7 +47,7 @@ function Servers() {
         <Pairs>
           {servers.map((node) => (
             <Pair key={node} name={node}>
-              <NodeInWords node={node} />
+              <NodeInWords node={node} tables={tables} />
             </Pair>
           ))}
         </Pairs>

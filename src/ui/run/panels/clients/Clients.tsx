@@ -1,6 +1,6 @@
 /** Lists each client with its pending and completed operations, and a button to send another request. */
-import { Check, CircleHelp, Clock3, TriangleAlert, X } from 'lucide-react';
-import { memo, useMemo } from 'react';
+import { Check, ChevronDown, ChevronUp, CircleHelp, Clock3, TriangleAlert, X } from 'lucide-react';
+import { memo, useMemo, useState } from 'react';
 import { Virtualizer } from 'virtua';
 import { clientsOf, guaranteeOf, isAttached, keepsHistory } from '#app/run/branch.ts';
 import { resultStateAt } from '#app/narration/verdicts/client-result.ts';
@@ -12,26 +12,43 @@ import type { NodeRecord } from '#model/world.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
-import { useNow, type History, type Operation } from '#ui/run/now.ts';
+import { useNow, type Operation } from '#ui/run/now.ts';
 import { drawerStrings } from '#ui/run/panels/strings/drawers.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import { commandLabel } from '#model/strings/en-phrases.ts';
 import styles from './Clients.module.css';
-import { operationsOf } from './operations.ts';
+import { foldOperations, operationsOf } from './operations.ts';
 import { Verdict } from './Verdict.tsx';
 
 /** A row of the list. All clients share one list so that they share one scroll bar. */
-type Item = { readonly client: NodeId; readonly count: number } | Operation;
+type Item = { readonly client: NodeId; readonly count: number } | Fold | Operation;
+type Fold = { readonly client: NodeId; readonly older: number; readonly isOpen: boolean };
 
 /** `scroller` is the element that scrolls. */
 export function Clients({ scroller }: { readonly scroller: React.RefObject<HTMLElement | null> }) {
   const { clients: strings } = useStrings(drawerStrings);
-  const { branch, world, history, cursor } = useNow();
+  const { branch, world, history, cursor, checkState } = useNow();
   const selected = useLabState(({ selection }) => (selection?.type === 'operation' ? selection.op : null));
   const clients = clientsOf(branch, cursor);
   const wrong = branch.monitors[cursor]?.wrong?.op ?? null;
   const lost = lostAt(branch, cursor);
-  const list = useMemo(() => itemsOf(clients, history), [clients, history]);
+  const [unfolded, setUnfolded] = useState<{ readonly [client: NodeId]: boolean }>({});
+  const histories = useMemo(() => clients.map((client) => operationsOf(history, client)), [clients, history]);
+  const verdictOf = ({ op, returned }: Operation): PropertyState =>
+    returned === null ? 'holds' : resultStateAt(branch, cursor, op, returned.seq);
+  const marked = new Set([selected, wrong, ...lost]);
+  const isMarked = (operation: Operation): boolean =>
+    marked.has(operation.op) || (checkState.violated.length > 0 && verdictOf(operation) === 'violated');
+  const list = clients.flatMap((client, index): readonly Item[] => {
+    const all = histories[index]!;
+    const kept = foldOperations(all, clients.length, isMarked);
+    const header = { client, count: all.length };
+    if (kept === all) return [header, ...all];
+    const fold = { client, older: all.length - kept.length, isOpen: unfolded[client] === true };
+    // The button stays where the first operation is left out, whether it is open or not.
+    const gap = all.findIndex((operation, at) => operation !== kept[at]);
+    return [header, ...all.slice(0, gap), fold, ...(fold.isOpen ? all : kept).slice(gap)];
+  });
   if (clients.length === 0) return <p className={styles.none}>{strings.none}</p>;
   // Most workloads of attached programs are checked by properties instead of a specification.
   const isCheckedByProperties = !keepsHistory(branch) || (isAttached(branch) && guaranteeOf(branch) === null);
@@ -42,13 +59,19 @@ export function Clients({ scroller }: { readonly scroller: React.RefObject<HTMLE
         {list.map((item) =>
           'count' in item ? (
             <ClientHeader key={item.client} client={item.client} count={item.count} record={world.nodes[item.client]} />
+          ) : 'older' in item ? (
+            <FoldButton
+              key={`older ${item.client}`}
+              fold={item}
+              onToggle={() => setUnfolded({ ...unfolded, [item.client]: !item.isOpen })}
+            />
           ) : (
             <OperationRow
               key={item.op}
               operation={item}
               now={item.returned === null ? world.now : 0}
               selected={item.op === selected}
-              verdict={item.returned === null ? 'holds' : resultStateAt(branch, cursor, item.op, item.returned.seq)}
+              verdict={verdictOf(item)}
               alarm={item.op === wrong ? 'firstWrong' : lost.includes(item.op) ? 'lostWrite' : null}
             />
           ),
@@ -58,11 +81,15 @@ export function Clients({ scroller }: { readonly scroller: React.RefObject<HTMLE
   );
 }
 
-function itemsOf(clients: readonly NodeId[], history: History): readonly Item[] {
-  return clients.flatMap((client): readonly Item[] => {
-    const operations = operationsOf(history, client);
-    return [{ client, count: operations.length }, ...operations];
-  });
+function FoldButton({ fold: { older, isOpen }, onToggle }: { readonly fold: Fold; readonly onToggle: () => void }) {
+  const { clients: strings } = useStrings(drawerStrings);
+  const Icon = isOpen ? ChevronUp : ChevronDown;
+  return (
+    <button type="button" className={styles.operation} aria-expanded={isOpen} onClick={onToggle}>
+      <Icon size={14} className={styles.glyph} aria-hidden />
+      <span className={styles.soft}>{strings.older(older)}</span>
+    </button>
+  );
 }
 
 function ClientHeader({

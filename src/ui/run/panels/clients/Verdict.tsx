@@ -22,7 +22,7 @@ export function Verdict() {
   const {
     clients: { verdict: strings },
   } = useStrings(drawerStrings);
-  const { branch, cursor } = useNow();
+  const { branch, cursor, history } = useNow();
   const verdict = verdictAt(branch, cursor);
   const later = useLabState(({ length }) =>
     verdict.wrong === null ? (branch.monitors[length - 1]?.wrong?.seq ?? null) : null,
@@ -37,7 +37,7 @@ export function Verdict() {
     <section className={styles.verdict} data-state={bad ? 'broken' : shown} aria-label={strings.name}>
       <h3 className={styles.title}>
         <Icon state={shown} bad={bad} />
-        {titleOf(verdict, strings)}
+        {titleOf(verdict, isEmpty ? 0 : history.operations.length, strings)}
       </h3>
       {verdict.wrong !== null && <p>{wrongText(verdict.wrong, strings)}</p>}
       {verdict.state === 'asking' && <p>{strings.askingText(MOST_WAYS)}</p>}
@@ -116,10 +116,10 @@ function Icon({ state, bad }: { readonly state: Known['state']; readonly bad: bo
   return <Glyph size={16} aria-hidden />;
 }
 
-function titleOf({ state, returned }: Known, strings: VerdictStrings): string {
+function titleOf({ state }: Known, operations: number, strings: VerdictStrings): string {
   switch (state) {
     case 'holds':
-      return strings.holds(returned);
+      return strings.holds(operations);
     case 'wrong':
       return strings.wrong;
     case 'asking':

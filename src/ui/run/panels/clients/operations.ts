@@ -17,6 +17,22 @@ export function operationsOf(history: History, client: NodeId): readonly Operati
     .toReversed();
 }
 
+/** The number of recent operations that all clients show together, and the least that each one shows. */
+const RECENT = { inAll: 6, each: 2 } as const;
+
+/** What one of several clients shows while its history is folded. `operations` are newest first. */
+export function foldOperations(
+  operations: readonly Operation[],
+  clientCount: number,
+  isMarked: (operation: Operation) => boolean,
+): readonly Operation[] {
+  if (clientCount === 1) return operations;
+  const recent = Math.max(RECENT.each, Math.floor(RECENT.inAll / clientCount));
+  const kept = operations.filter((one, index) => index < recent || one.returned === null || isMarked(one));
+  // The button that unfolds them takes a row too.
+  return kept.length + 1 < operations.length ? kept : operations;
+}
+
 /** Returns the pending operations in the order in which they were called. */
 export function waitingIn({ operations, pending }: History): readonly Operation[] {
   return entriesOf(pending)

@@ -1,9 +1,10 @@
 /** The State tab describes nodes in words. Their whole state is shown only if the user asks for it. */
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { create } from 'zustand';
 import { isBuiltIn } from '#app/plugins/notation.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
+import type { Panel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { valueInPageNotation } from '#app/plugins/page-notation.ts';
 import { useNow } from '#ui/run/now.ts';
@@ -57,8 +58,11 @@ export function ReadableFields({
   return <Fields fields={shown} />;
 }
 
-/** For example "leader · term 2 · x = 1". */
-export function NodeInWords({ node }: { readonly node: NodeId }) {
+/** The ids of the tables that list the contents of each server's store. */
+const STORE_TABLES: ReadonlySet<string> = new Set(['stores', 'machines']);
+
+/** For example "leader · term 2". It includes the node's values unless one of `tables` has them. */
+export function NodeInWords({ node, tables }: { readonly node: NodeId; readonly tables: readonly Panel[] }) {
   const strings = useStrings(panelStrings);
   const protocolStrings = useProtocolStrings();
   const { world, branch, checkState } = useNow();
@@ -66,11 +70,36 @@ export function NodeInWords({ node }: { readonly node: NodeId }) {
   const { role, epoch, badges, holds } = useView().node(record, node);
   const stage = useStageView();
   const summary = branch.scenario.servers.includes(node) ? stage.server(record, node, checkState.observed) : null;
+  const isInTable = tables.some(
+    (table) => table.type === 'table' && STORE_TABLES.has(table.id) && table.rows.some((row) => row.node === node),
+  );
+  const values = summary?.values
+    .filter(({ state }) => !isInTable || state === 'plain' || state === 'wrong')
+    .map(({ text, state }) =>
+      state === 'pending' ? (
+        <span key={text} className={styles.pending} title={strings.pendingValue}>
+          {text}
+        </span>
+      ) : (
+        text
+      ),
+    );
   const parts = [
     record.status === 'up' ? summary?.role || role : strings.status[record.status],
     summary?.detail ?? (epoch !== null && strings.epochOf(protocolStrings.epoch, protocolStrings.epochText(epoch))),
-    ...(summary?.values.map(({ text }) => text) ?? badges.map(valueInPageNotation)),
+    ...(values ?? badges.map(valueInPageNotation)),
     summary?.note ?? holds?.text,
-  ];
-  return parts.filter(Boolean).join(' · ');
+  ].filter(Boolean);
+  return (
+    <span className={styles.words}>
+      {parts.map((part, index) => (
+        <Fragment key={index}>
+          <span>
+            {part}
+            {index < parts.length - 1 && ' ·'}
+          </span>{' '}
+        </Fragment>
+      ))}
+    </span>
+  );
 }

@@ -63,6 +63,7 @@ const clients = {
   request: 'Request…',
   requestOf: (client: NodeId) => `Send a request from ${client}`,
   operations: (count: number) => quantity(count, 'operation'),
+  older: (count: number) => quantity(count, 'older operation'),
   noOperations: 'No operations yet.',
   waiting: (since: string) => `waiting for ${since}`,
   outcomes: { ok: 'ok', fail: 'failed', unknown: 'unknown' },

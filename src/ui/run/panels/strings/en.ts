@@ -29,6 +29,7 @@ const en = {
     overTime: 'Over time',
   },
   servers: 'Servers',
+  pendingValue: 'This may still change',
   rawState: 'Show raw state',
   changes: {
     title: 'Changed by this event',

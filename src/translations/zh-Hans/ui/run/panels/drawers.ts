@@ -57,6 +57,7 @@ const clients = {
   request: '请求…',
   requestOf: (client) => zh`从 ${client} 发送请求`,
   operations: (count) => zh`${count} 个操作`,
+  older: (count) => zh`${count} 个更早的操作`,
   noOperations: '还没有操作。',
   waiting: (since) => zh`已等待 ${since}`,
   outcomes: { ok: '成功', fail: '失败', unknown: '未知' },

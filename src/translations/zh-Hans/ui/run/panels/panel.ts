@@ -21,6 +21,7 @@ export const table = translate<typeof panelStrings>('panel', {
     overTime: '随时间变化',
   },
   servers: '节点',
+  pendingValue: '仍可能改变',
   rawState: '显示原始状态',
   changes: {
     title: '此事件带来的变化',
