@@ -106,3 +106,12 @@ test('a run that ends without faults shows no warning', async ({ lab, page }) =>
   await lab.openTab('State');
   await expect(page.locator('[data-warns]', { hasText: 'No further events' })).toHaveAttribute('data-warns', 'false');
 });
+
+test('a scenario opens with its own picture, and a reload keeps the one that the user chose', async ({ lab, page }) => {
+  await lab.open('#/two-phase/presumed-commit');
+  await expect(lab.picture.getByRole('table', { name: 'Logs' })).toBeVisible();
+  await lab.openPicture('Transactions');
+  await expect(page).toHaveURL(/&open=none$/);
+  await page.reload();
+  await expect(lab.pictureTitle).toHaveText('Transactions');
+});

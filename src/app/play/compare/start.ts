@@ -2,6 +2,7 @@
 import type { Branch } from '#app/run/branch.ts';
 import { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { panelIdsIn } from '#app/screen/scenario-picture.ts';
 import type { Shared } from '#app/share/shared.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -40,6 +41,9 @@ export function compareWith(lab: Lab, other: Setup | Branch): Promise<void> {
     const trace = 'moments' in other ? traceOf(other) : (await carryOver(branch, other)).trace;
     const { comparison } = await openBeside(lab, other.plugin, atStart(trace));
     const isSame = other.plugin === branch.plugin;
+    const { drawers } = lab.screen;
+    // The other protocol does not have the scenario's panels.
+    if (!isSame && panelIdsIn(drawers.getState().picture).length > 0) drawers.setState({ picture: null });
     const past = isSame ? await differences(comparison.branches, time, language).next() : null;
     const seq = past === null ? 0 : past.done === true ? cursor : Math.min(cursor, Math.max(...past.value.events) - 1);
     await comparison.show([seq, seq], branch.moments[seq]!.world.now);

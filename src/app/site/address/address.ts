@@ -18,7 +18,7 @@ import { linkInWebPage } from '#app/share/web-page.ts';
 import { BY_TIME } from '#app/screen/drawers.ts';
 import { splitLanguage } from './link-language.ts';
 import { markReceived } from './received-run.ts';
-import { screenPlaceOf, showScreenOfLink } from './screen-place.ts';
+import { screenPlaceOf, showPictureOfLink, showScreenOfLink } from './screen-place.ts';
 import { originalNamed, scenarioIdOf, storyParameter } from './scenario-id.ts';
 import { parseCodeAddress, parseScenarioAddress, type ScenarioAddress } from './site-address.ts';
 import { reportUnreadParts } from './unread-parts.ts';
@@ -53,6 +53,7 @@ async function openScenarioAddress(
     lab.screen.drawers.setState(BY_TIME);
     lab.play();
   }
+  lab.showScenarioPicture();
   return true;
 }
 
@@ -231,6 +232,7 @@ async function openWhatCanBe(
   const isGuided = place !== null && !embedded && preferences.guides;
   const open = async (): Promise<void> => {
     const loadError = (await lab.openShared(plugin, shared, source)) ?? opened.loadError;
+    showPictureOfLink(lab, parameters);
     const { length } = lab.store.getState();
     if (loadError !== null)
       report(loadError, (kept) =>

@@ -4,6 +4,7 @@ import { tellBranch, type ToldRun } from '#app/narration/rounds/tell-run.ts';
 import { describeRulesOff, rulesOff } from '#app/narration/rules/rules-off.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { textToHtml } from '#app/share/web-page-html.ts';
+import { scenarioPictureOf } from '#app/screen/scenario-picture.ts';
 import { scenarioIdOf } from '#app/site/address/scenario-id.ts';
 import type { Conclusion } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
@@ -38,7 +39,7 @@ export async function summarise(
   const told = await Promise.all(previews.map(async ({ branch }) => ({ ...(await tellBranch(branch, language)) })));
   const title = isPair ? strings.comparison : titleOf(previews[0]!, language);
   const parts = [
-    `<article id="summary" lang="${language}"${opensAtResult ? ` data-opens="${placeOfResult(told[0]!)}"` : ''}>\n`,
+    `<article id="summary" lang="${language}"${opensAtResult ? ` data-opens="${placeOfResult(branches[0]!, told[0]!)}"` : ''}>\n`,
     element('h1', title),
     element('p', strings.preview, 'aside'),
     element('p', note.trim(), 'note'),
@@ -62,9 +63,11 @@ function titleOf({ branch: { plugin, scenario }, title }: Preview, language: Lan
 }
 
 /** The parameters that replace those of the link. */
-function placeOfResult({ rounds, ending }: ToldRun): string {
+function placeOfResult({ plugin, scenario }: Branch, { rounds, ending }: ToldRun): string {
   const violation = rounds.find(({ kind }) => kind === 'violation');
-  return violation === undefined ? `t=${ending.event}&amp;open=conclusion` : `t=${violation.to}&amp;open=none`;
+  const place = violation === undefined ? `t=${ending.event}&amp;open=conclusion` : `t=${violation.to}&amp;open=none`;
+  const picture = scenarioPictureOf({ plugin, original: { scenario, scenarioId: scenarioIdOf(plugin, scenario) } });
+  return picture === null ? place : `${place}.picture-${picture}`;
 }
 
 function describeQuestion({

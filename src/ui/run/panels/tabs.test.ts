@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Panel } from '#model/panels.ts';
-import { dividePanels } from './tabs.ts';
+import { dividePanels, offerPictures } from './tabs.ts';
 
 const base = (id: string, tab?: string) => ({ id, title: `${id}!`, empty: '', ...(tab === undefined ? {} : { tab }) });
 const table = (id: string, tab?: string): Panel => ({ type: 'table', columns: [], rows: [], ...base(id, tab) });
@@ -54,4 +54,17 @@ test('the ids of pictures are unique, and do not change when panels come and go'
   const ids = (...panels: Panel[]) => divide(drawing('first'), ...panels).pictures.map(({ id }) => id);
   expect(ids(drawing('a', 'Votes'), table('c'))).toEqual(ids(drawing('b', 'Votes'), table('c'), table('d')));
   expect(new Set(ids(drawing('a', 'b'), drawing('b'))).size).toBe(3);
+});
+
+test.for<[string, string | null, string | null, string[]]>([
+  ['tables from State come first', 'panels.d.c', null, ['panels.d.c d!', 'main a!', 'own:b b!']],
+  ['a drawing is offered once', 'panels.b', 'panels.b', ['panels.b b!', 'main a!']],
+  ['an older link keeps its id for that drawing', 'panels.b', 'own:b', ['own:b b!', 'main a!']],
+  ['no two have the same title', 'panels.a.c', null, ['panels.a.c a! · c!', 'main a!', 'own:b b!']],
+  ['a link may list other panels', 'panels.d', 'panels.c.c', ['panels.c.c c!', 'main a!', 'own:b b!']],
+  ['unknown panels add nothing', null, 'panels.z', ['main a!', 'own:b b!']],
+])('the pictures of a scenario: %s', ([, ofScenario, chosen, expected]) => {
+  const panels = [drawing('a'), drawing('b'), table('c'), table('d')];
+  const offered = offerPictures(divide(...panels).pictures, panels, ofScenario, chosen);
+  expect(offered.map(({ id, title }) => `${id} ${title}`)).toEqual(expected);
 });

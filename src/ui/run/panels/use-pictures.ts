@@ -1,7 +1,8 @@
 import { useStore } from 'zustand';
-import { scenarioPictureOf } from '#app/screen/scenario-picture.ts';
+import { panelIdsIn, scenarioPictureOf } from '#app/screen/scenario-picture.ts';
 import { mainPanelOf } from '#model/main-panel.ts';
 import { useNow } from '#ui/run/now.ts';
+import { useOpenQuestion } from '#ui/run/use-controller.ts';
 import { useLab, useLabState, useProtocolStrings, useStrings, useView } from '#ui/shared/use-lab.ts';
 import { panelStrings } from './strings/en.ts';
 import { dividePanels, MAIN, offerPictures, TERMS, type Division, type Picture } from './tabs.ts';
@@ -25,6 +26,8 @@ export function usePictures(): Division {
 export function usePictureChoice(): { readonly pictures: readonly Picture[]; readonly picture: Picture | undefined } {
   const chosen = useStore(useLab().screen.drawers, (state) => state.picture);
   const pictures = offerPictures(usePictures().pictures, usePanels(), useLabState(scenarioPictureOf), chosen);
-  const picture = pictures.find(({ id }) => id === chosen) ?? pictures.find(({ id }) => id === MAIN) ?? pictures[0];
+  // Only the main picture can show its facts without giving away the answer.
+  const wanted = useOpenQuestion() && panelIdsIn(chosen).length > 0 ? MAIN : chosen;
+  const picture = pictures.find(({ id }) => id === wanted) ?? pictures.find(({ id }) => id === MAIN) ?? pictures[0];
   return { pictures, picture };
 }
