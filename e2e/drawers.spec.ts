@@ -115,3 +115,18 @@ test('a scenario opens with its own picture, and a reload keeps the one that the
   await page.reload();
   await expect(lab.pictureTitle).toHaveText('Transactions');
 });
+
+test('in a busy run, Clients folds older operations, and State leaves values to its table', async ({ lab }) => {
+  const plan = '300ms request c1 workload 60ms\n300ms request c2 workload 60ms';
+  await lab.openRun({ clients: ['c1', 'c2'], plan, length: 500, open: 'clients' });
+  const [count] = /\d+ operations/.exec((await lab.strip.textContent())!)!;
+  await expect(lab.details).toContainText(`Linearizable so far (${count})`);
+  const second = lab.details.getByRole('button', { name: 'c2', exact: true });
+  await expect(second).toBeInViewport();
+  const { y } = (await second.boundingBox())!;
+  const fold = lab.details.getByRole('button', { name: /older operations/ }).first();
+  await fold.click();
+  await expect.poll(async () => (await second.boundingBox())?.y).toBeGreaterThan(y);
+  await lab.openTab('State');
+  await expect(lab.details.getByRole('region', { name: 'Servers' })).toHaveText(/^[^=]+leader · term[^=]+$/);
+});

@@ -58,7 +58,9 @@ export function ScenarioPicture({ panels, maxScale, explained }: ScenarioProps) 
   return (
     <Fitted maxScale={maxScale} subject={useFitSubject(explained)}>
       {panels.map((panel, index) => (
-        <PluginPanel key={panel.id} panel={panel} titled={index > 0} explained={explained} />
+        <div key={panel.id} className={styles.ofScenario}>
+          <PluginPanel panel={panel} titled={index > 0} explained={explained} />
+        </div>
       ))}
     </Fitted>
   );
