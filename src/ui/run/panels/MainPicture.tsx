@@ -53,15 +53,21 @@ interface ScenarioProps extends Required<Omit<Props, 'below'>> {
   readonly panels: readonly Panel[];
 }
 
-/** The panels that a scenario shows in place of the main picture. The menu above them names the first. */
+/** The panels that a scenario shows below the main picture or in its place. The menu above them names the first. */
 export function ScenarioPicture({ panels, maxScale, explained }: ScenarioProps) {
+  const main = mainPanelOf(useView(), usePanels());
+  const subject = useFitSubject(explained);
+  const hasMain = panels[0] === main;
   return (
-    <Fitted maxScale={maxScale} subject={useFitSubject(explained)}>
-      {panels.map((panel, index) => (
-        <div key={panel.id} className={styles.ofScenario}>
-          <PluginPanel panel={panel} titled={index > 0} explained={explained} />
-        </div>
-      ))}
-    </Fitted>
+    <>
+      {hasMain && <MainPicture maxScale={maxScale} explained={explained} />}
+      <Fitted maxScale={maxScale} subject={subject}>
+        {panels.slice(hasMain ? 1 : 0).map((panel) => (
+          <div key={panel.id} className={styles.ofScenario}>
+            <PluginPanel panel={panel} titled={panel !== panels[0]} explained={explained} />
+          </div>
+        ))}
+      </Fitted>
+    </>
   );
 }
