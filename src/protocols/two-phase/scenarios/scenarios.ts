@@ -17,6 +17,7 @@ function oneOfEach(presumption: string): TwoPhaseSpec {
   return {
     disks: RICH,
     config: { presumption },
+    panels: ['logs', 'costs'],
     plan: `
       100ms request c1>n1 transfer x y 5; add z 1
       600ms request c1 transfer x y 1; check z 0`,
