@@ -63,6 +63,8 @@ export interface KeyCopy {
   readonly wasStored: boolean;
   /** The server for which a hint is kept. The state is `hint` only if there is nothing else to show. */
   readonly home?: NodeId;
+  /** The server for which a `dropped` hint was kept. */
+  readonly formerHome?: NodeId;
 }
 
 export interface KeyColumn {
@@ -80,7 +82,7 @@ export interface KeyColumn {
 
 /** A server with the keys that are listed beside its name. */
 export interface KeyRow extends RingSeat {
-  readonly keys: readonly (Pick<KeyCopy, 'state' | 'home'> & { readonly key: string })[];
+  readonly keys: readonly (Pick<KeyCopy, 'state' | 'home' | 'formerHome'> & { readonly key: string })[];
 }
 
 /** The way from a key's position to its replicas. */
@@ -100,13 +102,15 @@ export interface WalkStop {
   readonly isFallback: boolean;
   /** Why the walk stops here, such as 'first server after x'. */
   readonly reason: string;
-  /** The replicas for which it keeps a hint of the key, other than the one that it stands in for. */
-  readonly hints?: readonly NodeId[];
-  /** What the server has, such as 'x = 1'. A `pending` value belongs to a write that has not been acknowledged. */
+  /** What else the server has done with the key, such as 'keeps a hint for n1'. */
+  readonly remark?: string;
+  /** What the server has, such as 'x = 1'. A `pending` value has not been acknowledged, or is not on disk. */
   readonly value: {
     readonly text: string;
     /** Replaces a text that does not fit, such as '1'. */
     readonly short?: string;
+    /** A second line, such as 'not on disk'. */
+    readonly note?: string;
     readonly state: 'stored' | 'pending' | 'none';
   };
   readonly copy?: KeyCopy | undefined;

@@ -96,6 +96,23 @@ export const englishView = {
       values.length === 0 ? `${key} deleted` : `${key} = ${values.join(' | ')}`,
     coming: 'on its way',
     nothing: 'no copy',
+    unsynced: 'not on disk',
+    timestamp: (at: number) => `timestamp ${at}`,
+    version: (dot: string) => `version ${dot}`,
+    hint: (home: string) => `hint for ${home}`,
+    was: (values: readonly string[]) => `was ${values.join(' | ')}`,
+    keepsHints: (homes: Nodes) => `keeps ${plural(homes.length, 'a hint', 'hints')} for ${list(homes)}`,
+    overwrote: (key: string, values: readonly string[]) => `wrongly overwrote ${key} = ${values.join(' | ')}`,
+    discarded: (text: string | null, at: number) =>
+      `discarded ${text === null ? 'a delete' : `“${text}”`} (timestamp ${at})`,
+    deletedHint: (home: string) => `deleted its hint for ${home}`,
+    askedBy: (client: string) => `asked directly by ${client}`,
+    inReadQuorum: 'in the read’s quorum',
+    shortOfQuorum: {
+      'write-done-early': (count: number, needs: number) => `acknowledged with ${count} of ${needs} copies`,
+      'read-done-early': (count: number, needs: number) => `waited for only ${count} of ${needs} responses`,
+      'gives-up': (count: number, needs: number) => `gave up with ${count} of ${quantity(needs, 'response')}`,
+    },
   },
   change: {
     count: (moving: number, all: number) => `${moving} of ${all}`,
@@ -108,6 +125,13 @@ export const englishView = {
       `Run again with ${quantity(copies, 'copy', 'copies')} of each key and R = W = ${quorum}`,
     everywhere: 'Every key belongs on every server.',
     belongs: (key: string, replicas: Nodes) => `${key} belongs on ${list(replicas, 'no server')}.`,
+    live: (count: number) => `It has ${quantity(count, 'live copy', 'live copies')}.`,
+    stale: (count: number, reads: number) => `Stale reads: ${count} of ${reads}.`,
+    alreadyRead: (key: string, text: string) => `Another read has already returned ${key} = ${text}.`,
+    reverted: (node: string, from: number, to: number) => `${node} went back from ring version ${from} to ${to}.`,
+    treesMatch: (pair: Nodes) => `The hash trees of ${list(pair)} matched.`,
+    treesDiffer: (pair: Nodes, levels: readonly number[]) =>
+      `${list(pair)} compared hash trees: ${levels.join(' + ')} ${levels.join() === '1' ? 'hash' : 'hashes'}.`,
     needs: {
       put: (quorum: number) => `A write needs W = ${quantity(quorum, 'copy', 'copies')}.`,
       get: (quorum: number) => `A read needs R = ${quantity(quorum, 'response')}.`,

@@ -4,6 +4,9 @@ import { defineStrings } from '#model/language.ts';
 
 export const ringStageViewStrings = defineStrings('ring-stage-view', {
   roles: { joining: 'joining', normal: '', leaving: 'leaving', gone: 'not a member' },
+  ringVersion: (version: number) => `ring v${version}`,
+  clock: (sign: string, seconds: number) => `clock ${sign}${seconds} s`,
+  rack: (name: string) => `rack ${name}`,
   deleted: (key: string) => `${key} deleted`,
   /** A copy that a server keeps for one that it cannot reach. */
   hint: (value: string, home: string) => `${value} for ${home}`,
@@ -11,6 +14,7 @@ export const ringStageViewStrings = defineStrings('ring-stage-view', {
   handled: 'handled',
   inProgress: 'in progress',
   hasNothing: 'I have nothing',
+  noValue: 'no value',
   fetch: 'send my keys',
   keys: (count: number) => quantity(count, 'key'),
   compare: 'compare hashes',

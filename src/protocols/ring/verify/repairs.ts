@@ -15,7 +15,11 @@ export interface PendingRepair {
   readonly since: Millis;
 }
 
-export function isRepaired(history: CausalHistory, disk: ServerDurable | null, { key, ids }: PendingRepair): boolean {
+export function isRepaired(
+  history: CausalHistory,
+  disk: ServerDurable | null,
+  { key, ids }: Pick<PendingRepair, 'key' | 'ids'>,
+): boolean {
   const there = disk === null ? [] : idsOn(disk, key, false);
   const wanted = (getOwn(history.versions, key) ?? []).filter(({ id }) => ids.includes(id));
   return wanted.every(containsVersion(history, key, there));

@@ -1,4 +1,4 @@
-/** Tests the picture of the servers on the ring against runs of the stories. */
+/** Tests the picture of the servers on the ring against runs of the scenarios. */
 import { expect, test } from 'vitest';
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
@@ -9,7 +9,7 @@ import type { Moment } from '#model/world.ts';
 import ring from '#protocols/ring/index.ts';
 import type { ScenarioId } from '#protocols/ring/scenarios/scenarios.ts';
 
-function pictureAt(id: ScenarioId, until: number): RingPanel & ServerRing {
+function runUntil(id: ScenarioId, until: number) {
   const { scenario } = ring.scenarios.find((preset) => preset.id === id)!;
   let checkState = initialCheckState(ring, scenario);
   const run: Moment[] = [];
@@ -18,7 +18,12 @@ function pictureAt(id: ScenarioId, until: number): RingPanel & ServerRing {
     if (run.length > 0) checkState = checkMoment(ring, checkState, moment, run.at(-1)!.world);
     run.push(moment);
   }
-  const panel = ring.views.en.panels(run.at(-1)!, checkState.observed, run)[0] as RingPanel;
+  return { run, world: run.at(-1)!.world, observed: checkState.observed };
+}
+
+function pictureAt(id: ScenarioId, until: number): RingPanel & ServerRing {
+  const { run, observed } = runUntil(id, until);
+  const panel = ring.views.en.panels(run.at(-1)!, observed, run)[0] as RingPanel;
   return { ...panel, ...panel.servers! };
 }
 
@@ -94,6 +99,90 @@ test('the switch offers one to three copies, each with majority quorums', () => 
   ]);
 });
 
-test('a replica lists the hints that it keeps for the others', () => {
-  expect(pictureAt('hints-count', 511).walk!.stops.map(({ hints }) => hints)).toEqual([['n1', 'n2'], [], []]);
+type Case = readonly [id: ScenarioId, until: number, node: string, text: string];
+
+const stopAt = (id: ScenarioId, until: number, node: string) =>
+  pictureAt(id, until).walk!.stops.find((stop) => stop.node === node)!;
+
+test.each<Case>([
+  ['hints-count', 511, 'n3', 'keeps hints for n1 and n2'],
+  ['hint-dropped', 750, 'n1', 'deleted its hint for n3'],
+  ['plain-vectors', 210, 'n3', 'wrongly overwrote x = red'],
+  ['last-arrival', 410, 'n1', 'wrongly overwrote x = 2'],
+  ['clock-skew', 430, 'n2', 'discarded “new” (timestamp 410)'],
+  ['strict-refuses', 810, 'n3', 'gave up with 1 of 2 responses'],
+  ['write-quorum-off', 110, 'n3', 'acknowledged with 1 of 2 copies'],
+  ['read-quorum-off', 210, 'n1', 'waited for only 1 of 2 responses'],
+  ['new-then-old', 490, 'n2', 'in the read’s quorum'],
+  ['smart-client', 110, 'n3', 'asked directly by c1'],
+])('in %s at %i ms, the row of %s says: %s', (id, until, node, text) => {
+  expect(stopAt(id, until, node).remark).toBe(text);
+});
+
+test.each<Case>([
+  ['persist-off', 140, 'n2', 'not on disk'],
+  ['clock-skew', 430, 'n2', 'timestamp 5110'],
+  ['shopping-cart', 2_140, 'n1', 'was milk | milk+eggs+bread'],
+  ['hints-stay', 600, 'n1', 'hint for n4'],
+  ['names-reused', 2_310, 'n1', 'version n1:1'],
+  ['names-reused', 2_310, 'n3', 'version n1:1'],
+])('in %s at %i ms, the copy on %s says: %s', (id, until, node, text) => {
+  expect(stopAt(id, until, node).value.note).toBe(text);
+});
+
+test('the first story has no notes, and an ordinary overwrite has no remark', () => {
+  for (const until of [120, 140, 400])
+    expect(pictureAt('clockwise-write', until).walk!.stops.filter(({ remark, value }) => remark || value.note)).toEqual(
+      [],
+    );
+  expect(pictureAt('put-and-get', 750).walk!.stops.filter(({ remark }) => remark)).toEqual([]);
+});
+
+test('a copy that awaits its update is stale only if the write was acknowledged', () => {
+  expect(stopAt('read-repair', 935, 'n4').copy!.state).toBe('stale');
+  expect(stopAt('put-and-get', 725, 'n4').copy!.state).toBe('coming');
+});
+
+test('a deleted hint or copy stays in its row', () => {
+  expect(pictureAt('hinted-handoff', 1_800).columns[0]!.cells['n1']).toMatchObject({
+    state: 'dropped',
+    formerHome: 'n4',
+  });
+  expect(keysOn(pictureAt('dropped-early', 637), 'n2')).toEqual(['y dropped']);
+});
+
+test('a server that two writes ask stands in for the one that reaches it', () => {
+  expect(stopAt('partition-siblings', 615, 'n1').reason).toBe('stands in for n3');
+});
+
+test.each<readonly [ScenarioId, number, string]>([
+  ['strict-refuses', 740, 'A read needs R = 2 responses.'],
+  ['strict-refuses', 810, 'A write needs W = 2 copies.'],
+  ['stale-share', 150, 'A read needs R = 1 response. Stale reads: 1 of 1.'],
+  ['new-then-old', 490, 'Another read has already returned x = 2.'],
+  ['merkle', 432, 'n2 and n3 compared hash trees: 3 + 2 + 2 + 2 hashes.'],
+  ['hash-names-only', 492, 'The hash trees of n2 and n4 matched.'],
+  ['serve-unready', 630, 'It has 1 live copy.'],
+  ['older-ring', 745, 'n1 went back from ring version 5 to 4.'],
+])('in %s at %i ms, the summary says: %s', (id, until, text) => {
+  expect(pictureAt(id, until).summary[1]).toBe(text);
+});
+
+const stage = (await ring.stageView!()).en;
+
+test.each<Case>([
+  ['preference-lists', 110, 'n3', 'rack b'],
+  ['clock-skew', 110, 'n3', 'clock +5 s'],
+  ['older-ring', 745, 'n1', 'ring v4'],
+])('in %s at %i ms, the tag of %s says: %s', (id, until, node, text) => {
+  const { world, observed } = runUntil(id, until);
+  expect(stage.server(world.nodes[node]!, node, observed).detail).toBe(text);
+});
+
+test.each<Case>([
+  ['read-quorum-off', 210, 'c2', 'no value'],
+  ['merkle', 432, 'n3', 'f = 6'],
+])('in %s at %i ms, a message to %s says: %s', (id, until, node, text) => {
+  const packets = runUntil(id, until).world.packets.filter(({ to }) => to === node);
+  expect(packets.map(({ message }) => stage.message(message)?.text)).toContain(text);
 });

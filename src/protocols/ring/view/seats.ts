@@ -1,13 +1,14 @@
 /** The servers on the ring: their tokens, the keys on each, and the keys that a join or leave moves. */
 import type { NodeId } from '#model/protocol.ts';
-import type { CopiesOption, RingChange, RingSeat, ServerRing } from '#model/server-ring.ts';
+import type { CopiesOption, KeyColumn, RingChange, RingSeat, ServerRing } from '#model/server-ring.ts';
 import { statusOf } from '#protocols/ring/node/membership.ts';
 import { CIRCLE, positionOf, tokensOf } from '#protocols/ring/node/routes.ts';
-import { foundersIn, numberSetting, positionsIn, quorumOf } from '#protocols/ring/node/settings.ts';
+import { foundersIn, numberSetting, positionsIn } from '#protocols/ring/node/settings.ts';
 import type { ViewStrings } from '#protocols/ring/strings/en-view.ts';
 import { stopOf, takeCensus } from './census.ts';
 import type { RingContents } from './contents.ts';
 import { ringRoster } from './roster.ts';
+import { summaryOf } from './summary.ts';
 import { walkOf } from './walk.ts';
 
 export function serverRingOf(contents: RingContents, strings: ViewStrings): ServerRing {
@@ -16,7 +17,9 @@ export function serverRingOf(contents: RingContents, strings: ViewStrings): Serv
   // The ring is cut open at a founder's token, so that no column moves when a server joins or leaves.
   const start = 1 + Math.max(...foundersIn(observed).flatMap((node) => tokensOf(observed, node)));
   const along = (position: number): number => (position - start + CIRCLE) % CIRCLE;
-  const columns = takeCensus(contents).toSorted((a, b) => along(positionOf(a.key)) - along(positionOf(b.key)));
+  const columns = takeCensus(contents)
+    .map((column) => withDeletedCopies(contents, column))
+    .toSorted((a, b) => along(positionOf(a.key)) - along(positionOf(b.key)));
   const followsRing = !isPlain(contents) && seats.every(({ tokens }) => tokens.length === 1);
   const hasCopies = (node: NodeId): boolean => columns.some(({ cells }) => node in cells);
   const rows = seats
@@ -30,8 +33,17 @@ export function serverRingOf(contents: RingContents, strings: ViewStrings): Serv
     walk: focus.operation && walkOf(contents, focus.operation, columns, strings.walk),
     change: changeOf(contents, strings.change),
     copies: copiesOptions(contents, strings),
-    summary: summaryOf(contents, strings),
+    summary: summaryOf(contents, columns, isPlain(contents), strings.summary),
   };
+}
+
+/** A copy that a server other than a replica has deleted stays in the picture, struck out. */
+function withDeletedCopies({ focus }: RingContents, column: KeyColumn): KeyColumn {
+  const cells = { ...column.cells };
+  for (const [node, { key, home }] of Object.entries(focus.former))
+    if (key === column.key)
+      cells[node] ??= { state: 'dropped', isStored: false, wasStored: false, ...(home && { formerHome: home }) };
+  return { ...column, cells };
 }
 
 /** Every server is a replica of every key, and there are no virtual nodes, chosen positions or moving keys to show. */
@@ -77,18 +89,4 @@ function changeOf({ change }: RingContents, says: ViewStrings['change']): RingCh
     caption: says.caption,
     ...(modulo !== null && { comparison: { ring: reassigned.length, modulo, all: keys.length } }),
   };
-}
-
-function summaryOf(contents: RingContents, { summary: says }: ViewStrings) {
-  const { observed, routes, keys, focus } = contents;
-  const copies = numberSetting(observed, 'copies');
-  if (focus.operation !== null) {
-    const { op, key } = focus.operation.command;
-    const kind = op === 'get' ? 'get' : 'put';
-    const { natural } = routes.at(positionOf(key));
-    const headline = isPlain(contents) ? says.everywhere : says.belongs(key, natural);
-    return [headline, says.needs[kind](quorumOf(observed, kind))] as const;
-  }
-  if (isPlain(contents)) return [says.everywhere, ''] as const;
-  return [says.rule(copies), says.keys(keys.length)] as const;
 }

@@ -2,18 +2,21 @@
 import type { Label, ShownValue } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
 import { seatColour } from '#model/server-ring.ts';
+import type { Clock } from '#model/world.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
 import { clientMessageLabel, keyValueOperations, type OperationLabels } from '#protocols/shared/client/view/stage.ts';
 import { sharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
 import { defineStageView, labelFor, valueLabel } from '#protocols/shared/kit/view/stage.ts';
-import { answerOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
-import { statusOf } from '#protocols/ring/node/membership.ts';
-import { numberSetting, quorumOf } from '#protocols/ring/node/settings.ts';
-import type { Durable, Message, RingMessage, Slots, State } from '#protocols/ring/node/state.ts';
+import type { Item } from '#protocols/shared/conflicts/node/items.ts';
+import { statusOf, versionOf } from '#protocols/ring/node/membership.ts';
+import { ruleOn } from '#protocols/ring/node/rules.ts';
+import { numberSetting, quorumOf, racksIn } from '#protocols/ring/node/settings.ts';
+import type { Durable, Message, RingMessage, ServerState, Slots, State } from '#protocols/ring/node/state.ts';
 import { ringStageViewStrings } from '#protocols/ring/strings/stage.ts';
 import { ringCommands } from '#protocols/ring/text/commands.ts';
 import type { RingObserved } from '#protocols/ring/verify/observer.ts';
 import { contents, memoryOf, type Disk } from '#protocols/ring/verify/records.ts';
+import { valuesOf } from './evidence.ts';
 
 export const ringStageView = defineStageView<State, Message, Durable, RingObserved>((words, language) => {
   const strings = ringStageViewStrings[language];
@@ -25,8 +28,11 @@ export const ringStageView = defineStageView<State, Message, Durable, RingObserv
       const state = memoryOf(record);
       const status = statusOf(contents(record)?.ring ?? {}, id);
       const open = Object.values(state?.requests ?? {}).find(({ answered }) => !answered);
+      // A small server's tag is needed for its role.
+      const detail = state === null || status !== 'normal' ? '' : detailOf(state, record.clock, language);
       return {
         role: strings.roles[status],
+        ...(detail !== '' && { detail }),
         values: copiesOn(contents(record), versions, language),
         colour: status === 'gone' ? null : seatColour(servers.indexOf(id)),
         isInCharge: status === 'joining',
@@ -40,14 +46,24 @@ export const ringStageView = defineStageView<State, Message, Durable, RingObserv
         }),
       };
     },
-    message: (message) =>
-      isClientCall(message) || isClientAnswer(message)
-        ? clientMessageLabel(words, operations, message)
-        : messageLabel(message, operations, language),
+    message(message) {
+      if (!isClientCall(message) && !isClientAnswer(message)) return messageLabel(message, operations, language);
+      // Only the response to a read has a context.
+      const isEmptyRead = 'context' in message && 'result' in message && message.result === null;
+      return isEmptyRead ? { text: strings.noValue } : clientMessageLabel(words, operations, message);
+    },
   };
 });
 
-const valuesOf = (item: Item | null): readonly string[] => [answerOf(item) ?? []].flat();
+/** The tag on a server, for the settings and faults that its place on the ring does not show. */
+function detailOf({ env, disk }: ServerState, { rate, at, reading }: Clock, language: Language): string {
+  const strings = ringStageViewStrings[language];
+  if (!ruleOn(env, 'newer-ring')) return strings.ringVersion(versionOf(disk.ring));
+  const offsetMs = Math.round(reading - at);
+  if (rate === 1 && offsetMs !== 0) return strings.clock(offsetMs > 0 ? '+' : '−', Math.abs(offsetMs) / 1_000);
+  const rack = racksIn(env).get(env.self);
+  return rack === undefined ? '' : strings.rack(rack);
+}
 
 /** `home` is the server for which the copy is kept, if it is a hint. */
 function copyLabel(key: string, item: Item | null, home: string | null, language: Language): Label {
@@ -96,8 +112,11 @@ function messageLabel(message: RingMessage, operations: OperationLabels, languag
     }
     case 'Fetch':
       return { text: strings.fetch };
-    case 'Stream':
     case 'Exchange':
+      return message.items.length === 1
+        ? copyLabel(...message.items[0]!, null, language)
+        : { text: strings.keys(message.items.length) };
+    case 'Stream':
       return { text: strings.keys(message.items.length) };
     case 'Compare':
       return { text: strings.compare };

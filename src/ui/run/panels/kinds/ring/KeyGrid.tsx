@@ -252,8 +252,9 @@ function Value({ ring, layout, node }: MarginProps & Grid) {
   const stop = stops.find((one) => one.node === node);
   if (stop === undefined) return null;
   const { order, isFallback, reason, value, copy } = stop;
-  const note =
+  const status =
     copy && (NOTED.includes(copy.state) ? strings.states[copy.state] : copy.home && strings.hintFor(copy.home));
+  const note = status ?? value.note;
   return (
     <>
       {!ring.isPlain && (
@@ -264,7 +265,7 @@ function Value({ ring, layout, node }: MarginProps & Grid) {
       <span
         className={styles.value}
         style={tintOf(ring, stops[0]!.node)}
-        title={value.text}
+        title={joinPhrases([value.text, value.note ?? '', stop.remark ?? ''].filter(Boolean))}
         data-state={copy?.state ?? 'none'}
         data-value={value.state}
         data-explained={explained(key)}

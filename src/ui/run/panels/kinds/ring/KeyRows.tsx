@@ -64,7 +64,6 @@ function Row({ seat: { node, isDown, keys }, position, side, walk, isPlain, isCr
   const strings = useStrings(ringStrings);
   const place = walk?.stops.findIndex((one) => one.node === node) ?? -1;
   const stop = walk?.stops[place];
-  const hints = stop?.hints ?? [];
   const flaw = FLAWS.find((state) => state === stop?.copy?.state);
   return (
     <li
@@ -90,7 +89,7 @@ function Row({ seat: { node, isDown, keys }, position, side, walk, isPlain, isCr
           </span>
           <span className={styles.reason}>
             <span>{stop.reason}</span>
-            {hints.length > 0 && <small>{strings.keepsHints(hints)}</small>}
+            {stop.remark && <small title={stop.remark}>{stop.remark}</small>}
           </span>
         </>
       )}
@@ -101,9 +100,12 @@ function Row({ seat: { node, isDown, keys }, position, side, walk, isPlain, isCr
           data-explained={explained(walk!.key)}
           title={stop.value.text}
         >
-          {flaw === undefined || flaw === 'missing'
-            ? stop.value.text
-            : joinPhrases([stop.value.text, strings.states[flaw]])}
+          <span>
+            {flaw === undefined || flaw === 'missing'
+              ? stop.value.text
+              : joinPhrases([stop.value.text, strings.states[flaw]])}
+          </span>
+          {stop.value.note && <small> {stop.value.note}</small>}
         </span>
       )}
     </li>
@@ -125,7 +127,8 @@ function Held({ node, keys, isCrowded }: HeldProps) {
     keys.length <= MOST_CELLS ? keys : keys.toSorted((a, b) => isStored(a) - isStored(b)).slice(0, MOST_CELLS - 1);
   return (
     <>
-      {shown.map(({ key, state, home }) => {
+      {shown.map(({ key, state, home, formerHome }) => {
+        const status = formerHome === undefined ? strings.states[state] : strings.hintDeleted(formerHome);
         const text = state === 'hint' ? strings.hint(key, home!) : key;
         const isTerse = state === 'coming' && isCrowded;
         return (
@@ -135,12 +138,10 @@ function Held({ node, keys, isCrowded }: HeldProps) {
             data-state={state}
             data-terse={isTerse || undefined}
             data-explained={explained(key)}
-            title={strings.held(text, strings.states[state])}
+            title={strings.held(text, status)}
           >
             <span>{text}</span>
-            <span className={isTerse ? controls.hidden : undefined}>
-              {state === 'stored' ? ' ' : ` (${strings.states[state]}) `}
-            </span>
+            <span className={isTerse ? controls.hidden : undefined}>{state === 'stored' ? ' ' : ` (${status}) `}</span>
           </span>
         );
       })}

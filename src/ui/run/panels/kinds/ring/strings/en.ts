@@ -26,7 +26,7 @@ export const ringStrings = defineStrings('ring-stage', {
   },
   held: (key: string, state: string) => `${key}: ${state}`,
   hintFor: (home: string) => `hint for ${home}`,
-  keepsHints: (homes: readonly string[]) => `keeps ${homes.length === 1 ? 'a hint' : 'hints'} for ${joinList(homes)}`,
+  hintDeleted: (home: string) => `hint for ${home} deleted`,
   merged: (first: string, count: number) => `${count} keys from ${first}`,
   perColumn: (count: number) => `${count} keys per column`,
   server: 'Server',

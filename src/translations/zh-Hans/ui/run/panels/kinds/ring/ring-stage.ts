@@ -26,7 +26,7 @@ export const table = translate<typeof ringStrings>('ring-stage', {
   },
   held: (key, state) => `${key}：${state}`,
   hintFor: (home) => zh`代 ${home} 暂存`,
-  keepsHints: (homes) => zh`代 ${list(homes)} 暂存`,
+  hintDeleted: (home) => zh`代 ${home} 暂存，已删除`,
   merged: (first, count) => zh`${first} 起的 ${count} 个键`,
   perColumn: (count) => zh`每列 ${count} 个键`,
   server: '节点',

@@ -1,0 +1,76 @@
+/** The words beside a server's copy that explain what happened to it. An uneventful first write has none. */
+import { getOwn } from '#base/own.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { booleanSetting } from '#protocols/ring/node/settings.ts';
+import type { ViewStrings } from '#protocols/ring/strings/en-view.ts';
+import { containsVersion, idsOn, versionNamed } from '#protocols/ring/verify/causal-history.ts';
+import { diskOf, memoryOf } from '#protocols/ring/verify/records.ts';
+import { isRepaired } from '#protocols/ring/verify/repairs.ts';
+import { answerOf, idsOf, type Item } from '#protocols/shared/conflicts/node/items.ts';
+import { agreementOf, type RingContents } from './contents.ts';
+import type { OperationFocus } from './focus.ts';
+
+type Says = ViewStrings['walk'];
+
+export const valuesOf = (item: Item | null): readonly string[] => [answerOf(item) ?? []].flat();
+
+export function isUnsynced({ world }: RingContents, node: NodeId, key: string, item: Item): boolean {
+  const record = world.nodes[node]!;
+  if (record.unsynced.length === 0) return false;
+  const disk = diskOf(record);
+  return disk === null || idsOf(item).some((id) => !idsOn(disk, key, true).includes(id));
+}
+
+/** A copy's timestamp, or else its version number if another version has the same one. */
+export function versionNote({ observed }: RingContents, key: string, item: Item, says: Says): string {
+  if (item.anonymous[0] !== undefined) return says.timestamp(item.anonymous[0].at);
+  const versions = getOwn(observed.versions, key) ?? [];
+  const reused = versions
+    .filter(({ id }) => idsOf(item).includes(id))
+    .find(({ id, dot }) => versions.some((other) => other.id !== id && other.dot?.join() === dot?.join()));
+  return reused?.dot == null ? '' : says.version(reused.dot.join(':'));
+}
+
+/** The values that a server had before. They are lost if nothing that it has now was entitled to replace them. */
+export function formerValues({ focus, observed, disks }: RingContents, node: NodeId, key: string) {
+  const former = focus.former[node];
+  if (former?.key !== key || former.home !== null || valuesOf(former.item).length === 0) return null;
+  const ids = disks.has(node) ? idsOn(disks.get(node)!, key, true) : [];
+  if (idsOf(former.item).every((id) => ids.includes(id))) return null;
+  const isKept = containsVersion(observed, key, ids);
+  const versions = idsOf(former.item).flatMap((id) => versionNamed(observed, key, id) ?? []);
+  // A server without a copy may have deleted it on purpose.
+  const lost = ids.length === 0 ? [] : versions.filter((one) => !isKept(one)).flatMap(({ value }) => value ?? []);
+  return { values: valuesOf(former.item), lost };
+}
+
+/** The server's part in the operation, if it is unusual. */
+export function decisionRemark(
+  contents: RingContents,
+  { op, command, decision }: OperationFocus,
+  node: NodeId,
+  says: Says,
+): string {
+  if (decision?.note === 'read-done') {
+    const matters = ['differs', 'hinted'].includes(agreementOf(contents, command.key).state);
+    return matters && decision.with.nodes.includes(node) ? says.inReadQuorum : '';
+  }
+  if (decision?.node !== node) {
+    const request = memoryOf(contents.world.nodes[node])?.requests[op];
+    const isDirect =
+      request !== undefined && request.via === undefined && !request.path?.length && request.rounds === 0;
+    return isDirect && booleanSetting(contents.observed, 'smartClients') ? says.askedBy(request.client) : '';
+  }
+  if (decision.note === 'stamp-too-small') return says.discarded(decision.with.value, decision.with.at);
+  const { nodes, needs } = decision.with;
+  const outcome = decision.note === 'read-failed' ? 'gives-up' : decision.note;
+  return nodes.length < needs ? says.shortOfQuorum[outcome](nodes.length, needs) : '';
+}
+
+/** The replica whose hint the server has deleted, for as long as that replica lacks the write. */
+export function undeliveredTo({ focus, observed, disks }: RingContents, node: NodeId, key: string): NodeId | null {
+  const former = focus.former[node];
+  if (former?.key !== key || former.home === null) return null;
+  if (getOwn(disks.get(node)?.hints[former.home], key) !== undefined) return null;
+  return isRepaired(observed, disks.get(former.home) ?? null, { key, ids: idsOf(former.item) }) ? null : former.home;
+}
