@@ -130,8 +130,8 @@ export const englishView = {
     alreadyRead: (key: string, text: string) => `Another read has already returned ${key} = ${text}.`,
     reverted: (node: string, from: number, to: number) => `${node} went back from ring version ${from} to ${to}.`,
     treesMatch: (pair: Nodes) => `The hash trees of ${list(pair)} matched.`,
-    treesDiffer: (pair: Nodes, levels: readonly number[]) =>
-      `${list(pair)} compared hash trees: ${levels.join(' + ')} ${levels.join() === '1' ? 'hash' : 'hashes'}.`,
+    treesDiffer: (pair: Nodes, levels: number) =>
+      `${list(pair)} compared ${quantity(levels, 'level')} of their hash trees.`,
     needs: {
       put: (quorum: number) => `A write needs W = ${quantity(quorum, 'copy', 'copies')}.`,
       get: (quorum: number) => `A read needs R = ${quantity(quorum, 'response')}.`,

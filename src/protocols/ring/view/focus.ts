@@ -1,5 +1,6 @@
 /** What the picture and the conclusion are about: the latest request, change of the membership and fault. */
 import { getOwn } from '#base/own.ts';
+import { withoutKey } from '#base/table.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
@@ -130,11 +131,14 @@ function copiesOn(disk: Disk, key: string): readonly FormerCopy[] {
   });
 }
 
-function trackCopies(focus: Focus, change: Changed | null): Focus {
+function trackCopies(focus: Focus, change: Changed | null, isRunning: boolean): Focus {
   if (change === null || focus.operation === null) return focus;
   const { key } = focus.operation.command;
-  const after = copiesOn(change.after, key);
-  const gone = copiesOn(change.before, key).find(({ item, home }) => {
+  const [before, after] = [copiesOn(change.before, key), copiesOn(change.after, key)];
+  // A server has not overwritten what it lost in a crash, or what it had deleted before a new copy arrived.
+  if (!isRunning || (before.length === 0 && after.length > 0))
+    return { ...focus, former: withoutKey(focus.former, change.id) };
+  const gone = before.find(({ item, home }) => {
     const now = after.find((copy) => copy.home === home);
     return now === undefined || (home === null && idsOf(item).some((id) => !idsOf(now.item).includes(id)));
   });
@@ -147,7 +151,11 @@ function advance(earlier: Focus, moment: RingMoment, was: RingWorld): Focus {
   let focus = trackFaults(earlier, moment);
   for (const effect of moment.effects) focus = trackEffect(focus, effect, moment.node!);
   if (focus.recent !== earlier.recent) focus = { ...focus, operationAt: moment.world.now };
-  focus = trackCopies(focus, disk);
+  focus = trackCopies(
+    focus,
+    disk,
+    [was, moment.world].every(({ nodes }) => nodes[moment.node!]?.status !== 'down'),
+  );
   if (disk?.before == null || disk.after === null || disk.before.ring === disk.after.ring) return focus;
   const [before, after] = [newestRing(was)!, newestRing(moment.world)!];
   const node = Object.keys({ ...before, ...after }).find((id) => statusOf(after, id) !== statusOf(before, id));

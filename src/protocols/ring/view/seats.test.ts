@@ -143,6 +143,10 @@ test('a copy that awaits its update is stale only if the write was acknowledged'
   expect(stopAt('put-and-get', 725, 'n4').copy!.state).toBe('coming');
 });
 
+test('a copy that is lost in a crash was not overwritten', () => {
+  expect(stopAt('persist-off', 300, 'n1')).toMatchObject({ remark: '', value: { text: 'no copy', note: '' } });
+});
+
 test('a deleted hint or copy stays in its row', () => {
   expect(pictureAt('hinted-handoff', 1_800).columns[0]!.cells['n1']).toMatchObject({
     state: 'dropped',
@@ -160,7 +164,7 @@ test.each<readonly [ScenarioId, number, string]>([
   ['strict-refuses', 810, 'A write needs W = 2 copies.'],
   ['stale-share', 150, 'A read needs R = 1 response. Stale reads: 1 of 1.'],
   ['new-then-old', 490, 'Another read has already returned x = 2.'],
-  ['merkle', 432, 'n2 and n3 compared hash trees: 3 + 2 + 2 + 2 hashes.'],
+  ['merkle', 432, 'n2 and n3 compared 4 levels of their hash trees.'],
   ['hash-names-only', 492, 'The hash trees of n2 and n4 matched.'],
   ['serve-unready', 630, 'It has 1 live copy.'],
   ['older-ring', 745, 'n1 went back from ring version 5 to 4.'],

@@ -48,7 +48,9 @@ function comparisonText(
     columns.some(({ cells }) => ['stale', 'stored'].every((state) => pair.some((id) => cells[id]?.state === state)));
   const since = Math.max(observed.changed, focus.operationAt);
   const latest = observed.comparisons.findLast(({ at, equal, pair }) => at >= since && (!equal || differ(pair)));
-  return latest && (latest.equal ? says.treesMatch(latest.pair) : says.treesDiffer(latest.pair, latest.compared));
+  return (
+    latest && (latest.equal ? says.treesMatch(latest.pair) : says.treesDiffer(latest.pair, latest.compared.length))
+  );
 }
 
 function quorumText({ observed }: RingContents, { op, command }: OperationFocus, says: Says): string {

@@ -118,7 +118,7 @@ export const chineseView = {
     alreadyRead: (key, text) => zh`另一次读取已经返回了 ${key} = ${text}。`,
     reverted: (node, from, to) => zh`${node} 的环从版本 ${from} 退回到 ${to}。`,
     treesMatch: (pair) => zh`${list(pair)} 的哈希树比较结果一致。`,
-    treesDiffer: (pair, levels) => zh`${list(pair)} 比较了哈希树：${levels.join(' + ')} 个哈希值。`,
+    treesDiffer: (pair, levels) => zh`${list(pair)} 比较了哈希树的 ${levels} 层。`,
     needs: {
       put: (quorum) => zh`写入需要 W = ${quorum} 个副本。`,
       get: (quorum) => zh`读取需要 R = ${quorum} 个响应。`,

@@ -7,9 +7,10 @@ import { ringStrings } from '#ui/run/panels/kinds/ring/strings/en.ts';
 import { usePanels } from '#ui/run/panels/use-panels.ts';
 import type { ArrangementProps } from '#ui/run/stage/arrangement.ts';
 import { areDrawn, useStable } from '#ui/run/stage/use-scene.ts';
+import { useStageView } from '#ui/run/stage-view.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { layoutRing } from './layout.ts';
-import { marksOf } from './marks.ts';
+import { marksOf, tagBox } from './marks.ts';
 import { partitionRing } from './partition.ts';
 import styles from './ring.module.css';
 import { RingDrawing } from './RingDrawing.tsx';
@@ -39,7 +40,8 @@ interface Props extends ArrangementProps {
 function OnRing({ panel: { arcs, keys }, ring, room, cast: { clients }, children }: Props) {
   const seating = useStable(ring.seats.map(({ isDown: _, ...seat }) => seat));
   const offstage = useStable(ring.seats.filter(({ isOffstage }) => isOffstage).map(({ node }) => node));
-  const { world, branch } = useNow();
+  const { world, branch, checkState } = useNow();
+  const stageView = useStageView();
   const { packets, links } = world;
   const hasRuleLabel = branch.scenario.off.length > 0;
   const isBusy = packets.some(({ from, to }) => areDrawn(offstage, from, to));
@@ -52,10 +54,15 @@ function OnRing({ panel: { arcs, keys }, ring, room, cast: { clients }, children
   const strings = useStrings(ringStrings).partition;
   const partition = useMemo(() => partitionRing(whole, seating, links, strings), [whole, seating, links, strings]);
   const { layout, sides, islands, tears } = partition;
+  const tags = seating.flatMap(({ node, isMember }) => {
+    const { detail } = stageView.server(world.nodes[node]!, node, checkState.observed);
+    return isMember && detail !== undefined && layout.tagWidth > 0 ? [tagBox(dial, node, detail)] : [];
+  });
   // Most events change nothing on the ring.
   const figure = useStable({
     arcs,
     keys,
+    tags,
     seats: ring.seats,
     walk: ring.walk,
     change: ring.change,

@@ -25,8 +25,10 @@ const MIN_SIDE_PX = 160;
 const CROWDED_SIDE_PX = 192;
 /** Messages between members pass at most this share of the radius from the centre, which keeps them off the keys. */
 const INSIDE = 0.52;
-/** The widths of a client's card for long values, such as several versions. The first that has room is used. */
-const WIDE_CARDS_PX = [196, 128, 116, 108, 100];
+/** The width of a client's card for long values, such as several versions. */
+const WIDE_CARD_PX = 196;
+/** Where that has no room, a small card takes this much of the margin on each side. */
+const BULGE_PX = 2;
 
 export interface RingLayout {
   readonly dial: Dial;
@@ -54,12 +56,8 @@ export function layoutRing(
   let side = Math.min(room.width, room.height - top);
   while (side > MIN_SIDE_PX && cornersOf(room, dialOf(room, [], top, side), least).length < needed) side -= SHRINK_PX;
   const dial = { ...dialOf(room, seats, top, side), title };
-  const height = CARDS.small.height + (room.type.isLarge ? 8 : 0);
-  const wider = WIDE_CARDS_PX.filter((width) => hasLongValues && width > least.width).map((width) => ({
-    width,
-    height,
-  }));
-  const card = wider.find((size) => cornersOf(room, dial, size).length >= clients.length + spares.length) ?? least;
+  const wide = { height: CARDS.small.height + (room.type.isLarge ? 8 : 0), width: WIDE_CARD_PX };
+  const card = hasLongValues && cornersOf(room, dial, wide).length >= clients.length + spares.length ? wide : least;
   const corners = cornersOf(room, dial, card);
   const corner = (index: number): Point => corners[index % corners.length] ?? dial.centre;
   const circle = (id: NodeId, { x, y }: Point, radius: number): Place => ({
@@ -83,7 +81,7 @@ export function layoutRing(
     id,
     ...corner(index),
     shape: 'box',
-    halfWidth: card.width / 2,
+    halfWidth: card.width / 2 + (hasLongValues && card === CARDS.small ? BULGE_PX : 0),
     halfHeight: card.height / 2,
   }));
   const isMember = ({ id }: Place) => !spares.includes(id) && !clients.includes(id);

@@ -3,6 +3,7 @@ import { boxAround, overlap, type Box, type Line, type Point } from '#base/geome
 import type { RingKey, RingPanel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { RingChange, ServerRing } from '#model/server-ring.ts';
+import { boxAt, tagReachOf } from '#ui/run/stage/geometry/free-space.ts';
 import { distance } from '#ui/run/stage/geometry/route.ts';
 import { shoreOf } from '#ui/run/stage/ground/islands.ts';
 import { cutToWidth, textWidth } from '#base/text-width.ts';
@@ -18,6 +19,8 @@ const MOST_NAMED_KEYS = 24;
 export interface RingFigure extends Pick<RingPanel, 'arcs' | 'keys'>, Pick<ServerRing, 'seats' | 'walk' | 'change'> {
   /** Messages are crossing the middle of the ring. */
   readonly hidesCount?: boolean;
+  /** The tags on the servers, which the walk's numbers avoid. */
+  readonly tags?: readonly Box[];
 }
 
 export interface KeyMark extends Point {
@@ -45,6 +48,7 @@ export interface RingMarks {
   readonly taken: readonly Box[];
 }
 
+const TAG = { fontSize: 11, padding: 11 } as const;
 const DOT_PX = 5;
 const WORD_GAP_PX = 5;
 /** On a narrow stage or a small ring, only a few keys have room for labels. */
@@ -54,17 +58,24 @@ const FEW_KEYS = 6;
 /** The caption in the middle is wrapped if it is wider than this many radii. */
 const CAPTION_SHARE = 1.4;
 
+/** The space that a tag takes at the bottom of a server. */
+export function tagBox({ seats, seatRadius }: Dial, node: NodeId, text: string): Box {
+  const { x, y } = seats.find((seat) => seat.node === node)!;
+  const width = textWidth(text, TAG.fontSize) + TAG.padding;
+  return boxAt({ x, y: y + seatRadius }, { width, height: 2 * tagReachOf(seatRadius) });
+}
+
 export function marksOf(
   dial: Dial,
-  { seats, keys, walk, change, hidesCount }: RingFigure,
+  { seats, keys, walk, change, hidesCount, tags = [] }: RingFigure,
   partition?: RingPartition,
 ): RingMarks {
   const members = dial.seats.filter((_, index) => seats[index]!.isMember);
   const ticks = ticksOf(dial, members, { seats, walk });
-  const obstacles = partition?.taken ?? [];
+  const obstacles = [...(partition?.taken ?? []), ...tags];
   const clearance = partition?.badges[0]?.place ? shoreOf(partition.badges[0].place) : 1;
   const middle = change === null || walk !== null || hidesCount || keys.length === 0 ? [] : middleOf(dial, change);
-  const walkMarks = walk && walkOf(dial, members, walk, ticks.length > 0, obstacles);
+  const walkMarks = walk && walkOf(dial, members, walk, ticks.length > 0, obstacles, tags);
   const taken = [
     ...middle.map(({ box }) => box),
     ...(walkMarks === null

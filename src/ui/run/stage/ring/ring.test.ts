@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { overlap } from '#base/geometry.ts';
+import { textWidth } from '#base/text-width.ts';
 import type { RingKey } from '#model/panels.ts';
 import type { RingSeat, WalkStop } from '#model/server-ring.ts';
 import { murmur3x32 } from '#placement/hashes/murmur3.ts';
@@ -8,7 +9,7 @@ import { bodyOf } from '#ui/run/stage/geometry/free-space.ts';
 import { roomOf } from '#ui/run/stage/geometry/layout.ts';
 import { clockwise, dialOf } from './dial.ts';
 import { layoutRing } from './layout.ts';
-import { marksOf, type RingFigure } from './marks.ts';
+import { marksOf, tagBox, type RingFigure } from './marks.ts';
 import { distanceTo } from './text.ts';
 
 const DESKTOP = { width: 864, height: 572 };
@@ -183,3 +184,28 @@ test.each([358, 420, 600])(
     expect(dial.seats[0]!.y - dial.seatRadius).toBeGreaterThanOrEqual(room.top);
   },
 );
+
+test('a numbered stop makes way for its server’s tag', () => {
+  const figure = figureOf([[0], [0.5]]);
+  const dial = dialOf(DESKTOP, figure.seats);
+  const stop: WalkStop = {
+    node: 'n2',
+    at: 0.5,
+    order: 1,
+    isFallback: false,
+    reason: '',
+    value: { text: '', state: 'none' },
+  };
+  const walk = { key: 'x', at: 0.25, stops: [stop] };
+  const tag = tagBox(dial, 'n2', 'clock +5 s');
+  const covered = [[], [tag]].map(
+    (tags) => overlap(marksOf(dial, { ...figure, walk, tags }).walk!.stops[0]!.box, tag) > 0,
+  );
+  expect(covered).toEqual([true, false]);
+});
+
+test('on a phone, a client’s card has room for the shopping cart', () => {
+  const room = roomOf({ width: 366, height: 264 }, false);
+  const { layout } = layoutRing(room, figureOf([[0], [0.5]]).seats, ['c1', 'c2'], false, true);
+  expect(2 * layout.clients[0]!.halfWidth - 6).toBeGreaterThan(textWidth('milk+eggs+bread', room.type.min));
+});

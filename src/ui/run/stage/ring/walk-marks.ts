@@ -36,6 +36,7 @@ export function walkOf(
   walk: RingWalk,
   isNamed: boolean,
   obstacles: readonly Box[],
+  tags: readonly Box[],
 ): WalkMarks {
   // A key at a server's edge moves just clear of it. One that lies under a server is drawn where its walk begins.
   const dot =
@@ -49,7 +50,7 @@ export function walkOf(
     const placed: StopMark[] = [];
     for (const { stop, along } of marks) {
       const from = sign > 0 ? Math.max(along, placed.at(-1)?.along ?? 0) : Math.min(along, placed.at(-1)?.along ?? 1);
-      const taken = [...fixed, ...placed.map(({ box }) => box)];
+      const taken = [...fixed, ...tags, ...placed.map(({ box }) => box)];
       const isFree = (px: number): boolean => {
         const { box } = markAt(stop, from + sign * turnsOf(dial, px));
         return !taken.some((other) => touch(box, other));
