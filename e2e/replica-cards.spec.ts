@@ -52,3 +52,14 @@ test('a partition during the pre-commit splits three-phase commit', async ({ lab
   await advance(lab);
   await expect(lab.sentence).toContainText('n1 and n2 committed a transaction that n3 aborted');
 });
+
+test('a lock wait shows both transactions, and names the one on the stage', async ({ lab }) => {
+  const headings = lab.page.locator('[data-part=picture] h2');
+  await open(lab, 'two-phase/two-coordinators');
+  await advance(lab, /waits for/);
+  await expect(headings).toHaveText([/^c2’s transaction #2/, /^c1’s transaction/]);
+  await expect(lab.page.getByText('waits for x, held by c1')).toBeInViewport();
+  await expect(lab.page.getByText('in doubt, holds x')).toBeInViewport();
+  await expect(lab.page.locator('[data-conclusion=below]')).toContainText('c2’s transaction #2: Not decided yet.');
+  await expect(lab.node('n2')).toContainText('for c2’s #2');
+});

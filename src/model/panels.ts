@@ -2,6 +2,7 @@
 import type { ChartsPanel } from './charts.ts';
 import type { ChunksPanel } from './chunks-panel.ts';
 import type { CopiesPanel } from './copies-panel.ts';
+import type { Lane, LaneMark, LanesPanel, Span } from './lanes-panel.ts';
 import type { LockBar, LockLane, LockLine, LockMark, QueuePlace } from './lock-chart.ts';
 import type { LogRuler } from './log-ruler.ts';
 import type { OutputPanel } from './output-panel.ts';
@@ -13,7 +14,19 @@ import type { Ruler } from './ruler.ts';
 import type { ServerRing } from './server-ring.ts';
 import type { Conclusion, TableCell, TablePanel, TableRow } from './table-panel.ts';
 
-export type { Conclusion, Severity, Statement, TableCell, TablePanel, TableRow, Tone };
+export type {
+  Conclusion,
+  Lane,
+  LaneMark,
+  LanesPanel,
+  Severity,
+  Span,
+  Statement,
+  TableCell,
+  TablePanel,
+  TableRow,
+  Tone,
+};
 
 /** One named value of a node, as the inspector shows it. `on` says where it is stored. */
 export interface Field {
@@ -209,59 +222,6 @@ export interface PhaseRow {
     readonly epoch: number | null;
     readonly on: Field['on'];
   }[];
-}
-
-/** The timeline of one transaction, election or handover, with one lane per node. */
-export interface LanesPanel extends PanelBase {
-  readonly type: 'lanes';
-  /** See `LogCell.subject`. */
-  readonly subject?: string | undefined;
-  readonly from: Millis;
-  /** The displayed moment, or the end of the transaction if it has finished. */
-  readonly to: Millis;
-  readonly lanes: readonly Lane[];
-  /** The time at which the outcome was fixed, whether or not any node knew it. */
-  readonly decision: { readonly at: Millis; readonly outcome: 'commit' | 'abort'; readonly text: string } | null;
-  /** A participant cannot learn the outcome until a fault ends. */
-  readonly blocked?: boolean;
-  readonly lines: readonly Statement[];
-}
-
-export interface Lane {
-  readonly node: NodeId;
-  /** For example, 'coordinator' or 'participant'. */
-  readonly role: string;
-  readonly tone: Tone | 'down';
-  readonly spans: readonly Span[];
-  /** The locks that the node holds or waits for, drawn below the spans. */
-  readonly locks: readonly {
-    readonly from: Millis;
-    readonly to: Millis | null;
-    readonly state: 'held' | 'waiting';
-    readonly label: string;
-    readonly text: string;
-  }[];
-  readonly marks: readonly LaneMark[];
-}
-
-/** `to` is null while the span is in progress. An `inDoubt` span is drawn as growing. */
-export interface Span {
-  readonly from: Millis;
-  readonly to: Millis | null;
-  readonly kind: 'working' | 'inDoubt' | 'committable' | 'abortable' | 'committed' | 'aborted' | 'down';
-  readonly label: string;
-  readonly text: string;
-}
-
-/**
- * `forced` and `unforced` are log records. `yes`, `no` and `readOnly` are votes. `heuristic` is an operator's decision,
- * and `damage` is one that turned out wrong.
- */
-export interface LaneMark {
-  readonly at: Millis;
-  readonly kind: 'forced' | 'unforced' | 'lost' | 'yes' | 'no' | 'readOnly' | 'heuristic' | 'damage';
-  readonly label: string;
-  readonly text: string;
 }
 
 /** Acceptors arranged in a grid, for flexible quorums in which every row intersects every column. */

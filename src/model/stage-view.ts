@@ -4,6 +4,7 @@
  */
 import type { Fact, NodeId, Plain } from './protocol.ts';
 import type { Tally } from './story.ts';
+import type { Topics } from './view.ts';
 import type { Moment, NodeRecord } from './world.ts';
 
 /** A few words in a box, such as "x = 1". About 16 characters fit. */
@@ -24,6 +25,8 @@ export interface ShownValue extends Label {
    */
   readonly state: 'settled' | 'pending' | 'plain' | 'none' | 'wrong';
   readonly icon?: 'lock' | 'yes' | 'no';
+  /** Gives it the colour of this epoch instead of its node's. Null makes it grey. */
+  readonly epoch?: number | null;
 }
 
 /** A quorum that a node is collecting. It is drawn with a pip per voter. */
@@ -47,6 +50,8 @@ export interface NodeSummary {
   readonly showsTimer?: boolean;
   /** An index into the palette, or null for none. It replaces the epoch's colour for the node and its messages. */
   readonly colour?: number | null;
+  /** Replaces `NodeView.epoch` as the colour of the node, but not of its messages. */
+  readonly epoch?: number | null;
   /** Whether the server is filled, if it is not a leader with a crown. */
   readonly isInCharge?: boolean;
   readonly counter?: Counter;
@@ -54,7 +59,7 @@ export interface NodeSummary {
   readonly next?: NodeId | null;
   /** The servers of which this one needs a majority. The sides of a partition then say whether they have one. */
   readonly voters?: readonly NodeId[];
-  /** How the latest transaction ended, if the server knows. The message diagram writes it on a participant's lane. */
+  /** How the transaction on the stage ended, if the server knows. The message diagram writes it on a participant's lane. */
   readonly outcome?: 'commit' | 'abort' | null;
 }
 
@@ -73,13 +78,13 @@ export interface StageView<S = unknown, M = unknown, D = unknown, G = unknown> {
   /** The main picture shows the servers' values, so the stage leaves them out. */
   readonly hasValuesInPicture?: true;
   /** Called for servers that are down, too. */
-  server(record: NodeRecord<S, D>, id: NodeId, observed: G): NodeSummary;
+  server(record: NodeRecord<S, D>, id: NodeId, observed: G, topics?: Topics): NodeSummary;
   /** A server's first note. Unlike `NodeSummary.note`, it can depend on the time and on other nodes. */
   note?(id: NodeId, moment: Moment<S, M, D>, observed: G): string | undefined;
   /** For clients that keep more than their latest operation. */
   client?(record: NodeRecord<S, D>, id: NodeId, observed: G): NodeSummary;
   /** The content of a message, which is shown under its name. null draws it as a dot. Heartbeats are always dots. */
-  message(message: M): Label | null;
+  message(message: M, topics?: Topics): Label | null;
   /**
    * What an event decided, for the message diagram. `fact` is null unless the event was the first to decide its slot.
    * `observed` and `before` are the observer's states after and before the event.

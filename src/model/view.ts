@@ -5,7 +5,7 @@
  */
 import type { FocusSource } from './focus.ts';
 import type { Field, LaneMark, LogCell, MatrixCell, Panel, RingArc, RingKey, Span, Tone } from './panels.ts';
-import type { Fact, NodeId } from './protocol.ts';
+import type { Fact, NodeId, Params } from './protocol.ts';
 import type { Roster } from './roster.ts';
 import type { SystemView } from './system-view.ts';
 import type { Scenario } from './trace.ts';
@@ -115,6 +115,12 @@ export interface MainPicture {
   readonly empty: string;
 }
 
+/** What the narration is about: the steps of a round with the main one first, a run's end, or a run that plays live. */
+export type Narrated = readonly { readonly node: NodeId; readonly params: Params }[] | 'conclusion' | 'live';
+
+/** The ids of the things to draw, such as transactions, with the most important first. */
+export type Topics = readonly string[];
+
 export interface View<S = unknown, M = unknown, D = unknown, G = unknown> {
   node(record: NodeRecord<S, D>, id: NodeId): NodeView;
   message(message: M): MessageView;
@@ -124,7 +130,15 @@ export interface View<S = unknown, M = unknown, D = unknown, G = unknown> {
    * `run` has all known moments by their seq, including later ones. It is absent where only one moment is kept. A chart
    * that scrolls with time includes at least the last `spanMs`.
    */
-  panels(moment: Moment<S, M, D>, observed: G, run?: readonly Moment[], spanMs?: number): readonly Panel[];
+  panels(
+    moment: Moment<S, M, D>,
+    observed: G,
+    run?: readonly Moment[],
+    spanMs?: number,
+    topics?: Topics,
+  ): readonly Panel[];
+  /** Chooses what the stage and the panels show, if they cannot show everything that is going on. */
+  topics?(narrated: Narrated, world: World<S, M, D>, observed: G): Topics;
   /** Which of the panels is the subject's main picture. By default it is the first. */
   readonly main?: MainPicture;
   /** By default, all servers of the scenario are drawn. */

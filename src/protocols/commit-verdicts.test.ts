@@ -80,7 +80,7 @@ describe.each([
 
   test('do not show a vote for an earlier transaction', async () => {
     const { summaries, picture } = await shownAfter(plugin, '145ms crash n4 / 1s request c1>n1 put x 5');
-    expect(summaries[3]).toMatchObject({ detail: '', note: 'earlier one still open' });
+    expect(summaries[3]).toMatchObject({ detail: '', note: 'c1’s #1 is still open' });
     expect(picture.id).toBe('lanes-c1.2');
   });
 });

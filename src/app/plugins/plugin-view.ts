@@ -9,7 +9,7 @@ import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Roster } from '#model/roster.ts';
 import type { Scenario } from '#model/trace.ts';
-import type { Cluster, MessageView, View } from '#model/view.ts';
+import type { Cluster, MessageView, Topics, View } from '#model/view.ts';
 import { RESET, type Moment, type World } from '#model/world.ts';
 import { appStrings } from '#app/strings/en.ts';
 import { readablePanel, type RunInput } from './notation.ts';
@@ -43,12 +43,18 @@ function answering(plugin: ProtocolPlugin, language: Language): View {
   };
 }
 
+interface PanelOptions {
+  readonly usesHistory?: boolean;
+  readonly spanMs?: number;
+  readonly topics?: Topics | undefined;
+}
+
 /** The panels at event `seq`, as they are shown. Some views search the run's history, for example for lost entries. */
 export function panelsOf(
   branch: RunInput & CheckedRun & { readonly moments: readonly Moment[] },
   seq: number,
   language: Language,
-  { usesHistory = true, spanMs = 0 } = {},
+  { usesHistory = true, spanMs = 0, topics }: PanelOptions = {},
 ): readonly Panel[] {
   const { plugin, moments, checkStates } = branch;
   const panels = plugin.views[language].panels(
@@ -56,6 +62,7 @@ export function panelsOf(
     checkStates[seq]!.observed,
     usesHistory ? moments : undefined,
     spanMs,
+    topics,
   );
   return panels.map((panel) => readablePanel(branch, language, panel));
 }

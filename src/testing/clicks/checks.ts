@@ -92,11 +92,11 @@ export const CHECKS = {
     }
   },
 
-  picture: ({ picture }, evidence, oracle) => oracle.picture?.(picture, evidence) ?? [],
+  picture: ({ picture, companions }, evidence, oracle) => oracle.picture?.(picture, evidence, companions) ?? [],
 
-  *badges({ badges }, evidence, oracle) {
+  *badges({ badges, picture }, evidence, oracle) {
     for (const badge of badges)
-      for (const [what, shown, expected] of oracle.badge?.(badge, evidence) ?? [])
+      for (const [what, shown, expected] of oracle.badge?.(badge, evidence, picture) ?? [])
         yield [`${badge.node}: ${what}`, shown, expected];
   },
 } satisfies { readonly [name: string]: Check };

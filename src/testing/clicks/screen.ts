@@ -1,6 +1,7 @@
 /** What the page shows at one stop, from the functions that its components call. Checks compare it with the `Evidence`. */
 import { fateOf, type CellFate } from '#app/play/ask/fate.ts';
 import { Inquiry } from '#app/play/ask/inquiry.ts';
+import { narratedIn, topicsAt } from '#app/play/stepping/topics.ts';
 import { panelsOf, viewOf } from '#app/plugins/plugin-view.ts';
 import { predictionsIn } from '#app/narration/rounds/outlook.ts';
 import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
@@ -29,6 +30,8 @@ export interface Screen {
   readonly outlook: readonly Prediction[];
   readonly verdict: RunOutcome;
   readonly picture: Panel;
+  /** The charts below the first one in the main picture. */
+  readonly companions: readonly Panel[];
   /** The questions to which the answer is "No". */
   readonly denials: readonly Denial[];
   readonly fates: readonly ShownFate[];
@@ -57,7 +60,10 @@ export function screenAt(leg: Leg, stop: number): Screen {
   const { story, branch, stops } = leg;
   const view = viewOf(branch.plugin, 'en');
   const [moment, checkState] = [branch.moments[stop]!, branch.checkStates[stop]!];
-  const picture = mainPanelOf(view, panelsOf(branch, stop, 'en'))!;
+  const round = view.topics && story.reading.latest(branch, stop)?.round;
+  const topics = round && topicsAt(branch, stop, narratedIn(story.voice, branch, round));
+  const panels = panelsOf(branch, stop, 'en', { topics });
+  const picture = mainPanelOf(view, panels)!;
   const inquiry = story.questioner === undefined ? null : new Inquiry(story.questioner, branch, stop);
   return {
     outlook: predictionsIn(story.voice, moment.world, checkState),
@@ -65,11 +71,12 @@ export function screenAt(leg: Leg, stop: number): Screen {
     denials: inquiry === null ? [] : denialsOf(inquiry),
     verdict: outcomeAt(branch, stop, 'en'),
     picture,
+    companions: panels.filter((panel) => panel.type === 'lanes' && panel.isCompanion),
     fates: fatesIn(picture, inquiry),
     badges: branch.scenario.servers.map((node) => {
       const record = moment.world.nodes[node]!;
       const { tone, epoch } = view.node(record, node);
-      return { node, tone, epoch, ...story.stageView.server(record, node, checkState.observed) };
+      return { node, tone, epoch, ...story.stageView.server(record, node, checkState.observed, topics) };
     }),
   };
 }

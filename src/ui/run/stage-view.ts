@@ -7,6 +7,7 @@ import type { Localized } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { awaited } from '#ui/shared/loading/lazy.tsx';
 import { useLabState } from '#ui/shared/use-lab.ts';
+import { useTopics } from './use-round.ts';
 
 const loading = new WeakMap<ProtocolPlugin, Promise<Localized<StageView>>>();
 
@@ -19,4 +20,18 @@ export function useStageView(): StageView {
   loading.set(plugin, views);
   const view = use(views)[language];
   return useMemo(() => readableStage(branch, view), [branch, view]);
+}
+
+/** The same view, in which the servers show what the narration is about. */
+export function useNarratedStageView(): StageView {
+  const topics = useTopics();
+  const view = useStageView();
+  return useMemo((): StageView => {
+    if (topics === undefined) return view;
+    return {
+      ...view,
+      server: (record, id, observed) => view.server(record, id, observed, topics),
+      message: (message) => view.message(message, topics),
+    };
+  }, [view, topics]);
 }

@@ -62,6 +62,13 @@ export function shownSentences(voice: Voice, beats: readonly Beat[]): readonly P
   return all.filter(({ text }) => sentences.has(text));
 }
 
+/** The beats in a round's text. The decisive ones come first, and then those of its main sentence. */
+export function rankShownBeats(voice: Voice, beats: readonly Beat[]): readonly Beat[] {
+  const { all, main, sentences } = compose(voice, beats);
+  const shown = [main, ...all.filter(({ text }) => sentences.has(text))].flatMap((spoken) => spoken.beats);
+  return [...new Set([...shown.filter(({ isDecisive }) => isDecisive), ...shown])];
+}
+
 export function wordBeats(voice: Voice, beats: readonly Beat[]): Wording {
   const { single, main, parts, sentences } = compose(voice, beats);
   const details = [...new Set(single.flatMap(({ text, why }) => [sentences.has(text) ? [] : text, why ?? []].flat()))];

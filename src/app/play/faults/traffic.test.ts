@@ -1,3 +1,4 @@
+import { topicsAt } from '#app/play/stepping/topics.ts';
 import { describe, expect, test } from 'vitest';
 import { tellChoice } from '#app/narration/rounds/action-text.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
@@ -335,13 +336,10 @@ describe('the screen under traffic', { tags: 'slow' }, () => {
       Object.values((session.world.nodes['n2']!.state as ServerState).participating).find(
         ({ phase }) => phase === 'prepared',
       );
-    const pictured = () =>
-      twoPhase.views.en
-        .panels(branch.moments.at(-1)!, branch.checkStates.at(-1)!.observed)
-        .find(({ type }) => type === 'lanes')!.id;
+    const pictured = () => topicsAt(branch, branch.moments.length - 1, 'live')![0];
     for (const _ of [1, 2]) {
       while (inDoubt() === undefined) session.wait(5);
-      const id = `lanes-${inDoubt()!.tid}`;
+      const id = inDoubt()!.tid;
       const before = (await session.wait(10).isolate('n2').headlines()).length;
       for (const millis of [100, 7_000]) {
         session.wait(millis);

@@ -104,8 +104,7 @@ export const englishView = {
     attempt: 'latest attempt',
   },
   lanes: {
-    /** `tid` is null for the run's only transaction. */
-    title: (tid: string | null, command: string) => `${tid ?? 'The transaction'}: ${command}`,
+    title: (command: string) => `The transaction: ${command}`,
     span: (letter: StateLetter, status: SpanStatus) =>
       status === 'down'
         ? `its log says it is ${STATES[letter]}`

@@ -26,7 +26,6 @@ export function lanesPanel(
   { firsts }: ThreePhaseObserved,
   world: SiteWorld,
   strings: ViewStrings,
-  isOnly: boolean,
 ): LanesPanel {
   const { tid, sites, began, number, ops, lanes } = seen;
   const over = isOver(seen);
@@ -37,7 +36,7 @@ export function lanesPanel(
     type: 'lanes',
     id: `lanes-${tid}`,
     tab: strings.panels.lanes.title,
-    title: strings.lanes.title(isOnly ? null : tid, commandLabel(operationsText(ops))),
+    title: strings.lanes.title(commandLabel(operationsText(ops))),
     from: began,
     to,
     lanes: sites.map((site) => laneOf(site, seen, world, to, strings)),
@@ -47,7 +46,7 @@ export function lanesPanel(
   };
 }
 
-const KINDS: { readonly [L in StateLetter]: Span['kind'] } = {
+export const KINDS: { readonly [L in StateLetter]: Span['kind'] } = {
   q: 'working',
   w: 'inDoubt',
   p: 'committable',

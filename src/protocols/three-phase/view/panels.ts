@@ -1,13 +1,16 @@
 /** The panels of three-phase commit: recent transactions as lanes, which guarantees hold, and the tables. */
 import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
+import type { Language } from '#model/language.ts';
 import type { Panel, Statement, StatementsPanel, TableCell, TablePanel } from '#model/panels.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
+import type { Topics } from '#model/view.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { latestOf, writtenOf } from '#protocols/shared/kit/verify/records.ts';
 import { runningServers } from '#protocols/shared/kit/verify/running.ts';
 import { contentsText, statement, tablePanel } from '#protocols/shared/kit/view/panels.ts';
 import { colourOf } from '#protocols/shared/transactions/node/placement.ts';
+import { arrangeCharts } from '#protocols/shared/transactions/view/lanes.ts';
 import { ruleOn } from '#protocols/three-phase/node/rules.ts';
 import type { ThreePhaseObserved } from '#protocols/three-phase/verify/observer.ts';
 import { entryIn, type SiteMoment, type SiteWorld } from '#protocols/three-phase/verify/records.ts';
@@ -30,19 +33,23 @@ const SHOWN = 3;
 export function threePhasePanels(
   { world }: SiteMoment,
   observed: ThreePhaseObserved,
+  topics: Topics,
   strings: ViewStrings,
+  language: Language,
 ): readonly Panel[] {
   const env = runningServers(world)[0]?.[1].env ?? null;
   const counting = env !== null && countsVotes(env);
-  // The latest transaction comes first, because the stage shows it. Undecided ones come before the other finished ones.
   const all = observed.seen.toReversed();
   const undecided = all.filter((seen) => !isOver(seen));
-  const recent = [...new Set([...all.slice(0, 1), ...undecided, ...all])].slice(0, SHOWN);
+  const shown = all.filter(({ tid }) => topics.includes(tid));
+  const charts = [...new Set([...shown, ...undecided, ...all])]
+    .slice(0, SHOWN)
+    .map((seen) => ({ tid: seen.tid, ops: seen.ops, panel: lanesPanel(seen, observed, world, strings) }));
   const quorums = undecided.map((seen) => quorumRow(seen, world, env, strings));
   const columns = ['transaction', 'uncertain', 'committable', 'commit', 'abortable', 'abort', 'attempt'] as const;
   return [
     verdictsPanel(observed, env, strings),
-    ...recent.map((seen) => lanesPanel(seen, observed, world, strings, all.length === 1)),
+    ...arrangeCharts(charts, topics, world, language),
     terminationPanel(world, strings),
     ...(counting ? [tablePanel(strings, 'quorums', columns, quorums)] : []),
     concurrencyPanel(observed, counting, strings),

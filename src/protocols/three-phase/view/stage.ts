@@ -1,4 +1,4 @@
-/** Three-phase commit on the stage: each site's data and locks, and how far the run's latest transaction has come. */
+/** Three-phase commit on the stage: each site's data and locks, and how far the transaction on screen has come. */
 import { at } from '#base/sequence.ts';
 import type { Label, NodeSummary } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
@@ -6,15 +6,17 @@ import type { NodeId } from '#model/protocol.ts';
 import { isClientAnswer, isClientCall, type ClientMessage } from '#protocols/shared/client/node/wire.ts';
 import { clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
 import { sharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
-import { defineStageView, orPlaceholder } from '#protocols/shared/kit/view/stage.ts';
+import { defineStageView } from '#protocols/shared/kit/view/stage.ts';
 import type { ActiveTransaction, Durable, Message, State } from '#protocols/three-phase/node/state.ts';
 import { threePhaseStageStrings } from '#protocols/three-phase/strings/stage.ts';
 import { threePhaseCommands } from '#protocols/three-phase/text/commands.ts';
 import type { ThreePhaseObserved } from '#protocols/three-phase/verify/observer.ts';
 import { memoryOf, writtenOf } from '#protocols/three-phase/verify/records.ts';
-import { shareOf } from '#protocols/shared/transactions/node/placement.ts';
 import { commitStageStrings } from '#protocols/shared/transactions/strings/stage.ts';
-import { transactionOperations, valuesWithOutcome } from '#protocols/shared/transactions/view/stage.ts';
+import { transactionOperations } from '#protocols/shared/transactions/view/stage.ts';
+import { summariseClient, summariseServer, withTransaction } from '#protocols/shared/transactions/view/summary.ts';
+import { lastChanged } from '#protocols/shared/transactions/view/topics.ts';
+import { progressIn } from './topics.ts';
 import { roleOf } from './view.ts';
 
 export const threePhaseStageView = defineStageView<State, Message, Durable, ThreePhaseObserved>((words, language) => {
@@ -23,38 +25,45 @@ export const threePhaseStageView = defineStageView<State, Message, Durable, Thre
   return {
     ...operations,
     shape: 'star',
-    server(record, id, { seen }) {
+    server(record, id, observed, topics) {
       const [state, disk] = [memoryOf(record), writtenOf(record)];
       const latest = state ?? disk;
       const live = Object.values(state?.live ?? {});
       const entries = state === null ? Object.values(disk?.entries ?? {}) : live.map(({ entry }) => entry);
-      const shown = seen.at(-1);
-      const { tid, ops = [], owners = [] } = shown ?? {};
-      const outcome = (shown && latest && at(latest.endings, shown.number - 1))?.outcome ?? null;
-      const pending = entries.map(({ writes }) => writes);
-      const ending = outcome && { outcome, ops, share: shareOf(ops, id, owners) };
-      const values = valuesWithOutcome(words, commit, latest?.store ?? {}, pending, ending);
+      const tid = topics?.[0] ?? lastChanged(progressIn(observed))?.tid;
+      const shown = observed.seen.findLast((one) => one.tid === tid);
       const role = state === null ? null : roleOf(state);
       const active = live.find((one) => one.entry.tid === tid);
       const entry = entries.find((one) => one.tid === tid);
-      const earlier = entries.some((one) => one !== entry) ? commit.earlierOpen : '';
-      const progress = entry === undefined ? '' : strings.states[entry.state];
+      const progress = entry === undefined || active?.wait === 'locks' ? '' : strings.states[entry.state];
       const idle = role === 'coordinator' ? commit.idle : words.empty;
-      return {
-        ...(role === 'elected' && { role: strings.coordinator }),
-        values: orPlaceholder(values, entry === undefined ? idle : commit.undecided),
-        outcome,
+      const server = {
+        id,
+        record,
+        store: latest?.store ?? {},
+        open: entries,
+        shown,
+        isCoordinator: shown?.sites[0] === id,
+        outcome: (shown && latest && at(latest.endings, shown.number - 1))?.outcome ?? null,
         detail: state?.willVoteNo ? commit.willVoteNo : progress,
-        note: active?.wait === 'locks' ? commit.waitsForLock : earlier,
+        note: '',
+        placeholder: entry === undefined ? idle : commit.undecided,
+      };
+      return {
+        ...summariseServer(server, observed.seen, language),
+        ...(role === 'elected' && { role: strings.coordinator }),
         ...((role === 'coordinator' || role === 'elected') && { isInCharge: true }),
         ...countVotes(active, id),
       };
     },
+    client: (record, id, { seen }) => summariseClient(record, id, seen),
     decision: (fact) => fact && { kind: String(fact.value).endsWith(' commit') ? 'commit' : 'abort' },
-    message: (message) =>
+    message: (message, topics) =>
       isClientCall(message) || isClientAnswer(message)
         ? clientMessageLabel(words, operations, message)
-        : messageLabel(message, language),
+        : ['DoCommit', 'Abort'].includes(message.type)
+          ? withTransaction(messageLabel(message, language), message.tid, topics, language)
+          : messageLabel(message, language),
   };
 });
 

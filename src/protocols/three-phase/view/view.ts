@@ -4,6 +4,7 @@
  */
 import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
+import type { Language } from '#model/language.ts';
 import type { Field, Tone } from '#model/panels.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { MessageView, NodeView, View } from '#model/view.ts';
@@ -34,8 +35,12 @@ import { operationsText } from '#protocols/shared/transactions/node/operation-te
 import type { Operation, Reads } from '#protocols/shared/transactions/node/operations.ts';
 import { colourOf } from '#protocols/shared/transactions/node/placement.ts';
 import { threePhasePanels } from './panels.ts';
+import { threePhaseTopics } from './topics.ts';
 
-export function threePhaseView(strings: ThreePhaseStrings): View<State, Message, Durable, ThreePhaseObserved> {
+export function threePhaseView(
+  strings: ThreePhaseStrings,
+  language: Language,
+): View<State, Message, Durable, ThreePhaseObserved> {
   return viewOf({
     strings,
     commands: threePhaseCommands,
@@ -45,7 +50,9 @@ export function threePhaseView(strings: ThreePhaseStrings): View<State, Message,
       const titles: { readonly [name: string]: string } = strings.view.fields;
       return { ...seen, fields: seen.fields.map((field) => ({ ...field, name: titles[field.name] ?? field.name })) };
     },
-    panels: (moment, observed) => threePhasePanels(moment, observed, strings.view),
+    topics: threePhaseTopics,
+    panels: (moment, observed, _run, _spanMs, topics = threePhaseTopics([], moment.world, observed)) =>
+      threePhasePanels(moment, observed, topics, strings.view, language),
     main: { type: 'lanes', ...strings.view.panels.lanes },
     epochsRise: false,
   });

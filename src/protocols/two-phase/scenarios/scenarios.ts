@@ -144,10 +144,11 @@ const SPECS = {
     config: { cooperative: false },
     until: 1_200,
   },
-  'paxos-commit': { ...coordinatorCrash, config: { paxosCommit: true } },
+  'paxos-commit': { ...coordinatorCrash, config: { paxosCommit: true }, panels: ['acceptors'] },
   /** n1 has decided, but its messages are late: others assume that it has crashed. */
   'slow-coordinator-broken': without('backup-checks-committed', 'DecidedOnce', {
     also: ['slow-coordinator'],
+    panels: ['acceptors'],
     config: { paxosCommit: true },
     plan: `
       100ms request c1>n1 put x 1; put y 2; put z 3
@@ -158,6 +159,7 @@ const SPECS = {
   /** n4's vote takes so long that n2 takes over without it. */
   'late-vote-broken': without('acceptor-promise', 'DecidedOnce', {
     also: ['late-vote'],
+    panels: ['acceptors'],
     config: { paxosCommit: true },
     plan: `
       100ms request c1>n1 put x 1; put y 2; put z 3

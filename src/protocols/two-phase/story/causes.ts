@@ -4,7 +4,7 @@ import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isLinkOpen } from '#model/reach.ts';
 import type { World } from '#model/world.ts';
-import { operationOf } from '#protocols/shared/transactions/story/conclusion.ts';
+import { operationOf } from '#protocols/shared/transactions/node/placement.ts';
 import { claimsOf } from '#protocols/shared/kit/verify/claims.ts';
 import type { Durable, Message, Nodes, State } from '#protocols/two-phase/node/state.ts';
 import { commitConclusionStrings } from '#protocols/shared/transactions/strings/en-conclusion.ts';

@@ -91,6 +91,11 @@ export function takeoverLines({ names, paxos: strings }: TwoPhaseStoryStrings): 
       weight: 'result',
       same: (_, { node, world }) => [node, world.seq],
       say: ({ tid, no }, group) => strings.concludes(group.node, nameOf(tid, group), no),
+      quorum: ({ tid }, { was, moment, node, state: { env } }) => ({
+        nodes: [...(was.nodes[node]!.state?.takeovers[tid]?.accepted ?? []), moment.packet?.from ?? node],
+        need: acceptorQuorum(env),
+        of: acceptorsIn(env).length,
+      }),
     }),
   };
 }

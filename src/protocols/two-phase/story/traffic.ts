@@ -2,7 +2,8 @@
 import type { EndOfRun, Statement } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import { runningAmong } from '#model/reach.ts';
-import { operationOf, resultOf, type Transaction } from '#protocols/shared/transactions/story/conclusion.ts';
+import { operationOf } from '#protocols/shared/transactions/node/placement.ts';
+import { resultOf, type Transaction } from '#protocols/shared/transactions/story/conclusion.ts';
 import { commitConclusionStrings } from '#protocols/shared/transactions/strings/en-conclusion.ts';
 import type { Durable, Message, State } from '#protocols/two-phase/node/state.ts';
 import { blockedIn, stateOf } from '#protocols/two-phase/verify/doubt.ts';

@@ -89,7 +89,7 @@ const en = {
       coordinatorCrashes: 'n1 decides to commit, but crashes before any participant finds out.',
       blocked: 'The participants wait with their data locked.',
       heuristicDecision: 'An operator gives up waiting and forces n3 to abort.',
-      heuristicDamage: 'The decision was commit. x and z changed but y did not, and nothing repairs that.',
+      heuristicDamage: 'The decision was commit, but n3 has discarded its write of y, and nothing repairs that.',
     },
     saw: [
       'Databases let an operator decide, because waiting may be worse.',

@@ -130,9 +130,7 @@ export const englishView = {
   lanes: {
     tab: 'Transactions',
     empty: 'No transaction has begun yet.',
-    title: (name: string, tid: string, client: string, command: string) =>
-      `${name}${name === tid ? '' : ' (after a restart)'}: ${command}${tid.startsWith(client) ? '' : `, for ${client}`}`,
-    onlyTitle: (client: string, command: string) => `${client}’s transaction: ${command}`,
+    title: (client: string, command: string) => `${client}’s transaction: ${command}`,
     coordinating: 'coordinating',
     spans: {
       working: { label: 'working', text: 'is working on the transaction' },
@@ -143,10 +141,10 @@ export const englishView = {
     },
     mark: (kind: LaneMark['kind'], what: TimeMark['what'], coordinates: boolean) => {
       const name = what === 'readOnly' ? 'read-only' : what;
-      const record = kind === 'forced' || kind === 'unforced' || kind === 'lost';
+      if (kind === 'lost') return { label: `${name} record lost`, text: 'lost in a power failure' };
+      const record = kind === 'forced' || kind === 'unforced';
       const texts: { readonly [K in LaneMark['kind']]?: string } = {
         forced: coordinates && what === 'commit' ? 'the commit point' : '',
-        lost: 'lost in a power failure',
         damage: 'differs from the outcome',
         heuristic: name,
       };

@@ -3,9 +3,16 @@ import { defineStrings } from '#model/language.ts';
 
 export const twoPhaseStageStrings = defineStrings('two-phase-stage', {
   manually: 'by an operator',
+  votedNo: 'voted no',
+  counted: (voters: readonly string[]) => `yes from ${voters.join(', ')}`,
+  damage: 'wrong guess',
+  begunAgain: 'same id, second time',
+  noWork: 'nothing to commit',
+  voteLost: 'no record of its yes',
+  forgotten: 'has forgotten it',
   /** The messages of Paxos Commit. */
   prepare: 'promise?',
   promise: 'I promise',
-  accept: 'accept the votes?',
+  accept: { commit: 'accept all yes?', abort: 'accept a no?' },
   accepted: 'accepted',
 });

@@ -68,7 +68,8 @@ function copyOf(counts: Counts): Counts {
 export interface Timeline {
   readonly tid: TransactionId;
   readonly from: Millis;
-  readonly coordinator: NodeId;
+  /** The server that began it, followed by any that began it again. */
+  readonly coordinators: readonly NodeId[];
   /** The servers among which the keys are divided. */
   readonly owners: readonly NodeId[];
   /** When the coordinator restarted without a record of the undecided transaction, which aborts it. */
@@ -195,6 +196,7 @@ function touched(state: ServerState, before: ServerState): ReadonlySet<Transacti
 
 /** A mutable timeline, copied at most once per event. */
 interface Draft extends Timeline {
+  coordinators: readonly NodeId[];
   abandoned: Millis | null;
   over: Millis | null;
   readonly lanes: { [node: NodeId]: TimeLane };
@@ -214,26 +216,37 @@ interface Book {
   readonly isDecided: (tid: TransactionId) => boolean;
 }
 
-/** Starts a timeline. If the list is full, it replaces a finished timeline or else the oldest. */
+/** Starts a timeline. If the list is full, it replaces another one. */
 function begin(book: Book, tid: TransactionId, owners: readonly NodeId[]): void {
   const all = book.timelines;
   const again = open(book, tid);
   if (again !== null) {
     again.abandoned = null;
+    again.coordinators = withLast(again.coordinators, book.node);
     return;
   }
-  const spare = all.findIndex(({ over }) => over !== null);
   const fresh: Timeline = {
     tid,
     from: book.now,
-    coordinator: book.node,
+    coordinators: [book.node],
     owners,
     abandoned: null,
     over: null,
     lanes: {},
     counts: NO_COUNTS,
   };
-  book.timelines = [...(all.length < MOST.stories ? all : all.toSpliced(Math.max(0, spare), 1)), fresh];
+  book.timelines = [...(all.length < MOST.stories ? all : all.toSpliced(findSpare(all), 1)), fresh];
+}
+
+/** The index of the timeline that finished first, or else of the oldest, preferably without a server in doubt. */
+function findSpare(all: Timelines): number {
+  const earliest = all.reduce((time, { over }) => Math.min(time, over ?? Infinity), Infinity);
+  if (earliest < Infinity) return all.findIndex(({ over }) => over === earliest);
+  const isInDoubt = ({ spans }: TimeLane): boolean => spans.findLast(({ kind }) => kind !== 'down')?.kind === 'inDoubt';
+  return Math.max(
+    0,
+    all.findIndex(({ lanes }) => !Object.values(lanes).some(isInDoubt)),
+  );
 }
 
 /** Returns the timeline to write to, or null if it is no longer kept. */
@@ -241,8 +254,8 @@ function open(book: Book, tid: TransactionId): Draft | null {
   if (book.draft?.tid === tid) return book.draft;
   const at = book.timelines.findLastIndex((timeline) => timeline.tid === tid);
   if (at < 0) return null;
-  const { from, coordinator, owners, abandoned, over, lanes, counts } = book.timelines[at]!;
-  book.draft = { tid, from, coordinator, owners, abandoned, over, lanes: { ...lanes }, counts: copyOf(counts) };
+  const { from, coordinators, owners, abandoned, over, lanes, counts } = book.timelines[at]!;
+  book.draft = { tid, from, coordinators, owners, abandoned, over, lanes: { ...lanes }, counts: copyOf(counts) };
   book.timelines = book.timelines.with(at, book.draft);
   return book.draft;
 }
@@ -298,8 +311,8 @@ function crash(book: Book, written: ServerState['log'], kept: ServerState['log']
 function abandon(book: Book, { env, coordinating }: ServerState, hasOwnDisk: boolean): void {
   // With presumed commit and Paxos Commit, a transaction whose collecting record was lost may still commit.
   if (logsParticipants(env) && !(hasOwnDisk && ruleOn(env, 'force-collecting-record'))) return;
-  for (const { tid, coordinator } of book.timelines)
-    if (coordinator === book.node && coordinating[tid] === undefined && !book.isDecided(tid))
+  for (const { tid, coordinators } of book.timelines)
+    if (coordinators[0] === book.node && coordinating[tid] === undefined && !book.isDecided(tid))
       open(book, tid)!.abandoned ??= book.now;
 }
 
@@ -308,7 +321,7 @@ function see(book: Book, tid: TransactionId, state: ServerState, before: ServerS
   const lane = book.timelines.findLast((timeline) => timeline.tid === tid)?.lanes[book.node];
   const last = lane?.spans.at(-1);
   const present = presentIn(state, tid);
-  const kind = present ?? endingIn(state, tid);
+  const kind = present ?? endingIn(state, tid, lane);
   const ended = last === undefined ? lane === undefined : last.kind === 'committed' || last.kind === 'aborted';
   if (kind !== null && (last?.to === null || present !== null || !ended)) span(book, tid, kind);
   else if (last?.to === null && (before === null ? last.kind === 'down' : presentIn(before, tid) !== null))
@@ -335,7 +348,9 @@ function presentIn({ participating, coordinating, takeovers }: ServerState, tid:
 }
 
 /** The kind of span for a transaction's outcome at this node, or null if it has none. */
-function endingIn({ finished }: ServerState, tid: TransactionId): SpanKind | null {
-  const finish = lookup(finished, tid);
+function endingIn({ finished }: ServerState, tid: TransactionId, lane = EMPTY): SpanKind | null {
+  // Learning the real outcome does not undo a heuristic decision.
+  const learned = lookup(finished, tid);
+  const finish = learned && (lane.marks.find(({ kind }) => kind === 'heuristic')?.what ?? learned);
   return finish === 'commit' ? 'committed' : finish === 'abort' ? 'aborted' : null;
 }

@@ -6,7 +6,8 @@ import { runningServers } from '#protocols/shared/kit/verify/running.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import { waitOf } from '#protocols/shared/transactions/node/locks.ts';
 import { operationsText } from '#protocols/shared/transactions/node/operation-text.ts';
-import { blockedIn, inDoubtAbout } from '#protocols/two-phase/verify/doubt.ts';
+import type { Chart } from '#protocols/shared/transactions/view/lanes.ts';
+import { blockedIn } from '#protocols/two-phase/verify/doubt.ts';
 import { transactionOf, type KnownTransaction, type TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
 import { memoryOf, type TwoPhaseMoment, type TwoPhaseWorld } from '#protocols/two-phase/verify/records.ts';
 import type { Timeline } from '#protocols/two-phase/verify/timeline.ts';
@@ -21,50 +22,41 @@ import { outcomeOf } from './outcome.ts';
 /** Extra time after the end, so that the last marks are not drawn on the edge. */
 const MARGIN_MS: Millis = 20;
 
-export function lanesPanels({ world }: TwoPhaseMoment, observed: TwoPhaseObserved, strings: TwoPhaseStrings) {
+export function chartsOf(
+  { world }: TwoPhaseMoment,
+  observed: TwoPhaseObserved,
+  strings: TwoPhaseStrings,
+): readonly Chart[] {
   const { now } = world;
   const { lanes: says } = strings.view;
   const isPaxosCommit = runningServers(world).some(([, { env }]) => booleanSetting(env, 'paxosCommit'));
-  // The first panel is the main picture. A transaction that holds up a server stays there while later ones come and go.
-  const stuck = observed.timelines.filter((timeline) => isStuck(world, timeline));
-  return [...new Set([...stuck, ...observed.timelines.toReversed()])].flatMap((timeline): readonly LanesPanel[] => {
+  return observed.timelines.toReversed().flatMap((timeline) => {
     const known = transactionOf(observed, timeline.tid);
     if (known === undefined) return [];
     const { tid, coordinator, participants } = known;
     const lanes = [...new Set([coordinator, ...participants, ...Object.keys(timeline.lanes)])];
     const decided = outcomeOf(world, known, timeline);
     const command = commandLabel(operationsText(known.ops));
-    return [
-      {
-        type: 'lanes',
-        id: `lanes-${tid}`,
-        subject: isPaxosCommit ? undefined : tid,
-        tab: says.tab,
-        // An id is needed only to tell several transactions apart.
-        title:
-          observed.timelines.length === 1
-            ? says.onlyTitle(known.client, command)
-            : says.title(strings.epochText(known.number), tid, known.client, command),
-        from: timeline.from,
-        to: timeline.over === null ? now : Math.min(now, timeline.over + MARGIN_MS),
-        lanes: lanes.map((node) =>
-          laneOf(world, node, node === coordinator, participants.includes(node), timeline, strings.view),
-        ),
-        decision: decided && {
-          at: decided.at,
-          outcome: decided.outcome,
-          text: says.decision(decided.outcome, decided.by, decided.presumed),
-        },
-        ...standingOf(world, { ...known, outcome: decided?.outcome ?? null }, strings.view),
+    const panel: LanesPanel = {
+      type: 'lanes',
+      id: `lanes-${tid}`,
+      subject: isPaxosCommit ? undefined : tid,
+      tab: says.tab,
+      title: says.title(known.client, command),
+      from: timeline.from,
+      to: timeline.over === null ? now : Math.min(now, timeline.over + MARGIN_MS),
+      lanes: lanes.map((node) =>
+        laneOf(world, node, timeline.coordinators.includes(node), participants.includes(node), timeline, strings.view),
+      ),
+      decision: decided && {
+        at: decided.at,
+        outcome: decided.outcome,
+        text: says.decision(decided.outcome, decided.by, decided.presumed),
       },
-    ];
+      ...standingOf(world, { ...known, outcome: decided?.outcome ?? null }, strings.view),
+    };
+    return [{ tid, ops: known.ops, panel }];
   });
-}
-
-/** Whether a participant in doubt is blocked, or has waited so long that the outcome has been asked for. */
-function isStuck(world: TwoPhaseWorld, { tid, counts }: Timeline): boolean {
-  const env = runningServers(world)[0]?.[1].env;
-  return env !== undefined && (counts.asking > 0 ? inDoubtAbout : blockedIn)(world, env, tid).length > 0;
 }
 
 function laneOf(
@@ -147,7 +139,11 @@ function standingOf(
   const doubters = up.flatMap(([node, { env, participating }]): readonly Doubter[] => {
     const share = participating[tid];
     if (share?.phase !== 'prepared') return [];
-    return [{ node, blocked: blockedIn(world, env, tid).includes(node), why: obstacles(world, node, share) }];
+    // After a heuristic decision, the outcome that a server knows may not be the one that it has applied.
+    const why = obstacles(world, node, share).map((one) =>
+      one.why === 'knows' && one.node in heuristics ? { ...one, finish: null } : one,
+    );
+    return [{ node, blocked: blockedIn(world, env, tid).includes(node), why }];
   });
   const waiting = up.flatMap(([node, { locks, participating }]) => {
     const { keys, blockers } = waitOf(locks, tid);

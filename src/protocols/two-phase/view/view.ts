@@ -1,5 +1,6 @@
 /** The view of two-phase commit: which nodes coordinate, are in doubt or hold locks, and the message labels. */
 import { joinPhrases, joinSentences } from '#base/prose.ts';
+import type { Language } from '#model/language.ts';
 import type { Field } from '#model/panels.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { NodeView, View } from '#model/view.ts';
@@ -11,6 +12,7 @@ import { downNode, titled, viewOf } from '#protocols/shared/kit/view/view.ts';
 import { lockHolders, waitsFor } from '#protocols/shared/transactions/node/locks.ts';
 import { operationsText } from '#protocols/shared/transactions/node/operation-text.ts';
 import { numberIn } from '#protocols/shared/transactions/node/placement.ts';
+import { arrangeCharts } from '#protocols/shared/transactions/view/lanes.ts';
 import type { TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
 import { logOf, memoryOf, writtenOf, type TwoPhaseRecord } from '#protocols/two-phase/verify/records.ts';
 import { participationsOn } from '#protocols/two-phase/node/recovery.ts';
@@ -27,18 +29,23 @@ import type {
 import { twoPhaseCommands } from '#protocols/two-phase/text/commands.ts';
 import type { TwoPhaseStrings } from '#protocols/two-phase/strings/en.ts';
 import type { ViewStrings } from '#protocols/two-phase/strings/en-view.ts';
-import { lanesPanels, toneOf } from './lanes.ts';
+import { chartsOf, toneOf } from './lanes.ts';
 import { recordsText, tables } from './tables.ts';
+import { twoPhaseTopics } from './topics.ts';
 
-export function twoPhaseView(strings: TwoPhaseStrings): View<State, Message, Durable, TwoPhaseObserved> {
+export function twoPhaseView(
+  strings: TwoPhaseStrings,
+  language: Language,
+): View<State, Message, Durable, TwoPhaseObserved> {
   return viewOf({
     strings,
     commands: twoPhaseCommands,
     server: (record) => serverView(record, strings.view),
     message: (message) => messageView(message, strings),
     valueText: messageView.valueTextIn(strings.view),
-    panels: (moment, observed) => [
-      ...lanesPanels(moment, observed, strings),
+    topics: twoPhaseTopics,
+    panels: (moment, observed, _run, _spanMs, topics = twoPhaseTopics([], moment.world, observed)) => [
+      ...arrangeCharts(chartsOf(moment, observed, strings), topics, moment.world, language),
       ...tables(moment, observed, strings.view),
     ],
     main: { type: 'lanes', title: strings.view.lanes.tab, empty: strings.view.lanes.empty },

@@ -25,6 +25,6 @@ export interface Oracle<X = unknown> {
   hasDiverged?(evidence: Evidence): boolean;
   /** Compares the conclusion's sentences with the state at its event. */
   conclusion?(conclusion: Conclusion, evidence: Evidence): Iterable<Comparison>;
-  picture?(panel: Panel, evidence: Evidence): Iterable<Comparison>;
-  badge?(badge: Badge, evidence: Evidence): Iterable<Comparison>;
+  picture?(panel: Panel, evidence: Evidence, companions: readonly Panel[]): Iterable<Comparison>;
+  badge?(badge: Badge, evidence: Evidence, picture: Panel): Iterable<Comparison>;
 }

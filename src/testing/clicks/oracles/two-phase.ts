@@ -79,6 +79,15 @@ function hasAborted(world: World, tid: string): boolean {
   return state !== null && (state.coordinating[tid]?.phase ?? 'aborted') === 'aborted';
 }
 
+/** Whether a node has acted on the transaction in the latest round of the protocol, or since. */
+function isInLatestRound({ leg: { story, branch }, world }: Evidence, tid: string): boolean {
+  const round = story.reading.whole(branch).findLast(({ kind, to }) => kind !== 'fault' && to <= world.seq);
+  return branch.moments
+    .slice(round?.from, world.seq + 1)
+    .flatMap(({ effects }) => effects)
+    .some((one) => (one.type === 'note' ? one.with['tid'] === tid : one.type === 'reply' && one.op === tid));
+}
+
 export const twoPhaseOracle: Oracle<TwoPhaseExpectation> = {
   quietMs: () => PATIENCE_MS,
   hasTakenEffect: ({ op }, evidence) =>
@@ -105,15 +114,17 @@ export const twoPhaseOracle: Oracle<TwoPhaseExpectation> = {
     'non-blocking': wasBlocked(evidence),
   }),
 
-  *picture(panel, evidence) {
+  *picture(panel, evidence, companions) {
     const tids = Object.keys(decisionsBy(evidence));
     const isInDoubt = (one: string): boolean =>
       PARTICIPANTS.some((node) => phaseOf(evidence.world, node, one) === 'prepared');
-    // An earlier transaction must be shown while it is blocked, and may be while a participant is in doubt about it.
+    // An earlier transaction may come first only if the round is about it, or a participant is in doubt about it.
     const earlier = tids.find(
-      (one) => blockedIn(evidence, evidence.world).includes(one) || (panel.id === `lanes-${one}` && isInDoubt(one)),
+      (one) => panel.id === `lanes-${one}` && (isInDoubt(one) || isInLatestRound(evidence, one)),
     );
     const tid = earlier ?? tids.at(-1);
+    for (const one of blockedIn(evidence, evidence.world))
+      yield [`the blocked ${one} is shown`, [panel, ...companions].some(({ id }) => id === `lanes-${one}`), true];
     yield ['the transaction', panel.type === 'lanes' ? panel.id : undefined, tid && `lanes-${tid}`];
     if (panel.type !== 'lanes' || tid === undefined) return;
     yield ['it is blocked', panel.blocked, blockedIn(evidence, evidence.world).includes(tid)];
@@ -132,9 +143,9 @@ export const twoPhaseOracle: Oracle<TwoPhaseExpectation> = {
       ];
   },
 
-  *badge({ node, values, detail }, evidence) {
+  *badge({ node, values, detail }, evidence, picture) {
     const { world } = evidence;
-    const tid = Object.keys(decisionsBy(evidence)).at(-1) ?? '';
+    const tid = Object.keys(decisionsBy(evidence)).find((one) => picture.id === `lanes-${one}`) ?? '';
     const { store = {}, finished = [] } = storedAt<ServerDurable | null>(world, node) ?? {};
     const settled = values.filter(({ state }) => state === 'settled').map(({ text }) => text);
     yield ['the values', settled, Object.entries(store).map(([key, value]) => `${key} = ${value}`)];

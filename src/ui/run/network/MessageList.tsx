@@ -9,7 +9,7 @@ import type { ChoiceOf } from '#model/choice.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { Packet } from '#model/world.ts';
 import { useNow, type Now } from '#ui/run/now.ts';
-import { useStageView } from '#ui/run/stage-view.ts';
+import { useNarratedStageView } from '#ui/run/stage-view.ts';
 import { isManualStep, type Flight } from '#ui/run/stage/messages/flight.ts';
 import { captionOf, isReply, keyOfFlight, withFate } from '#ui/run/stage/messages/pills.ts';
 import { epochName } from '#ui/run/stage/names.ts';
@@ -69,7 +69,7 @@ interface InboxesProps {
 function Inboxes({ flights, syncs, now }: InboxesProps) {
   const state = useLab().store.getState();
   const strings = useStrings(networkStrings);
-  const stage = { view: useView(), stageView: useStageView(), strings: useStrings(stageStrings) };
+  const stage = { view: useView(), stageView: useNarratedStageView(), strings: useStrings(stageStrings) };
   const protocolStrings = useProtocolStrings();
   const [limit, setLimit] = useState(PAGE_ROWS);
   if (flights.length + syncs.length === 0) return null;

@@ -37,9 +37,10 @@ interface Props {
 
 export function PluginPanel({ panel, titled, explained, isMain = false }: Props) {
   if (panel.type === 'logs' && !titled) return <LogGrid panel={panel} explained={explained} isMain={isMain} />;
+  const hasOwnHeading = panel.type === 'lanes' && panel.identity !== undefined;
   return (
     <section>
-      {titled && (
+      {titled && !hasOwnHeading && (
         <h2 className={styles.heading}>
           <GlossaryLabel label={panel.title} />
         </h2>

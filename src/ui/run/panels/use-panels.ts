@@ -4,18 +4,19 @@ import type { Panel } from '#model/panels.ts';
 import type { View } from '#model/view.ts';
 import type { Moment } from '#model/world.ts';
 import { useNow } from '#ui/run/now.ts';
-import { useRound } from '#ui/run/use-round.ts';
+import { useRound, useTopics } from '#ui/run/use-round.ts';
 import { useLabState, useView } from '#ui/shared/use-lab.ts';
 
 /** The latest result of each view. Several components ask for the same event, and a long log is costly to describe. */
 type Cache = WeakMap<View, Source & { readonly panels: readonly Panel[] }>;
-type Source = { readonly moment: Moment; readonly observed: unknown };
+type Source = { readonly moment: Moment; readonly observed: unknown; readonly topics?: string | undefined };
 const latest: Cache = new WeakMap();
 const beforeRound: Cache = new WeakMap();
 
 function reuse(cache: Cache, view: View, source: Source, describe: () => readonly Panel[]): readonly Panel[] {
   const known = cache.get(view);
-  if (known?.moment === source.moment && known.observed === source.observed) return known.panels;
+  if (known?.moment === source.moment && known.observed === source.observed && known.topics === source.topics)
+    return known.panels;
   const panels = describe();
   cache.set(view, { ...source, panels });
   return panels;
@@ -27,7 +28,9 @@ export function usePanels(): readonly Panel[] {
   const language = useLabState((state) => state.language);
   const { moment, checkState, branch, cursor } = useNow();
   const { observed } = checkState;
-  return reuse(latest, view, { moment, observed }, () => panelsOf(branch, cursor, language));
+  const topics = useTopics();
+  const source = { moment, observed, topics: topics?.join() };
+  return reuse(latest, view, source, () => panelsOf(branch, cursor, language, { topics }));
 }
 
 /**

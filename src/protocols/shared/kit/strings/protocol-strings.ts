@@ -4,7 +4,7 @@
  */
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ProtocolStrings, Explanation } from '#model/protocol-strings.ts';
-import { inEachLanguage, type Localized } from '#model/language.ts';
+import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
 import type { RuleId, Setting, Params } from '#model/protocol.ts';
 import type { ClientStrings } from '#protocols/shared/client/strings/en.ts';
 
@@ -62,10 +62,10 @@ export interface StringsOf<A extends ProtocolVocabulary> extends Pick<
 /** Builds a plugin's views and strings for each language. */
 export function stringsAndViews<A extends ProtocolVocabulary, V>(
   strings: Localized<StringsOf<A>>,
-  view: (strings: StringsOf<A>) => V,
+  view: (strings: StringsOf<A>, language: Language) => V,
 ): { readonly views: Localized<V>; readonly strings: ProtocolPlugin['strings'] } {
   return {
-    views: inEachLanguage((language) => view(strings[language])),
+    views: inEachLanguage((language) => view(strings[language], language)),
     strings: inEachLanguage((language) => withDefaultStrings(strings[language])),
   };
 }

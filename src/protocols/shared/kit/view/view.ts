@@ -16,6 +16,7 @@ interface Parts<S, M, D, G> extends Pick<
   | 'message'
   | 'valueText'
   | 'panels'
+  | 'topics'
   | 'main'
   | 'decision'
   | 'asksAboutElections'

@@ -3,7 +3,7 @@
  */
 import { filtered } from '#base/copies.ts';
 import { rememberLatest } from '#base/latest.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { NodeId, OpId } from '#model/protocol.ts';
 import { LIMITS } from '#model/world.ts';
 import type { Operation } from './operations.ts';
 
@@ -61,6 +61,11 @@ export function requestOf(tid: string): { readonly client: NodeId; readonly seq:
   return dot < 0
     ? { client: tid, seq: 0 }
     : { client: tid.slice(0, dot), seq: Number.parseInt(tid.slice(dot + 1), 10) };
+}
+
+export function operationOf({ tid }: { readonly tid: string }): OpId {
+  const { client, seq } = requestOf(tid);
+  return `${client}.${seq}`;
 }
 
 /**

@@ -2,11 +2,11 @@
 import { groupBy } from '#base/maps.ts';
 import { ranked, type EndOfRun, type Statement, type Summary } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
-import type { NodeId, OpId, Plain } from '#model/protocol.ts';
+import type { NodeId, Plain } from '#model/protocol.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
 import { isTransaction, readsOnly, type TransactionId } from '#protocols/shared/transactions/node/operations.ts';
-import { requestOf } from '#protocols/shared/transactions/node/placement.ts';
-import { commitConclusionStrings } from '#protocols/shared/transactions/strings/en-conclusion.ts';
+import { operationOf } from '#protocols/shared/transactions/node/placement.ts';
+import { commitConclusionStrings, type Which } from '#protocols/shared/transactions/strings/en-conclusion.ts';
 
 type Decision = 'commit' | 'abort';
 type Nodes = readonly NodeId[];
@@ -28,35 +28,39 @@ export function resultOf({ outcomes }: Transaction): Decision | 'open' | 'mixed'
   return outcomes.size > 1 ? 'mixed' : ([...outcomes][0] ?? 'open');
 }
 
-export function operationOf({ tid }: Pick<Transaction, 'tid'>): OpId {
-  const { client, seq } = requestOf(tid);
-  return `${client}.${seq}`;
-}
-
 const isWrite = (command: Plain): boolean => isTransaction(command) && !readsOnly(command.ops);
 
 export function nameTransaction(command: Plain, text: string, language: Language): string | null {
   return isWrite(command) ? commitConclusionStrings[language].transaction(text) : null;
 }
 
-/** Tells the latest split outcome and the last transaction. `causeOf` says why one was split or aborted. */
+/**
+ * Tells the latest split outcome, the `straggler` that ended after the last transaction, and that last one. `causeOf` says
+ * why one was split or aborted.
+ */
 export function tellOutcomes(
   end: EndOfRun,
   transactions: readonly Transaction[],
+  straggler: TransactionId | undefined,
   causeOf: (transaction: Transaction) => string | null,
   language: Language,
 ): readonly Statement[] {
   if (transactions.length === 0) return ranked('state', [commitConclusionStrings[language].none]);
-  const told = new Set([transactions.findLast((one) => resultOf(one) === 'mixed'), transactions.at(-1)]);
+  const told = new Set([
+    transactions.findLast((one) => resultOf(one) === 'mixed'),
+    transactions.find(({ tid }) => tid === straggler),
+    transactions.at(-1),
+  ]);
+  const which = (one: Transaction): Which =>
+    transactions.length === 1 ? 'only' : one === transactions.at(-1) ? 'last' : 'earlier';
   // Beside a later request that began no transaction, a bare "is committed" would seem to be about that request.
   const isOutdated = (one: Transaction): boolean =>
+    one.tid !== straggler &&
     resultOf(one) === 'commit' &&
     end.lastRequest?.returned?.outcome === 'unknown' &&
     end.lastRequest.invoked.seq > one.began;
   return [...told].flatMap((one) =>
-    one === undefined || isOutdated(one)
-      ? []
-      : [tellOutcome(end, one, transactions.length === 1, causeOf(one), language)],
+    one === undefined || isOutdated(one) ? [] : [tellOutcome(end, one, which(one), causeOf(one), language)],
   );
 }
 
@@ -76,7 +80,7 @@ function causeOfSilence(
 function tellOutcome(
   end: EndOfRun,
   transaction: Transaction,
-  isOnly: boolean,
+  which: Which,
   cause: string | null,
   language: Language,
 ): Statement {
@@ -98,8 +102,8 @@ function tellOutcome(
   }
   const text =
     result === 'commit'
-      ? strings.headlines.commit(isOnly, [...transaction.appliedBy])
-      : strings.headlines[result](isOnly, result === 'open' ? causeOfSilence(end, transaction, language) : cause);
+      ? strings.headlines.commit(which, [...transaction.appliedBy])
+      : strings.headlines[result](which, result === 'open' ? causeOfSilence(end, transaction, language) : cause);
   const operation = end.operations.find((one) => one.op === op);
   // The lab's own sentence about a read has its result.
   if (result === 'commit' && operation !== undefined && !isWrite(operation.command)) return { rank: 'detail', text };

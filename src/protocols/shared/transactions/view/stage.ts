@@ -10,7 +10,6 @@ import {
   type Reads,
   type Store,
 } from '#protocols/shared/transactions/node/operations.ts';
-import type { CommitStrings } from '#protocols/shared/transactions/strings/stage.ts';
 
 /** Formats operations as a label, such as "x = 1, y = 2". */
 export function operationsLabel(words: SharedStageStrings, ops: readonly Operation[]): Label {
@@ -45,36 +44,4 @@ function readsLabel({ client, value, empty }: SharedStageStrings, result: Plain)
 /** What a transaction will write if it commits. Until then its keys are locked. */
 export function lockedWrites(words: SharedStageStrings, writes: Store): readonly ShownValue[] {
   return storeValues(words, writes, 'pending').map((value) => ({ ...value, icon: 'lock' }));
-}
-
-/** How the latest transaction has ended at a server. */
-interface Ending {
-  readonly outcome: 'commit' | 'abort';
-  readonly ops: readonly Operation[];
-  /** The operations on this server's keys. */
-  readonly share: readonly Operation[];
-}
-
-/**
- * A server's values and pending writes, followed by a badge with the outcome. Beside a value from another transaction,
- * the badge names its own operations, so that it is not read as the fate of that value.
- */
-export function valuesWithOutcome(
-  words: SharedStageStrings,
-  strings: CommitStrings,
-  store: Store,
-  pending: readonly Store[],
-  ending: Ending | null,
-): readonly ShownValue[] {
-  const locked = pending.flatMap((writes) => lockedWrites(words, writes));
-  const values = [...storeValues(words, store), ...locked];
-  if (ending === null) return values;
-  const { outcome, ops, share } = ending;
-  const isOwn = ([key, value]: readonly [string, string]): boolean =>
-    outcome === 'commit' &&
-    share.some((one) => one.key === key && (one.op === 'add' || (one.op === 'put' && one.value === value)));
-  const word = strings.outcomes[outcome];
-  const isClear = locked.length === 0 && Object.entries(store).every(isOwn);
-  const text = isClear ? word : strings.outcomeOf(word, operationsLabel(words, share.length > 0 ? share : ops).text);
-  return [...values, { text, state: 'plain', icon: outcome === 'commit' ? 'yes' : 'no' }];
 }

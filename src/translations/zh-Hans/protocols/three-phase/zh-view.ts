@@ -122,7 +122,7 @@ export const chineseView = {
     attempt: '最近一次尝试',
   },
   lanes: {
-    title: (tid, command) => zh`${tid ?? '事务'}：${command}`,
+    title: (command) => zh`事务：${command}`,
     span: (letter, status) =>
       status === 'down'
         ? zh`日志显示它处于${theState(letter)}`

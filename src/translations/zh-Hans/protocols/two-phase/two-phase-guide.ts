@@ -74,7 +74,7 @@ export const table = translate<typeof twoPhaseGuideStrings>('twoPhaseGuide', {
       coordinatorCrashes: 'n1 决定提交，但还没有参与者得知，它就崩溃了。',
       blocked: '参与者只能持有锁继续等待。',
       heuristicDecision: '运维人员不再等待，强制 n3 中止。',
-      heuristicDamage: '实际的决定是提交。x 和 z 变了，y 却没变，而且不会自动修复。',
+      heuristicDamage: '实际的决定是提交，但 n3 已丢弃对 y 的写入，而且不会自动修复。',
     },
     saw: ['数据库允许运维人员做决定，因为一直等下去可能更糟。', '运维人员无从知道自己猜得对不对。'],
     next: { heuristicRight: '同样的崩溃，这次猜对了', paxosCommit: '同样的崩溃，却不会阻塞' },

@@ -3,8 +3,15 @@ import type { twoPhaseStageStrings } from '#protocols/two-phase/strings/stage.ts
 
 export const table = translate<typeof twoPhaseStageStrings>('two-phase-stage', {
   manually: '运维人员决定',
+  votedNo: '已投反对票',
+  counted: (voters) => `赞成票：${voters.join('、')}`,
+  damage: '猜错了',
+  begunAgain: '同一编号，再次开始',
+  noWork: '没有可提交的内容',
+  voteLost: '没有赞成票的记录',
+  forgotten: '已忘记该事务',
   prepare: '能承诺吗？',
   promise: '我承诺',
-  accept: '接受投票吗？',
+  accept: { commit: '接受全部赞成？', abort: '接受反对票？' },
   accepted: '已接受',
 });

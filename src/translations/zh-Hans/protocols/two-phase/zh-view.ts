@@ -130,9 +130,7 @@ export const chineseView = {
   lanes: {
     tab: '事务',
     empty: '还没有事务开始。',
-    title: (name, tid, client, command) =>
-      zh`${name}${name === tid ? '' : '（重启后）'}：${command}${tid.startsWith(client) ? '' : zh`，来自 ${client}`}`,
-    onlyTitle: (client, command) => zh`${client} 的事务：${command}`,
+    title: (client, command) => zh`${client} 的事务：${command}`,
     coordinating: '协调中',
     spans: {
       working: { label: '执行中', text: '正在处理该事务' },
@@ -145,7 +143,7 @@ export const chineseView = {
       const name = NAMES[what];
       if (kind === 'heuristic') return { label: '启发式', text: name };
       if (kind === 'damage') return { label: '不一致', text: '与实际结果不同' };
-      if (kind === 'lost') return { label: name, text: '因断电而丢失' };
+      if (kind === 'lost') return { label: zh`${name} 记录丢失`, text: '因断电而丢失' };
       return { label: name, text: kind === 'forced' && coordinates && what === 'commit' ? '提交点' : '' };
     },
     decision: (outcome, by, presumed) =>

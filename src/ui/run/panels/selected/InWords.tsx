@@ -9,7 +9,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { valueInPageNotation } from '#app/plugins/page-notation.ts';
 import { useNow } from '#ui/run/now.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
-import { useStageView } from '#ui/run/stage-view.ts';
+import { useNarratedStageView } from '#ui/run/stage-view.ts';
 import { useLabState, useProtocolStrings, useStrings, useView } from '#ui/shared/use-lab.ts';
 import type { FieldWithChange } from './changed.ts';
 import { Fields } from './Parts.tsx';
@@ -68,7 +68,7 @@ export function NodeInWords({ node, tables }: { readonly node: NodeId; readonly 
   const { world, branch, checkState } = useNow();
   const record = world.nodes[node]!;
   const { role, epoch, badges, holds } = useView().node(record, node);
-  const stage = useStageView();
+  const stage = useNarratedStageView();
   const summary = branch.scenario.servers.includes(node) ? stage.server(record, node, checkState.observed) : null;
   const isInTable = tables.some(
     (table) => table.type === 'table' && STORE_TABLES.has(table.id) && table.rows.some((row) => row.node === node),

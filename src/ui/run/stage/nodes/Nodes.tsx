@@ -13,7 +13,7 @@ import { hasNotStarted } from '#ui/run/stage/names.ts';
 import stage from '#ui/run/stage/stage.module.css';
 import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 import { chunkFill, chunkStroke } from '#ui/shared/theme/chunk-colours.ts';
-import { paletteColour } from '#app/plugins/epoch-colours.ts';
+import { epochInk, paletteColour } from '#app/plugins/epoch-colours.ts';
 import { Arc } from './Arc.tsx';
 import { ICON_WIDTH, inParts, type Chip } from './chips.ts';
 import { tagWidthOf, type Figure } from './figures.ts';
@@ -57,6 +57,7 @@ export function NodeMark(props: Props & Cursor & { readonly isHidden: boolean })
         data-status={record.status}
         data-state={card?.main?.state}
         data-coloured={colour !== null}
+        data-epoch={summary.epoch}
         data-hidden={isHidden || undefined}
         role="button"
         tabIndex={tabbable === key ? 0 : -1}
@@ -204,10 +205,10 @@ const ICONS = { lock: Lock, yes: Check, no: X };
 
 /** Values take the colour of their node. If it has none, colour is free to tell values apart. */
 function ValueChip({ chip, hasOwnColour }: { readonly chip: Chip; readonly hasOwnColour: boolean }) {
-  const { left, right, top, bottom, text, state, colour, digest, icon, fontSize } = chip;
+  const { left, right, top, bottom, text, state, colour, epoch, digest, icon, fontSize } = chip;
   const Icon = icon === undefined ? null : ICONS[icon];
   const y = (top + bottom) / 2;
-  const own = hasOwnColour ? paletteColour(colour) : undefined;
+  const own = epoch !== undefined ? epochInk(epoch) : hasOwnColour ? paletteColour(colour) : undefined;
   const color = digest === undefined ? own : (state === 'settled' ? chunkFill : chunkStroke)(digest);
   return (
     <g data-state={state} data-chunk={digest} style={{ color }}>

@@ -82,6 +82,7 @@ export function tintOf(id: NodeId, { now, view, stageView }: Pick<Viewpoint, 'no
     return { id, summary, colour: colourOf(summary, lookOfNode(view, record, id), view) };
   }
   const summary = stageView.client?.(record, id, now.checkState.observed) ?? { values: [] };
+  if (summary.epoch != null) return { id, summary, colour: epochColour(summary.epoch) };
   return { id, summary, colour: summary.colour == null ? null : paletteColour(summary.colour) };
 }
 
@@ -239,7 +240,9 @@ function troublesOf({ error, clock }: NodeRecord, strings: StageStrings): readon
   return [error ?? '', clock.rate === 1 ? '' : strings.clock(clock.rate)];
 }
 
-function colourOf({ colour, isInCharge }: NodeSummary, { epoch, tone }: NodeView, view: View): string | null {
+function colourOf(summary: NodeSummary, { epoch, tone }: NodeView, view: View): string | null {
+  const { colour, isInCharge } = summary;
+  if (summary.epoch !== undefined) return summary.epoch === null ? null : epochColour(summary.epoch);
   if (colour !== undefined) return colour === null ? null : paletteColour(colour);
   if (view.coloursMeanServers === true) return null;
   if ((epoch ?? 0) > 0) return epochColour(epoch);

@@ -5,16 +5,17 @@ import type { commitConclusionStrings } from '#protocols/shared/transactions/str
 import { assignmentList, nodeList, writeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { quoteChinese, zh } from '#translations/zh-Hans/zh-text.ts';
 
+const SUBJECTS = { only: '事务', last: '最后一个事务', earlier: '较早的事务' };
 const because = (cause: string | null): string => (cause === null ? '' : zh`，因为 ${cause}`);
 
 export const table = translate<typeof commitConclusionStrings>('commit-conclusion', {
   transaction: (command) => `事务（${assignmentList(assignmentsIn(command) ?? [command])}）`,
   none: '还没有事务开始。',
   headlines: {
-    commit: (isOnly, applied) =>
-      zh`${isOnly ? '事务' : '最后一个事务'}已提交${applied.length === 0 ? '' : zh`，${nodeList(applied)} 已应用`}。`,
-    abort: (isOnly, cause) => zh`${isOnly ? '事务' : '最后一个事务'}已中止${because(cause)}。`,
-    open: (isOnly, cause) => zh`${isOnly ? '事务' : '最后一个事务'}尚未决定${because(cause)}。`,
+    commit: (which, applied) =>
+      zh`${SUBJECTS[which]}已提交${applied.length === 0 ? '' : zh`，${nodeList(applied)} 已应用`}。`,
+    abort: (which, cause) => zh`${SUBJECTS[which]}已中止${because(cause)}。`,
+    open: (which, cause) => zh`${SUBJECTS[which]}尚未决定${because(cause)}。`,
   },
   split: (committed, aborted, cause) =>
     withCause(

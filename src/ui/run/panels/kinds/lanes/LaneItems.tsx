@@ -51,7 +51,7 @@ export function LaneMarks({ panelId, lane, number, place, top, to, x, width, bef
     <g transform={`translate(0 ${top})`} role="list" aria-label={strings.lane(node, role)} data-lane={number}>
       {spans.map((span, index) => (
         <Stretch
-          key={`${span.from} ${span.kind}`}
+          key={`${span.from} ${span.kind} ${index}`}
           node={node}
           span={span}
           to={to}
@@ -133,7 +133,7 @@ function Stretch({ node, span, to, x, y, height, fresh, explained, line, stop }:
     until !== null,
     text,
   );
-  const texts = kind === 'inDoubt' && end > from ? [`${label} ${took}`, label] : [label];
+  const texts = kind === 'inDoubt' && end > from && !span.lock ? [`${label} ${took}`, label] : [label];
   const [start, finish] = clearOf(left, right, line);
   const isLarge = height >= TALL_BAR_PX && labelIn(finish - start, [label], LARGE_LETTER_PX) === label;
   const shown = labelIn(finish - start, texts, isLarge ? LARGE_LETTER_PX : undefined);
@@ -143,6 +143,7 @@ function Stretch({ node, span, to, x, y, height, fresh, explained, line, stop }:
       <rect
         className={styles.span}
         data-kind={kind}
+        data-lock={span.lock}
         data-explained={explained || undefined}
         data-fresh={fresh || undefined}
         {...{ x: left + 2, y: y + 1, width, height: height - 2, rx: Math.min(8, height / 4, width / 2) }}

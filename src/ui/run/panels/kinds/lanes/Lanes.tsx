@@ -3,7 +3,8 @@
  * The main picture gives every phase room for its name. With the legend, the axis is true to scale and has a ruler.
  */
 import { scaleLinear, type ScaleLinear } from 'd3';
-import { useRef, useState } from 'react';
+import { Fragment, useRef, useState } from 'react';
+import { epochColour } from '#app/plugins/epoch-colours.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { LaneMark, LanesPanel } from '#model/panels.ts';
 import { measureStrings } from '#ui/shared/format/strings/en.ts';
@@ -14,7 +15,7 @@ import { RowName } from '#ui/run/panels/kinds/parts/RowName.tsx';
 import { bySide } from '#app/run/sides.ts';
 import { Tear } from '#ui/run/panels/kinds/parts/Tear.tsx';
 import { kindStrings } from '#ui/run/panels/kinds/strings/en.ts';
-import { usePanelBeforeRound } from '#ui/run/panels/use-panels.ts';
+import { usePanelBeforeRound, usePanels } from '#ui/run/panels/use-panels.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
 import { useTip } from '#ui/shared/tips/use-tip.ts';
@@ -24,7 +25,7 @@ import { conclusionOf } from './conclusion.ts';
 import { LaneMarks, type Scale } from './LaneItems.tsx';
 import styles from './Lanes.module.css';
 import { LanesLegend } from './LanesLegend.tsx';
-import { endOf, heightOf, layoutLanes, lengthOf, phaseAxis, roomOnRuler } from './layout.ts';
+import { endOf, fitStack, heightOf, layoutLanes, lengthOf, phaseAxis, roomOnRuler } from './layout.ts';
 
 /** The height above the lanes for the decision's label and the ruler, in px. */
 const HEAD_PX = 38;
@@ -48,61 +49,88 @@ interface Props {
 
 export function Lanes({ panel, explained, isMain }: Props) {
   const { lanes: strings } = useStrings(kindStrings);
-  const { title } = panel;
-  const to = endOf(panel);
   const detailed = explained || !isMain;
+  const companions = usePanels().filter(
+    (one): one is LanesPanel => isMain && one.type === 'lanes' && !!one.isCompanion,
+  );
+  const room = useRef<HTMLDivElement>(null);
+  const stack = fitStack(panel, companions, useSize(room)?.height ?? 0);
+  const isStacked = stack.length > 1;
+  const tip = useTip();
+  return (
+    <div className={styles.panel} data-main={isMain || undefined} {...tip.handlers}>
+      <div ref={room} className={styles.room} />
+      {stack.map((one, index) => (
+        <Fragment key={index}>
+          {one.identity && (
+            <h2 key={one.title} className={styles.heading} title={one.title}>
+              <b style={{ color: epochColour(one.identity.epoch) }}>{one.identity.name}</b> · {one.identity.command}
+            </h2>
+          )}
+          <Figure panel={one} {...{ detailed, isMain, isStacked }} />
+        </Fragment>
+      ))}
+      <Concluded {...conclusionOf(panel, detailed, strings.headlines)} />
+      {explained && <LanesLegend />}
+      <LaterTip tip={tip} />
+    </div>
+  );
+}
+
+interface FigureProps extends Omit<Props, 'explained'> {
+  readonly detailed: boolean;
+  /** It shares the main picture with other transactions. */
+  readonly isStacked: boolean;
+}
+
+function Figure({ panel, detailed, isMain, isStacked }: FigureProps) {
+  const { title, identity, decision } = panel;
+  const to = endOf(panel);
   const { links } = useNow().world;
   const sides = bySide(panel.lanes, isMain ? links : {});
-  // In a small window, the locks on the stage are enough.
-  const hasLocks = !useSmallWindow() || detailed;
+  // Where room is short, the locks on the stage and in the bars are enough.
+  const hasLocks = !useSmallWindow() && !isStacked;
   const lanes = sides.map(({ row }) => ({
     ...row,
-    locks: hasLocks ? row.locks : [],
+    locks: row.locks.filter(({ state }) => detailed || (hasLocks && state === 'held')),
     marks: row.marks.filter(({ kind }) => detailed || INCIDENTS.has(kind)),
   }));
   const before = usePanelBeforeRound(panel, isMain);
   const frame = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(frame) ?? { width: 300, height: 0 };
-  const tip = useTip();
-  const isLow = !detailed && height < HEAD_PX + lanes.length * LANE_PX;
-  const head = detailed ? HEAD_PX : LOW_HEAD_PX;
+  const isLow = !detailed && (isStacked || height < HEAD_PX + lanes.length * LANE_PX);
+  const head = detailed ? HEAD_PX : isStacked && decision === null ? 0 : LOW_HEAD_PX;
   const places = layoutLanes(lanes, to, isMain ? height - head : lanes.length * LANE_PX);
   const minHeight = isMain ? head + heightOf(layoutLanes(lanes, to, 0)) : head + heightOf(places);
+  const style = {
+    minHeight: `max(${minHeight}px, ${head}px + ${lanes.length} * var(--low-row, 0px))`,
+    flex: `${lanes.length} 1 ${head}px`,
+    '--transaction': identity && epochColour(identity.epoch),
+  };
   return (
-    <div className={styles.panel} {...tip.handlers}>
-      <figure
-        className={styles.figure}
-        style={{ minHeight: `max(${minHeight}px, ${head}px + ${lanes.length} * var(--low-row, 0px))` }}
-        aria-label={title}
-        data-low={isLow || undefined}
-        data-facts
-      >
-        {lanes.map(({ node, role, tone }, index) => {
-          const { top, bar, barHeight } = places[index]!;
-          return (
-            <div key={node} className={styles.name} style={{ top: head + top + bar, height: barHeight }}>
-              <RowName node={node} tone={tone} epoch={null}>
-                {role}
-              </RowName>
+    <figure className={styles.figure} style={style} aria-label={title} data-low={isLow || undefined} data-facts>
+      {lanes.map(({ node, role, tone }, index) => {
+        const { top, bar, barHeight } = places[index]!;
+        return (
+          <div key={node} className={styles.name} style={{ top: head + top + bar, height: barHeight }}>
+            <RowName node={node} tone={tone} epoch={null}>
+              {role}
+            </RowName>
+          </div>
+        );
+      })}
+      <div ref={frame} className={styles.frame}>
+        <Chart {...{ before, places, head, width, detailed }} panel={{ ...panel, lanes, to }} />
+      </div>
+      {places.map(
+        ({ top }, index) =>
+          sides[index]!.isTorn && (
+            <div key={top} className={styles.torn} style={{ top: head + top - 4 }}>
+              <Tear />
             </div>
-          );
-        })}
-        <div ref={frame} className={styles.frame}>
-          <Chart {...{ before, places, head, width, detailed }} panel={{ ...panel, lanes, to }} />
-        </div>
-        {places.map(
-          ({ top }, index) =>
-            sides[index]!.isTorn && (
-              <div key={top} className={styles.torn} style={{ top: head + top - 4 }}>
-                <Tear />
-              </div>
-            ),
-        )}
-      </figure>
-      <Concluded {...conclusionOf(panel, detailed, strings.headlines)} />
-      {explained && <LanesLegend />}
-      <LaterTip tip={tip} />
-    </div>
+          ),
+      )}
+    </figure>
   );
 }
 

@@ -1,11 +1,18 @@
 /** The headline and the sentences below the lanes of a transaction. */
+import { withLabel } from '#base/prose.ts';
 import type { Conclusion, LanesPanel, Span } from '#model/panels.ts';
 
 type Standing = 'split' | 'blocked' | 'open' | 'commit' | 'abort';
 
 /** Unless the picture is `detailed`, only the first statement and those about damage are included, without sources. */
 export function conclusionOf(
-  { lanes, blocked = false, decision, lines }: Pick<LanesPanel, 'lanes' | 'blocked' | 'decision' | 'lines'>,
+  {
+    lanes,
+    blocked = false,
+    decision,
+    lines,
+    identity,
+  }: Pick<LanesPanel, 'identity' | 'lanes' | 'blocked' | 'decision' | 'lines'>,
   detailed: boolean,
   headlines: { readonly [standing in Standing]: string },
 ): Conclusion {
@@ -14,7 +21,7 @@ export function conclusionOf(
   const standing = has('committed') && has('aborted') ? 'split' : blocked ? 'blocked' : (decision?.outcome ?? 'open');
   return {
     mood: standing === 'split' ? 'bad' : standing === 'blocked' ? 'warn' : 'plain',
-    headline: headlines[standing],
+    headline: identity ? withLabel(identity.name, headlines[standing]) : headlines[standing],
     lines: detailed
       ? lines
       : lines

@@ -1,9 +1,13 @@
+import { panelsOf } from '#app/plugins/plugin-view.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
+import { playedBranch } from '#testing/played-branch.ts';
 import { expect, test } from 'vitest';
 import type { Lane, LaneMark } from '#model/panels.ts';
 import {
   MIN_DISTANCE,
   clearOf,
   endOf,
+  fitStack,
   LARGE_LETTER_PX,
   phaseAxis,
   heightOf,
@@ -111,4 +115,14 @@ test('the axis of phases has room for the name of a short phase and of one that 
     'in doubt',
     'aborted',
   ]);
+});
+
+test.each([
+  [300, ['n1 n2 n3', 'n1 n2 n3']],
+  [180, ['n1 n2 n3', 'n2 n3']],
+  [104, ['n2 n3', 'n2 n3']],
+])('a deadlock in %i px keeps the lanes that hold or await a lock', (room, expected) => {
+  const branch = playedBranch(twoPhase, 'deadlock', { until: 200 });
+  const [main, ...others] = panelsOf(branch, branch.moments.length - 1, 'en').filter((panel) => panel.type === 'lanes');
+  expect(fitStack(main!, others, room).map(({ lanes }) => lanes.map(({ node }) => node).join(' '))).toEqual(expected);
 });

@@ -93,6 +93,36 @@ export function layoutLanes(lanes: readonly Lane[], to: Millis, room: number): r
   });
 }
 
+/** The heights that a stack of charts needs, in px. */
+const STACK = { heading: 22, decision: 16 };
+/** The share of the picture that is left by the footer, which grows with it. */
+const STACK_SHARE = 0.8;
+
+/**
+ * The charts of the main picture. If `room` is short, the companions keep only the lanes that hold or await a lock. If
+ * that is not enough, so does a main chart that waits for one, and the companions without locks are left out.
+ */
+export function fitStack(main: LanesPanel, companions: readonly LanesPanel[], room: number): readonly LanesPanel[] {
+  const heightOfChart = ({ lanes, decision }: LanesPanel): number =>
+    STACK.heading + (decision ? STACK.decision : 0) + lanes.length * LOWEST_BAR;
+  const fits = (stack: readonly LanesPanel[]): boolean =>
+    stack.reduce((sum, chart) => sum + heightOfChart(chart), 0) <= STACK_SHARE * room;
+  if (companions.length === 0 || fits([main, ...companions])) return [main, ...companions];
+  const short = companions.map(shorten);
+  if (fits([main, ...short])) return [main, ...short];
+  const isWaiting = main.lanes.some(({ spans }) => spans.at(-1)?.lock === 'waiting');
+  return [isWaiting ? shorten(main) : main, ...short.filter(({ lanes }) => lanes.some(hasOpenLock))];
+}
+
+const hasOpenLock = ({ locks }: Lane): boolean => locks.some(({ to }) => to === null);
+
+function shorten(panel: LanesPanel): LanesPanel {
+  const contended = panel.lanes.filter(({ spans }) => spans.at(-1)?.lock !== undefined);
+  const active = panel.lanes.filter(({ spans }) => spans.length > 0).slice(-1);
+  const lanes = [contended, panel.lanes.filter(hasOpenLock)].find(({ length }) => length > 0) ?? active;
+  return { ...panel, lanes, decision: null };
+}
+
 export const heightOf = (places: readonly LaneLayout[]): number => places.reduce((sum, { height }) => sum + height, 0);
 
 /** Moves overlapping marks apart, keeping them in time order and within the width. */
