@@ -23,7 +23,8 @@ export const summary = () => measure(1);
 async function measure(repeats: number): Promise<readonly Figure[]> {
   const plugin = await loadProtocol('raft');
   const busy = busyCluster('raft', 7);
-  const paused = { ...busy, plan: parsePlan('1ms pause n4,n5') };
+  // Two bounded buffers would hold too few messages.
+  const paused = { ...busy, plan: parsePlan('1ms pause n4,n5'), uncorrected: ['bounded-buffers'] };
   const moments = [...play(plugin.protocol, paused, clockScheduler(paused), MAX_EVENTS)];
   const { seq, now } = moments.find(({ world }) => world.packets.length >= WAITING)!.world;
   const queued = { ...paused, plan: [...paused.plan, ...parsePlan(`${now + 1}ms request c1 traffic 120ms`)] };
