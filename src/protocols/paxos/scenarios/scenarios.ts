@@ -198,6 +198,7 @@ const SPECS = {
   /** n6 promised 1.1 only, votes for cake in 1.2, and then gets the late accept request of 1.1. */
   'unraised-promise': without('accept-raises-promise', 'Agreement', {
     also: ['unraised-promise-cured'],
+    panels: ['acceptors'],
     ...THREE_PROPOSERS,
     plan: `
       5ms   cut n1-n5,n2>n6,n3-n5
@@ -322,6 +323,7 @@ const SPECS = {
   grid: {
     servers: servers(6),
     config: { quorums: 'grid', learners: 'n1,n4' },
+    panels: ['quorums'],
     plan: `
       5ms   crash n5
       5ms   crash n6

@@ -27,6 +27,11 @@ function afterPromise(strings: PaxosStoryStrings, scene: PaxosScene, text: strin
   return joinSentences([strings.countsStalePromise(scene.node, counted.from, counted.ballot, counted.own), text]);
 }
 
+/** In correct Paxos, a ballot has only one value. */
+function valuesReportedAt(ballot: number, { state }: PaxosScene): readonly string[] {
+  return [...new Set(state.promises.flatMap(({ vBal, vVal }) => (vBal === ballot && vVal !== null ? [vVal] : [])))];
+}
+
 /** Proposers without a quorum would go on preempting each other for many rounds. */
 function attempt<P>(line: Line<NoInfer<P>, PaxosScene>): Entry<P, PaxosScene> {
   return (_, scene) => ({ ...line, isHopeless: lacksQuorum(scene) });
@@ -89,9 +94,17 @@ export function acceptLines(strings: PaxosStoryStrings): PaxosLines {
     'value-forced': {
       ...accept,
       quorum,
-      say: ({ promises, vBal, value, own }, group) =>
-        afterPromise(strings, group, strings.adopts(group.node, promises, { ballot: vBal, value }, own)),
-      why: ({ from, value, vBal }) => strings.whyAdopts(from, { ballot: vBal, value }),
+      say({ promises, vBal, value, own }, group) {
+        const vote = { ballot: vBal, value };
+        const values = valuesReportedAt(vBal, group);
+        const text =
+          values.length > 1
+            ? strings.breaksTie(group.node, promises, vote, values)
+            : strings.adopts(group.node, promises, vote, own);
+        return afterPromise(strings, group, text);
+      },
+      why: ({ from, value, vBal }, group) =>
+        valuesReportedAt(vBal, group).length > 1 ? undefined : strings.whyAdopts(from, { ballot: vBal, value }),
     },
     'value-ignored': {
       ...accept,

@@ -98,6 +98,8 @@ const en = {
   /** `own` is the value of the proposer's client, if it has one. */
   adopts: (node: NodeId, promises: Nodes, { ballot: number, value }: Proposal, own: Value | null) =>
     `In the ${promises.length === 1 ? 'promise' : 'promises'} from ${nodeList(promises)}, ${value} has the highest ballot (${ballotLabel(number)}), so ${node} must propose ${value}${own === null || own === value ? '' : ` instead of ${own}`}.`,
+  breaksTie: (node: NodeId, promises: Nodes, { ballot: number, value }: Proposal, tied: readonly Value[]) =>
+    `In the promises from ${nodeList(promises)}, ${joinList(tied)} tie at ${ballot(number)}. ${node} proposes ${value}, which was reported first.`,
   whyAdopts: (from: NodeId, vote: Proposal) =>
     `${from} had accepted ${proposal(vote)}. If any value is already chosen, it is that one. Promises that have not arrived do not count.`,
   ignoresReport: (node: NodeId, from: NodeId, reported: Value, value: Value) =>

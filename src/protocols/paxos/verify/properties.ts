@@ -77,7 +77,9 @@ const PROPERTIES = {
     const { ballot, value } = proposal;
     const promises = recordOf(observed, ballot)?.promises ?? [];
     if (showsSafeAt(observed, promises, value)) return null;
-    const { vVal: shown = null, vBal: shownBallot = 0 } = highestVote(promises) ?? {};
+    // In a tie, it is the vote for another value that makes the proposal unsafe.
+    const rivals = promises.filter(({ vVal }) => vVal !== value);
+    const { vVal: shown = null, vBal: shownBallot = 0 } = highestVote([...rivals, ...promises]) ?? {};
     return { node, ballot, value, promises: promises.map((promise) => promise.node), shown, shownBallot };
   }),
 

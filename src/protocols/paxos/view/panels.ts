@@ -117,16 +117,19 @@ function matrixLines({ world, observed, strings: { lines } }: Scene): readonly S
   if (roles === null || ballots.length === 0) return [];
   if (chosen === null)
     return [statement('plain', lines.notChosen), statement('plain', lines.safeNext(safeNext(world, observed)))];
-  const truth = firstChoices(observed).map((record, index) => {
+  const knowing = roles.learners.filter((id) => memoryOf(world.nodes[id])?.chosen?.value === chosen.value);
+  const others = roles.learners.filter((id) => !knowing.includes(id));
+  const mood = others.length === 0 ? 'good' : 'warn';
+  return [...choiceLines(observed, lines), statement(mood, lines.learned(knowing, others), 'Paxos Made Simple §2.3')];
+}
+
+function choiceLines(observed: PaxosObserved, lines: ViewStrings['lines']): readonly Statement[] {
+  return firstChoices(observed).map((record, index) => {
     const [value, voters] = [record.chosen!, votersFor(record, record.chosen)];
     return index === 0
       ? statement('good', lines.chosen(value, record.ballot, voters), 'Paxos Made Simple §2.1')
       : statement('bad', lines.chosenToo(value, record.ballot, voters));
   });
-  const knowing = roles.learners.filter((id) => memoryOf(world.nodes[id])?.chosen?.value === chosen.value);
-  const others = roles.learners.filter((id) => !knowing.includes(id));
-  const mood = others.length === 0 ? 'good' : 'warn';
-  return [...truth, statement(mood, lines.learned(knowing, others), 'Paxos Made Simple §2.3')];
 }
 
 /** Shows each ballot's owner and value, how each acceptor replied, and which values the promises show to be safe. */
@@ -224,6 +227,7 @@ function gridPanel({ world, observed, strings }: Scene, columns: number): GridPa
     quorums,
     lines: [
       statement('plain', record === null ? panels.quorums.empty : lines.gridBallot(record.ballot)),
+      ...choiceLines(observed, lines),
       acceptors.length > 1 && JSON.stringify(phase1) === JSON.stringify(phase2)
         ? statement('bad', lines.gridApart)
         : statement('muted', lines.grid, 'Flexible Paxos'),

@@ -1,4 +1,6 @@
 /** Paxos on the stage: what each server proposes, has voted for, and knows to be chosen. */
+import { items } from '#base/sequence.ts';
+import type { NodeId } from '#model/protocol.ts';
 import type { Counter, Label, NodeSummary, ShownValue } from '#model/stage-view.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { isClientAnswer, isClientCall, type ClientMessage } from '#protocols/shared/client/node/wire.ts';
@@ -9,10 +11,12 @@ import { defineStageView, labelFor, orPlaceholder } from '#protocols/shared/kit/
 import { isPaxosCommand } from '#protocols/paxos/node/commands.ts';
 import { leads } from '#protocols/paxos/node/leader.ts';
 import { rolesOf } from '#protocols/paxos/node/roles.ts';
+import { ruleOn } from '#protocols/paxos/node/rules.ts';
 import type { Durable, Message, ServerState, State } from '#protocols/paxos/node/state.ts';
 import { paxosStageStrings } from '#protocols/paxos/strings/stage.ts';
 import { paxosCommands } from '#protocols/paxos/text/commands.ts';
-import { firstChoices, type PaxosObserved } from '#protocols/paxos/verify/observer.ts';
+import { firstChoices, recordOf, type BallotRecord, type PaxosObserved } from '#protocols/paxos/verify/observer.ts';
+import { toneOf } from './tone.ts';
 
 type Strings = typeof paxosStageStrings.en;
 
@@ -33,6 +37,10 @@ export const paxosStageView = defineStageView<State, Message, Durable, PaxosObse
       const state = memoryOf(record);
       if (state !== null) return summaryOf(state, strings);
       return { values: orPlaceholder(shown(strings.voted, diskOf(record)?.vVal ?? null, 'pending'), strings.noVote) };
+    },
+    note(node, { world }, observed) {
+      const state = memoryOf(world.nodes[node]);
+      return state === null ? undefined : noteOf(state, observed, strings);
     },
     decision(fact, observed, before) {
       // A value is chosen at the vote that completes a quorum, before any server knows it.
@@ -73,10 +81,27 @@ function summaryOf(state: ServerState, strings: Strings): NodeSummary {
     // The colour is that of the promise, so a proposer that has promised a higher ballot says so.
     detail: isAsking && ballot >= promised ? strings.ballot(ballotLabel(ballot)) : promise,
     note: phase === 'backoff' ? strings.backsOff : '',
-    ...(isAsking && { isInCharge: ballot >= promised }),
+    ...(isAsking && toneOf(state) !== 'leading' && { isInCharge: ballot >= promised }),
     ...(roles.phase1 === majority && roles.phase2 === majority && { voters: roles.acceptors }),
     ...(counter !== null && { counter }),
   };
+}
+
+/** Names what the table of acceptors cannot show: a forgotten or stale promise, or earlier back-offs. */
+function noteOf(state: ServerState, observed: PaxosObserved, strings: Strings): string | undefined {
+  const { env, phase, promised, ballot, promises, tries } = state;
+  const forgotten = items(observed.ballots).findLast(
+    (record) => record.ballot > promised && hasPromised(env.self, record),
+  );
+  if (forgotten !== undefined) return strings.forgot(ballotLabel(forgotten.ballot));
+  if (phase !== 'prepare' && phase !== 'accept') return undefined;
+  const stale = promises.find(({ from }) => !hasPromised(from, recordOf(observed, ballot)));
+  if (stale !== undefined) return strings.stalePromise(stale.from);
+  return tries > 0 && ruleOn(env, 'back-off') ? strings.backedOff(tries) : undefined;
+}
+
+function hasPromised(acceptor: NodeId, record: BallotRecord | null): boolean {
+  return record?.promises.some(({ node }) => node === acceptor) === true;
 }
 
 /** Grid quorums are not a matter of numbers, so they have no counter. */

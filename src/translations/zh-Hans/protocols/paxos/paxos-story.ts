@@ -82,6 +82,8 @@ export const table = translate<typeof paxosStoryStrings>('paxosStory', {
   whyFree: '如果一个 Quorum 中的 Acceptor 都没接受过任何值，更小的编号下就不可能有值已被选定。',
   adopts: (node, promises, { ballot: number, value }, own) =>
     zh`在 ${nodeList(promises)} 的承诺中，${quoteChinese(value)} 的编号最大（${ballotLabel(number)}），所以 ${node} 必须提议 ${quoteChinese(value)}${own === null || own === value ? '' : zh`，而不是 ${quoteChinese(own)}`}。`,
+  breaksTie: (node, promises, { ballot: number, value }, tied) =>
+    zh`在 ${nodeList(promises)} 的承诺中，${tied.map(quoteChinese).join('、')} 的编号相同（${ballotLabel(number)}）。${node} 提议最先收到的 ${quoteChinese(value)}。`,
   whyAdopts: (from, vote) =>
     zh`${from} 接受过${proposal(vote)}。如果已经有值被选定，那一定就是它。尚未送达的承诺不算在内。`,
   ignoresReport: (node, from, reported, value) =>
