@@ -177,6 +177,7 @@ const onlyOnN3 = `
 
 export const zk1549: ZabSpec = {
   ...NO_SESSIONS,
+  panels: ['machines', 'history'],
   plan: `
     ${onlyOnN3}
     1400ms restart n3
@@ -251,6 +252,7 @@ export const zk1192 = unfinishedEpoch(345, 346);
 export const fuzzySnapshot: ZabSpec = {
   network: FIXED_LATENCY,
   config: { sessions: false, snapshotEvery: 4, snapshotPause: 40 },
+  panels: ['machines', 'history'],
   plan: `
     500ms  request c1>n2 put x 1
     540ms  request c1>n2 put y 2

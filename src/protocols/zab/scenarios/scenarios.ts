@@ -104,6 +104,7 @@ const SPECS = {
   'zk-1732': {
     ...without('compare-leader-and-epoch-only', 'JoinInTime', { ...forRules.lateJoiner, also: ['late-joiner'] }),
     until: 9_000,
+    panels: ['votes'],
   },
   'stale-read': forRules.readBehind(''),
   sync: forRules.readBehind(' sync'),

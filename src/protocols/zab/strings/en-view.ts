@@ -95,7 +95,7 @@ export const englishView = {
   },
   columns: {
     ...asTyped('server', 'round', 'learner', 'stage', 'sync', 'zxid', 'transaction', 'delivered'),
-    ...asTyped('contents', 'sessions'),
+    ...asTyped('contents', 'snapshot', 'sessions'),
     heard: 'last heard',
     ownVote: 'votes for',
     lastZxid: 'last zxid',

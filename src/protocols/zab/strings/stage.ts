@@ -12,6 +12,20 @@ export const zabStageStrings = defineStrings('zab-stage', {
   leads: (node: string) => `${node} is leader`,
   notServing: 'not serving',
   forward: 'request',
+  emptyDiff: 'DIFF: empty',
+  afterSync: (read: string) => `sync, ${read}`,
+  notes: {
+    lacksCommitted: (zxid: string) => `lacks commit ${zxid}`,
+    alsoLeads: (epoch: number) => `also leads epoch ${epoch}`,
+    keeps: (zxid: string) => `wrongly keeps ${zxid}`,
+    hasValue: (key: string, value: string | undefined) =>
+      value === undefined ? `has no ${key}` : `has ${key} = ${value}`,
+    unsavedSnapshot: 'SNAP not on disk',
+    unsavedEpoch: (epoch: number) => `epoch ${epoch} not on disk`,
+    fuzzySnapshot: 'fuzzy snapshot',
+    truncated: 'received TRUNC',
+    reconnected: 'reconnected',
+  },
   /** The three ways to synchronise keep their names, because guides use them. */
   messages: {
     ConnectRequest: 'connect',

@@ -9,12 +9,13 @@ import type { NodeId } from '#model/protocol.ts';
 import { firstViolation } from '#protocols/shared/kit/verify/properties.ts';
 import { markLostCommits } from '#protocols/shared/kit/view/lost-commits.ts';
 import { packetsTo } from '#protocols/shared/kit/view/panels.ts';
-import { placeAfter, type CommittedTxn, type ZabObserved } from '#protocols/zab/verify/observer.ts';
+import { committedAt, placeAfter, type ZabObserved } from '#protocols/zab/verify/observer.ts';
 import { memoryOf, serversIn, topLeader } from '#protocols/zab/verify/records.ts';
 import type { ZabMoment, ZabServer, ZabWorld } from '#protocols/zab/verify/records.ts';
 import { countAfter, txnAt, type Log } from '#protocols/zab/node/history.ts';
 import { isSynced } from '#protocols/zab/node/leader.ts';
 import type { NoteParams } from '#protocols/zab/node/notes.ts';
+import { ruleOn } from '#protocols/zab/node/rules.ts';
 import { quorumSize } from '#protocols/zab/node/settings.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 import { isPlaceholder, txnLabel, txnText } from '#protocols/zab/node/txn.ts';
@@ -37,7 +38,7 @@ export function historyPanel(
     id: 'history',
     title: strings.panels.history.title,
     rows: serversShown(world).map((server) => ({
-      ...rowOf(server, positions, strings.log, labelOf),
+      ...rowOf(server, observed, positions, strings.log, labelOf),
       incoming: incomingOf(world, server.node, positions),
     })),
     quorum: leader === null ? null : quorumLine(leader, positions, strings),
@@ -87,6 +88,7 @@ export function withLostCommits(
 
 function rowOf(
   { node, state, disk, latest }: ZabServer,
+  observed: ZabObserved,
   positions: Positions,
   strings: ViewStrings['log'],
   labelOf: typeof txnLabel,
@@ -98,6 +100,10 @@ function rowOf(
   const more = state?.following?.sync?.packetsNotCommitted.filter(({ zxid }) => zxid > last) ?? [];
   const text = joinClauses([strings.purged(log.base), strings.snapshot(snapshot.zxid, snapshot.through)]);
   const reach = snapshot.zxid > log.base && { reach: zxidText(snapshot.zxid) };
+  // The observer never saw the commits in a starting snapshot, but whatever precedes its first one is committed too.
+  const first = at(observed.committed, 0)?.zxid;
+  const unseen = log.txns.findIndex(({ zxid }) => zxid === first);
+  const delivered = state === null ? NO_ZXID : highestDelivered(state, observed);
   return {
     node,
     tone: state === null ? 'down' : toneOf(state),
@@ -106,16 +112,23 @@ function rowOf(
     cells: [...log.txns, ...more].map((txn, place) => {
       const { zxid } = txn;
       const index = base + place + 1;
-      const decided = positions.decided(index);
+      const decided = positions.decided(index)?.zxid;
+      const isDecided = decided === zxid || committedAt(observed, zxid) !== null;
+      const facts = {
+        isDoomed: decided !== undefined && isSuperseded(zxid, decided, log),
+        isDelivered: zxid <= delivered,
+        isCommitted: isDecided || (place < unseen && zxid <= observed.given),
+        isOnDisk: disk !== null && txnAt(disk.log, zxid) !== null,
+      };
       return {
         index,
         epoch: epochOf(zxid),
         label: isPlaceholder(txn) ? '' : labelOf(txn),
         corner: zxidText(zxid),
         text: strings.cell(index, zxid, isPlaceholder(txn) ? '' : txnText(txn)),
-        state: cellState(zxid, decided, state, disk !== null && txnAt(disk.log, zxid) !== null),
+        state: cellState(zxid, state, facts),
         subject: zxidText(zxid),
-        decision: decided?.zxid === zxid ? String(zxid) : undefined,
+        decision: isDecided ? String(zxid) : undefined,
       };
     }),
     marks: state === null ? [] : marksOf(state, positions),
@@ -134,19 +147,27 @@ function incomingOf(world: ZabWorld, node: NodeId, positions: Positions): LogRow
   });
 }
 
+/** Out of order, the transaction that a server delivered last need not be its highest. */
+function highestDelivered({ env, phase, lastCommitted }: ServerState, { places }: ZabObserved): Zxid {
+  if (phase !== 'BROADCAST' || ruleOn(env, 'commit-in-order')) return lastCommitted;
+  return Math.max(lastCommitted, places[env.self]?.most ?? NO_ZXID);
+}
+
+/** `decided` was committed at the position of `zxid`. A gap or an extra transaction shifts a log without superseding anything. */
+function isSuperseded(zxid: Zxid, decided: Zxid, log: Log): boolean {
+  return epochOf(decided) !== epochOf(zxid) && txnAt(log, decided) === null;
+}
+
+type CellFacts = Readonly<Record<'isDoomed' | 'isDelivered' | 'isCommitted' | 'isOnDisk', boolean>>;
+
 /** The status of a cell. A server that is down has no memory, so the observer determines what is committed. */
-function cellState(
-  zxid: Zxid,
-  decided: CommittedTxn | null,
-  state: ServerState | null,
-  onDisk: boolean,
-): LogCell['state'] {
-  if (decided !== null && decided.zxid !== zxid) return 'doomed';
-  if (state !== null && zxid <= state.lastCommitted) return 'applied';
-  if (state !== null && !onDisk) return 'unsynced';
+function cellState(zxid: Zxid, state: ServerState | null, facts: CellFacts): LogCell['state'] {
+  if (facts.isDoomed) return 'doomed';
+  if (facts.isDelivered) return 'applied';
+  if (state !== null && !facts.isOnDisk) return 'unsynced';
   const known = state === null ? zxid : (state.following?.sync?.packetsCommitted ?? NO_ZXID);
-  if (decided !== null && zxid <= known) return 'committed';
-  return onDisk ? 'local' : 'unsynced';
+  if (facts.isCommitted && zxid <= known) return 'committed';
+  return facts.isOnDisk ? 'local' : 'unsynced';
 }
 
 /**

@@ -16,6 +16,7 @@ import type { ViewStrings } from '#protocols/zab/strings/en-view.ts';
 import { withLostCommits, historyPanel } from './history-panel.ts';
 import { observersOf, isQuorum, quorumSize, votersOf, isVoter } from '#protocols/zab/node/settings.ts';
 import { serversShown } from './servers.ts';
+import { snapshotText } from './snapshot-text.ts';
 import { toneOf } from './tone.ts';
 
 export function zabPanels(
@@ -70,10 +71,10 @@ function heardCell({ env, vote, electing, round }: ServerState, from: NodeId, { 
   const decided = electing?.outofelection[from];
   const ballot = electing?.recvset[from] ?? decided;
   if (ballot === undefined || from === env.self) return { text: none, mood: 'muted' };
-  const brief = `${ballot.leader} ${zxidText(ballot.zxid)}`;
+  const brief = ballot.zxid === NO_ZXID ? ballot.leader : `${ballot.leader} ${zxidText(ballot.zxid)}`;
   const text = decided === undefined ? brief : votes.decided(brief, decided.state);
   return {
-    text: ballot.electionEpoch === round ? text : votes.inRound(text, ballot.electionEpoch),
+    text: decided === undefined && ballot.electionEpoch === round ? text : votes.inRound(text, ballot.electionEpoch),
     mood: ballot.leader === vote.leader ? 'good' : 'warn',
     epoch: ballot.peerEpoch,
   };
@@ -167,9 +168,13 @@ function machinesPanel(world: ZabWorld, strings: ViewStrings) {
     const { store, sessions } = state?.machine ?? latest.snapshot.machine;
     const clients = Object.values(sessions).map(({ client }) => client);
     const delivered = zxidCell(state?.lastCommitted ?? latest.snapshot.zxid);
-    return { node, cells: [node, delivered, contentsText(store, strings.none), clients.join(', ') || strings.none] };
+    const snapshot = latest.snapshot.through === NO_ZXID ? strings.none : snapshotText(latest.snapshot, strings);
+    return {
+      node,
+      cells: [node, delivered, contentsText(store, strings.none), snapshot, clients.join(', ') || strings.none],
+    };
   });
-  return tablePanel(strings, 'machines', ['server', 'delivered', 'contents', 'sessions'], rows);
+  return tablePanel(strings, 'machines', ['server', 'delivered', 'contents', 'snapshot', 'sessions'], rows);
 }
 
 const PHASES: readonly Phase[] = ['ELECTION', 'DISCOVERY', 'SYNCHRONIZATION', 'BROADCAST'];

@@ -25,6 +25,8 @@ export function zabMessageLabel(message: Handshake | Notification | QuorumPacket
       return { text: (message.state === 'LOOKING' ? strings.vote : strings.leads)(message.leader) };
     case 'LEADERINFO':
       return { text: strings.epoch(message.epoch) };
+    case 'DIFF':
+      return { text: message.txns.length === 0 ? strings.emptyDiff : strings.messages.DIFF };
     case 'NEWLEADER':
       return { text: strings.epoch(epochOf(message.zxid)) };
     case 'PROPOSAL':

@@ -1,7 +1,9 @@
 /** ZAB on the stage: each server's role and epoch, its store, and the transactions that it has not applied yet. */
-import type { Counter } from '#model/stage-view.ts';
+import type { Plain } from '#model/protocol.ts';
+import type { Counter, Label } from '#model/stage-view.ts';
+import { readMode } from '#protocols/shared/client/node/key-value.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
-import { clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
+import { clientMessageLabel, keyValueOperations, type OperationLabels } from '#protocols/shared/client/view/stage.ts';
 import { defineStageView, replicaValues } from '#protocols/shared/kit/view/stage.ts';
 import { agreeing } from '#protocols/zab/node/election.ts';
 import { isObserver, quorumSize, votersOf } from '#protocols/zab/node/settings.ts';
@@ -12,10 +14,17 @@ import { zabCommands } from '#protocols/zab/text/commands.ts';
 import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
 import { memoryOf, writtenOf } from '#protocols/zab/verify/records.ts';
 import { txnChange, zabMessageLabel } from './stage-messages.ts';
+import { noteOf } from './stage-notes.ts';
 
 export const zabStageView = defineStageView<State, Message, Durable, ZabObserved>((words, language) => {
   const strings = zabStageStrings[language];
-  const operations = keyValueOperations(words, zabCommands);
+  const keyValue = keyValueOperations(words, zabCommands);
+  const withSync = (command: Plain, label: Label | null): Label | null =>
+    label !== null && readMode(command, {}) === 'sync' ? { ...label, text: strings.afterSync(label.text) } : label;
+  const operations: OperationLabels = {
+    request: (command) => withSync(command, keyValue.request(command)),
+    result: (command, result) => withSync(command, keyValue.result(command, result)),
+  };
   return {
     ...operations,
     hasValuesInPicture: true,
@@ -41,6 +50,10 @@ export const zabStageView = defineStageView<State, Message, Durable, ZabObserved
         voters: votersOf(state.env),
         ...(counter !== null && { counter }),
       };
+    },
+    note(node, { world }, observed) {
+      const state = memoryOf(world.nodes[node]);
+      return state === null ? undefined : noteOf({ state, world, observed, strings: strings.notes });
     },
     decision: (fact) => fact && { kind: 'zxid', value: zxidText(fact.slot) },
     message: (message) =>

@@ -183,9 +183,9 @@ test('the Reads panel shows stale servers, isolated leaders and lost transaction
     text: 'n1 is the leader with transactions up to 1.1, although 1.2 was committed: 1 transaction is lost, even for reads after sync().',
   });
   expect(cells(shown('stale-read', 1_060).machines)).toEqual([
-    'n1 | 1.1 | x=1 | –',
-    'n2 | 1.2 | x=2 | –',
-    'n3 | 1.2 | x=2 | –',
+    'n1 | 1.1 | x=1 | – | –',
+    'n2 | 1.2 | x=2 | – | –',
+    'n3 | 1.2 | x=2 | – | –',
   ]);
 });
 

@@ -4,7 +4,7 @@ import type { NodeView, View } from '#model/view.ts';
 import { downNode, titled, viewOf } from '#protocols/shared/kit/view/view.ts';
 import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
 import { memoryOf, writtenOf, type ZabRecord } from '#protocols/zab/verify/records.ts';
-import { countAfter, lastLogged, type Log, type Snapshot } from '#protocols/zab/node/history.ts';
+import { countAfter, lastLogged, type Log } from '#protocols/zab/node/history.ts';
 import { isObserver } from '#protocols/zab/node/settings.ts';
 import type {
   Durable,
@@ -21,11 +21,10 @@ import { zabCommands } from '#protocols/zab/text/commands.ts';
 import type { ViewStrings } from '#protocols/zab/strings/en-view.ts';
 import type { ZabStrings } from '#protocols/zab/strings/en.ts';
 import { zabPanels } from './panels.ts';
+import { snapshotText } from './snapshot-text.ts';
 import { toneOf } from './tone.ts';
 import type { Plain } from '#model/protocol.ts';
 import { messageViews } from '#protocols/shared/kit/view/message-view.ts';
-import { contentsText } from '#protocols/shared/kit/view/panels.ts';
-import { writeValue } from '#model/value-text.ts';
 
 export function zabView(strings: ZabStrings): View<State, Message, Durable, ZabObserved> {
   return viewOf({
@@ -192,11 +191,4 @@ export const messageView = messageViews<Message, ViewStrings>({
 
 function withZxid(txn: Txn): string {
   return `${zxidText(txn.zxid)} ${txnText(txn)}`;
-}
-
-/** Formats a snapshot's zxid and contents. */
-export function snapshotText({ zxid, machine }: Snapshot, { none }: ViewStrings): string {
-  // The state of a group's application may contain values that are not strings.
-  const isStore = Object.values(machine.store).every((value) => typeof value === 'string');
-  return `≤${zxidText(zxid)} · ${isStore ? contentsText(machine.store, none) : writeValue('store', machine.store)}`;
 }

@@ -100,6 +100,7 @@ export const chineseView = {
     transaction: '事务',
     delivered: '已交付',
     contents: '内容',
+    snapshot: '快照',
     sessions: '会话',
     heard: '最近消息',
     ownVote: '投给',
