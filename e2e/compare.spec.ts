@@ -69,6 +69,7 @@ test('the default comparison shows a difference, and a ready-made pair plays unt
     /^B Committed entry 2 was lost/,
   ]);
   await expect(lab.next).toBeDisabled();
+  await expect(lab.controls.locator('[data-checks]')).toHaveAttribute('data-checks', 'violated');
   await page.setViewportSize({ width: 390, height: 664 });
   await expect(lab.narration.getByText('One run each, not a benchmark')).toBeInViewport();
   await expect(lab.narration.locator('[data-kind=harm] [data-line=say]')).toBeInViewport({ ratio: 1 });

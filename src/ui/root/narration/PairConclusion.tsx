@@ -7,6 +7,7 @@ import type { Step } from '#app/play/compare/steps.ts';
 import { comparisonStrings } from '#app/play/compare/strings/en.ts';
 import { systemNames } from '#app/play/compare/titles.ts';
 import { whyOf } from '#app/play/stepping/why-state.ts';
+import { canWatchFromStart } from '#app/site/address/received-run.ts';
 import { displayWidth } from '#base/display-width.ts';
 import { joinSentences, withLabel } from '#base/prose.ts';
 import type { Conclusion } from '#model/conclusion.ts';
@@ -15,6 +16,7 @@ import { compareStrings } from '#ui/run/compare/strings/en.ts';
 import { LineLink } from '#ui/run/LineLink.tsx';
 import { useNow } from '#ui/run/now.ts';
 import { usePanels } from '#ui/run/panels/use-panels.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import type { ComparisonProps } from '#ui/shared/hooks/use-comparison.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -43,6 +45,9 @@ export function PairConclusion({ comparison: { labs, branches }, ending, differe
   const { mismatch } = useStrings(comparisonStrings);
   const language = useLabState((state) => state.language);
   const isStacked = useMedia('(width < 700px)');
+  // A presentation hides the bar above the runs, which otherwise has Watch from the start.
+  const presenting = useLabState((state) => state.presenting);
+  const hasRewind = useControl(canWatchFromStart) && presenting && !isStacked;
   const isExplained = useStore(whyOf(labs[0]), ({ isOpen }) => isOpen);
   const omitted = mapPair(steps, ({ length }, side) => expandedSteps[side].length - length);
   const isLong = conclusions.some(({ text }) => displayWidth(text) > WIDEST_HEADLINE);
@@ -55,8 +60,9 @@ export function PairConclusion({ comparison: { labs, branches }, ending, differe
   );
   return (
     <>
-      <div className={isStacked ? `${styles.head} ${own.head}` : controls.hidden}>
+      <div className={isStacked ? `${styles.head} ${own.head}` : hasRewind ? styles.head : controls.hidden}>
         <h2>{title}</h2>
+        {hasRewind && <WatchFromStart />}
         {isStacked && whyButton(Math.max(...omitted))}
         {isStacked && <span className={compare.caveat}>{caveat}</span>}
       </div>

@@ -3,11 +3,12 @@ import { Braces, ChartNoAxesGantt, Code, PanelBottomOpen, ShieldAlert, ShieldChe
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { SideTab } from '#app/screen/drawers.ts';
-import { outcomeAt } from '#app/narration/verdicts/outcome-at.ts';
+import { resultsAt } from '#app/narration/verdicts/outcome-at.ts';
 import { isCoreSubject } from '#app/site/subjects/strings/core.ts';
+import { worstState } from '#checks/property-states.ts';
 import { isOwnName } from '#model/own-name.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
-import { useNow } from '#ui/run/now.ts';
+import { pacedStoreOf } from '#ui/run/paced.ts';
 import { panelStrings } from '#ui/run/panels/strings/en.ts';
 import { useOpenQuestion } from '#ui/run/use-controller.ts';
 import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
@@ -101,11 +102,16 @@ function DrawerButton({ label, isOpen, canGiveAway = true, toggle, children }: P
   );
 }
 
-/** Shows the worst state of any property by colour and shape, unless that would give away a result. */
+/** Shows the worst state of any property in either run by colour and shape, unless that would give away a result. */
 function ChecksIcon() {
-  const { branch, cursor } = useNow();
-  const { language, presenting } = useLabState(({ language, presenting }) => ({ language, presenting }));
-  const state = useOpenQuestion() || presenting ? undefined : outcomeAt(branch, cursor, language).state;
+  const lab = useLab();
+  const [a, b] = useComparison()?.labs ?? [lab, lab];
+  const positions = new Set([useStore(pacedStoreOf(a.store)), useStore(pacedStoreOf(b.store))]);
+  const presenting = useLabState((state) => state.presenting);
+  const isSecret = useOpenQuestion() || presenting;
+  const state = isSecret
+    ? undefined
+    : worstState([...positions].flatMap(({ branch, cursor }) => resultsAt(branch, cursor)));
   const Icon = state === 'violated' || state === 'failed-not-guaranteed' ? ShieldAlert : ShieldCheck;
   return <Icon size={16} data-checks={state} aria-hidden />;
 }

@@ -21,6 +21,7 @@ export function PairColumns({ comparison }: ComparisonProps) {
   const { drawers } = useLab().screen;
   const isPhone = useMedia('(width < 700px)');
   const isSmall = useSmallWindow();
+  const presenting = useLabState((state) => state.presenting);
   // The table of both runs exists only during a comparison.
   useEffect(() => () => drawers.setState(({ tab }) => ({ tab: tab === 'table' ? null : tab })), [drawers]);
   const runs = SIDES.map((side) => (
@@ -35,7 +36,7 @@ export function PairColumns({ comparison }: ComparisonProps) {
   return (
     <>
       <div data-result>
-        <ComparisonBar comparison={comparison}>{!isPhone && <WatchFromStart />}</ComparisonBar>
+        <ComparisonBar comparison={comparison}>{!isPhone && !presenting && <WatchFromStart />}</ComparisonBar>
       </div>
       {isSmall && narration}
       {isPhone ? <Pages comparison={comparison}>{runs}</Pages> : <div className={styles.pair}>{runs}</div>}
