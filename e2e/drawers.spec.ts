@@ -130,3 +130,32 @@ test('in a busy run, Clients folds older operations, and State leaves values to 
   await lab.openTab('State');
   await expect(lab.details.getByRole('region', { name: 'Servers' })).toHaveText(/^[^=]+leader · term[^=]+$/);
 });
+
+test('the bar names its buttons on laptops and tablets, and a tablet keeps the picture beside a drawer', async ({
+  lab,
+  page,
+}) => {
+  const unnamed = (part: string): Promise<readonly string[]> =>
+    lab.controls
+      .locator(`[data-part=${part}] button > span`)
+      .evaluateAll((labels) =>
+        labels
+          .filter(
+            (one) => getComputedStyle(one).clipPath !== 'none' || one.getBoundingClientRect().right > innerWidth - 16,
+          )
+          .map((one) => one.textContent),
+      );
+  await lab.open('#/ring/clockwise-write');
+  await expect(lab.controls.getByRole('button', { name: 'Add a server' })).toBeVisible();
+  await expect(lab.controls.locator('[data-part=drawers] button > span')).toHaveCount(5);
+  for (const width of [1440, 1366, 1280, 1100, 1024]) {
+    await page.setViewportSize({ width, height: 650 });
+    await expect.poll(() => unnamed('drawers')).toEqual([]);
+    await expect(lab.controls).toHaveJSProperty('offsetHeight', 56);
+  }
+  await page.setViewportSize({ width: 820, height: 1180 });
+  await lab.drawerButton('State').click();
+  await expect(page.locator('main[data-side]')).toBeVisible();
+  await expect(lab.picture).toBeVisible();
+  expect([...(await unnamed('hints')), ...(await unnamed('drawers'))]).toEqual([]);
+});

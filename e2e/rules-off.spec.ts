@@ -44,3 +44,13 @@ test('two rules that are off become a menu, and a saved picture names both', asy
   await page.getByRole('menuitem', { name: RULE }).click();
   await expect(page.locator(LABEL)).toContainText('Only up-to-date candidates');
 });
+
+test('a long rule wraps instead of cutting the title short', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1280, height: 650 });
+  await lab.open('#/zab/zk-3911');
+  await expect(page.locator(LABEL)).toBeVisible();
+  const title = lab.picker.locator('[data-name]');
+  await expect(title).toContainText('ZK-3911');
+  await expect.poll(() => title.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+  expect((await page.locator(LABEL).boundingBox())!.height).toBe(32);
+});

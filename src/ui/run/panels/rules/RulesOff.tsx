@@ -1,8 +1,10 @@
 /** The contents of `RuleLabel`: one rule with its button, or a menu of several. */
 import { Menu } from '@base-ui/react/menu';
 import { ChevronDown, ToggleLeft } from 'lucide-react';
+import type { CSSProperties } from 'react';
 import { describeRulesOff, rulesOff, type RuleOff } from '#app/narration/rules/rules-off.ts';
 import { rulesOffStrings } from '#app/narration/rules/strings/en.ts';
+import { textWidth } from '#base/text-width.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { useControl } from '#ui/run/use-controller.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -54,10 +56,12 @@ export function RulesOffLabel(props: LabelProps) {
   const { rules, tip, hint, canSwitch, switchOn } = props;
   if (rules.length > 1) return <RuleMenu {...props} />;
   const { id, title, kind } = rules[0]!;
+  // Half of the text, with some slack because lines break only between words.
+  const style = { '--two-lines': `${textWidth(strings.labels[kind] + title, 1) / 2 + 2.5}em` } as CSSProperties;
   return (
     <div className={styles.label} data-part="rules-off" title={tip}>
       <ToggleLeft size={16} aria-hidden />
-      <span className={styles.text}>
+      <span className={styles.text} style={style}>
         {strings.labels[kind]} <b>{title}</b>
       </span>
       {canSwitch[0] && (

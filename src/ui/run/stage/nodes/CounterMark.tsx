@@ -42,7 +42,7 @@ export function CounterMark({ placed, hasPointer, strings }: Props) {
       role="img"
       aria-label={joinClauses(rows.map(({ tally, have }) => name(figure.id, have, needed(tally.need))))}
     >
-      {hasPointer && <polygon points={pointerOf(placed)} fill="currentColor" />}
+      {hasPointer && <polygon points={pointerOf(placed)} fill="var(--line-strong)" />}
       <rect width={width} height={height} rx={padding + 2} />
       {rows.map((row, index) => (
         <Row key={index} {...row} top={(index * (height - padding)) / rows.length} form={form} strings={strings} />
