@@ -14,16 +14,17 @@ import { playedBranch } from '#testing/played-branch.ts';
 import { nowOf } from '#ui/run/now.ts';
 import { outlineOf } from './geometry/free-space.ts';
 import { areaOf, roomOf } from './geometry/layout.ts';
+import { distance } from './geometry/route.ts';
 import { layoutWhole } from './ground/ground-layout.ts';
 import { flightsAt } from './messages/flight.ts';
 import { pillsOf } from './messages/pills.ts';
 import { backgroundOf, seatRequestsOf } from './messages/seat-requests.ts';
-import { Seating, type Seat } from './messages/seats.ts';
+import { positionOf, Seating, type Seat } from './messages/seats.ts';
 import { collectorsIn, placeCounters } from './nodes/counters.ts';
 import { figuresOf } from './nodes/figures.ts';
 import { stageStrings } from './strings/en.ts';
 
-/** Steps through a run with motion. Returns the picture at the end of each round, and the labels that changed seats. */
+/** Steps through a run with motion. Returns the picture at the end of each round, and the labels that jumped. */
 async function watch(plugin: ProtocolPlugin, size: number, plan: string, until = 160) {
   const servers = Array.from({ length: size }, (_, i) => `n${i + 1}`);
   const cast = { servers, clients: ['c1', 'c2', 'c3', 'c4'], resource: null };
@@ -51,7 +52,10 @@ async function watch(plugin: ProtocolPlugin, size: number, plan: string, until =
     const pills = pillsOf(flightsAt(branch, cursor), { ...context, figures }, nodes).filter(({ isQuiet }) => !isQuiet);
     const requests = seatRequestsOf(pills, backgroundOf(pills, round, now), { round, now, layout, isReduced: false });
     const seats = seating.update([...requests.values()], nodes, areaOf(layout), { layout, cursor, isPlaying });
-    for (const [key, seat] of seats) if (seat !== null && seat !== (before.get(key) ?? seat)) moved.push(key);
+    for (const { id: key, route, progress } of requests.values()) {
+      const [from, to] = [before.get(key), seats.get(key)].map((seat) => seat && positionOf(route, seat, progress));
+      if (from && to && distance(from, to) > 0.01) moved.push(key);
+    }
     before = seats;
     const labels = [...requests].filter(([, request]) => seats.get(request.id) !== null).map(([pill]) => pill);
     return { round, now, figures, pills, labels };
@@ -65,7 +69,7 @@ async function watch(plugin: ProtocolPlugin, size: number, plan: string, until =
 
 const RIVALS = '100ms request c1>n1 propose tea; 104ms request c2>n3 propose coffee; 108ms request c3>n5 propose milk';
 
-test('every Accept of a round has a label among older messages, and no label changes its seat', async () => {
+test('every Accept of a round has a label among older messages, and no label jumps', async () => {
   const { pictures, moved } = await watch(paxos, 5, RIVALS);
   const { round, pills, labels } = pictures.findLast(({ round }) => round.name === 'Accept (2a)')!;
   expect(pills.length).toBeGreaterThan(6);

@@ -60,6 +60,14 @@ test('a label stops short of its arrowhead', () => {
   expect(isFree(box, [boxAt(request.route.to, { width: 10, height: 10 })], areaOf(layout))).toBe(true);
 });
 
+test('a label stops where it is when something appears ahead of it', () => {
+  const request = broadcast('n1')[1]!;
+  const before = seat([request]);
+  const at = (seats: Seats, progress: number) => positionOf(request.route, seats.get(request.id)!, progress);
+  const after = seatLabels([request], before, [boxAt(at(before, 1), { width: 4, height: 4 })], areaOf(layout));
+  expect(at(after, 1)).toEqual(at(before, 0));
+});
+
 test('above six messages, equal ones share a label', () => {
   const labelled = [...seat([...broadcast('n1'), ...broadcast('n3')])].filter(([, own]) => own !== null);
   expect(labelled.map(([id]) => id)).toEqual(['n1n2', 'n3n1']);

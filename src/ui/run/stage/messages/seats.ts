@@ -72,6 +72,10 @@ export function seatLabels(
     ways.set(request, wayOf(request, seat, progress));
     return true;
   };
+  // A label whose way has been blocked stops where it is.
+  const keep = (request: SeatRequest, seat: Seat): boolean =>
+    take(request, seat, request.progress) ||
+    take(request, { ...seat, at: seat.at + (2 * request.progress - 1) * seat.reach, reach: 0 });
   const current = requests.filter(({ isBackground }) => !isBackground);
   const background = requests.filter(({ isBackground }) => isBackground);
   const heads = current.filter(({ stop }) => stop === null).map(({ route }) => boxAt(route.to, ARROWHEAD));
@@ -94,7 +98,7 @@ export function seatLabels(
   for (const group of [current, background]) {
     for (const request of group) {
       const seat = previous.get(request.id);
-      if (seat === undefined || (seat !== null && hasRoom(request) && take(request, seat, request.progress))) continue;
+      if (seat === undefined || (seat !== null && hasRoom(request) && keep(request, seat))) continue;
       if (seat === null || request.isBackground) seats.set(request.id, null);
     }
     const shares = group === current ? current.length > UNSHARED : isCrowded;
@@ -105,7 +109,7 @@ export function seatLabels(
     }
   }
   // All labels have a place before any of them gets room to move.
-  const moving = [...ways.keys()].filter(({ id, stop }) => stop === null && seats.get(id) !== previous.get(id));
+  const moving = [...ways.keys()].filter(({ id, stop }) => stop === null && !previous.has(id));
   for (const reach of REACHES)
     for (const request of moving) {
       const seat = { ...seats.get(request.id)!, reach };
