@@ -9,14 +9,14 @@ import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './Panels.module.css';
 import { panelStrings } from './strings/en.ts';
-import type { Picture } from './tabs.ts';
+import { isDrawing, type Picture } from './tabs.ts';
 import { usePanels } from './use-panels.ts';
 
 const QuestionCard = lazyPart(async () => (await import('#ui/run/ask/QuestionCard.tsx')).QuestionCard);
 
 export function QuestionHint({ picture }: { readonly picture: Picture }) {
   const { ask } = useStrings(panelStrings).logs;
-  const type = picture.panels[0]?.type;
+  const type = picture.panels.find(isDrawing)?.type;
   const verb = useMedia('(pointer: coarse)') ? ask.tap : ask.click;
   return (
     <p className={styles.invitation} data-after-introduction>
