@@ -3,16 +3,20 @@ import { guaranteeOf, upcoming, type Branch } from '#app/run/branch.ts';
 import { lostValue } from '#checks/lost-writes.ts';
 import { brokenAssumption, NODE_THREW, PROMISES, type Verdict } from '#checks/properties.ts';
 import { propertiesWithoutCase } from '#checks/relevance.ts';
-import { propertyResults, type HistoryResult, type PropertyResult } from '#checks/property-states.ts';
+import { propertyResults, worstState, type HistoryResult, type PropertyResult } from '#checks/property-states.ts';
 import { checkSilence } from '#checks/silence.ts';
 import type { Language } from '#model/language.ts';
-import type { Property } from '#model/property.ts';
+import type { Property, PropertyState } from '#model/property.ts';
 import { MOST_OPERATIONS } from '#app/run/checkers/guarantee.ts';
 import { describeOutcome, type RunOutcome } from './outcome.ts';
 import { lostAt, verdictAt } from './verdict.ts';
 
 export function outcomeAt(branch: Branch, seq: number, language: Language): RunOutcome {
   return describeOutcome(branch.plugin, language, resultsAt(branch, seq));
+}
+
+export function worstStateAt(runs: readonly { readonly branch: Branch; readonly cursor: number }[]): PropertyState {
+  return worstState(runs.flatMap(({ branch, cursor }) => resultsAt(branch, cursor)));
 }
 
 export function resultsAt(branch: Branch, seq: number): readonly PropertyResult[] {

@@ -3,9 +3,8 @@ import { Braces, ChartNoAxesGantt, Code, PanelBottomOpen, ShieldAlert, ShieldChe
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { SideTab } from '#app/screen/drawers.ts';
-import { resultsAt } from '#app/narration/verdicts/outcome-at.ts';
+import { worstStateAt } from '#app/narration/verdicts/outcome-at.ts';
 import { isCoreSubject } from '#app/site/subjects/strings/core.ts';
-import { worstState } from '#checks/property-states.ts';
 import { isOwnName } from '#model/own-name.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import { pacedStoreOf } from '#ui/run/paced.ts';
@@ -109,9 +108,7 @@ function ChecksIcon() {
   const positions = new Set([useStore(pacedStoreOf(a.store)), useStore(pacedStoreOf(b.store))]);
   const presenting = useLabState((state) => state.presenting);
   const isSecret = useOpenQuestion() || presenting;
-  const state = isSecret
-    ? undefined
-    : worstState([...positions].flatMap(({ branch, cursor }) => resultsAt(branch, cursor)));
+  const state = isSecret ? undefined : worstStateAt([...positions]);
   const Icon = state === 'violated' || state === 'failed-not-guaranteed' ? ShieldAlert : ShieldCheck;
   return <Icon size={16} data-checks={state} aria-hidden />;
 }
