@@ -73,6 +73,17 @@ test.each(Object.entries({ raft, zab, multiPaxos, primaryBackup }))(
   },
 );
 
+test('a held write no longer awaits a leader once one is elected', async () => {
+  const plan = parsePlan('2ms hold request c1 put x 5');
+  const { moments } = playedBranch(raft, 'election-and-write', { plan });
+  const elected = moments.find(({ effects }) =>
+    effects.some((one) => one.type === 'note' && one.note === 'election-won'),
+  )!;
+  const branch = playedBranch(raft, 'election-and-write', { plan, until: elected.world.now });
+  const [client] = await figuresAtEnd(branch, 864, 572);
+  expect(client!.card).toMatchObject({ main: { text: 'write x = 5' }, status: 'not sent yet' });
+});
+
 test.each([
   [700, 'stopped'],
   [950, 'crashed'],

@@ -6,6 +6,7 @@ import type { StageView, NodeSummary } from '#model/stage-view.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { reaches } from '#model/reach.ts';
 import type { NodeView, View } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { lookOfNode } from '#ui/run/looks.ts';
@@ -178,7 +179,12 @@ function clientFigure(place: Place, viewpoint: Viewpoint): Figure {
   const known = { id, place, record, look, summary, name, voters: undefined, colour };
   if (current !== undefined && !isBusy) {
     const held: Entry = { text: pending!, ...stageView.request(current), state: 'pending' };
-    return asCard({ ...known, summary: { ...summary, note: strings.progress.held } }, [held], null, viewpoint);
+    const seesLeader = now.branch.scenario.servers.some(
+      (server) =>
+        reaches(now.world, id, server) && lookOfNode(view, now.world.nodes[server]!, server).tone === 'leading',
+    );
+    const note = seesLeader ? strings.progress.due : strings.progress.held;
+    return asCard({ ...known, summary: { ...summary, note } }, [held], null, viewpoint);
   }
   return asCard(known, [...summary.values, ...operationEntry(operation, summary, viewpoint)], operation, viewpoint);
 }

@@ -32,7 +32,14 @@ const en = {
   status: { down: 'crashed', stopped: 'stopped', paused: 'paused' },
   clock: (rate: number) => `clock speed ×${rate}`,
   /** The last line of a client's box. */
-  progress: { waiting: 'waiting', held: 'awaiting leader', idle: 'idle', fail: 'failed', unknown: 'no reply' },
+  progress: {
+    waiting: 'waiting',
+    held: 'awaiting leader',
+    due: 'not sent yet',
+    idle: 'idle',
+    fail: 'failed',
+    unknown: 'no reply',
+  },
   timeLeft: (millis: number) => `times out in ${millis} ms`,
   queued: (count: number) => `+${count} queued`,
   heldMessage: (words: string) => `${words} (held)`,

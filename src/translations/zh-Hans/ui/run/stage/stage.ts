@@ -24,7 +24,7 @@ export const table = translate<typeof stageStrings>('stage', {
     ].join('，'),
   status: { down: '已崩溃', stopped: '已停机', paused: '已暂停' },
   clock: (rate) => zh`时钟速率 ×${rate}`,
-  progress: { waiting: '等待中', held: '等待 Leader', idle: '空闲', fail: '失败', unknown: '无响应' },
+  progress: { waiting: '等待中', held: '等待 Leader', due: '尚未发送', idle: '空闲', fail: '失败', unknown: '无响应' },
   timeLeft: (millis) => zh`${millis} ms 后超时`,
   queued: (count) => zh`+${count} 排队中`,
   heldMessage: (words) => `${words}（已扣留）`,
