@@ -16,7 +16,7 @@ import type { NodeView } from '#model/view.ts';
 import { denialsOf, type Denial } from '#testing/ask/denials.ts';
 import type { Leg } from './visit.ts';
 
-export interface Badge extends NodeSummary, Pick<NodeView, 'tone' | 'epoch'> {
+export interface Badge extends Omit<NodeSummary, 'epoch'>, Pick<NodeView, 'tone' | 'epoch'> {
   readonly node: NodeId;
 }
 
@@ -76,7 +76,7 @@ export function screenAt(leg: Leg, stop: number): Screen {
     badges: branch.scenario.servers.map((node) => {
       const record = moment.world.nodes[node]!;
       const { tone, epoch } = view.node(record, node);
-      return { node, tone, epoch, ...story.stageView.server(record, node, checkState.observed, topics) };
+      return { ...story.stageView.server(record, node, checkState.observed, topics), node, tone, epoch };
     }),
   };
 }
