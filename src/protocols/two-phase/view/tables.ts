@@ -2,6 +2,7 @@
  * The tables: the disks, measured and expected costs, locks with their holders and waiting transactions, and the
  * stores.
  */
+import { groupBy } from '#base/maps.ts';
 import { joinPhrases, joinSentences, withRemark } from '#base/prose.ts';
 import type { TableCell, TablePanel } from '#model/panels.ts';
 import type { Env } from '#model/protocol.ts';
@@ -63,9 +64,18 @@ export function tables(
       .slice(-ACCEPTED)
       .toReversed()
       .map(([tid, { promised, accepted }]) => {
-        const votes = Object.entries(accepted).map(([voter, { vote, ballot }]) =>
-          strings.ballots.accepted(voter, strings.votes[vote], ballot === 0 ? '0' : ballotLabel(ballot)),
+        const alike = groupBy(
+          Object.keys(accepted).toSorted(),
+          (voter) => `${accepted[voter]!.vote} ${accepted[voter]!.ballot}`,
         );
+        const votes = [...alike.values()].map((voters) => {
+          const { vote, ballot } = accepted[voters[0]!]!;
+          return strings.ballots.accepted(
+            joinPhrases(voters),
+            strings.votes[vote],
+            ballot === 0 ? '0' : ballotLabel(ballot),
+          );
+        });
         return {
           node,
           cells: [node, { text: tid, epoch: numberIn(tid) }, ballotLabel(promised), votes.join(' · ') || none],

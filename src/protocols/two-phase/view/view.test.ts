@@ -137,12 +137,7 @@ test('logs show what a power failure would lose', () => {
 });
 
 test('the acceptors table is shown only with Paxos Commit', () => {
-  expect(rows(shown('paxos-commit', 400), 'acceptors')[0]).toEqual([
-    'n2',
-    'c1.1',
-    '–',
-    'n2 yes (ballot 0) · n3 yes (ballot 0) · n4 yes (ballot 0)',
-  ]);
+  expect(rows(shown('paxos-commit', 400), 'acceptors')[0]).toEqual(['n2', 'c1.1', '–', 'n2, n3, n4 yes (ballot 0)']);
   expect(shown('presumed-abort', 400).tables.map(({ id }) => id)).toEqual(['costs', 'locks', 'logs', 'stores']);
 });
 
