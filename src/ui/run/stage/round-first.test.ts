@@ -9,10 +9,11 @@ import type { Round } from '#model/story.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
 import paxos from '#protocols/paxos/index.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { nowOf } from '#ui/run/now.ts';
-import { outlineOf } from './geometry/free-space.ts';
+import { boxAt, crosses, outlineOf } from './geometry/free-space.ts';
 import { areaOf, roomOf } from './geometry/layout.ts';
 import { distance } from './geometry/route.ts';
 import { layoutWhole } from './ground/ground-layout.ts';
@@ -107,4 +108,19 @@ test('the last of four proposers has a counter in its own round', async () => {
   )!;
   const counters = placeCounters(figures, null, layout, nodes, collectorsIn(round, now));
   expect(counters.map(({ figure }) => figure.id)).toContain('n5');
+});
+
+test('a full counter goes past the coordinator’s outcome instead of covering its reply', async () => {
+  const { pictures } = await watch(twoPhase, 4, '100ms request c1>n1 put x 1', 400);
+  const cast = { servers: ['n1', 'n2', 'n3', 'n4'], clients: ['c1'], resource: null };
+  const layout = layoutWhole(roomOf({ width: 836, height: 420 }, false), { cast, shape: 'star', hasValues: true });
+  const place = layout.places['n1']!;
+  const figure = { ...pictures.at(-1)!.figures.find(({ id }) => id === 'n1')!, place };
+  expect(figure.summary.outcome).toBe('commit');
+  const outcome = boxAt({ x: place.x + place.halfWidth + 60, y: place.y }, { width: 104, height: 24 });
+  const nodes = Object.values(layout.places).flatMap((one) => outlineOf(one, layout.crown, layout.tagWidth));
+  const counter = { nodes: ['n2', 'n3', 'n4'], pending: [], need: 3, of: 3, unit: 'vote' as const };
+  const [placed] = placeCounters([figure], { node: 'n1', counter }, layout, [...nodes, outcome]);
+  expect(crosses([place, layout.places['c1']!], placed!)).toBe(false);
+  expect(placed!.left).toBeGreaterThan(outcome.right);
 });

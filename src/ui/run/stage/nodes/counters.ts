@@ -109,7 +109,7 @@ function placeInOrder(counts: readonly Count[], layout: Layout, obstacles: reado
   for (const { figure, counter } of counts) {
     if (placed.length === MAX_COUNTERS) break;
     const options = formsOf(counter, layout.type).flatMap((form, rank) =>
-      placesBeside(figure.place, form, layout, [...obstacles, ...placed]).map(({ box, cost }) => ({
+      placesBeside(figure, form, layout, [...obstacles, ...placed]).map(({ box, cost }) => ({
         placed: { ...box, figure, counter, form },
         cost: cost + rank * COST.smaller + (counter.old !== undefined && form.fontSize === 0 ? COST.unlabelled : 0),
       })),
@@ -148,8 +148,10 @@ const DIRECTIONS = Array.from({ length: 24 }, (_, i) => ({
   y: Math.sin((i * Math.PI) / 12),
 }));
 const GAPS = [10, 24, 44, 70];
+/** Reaches past the outcome that is written beside a coordinator. It costs half, so that it beats a smaller form. */
+const GAP_PAST_OUTCOME = 132;
 
-function placesBeside(place: Place, size: Size, layout: Layout, taken: readonly Box[]) {
+function placesBeside({ place, summary }: Figure, size: Size, layout: Layout, taken: readonly Box[]) {
   if (layout.counterPlaces !== undefined)
     return layout.counterPlaces(layout, place, size).filter(({ box }) => isFree(box, taken, areaOf(layout)));
   const ground = layout.grounds?.find(({ nodes }) => nodes.includes(place.id));
@@ -159,8 +161,11 @@ function placesBeside(place: Place, size: Size, layout: Layout, taken: readonly 
   );
   const own: Place = { ...place, shape: 'box', halfWidth: size.width / 2, halfHeight: size.height / 2 };
   const within = (value: number, min: number, max: number) => Math.max(min, Math.min(max, value));
+  // A coordinator that has decided is replying to its client.
+  const clientCost = summary.outcome ? COST.ownRoute : COST.clientRoute;
+  const gaps = summary.outcome ? [...GAPS, GAP_PAST_OUTCOME] : GAPS;
   return DIRECTIONS.flatMap((direction) =>
-    GAPS.flatMap((gap) => {
+    gaps.flatMap((gap) => {
       const reach = border(place, direction) + gap + border(own, direction);
       const x = within(place.x + reach * direction.x, area.left + own.halfWidth, area.right - own.halfWidth);
       const y = within(place.y + reach * direction.y, area.top + own.halfHeight, area.bottom - own.halfHeight);
@@ -177,9 +182,9 @@ function placesBeside(place: Place, size: Size, layout: Layout, taken: readonly 
       const cost = others.reduce(
         (sum, other) =>
           sum +
-          (crosses([place, other], wide) ? (other.shape === 'box' ? COST.clientRoute : COST.ownRoute) : 0) +
+          (crosses([place, other], wide) ? (other.shape === 'box' ? clientCost : COST.ownRoute) : 0) +
           (other.shape === 'circle' && gapTo(other) < gapTo(place) ? COST.stranger : 0),
-        Math.abs(gapTo(place) - place.halfWidth - 24),
+        Math.abs(gapTo(place) - place.halfWidth - 24) * (gap === GAP_PAST_OUTCOME ? 0.5 : 1),
       );
       return [{ box, cost }];
     }),
