@@ -175,7 +175,7 @@ export const englishView = {
       `${outcome === null ? 'Open' : outcome === 'commit' ? 'Committed' : 'Aborted'}. ${why}`,
     writes: ({ all, forced }: Cost['coordinator']) => `${all}\u00A0(${forced})`,
     reasons: {
-      running: () => 'It is still in progress.',
+      running: () => 'The counts are not final.',
       votedNo: ({ nodes }) => `${list(nodes)} voted no: no prepared record, and no decision sent.`,
       forcedNo: ({ nodes }) =>
         `${list(nodes)} forced ${plural(nodes.length, 'its abort record', 'their abort records')} before voting no, which presumed abort does not require.`,

@@ -167,7 +167,7 @@ export const chineseView = {
     remark: (outcome, why) => zh`${outcome === null ? '未决定' : DONE[outcome]}。${why}`,
     writes: ({ all, forced }) => `${all}\u00A0(${forced})`,
     reasons: {
-      running: () => '事务仍在进行中。',
+      running: () => '计数尚未结束。',
       votedNo: ({ nodes }) => zh`${list(nodes)} 投了反对票：没有准备记录，也不必向其发送决定。`,
       forcedNo: ({ nodes }) => zh`${list(nodes)} 在投反对票之前把中止记录强制刷盘，而推定中止并不要求这样做。`,
       votedReadOnly: ({ nodes }) => zh`${list(nodes)} 投了只读票：没有日志记录，也不必向其发送决定。`,
