@@ -59,7 +59,8 @@ async function watch(plugin: ProtocolPlugin, size: number, plan: string, until =
     }
     before = seats;
     const labels = [...requests].filter(([, request]) => seats.get(request.id) !== null).map(([pill]) => pill);
-    return { round, now, figures, pills, labels };
+    const fractions = labels.map((pill) => seats.get(requests.get(pill)!.id)!.at);
+    return { round, now, figures, pills, labels, fractions };
   };
   const pictures = (await readingOf(branch, 'en')).whole(branch).map((round) => {
     for (let cursor = round.from; cursor <= round.to; cursor++) draw(round, cursor, true);
@@ -97,6 +98,18 @@ test('a crowded ZAB election labels the latest vote of each server', async () =>
   expect(labels.length).toBeGreaterThan(3);
   expect(labels.map(({ text }) => text)).toEqual(labels.map(({ flight }) => sentBy(flight.packet.from).at(-1)!.text));
   expect(moved).toEqual([]);
+});
+
+test.each([2, 3, 4, 5])('with %i servers, NEWLEADER is never drawn ahead of its DIFF', async (size) => {
+  const { pictures } = await watch(zab, size, '', 500);
+  const leads = pictures.flatMap(({ labels, fractions }) =>
+    labels.flatMap(({ look, route }, first) => {
+      const second = labels.findIndex((one) => one.look.type === 'NEWLEADER' && one.route.path === route.path);
+      return look.type === 'DIFF' && second >= 0 ? [fractions[first]! - fractions[second]!] : [];
+    }),
+  );
+  expect(leads).not.toEqual([]);
+  expect(Math.min(...leads)).toBeGreaterThan(0);
 });
 
 test('the last of four proposers has a counter in its own round', async () => {

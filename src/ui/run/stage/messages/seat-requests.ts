@@ -28,8 +28,16 @@ export function seatRequestsOf(
   return new Map(
     sortForLabels(pills, round, now)
       .filter(({ flight, loss }) => loss !== undefined || (flight.lost?.at ?? Infinity) > now.world.now)
-      .map((pill) => [pill, requestOf(pill, viewpoint, background.has(pill))]),
+      .map((pill) => [pill, { ...requestOf(pill, viewpoint, background.has(pill)), ...batchOf(pill, pills) }]),
   );
+}
+
+function batchOf({ flight: { packet } }: Pill, pills: readonly Pill[]): Pick<SeatRequest, 'batch'> {
+  const batch = pills
+    .map(({ flight }) => flight.packet)
+    .filter(({ seq, from, to }) => seq === packet.seq && from === packet.from && to === packet.to)
+    .toSorted((a, b) => a.due - b.due);
+  return batch.length < 2 ? {} : { batch: { id: batch[0]!.id, place: batch.indexOf(packet) } };
 }
 
 function requestOf(pill: Pill, { layout, now: { world }, isReduced }: Viewpoint, isBackground: boolean): SeatRequest {

@@ -21,6 +21,8 @@ export interface SeatRequest {
   readonly kind: string;
   /** The message is no part of the round on screen, so it gets only the room that is left. */
   readonly isBackground: boolean;
+  /** If one event sent several messages along this route, their labels keep the order in which they will arrive. */
+  readonly batch?: { readonly id: string; readonly place: number };
 }
 
 /** The label travels from `at - reach` to `at + reach`, which are fractions of the route. */
@@ -41,6 +43,8 @@ const MAX_LABELS = 10;
 const MARGIN = 3;
 const ARROWHEAD: Size = { width: 14, height: 14 };
 const OFFSETS = [0, -0.07, 0.07, -0.14, 0.14, -0.21, 0.21, -0.28, 0.28, -0.35, 0.35];
+/** The first label of a batch leaves room behind it. */
+const BATCH_HEAD = 0.64;
 const REACHES = [0.06, 0.12, 0.18, 0.24];
 /** The longest part of a label's way that one box covers. */
 const STRIDE = 16;
@@ -87,7 +91,7 @@ export function seatLabels(
   const hasRoom = ({ isBackground }: SeatRequest): boolean => ways.size < (isBackground ? UNSHARED : MAX_LABELS);
   const place = (request: SeatRequest, form: number): boolean => {
     const taken = [...obstacles, ...[...ways.values()].flat()];
-    const candidates = candidatesOf(request, form);
+    const candidates = candidatesOf(request, form).filter((seat) => keepsOrder(request, seat, [...ways.keys()], seats));
     const find = (avoided: readonly Box[]): Seat | undefined =>
       candidates.find((seat) => fits(request, seat, avoided) && fits(request, seat, taken));
     const first = find(request.isBackground && isCrowded ? heads : []);
@@ -118,9 +122,18 @@ export function seatLabels(
   return seats;
 }
 
+function keepsOrder({ batch }: SeatRequest, { at }: Seat, seated: readonly SeatRequest[], seats: Seats): boolean {
+  if (batch === undefined) return true;
+  return seated.every((other) => {
+    if (other.batch?.id !== batch.id) return true;
+    const lead = at - seats.get(other.id)!.at;
+    return batch.place < other.batch.place ? lead > 0 : lead < 0;
+  });
+}
+
 /** A label lies on its route if it can, and otherwise just touches it. */
-function candidatesOf({ route, sizes, stop }: SeatRequest, form: number): readonly Seat[] {
-  const wanted = Math.max(0.3, Math.min(0.7, stop ?? 0.5));
+function candidatesOf({ route, sizes, stop, batch }: SeatRequest, form: number): readonly Seat[] {
+  const wanted = Math.max(0.3, Math.min(0.7, stop ?? (batch?.place === 0 ? BATCH_HEAD : 0.5)));
   const fractions = OFFSETS.map((offset) => wanted + offset).filter((at) => at > 0.1 && at < 0.9);
   const right = rightOf(route.from, route.to);
   const { width, height } = sizes[form]!;
