@@ -15,6 +15,7 @@ test.each([
   ['commit', 'plain', [lane('committed'), lane('inDoubt')], COMMIT, false],
   ['blocked', 'warn', [lane('committed', 'down'), lane('inDoubt')], COMMIT, true],
   ['split', 'bad', [lane('committed', 'down'), lane('inDoubt', 'aborted')], COMMIT, false],
+  ['split', 'bad', [lane('inDoubt'), lane('aborted')], COMMIT, false],
 ] as const)('the headline of a transaction can be %s', (headline, mood, lanes, decision, blocked) => {
   expect(conclusionOf({ lanes, decision, blocked, lines: [] }, false, HEADLINES)).toEqual({
     headline,

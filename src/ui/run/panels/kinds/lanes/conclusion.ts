@@ -18,7 +18,10 @@ export function conclusionOf(
 ): Conclusion {
   const ends = lanes.map(({ spans }) => spans.findLast(({ kind }) => kind !== 'down')?.kind);
   const has = (kind: Span['kind']): boolean => ends.includes(kind);
-  const standing = has('committed') && has('aborted') ? 'split' : blocked ? 'blocked' : (decision?.outcome ?? 'open');
+  // A presumed outcome has no bar in the coordinator's lane.
+  const isSplit =
+    (has('committed') || decision?.outcome === 'commit') && (has('aborted') || decision?.outcome === 'abort');
+  const standing = isSplit ? 'split' : blocked ? 'blocked' : (decision?.outcome ?? 'open');
   return {
     mood: standing === 'split' ? 'bad' : standing === 'blocked' ? 'warn' : 'plain',
     headline: identity ? withLabel(identity.name, headlines[standing]) : headlines[standing],
