@@ -56,10 +56,11 @@ export function withLostCommits(
   run: readonly ZabMoment[],
 ): LogPanel {
   const leader = topLeader(world);
-  if (leader?.phase !== 'BROADCAST') return panel;
+  if (leader?.phase !== 'BROADCAST' && leader?.phase !== 'SYNCHRONIZATION') return panel;
   const positions = positionsOf(world, observed);
   return markLostCommits(panel, {
     heir: leader.env.self,
+    isTentative: leader.phase === 'SYNCHRONIZATION',
     isLost(index) {
       const first = positions.decided(index);
       return (

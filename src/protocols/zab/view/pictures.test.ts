@@ -91,3 +91,9 @@ test('a read says whether it follows sync()', () => {
 test('an empty DIFF is labelled as empty', () => {
   expect(stage.message({ type: 'DIFF', zxid: 0, txns: [] })?.text).toBe('DIFF: empty');
 });
+
+test('a transaction that the new leader is sending to its followers is not struck out', () => {
+  const { moments, checkStates } = playedBranch(zab, 'epoch-ignored', { until: 1_480 });
+  const { rows } = zab.views.en.panels(moments.at(-1)!, checkStates.at(-1)!.observed)[0] as LogPanel;
+  expect(rows[2]!.cells[1]).toMatchObject({ corner: '2.1', state: 'local' });
+});

@@ -5,6 +5,8 @@ import type { NodeId } from '#model/protocol.ts';
 interface LostCommits {
   /** The server whose log the cluster goes on with. */
   readonly heir: NodeId;
+  /** The heir has yet to impose its log, so neither entry has lost. */
+  readonly isTentative?: boolean;
   /** Whether the heir ought to have the entry that was first committed at this index, but does not. */
   readonly isLost: (index: number) => boolean;
   readonly hasCommitted: (node: NodeId, cell: LogCell) => boolean;
@@ -12,11 +14,14 @@ interface LostCommits {
   readonly formerLabel: (node: NodeId, index: number) => string | undefined;
 }
 
-export function markLostCommits(panel: LogPanel, { heir, isLost, hasCommitted, formerLabel }: LostCommits): LogPanel {
+export function markLostCommits(
+  panel: LogPanel,
+  { heir, isTentative, isLost, hasCommitted, formerLabel }: LostCommits,
+): LogPanel {
   const winners = panel.rows.find(({ node }) => node === heir)!.cells;
   const mark = (node: NodeId, cell: LogCell): LogCell => {
     if (!isLost(cell.index)) return cell;
-    if (cell.decision !== undefined) return { ...cell, isLostCommit: true };
+    if (cell.decision !== undefined) return isTentative ? cell : { ...cell, isLostCommit: true };
     if (!winners.some(({ subject }) => subject === cell.subject)) return cell;
     return {
       ...cell,
