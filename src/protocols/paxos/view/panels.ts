@@ -117,8 +117,10 @@ function matrixLines({ world, observed, strings: { lines } }: Scene): readonly S
   if (roles === null || ballots.length === 0) return [];
   if (chosen === null)
     return [statement('plain', lines.notChosen), statement('plain', lines.safeNext(safeNext(world, observed)))];
-  const knowing = roles.learners.filter((id) => memoryOf(world.nodes[id])?.chosen?.value === chosen.value);
-  const others = roles.learners.filter((id) => !knowing.includes(id));
+  const knows = (id: NodeId): boolean => memoryOf(world.nodes[id])?.chosen?.value === chosen.value;
+  const others = roles.learners.filter((id) => !knows(id));
+  // A proposer can know the value before any learner does.
+  const knowing = (roles.learners.some(knows) ? roles.learners : roles.proposers).filter(knows);
   const mood = others.length === 0 ? 'good' : 'warn';
   return [...choiceLines(observed, lines), statement(mood, lines.learned(knowing, others), 'Paxos Made Simple §2.3')];
 }

@@ -31,10 +31,11 @@ function notesIn(branch: Branch): readonly string[] {
 sweep([
   ['amnesia', 'n4 forgot ballot 1:n2'],
   ['stale-promise', 'n1 stale promise: n4'],
+  ['unraised-promise', 'n6 ignored its vote in 1:n2'],
   ['duel-cured', 'n2 backed off 2 times'],
 ] as const)('%s has the note "%s", and no false alarm with all rules on', (id, note) => {
   expect(notesIn(playedBranch(paxos, id))).toContain(note);
-  expect(notesIn(playedBranch(paxos, id, { off: [] })).join()).not.toMatch(/forgot|stale/);
+  expect(notesIn(playedBranch(paxos, id, { off: [] })).join()).not.toMatch(/forgot|stale|ignored/);
 });
 
 sweep(['choosing-a-value', 'proposer-crashes', 'duelling-proposers'])('the story %s has no notes', (id) => {
@@ -44,8 +45,13 @@ sweep(['choosing-a-value', 'proposer-crashes', 'duelling-proposers'])('the story
 test('crashes and network faults alone cause no note about a mistake', { tags: 'slow' }, () => {
   for (const scenario of paxosSchedules(6))
     expect(notesIn(playedBranch(paxos, 'choosing-a-value', { ...scenario, until: 5_000 })).join()).not.toMatch(
-      /forgot|stale/,
+      /forgot|stale|ignored/,
     );
+});
+
+test('a proposer that knows the chosen value is named, although it is not a learner', () => {
+  const matrix = lastPanels(playedBranch(paxos, 'unraised-promise', { until: 360 }))[1];
+  expect(JSON.stringify(matrix)).toContain('Learned by n2, not yet by n1.');
 });
 
 test('the stage crowns the same proposers as the table', () => {

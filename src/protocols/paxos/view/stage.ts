@@ -87,13 +87,16 @@ function summaryOf(state: ServerState, strings: Strings): NodeSummary {
   };
 }
 
-/** Names what the table of acceptors cannot show: a forgotten or stale promise, or earlier back-offs. */
+/** Names what the table of acceptors cannot show: a forgotten or stale promise, an ignored vote, or earlier back-offs. */
 function noteOf(state: ServerState, observed: PaxosObserved, strings: Strings): string | undefined {
-  const { env, phase, promised, ballot, promises, tries } = state;
+  const { env, phase, promised, ballot, promises, tries, vBal, vVal } = state;
   const forgotten = items(observed.ballots).findLast(
     (record) => record.ballot > promised && hasPromised(env.self, record),
   );
   if (forgotten !== undefined) return strings.forgot(ballotLabel(forgotten.ballot));
+  const lastVote = items(observed.ballots).findLast(({ votes }) => votes.some(({ node }) => node === env.self));
+  if (lastVote !== undefined && vVal !== null && vBal < lastVote.ballot && !ruleOn(env, 'accept-raises-promise'))
+    return strings.ignoredVote(ballotLabel(lastVote.ballot));
   if (phase !== 'prepare' && phase !== 'accept') return undefined;
   const stale = promises.find(({ from }) => !hasPromised(from, recordOf(observed, ballot)));
   if (stale !== undefined) return strings.stalePromise(stale.from);

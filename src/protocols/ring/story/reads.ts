@@ -68,7 +68,7 @@ export function readLines(strings: RingStoryStrings): RingLines {
       say: ({ key, to }, { node }) => strings.repairs(node, key, to),
     },
     'leaves-stale': {
-      name: names.readRepair,
+      name: names.noReadRepair,
       weight: 'step',
       say: ({ key, nodes }, { node }) => strings.leavesStale(node, key, nodes),
     },

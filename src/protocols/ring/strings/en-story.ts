@@ -292,6 +292,7 @@ const en = {
     delivered: 'Hint delivered',
     hintDeleted: 'Hint deleted',
     readRepair: 'Read repair',
+    noReadRepair: 'No read repair',
     antiEntropy: 'Anti-entropy',
     exchange: 'Key exchange',
     repaired: 'Repaired',

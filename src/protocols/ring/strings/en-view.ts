@@ -101,6 +101,8 @@ export const englishView = {
     version: (dot: string) => `version ${dot}`,
     hint: (home: string) => `hint for ${home}`,
     was: (values: readonly string[]) => `was ${values.join(' | ')}`,
+    lacksSiblings: (values: readonly string[]) =>
+      values.length === 1 ? `lacks sibling “${values[0]!}”` : `lacks ${values.length} siblings`,
     keepsHints: (homes: Nodes) => `keeps ${plural(homes.length, 'a hint', 'hints')} for ${list(homes)}`,
     overwrote: (key: string, values: readonly string[]) => `wrongly overwrote ${key} = ${values.join(' | ')}`,
     discarded: (text: string | null, at: number) =>
@@ -129,6 +131,7 @@ export const englishView = {
     stale: (count: number, reads: number) => `Stale reads: ${count} of ${reads}.`,
     alreadyRead: (key: string, text: string) => `Another read has already returned ${key} = ${text}.`,
     reverted: (node: string, from: number, to: number) => `${node} went back from ring version ${from} to ${to}.`,
+    wrote: (client: string, values: readonly string[]) => `${client} wrote ${values.join(' → ')}.`,
     treesMatch: (pair: Nodes) => `The hash trees of ${list(pair)} matched.`,
     treesDiffer: (pair: Nodes, levels: number) =>
       `${list(pair)} compared ${quantity(levels, 'level')} of their hash trees.`,

@@ -47,7 +47,7 @@ export function deliveriesIn(world: RingWorld) {
 /** A retried write has several versions, which count as one. */
 const writesIn = (item: Item | null): readonly string[] => idsOf(item).map(operationOf);
 
-function compareCopies({ observed: { config, servers }, disks }: RingContents, key: string) {
+export function compareCopies({ observed: { config, servers }, disks }: RingContents, key: string) {
   const places = [...disks.values()].flatMap(({ store, hints }) => [store, ...Object.values(hints)]);
   const items = places.flatMap((slots) => getOwn(slots, key)?.item ?? []);
   // The newest version is the one that a server with all of its rules would keep.
@@ -59,10 +59,15 @@ function compareCopies({ observed: { config, servers }, disks }: RingContents, k
     hasConflict: new Set(cellsOf(merged).map(({ value }) => value)).size > 1,
     isStale: (item: Item): boolean =>
       !isComplete(item) && (items.some(isComplete) || writesIn(item).some((write) => !newest.includes(write))),
+    /** The concurrent values that a copy lacks. There are none if one of its own versions has been replaced. */
+    missingSiblings: (item: Item): readonly string[] =>
+      writesIn(item).every((write) => newest.includes(write))
+        ? cellsOf(merged).flatMap(({ id, value }) => (writesIn(item).includes(operationOf(id)) ? [] : (value ?? [])))
+        : [],
   };
 }
 
-/** Whether a server that `node` can reach has to hand the key over, or is still replicating a write of it. */
+/** Whether a server that `node` can reach knows that it must hand the key over, or is still replicating a write of it. */
 function awaitsHandover(
   { world, observed, behind }: RingContents,
   key: string,
@@ -74,12 +79,9 @@ function awaitsHandover(
     return natural.every((id) => future.includes(id) || sources.includes(id)) && sources.length > 0;
   return sources.some((id) => {
     const { disk, requests } = memoryOf(world.nodes[id])!;
-    const isMisplaced = !natural.includes(id) && !future.includes(id) && getOwn(disk.store, key) !== undefined;
-    return (
-      isMisplaced ||
-      (behind.includes(id) &&
-        Object.values(requests).some((one) => one.key === key && one.kind === 'put' && !(node in one.asked)))
-    );
+    return behind.includes(id)
+      ? Object.values(requests).some((one) => one.key === key && one.kind === 'put' && !(node in one.asked))
+      : !natural.includes(id) && !future.includes(id) && getOwn(disk.store, key) !== undefined;
   });
 }
 

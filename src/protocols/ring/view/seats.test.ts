@@ -143,6 +143,20 @@ test('a copy that awaits its update is stale only if the write was acknowledged'
   expect(stopAt('put-and-get', 725, 'n4').copy!.state).toBe('coming');
 });
 
+test('a copy that lacks only a concurrent version names it, and is not called stale', () => {
+  expect(stopAt('partition-siblings', 1_220, 'n4')).toMatchObject({
+    copy: { state: 'conflict' },
+    value: { text: 'x = right', note: 'lacks sibling “left”' },
+  });
+});
+
+test.each([
+  ['serve-unready', 630],
+  ['joining-not-written', 700],
+] as const)('in %s, a key is not on its way before its holder knows the new ring', (id, until) => {
+  expect(keysOn(pictureAt(id, until), 'n5')).toEqual(['w missing']);
+});
+
 test('a copy that is lost in a crash was not overwritten', () => {
   expect(stopAt('persist-off', 300, 'n1')).toMatchObject({ remark: '', value: { text: 'no copy', note: '' } });
 });
@@ -164,6 +178,8 @@ test.each<readonly [ScenarioId, number, string]>([
   ['strict-refuses', 810, 'A write needs W = 2 copies.'],
   ['stale-share', 150, 'A read needs R = 1 response. Stale reads: 1 of 1.'],
   ['new-then-old', 490, 'Another read has already returned x = 2.'],
+  ['shopping-cart', 2_140, 'c1 wrote milk+eggs → milk → milk+eggs+bread.'],
+  ['shopping-cart', 900, 'A write needs W = 2 copies.'],
   ['merkle', 432, 'n2 and n3 compared 4 levels of their hash trees.'],
   ['hash-names-only', 492, 'The hash trees of n2 and n4 matched.'],
   ['serve-unready', 630, 'It has 1 live copy.'],

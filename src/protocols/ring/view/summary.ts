@@ -6,12 +6,16 @@ import type { KeyColumn, ServerRing } from '#model/server-ring.ts';
 import { versionOf } from '#protocols/ring/node/membership.ts';
 import { positionOf } from '#protocols/ring/node/routes.ts';
 import { numberSetting, quorumOf } from '#protocols/ring/node/settings.ts';
+import { clientOf } from '#protocols/ring/story/scene.ts';
 import type { ViewStrings } from '#protocols/ring/strings/en-view.ts';
-import { containsVersion, versionNamed } from '#protocols/ring/verify/causal-history.ts';
+import { acknowledgedVersions, containsVersion, versionNamed } from '#protocols/ring/verify/causal-history.ts';
 import type { RingContents } from './contents.ts';
+import { valuesOf } from './evidence.ts';
 import type { OperationFocus } from './focus.ts';
 
 type Says = ViewStrings['summary'];
+
+const MOST_WRITES = 3;
 
 export function summaryOf(
   contents: RingContents,
@@ -25,7 +29,8 @@ export function summaryOf(
     focus: { operation },
   } = contents;
   const event = reversalText(contents, says) ?? comparisonText(contents, columns, says);
-  const detail = event ?? (operation && quorumText(contents, operation, says));
+  const detail =
+    event ?? (operation && (mergeText(contents, operation, says) ?? quorumText(contents, operation, says)));
   if (isPlain) return [says.everywhere, detail ?? ''];
   const key = operation?.command.key ?? (columns.length === 1 ? columns[0]!.key : null);
   if (key === null) return [says.rule(numberSetting(observed, 'copies')), detail ?? says.keys(columns.length)];
@@ -51,6 +56,16 @@ function comparisonText(
   return (
     latest && (latest.equal ? says.treesMatch(latest.pair) : says.treesDiffer(latest.pair, latest.compared.length))
   );
+}
+
+/** After a write that replaced siblings, the client's latest values show what the merge brought back. */
+function mergeText({ observed, focus }: RingContents, { op, command }: OperationFocus, says: Says): string | undefined {
+  const isMerge = Object.values(focus.former).some(({ key, item }) => key === command.key && valuesOf(item).length > 1);
+  const client = clientOf(op);
+  const writes = acknowledgedVersions(observed, command.key).filter((one) => clientOf(one.op) === client);
+  if (!isMerge || writes.length < 2 || writes.at(-1)!.op !== op) return undefined;
+  const values = writes.slice(-MOST_WRITES).map(({ value }) => value!);
+  return says.wrote(client, values);
 }
 
 function quorumText({ observed }: RingContents, { op, command }: OperationFocus, says: Says): string {

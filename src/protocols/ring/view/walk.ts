@@ -10,7 +10,7 @@ import type { Request } from '#protocols/ring/node/state.ts';
 import type { ViewStrings } from '#protocols/ring/strings/en-view.ts';
 import { acknowledgedVersions, containsVersion, idsOn } from '#protocols/ring/verify/causal-history.ts';
 import { memoryOf } from '#protocols/ring/verify/records.ts';
-import { deliveriesIn } from './census.ts';
+import { compareCopies, deliveriesIn } from './census.ts';
 import type { RingContents } from './contents.ts';
 import { decisionRemark, formerValues, isUnsynced, undeliveredTo, valuesOf, versionNote } from './evidence.ts';
 import type { OperationFocus } from './focus.ts';
@@ -47,7 +47,7 @@ export function walkOf(
     ...[...fallbacksOf(contents, key, op)]
       .filter(([node, home]) => !replicas.includes(node) && replicas.includes(home))
       .map(([node, home]) => stop(node, home, says.fallback(home))),
-  ];
+  ].map((one) => nameMissingSiblings(contents, key, one, says));
   return { key, at: position / CIRCLE, stops: stops.toSorted((a, b) => distanceTo(a.node) - distanceTo(b.node)) };
 }
 
@@ -77,6 +77,16 @@ function markStale(
   if (copy?.state !== 'coming' || !copy.isStored) return copy;
   const isKept = containsVersion(observed, key, idsOn(disks.get(node)!, key, false));
   return acknowledgedVersions(observed, key).every(isKept) ? copy : { ...copy, state: 'stale' };
+}
+
+/** Calling a concurrent version stale would suggest that it is going to be replaced. */
+function nameMissingSiblings(contents: RingContents, key: string, stop: WalkStop, says: Says): WalkStop {
+  const { node, copy, value } = stop;
+  if (copy?.state !== 'stale') return stop;
+  const { item } = getOwn(contents.disks.get(node)!.store, key)!;
+  const siblings = compareCopies(contents, key).missingSiblings(item);
+  if (siblings.length === 0) return stop;
+  return { ...stop, copy: { ...copy, state: 'conflict' }, value: { ...value, note: says.lacksSiblings(siblings) } };
 }
 
 /**

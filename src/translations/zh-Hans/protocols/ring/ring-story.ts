@@ -55,6 +55,7 @@ export const table = translate<typeof ringStoryStrings>('ringStory', {
     delivered: '暂存写入送达',
     hintDeleted: '删除暂存写入',
     readRepair: '读修复',
+    noReadRepair: '未做读修复',
     antiEntropy: '反熵',
     exchange: '交换键',
     repaired: '已修复',

@@ -89,6 +89,8 @@ export const chineseView = {
     version: (dot) => zh`版本 ${dot}`,
     hint: (home) => zh`代 ${home} 暂存`,
     was: (values) => zh`原为 ${values.join(' | ')}`,
+    lacksSiblings: (values) =>
+      values.length === 1 ? zh`缺少并存版本“${values[0]!}”` : zh`缺少 ${values.length} 个并存版本`,
     keepsHints: (homes) => zh`代 ${list(homes)} 暂存`,
     overwrote: (key, values) => zh`错误地覆盖了 ${key} = ${values.join(' | ')}`,
     discarded: (text, at) => (text === null ? zh`丢弃了删除操作（时间戳 ${at}）` : zh`丢弃了“${text}”（时间戳 ${at}）`),
@@ -117,6 +119,7 @@ export const chineseView = {
     stale: (count, reads) => zh`${reads} 次读取中有 ${count} 次读到旧值。`,
     alreadyRead: (key, text) => zh`另一次读取已经返回了 ${key} = ${text}。`,
     reverted: (node, from, to) => zh`${node} 的环从版本 ${from} 退回到 ${to}。`,
+    wrote: (client, values) => zh`${client} 先后写入 ${values.join(' → ')}。`,
     treesMatch: (pair) => zh`${list(pair)} 的哈希树比较结果一致。`,
     treesDiffer: (pair, levels) => zh`${list(pair)} 比较了哈希树的 ${levels} 层。`,
     needs: {
