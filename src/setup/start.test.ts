@@ -61,3 +61,12 @@ describe.skipIf(process.platform === 'win32')('npm start (skipped on Windows)', 
     expect(await run(folder, 'build.mjs --if-changed')).toContain('build');
   });
 });
+
+test.skipIf(process.platform === 'win32')(
+  'with little memory, the templates are packed after the build has ended',
+  { tags: 'slow' },
+  async () => {
+    const { ended, read } = start('node src/setup/build.mjs', { LAB_MEMORY_MB: '2048' });
+    expect([(await ended).code, read('packed')]).toEqual([0, 'templates']);
+  },
+);

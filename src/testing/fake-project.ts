@@ -61,9 +61,11 @@ process.exitCode = fails ? 1 : 0;
 
 /** Stands in for the program that packs the templates, and runs any other program as usual. */
 const FAKE_PACKER = `
-import { renameSync } from 'node:fs';
-if (process.argv[2] === 'src/tools/web-page/main.ts') renameSync('dist/web-page-deferred.json', 'dist/web-page.txt');
-else await import('./run-program.mjs');
+import { appendFileSync, renameSync } from 'node:fs';
+if (process.argv[2] === 'src/tools/web-page/main.ts') {
+  renameSync('dist/web-page-deferred.json', 'dist/web-page.txt');
+  appendFileSync('packed', 'templates');
+} else await import('./run-program.mjs');
 `;
 
 export function createProject(): string {
