@@ -12,7 +12,7 @@ export const paxosStageStrings = defineStrings('paxos-stage', {
   backsOff: 'waiting to retry',
   backedOff: (times: number) => `backed off ${times === 1 ? 'once' : `${times} times`}`,
   forgot: (ballot: string) => `forgot ballot ${ballot}`,
-  ignoredVote: (ballot: string) => `ignored its vote in ${ballot}`,
+  ignoredVote: (ballot: string) => `had voted in ${ballot}`,
   stalePromise: (acceptor: string) => `stale promise: ${acceptor}`,
   ballot: (ballot: string) => `ballot ${ballot}`,
   promiseWithVote: (value: string) => `I accepted ${value}`,

@@ -31,11 +31,11 @@ function notesIn(branch: Branch): readonly string[] {
 sweep([
   ['amnesia', 'n4 forgot ballot 1:n2'],
   ['stale-promise', 'n1 stale promise: n4'],
-  ['unraised-promise', 'n6 ignored its vote in 1:n2'],
+  ['unraised-promise', 'n6 had voted in 1:n2'],
   ['duel-cured', 'n2 backed off 2 times'],
 ] as const)('%s has the note "%s", and no false alarm with all rules on', (id, note) => {
   expect(notesIn(playedBranch(paxos, id))).toContain(note);
-  expect(notesIn(playedBranch(paxos, id, { off: [] })).join()).not.toMatch(/forgot|stale|ignored/);
+  expect(notesIn(playedBranch(paxos, id, { off: [] })).join()).not.toMatch(/forgot|stale|had voted/);
 });
 
 sweep(['choosing-a-value', 'proposer-crashes', 'duelling-proposers'])('the story %s has no notes', (id) => {
@@ -45,7 +45,7 @@ sweep(['choosing-a-value', 'proposer-crashes', 'duelling-proposers'])('the story
 test('crashes and network faults alone cause no note about a mistake', { tags: 'slow' }, () => {
   for (const scenario of paxosSchedules(6))
     expect(notesIn(playedBranch(paxos, 'choosing-a-value', { ...scenario, until: 5_000 })).join()).not.toMatch(
-      /forgot|stale|ignored/,
+      /forgot|stale|had voted/,
     );
 });
 

@@ -13,7 +13,7 @@ export const table = translate<typeof paxosStageStrings>('paxos-stage', {
   backsOff: '等待重试',
   backedOff: (times) => `已退避 ${times} 次`,
   forgot: (ballot) => zh`忘了承诺 ${ballot}`,
-  ignoredVote: (ballot) => zh`无视自己在 ${ballot} 的投票`,
+  ignoredVote: (ballot) => zh`曾在 ${ballot} 投票`,
   stalePromise: (acceptor) => zh`${acceptor} 的承诺已过时`,
   ballot: (ballot) => zh`编号 ${ballot}`,
   promiseWithVote: (value) => zh`我接受过 ${quoteChinese(value)}`,
