@@ -1,6 +1,6 @@
 /**
- * Records the README's animation: Raft under traffic, while a user cuts off its leader and heals the network. The page's
- * clock advances only between screenshots, so the recording does not depend on how long they take.
+ * Records the README's animation: Raft under traffic, while a user cuts off its leader, writes to it and heals the
+ * network. The page's clock advances only between screenshots, so the recording does not depend on how long they take.
  */
 import { encode } from 'modern-gif';
 import type { Page } from 'playwright';
@@ -66,7 +66,8 @@ class Recording {
 
 /** Returns a GIF. */
 export async function recordLiveCluster(page: Page): Promise<Buffer> {
-  const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
+  const press = (name: string | RegExp): Promise<void> =>
+    page.getByRole('button', { name, exact: true }).last().click();
   await page.setViewportSize(SIZE);
   await page.clock.install();
   await page.addInitScript(() => localStorage.removeItem('consensus-lab.preferences'));
@@ -82,6 +83,10 @@ export async function recordLiveCluster(page: Page): Promise<Buffer> {
   const recording = new Recording(page);
   await recording.addFrames(25);
   await recording.drawLoopAround('n3');
+  await recording.addFrames(3);
+  await press(/^node n3,/);
+  await recording.addFrames(6);
+  await press(/^Write /);
   await recording.addUntil(/becomes the leader/);
   await recording.addFrames(60);
   await press('Heal');
