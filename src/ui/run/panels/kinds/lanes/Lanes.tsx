@@ -25,7 +25,7 @@ import { conclusionOf } from './conclusion.ts';
 import { LaneMarks, type Scale } from './LaneItems.tsx';
 import styles from './Lanes.module.css';
 import { LanesLegend } from './LanesLegend.tsx';
-import { endOf, fitStack, heightOf, layoutLanes, lengthOf, phaseAxis, roomOnRuler } from './layout.ts';
+import { endOf, fitStack, heightOf, layoutLanes, lengthOf, phaseAxis, rivalsOf, roomOnRuler } from './layout.ts';
 
 /** The height above the lanes for the decision's label and the ruler, in px. */
 const HEAD_PX = 38;
@@ -67,7 +67,7 @@ export function Lanes({ panel, explained, isMain }: Props) {
               <b style={{ color: epochColour(one.identity.epoch) }}>{one.identity.name}</b> · {one.identity.command}
             </h2>
           )}
-          <Figure panel={one} {...{ detailed, isMain, isStacked }} />
+          <Figure panel={one} rivals={rivalsOf(one, stack)} {...{ detailed, isMain, isStacked }} />
         </Fragment>
       ))}
       <Concluded {...conclusionOf(panel, detailed, strings.headlines)} />
@@ -81,9 +81,10 @@ interface FigureProps extends Omit<Props, 'explained'> {
   readonly detailed: boolean;
   /** It shares the main picture with other transactions. */
   readonly isStacked: boolean;
+  readonly rivals: readonly LanesPanel[];
 }
 
-function Figure({ panel, detailed, isMain, isStacked }: FigureProps) {
+function Figure({ panel, rivals, detailed, isMain, isStacked }: FigureProps) {
   const { title, identity, decision } = panel;
   const to = endOf(panel);
   const { links } = useNow().world;
@@ -120,7 +121,7 @@ function Figure({ panel, detailed, isMain, isStacked }: FigureProps) {
         );
       })}
       <div ref={frame} className={styles.frame}>
-        <Chart {...{ before, places, head, width, detailed }} panel={{ ...panel, lanes, to }} />
+        <Chart {...{ rivals, before, places, head, width, detailed }} panel={{ ...panel, lanes, to }} />
       </div>
       {places.map(
         ({ top }, index) =>
@@ -136,6 +137,7 @@ function Figure({ panel, detailed, isMain, isStacked }: FigureProps) {
 
 interface ChartProps {
   readonly panel: LanesPanel;
+  readonly rivals: readonly LanesPanel[];
   /** The same panel before the current round. */
   readonly before: LanesPanel | undefined;
   /** The height above the lanes. */
@@ -145,20 +147,21 @@ interface ChartProps {
   readonly detailed: boolean;
 }
 
-function Chart({ panel, before, head, places, width, detailed }: ChartProps) {
-  const { lanes, decision, from, to } = panel;
+function Chart({ panel, rivals, before, head, places, width, detailed }: ChartProps) {
+  const { lanes, decision, to } = panel;
   // Until there is a decision, the line marks the first crash.
   const crashes = lanes.flatMap(({ spans }) => spans.flatMap((span) => (span.kind === 'down' ? [span.from] : [])));
   const lineAt = decision?.at ?? (crashes.length === 0 ? null : Math.min(...crashes));
-  // Two compared runs share an axis that has room for the phases of both.
-  const other = useOtherPanel(panel);
-  const range =
-    other === undefined
-      ? panel
-      : { from: Math.min(from, other.from), to: Math.max(to, endOf(other)), lanes: [...lanes, ...other.lanes] };
+  // Rivals and compared runs share an axis that has room for all their phases.
+  const charts = [panel, ...rivals, useOtherPanel(panel)].filter((chart) => chart !== undefined);
+  const range = {
+    from: Math.min(...charts.map(({ from }) => from)),
+    to: Math.max(...charts.map(endOf)),
+    lanes: charts.flatMap((chart) => chart.lanes),
+  };
   const axis = detailed
     ? { times: [range.from, Math.max(range.from + SHORTEST_MS, range.to)], places: [0, width - 2 * INSET] }
-    : phaseAxis(range, other === undefined ? lineAt : null, width - 2 * INSET);
+    : phaseAxis(range, charts.length === 1 ? lineAt : null, width - 2 * INSET);
   const scale = scaleLinear(
     axis.times,
     axis.places.map((place) => place + INSET),

@@ -16,6 +16,7 @@ import {
   layoutLanes,
   lockRows,
   markLabels,
+  rivalsOf,
   roomOnRuler,
   spread,
 } from './layout.ts';
@@ -125,4 +126,13 @@ test.each([
   const branch = playedBranch(twoPhase, 'deadlock', { until: 200 });
   const [main, ...others] = panelsOf(branch, branch.moments.length - 1, 'en').filter((panel) => panel.type === 'lanes');
   expect(fitStack(main!, others, room).map(({ lanes }) => lanes.map(({ node }) => node).join(' '))).toEqual(expected);
+});
+
+test.each([
+  ['deadlock', [1, 1]],
+  ['request-forgotten', [0, 0, 0]],
+])('in %s, charts share an axis only if they competed for a lock', (id, counts) => {
+  const branch = playedBranch(twoPhase, id);
+  const stack = panelsOf(branch, branch.moments.length - 1, 'en').filter((panel) => panel.type === 'lanes');
+  expect(stack.map((chart) => rivalsOf(chart, stack).length)).toEqual(counts);
 });

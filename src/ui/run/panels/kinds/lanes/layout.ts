@@ -114,6 +114,12 @@ export function fitStack(main: LanesPanel, companions: readonly LanesPanel[], ro
   return [isWaiting ? shorten(main) : main, ...short.filter(({ lanes }) => lanes.some(hasOpenLock))];
 }
 
+/** The other charts that share this one's axis. A wait for a lock makes sense only beside what its holder did meanwhile. */
+export function rivalsOf(chart: LanesPanel, stack: readonly LanesPanel[]): readonly LanesPanel[] {
+  const locks = stack.flatMap(({ lanes }) => lanes.flatMap((lane) => lane.locks));
+  return locks.some(({ state }) => state === 'waiting') ? stack.filter((other) => other !== chart) : [];
+}
+
 const hasOpenLock = ({ locks }: Lane): boolean => locks.some(({ to }) => to === null);
 
 function shorten(panel: LanesPanel): LanesPanel {
