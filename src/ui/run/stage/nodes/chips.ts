@@ -76,9 +76,14 @@ export function inParts(entry: Entry, fits: (part: Entry) => boolean): readonly 
 
 type Sized = Entry & { readonly width: number; readonly fontSize: number };
 
-function sizedChip(entry: Entry, most: number, { main, small, min }: Type): Sized {
-  const extra = (isBare(entry) ? 0 : 2 * PADDING) + (entry.icon === undefined ? 0 : ICON_WIDTH);
+function sizedChip(entry: Entry, most: number, type: Type): Sized {
+  const { main, small, min } = type;
+  const { icon, ...plain } = entry;
+  const extra = (isBare(entry) ? 0 : 2 * PADDING) + (icon === undefined ? 0 : ICON_WIDTH);
   const fitted = fitText(entry.text, most - extra, isBare(entry) ? small + 1 : main, min);
+  // A tick or a cross only repeats the word, so it gives way to one that cannot wrap.
+  if ((icon === 'yes' || icon === 'no') && fitted.text !== entry.text && lineBreaksIn(entry.text).length === 0)
+    return sizedChip(plain, most, type);
   return { ...entry, ...fitted, width: fitted.width + extra };
 }
 
