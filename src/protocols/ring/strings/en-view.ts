@@ -127,7 +127,7 @@ export const englishView = {
       `Run again with ${quantity(copies, 'copy', 'copies')} of each key and R = W = ${quorum}`,
     everywhere: 'Every key belongs on every server.',
     belongs: (key: string, replicas: Nodes) => `${key} belongs on ${list(replicas, 'no server')}.`,
-    live: (count: number) => `It has ${quantity(count, 'live copy', 'live copies')}.`,
+    live: (count: number) => `It has ${quantity(count, 'live copy', 'live copies')} on its replicas.`,
     stale: (count: number, reads: number) => `Stale reads: ${count} of ${reads}.`,
     alreadyRead: (key: string, text: string) => `Another read has already returned ${key} = ${text}.`,
     reverted: (node: string, from: number, to: number) => `${node} went back from ring version ${from} to ${to}.`,

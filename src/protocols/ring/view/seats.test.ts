@@ -182,7 +182,7 @@ test.each<readonly [ScenarioId, number, string]>([
   ['shopping-cart', 900, 'A write needs W = 2 copies.'],
   ['merkle', 432, 'n2 and n3 compared 4 levels of their hash trees.'],
   ['hash-names-only', 492, 'The hash trees of n2 and n4 matched.'],
-  ['serve-unready', 630, 'It has 1 live copy.'],
+  ['serve-unready', 630, 'It has 1 live copy on its replicas.'],
   ['older-ring', 745, 'n1 went back from ring version 5 to 4.'],
 ])('in %s at %i ms, the summary says: %s', (id, until, text) => {
   expect(pictureAt(id, until).summary[1]).toBe(text);

@@ -115,7 +115,7 @@ export const chineseView = {
     everywhere: '每个键都应存放在所有节点上。',
     belongs: (key, replicas) =>
       replicas.length === 0 ? zh`没有节点负责 ${key}。` : zh`${key} 应存放在 ${list(replicas)} 上。`,
-    live: (count) => zh`它有 ${count} 个可用副本。`,
+    live: (count) => zh`它在副本节点上有 ${count} 个可用副本。`,
     stale: (count, reads) => zh`${reads} 次读取中有 ${count} 次读到旧值。`,
     alreadyRead: (key, text) => zh`另一次读取已经返回了 ${key} = ${text}。`,
     reverted: (node, from, to) => zh`${node} 的环从版本 ${from} 退回到 ${to}。`,
