@@ -99,8 +99,8 @@ test('exported progress is imported and stored under the same key', async () => 
   expect(parsedValues(storage)).toMatchObject(parsedValues(storageOf('progress')));
 });
 
-test('progress in the track is read from storage and from an exported file', async () => {
-  const text = textOf('files/track-progress.json');
+test.each(['track', 'short-course'])('%s progress is read from storage and from an exported file', async (name) => {
+  const text = textOf(`files/${name}-progress.json`);
   const { format: _, ...records } = JSON.parse(text) as { readonly format: string };
   const [key] = storageOf('progress').keys();
   const stored = progressOf(await labInFakePage('', new Map([[key!, text]])));
