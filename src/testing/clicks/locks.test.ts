@@ -90,6 +90,8 @@ test('the oracle catches a false outlook, a wrong waiting time and a hidden loss
   expect(comesTrue({ kind: 'no-grant' }, leg, leg.branch.moments.at(-1)!.world)).toBe(false);
   const text = 'c2 got x after 3 s.';
   expect(mistakesIn({ ...conclusion, text }, leg)).toEqual([text, 'missing: the lost update']);
+  const cutOff = 'c2 is cut off from the lock service, and cannot get a new lock.';
+  expect(mistakesIn({ ...conclusion, text: cutOff }, leg)).toContain(cutOff);
 });
 
 test('the suggested experiments pause, resume or crash the holder, and get their answers', async () => {
