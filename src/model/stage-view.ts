@@ -79,8 +79,11 @@ export interface StageView<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly hasValuesInPicture?: true;
   /** Called for servers that are down, too. */
   server(record: NodeRecord<S, D>, id: NodeId, observed: G, topics?: Topics): NodeSummary;
-  /** A server's first note. Unlike `NodeSummary.note`, it can depend on the time and on other nodes. */
-  note?(id: NodeId, moment: Moment<S, M, D>, observed: G): string | undefined;
+  /**
+   * A server's first note. Unlike `NodeSummary.note`, it can depend on the time, on other nodes and on what led here.
+   * `recent` comes from `recentMoments`.
+   */
+  note?(id: NodeId, recent: readonly Moment<S, M, D>[], observed: G, topics?: Topics): string | undefined;
   /** For clients that keep more than their latest operation. */
   client?(record: NodeRecord<S, D>, id: NodeId, observed: G): NodeSummary;
   /** The content of a message, which is shown under its name. null draws it as a dot. Heartbeats are always dots. */
@@ -96,6 +99,13 @@ export interface StageView<S = unknown, M = unknown, D = unknown, G = unknown> {
   request(command: Plain): Label | null;
   /** The same operation after it has succeeded, such as "wrote x = 1". */
   result(command: Plain, result: Plain): Label | null;
+}
+
+const RECENT_EVENTS = 300;
+
+/** The moment at `seq`, followed by the ones just before it. The latest comes first. */
+export function recentMoments(run: readonly Moment[], seq: number): readonly Moment[] {
+  return run.slice(Math.max(0, seq - RECENT_EVENTS), seq + 1).toReversed();
 }
 
 /** The palette without steel, which is too close to teal on a small label. */

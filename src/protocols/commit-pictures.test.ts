@@ -5,6 +5,7 @@ import { readingOf } from '#app/narration/rounds/stops.ts';
 import { narratedIn, topicsAt } from '#app/play/stepping/topics.ts';
 import { panelsOf } from '#app/plugins/plugin-view.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import { recentMoments } from '#model/stage-view.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Narrated } from '#model/view.ts';
 import { playedBranch } from '#testing/played-branch.ts';
@@ -28,6 +29,7 @@ async function watch(...run: Parameters<typeof playedBranch>) {
       names: charts.map(({ identity }) => identity?.name),
       bars: charts.map(({ lanes }) => lanes.map(({ spans }) => spans.at(-1)?.label)),
       server: (id: string) => stage.server(nodes[id]!, id, observed, topics),
+      note: (id: string) => stage.note?.(id, recentMoments(branch.moments, seq), observed, topics),
       label: (message: unknown) => stage.message(message, topics)!.text,
       client: (id: string) => stage.client!(nodes[id]!, id, observed),
     };
@@ -149,6 +151,29 @@ describe('the scenarios of two-phase commit', { tags: 'slow' }, () => {
   ])('the main event of %s shows the deciding state at %s', async (id, node, expected) => {
     const { rounds } = await watch(twoPhase, id);
     expect(rounds.find(({ key }) => key === 'event')!.server(node)).toMatchObject(expected);
+  });
+
+  test.each([
+    ['not-voted-peer', 'n4', 'sent abort to n2'],
+    ['not-voted-peer-broken', 'n4', 'sent abort to n2, n3'],
+    ['recovery-aborts-live', 'n1', 'replied abort early'],
+    ['request-forgotten', 'n1', 'lost abort in crash'],
+    ['late-vote-broken', 'n2', 'took a lower ballot'],
+    ['presumed-commit', 'n1', 'needs no ACKs'],
+    ['presumed-nothing', 'n1', 'got all ACKs'],
+  ])('the main event of %s names an earlier step of %s: %s', async (id, node, note) => {
+    const { rounds } = await watch(twoPhase, id);
+    expect(rounds.find(({ key }) => key === 'event')!.note(node)).toBe(note);
+  });
+
+  test.each([
+    ...twoPhase.scenarios.slice(0, 3).map(({ id }) => id),
+    'recovery-aborts-live',
+    'request-forgotten',
+    'late-vote-broken',
+  ])('with all rules on, %s has no note about an earlier step', async (id) => {
+    const { rounds } = await watch(twoPhase, id, { off: [] });
+    expect(rounds.flatMap(({ note }) => ['n1', 'n2', 'n3', 'n4'].flatMap((node) => note(node) ?? []))).toEqual([]);
   });
 
   test('a write whose lock was lost has no padlock', async () => {

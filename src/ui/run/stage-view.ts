@@ -31,6 +31,7 @@ export function useNarratedStageView(): StageView {
     return {
       ...view,
       server: (record, id, observed) => view.server(record, id, observed, topics),
+      note: (id, recent, observed) => view.note?.(id, recent, observed, topics),
       message: (message) => view.message(message, topics),
     };
   }, [view, topics]);

@@ -105,6 +105,7 @@ const SPECS = {
     clients: ['c1'],
     slower: 2,
     config: { distinguished: true, electionTimeout: 200 },
+    panels: ['acceptors'],
     plan: `
       20ms  fire n1 election
       100ms request c1>n1 propose tea

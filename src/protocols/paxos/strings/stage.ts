@@ -14,6 +14,7 @@ export const paxosStageStrings = defineStrings('paxos-stage', {
   forgot: (ballot: string) => `forgot ballot ${ballot}`,
   ignoredVote: (ballot: string) => `had voted in ${ballot}`,
   stalePromise: (acceptor: string) => `stale promise: ${acceptor}`,
+  queried: 'learned by a query',
   ballot: (ballot: string) => `ballot ${ballot}`,
   promiseWithVote: (value: string) => `I accepted ${value}`,
   query: 'your vote?',

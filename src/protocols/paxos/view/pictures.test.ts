@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import type { Branch } from '#app/run/branch.ts';
 import type { TablePanel } from '#model/panels.ts';
-import type { StageView } from '#model/stage-view.ts';
+import { recentMoments, type StageView } from '#model/stage-view.ts';
+import { parsePlan } from '#model/text.ts';
 import paxos from '#protocols/paxos/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { presetOf } from '#testing/scenario-run.ts';
@@ -20,9 +21,9 @@ const lastPanels = ({ moments, checkStates }: Branch) =>
   paxos.views.en.panels(moments.at(-1)!, checkStates.at(-1)!.observed);
 
 function notesIn(branch: Branch): readonly string[] {
-  return branch.moments.flatMap((moment, seq) =>
+  return branch.moments.flatMap((_, seq) =>
     branch.scenario.servers.flatMap((id) => {
-      const note = stage.note?.(id, moment, branch.checkStates[seq]!.observed);
+      const note = stage.note?.(id, recentMoments(branch.moments, seq), branch.checkStates[seq]!.observed);
       return note ? [`${id} ${note}`] : [];
     }),
   );
@@ -32,6 +33,7 @@ sweep([
   ['amnesia', 'n4 forgot ballot 1:n2'],
   ['stale-promise', 'n1 stale promise: n4'],
   ['unraised-promise', 'n6 had voted in 1:n2'],
+  ['chosen-unknown', 'n5 learned by a query'],
   ['duel-cured', 'n2 backed off 2 times'],
 ] as const)('%s has the note "%s", and no false alarm with all rules on', (id, note) => {
   expect(notesIn(playedBranch(paxos, id))).toContain(note);
@@ -47,6 +49,11 @@ test('crashes and network faults alone cause no note about a mistake', { tags: '
     expect(notesIn(playedBranch(paxos, 'choosing-a-value', { ...scenario, until: 5_000 })).join()).not.toMatch(
       /forgot|stale|had voted/,
     );
+});
+
+test('a learner whose earlier query found nothing has not learned by a query', () => {
+  const plan = parsePlan('900ms request c1>n1 propose tea');
+  expect(notesIn(playedBranch(paxos, 'chosen-unknown', { plan, until: 1_200 }))).toEqual([]);
 });
 
 test('a proposer that knows the chosen value is named, although it is not a learner', () => {
@@ -70,6 +77,7 @@ test('a tie between reported votes is told as a tie', { tags: 'slow' }, async ()
 
 test.each([
   ['unraised-promise', /n6 voted for “tea”.*n6 voted for “cake”/],
+  ['failover', /n2 voted for “tea” in ballot 1:n1/],
   ['grid', /phase 1: n1, n2 and n3.*“tea” is chosen/],
 ])('%s opens on a panel that shows its point', (id, text) => {
   const panels = lastPanels(playedBranch(paxos, id, { until: 360 }));

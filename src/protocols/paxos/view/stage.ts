@@ -2,14 +2,16 @@
 import { items } from '#base/sequence.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Counter, Label, NodeSummary, ShownValue } from '#model/stage-view.ts';
+import type { Moment } from '#model/world.ts';
 import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { isClientAnswer, isClientCall, type ClientMessage } from '#protocols/shared/client/node/wire.ts';
 import { clientMessageLabel, type OperationLabels } from '#protocols/shared/client/view/stage.ts';
 import type { SharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
 import { diskOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
-import { defineStageView, labelFor, orPlaceholder } from '#protocols/shared/kit/view/stage.ts';
+import { defineStageView, labelFor, notesBy, orPlaceholder } from '#protocols/shared/kit/view/stage.ts';
 import { isPaxosCommand } from '#protocols/paxos/node/commands.ts';
 import { leads } from '#protocols/paxos/node/leader.ts';
+import type { NoteParams } from '#protocols/paxos/node/notes.ts';
 import { rolesOf } from '#protocols/paxos/node/roles.ts';
 import { ruleOn } from '#protocols/paxos/node/rules.ts';
 import type { Durable, Message, ServerState, State } from '#protocols/paxos/node/state.ts';
@@ -38,9 +40,10 @@ export const paxosStageView = defineStageView<State, Message, Durable, PaxosObse
       if (state !== null) return summaryOf(state, strings);
       return { values: orPlaceholder(shown(strings.voted, diskOf(record)?.vVal ?? null, 'pending'), strings.noVote) };
     },
-    note(node, { world }, observed) {
-      const state = memoryOf(world.nodes[node]);
-      return state === null ? undefined : noteOf(state, observed, strings);
+    note(node, recent, observed) {
+      const state = memoryOf(recent[0]!.world.nodes[node]);
+      if (state === null) return undefined;
+      return noteOf(state, observed, strings) ?? (hasLearnedByQuery(state, recent) ? strings.queried : undefined);
     },
     decision(fact, observed, before) {
       // A value is chosen at the vote that completes a quorum, before any server knows it.
@@ -101,6 +104,16 @@ function noteOf(state: ServerState, observed: PaxosObserved, strings: Strings): 
   const stale = promises.find(({ from }) => !hasPromised(from, recordOf(observed, ballot)));
   if (stale !== undefined) return strings.stalePromise(stale.from);
   return tries > 0 && ruleOn(env, 'back-off') ? strings.backedOff(tries) : undefined;
+}
+
+/** Whether the vote from which a server learned the value was a response to its query. */
+function hasLearnedByQuery({ env, chosen }: ServerState, recent: readonly Moment<State, Message, Durable>[]): boolean {
+  const learned = notesBy<NoteParams>(env.self, recent).find((one) => one.note === 'learned')?.with;
+  if (chosen === null || learned === undefined) return false;
+  const at = recent.findIndex(({ world }) => memoryOf(world.nodes[env.self])?.chosen == null);
+  return notesBy<NoteParams>(learned.from, at < 0 ? [] : recent.slice(at)).some(
+    (one) => one.note === 'answers-query' && one.with.from === env.self && one.with.ballot === learned.ballot,
+  );
 }
 
 function hasPromised(acceptor: NodeId, record: BallotRecord | null): boolean {

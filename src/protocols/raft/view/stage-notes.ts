@@ -1,8 +1,9 @@
 /** The line beside a server that names the state which decides its next step. An ordinary election or write has none. */
 import type { NodeId } from '#model/protocol.ts';
 import { localTime } from '#model/world.ts';
+import { notesBy } from '#protocols/shared/kit/view/stage.ts';
 import { isVoter, mayCampaign } from '#protocols/raft/node/configuration.ts';
-import { termAt } from '#protocols/raft/node/log.ts';
+import { lastIndex, termAt } from '#protocols/raft/node/log.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import { isLeaseValid, leaseEnd } from '#protocols/raft/node/reads.ts';
 import { ruleOn } from '#protocols/raft/node/rules.ts';
@@ -16,6 +17,7 @@ interface Context {
   readonly node: NodeId;
   readonly state: ServerState;
   readonly moment: RaftMoment;
+  readonly recent: readonly RaftMoment[];
   readonly observed: RaftObserved;
   readonly strings: RaftStageStrings['notes'];
 }
@@ -27,6 +29,7 @@ export function noteOf(context: Context): string | undefined {
     leaseNote(context) ??
     timerNote(context) ??
     voteNote(context) ??
+    truncationNote(context) ??
     termNote(context) ??
     membershipNote(context)
   );
@@ -43,12 +46,26 @@ function leaderNote({ state, strings }: Context): string | undefined {
 }
 
 /** A lease is measured on the leader's own clock. */
-function leaseNote({ node, state, moment: { world }, strings }: Context): string | undefined {
+function leaseNote({ node, state, moment, recent, strings }: Context): string | undefined {
   if (state.leading?.leasing !== true) return undefined;
-  const clock = localTime(world.nodes[node]!.clock, world.now);
+  const clockAt = ({ world }: RaftMoment): number => localTime(world.nodes[node]!.clock, world.now);
+  const clock = clockAt(moment);
   const end = leaseEnd(state);
   if (isLeaseValid(state, clock)) return strings.leaseLeft(end! - clock);
-  return end !== null && end <= clock ? strings.leaseExpired : strings.noLease;
+  if (end === null || end > clock) return strings.noLease;
+  const wasPaused = recent.find((one) => clockAt(one) < end)?.world.nodes[node]!.status === 'paused';
+  return wasPaused ? strings.leaseExpiredInPause : strings.leaseExpired;
+}
+
+/** Names the cause if the log's latest change deleted entries that did not conflict with the leader's. */
+function truncationNote({ node, state: { env, log }, recent, strings }: Context): string | undefined {
+  if (ruleOn(env, 'keep-matching-suffix')) return undefined;
+  const logAt = ({ world }: RaftMoment) => memoryOf(world.nodes[node])?.log;
+  const before = recent.findIndex((one) => logAt(one) !== log);
+  const earlier = before < 1 ? undefined : logAt(recent[before]!);
+  const end = lastIndex(log);
+  const isCut = earlier !== undefined && lastIndex(earlier) > end && termAt(earlier, end) === termAt(log, end);
+  return isCut && recent[before - 1]!.packet?.message.type === 'AppendEntries' ? strings.cutShort(end) : undefined;
 }
 
 function timerNote({ node, state, moment: { world }, strings }: Context): string | undefined {
@@ -77,8 +94,11 @@ function voteNote({ node, state, observed: { votes, leaders }, strings }: Contex
 }
 
 /** Marks the last leader until it has a successor, and a server whose term a refusal has just raised. */
-function termNote({ node, state, moment, observed, strings }: Context): string | undefined {
-  if (state.role !== 'leader' && Object.values(observed.leaders).at(-1) === node) return strings.formerLeader;
+function termNote({ node, state, moment, recent, observed, strings }: Context): string | undefined {
+  if (state.role !== 'leader' && Object.values(observed.leaders).at(-1) === node) {
+    const stepDown = notesBy<NoteParams>(node, recent).find((one) => one.note === 'steps-down-no-quorum')?.with;
+    return stepDown?.term === state.currentTerm ? strings.lostQuorum : strings.formerLeader;
+  }
   if (moment.node !== node || moment.packet === null || !('granted' in moment.packet.message)) return undefined;
   for (const effect of moment.effects)
     if (effect.type === 'note' && effect.note === 'newer-term')

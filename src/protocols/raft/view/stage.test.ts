@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Branch } from '#app/run/branch.ts';
-import type { StageView } from '#model/stage-view.ts';
+import { recentMoments, type StageView } from '#model/stage-view.ts';
 import { parsePlan } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';
@@ -10,10 +10,10 @@ import { raftStageView } from './stage.ts';
 
 const view: StageView = raftStageView.en;
 
-function notesAt({ scenario, moments, checkStates }: Branch, seq = -1): string {
+function notesAt({ scenario, moments, checkStates }: Branch, seq = moments.length - 1): string {
   return scenario.servers
     .flatMap((id) => {
-      const note = view.note?.(id, moments.at(seq)!, checkStates.at(seq)!.observed);
+      const note = view.note?.(id, recentMoments(moments, seq), checkStates.at(seq)!.observed);
       return note === undefined ? [] : [`${id} ${note}`];
     })
     .join('; ');
@@ -24,7 +24,9 @@ const counterOf = ({ moments, checkStates }: Branch, id: string, seq = -1) =>
 
 sweep([
   ['split-vote', 220, 'n1 got 2 of 4 votes; n2 got 2 of 4 votes; n3 voted for n1; n4 voted for n2'],
-  ['lease-pause', 1_199, 'n1 lease expired'],
+  ['lease-pause', 1_199, 'n1 paused past lease'],
+  ['reordered-append', 710, 'n2 message ended at 2'],
+  ['cut-off-leader', 832, 'n1 lost its quorum'],
   ['disruptive-server', 2_228, 'n1 no longer leader'],
   ['new-voter-waits', 1_000, 'n2 voters: n1, n2; n3 no election timer'],
   ['refused-append', 270, 'n3 timer not reset'],

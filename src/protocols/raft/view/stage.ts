@@ -47,9 +47,10 @@ export const raftStageView = defineStageView<State, Message, Durable, RaftObserv
         ...(isRemoved && { role: strings.removed }),
       };
     },
-    note(node, moment, observed) {
+    note(node, recent, observed) {
+      const moment = recent[0]!;
       const state = memoryOf(moment.world.nodes[node]);
-      return state === null ? undefined : noteOf({ node, state, moment, observed, strings: strings.notes });
+      return state === null ? undefined : noteOf({ node, state, moment, recent, observed, strings: strings.notes });
     },
     decision: (fact) => fact && { kind: 'entry', value: String(fact.slot) },
     message: (message) =>

@@ -132,6 +132,11 @@ export const englishView = {
     alreadyRead: (key: string, text: string) => `Another read has already returned ${key} = ${text}.`,
     reverted: (node: string, from: number, to: number) => `${node} went back from ring version ${from} to ${to}.`,
     wrote: (client: string, values: readonly string[]) => `${client} wrote ${values.join(' → ')}.`,
+    hadNotSeen: (client: string, text: string, replaced: readonly string[]) =>
+      `${client}’s write of “${text}” had not seen “${replaced.join(' | ')}”.`,
+    descends: (text: string, replaced: readonly string[]) =>
+      `“${text}” descends from “${replaced.join(' | ')}”, so the clocks do not matter.`,
+    joined: (node: string) => `${node} has joined, and now serves reads.`,
     treesMatch: (pair: Nodes) => `The hash trees of ${list(pair)} matched.`,
     treesDiffer: (pair: Nodes, levels: number) =>
       `${list(pair)} compared ${quantity(levels, 'level')} of their hash trees.`,

@@ -22,13 +22,26 @@ export function isUnsynced({ world }: RingContents, node: NodeId, key: string, i
 }
 
 /** A copy's timestamp, or else its version number if another version has the same one. */
-export function versionNote({ observed }: RingContents, key: string, item: Item, says: Says): string {
+export function versionNote(contents: RingContents, key: string, item: Item, says: Says): string {
   if (item.anonymous[0] !== undefined) return says.timestamp(item.anonymous[0].at);
+  const dot = reusedDot(contents, key, item);
+  return dot === null ? '' : says.version(dot);
+}
+
+/** The number of one of the copy's versions, if another version has it too. */
+function reusedDot({ observed }: RingContents, key: string, item: Item): string | null {
   const versions = getOwn(observed.versions, key) ?? [];
   const reused = versions
     .filter(({ id }) => idsOf(item).includes(id))
     .find(({ id, dot }) => versions.some((other) => other.id !== id && other.dot?.join() === dot?.join()));
-  return reused?.dot == null ? '' : says.version(reused.dot.join(':'));
+  return reused?.dot?.join(':') ?? null;
+}
+
+/** Whether a copy has a reused number, and no later write has seen it. It only looks stale, because of that number. */
+export function hasTwin(contents: RingContents, key: string, item: Item): boolean {
+  const versions = getOwn(contents.observed.versions, key) ?? [];
+  const isSuperseded = versions.some(({ past }) => idsOf(item).some((id) => past.includes(id)));
+  return !isSuperseded && reusedDot(contents, key, item) !== null;
 }
 
 /** The values that a server had before. They are lost if nothing that it has now was entitled to replace them. */

@@ -130,6 +130,19 @@ test.each<Case>([
   expect(stopAt(id, until, node).value.note).toBe(text);
 });
 
+test.each([
+  ['plain-vectors', 210, 'c2’s write of “blue” had not seen “red”.'],
+  ['context-ignored', 310, 'c2’s write of “blue” had not seen “white”.'],
+  ['clock-skew-siblings', 640, '“new” descends from “old”, so the clocks do not matter.'],
+  ['add-a-server', 150, 'n6 has joined, and now serves reads.'],
+] as const)('in %s at %i ms, the summary says: %s', (id, until, text) => {
+  expect(pictureAt(id, until).summary[1]).toBe(text);
+});
+
+test('a version whose number was reused is in conflict, and is not called stale', () => {
+  expect(stopAt('names-reused', 2_310, 'n3').copy!.state).toBe('conflict');
+});
+
 test('the first story has no notes, and an ordinary overwrite has no remark', () => {
   for (const until of [120, 140, 400])
     expect(pictureAt('clockwise-write', until).walk!.stops.filter(({ remark, value }) => remark || value.note)).toEqual(

@@ -3,14 +3,15 @@ import { getOwn } from '#base/own.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { KeyColumn, ServerRing } from '#model/server-ring.ts';
-import { versionOf } from '#protocols/ring/node/membership.ts';
+import { localTime } from '#model/world.ts';
+import { statusOf, versionOf } from '#protocols/ring/node/membership.ts';
 import { positionOf } from '#protocols/ring/node/routes.ts';
-import { numberSetting, quorumOf } from '#protocols/ring/node/settings.ts';
+import { conflicts, numberSetting, quorumOf } from '#protocols/ring/node/settings.ts';
 import { clientOf } from '#protocols/ring/story/scene.ts';
 import type { ViewStrings } from '#protocols/ring/strings/en-view.ts';
-import { acknowledgedVersions, containsVersion, versionNamed } from '#protocols/ring/verify/causal-history.ts';
+import { acknowledgedVersions, containsVersion, idsOn, versionNamed } from '#protocols/ring/verify/causal-history.ts';
 import type { RingContents } from './contents.ts';
-import { valuesOf } from './evidence.ts';
+import { formerValues, valuesOf } from './evidence.ts';
 import type { OperationFocus } from './focus.ts';
 
 type Says = ViewStrings['summary'];
@@ -29,12 +30,50 @@ export function summaryOf(
     focus: { operation },
   } = contents;
   const event = reversalText(contents, says) ?? comparisonText(contents, columns, says);
-  const detail =
-    event ?? (operation && (mergeText(contents, operation, says) ?? quorumText(contents, operation, says)));
+  const detail = event ?? (operation && operationText(contents, operation, says));
   if (isPlain) return [says.everywhere, detail ?? ''];
   const key = operation?.command.key ?? (columns.length === 1 ? columns[0]!.key : null);
-  if (key === null) return [says.rule(numberSetting(observed, 'copies')), detail ?? says.keys(columns.length)];
+  if (key === null)
+    return [
+      says.rule(numberSetting(observed, 'copies')),
+      detail ?? joinText(contents, says) ?? says.keys(columns.length),
+    ];
   return [says.belongs(key, routes.at(positionOf(key)).natural), detail ?? says.live(columns[0]!.live)];
+}
+
+function operationText(contents: RingContents, operation: OperationFocus, says: Says): string {
+  const kind = operation.command.op === 'get' ? 'get' : 'put';
+  const needs = says.needs[kind](quorumOf(contents.observed, kind));
+  return (
+    (kind === 'get' ? stalenessText(contents, operation, needs, says) : undefined) ??
+    replacementText(contents, operation.command.key, says) ??
+    mergeText(contents, operation, says) ??
+    needs
+  );
+}
+
+function joinText({ focus: { change, faultSeq }, ring }: RingContents, says: Says): string | undefined {
+  if (change === null || change.seq < faultSeq) return undefined;
+  return statusOf(ring, change.node) === 'normal' ? says.joined(change.node) : undefined;
+}
+
+/**
+ * With version vectors, a write may replace only the versions that it has seen. This says so if a server replaced
+ * another version, or if a wrong clock suggests that timestamps decided.
+ */
+function replacementText(contents: RingContents, key: string, says: Says): string | undefined {
+  const { world, observed, disks } = contents;
+  if (conflicts(observed) === 'last-writer-wins') return undefined;
+  const isSkewed = observed.servers.some((id) => localTime(world.nodes[id]!.clock, world.now) !== world.now);
+  for (const [node, disk] of disks) {
+    const former = formerValues(contents, node, key);
+    const [id, ...others] = idsOn(disk, key, true);
+    const version = id === undefined || others.length > 0 ? undefined : versionNamed(observed, key, id);
+    if (former === null || version?.value == null) continue;
+    if (former.lost.length > 0) return says.hadNotSeen(clientOf(version.op), version.value, former.lost);
+    if (isSkewed && version.past.length > 0) return says.descends(version.value, former.values);
+  }
+  return undefined;
 }
 
 function reversalText({ focus: { reverted }, disks }: RingContents, says: Says): string | undefined {
@@ -68,10 +107,13 @@ function mergeText({ observed, focus }: RingContents, { op, command }: Operation
   return says.wrote(client, values);
 }
 
-function quorumText({ observed }: RingContents, { op, command }: OperationFocus, says: Says): string {
+function stalenessText(
+  { observed }: RingContents,
+  { op, command }: OperationFocus,
+  needs: string,
+  says: Says,
+): string | undefined {
   const { key } = command;
-  if (command.op !== 'get') return says.needs.put(quorumOf(observed, 'put'));
-  const needs = says.needs.get(quorumOf(observed, 'get'));
   const { reads, behind } = observed.staleness;
   const answer = getOwn(observed.answered, key)?.findLast((one) => one.op === op);
   // A read that misses an acknowledged write is counted below instead.
@@ -79,5 +121,5 @@ function quorumText({ observed }: RingContents, { op, command }: OperationFocus,
     .flatMap((id) => versionNamed(observed, key, id) ?? [])
     .findLast((one) => answer !== undefined && one.acked === null && !containsVersion(observed, key, answer.ids)(one));
   if (newer?.value != null) return says.alreadyRead(key, newer.value);
-  return behind[0] === reads ? needs : joinSentences([needs, says.stale(reads - behind[0]!, reads)]);
+  return behind[0] === reads ? undefined : joinSentences([needs, says.stale(reads - behind[0]!, reads)]);
 }

@@ -12,7 +12,7 @@ import { acknowledgedVersions, containsVersion, idsOn } from '#protocols/ring/ve
 import { memoryOf } from '#protocols/ring/verify/records.ts';
 import { compareCopies, deliveriesIn } from './census.ts';
 import type { RingContents } from './contents.ts';
-import { decisionRemark, formerValues, isUnsynced, undeliveredTo, valuesOf, versionNote } from './evidence.ts';
+import { decisionRemark, formerValues, hasTwin, isUnsynced, undeliveredTo, valuesOf, versionNote } from './evidence.ts';
 import type { OperationFocus } from './focus.ts';
 
 type Says = ViewStrings['walk'];
@@ -85,7 +85,8 @@ function nameMissingSiblings(contents: RingContents, key: string, stop: WalkStop
   if (copy?.state !== 'stale') return stop;
   const { item } = getOwn(contents.disks.get(node)!.store, key)!;
   const siblings = compareCopies(contents, key).missingSiblings(item);
-  if (siblings.length === 0) return stop;
+  if (siblings.length === 0)
+    return hasTwin(contents, key, item) ? { ...stop, copy: { ...copy, state: 'conflict' } } : stop;
   return { ...stop, copy: { ...copy, state: 'conflict' }, value: { ...value, note: says.lacksSiblings(siblings) } };
 }
 

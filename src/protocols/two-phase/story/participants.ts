@@ -165,7 +165,10 @@ export function terminationLines(strings: TwoPhaseStoryStrings): CommitLines {
     },
     'peer-aborts-itself': {
       ...peer,
-      say: ({ tid, binds }, group) => strings.hasNotVoted(group.nodes, askers(group.all), nameOf(tid, group), binds),
+      say: ({ tid, binds }, group) =>
+        binds
+          ? strings.votesNoWhenAsked(group.nodes, askers(group.all), nameOf(tid, group))
+          : strings.hasNotVoted(group.nodes, askers(group.all), nameOf(tid, group), false),
     },
     'peer-never-saw': {
       ...peer,

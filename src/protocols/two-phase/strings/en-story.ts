@@ -207,6 +207,8 @@ const en = {
   },
   hasNotVoted: (nodes: Nodes, askers: Nodes, named: Named, aborts: boolean) =>
     `${does(nodes, 'has', 'have')} not voted${mention('on', named)}, and ${agree(nodes, 'tells', 'tell')} ${nodeList(askers)} to abort${aborts ? '' : `. With the rule off, ${agree(nodes, 'it', 'they')} can still vote yes`}.`,
+  votesNoWhenAsked: (nodes: Nodes, askers: Nodes, named: Named) =>
+    `${does(nodes, 'has', 'have')} not voted${mention('on', named)} yet, so ${agree(nodes, 'it votes no and tells', 'they vote no and tell')} ${nodeList(askers)} to abort.`,
   cannotTell: (nodes: Nodes) => `${does(nodes, 'does', 'do')} not know the outcome.`,
   inDoubtToo: (nodes: Nodes) => `${does(nodes, 'is', 'are')} in doubt, and so cannot help.`,
   blocked: (nodes: Nodes, named: Named, keys: Keys) =>

@@ -10,6 +10,15 @@ export const twoPhaseStageStrings = defineStrings('two-phase-stage', {
   noWork: 'nothing to commit',
   voteLost: 'no record of its yes',
   forgotten: 'has forgotten it',
+  /** About 18 characters fit beside a server. */
+  notes: {
+    forgotAbort: 'lost abort in crash',
+    repliedFromLog: 'replied abort early',
+    ignoredPromise: 'took a lower ballot',
+    sentAbort: (peers: readonly string[]) => `sent abort to ${peers.join(', ')}`,
+    needsNoAcks: 'needs no ACKs',
+    gotAllAcks: 'got all ACKs',
+  },
   /** The messages of Paxos Commit. */
   prepare: 'promise?',
   promise: 'I promise',

@@ -2,14 +2,16 @@
 import type { Label, NodeSummary } from '#model/stage-view.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
+import type { Topics } from '#model/view.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
 import { clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
 import { sharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
-import { defineStageView } from '#protocols/shared/kit/view/stage.ts';
+import { defineStageView, notesBy } from '#protocols/shared/kit/view/stage.ts';
 import { commitStageStrings } from '#protocols/shared/transactions/strings/stage.ts';
 import { operationsLabel, transactionOperations } from '#protocols/shared/transactions/view/stage.ts';
 import { summariseClient, summariseServer, withTransaction } from '#protocols/shared/transactions/view/summary.ts';
 import { lastChanged } from '#protocols/shared/transactions/view/topics.ts';
+import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
 import { lookup } from '#protocols/two-phase/node/recent.ts';
 import { participationsOn } from '#protocols/two-phase/node/recovery.ts';
 import {
@@ -36,6 +38,7 @@ import { twoPhaseCommands } from '#protocols/two-phase/text/commands.ts';
 import { transactionOf, type KnownTransaction, type TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
 import { memoryOf, writtenOf, type TwoPhaseRecord } from '#protocols/two-phase/verify/records.ts';
 import type { Timeline } from '#protocols/two-phase/verify/timeline.ts';
+import { noteOf } from './stage-notes.ts';
 import { progressIn } from './topics.ts';
 
 export const twoPhaseStageView = defineStageView<State, Message, Durable, TwoPhaseObserved>((words, language) => {
@@ -43,8 +46,14 @@ export const twoPhaseStageView = defineStageView<State, Message, Durable, TwoPha
   return {
     ...operations,
     shape: 'star',
-    server: (record, id, observed, topics) =>
-      summaryOf(record, id, observed, topics?.[0] ?? lastChanged(progressIn(observed))?.tid ?? '', language),
+    server: (record, id, observed, topics) => summaryOf(record, id, observed, shownIn(observed, topics), language),
+    note: (id, recent, observed, topics) =>
+      noteOf(
+        notesBy<NoteParams>(id, recent),
+        shownIn(observed, topics),
+        observed,
+        twoPhaseStageStrings[language].notes,
+      ),
     client: (record, id, { timelines }) => summariseClient(record, id, timelines),
     decision: (fact) => fact && { kind: fact.value === 'commit' ? 'commit' : 'abort' },
     message: (message, topics) =>
@@ -55,6 +64,10 @@ export const twoPhaseStageView = defineStageView<State, Message, Durable, TwoPha
           : messageLabel(message, language),
   };
 });
+
+function shownIn(observed: TwoPhaseObserved, topics: Topics | undefined): string {
+  return topics?.[0] ?? lastChanged(progressIn(observed))?.tid ?? '';
+}
 
 /** A server's badge, vote and counter refer to the transaction `tid`. */
 function summaryOf(

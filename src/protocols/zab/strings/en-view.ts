@@ -125,11 +125,11 @@ export const englishView = {
     serving: (leader: NodeId, behind: number) =>
       `following ${leader} and serving clients${behind === 0 ? '' : `; ${transactions(behind)} logged but not committed`}`,
     gathers: (connected: Nodes, needed: number) =>
-      `waiting for a quorum to connect; connected: ${list(connected)}, ${need(needed)}`,
+      `waiting for a quorum to connect; connected: ${list(connected)} (${need(needed)})`,
     proposedEpoch: (epoch: number, acks: Nodes, needed: number) =>
-      `proposing epoch ${epoch}; acknowledged by ${list(acks)}, ${need(needed)}`,
+      `proposing epoch ${epoch}; acknowledged by ${list(acks)} (${need(needed)})`,
     synchronises: (acks: Nodes, needed: number) =>
-      `synchronising its learners; NEWLEADER acknowledged by ${list(acks)}, ${need(needed)}`,
+      `synchronising its learners; NEWLEADER acknowledged by ${list(acks)} (${need(needed)})`,
     leads: (followers: Nodes, outstanding: number) =>
       `leader; learners: ${list(followers, 'none')}${outstanding === 0 ? '' : `; ${quantity(outstanding, 'proposal')} outstanding`}`,
     quorum: (needed: number, voters: number, observers: Nodes) =>

@@ -14,6 +14,7 @@ export const zabStageStrings = defineStrings('zab-stage', {
   forward: 'request',
   emptyDiff: 'DIFF: empty',
   afterSync: (read: string) => `sync, ${read}`,
+  /** About 18 characters fit beside a server. */
   notes: {
     lacksCommitted: (zxid: string) => `lacks commit ${zxid}`,
     alsoLeads: (epoch: number) => `also leads epoch ${epoch}`,
@@ -25,6 +26,11 @@ export const zabStageStrings = defineStrings('zab-stage', {
     fuzzySnapshot: 'fuzzy snapshot',
     truncated: 'received TRUNC',
     reconnected: 'reconnected',
+    forgotEpoch: (epoch: number) => `forgot epoch ${epoch}`,
+    countedObserver: (observer: string) => `counted observer ${observer}`,
+    repeats: (zxid: string) => `${zxid} is a duplicate`,
+    timedOut: (leader: string) => `timed out on ${leader}`,
+    lostQuorum: 'lost its quorum',
   },
   /** The three ways to synchronise keep their names, because guides use them. */
   messages: {

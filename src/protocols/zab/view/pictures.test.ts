@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Branch } from '#app/run/branch.ts';
 import type { LogPanel, TablePanel } from '#model/panels.ts';
-import type { StageView } from '#model/stage-view.ts';
+import { recentMoments, type StageView } from '#model/stage-view.ts';
 import zab from '#protocols/zab/index.ts';
 import { zabCommands } from '#protocols/zab/text/commands.ts';
 import { playedBranch } from '#testing/played-branch.ts';
@@ -12,11 +12,12 @@ import { zabSchedules } from '#testing/zab-schedules.ts';
 import { zabStageView } from './stage.ts';
 
 const stage: StageView = zabStageView.en;
+const MISTAKES = /lacks|also|disk|keeps|has|forgot|counted|duplicate/;
 
 function notesIn({ scenario, moments, checkStates }: Branch): readonly string[] {
-  const notes = moments.flatMap((moment, seq) =>
+  const notes = moments.flatMap((_, seq) =>
     scenario.servers.flatMap((id) => {
-      const note = stage.note?.(id, moment, checkStates[seq]!.observed);
+      const note = stage.note?.(id, recentMoments(moments, seq), checkStates[seq]!.observed);
       return note === undefined ? [] : [`${id} ${note}`];
     }),
   );
@@ -35,13 +36,23 @@ sweep([
   ['zk-4643', 'n1 lacks commit 1.2'],
   ['zk-1192', 'n2 also leads epoch 1'],
   ['forgotten-promise', 'n2 epoch 1 not on disk'],
+  ['forgotten-promise', 'n2 forgot epoch 1'],
+  ['zk-2959', 'n3 counted observer n4'],
+  ['duplicate-request-broken', 'n3 1.4 is a duplicate'],
   ['zk-3642', 'n1 SNAP not on disk'],
   ['zk-1154', 'n3 wrongly keeps 1.2'],
   ['zk-1549', 'n3 has x = 2'],
   ['fuzzy-snapshot-broken', 'n1 has z = 355'],
 ] as const)('%s has the note "%s", but only with its rule off', (id, note) => {
   expect(notesIn(playedBranch(zab, id))).toContain(note);
-  expect(notesIn(playedBranch(zab, id, { off: [] })).join()).not.toMatch(/lacks|also|disk|keeps|has/);
+  expect(notesIn(playedBranch(zab, id, { off: [] })).join()).not.toMatch(MISTAKES);
+});
+
+sweep([
+  ['silent-link', 'n1 timed out on n3'],
+  ['no-quorum', 'n3 lost its quorum'],
+] as const)('%s names the timeout: %s', (id, note) => {
+  expect(notesIn(playedBranch(zab, id))).toContain(note);
 });
 
 sweep([
@@ -76,9 +87,7 @@ sweep([
 
 test('crashes and network faults alone cause no note about a mistake', { tags: 'slow' }, () => {
   for (const scenario of zabSchedules(6))
-    expect(notesIn(playedBranch(zab, 'epoch-and-write', { ...scenario, until: 5_000 })).join()).not.toMatch(
-      /lacks|also|disk|keeps|has/,
-    );
+    expect(notesIn(playedBranch(zab, 'epoch-and-write', { ...scenario, until: 5_000 })).join()).not.toMatch(MISTAKES);
 });
 
 test('a read says whether it follows sync()', () => {

@@ -4,8 +4,9 @@ import type { Counter, Label } from '#model/stage-view.ts';
 import { readMode } from '#protocols/shared/client/node/key-value.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
 import { clientMessageLabel, keyValueOperations, type OperationLabels } from '#protocols/shared/client/view/stage.ts';
-import { defineStageView, replicaValues } from '#protocols/shared/kit/view/stage.ts';
+import { defineStageView, notesBy, replicaValues } from '#protocols/shared/kit/view/stage.ts';
 import { agreeing } from '#protocols/zab/node/election.ts';
+import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import { isObserver, quorumSize, votersOf } from '#protocols/zab/node/settings.ts';
 import type { Durable, Message, ServerState, State } from '#protocols/zab/node/state.ts';
 import { zxidText } from '#protocols/zab/node/zxid.ts';
@@ -51,9 +52,11 @@ export const zabStageView = defineStageView<State, Message, Durable, ZabObserved
         ...(counter !== null && { counter }),
       };
     },
-    note(node, { world }, observed) {
+    note(node, recent, observed) {
+      const { world } = recent[0]!;
       const state = memoryOf(world.nodes[node]);
-      return state === null ? undefined : noteOf({ state, world, observed, strings: strings.notes });
+      const notes = notesBy<NoteParams>(node, recent);
+      return state === null ? undefined : noteOf({ state, world, notes, observed, strings: strings.notes });
     },
     decision: (fact) => fact && { kind: 'zxid', value: zxidText(fact.slot) },
     message: (message) =>

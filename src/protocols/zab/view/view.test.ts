@@ -99,7 +99,7 @@ test('the Phases panel shows what each server is waiting for and how it was sync
   expect(n3).toMatchObject({
     tone: 'leading',
     phase: 'SYNCHRONIZATION',
-    text: 'synchronising its learners; NEWLEADER acknowledged by n3, 3 are needed',
+    text: 'synchronising its learners; NEWLEADER acknowledged by n3 (3 are needed)',
   });
   expect(n5!.text).toBe(
     'DIFF from n3: 1.2 … 1.4, because its last zxid 1.1 is within the leader’s log; 3 transactions follow',

@@ -1,6 +1,8 @@
 /** Building blocks for a protocol's stage view (`model/stage-view.ts`). */
 import { colourOfValue, type StageView, type Label, type ShownValue } from '#model/stage-view.ts';
 import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { Moment } from '#model/world.ts';
 import { sharedStageStrings, type SharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
 
 /** `make` receives the shared strings in the user's language. */
@@ -8,6 +10,17 @@ export function defineStageView<S, M, D, G>(
   make: (words: SharedStageStrings, language: Language) => StageView<S, M, D, G>,
 ): Localized<StageView<S, M, D, G>> {
   return inEachLanguage((language) => make(sharedStageStrings[language], language));
+}
+
+/** A note with its parameters. `N` maps a protocol's notes to their parameters. */
+export type EmittedNote<N> = { [K in keyof N]: { readonly note: K; readonly with: N[K] } }[keyof N];
+
+/** The notes that a node emitted in the recent moments. The latest comes first. */
+export function notesBy<N>(node: NodeId, recent: readonly Moment[]): readonly EmittedNote<N>[] {
+  const notes = recent
+    .filter((moment) => moment.node === node)
+    .flatMap(({ effects }) => effects.filter(({ type }) => type === 'note').toReversed());
+  return notes as unknown as readonly EmittedNote<N>[];
 }
 
 /** Creates a label in the colour of the given value. */

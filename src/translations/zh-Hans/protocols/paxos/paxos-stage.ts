@@ -15,6 +15,7 @@ export const table = translate<typeof paxosStageStrings>('paxos-stage', {
   forgot: (ballot) => zh`忘了承诺 ${ballot}`,
   ignoredVote: (ballot) => zh`曾在 ${ballot} 投票`,
   stalePromise: (acceptor) => zh`${acceptor} 的承诺已过时`,
+  queried: '通过查询得知',
   ballot: (ballot) => zh`编号 ${ballot}`,
   promiseWithVote: (value) => zh`我接受过 ${quoteChinese(value)}`,
   query: '投了什么？',

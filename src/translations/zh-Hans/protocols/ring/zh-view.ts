@@ -120,6 +120,9 @@ export const chineseView = {
     alreadyRead: (key, text) => zh`另一次读取已经返回了 ${key} = ${text}。`,
     reverted: (node, from, to) => zh`${node} 的环从版本 ${from} 退回到 ${to}。`,
     wrote: (client, values) => zh`${client} 先后写入 ${values.join(' → ')}。`,
+    hadNotSeen: (client, text, replaced) => zh`${client} 写入“${text}”时，上下文中没有“${replaced.join(' | ')}”。`,
+    descends: (text, replaced) => zh`“${text}”是“${replaced.join(' | ')}”的后继版本，与时钟无关。`,
+    joined: (node) => zh`${node} 已加入，开始处理读请求。`,
     treesMatch: (pair) => zh`${list(pair)} 的哈希树比较结果一致。`,
     treesDiffer: (pair, levels) => zh`${list(pair)} 比较了哈希树的 ${levels} 层。`,
     needs: {

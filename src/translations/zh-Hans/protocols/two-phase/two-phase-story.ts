@@ -167,6 +167,8 @@ export const table = translate<typeof twoPhaseStoryStrings>('twoPhaseStory', {
   },
   hasNotVoted: (nodes, askers, named, aborts) =>
     zh`${nodeList(nodes)} 还没有${mention('对', named)}投票，于是通知 ${nodeList(askers)} 中止。${aborts ? '' : zh`由于规则已关闭，${nodeList(nodes)} 之后仍可以投赞成票。`}`,
+  votesNoWhenAsked: (nodes, askers, named) =>
+    zh`${nodeList(nodes)} 还没有${mention('对', named)}投票，于是投反对票，并通知 ${nodeList(askers)} 中止。`,
   cannotTell: (nodes) => zh`${nodeList(nodes)} 不知道结果。`,
   inDoubtToo: (nodes) => zh`${nodeList(nodes)} 处于存疑状态，帮不上忙。`,
   blocked: (nodes, named, keys) =>

@@ -25,6 +25,11 @@ export const table = translate<typeof zabStageStrings>('zab-stage', {
     fuzzySnapshot: '模糊快照',
     truncated: '收到 TRUNC',
     reconnected: '已重新连接',
+    forgotEpoch: (epoch) => `忘了 epoch ${epoch}`,
+    countedObserver: (observer) => `计入了 Observer ${observer}`,
+    repeats: (zxid) => `${zxid} 是重复的请求`,
+    timedOut: (leader) => `等待 ${leader} 超时`,
+    lostQuorum: '失去了 Quorum',
   },
   messages: {
     ConnectRequest: '连接',

@@ -36,7 +36,7 @@ export const logs = {
   votes: {
     local: 'accepted',
     doomed: 'another value is chosen',
-    safe: 'cannot be lost',
+    safe: 'no other value can be chosen',
     open: 'not chosen yet',
     lost: 'lost',
   },

@@ -2,7 +2,7 @@
 import { resultStateAt } from '#app/narration/verdicts/client-result.ts';
 import { countWhile } from '#base/binary-search.ts';
 import { joinPhrases } from '#base/prose.ts';
-import type { StageView, NodeSummary } from '#model/stage-view.ts';
+import { recentMoments, type StageView, type NodeSummary } from '#model/stage-view.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -140,7 +140,7 @@ function asCircle(known: Known, viewpoint: Viewpoint): Figure {
   const isUnsaid = look.tone === 'blocked' && status === '' && !hasRole && tag === undefined;
   const entries: readonly Entry[] = isUnsaid ? [...values, { text: role, state: 'note' }] : values;
   // It comes before a clock's speed, which the notice of faults shows too.
-  const note = stageView.note?.(id, now.branch.moments[now.cursor]!, now.checkState.observed) ?? '';
+  const note = stageView.note?.(id, recentMoments(now.branch.moments, now.cursor), now.checkState.observed) ?? '';
   const notes = [note, ...troublesOf(record, strings), ...(isUnsaid ? [] : texts), summary.note ?? ''];
   return {
     ...known,

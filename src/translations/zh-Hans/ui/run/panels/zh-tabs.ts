@@ -32,7 +32,7 @@ export const logs = {
   fromTo: (oldest, newest) => zh`${oldest} 至 ${newest}`,
   part: (count, state) => `${count} 条${state}`,
   fold: '折叠',
-  votes: { local: '已接受', doomed: '选定的是另一个值', safe: '不会丢失', open: '尚未选定', lost: '已丢失' },
+  votes: { local: '已接受', doomed: '选定的是另一个值', safe: '不可能选定其他值', open: '尚未选定', lost: '已丢失' },
   ask: {
     click: '点击',
     tap: '轻点',
