@@ -9,14 +9,14 @@ import { FIXED_LATENCY, servers } from '#protocols/shared/kit/scenarios/scenario
 /** Returns the properties that are violated within forty election timeouts. */
 function violatedBy(
   plan: string,
-  { config, disks = {} }: Pick<Scenario, 'config'> & Partial<Scenario>,
+  { config, disks = {}, off = [] }: Pick<Scenario, 'config'> & Partial<Scenario>,
 ): readonly string[] {
   const scenario: Scenario = {
     protocol: 'raft',
     servers: servers(5),
     clients: ['c1'],
     config: { ...config, sessions: false },
-    off: [],
+    off,
     seed: 1,
     network: FIXED_LATENCY,
     plan: parsePlan(plan),
@@ -52,5 +52,29 @@ test.each([
     980ms  request c1>n1 transfer n2
     1s     slow n1>n2 1s
     ${repair}`;
+  expect(violatedBy(plan, { config: {} })).toEqual([]);
+});
+
+test.each(['cut n1-n2,n1-n3,n1-n4,n1-n5', 'hold n1-n2,n1-n3,n1-n4,n1-n5'])(
+  'TransferInTime expects no transfer if "%s" stops TimeoutNow on its way',
+  (fault) => {
+    // At this latency, an ordinary election ends after the deadline of the transfer.
+    const plan = `
+      20ms   fire n1 election
+      100ms  latency 48ms
+      1s     request c1>n1 transfer n2
+      1160ms ${fault}`;
+    expect(violatedBy(plan, { config: {} })).toEqual([]);
+  },
+);
+
+test.each(['cut', 'hold'])('TransferInTime still expects the transfer after a %s that follows TimeoutNow', (fault) => {
+  // Without the rule, the other followers refuse the target's pre-vote, because they have just heard from the leader.
+  const plan = `
+    20ms   fire n1 election
+    100ms  latency 48ms
+    1s     request c1>n1 transfer n2
+    1200ms ${fault} n1-n2,n1-n3,n1-n4,n1-n5`;
+  expect(violatedBy(plan, { config: {}, off: ['transfer-skips-pre-vote'] })).toEqual(['TransferInTime']);
   expect(violatedBy(plan, { config: {} })).toEqual([]);
 });

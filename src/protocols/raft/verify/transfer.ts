@@ -3,12 +3,13 @@
  * election.
  */
 import type { Millis, NodeId } from '#model/protocol.ts';
+import { linkId, type Packet } from '#model/world.ts';
 import { healthyQuorum } from '#protocols/shared/kit/verify/health.ts';
 import type { Health } from '#protocols/shared/kit/verify/health-state.ts';
 import { overdue, stillConnected, type ConnectedGroup } from '#protocols/shared/kit/verify/liveness.ts';
 import { votersOf } from '#protocols/raft/node/configuration.ts';
 import { numberSetting } from '#protocols/raft/node/settings.ts';
-import type { Transfer } from '#protocols/raft/node/state.ts';
+import type { Message, Transfer } from '#protocols/raft/node/state.ts';
 import { SETTLING_TIMEOUTS, type StableLeader } from './liveness.ts';
 import { isTrueQuorum, latestOf, memoryOf, type RaftMoment, type RaftWorld } from './records.ts';
 
@@ -35,7 +36,7 @@ export function observeTransfer(
   const isNew = transfer !== (before?.transfer ?? null);
   if (known === null) return isNew && before?.handedOver === false ? transferBegun(stable, transfer, moment) : null;
   const next = isNew && node === known.leader ? moved(known, transfer, world.now) : known;
-  if (next === null || isOver(next, world, node)) return null;
+  if (next === null || isOver(next, world, node) || stopsTimeoutNow(next, moment)) return null;
   const enough = enoughFor(next, world);
   return stillConnected(next, healthyQuorum(health, next.to, enough)?.members ?? [], enough);
 }
@@ -70,6 +71,14 @@ function isOver({ term }: ObservedTransfer, { nodes }: RaftWorld, node: NodeId |
   const record = nodes[node ?? ''];
   const reached = latestOf(record)?.currentTerm ?? 0;
   return reached > term + 1 || (reached > term && memoryOf(record)?.role === 'leader');
+}
+
+/** True if TimeoutNow was lost or is held. Once it has been sent, nothing else depends on the leader's links. */
+function stopsTimeoutNow({ leader, to }: ObservedTransfer, { losses, world }: RaftMoment): boolean {
+  const isTimeoutNow = (packet: Packet<Message>): boolean =>
+    packet.message.type === 'TimeoutNow' && packet.from === leader && packet.to === to;
+  if (losses.some(({ packet }) => isTimeoutNow(packet))) return true;
+  return world.links[linkId(leader, to)]?.held === true && world.packets.some(isTimeoutNow);
 }
 
 /** Returns a test for whether a group of surviving servers can still tell the target to take over, and elect it. */
