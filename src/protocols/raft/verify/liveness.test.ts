@@ -14,7 +14,7 @@ function violatedBy(
   const scenario: Scenario = {
     protocol: 'raft',
     servers: servers(5),
-    clients: ['c1'],
+    clients: ['c1', 'c2'],
     config: { ...config, sessions: false },
     off,
     seed: 1,
@@ -76,5 +76,42 @@ test.each(['cut', 'hold'])('TransferInTime still expects the transfer after a %s
     1s     request c1>n1 transfer n2
     1200ms ${fault} n1-n2,n1-n3,n1-n4,n1-n5`;
   expect(violatedBy(plan, { config: {}, off: ['transfer-skips-pre-vote'] })).toEqual(['TransferInTime']);
+  expect(violatedBy(plan, { config: {} })).toEqual([]);
+});
+
+test.each(['cut', 'hold'])('TransferInTime ignores a %s that only stops a duplicate of TimeoutNow', (fault) => {
+  const plan = `
+    20ms   fire n1 election
+    100ms  latency 48ms
+    900ms  duplication 100%
+    1s     request c1>n1 transfer n2
+    1210ms ${fault} n1>n2`;
+  expect(violatedBy(plan, { config: {}, off: ['transfer-skips-pre-vote'] })).toEqual(['TransferInTime']);
+});
+
+test('TransferInTime ignores the loss of a TimeoutNow from an earlier term', () => {
+  const plan = `
+    20ms   fire n1 election
+    100ms  latency 48ms
+    1s     request c1>n1 transfer n2
+    1150ms hold n1>n2#107
+    1400ms latency 10ms
+    1500ms crash n1,n2,n3,n4,n5
+    1600ms restart n1,n2,n3,n4,n5
+    1750ms fire n1 election
+    1900ms latency 48ms
+    3s     request c2>n1 transfer n2
+    3210ms cut n1>n2`;
+  expect(violatedBy(plan, { config: {}, off: ['transfer-skips-pre-vote'] })).toEqual(['TransferInTime']);
+});
+
+test('TransferInTime expects no transfer if a fast clock makes the leader give up and accept a write', () => {
+  const plan = `
+    20ms   fire n1 election
+    100ms  latency 48ms
+    1s     request c1>n1 transfer n2
+    1115ms request c2>n1 put x 1
+    1145ms clock n1 rate 10
+    1200ms crash n1`;
   expect(violatedBy(plan, { config: {} })).toEqual([]);
 });

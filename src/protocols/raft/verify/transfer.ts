@@ -4,7 +4,7 @@
  */
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { linkId, type Packet } from '#model/world.ts';
-import { healthyQuorum } from '#protocols/shared/kit/verify/health.ts';
+import { healthyQuorum, MAX_DRIFT } from '#protocols/shared/kit/verify/health.ts';
 import type { Health } from '#protocols/shared/kit/verify/health-state.ts';
 import { overdue, stillConnected, type ConnectedGroup } from '#protocols/shared/kit/verify/liveness.ts';
 import { votersOf } from '#protocols/raft/node/configuration.ts';
@@ -20,6 +20,8 @@ export interface ObservedTransfer extends ConnectedGroup {
   readonly to: NodeId;
   /** When TimeoutNow was sent, or null if the target is still catching up. */
   readonly sentAt: Millis | null;
+  /** Whether the target has received TimeoutNow. */
+  readonly hasArrived: boolean;
 }
 
 /** `stable` is the stable leader before this event, because a transfer ends the stable period. */
@@ -30,15 +32,18 @@ export function observeTransfer(
   moment: RaftMoment,
   was: RaftWorld,
 ): ObservedTransfer | null {
-  const { world, node } = moment;
+  const { world, node, packet } = moment;
   const before = memoryOf(was.nodes[node ?? ''])?.leading ?? null;
   const transfer = memoryOf(world.nodes[node ?? ''])?.leading?.transfer ?? null;
   const isNew = transfer !== (before?.transfer ?? null);
   if (known === null) return isNew && before?.handedOver === false ? transferBegun(stable, transfer, moment) : null;
   const next = isNew && node === known.leader ? moved(known, transfer, world.now) : known;
   if (next === null || isOver(next, world, node) || stopsTimeoutNow(next, moment)) return null;
-  const enough = enoughFor(next, world);
-  return stillConnected(next, healthyQuorum(health, next.to, enough)?.members ?? [], enough);
+  // With a fast clock, the leader gives up early and accepts writes that the target lacks.
+  if (world.nodes[next.leader]!.clock.rate > MAX_DRIFT) return null;
+  const current = packet !== null && isTimeoutNowOf(next, packet) ? { ...next, hasArrived: true } : next;
+  const enough = enoughFor(current, world);
+  return stillConnected(current, healthyQuorum(health, current.to, enough)?.members ?? [], enough);
 }
 
 /** A transfer is tracked only if the leader was stable, so that no other message in flight can disrupt it. */
@@ -51,7 +56,11 @@ function transferBegun(
   const { leader, term, group } = stable;
   const timeout = numberSetting(memoryOf(world.nodes[leader])!.env, 'electionTimeout');
   if (overdue(world.now, SETTLING_TIMEOUTS * timeout, stable.since) === null) return null;
-  return moved({ leader, term, group, since: world.now, to: leader, sentAt: null }, transfer, world.now);
+  return moved(
+    { leader, term, group, since: world.now, to: leader, sentAt: null, hasArrived: false },
+    transfer,
+    world.now,
+  );
 }
 
 /**
@@ -73,12 +82,17 @@ function isOver({ term }: ObservedTransfer, { nodes }: RaftWorld, node: NodeId |
   return reached > term + 1 || (reached > term && memoryOf(record)?.role === 'leader');
 }
 
-/** True if TimeoutNow was lost or is held. Once it has been sent, nothing else depends on the leader's links. */
-function stopsTimeoutNow({ leader, to }: ObservedTransfer, { losses, world }: RaftMoment): boolean {
-  const isTimeoutNow = (packet: Packet<Message>): boolean =>
-    packet.message.type === 'TimeoutNow' && packet.from === leader && packet.to === to;
-  if (losses.some(({ packet }) => isTimeoutNow(packet))) return true;
-  return world.links[linkId(leader, to)]?.held === true && world.packets.some(isTimeoutNow);
+function isTimeoutNowOf({ leader, to, term }: ObservedTransfer, packet: Packet<Message>): boolean {
+  const { message } = packet;
+  return message.type === 'TimeoutNow' && message.term === term && packet.from === leader && packet.to === to;
+}
+
+/** True if TimeoutNow was lost or is held. Once it has arrived, nothing depends on the leader's links. */
+function stopsTimeoutNow(handover: ObservedTransfer, { losses, world }: RaftMoment): boolean {
+  if (handover.hasArrived) return false;
+  if (losses.some(({ packet }) => isTimeoutNowOf(handover, packet))) return true;
+  const isHeld = world.links[linkId(handover.leader, handover.to)]?.held === true;
+  return isHeld && world.packets.some((packet) => isTimeoutNowOf(handover, packet));
 }
 
 /** Returns a test for whether a group of surviving servers can still tell the target to take over, and elect it. */
