@@ -2,11 +2,11 @@
 import type { NodeId } from '#model/protocol.ts';
 import { withKey } from '#base/table.ts';
 import { isForward, sameRing } from '#protocols/ring/node/membership.ts';
-import type { Cluster } from '#protocols/ring/node/routes.ts';
+import { allReplicasOf, type Cluster } from '#protocols/ring/node/routes.ts';
 import { holders, type CausalHistory, type KnownVersion } from './causal-history.ts';
 import { removedServer, type AppliedCommand } from './membership-commands.ts';
 import { contents, type Changed, type Disk, type RingMoment, type RingWorld } from './records.ts';
-import { completeRing, completesMove, disagreeOn, type RingPair } from './ring-changes.ts';
+import { completeRing, completesMove, disagreeOn, replicasOn, type RingPair } from './ring-changes.ts';
 
 /** The part of the observer's record that this file reads and assigns. */
 interface Written extends Cluster, CausalHistory {
@@ -29,6 +29,20 @@ export function observeConflicts(observed: Written, moment: RingMoment, was: Rin
   // Forgetting a move that is still in progress affects only later writes.
   if (hasForgotten) endanger(observed, 'ring-change', ({ key }) => disagreeOn(observed, key, rings, ['natural']));
   else if (completesMove(change)) markOverlappingMove(observed, node, was, world);
+}
+
+/** Records the writes that a server has just deleted because it is no longer a replica of their key. */
+export function observeMovedKeys(observed: Written, { id: node, before, after }: Changed): void {
+  if (before === null || after === null || observed.commands.length === 0) return;
+  for (const [key, versions] of Object.entries(observed.versions)) {
+    const isDeleted = Object.hasOwn(before.store, key) && !Object.hasOwn(after.store, key);
+    if (!isDeleted || allReplicasOf(replicasOn(observed, after.ring, key)).includes(node)) continue;
+    const marked = versions.map((version) => {
+      const { movedFrom = [] } = version;
+      return movedFrom.includes(node) ? version : { ...version, movedFrom: [...movedFrom, node] };
+    });
+    observed.versions = withKey(observed.versions, key, marked);
+  }
 }
 
 /** A server that finishes its move without having heard of another change has exchanged keys with the wrong servers. */

@@ -29,6 +29,18 @@ test('QuorumMoved does not expect a write on a replica whose removal the leaving
   });
 });
 
+test('small quorums explain a stale read from a replica that has handed the key over and joined again', () => {
+  // n4 replaces the dead n2 without receiving x, and n1 then fetches its arc from n4. Only n3 still has x.
+  const plan = `0s request c1>n1 put x 1; 200ms request c1>n1 leave n1; 400ms crash n2; 400ms request c1>n3 remove n2;
+    600ms request c1>n1 join n1; 800ms request c1>n1 get x`;
+  const quorums = { copies: 2, readQuorum: 1, writeQuorum: 1, sloppy: false };
+  const settings = { ...quorums, syncEvery: 0, positions: 'n1:100 n2:110 n3:120 n4:130' };
+  expect(planResults(plugin, plan, { servers: 4, network, settings })).toMatchObject({
+    results: [null, null, null, null, null],
+    violated: [],
+  });
+});
+
 const DUPLICATE = '1ms duplicate c1>n1#1; 1ms hold c1>n1#2';
 
 test('RingForward lets a server that has lost its disk accept the duplicate of a removal', () => {

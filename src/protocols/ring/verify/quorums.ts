@@ -29,6 +29,15 @@ export function usedQuorum(
   return { replicas, fallbacks: fallbacks.length };
 }
 
+/** The part of a write's quorum that should still have the write. */
+export function remainingQuorum(write: {
+  readonly quorum?: UsedQuorum;
+  readonly movedFrom?: readonly NodeId[];
+}): UsedQuorum {
+  const { quorum = usedQuorum([], []), movedFrom = [] } = write;
+  return { ...quorum, replicas: quorum.replicas.filter((node) => !movedFrom.includes(node)) };
+}
+
 /** `lacking` is the number of replicas that still lack the write. */
 export function settingBehind(
   cluster: Cluster,
