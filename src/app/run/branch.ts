@@ -31,6 +31,8 @@ export interface Branch {
   readonly parent: { readonly branch: BranchId; readonly seq: number } | null;
   readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
+  /** Present if the rest of the plan was cancelled. The rounds still tell the run as that scenario. */
+  readonly wholePlan?: Scenario['plan'];
   /** Present if the run begins at a checkpoint of a measured run. */
   readonly origin?: Origin | undefined;
   /** The manual choices, in order. */

@@ -10,8 +10,9 @@ import { loadVoice } from './voice.ts';
 const readings = new WeakMap<Moment, Map<Language, Reading>>();
 
 /** Rejects if the protocol's story cannot be fetched. It can be retried. */
-export async function readingOf({ plugin, scenario, moments }: Branch, language: Language): Promise<Reading> {
-  const voice = await loadVoice(plugin, scenario, language);
+export async function readingOf(branch: Branch, language: Language): Promise<Reading> {
+  const { plugin, scenario, wholePlan, moments } = branch;
+  const voice = await loadVoice(plugin, wholePlan ? { ...scenario, plan: wholePlan } : scenario, language);
   const first = moments[0]!;
   const known = readings.get(first) ?? new Map<Language, Reading>();
   const reading = known.get(language) ?? new Reading(voice, first);
