@@ -41,9 +41,12 @@ function onServer(choose: (state: LabState, server: NodeId, option: number) => r
   };
 }
 
-/** A link leaves the introduction out, so its receiver is always on their own. */
-function viewOfReceiver({ controller }: Walker, sent: View): View {
-  return controller.guide?.address === '' ? { ...sent, isFreePlay: true } : sent;
+/** A link leaves the introduction out. Its receiver is on their own, and sees a finished round in place of a caption. */
+async function viewOfReceiver({ controller, state: { branch } }: Walker, sent: View): Promise<View> {
+  if (controller.guide?.address !== '') return sent;
+  if (sent.kind !== 'round') return { ...sent, isFreePlay: true };
+  const finished = (await readingOf(branch, 'en')).latest(branch, sent.cursor);
+  return { ...sent, isFreePlay: true, text: finished?.round.text ?? '' };
 }
 
 export const ACTIONS = {
@@ -148,12 +151,13 @@ export const ACTIONS = {
     await walker.expectView('Tab', before);
   },
   async link(walker, before) {
+    const expected = await viewOfReceiver(walker, before);
     const receiver = await openLinkOf(walker.lab);
-    await walker.expectView('Link', viewOfReceiver(walker, before), receiver).finally(() => receiver.dispose());
+    await walker.expectView('Link', expected, receiver).finally(() => receiver.dispose());
   },
   async reload(walker, before) {
     const { lab } = walker;
-    const expected = viewOfReceiver(walker, before);
+    const expected = await viewOfReceiver(walker, before);
     walker.lab = await openLinkOf(lab, true);
     lab.dispose();
     await walker.expectView('Link', expected);

@@ -22,12 +22,14 @@ test.each([1, 2, 3, 4, 5])('the walk with seed %i finds nothing', async (seed) =
   expect(await takeWalk(await planWalk(seed))).toBeNull();
 });
 
-test.each([['a tab keeps a run that is back at its start', 'two-phase/request-forgotten crash backToStory tab']])(
-  '%s',
-  async (_, text) => {
-    expect(await takeWalk(parseWalk(text))).toBeNull();
-  },
-);
+test.each([
+  ['a tab keeps a run that is back at its start', 'two-phase/request-forgotten crash backToStory tab'],
+  ['a link from the middle of an introduction’s round shows the last finished round', 'introduction play:39 next link'],
+  ['a link from a task has the same rounds, although the rest of the plan is cancelled', 'ring/stale-read end link'],
+  ['Back undoes a new client and its request together after a task', 'paxos/one-proposer end task request:38 backNext'],
+])('%s', async (_, text) => {
+  expect(await takeWalk(parseWalk(text))).toBeNull();
+});
 
 test('the walk catches and shrinks a planted fault: an experiment rewinds before it saves its undo point', async () => {
   vi.spyOn(Controller.prototype, 'actAt').mockImplementation(function (this: Controller, seq, choices) {
