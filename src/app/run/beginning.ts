@@ -1,10 +1,8 @@
 /** Returns the state of a run before its first event, with its nodes on the main thread. */
 import { findDifference } from '#app/share/scenario-difference.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { versionsOf } from '#model/scenario-preset.ts';
-import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { firstBranch, propertyViolatedBy, type Branch } from './branch.ts';
+import { firstBranch, propertyViolatedBy } from './branch.ts';
 import type { RunState, ScenarioSource } from './run-state.ts';
 import { NO_WAYPOINTS } from './waypoint.ts';
 
@@ -18,16 +16,6 @@ export function identify(
     return { scenarioId: source, original: { scenarioId: source, scenario } };
   const isUnchanged = findDifference(protocol, source.scenario, scenario) === null;
   return { scenarioId: isUnchanged ? source.scenarioId : null, original: source };
-}
-
-/** A link that was made at a guide's task has only the part of its scenario's plan that had run. */
-export function withWholePlan(branch: Branch, scenarioId: string | null): Branch {
-  const preset = branch.plugin.scenarios.find(({ id }) => id === scenarioId);
-  const { plan } = branch.scenario;
-  const whole = (preset === undefined ? [] : versionsOf(preset)).find(
-    (version) => printPlan(version.plan.slice(0, plan.length)) === printPlan(plan),
-  );
-  return whole !== undefined && whole.plan.length > plan.length ? { ...branch, wholePlan: whole.plan } : branch;
 }
 
 export function beginning(plugin: ProtocolPlugin, scenario: Scenario, source: ScenarioSource): RunState {
