@@ -126,6 +126,11 @@ test.each([
     '0s request lb1 enable s1; 0s crash s1; 0s request c1 get /a; 31s request c1 get /a',
     { maxFails: 1, failTimeout: 30_000, serverOptions: 's1 down' },
   ],
+  [
+    'other server has a fixed weight of 0',
+    '0s crash s1; 0s request c1 get /a; 31s request c1 get /a',
+    { servers: 2, weights: '2, 0', algorithm: 'consistent-hash', maxFails: 1, failTimeout: 30_000 },
+  ],
 ])('the audit restarts a balancer whose %s', { tags: 'slow' }, async (_, plan, settings) => {
   const parts = { network, settings: { servers: 1, ...settings } };
   expect(await auditPlan(balancer, plan, parts)).toMatchObject({ failure: null, obstacle: null });

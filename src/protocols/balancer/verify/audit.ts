@@ -51,7 +51,7 @@ function hasLostRequest({ requests }: BalancerState, now: Millis): boolean {
 function isBackingOff({ env, backends }: BalancerState, now: Millis): boolean {
   const { pool } = proxyConfigOf(env);
   return (
-    backends.every(({ health }, server) => isEjected(pool, server, health, now)) &&
+    backends.every(({ weight, health }, server) => weight === 0 || isEjected(pool, server, health, now)) &&
     backends.some(({ health }) => health.failedTrials > 0)
   );
 }
