@@ -24,7 +24,7 @@ import type {
   ServerState,
   State,
 } from '#protocols/recovery/node/state.ts';
-import { applyChange, timelineOf } from '#protocols/recovery/node/wal.ts';
+import { applyChange, isOnHistory, timelineOf } from '#protocols/recovery/node/wal.ts';
 import { writesWithoutCopy } from './copies.ts';
 import { findEntry, followsGap, indexOfRecord, isMistake, missingFrom, pathTo, type Entry } from './history.ts';
 import type { Attempt, LossCause, News, Observed } from './observed.ts';
@@ -186,10 +186,12 @@ const segmentsIn = ({ nodes }: Cluster): readonly Segment[] =>
 function hasNextRecord(archived: readonly Segment[], world: Cluster, { follows }: Recovery, db: Database): boolean {
   // After a history file is removed, a later timeline reuses its number, but not its earlier segments.
   const fork = follows.at(-1)!;
+  // Replay goes back to a closed segment only if the history leaves the backup's timeline there.
+  const leavesTimeline = !isOnHistory(follows, timelineOf(db.history), db.last.lsn + 1);
   const isNext = ({ timeline, number, records }: Segment) =>
     timeline === fork.timeline &&
     number >= fork.segment &&
-    number <= db.segment &&
+    (number === db.segment || (number < db.segment && leavesTimeline)) &&
     records.some(({ prev }) => prev === db.last.id);
   return archived.some(isNext) && segmentsIn(world).some(isNext);
 }
@@ -209,12 +211,17 @@ function moveTip(observed: Observed, primary: NodeId, tip: number): readonly [Ob
   ];
 }
 
+const isArchived = ({ archived }: Attempt, write: Entry | undefined): boolean =>
+  archived.some(({ records }) => records.some(({ id }) => id === write?.record.id));
+
 function observeOpening(before: Observed, ended: Attempt, db: Database): Observed {
   const { node, reached } = ended;
   const { tip, end, isPremature } = reached!;
   const [observed, writes] = moveTip(before, node, tip);
   const isElsewhere = tip >= 0 && !pathTo(before.entries, before.tip).includes(at(before.entries, tip)!);
-  const cause: LossCause = isElsewhere ? 'other-timeline' : isPremature ? 'not-replayed' : end;
+  // With a reused timeline number, the archive can have the next write on a timeline to which the backup does not lead.
+  const isUnreachable = end === 'end-of-log' && !isPremature && before.removed.history && isArchived(ended, writes[0]);
+  const cause: LossCause = isElsewhere || isUnreachable ? 'other-timeline' : isPremature ? 'not-replayed' : end;
   const incidents = [before.downSince, before.mistakeAt].filter((time) => time !== null);
   const opened = {
     timeline: timelineOf(db.history),

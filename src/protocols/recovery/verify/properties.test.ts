@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import plugin from '#protocols/recovery/index.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
 import { planResults } from '#testing/correction-pair.ts';
+import { planOutcome } from '#testing/plan-outcome.ts';
 import { withStep, withWrongResult } from '#testing/planted-effects.ts';
 import { sweep } from '#testing/sweep.ts';
 
@@ -34,6 +35,19 @@ test('a recovery that ignores an archived segment violates AcknowledgedWritesSur
   });
   expect(planResults(plugin, plan, parts).violated).toEqual([]);
   expect(planResults(blind, plan, parts).violated).toEqual(['AcknowledgedWritesSurvive']);
+});
+
+test('a backup from a timeline with a reused number does not lead to the child of the former timeline', () => {
+  // Timeline 3 forks from the first timeline 2. n4 takes that number again, and closes segment 1 before its backup.
+  const plan = `${WRITE}; 300ms request n1 snapshot; 500ms crash n1; 600ms request n2 restore snapshot;
+    900ms request n2 restore-point p; 1s request c1>n2 put b 2; 1100ms request c1>n2 put c 3;
+    1300ms request n2 restore name=p; 1600ms request n3 remove history=2; 1700ms request n4 restore snapshot;
+    2s request n4 basebackup; 2300ms request n2 promote; 2500ms request c1>n2 put d 4; 2600ms request c1>n2 put e 5;
+    2800ms request n4 restore latest backup=b2; 3500ms heal`;
+  const settings = { wal_segment_size: 4, recovery_target_action: 'pause' };
+  const { record } = planOutcome(plugin, plan, { servers: 4, settings });
+  expect(record.verdicts().violated).toEqual([]);
+  expect(record.whyLost('c1.4')).toContain('committed on another timeline');
 });
 
 describe('a server cannot excuse its own recovery', () => {
