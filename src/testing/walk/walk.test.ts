@@ -27,6 +27,7 @@ test.each([
   ['a link from the middle of an introduction’s round shows the last finished round', 'introduction play:39 next link'],
   ['a link from a task has the same rounds, although the rest of the plan is cancelled', 'ring/stale-read end link'],
   ['Back undoes a new client and its request together after a task', 'paxos/one-proposer end task request:38 backNext'],
+  ['Back and Next round return to a detour from the last stop', 'two-phase/no-vote end back request:56 backNext'],
 ])('%s', async (_, text) => {
   expect(await takeWalk(parseWalk(text))).toBeNull();
 });

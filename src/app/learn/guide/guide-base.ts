@@ -9,7 +9,7 @@ import { cutAfter, type Branch } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import { stopsOf } from './guide-display.ts';
 import { translateDisplay, translatorBetween } from './translate-captions.ts';
-import { GuideSnapshots } from './guide-snapshots.ts';
+import { GuideSnapshots, type GuideSnapshot } from './guide-snapshots.ts';
 import { INITIAL_PROGRESS, INITIAL_STATE } from './guide-state.ts';
 import type { GuideDisplay, GuideOptions, GuideState } from './guide-state.ts';
 import { workInSlices } from './in-slices.ts';
@@ -37,6 +37,8 @@ export abstract class GuideBase {
   protected beginning: Moment;
   /** The run as it was opened. */
   protected begun: GuidedTrace;
+  /** The first event of the latest detour that began at a stop. */
+  private detour: Moment | undefined;
 
   constructor(lab: Lab, guide: Guide, options: GuideOptions) {
     this.lab = lab;
@@ -94,6 +96,27 @@ export abstract class GuideBase {
   protected get reachesLastStop(): boolean {
     const last = this.series.findLastIndex(({ maybe }) => maybe !== true);
     return last < this.progress.next || this.ahead!.some(({ index }) => index === last);
+  }
+
+  /** The caption on screen, or the last one before the moment on screen. */
+  get caption(): GuideSnapshot {
+    return this.marks.at(this.branch, this.cursor);
+  }
+
+  /** True if the user has changed the run since the last caption. */
+  get hasStrayed(): boolean {
+    return this.hasActedBetween(this.caption.moment.world.seq, this.cursor);
+  }
+
+  /** Called when the user has strayed from a stop. */
+  protected recordDetour(): void {
+    const { seq } = this.caption.moment.world;
+    if (this.hasActedBetween(seq, seq + 1)) this.detour = this.branch.moments[seq + 1];
+  }
+
+  /** True if the user has gone back to the stop at which their detour began. */
+  protected get isBeforeDetour(): boolean {
+    return this.detour !== undefined && this.branch.moments[this.cursor + 1] === this.detour;
   }
 
   hasActedBetween(from: number, to: number): boolean {
