@@ -16,7 +16,7 @@ const en = {
       cutOff: {
         ask: 'Isolate n3, and have a second client propose cake to it.',
         button: 'Isolate and propose cake',
-        now: 'n3 asks every server for a promise. It needs two.',
+        now: 'c2 sends cake to n3, which will need two promises.',
         stops: { asksAgain: 'n3 has only its own promise. Without a majority, all it can do is retry.' },
       },
       reconnect: {

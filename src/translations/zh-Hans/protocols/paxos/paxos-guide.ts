@@ -15,7 +15,7 @@ export const table = translate<typeof paxosGuideStrings>('paxosGuide', {
       cutOff: {
         ask: '隔离 n3，再让另一个客户端向它提议 cake。',
         button: '隔离并提议 cake',
-        now: 'n3 向每个节点请求承诺。它需要两个承诺。',
+        now: 'c2 把 cake 发给 n3。n3 将需要两个承诺。',
         stops: { asksAgain: 'n3 只有自己的承诺。凑不够多数派，它只能重试。' },
       },
       reconnect: {
