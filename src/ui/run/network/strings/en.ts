@@ -6,7 +6,7 @@ const en = {
     `${count === 0 ? 'No' : formatNumber(count)} ${plural(count, 'message')} in flight${lost === 0 ? '' : `, ${formatNumber(lost)} lost`}`,
   messages: 'Messages',
   playing: 'Pause to see the messages in flight.',
-  empty: 'No messages are in flight. Next round lets time pass.',
+  empty: 'No messages are in flight.',
   inbox: (node: string) => `To ${node}`,
   message: (words: string, from: string, to: string) => `${words} from ${from} to ${to}`,
   heartbeats: (count: number) => `${formatNumber(count)} ${plural(count, 'heartbeat')}`,

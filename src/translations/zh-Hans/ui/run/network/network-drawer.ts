@@ -8,7 +8,7 @@ export const table = translate<typeof networkStrings>('network-drawer', {
     `${count === 0 ? '没有' : zh`${formatNumber(count)} 条`}在途消息${lost === 0 ? '' : zh`，${formatNumber(lost)} 条已丢失`}`,
   messages: '消息',
   playing: '暂停后即可查看在途消息。',
-  empty: '没有在途消息。按“下一轮”让时间前进。',
+  empty: '没有在途消息。',
   inbox: (node) => zh`发给 ${node}`,
   message: (words, from, to) => zh`${from} 发给 ${to} 的 ${words}`,
   heartbeats: (count) => zh`${formatNumber(count)} 条心跳`,
