@@ -1,6 +1,8 @@
 /** Any change in a protocol's behaviour is detected, and the failure message shows the new behaviour. */
 import type { Effect } from '#model/protocol.ts';
+import type { Moment } from '#model/world.ts';
 import { expect, test } from 'vitest';
+import { eventText } from './digest.ts';
 import { openSaved, replaySaved } from './replayed.ts';
 import { savedIn } from './saved.ts';
 
@@ -50,6 +52,27 @@ test('the message names the events between which the run changed', async () => {
   const times = Array.from(late!.detail.matchAll(/^#(\d+) (\d+)ms/gm), ([, seq, at]) => [Number(seq), Number(at)]);
   expect([times[0]![0], times.at(-1)![0]]).toEqual([Number(same) + 1, Number(other)]);
   expect([times[0]![1]! < 420, times.at(-1)![1]! >= 400]).toEqual([true, true]);
+});
+
+test.each([
+  ['a message', (message: object) => message],
+  ['a wrapped message', (message: object) => ({ type: 'Log', group: 'g1', message })],
+])('a field that is added to %s changes the text unless it is listed', (_what, wrap) => {
+  const textOf = (message: object, added: Record<string, string[]>) => {
+    const effects = [{ type: 'send', to: 'n2', message: wrap(message) }];
+    const world = { seq: 1, now: 0, prng: 0, nodes: { n1: { error: null } } };
+    return eventText(
+      { choice: null, node: 'n1', effects, losses: [], refused: null, world } as unknown as Moment,
+      added,
+    );
+  };
+  const vote = { type: 'RequestVoteResponse', term: 1, granted: true };
+  const extended = { ...vote, votedFor: 'n2' };
+  const listed = { RequestVoteResponse: ['votedFor'] };
+  expect(textOf(extended, listed)).toBe(textOf(vote, {}));
+  expect(textOf(extended, {})).not.toBe(textOf(vote, {}));
+  expect(textOf(extended, { RequestVote: ['votedFor'] })).not.toBe(textOf(vote, {}));
+  expect(textOf({ ...extended, granted: false }, listed)).not.toBe(textOf(vote, {}));
 });
 
 async function problemWith(change: (effects: readonly One[], clock: number) => readonly One[]) {

@@ -9,23 +9,37 @@ import type { Effect } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Moment } from '#model/world.ts';
 
+/** The names of fields, by the type of their message. */
+type MessageFields = { readonly [type: string]: readonly string[] };
+
+/** Fields that were added to a released message, and that no handler reads. The digest leaves them out. */
+const ADDED_FIELDS: MessageFields = {};
+
 /** An event as the digest reads it: a line for the choice, and one for each effect. */
-export function eventText({ choice, node, effects, losses, refused, world }: Moment): string {
+export function eventText({ choice, node, effects, losses, refused, world }: Moment, added = ADDED_FIELDS): string {
   const lines = [`#${world.seq} ${world.now}ms ${choice === null ? 'beginning' : print(choice)}`];
   if (refused !== null) lines.push('refused');
   if (node !== null && world.nodes[node]!.error !== null) lines.push(`${node} threw`);
-  for (const effect of effects) lines.push(`${node} ${effectText(effect)}`);
+  for (const effect of effects) lines.push(`${node} ${effectText(effect, added)}`);
   for (const { packet } of losses) lines.push(`lost ${packet.id}`);
   return `${lines.join('\n  ')}\n  prng ${world.prng >>> 0}`;
 }
 
-function effectText(effect: Effect<unknown, unknown>): string {
+/** Removes the added fields, also from a message that another protocol has wrapped. */
+function asReleased(message: unknown, added: MessageFields): unknown {
+  if (typeof message !== 'object' || message === null || !('type' in message)) return message;
+  const skipped = added[String(message.type)] ?? [];
+  const kept = Object.entries(message).filter(([name]) => !skipped.includes(name));
+  return Object.fromEntries(kept.map(([name, value]) => [name, asReleased(value, added)]));
+}
+
+function effectText(effect: Effect<unknown, unknown>, added: MessageFields): string {
   switch (effect.type) {
     case 'persist':
     case 'write':
       return effect.type;
     case 'send':
-      return `send ${effect.to} ${canonical(effect.message)}`;
+      return `send ${effect.to} ${canonical(asReleased(effect.message, added))}`;
     case 'setTimer':
       return `setTimer ${effect.timer} ${effect.after.join('-')}ms`;
     case 'cancelTimer':

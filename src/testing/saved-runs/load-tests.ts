@@ -14,6 +14,8 @@ export async function loadTestTexts(link: string): Promise<readonly string[]> {
   if ('field' in specs) throw new Error(`${link} cannot be measured: ${specs.text.en}`);
   return specs.flatMap(({ scenario, duration, warmUp }, index) => [
     `${test.experiment} ${test.variants[index - 1]?.name ?? 'main'} for ${duration}ms, warm-up ${warmUp}ms`,
-    ...Array.from(play(test.plugin.protocol, scenario, clockSchedulerUntil(scenario, duration), Infinity), eventText),
+    ...Array.from(play(test.plugin.protocol, scenario, clockSchedulerUntil(scenario, duration), Infinity), (moment) =>
+      eventText(moment),
+    ),
   ]);
 }
