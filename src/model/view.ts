@@ -23,8 +23,8 @@ export interface NodeView {
   readonly isProspective?: true;
   /** Which of the record's timers is drawn as the arc. */
   readonly timer: string | null;
-  /** Short labels beside the node, such as 'put x 1 …', 'learner' or 'transfer to n3'. */
-  readonly badges: readonly string[];
+  /** Short labels on a client's card, such as 'put x 1 …'. A server shows them only if its plugin has no stage view. */
+  readonly badges?: readonly string[];
   readonly fields: readonly Field[];
   /** A server that only keeps the clients' data, such as the resource that a lock protects. It is drawn as a sheet of paper. */
   readonly store?: boolean;

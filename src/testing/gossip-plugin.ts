@@ -41,7 +41,7 @@ const strings: ProtocolStrings = {
 };
 
 const view: View<GossipState, Gossip, Disk, null> = {
-  node: () => ({ role: 'gossip', tone: 'idle', epoch: null, timer: 'tick', badges: [], fields: [] }),
+  node: () => ({ role: 'gossip', tone: 'idle', epoch: null, timer: 'tick', fields: [] }),
   message: ({ lines }) => ({
     type: 'Lines',
     label: `${lines.length} lines`,

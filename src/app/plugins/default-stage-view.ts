@@ -12,7 +12,7 @@ const DEFAULT_FIELDS = 2;
 export function defaultStageView({ views, commands }: ProtocolPlugin): Localized<StageView> {
   return inEachLanguage((language) => ({
     server(record, id) {
-      const { badges, fields } = views[language].node(record, id);
+      const { badges = [], fields } = views[language].node(record, id);
       const texts =
         badges.length > 0 ? badges : fields.slice(0, DEFAULT_FIELDS).map((one) => `${one.name} = ${one.value}`);
       return { values: texts.map((text): ShownValue => ({ text, state: 'plain' })), showsTimer: true };

@@ -9,7 +9,7 @@ import type { Durable, State } from '#protocols/attached/node/state.ts';
 import type { ViewStrings } from '#protocols/attached/strings/en-view.ts';
 import { clip } from './clip.ts';
 
-const PLAIN = { epoch: null, timer: null, badges: [] } as const;
+const PLAIN = { epoch: null, timer: null } as const;
 
 export function nodeView(
   { state, durable: disk }: NodeRecord<State, Durable>,

@@ -74,7 +74,6 @@ function balancerView(state: BalancerState, words: Words): NodeView {
       })),
     ]),
     tone: 'following',
-    badges: [algorithm, ...exceptionsOf(state, words)],
     acts: backends.flatMap(({ mode }, index) =>
       mode !== 'enabled' ? [`enable ${nodes[index]}`] : nodes.length <= SMALL_POOL ? [`drain ${nodes[index]}`] : [],
     ),
@@ -91,12 +90,11 @@ export function troublesOf({ slowdown, inner: { fault } }: ServerState, { own, l
 
 function serverView(state: ServerState, words: Words): NodeView {
   const { own, load } = words;
-  const { queue, running, slowdown, inner } = state;
+  const { running, slowdown, inner } = state;
   return {
     ...downNode(own.roles.server, workFields(state, load)),
     tone: 'following',
     timer: running.length > 0 ? 'work' : null,
-    badges: [...troublesOf(state, words), ...(queue.size > 0 ? [load.waiting(queue.size)] : [])],
     acts: [slowdown === 1 ? 'slowdown 3' : 'slowdown off', inner.fault.percent === 0 ? 'fail 100%' : 'fail off'],
   };
 }

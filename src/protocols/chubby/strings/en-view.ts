@@ -19,8 +19,6 @@ export const englishView = {
   none: '–',
   master: 'master',
   leading: 'Multi-Paxos leader, which becomes the master',
-  lapsed: 'no master lease',
-  failingOver: 'fail-over',
   standings: { none: 'requesting a session', safe: 'safe', jeopardy: 'in jeopardy' },
   notInUse: 'not in use',
   graceUntil: (time: string) => `in jeopardy, grace until ${time}`,

@@ -22,7 +22,6 @@ export function chubbyView({ view: strings }: ChubbyStrings): ServiceView<Chubby
       const listed = sessions.map(([id, { client, cached }]) => strings.session(id, client, cached));
       return {
         role: strings.master,
-        badges: local.lapsed ? [strings.lapsed] : local.failingOver ? [strings.failingOver] : [],
         fields: titled(strings.fields, 'memory', { sessions: listed.join('; ') || strings.none }),
         acts: endSessionActs([...new Set(sessions.map(([, { client }]) => client))]),
       };

@@ -20,8 +20,6 @@ const STATES: { readonly [state in ShownChunk['state']]: string } = {
 export const fileStoreViewStrings = defineStrings('fileStoreView', {
   none: 'none',
   bytes,
-  copies,
-  parts: (count: number) => quantity(count, 'part'),
   chunkServer: 'storage',
   repairing: 'repair',
   metadata: 'Metadata',

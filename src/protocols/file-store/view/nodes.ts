@@ -51,7 +51,7 @@ export function chunkServerView(record: FileRecord, id: NodeId, strings: FileSto
     some.map(({ hash, part }) => strings.copy(shortHash(hash), part + 1)).join(', ') || strings.none;
   const disk = titled(strings.fields, 'disk', { copies: list(copies), bytes: strings.bytes(byteCount(copies)) });
   if (state?.kind !== 'server' || state.role !== 'chunks') return downNode(strings.chunkServer, disk);
-  const { rackOf, code } = layoutOf(state.env.config);
+  const { rackOf } = layoutOf(state.env.config);
   const isRepairing = state.repairs.length > 0;
   const memory = titled(strings.fields, 'memory', {
     rack: String(rackOf[id]! + 1),
@@ -61,7 +61,6 @@ export function chunkServerView(record: FileRecord, id: NodeId, strings: FileSto
   return {
     ...downNode(isRepairing ? strings.repairing : strings.chunkServer, [...disk, ...memory]),
     tone: isRepairing ? 'learning' : 'following',
-    badges: copies.length > 0 ? [(code.data > 1 ? strings.parts : strings.copies)(copies.length)] : [],
     acts: [...(copies.length > 0 ? ['corrupt', 'scrub'] : []), 'destroy', 'fail-rack'],
   };
 }

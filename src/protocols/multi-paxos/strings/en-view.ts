@@ -18,13 +18,6 @@ export const englishView = {
     nonMember: 'learner',
     down: 'down',
   },
-  badges: {
-    reads: (count: number) => quantity(count, 'pending read'),
-    queue: (count: number) => quantity(count, 'queued command'),
-    hole: (slot: number) => `waiting for slot ${slot}`,
-    backsOff: (failures: number) => (failures === 1 ? 'backing off' : `backing off (${failures}×)`),
-    catchesUp: 'catching up',
-  },
   fields: {
     ...asTyped(
       'promised',

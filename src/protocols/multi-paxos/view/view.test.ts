@@ -99,7 +99,7 @@ test('a vote is marked doomed when another value is chosen, until the server lea
 });
 
 test('slots decided out of order explain why they are not executed', () => {
-  const { matrix, moment } = shown('pipelining', 360);
+  const { matrix } = shown('pipelining', 360);
   expect(rowOf(matrix, 'n1').cells.map(({ label, state }) => `${label} ${state}`)).toEqual([
     'x = 1 accepted',
     'y = 2 learned',
@@ -109,7 +109,6 @@ test('slots decided out of order explain why they are not executed', () => {
     'n1 has the decision for slots 2 and 3, but slot 1 is still open',
   );
   expect(matrix.lines.map(({ text }) => text)).toContain('n1 has 3 of at most 4 slots open, from slot 1 on');
-  expect(view.node(moment.world.nodes['n1']!, 'n1').badges).toContain('waiting for slot 1');
 });
 
 test('a membership change shows the old and new members with their slots', () => {

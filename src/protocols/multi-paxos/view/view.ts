@@ -1,5 +1,5 @@
 /**
- * How Multi-Paxos is shown: roles, promises and badges beside a node, and nodes on the command line. The texts come
+ * How Multi-Paxos is shown: roles and promises beside a node, and nodes on the command line. The texts come
  * from a string table.
  */
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -15,7 +15,6 @@ import { serverNode, titled, viewOf } from '#protocols/shared/kit/view/view.ts';
 import type { PaxosObserved } from '#protocols/multi-paxos/verify/observer.ts';
 import { membersNow } from '#protocols/multi-paxos/node/configuration.ts';
 import { knownLeader } from '#protocols/multi-paxos/node/leadership.ts';
-import { hasGap } from '#protocols/multi-paxos/node/replica.ts';
 import { hasLeader } from '#protocols/multi-paxos/node/settings.ts';
 import { knownSlots, type Slots } from '#protocols/multi-paxos/node/slots.ts';
 import type { Durable, Message, ServerDurable, ServerState, State, Vote } from '#protocols/multi-paxos/node/state.ts';
@@ -52,20 +51,8 @@ function upView(state: ServerState, strings: ViewStrings): NodeView {
     tone: toneOf(state),
     epoch: ballotShown(state),
     timer: hasLeader(state.env) ? 'election' : 'retry',
-    badges: badgesOf(state, strings),
     fields: [...diskFields(state.disk, strings), ...memoryFields(state, strings)],
   };
-}
-
-function badgesOf(state: ServerState, { badges }: ViewStrings): readonly string[] {
-  const { queue, reads, failures, catchingUp, env, commitUpTo } = state;
-  return [
-    hasGap(state) ? badges.hole(commitUpTo + 1) : '',
-    queue.length === 0 ? '' : badges.queue(queue.length),
-    reads.length === 0 ? '' : badges.reads(reads.length),
-    failures === 0 || hasLeader(env) ? '' : badges.backsOff(failures),
-    catchingUp ? badges.catchesUp : '',
-  ].filter((badge) => badge !== '');
 }
 
 function diskFields(disk: ServerDurable, strings: ViewStrings): readonly Field[] {

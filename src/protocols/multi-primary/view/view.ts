@@ -47,7 +47,7 @@ export function multiPrimaryView(strings: Strings): View<State, Message, Durable
       const { store } = latestOf(record) ?? EMPTY_DISK;
       const fields = [{ name: view.store, value: storeText(store, view), on: 'disk' }] as const;
       if (record.state === null) return downNode(view.down, fields);
-      return { role: view.primary, tone: 'following', epoch: null, timer: 'sync', badges: [], fields };
+      return { role: view.primary, tone: 'following', epoch: null, timer: 'sync', fields };
     },
     message: (message) => messageView(message, strings),
     panels: ({ world }, observed) => [copiesPanel(world, observed, view.copies)],

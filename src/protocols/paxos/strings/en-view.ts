@@ -4,7 +4,7 @@ import type { Rung } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { LegendMark } from '#model/view.ts';
 import type { rolesOf } from '#protocols/paxos/node/roles.ts';
-import type { MessageOf, ServerState } from '#protocols/paxos/node/state.ts';
+import type { MessageOf } from '#protocols/paxos/node/state.ts';
 import { ballotLabel, type Ballot } from '#protocols/shared/ballots/node/ballot.ts';
 import { inBallot, list } from '#protocols/shared/kit/strings/en-phrases.ts';
 import { asTyped } from '#protocols/shared/kit/strings/texts.ts';
@@ -51,13 +51,6 @@ export const englishView = {
     accept: 'phase 2',
     backoff: 'backing off',
     done: 'has learned the value',
-  },
-  badges: {
-    prepare: ({ ballot }: ServerState) => `phase 1 · ${ballotLabel(ballot)}`,
-    accept: ({ ballot, value }: ServerState) => `phase 2 · ${ballotLabel(ballot)} ${value ?? ''}`,
-    ready: ({ ballot }: ServerState) => `ready · ${ballotLabel(ballot)}`,
-    backoff: ({ tries }: ServerState) => (tries === 1 ? 'backing off' : `backing off (${tries})`),
-    knows: (value: string) => `learned ${value}`,
   },
   fields: {
     ...asTyped('promised', 'vBal', 'vVal', 'round', 'phase', 'ballot', 'value', 'promises', 'chosen'),

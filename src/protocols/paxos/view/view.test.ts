@@ -181,7 +181,6 @@ test('a node’s appearance reflects its roles', () => {
     tone: 'seeking',
     epoch: 10,
     timer: 'prepare',
-    badges: ['phase 1 · 1:n1'],
   });
   expect(node('n1').fields.map(({ name }) => name)).toEqual([
     'round',
@@ -200,13 +199,11 @@ test('a node’s appearance reflects its roles', () => {
   expect(shown('failover', 180).node('n1')).toMatchObject({
     role: 'leader',
     tone: 'leading',
-    badges: ['ready · 1:n1'],
   });
   expect(shown('three-wishes', 115).node('n1')).toMatchObject({
     role: 'all roles',
     tone: 'blocked',
     timer: 'retry',
-    badges: ['backing off'],
   });
   expect(node('c1')).toMatchObject({ role: 'client', tone: 'blocked', badges: ['propose tea …'] });
 });

@@ -66,7 +66,6 @@ function upView(state: ServerState, strings: ViewStrings): NodeView {
     tone: toneOf(state),
     epoch: epoch === 0 ? null : epoch,
     timer: timerOf(state),
-    badges: badgesOf(state, strings),
     fields: [...diskFields(state.disk, strings, own), ...memoryFields(state, strings)],
   };
 }
@@ -78,12 +77,6 @@ function timerOf({ phase, env, roles, leaderId, chosen }: ServerState): PaxosTim
   if (booleanSetting(env, 'distinguished') && roles.proposers.includes(env.self) && leaderId !== env.self)
     return 'election';
   return roles.learners.includes(env.self) && chosen === null ? 'query' : null;
-}
-
-function badgesOf(state: ServerState, { badges }: ViewStrings): readonly string[] {
-  const { phase, chosen } = state;
-  if (chosen !== null) return [badges.knows(chosen.value)];
-  return phase === 'idle' || phase === 'done' ? [] : [badges[phase](state)];
 }
 
 /** Shows the fields of the server's roles; the roles of a server that is down are not known. */

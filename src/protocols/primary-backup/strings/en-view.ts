@@ -73,15 +73,6 @@ export const englishView = {
   degraded: 'primary, now\nasynchronous',
   blocked: { diverged: 'diverged', 'log-removed': 'needs a copy', 'rewind-failed': 'rewind failed' },
   links: { streaming: 'streaming', connecting: 'connecting', closed: 'closed', stopped: 'disconnected' },
-  badges: {
-    waiting: (count: number) => `${count} waiting`,
-    degraded: 'asynchronous',
-    applyPaused: 'apply paused',
-    fsyncPaused: 'fsync paused',
-    errant: 'errant writes',
-    shutdown: 'shutting down',
-    switchover: 'switching over',
-  },
   /** `syncState` is PostgreSQL's own word, such as 'potential'. */
   lag: (entries: number, age: Millis, syncState: string | null) => {
     const time = age < 1_000 ? `${age} ms` : `${(age / 1_000).toFixed(1)} s`;

@@ -53,16 +53,7 @@ function serverView(record: ServerRecord, strings: ViewStrings): NodeView {
   const [server, state] = [latestOf(record), memoryOf(record)];
   const fields = server === null ? [] : diskFields(server, strings);
   if (state === null) return downNode(strings.roles.down, fields, server?.epoch ?? null);
-  const { role, epoch, policy, waiting, degraded, blocked, link, paused, synced, applied, leaving } = state;
-  const badges = [
-    waiting.length > 0 && strings.badges.waiting(waiting.length),
-    degraded && strings.badges.degraded,
-    role === 'replica' && (blocked === null ? link === 'stopped' && strings.links.stopped : strings.blocked[blocked]),
-    paused.apply && strings.badges.applyPaused,
-    paused.fsync && strings.badges.fsyncPaused,
-    errantKeys(state).length > 0 && strings.badges.errant,
-    leaving !== null && strings.badges[leaving.kind],
-  ];
+  const { role, epoch, policy, link, synced, applied } = state;
   const memory = {
     synced: String(synced),
     applied: String(applied),
@@ -75,7 +66,6 @@ function serverView(record: ServerRecord, strings: ViewStrings): NodeView {
     epoch,
     timer:
       role === 'primary' ? (state.alarm === null ? null : 'wait') : policy.failover === 'operator' ? null : 'election',
-    badges: badges.filter((badge) => badge !== false),
     fields: role === 'monitor' ? fields : [...fields, ...titled(strings.fields, 'memory', memory)],
     acts: operatorCommands(state),
   };

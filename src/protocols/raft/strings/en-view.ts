@@ -1,5 +1,4 @@
 /** English labels for nodes, messages, panels and the legend. */
-import { quantity } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { LegendMark } from '#model/view.ts';
 import { asTyped } from '#protocols/shared/kit/strings/texts.ts';
@@ -16,12 +15,6 @@ export const englishView = {
     ...asTyped('follower', 'candidate', 'leader', 'learner', 'down'),
     preCandidate: 'pre-candidate',
     nonVoter: 'not a member',
-  },
-  badges: {
-    transfer: (to: NodeId | null) => (to === null ? 'seeking a successor' : `transferring to ${to}`),
-    catchUp: (nodes: readonly NodeId[], round: number) => `${list(nodes)} catching up, round ${round}`,
-    reads: (count: number) => `${quantity(count, 'read')} waiting`,
-    unsynced: (count: number) => `${count} not on disk`,
   },
   fields: {
     ...asTyped('currentTerm', 'votedFor', 'log', 'snapshot', 'role', 'commitIndex', 'lastApplied', 'votes', 'round'),

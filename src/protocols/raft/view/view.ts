@@ -1,11 +1,11 @@
-/** Raft's view: the role, votes and badges of each node, and the labels on messages. */
+/** Raft's view: the role and votes of each node, and the labels on messages. */
 import type { Field } from '#model/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import type { CommandTexts } from '#protocols/shared/kit/view/group.ts';
 import { downNode, titled, viewOf } from '#protocols/shared/kit/view/view.ts';
 import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
 import { memoryOf, writtenOf, type RaftRecord } from '#protocols/raft/verify/records.ts';
-import { configText, lastIndex } from '#protocols/raft/node/log.ts';
+import { configText } from '#protocols/raft/node/log.ts';
 import type { Durable, Message, ServerDurable, ServerState, State } from '#protocols/raft/node/state.ts';
 import { raftCommands } from '#protocols/raft/text/commands.ts';
 import type { RaftStrings } from '#protocols/raft/strings/en.ts';
@@ -38,24 +38,12 @@ export function serverView(record: RaftRecord, strings: ViewStrings, text?: Comm
     tone: TONES[standing],
     epoch: currentTerm,
     timer: 'election',
-    badges: badgesOf(state, strings),
     // The timeline asks for the role after every event, and never reads these.
     get fields() {
       return [...onDisk(), ...memoryFields(state, strings)];
     },
     acts: state.stopping === true ? [] : ['stop'],
   };
-}
-
-function badgesOf({ leading, reads, log, disk, synced }: ServerState, { badges }: ViewStrings): readonly string[] {
-  const { transfer = null, change = null } = leading ?? {};
-  const unsynced = Math.min(lastIndex(log), lastIndex(disk.log)) - synced;
-  return [
-    ...(transfer === null ? [] : [badges.transfer(transfer.to)]),
-    ...(change === null ? [] : [badges.catchUp(change.catchUp, change.round)]),
-    ...(reads.length === 0 ? [] : [badges.reads(reads.length)]),
-    ...(unsynced <= 0 ? [] : [badges.unsynced(unsynced)]),
-  ];
 }
 
 function diskFields(

@@ -134,7 +134,6 @@ export interface Opened {
 export const englishView = {
   none: 'none',
   rows,
-  badge: (role: string, count: number) => `${role}, ${rows(count)}`,
   chart,
   roles: {
     primary: 'primary',

@@ -70,13 +70,13 @@ function serverView(record: NodeRecord<State, Durable>, strings: ViewStrings): N
   const look = { role: strings.roles[role], tone: isUp ? TONES[role] : 'idle' } as const;
   const timer =
     ['recovery-step', 'backup-step', 'apply-delay', 'archive-timeout'].find((name) => name in record.timers) ?? null;
-  if (server === null) return { ...look, epoch: null, timer, badges: [], fields: [] };
+  if (server === null) return { ...look, epoch: null, timer, fields: [] };
   const { db, archive } = server;
   const acts = operationsFor(role, server);
   if (role === 'archive') {
     const backups = archive.backups.map(({ name }) => name).join(', ') || strings.none;
     const fields = titled(strings.fields, 'disk', { backups, segments: String(archive.segments.length) });
-    return { ...look, shape: 'database', epoch: null, timer, badges: [], fields, acts };
+    return { ...look, shape: 'database', epoch: null, timer, fields, acts };
   }
   const fields = titled(strings.fields, role === 'recovering' || role === 'paused' ? 'memory' : 'disk', {
     rows: contentsText(db.rows, strings.none),
@@ -86,12 +86,11 @@ function serverView(record: NodeRecord<State, Durable>, strings: ViewStrings): N
     unarchived: role === 'primary' ? String(db.unarchived.length) : undefined,
     received: role === 'replica' ? String(db.received.length) : undefined,
   });
-  if (role === 'spare') return { ...look, epoch: null, timer, badges: [], fields: [], acts };
+  if (role === 'spare') return { ...look, epoch: null, timer, fields: [], acts };
   return {
     ...look,
     epoch: role === 'recovering' ? null : timelineOf(db.history),
     timer,
-    badges: [strings.badge(look.role, Object.keys(db.rows).length)],
     fields,
     acts,
   };

@@ -15,7 +15,6 @@ import { endOfKey, type KeySpan, type KeySpans } from '#protocols/shared/redis/v
 import {
   commandLooks,
   keyActs,
-  keyBadges,
   keyBars,
   keyFields,
   keyHolders,
@@ -39,10 +38,9 @@ export function redisLockView({ view: strings }: RedisLockStrings): ServiceView<
         ...titled(strings.fields, on, { stream: stream || strings.none, offset: String(offset) }),
       ];
       if (state === null) return { fields };
-      const look = { fields, badges: keyBadges(keys) };
       return isMaster(state)
-        ? { ...look, role: roles.master, tone: 'leading', acts: keyActs(keys) }
-        : { ...look, role: roles.replica, acts: ['promote'] };
+        ? { fields, role: roles.master, tone: 'leading', acts: keyActs(keys) }
+        : { fields, role: roles.replica, acts: ['promote'] };
     },
     holders: (record) => keyHolders(latestOf(record)?.keys ?? {}),
     client: (state) => libraryView(state, strings),

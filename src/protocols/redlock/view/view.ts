@@ -16,7 +16,6 @@ import { majorityOf } from '#protocols/shared/redis/node/state.ts';
 import {
   commandLooks,
   keyActs,
-  keyBadges,
   keyBars,
   keyFields,
   keyHolders,
@@ -38,7 +37,7 @@ export function redlockView({ view: strings }: RedlockStrings): ServiceView<Redl
         state !== null && persistenceOf(state.env) === 'none' && state.env.config['recovery'] !== 'fsync';
       const fields = keyFields(latestOf(record)?.keys ?? {}, isVolatile ? 'memory' : 'disk', strings);
       if (state === null) return { fields };
-      const look = { fields, badges: keyBadges(state.keys), acts: keyActs(state.keys) };
+      const look = { fields, acts: keyActs(state.keys) };
       return state.silent
         ? { ...look, role: strings.roles.silent, tone: 'learning', timer: 'silence' }
         : { ...look, role: strings.roles.master };

@@ -28,12 +28,6 @@ export const englishView = {
     requests: 'Quorums',
     repair: 'Repair',
   },
-  badges: {
-    waits: (kind: Request['kind'], key: string, heard: number, needs: number) => `${kind} ${key}: ${heard} of ${needs}`,
-    hints: (home: string, keys: number) => `${quantity(keys, 'hint')} for ${home}`,
-    suspects: (nodes: Nodes) => `suspects ${list(nodes)}`,
-    arcs: (count: number) => `${quantity(count, 'range')} received`,
-  },
   fields: {
     store: 'store',
     hints: 'hints for others',

@@ -106,7 +106,6 @@ test('a pending operation shows its replies, fallback servers and quorum', () =>
   expect(node(seen, 'n2')).toMatchObject({
     tone: 'blocked',
     timer: 'request:c1.3',
-    badges: ['put x: 1 of 2', '1 hint for n4', 'suspects n3 and n4'],
   });
 });
 
@@ -174,7 +173,7 @@ test('reports describe a running server, a client and a crashed server', () => {
   });
   expect(report('n4')).toMatchObject({ status: 'down', role: 'down', store: { x: '1' } });
   expect(report('c1')).toMatchObject({ role: 'client', waitsFor: null, contexts: ['x'] });
-  expect(node(shown('hinted-handoff', 700), 'n4')).toMatchObject({ role: 'down', badges: [] });
+  expect(node(shown('hinted-handoff', 700), 'n4')).toMatchObject({ role: 'down' });
 });
 
 test('the ring is shown without keys at the start', () => {

@@ -9,7 +9,6 @@ import { downNode, titled, viewOf } from '#protocols/shared/kit/view/view.ts';
 import type { RingObserved } from '#protocols/ring/verify/observer.ts';
 import { contents, memoryOf, type Disk, type RingRecord } from '#protocols/ring/verify/records.ts';
 import { statusOf, versionOf, type Membership } from '#protocols/ring/node/membership.ts';
-import { quorumOf } from '#protocols/ring/node/settings.ts';
 import type { Durable, Message, RingClientState, ServerState, Slots, State } from '#protocols/ring/node/state.ts';
 import { ringCommands } from '#protocols/ring/text/commands.ts';
 import type { RingStrings } from '#protocols/ring/strings/en.ts';
@@ -47,30 +46,17 @@ function serverView(record: RingRecord, id: NodeId, strings: ViewStrings): NodeV
   const membership = MEMBERSHIP[statusOf(disk?.ring ?? {}, id)];
   // A crashed server with an empty disk is not offered as a spare, because it may be a founding member.
   if (state === null) return { ...downNode(strings.down, fields), membership: disk === null ? 'member' : membership };
-  const {
-    requests,
-    disk: { ring, hints },
-    suspects,
-    fetched,
-    env,
-    probing,
-  } = state;
+  const { requests, probing } = state;
+  const { ring } = state.disk;
   const status = ring[id]?.status ?? 'gone';
   const open = Object.values(requests).filter(({ answered }) => !answered);
   const awaited = open[0]?.op ?? Object.keys(state.forwarded ?? {})[0];
-  const { badges } = strings;
   return {
     role: strings.statuses[status],
     tone: toneOf(state),
     membership,
     epoch: versionOf(ring),
     timer: awaited !== undefined ? `request:${awaited}` : status === 'joining' ? 'stream' : probing ? 'probe' : null,
-    badges: [
-      ...open.map(({ kind, key, heard }) => badges.waits(kind, key, Object.keys(heard).length, quorumOf(env, kind))),
-      ...Object.entries(hints).map(([home, slots]) => badges.hints(home, Object.keys(slots).length)),
-      ...(suspects.length === 0 ? [] : [badges.suspects(suspects)]),
-      ...(fetched.length === 0 ? [] : [badges.arcs(fetched.length)]),
-    ],
     fields: [...fields, ...memoryFields(state, strings)],
   };
 }

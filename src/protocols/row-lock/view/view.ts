@@ -34,7 +34,6 @@ export function rowView({ view: strings }: RowStrings): ServiceView<RowTypes> {
       return {
         ...look,
         role: strings.roles.database,
-        badges: owners.map(({ lock, client }) => `${lock}: ${client}`),
         fields,
         acts: endSessionActs([...new Set(owners.map(({ client }) => client))]),
       };

@@ -23,12 +23,6 @@ export const englishView = {
     seeks: (groups: readonly string[]) => `candidate in ${list(groups)}`,
     down: 'down',
   },
-  badges: {
-    leads: (group: string, term: number) => `${group} ★ term ${term}`,
-    moving: (shards: readonly number[]) => `${shardsText(shards)} moving`,
-    inDoubt: (tids: readonly string[]) => `in doubt: ${list(tids)}`,
-    locks: (count: number) => `${quantity(count, 'key')} locked`,
-  },
   inGroup: (group: string, field: string) => `${group} ${field}`,
   fields: {
     ...asTyped('currentTerm', 'votedFor', 'log', 'role', 'leader', 'commitIndex', 'shards', 'locks', 'transactions'),

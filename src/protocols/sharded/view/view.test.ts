@@ -134,16 +134,14 @@ test('groups, shards, configurations and open transactions have tables; every gr
   ]);
 });
 
-test('a server shows the groups it leads and its in-doubt transactions, and a client its configuration', () => {
+test('a server shows the groups it leads, and a client its configuration', () => {
   const [seen] = shown('transfer', 345) as [Seen];
   expect(node(seen, 'n6')).toMatchObject({
     role: 'leads g2',
     tone: 'leading',
     epoch: 2,
-    badges: ['g2 ★ term 1', '1 key locked'],
   });
-  expect(node(seen, 'n4').badges).toEqual(['g1 ★ term 1', 'in doubt: c1.2', '1 key locked']);
-  expect(node(seen, 'n5')).toMatchObject({ role: 'follower', tone: 'following', epoch: null, badges: [] });
+  expect(node(seen, 'n5')).toMatchObject({ role: 'follower', tone: 'following', epoch: null });
   expect(node(seen, 'c1').fields).toContainEqual({ name: 'configuration', value: '0', on: 'memory' });
 });
 

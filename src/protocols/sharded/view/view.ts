@@ -13,7 +13,6 @@ import type { ShardedMoment } from '#protocols/sharded/verify/records.ts';
 import { isLeader, statusOf } from '#protocols/sharded/node/group-log.ts';
 import { colourOf } from '#protocols/sharded/node/layout.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
-import { isMoving } from '#protocols/sharded/node/shards.ts';
 import type { ClientState, GroupId, Replica, ServerState } from '#protocols/sharded/node/state.ts';
 import { shardedCommands } from '#protocols/sharded/text/commands.ts';
 import type { ShardedStrings } from '#protocols/sharded/strings/en.ts';
@@ -69,27 +68,11 @@ function upView({ groups, disk }: ServerState, strings: ViewStrings): NodeView {
     tone,
     epoch: led[0] === undefined ? null : colourOf(led[0][0]),
     timer: follows === undefined ? null : `election:${follows[0]}`,
-    badges: led.flatMap(([group, replica]) => badgesOf(group, replica, strings)),
     fields: replicas.flatMap(([group, replica]) => [
       ...(disk.groups[group] === undefined ? [] : diskFields(group, disk.groups[group], strings)),
       ...memoryFields(group, replica, strings),
     ]),
   };
-}
-
-function badgesOf(group: GroupId, replica: Replica, { badges }: ViewStrings): readonly string[] {
-  const { machine } = replica;
-  const leads = badges.leads(group, statusOf(replica).epoch);
-  if (machine.kind === 'controller') return [leads];
-  const moving = Object.entries(machine.shards).flatMap(([id, shard]) => (isMoving(shard) ? [Number(id)] : []));
-  const doubts = Object.values(machine.prepared).filter(({ coordinator }) => coordinator !== group);
-  const locks = Object.keys(machine.locks).length;
-  return [
-    leads,
-    ...(moving.length === 0 ? [] : [badges.moving(moving)]),
-    ...(doubts.length === 0 ? [] : [badges.inDoubt(doubts.map(({ tid }) => shortTid(tid)))]),
-    ...(locks === 0 ? [] : [badges.locks(locks)]),
-  ];
 }
 
 /** The labelled fields of a server's replica of a group. */

@@ -59,7 +59,7 @@ function nodeOf(id: NodeId, context: Context, lines: readonly string[] = []) {
   const { own, world, config } = context;
   const record = world.nodes[id]!;
   const status = record.boots === 0 ? 'up' : record.status;
-  const { role, tone, epoch, badges } = nodeView(record, id, context);
+  const { role, tone, epoch, badges = [] } = nodeView(record, id, context);
   const zone = storeConfig({ config }).zones > 1 ? zoneOf(id, config) : null;
   const state = status === 'up' ? [...lines, ...badges] : [own.statuses[status]];
   const belief = stateOf(world, MONITOR, 'monitor')?.beliefs[id];

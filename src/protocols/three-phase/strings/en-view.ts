@@ -77,11 +77,6 @@ export const englishView = {
     DecisionReq: 'decided?',
     Undecided: 'unknown',
   },
-  badges: {
-    live: (tid: string, state: string) => `${tid} ${state}`,
-    more: (count: number) => `${count} more`,
-    blocked: (tid: string) => `${tid} blocked`,
-  },
   panels: {
     concurrency: { title: 'Concurrency sets', empty: 'No state has occurred yet.' },
     termination: { title: 'Termination', empty: 'No site is collecting votes, states or acknowledgements.' },

@@ -173,25 +173,21 @@ test('a site shows its role, its timer and the votes it has received', { tags: '
     tone: 'leading',
     epoch: 1,
     timer: 'wait:c1.1',
-    badges: ['c1.1 committable'],
   });
   expect(shown(null, 60).node('n2')).toMatchObject({
     role: 'voted yes',
     tone: 'following',
-    badges: ['c1.1 committable'],
   });
   expect(shown('tr4', 262).node('n2')).toMatchObject({ role: 'elected coordinator', tone: 'seeking' });
   expect(shown('split-quorum', 300).node('n1')).toMatchObject({
     role: 'blocked',
     tone: 'blocked',
-    badges: ['c1.1 blocked'],
   });
   expect(shown('total-failure', 1_400).node('n2')).toMatchObject({ role: 'recovering', tone: 'learning' });
   expect(shown('tr4', 100).node('n1')).toMatchObject({
     role: 'down',
     tone: 'idle',
     epoch: 1,
-    badges: ['c1.1 committable'],
   });
   expect(shown(null, 45).node('c1')).toMatchObject({ role: 'client', tone: 'blocked' });
 });

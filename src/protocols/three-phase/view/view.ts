@@ -1,5 +1,5 @@
 /**
- * The view of three-phase commit: each site's role, votes and badges, and message labels. The text comes from a string
+ * The view of three-phase commit: each site's role and votes, and message labels. The text comes from a string
  * table.
  */
 import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
@@ -107,25 +107,18 @@ const TONES: { readonly [R in keyof ViewStrings['roles']]: Tone } = {
   down: 'idle',
 };
 
-const BADGES = 2;
-
 /** If the site is down, only its disk is shown. */
 function serverView(record: SiteRecord, strings: ViewStrings): NodeView {
-  const { badges: says, states } = strings;
   const state = memoryOf(record);
   const disk = state?.disk ?? writtenOf(record);
   const live = Object.values(state?.live ?? {});
   const entries = state === null ? Object.values(disk?.entries ?? {}) : live.map(({ entry }) => entry);
   const role = state === null ? 'down' : roleOf(state);
-  const badges = entries.map(({ tid, state: letter }, place) =>
-    isStuck(live[place]) ? says.blocked(tid) : says.live(tid, states[letter]),
-  );
   return {
     role: strings.roles[role],
     tone: TONES[role],
     epoch: entries[0] === undefined ? null : colourOf(entries[0].tid),
     timer: state === null ? null : soonest(record),
-    badges: badges.length > BADGES ? [...badges.slice(0, BADGES), says.more(badges.length - BADGES)] : badges,
     fields: [
       ...(disk === null ? [] : diskFields(disk, strings)),
       ...(state === null ? [] : memoryFields(state, strings)),

@@ -57,14 +57,6 @@ export const englishView = {
     inDoubt: 'in doubt',
   },
   none: '–',
-  badges: {
-    inDoubt: (tids: readonly string[]) => `in doubt: ${list(tids)}`,
-    locks: (count: number) => quantity(count, 'key') + ' locked',
-    waits: (count: number) => `${count} waiting`,
-    undecided: (count: number) => `${count} undecided`,
-    takesOver: (tid: string) => `taking over ${tid}`,
-    operator: (tid: string) => `${tid}: heuristic decision`,
-  },
   fields: {
     ...asTyped('log', 'store', 'locks'),
     unforced: 'unforced log',

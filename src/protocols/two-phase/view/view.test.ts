@@ -69,7 +69,6 @@ test('a blocked transaction shows open in-doubt spans, held locks and the reason
     tone: 'blocked',
     epoch: 1,
     timer: 'decision:c1.1',
-    badges: ['1 key locked'],
   });
   expect(rows(seen, 'locks')).toContainEqual(['y', 'n3', 'c1.1 (writes)', '–']);
 });
@@ -149,12 +148,11 @@ sweep(twoPhase.scenarios.map((preset) => preset.id))('the panels of %s render co
     );
 });
 
-test('a coordinator shows its undecided transactions, and a client shows its pending request', () => {
+test('a coordinator shows its role, and a client shows its pending request', () => {
   const seen = shown('mind-kept', 300);
   expect(node(seen, 'n1')).toMatchObject({
     role: 'coordinator',
     tone: 'leading',
-    badges: ['1 undecided'],
   });
   expect(node(seen, 'c1')).toMatchObject({ tone: 'blocked', badges: ['put x 1; put y 2; put z 3 …'] });
 });

@@ -9,7 +9,6 @@ import { ballotLabel } from '#protocols/shared/ballots/node/ballot.ts';
 import { messageViews } from '#protocols/shared/kit/view/message-view.ts';
 import { clientReport } from '#protocols/shared/kit/view/report.ts';
 import { downNode, titled, viewOf } from '#protocols/shared/kit/view/view.ts';
-import { lockHolders, waitsFor } from '#protocols/shared/transactions/node/locks.ts';
 import { operationsText } from '#protocols/shared/transactions/node/operation-text.ts';
 import { numberIn } from '#protocols/shared/transactions/node/placement.ts';
 import { arrangeCharts } from '#protocols/shared/transactions/view/lanes.ts';
@@ -99,7 +98,6 @@ function serverView(record: TwoPhaseRecord, strings: ViewStrings): NodeView {
     tone: toneOf(state),
     epoch: latest === null ? null : numberIn(latest),
     timer: timerOf(state),
-    badges: badgesOf(state, strings),
     fields: [...diskFields(state.disk, unforced, strings), ...memoryFields(state, strings)],
     acts: Object.values(state.participating).flatMap(({ tid, phase }) =>
       phase === 'prepared' ? [`heuristic commit ${tid}`, `heuristic abort ${tid}`] : [],
@@ -135,23 +133,6 @@ function timerOf({ participating, coordinating }: ServerState): string | null {
   if (waits !== undefined) return `locks:${waits.tid}`;
   if (open !== undefined) return `${isDecided(open.phase) ? 'resend' : 'votes'}:${open.tid}`;
   return shares[0] === undefined ? null : `prepare:${shares[0].tid}`;
-}
-
-function badgesOf(state: ServerState, { badges }: ViewStrings): readonly string[] {
-  const { env, coordinating, participating, locks, takeovers } = state;
-  const shares = Object.values(participating);
-  const doubts = shares.filter(({ phase }) => phase === 'prepared').map(({ tid }) => tid);
-  const held = Object.values(locks).filter((lock) => lock.held.length > 0).length;
-  const waiting = lockHolders(locks).filter((tid) => waitsFor(locks, tid).length > 0).length;
-  const undecided = Object.values(coordinating).filter(({ phase }) => !isDecided(phase)).length;
-  return [
-    ...(doubts.length > (coordinates(env) ? 0 : 1) ? [badges.inDoubt(doubts)] : []),
-    ...(held === 0 ? [] : [badges.locks(held)]),
-    ...(waiting === 0 ? [] : [badges.waits(waiting)]),
-    ...(undecided === 0 ? [] : [badges.undecided(undecided)]),
-    ...Object.keys(takeovers).map((tid) => badges.takesOver(tid)),
-    ...shares.filter(({ phase }) => isDecided(phase)).map(({ tid }) => badges.operator(tid)),
-  ];
 }
 
 /** How many recent entries the inspector shows. */

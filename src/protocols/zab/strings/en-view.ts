@@ -31,15 +31,6 @@ export const englishView = {
     BROADCAST: `Broadcast
       A quorum has acknowledged the leader’s history. Servers serve clients; transactions are proposed, acknowledged and committed.`,
   }),
-  badges: {
-    round: (round: number) => `round ${round}`,
-    finalizing: 'waiting for a better vote',
-    observer: 'observer',
-    unsynced: (count: number) => `${count} not on disk`,
-    copying: 'taking a snapshot',
-    outstanding: (count: number) => `${count} outstanding`,
-    syncs: (count: number) => `${count} sync() waiting`,
-  },
   fields: {
     ...asTyped('acceptedEpoch', 'currentEpoch', 'history', 'snapshot', 'state', 'zabState', 'vote', 'lastLogged'),
     ...asTyped('lastProcessed', 'lastCommitted', 'leader', 'recvset', 'outofelection', 'packetsNotCommitted'),

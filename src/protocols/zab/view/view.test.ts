@@ -189,7 +189,7 @@ test('the Reads panel shows stale servers, isolated leaders and lost transaction
   ]);
 });
 
-test('nodes show their tone and badges, and a crashed server shows its disk', () => {
+test('nodes show their tone and timer, and a crashed server shows its disk', () => {
   const nodes = (id: string, until: number, node: string) =>
     view.node(shown(id, until).moment.world.nodes[node]!, node);
   expect(nodes('first-epoch', 22, 'n4')).toMatchObject({
@@ -197,20 +197,17 @@ test('nodes show their tone and badges, and a crashed server shows its disk', ()
     tone: 'seeking',
     epoch: 1,
     timer: 'notify',
-    badges: ['round 1'],
   });
   expect(nodes('first-epoch', 292, 'n5')).toMatchObject({
     role: 'following',
     tone: 'blocked',
     timer: 'init',
-    badges: ['Sync'],
   });
   expect(view.node(shown('first-epoch', 580, noted('proposed')).moment.world.nodes['n3']!, 'n3')).toMatchObject({
     role: 'leading',
     tone: 'leading',
     epoch: 2,
     timer: 'tick',
-    badges: ['1 outstanding', '1 not on disk'],
   });
   expect(nodes('observers', 1_000, 'n4')).toMatchObject({ role: 'observing', tone: 'learning', timer: 'read' });
   const dead = nodes('zk-3911', 600, 'n3');

@@ -1,11 +1,10 @@
-/** The view of ZAB: each server's role, badges and fields. The text comes from a string table. */
+/** The view of ZAB: each server's role and fields. The text comes from a string table. */
 import type { Field } from '#model/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import { downNode, titled, viewOf } from '#protocols/shared/kit/view/view.ts';
 import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
 import { memoryOf, writtenOf, type ZabRecord } from '#protocols/zab/verify/records.ts';
-import { countAfter, lastLogged, type Log } from '#protocols/zab/node/history.ts';
-import { isObserver } from '#protocols/zab/node/settings.ts';
+import { lastLogged, type Log } from '#protocols/zab/node/history.ts';
 import type {
   Durable,
   Electing,
@@ -53,25 +52,8 @@ export function serverView(record: ZabRecord, strings: ViewStrings): NodeView {
     epoch: currentEpoch,
     ...(role === 'LEADING' && state.phase === 'DISCOVERY' && { isProspective: true }),
     timer: timer ?? null,
-    badges: badgesOf(state, strings),
     fields: [...onDisk, ...memoryFields(state, strings)],
   };
-}
-
-function badgesOf(state: ServerState, { badges, phases }: ViewStrings): readonly string[] {
-  const { env, role, phase, round, electing, leading, log, synced, copying } = state;
-  const looks = role === 'LOOKING';
-  const [outstanding, syncs] = [leading?.outstanding.length ?? 0, leading?.syncs.length ?? 0];
-  const unsynced = countAfter(log, synced);
-  return [
-    looks && isObserver(env, env.self) && badges.observer,
-    looks && (electing?.finalizing === true ? badges.finalizing : badges.round(round)),
-    !looks && role !== 'STOPPED' && phase !== 'BROADCAST' && phases[phase].title,
-    outstanding > 0 && badges.outstanding(outstanding),
-    syncs > 0 && badges.syncs(syncs),
-    unsynced > 0 && badges.unsynced(unsynced),
-    copying !== null && badges.copying,
-  ].filter((badge) => badge !== false);
 }
 
 function diskFields(

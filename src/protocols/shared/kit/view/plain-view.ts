@@ -36,7 +36,7 @@ export function plainView<S extends Kind, M extends { readonly type: string }, D
       const epoch = leads(state);
       const [role, tone] =
         epoch === null ? ([strings.server, 'following'] as const) : ([strings.leader, 'leading'] as const);
-      return { role, tone, epoch, timer: Object.keys(record.timers)[0] ?? null, badges: [], fields };
+      return { role, tone, epoch, timer: Object.keys(record.timers)[0] ?? null, fields };
     },
     message: (message) =>
       isClientCall(message) || isClientAnswer(message)

@@ -80,7 +80,7 @@ interface ServerParts<S, D> {
 
 /** A server that is down: only its disk is left. */
 export function downNode(role: string, fields: readonly Field[], epoch: number | null = null): NodeView {
-  return { role, tone: 'idle', epoch, timer: null, badges: [], fields };
+  return { role, tone: 'idle', epoch, timer: null, fields };
 }
 
 /** Pairs each value with its title, in the order of the values. Undefined values are omitted. */

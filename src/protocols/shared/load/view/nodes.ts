@@ -31,7 +31,7 @@ function listIds(ids: readonly string[], total: number, strings: LoadViewStrings
 
 /** `state` is null if the client is down. */
 export function generatorView(state: GeneratorState | null, strings: LoadViewStrings): NodeView {
-  const look = { role: strings.client, tone: 'idle', epoch: null, timer: null, badges: [] } as const;
+  const look = { role: strings.client, tone: 'idle', epoch: null, timer: null } as const;
   if (state === null) return { ...look, fields: [] };
   const { open, requests, breaker } = state;
   const load = describeLoad(state, strings);

@@ -22,8 +22,7 @@ export function nodeView(record: LockRecord, log: NodeView | null, service: Serv
   const plain = state === null ? downNode(strings.roles.down, []) : downNode(strings.roles.server, []);
   const usual: NodeView = log ?? { ...plain, tone: state === null ? 'idle' : 'following' };
   const own = service.server(record);
-  const [badges, fields] = [own.badges ?? [], own.fields ?? []];
-  return { ...usual, ...own, badges: [...usual.badges, ...badges], fields: [...fields, ...usual.fields] };
+  return { ...usual, ...own, fields: [...(own.fields ?? []), ...usual.fields] };
 }
 
 /** Returns the operator commands offered on a server that tracks leases. */
@@ -85,6 +84,5 @@ function resourceView({ items }: ResourceDisk, strings: LockViewStrings): NodeVi
       owner: owner ?? undefined,
     }),
   );
-  const badges = all.flatMap(([lock, { value }]) => (value === '' ? [] : [`${lock}: ${listText(value, 2)}`]));
-  return { ...downNode(strings.roles.resource, fields), badges, store: true };
+  return { ...downNode(strings.roles.resource, fields), store: true };
 }

@@ -69,7 +69,7 @@ export interface KnownHolder {
 
 export interface ServiceView<T extends ServiceTypes = ServiceTypes, O = unknown> {
   /**
-   * Describes a server, whether it is up or down. Badges and fields are appended to the log's, and everything else
+   * Describes a server, whether it is up or down. Fields are appended to the log's, and everything else
    * replaces the log's values.
    */
   server(record: LockRecord<T>): Partial<NodeView>;

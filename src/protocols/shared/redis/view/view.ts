@@ -30,8 +30,6 @@ export function keyFields(keys: Keys, on: Field['on'], strings: RedisViewStrings
   }));
 }
 
-export const keyBadges = (keys: Keys) => Object.entries(keys).map(([lock, { client }]) => `${lock}: ${client}`);
-
 export const keyHolders = (keys: Keys): readonly KnownHolder[] =>
   Object.entries(keys).map(([lock, { client }]) => ({ lock, client }));
 

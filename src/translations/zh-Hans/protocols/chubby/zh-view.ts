@@ -19,8 +19,6 @@ export const chineseView = {
   none: '–',
   master: 'Master',
   leading: 'Multi-Paxos 的 Leader，随后成为 Master',
-  lapsed: '无 Master 租约',
-  failingOver: '故障切换',
   standings: { none: '正在申请会话', safe: '安全', jeopardy: '危险期' },
   notInUse: '未使用',
   graceUntil: (time) => zh`危险期，宽限至 ${time}`,

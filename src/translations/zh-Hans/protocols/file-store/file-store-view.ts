@@ -17,8 +17,6 @@ const STATES: { readonly [state in ShownChunk['state']]: string } = {
 export const table = translate<typeof fileStoreViewStrings>('fileStoreView', {
   none: '无',
   bytes,
-  copies: (count) => zh`${count} 个副本`,
-  parts: (count) => zh`${count} 个片段`,
   chunkServer: '存储',
   repairing: '修复',
   metadata: '元数据',

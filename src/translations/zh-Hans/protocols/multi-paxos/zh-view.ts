@@ -13,13 +13,6 @@ export const chineseView = {
     nonMember: 'Learner',
     down: '已宕机',
   },
-  badges: {
-    reads: (count) => zh`${count} 个读请求等待`,
-    queue: (count) => zh`${count} 条命令排队`,
-    hole: (slot) => zh`等待槽位 ${slot}`,
-    backsOff: (failures) => (failures === 1 ? '退避中' : zh`退避中（${failures} 次）`),
-    catchesUp: '追赶中',
-  },
   fields: {
     ...asTyped('promised', 'accepted', 'commitUpTo', 'applied', 'nextSlot'),
     snapshot: '快照',

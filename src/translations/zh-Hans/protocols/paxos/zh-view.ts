@@ -47,13 +47,6 @@ export const chineseView = {
     backoff: '退避中',
     done: '已获知选定值',
   },
-  badges: {
-    prepare: ({ ballot }) => `第一阶段 · ${ballotLabel(ballot)}`,
-    accept: ({ ballot, value }) => `第二阶段 · ${ballotLabel(ballot)} ${value ?? ''}`,
-    ready: ({ ballot }) => `就绪 · ${ballotLabel(ballot)}`,
-    backoff: ({ tries }) => (tries === 1 ? '退避中' : `退避中（${tries}）`),
-    knows: (value) => zh`已获知 ${quoteChinese(value)}`,
-  },
   fields: {
     ...asTyped('promised', 'vBal', 'vVal', 'round'),
     phase: '阶段',

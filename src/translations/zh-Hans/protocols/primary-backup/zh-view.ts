@@ -72,15 +72,6 @@ export const chineseView = {
   degraded: '主节点\n已退化为异步',
   blocked: { diverged: '已分叉', 'log-removed': '需要全量同步', 'rewind-failed': '回退失败' },
   links: { streaming: '复制中', connecting: '连接中', closed: '已关闭', stopped: '已断开' },
-  badges: {
-    waiting: (count) => zh`${count} 个等待中`,
-    degraded: '异步复制',
-    applyPaused: '应用已暂停',
-    fsyncPaused: '刷盘已暂停',
-    errant: '有游离写入',
-    shutdown: '正在关闭',
-    switchover: '正在切换',
-  },
   lag: (entries, age, syncState) => {
     const time = age < 1_000 ? `${age} ms` : `${(age / 1_000).toFixed(1)} s`;
     const details = [age > 0 && time, syncState].filter(Boolean).join(', ');

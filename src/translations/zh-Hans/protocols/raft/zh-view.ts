@@ -18,12 +18,6 @@ export const chineseView = {
     preCandidate: 'Pre-candidate',
     nonVoter: '非成员',
   },
-  badges: {
-    transfer: (to) => (to === null ? '正在寻找继任者' : zh`正转移给 ${to}`),
-    catchUp: (nodes, round) => zh`${list(nodes)} 追赶中，第 ${round} 轮`,
-    reads: (count) => zh`${count} 个读请求等待`,
-    unsynced: (count) => zh`${count} 条未落盘`,
-  },
   fields: {
     ...asTyped('currentTerm', 'votedFor', 'commitIndex', 'lastApplied'),
     log: '日志',

@@ -81,7 +81,6 @@ const chart = {
 export const chineseView = {
   none: '无',
   rows,
-  badge: (role, count) => zh`${role}，${rows(count)}`,
   chart,
   roles: {
     primary: '主节点',

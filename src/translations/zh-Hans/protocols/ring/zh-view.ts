@@ -19,12 +19,6 @@ export const chineseView = {
   down: '已宕机',
   none: '–',
   tabs: { ring: '各节点的键', membership: '成员', copies: '副本', requests: 'Quorum', repair: '修复' },
-  badges: {
-    waits: (kind, key, heard, needs) => `${kind} ${key}：${heard}/${needs}`,
-    hints: (home, keys) => zh`代 ${home} 暂存 ${keys} 个`,
-    suspects: (nodes) => zh`怀疑 ${list(nodes)}`,
-    arcs: (count) => zh`已收到 ${count} 个区间`,
-  },
   fields: {
     store: '存储',
     hints: '暂存写入',

@@ -21,12 +21,6 @@ export const chineseView = {
     seeks: (groups) => zh`${list(groups)} 的 Candidate`,
     down: '已宕机',
   },
-  badges: {
-    leads: (group, term) => `${group} ★ 任期 ${term}`,
-    moving: (shards) => zh`${shardsText(shards)} 迁移中`,
-    inDoubt: (tids) => `存疑：${list(tids)}`,
-    locks: (count) => zh`${count} 个键已加锁`,
-  },
   inGroup: (group, field) => `${group} ${field}`,
   fields: {
     ...asTyped('currentTerm', 'votedFor', 'commitIndex'),

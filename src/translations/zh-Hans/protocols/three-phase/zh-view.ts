@@ -83,11 +83,6 @@ export const chineseView = {
     DecisionReq: '决定？',
     Undecided: '未知',
   },
-  badges: {
-    live: (tid, state) => `${tid} ${state}`,
-    more: (count) => zh`另有 ${count} 个`,
-    blocked: (tid) => zh`${tid} 阻塞`,
-  },
   panels: {
     concurrency: { title: '并发状态集', empty: '还没有出现任何状态。' },
     termination: { title: '终止协议', empty: '没有节点在收集投票、状态或确认。' },

@@ -52,14 +52,6 @@ export const chineseView = {
     inDoubt: '存疑',
   },
   none: '–',
-  badges: {
-    inDoubt: (tids) => zh`存疑：${list(tids)}`,
-    locks: (count) => zh`锁住 ${count} 个键`,
-    waits: (count) => zh`${count} 个在等锁`,
-    undecided: (count) => zh`${count} 个未决定`,
-    takesOver: (tid) => zh`正在接管 ${tid}`,
-    operator: (tid) => zh`${tid}：启发式决定`,
-  },
   fields: {
     log: '日志',
     store: '存储',

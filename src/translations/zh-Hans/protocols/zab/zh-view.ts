@@ -29,15 +29,6 @@ export const chineseView = {
     BROADCAST: `广播
       Quorum 已确认 Leader 的事务历史。节点为客户端提供服务，事务依次经过提议、确认和提交。`,
   }),
-  badges: {
-    round: (round) => `第 ${round} 轮`,
-    finalizing: '等待更优选票',
-    observer: 'Observer',
-    unsynced: (count) => `${count} 个未落盘`,
-    copying: '正在生成快照',
-    outstanding: (count) => `${count} 个未提交`,
-    syncs: (count) => `${count} 个 sync() 等待中`,
-  },
   fields: {
     ...asTyped('acceptedEpoch', 'currentEpoch', 'state', 'zabState', 'lastLogged', 'lastProcessed', 'lastCommitted'),
     ...asTyped('recvset', 'outofelection', 'packetsNotCommitted', 'packetsCommitted'),

@@ -67,7 +67,7 @@ export function NodeInWords({ node, tables }: { readonly node: NodeId; readonly 
   const protocolStrings = useProtocolStrings();
   const { world, branch, checkState } = useNow();
   const record = world.nodes[node]!;
-  const { role, epoch, badges, holds } = useView().node(record, node);
+  const { role, epoch, badges = [], holds } = useView().node(record, node);
   const stage = useNarratedStageView();
   const summary = branch.scenario.servers.includes(node) ? stage.server(record, node, checkState.observed) : null;
   const isInTable = tables.some(
