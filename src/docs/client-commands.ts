@@ -3,7 +3,7 @@ import { fail } from '#base/assert.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import { dialogStrings } from '#ui/run/dialogs/strings/en.ts';
-import { code, table } from './markdown.ts';
+import { code, type Row } from './markdown.ts';
 
 /** The Request dialog explains the examples of the core subjects. Only the manual explains the others. */
 const MEANINGS: { readonly [example: string]: string } = {
@@ -71,10 +71,9 @@ const MEANINGS: { readonly [example: string]: string } = {
   ...dialogStrings[FIXED_LANGUAGE].request.meanings,
 };
 
-export function clientCommandsTable({ examples, hasTraffic }: CommandLanguage): string {
-  const rows = [...examples, ...(hasTraffic ? ['traffic 120ms', 'traffic off'] : [])].map((example) => [
+export function clientCommandRows({ examples, hasTraffic }: CommandLanguage): readonly Row[] {
+  return [...examples, ...(hasTraffic ? ['traffic 120ms', 'traffic off'] : [])].map((example) => [
     code(example),
     MEANINGS[example] ?? fail(`explain the command '${example}' in src/docs/client-commands.ts`),
   ]);
-  return table(['command', 'what it does'], rows);
 }

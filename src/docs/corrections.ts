@@ -1,4 +1,6 @@
 /** Generates the page that lists each correction once, under the format that introduced it. */
+import { FIXED_LANGUAGE } from '#model/language.ts';
+import type { Setting } from '#model/protocol.ts';
 import { plugins } from '#protocols/index.ts';
 import { code, page, table, type Section } from './markdown.ts';
 
@@ -12,16 +14,48 @@ interface ListedCorrection {
 const ABOUT = `A [correction](../compatibility.md#corrections) fixes a bug in the lab’s own code. A run that was saved in an earlier format
 replays without it.`;
 
+/** Settings that exist only so that older runs replay. This page lists them instead of the subjects' pages. */
+const CORRECTING_SWITCHES: ReadonlySet<string> = new Set([
+  'distinctCopies',
+  'retryExtensions',
+  'rotateServers',
+  'simplified',
+  'strictFsync',
+  'strictRejoin',
+  'unquoteNames',
+]);
+
+const ABOUT_SWITCHES =
+  'These fixes are settings. A new run has the default, and an older saved run has the other value.';
+
+export const isCorrectingSwitch = ({ key }: Setting): boolean => CORRECTING_SWITCHES.has(key);
+
 export async function correctionsPage(): Promise<string> {
   const corrections = await collectCorrections();
   const formats = [...new Set(corrections.map(({ since }) => since))].toSorted((a, b) => b - a);
   const sections = formats.map((format): Section => {
     const rows = corrections
       .filter(({ since }) => since === format)
-      .map(({ name, text, subjects }) => [code(name), text, subjects.map((id) => `[${id}](${id}.md)`).join(', ')]);
+      .map(({ name, text, subjects }) => [code(name), text, linkTo(subjects)]);
     return { title: `Format ${format}`, text: table(['name', 'what changed', 'subjects'], rows) };
   });
-  return page('Corrections', ABOUT, sections);
+  return page('Corrections', ABOUT, [...sections, await switchesSection()]);
+}
+
+function linkTo(subjects: readonly string[]): string {
+  return subjects.map((id) => `[${id}](${id}.md)`).join(', ');
+}
+
+async function switchesSection(): Promise<Section> {
+  const loaded = await Promise.all(plugins.map(({ load }) => load()));
+  const rows = [...CORRECTING_SWITCHES].map((key) => {
+    const having = loaded.filter(({ protocol }) => protocol.settings.some((setting) => setting.key === key));
+    const { protocol, strings } = having[0]!;
+    const { value } = protocol.settings.find((setting) => setting.key === key)!;
+    const { title, text } = strings[FIXED_LANGUAGE].settings[key]!;
+    return [code(key), code(String(value)), `**${title}.** ${text}`, linkTo(having.map((one) => one.protocol.name))];
+  });
+  return { title: 'Switches', text: `${ABOUT_SWITCHES}\n\n${table(['name', 'default', '', 'subjects'], rows)}` };
 }
 
 async function collectCorrections(): Promise<readonly ListedCorrection[]> {

@@ -1,7 +1,7 @@
 /** Markdown helpers for the generated pages in `docs/reference`. */
 import { slug } from 'github-slugger';
 
-type Row = readonly string[];
+export type Row = readonly string[];
 
 export interface Section {
   readonly title: string;

@@ -13,6 +13,7 @@ import { lockServicesPage, replicationPage } from './experiments.ts';
 import { plansPage } from './plans.ts';
 import { protocolPage } from './protocols.ts';
 import { referencesPage } from './references.ts';
+import { sharedByLocksPage } from './shared-by-locks.ts';
 
 const pageOf = (name: string): string => join(root, 'docs/reference', `${name}.md`);
 
@@ -43,9 +44,12 @@ test.each(plugins)('$name', async ({ name, load, describe }) => {
   await expect(await protocolPage(await load(), subject?.comparedWith)).toMatchFileSnapshot(pageOf(name));
 });
 
-// This page needs every subject, which the tests above have loaded.
-test('corrections', async () => {
-  await expect(await correctionsPage()).toMatchFileSnapshot(pageOf('corrections'));
+// These pages need many subjects, which the tests above have loaded.
+test.each([
+  ['corrections', correctionsPage],
+  ['locks', sharedByLocksPage],
+])('%s', async (name, written) => {
+  await expect(await written()).toMatchFileSnapshot(pageOf(name));
 });
 
 test.each(plugins.filter(({ name }) => isCoreSubject(name)))(

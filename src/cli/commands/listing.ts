@@ -92,8 +92,12 @@ export const settings = listing({
       title: said.settings[setting.key]?.title ?? '',
       text: said.settings[setting.key]?.text ?? '',
     })),
-  columns: (setting) => [`${setting.key}=${setting.value}`, valuesOf(setting), setting.title],
+  columns: (setting) => [`${setting.key}=${setting.value}`, valuesOf(setting), titleWithNames(setting)],
 });
+
+function titleWithNames({ title, also }: Setting & { readonly title: string }): string {
+  return also === undefined ? title : cli.alsoNamed(title, also);
+}
 
 function valuesOf(setting: Setting): string {
   if (setting.kind === 'number') return cli.range(setting.min, setting.max, setting.unit);
