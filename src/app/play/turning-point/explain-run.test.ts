@@ -84,6 +84,15 @@ describe('the turning point', () => {
     expect(ending.withoutRule).toBeUndefined();
   });
 
+  test('is not a step that an earlier conclusion has explained', async () => {
+    const split = [2, 'partition n1,n2 | n3,n4,n5,c1', ALL_ROUNDS];
+    expect((await explain(paxos, ...split)).ending.turningPoint?.text).toContain('n3 starts ballot 1:n3');
+    for (const action of ['request c1>n4 propose cake', 'crash n4'])
+      expect((await explain(paxos, ...split, action)).ending.turningPoint).toBeUndefined();
+    const { ending } = await explain(twoPhase, 3, 'pause n4', ALL_ROUNDS, 'resume n4');
+    expect(ending.turningPoint?.text).toBe('n4 aborts and releases its locks.');
+  });
+
   test('can be a step that the undisturbed run took only before the fault', async () => {
     const { ending } = await explain(raft, ALL_ROUNDS, 'crash n3');
     expect(ending.turningPoint?.text).toContain('becomes a candidate for term 2');
@@ -107,15 +116,14 @@ describe('the turning point', () => {
     expect(told.ending.turningPoint?.text ?? '').not.toContain('n1 still lacks promises');
   });
 
-  test.each([
-    [[2, 'crash n2']],
-    [[2, 'crash n3', ALL_ROUNDS, 'restart n3']],
-    [[3, 'pause n4', ALL_ROUNDS, 'resume n4']],
-  ])('is the timeout, and not the fruitless inquiry before it: %j', async (steps) => {
-    const told = await explain(twoPhase, ...steps);
-    expect(textsOf(told).join()).toContain('may not decide alone');
-    expect(told.ending.turningPoint?.text).toContain('in time, so it decides to abort');
-  });
+  test.each([[[2, 'crash n2']], [[2, 'crash n3']], [[3, 'pause n4']]])(
+    'is the timeout, and not the fruitless inquiry before it: %j',
+    async (steps) => {
+      const told = await explain(twoPhase, ...steps);
+      expect(textsOf(told).join()).toContain('may not decide alone');
+      expect(told.ending.turningPoint?.text).toContain('in time, so it decides to abort');
+    },
+  );
 
   test('is not a retry that also occurs without faults', async () => {
     const told = await explain(zab, '1ms', 'crash n1');

@@ -1,4 +1,5 @@
 /** Tells a saved run together with its turning point, for the command line and the library. */
+import { Reading } from '#app/narration/rounds/reading.ts';
 import { replayToBranch, tellBranch, type ToldRun } from '#app/narration/rounds/tell-run.ts';
 import { loadVoice } from '#app/narration/rounds/voice.ts';
 import { cutAfter } from '#app/run/branch.ts';
@@ -17,7 +18,8 @@ export async function explainRun(plugin: ProtocolPlugin, trace: Trace, language:
   const { rounds, ending } = await tellBranch(branch, language);
   const run = withPlanAsActions(cutAfter(branch, ending.event));
   if (!mayHaveTurningPoint(run, ending)) return { rounds, ending };
-  const point = await findTurningPoint(await loadVoice(branch.plugin, branch.scenario, language), run, rounds, noPause);
+  const reading = new Reading(await loadVoice(branch.plugin, branch.scenario, language), branch.moments[0]!);
+  const point = await findTurningPoint(reading, run, rounds, noPause);
   if (point === null) return { rounds, ending };
   const withoutRule = await findProtectingRule(run, ending, point.event, language, noPause);
   return { rounds, ending: { ...ending, turningPoint: point, ...(withoutRule && { withoutRule }) } };

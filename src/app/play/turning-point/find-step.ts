@@ -6,27 +6,30 @@
  * 2. a kind of step that occurs nowhere in the replay or, after a repair, a catch-up or a discarded write;
  * 3. a kind of step, other than a response, that the replay does not take after the time of the first fault.
  *
- * Among several such steps, the first one after the user's latest action is preferred.
+ * Among several such steps, the first one after the user's latest action is preferred. A step before an earlier conclusion
+ * belongs to that one.
  */
 import { packetsToFollow } from '#app/narration/rounds/action-text.ts';
 import { shownSentences } from '#app/narration/rounds/beat-text.ts';
 import type { Beat } from '#app/narration/rounds/beats.ts';
 import { lastRequestIn } from '#app/narration/rounds/conclusion/clients.ts';
+import { wasOver } from '#app/narration/rounds/conclusion/latest-action.ts';
 import { beatsOfRounds } from '#app/narration/rounds/narrator.ts';
+import type { Reading } from '#app/narration/rounds/reading.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
 import { isWrite } from '#app/plugins/command-kinds.ts';
 import { readable } from '#app/plugins/notation.ts';
 import { isAttached, type Branch } from '#app/run/branch.ts';
 import { items } from '#base/sequence.ts';
 import { keyValueAccesses } from '#model/accesses.ts';
-import { repairsMadeIn } from '#app/run/user-actions.ts';
+import { repairsMadeIn, startsOfActions } from '#app/run/user-actions.ts';
 import { CATEGORY } from '#model/choice.ts';
 import { isTrafficRequest, stopsRequests } from '#model/clients.ts';
 import type { Conclusion, Rank } from '#model/conclusion.ts';
 import { reaches } from '#model/reach.ts';
 import type { Round, TurningPoint } from '#model/story.ts';
 import type { Scripted } from '#model/trace.ts';
-import type { Moment } from '#model/world.ts';
+import { wasPlanned, type Moment } from '#model/world.ts';
 import { replayWith, type Pause } from './replay.ts';
 
 export const MOST_EVENTS = 1_200;
@@ -53,14 +56,15 @@ export function mayHaveTurningPoint(branch: Branch, { event, rank, facts }: Conc
 
 /** `run` ends at its conclusion, for which `mayHaveTurningPoint` is true. */
 export async function findTurningPoint(
-  voice: Voice,
+  reading: Reading,
   run: Branch,
   rounds: readonly Round[],
   pause: Pause,
 ): Promise<TurningPoint | null> {
+  const { voice } = reading;
   const late = lateArrival(voice, run, rounds);
   if (late !== null) return late;
-  const step = await findNewStep(voice, run, rounds, pause);
+  const step = await findNewStep(reading, run, rounds, pause);
   return step === undefined ? null : { round: indexOfRound(rounds, step.seq) + 1, event: step.seq, text: step.text };
 }
 
@@ -95,16 +99,17 @@ function lateArrival(voice: Voice, run: Branch, rounds: readonly Round[]): Turni
 }
 
 async function findNewStep(
-  voice: Voice,
+  reading: Reading,
   run: Branch,
   rounds: readonly Round[],
   pause: Pause,
 ): Promise<Step | undefined> {
+  const { voice } = reading;
   const firstFault = run.script.find(isFault)![0] + 1;
   const calm = await replayWith(run, { script: run.script.filter((one) => !isFault(one)) }, EXTRA_TIME_MS, pause);
   const ever = notesIn(calm.moments);
   const sinceFault = notesIn(calm.moments.slice(firstFault));
-  const start = Math.max(firstFault, startOfNewAttempt(run));
+  const start = Math.max(firstFault, startOfNewAttempt(run), await lastConcluded(reading, run, pause));
   const end = endOfLastRead(run);
   const beats = rounds.flatMap((round) => beatsOfRounds.get(round) ?? []);
   const results = new Set(beats.filter(({ line }) => line.weight === 'result').map(({ seq }) => seq));
@@ -127,6 +132,17 @@ async function findNewStep(
   const latest = candidates.filter(({ seq }) => seq > latestAction);
   // After a repair, what an attempt achieves says more than the attempt.
   return latest.find(({ line }) => !isRepaired || !line.retry) ?? latest[0];
+}
+
+/** The event of the last action that followed a conclusion, or 0. The run does not stop for the lines of a plan. */
+async function lastConcluded(reading: Reading, run: Branch, pause: Pause): Promise<number> {
+  const { moments, script } = run;
+  for (const [at] of startsOfActions(run, script).toReversed()) {
+    if (stopsRequests(moments, at + 1) || wasPlanned(moments[at + 1]!.world, moments[at]!.world)) continue;
+    if (wasOver(reading, run, at)) return at + 1;
+    await pause();
+  }
+  return 0;
 }
 
 /** Probes, redirects, and a subject's routine retries and bookkeeping decide nothing, even if the replay happens to have none. */

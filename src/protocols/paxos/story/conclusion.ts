@@ -1,6 +1,7 @@
 /** How a Paxos run turned out. A proposal is lost once another value is chosen. */
 import { joinSentences } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
+import { CATEGORY } from '#model/choice.ts';
 import {
   defineConcluder,
   ranked,
@@ -74,17 +75,21 @@ function tellObstacle({ id, text, isHalt = false }: Prediction, unable: readonly
   return { rank: 'state', text, about: [id!, ...unable], isLasting: isHalt };
 }
 
+/** With a rule off, one ballot can choose two values. */
+function chosenValues(observed: PaxosObserved): readonly Value[] {
+  const winning = items(observed.ballots).flatMap((record) =>
+    record.votes.filter((vote) => isChosenBy(observed, votersFor(record, vote.value))),
+  );
+  return [...new Set(winning.map((vote) => vote.value))];
+}
+
 function summarise(end: End, language: Language): Summary {
   const strings = paxosConclusionStrings[language];
   const { world, scenario, observed } = end;
   const running = runningAmong(world, scenario.servers);
   const stateOf = (node: NodeId): ServerState => memoryOf(world.nodes[node])!;
   const ballots = items(observed.ballots);
-  // With a rule off, one ballot can choose two values.
-  const winning = ballots.flatMap((record) =>
-    record.votes.filter((vote) => isChosenBy(observed, votersFor(record, vote.value))),
-  );
-  const values = [...new Set(winning.map((vote) => vote.value))];
+  const values = chosenValues(observed);
   const [value] = values;
   const outlook = end.outlook as readonly Prediction<PaxosExpectation>[];
   const obstacle = outlook.find(({ expects }) => expects?.kind === 'no-ballot');
@@ -118,15 +123,19 @@ function summarise(end: End, language: Language): Summary {
       : values.length > 1
         ? tellConflict(end, values, language)
         : tellChoice(end, value, aware, language);
+  const stuck = running.filter((node) => trying.includes(node) || unable.includes(node));
+  const learned = values.length === 1 ? tellLearners(end, value!, aware, language) : [];
   return {
     statements: [
       main,
+      ...learned,
       ...(isLate && !isDuel ? [{ rank: 'detail', text: strings.wasLate, about: ['DecidedInTime'] } as const] : []),
       ...troubles.slice(reasons.length),
       ...(values.length === 1 ? tellLosingVotes(end, value!, language) : []),
       ...(decisive && values.length === 1 ? tellQuorum(end, decisive.ballot, language) : []),
     ],
-    answer({ kind, questionId }) {
+    answer({ kind, questionId, asksAbout }) {
+      if (asksAbout === 'recovery' && learned[0] && stuck.length === 0) return { ...learned[0], reply: 'yes' };
       if (kind !== 'crash') return questionId === questions.rival.id ? main : null;
       const isYes = questionId === questions.endDuel.id ? !isDuel : value !== undefined;
       return { ...main, reply: isYes ? 'yes' : 'no' };
@@ -135,13 +144,30 @@ function summarise(end: End, language: Language): Summary {
       decisive === undefined ? strings.whyNot : strings.whyChosen(voters, value!, ballotLabel(decisive.ballot)),
     ],
     leader: null,
-    stuck: running.filter((node) => trying.includes(node) || unable.includes(node)),
+    stuck,
     suggestions: [
       ...(isDuel ? [{ kind: 'crash', node: trying[0]!, question: questions.endDuel } as const] : []),
       ...suggestionsFor(end, language),
     ],
     statusOf: writeStatuses(end, values, language),
   };
+}
+
+/** Who first heard of an earlier choice after the latest repair. Unless a proposal has lost, `tellChoice` says who knows. */
+function tellLearners(
+  { moments, operations }: End,
+  value: Value,
+  aware: readonly NodeId[],
+  language: Language,
+): readonly Statement[] {
+  const categories = moments.map(({ choice }) => choice && CATEGORY[choice.type]);
+  const repair = categories.lastIndexOf('repair');
+  const hasLoser = operations.some(({ command }) => (valueIn(command) ?? value) !== value);
+  if (!hasLoser || repair <= categories.lastIndexOf('fault')) return [];
+  const earlier = moments.slice(0, repair);
+  const knew = new Set(earlier.flatMap(({ node, world }) => (memoryOf(world.nodes[node ?? ''])?.chosen ? node : [])));
+  const learners = knew.size === 0 ? [] : aware.filter((node) => !knew.has(node));
+  return learners.length === 0 ? [] : ranked('state', [paxosConclusionStrings[language].learned(learners, value)]);
 }
 
 /** Names the acceptors whose messages were lost during a phase of the winning ballot that succeeded without them. */

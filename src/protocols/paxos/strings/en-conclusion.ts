@@ -13,6 +13,7 @@ const en = {
   nothingChosen: 'No value is chosen.',
   chosen: (value: string, aware: Nodes) =>
     `The value ${value} is chosen, ${aware.length === 0 ? 'but no running server knows' : `and ${does(aware, 'knows', 'know')}`} it.`,
+  learned: (nodes: Nodes, value: string) => `${does(nodes, 'has', 'have')} now learned that ${value} is chosen.`,
   severalChosen: (values: readonly string[], cause: string | null) =>
     withCause(
       `${values.length === 2 ? 'Both' : 'All of'} ${joinList(values)} are chosen`,

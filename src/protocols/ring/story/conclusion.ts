@@ -107,7 +107,7 @@ function summarise(end: End, language: Language): Pick<Summary, 'statements' | '
   const tellRecovery = (): Answer | null => {
     if (shortage !== undefined) return { ...shortage, reply: 'no' };
     if (moving !== null || cutOff.length > 0) return null;
-    return conflict ?? (leads && placement.length > 0 ? { ...placement[0]!, reply: 'yes' } : null);
+    return leads && placement.length > 0 ? { ...placement[0]!, reply: 'yes' } : null;
   };
   const isStopTold = scenario.servers.every((node) => world.nodes[node]!.status === 'up' || named.includes(node));
   return {

@@ -58,10 +58,11 @@ export function tellPlacement(
   }
   // The sentence about the user's key says everything else about a single key.
   if (census.length < 2) return { sentences: moved, since };
+  const unreachable = tellUnreachable(survey, cutOff);
   if (short.length === 0) {
     const latest = Math.max(since, focus.faultSeq, focus.recoverySeq);
     const complete = latest > 0 || end.background.size > 0 ? tellComplete(survey) : [];
-    const news = latest > since ? tellFault(survey, cutOff, language) : null;
+    const news = unreachable ?? (latest > since ? tellFault(survey, cutOff, language) : null);
     if (news !== null) return { sentences: [news, ...complete, ...moved], since: latest };
     return { sentences: latest > since ? [...complete, ...moved] : [...moved, ...complete], since };
   }
@@ -71,11 +72,13 @@ export function tellPlacement(
   const shortage: Sentences =
     tellLoss(survey) ??
     tellMissedWrites(survey, lacking, cutOff) ??
+    unreachable ??
     (isOnlyCause
       ? { text: survey.strings.stopped(lacking, stop, shortageOf(survey)), ...tellWait(survey, lacking) }
       : { text: survey.strings.short(shortageOf(survey)), ...tellRepair(survey) });
+  const missing = unreachable === null || unreachable === shortage ? [shortage] : [shortage, unreachable];
   return {
-    sentences: since > focus.faultSeq ? [...moved, shortage] : [shortage, ...moved],
+    sentences: since > focus.faultSeq ? [...moved, ...missing] : [...missing, ...moved],
     since: Math.max(since, focus.faultSeq),
     shortage,
     named: isOnlyCause && shortage.kind === undefined ? lacking : [],
@@ -100,6 +103,23 @@ function tellFault(
   const text = tellCatchUp(moments, from, language);
   if (text !== null) return { text };
   return keysOn(back) > 0 ? { text: strings.back(back, keysOn(back)) } : null;
+}
+
+/** Counts the keys that only cut-off or stopped servers store, if a cut-off server has one of them. */
+function tellUnreachable({ contents, census, strings }: Survey, cutOff: readonly NodeId[]): Sentences | null {
+  const { world, ring } = contents;
+  const running = runningAmong(world, Object.keys(ring));
+  const others = running.filter((node) => !cutOff.includes(node) && statusOf(ring, node) !== 'gone');
+  const reachable = new Set(others.flatMap((node) => contactsOf(world, node, running)));
+  const places = census
+    .map(({ cells }) => Object.keys(cells).filter((node) => cells[node]!.isStored || cells[node]!.home !== undefined))
+    .filter((nodes) => nodes.length > 0 && !nodes.some((node) => reachable.has(node)));
+  const away = distinct(places.flat());
+  const having = (stop: ReturnType<typeof stopOf>): readonly NodeId[] =>
+    away.filter((node) => stopOf(world, node) === stop);
+  if (others.length === 0 || having(null).length === 0) return null;
+  const servers = { 'cut off': having(null), down: having('down'), paused: having('paused') };
+  return { text: strings.unreachable(servers, places.length, census.length), about: [...away, 'unreachable'] };
 }
 
 /** A key is lost once it is on no disk and in no message. */

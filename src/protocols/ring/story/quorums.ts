@@ -63,9 +63,11 @@ export function tellMissedQuorum(
     return returned?.outcome === 'fail' ? [{ rank: 'result', about: [op], text }] : [];
   }
   const isLatest = Math.max(faultSeq, recoverySeq) < failure.world.seq;
+  const isConflict = isLatest && conflict?.about?.includes(op) === true;
   return [
     {
-      rank: isLatest && conflict?.about?.includes(op) ? conflict.rank : 'result',
+      rank: isConflict ? conflict.rank : 'result',
+      isConflict,
       kind: 'open',
       about: [op, 'quorum'],
       text: strings.writeUnconfirmed(client, keyOf(command)!, needs),

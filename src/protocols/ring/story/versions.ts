@@ -68,6 +68,7 @@ export function tellVersions(
   const conflict: Statement = {
     rank: 'loss',
     kind: 'failure',
+    isConflict: true,
     about: [...about, 'conflict'],
     text: strings.conflict(key, values, end.scenario.off.length === 0),
     sequel: strings.resolve,

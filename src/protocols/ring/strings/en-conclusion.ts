@@ -11,6 +11,8 @@ type Writes = readonly string[];
 /** Of `all` keys, `keys` have the `fewest` copies. The `others` have more than that, but still too few. */
 export type Shortage = { readonly [count in 'keys' | 'all' | 'fewest' | 'others']: number };
 
+type Away = { readonly [status in 'cut off' | 'down' | 'paused']: Nodes };
+
 const REPAIR_WAYS = { hint: 'hinted handoff', read: 'read repair', sync: 'background repair' };
 export type RepairWay = keyof typeof REPAIR_WAYS;
 
@@ -58,6 +60,8 @@ const en = {
     `${cutOff.length === 0 ? 'The network is split' : `${does(cutOff, 'is', 'are')} cut off`}, and the missed writes to ${quantity(keys, 'key')} are kept as hints.`,
   cutOffWith: (nodes: Nodes, keys: number, all: number) =>
     `${does(nodes, 'is', 'are')} cut off, with copies of ${share(keys, all)}.`,
+  unreachable: (away: Away, keys: number, all: number) =>
+    `${joinList(Object.entries(away).flatMap(([status, nodes]) => (nodes.length === 0 ? [] : `${does(nodes, 'is', 'are')} ${status}`)))}, so the other servers cannot reach ${share(keys, all)}.`,
   stillOnRing: (nodes: Nodes) => `No key moves, because ${does(nodes, 'is', 'are')} still on the ring.`,
   hintsWait: (keys: number) => `Other servers keep the missed writes to ${quantity(keys, 'key')} as hints.`,
   keysLost: (keys: number, all: number, others: number) =>

@@ -1,7 +1,6 @@
 /** Searches in the background for the turning point of the conclusion on screen, and then for the rule behind it. */
 import { useEffect, useState } from 'react';
 import type { Reading } from '#app/narration/rounds/reading.ts';
-import type { Voice } from '#app/narration/rounds/voice.ts';
 import { slices } from '#app/play/compare/slices.ts';
 import { findProtectingRule } from '#app/play/turning-point/find-rule.ts';
 import { findTurningPoint, mayHaveTurningPoint, MOST_EVENTS } from '#app/play/turning-point/find-step.ts';
@@ -40,7 +39,7 @@ export function useTurningPoint(branch: Branch, conclusion: Conclusion): ShownTu
     const run = isOwnPlan ? withPlanAsActions(played) : played;
     if (!mayHaveTurningPoint(run, conclusion)) return;
     const stop = new AbortController();
-    search({ voice: reading.voice, run, rounds: reading.whole(branch) }, conclusion, stop.signal, (point) =>
+    search({ reading, run, rounds: reading.whole(branch) }, conclusion, stop.signal, (point) =>
       setFound({ end, reading, point }),
     ).catch((error: unknown) => {
       if (!stop.signal.aborted) throw error;
@@ -51,7 +50,7 @@ export function useTurningPoint(branch: Branch, conclusion: Conclusion): ShownTu
 }
 
 async function search(
-  { voice, run, rounds }: { readonly voice: Voice; readonly run: Branch; readonly rounds: readonly Round[] },
+  { reading, run, rounds }: { readonly reading: Reading; readonly run: Branch; readonly rounds: readonly Round[] },
   conclusion: Conclusion,
   signal: AbortSignal,
   show: (point: ShownTurningPoint) => void,
@@ -62,10 +61,10 @@ async function search(
     await endSlice();
     signal.throwIfAborted();
   };
-  const point = await findTurningPoint(voice, run, rounds, pause);
+  const point = await findTurningPoint(reading, run, rounds, pause);
   if (point === null || signal.aborted) return;
   const shown = { ...point, roundEnd: rounds[point.round - 1]!.to, withoutRule: null };
   show(shown);
-  const withoutRule = await findProtectingRule(run, conclusion, point.event, voice.language, pause);
+  const withoutRule = await findProtectingRule(run, conclusion, point.event, reading.voice.language, pause);
   if (withoutRule !== null && !signal.aborted) show({ ...shown, withoutRule });
 }

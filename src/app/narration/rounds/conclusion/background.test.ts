@@ -79,7 +79,6 @@ test.each<[Subject, string, string]>([
     'No write in the traffic was aborted. c1’s writes were held up for 259 ms.',
   ],
   ['ring', '300ms, Isolate n4, 1500ms', 'n4 is cut off, and 6 of 29 keys have only 2 live copies.'],
-  ['ring', '600ms', 'Every key has its 3 copies.'],
 ])('in %s after %s, the cluster leads, writes are counted and no probe is news', async (subject, steps, expected) => {
   const { headline, facts, news, counts, end } = await underTraffic(subject, steps);
   expect(alarmClaims(end, headline).filter(({ holds }) => !holds)).toEqual([]);
@@ -92,6 +91,16 @@ test.each<[Subject, string, string]>([
   // The story's own write is x = 1.
   expect(facts.filter((text) => /=|read|no value/.test(text) && !/x.=.1\b/.test(text))).toEqual([]);
   expect(news.filter((text) => /\bread|no value|for the lock/.test(text))).toEqual([]);
+});
+
+test.each<[Subject, readonly Step[]]>([
+  ['ring', []],
+  ['twoPhase', []],
+  ['raft', ['Isolate n3', ALL_ROUNDS, 'client c2 at n3', 'request c2>n3 put x 2', ALL_ROUNDS, 'Heal', ALL_ROUNDS]],
+])('in %s after %j, the writes of undisturbed traffic are the result', async (subject, steps) => {
+  const { headline, counts } = await conclude(subject, ...steps, 'Traffic', '600ms', 'Traffic');
+  // The story has a write of its own.
+  expect(headline).toBe(`All ${Object.values(counts)[0]! - 1} writes in the traffic succeeded.`);
 });
 
 const STOPPED = 'c1’s writes stopped succeeding.';

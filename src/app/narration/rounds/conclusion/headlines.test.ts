@@ -287,7 +287,7 @@ test('on the ring, the end of a fault leads with what became of the server or it
   );
   const isolated = carryOn(story, 'partition n3 | n1,n2,n4,n5,n6,n7,n8,c1');
   expect(headlineOf(heal(clickCard(isolated, 'n3', 'write'))!)).toBe(
-    'x = 1 and x = 2 conflict, because each was written without having read the other.',
+    'Yes. n4 and n5 caught up on 1 key through hinted handoff.',
   );
 });
 

@@ -1,14 +1,15 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import type { Conclusion } from '#model/conclusion.ts';
-import { parsePlan } from '#model/text.ts';
+import { parse, parsePlan } from '#model/text.ts';
 import { finaleOf } from '#testing/clicks/experiments.ts';
 import { FIRST_SCENARIOS, playStory, STORIES } from '#testing/clicks/inspect.ts';
 import { act } from '#testing/clicks/visit.ts';
 
 /** Takes each action at the conclusion of the one before it, starting from the subject's first story. */
-async function concludeAfter(protocol: string, actions: string): Promise<Conclusion> {
-  let leg = await playStory(...[...STORIES, ...FIRST_SCENARIOS].find(([name]) => name === protocol)!);
+async function concludeAfter(protocol: string, actions: string, story?: string): Promise<Conclusion> {
+  const stories = [...STORIES, ...FIRST_SCENARIOS];
+  let leg = await playStory(...stories.find(([name, id]) => name === protocol && id === (story ?? id))!);
   for (const line of actions.split('; '))
     leg = act(leg, finaleOf(leg).conclusion.event, [parsePlan(`0ms ${line}`)[0]![1]]);
   return finaleOf(leg).conclusion;
@@ -54,4 +55,47 @@ test.each([
 ])('in %s, the missing quorum after “%s” is the first fact, and is always shown', async (protocol, actions, words) => {
   const { facts } = await concludeAfter(protocol, actions);
   expect(facts[0]).toMatchObject({ text: expect.stringContaining(words), isEssential: true });
+});
+
+const RING_CONFLICT =
+  'partition n4,n5 | n1,n2,n3,n6,n7,n8,c1; client c2 at n4; request c2>n4 put x 2; request c1>n2 put x 3';
+
+test.each([
+  ['heal', /^Yes\. n3, n4 and n5 caught up on 1 key/],
+  ['heal; request c1>n2 get x', /^c1 read x = 2 and x = 3 from n2/],
+  ['heal; request c1>n1 leave n4', /^n4 left/],
+  ['heal; crash n3', /^n3 is down/],
+])('a conflict that has been told moves below the headline after “%s”', async (actions, headline) => {
+  const { text, facts } = await concludeAfter('ring', `${RING_CONFLICT}; ${actions}`);
+  expect(text).toMatch(headline);
+  expect(facts.slice(0, 2).map((fact) => fact.text)).toContainEqual(expect.stringMatching(/^x = 2 and x = 3 conflict/));
+});
+
+test.each([
+  ['ring', RING_CONFLICT, /^x = 2 and x = 3 conflict/],
+  ['ring', `${RING_CONFLICT}; heal; request c1>n2 put x 4 blind`, /^x = 2, x = 3 and x = 4 conflict/],
+  ['zab', 'crash n1; crash n2; request c1 put x 9; request c1 put x 9', /^x = 9 was never received/],
+])('in %s, a new loss leads after “%s”', async (protocol, actions, headline) => {
+  expect((await concludeAfter(protocol, actions)).text).toMatch(headline);
+});
+
+test.each([
+  ['', 'n2 is cut off, so the other servers cannot reach 4 of 20 keys.'],
+  ['; crash n4', 'n2 is cut off and n4 is down, so the other servers cannot reach 7 of 20 keys.'],
+])('the ring counts the keys that are out of reach: isolate n2%s', async (more, headline) => {
+  const isolate = 'partition n2 | n1,n3,n4,n5,n6,n7,n8,c1';
+  expect((await concludeAfter('ring', isolate + more, 'add-a-server')).text).toBe(headline);
+});
+
+test('a handshake with a server that is down is not taken for the request', async () => {
+  const { text } = await concludeAfter('zab', 'crash n1; crash n3; request c1>n2 put x 9');
+  expect(text).toBe('x = 9 was never accepted: n2 refused the request. c1 got no result.');
+});
+
+test('after a repair, Paxos says who has learned the value', async () => {
+  const story = await playStory(...STORIES.find(([name]) => name === 'paxos')!);
+  let leg = act(story, story.stops[2]!, [parse('partition n1,n2 | n3,n4,n5,c1')]);
+  for (const line of ['request c1>n4 propose cake', 'heal'])
+    leg = act(leg, finaleOf(leg).conclusion.event, [parse(line)]);
+  expect(finaleOf(leg).conclusion.text).toBe('Yes. n1 and n2 have now learned that tea is chosen.');
 });

@@ -1,11 +1,13 @@
 /** What the user's latest fault or repair has changed, so that an earlier request does not keep the headline. */
+import type { Reading } from '#app/narration/rounds/reading.ts';
 import type { Voice } from '#app/narration/rounds/voice.ts';
 import { rosterOf } from '#app/plugins/plugin-view.ts';
-import type { Branch } from '#app/run/branch.ts';
+import { cutAfter, type Branch } from '#app/run/branch.ts';
 import { startsOfActions } from '#app/run/user-actions.ts';
 import { displayWidth } from '#base/display-width.ts';
 import { groupBy } from '#base/maps.ts';
 import { joinSentences } from '#base/prose.ts';
+import { stopsRequests } from '#model/clients.ts';
 import { WIDEST_HEADLINE, type EndOfRun, type Statement } from '#model/conclusion.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { isLinkOpen } from '#model/reach.ts';
@@ -24,6 +26,13 @@ type Status = keyof (typeof serverStatusStrings)['en'];
 
 /** Finding out whether a run was over takes a look ahead, so only the latest actions are examined. */
 const MOST_ACTIONS = 3;
+/** How far `wasOver` looks for a further round. */
+const EVENTS_AHEAD = 300;
+
+/** Whether the run had reached its conclusion at event `seq`, before the user acted there. */
+export function wasOver(reading: Reading, branch: Branch, seq: number): boolean {
+  return reading.copy().after(cutAfter(branch, seq), seq, seq + EVENTS_AHEAD) === null;
+}
 
 /** The events after which the user has acted since the last request ended. Until then, that request is the news. */
 export function actionsAfterRequests(branch: Branch, { world, operations }: EndOfRun): readonly number[] {
@@ -35,13 +44,35 @@ export function actionsAfterRequests(branch: Branch, { world, operations }: EndO
     .filter((at) => operations.every(({ invoked, returned }) => (returned ?? invoked).seq <= at));
 }
 
-/** A request that failed is over. Any other loss stays news, such as a conflict or the loss of an acknowledged write. */
-export function remember({ world, operations }: EndOfRun, statements: readonly Statement[]): Earlier {
+/** The events after which the user has done anything but switch traffic off. */
+export function latestActions(branch: Branch, { moments, world }: EndOfRun): readonly number[] {
+  const script = branch.script.filter(([at]) => at < world.seq && !stopsRequests(moments, at + 1));
+  return startsOfActions(branch, script)
+    .slice(-MOST_ACTIONS)
+    .map(([at]) => at);
+}
+
+/** Conflicts and failed requests are news only once. Any other loss stays news, such as that of an acknowledged write. */
+export function passingLosses({ operations }: EndOfRun, statements: readonly Statement[]): readonly Statement[] {
   const failed = new Set(operations.flatMap(({ op, returned }) => (returned?.outcome === 'ok' ? [] : op)));
-  const old = statements.filter(({ rank, about = [] }) =>
-    rank === 'loss' ? about.length > 0 && about.every((op) => failed.has(op)) : rank !== 'detail',
+  return statements.filter(
+    ({ rank, isConflict, about = [] }) =>
+      rank === 'loss' && (isConflict || (about.length > 0 && about.every((op) => failed.has(op)))),
   );
-  return { world, texts: new Set(old.map(({ text }) => text)) };
+}
+
+export function remember(end: EndOfRun, statements: readonly Statement[]): Earlier {
+  const old = statements.filter(({ rank }) => rank !== 'loss' && rank !== 'detail');
+  return { world: end.world, texts: new Set([...old, ...passingLosses(end, statements)].map(({ text }) => text)) };
+}
+
+/** After a request, only a loss can be old news. A new request may have failed in the same words as an earlier one. */
+export function oldLossesIn({ end, statements }: Findings, earlier: Earlier): ReadonlySet<string> | undefined {
+  const later = new Set(end.operations.flatMap(({ op, invoked }) => (invoked.seq > earlier.world.seq ? op : [])));
+  const old = passingLosses(end, statements).filter(
+    ({ text, about = [] }) => earlier.texts.has(text) && !about.some((op) => later.has(op)),
+  );
+  return old.length === 0 ? undefined : new Set(old.map(({ text }) => text));
 }
 
 /** A read that had already failed is no news either, even if a fault or repair has changed its sentence. */

@@ -19,17 +19,19 @@ export function requestIn({ message }: Pick<Packet, 'message'>): OpId | null {
   return command === undefined ? null : `${client}.${seq}`;
 }
 
-/** Whether a packet carries the operation's request, or the handshake that has to precede it. */
-function isSentFor({ op, client, invoked, returned }: Operation, packet: Packet): boolean {
-  if ((packet.message as Request | null)?.type !== 'ConnectRequest') return requestIn(packet) === op;
-  return packet.from === client && packet.seq >= invoked.seq && packet.seq < (returned?.seq ?? Infinity);
+/** Whether the client tried to open a connection between event `seq` and the end of its operation. */
+function hasReconnected({ client, returned }: Operation, moments: readonly Moment[], seq: number): boolean {
+  return moments
+    .slice(seq, returned?.seq)
+    .flatMap(({ node, effects }) => (node === client ? effects : []))
+    .some((one) => one.type === 'send' && (one.message as Request | null)?.type === 'ConnectRequest');
 }
 
 /** What stopped the last copy of the request, or null if the run does not show that. */
 export function findDeadEnd(operation: Operation, moments: readonly Moment[]): DeadEnd | null {
-  const { client, invoked } = operation;
+  const { op, client, invoked } = operation;
   for (const { packet, losses, effects, world } of moments.slice(invoked.seq).toReversed()) {
-    const lost = losses.find((loss) => isSentFor(operation, loss.packet));
+    const lost = losses.find((loss) => requestIn(loss.packet) === op);
     if (lost !== undefined) {
       const { from, to: server } = lost.packet;
       const { status } = world.nodes[server]!;
@@ -37,11 +39,12 @@ export function findDeadEnd(operation: Operation, moments: readonly Moment[]): D
       if (!isLinkOpen(world, from, server)) return { server, kind: 'cut' };
       return { server, kind: lost.why === 'reset' ? 'reset' : 'dropped' };
     }
-    if (packet === null || !isSentFor(operation, packet)) continue;
+    if (packet === null || requestIn(packet) !== op) continue;
     const [response] = effects.flatMap((one) => (one.type === 'send' && one.to === client ? [one.message] : []));
-    const { status, accepted } = (response ?? {}) as { readonly status?: string; readonly accepted?: boolean };
-    if (accepted === false) return { server: packet.to, kind: 'busy' };
-    return status === 'redirect' || status === 'busy' ? { server: packet.to, kind: status } : null;
+    const { status } = (response ?? {}) as { readonly status?: string };
+    if (status !== 'redirect' && status !== 'busy') return null;
+    // A handshake carries no request, but it means that this server was not the last one to be asked.
+    return { server: packet.to, kind: hasReconnected(operation, moments, world.seq) ? 'refused' : status };
   }
   return null;
 }

@@ -23,7 +23,7 @@ export interface Obstacle {
 
 export interface DeadEnd {
   readonly server: NodeId;
-  readonly kind: Obstacle['kind'] | 'dropped' | 'reset' | 'redirect' | 'busy';
+  readonly kind: Obstacle['kind'] | 'dropped' | 'reset' | 'refused' | 'redirect' | 'busy';
 }
 
 export interface ToldRead {
@@ -38,6 +38,7 @@ const which = ({ server, kind }: Obstacle): string => `${server}, which was ${ki
 
 function deadEndText({ server, kind }: DeadEnd): string {
   if (kind === 'reset') return `the connection to ${server} was closed`;
+  if (kind === 'refused') return `${server} refused the request`;
   if (kind === 'dropped') return `the request was lost on its way to ${server}`;
   if (kind !== 'redirect' && kind !== 'busy') return `the request was sent on to ${which({ server, kind })}`;
   return `the last server that was asked, ${server}, was not ${kind === 'busy' ? 'ready' : 'the leader'}`;
@@ -104,6 +105,10 @@ const en = {
   caughtUpOnAll: (nodes: Nodes) => `${does(nodes, 'has', 'have')} caught up on missed writes.`,
   writeCounts: (ok: number, failed: number, unknown: number) =>
     `Writes: ${ok} succeeded${failed > 0 ? `, ${failed} failed` : ''}${unknown > 0 ? `, ${unknown} unanswered` : ''}.`,
+  trafficResult: (total: number, counts: readonly (readonly [Outcome, number])[]) =>
+    counts.length === 1
+      ? `${total === 1 ? 'The one write' : `${total === 2 ? 'Both' : `All ${total}`} writes`} in the traffic ${OUTCOMES[counts[0]![0]]}.`
+      : `Of ${total} writes in the traffic, ${joinList(counts.map(([outcome, count]) => `${count} ${OUTCOMES[outcome]}`))}.`,
   resumed: (client: NodeId, millis: number) => `${client}’s writes were held up for ${millis} ms.`,
   notResumed: (client: NodeId) => `${client}’s writes stopped succeeding.`,
   inFlight: (writes: Writes, to: NodeId) => `${writesDo(writes)} still open, because the request can still reach ${to}`,

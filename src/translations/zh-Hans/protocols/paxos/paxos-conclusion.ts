@@ -9,6 +9,7 @@ export const table = translate<typeof paxosConclusionStrings>('paxos-conclusion'
   nothingChosen: '还没有选定任何值。',
   chosen: (value, aware) =>
     zh`${quoteChinese(value)} 已选定，${aware.length === 0 ? '但运行中的节点都不知道' : zh`${nodeList(aware)} 已获知`}。`,
+  learned: (nodes, value) => zh`${nodeList(nodes)} 现已获知 ${quoteChinese(value)} 已选定。`,
   severalChosen: (values, cause) =>
     withCause(zh`${joinList(values.map(quoteChinese))} 都被选定了`, cause && zh`，因为 ${cause}。`),
   causes: {

@@ -38,6 +38,8 @@ export const table = translate<typeof ringConclusionStrings>('ring-conclusion', 
   splitWithHints: (cutOff, keys) =>
     zh`${cutOff.length === 0 ? '网络已分区' : zh`${nodeList(cutOff)} 已被隔离`}，${keys} 个键上错过的写入已暂存。`,
   cutOffWith: (nodes, keys, all) => zh`${nodeList(nodes)} 已被隔离，${all} 个键中有 ${keys} 个在那里有副本。`,
+  unreachable: ({ 'cut off': cutOff, down, paused }, keys, all) =>
+    zh`${nodeList(cutOff)} 已被隔离，${down.length === 0 ? '' : zh`${nodeList(down)} 已宕机，`}${paused.length === 0 ? '' : zh`${nodeList(paused)} 已暂停，`}所以 ${all} 个键中有 ${keys} 个是其他节点访问不到的。`,
   stillOnRing: (nodes) => zh`${nodeList(nodes)} 仍在环上，所以没有键迁移。`,
   hintsWait: (keys) => zh`其他节点暂存了 ${keys} 个键上错过的写入。`,
   keysLost: (keys, all, others) =>
