@@ -37,10 +37,9 @@ test('a promotion beside a running primary ends in a split brain', async ({ lab 
 test('a shard is unavailable if its group loses its majority during a move', async ({ lab }) => {
   await open(lab, 'sharded/transfer');
   await lab.goOn();
-  await onCard(lab, 'n6', 'Move shard 3');
+  await onCard(lab, 'n3', 'Move shard 3');
   await advance(lab, /configuration 1/i);
-  await onCard(lab, 'n6', 'Crash');
-  await onCard(lab, 'n1', 'Crash');
+  await onCard(lab, 'n3', 'Crash');
   await advance(lab);
   await expect(lab.sentence).toHaveText(/^Shard 3 \(key a\) is unavailable, because the move.* g2 has no majority/);
 });

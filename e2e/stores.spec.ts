@@ -47,12 +47,12 @@ test('both sides of a partition accept writes, which remain siblings after heali
 
 test('while a shard moves, each shard is served by one group at a time and no write is lost', async ({ lab, page }) => {
   skipUnlessSampled();
-  await openScenario(lab, 'sharded', 'second-join', 690);
-  await expect(items(lab, /^shard \d: g1, /)).toHaveCount(10);
+  await openScenario(lab, 'sharded', 'second-join', 240);
+  await expect(items(lab, /^shard \d: g1, /)).toHaveCount(4);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('1×');
   await page.keyboard.press('k');
-  await expect(items(lab, /^shard \d: g2, /)).toHaveCount(5, { timeout: 30_000 });
-  await expect(items(lab, /^shard \d: g1, /)).toHaveCount(5);
+  await expect(items(lab, /^shard \d: g2, /)).toHaveCount(2, { timeout: 30_000 });
+  await expect(items(lab, /^shard \d: g1, /)).toHaveCount(2);
   await lab.openTab('Clients');
   await expect(page.getByRole('button', { name: /^\d+ properties hold$/ })).toBeVisible();
   await expect(page.getByText('linearizable', { exact: false }).first()).toBeVisible();
@@ -62,6 +62,6 @@ test('while a shard moves, each shard is served by one group at a time and no wr
 test('clicking a group’s row selects its leader', async ({ lab }) => {
   skipUnlessSampled();
   await openScenario(lab, 'sharded', 'second-join', 1_400);
-  await lab.picture.getByRole('button', { name: /^g2, leader n6/ }).click();
-  await expect(lab.node('n6')).toHaveAttribute('aria-pressed', 'true');
+  await lab.picture.getByRole('button', { name: /^g2, leader n3/ }).click();
+  await expect(lab.node('n3')).toHaveAttribute('aria-pressed', 'true');
 });

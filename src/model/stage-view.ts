@@ -88,6 +88,8 @@ export interface StageView<S = unknown, M = unknown, D = unknown, G = unknown> {
   client?(record: NodeRecord<S, D>, id: NodeId, observed: G): NodeSummary;
   /** The content of a message, which is shown under its name. null draws it as a dot. Heartbeats are always dots. */
   message(message: M, topics?: Topics): Label | null;
+  /** One label for messages of one type that travel together, such as "shards 2, 3". With null, each keeps its own. */
+  batch?(messages: readonly M[]): Label | null;
   /**
    * What an event decided, for the message diagram. `fact` is null unless the event was the first to decide its slot.
    * `observed` and `before` are the observer's states after and before the event.

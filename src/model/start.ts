@@ -98,4 +98,9 @@ export interface Founders {
   resize(config: Scenario['config'], servers: readonly NodeId[], size: number): Scenario['config'];
   /** The settings that give the servers places that are easy to read, without changing what the plan does. */
   arrange?(scenario: Scenario): Scenario['config'];
+  /** The server that takes each one's part after resizing, if the settings give out parts instead of naming servers. */
+  rename?(
+    before: Pick<Scenario, 'servers' | 'config'>,
+    after: Pick<Scenario, 'servers' | 'config'>,
+  ): ReadonlyMap<NodeId, NodeId | undefined>;
 }

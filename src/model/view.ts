@@ -94,6 +94,8 @@ export interface Cluster {
   readonly columns?: readonly (readonly NodeId[])[];
   /** With titles, the columns are drawn in frames: the first across the top, and the others below it like racks. */
   readonly columnTitles?: readonly string[];
+  /** The servers of a titled column talk to each other, so they stand in a circle inside their frame. */
+  readonly areReplicaGroups?: true;
   /**
    * Whether the link between two nodes is drawn. `links` has the link faults that are not shown as a partition. By
    * default all links are drawn.

@@ -8,6 +8,7 @@ import { shardedDiskModel } from './verify/disk-model.ts';
 import { shardedObserver } from './verify/observer.ts';
 import { SHARDED_PROPERTIES } from './verify/properties.ts';
 import { groupCopies } from './verify/records.ts';
+import { shardedFounders } from './scenarios/founders.ts';
 import { SHARDED_SCENARIOS } from './scenarios/scenarios.ts';
 import { shardedActions } from './view/actions.ts';
 import { shardedReport } from './view/report.ts';
@@ -35,6 +36,7 @@ export default definePlugin({
   guarantee: () => 'linearizable',
   randomTests: async () => (await import('./verify/random-tests.ts')).randomSharded,
   scenarios: SHARDED_SCENARIOS,
+  founders: shardedFounders,
   roundTable: async () => (await import('./story/story.ts')).shardedRoundTable,
   stageView: async () => (await import('./view/stage.ts')).shardedStageView,
   guides: async () => (await import('./scenarios/guides.ts')).shardedGuides,

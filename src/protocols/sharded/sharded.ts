@@ -20,6 +20,7 @@ export const sharded: Protocol<State, Message, Durable> = protocolOf({
   name: 'sharded',
   corrections: { ...RAFT_CORRECTIONS, ...SHARDED_CORRECTIONS },
   settings: SHARDED_SETTINGS,
+  inputError,
   server: {
     boot: bootServer,
     step: stepServer,

@@ -3,9 +3,9 @@ import { shardedSubjectStrings } from './strings/subject.ts';
 
 export const subject: SubjectDescription = {
   strings: shardedSubjectStrings,
-  featured: ['second-join', 'stale-client', 'hot-shard', 'transfer', 'two-owners'],
+  featured: ['second-join', 'transfer', 'coordinator-dies', 'leader-dies-pulling', 'forgotten-commit'],
   groups: {
-    advanced: ['hot-shard', 'range-split', 'ring-join', 'transfer', 'move-waits'],
+    advanced: ['hot-shard', 'range-split', 'ring-join', 'move-waits'],
   },
   guarantees: ['coordinator-dies', 'second-join', 'leader-dies-pulling', 'stale-client'],
   limits: [null, 'controller-partition', null],

@@ -36,10 +36,13 @@ function withMembers(plugin: ProtocolPlugin, scenario: Scenario, size: number): 
   const spares = scenario.servers.filter((id) => !founders.includes(id));
   const servers = Array.from({ length: Math.min(size + spares.length, LIMITS.servers) }, (_, i) => `n${i + 1}`);
   const members = servers.slice(0, size);
-  const names = new Map([
-    ...founders.map((id, i) => [id, members[i]] as const),
-    ...spares.map((id, i) => [id, servers[size + i]] as const),
-  ]);
+  const settings = plugin.founders.resize(config, servers, size);
+  const names =
+    plugin.founders.rename?.(scenario, { servers, config: settings }) ??
+    new Map([
+      ...founders.map((id, i) => [id, members[i]] as const),
+      ...spares.map((id, i) => [id, servers[size + i]] as const),
+    ]);
   const hasCommonDisk = new Set(founders.map((id) => JSON.stringify(disks[id]))).size === 1;
   const given = members.flatMap((id, i): [NodeId, Plain][] => {
     const disk = disks[founders[hasCommonDisk ? 0 : i] ?? ''];
@@ -53,7 +56,7 @@ function withMembers(plugin: ProtocolPlugin, scenario: Scenario, size: number): 
   };
   const changed: Scenario = {
     ...scenario,
-    config: plugin.founders.resize(config, servers, size),
+    config: settings,
     plan: scenario.plan.flatMap((line, index) =>
       renameLine(line, names).flatMap((one) => regroup(original, index, one, cluster)),
     ),

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { adminText } from './commands.ts';
 import { applyAdmin, controllerMachine, latestConfig } from './controller.ts';
-import { firstConfig, groupsOf, liveShards, membersOf, ownerOf, shardOf } from './layout.ts';
+import { allGroups, firstConfig, groupsOf, liveShards, membersOf, ownerOf, shardOf } from './layout.ts';
 import { SHARDED_SETTINGS } from './settings.ts';
 import type { AdminCommand, Config } from './state.ts';
 
@@ -107,4 +107,19 @@ test.each<[AdminCommand, string]>([
   const [machine, events] = applyAdmin(of, controllerMachine(of), { kind: 'admin', client: 'c1', seq: 1, command });
   expect(latestConfig(machine), adminText(command)).toEqual(firstConfig(of));
   expect(events).toEqual([{ event: 'answered', client: 'c1', seq: 1, reply: { status: 'refused', why } }]);
+});
+
+test('with ownServers, every server is in exactly one group, and the data groups are as large as they can be', () => {
+  const sizes = fc.record({ groups: fc.integer({ min: 1, max: 4 }), replicas: fc.integer({ min: 1, max: 5 }) });
+  fc.assert(
+    fc.property(sizes, fc.integer({ min: 1, max: 5 }), ({ groups, replicas }, more) => {
+      const of = env({ groups, replicas, ownServers: true }, groups + more);
+      const [controller = [], ...stores] = allGroups(of).map((group) => membersOf(of, group));
+      expect([controller, ...stores].flat()).toEqual(of.servers);
+      expect(controller.length).toBeGreaterThan(0);
+      const size = stores[0]!.length;
+      expect(stores.map(({ length }) => length)).toEqual(Array.from({ length: groups }, () => size));
+      expect(size === replicas || (size < replicas && controller.length <= groups)).toBe(true);
+    }),
+  );
 });

@@ -4,11 +4,22 @@ import { crc16 } from '#placement/hashes/checksums.ts';
 import { murmur3x32 } from '#placement/hashes/murmur3.ts';
 import { rebalanced } from '#placement/balance.ts';
 import { ringOf, successor } from '#placement/schemes/ring.ts';
+import { settingErrors } from '#protocols/shared/kit/node/setting-error.ts';
 import type { Operation } from '#protocols/shared/transactions/node/operations.ts';
-import { numberSetting } from './settings.ts';
+import { booleanSetting, numberSetting } from './settings.ts';
 import type { Config, GroupId, PlacementKind, ShardId } from './state.ts';
 
 export const CONTROLLER: GroupId = 'g0';
+
+/** What decides the groups and their members. */
+export type Membership = Pick<Env, 'servers' | 'config'>;
+
+/** Errors in settings. Their text is defined in the strings file. */
+export interface SettingProblems {
+  tooFewServers(needed: number, servers: number): string;
+}
+
+const problem = settingErrors<SettingProblems>();
 
 /**
  * The lab colours by epoch, and here the epoch is the group. Terms of different groups are not comparable, and a
@@ -26,26 +37,37 @@ export function numberIn(colour: number): number {
 }
 
 /** The groups that can hold shards: `g1`, `g2` and so on. */
-export function dataGroups(env: Env): readonly GroupId[] {
+export function dataGroups(env: Membership): readonly GroupId[] {
   return Array.from({ length: numberSetting(env, 'groups') }, (_, i) => `g${i + 1}`);
 }
 
 /** All groups, the controller first. */
-export function allGroups(env: Env): readonly GroupId[] {
+export function allGroups(env: Membership): readonly GroupId[] {
   return [CONTROLLER, ...dataGroups(env)];
 }
 
 /**
- * The servers of a group. Each group starts two servers after the previous one, so groups overlap and the load is
- * spread.
+ * The servers of a group. Without `ownServers`, each group starts two servers after the previous one, so groups overlap
+ * and the load is spread.
  */
-export function membersOf(env: Env, group: GroupId): readonly NodeId[] {
+export function membersOf(env: Membership, group: GroupId): readonly NodeId[] {
+  if (booleanSetting(env, 'ownServers')) return ownMembersOf(env, group);
   const { servers } = env;
   const replicas = Math.min(numberSetting(env, 'replicas'), servers.length);
   const step = replicas === 1 ? 1 : 2;
   const place = Number(group.slice(1)) * step;
   const start = place + Math.floor(place / servers.length);
   return Array.from({ length: replicas }, (_, i) => servers[(start + i) % servers.length]!);
+}
+
+/** The data groups are equal in size and take the last servers. The controller keeps the rest, which is at least one. */
+function ownMembersOf(env: Membership, group: GroupId): readonly NodeId[] {
+  const { servers } = env;
+  const groups = numberSetting(env, 'groups');
+  if (servers.length <= groups) throw problem('tooFewServers', groups + 1, servers.length);
+  const size = Math.min(numberSetting(env, 'replicas'), Math.floor((servers.length - 1) / groups));
+  const end = servers.length - (groups - Number(group.slice(1))) * size;
+  return servers.slice(group === CONTROLLER ? 0 : end - size, end);
 }
 
 /** The server of a group to try after this one. */

@@ -1,4 +1,7 @@
-/** The guides for the sharded store. Their texts are in `strings/en-guides.ts`. */
+/**
+ * The guides for the sharded store. Their texts are in `strings/en-guides.ts`. They also play in old links with six
+ * servers, so their stops name groups instead of servers.
+ */
 import { defineGuides } from '#model/guide-script.ts';
 import { shardedGuideStrings } from '#protocols/sharded/strings/en-guides.ts';
 
@@ -19,35 +22,36 @@ export const shardedGuides = defineGuides(shardedGuideStrings, {
     next: { secondJoin: 'sharded/second-join', transfer: 'sharded/transfer' },
   },
   'second-join': {
-    question: { before: 'shardsPulled', options: { waits: 'note not-now n6', answersFromCopy: 'else' } },
+    question: { before: 'shardsPulled', options: { waits: 'note not-now group=g2', answersFromCopy: 'else' } },
     stops: {
-      g2Joins: 'note config-made n2',
-      configApplied: 'note config-applied n4 config=1',
-      shardsPulled: 'note pulls n6',
-      installed: 'note installed n6',
-      deleted: 'note deleted n4',
+      g2Joins: 'note config-made',
+      configApplied: 'note config-applied group=g1 config=1',
+      shardsPulled: 'note pulls group=g2',
+      requestWaits: 'note not-now group=g2',
+      installed: 'note installed group=g2',
+      deleted: 'note deleted group=g1',
     },
     tasks: {
-      moveShard: { does: 'request c2 move 0 g2', stops: { installed: 'note installed n6 shard=0' } },
+      moveShard: { does: 'request c2 move 0 g2', stops: { installed: 'note installed group=g2 shard=0' } },
     },
     next: { twoOwners: 'sharded/two-owners', transfer: 'sharded/transfer' },
   },
   transfer: {
-    question: { before: 'decided', options: { before: 'else', after: 'reply c2.1 ok {"a":"6","b":"4"}' } },
+    question: { before: 'decided', options: { before: 'reply c2.2 ok 10', after: 'else' } },
     stops: {
-      began: 'note began n6',
-      voted: 'note voted n4',
-      readWaits: 'note not-now n6',
-      decided: 'note decided n6',
-      applied: 'note obeyed n4',
-      c2Reads: 'reply c2.1 ok',
+      began: 'note began group=g2',
+      voted: 'note voted group=g1',
+      readWaits: 'note not-now group=g2',
+      decided: 'note decided group=g2',
+      applied: 'note obeyed group=g1',
+      c2Reads: 'reply c2.2 ok',
     },
     next: { coordinatorDies: 'sharded/coordinator-dies', forgottenCommit: 'sharded/forgotten-commit' },
   },
   'two-owners': {
     question: { before: 'emptyRead', options: { storedValue: 'reply c2.2 ok 1', noValue: 'reply c2.2 ok null' } },
     stops: {
-      moveBegins: 'note config-made n2',
+      moveBegins: 'note config-made',
       twoOwners: 'broken ServedByOne',
       emptyRead: 'reply c2.2 ok',
     },
@@ -55,7 +59,7 @@ export const shardedGuides = defineGuides(shardedGuideStrings, {
       ruleOn: {
         does: 'rule install-before-serve on',
         stops: {
-          installed: 'note installed n4',
+          installed: 'note installed group=g1',
           c2Reads: 'reply c2.2 ok 1',
         },
       },
@@ -65,17 +69,17 @@ export const shardedGuides = defineGuides(shardedGuideStrings, {
   'lost-shard': {
     question: { before: 'c1Waits', options: { yes: 'reply c1.2 ok 1', no: 'else' } },
     stops: {
-      moveBegins: 'note config-made n2',
-      shardSent: 'note gives n4',
+      moveBegins: 'note config-made',
+      shardPulled: 'note pulls group=g2',
       shardLost: 'broken ShardKept',
-      c1Waits: 'note not-now n6',
+      c1Waits: 'note not-now group=g2',
     },
     tasks: {
       ruleOn: {
         does: 'rule delete-after-ack on',
         stops: {
-          installed: 'note installed n6',
-          deleted: 'note deleted n4',
+          installed: 'note installed group=g2',
+          deleted: 'note deleted group=g1',
         },
       },
     },

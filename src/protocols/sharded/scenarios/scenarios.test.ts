@@ -41,6 +41,11 @@ function served({ observed }: Run): string {
     .join(' · ');
 }
 
+function stored({ observed }: Run): object {
+  const shards = [...groupMachines(observed)].flatMap(([, machine]) => Object.values(machine.shards));
+  return Object.fromEntries(shards.flatMap(({ data }) => Object.entries(data)));
+}
+
 const CLAIMS: { readonly [L in ScenarioId]: (run: Run) => void } = {
   'two-groups': (run) => {
     expect([answers(run, 'c1'), answers(run, 'c2')]).toEqual([['put a 1 → null'], ['put b 2 → null']]);
@@ -48,40 +53,35 @@ const CLAIMS: { readonly [L in ScenarioId]: (run: Run) => void } = {
   },
   'first-join': (run) => {
     expect(answers(run, 'c1')).toEqual(['put a 1 → null', 'get a → "1"']);
-    expect(returns(run, 'c1')[0]).toBeGreaterThan(400);
-    expect(notes(run, 'map-not-newer').length).toBeGreaterThan(1);
-    expect(served(run)).toBe('g1: 0 1 2 3 4 5 6 7 8 9 · g2: · g3:');
+    expect(returns(run, 'c1')[0]).toBeGreaterThan(notes(run, 'config-made')[0]!.at);
+    expect(notes(run, 'asks-for-map').length).toBeGreaterThan(2);
+    expect(served(run)).toBe('g1: 0 1 2 3 · g2:');
   },
   'second-join': (run) => {
-    const [made] = notes(run, 'config-made');
-    expect(made!.with).toMatchObject({ config: 1, by: 'join g2' });
-    expect(made!.with.moved).toHaveLength(5);
-    expect(
-      notes(run, 'installed')
-        .map(({ with: { shard } }) => shard)
-        .toSorted((a, b) => a - b),
-    ).toEqual(made!.with.moved);
-    const during = returns(run, 'c1').filter((at) => at > made!.at && at < notes(run, 'settled').at(-1)!.at);
-    expect(during.length).toBeGreaterThan(1);
-    expect(notes(run, 'deleted')).toHaveLength(5);
-    expect(run.observed.groups['g1']!.machine).toMatchObject({ config: { num: 1 } });
+    expect(notes(run, 'config-made')).toMatchObject([{ with: { config: 1, by: 'join g2', moved: [2, 3] } }]);
+    expect(notes(run, 'not-now')).toMatchObject([{ with: { group: 'g2', client: 'c2' } }]);
+    const installed = notes(run, 'installed').at(-1)!.at;
+    expect(notes(run, 'deleted').map(({ at }) => at > installed)).toEqual([true, true]);
+    expect(answers(run, 'c2').at(-1)).toBe('put a 5 → null');
+    expect(returns(run, 'c2').at(-1)).toBeGreaterThan(installed);
+    // g3 is left for the user to add.
+    expect(served(run)).toBe('g1: 0 1 · g2: 2 3 · g3:');
   },
   leave: (run) => {
-    expect(notes(run, 'config-made')[0]!.with).toMatchObject({ by: 'leave g1', moved: [0, 1, 4, 7] });
-    expect(served(run)).toMatch(/^g1: · g2: \d \d \d \d \d · g3: \d \d \d \d \d$/);
-    expect(answers(run, 'c1').slice(-2)).toEqual(['get b → "1"', 'get d → "2"']);
+    expect(notes(run, 'config-made')[0]!.with).toMatchObject({ by: 'leave g1', moved: [0, 1] });
+    expect(served(run)).toMatch(/^g1: · g2: \d \d · g3: \d \d$/);
+    expect(answers(run, 'c1').at(-1)).toBe('get b → "1"');
   },
   'stale-client': (run) => {
-    expect(notes(run, 'wrong-group')).toMatchObject([{ node: 'n6', with: { client: 'c1', config: 1, asked: 0 } }]);
-    expect(answers(run, 'c1').at(-1)).toBe('get a → "12"');
+    expect(notes(run, 'wrong-group')).toMatchObject([{ with: { group: 'g2', client: 'c1', config: 1, asked: 0 } }]);
+    expect(served(run)).toBe('g1: 0 2 3 · g2: 1');
+    expect(answers(run, 'c1').at(-1)).toBe('put a 2 → null');
   },
   'leader-dies-pulling': (run) => {
-    expect(notes(run, 'pulls')).toMatchObject([{ node: 'n6', at: 434 }]);
-    expect(notes(run, 'installed')).toMatchObject([{ with: { group: 'g2', shard: 0, keys: 2 } }]);
-    expect(notes(run, 'installed')[0]!.node).not.toBe('n6');
+    expect(notes(run, 'pulls')[0]!.node).toBe('n5');
+    expect(notes(run, 'installed')).toMatchObject([{ node: 'n7', with: { group: 'g2', shard: 0, keys: 2 } }]);
     expect(notes(run, 'deleted')[0]!.at).toBeGreaterThan(notes(run, 'installed')[0]!.at);
-    expect(answers(run, 'c1').slice(2)).toEqual(['append b 2 → null', 'get b → "12"']);
-    expect(returns(run, 'c1')[2]).toBeLessThan(2_500);
+    expect(answers(run, 'c1').at(-1)).toBe('get b → "1"');
   },
   'controller-partition': (run) => {
     expect(notes(run, 'config-made')[0]!.at).toBeGreaterThan(1_800);
@@ -91,20 +91,15 @@ const CLAIMS: { readonly [L in ScenarioId]: (run: Run) => void } = {
     expect(served(run)).toMatch(/g3: \d \d \d$/);
   },
   'hot-shard': (run) => {
-    const panel = sharded.views.en.panels(
-      run.moments.findLast(({ world }) => world.now < 550)!,
-      run.observed,
-    )[0]!;
-    expect(panel).toMatchObject({ type: 'ring', form: 'slots' });
-    expect(served(run)).toBe('g1: 0 · g2: 1 2 3 · g3:');
-    expect([run.observed.load[0], run.observed.load[2]]).toEqual([5, 4]);
-    expect(answers(run, 'c2').at(-1)).toBe('append d 4 → null');
+    expect(served(run)).toBe('g1: 0 · g2: 1 2 3');
+    expect([run.observed.load[0], run.observed.load[2]]).toEqual([3, 3]);
+    expect(answers(run, 'c2').at(-1)).toBe('put d 3 → null');
   },
   'range-split': (run) => {
     expect(notes(run, 'config-made').map(({ with: { by } }) => by)).toEqual(['split 0 f', 'move 2 g2', 'merge 2']);
     expect(notes(run, 'installed')).toMatchObject([{ with: { group: 'g2', shard: 2, keys: 1 } }]);
-    expect(answers(run, 'c1').slice(4)).toEqual(['get d → "2"', 'get j → "3"', 'get j → "3"']);
-    expect(served(run)).toBe('g1: 0 · g2: 2 · g3:');
+    expect(answers(run, 'c1').slice(2)).toEqual(['get j → "3"', 'get j → "3"']);
+    expect(served(run)).toBe('g1: 0 · g2: 2');
   },
   'ring-join': (run) => {
     const movers = notes(run, 'installed').map(({ with: { group } }) => group);
@@ -112,17 +107,17 @@ const CLAIMS: { readonly [L in ScenarioId]: (run: Run) => void } = {
     expect(new Set(movers)).toEqual(new Set(['g3']));
   },
   transfer: (run) => {
-    expect(answers(run, 'c2')).toEqual(['get a; get b → {"a":"6","b":"4"}', 'get a; get b → {"a":"6","b":"4"}']);
-    expect(notes(run, 'began')[0]).toMatchObject({ node: 'n6', with: { group: 'g2', participants: ['g1'] } });
+    expect(answers(run, 'c2')).toEqual(['put b 10 → null', 'get a → "6"']);
+    expect(notes(run, 'began')[0]).toMatchObject({ node: 'n3', with: { group: 'g2', participants: ['g1'] } });
     expect(notes(run, 'not-now').some(({ with: { client, why } }) => client === 'c2' && why === 'locked')).toBe(true);
   },
   'coordinator-dies': (run) => {
-    expect(notes(run, 'voted')[0]!.at).toBeLessThan(400);
-    const decided = notes(run, 'obeyed')[0]!;
-    expect(decided.with).toMatchObject({ group: 'g1', outcome: 'commit', found: true });
-    expect(decided.at).toBeLessThan(1_500);
-    expect(returns(run, 'c2')[0]).toBeLessThan(1_500);
-    expect(answers(run, 'c2')).toEqual(['append b 0 → null', 'get a; get b → {"a":"6","b":"40"}']);
+    expect(notes(run, 'voted')[0]!.at).toBeLessThan(375);
+    const obeyed = notes(run, 'obeyed')[0]!;
+    expect(obeyed.with).toMatchObject({ group: 'g1', outcome: 'commit', found: true });
+    expect(obeyed.at).toBeGreaterThan(700);
+    expect(run.moments.at(-1)!.world.nodes['n5']!.status).toBe('down');
+    expect(answers(run, 'c2').at(-1)).toBe('get b → "14"');
   },
   'move-waits': (run) => {
     const waits = notes(run, 'config-waits')[0]!;
@@ -130,8 +125,8 @@ const CLAIMS: { readonly [L in ScenarioId]: (run: Run) => void } = {
     expect(notes(run, 'obeyed')[0]!.at).toBe(
       notes(run, 'config-applied').find(({ with: { group } }) => group === 'g1')!.at,
     );
-    expect(answers(run, 'c2').at(-1)).toBe('get a; get b → {"a":"6","b":"4"}');
-    expect(served(run)).toBe('g1: 2 · g2: 0 1 3 · g3:');
+    expect(answers(run, 'c2').at(-1)).toBe('get b → "14"');
+    expect(served(run)).toBe('g1: 2 · g2: 0 1 3');
   },
   'needless-moves': (run) => {
     expect(notes(run, 'config-made')[0]!.with.moved.length).toBeGreaterThan(3);
@@ -147,10 +142,10 @@ const CLAIMS: { readonly [L in ScenarioId]: (run: Run) => void } = {
     expect(notes(run, 'map-newer').map(({ with: { config } }) => config)).toEqual([0, 1, 0]);
   },
   'two-owners': (run) => {
-    expect([answers(run, 'c2')[1], answers(run, 'c1')[1]]).toEqual(['get a → null', 'get a → null']);
+    expect(answers(run, 'c2')[1]).toBe('get a → null');
   },
   'lost-shard': (run) => {
-    expect(served(run)).toBe('g1: 2 · g2: 0? 1 3 · g3:');
+    expect(served(run)).toBe('g1: 2 · g2: 0? 1 3');
     expect(answers(run, 'c1').at(-1)).toBe('get b → …');
   },
   'forgotten-session': (run) => {
@@ -172,20 +167,22 @@ const CLAIMS: { readonly [L in ScenarioId]: (run: Run) => void } = {
     expect(notes(run, 'not-now').filter(({ with: { why } }) => why === 'locked')).toEqual([]);
   },
   'forgotten-commit': (run) => {
-    expect(answers(run, 'c2')).toEqual(['get a; get b → {"a":"6","b":null}']);
+    expect(stored(run)).toEqual({ a: '6', b: '10' });
   },
   'hasty-abort': (run) => {
-    expect(notes(run, 'presumed')[0]).toMatchObject({ node: 'n1', with: { group: 'g2', to: 'g1' } });
+    expect(notes(run, 'presumed')[0]).toMatchObject({ node: 'n6', with: { group: 'g2', to: 'g1' } });
+    expect(notes(run, 'obeyed')[0]!.with).toMatchObject({ group: 'g1', outcome: 'abort', found: true });
+    expect(Object.values(run.observed.outcomes)).toEqual(['commit']);
   },
   'late-request': (run) => {
-    expect(answers(run, 'c2')).toEqual(['get a; get b → {"a":"6","b":"8"}']);
+    expect(stored(run)).toEqual({ a: '6', b: '18' });
   },
   'late-decision': (run) => {
     expect(notes(run, 'decided')[0]!.with).toMatchObject({ outcome: 'commit' });
     expect(answers(run, 'c1').at(-1)).toBe('get e → "22"');
   },
   'torn-transfer': (run) => {
-    expect(answers(run, 'c2').at(-1)).toBe('get a; get b → {"a":"6","b":null}');
+    expect(stored(run)).toEqual({ a: '6', b: '10' });
   },
 };
 

@@ -20,19 +20,20 @@ const en = {
       },
     },
     saw: ['Each group has its own keys and its own log.', 'The controller decides which group stores which keys.'],
-    next: { secondJoin: 'Keys move to a new group', transfer: 'A transfer between two groups' },
+    next: { secondJoin: 'Add a group', transfer: 'A transfer between two groups' },
   },
   'second-join': {
     question: {
-      ask: 'c1 reads a key that is being moved. What happens?',
+      ask: 'A client asks for a key that is being moved. What happens?',
       options: { waits: 'It has to wait', answersFromCopy: 'g1 responds from its copy' },
     },
     stops: {
-      g2Joins: 'g1 has all ten shards. Now g2 joins and is assigned five of them.',
-      configApplied: 'The change reaches g1’s log, and g1 stops serving those five shards.',
+      g2Joins: 'g1 has all the shards. Now g2 joins and is assigned half of them.',
+      configApplied: 'The change reaches g1’s log, and g1 stops serving those shards.',
       shardsPulled: 'g2 fetches them from g1.',
-      installed: 'The shards are now in g2’s log, on a majority of its servers, so g2 starts serving them.',
-      deleted: 'Only then does g1 delete its copies.',
+      requestWaits: 'A request for a moving key has to wait, because no group serves its shard now.',
+      installed: 'As soon as a shard is committed in g2’s log, g2 starts serving it.',
+      deleted: 'Only then does g1 delete its copy.',
     },
     tasks: {
       moveShard: {
@@ -49,18 +50,18 @@ const en = {
   },
   transfer: {
     question: {
-      ask: 'Which values will it read?',
-      options: { before: 'Those before the transfer', after: 'Those after it' },
+      ask: 'Which value will it read?',
+      options: { before: 'The one before the transfer', after: 'The one after it' },
     },
     stops: {
       began: 'The transfer moves 4 from a in g2 to b in g1. g2 is the coordinator.',
       voted: 'g1 logs its part, locks b and votes yes.',
-      readWaits: 'c2 wants to read both keys. Key a is locked, so c2 has to wait.',
+      readWaits: 'c2 wants to read a. That key is locked, so c2 has to wait.',
       decided: 'Both groups are ready, so g2 logs the decision to commit.',
       applied: 'g1 adds 4 to b and unlocks it.',
-      c2Reads: 'c2 reads a = 6 and b = 4. It sees the whole transfer, never half of it.',
+      c2Reads: 'c2 reads a = 6. The locks kept it from seeing an unfinished transfer.',
     },
-    saw: ['This is two-phase commit between groups, each of which can survive a crash.'],
+    saw: ['This is two-phase commit between groups, and each step is an entry in a group’s log.'],
     next: {
       coordinatorDies: 'A coordinator crash that blocks nothing',
       forgottenCommit: 'A forgotten commit',
@@ -89,8 +90,8 @@ const en = {
     question: { ask: 'c1 reads b. Will it ever get the value?', options: { yes: 'Yes', no: 'No' } },
     stops: {
       moveBegins: 'Shard 0, which holds b = 1, is about to move from g1 to g2.',
-      shardSent: 'g1 sends the data. This message will be lost.',
-      shardLost: 'With the rule off, g1 deletes its copy immediately. Now no group has b.',
+      shardPulled: 'g2 asks g1 for the data. The response will be lost.',
+      shardLost: 'With the rule off, g1 deletes its copy as soon as it has responded. Now no group has b.',
       c1Waits: 'g2 keeps asking g1 for the shard, and c1 can only wait.',
     },
     tasks: {

@@ -55,7 +55,7 @@ function inGroup(name: GroupProperty) {
 
 const WHY = {
   other: 'the coordinator decided otherwise',
-  unprepared: 'it never prepared it',
+  unprepared: 'that part is not prepared',
   lost: 'the shard with the keys is gone',
   twice: 'it had already done so',
 } as const;

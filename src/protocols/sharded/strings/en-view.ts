@@ -17,6 +17,8 @@ const led = (leader: string | null) => (leader === null ? 'no leader' : `leader 
 export const englishView = {
   none: '–',
   nobody: 'no group',
+  controller: 'controller',
+  theController: 'the controller',
   roles: {
     leads: (groups: readonly string[]) => `leads ${list(groups)}`,
     follows: 'follower',

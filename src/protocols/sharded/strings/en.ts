@@ -58,7 +58,9 @@ The number of groups that can hold shards (g1, g2 and so on). The controller is 
       joined: `Joined at the start
         How many groups hold shards at the start. The others can join later.`,
       replicas: `Servers per group
-        How many servers each group has. A server can be in several groups.`,
+        How many servers each group has, if the cluster has enough.`,
+      ownServers: `Separate servers
+        Each group has its own servers, and the controller has the rest. If this is off, a server can be in several groups.`,
       shards: `Shards
         The number of shards into which the keys are initially divided.`,
       placement: `Placement

@@ -1,4 +1,4 @@
-/** Error messages for commands and initial disks. */
+/** Error messages for commands, settings and initial disks. */
 import { defineStrings } from '#model/language.ts';
 import { errorMaker } from '#protocols/shared/kit/strings/errors.ts';
 import { errorsEnglish } from './en-errors.ts';

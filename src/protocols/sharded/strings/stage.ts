@@ -1,5 +1,8 @@
 /** The stage's text for the sharded store. */
+import { plural } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
+
+const shards = (ids: readonly number[]) => `${plural(ids.length, 'shard')} ${ids.join(', ')}`;
 
 export const shardedStageStrings = defineStrings('sharded-stage', {
   controller: 'controller',
@@ -8,7 +11,7 @@ export const shardedStageStrings = defineStrings('sharded-stage', {
   map: 'shard map',
   askMap: 'which group?',
   wrongGroup: 'wrong group',
-  pull: (shard: number) => `send shard ${shard}`,
-  shard: (shard: number) => `shard ${shard}`,
-  delete: (shard: number) => `delete shard ${shard}`,
+  pull: (ids: readonly number[]) => `send ${shards(ids)}`,
+  shards,
+  delete: (ids: readonly number[]) => `delete ${shards(ids)}`,
 });

@@ -7,6 +7,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import type { Effect, Fact, Plain } from '#model/protocol.ts';
 import type { Entry, ServerState as RaftState } from '#protocols/raft/node/state.ts';
 import { planResults } from '#testing/correction-pair.ts';
+import { baseForChanges, presetNamed } from '#model/scenario-preset.ts';
 import { describe, expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
 import type { NewEvent, ShardedObserved } from './observer.ts';
@@ -25,7 +26,7 @@ import type {
 
 /** The end of a scenario that violates nothing. */
 function endOf(id: ScenarioId): { readonly moment: ShardedMoment; readonly observed: ShardedObserved } {
-  const { scenario, until } = sharded.scenarios.find((preset) => preset.id === id)!;
+  const { scenario, until } = baseForChanges(presetNamed(sharded, id)!);
   let checkState = initialCheckState(sharded, scenario);
   let last: ShardedMoment | null = null;
   for (const moment of play(sharded.protocol, scenario, clockScheduler(scenario), 10_000)) {

@@ -6,7 +6,8 @@ import { recordChange, diskOf, memoryOf } from '#protocols/shared/kit/verify/rec
 import { projectionOf, type Projection } from '#protocols/shared/kit/verify/group.ts';
 import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';
 import { isLeader, statusOf } from '#protocols/sharded/node/group-log.ts';
-import { allGroups } from '#protocols/sharded/node/layout.ts';
+import { allGroups, type Membership } from '#protocols/sharded/node/layout.ts';
+import { booleanSetting, SHARDED_SETTINGS } from '#protocols/sharded/node/settings.ts';
 import type { Config, Durable, GroupId, Message, Replica, State } from '#protocols/sharded/node/state.ts';
 
 export type ShardedRecord = NodeRecord<State, Durable>;
@@ -20,6 +21,19 @@ export function envIn({ nodes }: ShardedWorld): Env | null {
     if (state !== null) return state.env;
   }
   return null;
+}
+
+const DEFAULTS = Object.fromEntries(SHARDED_SETTINGS.map(({ key, value }) => [key, value]));
+
+/** Completes a scenario's settings, so that its groups are known even while no server is up. */
+export function membershipOf({ servers, config }: Membership): Membership {
+  return { servers, config: { ...DEFAULTS, ...config } };
+}
+
+/** Whether each group has its own servers. It is false if they are too few for that, in which case none can start. */
+export function hasOwnServers(scenario: Membership): boolean {
+  const cluster = membershipOf(scenario);
+  return booleanSetting(cluster, 'ownServers') && cluster.servers.length >= allGroups(cluster).length;
 }
 
 /** The running servers of a group, with their replicas. */

@@ -3,6 +3,7 @@ import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LogPanel, RingPanel, TablePanel } from '#model/panels.ts';
+import { baseForChanges, presetNamed } from '#model/scenario-preset.ts';
 import type { Moment } from '#model/world.ts';
 import { expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
@@ -19,9 +20,9 @@ interface Seen {
   readonly logs: readonly LogPanel[];
 }
 
-/** The last event before each of these times, with its panels. */
+/** The last event before each of these times, with its panels. The former scenarios have overlapping groups. */
 function shown(id: ScenarioId, ...times: readonly number[]): readonly Seen[] {
-  const { scenario } = sharded.scenarios.find((preset) => preset.id === id)!;
+  const { scenario } = baseForChanges(presetNamed(sharded, id)!);
   let checkState = initialCheckState(sharded, scenario);
   let was: Moment | null = null;
   const seen: Seen[] = [];

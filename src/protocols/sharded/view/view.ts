@@ -1,7 +1,7 @@
 /** The sharded store's view: the groups that each server leads, moving shards and message labels. */
 import { joinPhrases, withRemark } from '#base/prose.ts';
 import type { Field } from '#model/panels.ts';
-import type { NodeView } from '#model/view.ts';
+import type { Cluster, NodeView } from '#model/view.ts';
 import { clientView } from '#protocols/shared/client/view/view.ts';
 import type { GroupStatus } from '#protocols/shared/kit/node/group.ts';
 import { contentsText } from '#protocols/shared/kit/view/panels.ts';
@@ -9,9 +9,9 @@ import { serverNode, titled, viewOf } from '#protocols/shared/kit/view/view.ts';
 import type { RaftDisk } from '#protocols/raft/node/group.ts';
 import { briefDisk, briefMemory } from '#protocols/raft/view/group.ts';
 import type { ShardedObserved } from '#protocols/sharded/verify/observer.ts';
-import type { ShardedMoment } from '#protocols/sharded/verify/records.ts';
+import { hasOwnServers, membershipOf, type ShardedMoment } from '#protocols/sharded/verify/records.ts';
 import { isLeader, statusOf } from '#protocols/sharded/node/group-log.ts';
-import { colourOf } from '#protocols/sharded/node/layout.ts';
+import { allGroups, colourOf, CONTROLLER, membersOf } from '#protocols/sharded/node/layout.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import type { ClientState, GroupId, Replica, ServerState } from '#protocols/sharded/node/state.ts';
 import { shardedCommands } from '#protocols/sharded/text/commands.ts';
@@ -22,7 +22,7 @@ import { decisionOf, shardedPanels, stateOf } from './panels.ts';
 
 export function shardedView(strings: ShardedStrings) {
   const { view } = strings;
-  return viewOf({
+  const usual = viewOf({
     strings,
     commands: shardedCommands,
     server: (record) =>
@@ -38,13 +38,28 @@ export function shardedView(strings: ShardedStrings) {
     decision: (fact) => decisionOf(fact, strings.view),
     epochsRise: false,
   });
+  return { ...usual, cluster: (observed: ShardedObserved) => clusterOf(observed, view) };
+}
+
+/** Groups with their own servers are drawn in frames. */
+function clusterOf({ scenario }: ShardedObserved, strings: ViewStrings): Cluster {
+  if (!hasOwnServers(scenario)) return scenario;
+  const cluster = membershipOf(scenario);
+  const groups = allGroups(cluster);
+  const columns = groups.map((group) => membersOf(cluster, group));
+  const columnTitles = groups.map((group) => nameOf(group, strings));
+  return { servers: scenario.servers, columns, columnTitles, areReplicaGroups: true };
+}
+
+function nameOf(group: GroupId, { controller }: ViewStrings): string {
+  return group === CONTROLLER ? controller : group;
 }
 
 /** The standard client view, showing the shard map and known leaders instead of a session and a server. */
 function clientWithMap(state: ClientState | null, { client, view }: ShardedStrings): NodeView {
   const seen = clientView(state, shardedCommands, client);
   if (state === null) return seen;
-  const leaders = Object.entries(state.leaders).map(([group, node]) => `${group}: ${node}`);
+  const leaders = Object.entries(state.leaders).map(([group, node]) => `${nameOf(group, view)}: ${node}`);
   const usual = seen.fields.filter(({ name }) => name !== client.fields.session && name !== client.fields.server);
   const known = { config: String(state.map?.num ?? view.none), leaders: leaders.join(', ') || view.none };
   return { ...seen, fields: [...usual, ...titled(view.fields, 'memory', known)] };
@@ -54,7 +69,8 @@ function upView({ groups, disk }: ServerState, strings: ViewStrings): NodeView {
   const replicas = Object.entries(groups);
   const inRole = (role: GroupStatus['role']) => replicas.filter(([, replica]) => statusOf(replica).role === role);
   const [led, seeking] = [inRole('leader'), inRole('candidate')];
-  const names = (some: typeof replicas) => some.map(([group]) => group);
+  const names = (some: typeof replicas) =>
+    some.map(([group]) => (group === CONTROLLER ? strings.theController : group));
   const follows = replicas.find(([, replica]) => !isLeader(replica));
   const { roles } = strings;
   const [role, tone] =
@@ -79,11 +95,12 @@ function upView({ groups, disk }: ServerState, strings: ViewStrings): NodeView {
 function fieldsIn(
   group: GroupId,
   on: Field['on'],
-  { fields, inGroup, none }: ViewStrings,
+  strings: ViewStrings,
   values: { readonly [name in keyof ViewStrings['fields']]?: string },
 ): readonly Field[] {
+  const { fields, inGroup, none } = strings;
   return titled(fields, on, values).map(({ name, value }) => ({
-    name: inGroup(group, name),
+    name: inGroup(nameOf(group, strings), name),
     value: value === '' ? none : value,
     on,
   }));

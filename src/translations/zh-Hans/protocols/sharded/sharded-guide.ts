@@ -19,18 +19,19 @@ export const table = translate<typeof shardedGuideStrings>('shardedGuide', {
       },
     },
     saw: ['每个副本组都有自己的键和自己的日志。', '哪些键存在哪个副本组，由控制器决定。'],
-    next: { secondJoin: '键迁移到新的副本组', transfer: '跨副本组转账' },
+    next: { secondJoin: '添加副本组', transfer: '跨副本组转账' },
   },
   'second-join': {
     question: {
-      ask: 'c1 读取一个正在迁移的键，会怎么样？',
+      ask: '客户端访问一个正在迁移的键，会怎么样？',
       options: { waits: '只能等待', answersFromCopy: 'g1 用自己的副本回复' },
     },
     stops: {
-      g2Joins: '10 个分片都在 g1 上。现在 g2 加入，分到了其中 5 个。',
-      configApplied: '这项变更写入 g1 的日志，g1 不再为这 5 个分片提供服务。',
+      g2Joins: '所有分片都在 g1 上。现在 g2 加入，分到了其中一半。',
+      configApplied: '这项变更写入 g1 的日志，g1 不再为这些分片提供服务。',
       shardsPulled: 'g2 从 g1 拉取这些分片。',
-      installed: '分片已写入 g2 的日志，并存到了该组的多数派节点上，于是 g2 开始提供服务。',
+      requestWaits: '请求的键正在迁移，此时没有副本组为它的分片提供服务，所以只能等待。',
+      installed: '一个分片在 g2 的日志中提交后，g2 就开始为它提供服务。',
       deleted: '直到这时，g1 才删除自己的副本。',
     },
     tasks: {
@@ -44,16 +45,16 @@ export const table = translate<typeof shardedGuideStrings>('shardedGuide', {
     next: { twoOwners: '一个分片同时由两组服务', transfer: '跨副本组转账' },
   },
   transfer: {
-    question: { ask: 'c2 会读到哪组值？', options: { before: '转账之前的', after: '转账之后的' } },
+    question: { ask: 'c2 会读到哪个值？', options: { before: '转账之前的', after: '转账之后的' } },
     stops: {
       began: '这笔转账从 g2 的 a 转出 4，转入 g1 的 b。协调者是 g2。',
       voted: 'g1 把自己负责的部分写入日志，锁住 b，投赞成票。',
-      readWaits: 'c2 想读取这两个键，但 a 已加锁，只能等待。',
+      readWaits: 'c2 想读取 a，但这个键已加锁，只能等待。',
       decided: '两个副本组都准备好了，于是 g2 把提交的决定写入日志。',
       applied: 'g1 给 b 加上 4，然后解锁。',
-      c2Reads: 'c2 读到 a = 6、b = 4。它读到的是完整的转账结果，绝不会只有一半。',
+      c2Reads: 'c2 读到 a = 6。有了锁，它就不会读到尚未完成的转账。',
     },
-    saw: ['这就是副本组之间的两阶段提交，而每个副本组都能容忍节点崩溃。'],
+    saw: ['这就是副本组之间的两阶段提交，每一步都是某个副本组日志中的一个条目。'],
     next: { coordinatorDies: '协调者崩溃，却没有阻塞', forgottenCommit: '被遗忘的提交' },
   },
   'two-owners': {
@@ -76,8 +77,8 @@ export const table = translate<typeof shardedGuideStrings>('shardedGuide', {
     question: { ask: 'c1 读取 b。它最终能读到值吗？', options: { yes: '能', no: '不能' } },
     stops: {
       moveBegins: '存有 b = 1 的分片 0 即将从 g1 迁到 g2。',
-      shardSent: 'g1 发出了数据，但这条消息将会丢失。',
-      shardLost: '由于规则已关闭，g1 立即删除了自己的副本。现在哪个副本组都没有 b 了。',
+      shardPulled: 'g2 向 g1 请求数据，但 g1 的响应将会丢失。',
+      shardLost: '由于规则已关闭，g1 刚发出响应就删除了自己的副本。现在哪个副本组都没有 b 了。',
       c1Waits: 'g2 不断向 g1 请求这个分片，c1 只能一直等。',
     },
     tasks: {

@@ -9,7 +9,7 @@ export const table = translate<typeof shardedStageStrings>('sharded-stage', {
   map: '分片配置',
   askMap: '在哪个组？',
   wrongGroup: '不在本组',
-  pull: (shard) => `请发分片 ${shard}`,
-  shard: (shard) => `分片 ${shard}`,
-  delete: (shard) => `删除分片 ${shard}`,
+  pull: (ids) => `请发分片 ${list(ids)}`,
+  shards: (ids) => `分片 ${list(ids)}`,
+  delete: (ids) => `删除分片 ${list(ids)}`,
 });

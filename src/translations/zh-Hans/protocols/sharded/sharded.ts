@@ -39,7 +39,9 @@ export const table = translate<typeof shardedStrings>('sharded', {
       joined: `初始加入的组数
         一开始有多少个副本组存放分片。其余的可以之后再加入。`,
       replicas: `每组节点数
-        每个副本组有多少个节点。一个节点可以属于多个副本组。`,
+        节点足够时，每个副本组有多少个节点。`,
+      ownServers: `各组独占节点
+        每个副本组都有自己的节点，其余节点归控制器。关闭后，一个节点可以属于多个副本组。`,
       shards: `分片数
         最初把所有键分成多少个分片。`,
       placement: `数据分布

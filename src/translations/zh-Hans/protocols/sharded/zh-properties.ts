@@ -53,7 +53,7 @@ function inGroup(name: GroupProperty) {
 
 const WHY = {
   other: '协调者的决定与此相反',
-  unprepared: '它从未准备过该事务',
+  unprepared: '这部分并不处于已准备状态',
   lost: '这些键所在的分片已经不在了',
   twice: '它之前已经这样做过一次',
 };

@@ -15,6 +15,8 @@ const led = (leader: string | null): string => (leader === null ? '没有 Leader
 export const chineseView = {
   none: '–',
   nobody: '没有副本组',
+  controller: '控制器',
+  theController: '控制器',
   roles: {
     leads: (groups) => zh`${list(groups)} 的 Leader`,
     follows: 'Follower',

@@ -30,7 +30,8 @@ function layoutOf(plugin: ProtocolPlugin, preset: ScenarioPreset, view: Protocol
   const store = servers.findLast((id) => lookOfNode(view, last.nodes[id]!, id).store === true);
   const independent = !servers.some((a) => servers.some((b) => links.has(linkId(a, b))));
   const system = view.system?.(preset.scenario, last, last);
-  const columns = system ? columnsOf(system) : view.cluster?.(plugin.observer.initial(preset.scenario)).columns;
+  const cluster = view.cluster?.(plugin.observer.initial(preset.scenario));
+  const columns = system ? columnsOf(system) : cluster?.areReplicaGroups ? undefined : cluster?.columns;
   // As on the stage, only layers have wires.
   // A monitor pings every node, and those lines would hide the path of a request.
   const wires = new Set(columns === undefined ? [] : links);

@@ -35,13 +35,14 @@ export function bothDirections(a: NodeId, b: NodeId): readonly LinkId[] {
 
 /** The links that the stage has: those that the cluster uses, and any others with a fault. */
 export function linkedPairs(
-  { servers, columns, columnTitles, drawsLink }: Cluster,
+  { servers, columns, columnTitles, areReplicaGroups, drawsLink }: Cluster,
   clients: readonly NodeId[],
   links: World['links'],
 ): readonly Pair[] {
   const hasFault = ([a, b]: Pair): boolean => linkId(a, b) in links || linkId(b, a) in links;
   const isSmall = clients.length <= LIMITS.clients && servers.length <= LIMITS.servers;
-  const contacted = columnTitles === undefined ? (columns?.[0] ?? (isSmall ? servers : [])) : [];
+  const firstLayer = columnTitles === undefined ? columns?.[0] : areReplicaGroups ? undefined : [];
+  const contacted = firstLayer ?? (isSmall ? servers : []);
   return [
     ...pairsOf(servers).filter((pair) => hasFault(pair) || (drawsLink?.(...pair, links) ?? true)),
     ...clients

@@ -1,5 +1,6 @@
 /**
- * Most of the ring's scenarios had three hashed tokens per server until 1.8.0. Whatever varies them must behave as it did.
+ * Most of the ring's scenarios had three hashed tokens per server until 1.8.0, and the sharded store's had overlapping
+ * groups until 1.9.0. Whatever varies them must behave as it did.
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
@@ -8,20 +9,24 @@ import { scenarioIdOf } from '#app/site/address/scenario-id.ts';
 import { runOf } from '#checks/fuzz/fuzzer.ts';
 import { run } from '#library/index.ts';
 import { scenarioOf } from '#library/run.ts';
-import { baseForChanges } from '#model/scenario-preset.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { baseForChanges, presetNamed } from '#model/scenario-preset.ts';
 import { printPlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import ring from '#protocols/ring/index.ts';
+import sharded from '#protocols/sharded/index.ts';
 import { commandLine } from '#testing/command-line.ts';
+import { transcribe } from '#testing/guide-transcript.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { sample } from '#testing/sample.ts';
 
-const CONVERTED = ring.scenarios.filter(({ variesFormer }) => variesFormer);
+const SUBJECTS: { readonly [name: string]: ProtocolPlugin } = { ring, sharded };
+const convertedIn = ({ scenarios }: ProtocolPlugin) => scenarios.filter(({ variesFormer }) => variesFormer);
 /** The plugin as it was before. */
-const former = {
-  ...ring,
-  scenarios: ring.scenarios.map(baseForChanges).map(({ variesFormer: _, ...preset }) => preset),
-};
+const formerOf = (plugin: ProtocolPlugin): ProtocolPlugin => ({
+  ...plugin,
+  scenarios: plugin.scenarios.map(baseForChanges).map(({ variesFormer: _, ...preset }) => preset),
+});
 const PLAN = '100ms request c1 put y 1';
 
 test('only the scenarios that need virtual nodes have them', () => {
@@ -31,8 +36,19 @@ test('only the scenarios that need virtual nodes have them', () => {
   );
 });
 
-test('old links keep their names', () => {
-  expect(CONVERTED.map(({ formerly }) => scenarioIdOf(ring, formerly!))).toEqual(CONVERTED.map(({ id }) => id));
+test('only the scenarios that need a replicated controller have overlapping groups', () => {
+  const ids = sharded.scenarios.filter(({ scenario }) => scenario.config['ownServers'] !== true).map(({ id }) => id);
+  expect(ids).toEqual(['controller-partition', 'old-map']);
+});
+
+test.each(Object.entries(SUBJECTS))('old links of %s keep their names', (_, plugin) => {
+  const converted = convertedIn(plugin);
+  expect(converted.map(({ formerly }) => scenarioIdOf(plugin, formerly!))).toEqual(converted.map(({ id }) => id));
+});
+
+test('the guides of sharded reach every stop in old links', async () => {
+  for (const [id, guide] of Object.entries((await sharded.guides!()).en))
+    expect([id, transcribe(sharded, baseForChanges(presetNamed(sharded, id)!), guide).faults]).toEqual([id, []]);
 });
 
 test.each([
@@ -43,15 +59,19 @@ test.each([
   'run ring put-and-get --plan plan.txt',
   'compare ring --scenario put-and-get --b-set tokens=8',
   'compare ring --scenario put-and-get --b-plan plan.txt',
-])('“%s” uses the former ring', async (line) => {
-  const source = plugins.find(({ name }) => name === 'ring')!;
-  const outputOf = async (plugin: typeof ring): Promise<unknown> => {
+  'run sharded transfer --plan plan.txt',
+  'run sharded second-join --servers 7',
+  'run sharded skipped-config --set groups=4',
+  'compare sharded --scenario transfer --b-plan plan.txt',
+])('“%s” uses the former scenario', async (line) => {
+  const source = plugins.find(({ name }) => name === line.split(' ')[1])!;
+  const outputOf = async (plugin: ProtocolPlugin): Promise<unknown> => {
     const given = { plugins: [{ ...source, load: async () => plugin }], files: { 'plan.txt': PLAN } };
     return JSON.parse((await commandLine(`${line} --json`, given)).out);
   };
-  const output = await outputOf(ring);
+  const output = await outputOf(SUBJECTS[source.name]!);
   expect(output).toHaveProperty('link');
-  expect(output).toEqual(await outputOf(former));
+  expect(output).toEqual(await outputOf(formerOf(SUBJECTS[source.name]!)));
 });
 
 test('the library uses the former ring for its own plan, servers or tokens, but not for another seed', () => {
@@ -61,15 +81,17 @@ test('the library uses the former ring for its own plan, servers or tokens, but 
   expect(configOf({ seed: 2 })).toHaveProperty('tokens', 1);
 });
 
-test('random tests with a rule off keep the run of every seed', async () => {
-  const tests = await ring.randomTests();
+test.each([
+  ['ring', 'write-quorum'],
+  ['sharded', 'session-table'],
+])('random tests of %s without %s vary the former scenarios', async (name, rule) => {
+  const plugin = SUBJECTS[name]!;
+  const tests = await plugin.randomTests();
   for (let seed = 1; seed <= 80; seed++)
-    expect(runOf(ring, tests, seed, ['write-quorum']).scenario).toEqual(
-      runOf(former, tests, seed, ['write-quorum']).scenario,
-    );
+    expect(runOf(plugin, tests, seed, [rule]).scenario).toEqual(runOf(formerOf(plugin), tests, seed, [rule]).scenario);
 });
 
-async function resizedOutcome(plugin: typeof ring, id: string, size: number) {
+async function resizedOutcome(plugin: ProtocolPlugin, id: string, size: number) {
   const preset = plugin.scenarios.find((one) => one.id === id)!;
   const lab = await idleLab(plugin, preset.scenario);
   await lab.run.restartFrom(preset.scenario, { scenarioId: id, scenario: preset.scenario });
@@ -88,7 +110,7 @@ async function resizedOutcome(plugin: typeof ring, id: string, size: number) {
 
 const SAMPLED = sample(
   'resized rings',
-  CONVERTED.map(({ id }) => id),
+  convertedIn(ring).map(({ id }) => id),
   { oneIn: 8 },
 );
 const RESIZED = [...new Set(['names-reused', 'put-and-get', ...SAMPLED])].flatMap((id) =>
@@ -98,7 +120,9 @@ const RESIZED = [...new Set(['names-reused', 'put-and-get', ...SAMPLED])].flatMa
 test.each(RESIZED)(
   '$id with $size servers has the same plan, responses and verdicts as before',
   async ({ id, size }) => {
-    expect((await resizedOutcome(ring, id, size)).point).toEqual((await resizedOutcome(former, id, size)).point);
+    expect((await resizedOutcome(ring, id, size)).point).toEqual(
+      (await resizedOutcome(formerOf(ring), id, size)).point,
+    );
   },
 );
 
