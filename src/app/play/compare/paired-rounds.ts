@@ -150,7 +150,7 @@ export class PairedRounds {
     const [lab] = this.labs;
     const side = events[0] === null ? 1 : 0;
     const { branch, time } = this.states[side];
-    const pace = new RoundPace(branch, time, events[side]!, at, () => lab.pause());
+    const pace = new RoundPace(branch, time, events[side]!, at, () => lab.pause(), this.states[1 - side]!.branch);
     const { screen } = lab;
     let rest: Millis | null = null;
     screen.playAt({

@@ -6,6 +6,7 @@ import { momentOf } from '#app/state.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { openingScenario } from '#model/scenario-preset.ts';
 import { parse } from '#model/text.ts';
+import etcdLock from '#protocols/etcd-lock/index.ts';
 import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { FRAME_MS, openStory, playFrames, stubFrames } from '#testing/frames.ts';
@@ -26,12 +27,12 @@ async function embeddedStory(plugin: ProtocolPlugin = raft): Promise<Lab> {
   return lab;
 }
 
-/** Draws frames until playback stops or the time is up. Returns how long each event was on screen. */
+/** Draws frames until playback stops or the time is up. Returns how long each event's sentence was on screen. */
 async function watch(lab: Lab, mostMs = 200_000): Promise<ReadonlyMap<number, number>> {
   const shown = new Map<number, number>();
   await playFrames(lab, mostMs, () => {
-    const { cursor } = lab.store.getState();
-    shown.set(cursor, (shown.get(cursor) ?? 0) + FRAME_MS);
+    const seq = controllerOf(lab).roundTarget ?? lab.store.getState().cursor;
+    shown.set(seq, (shown.get(seq) ?? 0) + FRAME_MS);
   });
   return shown;
 }
@@ -50,12 +51,25 @@ test.each([
     const shown = await watch(lab);
     for (const { to, text } of (await tellScenario(plugin, openingScenario(plugin).id)).rounds) {
       expect(shown.get(to)).toBeGreaterThanOrEqual(readingTime(text) / rate);
-      expect(shown.get(to)).toBeLessThan((readingTime(text) + 1_800) / rate);
+      expect(shown.get(to)).toBeLessThan(readingTime(text) / rate + 5 * FRAME_MS);
     }
     expect(lab.store.getState().status).not.toBe('playing');
     expect(lab.storyEnd.getState()).toBe(momentOf(lab.store.getState()));
   },
 );
+
+test('Play rests on the result of a press that moves for longer than its caption needs', { tags: 'slow' }, async () => {
+  const lab = await embeddedStory(etcdLock);
+  playRounds(controllerOf(lab), true);
+  const still = new Map<number | null, number>();
+  await playFrames(lab, 60_000, () => {
+    const { roundTarget } = controllerOf(lab);
+    if (lab.screen.holding.getState()) still.set(roundTarget, (still.get(roundTarget) ?? 0) + FRAME_MS);
+  });
+  still.delete(null);
+  expect(still.size).toBeGreaterThan(1);
+  expect(Math.min(...still.values())).toBeGreaterThanOrEqual(700);
+});
 
 test('ten words get at least three seconds', () => {
   expect(readingTime('n1 and n2 vote for n3 in the first term.')).toBeGreaterThanOrEqual(3_000);
