@@ -80,3 +80,25 @@ test('a Multi-Paxos row whose slots are out of view says where it ends', async (
   await expect(lab.picture.getByRole('rowheader').filter({ hasText: /ends at slot \d/ })).toHaveText([/^n3/]);
   await expect(lab.picture.getByText(/ends at slot/)).toBeInViewport();
 });
+
+test('the words of the legend keep their places during Play', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await lab.openRun({ ...DIVERGED, plan: '500ms request c1 traffic 40ms', length: 150 });
+  await expect(lab.picture.locator('[data-part=log-key]')).toContainText('committed');
+  const places = await lab.picture.evaluate(async (picture) => {
+    const seen: { [text: string]: string[] } = {};
+    const end = window.lab.store.getState().cursor + 150;
+    window.lab.setSpeed(0.2);
+    window.lab.play();
+    while (window.lab.store.getState().cursor < end) {
+      await new Promise(requestAnimationFrame);
+      for (const item of [...picture.querySelectorAll('[data-part=log-key] > span')].slice(1)) {
+        const { x, y } = item.getBoundingClientRect();
+        seen[item.textContent] = [...new Set([...(seen[item.textContent] ?? []), `${x} ${y}`])];
+      }
+    }
+    return seen;
+  });
+  expect(Object.keys(places).join()).toContain('committed in this round');
+  expect(Object.entries(places).filter(([, seen]) => seen.length > 1)).toEqual([]);
+});

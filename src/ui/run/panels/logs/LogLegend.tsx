@@ -1,9 +1,11 @@
 /** The legends of the log grid: a short one, and the full one with the plugin's description of each mark. */
+import { useState } from 'react';
 import type { LogRow } from '#model/panels.ts';
 import type { LegendEntry } from '#model/view.ts';
 import { FateSample, type Fates } from '#ui/run/panels/kinds/parts/fates.tsx';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { sampleColour } from '#ui/run/sample-colour.ts';
+import { useControl } from '#ui/run/use-controller.ts';
 import { useProtocolStrings, useView, useStrings } from '#ui/shared/use-lab.ts';
 import cells from '#ui/run/panels/kinds/parts/cells.module.css';
 import parts from '#ui/run/panels/kinds/parts/parts.module.css';
@@ -24,50 +26,73 @@ export interface KeyProps extends Props {
   readonly hasFresh: boolean;
 }
 
-/** Lists only the marks that are in the picture. */
-export function LogKey({ rows, fates, isCompact, hasFresh }: KeyProps) {
-  const { key, states, fresh } = useStrings(panelStrings).logs;
-  const { epoch } = useProtocolStrings();
+type KeyMark = 'colour' | 'committed' | Fates['marks'][number] | 'lostCommit' | 'unsynced' | 'fresh';
+
+/** The marks that are in the picture. Those that come and go most often are last, where they move no others. */
+function marksIn({ rows, fates, isCompact, hasFresh }: KeyProps): readonly KeyMark[] {
   const newest = rows.flatMap((row) => row.cells.slice(-1));
   const showsEpochs = (isCompact || hasBareCells(rows)) && newest.every(({ corner }) => corner === undefined);
+  const marks: readonly (KeyMark | false)[] = [
+    !showsEpochs && 'colour',
+    (fates.used.has('committed') || fates.used.has('applied')) && 'committed',
+    rows.some((row) => row.cells.some(({ isLostCommit }) => isLostCommit)) && 'lostCommit',
+    ...fates.marks.filter((mark) => fates.used.has(mark)),
+    newest.some(({ state }) => state === 'unsynced') && 'unsynced',
+    hasFresh && 'fresh',
+  ];
+  return marks.filter((mark) => mark !== false);
+}
+
+/** The list stays as it is during a press, and only grows at its end during Play, so that it does not distract. */
+function useSteadyMarks(marks: readonly KeyMark[]): readonly KeyMark[] {
+  const isPlaying = useControl((now) => now.isPlaying);
+  const isMoving = useControl(({ roundTarget }) => roundTarget !== null);
+  const [shown, setShown] = useState(marks);
+  const next = isPlaying ? [...new Set([...shown, ...marks])] : isMoving ? shown : marks;
+  if (next.join() !== shown.join()) setShown(next);
+  return next;
+}
+
+export function LogKey(props: KeyProps) {
+  const { rows } = props;
+  const { key, states, fresh } = useStrings(panelStrings).logs;
+  const { epoch } = useProtocolStrings();
+  const marks = useSteadyMarks(marksIn(props));
   const oldest = rows.find((row) => row.cells.length > 0)?.cells[0]?.epoch;
   if (oldest === undefined) return null;
+  const texts = { ...states, committed: key.final, unsynced: key.unsynced, fresh };
   return (
-    <p className={styles.key} style={sampleColour([oldest])}>
-      {(fates.used.has('committed') || fates.used.has('applied')) && (
-        <span>
-          {committedEpochs(rows, oldest).map((one) => (
-            <span key={one} style={sampleColour([one])}>
-              <Sample mark="committed" rows={rows} />
-            </span>
-          ))}{' '}
-          {key.final}
-        </span>
-      )}
-      {fates.marks
-        .filter((mark) => fates.used.has(mark))
+    <p className={styles.key} style={sampleColour([oldest])} data-part="log-key">
+      <span>{marks.includes('colour') ? key.colour(epoch) : key.number(epoch)}</span>
+      {marks
+        .filter((mark) => mark !== 'colour')
         .map((mark) => (
           <span key={mark}>
-            <FateSample mark={mark} /> {states[mark]}
+            <KeySample {...{ mark, rows, oldest }} /> {texts[mark]}
           </span>
         ))}
-      {rows.some((row) => row.cells.some(({ isLostCommit }) => isLostCommit)) && (
-        <span>
-          <span className={cells.sample} data-lost-commit aria-hidden /> {states.lostCommit}
-        </span>
-      )}
-      {hasFresh && (
-        <span>
-          <span className={cells.sample} data-fresh aria-hidden /> {fresh}
-        </span>
-      )}
-      {newest.some(({ state }) => state === 'unsynced') && (
-        <span>
-          <Sample mark="unsynced" rows={rows} /> {key.unsynced}
-        </span>
-      )}
-      <span>{showsEpochs ? key.number(epoch) : key.colour(epoch)}</span>
     </p>
+  );
+}
+
+interface SampleProps extends Pick<Props, 'rows'> {
+  readonly mark: Exclude<KeyMark, 'colour'>;
+  readonly oldest: number;
+}
+
+function KeySample({ mark, rows, oldest }: SampleProps) {
+  if (mark === 'lostCommit') return <span className={cells.sample} data-lost-commit aria-hidden />;
+  if (mark === 'fresh') return <span className={cells.sample} data-fresh aria-hidden />;
+  if (mark === 'unsynced') return <Sample mark={mark} rows={rows} />;
+  if (mark !== 'committed') return <FateSample mark={mark} />;
+  return (
+    <span className={styles.epochs}>
+      {committedEpochs(rows, oldest).map((one) => (
+        <span key={one} style={sampleColour([one])}>
+          <Sample mark={mark} rows={rows} />
+        </span>
+      ))}
+    </span>
   );
 }
 
