@@ -189,3 +189,20 @@ test('the Network drawer shows and controls the active run', async ({ lab, page 
   await page.getByRole('button', { name: 'Restore: n1 → n2' }).click();
   await expect(notice).toHaveCount(0);
 });
+
+test('both sentences are in view, above a second line that the runs share', async ({ lab, page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await lab.open('#/raft/figure-8');
+  await lab.settles();
+  await lab.command('Compare with');
+  await page.getByRole('dialog').getByRole('button', { name: 'Compare', exact: true }).click();
+  await page.getByRole('button', { name: 'First difference' }).click();
+  await expect(headline(lab)).toContainText('At 40 ms, only in B');
+  await expect(lab.narration.locator('[data-line=outlook]')).toHaveCount(1);
+  for (const height of [768, 650, 900]) {
+    await page.setViewportSize({ width: 1366, height });
+    for (const letter of ['A', 'B'])
+      await expect(lab.narration.locator(`[data-letter=${letter}] > p`)).toBeInViewport({ ratio: 1 });
+  }
+});

@@ -14,7 +14,7 @@ import { OpenAnswer, WatchFromStart, WhyButton } from './Links.tsx';
 import styles from './narration.module.css';
 import { PairConclusion, Reasons } from './PairConclusion.tsx';
 import { Say } from './RoundNarration.tsx';
-import { SecondLine, useFailure } from './SecondLine.tsx';
+import { SecondText, useFailure, useSecondLine, type Second } from './SecondLine.tsx';
 import { Sentence } from './Sentence.tsx';
 import { narrationStrings } from './strings/en.ts';
 
@@ -54,6 +54,11 @@ export function PairNarration({ comparison }: ComparisonProps) {
                 <Line side={side} isExplained={isExplained} />
               </LabContext>
             ))}
+            {!isExplained && (
+              <LabContext value={labs[0]}>
+                <SecondLines comparison={comparison} />
+              </LabContext>
+            )}
           </div>
         </>
       )}
@@ -64,7 +69,6 @@ export function PairNarration({ comparison }: ComparisonProps) {
 function Line({ side, isExplained }: { readonly side: Side; readonly isExplained: boolean }) {
   const strings = useStrings(narrationStrings);
   const { current } = useRound();
-  const failure = useFailure();
   const error = Object.values(useNow().world.nodes).find((record) => record.error !== null)?.error;
   const round = current?.round;
   const { text = strings.noRound, verdict = '' }: { text?: string; verdict?: string } = round ?? {};
@@ -78,15 +82,42 @@ function Line({ side, isExplained }: { readonly side: Side; readonly isExplained
         </span>
       </p>
       <LineLink message={error ?? null} />
-      {verdict === '' && !isExplained && (
-        <SecondLine
-          failure={failure}
-          network={round?.network}
-          outlook={round?.kind === 'fault' ? 'always' : 'whileBroken'}
-        />
-      )}
       <OpenAnswer />
       {isExplained && <Reasons texts={[]} />}
     </div>
+  );
+}
+
+/** The second line of the run in context. A sentence that ends in a verdict has none. */
+function useSecondOfRun(): Second | null {
+  const round = useRound().current?.round;
+  const outlook = round?.kind === 'fault' ? 'always' : 'whileBroken';
+  const line = useSecondLine({ failure: useFailure(), network: round?.network, outlook });
+  return round?.verdict ? null : line;
+}
+
+/** Hooks read one run, so this reads A's line and passes it to a component that reads B's. */
+function SecondLines({ comparison }: ComparisonProps) {
+  const ofA = useSecondOfRun();
+  return (
+    <LabContext value={comparison.labs[1]}>
+      <BothSecondLines {...{ comparison, ofA }} />
+    </LabContext>
+  );
+}
+
+/** A line that both runs share is shown once, without a letter. */
+function BothSecondLines({ comparison, ofA }: ComparisonProps & { readonly ofA: Second | null }) {
+  const ofB = useSecondOfRun();
+  const isShared = ofA?.text === ofB?.text;
+  return [ofA, isShared ? null : ofB].map(
+    (line, side) =>
+      line && (
+        <LabContext key={side} value={comparison.labs[side]!}>
+          <div className={own.second}>
+            {!isShared && <span className={own.letter}>{LETTERS[side]}</span>} <SecondText {...line} />
+          </div>
+        </LabContext>
+      ),
   );
 }

@@ -1,5 +1,5 @@
 /** The line under the sentence: a property that has just failed, what the network did, or how the outlook has changed. */
-import { Bandage, Network, Scissors, ShieldAlert, Zap } from 'lucide-react';
+import { Bandage, Network, Scissors, ShieldAlert, Zap, type LucideIcon } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { repairsOf } from '#app/play/faults/faults.ts';
 import { isPlayingLive } from '#app/play/stepping/play-rounds.ts';
@@ -42,8 +42,31 @@ interface Props {
   readonly outlook: 'never' | 'whileBroken' | 'always';
 }
 
+export interface Second {
+  readonly text: string;
+  readonly Icon: LucideIcon;
+  readonly repairs: readonly Choice[];
+  readonly attributes: { readonly [name: `data-${string}`]: string | true };
+}
+
+export function SecondLine(props: Props) {
+  const line = useSecondLine(props);
+  return line && <SecondText {...line} />;
+}
+
+export function SecondText({ text, Icon, repairs, attributes }: Second) {
+  return (
+    <p className={styles.second} {...attributes}>
+      <Icon size="1em" aria-hidden />
+      <span>
+        {text} <Remedy repairs={repairs} />
+      </span>
+    </p>
+  );
+}
+
 /** There is room for one line. A violation comes first, then the network or a prediction, another failure and what is broken. */
-export function SecondLine({ failure, network, outlook: when }: Props) {
+export function useSecondLine({ failure, network, outlook: when }: Props): Second | null {
   const strings = useStrings(narrationStrings);
   const reading = useReading();
   const { branch, cursor, world, checkState } = useNow();
@@ -62,22 +85,12 @@ export function SecondLine({ failure, network, outlook: when }: Props) {
     `${branch.script.length} ${useControl(({ lull }) => lull !== null) ? '' : since}`,
   );
   const predicts = outlook !== '' && checkState.diskFaults.length === 0;
-  if (failure !== null && (failure.state === 'violated' || !predicts))
-    return (
-      <p className={styles.second} data-outcome={failure.state} data-result data-conclusion>
-        <ShieldAlert size="1em" aria-hidden />
-        <span>
-          {failure.text} <Remedy repairs={repairs} />
-        </span>
-      </p>
-    );
+  if (failure !== null && (failure.state === 'violated' || !predicts)) {
+    const attributes = { 'data-outcome': failure.state, 'data-result': true, 'data-conclusion': true } as const;
+    return { text: failure.text, Icon: ShieldAlert, repairs, attributes };
+  }
   if (network !== undefined && when === 'whileBroken')
-    return (
-      <p className={styles.second} data-line="network">
-        <Network size="1em" aria-hidden />
-        <span>{network}</span>
-      </p>
-    );
+    return { text: network, Icon: Network, repairs: [], attributes: { 'data-line': 'network' } };
   const [down, paused] = [nodesOf(repairs, 'restart'), nodesOf(repairs, 'resume')];
   const isCut = repairs.some(({ type }) => type === 'heal');
   const facts = [
@@ -88,14 +101,7 @@ export function SecondLine({ failure, network, outlook: when }: Props) {
   const text = outlook || joinSentences(facts.filter((fact) => fact !== false));
   if ((isWhole ? text : outlook) === '') return null;
   const Icon = isCut ? Scissors : repairs.length > 0 ? Zap : Bandage;
-  return (
-    <p className={styles.second} data-line="outlook">
-      <Icon size="1em" aria-hidden />
-      <span>
-        {text} <Remedy repairs={repairs} />
-      </span>
-    </p>
-  );
+  return { text, Icon, repairs, attributes: { 'data-line': 'outlook' } };
 }
 
 /** During live Play, a text stays long enough to be read, unless the `headline` that it belongs to changes. */
