@@ -35,14 +35,14 @@ export function noteOf(context: Context): string | undefined {
   );
 }
 
-function leaderNote({ state, strings }: Context): string | undefined {
+function leaderNote({ node, state, strings }: Context): string | undefined {
   const successor = state.leading?.transfer?.to;
   if (successor != null) return strings.transfer(successor);
   // The counter shows a read's replies, unless it is needed for a write.
   const replies = awaitedIndex(state) === null ? null : readTally(state);
-  return replies === null
-    ? undefined
-    : strings.readReplies(new Set([...replies.nodes, ...(replies.old?.nodes ?? [])]).size);
+  if (replies === null) return undefined;
+  const followers = [...replies.nodes, ...(replies.old?.nodes ?? [])].filter((id) => id !== node);
+  return strings.readReplies(new Set(followers).size);
 }
 
 /** A lease is measured on the leader's own clock. */

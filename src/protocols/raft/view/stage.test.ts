@@ -62,7 +62,9 @@ test('a leader counts the replies to a read, and moves them to a note while a wr
   const play = (plan: string): Branch => playedBranch(raft, 'read-index', { plan: parsePlan(plan), until: 290 });
   expect(counterOf(play(lines), 'n1')).toEqual({ unit: 'reply', nodes: ['n1', 'n2'], need: 3, of: 5 });
   const both = play(`${lines}\n240ms request c2>n1 put x 1`);
-  expect([counterOf(both, 'n1')?.unit, notesAt(both)]).toEqual(['ack', 'n1 read: 2 replies']);
+  expect([counterOf(both, 'n1')?.unit, notesAt(both)]).toEqual(['ack', 'n1 read: 1 reply']);
+  const alone = play(`${lines.replace('n2,c1,c2 | ', 'c1,c2 | n2,')}\n240ms request c2>n1 put x 1`);
+  expect(notesAt(alone)).toBe('n1 read: 0 replies');
 });
 
 test('the guide to a split vote stops while both candidates are counting', { tags: 'slow' }, async () => {
