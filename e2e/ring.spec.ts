@@ -189,3 +189,28 @@ test('changing the tokens per server replaces the scenario’s positions', async
   await tokens.press('Enter');
   await expect(lab.cluster.locator('[data-tick]')).toHaveCount(8);
 });
+
+test('the column of values names a key that has no column of its own', async ({ lab, page }) => {
+  await openStory(lab, 'smart-client');
+  await lab.goOn();
+  await page.evaluate(() => window.lab.choose({ type: 'request', node: 'c2', command: 'get fig' }));
+  const heading = lab.picture.getByRole('columnheader', { name: 'fig' });
+  await nextRoundUntil(lab, heading);
+  expect((await heading.boundingBox())!.width).toBeGreaterThan(20);
+});
+
+test('on a phone, an isolated server is the only one marked, and its selection surrounds its torn edge', async ({
+  lab,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openStory(lab, 'clockwise-write');
+  await page.evaluate(async () => {
+    await window.lab.choose({ type: 'partition', groups: [['n4'], ['n1', 'n2', 'n3', 'n5', 'n6', 'n7', 'n8', 'c1']] });
+    window.lab.select({ type: 'node', node: 'n4' });
+  });
+  const edge = (await lab.cluster.locator('[data-moat=n4]').boundingBox())!;
+  await expect(lab.cluster.locator('[data-sides] > *')).toHaveCount(0);
+  const radius = Number(await lab.node('n4').locator('circle').nth(1).getAttribute('r'));
+  expect(2 * radius).toBeGreaterThan(edge.width + 2);
+});

@@ -105,7 +105,7 @@ export function sidesOn(page: Page): Promise<readonly (readonly string[])[]> {
   });
 }
 
-/** The nodes on each side of a ring's tear, or else those with each letter. */
+/** The nodes on each side of a ring's tear, or else those with each letter or torn edge. */
 export function sidesOnRing(page: Page): Promise<readonly (readonly string[])[]> {
   const stage = page.getByRole('main').locator('svg[role=toolbar]').first();
   return stage.evaluate((svg) => {
@@ -118,7 +118,7 @@ export function sidesOnRing(page: Page): Promise<readonly (readonly string[])[]>
       const side =
         a && b
           ? (b.x - a.x) * (y - a.y) > (b.y - a.y) * (x - a.x)
-          : svg.querySelector(`[data-side-of=${id}]`)?.textContent;
+          : (svg.querySelector(`[data-side-of=${id}]`)?.textContent ?? svg.querySelector(`[data-moat=${id}]`));
       sides.set(side, [...(sides.get(side) ?? []), id]);
     }
     return [...sides.values()];

@@ -3,7 +3,7 @@ import type { MainEvent } from '#model/story.ts';
 
 export const RING_MAIN_EVENTS: { readonly [scenario: string]: MainEvent } = {
   'clockwise-write': 'note write-done n3',
-  'replicas-down': ['note keeps-for n1', 'note keeps-copy n5'],
+  'replicas-down': 'note keeps-for n1',
   'add-a-server': 'note streams n3',
   'one-write': ['note write-done n3', 'note read-done n3'],
   'put-and-get': ['note forwards n1', 'note write-done n3'],

@@ -25,6 +25,8 @@ interface Props {
   readonly strings: StageStrings;
   /** Returns the time that a full ring represents for a timer. */
   readonly longest: (timer: string) => Millis;
+  /** The width of the node's torn edge, which the mark of a selection must not cover. It is 0 without one. */
+  readonly shore: number;
 }
 
 /** A hidden node appears under the pointer and with the focus. */
@@ -90,7 +92,7 @@ export function NodeMark(props: Props & Cursor & { readonly isHidden: boolean })
   );
 }
 
-function Server({ figure, type, longest }: Props) {
+function Server({ figure, type, longest, shore }: Props) {
   const { id, place, record, look, summary, role, tag, timer } = figure;
   const radius = place.halfWidth;
   const isUp = record.status !== 'down';
@@ -104,7 +106,7 @@ function Server({ figure, type, longest }: Props) {
   return (
     <>
       <circle className={stage.hit} r={radius + 2} />
-      <circle className={stage.halo} r={radius + 6} />
+      <circle className={stage.halo} r={radius + Math.max(6, shore + 4)} />
       {look.shape === 'database' ? (
         <Cylinder radius={radius * 1.15} />
       ) : (
@@ -140,7 +142,7 @@ function Server({ figure, type, longest }: Props) {
   );
 }
 
-function Card({ figure: { id, place, look, card }, type, strings }: Props) {
+function Card({ figure: { id, place, look, card }, type, strings, shore }: Props) {
   const { halfWidth, halfHeight } = place;
   const isResource = look.store === true;
   const box = (margin: number) => ({
@@ -163,7 +165,7 @@ function Card({ figure: { id, place, look, card }, type, strings }: Props) {
   return (
     <>
       <rect className={styles.box} {...box(0)} />
-      <rect className={stage.halo} {...box(4)} />
+      <rect className={stage.halo} {...box(4 + shore)} />
       <text className={styles.role} y={top} fontSize={isWhole ? title.fontSize : fit(own, type.main).fontSize}>
         {isWhole && before}
         <tspan className={styles.name} fontWeight={600}>

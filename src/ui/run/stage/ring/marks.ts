@@ -73,7 +73,8 @@ export function marksOf(
   const members = dial.seats.filter((_, index) => seats[index]!.isMember);
   const ticks = ticksOf(dial, members, { seats, walk });
   const obstacles = [...(partition?.taken ?? []), ...tags];
-  const clearance = partition?.badges[0]?.place ? shoreOf(partition.badges[0].place) : 1;
+  const marked = partition?.badges[0]?.place ?? partition?.islands[0]?.places[0];
+  const clearance = marked ? shoreOf(marked) : 1;
   const middle = change === null || walk !== null || hidesCount || keys.length === 0 ? [] : middleOf(dial, change);
   const walkMarks = walk && walkOf(dial, members, walk, ticks.length > 0, obstacles, tags);
   const taken = [

@@ -49,7 +49,11 @@ const sorted = (groups: Groups): readonly string[] => groups.map((side) => side.
 const textsOf = ({ labels, list }: RingPartition): readonly string[] => [...labels, ...list].map(({ text }) => text);
 
 /** The sides as the picture shows them. A node that touches the tear is on neither. */
-function shownSides({ layout: { tear, places }, badges }: RingPartition): Groups {
+function shownSides({ layout: { tear, places }, badges, islands }: RingPartition): Groups {
+  if (tear === undefined && badges.length === 0) {
+    const isolated = islands.map((island) => island.places.map(({ id }) => id));
+    return [...isolated, Object.keys(places).filter((id) => !isolated.flat().includes(id))];
+  }
   if (tear === undefined)
     return [0, 1].map((i) => badges.flatMap(({ side, place }) => (side === i && place ? [place.id] : [])));
   return [-1, 1].map((sign) =>
@@ -91,6 +95,18 @@ test('servers that are not neighbours share a letter, and only isolated ones hav
   ]);
 });
 
+test.each(['n4 | n1 n2 n3 n5 n6 c1', 'n1 | n3 | n2 n4 n5 n6 c1'])('on a phone, %s has only torn edges', (text) => {
+  const drawn = draw(split(text), { width: 366, height: 260 });
+  expect([drawn.layout.tear, drawn.badges, textsOf(drawn)]).toEqual([undefined, [], []]);
+  expect(sorted(shownSides(drawn))).toEqual(sorted(split(text)));
+});
+
+test('isolated servers keep their letters if a note refers to them', () => {
+  const drawn = draw(split('n1 | n3 | n2 n4 n5 n6'));
+  expect(textsOf(drawn).join(' ')).toMatch(/c1 reaches .*A, B and C.*Sides/);
+  expect(drawn.badges).not.toEqual([]);
+});
+
 test.each(['n1 n2 | n3 n4 n5', 'n1 n3 | n2 n4 n5'])('nodes that reach both sides of %s say so', (text) => {
   const drawn = draw(split(text));
   expect(drawn.sides).toEqual(split(text));
@@ -107,7 +123,7 @@ test.each([DESKTOP, LAPTOP, { width: 366, height: 240 }, { width: 366, height: 2
       const name = groups.join(' | ');
       expect(sorted(shownSides(drawn)), name).toEqual(sorted(groups));
       expect(layout.servers.slice(0, 5)).toEqual(whole.servers.slice(0, 5));
-      expect(list.length > 0, name).toBe(layout.tear === undefined);
+      expect(list.length > 0, name).toBe(layout.tear === undefined && groups.every((side) => side.length > 1));
       const names = marksOf(dial, figure, drawn).keys.flatMap(({ label }) => label?.box ?? []);
       const boxes = [...taken, ...names, ...['n6', 'c1'].map((id) => bodyOf(layout.places[id]!))];
       expect(

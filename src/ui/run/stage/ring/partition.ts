@@ -1,4 +1,7 @@
-/** A partition of a ring is a straight tear if one fits. Otherwise, each node has its side's letter, and a list names them. */
+/**
+ * A partition of a ring is a straight tear if one fits. Otherwise, isolated nodes get a torn edge. If that does not show
+ * the sides, each node has its side's letter, and a list names them.
+ */
 import { boxAround, series, type Box, type Point, type Size } from '#base/geometry.ts';
 import { wrap } from '#base/line-breaks.ts';
 import { textWidth } from '#base/text-width.ts';
@@ -75,12 +78,16 @@ export function partitionRing(
   const tears = tear === undefined ? [] : boxesOf(tear);
   const fixed = [...tears, ...guests.flatMap((id) => outlineOf(places[id]!, 0, layout.tagWidth))];
   const margin = { dial, layout, taken: [...fixed] };
-  const badges = tear ? [] : sides.flatMap((side, index) => side.map((id) => placeBadge(margin, places[id]!, index)));
-  // Clients choose before spare servers.
-  const notes = guests.toReversed().flatMap((id) => {
-    const reached = sides.flatMap((side, i) =>
+  const reachedBy = (id: NodeId): readonly string[] =>
+    sides.flatMap((side, i) =>
       side.some((one) => servers.includes(one) && !isCut(links, id, one)) ? [letterOf(i)] : [],
     );
+  const areLettersCited = sides.length > 2 && guests.some((id) => reachedBy(id).length > 1);
+  const hasLetters = !tear && (areLettersCited || sides.filter((side) => side.length > 1).length > 1);
+  const badges = hasLetters ? sides.flatMap((side, i) => side.map((id) => placeBadge(margin, places[id]!, i))) : [];
+  // Clients choose before spare servers.
+  const notes = guests.toReversed().flatMap((id) => {
+    const reached = reachedBy(id);
     if (reached.length < 2) return [];
     return placeNote(margin, places[id]!, sides.length === 2 ? strings.reachesBoth(id) : strings.reaches(id, reached));
   });
@@ -90,7 +97,7 @@ export function partitionRing(
     const labels = [...notes, ...placeCounts(margin, tear, counts)];
     return { ...none, layout, tears, labels, taken: margin.taken.slice(fixed.length) };
   }
-  const { list, keys } = placeList(margin, sides, strings);
+  const { list, keys } = hasLetters ? placeList(margin, sides, strings) : { list: [], keys: [] };
   // A torn edge means "isolated", so only a node that is alone gets one.
   const islands = sides.flatMap((side) => (side.length === 1 ? [{ places: [places[side[0]!]!], bridges: [] }] : []));
   return {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { overlap } from '#base/geometry.ts';
+import { boxAround, overlap } from '#base/geometry.ts';
 import { textWidth } from '#base/text-width.ts';
 import type { RingKey } from '#model/panels.ts';
 import type { RingSeat, WalkStop } from '#model/server-ring.ts';
@@ -173,6 +173,17 @@ test('the label of a request’s key stays clear of the scenario’s title', () 
   for (let at = 0; at < 1; at += 0.01) {
     const { box } = marksOf(dial, { ...figure, walk: { key: 'user42', at, stops: [] } }).walk!.label;
     expect(overlap(box, { left: 0, top: 0, right: 400, bottom: room.top })).toBe(0);
+  }
+});
+
+test('the scenario’s title covers neither the dot of a key nor a named stop', () => {
+  const room = roomOf({ width: 820, height: 460 }, false);
+  const figure = figureOf([[0.97, 0.4], [0.25], [0.5], [0.7]]);
+  const { dial } = layoutRing(room, figure.seats, ['c1']);
+  const stop = { node: 'n1', order: 1, at: 0.97 } as WalkStop;
+  for (const at of [0.95, 0.96, 0.965]) {
+    const { dot, stops } = marksOf(dial, { ...figure, walk: { key: 'g', at, stops: [stop] } }).walk!;
+    expect([boxAround(dot, 5), stops[0]!.box].map((box) => overlap(box, dial.title!))).toEqual([0, 0]);
   }
 });
 

@@ -38,11 +38,15 @@ export function walkOf(
   obstacles: readonly Box[],
   tags: readonly Box[],
 ): WalkMarks {
+  // Where the ring reaches up beside the title, the dot and the named stops make way for it.
+  const titles = dial.title && dial.title.right < dial.centre.x ? [dial.title] : [];
+  const outside = pointAt(dial, walk.at, dial.walkRadius);
+  const isCovered = titles.some((title) => touch(title, boxAround(outside, DOT_PX)));
   // A key at a server's edge moves just clear of it. One that lies under a server is drawn where its walk begins.
   const dot =
     NUDGES_PX.map((px) => pointAt(dial, walk.at + turnsOf(dial, px), dial.radius)).find((at) =>
       members.every((seat) => distance(seat, at) > dial.seatRadius + 3),
-    ) ?? pointAt(dial, walk.at, dial.walkRadius);
+    ) ?? (isCovered ? pointAt(dial, walk.at, dial.radius - dial.seatRadius - DOT_PX) : outside);
   const start = boxAround(dot, DOT_PX);
   const markAt = (stop: WalkStop, along: number): StopMark => stopAt(dial, members, stop, walk.at, along, isNamed);
   // Stops make way clockwise, and then back again if that took them past the key.
@@ -51,11 +55,13 @@ export function walkOf(
     for (const { stop, along } of marks) {
       const from = sign > 0 ? Math.max(along, placed.at(-1)?.along ?? 0) : Math.min(along, placed.at(-1)?.along ?? 1);
       const taken = [...fixed, ...tags, ...placed.map(({ box }) => box)];
-      const isFree = (px: number): boolean => {
-        const { box } = markAt(stop, from + sign * turnsOf(dial, px));
-        return !taken.some((other) => touch(box, other));
-      };
-      placed.push(markAt(stop, from + sign * turnsOf(dial, series(0, 120, 2).find(isFree) ?? 0)));
+      const movedBy = (px: number): StopMark => markAt(stop, from + sign * turnsOf(dial, px));
+      const shiftPast = (boxes: readonly Box[]): number | undefined =>
+        series(0, 120, 2).find((px) => {
+          const { box } = movedBy(px);
+          return !boxes.some((other) => touch(box, other));
+        });
+      placed.push(movedBy(shiftPast(isNamed ? [...taken, ...titles] : taken) ?? shiftPast(taken) ?? 0));
     }
     return placed;
   };

@@ -125,6 +125,8 @@ function Names({ ring: { walk }, layout, pointed }: Grid & { readonly pointed: s
   const marked = [pointed, walk?.key].flatMap((key) => key ?? []);
   const chosen = namesAll || isTiny ? null : chooseNames(layout, marked);
   const areFlat = !namesAll || columns.every(({ key }) => nameWidth(key) + 4 <= pitch);
+  // A key that has a column is named there, and that column is outlined.
+  const isMarginNamed = !isTiny && !columns.some(({ keys }) => keys.some((key) => key === walk?.key));
   return (
     <div role="row" className={styles.names}>
       <span role="columnheader">
@@ -154,8 +156,8 @@ function Names({ ring: { walk }, layout, pointed }: Grid & { readonly pointed: s
         );
       })}
       {layout.margin > 0 && (
-        <span role="columnheader" className={walk === null && !isTiny ? styles.note : controls.hidden}>
-          {walk?.key ?? strings.keysStored}
+        <span role="columnheader" className={isMarginNamed ? styles.note : controls.hidden}>
+          {walk === null ? strings.keysStored : <b>{walk.key}</b>}
         </span>
       )}
     </div>
