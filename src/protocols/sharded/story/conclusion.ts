@@ -1,4 +1,5 @@
 /** How a run of the sharded store turned out: which keys are unavailable, and where the shards have moved. */
+import { getOwn } from '#base/own.ts';
 import { at } from '#base/sequence.ts';
 import { CATEGORY } from '#model/choice.ts';
 import {
@@ -160,9 +161,13 @@ function tellLatestMove(
   const request = operations.findLast(
     ({ command, returned }) => isAdmin(command) && adminText(command) === config.by && returned?.outcome !== 'fail',
   );
+  const isAtOwner = (key: string): boolean =>
+    holdersOf(observed, shardOf(config, key)).some(
+      ([group, { data }]) => group === ownerOf(config, key) && getOwn(data, key) !== undefined,
+    );
   const text = availabilityStrings[language][hasArrived ? 'moved' : 'assigned'](
     moved,
-    keys.filter((key) => moved.includes(shardOf(config, key))),
+    keys.filter((key) => moved.includes(shardOf(config, key)) && (!hasArrived || isAtOwner(key))),
     moved.map((shard) => config.owners[shard]!),
   );
   return [{ rank: 'state', text, about: request === undefined ? [] : [request.op] }];
@@ -173,11 +178,12 @@ function writeStatuses(
   language: Language,
 ): Summary['statusOf'] {
   const [strings, shared] = [availabilityStrings[language], serverConclusionStrings[language]];
-  const isSound = isPredictable && !failures.some(({ name }) => DATA_PROPERTIES.includes(name));
+  const isDamaged = failures.some(({ name }) => DATA_PROPERTIES.includes(name));
   return ({ op, command, told, hasReachedServer }) => {
     if (!hasReachedServer) return null;
     if (told === 'fail') return { fate: 'lost', servers: [], isFinal: true, isKnown: true, say: strings.refused };
-    if (!isSound) return { fate: 'unknown', servers: [], say: shared.unknown };
+    if (isDamaged || !isPredictable)
+      return { fate: 'unknown', servers: [], say: shared.unknown, isUntold: isDamaged && told === 'ok' };
     const [client, seq] = op.split('.');
     const counts = observed.executed[client!];
     const isExecuted = counts !== undefined && (at(counts, Number(seq) - 1) ?? 0) > 0;

@@ -1,6 +1,7 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
+import { shardOf } from '#protocols/sharded/node/layout.ts';
 import type { GroupMachine, Machine, State } from '#protocols/sharded/node/state.ts';
 import { faultSchedule, type ScheduleKind } from '#testing/fault-schedules.ts';
 import { checkSentences, type Claim, type Evidence } from '#testing/sentence-claims.ts';
@@ -33,9 +34,14 @@ const areAll = (evidence: Evidence<State>, group: string, ids: string, state: st
 
 const CLAIMS: readonly Claim<State>[] = [
   [
-    String.raw`(c\d) finds in configuration (\d+)`,
-    ({ during }, client, number) => during(client, (state) => state.kind === 'client' && state.map?.num === +number),
+    String.raw`(c\d) learns that (\w) is in shard (\d), which (?:is assigned to )?(g\d)`,
+    ({ during }, client, key, shard, group) =>
+      during(client, (state) => {
+        const map = state.kind === 'client' ? state.map : null;
+        return map !== null && shardOf(map, key) === +shard && map.owners[+shard] === group;
+      }),
   ],
+  [String.raw`is in shard (\d), which (g\d) serves`, (all, shard, group) => areAll(all, group, shard, 'serving')],
   [
     String.raw`For “([^”]+)”, the controller creates configuration (\d+)`,
     (evidence, command, number) =>
@@ -70,3 +76,12 @@ test('names and shards agree with the replicas’ states in 15 random runs', asy
   const schedules = Array.from({ length: 15 }, (_, index) => faultSchedule(SHARDED, index + 1));
   expect(await checkSentences(sharded, schedules, CLAIMS, 1_500)).toEqual({ untrue: [], unused: [] });
 });
+
+test.each(['lost-shard', 'two-owners'])(
+  'the conclusion of %s names neither a lost key nor an unknown write',
+  async (id) => {
+    const transcript = await scenarioTranscript(sharded, id);
+    expect(transcript).toContain('is violated');
+    expect(transcript).not.toMatch(/cannot determine|now serves shard \d \(key/);
+  },
+);

@@ -1,11 +1,14 @@
 /** How the sharded store's runs are narrated in rounds: its moves and transactions, and not the logs underneath. */
 import { inEachLanguage } from '#model/language.ts';
 import { defineRoundTable, type RoundTable } from '#model/story.ts';
-import { CONTROLLER } from '#protocols/sharded/node/layout.ts';
+import { isClientCommand } from '#protocols/sharded/node/commands.ts';
+import { CONTROLLER, shardOf } from '#protocols/sharded/node/layout.ts';
+import { keysIn } from '#protocols/sharded/node/machine.ts';
 import type { NoteParams } from '#protocols/sharded/node/notes.ts';
 import type { Durable, GroupId, Message, Move, State } from '#protocols/sharded/node/state.ts';
-import { shardedStoryStrings, type ShardedStoryStrings } from '#protocols/sharded/strings/en-story.ts';
+import { shardedStoryStrings, type Route, type ShardedStoryStrings } from '#protocols/sharded/strings/en-story.ts';
 import type { ShardedObserved } from '#protocols/sharded/verify/observer.ts';
+import { leadingOf, type ShardedMoment } from '#protocols/sharded/verify/records.ts';
 import { explained } from '#protocols/shared/kit/story/notes.ts';
 import { nameOf, outcomeLine } from '#protocols/shared/transactions/story/lines.ts';
 import { transactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';
@@ -14,6 +17,20 @@ import { shardedOutlook } from './outlook.ts';
 /** Of Raft's notes, only the result of an election is narrated. */
 type Notes = NoteParams & { readonly 'election-won': { readonly group: GroupId; readonly term: number } };
 type Lines = RoundTable<Notes, State, Message, Durable>['lines'];
+
+/** Where the client that has just received a configuration sends its request, if anywhere. */
+function routeIn({ node, world, effects }: ShardedMoment): Route | null {
+  const client = world.nodes[node!]!.state;
+  const [request] = effects.flatMap((one) =>
+    one.type === 'send' && one.message.type === 'ClientRequest' ? [one.message] : [],
+  );
+  if (request === undefined || !isClientCommand(request.command) || client?.kind !== 'client') return null;
+  const key = keysIn(request.command)[0]!;
+  const shard = shardOf(client.map!, key);
+  const machine = leadingOf(world, request.group)?.[1].machine;
+  const isServed = machine?.kind === 'group' && machine.shards[shard]?.state === 'serving';
+  return { key, shard, group: request.group, isServed };
+}
 
 function routingLines(strings: ShardedStoryStrings): Lines {
   const { names } = strings;
@@ -30,13 +47,7 @@ function routingLines(strings: ShardedStoryStrings): Lines {
       name: names.routing,
       weight: 'step',
       same: ({ config }, { node }) => [node, config],
-      say({ config }, scene) {
-        const { node, moment } = scene;
-        const [group = null] = moment.effects.flatMap((one) =>
-          one.type === 'send' && one.message.type === 'ClientRequest' ? [one.message.group] : [],
-        );
-        return strings.routes(node, config, group === null ? null : { group, command: scene.commandOf(node)! });
-      },
+      say: ({ config }, { node, moment }) => strings.routes(node, config, routeIn(moment)),
     },
     'wrong-group': {
       ...refusal,

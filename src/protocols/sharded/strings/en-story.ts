@@ -2,12 +2,20 @@
 import { joinList, plural } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { does, nodeList, requestText } from '#model/strings/en-phrases.ts';
+import { does, nodeList } from '#model/strings/en-phrases.ts';
 import type { GroupId, Outcome, Reason, ShardId } from '#protocols/sharded/node/state.ts';
 import { agree, the, type Named } from '#protocols/shared/transactions/strings/en-story.ts';
 
 type Groups = readonly GroupId[];
 type Shards = readonly ShardId[];
+
+/** A request's first key, and where the client's configuration places it. */
+export interface Route {
+  readonly key: string;
+  readonly shard: ShardId;
+  readonly group: GroupId;
+  readonly isServed: boolean;
+}
 
 function shards(ids: Shards): string {
   const sorted = [...new Set(ids)].toSorted((a, b) => a - b);
@@ -65,10 +73,10 @@ const en = {
 
   asksForMap: (clients: readonly NodeId[], isFirst: boolean) =>
     `${does(clients, 'asks', 'ask')} the controller ${isFirst ? 'which group of servers holds each shard' : 'for a newer configuration'}.`,
-  routes: (client: NodeId, config: number, sent: { readonly group: GroupId; readonly command: string } | null) =>
-    sent === null
+  routes: (client: NodeId, config: number, route: Route | null) =>
+    route === null
       ? `${client} receives configuration ${config}.`
-      : `${client} finds in configuration ${config} that its ${requestText(sent.command)} belongs to group ${sent.group}, and sends it there.`,
+      : `${client} learns that ${route.key} is in shard ${route.shard}, which ${route.isServed ? `${route.group} serves` : `is assigned to ${route.group}`}, and sends its request there.`,
   operationRefused: (command: string) =>
     [
       ...(/(^|; )check /.test(command) ? ['a key does not have the value that it checks for'] : []),

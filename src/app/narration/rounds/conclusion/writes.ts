@@ -24,7 +24,7 @@ type Knowledge = keyof ConclusionStrings['knowledge'];
 
 export interface Account extends Pick<
   WriteStatus,
-  'say' | 'harm' | 'position' | 'caughtUp' | 'executions' | 'isWarning'
+  'say' | 'harm' | 'position' | 'caughtUp' | 'executions' | 'isWarning' | 'isUntold'
 > {
   readonly write: ConcludedWrite;
   readonly name: string;
@@ -73,7 +73,7 @@ export function accountForWrites(
     return [{ ...status, write: { op, client, command, fate, servers, told }, name, knowledge, operation }];
   });
   const succeeded = accounts.filter(({ write }) => hasSucceeded(write.fate));
-  const others = accounts.filter(({ write }) => !hasSucceeded(write.fate));
+  const others = accounts.filter(({ write, isUntold }) => !hasSucceeded(write.fate) && !isUntold);
   const isOpen = others.some(({ write }) => write.fate === 'open' || write.fate === 'unknown');
   const lines: readonly ConclusionLine[] = [
     { kind: 'succeeded', text: describe(succeeded, strings) },
@@ -168,7 +168,7 @@ export function writeStatements(
 ): readonly Statement[] {
   const ranks = accounts.map((account) => rankOf(account, last));
   return [...new Set(ranks)].flatMap((rank) => {
-    const groups = groupByWording(accounts.filter((_, index) => ranks[index] === rank));
+    const groups = groupByWording(accounts.filter(({ isUntold }, index) => ranks[index] === rank && !isUntold));
     return groups
       .slice(-MOST_SENTENCES)
       .toReversed()

@@ -3,7 +3,7 @@ import type { GroupId, ShardId } from '#protocols/sharded/node/state.ts';
 import type { shardedStoryStrings } from '#protocols/sharded/strings/en-story.ts';
 import { DECISIONS, DONE } from '#translations/zh-Hans/protocols/shared/transactions/zh-phrases.ts';
 import { the } from '#translations/zh-Hans/protocols/shared/transactions/zh-story.ts';
-import { nodeList, requestText } from '#translations/zh-Hans/zh-phrases.ts';
+import { nodeList } from '#translations/zh-Hans/zh-phrases.ts';
 import { list, zh } from '#translations/zh-Hans/zh-text.ts';
 
 const shards = (ids: readonly ShardId[]): string => zh`分片 ${list([...new Set(ids)].toSorted((a, b) => a - b))}`;
@@ -52,10 +52,10 @@ export const table = translate<typeof shardedStoryStrings>('shardedStory', {
 
   asksForMap: (clients, isFirst) =>
     zh`${nodeList(clients)} 向控制器${isFirst ? '查询各分片在哪个副本组' : '查询较新的分片配置'}。`,
-  routes: (client, config, sent) =>
-    sent === null
+  routes: (client, config, route) =>
+    route === null
       ? zh`${client} 收到配置 ${config}。`
-      : zh`${client} 从配置 ${config} 查到，${requestText(sent.command)} 应由副本组 ${sent.group} 处理，于是发了过去。`,
+      : zh`${client} 查到 ${route.key} 在分片 ${route.shard}，该分片${route.isServed ? `由 ${route.group} 提供服务` : `已分给 ${route.group}`}，于是把请求发了过去。`,
   operationRefused: (command) =>
     [
       ...(/(^|; )check /.test(command) ? ['某个键的值与检查的不符'] : []),
