@@ -1,43 +1,91 @@
-/** A server's card writes, reads and moves a key of one of its groups. */
-import { nextNumber, type ActionOffer, type Actions } from '#model/actions.ts';
+/** A server's card offers what can be done with its group: using a key, moving its shard, and joining or leaving. */
+import { nextNumber, type ActionContext, type ActionOffer, type Actions } from '#model/actions.ts';
+import type { NodeId } from '#model/protocol.ts';
 import { adminText, isAdmin } from '#protocols/sharded/node/commands.ts';
 import { applyAdmin } from '#protocols/sharded/node/controller.ts';
 import { isLeader } from '#protocols/sharded/node/group-log.ts';
 import { CONTROLLER, dataGroups, liveShards, membersOf, ownerOf, shardOf } from '#protocols/sharded/node/layout.ts';
-import type { AdminCommand, ControllerMachine, Durable, Message, State } from '#protocols/sharded/node/state.ts';
+import type { AdminCommand, Config, ControllerMachine, Durable, GroupMachine } from '#protocols/sharded/node/state.ts';
+import type { Message, State } from '#protocols/sharded/node/state.ts';
 import { shardedCommands } from '#protocols/sharded/text/commands.ts';
-import { envIn, leaderIn, newestConfig } from '#protocols/sharded/verify/records.ts';
+import { envIn, leaderIn, mostAdvancedReplica, newestConfig } from '#protocols/sharded/verify/records.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 
 const LETTER_KEYS = 'abcdefghijklmnopqrstuvwxyz'.split('');
 
+interface Card extends ActionContext<State, Message, Durable> {
+  readonly to: NodeId;
+  readonly controller: NodeId;
+  readonly config: Config;
+  /** The keys that any group stores. */
+  readonly stored: readonly { readonly key: string; readonly value: string; readonly group: string }[];
+}
+
+const entriesOf = ({ group, shards }: GroupMachine): Card['stored'] =>
+  Object.values(shards).flatMap(({ data }) => Object.entries(data).map(([key, value]) => ({ key, value, group })));
+
+/** A key that is moving stays on the cards of both groups, so that it can be written during the move. */
+function keyOffers({ to, controller, config, stored, used }: Card, { group }: GroupMachine): readonly ActionOffer[] {
+  const owned = [...stored.map(({ key }) => key), ...LETTER_KEYS].find((key) => ownerOf(config, key) === group);
+  const moving = stored.find((one) => {
+    const owner = ownerOf(config, one.key);
+    return owner !== one.group && (group === owner || group === one.group);
+  });
+  const key = moving?.key ?? owned;
+  if (key === undefined) return [];
+  const value = nextNumber(used);
+  const moves = Object.keys(config.groups).flatMap((target): ActionOffer[] => {
+    if (target === group || owned === undefined) return [];
+    const about = String(shardOf(config, owned));
+    return [{ kind: 'move', about, target, request: { to: controller, command: `move ${about} ${target}` } }];
+  });
+  return [
+    { kind: 'write', about: `${key} = ${value}`, request: { to, command: `put ${key} ${value}` } },
+    { kind: 'read', about: key, request: { to, command: `get ${key}` } },
+    ...moves,
+  ];
+}
+
+/** The transfer starts at this group's key, so this group coordinates it. */
+function transferOffers({ to, config, stored }: Card, { group }: GroupMachine): readonly ActionOffer[] {
+  const accounts = stored.filter(({ value }) => /^\d+$/.test(value));
+  const source = accounts.find(({ key, value }) => ownerOf(config, key) === group && Number(value) > 0);
+  const target = accounts.find(({ key }) => ownerOf(config, key) !== group);
+  if (source === undefined || target === undefined) return [];
+  const command = `transfer ${source.key} ${target.key} 1`;
+  return [{ kind: 'transact', about: source.key, target: target.key, request: { to, command } }];
+}
+
+function membershipOffers({ controller: to, config }: Card, { group }: GroupMachine): readonly ActionOffer[] {
+  const joined = Object.keys(config.groups);
+  if (!joined.includes(group)) return [{ kind: 'join', about: group, request: { to, command: `join ${group}` } }];
+  return joined.length === 1 ? [] : [{ kind: 'remove', about: group, request: { to, command: `leave ${group}` } }];
+}
+
 export const shardedActions: Actions<State, Message, Durable> = {
-  offers(to, { world, used }) {
+  offers(to, context) {
+    const { world } = context;
     const state = memoryOf(world.nodes[to]);
     if (state === null) return [];
     const replicas = Object.values(state.groups).toSorted((a, b) => Number(isLeader(b)) - Number(isLeader(a)));
-    for (const { machine } of replicas) {
-      if (machine.kind !== 'group') continue;
-      const config = newestConfig(world) ?? machine.config;
-      const stored = Object.values(machine.shards).flatMap(({ data }) => Object.keys(data));
-      const key = [...stored, ...LETTER_KEYS].find((one) => ownerOf(config, one) === machine.group);
-      if (key === undefined) continue;
-      const value = nextNumber(used);
-      const shard = shardOf(config, key);
-      const controller = leaderIn(world, CONTROLLER) ?? membersOf(state.env, CONTROLLER)[0]!;
-      const targets = Object.keys(config.groups).filter((group) => group !== machine.group);
-      return [
-        { kind: 'write', about: `${key} = ${value}`, request: { to, command: `put ${key} ${value}` } },
-        { kind: 'read', about: key, request: { to, command: `get ${key}` } },
-        ...targets.map((target): ActionOffer => ({
-          kind: 'move',
-          about: String(shard),
-          target,
-          request: { to: controller, command: `move ${shard} ${target}` },
-        })),
-      ];
-    }
-    return [];
+    const machines = replicas.flatMap(({ machine }) => (machine.kind === 'group' ? [machine] : []));
+    if (machines.length === 0) return [];
+    const card: Card = {
+      ...context,
+      to,
+      controller: leaderIn(world, CONTROLLER) ?? membersOf(state.env, CONTROLLER)[0]!,
+      config: newestConfig(world) ?? machines[0]!.config,
+      stored: dataGroups(state.env).flatMap((group) => {
+        const machine = mostAdvancedReplica(world, group)?.[1].machine;
+        return machine?.kind === 'group' ? entriesOf(machine) : [];
+      }),
+    };
+    // Of a server's groups, the one that it leads comes first.
+    const shown = machines.find((machine) => keyOffers(card, machine).length > 0);
+    return [
+      ...(shown === undefined ? [] : [...keyOffers(card, shown), ...transferOffers(card, shown)]),
+      ...machines.flatMap((machine) => membershipOffers(card, machine)),
+    ];
   },
   adaptExample(example, { world }) {
     const command = shardedCommands.parse(example);

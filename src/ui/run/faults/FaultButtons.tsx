@@ -37,7 +37,7 @@ import { useLab, useLabState, useStrings, useView } from '#ui/shared/use-lab.ts'
 import { FaultDropdown, FaultItem } from './FaultDropdown.tsx';
 import styles from './faults.module.css';
 import { perform } from './perform.ts';
-import { faultLabel, keyLabel, targetLabel, type FaultTarget } from './target.ts';
+import { faultLabel, keyLabel, shortLabel, targetLabel, type FaultTarget } from './target.ts';
 import { useFaults } from './use-faults.ts';
 import { faultStrings } from './strings/en.ts';
 
@@ -115,7 +115,7 @@ export function FaultButtons({ target, children }: { readonly target: FaultTarge
           onClick={() => act(fault)}
         >
           <Icon size={15} aria-hidden />
-          {strings.short[fault.id] ?? faultLabel(strings, fault)}
+          {shortLabel(strings, fault)}
           {index === 0 && <SenderHint fault={fault} />}
           {fault.refused?.kind === 'no-session' && <span className={styles.sender}>{strings.needsSessions}</span>}
           {keys && fault.key !== null && <kbd className={styles.key}>{keyLabel(strings, fault.key)}</kbd>}

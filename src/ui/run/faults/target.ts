@@ -38,6 +38,12 @@ export function faultLabel(strings: FaultStrings, fault: Fault): string {
   return strings.labels[fault.id](namesOf(fault));
 }
 
+/** The text of a button. An action that names something, such as the group that joins, keeps its full label. */
+export function shortLabel(strings: FaultStrings, fault: Fault): string {
+  const isNamed = 'action' in fault.does && fault.does.action.about !== '';
+  return (isNamed ? undefined : strings.short[fault.id]) ?? faultLabel(strings, fault);
+}
+
 /** Returns a key's display name, for example 'C' for `c` and 'Del' for `Delete`. */
 export function keyLabel(strings: FaultStrings, key: string): string {
   return strings.keys[key] ?? key.toUpperCase();
