@@ -48,6 +48,7 @@ test('both sides of a partition accept writes, which remain siblings after heali
 test('while a shard moves, each shard is served by one group at a time and no write is lost', async ({ lab, page }) => {
   skipUnlessSampled();
   await openScenario(lab, 'sharded', 'second-join', 240);
+  await lab.openPicture('Placement');
   await expect(items(lab, /^shard \d: g1, /)).toHaveCount(4);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('1×');
   await page.keyboard.press('k');
@@ -62,6 +63,7 @@ test('while a shard moves, each shard is served by one group at a time and no wr
 test('clicking a group’s row selects its leader', async ({ lab }) => {
   skipUnlessSampled();
   await openScenario(lab, 'sharded', 'second-join', 1_400);
+  await lab.openPicture('Placement');
   await lab.picture.getByRole('button', { name: /^g2, leader n3/ }).click();
   await expect(lab.node('n3')).toHaveAttribute('aria-pressed', 'true');
 });

@@ -12,6 +12,7 @@ import type { QueuesPanel } from './queues-panel.ts';
 import type { RecoveryChart } from './recovery-chart.ts';
 import type { Ruler } from './ruler.ts';
 import type { ServerRing } from './server-ring.ts';
+import type { ShardsPanel } from './shards-panel.ts';
 import type { Conclusion, TableCell, TablePanel, TableRow } from './table-panel.ts';
 
 export type {
@@ -47,6 +48,7 @@ export type Panel =
   | StatementsPanel
   | OutputPanel
   | RingPanel
+  | ShardsPanel
   | CopiesPanel
   | ChunksPanel
   | LockPanel

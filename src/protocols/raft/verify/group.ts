@@ -4,7 +4,7 @@ import type { Moment } from '#model/world.ts';
 import { claims } from '#protocols/shared/kit/verify/properties.ts';
 import { propertiesNamed, notesOfGroup, type GroupChecker } from '#protocols/shared/kit/verify/group.ts';
 import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';
-import { entryAt } from '#protocols/raft/node/log.ts';
+import { entryAt, lastIndex, lastTerm } from '#protocols/raft/node/log.ts';
 import { GROUP_NOTES } from '#protocols/raft/node/notes.ts';
 import { RAFT_TIMERS, type Claims, type ServerState } from '#protocols/raft/node/state.ts';
 import { raftDiskModel } from './disk-model.ts';
@@ -45,6 +45,13 @@ export function appliedEntries(
     if (entry !== null) entries.push({ index, command: entry.kind === 'command' ? entry.command : null });
   }
   return entries;
+}
+
+/** The entries up to `committed` in the most up-to-date of these logs, which a new leader would apply (§5.4.1). */
+export function storedEntries(disks: readonly RaftDisk[], committed: number): ReturnType<typeof appliedEntries> {
+  const logs = disks.map(({ log }) => log);
+  const [log] = logs.toSorted((a, b) => lastTerm(b) - lastTerm(a) || lastIndex(b) - lastIndex(a));
+  return log === undefined ? [] : appliedEntries({ log, lastApplied: committed } as RaftState, 0);
 }
 
 /** For `appliedEntries`: a member that has crashed within this step may have acted on the entries that it committed in it. */

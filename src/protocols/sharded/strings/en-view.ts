@@ -1,5 +1,6 @@
 /** English labels for nodes, messages, panels and the legend. */
 import { plural, quantity } from '#base/english.ts';
+import { shortList } from '#model/strings/en-phrases.ts';
 import type { LegendMark } from '#model/view.ts';
 import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { asTyped } from '#protocols/shared/kit/strings/texts.ts';
@@ -71,6 +72,30 @@ export const englishView = {
     committed: (missing: readonly string[]) =>
       missing.length === 0 ? 'committed' : `committed; not acknowledged by ${list(missing)}`,
   },
+  grid: {
+    group: (group: string) => `group ${group}`,
+    shard: (shard: number) => `shard ${shard}`,
+    spare: 'not joined',
+    outages: { electing: 'no leader yet', noLeader: 'no leader', noMajority: 'no majority', paused: 'leader paused' },
+    served: 'served',
+    unavailable: 'unavailable',
+    awaitsLeader: 'needs a leader',
+    assigned: 'assigned',
+    waiting: 'waiting',
+    notServed: 'not served',
+    oldCopy: 'old copy',
+    servedTwice: 'served twice',
+    gone: 'data lost',
+    lost: (keys: readonly string[]) => `lost ${shortList(keys)}`,
+    pulling: (from: string) => `moving from ${from}`,
+    leaving: (to: string) => `moving to ${to}`,
+    locked: (key: string) => `${key}, locked`,
+    transaction: 'transaction',
+    from: (client: string) => `from ${client}`,
+    coordinator: 'coordinator',
+    prepared: 'prepared',
+    outcomes: { commit: '✓ committed', abort: '✗ aborted' },
+  },
   ring: {
     owner: (group: string, leader: string | null) =>
       leader === null ? `${group}, no leader` : `${group}, leader ${leader}`,
@@ -81,20 +106,12 @@ export const englishView = {
     moving: (shard: number, from: string, to: string) => `shard ${shard} is moving from ${from} to ${to}`,
     stale: (shard: number, group: string, owner: string, config: number) =>
       `shard ${shard} is still served by ${group}, but configuration ${config} assigns it to ${owner}`,
-    key: (key: string, value: string, locked: string | null) =>
-      `${key} = ${value}${locked === null ? '' : `, locked by ${locked}`}`,
   },
   lines: {
-    pulls: (group: string, shard: number, from: string, leader: string | null) =>
-      `${group} waits for shard ${shard} from ${from}${leader === null ? ', which has no leader' : ''}. Its keys are unavailable until it arrives.`,
-    keeps: (group: string, shard: number, to: string) =>
-      `${group} still has a copy of shard ${shard}, which is moving to ${to}.`,
     waits: (group: string, config: number, tids: readonly string[]) =>
       `${group} will apply configuration ${config} when ${list(tids)} ${plural(tids.length, 'is', 'are')} decided.`,
     behind: (group: string, config: number, newest: number) =>
       `${group} has configuration ${config}; the newest is ${newest}.`,
-    inDoubt: (group: string, tid: string, coordinator: string, keys: readonly string[]) =>
-      `${group} has prepared ${tid} and is waiting for ${coordinator}’s decision. Keys in ${group}: ${list(keys)}.`,
     noLeader: (group: string) => `${group} has no leader, so its shards are unavailable.`,
   },
   raft,
@@ -108,7 +125,6 @@ export const englishView = {
     moving: 'moving to another group',
     stale: 'belongs to another group in the newest configuration',
     agreed: 'a key',
-    differs: 'a key that is locked by a transaction',
   } satisfies { readonly [M in LegendMark]?: string },
 };
 

@@ -1,4 +1,4 @@
-/** The panels: the live placement, groups, shards, configurations, open transactions, and the log of every group. */
+/** The panels: the grid of shards, the placement, groups, shards, configurations, open transactions, and the log of every group. */
 import type { LogPanel, Panel, TablePanel } from '#model/panels.ts';
 import type { Fact } from '#model/protocol.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';
@@ -21,6 +21,8 @@ import type { GroupId, Shard } from '#protocols/sharded/node/state.ts';
 import type { ViewStrings } from '#protocols/sharded/strings/en-view.ts';
 import { placementPanel } from './placement-panel.ts';
 import { raftViewIn } from './raft.ts';
+import { shardsPanel } from './shards-panel.ts';
+import { withStoredState } from './stored-state.ts';
 
 export function shardedPanels(
   moment: ShardedMoment,
@@ -29,11 +31,13 @@ export function shardedPanels(
 ): readonly Panel[] {
   const env = envIn(moment.world);
   const groups = env === null ? [] : allGroups(env);
+  const stored = withStoredState(moment.world, observed);
   return [
-    placementPanel(moment.world, observed, strings),
-    groupsTable(moment, observed, groups, strings),
-    shardsTable(moment, observed, strings),
-    transactionsTable(moment, observed, strings),
+    shardsPanel(moment.world, observed, stored, strings),
+    placementPanel(moment.world, stored, strings),
+    groupsTable(moment, stored, groups, strings),
+    shardsTable(moment, stored, strings),
+    transactionsTable(moment, stored, strings),
     configsTable(moment, strings),
     ...groups.map((group) => logPanel(moment, observed, group, strings)),
   ];

@@ -3,7 +3,6 @@
  * marked.
  */
 import { joinClauses } from '#base/prose.ts';
-import { getOwn } from '#base/own.ts';
 import type { RingArc, RingKey, RingOwner, RingPanel, Statement } from '#model/panels.ts';
 import { crc16 } from '#placement/hashes/checksums.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
@@ -27,7 +26,7 @@ export function placementPanel(world: ShardedWorld, observed: ShardedObserved, s
     form: config.placement === 'range' ? 'line' : config.placement,
     arcs,
     owners: ownersOf(world, observed, arcs, strings),
-    keys: keysOf(observed, config, strings),
+    keys: keysOf(observed, config),
     lines: linesOf(world, observed, config, strings),
   };
 }
@@ -126,15 +125,13 @@ function ownersOf(
 /** The most keys that are drawn. */
 const MOST_KEYS = 80;
 
-function keysOf(observed: ShardedObserved, config: Config, strings: ViewStrings): readonly RingKey[] {
+function keysOf(observed: ShardedObserved, config: Config): readonly RingKey[] {
   const keys = new Map<string, RingKey>();
-  for (const [, { shards, locks }] of groupMachines(observed)) {
+  for (const [, { shards }] of groupMachines(observed)) {
     for (const { state, data } of Object.values(shards)) {
       for (const key in data) {
         if (keys.size >= MOST_KEYS || (keys.has(key) && state !== 'serving')) continue;
-        const holder = getOwn(locks, key) ?? null;
-        const text = strings.ring.key(key, data[key]!, holder === null ? null : shortTid(holder));
-        keys.set(key, { at: position(config, key), label: key, state: holder === null ? 'agreed' : 'differs', text });
+        keys.set(key, { at: position(config, key), label: key, state: 'agreed', text: `${key} = ${data[key]}` });
       }
     }
   }
@@ -148,7 +145,7 @@ function position(config: Config, key: string): number {
   return (shardOf(config, key) + ((Math.floor(crc16(key) / count) % 16) + 0.5) / 16) / count;
 }
 
-/** One line for each problem or pending step, group by group. */
+/** One line for each group that has no leader, or has not applied the newest configuration. */
 function linesOf(
   world: ShardedWorld,
   observed: ShardedObserved,
@@ -158,19 +155,12 @@ function linesOf(
   const lines: Statement[] = [];
   const say = (...parts: Parameters<typeof statement>) => lines.push(statement(...parts));
   for (const [group, machine] of groupMachines(observed)) {
-    const { config, pending, shards, prepared } = machine;
+    const { config, pending, shards } = machine;
     const joined = groups[group] !== undefined || Object.keys(shards).length > 0;
     if (leaderIn(world, group) === null && joined) say('bad', says.noLeader(group));
     if (pending !== null)
       say('warn', says.waits(group, pending.num, blockersOf(machine).map(shortTid)), 'Spanner §4.2.1');
     else if (config.num < num && joined) say('muted', says.behind(group, config.num, num));
-    for (const [shard, { state, other }] of Object.entries(shards)) {
-      if (other !== null && state === 'pulling')
-        say('warn', says.pulls(group, Number(shard), other, leaderIn(world, other)), 'MIT 6.5840, lab 5B');
-      if (other !== null && state === 'leaving') say('muted', says.keeps(group, Number(shard), other));
-    }
-    for (const { tid, coordinator, keys } of Object.values(prepared))
-      if (coordinator !== group) say('warn', says.inDoubt(group, shortTid(tid), coordinator, keys), 'Spanner §4.2.1');
   }
   return lines;
 }

@@ -28,7 +28,7 @@ function shown(id: ScenarioId, ...times: readonly number[]): readonly Seen[] {
   const seen: Seen[] = [];
   for (const moment of play(sharded.protocol, scenario, clockScheduler(scenario), 100_000)) {
     while (seen.length < times.length && moment.world.now > times[seen.length]!) {
-      const [ring, ...panels] = view.panels(was!, checkState.observed);
+      const [, ring, ...panels] = view.panels(was!, checkState.observed);
       seen.push({
         moment: was!,
         ring: ring as RingPanel,
@@ -77,10 +77,6 @@ test('the placement shows a moving shard and its new owner', () => {
     state: 'moving',
     text: 'shard 0: g2, leader n6; 2 requests; shard 0 is moving from g1 to g2',
   });
-  expect(during.ring.lines.map(({ text }) => text)).toEqual([
-    'g1 still has a copy of shard 0, which is moving to g2.',
-    'g2 waits for shard 0 from g1. Its keys are unavailable until it arrives.',
-  ]);
   expect(after.ring.arcs[0]).toMatchObject({ owner: 'g2', state: 'settled' });
   expect(after.ring.lines).toEqual([]);
 });
@@ -119,7 +115,7 @@ test('groups, shards, configurations and open transactions have tables; every gr
   expect(rows(seen, 'shards')[3]).toEqual(['3', 'g2', 'served', '1', 'a=10']);
   expect(rows(seen, 'configs')).toEqual([['0', '–', 'g1 0 2 · g2 1 3']]);
   expect(rows(seen, 'transactions')).toEqual([['c1.2', 'g2', 'g1', 'all have prepared', 'b a']]);
-  expect(seen.ring.keys).toMatchObject([{ label: 'a', state: 'differs', text: 'a = 10, locked by c1.2' }]);
+  expect(seen.ring.keys).toMatchObject([{ label: 'a', text: 'a = 10' }]);
   expect(seen.logs.map(({ title, tab }) => `${tab}: ${title}`)).toEqual([
     'Logs: Log of the controller g0',
     'Logs: Log of g1',

@@ -12,6 +12,7 @@ const Lanes = lazyPart(async () => (await import('./kinds/lanes/Lanes.tsx')).Lan
 const QuorumGrid = lazyPart(async () => (await import('./kinds/grid/QuorumGrid.tsx')).QuorumGrid);
 const RingView = lazyPart(async () => (await import('./kinds/ring/RingView.tsx')).RingView);
 const KeysOnServers = lazyPart(async () => (await import('./kinds/ring/KeysOnServers.tsx')).KeysOnServers);
+const Shards = lazyPart(async () => (await import('./kinds/shards/Shards.tsx')).Shards);
 const Copies = lazyPart(async () => (await import('./kinds/copies/Copies.tsx')).Copies);
 const Chunks = lazyPart(async () => (await import('./kinds/chunks/Chunks.tsx')).Chunks);
 const Locks = lazyPart(async () => (await import('./kinds/locks/Locks.tsx')).Locks);
@@ -92,6 +93,8 @@ function Kind({ panel, explained, isMain }: Required<Omit<Props, 'titled'>>) {
       return <Copies panel={panel} />;
     case 'chunks':
       return <Chunks panel={panel} explained={explained} />;
+    case 'shards':
+      return <Shards panel={panel} isMain={isMain} />;
     case 'ring':
       if (panel.servers) return <KeysOnServers panel={panel} ring={panel.servers} />;
       return <RingView panel={panel} explained={explained} />;

@@ -28,7 +28,7 @@ export const isDrawing = (panel: Panel): boolean =>
 export const fillsItsArea = (panel: Panel): boolean =>
   panel.type === 'ring'
     ? panel.servers !== undefined
-    : isDrawing(panel) && ['logs', 'lanes', 'table'].includes(panel.type);
+    : isDrawing(panel) && ['logs', 'lanes', 'table', 'shards'].includes(panel.type);
 
 /**
  * Panels with the same `tab` form one picture if one of them is a drawing, and go to the State tab otherwise. A main

@@ -19,6 +19,7 @@ import { drawLogs, logsHeight, logsOf } from './logs-picture.ts';
 import { pictureStrings } from './strings/en.ts';
 import { OffscreenStage } from './offscreen-stage.tsx';
 import { withPaper, type Paper, type Theme } from './paper.ts';
+import { drawShards, shardsHeight, shardsOf } from './shards-picture.ts';
 import { element, moved, type Picture } from './svg.ts';
 import type { TimeRange } from './time-range.ts';
 import { drawTimeline, timelineHeight, type TimelineFilter } from './timeline-picture.ts';
@@ -84,7 +85,9 @@ function drawing(options: PictureOptions, paper: Paper, stages: readonly Offscre
   const listsValues = runs.map(
     ({ state, stage }) => parts !== 'timeline' && stage?.hasValuesInPicture === true && logsOf(state) === null,
   );
+  const grids = runs.map(({ state, stage }) => (parts !== 'timeline' && stage ? shardsOf(state) : undefined));
   const tableHeights = runs.map(({ state }, index) => {
+    if (grids[index]) return shardsHeight(grids[index]);
     if (listsValues[index]) return valuesHeight(state);
     return options.logs === true ? logsHeight(state) : 0;
   });
@@ -106,7 +109,10 @@ function drawing(options: PictureOptions, paper: Paper, stages: readonly Offscre
       const isStill = time === undefined;
       const look = { isAsking, round: isStill ? run.round : null, showsIdleClients: isAsking || !isStill };
       if (parts !== 'timeline') column.append(await stages[index]!.draw(state, look));
-      if (listsValues[index]) column.append(moved(0, logsTop, ...drawValues(state, run.stage!, size.width, palette)));
+      const table = { width: size.width, height: tableHeights[index]! };
+      if (grids[index]) column.append(moved(0, logsTop, drawShards(shardsOf(state)!, table, palette)));
+      else if (listsValues[index])
+        column.append(moved(0, logsTop, ...drawValues(state, run.stage!, size.width, palette)));
       else if (options.logs === true)
         column.append(moved(0, logsTop, await drawLogs(state, isAsking, size.width, palette)));
       if (parts !== 'stage') column.append(moved(0, upper, drawTimeline(state, { ...common, ...size, height: lower })));

@@ -150,7 +150,7 @@ const en = {
     keys: 'Keys',
     owners: 'Owners',
     share: 'share',
-    load: 'load',
+    load: 'its shards’ past requests',
     /** A share from 0 to 1. */
     percent: (share: number) => `${Math.round(share * 100)} %`,
     /** Shown when there is nothing to count. */

@@ -114,7 +114,7 @@ export const table = translate<typeof kindStrings>('kind', {
     keys: '键',
     owners: '所属节点',
     share: '占比',
-    load: '负载',
+    load: '其分片以往的请求',
     percent: (share) => `${Math.round(share * 100)}%`,
     unknown: '–',
   },

@@ -1,0 +1,173 @@
+/** The main picture: each shard's keys in the column of the group that has them, and a transaction's outcomes. */
+import { getOwn } from '#base/own.ts';
+import { joinClauses, joinPhrases, withLabel } from '#base/prose.ts';
+import { contactsOf, runningAmong } from '#model/reach.ts';
+import type { Remark, ShardCell, ShardKey, ShardRow, ShardsPanel, TransactionPart } from '#model/shards-panel.ts';
+import { colourOf, liveShards, membersOf, shardOf } from '#protocols/sharded/node/layout.ts';
+import type { Config, GroupId, GroupMachine, Shard, ShardId } from '#protocols/sharded/node/state.ts';
+import type { ViewStrings } from '#protocols/sharded/strings/en-view.ts';
+import { groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
+import { leaderIn, type ShardedWorld } from '#protocols/sharded/verify/records.ts';
+import { envOf } from '#protocols/shared/kit/verify/premises.ts';
+import { newestKnownConfig } from './stored-state.ts';
+
+type Strings = ViewStrings['grid'];
+
+interface Column {
+  readonly machine: GroupMachine;
+  /** Why the group cannot commit anything. */
+  readonly outage: keyof Strings['outages'] | null;
+}
+
+interface Grid {
+  readonly observed: ShardedObserved;
+  readonly stored: ShardedObserved;
+  readonly config: Config;
+  readonly columns: readonly Column[];
+  readonly strings: Strings;
+}
+
+/** `stored` is the result of `withStoredState`. */
+export function shardsPanel(
+  world: ShardedWorld,
+  observed: ShardedObserved,
+  stored: ShardedObserved,
+  { panels, grid: strings }: ViewStrings,
+): ShardsPanel {
+  const base = { type: 'shards', id: 'shard-grid', hasNoIds: true, ...panels.shards } as const;
+  const config = newestKnownConfig(stored);
+  if (config === null) return { ...base, groups: [], rows: [], transaction: null };
+  const env = envOf(world);
+  const columns = [...groupMachines(stored)].map(([group, machine]) => {
+    const members = env === null ? stored.scenario.servers : membersOf(env, group);
+    const leader = leaderIn(world, group);
+    return { machine, node: leader ?? members[0]!, outage: outageOf(world, leader, members) };
+  });
+  // A shard that is being merged has left the newest configuration before it leaves its group.
+  const held = columns.flatMap(({ machine }) => Object.keys(machine.shards).map(Number));
+  const grid = { observed, stored, config, columns, strings };
+  return {
+    ...base,
+    groups: columns.map(({ machine: { group, shards }, node, outage }) => {
+      const isSpare = config.groups[group] === undefined && Object.keys(shards).length === 0;
+      const warning: Remark | null = outage && { text: strings.outages[outage], mood: 'warn' };
+      const remark: Remark | null = isSpare ? { text: strings.spare, mood: 'muted' } : warning;
+      return { name: group, label: strings.group(group), epoch: colourOf(group), node, remark };
+    }),
+    rows: [...new Set([...liveShards(config), ...held])].map((shard) => rowOf(grid, shard)),
+    transaction: transactionOf(grid),
+  };
+}
+
+function outageOf(world: ShardedWorld, leader: string | null, members: readonly string[]): Column['outage'] {
+  const isMajority = (some: readonly string[]): boolean => some.length * 2 > members.length;
+  const running = runningAmong(world, members);
+  if (leader === null)
+    return running.some((node) => isMajority(contactsOf(world, node, running))) ? 'electing' : 'noLeader';
+  if (world.nodes[leader]!.status === 'paused') return 'paused';
+  return isMajority(contactsOf(world, leader, members)) ? null : 'noMajority';
+}
+
+function rowOf(grid: Grid, shard: ShardId): ShardRow {
+  const { observed, stored, config, columns, strings } = grid;
+  const holders = holdersOf(stored, shard);
+  const holderIn = (wanted: Shard['state']) => holders.find(([, { state }]) => state === wanted);
+  const [from, source] = holderIn('serving') ?? holderIn('leaving') ?? [];
+  const to = source?.state === 'leaving' ? source.other : (holderIn('pulling')?.[0] ?? config.owners[shard]);
+  // The properties check the observer's state, so only damage that it shares is a violation.
+  const damage = damageTo(stored, shard);
+  const alarm: Remark | null = damage && {
+    text: strings[damage],
+    mood: damage === damageTo(observed, shard) ? 'bad' : 'warn',
+  };
+  const cells = columns.map((column): ShardCell | null => {
+    const { group, shards } = column.machine;
+    if (shards[shard] !== undefined) return cellOf(grid, column, shard, alarm);
+    if (group !== to && group !== config.owners[shard]) return null;
+    return { state: 'moving', keys: [], remark: { text: strings.assigned, mood: 'muted' }, text: strings.assigned };
+  });
+  const [start, end] = [from, to].map((group) => columns.findIndex(({ machine }) => machine.group === group));
+  const isMoving = start !== -1 && end !== -1 && start !== end && damage === null;
+  return { label: strings.shard(shard), cells, move: isMoving ? { from: start!, to: end! } : null };
+}
+
+/** The data is gone if a group waits for it, and the old owner has already given it up. */
+function damageTo(state: ShardedObserved, shard: ShardId): 'servedTwice' | 'gone' | null {
+  const holders = holdersOf(state, shard).map(([, here]) => here);
+  if (holders.filter((here) => here.state === 'serving').length > 1) return 'servedTwice';
+  const isGivenUp = ({ other, since }: Shard): boolean => (machineOf(state, other)?.config.num ?? -1) >= since;
+  return holders.every((here) => here.state === 'pulling') && holders.some(isGivenUp) ? 'gone' : null;
+}
+
+function machineOf({ groups }: ShardedObserved, group: GroupId | null): GroupMachine | undefined {
+  const machine = groups[group ?? '']?.machine;
+  return machine?.kind === 'group' ? machine : undefined;
+}
+
+function cellOf(grid: Grid, column: Column, shard: ShardId, alarm: Remark | null): ShardCell {
+  const { strings } = grid;
+  const here = column.machine.shards[shard]!;
+  const keys = keysOf(column.machine, shard);
+  const state = here.state !== 'serving' ? 'moving' : column.outage === null ? 'served' : 'unavailable';
+  const remark = alarm ?? remarkOn(grid, column, shard, keys.length > 0);
+  const status = [
+    ...(here.other === null || here.state === 'serving' ? [] : [strings[here.state](here.other)]),
+    remark?.text ?? strings[state === 'served' ? state : 'unavailable'],
+  ];
+  const contents = keys.map((key) => (key.state === 'locked' ? strings.locked(key.text) : key.text));
+  const text = keys.length === 0 ? joinPhrases(status) : withLabel(joinPhrases(status), joinClauses(contents));
+  return { state, keys, remark, text };
+}
+
+function remarkOn(grid: Grid, { machine, outage }: Column, shard: ShardId, hasKeys: boolean): Remark | null {
+  const { observed, stored, strings } = grid;
+  const { state, other, data } = machine.shards[shard]!;
+  if (state === 'pulling') return { text: strings.waiting, mood: 'muted' };
+  if (state === 'leaving') {
+    const there = machineOf(stored, other)?.shards[shard];
+    const isInstalled = there?.state === 'serving' && there.other === machine.group;
+    return isInstalled ? { text: strings.oldCopy, mood: 'muted' } : { text: strings.notServed, mood: 'warn' };
+  }
+  const committed = machineOf(observed, machine.group)?.shards[shard]?.data ?? {};
+  const lost = Object.keys(committed).filter((key) => getOwn(data, key) === undefined);
+  if (lost.length > 0) return { text: strings.lost(lost), mood: 'warn' };
+  return outage !== null && hasKeys
+    ? { text: outage === 'electing' ? strings.awaitsLeader : strings.unavailable, mood: 'warn' }
+    : null;
+}
+
+function keysOf({ config, shards, prepared, locks }: GroupMachine, shard: ShardId): readonly ShardKey[] {
+  const { data } = shards[shard]!;
+  const pending = new Map(
+    Object.values(prepared).flatMap(({ keys, writes }) =>
+      keys.filter((key) => shardOf(config, key) === shard).map((key) => [key, getOwn(writes, key)] as const),
+    ),
+  );
+  return [...new Set([...pending.keys(), ...Object.keys(data).toSorted()])].map((key): ShardKey => {
+    const write = pending.get(key);
+    return {
+      text: `${key} = ${getOwn(data, key) ?? '–'}${write === undefined ? '' : ` → ${write}`}`,
+      state: !pending.has(key) ? 'stored' : getOwn(locks, key) === undefined ? 'prepared' : 'locked',
+    };
+  });
+}
+
+/** An open transaction comes first, then one whose outcomes differ, and then the latest. */
+function transactionOf({ observed: { outcomes, obeyed }, columns, strings }: Grid): ShardsPanel['transaction'] {
+  const isTorn = (tid: string): boolean =>
+    new Set([outcomes[tid] ?? [], Object.values(obeyed[tid] ?? {})].flat()).size > 1;
+  const [open] = columns.flatMap(({ machine }) => Object.keys(machine.prepared));
+  const tid = open ?? Object.keys(outcomes).findLast(isTorn) ?? Object.keys(outcomes).at(-1);
+  if (tid === undefined) return null;
+  // An id such as `c1.3/g2.9` names the client's request and the coordinator's log entry.
+  const [client, , coordinator] = tid.split(/[./]/);
+  const parts = columns.map(({ machine: { group, prepared } }): TransactionPart | null => {
+    const role = group === coordinator ? strings.coordinator : '';
+    if (prepared[tid] !== undefined) return { text: strings.prepared, mood: 'warn', role };
+    const outcome = group === coordinator ? outcomes[tid] : obeyed[tid]?.[group];
+    if (outcome === undefined) return null;
+    const mood = isTorn(tid) ? 'bad' : outcome === 'commit' ? 'good' : 'plain';
+    return { text: strings.outcomes[outcome], mood, role };
+  });
+  return { label: strings.transaction, remark: strings.from(client!), parts };
+}

@@ -1,0 +1,139 @@
+/** Draws shards as rows and groups as columns, with an arrow for each move and a last row for a transaction. */
+import { Lock } from 'lucide-react';
+import { useEffect, useRef, type CSSProperties } from 'react';
+import { epochColour } from '#app/plugins/epoch-colours.ts';
+import type { ShardCell, ShardGroup, ShardRow, ShardsPanel } from '#model/shards-panel.ts';
+import { Empty } from '#ui/run/panels/kinds/parts/Lines.tsx';
+import { useSize } from '#ui/shared/hooks/use-size.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab } from '#ui/shared/use-lab.ts';
+import { fitCell, isActive, layoutGrid, type GridLayout } from './layout.ts';
+import styles from './Shards.module.css';
+
+/** Only the main picture is given a height. */
+const USUAL_HEIGHT_PX = 330;
+
+const colourOf = ({ epoch }: ShardGroup) => ({ '--group': epochColour(epoch) }) as CSSProperties;
+
+export function Shards({ panel, isMain }: { readonly panel: ShardsPanel; readonly isMain: boolean }) {
+  const frame = useRef<HTMLDivElement>(null);
+  const size = useSize(frame);
+  const layout = size && layoutGrid(panel, { ...size, height: isMain ? size.height : USUAL_HEIGHT_PX });
+  const active = layout?.panel.rows.find(isActive)?.label;
+  useEffect(() => {
+    const view = frame.current!;
+    const row = view.querySelector<HTMLElement>('[data-active]');
+    if (row !== null) view.scrollTop = row.offsetTop - view.querySelector('[role=row]')!.clientHeight;
+  }, [active]);
+  return (
+    <div ref={frame} className={styles.frame} role="group" aria-label={panel.title} tabIndex={0} data-facts>
+      {panel.rows.length === 0 ? <Empty text={panel.empty} /> : layout && <Table layout={layout} />}
+    </div>
+  );
+}
+
+function Table({ layout }: { readonly layout: GridLayout }) {
+  const lab = useLab();
+  const { panel, labelWidth, cell, gap, fontSize, isLow } = layout;
+  const { title, groups, rows, transaction } = panel;
+  const sizes = {
+    '--label': `${labelWidth - gap.width}px`,
+    '--columns': groups.length,
+    '--height': `${cell.height}px`,
+    '--gap-x': `${gap.width}px`,
+    '--gap-y': `${gap.height}px`,
+    fontSize,
+  };
+  return (
+    <div className={styles.table} style={sizes} role="table" aria-label={title} data-low={isLow || undefined}>
+      <div className={styles.head} role="row">
+        <span role="columnheader">
+          <span className={controls.hidden}>{title}</span>
+        </span>
+        {groups.map((group) => (
+          <span key={group.label} role="columnheader" style={colourOf(group)}>
+            <button type="button" onClick={() => lab.select({ type: 'node', node: group.node })}>
+              {isLow && group.remark ? group.name : group.label}{' '}
+              {group.remark && <small data-mood={group.remark.mood}>{group.remark.text}</small>}
+            </button>
+          </span>
+        ))}
+      </div>
+      {rows.map((row) => (
+        <div key={row.label} className={styles.row} role="row" data-active={isActive(row) || undefined}>
+          <span role="rowheader">{row.label}</span>
+          {row.cells.map((shown, column) => (
+            <Cell key={column} cell={shown} group={groups[column]!} layout={layout} />
+          ))}
+          {row.move && <Arrow {...row.move} />}
+        </div>
+      ))}
+      {transaction && (
+        <div className={styles.transaction} role="row">
+          <span role="rowheader">
+            {transaction.label} <small>{transaction.remark}</small>
+          </span>
+          {transaction.parts.map((part, column) => (
+            <span key={column} role="cell" data-mood={part?.mood}>
+              <span>{part?.text}</span> {part?.role && <small>{part.role}</small>}
+            </span>
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}
+
+interface CellProps {
+  readonly cell: ShardCell | null;
+  readonly group: ShardGroup;
+  readonly layout: GridLayout;
+}
+
+function Cell({ cell, group, layout }: CellProps) {
+  if (cell === null) return <span className={styles.cell} role="cell" />;
+  const { lines, more, remark } = fitCell(cell, layout);
+  return (
+    <span
+      className={styles.cell}
+      style={colourOf(group)}
+      role="cell"
+      title={cell.text}
+      data-state={cell.state}
+      data-damaged={cell.remark?.mood === 'bad' || undefined}
+      data-remark={remark}
+    >
+      <span className={controls.hidden}>{cell.text}</span>
+      {lines.map((keys, line) => (
+        <span key={line} className={styles.line} aria-hidden>
+          {keys.map(({ text, state }) => (
+            <b key={text} data-state={state}>
+              {state === 'locked' && <Lock size="0.85em" strokeWidth={2.6} />}
+              <span>{text}</span>
+            </b>
+          ))}
+          {more > 0 && line === lines.length - 1 && <small>+{more}</small>}
+        </span>
+      ))}
+      {remark !== 'none' && (
+        <small data-mood={cell.remark!.mood} aria-hidden>
+          {cell.remark!.text}
+        </small>
+      )}
+    </span>
+  );
+}
+
+function Arrow({ from, to }: NonNullable<ShardRow['move']>) {
+  const place = { gridColumn: `${Math.min(from, to) + 3} / ${Math.max(from, to) + 2}` };
+  // Between neighbours, the arrow has only the gap before the second cell.
+  const isShort = Math.abs(from - to) === 1;
+  return (
+    <span
+      className={styles.arrow}
+      style={isShort ? { gridColumn: Math.max(from, to) + 2, width: 'calc(var(--gap-x) - 6px)' } : place}
+      data-leftward={to < from || undefined}
+      aria-hidden
+    />
+  );
+}
