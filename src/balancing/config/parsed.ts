@@ -9,6 +9,8 @@ export interface Notice {
   readonly line: number;
   readonly directive: string;
   readonly reason: Sentence;
+  /** For a default that depends on the product's version: the lab's setting that chooses it. */
+  readonly setting?: string;
 }
 
 export interface ParsedPool {
@@ -41,13 +43,13 @@ export function refuse(line: number | null, phrase: Phrase): never {
   throw new ConfigError(line, phrase);
 }
 
-export function notice(line: number, directive: string, phrase: Phrase): Notice {
-  return { line, directive, reason: localize(phrase) };
+export function notice(line: number, directive: string, phrase: Phrase, setting?: string): Notice {
+  return { line, directive, reason: localize(phrase), ...(setting !== undefined && { setting }) };
 }
 
 /** Sorts by line and removes repetitions. */
 export function inFileOrder(notices: Iterable<Notice>): Notice[] {
-  const distinct = new Map([...notices].map((one) => [`${one.line} ${one.directive}`, one]));
+  const distinct = new Map([...notices].map((one) => [`${one.line} ${one.directive} ${one.setting}`, one]));
   return [...distinct.values()].toSorted((a, b) => a.line - b.line);
 }
 

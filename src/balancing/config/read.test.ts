@@ -42,8 +42,10 @@ test.each<[string, (text: string) => string]>([
 });
 
 test('curly quotation marks are repaired with a warning, but only in a file that needs it', () => {
-  expect(warningsIn('upstream u {\nserver “a:80” weight=2; }')).toEqual([expect.stringMatching(/^2 Curly/)]);
-  expect(warningsIn("add_header X 'it’s'; upstream u { server a; }")).toEqual([]);
+  expect(warningsIn('upstream u {\nserver “a:80” weight=2; keepalive 0; }')).toEqual([
+    expect.stringMatching(/^2 Curly/),
+  ]);
+  expect(warningsIn("add_header X 'it’s'; upstream u { server a; keepalive 0; }")).toEqual([]);
 });
 
 describe('nginx', () => {

@@ -132,7 +132,10 @@ describe('HAProxy', () => {
       '7 {{retries}}',
       '8 $URI',
     ]);
-    expect(first(text)).toMatchObject({ warnings: [], pool: { checkKind: 'http', tries: 4 } });
+    expect(first(text)).toMatchObject({
+      warnings: [{ setting: 'abortOnClose' }],
+      pool: { checkKind: 'http', tries: 4 },
+    });
   });
 
   test('the server options of newer versions are accepted, and unknown ones are listed', () => {
@@ -150,7 +153,7 @@ describe('HAProxy', () => {
     ['global\nbackend u\nbalance first\nretry-on 503', /^4 In TCP mode HAProxy retries only/],
     ['resolvers dns\ndefalts\nretries 9\nbackend u\nbalance first', /^2 .*Did you mean “defaults”\?/],
   ])('%j gets a warning', (start, warning) => {
-    const text = `${start}\nserver a h:1 cookie a`;
+    const text = `${start}\noption abortonclose\nserver a h:1 cookie a`;
     expect([warningsIn(text), first(text).pool.sticky]).toEqual([[expect.stringMatching(warning)], 'none']);
   });
 

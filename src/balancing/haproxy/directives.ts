@@ -3,7 +3,16 @@ import { notice, refuse, suggestion, wordsOf } from '#balancing/config/parsed.ts
 import { substituteIn } from '#balancing/hash-key.ts';
 import { MAX_CHOICES, MAX_VALUE } from '#balancing/limits.ts';
 import { HASH_FUNCTIONS, type Algorithm, type Pool, type RetryCondition } from '#balancing/pool.ts';
-import { ACTIONS, DIRECTIVES, OPTIONS, REMOVED, TIMEOUTS } from './keywords.ts';
+import {
+  ACTIONS,
+  DIRECTIVES,
+  GLOBALS,
+  OPTIONS,
+  OTHER_SECTIONS,
+  REMOVED,
+  SERVER_KEYWORDS,
+  TIMEOUTS,
+} from './keywords.ts';
 import { list, type Reason, type Section } from './section.ts';
 import { readDefaultServer, readServer, readServerTemplate } from './servers.ts';
 import { isUnknown, readInteger, readTime, textOf, type Origin, type Statement } from './syntax.ts';
@@ -17,6 +26,16 @@ function requireOneOf<T extends string>({ line, words }: Statement, at: number, 
 
 function refuseForm(statement: Statement, example: string): never {
   return refuse(statement.line, (s) => s.wrong.invalid(textOf(statement), example));
+}
+
+/** Newer versions add keywords, so one is refused only if it is misspelt, or belongs somewhere else or to nginx. */
+function readUnknown({ line, words }: Statement, word: string, known: Iterable<string>, prefix = ''): Reason {
+  const nearest = suggestion(word, known);
+  const isMisplaced = [GLOBALS, SERVER_KEYWORDS, OPTIONS, DIRECTIVES, READERS].some(
+    (one) => one.has(word) || one.has(`${word}=`),
+  );
+  const mayBeNew = nearest === null && !isMisplaced && /^[a-z][a-z\d-]+$/.test(word) && !/[;{]$/.test(words.at(-1)!);
+  return mayBeNew ? 'unknownKeyword' : refuse(line, (s) => s.wrong.unknownDirective(prefix + word, nearest));
 }
 
 const PLAIN_ALGORITHMS = new Map<string, Algorithm>([
@@ -148,12 +167,13 @@ const readOption: Reader = (section, statement, origin) => {
   const [keyword, name = '', value] = statement.words.slice(isOn ? 0 : 1);
   if (keyword === 'log') return;
   if (keyword !== 'option') refuseForm(statement, 'no option redispatch');
-  const reason =
-    OPTIONS.get(name) ??
-    refuse(statement.line, (s) => s.wrong.unknownDirective(`option ${name}`, suggestion(name, OPTIONS.keys())));
+  const reason = OPTIONS.get(name) ?? readUnknown(statement, name, OPTIONS.keys(), 'option ');
   const { pool } = section;
   if (name === 'allbackups') pool.allBackups = isOn;
-  if (name === 'abortonclose') pool.abortOnClose = isOn;
+  if (name === 'abortonclose') {
+    pool.abortOnClose = isOn;
+    section.statesAbort = statement.words[0] !== 'default';
+  }
   // These three options replace each other.
   if (/^(?:httpclose|http-server-close|http-keep-alive)$/.test(name))
     section.closingOption = isOn ? name : section.closingOption === name ? null : section.closingOption;
@@ -166,7 +186,7 @@ const readOption: Reader = (section, statement, origin) => {
   // The last kind of check wins. All but `tcp-check` need a response from the application.
   const isCheck = name === 'httpchk' || reason === 'check';
   if (isCheck) pool.checkKind = isOn && name !== 'tcp-check' ? 'http' : 'connect';
-  list(section, statement, isOn ? reason : 'none', isCheck ? 'check' : `option ${name}`);
+  list(section, statement, isOn || reason === 'unknownKeyword' ? reason : 'none', isCheck ? 'check' : `option ${name}`);
 };
 
 const readRule: Reader = (section, statement) => {
@@ -257,8 +277,7 @@ function readUnmodelled(section: Section, statement: Statement): void {
   const [keyword = '', second] = words;
   if (REMOVED.test(keyword)) refuse(line, (s) => s.wrong.removed(keyword));
   const known = [...READERS.keys(), ...DIRECTIVES.keys(), 'backend', 'frontend', 'listen', 'defaults'];
-  const reason =
-    DIRECTIVES.get(keyword) ?? refuse(line, (s) => s.wrong.unknownDirective(keyword, suggestion(keyword, known)));
+  const reason = DIRECTIVES.get(keyword) ?? readUnknown(statement, keyword, [...known, ...OTHER_SECTIONS.keys()]);
   if (keyword.endsWith('_backend')) section.routes.push(statement);
   if (keyword === 'stick-table') section.stickTable = statement;
   section.checkConnects ||= keyword === 'external-check' || (reason === 'check' && second === 'connect');

@@ -22,13 +22,14 @@ export const OTHER_SECTIONS = new Map(
     traces: 'trace',
     acme: 'account-key bits challenge contact curves directory keytype map',
     'log-profile': 'log-tag on',
+    healthcheck: 'http-check tcp-check type',
   }).map(([section, keywords]) => [section, wordsOf(keywords)]),
 );
 
 /** The first word of a line in a proxy section. */
 export const DIRECTIVES = indexWords({
   limit: 'maxconn rate-limit backlog',
-  routing: 'use-server dispatch transparent',
+  routing: 'use-server dispatch transparent force-be-switch be-unpublished',
   rejection: 'redirect',
   dynamicLimit: 'fullconn',
   stickyException: 'force-persist ignore-persist persist',
@@ -37,7 +38,7 @@ export const DIRECTIVES = indexWords({
   state: 'load-server-state-from-file',
   disabled: 'disabled',
   option: 'hash-preserve-affinity',
-  script: 'filter',
+  script: 'filter filter-sequence',
   none: `acl bind bind-process capture clitcpka-cnt clitcpka-idle clitcpka-intvl compression crt declare default_backend
     description dynamic-cookie-key email-alert enabled error-log-format errorfile errorfiles errorloc errorloc302
     errorloc303 guid http-error http-send-name-header id log
@@ -61,7 +62,7 @@ export const OPTIONS = indexWords({
     http-pretend-keepalive http-restrict-req-hdr-names http-server-close http-use-proxy-header httpchk httpclose httplog
     httpslog idle-close-on-response independent-streams log-health-checks log-separate-errors logasap nolinger originalto
     redispatch socket-stats splice-auto splice-request splice-response srvtcpka tcp-smart-accept tcp-smart-connect tcpka
-    tcplog`,
+    tcplog use-small-buffers`,
 });
 
 /** The word after `timeout`. Those of the client's side do not affect balancing. */

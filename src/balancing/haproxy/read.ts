@@ -6,7 +6,7 @@ import { isConnectFailure, type Pool } from '#balancing/pool.ts';
 import { isProxySetting, readDirective } from './directives.ts';
 import { GLOBAL_FAMILIES, GLOBALS, OTHER_SECTIONS } from './keywords.ts';
 import { isStatic } from './pick.ts';
-import { lineageOf, list, listedFor, openSection, type Listed, type Section } from './section.ts';
+import { lineageOf, list, listedFor, openSection, type Listed, type Section, type ServerDraft } from './section.ts';
 import { checkName, numberServers } from './servers.ts';
 import { parseStatements, textOf, type Statement } from './syntax.ts';
 
@@ -20,6 +20,8 @@ interface File {
   readonly warnings: Notice[];
   /** The lines there that the lab does not know. They may have been meant for any pool. */
   readonly unread: Notice[];
+  /** The `healthcheck` sections, in the order of the file. */
+  readonly healthchecks: { readonly name: string; kind?: Pool['checkKind'] }[];
 }
 
 function openProxy(file: File, statement: Statement): Section {
@@ -50,10 +52,12 @@ function openProxy(file: File, statement: Statement): Section {
   return section;
 }
 
-/** Other sections are skipped, except for the global limits. */
+/** Other sections are skipped, except for the global limits and the types of health checks. */
 function readOther(file: File, kind: string, statement: Statement): void {
   const { line, words } = statement;
   const keyword = words[0]!;
+  if (kind === 'healthcheck' && keyword === 'type')
+    file.healthchecks.at(-1)!.kind = words[1] === 'tcp-check' ? 'connect' : 'http';
   if (kind !== 'global') {
     const header = suggestion(keyword, ['defaults', 'frontend', 'backend', 'listen']);
     if (header !== null)
@@ -68,7 +72,14 @@ function readOther(file: File, kind: string, statement: Statement): void {
 }
 
 function readSections(statements: readonly Statement[]): File {
-  const file: File = { sections: new Map(), lastDefaults: null, global: null, warnings: [], unread: [] };
+  const file: File = {
+    sections: new Map(),
+    lastDefaults: null,
+    global: null,
+    warnings: [],
+    unread: [],
+    healthchecks: [],
+  };
   let current: Section | string | null = null;
   let servers = 0;
   for (const statement of statements) {
@@ -78,6 +89,7 @@ function readSections(statements: readonly Statement[]): File {
       if (/^(?:defaults|frontend|backend|listen)$/.test(keyword)) current = openProxy(file, statement);
       else if (OTHER_SECTIONS.has(keyword)) {
         current = keyword;
+        if (keyword === 'healthcheck') file.healthchecks.push({ name: words[1] ?? '' });
         if (keyword === 'global') file.global ??= openSection(keyword, '', line, null);
       } else if (typeof current === 'string') readOther(file, current, statement);
       else {
@@ -188,14 +200,33 @@ function dropHttpFeatures(section: Section): void {
   section.cookie = null;
 }
 
-function poolOf(section: Section): Pool {
+/** A server's `healthcheck` section replaces the backend's check, but the lab has one kind of check per pool. */
+function checkKindOf({ healthchecks }: File, { pool, servers, warnings }: Section): Pool['checkKind'] {
+  const kindOf = (server: ServerDraft): Pool['checkKind'] =>
+    healthchecks.find(({ name }) => name === server.healthcheck)?.kind ?? pool.checkKind;
+  const [first, ...others] = servers.filter(({ check }) => check);
+  if (first === undefined) return pool.checkKind;
+  const other = others.find((server) => kindOf(server) !== kindOf(first));
+  if (other !== undefined)
+    warnings.push(notice(other.line, `server ${other.name}`, (s) => s.warnings.mixedChecks(first.name)));
+  return kindOf(first);
+}
+
+function warnOfDefaults(section: Section): void {
+  const { kind, name, line, mode, statesAbort, warnings } = section;
+  if (!lineageOf(section).some(({ topics }) => topics.has('balance')))
+    warnings.push(notice(line, `${kind} ${name}`, (s) => s.warnings.defaultAlgorithm, 'algorithm'));
+  if (mode === 'http' && !statesAbort)
+    warnings.push(notice(line, `${kind} ${name}`, (s) => s.warnings.defaultAbort, 'abortOnClose'));
+}
+
+function poolOf(file: File, section: Section): Pool {
   const { pool, balance, servers, warnings } = section;
   if (section.mode === 'tcp') dropHttpFeatures(section);
   if (section.closingOption?.endsWith('close') === true) pool.keepAlive = false;
   const unreachable = servers.find(({ check, hasCheckPort }) => check && !hasCheckPort && !section.checkConnects);
   if (unreachable !== undefined) refuse(unreachable.line, (s) => s.wrong.needsPort(unreachable.address));
-  if (!lineageOf(section).some(({ topics }) => topics.has('balance')))
-    warnings.push(notice(section.line, `${section.kind} ${section.name}`, (s) => s.warnings.defaultAlgorithm));
+  warnOfDefaults(section);
   if (balance !== null && section.mode === 'tcp' && /^(?:uri|url_param|hdr\(.*)$/.test(balance.words[1] ?? '')) {
     warnings.push(notice(balance.line, textOf(balance), (s) => s.warnings.needsHttp));
     pool.algorithm = 'round-robin';
@@ -212,9 +243,12 @@ function poolOf(section: Section): Pool {
   numberServers(servers);
   return {
     ...pool,
+    checkKind: checkKindOf(file, section),
     sticky: stickinessOf(section),
     queueTimeoutMs: pool.queueTimeoutMs || pool.connectTimeoutMs,
-    servers: servers.map(({ line: _line, cookie: _cookie, hasCheckPort: _port, ...server }) => server),
+    servers: servers.map(
+      ({ line: _line, cookie: _cookie, hasCheckPort: _port, healthcheck: _check, ...server }) => server,
+    ),
   };
 }
 
@@ -260,7 +294,7 @@ export function readHaproxy(lines: readonly string[]): ParsedPool[] {
     const own = routes.get(section) ?? [];
     const frontends = [...new Set(own.map(({ frontend }) => frontend))];
     if (!section.topics.has('mode')) section.mode ??= assumedMode(file, frontends);
-    const pool = poolOf(section);
+    const pool = poolOf(file, section);
     if (pool.servers.length === 0) section.warnings.push(notice(line, `${kind} ${name}`, (s) => s.warnings.noServers));
     const notModelled = (): Notice[] => {
       const around = [section, ...frontends, ...(file.global === null ? [] : [file.global])];

@@ -8,7 +8,13 @@ import { textOf, type Statement } from './syntax.ts';
 export type Reason = keyof typeof en.notModelled;
 
 /** A server with the parameters that only the parser needs. */
-export type ServerDraft = Draft<PoolServer> & { line: number; cookie: string | null; hasCheckPort: boolean };
+export type ServerDraft = Draft<PoolServer> & {
+  line: number;
+  cookie: string | null;
+  hasCheckPort: boolean;
+  /** The name of its `healthcheck` section. */
+  healthcheck?: string;
+};
 
 /** What a section takes over from its `defaults`. */
 interface Inherited {
@@ -25,6 +31,8 @@ interface Inherited {
   closingOption: string | null;
   /** True if a check connects to a port of its own. */
   checkConnects: boolean;
+  /** False if `option abortonclose` is left to the default, which depends on the version. */
+  statesAbort: boolean;
 }
 
 export interface Listed extends Notice {
@@ -61,6 +69,7 @@ export function openSection(kind: string, name: string, line: number, defaults: 
     retryOn: null,
     closingOption: null,
     checkConnects: false,
+    statesAbort: false,
   };
   return {
     ...inherited,

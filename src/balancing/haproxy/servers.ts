@@ -41,6 +41,9 @@ function readParameter(value: string, origin: Origin): Partial<ServerDraft> {
       return { down: keyword === 'disabled' };
     case 'cookie':
       return { cookie: value };
+    // The section may name a port of its own.
+    case 'healthcheck':
+      return { healthcheck: value, hasCheckPort: true };
     default:
       return keyword === 'port' || keyword === 'addr' ? { hasCheckPort: true } : {};
   }

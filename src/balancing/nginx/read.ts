@@ -154,8 +154,21 @@ function finish(found: Found, { name, line, scope, upstream }: Declared): Parsed
     method,
     pool,
     notModelled,
-    warnings: inFileOrder([...warnings, ...upstream.warnings, ...(reuseFor(first)?.warnings ?? [])]),
+    warnings: inFileOrder([
+      ...warnings,
+      ...defaultReuseWarning({ name, line, scope, upstream }, first),
+      ...upstream.warnings,
+      ...(reuseFor(first)?.warnings ?? []),
+    ]),
   };
+}
+
+/** From 1.29.7 on, an HTTP upstream without `keepalive` has `keepalive 32 local`. */
+function defaultReuseWarning({ name, line, scope, upstream }: Declared, use: Use | undefined): Notice[] {
+  if (upstream.keepalive !== null || scope.isStream) return [];
+  const implied: Directive = { name: 'keepalive', args: ['32', 'local'], line, argLines: [], block: null };
+  const { isPossible } = reuseIn(use?.scope ?? scope, use?.module ?? 'proxy', implied);
+  return isPossible ? [notice(line, `upstream ${name}`, (s) => s.warnings.defaultReuse, 'keepAlive')] : [];
 }
 
 function unusedWarning({ uses }: Found, name: string, line: number): Notice[] {

@@ -35,7 +35,9 @@ const POSSIBLE: Reuse = { isPossible: true, warnings: [] };
 export function reuseIn(scope: Scope, module: string, keepalive: Directive): Reuse {
   const prevented = (by: Directive, why: Obstacle): Reuse => ({
     isPossible: false,
-    warnings: [notice(by.line, textOf(by), (s) => s.warnings[why])],
+    warnings: [
+      notice(by.line, textOf(by), (s) => s.warnings[why], why === 'reuseNeedsHeaders' ? 'keepAlive' : undefined),
+    ],
   });
   if (module === 'uwsgi' || module === 'scgi') return prevented(keepalive, 'noReuse');
   if (module === 'fastcgi')

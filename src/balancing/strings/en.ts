@@ -100,7 +100,13 @@ export const en = {
     readAs: (text: string, value: string) => `HAProxy reads ${q(text)} as ${value}.`,
     ignoredInFrontend: 'HAProxy ignores this in a frontend. Move it to the backend.',
     defaultAlgorithm:
-      'There is no “balance” line, so the lab uses roundrobin. From version 3.3 on, HAProxy’s default is random.',
+      'There is no “balance” line, so the lab uses roundrobin. From version 3.3 on, HAProxy’s default is random; for that, set algorithm=two-choices.',
+    defaultAbort:
+      'There is no “option abortonclose”, so the lab keeps requests whose clients have left. From version 3.3 on, HAProxy drops them by default; for that, set abortOnClose=true.',
+    defaultReuse:
+      'There is no “keepalive”, so the lab reuses no connections. From version 1.29.7 on, nginx reuses them by default; for that, set keepAlive=on and idleConnections=32.',
+    mixedChecks: (first: string) =>
+      `The lab has one kind of health check per pool, and checks this server as it does ${q(first)}.`,
     needsHttp: 'This algorithm needs “mode http”. In TCP mode HAProxy falls back to round robin.',
     staticSlowStart: 'HAProxy ignores “slowstart” with this algorithm, because its weights are fixed.',
     noCookieValues: 'No server has a “cookie” value, so sessions are not sticky.',

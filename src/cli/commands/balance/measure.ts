@@ -1,7 +1,7 @@
 /** Puts a pool from a configuration file under load, or the subject's own settings if there is no file. */
 import type { Notice } from '#balancing/config/parsed.ts';
-import { balancerSettings } from '#balancing/settings.ts';
-import { singleArgument } from '#cli/arguments.ts';
+import { balancerSettings, POOL_SETTINGS } from '#balancing/settings.ts';
+import { settingsIn, singleArgument } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import type { MeasureFlags } from '#cli/measure/flags.ts';
 import { runMeasurement } from '#cli/measure/run.ts';
@@ -26,10 +26,9 @@ export function measureBalancer(
   const settings = readText(() => balancerSettings(chosen.pool), path);
   const describe = (notices: readonly Notice[], phrase: typeof strings.remark): string[] =>
     notices.map(({ line, directive, reason }) => phrase(line, directive, reason[LANGUAGE]));
-  const remarks = [
-    ...describe(chosen.notModelled(), strings.notModelledRemark),
-    ...describe(chosen.warnings, strings.remark),
-  ];
+  const typed = settingsIn(POOL_SETTINGS, flags.set);
+  const warnings = chosen.warnings.filter(({ setting }) => setting === undefined || !(setting in typed));
+  const remarks = [...describe(chosen.notModelled(), strings.notModelledRemark), ...describe(warnings, strings.remark)];
   const names = Object.fromEntries(chosen.pool.servers.map(({ name }, index) => [`s${index + 1}`, name]));
   return runMeasurement({ protocol, settings, remarks, names }, flags, context);
 }

@@ -84,7 +84,13 @@ export const table = translate<typeof balancingStrings>('balancing', {
     methodRedefined: (line) => zh`这条指令会覆盖第 ${line} 行的负载均衡方法。`,
     readAs: (text, value) => zh`HAProxy 会把${q(text)}解析为 ${value}。`,
     ignoredInFrontend: '写在 frontend 中时，HAProxy 会忽略这一项。请把它移到 backend 中。',
-    defaultAlgorithm: '配置中没有“balance”指令，所以实验室使用 roundrobin。从 3.3 版起，HAProxy 的默认算法是 random。',
+    defaultAlgorithm:
+      '配置中没有“balance”指令，所以实验室使用 roundrobin。从 3.3 版起，HAProxy 的默认算法是 random；要模拟新版本，请设置 algorithm=two-choices。',
+    defaultAbort:
+      '没有“option abortonclose”，所以客户端离开后，实验室仍会保留其请求。从 3.3 版起，HAProxy 默认丢弃这些请求；要模拟新版本，请设置 abortOnClose=true。',
+    defaultReuse:
+      '没有“keepalive”，所以实验室不复用连接。从 1.29.7 版起，nginx 默认复用连接；要模拟新版本，请设置 keepAlive=on 和 idleConnections=32。',
+    mixedChecks: (first) => `实验室的每个节点池只有一种健康检查，所以按“${first}”的方式检查此节点。`,
     needsHttp: '这个算法需要“mode http”。在 TCP 模式下，HAProxy 会退回到轮询。',
     staticSlowStart: '这个算法的权重是固定的，所以 HAProxy 会忽略“slowstart”。',
     noCookieValues: '所有节点都没有设置“cookie”值，所以会话保持不会生效。',
