@@ -17,6 +17,7 @@ import { readRingSize } from '#placement/read-positions.ts';
 import type { ReplicaSeparation } from '#placement/replicas.ts';
 import { givenRing } from '#placement/schemes/given-ring.ts';
 import { kafka } from '#placement/schemes/kafka.ts';
+import { redis, redisSlot } from '#placement/schemes/redis.ts';
 import { SCHEMES, schemeNamed } from '#placement/schemes/schemes.ts';
 import { assumptionsText, errorText } from '#placement/strings/strings.ts';
 import { BadInput } from './bad-input.ts';
@@ -99,6 +100,7 @@ export function resultOf(
     assumes: assumptionsText(listAssumptions(placement, replicas ?? 1, null), LANGUAGE),
     owners: byKey((i) => (owners[i]! < 0 ? null : name(owners[i]!))),
     ...(scheme === kafka && { partitions: byKey((i) => placement.position(keys[i]!)) }),
+    ...(scheme === redis && { slots: byKey((i) => redisSlot(keys[i]!)) }),
     ...(replicas !== null && {
       replicas: byKey((i) => liveHolderNames(copies, i)),
       copies: { loads: byNode(stored.loads), maxOverMean: stored.maxOverMean },

@@ -49,6 +49,7 @@ export const fuzzEnglish = {
     someMissing: 'not every shard has a report',
     withViolation: (why: string, property: string, seed: number) =>
       `${why} (it reports a violation of ${property} with seed ${seed})`,
+    empty: 'this file is empty; its job may have failed, or may still be running',
     noDocument: 'this is not a JSON report from consensus-lab fuzz',
     whole: 'this is not a shard report; run consensus-lab fuzz with --shard to create one',
     otherProtocol: (its: string, wanted: string) => `this report is for ${its}, but the others are for ${wanted}`,

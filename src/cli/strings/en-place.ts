@@ -31,6 +31,7 @@ export const placeEnglish = {
   owns: (load: string) => `owns ${load}`,
   stores: (load: string) => `stores ${load}`,
   partition: (partition: number) => `partition ${partition}`,
+  slot: (slot: number) => `slot ${slot}`,
   lost: ({ someCopy, majority, everyCopy }: Loss, keys: number) =>
     `Of ${count(keys, 'key')}, ${someCopy} lost a copy, ${majority} lost their majority, and ${everyCopy} lost every copy. A failure moves no data.`,
   bothMeasures: (copies: number, owners: string) => `stored copies: max/mean ${copies.toFixed(3)}\nowners: ${owners}`,
@@ -81,6 +82,7 @@ export const placeHelpEnglish = {
     settings: 'all settings of the scheme',
     owners: 'the owner of each key, as in {"key-1": "a"}; null if no running node stores it',
     partitions: 'for kafka: the partition of each key',
+    slots: 'for redis: the hash slot of each key',
     replicas:
       'with --replicas: the nodes that store each key, starting with the owner; the list is shorter if too few nodes are up',
     copies: 'with --replicas: loads and maxOverMean as below, but counting every copy on a running node',

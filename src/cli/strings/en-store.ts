@@ -140,7 +140,6 @@ export const storeEnglish = {
     tooMany: (count: number, runs: number) =>
       `--shard: cannot split ${groupedQuantity(runs, 'run')} into ${count} parts`,
     noFiles: '--merge needs the files that were written with --shard',
-    empty: 'this file is empty; its job may have failed',
     notAPart: 'this is not the output of consensus-lab store --shard',
     damaged: 'this part is incomplete or has been edited; measure it again',
     otherVersion: 'this part was written by a different version of the lab; measure and merge with the same version',

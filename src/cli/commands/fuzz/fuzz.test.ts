@@ -144,6 +144,7 @@ test('a merge fails and names missing shards, duplicate shards and unrelated fil
     'split.json': changed({ shard: { index: 4, count: 5, all: { from: 1, last: 8 } } }),
     'whole.json': changed({ shard: null }),
     'cut.json': files['4.json']!.slice(0, 99),
+    'empty.json': '',
   });
   expect([code, document.runs]).toEqual([2, 4]);
   expect(document.shards).toMatchObject({ count: 4, missing: [3, 4], doubled: [2] });
@@ -151,6 +152,7 @@ test('a merge fails and names missing shards, duplicate shards and unrelated fil
     'consensus-lab fuzz: 2 of 4 shards are missing: 3, 4',
     'consensus-lab fuzz: cut.json: this is not a JSON report from consensus-lab fuzz',
     'consensus-lab fuzz: duplicate shards, each counted once: 2',
+    'consensus-lab fuzz: empty.json: this file is empty; its job may have failed, or may still be running',
     'consensus-lab fuzz: raft.json: this report is for raft, but the others are for paxos',
     'consensus-lab fuzz: rules.json: in this report back-off is off, but in the others all rules are on',
     'consensus-lab fuzz: split.json: the seeds were split differently: this is shard 4/5, but the others are from a split into 4',

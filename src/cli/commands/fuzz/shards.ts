@@ -104,7 +104,7 @@ function withViolation(why: string, { violation }: FuzzDocument): string {
 function documentIn(context: Context, file: string): ShardDocument | string {
   let text: string;
   try {
-    text = textOf(context, file);
+    text = reportIn(context, file);
   } catch (error) {
     if (error instanceof BadInput) return error.message.replace(`${file}: `, '');
     throw error;
@@ -114,6 +114,13 @@ function documentIn(context: Context, file: string): ShardDocument | string {
   // Older releases skipped a seed after two failures, and went on to report a pass.
   const { shard, failures, error = failures[1] ?? null } = output;
   return shard === null ? withViolation(strings.whole, output) : { ...output, shard, error };
+}
+
+/** Reads what a job has written. A job writes only when it ends, so the file may be empty. */
+export function reportIn(context: Context, file: string): string {
+  const text = textOf(context, file);
+  if (text.trim() === '') throw new BadInput(`${file}: ${strings.empty}`);
+  return text;
 }
 
 export function parsedJson(text: string): unknown {

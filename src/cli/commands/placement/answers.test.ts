@@ -51,6 +51,14 @@ test('the copies that a join moves on a ring are those that the new node stores'
   expect((await move('ring --from a,b,c --to a,b,c,d --replicas 2')).copiesShare).toBe(copies!.loads['d']! / 1200);
 });
 
+test('Redis’s answer has the slot of each key', async () => {
+  const files = { 'keys.txt': 'a\nb\nname\n' };
+  const line = 'place redis --nodes x,y,z --keys keys.txt';
+  const { slots } = JSON.parse((await commandLine(`${line} --json`, { files })).out);
+  expect(slots).toEqual({ a: 15_495, b: 3_300, name: 5_798 });
+  expect((await commandLine(line, { files })).out).toMatch(/\nname +slot 5798 +y\n/);
+});
+
 test('Kafka’s answer has the partition, and a move states that it assumes a reassignment', async () => {
   expect((await place('kafka --nodes a,b --set partitions=12')).partitions!['user:1']).toBe(2);
   expect((await call('place kafka --nodes a,b --set partitions=12')).out).toMatch(/\nuser:1 +partition 2 +a\n/);

@@ -117,7 +117,8 @@ function pointsOf(placement: Placement): Points {
 
 /** The text report: the first keys, the load of every node, and the measures. */
 function report(document: PlaceDocument, count: number, exercise: Exercise | null): string {
-  const { scheme, settings, assumes, owners, partitions, replicas, copies, lost, points, measures, loads } = document;
+  const { scheme, settings, assumes, owners, partitions, slots, replicas, copies, lost, points, measures, loads } =
+    document;
   const keys = Object.keys(owners);
   const { name, text } = placementStrings[LANGUAGE].schemes[scheme]!;
   const chosen = Object.entries(settings).map(([key, value]) => `${key}=${String(value)}`);
@@ -126,6 +127,7 @@ function report(document: PlaceDocument, count: number, exercise: Exercise | nul
     printableKey(key),
     ...(hasNamedKeys ? [strings.at(exercise.keys.get(key)!)] : []),
     ...(partitions ? [strings.partition(partitions[key]!)] : []),
+    ...(slots ? [strings.slot(slots[key]!)] : []),
     owners[key] === null ? strings.nobody : (replicas?.[key] ?? [owners[key]]).join(' '),
   ];
   const load = (held: number): string => strings.load(held, held / Math.max(1, count));

@@ -3,8 +3,7 @@ import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import { canonical } from '#base/fingerprint.ts';
 import { BadInput, EXIT, type Context } from '#cli/command.ts';
-import { parsedJson, parseShard } from '#cli/commands/fuzz/shards.ts';
-import { textOf } from '#cli/input.ts';
+import { parsedJson, reportIn, parseShard } from '#cli/commands/fuzz/shards.ts';
 import { storeEnglish } from '#cli/strings/en-store.ts';
 import { checklistSetups } from '#library/checklist.ts';
 import { measureSetup, setupFor, type MeasuredRun, type MeasuredSetup } from '#library/measure.ts';
@@ -88,8 +87,7 @@ export async function printPart(
 }
 
 function readPart(context: Context, file: string): Part {
-  const text = textOf(context, file);
-  if (text.trim() === '') throw new BadInput(`${file}: ${strings.empty}`);
+  const text = reportIn(context, file);
   const { success, output } = v.safeParse(PartFile, parsedJson(text));
   if (!success) throw new BadInput(`${file}: ${text.includes('"storePart"') ? strings.damaged : strings.notAPart}`);
   if (hashOf(output.storePart ?? null) !== output.hash) throw new BadInput(`${file}: ${strings.damaged}`);
