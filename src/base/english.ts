@@ -43,6 +43,11 @@ export function roughDuration(millis: number): string {
   return millis < 1_000 ? `${millis} ms` : `${Math.round(millis / 100) / 10} s`;
 }
 
+/** '1500 ms' or '15 s'. */
+export function exactDuration(millis: number): string {
+  return millis > 0 && millis % 1_000 === 0 ? `${millis / 1_000} s` : `${millis} ms`;
+}
+
 export function capitalise(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -1,10 +1,16 @@
 /** Warnings about failures for which the protocol is not to blame. */
 import { diagnosisStrings } from '#app/play/diagnosis/strings/en.ts';
+import {
+  describeDefaultTimeouts,
+  describeLimitedSettings,
+  describeUnusedSettings,
+} from '#app/play/diagnosis/overridden-settings.ts';
 import { findUnworkableSettings } from '#app/play/diagnosis/unworkable-settings.ts';
 import { planWarningStrings } from '#app/play/plan-warnings/strings/en.ts';
 import { encodeLink } from '#app/share/codec.ts';
 import type { Shared } from '#app/share/shared.ts';
 import { rehearsePlan } from '#checks/rehearse-plan.ts';
+import type { Timeout } from '#checks/timeouts.ts';
 import { planWarningsOf } from '#library/plan-warnings.ts';
 import type { RunRecord } from '#library/record.ts';
 import { relevantCorrections } from '#model/network-corrections.ts';
@@ -21,6 +27,26 @@ const strings = diagnosisStrings[LANGUAGE];
 
 export function warnOfUnworkableSettings(context: Context, plugin: ProtocolPlugin, scenario: Scenario): void {
   for (const problem of findUnworkableSettings(plugin, scenario)) context.warn(strings.unworkable(problem));
+  for (const warning of describeLimitedSettings(plugin, scenario, LANGUAGE)) context.warn(warning);
+}
+
+/** Without `typed`, it examines all the changed settings. */
+export function warnOfUnusedSettings(
+  context: Context,
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  typed?: readonly string[],
+): void {
+  for (const warning of describeUnusedSettings(plugin, scenario, LANGUAGE, typed)) context.warn(warning);
+}
+
+export function warnOfTimeouts(
+  context: Context,
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  timeouts: readonly Timeout[],
+): void {
+  for (const warning of describeDefaultTimeouts(plugin, scenario, LANGUAGE, timeouts)) context.warn(warning);
 }
 
 export function warnOfPlan(context: Context, plugin: ProtocolPlugin, scenario: Scenario): void {

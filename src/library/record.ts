@@ -21,6 +21,7 @@ import { propertyResults, type PropertyResult } from '#checks/property-states.ts
 import { checkSilence } from '#checks/silence.ts';
 import { lostValue, lostWrites, NO_WRITES, withObservedLosses, written, type Writes } from '#checks/lost-writes.ts';
 import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
+import { TimeoutLog, type Timeout } from '#checks/timeouts.ts';
 import { checkingIsolation } from '#checks/transactions/run.ts';
 import { pluginFor, type Measurements, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Property } from '#model/property.ts';
@@ -60,6 +61,7 @@ export class RunRecord {
   private readonly times: Millis[] = [];
   private last: Moment | null = null;
   private readonly clients: Clients | null;
+  private readonly timeoutLog: TimeoutLog;
   private failure: Verdict | null = null;
   /** The first event in which the lab's limit on messages in flight dropped one. */
   overflow: Moment | null = null;
@@ -74,11 +76,13 @@ export class RunRecord {
     this.until = until;
     this.checkState = initialCheckState(plugin, scenario);
     this.clients = Clients.of(plugin, scenario);
+    this.timeoutLog = new TimeoutLog(plugin.protocol, scenario);
     this.untried = plugin.properties.filter(({ kind }) => kind === 'always');
   }
 
   add(moment: Moment): void {
     this.clients?.see(moment);
+    this.timeoutLog.add(moment);
     if (this.last !== null) {
       const before = this.checkState;
       this.checkState = checkMoment(this.plugin, before, moment, this.last.world);
@@ -128,6 +132,10 @@ export class RunRecord {
     const text = plugin.epochKey?.(epoch) ?? plugin.strings[LANGUAGE].epochText(epoch);
     const key = shard === null ? text : `${shard}/${text}`;
     if (!this.leaders.has(key)) this.leaders.set(key, { epoch, node });
+  }
+
+  get timeouts(): readonly Timeout[] {
+    return this.timeoutLog.timeouts;
   }
 
   /** The latest world. At least one moment must have been added. */

@@ -14,7 +14,7 @@ import type { LivePicture } from './live-picture.ts';
 import type { LoadForm } from './load-form.ts';
 import type { Measurable } from './load.ts';
 import type { Assumption, Observer, Property, Rule } from './property.ts';
-import type { NodeId, OpId, Outcome, Plain, Protocol, RuleId } from './protocol.ts';
+import type { Env, NodeId, OpId, Outcome, Plain, Protocol, RuleId } from './protocol.ts';
 import type { GlossaryEntry, ProtocolStrings } from './protocol-strings.ts';
 import type { Questioner } from './question.ts';
 import type { RandomTests } from './random-test.ts';
@@ -28,7 +28,7 @@ import type { Scenario, Trace } from './trace.ts';
 import type { View } from './view.ts';
 import type { Moment, NodeRecord, Packet, World } from './world.ts';
 import type { StartModel } from './start.ts';
-import type { UnworkableSetting } from './unworkable-settings.ts';
+import type { SettingConditions, UnworkableSetting, ValueInForce } from './unworkable-settings.ts';
 
 export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly protocol: Protocol<S, M, D>;
@@ -73,6 +73,10 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly keysAtRiskOfRepeat?: (packet: Packet, world: World) => readonly string[];
   /** Finds settings with which the cluster cannot serve. The scenario has all its settings, which may be invalid. */
   readonly unworkableSettings?: (scenario: Scenario) => readonly UnworkableSetting[];
+  /** For the settings that have an effect only together with others. A subject with `presets` says that there. */
+  readonly settingConditions?: SettingConditions;
+  /** For the settings that others limit. Unlike `unworkableSettings`, this never excuses a failure in a random test. */
+  readonly valuesInForce?: (env: Env) => readonly ValueInForce[];
   readonly rules: readonly Rule[];
   readonly spec: Spec | null;
   readonly commands: CommandLanguage;

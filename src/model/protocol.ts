@@ -111,6 +111,8 @@ export type Setting = {
   readonly overriddenBy?: string;
   /** For a timeout: nothing succeeds unless a reply can arrive within this multiple of its value. */
   readonly replyWithin?: number;
+  /** For a timeout that can end an operation: the step in which it does so. Conclusions then name the setting. */
+  readonly expiry?: Expiry;
   /** Values that only the real product has, each with the nearest value that the lab has. Typing one gives a warning. */
   readonly nearest?: { readonly [value: string]: Plain };
 } & (
@@ -135,6 +137,18 @@ export type Setting = {
     }
   | { readonly kind: 'text'; readonly value: string }
 );
+
+/**
+ * Describes a step by all of these. A server's step must also have a note whose parameter `op`, `tid` or `client` identifies
+ * the operation. A client's step must end the operation, either with a reply or with that note.
+ */
+export interface Expiry {
+  /** The kind of timer that fires. */
+  readonly timer?: string;
+  readonly note?: string;
+  /** Parameters that the note must have. */
+  readonly with?: Params;
+}
 
 /** What to use instead of a real option: the nearest setting, a command that does its job, or nothing. */
 export type Substitute<K extends string = string> = K | { readonly command: string } | null;

@@ -9,6 +9,17 @@ export type UnworkableSetting = { readonly setting: string } & (
   | { readonly kind: 'timeout'; readonly wait: Millis; readonly roundTrip: Millis }
 );
 
+/** By a setting's key, whether it has an effect together with the other settings. */
+export type SettingConditions = { readonly [key: string]: (config: Scenario['config']) => boolean };
+
+/** The value that the servers use for a setting. It may differ from the one that was asked for. */
+export interface ValueInForce {
+  readonly key: string;
+  readonly value: number;
+  /** The value of another setting with which they would use the one that was asked for, or null if there are too few servers. */
+  readonly needs: readonly [key: string, value: number] | null;
+}
+
 /** Reports the setting if the longest `wait` that it allows is over before any server can have replied to another. */
 export function checkTimeout(
   { servers, network }: Scenario,

@@ -86,7 +86,7 @@ export const settings = listing({
   name: 'settings',
   about: 'Lists the settings that you can change with --set.',
   items: ({ protocol, strings: { [LANGUAGE]: said } }) =>
-    protocol.settings.map(({ later, replyWithin: _, ...setting }) => ({
+    protocol.settings.map(({ later, replyWithin: _, expiry: __, ...setting }) => ({
       ...setting,
       ...(later !== undefined && later.since <= LAST_LISTED_FORMAT && { later }),
       title: said.settings[setting.key]?.title ?? '',

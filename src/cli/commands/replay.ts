@@ -13,7 +13,7 @@ import { printReport } from '#cli/document.ts';
 import { openRun, warnOfOldFormat } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { checkPageFlags, PAGE_FLAGS } from '#cli/web-page-flags.ts';
-import { warnOfLabBug, warnOfUnworkableSettings } from '#cli/diagnosis.ts';
+import { warnOfLabBug, warnOfTimeouts, warnOfUnworkableSettings } from '#cli/diagnosis.ts';
 import { ROUNDS_FLAG } from './run.ts';
 
 export const replay = defineCommand({
@@ -40,6 +40,7 @@ export const replay = defineCommand({
     const isOther = loadError?.kind === 'differs' || loadError?.kind === 'ended-early';
     if (loadError !== null && !isOther) throw badInputOf(loadError);
     const same = { ...shared, trace, checksum: signature(record.world) };
+    warnOfTimeouts(context, plugin, scenario, record.timeouts);
     await warnOfLabBug(context, plugin, same, record);
     const link = `#${(await encodeLink(plugin, same)).fragment}`;
     if (flags.html !== undefined) {

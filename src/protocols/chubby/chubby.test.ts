@@ -37,7 +37,7 @@ test('a cell has five replicas, and its times are a tenth of the paper’s', () 
   const { cluster } = run('lease-from-arrival').observed;
   expect(cluster.servers).toHaveLength(5 + 1);
   expect(cluster.config).toMatchObject({ sessionLease: 1_200, grace: 4_500 });
-  expect(chubby.protocol.settings.find(({ key }) => key === 'lockDelay')).toMatchObject({ max: 6_000 });
+  expect(chubby.protocol.settings.find(({ key }) => key === 'lockDelay')).toMatchObject({ max: 60_000 });
 });
 
 test.each([1, 2, 3, 9])('a lock is granted with %i servers', (count) => {

@@ -13,6 +13,7 @@ import { commandText } from './node/store.ts';
 import { etcdCommands } from './text/commands.ts';
 import { etcdReport, etcdView } from './view/view.ts';
 import { etcdStrings } from './strings/en.ts';
+import { valuesInForce } from './verify/settings.ts';
 
 export default lockPlugin({
   protocol: etcdLock,
@@ -20,6 +21,7 @@ export default lockPlugin({
   checker: etcdChecker,
   properties: ETCD_PROPERTIES,
   rules: ETCD_RULES,
+  valuesInForce,
   notes: ETCD_NOTES,
   timers: ETCD_TIMERS,
   scenarios: ETCD_SCENARIOS,

@@ -19,6 +19,7 @@ import { paxosReport, paxosView } from './view/view.ts';
 import { paxosStrings } from './strings/en.ts';
 import { possibleStart } from '#protocols/shared/kit/verify/start.ts';
 import { findContradiction } from './start/contradiction.ts';
+import { settingConditions, valuesInForce } from './verify/settings.ts';
 
 export default definePlugin({
   protocol: paxos,
@@ -28,6 +29,8 @@ export default definePlugin({
     ...clientNotes(note('§2.1'), { 'client-follows': note('§2.4'), 'client-pauses': note('§2.4') }),
   },
   observer: paxosObserver,
+  settingConditions,
+  valuesInForce,
   olderChecks: { partsOf: ({ name }) => (name === 'DecidedInTime' ? { check: olderDecidedInTime } : {}) },
   properties: PAXOS_PROPERTIES,
   rules: PAXOS_RULES,

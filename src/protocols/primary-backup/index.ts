@@ -17,7 +17,7 @@ import { observer } from './verify/observer.ts';
 import { guaranteeOf, PRIMARY_BACKUP_PROPERTIES, SAME_OPTIONS } from './verify/properties.ts';
 import { PRIMARY_BACKUP_RULES } from './verify/rules.ts';
 import { primaryBackupSearch } from './verify/search.ts';
-import { unworkableSettings } from './verify/settings.ts';
+import { unworkableSettings, valuesInForce } from './verify/settings.ts';
 import { primaryBackupActions } from './view/actions.ts';
 import { primaryBackupReport, primaryBackupView } from './view/view.ts';
 import { olderChecks } from './verify/older-checks.ts';
@@ -28,6 +28,7 @@ export default definePlugin({
   presets: { setting: PRESET_SETTING, settingsFor },
   notes: { ...SERVER_NOTES, ...CLIENT_NOTES, ...clientNotes({ source: SOURCES.standby, rule: null }) },
   unworkableSettings,
+  valuesInForce,
   observer,
   properties: PRIMARY_BACKUP_PROPERTIES,
   olderChecks,

@@ -9,12 +9,15 @@ import { ROW_TIMERS } from './node/state.ts';
 import { rowLock } from './row-lock.ts';
 import { rowReport, rowView } from './view/view.ts';
 import { rowStrings } from './strings/en.ts';
+import { settingConditions, valuesInForce } from './verify/settings.ts';
 
 export default lockPlugin({
   protocol: rowLock,
   checker: rowChecker,
   properties: [],
   rules: ROW_RULES,
+  settingConditions,
+  valuesInForce,
   notes: ROW_NOTES,
   timers: ROW_TIMERS,
   guarantee: rowGuarantee,

@@ -19,12 +19,14 @@ import { SHARDED_TIMERS } from './node/state.ts';
 import { shardedView } from './view/view.ts';
 import { shardedStrings } from './strings/en.ts';
 import { olderChecks } from './verify/older-checks.ts';
+import { valuesInForce } from './verify/settings.ts';
 
 export default definePlugin({
   protocol: sharded,
   ...stringsAndViews(shardedStrings, shardedView),
   notes: SHARDED_NOTES,
   observer: shardedObserver,
+  valuesInForce,
   properties: SHARDED_PROPERTIES,
   olderChecks,
   diskModel: shardedDiskModel,

@@ -30,7 +30,7 @@ import { storeChecks } from './verify/checks.ts';
 import { gaugesOf, STORE_COUNTERS } from './verify/gauges.ts';
 import { LOG_CHECKERS } from './verify/log-checkers.ts';
 import { wrongAnswersIn, type Observed } from './verify/observer.ts';
-import { unworkableSettings } from './verify/settings.ts';
+import { settingConditions, unworkableSettings } from './verify/settings.ts';
 import { storeReport } from './view/report.ts';
 import { storeView } from './view/view.ts';
 
@@ -76,6 +76,7 @@ function pluginWith(replication: Replication): ProtocolPlugin {
     notes: { ...checker.notes, ...LOAD_NOTES, ...notesOfGroup(PROXY_NOTES), ...STORE_NOTES },
     ...storeChecks(checker),
     unworkableSettings,
+    settingConditions,
     commands: storeCommands,
     listsOperations: true,
     report: storeReport,

@@ -16,12 +16,15 @@ import { threePhaseActions } from './view/actions.ts';
 import { threePhaseReport, threePhaseView } from './view/view.ts';
 import { threePhaseStrings } from './strings/en.ts';
 import { olderChecks } from './verify/older-checks.ts';
+import { settingConditions, valuesInForce } from './verify/settings.ts';
 
 export default definePlugin({
   protocol: threePhase,
   ...stringsAndViews(threePhaseStrings, threePhaseView),
   notes: { ...THREE_PHASE_NOTES, ...clientNotes({ source: 'BHG §7.1', rule: null }) },
   observer: threePhaseObserver,
+  settingConditions,
+  valuesInForce,
   properties: THREE_PHASE_PROPERTIES,
   olderChecks,
   rules: THREE_PHASE_RULES,

@@ -40,6 +40,7 @@ export default definePlugin({
       return withOlderPremise(100, 2)({ ...observed, transactions }, before, moment);
     },
   },
+  settingConditions: { acceptors: ({ paxosCommit }) => paxosCommit === true },
   rules: TWO_PHASE_RULES,
   spec: transactionSpec,
   commands: twoPhaseCommands,

@@ -16,12 +16,14 @@ import { zookeeperCommands } from './text/commands.ts';
 import { transactionLabel, zookeeperReport, zookeeperView } from './view/view.ts';
 import { zookeeperStrings } from './strings/en.ts';
 import { zookeeperLock } from './zookeeper-lock.ts';
+import { valuesInForce } from './verify/settings.ts';
 
 export default lockPlugin({
   protocol: zookeeperLock,
   checker: zookeeperChecker,
   properties: ZOOKEEPER_PROPERTIES,
   rules: ZOOKEEPER_RULES,
+  valuesInForce,
   notes: ZOOKEEPER_NOTES,
   timers: [...SERVER_TIMERS, ...CLIENT_TIMERS],
   commands: zookeeperCommands,

@@ -1,5 +1,6 @@
 /** Tells a whole run, for the command line and the library. */
 import { extend, firstBranch, isAttached, type Branch } from '#app/run/branch.ts';
+import { joinSentences } from '#base/prose.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';
 import type { Conclusion } from '#model/conclusion.ts';
@@ -29,15 +30,19 @@ export function replayToBranch(plugin: ProtocolPlugin, trace: Trace): Branch {
   return branch;
 }
 
-/** The ending is found when it is first read, because that simulates thousands of further events. */
-export async function tellBranch(branch: Branch, language: Language): Promise<ToldRun> {
+/**
+ * The ending is found when it is first read, because that simulates thousands of further events. `advice` says how to
+ * get a longer run, if this one stops too early.
+ */
+export async function tellBranch(branch: Branch, language: Language, advice?: string): Promise<ToldRun> {
   const { scenario, moments } = branch;
   const voice = await loadVoice(branch.plugin, scenario, language);
   const reading = new Reading(voice, moments[0]!);
   const rounds = reading.whole(branch);
   const { ending } = voice.strings;
   const conclusions = await loadConclusions(voice, reading);
-  const cutShort: Ending = { name: ending.stopped, text: ending.cutShort(moments.at(-1)!.world.now), isCutShort: true };
+  const text = joinSentences([ending.cutShort(moments.at(-1)!.world.now), ...(advice === undefined ? [] : [advice])]);
+  const cutShort: Ending = { name: ending.stopped, text, isCutShort: true };
   return {
     rounds,
     get ending() {

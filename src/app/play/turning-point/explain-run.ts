@@ -13,9 +13,15 @@ import type { Pause } from './replay.ts';
 
 const noPause: Pause = () => Promise.resolve();
 
-export async function explainRun(plugin: ProtocolPlugin, trace: Trace, language: Language): Promise<ToldRun> {
+/** For `advice`, see `tellBranch`. */
+export async function explainRun(
+  plugin: ProtocolPlugin,
+  trace: Trace,
+  language: Language,
+  advice?: string,
+): Promise<ToldRun> {
   const branch = replayToBranch(plugin, trace);
-  const { rounds, ending } = await tellBranch(branch, language);
+  const { rounds, ending } = await tellBranch(branch, language, advice);
   const run = withPlanAsActions(cutAfter(branch, ending.event));
   if (!mayHaveTurningPoint(run, ending)) return { rounds, ending };
   const reading = new Reading(await loadVoice(branch.plugin, branch.scenario, language), branch.moments[0]!);

@@ -6,8 +6,8 @@ import type { Protection } from '#protocols/shared/locks/node/settings.ts';
 import { stepLimit } from '#protocols/shared/locks/node/step-limits.ts';
 
 export const CONSUL_SETTINGS = [
-  { key: 'ttl', kind: 'number', value: 1_500, min: 1_000, max: 8_640_000, unit: 'ms' },
-  { key: 'lockDelay', kind: 'number', value: 1_500, min: 0, max: 6_000, unit: 'ms' },
+  { key: 'ttl', kind: 'number', value: 1_500, min: 1_000, max: 86_400_000, unit: 'ms' },
+  { key: 'lockDelay', kind: 'number', value: 1_500, min: 0, max: 60_000, unit: 'ms' },
   { key: 'behavior', kind: 'choice', value: 'release', options: ['release', 'delete'] },
   { key: 'nodeCheck', kind: 'switch', value: false },
   { key: 'blockFor', kind: 'number', value: 1_500, min: 100, max: 60_000, unit: 'ms' },

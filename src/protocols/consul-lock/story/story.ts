@@ -22,6 +22,14 @@ export const consulLockRoundTable = lockRoundTable<Notes>((shared, language) => 
     grantor: 'log',
     delayedLocks: ({ own }, { now }) =>
       (own as ConsulObserved).delays.filter(({ to }) => to > now).map(({ lock }) => lock),
+    failsCheck: ({ effects }, client) =>
+      effects.some(
+        (one) =>
+          one.type === 'note' &&
+          one.note === 'session-invalidated' &&
+          one.with['client'] === client &&
+          one.with['why'] === 'failed',
+      ),
     notes: CONSUL_NOTES,
     lines: {
       'key-acquired': { ...step(names.granted), say: (params, { node }) => strings.acquires(node, params) },

@@ -7,7 +7,7 @@ import { ruleOn } from './notes.ts';
 
 export const ETCD_SETTINGS = [
   { key: 'ttl', kind: 'number', value: 1_000, min: 100, max: 60_000, unit: 'ms' },
-  { key: 'checkpointEvery', kind: 'number', value: 0, min: 0, max: 60_000, unit: 'ms' },
+  { key: 'checkpointEvery', kind: 'number', value: 0, min: 0, max: 600_000, unit: 'ms' },
   { key: 'headerTokens', kind: 'text', value: '' },
   FORWARDING,
   { key: 'confirmRevocations', kind: 'switch', value: true, later: { since: 3, before: false } },
@@ -33,8 +33,10 @@ export const electionTimeout = ({ config }: Config) => config['electionTimeout']
 export const diskLatency = ({ config }: Config) => config['diskLatency'] as Millis;
 
 /** etcd never grants a lease shorter than one and a half election timeouts. */
+export const SHORTEST_LEASE_TIMEOUTS = 1.5;
+
 export const ttlOf = (env: Config): Millis =>
-  Math.max(numberSetting(env, 'ttl'), Math.ceil(1.5 * electionTimeout(env)));
+  Math.max(numberSetting(env, 'ttl'), Math.ceil(SHORTEST_LEASE_TIMEOUTS * electionTimeout(env)));
 
 export const checkpointEvery = (env: Config): Millis => numberSetting(env, 'checkpointEvery');
 

@@ -27,7 +27,7 @@ export const OWN_SETTINGS = [
   count('missedHeartbeats', 3, 1, 1_000, 'heartbeats'),
   time('scrubInterval', 1_000),
   time('collectInterval', 500),
-  time('uploadTimeout', 2_000),
+  { ...time('uploadTimeout', 2_000), expiry: { note: 'upload-expired' } },
 ] as const satisfies readonly Setting[];
 
 const LOG_SETTINGS: readonly string[] = ['electionTimeout', 'heartbeat', 'snapshotEvery', 'diskLatency', 'strictFsync'];

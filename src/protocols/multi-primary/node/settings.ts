@@ -8,8 +8,17 @@ export const SETTINGS = [
   { key: 'timestamps', kind: 'choice', value: 'wall-clock', options: ['wall-clock', 'hybrid'] },
   { key: 'pushWrites', kind: 'switch', value: true },
   { key: 'syncEvery', kind: 'number', value: 300, min: 20, max: 600_000, unit: 'ms' },
-  { key: 'retryAfter', kind: 'number', value: 300, min: 1, max: 60_000, unit: 'ms' },
-  { key: 'giveUpAfter', kind: 'number', value: 3_000, min: 1, max: 600_000, unit: 'ms', replyWithin: 1 },
+  { key: 'retryAfter', kind: 'number', value: 300, min: 1, max: 60_000, unit: 'ms', expiry: { timer: 'retry' } },
+  {
+    key: 'giveUpAfter',
+    kind: 'number',
+    value: 3_000,
+    min: 1,
+    max: 600_000,
+    unit: 'ms',
+    replyWithin: 1,
+    expiry: { timer: 'deadline' },
+  },
 ] as const satisfies readonly Setting[];
 
 export const { numberSetting, booleanSetting } = settingsOf(SETTINGS);

@@ -36,10 +36,27 @@ export const RING_SETTINGS = [
   { key: 'readRepair', kind: 'switch', value: true },
   { key: 'syncEvery', kind: 'number', value: 400, min: 0, max: 600_000, unit: 'ms' },
   { key: 'gossipEvery', kind: 'number', value: 300, min: 10, max: 600_000, unit: 'ms' },
-  { key: 'replyTimeout', kind: 'number', value: 100, min: 5, max: 60_000, unit: 'ms' },
+  {
+    key: 'replyTimeout',
+    kind: 'number',
+    value: 100,
+    min: 5,
+    max: 60_000,
+    unit: 'ms',
+    expiry: { timer: 'request', note: 'gives-up' },
+  },
   { key: 'probeEvery', kind: 'number', value: 150, min: 5, max: 60_000, unit: 'ms' },
-  { key: 'retryAfter', kind: 'number', value: 1_000, min: 1, max: 60_000, unit: 'ms' },
-  { key: 'giveUpAfter', kind: 'number', value: 3_000, min: 1, max: 600_000, unit: 'ms', replyWithin: 1 },
+  { key: 'retryAfter', kind: 'number', value: 1_000, min: 1, max: 60_000, unit: 'ms', expiry: { timer: 'retry' } },
+  {
+    key: 'giveUpAfter',
+    kind: 'number',
+    value: 3_000,
+    min: 1,
+    max: 600_000,
+    unit: 'ms',
+    replyWithin: 1,
+    expiry: { timer: 'deadline' },
+  },
 ] as const satisfies readonly Setting[];
 
 export type RingSetting = (typeof RING_SETTINGS)[number]['key'];

@@ -1,5 +1,6 @@
+import type { Env } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
-import { checkTimeout, type UnworkableSetting } from '#model/unworkable-settings.ts';
+import { checkTimeout, type UnworkableSetting, type ValueInForce } from '#model/unworkable-settings.ts';
 import { ROUNDS } from '#protocols/ring/node/coordinator.ts';
 import { numberSetting } from '#protocols/ring/node/settings.ts';
 import { splitList } from '#protocols/shared/kit/node/settings.ts';
@@ -15,4 +16,8 @@ export function unworkableSettings(scenario: Scenario): readonly UnworkableSetti
   const needsReplies = numberSetting(scenario, 'writeQuorum') > 1 || numberSetting(scenario, 'readQuorum') > 1;
   const wait = ROUNDS * numberSetting(scenario, 'replyTimeout');
   return needsReplies ? [...quorums, ...checkTimeout(scenario, 'replyTimeout', wait)] : quorums;
+}
+
+export function valuesInForce(env: Env): readonly ValueInForce[] {
+  return [{ key: 'copies', value: Math.min(numberSetting(env, 'copies'), env.servers.length), needs: null }];
 }

@@ -14,7 +14,7 @@ const NOTHING_SEEN: LibraryState = { seen: null, expired: false };
 /**
  * The fraction of its lease that a holder relies on, because its clock may be slower than the one that decides expiry.
  */
-const RELIED_ON = 0.97;
+export const RELIED_ON = 0.97;
 
 export const library: ClientLibrary<LibraryState, Message, Turn> = {
   sharedLocks: false,

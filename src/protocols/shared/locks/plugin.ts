@@ -41,7 +41,15 @@ export interface ServiceParts<T extends ServiceTypes, O, W>
     Partial<
       Pick<
         ProtocolPlugin,
-        'commands' | 'guides' | 'roundTable' | 'glossary' | 'guarantee' | 'epochKey' | 'unworkableSettings'
+        | 'commands'
+        | 'guides'
+        | 'roundTable'
+        | 'glossary'
+        | 'guarantee'
+        | 'epochKey'
+        | 'unworkableSettings'
+        | 'settingConditions'
+        | 'valuesInForce'
       >
     > {
   readonly protocol: LockProtocol<T>;

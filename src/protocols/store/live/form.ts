@@ -1,7 +1,6 @@
 /** The form of the store's page: its settings in groups, and the faults that can be scheduled. */
 import { inEachLanguage } from '#model/language.ts';
 import type { LoadForm } from '#model/load-form.ts';
-import type { Scenario } from '#model/trace.ts';
 import {
   LOAD_SETTINGS,
   REQUEST_SETTINGS,
@@ -10,25 +9,9 @@ import {
 } from '#protocols/shared/load/node/settings.ts';
 import { settingGroup } from '#protocols/shared/load/view/form.ts';
 import { ZONE_PRESETS } from '#protocols/store/node/zones.ts';
+import { settingConditions } from '#protocols/store/verify/settings.ts';
 import { describeLine, faultTargets, faultTemplates } from './faults.ts';
 import { storeLiveStrings } from './strings/en.ts';
-
-/** The settings that have an effect only together with others. */
-const APPLIES: { readonly [key: string]: (settings: Scenario['config']) => boolean } = {
-  rate: ({ loop }) => loop !== 'closed',
-  think: ({ loop }) => loop === 'closed',
-  writes: ({ workload, writes }) => workload === 'custom' || Number(writes) !== 0,
-  zoneLatency: ({ zones }) => Number(zones) > 1,
-  window: ({ replication }) => replication === 'raft' || replication === 'multi-paxos',
-  electionTimeout: ({ replication }) => !String(replication).startsWith('primary'),
-  cacheTtl: ({ cache }) => cache === true,
-  lease: ({ locks }) => locks !== 'none',
-  chunksPerFile: ({ deduplication }) => deduplication === true,
-  distinctChunks: ({ deduplication }) => deduplication === true,
-  backupInterval: ({ backup }) => backup !== 'none',
-  archiveInterval: ({ backup }) => backup === 'continuous',
-  replicationLag: ({ replication }) => replication === 'primary-async',
-};
 
 export const storeForm = inEachLanguage((language): LoadForm => {
   const {
@@ -79,7 +62,7 @@ export const storeForm = inEachLanguage((language): LoadForm => {
       },
       { title: groups.monitor, common: [], rare: ['pingInterval', 'failureTimeout'] },
     ],
-    applies: (key, settings) => APPLIES[key]?.(settings) ?? true,
+    applies: (key, settings) => settingConditions[key]?.(settings) ?? true,
     faults: faultTemplates(language),
     targets: (scenario) => faultTargets(scenario, language),
     describe: (choice) => describeLine(choice, language),

@@ -10,8 +10,24 @@ export type Variant = (typeof VARIANTS)[number];
 
 export const THREE_PHASE_SETTINGS = [
   { key: 'variant', kind: 'choice', value: 'termination', options: VARIANTS },
-  { key: 'timeout', kind: 'number', value: 100, min: 2, max: 60_000, unit: 'ms' },
-  { key: 'lockWait', kind: 'number', value: 200, min: 1, max: 60_000, unit: 'ms' },
+  {
+    key: 'timeout',
+    kind: 'number',
+    value: 100,
+    min: 2,
+    max: 60_000,
+    unit: 'ms',
+    expiry: { timer: 'wait', note: 'votes-missing' },
+  },
+  {
+    key: 'lockWait',
+    kind: 'number',
+    value: 200,
+    min: 1,
+    max: 60_000,
+    unit: 'ms',
+    expiry: { timer: 'wait', note: 'gives-up-locks' },
+  },
   { key: 'Vc', kind: 'number', value: 0, min: 0, max: 9, unit: 'votes' },
   { key: 'Va', kind: 'number', value: 0, min: 0, max: 9, unit: 'votes' },
   { key: 'strictRecovery', kind: 'switch', value: true, later: { since: 7, before: false } },

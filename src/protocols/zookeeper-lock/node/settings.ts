@@ -27,9 +27,11 @@ export const { numberSetting, booleanSetting } = settingsOf(ZOOKEEPER_SETTINGS);
 
 export const tickOf = ({ config }: Config): Millis => config['tickTime'] as number;
 
+export const TIMEOUT_TICKS = { least: 2, most: 20 };
+
 /** Clamps the requested session timeout to the range that servers allow. */
 export function timeoutOf(env: Config, asked: Millis = numberSetting(env, 'sessionTimeout')): Millis {
-  return Math.min(Math.max(asked, 2 * tickOf(env)), 20 * tickOf(env));
+  return Math.min(Math.max(asked, TIMEOUT_TICKS.least * tickOf(env)), TIMEOUT_TICKS.most * tickOf(env));
 }
 
 /** Returns how long a client may be idle before it pings (ClientCnxn.java). */

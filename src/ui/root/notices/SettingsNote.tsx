@@ -1,19 +1,55 @@
-/** Names the settings that keep the cluster on screen from serving. */
-import { useState } from 'react';
+/** Names the settings that keep the cluster on screen from serving, and those that override what the user has entered. */
+import { useMemo, useState } from 'react';
+import {
+  describeDefaultTimeouts,
+  describeLimitedSettings,
+  describeUnusedSettings,
+} from '#app/play/diagnosis/overridden-settings.ts';
 import { diagnosisStrings } from '#app/play/diagnosis/strings/en.ts';
+import { timeoutsAt } from '#app/run/timeouts.ts';
 import { joinSentences } from '#base/prose.ts';
+import { raisedTimes } from '#model/changed-settings.ts';
+import type { Scenario } from '#model/trace.ts';
 import type { UnworkableSetting } from '#model/unworkable-settings.ts';
-import { useStrings } from '#ui/shared/use-lab.ts';
+import { useLabState } from '#ui/shared/use-lab.ts';
 import { Note } from './Note.tsx';
 import styles from './Notices.module.css';
 
-export function SettingsNote({ problems }: { readonly problems: readonly UnworkableSetting[] }) {
-  const strings = useStrings(diagnosisStrings);
-  const [dismissed, setDismissed] = useState<typeof problems | null>(null);
-  if (dismissed === problems) return null;
+interface SettingsNoteProps {
+  readonly problems: readonly UnworkableSetting[];
+  /** Whether the user may have chosen the settings. */
+  readonly isChosen: boolean;
+}
+
+export function SettingsNote({ problems, isChosen }: SettingsNoteProps) {
+  const { plugin, scenario, language } = useLabState(({ plugin, branch, language }) => ({
+    plugin,
+    scenario: branch.scenario,
+    language,
+  }));
+  const { overridden, hasRaisedTime } = useMemo(
+    () => ({
+      overridden: isChosen
+        ? [
+            ...describeLimitedSettings(plugin, scenario, language),
+            ...describeUnusedSettings(plugin, scenario, language),
+          ]
+        : [],
+      hasRaisedTime: isChosen && raisedTimes(plugin, scenario).length > 0,
+    }),
+    [plugin, scenario, language, isChosen],
+  );
+  const timedOut = useLabState(({ branch, cursor }) =>
+    hasRaisedTime ? joinSentences(describeDefaultTimeouts(plugin, scenario, language, timeoutsAt(branch, cursor))) : '',
+  );
+  const [dismissed, setDismissed] = useState<readonly (readonly [Scenario, string])[]>([]);
+  const warnings = [...problems.map(diagnosisStrings[language].unworkable), ...overridden, timedOut].filter(
+    (text) => text !== '' && !dismissed.some(([of, seen]) => of === scenario && seen === text),
+  );
+  if (warnings.length === 0) return null;
   return (
-    <Note isWarning dismiss={() => setDismissed(problems)}>
-      <span className={styles.text}>{joinSentences(problems.map((problem) => strings.unworkable(problem)))}</span>
+    <Note isWarning dismiss={() => setDismissed([...dismissed, ...warnings.map((text) => [scenario, text] as const)])}>
+      <span className={styles.text}>{joinSentences(warnings)}</span>
     </Note>
   );
 }

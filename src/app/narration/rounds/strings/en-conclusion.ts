@@ -1,5 +1,6 @@
 /** The sentences of a conclusion that belong to no particular protocol, and the labels of its experiments. */
-import { capitalise, formatNumber, joinList, plural } from '#base/english.ts';
+import { capitalise, exactDuration, formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
+import type { TimeLimit } from '#checks/timeouts.ts';
 import type { WriteFate } from '#model/conclusion.ts';
 import { defineStrings } from '#model/language.ts';
 import type { NodeId, Outcome } from '#model/protocol.ts';
@@ -62,6 +63,9 @@ function outcomeText({ outcome, result }: ToldRequest): string {
   return result === '' ? OUTCOMES[outcome] : `returned ${result}`;
 }
 
+const limitList = (limits: readonly TimeLimit[]): string =>
+  joinList(limits.map(({ key, value }) => `${key} is ${exactDuration(value)}`));
+
 const en = {
   name: 'Conclusion',
   replies: {
@@ -97,6 +101,10 @@ const en = {
     `${client}’s ${requestText(command)} failed, because ${reason}.`,
   unanswered: (client: NodeId, command: string, obstacle: Obstacle) =>
     `${client}’s ${requestText(command)} got no response from ${which(obstacle)}.`,
+  timedOut: (client: NodeId, command: string, limits: readonly TimeLimit[]) =>
+    `${client}’s ${requestText(command)} timed out: ${limitList(limits)}.`,
+  severalTimedOut: (count: number, limits: readonly TimeLimit[]) =>
+    `${groupedQuantity(count, 'request')} timed out: ${limitList(limits)}.`,
   neverReceived: (writes: Writes, obstacle: Obstacle | null) =>
     `${writesDo(writes, 'was', 'were')} never received by ${obstacle === null ? 'any server' : which(obstacle)}`,
   neverAccepted: (writes: Writes, end: DeadEnd | null) =>

@@ -1,6 +1,8 @@
 /** Why a run fails although the protocol is not to blame. */
+import { exactDuration, joinList, plural } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
-import type { UnworkableSetting } from '#model/unworkable-settings.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { UnworkableSetting, ValueInForce } from '#model/unworkable-settings.ts';
 
 const en = {
   labBug: {
@@ -11,6 +13,21 @@ const en = {
     mayBeLuck: 'The same actions pass with the current code, but perhaps only because the timing differs.',
     rerun: 'Run the current code',
   },
+  limited: ({ key, value, needs }: ValueInForce, asked: number, isTime: boolean): string => {
+    const [wanted, used] = isTime ? [asked, value].map(exactDuration) : [asked, value];
+    return needs === null
+      ? `${key} is ${wanted}, but the run uses ${used}, because there are too few servers.`
+      : `${key} is ${wanted}, but the run uses ${used}, because of ${needs[0]}. Set ${needs.join('=')} to get ${wanted}.`;
+  },
+  unused: (
+    key: string,
+    other: { readonly key: string; readonly now: string; readonly needed: string } | null,
+  ): string =>
+    other === null
+      ? `${key} has no effect with the other settings.`
+      : `${key} has no effect with ${other.key}=${other.now}. Set ${other.key}=${other.needed} to use it.`,
+  defaultTimeout: (key: string, value: Millis, raised: readonly string[]) =>
+    `A request timed out with the setting ${key} still at its default of ${exactDuration(value)}, although ${joinList(raised)} ${plural(raised.length, 'was', 'were')} raised. Raise ${key} too.`,
   unworkable: (problem: UnworkableSetting): string => {
     const { setting } = problem;
     switch (problem.kind) {

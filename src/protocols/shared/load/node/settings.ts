@@ -28,10 +28,12 @@ export const REQUEST_SETTINGS = [
   { key: 'writes', kind: 'number', value: 0, min: 0, max: 100, unit: '%' },
 ] as const satisfies readonly Setting[];
 
+const UNANSWERED = { timer: 'load', note: 'load-ends', with: { outcome: 'unknown' } } as const;
+
 /** What a client does when a request does not succeed. */
 export const RETRY_SETTINGS = [
-  { key: 'clientTimeout', kind: 'number', value: 5_000, min: 1, max: 10 * MINUTE_MS, unit: 'ms' },
-  { key: 'clientDeadline', kind: 'number', value: 0, min: 0, max: 10 * MINUTE_MS, unit: 'ms' },
+  { key: 'clientTimeout', kind: 'number', value: 5_000, min: 1, max: 10 * MINUTE_MS, unit: 'ms', expiry: UNANSWERED },
+  { key: 'clientDeadline', kind: 'number', value: 0, min: 0, max: 10 * MINUTE_MS, unit: 'ms', expiry: UNANSWERED },
   { key: 'clientCancels', kind: 'switch', value: false },
   { key: 'clientRetries', kind: 'number', value: 0, min: 0, max: 10, unit: '' },
   { key: 'clientBackoff', kind: 'number', value: 0, min: 0, max: MINUTE_MS, unit: 'ms' },

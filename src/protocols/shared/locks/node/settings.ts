@@ -6,7 +6,16 @@ const CYCLE = [
   { key: 'work', kind: 'number', value: 300, min: 1, max: 60_000, unit: 'ms' },
   { key: 'writeAfter', kind: 'number', value: 1, min: 1, max: 10_000, unit: 'ms' },
   { key: 'retryAfter', kind: 'number', value: 200, min: 20, max: 10_000, unit: 'ms' },
-  { key: 'giveUpAfter', kind: 'number', value: 15_000, min: 100, max: 600_000, unit: 'ms', replyWithin: 1 },
+  {
+    key: 'giveUpAfter',
+    kind: 'number',
+    value: 15_000,
+    min: 100,
+    max: 600_000,
+    unit: 'ms',
+    replyWithin: 1,
+    expiry: { timer: 'deadline' },
+  },
   { key: 'resource', kind: 'text', value: '' },
 ] as const satisfies readonly Setting[];
 

@@ -24,6 +24,13 @@ export function silenceOf(end: LockEnding, { client, from, end: ended }: GrantRe
   return obstacleFor(end.service, world, end.observed.cluster, client);
 }
 
+export function hasFailedCheck(
+  { service: { failsCheck }, moments }: LockEnding,
+  { client, end }: GrantRecord,
+): boolean {
+  return failsCheck !== undefined && moments.some((one) => one.world.now === end?.at && failsCheck(one, client));
+}
+
 /** The grant whose early end violated the service's guarantee, if any. */
 export function wronglyEnded({ failures, moments, observed }: LockEnding): GrantRecord | undefined {
   const failure = failures.find(({ name, isViolated }) => name === 'EndsRightly' && isViolated);
@@ -46,6 +53,7 @@ export function tellLoss(end: LockEnding, grant: GrantRecord | undefined): strin
   if (grant === wronglyEnded(end) && why !== 'operator') return strings.lostWrongly(client, lock, why).text;
   const early = observed.unpromised.find(({ property }) => property === 'EndsRightly');
   if (early?.at === at && early.params['client'] === client) return strings.endedEarly(client, lock, early.because);
+  if (hasFailedCheck(end, grant)) return strings.failedCheck(client, lock, silenceOf(end, grant));
   return strings.lostLock[why](client, lock, silenceOf(end, grant));
 }
 

@@ -1,7 +1,7 @@
 /** Whether a lock service can grant locks, for the outlook and the conclusion. */
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import type { World } from '#model/world.ts';
+import type { Moment, World } from '#model/world.ts';
 import { lockServers } from '#protocols/shared/locks/node/cluster.ts';
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
 import type { Cluster } from '#protocols/shared/locks/verify/records.ts';
@@ -13,6 +13,8 @@ export interface Service {
   readonly leader?: { readonly title: string; readonly protocol: { leads(state: never): number | null } };
   /** False if a silent holder's lock does not expire. The default is true. */
   readonly hasLease?: (cluster: Cluster) => boolean;
+  /** Whether a failed node check ended the client's session in this event, so that its lease did not have to expire. */
+  readonly failsCheck?: (moment: Moment, client: NodeId) => boolean;
   /** The locks whose lock-delay is running. */
   readonly delayedLocks?: (observed: LockObserved, world: World) => readonly string[];
   /** Its clients may stay with a server that has stopped responding. */

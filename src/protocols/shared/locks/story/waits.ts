@@ -4,7 +4,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
 import type { GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
 import type { Period } from '#protocols/shared/locks/verify/periods.ts';
-import { rankAt, silenceOf, worldBefore, wronglyEnded, type LockEnding } from './ending.ts';
+import { hasFailedCheck, rankAt, silenceOf, worldBefore, wronglyEnded, type LockEnding } from './ending.ts';
 import { clientIn } from './scene.ts';
 import { leadersIn, obstacleFor } from './service.ts';
 
@@ -91,9 +91,8 @@ function blameHolder(end: LockEnding, { node, lock, from, to }: Period, isGrante
   if (holder === undefined) return { causes: [] };
   const { why, at } = holder.end!;
   const hadToExpire = why === 'expired' && end.service.hasLease?.(cluster) !== false && holder !== wronglyEnded(end);
-  const held = hadToExpire
-    ? words.expiry(holder.client, silenceOf(end, holder))
-    : words.holder(holder.client, 'up', false);
+  const expiry = hasFailedCheck(end, holder) ? words.nodeCheck : words.expiry;
+  const held = hadToExpire ? expiry(holder.client, silenceOf(end, holder)) : words.holder(holder.client, 'up', false);
   const delay = Number(cluster.config['lockDelay'] ?? 0);
   const wasDelayed = why !== 'released' && delay > 0 && until - at >= delay;
   return {

@@ -62,6 +62,8 @@ const en = {
   endedEarly: (client: NodeId, lock: string, { kind, node }: Disturbance) =>
     `${client} lost ${lock} early, after ${englishDisturbances[kind](node)}.`,
   disconnected: (client: NodeId, lock: string) => `${client}’s lock on ${lock} ended with its connection.`,
+  failedCheck: (client: NodeId, lock: string, silence: Silence | null) =>
+    `${client} lost ${lock}, because its node check failed${silence === null ? '' : SILENCES[silence]}.`,
   lostLock: {
     expired: (client: NodeId, lock: string, silence: Silence | null) =>
       `${client}’s lease on ${lock} expired${silence === null ? '' : SILENCES[silence]}.`,
@@ -127,6 +129,10 @@ const en = {
       silence === 'crashed' || silence === 'paused'
         ? `the lease of the ${silence} holder ${client} had to expire`
         : `${client}’s lease had to expire`,
+    nodeCheck: (client: NodeId, silence: Silence | null) =>
+      silence === 'crashed' || silence === 'paused'
+        ? `the node check of the ${silence} holder ${client} had to fail`
+        : `${client}’s node check had to fail`,
     lockDelay: 'a lock-delay followed',
   },
 

@@ -20,7 +20,8 @@ export function lockAudit(run: AuditedRun, needsAll = false): AuditPlan {
   const idle = clients.filter(({ current }) => current === null);
   return {
     obstacle: resourceOf(env) === null ? 'settings' : null,
-    patience: timesLongest(run, 4, 'giveUpAfter'),
+    // A lock-delay can outlast several of a client's attempts.
+    patience: Math.max(timesLongest(run, 4, 'giveUpAfter'), 2 * Number(env.config['lockDelay'] ?? 0)),
     servers,
     tolerates: (down) => !needsAll && down.every((id) => servers.includes(id)) && leavesMajority(servers, down),
     repairs: idle.flatMap((client) =>

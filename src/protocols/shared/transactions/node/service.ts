@@ -8,8 +8,17 @@ import { add, isTransaction, readsOnly, type Operation, type Transaction } from 
  * meant for lost requests.
  */
 export const TRANSACTION_TIMEOUTS = [
-  { key: 'retryAfter', kind: 'number', value: 1_000, min: 1, max: 60_000, unit: 'ms' },
-  { key: 'giveUpAfter', kind: 'number', value: 5_000, min: 1, max: 600_000, unit: 'ms', replyWithin: 1 },
+  { key: 'retryAfter', kind: 'number', value: 1_000, min: 1, max: 60_000, unit: 'ms', expiry: { timer: 'retry' } },
+  {
+    key: 'giveUpAfter',
+    kind: 'number',
+    value: 5_000,
+    min: 1,
+    max: 600_000,
+    unit: 'ms',
+    replyWithin: 1,
+    expiry: { timer: 'deadline' },
+  },
 ] as const satisfies readonly Setting[];
 
 /** Retries are idempotent, because a transaction is named after its operation and the coordinator recognises it. */

@@ -40,6 +40,8 @@ export const table = translate<typeof lockConclusionStrings>('lock-conclusion', 
   endedEarly: (client, lock, { kind, node }) =>
     zh`在${chineseDisturbances[kind](node)}后，${client} 提前失去了 ${lock}。`,
   disconnected: (client, lock) => zh`${client} 持有的 ${lock} 随连接断开而释放了。`,
+  failedCheck: (client, lock, silence) =>
+    zh`${client} 的节点健康检查${silence === null ? '' : SILENCES[silence]}失败了，因此失去了 ${lock}。`,
   lostLock: {
     expired: (client, lock, silence) =>
       zh`${client} 对 ${lock} 的租约${silence === null ? '' : SILENCES[silence]}过期了。`,
@@ -91,6 +93,8 @@ export const table = translate<typeof lockConclusionStrings>('lock-conclusion', 
     holder: (client, status, isNow) => zh`${client} ${isNow ? '' : '当时'}${STATUSES[status]}持有这把锁`,
     expiry: (client, silence) =>
       zh`要等${silence === 'crashed' ? '已崩溃的持有者' : silence === 'paused' ? '已暂停的持有者' : ''} ${client} 的租约过期`,
+    nodeCheck: (client, silence) =>
+      zh`要等${silence === 'crashed' ? '已崩溃的持有者' : silence === 'paused' ? '已暂停的持有者' : ''} ${client} 的节点健康检查失败`,
     lockDelay: '之后还有 lock-delay',
   },
 

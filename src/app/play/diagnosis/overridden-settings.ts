@@ -1,0 +1,88 @@
+/** Warnings about values that do not decide the run as their author expects, because another setting overrides them. */
+import type { Timeout } from '#checks/timeouts.ts';
+import { envOf } from '#kernel/initial-world.ts';
+import { changedSettings, raisedTimes } from '#model/changed-settings.ts';
+import type { Language } from '#model/language.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { formSettings, presetIn } from '#model/presets.ts';
+import type { Plain, Setting } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import { settingsError } from '#checks/fuzz/settings-error.ts';
+import { diagnosisStrings } from './strings/en.ts';
+
+type Config = Scenario['config'];
+
+/** The values that another setting, or the number of servers, has replaced. */
+export function describeLimitedSettings(
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  language: Language,
+): readonly string[] {
+  const { protocol, valuesInForce } = plugin;
+  if (valuesInForce === undefined || settingsError(plugin, scenario) !== null) return [];
+  const env = envOf(protocol, scenario, scenario.servers[0]!);
+  const changed = changedSettings(plugin, scenario).map(({ key }) => key);
+  return valuesInForce(env).flatMap((inForce) => {
+    const { key, value, needs } = inForce;
+    const asked = Number(env.config[key]);
+    if (value === asked || !(changed.includes(key) || (needs !== null && changed.includes(needs[0])))) return [];
+    const isTime = protocol.settings.some((one) => one.key === key && one.kind === 'number' && one.unit === 'ms');
+    return [diagnosisStrings[language].limited(inForce, asked, isTime)];
+  });
+}
+
+/** The settings that have no effect together with the others. Without `typed`, all the changed ones are examined. */
+export function describeUnusedSettings(
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  language: Language,
+  typed?: readonly string[],
+): readonly string[] {
+  const { protocol, presets, settingConditions } = plugin;
+  if (settingsError(plugin, scenario) !== null) return [];
+  const env = envOf(protocol, scenario, scenario.servers[0]!);
+  const settings =
+    typed === undefined
+      ? changedSettings(plugin, scenario)
+      : protocol.settings.filter(({ key, also = [] }) => [key, ...also].some((name) => typed.includes(name)));
+  // An option of the chosen product is closer to what was meant than another product.
+  const others = [
+    ...formSettings(plugin, env.config),
+    ...(presets ? [{ setting: presets.setting, value: presetIn(presets, env.config) }] : []),
+  ];
+  const replaced = plugin.valuesInForce?.(env) ?? [];
+  return settings.flatMap(({ key, value }) => {
+    // A form may list a setting merely because it was changed, as the import of a configuration file does.
+    const base = typed === undefined ? env.config : { ...env.config, [key]: value };
+    const applies = (config: Config): boolean =>
+      presets === undefined
+        ? (settingConditions?.[key]?.(config) ?? true)
+        : [presets.setting, ...presets.settingsFor(config)].some((one) => one.key === key);
+    if (applies(base) || replaced.some((one) => one.key === key)) return [];
+    const remedy = others
+      .filter(({ setting }) => setting.key !== key)
+      .flatMap(({ setting, value: now }) => optionsOf(setting).map((needed) => ({ key: setting.key, now, needed })))
+      .find((one) => applies({ ...base, [one.key]: one.needed }));
+    const other = remedy && { key: remedy.key, now: String(remedy.now), needed: String(remedy.needed) };
+    return [diagnosisStrings[language].unused(key, other ?? null)];
+  });
+}
+
+function optionsOf(setting: Setting): readonly Plain[] {
+  return setting.kind === 'choice' ? setting.options : setting.kind === 'switch' ? [true, false] : [];
+}
+
+/** The timeouts that have ended an operation at their defaults, although the user has raised another time. */
+export function describeDefaultTimeouts(
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  language: Language,
+  timeouts: readonly Timeout[],
+): readonly string[] {
+  const expired = plugin.protocol.settings.filter(({ key, value }) =>
+    timeouts.some(({ limits }) => limits.some((limit) => limit.key === key && limit.value === value)),
+  );
+  const raised = expired.length === 0 ? [] : raisedTimes(plugin, scenario);
+  if (raised.length === 0) return [];
+  return expired.map(({ key, value }) => diagnosisStrings[language].defaultTimeout(key, Number(value), raised));
+}
