@@ -93,6 +93,7 @@ test.each([
   );
   if (target !== undefined) files.set(target, said.join(''));
   expect({ exit, warned: exit < 2 ? [] : warned }).toEqual({ exit: expect.toBeOneOf([0, 1]), warned: [] });
+  expect(warned.filter((text) => /is cut off from|does not follow its server/.test(text))).toEqual([]);
   expect(said.join('')).not.toBe('');
   for (const output of shown) expect(said.join('')).toMatch(patternOf(output));
 });

@@ -1,10 +1,10 @@
 /**
  * Rewrites the page's words for an action, such as `isolate n1`, in the grammar of `text.ts`. Scenarios and links contain
- * only the result, so these words need no format.
+ * only the result.
  */
 import { parseAlias } from './choice.ts';
 import { PlanSyntaxError } from './plan-syntax-error.ts';
-import { isVerb, readingWithoutExtraWords, withoutComment } from './text.ts';
+import { isVerb, KEEPING_CUTS, readingWithoutExtraWords, TO_LARGEST_SIDE, withoutComment } from './text.ts';
 import type { Scenario } from './trace.ts';
 
 type Nodes = Pick<Scenario, 'servers' | 'clients'>;
@@ -75,12 +75,15 @@ export const listReadings = (line: string): readonly string[] => [
 const ROLE =
   /(?<=[ ,|>-])(?:the )?(?:(leader|coordinator|primary|master)|(follower|participant|replica|(?<!from |from the )backup(?!:)))\b/g;
 
-/** Returns any other line as it is. Throws a TextError if it is not clear what the words mean. */
-export function translatePlanLine(line: string, nodes: Nodes): string {
+/**
+ * Returns any other line as it is. Throws a TextError if it is not clear what the words mean. Without `keepsCuts`,
+ * `isolate` and `reconnect` also undo other cuts, as they do up to format 12.
+ */
+export function translatePlanLine(line: string, nodes: Nodes, keepsCuts = true): string {
   const [time, first = '', ...rest] = withoutComment(line).trim().replaceAll(/,\s+/g, ',').split(/\s+/);
   if (!/^\d/.test(time!) || /^(?:request|say|client)$/i.test(first)) return line;
   const action = [first.toLowerCase(), ...rest].join(' ');
-  const result = translateRequest(action, nodes) ?? translateFault(action, nodes);
+  const result = translateRequest(action, nodes) ?? translateFault(action, nodes, keepsCuts);
   const usage = USAGES.get(result.split(' ')[0]!);
   if (usage !== undefined) throw new PlanSyntaxError((text) => text.usage(first, usage));
   if (result === [first, ...rest].join(' ')) return line;
@@ -109,7 +112,7 @@ function translateRequest(action: string, nodes: Nodes): string | null {
   return null;
 }
 
-function translateFault(typed: string, nodes: Nodes): string {
+function translateFault(typed: string, nodes: Nodes, keepsCuts: boolean): string {
   // A timer or a lock can be named like a role.
   const named = /^(?:fire|let) /.test(typed)
     ? typed.replace(/^\S+ \S+/, (start) => withAliases(start, nodes))
@@ -127,8 +130,10 @@ function translateFault(typed: string, nodes: Nodes): string {
   if (!/^\w+ \S+(?: (?:from|to) all nodes)?$/.test(action))
     throw new PlanSyntaxError((text) => (list === '' ? text.missing.node : text.extraWords(`${verb} ${list}`)));
   const others = (ids: readonly string[]): readonly string[] => everybody.filter((id) => !ids.includes(id));
-  return verb === 'isolate'
-    ? `partition ${[...chosen, others(chosen).join()].filter(Boolean).join(' | ')}`
+  if (verb === 'isolate')
+    return `partition ${[...chosen, others(chosen).join()].filter(Boolean).join(' | ')}${keepsCuts ? KEEPING_CUTS : ''}`;
+  return keepsCuts
+    ? `mend ${list}${TO_LARGEST_SIDE}`
     : `mend ${chosen.flatMap((id) => others([id]).map((other) => `${id}-${other}`)).join()}`;
 }
 

@@ -150,6 +150,7 @@ function read(
       if (!Number.isSafeInteger(seq) || seq <= lastSeq) return detailed((strings) => strings.outOfOrder(seq, lastSeq));
       if (!Number.isSafeInteger(at) || at < lastAt) return detailed((strings) => strings.backInTime(at));
       const choice = parse(text);
+      if ('keepsCuts' in choice) return detailed((strings) => strings.onlyInPlan);
       if (choice.type === 'request' && plugin.protocol.operates?.(choice.command) !== true)
         plugin.commands.parse(choice.command);
       script.push([seq, at, choice]);

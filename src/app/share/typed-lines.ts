@@ -1,4 +1,4 @@
-/** Remembers how a plan's lines were typed, if they leave it to the lab to choose a client or to tell roles apart. */
+/** Remembers how a plan's lines were typed, unless the lab prints them so and they list no role. */
 import { nodesOf } from '#model/choice-nodes.ts';
 import { parseAlias, type Choice } from '#model/choice.ts';
 import { impliesClient } from '#model/plan-words.ts';
@@ -11,14 +11,23 @@ export const typedLines = new WeakMap<Choice, string>();
 /** The plans that the user started from the scenario dialog. Built-in and generated plans may have idle lines on purpose. */
 export const typedPlans = new WeakSet<readonly Planned[]>();
 
-export function rememberTypedLine(choice: Choice, line: string): void {
+export function rememberTypedLine(planned: Planned, line: string): void {
+  const [, choice] = planned;
   const nodes = 'node' in choice ? choice.node.split(',') : nodesOf(choice);
   const listsRole = nodes.length > 1 && nodes.some((id) => parseAlias(id) !== null);
-  if (listsRole || impliesClient(line)) typedLines.set(choice, withoutComment(line).trim());
+  if (listsRole || line !== printPlan([planned])) typedLines.set(choice, withoutComment(line).trim());
 }
 
 /** Prints a line that will be read again, without naming a client that it only implied. */
 export function printAsTyped(line: Planned): string {
   const typed = typedLines.get(line[1]) ?? '';
   return impliesClient(typed) ? typed : printPlan([line]);
+}
+
+/** For a plan that was printed and read again. */
+export function copyTypedLines(from: readonly Planned[], to: readonly Planned[]): void {
+  for (const [index, [, choice]] of from.entries()) {
+    const typed = typedLines.get(choice);
+    if (typed !== undefined) typedLines.set(to[index]![1], typed);
+  }
 }

@@ -59,9 +59,11 @@ function findDoubts(
   const idle = new Map(runs.flatMap((run) => run.idle).map(({ line, why }) => [line, why]));
   const isAlwaysIdle = (line: string): boolean => runs.every((run) => run.idle.some((one) => one.line === line));
   const unreached = [...new Set(runs.flatMap((run) => run.unreached))];
+  const outOfReach = new Map(runs.flatMap((run) => (options.graded ? [] : run.outOfReach)).map((one) => [one[0], one]));
   return [
     ...linesOf(test, plugin).flatMap(findMisreading),
     ...[...idle].map(([line, why]): Doubt => ['idle', line, why, isAlwaysIdle(line)]),
+    ...[...outOfReach.values()].map((request): Doubt => ['outOfReach', ...request]),
     ...(unreached.length === 0 ? [] : [['unreached', unreached, until] satisfies Doubt]),
     ...(test.expect === undefined ? [] : findGoalDoubts(plugin, scenario, test.expect)),
   ];

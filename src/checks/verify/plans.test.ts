@@ -165,3 +165,12 @@ test.each(['2s crash n9', '2s later', 'drop it'])(
     expect(resultOf(plugin, { plan }).warning).toContain(`because “${rest}” is not a valid line`);
   },
 );
+
+test('a request to a server that its client is cut off from gets a warning, whose advice works', () => {
+  const lines = ['1s isolate n1', '2s isolate n2', '3s write x = 1 on n1'];
+  expect(resultOf(durable, { plan: lines.join('\n') }, false).warning).toBe(
+    'In “3000ms request c1>n1 put x 1”, c1 is cut off from n1, so another server may answer. To reach n1, add “mend c1-n1” before that line.',
+  );
+  const plan = lines.toSpliced(2, 0, '3s mend c1-n1').join('\n');
+  expect(resultOf(durable, { plan, expect: 'c1.1 = ok' }, false)).toEqual(PASS);
+});

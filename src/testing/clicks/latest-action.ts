@@ -1,6 +1,6 @@
 /** Plays seeded runs of four to eight ordinary actions, and checks that each conclusion follows the latest one. */
 import type { Concluded, Conclusions } from '#app/narration/rounds/conclusion/conclude.ts';
-import { addCuts, isolateNode } from '#app/play/faults/cuts.ts';
+import { addCuts, isolateNode } from '#kernel/cuts.ts';
 import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { serverActions } from '#app/play/faults/server-actions.ts';
 import { finaleAt, type Finale } from '#app/play/stepping/experiments.ts';

@@ -5,7 +5,7 @@
  */
 import { expect, test } from 'vitest';
 import { outlookIn } from '#app/narration/rounds/outlook.ts';
-import { addCuts, isolateNode, reconnectNode } from '#app/play/faults/cuts.ts';
+import { addCuts, isolateNode, reconnectNode } from '#kernel/cuts.ts';
 import { repairsOf } from '#app/play/faults/faults.ts';
 import { serverActions } from '#app/play/faults/server-actions.ts';
 import { panelsOf, rosterOf } from '#app/plugins/plugin-view.ts';

@@ -2,7 +2,7 @@
 import { lastMessagesOfRounds } from '#app/narration/rounds/narrator.ts';
 import { readingOf } from '#app/narration/rounds/stops.ts';
 import { changeSingleRun } from '#app/play/compare/start.ts';
-import { isolateNode } from '#app/play/faults/cuts.ts';
+import { isolateNode } from '#kernel/cuts.ts';
 import { repairsOf } from '#app/play/faults/faults.ts';
 import { serverActions } from '#app/play/faults/server-actions.ts';
 import { hasLeftStory } from '#app/play/requests/detour.ts';

@@ -18,7 +18,7 @@ import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { playedBranch } from '#testing/played-branch.ts';
-import { addCuts } from './cuts.ts';
+import { addCuts } from '#kernel/cuts.ts';
 import { linkFaults, nodeFaults, packetFaults, type Fault, type FaultId } from './faults.ts';
 import { shapesOf } from './shapes.ts';
 

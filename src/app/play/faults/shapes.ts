@@ -8,7 +8,7 @@ import type { Choice, ChoiceOf } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { clusterOf, rosterOf } from '#app/plugins/plugin-view.ts';
 import { momentOf, type LabState } from '#app/state.ts';
-import { addCuts } from './cuts.ts';
+import { addCuts } from '#kernel/cuts.ts';
 
 export type ShapeId = 'one' | 'halves' | 'bridge' | 'ring' | 'leader';
 

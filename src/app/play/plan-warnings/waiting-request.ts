@@ -1,12 +1,14 @@
-/** A client sends one request at a time, and every request that names no client goes to the first one. */
+/** Advice for a request whose client is busy, or is cut off from its server. Unless it names one, that is the first client. */
 import { serversInRole } from '#kernel/plan.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import { freeClientNames, withPlannedClients, clientsIn } from '#model/clients.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
+import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import type { World } from '#model/world.ts';
+import { linkId, type World } from '#model/world.ts';
+import type { Advice } from './line.ts';
 
 type ClientState = { readonly current?: unknown } | null | undefined;
 
@@ -42,4 +44,29 @@ export function fromSpareClient(
         { type: 'client', node, to },
         { ...request, node },
       ];
+}
+
+/**
+ * The lines with which the request reaches its server. If any client will do, they use one that the advice has put there,
+ * or else a spare one. Otherwise they move its own client or, where clients stay in place, restore its link. Null if the
+ * advice has already done that.
+ */
+export function withinReach(
+  protocol: Protocol,
+  scenario: Scenario,
+  world: World,
+  request: ChoiceOf<'request'> & { readonly to: NodeId },
+  anyClient: boolean,
+  { all, sinceCut }: Advice,
+): readonly Choice[] | null {
+  const { node, to } = request;
+  const links = [linkId(node, to), linkId(to, node)];
+  const repair: Choice = protocol.addsClients ? { type: 'client', node, to } : { type: 'mend', links };
+  if (sinceCut.some((one) => print(one) === print(repair))) return null;
+  if (!anyClient) return [repair, request];
+  const placed = sinceCut.find((one) => one.type === 'client' && one.to === to);
+  if (placed !== undefined) return [{ ...request, node: nodeOf(placed)! }];
+  const spare = fromSpareClient(protocol, scenario, world, request, all);
+  const isUseful = spare.length > 1 || spare.some((one) => reaches(world, nodeOf(one)!, to));
+  return isUseful ? spare : [repair, request];
 }

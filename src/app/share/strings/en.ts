@@ -80,6 +80,7 @@ export const en = {
     slow: (latest: number) => `the latency must be at most ${latest}ms`,
     late: (at: number, latest: number) => `${at}ms is too late; the latest time is ${latest}ms`,
     noSuchNode: 'there is no such node',
+    onlyInPlan: 'only a plan can contain this action',
     planInPlan: "a plan cannot contain the action 'plan'",
     noNode: (node: string, known: readonly string[]) => `there is no node ${node}; use one of: ${known.join(', ')}`,
     noShard: (shard: string, known: readonly string[]) => `there is no shard ${shard}; use one of: ${known.join(', ')}`,

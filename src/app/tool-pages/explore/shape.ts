@@ -34,12 +34,20 @@ export function readShape(
     ...(Object.keys(fixed).length === 0 ? {} : { settings: fixed }),
   };
   // This cluster has the most nodes named in the plan, so any node that it lacks is missing from all clusters.
-  const { scenario } = shaped(plugin, randomTests, { ...shape, plan: readable(plan) })(1, []);
+  const { scenario } = shaped(plugin, randomTests, { ...shape, plan: [...readable(plan), ...wideners(plan)] })(1, []);
   const problem = shape.settings === undefined ? null : settingsError(plugin, scenario);
   if (problem !== null) loadErrors.push({ kind: 'unfit-settings', detail: errorSentence(problem) });
   const planned = checkedPlan(loadErrors, plugin, scenario, plan);
   const whole: Shape = planned.length === 0 ? shape : { ...shape, plan: planned };
   return { shape: Object.keys(whole).length === 0 ? null : whole, example: { ...scenario, plan: planned }, loadErrors };
+}
+
+/**
+ * `isolate` lists the other nodes of the example, and would miss the rest of a larger cluster. A line with a node that no
+ * cluster has makes the largest one the example.
+ */
+function wideners(lines: readonly string[]): readonly Planned[] {
+  return lines.some((line) => /^\s*\S+\s+isolate\s/i.test(line)) ? [[0, { type: 'crash', node: 'any' }]] : [];
 }
 
 /** Returns the lines that parse. `checkedPlan` reports errors in the others. */

@@ -6,13 +6,24 @@ import * as v from 'valibot';
 import { pluginNamed } from '#app/plugins/plugins.ts';
 import { plain } from '#app/share/checked.ts';
 import { decodeLink, encodeLink, packJson, unpackJson } from '#app/share/codec.ts';
+import { NEWEST_FORMAT } from '#app/share/format.ts';
+import { assemble, checkedPlan } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { defaultWarmUp } from '#checks/measure/limits.ts';
 import type { PluginSource, ProtocolPlugin } from '#model/plugin.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
 import { traceUntil } from '#model/trace.ts';
-import { MAX_RUNS, testOfExperiment, testOfRun, type LoadTest, type RunSpec, type Variant } from './load-test.ts';
+import {
+  changedSetup,
+  formatPlanLine,
+  MAX_RUNS,
+  testOfExperiment,
+  testOfRun,
+  type LoadTest,
+  type RunSpec,
+  type Variant,
+} from './load-test.ts';
 import { loadTestStrings } from './strings/en.ts';
 
 export const DEFAULT_DURATION_MS = 20_000;
@@ -22,8 +33,10 @@ const MAX_NAME_LENGTH = 60;
 export async function encodeLoadTest(
   plugin: ProtocolPlugin,
   { scenario, duration, warmUp }: RunSpec,
-  { experiment = null, variants = [] }: Partial<Pick<LoadTest, 'experiment' | 'variants'>> = {},
+  { experiment = null, variants: typed = [] }: Partial<Pick<LoadTest, 'experiment' | 'variants'>> = {},
 ): Promise<string> {
+  const test = testOfRun(plugin, { scenario, duration, warmUp });
+  const variants = typed.map((variant) => withTranslatedPlan(test, variant, NEWEST_FORMAT));
   const { fragment } = await encodeLink(plugin, { trace: traceUntil(scenario, [], 0), position: 0, checksum: null });
   return [
     ...(experiment === null ? [] : [`experiment=${experiment}`]),
@@ -31,6 +44,21 @@ export async function encodeLoadTest(
     fragment.replace(/&t=0$/, ''),
     ...(variants.length === 0 ? [] : [`v=${await packJson(variants)}`]),
   ].join('&');
+}
+
+/** Links up to this format kept `isolate` and `reconnect` in their variants. Later ones have the translated lines. */
+const LAST_UNTRANSLATED_FORMAT = 12;
+
+/** A plan with a mistake stays as it is, so that the page reports that line. */
+function withTranslatedPlan(test: LoadTest, variant: Variant, format: number): Variant {
+  const { plugin, base } = test;
+  if (!/\b(?:isolate|reconnect)\b/i.test(variant.changes.plan ?? '')) return variant;
+  const { settings, plan: text } = changedSetup(test, variant.changes);
+  const lines = text.split('\n');
+  const { scenario } = assemble(plugin, { ...base, settings, plan: lines });
+  const errors: LoadError[] = [];
+  const plan = checkedPlan(errors, plugin, scenario, lines, format).map(formatPlanLine).join('\n');
+  return errors.length > 0 ? variant : { ...variant, changes: { ...variant.changes, plan } };
 }
 
 const Variants = v.pipe(
@@ -69,7 +97,12 @@ export async function decodeLoadTest(
   const duration = Number(parameters.get('for') ?? DEFAULT_DURATION_MS);
   const warmUp = Number(parameters.get('warmUp') ?? defaultWarmUp(plugin, shared.trace.scenario, duration));
   const experiment = plugin.measurable.experiments.find(({ id }) => id === parameters.get('experiment'))?.id ?? null;
-  return { ...testOfRun(plugin, { scenario: shared.trace.scenario, duration, warmUp }), experiment, variants };
+  const test = testOfRun(plugin, { scenario: shared.trace.scenario, duration, warmUp });
+  return {
+    ...test,
+    experiment,
+    variants: variants.map((one) => withTranslatedPlan(test, one, LAST_UNTRANSLATED_FORMAT)),
+  };
 }
 
 /** Looks in the plugin that `subject` names, or else in all measurable ones. */

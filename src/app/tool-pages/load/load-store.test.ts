@@ -3,7 +3,8 @@
  * @module-tag slow
  */
 import { expect, test } from 'vitest';
-import { parsePlan } from '#model/text.ts';
+import { packJson } from '#app/share/codec.ts';
+import { parsePlan, printPlan } from '#model/text.ts';
 import balancer from '#protocols/balancer/index.ts';
 import { eventually } from '#testing/eventually.ts';
 import { reportOf, smallLoadTest } from '#testing/load-tests.ts';
@@ -36,6 +37,18 @@ test.each(balancer.measurable!.experiments)('the form and the link keep every ru
   }
   const linked = await decodeLoadTest(sources, await encodeLoadTest(balancer, specs[0]!, given));
   expect(specsOf(linked as LoadTest)).toEqual(specs);
+});
+
+test('a variant’s isolate keeps other cuts in a new link, and its old reading in an old one', async () => {
+  const variants = [{ name: 'A', changes: { plan: '1s isolate s1\n2s isolate s2\n3s reconnect s1' } }];
+  const planIn = async (query: string) =>
+    printPlan((specsOf((await decodeLoadTest(sources, query)) as LoadTest) as readonly RunSpec[])[1]!.scenario.plan);
+  const typed = printPlan((specsOf({ ...small, variants }) as readonly RunSpec[])[1]!.scenario.plan);
+  expect(typed).toMatch(/^2000ms partition s2 \| s1,.* keeping cuts\n3000ms mend s1 to the largest side$/m);
+  expect(await planIn(await encodeLoadTest(balancer, spec, { variants }))).toBe(typed);
+  expect(await planIn(`${await encodeLoadTest(balancer, spec)}&v=${await packJson(variants)}`)).toMatch(
+    /^2000ms partition s2 \| s1,\S+\n3000ms mend s1-\S+$/m,
+  );
 });
 
 test('a pinned run keeps its settings and its measurement when the main run changes', async () => {

@@ -191,6 +191,17 @@ test('an added shard receives keys, and an earlier partition still isolates its 
   expect(loadPage.getState().problem).toBeNull();
 });
 
+test('partitioning a second node leaves the first one cut off', async () => {
+  await open({ plan: [] });
+  for (const [at, shard] of [
+    [1_000, 's1'],
+    [2_000, 's2'],
+  ] as const)
+    await take(at, 'partition', ({ nodes }) => nodes.find(({ id, isLeader }) => id.startsWith(shard) && !isLeader)!);
+  const { scenario } = loadPage.getState().measured!.runs[0]!.spec;
+  expect(scenario.plan.map(([, choice]) => 'keepsCuts' in choice)).toEqual([false, true]);
+});
+
 test('a restore needs a backup, and the writes that it undoes are counted', async () => {
   const first = await open({ plan: [], settings: { cache: true } });
   expect(pictureAt(first, 1_000).actions.find(({ id }) => id === 'restore')!.obstacle).toMatch(/Back up first/);

@@ -17,6 +17,8 @@ export const verifyStrings = defineStrings('verify', {
       `“${line}” had no effect${isInEveryRun ? '' : ' in some runs'}: ${explainRefusal(why, 'en')}.`,
     unreached: (lines: readonly string[], until: number) =>
       `The run ended at ${until} ms, before it reached “${lines.join('; ')}”.`,
+    outOfReach: (line: string, client: string, server: string) =>
+      `In “${line}”, ${client} is cut off from ${server}, so another server may answer. To reach ${server}, add “mend ${client}-${server}” before that line.`,
     readAs: (line: string, reading: string) => `“${line}” is read as “${reading}”. Write one action per line.`,
     notSplit: (line: string, part: string) => `“${line}” is read as one action, because “${part}” is not a valid line.`,
     unknownName: (condition: string, why: string) => `The condition “${condition}” can never be true (${why}).`,

@@ -1,7 +1,7 @@
 /** A live run that the user controls from the page or the terminal, with its clients, faults and commands. */
 import { IsolationChecker } from '#app/run/checkers/isolation-checker.ts';
 import { violatesAt } from '#app/run/branch.ts';
-import { withLeaderName } from '#kernel/plan.ts';
+import { resolveLine, withLeaderName } from '#kernel/plan.ts';
 import { readText } from '#library/input.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
@@ -143,7 +143,11 @@ export class Session {
     const impossible = whyImpossible(choice);
     if (impossible !== null) throw new BadInput(impossible);
     if (choice.type === 'request') readText(() => plugin.commands.parse(choice.command));
-    const named = withLeaderName(plugin.protocol, scenario, moments.at(-1)!.world, choice);
+    const { world } = moments.at(-1)!;
+    const named =
+      'keepsCuts' in choice
+        ? resolveLine(plugin.protocol, scenario, world, choice)[0]!
+        : withLeaderName(plugin.protocol, scenario, world, choice);
     // Print and parse the choice, so that it is exactly what a saved run will contain.
     const refusal = this.live.act(parse(print(named)));
     if (refusal !== null) throw new BadInput(explainRefusal(refusal, LANGUAGE));

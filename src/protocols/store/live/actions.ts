@@ -3,6 +3,7 @@ import type { Language } from '#model/language.ts';
 import type { LiveAction } from '#model/live-picture.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { SystemZone } from '#model/system-view.ts';
+import { KEEPING_CUTS } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { loadFormStrings } from '#protocols/shared/load/strings/en-form.ts';
 import { MAX_NODES, MAX_SHARDS, storeConfig } from '#protocols/store/node/settings.ts';
@@ -19,7 +20,7 @@ const SLOWDOWN = 10;
 
 /** `name` can be an alias or a zone. The nodes that it stands for then leave the second group. */
 export function partitionLine(name: NodeId, { servers, clients }: Scenario): string {
-  return `partition ${name} | ${[...servers, ...clients].filter((node) => node !== name).join()}`;
+  return `partition ${name} | ${[...servers, ...clients].filter((node) => node !== name).join()}${KEEPING_CUTS}`;
 }
 
 interface Situation {

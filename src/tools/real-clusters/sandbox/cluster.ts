@@ -1,5 +1,6 @@
 /** Carries out a plan on real servers. */
 import { initialWorld, newRecord } from '#kernel/initial-world.ts';
+import { withLinks } from '#kernel/network.ts';
 import { linksBetween, linksWithin } from '#kernel/partitions.ts';
 import { refusal } from '#kernel/permits.ts';
 import { resolveLine } from '#kernel/plan.ts';
@@ -111,7 +112,8 @@ export class Cluster {
       nodes[id] = { ...newRecord(null), status, state };
     }
     for (const id of this.#clients.keys()) nodes[id] = { ...newRecord(null), status: 'up' };
-    return { ...initialWorld(LEADERSHIP, this.#job.scenario), nodes };
+    const links = withLinks({}, [...this.#network.cuts], { cut: true });
+    return { ...initialWorld(LEADERSHIP, this.#job.scenario), nodes, links };
   }
 
   async #apply(choice: Choice): Promise<void> {

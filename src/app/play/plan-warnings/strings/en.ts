@@ -16,6 +16,16 @@ const en = {
         ? `To send it from another client, write ${quoteAll(instead)}.`
         : 'There is no unused client, so give it a later time, or name another client with “request”.'
     }`,
+  outOfReach: (line: string, client: string, server: string, instead: readonly string[]) =>
+    `“${line}” is sent by ${client}, which is cut off from ${server}, so another server may answer. To reach ${server}, write ${quoteAll(instead)}.`,
+  leftBehind: (
+    line: string,
+    pairs: readonly (readonly [client: string, server: string])[],
+    instead: readonly string[],
+  ) =>
+    `“${line}” does not keep ${joinList(pairs.map(([client, server]) => `${client} with ${server}`))}, because a client does not follow its server. To keep them together, write ${quoteAll(instead)}.`,
+  alreadyCut: 'these links are already cut',
+  alreadyConnected: 'there is no cut link to the largest side',
   repeatedRole: (line: string, instead: readonly string[]) =>
     `“${line}” names one server twice. ${
       instead.length > 0 ? `For different servers, write ${quoteAll(instead)}.` : 'Name the servers instead.'

@@ -96,6 +96,7 @@ export const table = translate<typeof shareStrings>('share', {
     slow: (latest) => `延迟不能超过 ${latest}ms`,
     late: (at, latest) => `${at}ms 太晚了，最晚只能是 ${latest}ms`,
     noSuchNode: '没有这个节点',
+    onlyInPlan: '此动作只能出现在计划中',
     planInPlan: '计划中不能包含动作“plan”',
     noNode: (node, known) => zh`没有节点 ${node}，可用的节点有：${list(known)}`,
     noShard: (shard, known) => zh`没有分片 ${shard}，可用的分片有：${list(known)}`,

@@ -3,7 +3,7 @@
  */
 import { useState } from 'react';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
-import { addCuts } from '#app/play/faults/cuts.ts';
+import { addCuts } from '#kernel/cuts.ts';
 import { shapesOf } from '#app/play/faults/shapes.ts';
 import { momentOf } from '#app/state.ts';
 import { joinSentences } from '#base/prose.ts';

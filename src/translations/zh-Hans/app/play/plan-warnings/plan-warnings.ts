@@ -14,6 +14,12 @@ export const table = translate<typeof planWarningStrings>('plan-warnings', {
         ? `要从另一个客户端发送，请写成${quoteAll(instead)}。`
         : '没有未使用的客户端，请推迟它的时间，或用“request”指定另一个客户端。'
     }`,
+  outOfReach: (line, client, server, instead) =>
+    zh`“${line}”由 ${client} 发送，但它到 ${server} 的链路已切断，因此可能由其他节点回复。要发给 ${server}，请写成${quoteAll(instead)}。`,
+  leftBehind: (line, pairs, instead) =>
+    zh`“${line}”不会让 ${pairs.map(([client, server]) => `${client} 与 ${server}`).join('、')} 留在同一侧，因为客户端不会跟随节点移动。要让它们在同一侧，请写成${quoteAll(instead)}。`,
+  alreadyCut: '这些链路已经切断',
+  alreadyConnected: '通往最大一侧的链路都没有切断',
   repeatedRole: (line, instead) =>
     zh`“${line}”两次指向同一个节点。${
       instead.length > 0 ? `要指定不同的节点，请写成${quoteAll(instead)}。` : '请直接写出节点的名称。'

@@ -1,0 +1,63 @@
+/** The choices behind Isolate, Reconnect and the partition dialog, clicked or typed. Each leaves other faults in place. */
+import type { Choice, ChoiceOf } from '#model/choice.ts';
+import type { LinkId } from '#model/ids.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { endsOf, linkId, type World } from '#model/world.ts';
+import { withLinks } from './network.ts';
+import { isolate, linksBetween, linksWithin } from './partitions.ts';
+
+/**
+ * A `partition` restores the links within each group. This returns a choice that only makes its cuts, or null if they
+ * all exist already.
+ */
+export function addCuts({ links }: World, choice: ChoiceOf<'partition' | 'cut'>): Choice | null {
+  const isCut = (link: string): boolean => links[link]?.cut === true;
+  const missing = (choice.type === 'partition' ? linksBetween(choice.groups) : choice.links).filter(
+    (link) => !isCut(link),
+  );
+  if (missing.length === 0) return null;
+  if (choice.type !== 'partition') return choice;
+  const affected = new Set(missing.flatMap(endsOf));
+  const groups = choice.groups
+    .map((group) => group.filter((id) => affected.has(id)))
+    .filter(({ length }) => length > 0);
+  return linksWithin(groups).some(isCut) ? { type: 'cut', links: missing } : { type: 'partition', groups };
+}
+
+export function isolateNode(world: World, node: NodeId): Choice | null {
+  return addCuts(world, isolate(Object.keys(world.nodes), node));
+}
+
+/** The nodes to which `node` still has a link in at least one direction. */
+export function neighboursOf({ nodes, links }: World, node: NodeId): readonly NodeId[] {
+  return Object.keys(nodes).filter(
+    (id) => id !== node && !(links[linkId(node, id)]?.cut && links[linkId(id, node)]?.cut),
+  );
+}
+
+/** The links between `members` and the best-connected other node with its neighbours. */
+function linksToLargestSide(world: World, members: readonly NodeId[]): readonly LinkId[] {
+  const others = Object.keys(world.nodes).filter((id) => !members.includes(id));
+  const [largest = []] = others.map((id) => [id, ...neighboursOf(world, id)]).toSorted((a, b) => b.length - a.length);
+  return others
+    .filter((id) => largest.includes(id))
+    .flatMap((id) => members.flatMap((node) => [linkId(node, id), linkId(id, node)]));
+}
+
+/**
+ * Returns each group in turn to the largest side, so that an isolated third node stays isolated. If none of these links
+ * is cut, the choice changes nothing.
+ */
+export function reconnectGroups(world: World, groups: readonly (readonly NodeId[])[]): ChoiceOf<'mend'> {
+  let all: readonly LinkId[] = [];
+  for (const group of groups)
+    all = [...all, ...linksToLargestSide({ ...world, links: withLinks(world.links, all, { cut: false }) }, group)];
+  const cut = all.filter((link) => world.links[link]?.cut);
+  return { type: 'mend', links: cut.length > 0 ? cut : all };
+}
+
+/** Returns null if the node is already on the largest side. */
+export function reconnectNode(world: World, node: NodeId): Choice | null {
+  const choice = reconnectGroups(world, [[node]]);
+  return choice.links.some((link) => world.links[link]?.cut) ? choice : null;
+}
