@@ -86,7 +86,7 @@ test.each([
 test('isolating the leader twice isolates two servers, and each round is a partition', () => {
   const moments = momentsOf(scenarioOf('500ms isolate leader; 1500ms isolate leader', {}));
   const splits = moments.filter(({ choice }) => choice?.type === 'partition');
-  const leaders = splits.map(({ world }) => leaderOf(raft.protocol, world));
+  const leaders = splits.map(({ world }) => leaderOf(raft.protocol, world)!);
   expect(new Set(leaders).size).toBe(2);
   expect(isolatedIn(moments.at(-1)!.world)).toEqual(leaders.toSorted());
 });

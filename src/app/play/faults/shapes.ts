@@ -6,6 +6,7 @@ import { bridge, halves, isolate, majoritiesRing } from '#kernel/partitions.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
+import type { World } from '#model/world.ts';
 import { clusterOf, rosterOf } from '#app/plugins/plugin-view.ts';
 import { momentOf, type LabState } from '#app/state.ts';
 import { addCuts } from '#kernel/cuts.ts';
@@ -34,4 +35,9 @@ export function shapesOf(state: LabState): readonly (readonly [ShapeId, Choice |
     ['ring', from(4, () => majoritiesRing(servers))],
     ['leader', leader === null ? null : from(2, () => isolate(servers, leader))],
   ];
+}
+
+/** The choice that separates these groups and leaves other cuts in place, or null if they are already apart. */
+export function splitInto(world: World, groups: readonly (readonly NodeId[])[]): Choice | null {
+  return addCuts(world, { type: 'partition', groups });
 }

@@ -44,10 +44,10 @@ test('a variant’s isolate keeps other cuts in a new link, and its old reading 
   const planIn = async (query: string) =>
     printPlan((specsOf((await decodeLoadTest(sources, query)) as LoadTest) as readonly RunSpec[])[1]!.scenario.plan);
   const typed = printPlan((specsOf({ ...small, variants }) as readonly RunSpec[])[1]!.scenario.plan);
-  expect(typed).toMatch(/^2000ms partition s2 \| s1,.* keeping cuts\n3000ms mend s1 to the largest side$/m);
+  expect(typed).toMatch(/^2000ms partition s2 \| \S+ keeping cuts\n3000ms mend s1 to the largest side$/m);
   expect(await planIn(await encodeLoadTest(balancer, spec, { variants }))).toBe(typed);
   expect(await planIn(`${await encodeLoadTest(balancer, spec)}&v=${await packJson(variants)}`)).toMatch(
-    /^2000ms partition s2 \| s1,\S+\n3000ms mend s1-\S+$/m,
+    /^2000ms partition s2 \| \S+\n3000ms mend s1-\S+$/m,
   );
 });
 

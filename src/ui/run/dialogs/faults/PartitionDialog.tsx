@@ -3,8 +3,7 @@
  */
 import { useState } from 'react';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
-import { addCuts } from '#kernel/cuts.ts';
-import { shapesOf } from '#app/play/faults/shapes.ts';
+import { shapesOf, splitInto } from '#app/play/faults/shapes.ts';
 import { momentOf } from '#app/state.ts';
 import { joinSentences } from '#base/prose.ts';
 import type { Choice } from '#model/choice.ts';
@@ -30,7 +29,7 @@ export function PartitionDialog() {
   // The spares that are not drawn go with the last server that is.
   const groupOf = (id: string) => group[drawn.includes(id) ? id : drawn.at(-1)!];
   const groups = LETTERS.map((_, i) => servers.filter((id) => groupOf(id) === i)).filter((side) => side.length > 0);
-  const split = addCuts(useLabState(momentOf).world, { type: 'partition', groups });
+  const split = splitInto(useLabState(momentOf).world, groups);
   const make = (choice: Choice): void => {
     void lab.choose(choice);
     lab.openDialog(null);
