@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { loadSource } from '#app/play/diagram/source.ts';
 import { parsePlan } from '#model/text.ts';
+import etcdLock from '#protocols/etcd-lock/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { playedBranch } from '#testing/played-branch.ts';
-import { frameTimes, pacingOf, spanOfRounds } from './frames.ts';
+import { flightsWithin, frameTimes, pacingOf, spanOfRounds, suggestedSeconds } from './frames.ts';
 
 test('without rounds, frames are evenly spaced and include both ends', () => {
   const times = frameTimes({ from: 100, to: 200 }, 3, pacingOf([]));
@@ -23,4 +24,17 @@ test('an animation covers a crash and the election, although traffic goes on', {
   const names = source.rounds.filter(({ at }) => at > from && at <= to).map(({ name }) => name);
   expect(names.join()).toMatch(/.,Crash,.*Leader elected/);
   expect(to).toBeLessThan(3_000);
+});
+
+test('every message of a lock’s first scenario is in a frame', { tags: 'slow' }, async () => {
+  const branch = playedBranch(etcdLock, 'two-clients');
+  const sources = [await loadSource(branch, 'en')];
+  const range = spanOfRounds(sources, branch.moments.at(-1)!.world.now);
+  const pacing = pacingOf(sources);
+  const flights = flightsWithin(sources, range).filter(([sent, ended]) => ended > sent);
+  const missedIn = (times: readonly number[]) =>
+    flights.filter(([sent, ended]) => !times.some((time) => time >= sent && time < ended));
+  const seconds = suggestedSeconds(range, pacing);
+  expect(missedIn(frameTimes(range, seconds, pacing))).not.toEqual([]);
+  expect(missedIn(frameTimes(range, seconds, pacing, flights))).toEqual([]);
 });

@@ -1,6 +1,7 @@
-/** The times of an animation's frames. Every round gets the same number, so that waiting does not fill the animation. */
+/** The times of an animation's frames. Every round gets about the same number, so that waiting does not fill the animation. */
 import { defaultRange } from '#app/play/diagram/default-range.ts';
 import type { DiagramSource } from '#app/play/diagram/source.ts';
+import { flightsIn, slowDown, timeAt, type Flight, type Point } from '#app/play/stepping/flights.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { TimeRange } from './time-range.ts';
 
@@ -8,6 +9,10 @@ import type { TimeRange } from './time-range.ts';
 export const FRAME_MS = 60;
 export const SECONDS = { least: 1, most: 30 } as const;
 const SECONDS_PER_ROUND = 0.8;
+/** The least share of a third of a round that a message's flight gets. */
+const FLIGHT_THIRDS = 0.75;
+/** The messages of more events than this cannot all have a frame. */
+const MOST_FOLLOWED_EVENTS = 2_000;
 
 export interface Pacing {
   /** The times at which rounds end. */
@@ -45,8 +50,20 @@ export function suggestedSeconds(range: TimeRange, pacing: Pacing): number {
   return Math.max(2, Math.min(SECONDS.most / 2, seconds));
 }
 
+export function flightsWithin(sources: readonly DiagramSource[], { from, to }: TimeRange): readonly Flight[] {
+  return sources.flatMap(({ branch }) => {
+    const moments = branch.moments.filter(({ world }) => world.now > from && world.now <= to);
+    return moments.length > MOST_FOLLOWED_EVENTS ? [] : flightsIn(branch, moments, to);
+  });
+}
+
 /** The result includes both ends of the range. Without rounds, the frames are evenly spaced. */
-export function frameTimes(range: TimeRange, seconds: number, pacing: Pacing): readonly Millis[] {
+export function frameTimes(
+  range: TimeRange,
+  seconds: number,
+  pacing: Pacing,
+  flights: readonly Flight[] = [],
+): readonly Millis[] {
   const rounds = splitIntoRounds(range, pacing);
   // Messages travel at the beginning and the end of a long round, so the wait between them gets a third of its frames.
   const thirds = rounds.flatMap(({ from, to }) => {
@@ -54,9 +71,10 @@ export function frameTimes(range: TimeRange, seconds: number, pacing: Pacing): r
     return [from, from + flight, to - flight];
   });
   const steps = Math.round((seconds * 1_000) / FRAME_MS);
-  return Array.from({ length: steps + 1 }, (_, step) => {
-    const position = (thirds.length * step) / steps;
-    const [from = range.to, to = range.to] = thirds.slice(Math.floor(position));
-    return from + (to - from) * (position % 1);
-  });
+  const way = slowDown(
+    [...thirds, range.to].map((time, index): Point => [index, time]),
+    flights,
+    FLIGHT_THIRDS,
+  );
+  return Array.from({ length: steps + 1 }, (_, step) => timeAt(way, way.at(-1)![0] * (step / steps)) ?? range.to);
 }

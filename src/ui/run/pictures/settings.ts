@@ -8,7 +8,7 @@ import { shortName } from '#model/own-name.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { DiagramOptions } from './diagram-picture.ts';
 import type { PictureOptions } from './draw.ts';
-import { frameTimes, pacingOf, SECONDS, spanOfRounds, suggestedSeconds } from './frames.ts';
+import { flightsWithin, frameTimes, pacingOf, SECONDS, spanOfRounds, suggestedSeconds } from './frames.ts';
 import { whyNoCode } from './qr-code.ts';
 import type { Snapshot } from './snapshot.ts';
 import { activityOf, isWithin, suggestedRange, type TimeRange } from './time-range.ts';
@@ -70,7 +70,7 @@ export function timesOf({ times, format }: Settings): TimeRange {
 /** Rounds are known only up to the event on screen, so a range that goes beyond it runs at a constant speed. */
 export function framesOf({ runs }: Snapshot, { times: { animated }, seconds }: Settings): readonly Millis[] {
   const sources = animated.to > Math.ceil(runs[0]!.state.time) ? [] : runs.flatMap(({ source }) => source ?? []);
-  return frameTimes(animated, seconds, pacingOf(sources));
+  return frameTimes(animated, seconds, pacingOf(sources), flightsWithin(sources, animated));
 }
 
 export function usesTimes({ parts, format }: Settings): boolean {
