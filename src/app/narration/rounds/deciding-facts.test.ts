@@ -152,7 +152,7 @@ describe('a stale read', () => {
     ['ring', 'no-tombstones', 'That read is stale: c1’s request “delete x” had already succeeded.'],
     ['primary-backup', 'stale-replica', 'That read is stale'],
     ['multi-primary', 'anti-entropy', 'n3 reads its own copy of x, which is stale: n1 and n2 have an update'],
-    ['sharded', 'two-owners', 'c1 finds no value for a. That read is stale'],
+    ['sharded', 'two-owners', 'c2 finds no value for a. That read is stale'],
     ['chubby', 'two-masters', 'That read is stale'],
   ])('is pointed out in %s’s %s', async (name, scenario, text) => {
     expect(await print(`${name} --scenario ${scenario}`)).toContain(text);

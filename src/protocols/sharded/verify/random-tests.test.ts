@@ -68,6 +68,16 @@ test.each([17, 76])('the history is linearizable, seed %i', { tags: 'slow' }, (s
   expect(new Run(sharded, randomTest, withTornSteps(randomTest)).advance(Infinity)).toMatchObject({ violation: null });
 });
 
+test('groups with their own servers are safe and finish their work', { tags: 'slow' }, () => {
+  const tests = consecutiveSeeds(12).map((seed) => [seed, randomSharded(seed)] as const);
+  for (const [seed, { scenario, ...rest }] of tests.filter(([, one]) => one.scenario.servers.length > 4).slice(0, 2)) {
+    const own = { ...scenario, config: { ...scenario.config, ownServers: true } };
+    const result = expectSafe(sharded, { ...rest, scenario: own }, seed);
+    expect(restless(result.world, result.observed as ShardedObserved), `seed ${seed}`).toEqual([]);
+  }
+  expect.hasAssertions();
+});
+
 test('the same scenario leads to the same world', () => {
   expectDeterministic(sharded, [randomSharded(33)], 600);
 });

@@ -1,5 +1,5 @@
 /** The sharded store's view: the groups that each server leads, moving shards and message labels. */
-import { joinPhrases, withRemark } from '#base/prose.ts';
+import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
 import type { Field } from '#model/panels.ts';
 import type { Cluster, NodeView } from '#model/view.ts';
 import { clientView } from '#protocols/shared/client/view/view.ts';
@@ -59,9 +59,9 @@ function nameOf(group: GroupId, { controller }: ViewStrings): string {
 function clientWithMap(state: ClientState | null, { client, view }: ShardedStrings): NodeView {
   const seen = clientView(state, shardedCommands, client);
   if (state === null) return seen;
-  const leaders = Object.entries(state.leaders).map(([group, node]) => `${nameOf(group, view)}: ${node}`);
+  const leaders = Object.entries(state.leaders).map(([group, node]) => withLabel(nameOf(group, view), node));
   const usual = seen.fields.filter(({ name }) => name !== client.fields.session && name !== client.fields.server);
-  const known = { config: String(state.map?.num ?? view.none), leaders: leaders.join(', ') || view.none };
+  const known = { config: String(state.map?.num ?? view.none), leaders: joinPhrases(leaders) || view.none };
   return { ...seen, fields: [...usual, ...titled(view.fields, 'memory', known)] };
 }
 

@@ -23,7 +23,7 @@ export const chineseView = {
     seeks: (groups) => zh`${list(groups)} 的 Candidate`,
     down: '已宕机',
   },
-  inGroup: (group, field) => `${group} ${field}`,
+  inGroup: (group, field) => zh`${group} ${field}`,
   fields: {
     ...asTyped('currentTerm', 'votedFor', 'commitIndex'),
     log: '日志',
