@@ -4,8 +4,10 @@ import type { Plain } from '#model/protocol.ts';
 import { isClientAnswer, isClientCall } from '#protocols/shared/client/node/wire.ts';
 import { changeLabel, clientMessageLabel, keyValueOperations } from '#protocols/shared/client/view/stage.ts';
 import { latestOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
-import { defineStageView, replicaValues } from '#protocols/shared/kit/view/stage.ts';
+import { defineStageView, leaseNote, replicaValues } from '#protocols/shared/kit/view/stage.ts';
 import { membersAt, membersNow, quorumSize } from '#protocols/multi-paxos/node/configuration.ts';
+import { leaseUntil } from '#protocols/multi-paxos/node/leadership.ts';
+import { booleanSetting } from '#protocols/multi-paxos/node/settings.ts';
 import { knownSlots } from '#protocols/multi-paxos/node/slots.ts';
 import type { Durable, Message, ServerState, State } from '#protocols/multi-paxos/node/state.ts';
 import { multiPaxosStageStrings } from '#protocols/multi-paxos/strings/stage.ts';
@@ -36,6 +38,11 @@ export const multiPaxosStageView = defineStageView<State, Message, Durable, Paxo
         ...counterOf(state),
         ...(role !== null && { role }),
       };
+    },
+    note(node, recent) {
+      const state = memoryOf(recent[0]!.world.nodes[node]);
+      if (state?.role !== 'leading' || !booleanSetting(state.env, 'lease')) return undefined;
+      return leaseNote(words, node, recent, leaseUntil(state), () => true);
     },
     decision: (fact) => fact && { kind: 'slot', value: String(fact.slot) },
     message: (message) =>

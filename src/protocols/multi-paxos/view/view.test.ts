@@ -3,9 +3,10 @@ import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LadderPanel, MatrixPanel, TablePanel } from '#model/panels.ts';
+import { recentMoments } from '#model/stage-view.ts';
 import type { Moment } from '#model/world.ts';
 import { ballotOf } from '#protocols/shared/ballots/node/ballot.ts';
-import { presetOf } from '#testing/scenario-run.ts';
+import { presetOf, replayScenario } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import type { Message } from '#protocols/multi-paxos/node/state.ts';
@@ -237,4 +238,15 @@ test('a server that is down is reported from its disk', () => {
     stateMachine: {},
     accepted: { 1: { ballot: '1.1', value: 'put x 1' }, 2: { ballot: '1.1', value: 'put y 2' } },
   });
+});
+
+test('the stage shows a leader’s lease, and that it expired during a pause', { tags: 'slow' }, async () => {
+  const stage = (await multiPaxos.stageView!()).en;
+  const notesOf = (id: string) => {
+    const { moments } = replayScenario(multiPaxos, id);
+    const notes = moments.map((_, seq) => stage.note!('n1', recentMoments(moments, seq), null));
+    return [...new Set(notes.flatMap((note) => note?.replace(/\d+/, 'N') ?? []))];
+  };
+  expect(notesOf('lease-pause').slice(-2)).toEqual(['lease: N ms left', 'paused past lease']);
+  expect(notesOf(multiPaxos.scenarios[0]!.id)).toEqual([]);
 });

@@ -16,11 +16,7 @@ const en = {
   notes: {
     transfer: (to: string) => `transferring to ${to}`,
     readReplies: (count: number) => `read: ${quantity(count, 'reply', 'replies')}`,
-    leaseLeft: (millis: number) => `lease: ${millis} ms left`,
-    leaseExpired: 'lease expired',
-    leaseExpiredInPause: 'paused past lease',
     cutShort: (index: number) => `message ended at ${index}`,
-    noLease: 'no lease',
     noTimer: 'no election timer',
     timerNotReset: 'timer not reset',
     forgotVote: 'forgot its vote',

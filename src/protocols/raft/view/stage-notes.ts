@@ -1,7 +1,7 @@
 /** The line beside a server that names the state which decides its next step. An ordinary election or write has none. */
 import type { NodeId } from '#model/protocol.ts';
-import { localTime } from '#model/world.ts';
-import { notesBy } from '#protocols/shared/kit/view/stage.ts';
+import type { SharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
+import { leaseNote, notesBy } from '#protocols/shared/kit/view/stage.ts';
 import { isVoter, mayCampaign } from '#protocols/raft/node/configuration.ts';
 import { lastIndex, termAt } from '#protocols/raft/node/log.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
@@ -20,13 +20,14 @@ interface Context {
   readonly recent: readonly RaftMoment[];
   readonly observed: RaftObserved;
   readonly strings: RaftStageStrings['notes'];
+  readonly words: SharedStageStrings;
 }
 
 /** There is room for only one note, so the most important comes first. */
 export function noteOf(context: Context): string | undefined {
   return (
     leaderNote(context) ??
-    leaseNote(context) ??
+    readLeaseNote(context) ??
     timerNote(context) ??
     voteNote(context) ??
     truncationNote(context) ??
@@ -45,16 +46,9 @@ function leaderNote({ node, state, strings }: Context): string | undefined {
   return strings.readReplies(new Set(followers).size);
 }
 
-/** A lease is measured on the leader's own clock. */
-function leaseNote({ node, state, moment, recent, strings }: Context): string | undefined {
+function readLeaseNote({ node, state, recent, words }: Context): string | undefined {
   if (state.leading?.leasing !== true) return undefined;
-  const clockAt = ({ world }: RaftMoment): number => localTime(world.nodes[node]!.clock, world.now);
-  const clock = clockAt(moment);
-  const end = leaseEnd(state);
-  if (isLeaseValid(state, clock)) return strings.leaseLeft(end! - clock);
-  if (end === null || end > clock) return strings.noLease;
-  const wasPaused = recent.find((one) => clockAt(one) < end)?.world.nodes[node]!.status === 'paused';
-  return wasPaused ? strings.leaseExpiredInPause : strings.leaseExpired;
+  return leaseNote(words, node, recent, leaseEnd(state), (clock) => isLeaseValid(state, clock));
 }
 
 /** Names the cause if the log's latest change deleted entries that did not conflict with the leader's. */

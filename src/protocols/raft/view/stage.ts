@@ -50,7 +50,9 @@ export const raftStageView = defineStageView<State, Message, Durable, RaftObserv
     note(node, recent, observed) {
       const moment = recent[0]!;
       const state = memoryOf(moment.world.nodes[node]);
-      return state === null ? undefined : noteOf({ node, state, moment, recent, observed, strings: strings.notes });
+      return state === null
+        ? undefined
+        : noteOf({ node, state, moment, recent, observed, strings: strings.notes, words });
     },
     decision: (fact) => fact && { kind: 'entry', value: String(fact.slot) },
     message: (message) =>

@@ -38,6 +38,12 @@ const en = {
     busy: 'try later',
     expired: 'session expired',
   },
+  lease: {
+    left: (millis: number) => `lease: ${millis} ms left`,
+    expired: 'lease expired',
+    expiredInPause: 'paused past lease',
+    none: 'no lease',
+  },
   /** Messages of a replicated log. */
   log: {
     voteRequest: 'vote?',

@@ -1,8 +1,8 @@
 /** Building blocks for a protocol's stage view (`model/stage-view.ts`). */
 import { colourOfValue, type StageView, type Label, type ShownValue } from '#model/stage-view.ts';
 import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
-import type { NodeId } from '#model/protocol.ts';
-import type { Moment } from '#model/world.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
+import { localTime, type Moment } from '#model/world.ts';
 import { sharedStageStrings, type SharedStageStrings } from '#protocols/shared/kit/strings/stage.ts';
 
 /** `make` receives the shared strings in the user's language. */
@@ -21,6 +21,22 @@ export function notesBy<N>(node: NodeId, recent: readonly Moment[]): readonly Em
     .filter((moment) => moment.node === node)
     .flatMap(({ effects }) => effects.filter(({ type }) => type === 'note').toReversed());
   return notes as unknown as readonly EmittedNote<N>[];
+}
+
+/** A leader's lease, which ends at `end` on its own clock. `isValid` adds any other conditions of the protocol. */
+export function leaseNote(
+  { lease }: SharedStageStrings,
+  node: NodeId,
+  recent: readonly Moment[],
+  end: Millis | null,
+  isValid: (clock: Millis) => boolean,
+): string {
+  const clockAt = ({ world }: Moment): Millis => localTime(world.nodes[node]!.clock, world.now);
+  const clock = clockAt(recent[0]!);
+  if (end === null) return lease.none;
+  if (clock < end) return isValid(clock) ? lease.left(end - clock) : lease.none;
+  const wasPaused = recent.find((one) => clockAt(one) < end)?.world.nodes[node]!.status === 'paused';
+  return wasPaused ? lease.expiredInPause : lease.expired;
 }
 
 /** Creates a label in the colour of the given value. */

@@ -13,11 +13,7 @@ export const table = translate<typeof raftStageStrings>('raft-stage', {
   notes: {
     transfer: (to) => `正在转移给 ${to}`,
     readReplies: (count) => `读：${count} 个回复`,
-    leaseLeft: (millis) => `租约剩余 ${millis} ms`,
-    leaseExpired: '租约已过期',
-    leaseExpiredInPause: '租约在暂停期间过期',
     cutShort: (index) => `消息只到条目 ${index}`,
-    noLease: '没有租约',
     noTimer: '没有选举定时器',
     timerNotReset: '定时器未重置',
     forgotVote: '忘了已投的票',

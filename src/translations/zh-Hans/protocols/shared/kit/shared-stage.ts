@@ -36,6 +36,12 @@ export const table = translate<typeof sharedStageStrings>('shared-stage', {
     busy: '稍后再试',
     expired: '会话已过期',
   },
+  lease: {
+    left: (millis) => `租约剩余 ${millis} ms`,
+    expired: '租约已过期',
+    expiredInPause: '租约在暂停期间过期',
+    none: '没有租约',
+  },
   log: {
     voteRequest: '请投票',
     copy: '新条目',
