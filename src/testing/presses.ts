@@ -9,6 +9,7 @@ import { readingOf } from '#app/narration/rounds/stops.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { assert } from '#base/assert.ts';
 import { goalTest } from '#checks/goals/goals.ts';
+import type { Goal } from '#model/guide.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Round } from '#model/story.ts';
 import { idleLab } from './idle-lab.ts';
@@ -65,8 +66,13 @@ export async function pressOn(lab: Lab): Promise<void> {
 
 /** The event at which the page first stops once the scenario's main event has happened. */
 export async function stopOfMainEvent(plugin: ProtocolPlugin, id: string): Promise<number> {
+  return stopAfter(plugin, id, [(await plugin.roundTable!()).en.mainEvents![id]!].flat());
+}
+
+/** The event at which the page first stops once these goals have come true in order. */
+export async function stopAfter(plugin: ProtocolPlugin, id: string, events: readonly Goal[]): Promise<number> {
   const preset = presetOf(plugin, id);
-  const goals = [(await plugin.roundTable!()).en.mainEvents![id]!].flat().map(goalTest);
+  const goals = events.map(goalTest);
   const lab = await idleLab(plugin, preset.scenario);
   await beginScenario(lab, plugin, preset);
   for (let presses = 0, seq = 1; goals.length > 0; presses++) {

@@ -1,6 +1,6 @@
 /**
  * `npm run docs:pictures [-- FILE…]` regenerates the pictures of the README and the manual from the built page.
- * With `-- --sheets FOLDER [NAME…]`, it saves contact sheets of the core scenarios instead.
+ * With `-- --sheets FOLDER [NAME…]`, it saves contact sheets of the scenarios instead.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
