@@ -64,10 +64,15 @@ export interface LockLine {
 export interface LockMark extends LockItem {
   readonly kind: 'renewed' | 'accepted' | 'refused' | 'harmful';
   readonly at: Millis;
+  /** A shorter label for when space is tight. */
+  readonly short?: string;
+  /** What became of a refused or harmful access, such as "overwrote c2". */
+  readonly verdict?: string;
 }
 
 export interface QueuePlace extends LockItem {
-  readonly node: NodeId;
+  /** The name of its node or key, or else of its client. */
+  readonly title: string;
   readonly holds: boolean;
   readonly state: string;
   /** The indices of the entries that it watches. */

@@ -346,7 +346,7 @@ export interface LockPanel extends PanelBase {
   }[];
   readonly holders: TablePanel;
   readonly queues: readonly { readonly title: string; readonly places: readonly QueuePlace[] }[];
-  /** True if many clients wait in order. The queues are then always shown, above the bars. */
+  /** True if clients wait in order. The queues are then always shown, above the bars. */
   readonly queuesFirst: boolean;
   readonly lists: readonly (Figures & { readonly operations: readonly LockMark[] })[];
   readonly counts: Figures;

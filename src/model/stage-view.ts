@@ -2,7 +2,7 @@
  * What the stage shows of a protocol: the words in and beside each node, and those on each message. It is written for
  * readers who are new to the protocol, and is loaded on demand (`ProtocolPlugin.stageView`).
  */
-import type { Fact, NodeId, Plain } from './protocol.ts';
+import type { Env, Fact, NodeId, Plain } from './protocol.ts';
 import type { Tally } from './story.ts';
 import type { Topics } from './view.ts';
 import type { Moment, NodeRecord } from './world.ts';
@@ -86,8 +86,11 @@ export interface StageView<S = unknown, M = unknown, D = unknown, G = unknown> {
   note?(id: NodeId, recent: readonly Moment<S, M, D>[], observed: G, topics?: Topics): string | undefined;
   /** For clients that keep more than their latest operation. */
   client?(record: NodeRecord<S, D>, id: NodeId, observed: G): NodeSummary;
-  /** The content of a message, which is shown under its name. null draws it as a dot. Heartbeats are always dots. */
-  message(message: M, topics?: Topics): Label | null;
+  /**
+   * The content of a message, which is shown under its name. null draws it as a dot. Heartbeats are always dots. The run
+   * screen passes the scenario's settings, for messages whose meaning depends on them.
+   */
+  message(message: M, topics?: Topics, config?: Env['config']): Label | null;
   /** One label for messages of one type that travel together, such as "shards 2, 3". With null, each keeps its own. */
   batch?(messages: readonly M[]): Label | null;
   /**

@@ -26,7 +26,8 @@ test.each([
   ],
   ['paused-holder', 1_900, 'bad', 'c1 is paused and still thinks it holds x; n1 granted it to c2 at 1.73 s.'],
   ['paused-holder', 2_500, 'bad', 'c1 is paused and still thinks it holds x; c1’s grant expired at 1.73 s.'],
-  ['paused-holder', 3_400, 'plain', 'No client holds x.'],
+  ['paused-holder', 3_400, 'plain', 'n2 refused c1’s write: its token 1 is older than 2.'],
+  ['paused-holder-unprotected', 3_400, 'bad', 'c1’s write with token 1 overwrote c2’s update with token 2.'],
   ['no-expiry', 3_000, 'warn', 'No client thinks it holds x; n1 has granted it to c1. Down: c1. Waiting: c2.'],
   [
     'look-then-write',

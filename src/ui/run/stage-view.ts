@@ -19,7 +19,12 @@ export function useStageView(): StageView {
     awaited(plugin.stageView?.() ?? Promise.resolve(defaultStageView(plugin)), () => loading.delete(plugin));
   loading.set(plugin, views);
   const view = use(views)[language];
-  return useMemo(() => readableStage(branch, view), [branch, view]);
+  const { config } = branch.scenario;
+  const configured = useMemo(
+    (): StageView => ({ ...view, message: (message, topics) => view.message(message, topics, config) }),
+    [view, config],
+  );
+  return useMemo(() => readableStage(branch, configured), [branch, configured]);
 }
 
 /** The same view, in which the servers show what the narration is about. */

@@ -11,6 +11,7 @@ import { parsePlan } from '#model/text.ts';
 import { plugins } from '#protocols/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
+import redisLock from '#protocols/redis-lock/index.ts';
 import ring from '#protocols/ring/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
@@ -48,6 +49,20 @@ test.each([
   const concluded = await finish(lab);
   expect(concluded.conclusion.text).toMatch(headline);
   expect(offered(concluded)).toHaveLength(2);
+});
+
+test('a Redis lock without its master offers to promote the replica, and then says who holds the lock', async () => {
+  const plan = parsePlan('500ms request c1 cycle x\n700ms request c2 cycle x\n700ms crash n1');
+  const lab = await idleLab(redisLock, { ...presetOf(redisLock, 'two-clients').scenario, plan });
+  const concluded = await finish(lab);
+  const experiments = experimentsAfter(lab.store.getState().branch, concluded, 'en');
+  expect(experiments.map(({ label }) => label)).toEqual(['Restart n1', 'Promote n2']);
+  await startExperiment(lab, experiments[1]!);
+  await finish(lab);
+  const { branch, cursor } = lab.store.getState();
+  const reading = await readingOf(branch, 'en');
+  const finale = finaleAt(await conclusionsOf(reading), branch, cursor, reading.ending(branch, cursor)!, 'en');
+  expect([finale.question, finale.conclusion.text]).toEqual(['Who holds the lock then?', 'No client holds x now.']);
 });
 
 test('the last press settles the picture, a further one does nothing, and Back shows the last round', async () => {

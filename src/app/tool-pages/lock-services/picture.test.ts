@@ -20,7 +20,7 @@ const sentenceOf = ({ summary }: LockPanel) => `${summary.mood}: ${summary.text.
 
 const arrowsOf = ({ queues }: LockPanel) =>
   queues.flatMap(({ places }) =>
-    places.flatMap(({ node, watches }) => watches.map((to) => `${node}>${places[to]!.node}`)),
+    places.flatMap(({ client, watches }) => watches.map((to) => `c${client! + 1}>c${places[to]!.client! + 1}`)),
   );
 
 const READERS = ['500ms request c1 rlock x', '600ms request c2 rlock x', '700ms request c3 lock x'];

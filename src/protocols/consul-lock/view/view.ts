@@ -89,10 +89,9 @@ function holders(record: LockRecord<ConsulTypes>): readonly KnownHolder[] | null
   const state = serverOf(record);
   if (state === null) return null;
   const { keys, sessions } = consulLog.machine(state.log);
-  return Object.entries<Key>(keys).flatMap(([lock, { session }]) => {
-    const client = session === null ? undefined : sessions[session]?.client;
-    return client === undefined ? [] : [{ lock, client }];
-  });
+  return Object.entries<Key>(keys).flatMap(([lock, { session }]) =>
+    session === null ? [] : [{ lock, client: sessions[session]?.client ?? null }],
+  );
 }
 
 function delayRows({ delays }: ConsulObserved, { delayBar }: Strings): readonly ServiceRow[] {

@@ -7,6 +7,7 @@ export const englishView = {
   none: '–',
   calls: callViewEnglish,
   key: (name: string, revision: number) => `${name}, revision ${revision}`,
+  place: { name: (key: string) => `key ${key}`, detail: (revision: number) => `revision ${revision}` },
   time: (millis: number) => `${millis} ms`,
   left: (millis: number) => `${millis} ms left`,
   tab: 'Keys',

@@ -1,4 +1,5 @@
 /** etcd's additions to the lock view: keys by revision, leases and watches. */
+import type { NodeId } from '#model/protocol.ts';
 import type { EtcdObserved } from '#protocols/etcd-lock/verify/checker.ts';
 import { checkpointEvery } from '#protocols/etcd-lock/node/settings.ts';
 import { nameOf, type EtcdTypes } from '#protocols/etcd-lock/node/state.ts';
@@ -63,18 +64,30 @@ export function etcdView({ view: strings }: EtcdStrings): ServiceView<EtcdTypes,
         label: ({ request }) => labels.guarded(request.type === 'ResourceWrite', request.lock),
       },
     }),
-    placeLabel: (id) => strings.key(id.slice(0, id.lastIndexOf('@')), Number(id.slice(id.lastIndexOf('@') + 1))),
+    place: (id) => ({
+      name: strings.place.name(id.slice(0, id.lastIndexOf('@'))),
+      detail: strings.place.detail(Number(id.slice(id.lastIndexOf('@') + 1))),
+    }),
     watches: (world, { cluster, own }) =>
-      cluster.servers.flatMap((at) =>
-        Object.entries(serverOf(world.nodes[at])?.local.watches ?? {}).flatMap(([client, { key, call }]) => {
-          const on = own.sessions.find(({ session }) => session === key.lease)?.client;
-          const waits = clientOf(world.nodes[client])?.library.calls['lock']?.request.call === call;
-          return on !== undefined && waits ? [{ lock: key.lock, client, on, at }] : [];
-        }),
-      ),
+      watchesIn(world, cluster.servers).flatMap(({ client, at, key, call }) => {
+        const on = own.sessions.find(({ session }) => session === key.lease)?.client;
+        const waits = clientOf(world.nodes[client])?.library.calls['lock']?.request.call === call;
+        return on !== undefined && waits ? [{ lock: key.lock, client, on, at }] : [];
+      }),
     rows: ({ world }, { own, cluster }) => sessionRows(world, own, cluster, strings.leaseBar),
     panels: ({ world }, observed) => panelsOf(world, observed, strings),
   };
+}
+
+/** The watches that servers have stored, and those that are on their way to one. */
+function watchesIn({ nodes, packets }: LockWorld<EtcdTypes>, servers: readonly NodeId[]) {
+  const stored = servers.flatMap((at) =>
+    Object.entries(serverOf(nodes[at])?.local.watches ?? {}).map(([client, watch]) => ({ ...watch, client, at })),
+  );
+  const sent = packets.flatMap(({ from, to, message }) =>
+    message.type === 'Watch' ? [{ ...message, client: from, at: to }] : [],
+  );
+  return [...stored, ...sent];
 }
 
 /** The oldest key of a lock holds it. */

@@ -14,6 +14,7 @@ import { persistenceOf } from '#protocols/shared/redis/node/settings.ts';
 import { endOfKey, type KeySpan, type KeySpans } from '#protocols/shared/redis/verify/keys.ts';
 import {
   commandLooks,
+  hasKeyExpired,
   keyActs,
   keyBars,
   keyFields,
@@ -43,6 +44,8 @@ export function redisLockView({ view: strings }: RedisLockStrings): ServiceView<
         : { fields, role: roles.replica, acts: ['promote'] };
     },
     holders: (record) => keyHolders(latestOf(record)?.keys ?? {}),
+    hasExpired: (record, lock, { now, cluster }) =>
+      hasKeyExpired(record, lock, latestOf(record)!.keys[lock]!, now, usesWallClock(cluster)),
     client: (state) => libraryView(state, strings),
     messages: {
       ...commandLooks(strings),

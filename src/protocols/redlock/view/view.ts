@@ -5,7 +5,7 @@
 import type { Panel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';
-import { isInForce } from '#protocols/shared/locks/verify/ledger.ts';
+import { isGranted, isInForce } from '#protocols/shared/locks/verify/ledger.ts';
 import { serverOf, type LockRecord } from '#protocols/shared/locks/verify/records.ts';
 import { lockServers } from '#protocols/shared/locks/node/cluster.ts';
 import type { Report } from '#protocols/shared/locks/view/report.ts';
@@ -15,6 +15,7 @@ import { persistenceOf } from '#protocols/shared/redis/node/settings.ts';
 import { majorityOf } from '#protocols/shared/redis/node/state.ts';
 import {
   commandLooks,
+  hasKeyExpired,
   keyActs,
   keyBars,
   keyFields,
@@ -43,15 +44,17 @@ export function redlockView({ view: strings }: RedlockStrings): ServiceView<Redl
         : { ...look, role: strings.roles.master };
     },
     holders: (record) => keyHolders(latestOf(record)?.keys ?? {}),
+    hasExpired: (record, lock, { now, cluster }) =>
+      hasKeyExpired(record, lock, latestOf(record)!.keys[lock]!, now, usesWallClock(cluster)),
     client(state) {
       const of = lockServers(state.env).length;
       const tries = Object.values(state.library.rounds).filter((round) => round.of === 'Set');
       return { ...libraryView(state, strings), badges: tries.map(({ agreed }) => strings.count(agreed, of)) };
     },
-    counter({ env, library, beliefs }, { own }) {
+    counter({ env, library, beliefs }, { own, ledger }) {
       const open = Object.values(library.rounds).find((round) => round.of === 'Set');
       const won = own.rounds[env.self]?.findLast(
-        ({ of, lock, grant }) => of === 'Set' && beliefs[lock]?.grant.id === grant,
+        ({ of, lock, grant }) => of === 'Set' && beliefs[lock]?.grant.id === grant && isGranted(ledger, grant),
       );
       const count = open?.agreed ?? won?.done;
       if (count === undefined) return null;

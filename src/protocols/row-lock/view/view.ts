@@ -1,12 +1,13 @@
 /** The database lock's additions to the lock view: the table and the statements. */
 import type { Panel } from '#model/panels.ts';
+import { localTime } from '#model/world.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';
 import { titled } from '#protocols/shared/kit/view/view.ts';
 import { serverOf, type LockRecord } from '#protocols/shared/locks/verify/records.ts';
 import { endSessionActs } from '#protocols/shared/locks/view/nodes.ts';
 import type { Report } from '#protocols/shared/locks/view/report.ts';
 import type { ServiceView } from '#protocols/shared/locks/view/service-view.ts';
-import { hasLease } from '#protocols/row-lock/node/settings.ts';
+import { expiryOf, hasLease } from '#protocols/row-lock/node/settings.ts';
 import { databaseOf, type DatabaseDisk, type RowTypes } from '#protocols/row-lock/node/state.ts';
 import type { RowStrings } from '#protocols/row-lock/strings/en.ts';
 
@@ -42,6 +43,8 @@ export function rowView({ view: strings }: RowStrings): ServiceView<RowTypes> {
       Object.entries(rowsOf(record)).flatMap(([lock, { owner }]) =>
         owner === null ? [] : [{ lock, client: owner.client }],
       ),
+    hasExpired: (record, lock, { now, cluster }) =>
+      expiryOf(cluster) === 'database-clock' && rowsOf(record)[lock]!.until <= localTime(record.clock, now),
     client: ({ library: { seen } }) => ({ fields: titled(strings.fields, 'memory', { seen: String(seen ?? none) }) }),
     messages: {
       Select: { label: ({ lock }) => labels.select(lock) },

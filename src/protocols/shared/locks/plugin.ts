@@ -22,6 +22,7 @@ import { CYCLE_NOTES, OPERATOR_NOTES, RESOURCE_NOTES } from './node/notes.ts';
 import type { DiskOf, MessageOf, ServiceTypes, StateOf } from './node/service.ts';
 import { hasTokens } from './node/settings.ts';
 import type { LockProtocol } from './protocol.ts';
+import type { LockService } from './scenarios/guides.ts';
 import { lockCommands } from './text/commands.ts';
 import { lockActions } from './view/actions.ts';
 import { lockReport, type Report } from './view/report.ts';
@@ -127,7 +128,7 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
       const { lockStageView } = await import('./view/stage.ts');
       const { commands = lockCommands } = own;
       return inEachLanguage((language) =>
-        lockStageView({ service: view(strings[language]), view: views[language], commands, log }, language),
+        lockStageView({ service: view(strings[language]), view: views[language], commands, log, tokens }, language),
       );
     },
   });
@@ -138,7 +139,7 @@ async function loadGuides(
   tokens: boolean,
 ) {
   const { commonGuides } = await import('./scenarios/guides.ts');
-  const common = commonGuides(own.protocol.name, tokens);
+  const common = commonGuides(own.protocol.name as LockService, tokens);
   const written = await own.guides?.();
   return inEachLanguage((language) => ({ ...common[language], ...written?.[language] }));
 }

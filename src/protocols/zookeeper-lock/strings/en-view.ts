@@ -20,7 +20,7 @@ function doing({ op, lock, options }: LockCommand): string {
 
 export const englishView = {
   none: '–',
-  number,
+  place: (sequence: number) => `node ${sequence}`,
   node: nodeText,
   sessionOf: (session: number, client: NodeId) => `${session} of ${client}`,
   revokedNode: (path: string, version: number) => `${path} “unlock” (version ${version})`,

@@ -6,6 +6,7 @@ import type { Panel } from '#model/panels.ts';
 import type { Plain } from '#model/protocol.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';
 import { titled } from '#protocols/shared/kit/view/view.ts';
+import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
 import { clientOf, serverOf, type LockRecord, type LockWorld } from '#protocols/shared/locks/verify/records.ts';
 import { conflict } from '#protocols/shared/locks/node/commands.ts';
 import { endSessionActs } from '#protocols/shared/locks/view/nodes.ts';
@@ -82,12 +83,8 @@ export function zookeeperView({ view: strings }: ZookeeperStrings): ServiceView<
     },
     messages: messageLooks(strings),
     notation: { zxid: zxidText, czxid: zxidText, seen: zxidText },
-    placeLabel: (id) => strings.number(sequenceIn(id)),
-    watches: (world, { cluster }) =>
-      cluster.servers.flatMap((id) => {
-        const state = serverOf(world.nodes[id]);
-        return state === null ? [] : watchesAt(world, state);
-      }),
+    place: (id) => ({ name: strings.place(sequenceIn(id)) }),
+    watches: watchesIn,
     rows: (_moment, { cluster, own }) =>
       cluster.clients.flatMap((node) => {
         const bars = own.stretches
@@ -115,11 +112,26 @@ function holders(record: LockRecord<ZookeeperTypes>): readonly KnownHolder[] | n
   );
 }
 
+/** The watches that servers have stored, and those that are on their way to one. */
+function watchesIn(world: World, { cluster, ledger }: LockObserved) {
+  const stored = cluster.servers.flatMap((id) => {
+    const state = serverOf(world.nodes[id]);
+    return state === null ? [] : watchesAt(world, state);
+  });
+  const sent = world.packets.flatMap(({ from, to, message }) => {
+    const place = message.type === 'Exists' ? ledger.queue.find(({ id }) => id === message.name) : undefined;
+    return place === undefined ? [] : [{ lock: place.lock, client: from, on: place.client, at: to }];
+  });
+  return [...stored, ...sent];
+}
+
 /** Returns the watches that a client is still waiting on. A watch on a directory is drawn to its first node. */
 function watchesAt(world: World, state: ServerState) {
   return Object.entries(state.local.connections).flatMap(([client, { watches }]) => {
-    const watch = clientOf(world.nodes[client])?.library.watch ?? null;
-    if (watch === null || !watches.some((one) => isSameWatch(one, watch))) return [];
+    const library = clientOf(world.nodes[client])?.library;
+    // Until the response arrives, the client knows only its predecessor.
+    const watch = library?.watch ?? watches.find(({ name }) => name !== null && name === library?.predecessor);
+    if (watch === undefined || !watches.some((one) => isSameWatch(one, watch))) return [];
     const { lock, name } = watch;
     const node = directoryOf(treeOf(state), lock).children.find((one) => name === null || nameOf(one) === name);
     return node === undefined ? [] : [{ lock, client, on: node.client, at: state.env.self }];

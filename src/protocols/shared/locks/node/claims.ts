@@ -15,6 +15,12 @@ export type Ending = 'released' | 'expired' | 'operator' | 'removed' | 'lost';
 /** `id` identifies one place in the queue and the grant that may follow from it. IDs are never reused. */
 type Place = { readonly lock: string; readonly id: string; readonly client: NodeId; readonly mode: Mode };
 
+/** The check that made the resource refuse a request. `holder` means that the lock service did not confirm the grant. */
+export type Refusal =
+  | { readonly check: 'token'; readonly highest: number }
+  | { readonly check: 'version'; readonly read: number; readonly version: number }
+  | { readonly check: 'owner' | 'holder' };
+
 /** A read or write that reached the resource. `overwritten` lists the updates that the write erased. */
 export type Access = {
   readonly kind: 'read' | 'write';
@@ -24,6 +30,7 @@ export type Access = {
   readonly grant: string;
   readonly token: number | null;
   readonly accepted: boolean;
+  readonly refusal?: Refusal;
   /** The list after the access. */
   readonly value: string;
   readonly overwritten: readonly string[];

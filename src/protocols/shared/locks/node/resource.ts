@@ -9,7 +9,7 @@
 import { withField } from '#base/copies.ts';
 import type { Env, Input, Millis, NodeId, Step, Params } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/shared/kit/node/turn.ts';
-import { changed, type LockChange, type LockClaims } from './claims.ts';
+import { changed, type Access, type LockChange, type LockClaims, type Refusal } from './claims.ts';
 import { ruleOn, type ResourceNotes } from './notes.ts';
 import { protectionOf } from './settings.ts';
 
@@ -117,7 +117,7 @@ function onRequest(turn: ResourceTurn, client: NodeId, request: ResourceRequest,
   if (!holds) {
     if (protectionOf(turn.state.env) === 'transaction')
       turn.note('not-the-holder', { client, lock: request.lock, write: request.type === 'ResourceWrite' });
-    refuse(turn, client, request);
+    refuse(turn, client, request, { check: 'holder' });
   } else if (request.type === 'ResourceRead') onRead(turn, client, request);
   else onWrite(turn, client, request);
 }
@@ -145,12 +145,12 @@ function onRead(turn: ResourceTurn, client: NodeId, read: Read): void {
   const owns = protection === 'owner' && ruleOn(env, 'owner-check');
   if (fences && token < item.highest) {
     turn.note('stale-token', { client, lock, token, highest: item.highest, write: false });
-    return refuse(turn, client, read);
+    return refuse(turn, client, read, { check: 'token', highest: item.highest });
   }
   // A repeated read must not make its client the owner again, because the client may use the first response.
   if (owns && latest[client]?.seq === seq && item.owner !== grant) {
     turn.note('other-owner', { client, lock, write: false });
-    return refuse(turn, client, read);
+    return refuse(turn, client, read, { check: 'owner' });
   }
   turn.note('resource-read', {
     client,
@@ -166,33 +166,39 @@ function onRead(turn: ResourceTurn, client: NodeId, read: Read): void {
 function onWrite(turn: ResourceTurn, client: NodeId, write: Write): void {
   const { seq, lock, token, value } = write;
   const item = turn.state.items[lock] ?? NO_ITEM;
-  if (isStale(turn, client, write, item)) return refuse(turn, client, write);
+  const refusal = checkWrite(turn, client, write, item);
+  if (refusal !== null) return refuse(turn, client, write, refusal);
   const highest = protectionOf(turn.state.env) === 'token' ? Math.max(item.highest, token ?? 0) : 0;
   const overwritten = missingIn(value, item.value);
   turn.note('resource-written', { client, lock, value, overwritten });
-  store(turn, client, write, 'written', { ...item, value, version: item.version + 1, highest }, overwritten);
+  store(turn, client, write, 'written', { ...item, value, version: item.version + 1, highest }, { overwritten });
   turn.send(client, { type: 'ResourceWritten', seq });
 }
 
 /** An equal token is fine: a holder may write more than once. */
-function isStale(turn: ResourceTurn, client: NodeId, write: Write, { highest, owner, version }: Item): boolean {
+function checkWrite(
+  turn: ResourceTurn,
+  client: NodeId,
+  write: Write,
+  { highest, owner, version }: Item,
+): Refusal | null {
   const { env } = turn.state;
   const { lock, token } = write;
   switch (protectionOf(env)) {
     case 'token':
-      if (!ruleOn(env, 'fence-writes') || token === null || token >= highest) return false;
+      if (!ruleOn(env, 'fence-writes') || token === null || token >= highest) return null;
       turn.note('stale-token', { client, lock, token, highest, write: true });
-      return true;
+      return { check: 'token', highest };
     case 'owner':
-      if (!ruleOn(env, 'owner-check') || owner === write.grant) return false;
+      if (!ruleOn(env, 'owner-check') || owner === write.grant) return null;
       turn.note('other-owner', { client, lock, write: true });
-      return true;
+      return { check: 'owner' };
     case 'version':
-      if (!ruleOn(env, 'version-check') || version === write.version) return false;
+      if (!ruleOn(env, 'version-check') || version === write.version) return null;
       turn.note('other-version', { client, lock, read: write.version, version });
-      return true;
+      return { check: 'version', read: write.version, version };
     case 'transaction':
-      return false;
+      return null;
   }
 }
 
@@ -203,8 +209,8 @@ function missingIn(value: string, before: string): readonly string[] {
   return before.split(' ').filter((op) => !kept.has(op));
 }
 
-function refuse(turn: ResourceTurn, client: NodeId, request: Read | Write): void {
-  store(turn, client, request, 'refused', turn.state.items[request.lock] ?? NO_ITEM);
+function refuse(turn: ResourceTurn, client: NodeId, request: Read | Write, refusal: Refusal): void {
+  store(turn, client, request, 'refused', turn.state.items[request.lock] ?? NO_ITEM, { refusal });
   turn.send(client, { type: 'ResourceRefused', seq: request.seq });
 }
 
@@ -214,7 +220,7 @@ function store(
   { type, seq, lock, grant, token }: Read | Write,
   did: ResourceDisk['latest'][NodeId]['did'],
   item: Item,
-  overwritten: readonly string[] = [],
+  outcome: Partial<Pick<Access, 'overwritten' | 'refusal'>> = {},
 ): void {
   const { state } = turn;
   state.items = { ...state.items, [lock]: item };
@@ -226,5 +232,7 @@ function store(
   const kind = type === 'ResourceRead' ? 'read' : 'write';
   const accepted = did !== 'refused';
   const [op, { value }] = [`${client}.${seq}`, item];
-  turn.fact(changed({ type: 'accessed', kind, lock, client, op, grant, token, accepted, value, overwritten }));
+  turn.fact(
+    changed({ type: 'accessed', kind, lock, client, op, grant, token, accepted, value, overwritten: [], ...outcome }),
+  );
 }

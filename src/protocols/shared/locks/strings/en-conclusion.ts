@@ -159,6 +159,7 @@ const en = {
     repair: 'What happens to the lock?',
     pause: 'Does it keep the lock?',
     crash: 'Does the lock stay taken?',
+    promote: 'Who holds the lock then?',
   },
   harmed: 'Yes. Nothing at the resource stopped that write.',
 };

@@ -30,7 +30,6 @@ function guideTexts(writeRefused: string) {
     'two-clients': {
       stops: {
         c1AsksForLock: 'c1 wants to add its name to a list, so it requests the lock.',
-        c2Waits: 'c1 holds the lock and is working on the list. c2 has to wait.',
         c1Unlocks: 'c1 has written the list back and releases the lock.',
         c2Writes: 'c2 has read what c1 wrote and added its own name. No update is lost.',
       },
@@ -88,6 +87,51 @@ function guideTexts(writeRefused: string) {
 }
 
 const en = {
+  /** What the first story says about each service's own way of locking. */
+  services: {
+    'redis-lock': {
+      c1IsGranted: 'The key x did not exist, so the master has set it for c1, with an expiry time.',
+      c2Waits: 'The key exists, so the master refuses c2. There is no queue, so c2 must keep retrying.',
+      c2IsGranted: 'c1 has deleted the key, so c2’s next try succeeds.',
+      summary: 'The lock is one expiring key on one master, and waiting clients poll for it.',
+    },
+    redlock: {
+      c1IsGranted: 'c1 has asked each independent master to set an expiring key. A majority did, so c1 holds the lock.',
+      c2Waits: 'The masters refuse c2, so it has no majority. There is no queue, so c2 must keep retrying.',
+      c2IsGranted: 'c1 has deleted its keys, so c2’s next try wins a majority.',
+      summary: 'The lock is an expiring key on a majority of independent masters, and waiting clients poll for it.',
+    },
+    'row-lock': {
+      c1IsGranted: 'The row x had no owner, so a conditional update has made c1 its owner.',
+      c2Waits: 'The row belongs to c1, so c2’s update changes nothing. There is no queue, so c2 must keep retrying.',
+      c2IsGranted: 'c1 has freed the row, so c2’s next try succeeds.',
+      summary: 'The lock is a row with an owner column, and waiting clients poll for it.',
+    },
+    'zookeeper-lock': {
+      c1IsGranted: 'The leader has created a numbered node for c1. It is the lowest node, so c1 holds the lock.',
+      c2Waits: 'c2’s node is second in the queue. c2 watches the node before it, and waits without polling.',
+      c2IsGranted: 'c1’s node was deleted, so the watch woke c2. Its node is now the lowest.',
+      summary: 'The lock is a replicated queue of nodes, in which each client watches the one before it.',
+    },
+    'etcd-lock': {
+      c1IsGranted: 'The leader has created a key with c1’s lease. It is the oldest key, so c1 holds the lock.',
+      c2Waits: 'c2’s key has a higher revision, so it is second. c2 watches the key before it.',
+      c2IsGranted: 'c1’s key was deleted, so the watch woke c2. Its key is now the oldest.',
+      summary: 'The lock is a replicated queue of keys, in which each client watches the one before it.',
+    },
+    'consul-lock': {
+      c1IsGranted: 'The key x was free, so the leader has given it to c1’s session.',
+      c2Waits: 'c2 finds the key held. There is no queue, so c2 waits for the key to change.',
+      c2IsGranted: 'A release wakes every waiting client to try again. c2 is the only one, and gets the key.',
+      summary: 'The lock is one replicated key that belongs to a session, and waiting clients race for it.',
+    },
+    chubby: {
+      c1IsGranted: 'The master has granted x to c1’s session, and has replicated that decision in the cell.',
+      c2Waits: 'c2 requests the lock too. The master holds back its reply until x is free.',
+      c2IsGranted: 'x became free, so the master has granted it to c2 and finally replied.',
+      summary: 'The lock is a file that the master grants to a session, and other requests wait at the master.',
+    },
+  },
   fencingTokens: guideTexts('The resource has seen c2’s higher token, so it refuses the write.'),
   ownerCheck: guideTexts('The resource has recorded c2 as the owner, so it refuses the write.'),
 };

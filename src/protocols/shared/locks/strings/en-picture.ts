@@ -6,7 +6,7 @@ import { list } from '#protocols/shared/kit/strings/en-phrases.ts';
 import type { Disturbance, DisturbanceKind } from '#protocols/shared/locks/verify/disturbances.ts';
 import type { AccessRecord, GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
 import type { Period } from '#protocols/shared/locks/verify/periods.ts';
-import type { Ending } from '#protocols/shared/locks/node/claims.ts';
+import type { Ending, Refusal } from '#protocols/shared/locks/node/claims.ts';
 import type { Mode } from '#protocols/shared/locks/node/commands.ts';
 import { writerOf } from '#protocols/shared/locks/strings/list.ts';
 import { englishDisturbances } from './en-properties.ts';
@@ -40,6 +40,12 @@ const ENDINGS: { readonly [why in Ending]: string } = {
   lost: 'was lost by the service',
 };
 
+function whyRefused({ client, token }: AccessRecord, refusal: Refusal): string {
+  if (refusal.check === 'token') return `its token ${token} is older than ${refusal.highest}`;
+  if (refusal.check === 'version') return `it read version ${refusal.read}, and the list is at ${refusal.version}`;
+  return refusal.check === 'owner' ? 'it is not the recorded owner' : `${client} does not hold the lock`;
+}
+
 export const englishPicture = {
   title: 'Locks',
   none: '–',
@@ -61,6 +67,13 @@ export const englishPicture = {
       `${serviceName(server)} granted it to ${list(clients)}${at === null ? '' : ` at ${time(at)}`}`,
     ended: (client: NodeId, end: GrantRecord['end']) =>
       end === null ? `it is not granted to ${client}` : `${client}’s grant ${ENDINGS[end.why]} at ${time(end.at)}`,
+    first: (client: NodeId, lock: string) => `${client} is first in the queue, so it holds ${lock}.`,
+    /** `keeper` is the resource's server, or null if the lock service stores the list. */
+    refused: (keeper: NodeId | null, access: AccessRecord, refusal: Refusal) =>
+      `${keeper ?? 'The service'} refused ${access.client}’s ${access.kind}: ${whyRefused(access, refusal)}.`,
+    overwrote: ({ client, token }: AccessRecord, victims: readonly NodeId[], erased: number | null) =>
+      `${client}’s write${withToken(token)} overwrote ` +
+      (victims.length === 1 ? `${victims[0]}’s update${withToken(erased)}.` : `the updates of ${list(victims)}.`),
     down: (clients: readonly NodeId[]) => `Down: ${list(clients)}.`,
     waiting: (clients: readonly NodeId[]) => `Waiting: ${list(clients)}.`,
     other: (lock: string, clients: readonly NodeId[]) => `The lock ${lock} is granted to ${list(clients)}.`,
@@ -82,6 +95,8 @@ export const englishPicture = {
     waiting: 'waiting',
     paused: 'paused',
     down: 'down',
+    refused: 'refused',
+    overwrote: (clients: readonly NodeId[]) => `overwrote ${clients.join(', ')}`,
     conflict: 'both think they hold it',
   },
   texts: {
@@ -137,8 +152,10 @@ export const englishPicture = {
     token: (token: number) => `token ${token}`,
     shared: (label: string) => (label === '' ? 'reader' : `${label}, reader`),
     empty: 'The queue is empty',
-    state: (holds: boolean, servers: readonly NodeId[]) =>
-      holds ? 'holds' : servers.length === 0 ? 'waiting' : `watch set on ${servers.join(', ')}`,
+    /** `client` is null if the title already names it. `held` is the lock, if this place holds it. */
+    state: (client: NodeId | null, held: string | null, watched: readonly string[]) =>
+      (client === null ? '' : `${client} `) +
+      (held !== null ? `holds ${held}` : watched.length === 0 ? 'waits' : `watches ${watched.join(', ')}`),
     text: (client: NodeId, label: string, holds: boolean, watches: readonly { on: NodeId; at: NodeId }[]) =>
       `${client}${label === '' ? '' : `, ${label},`} ${holds ? 'holds the lock' : 'is waiting'}` +
       watches.map(({ on, at }) => ` and watches ${on} through ${at}`).join(''),

@@ -92,6 +92,8 @@ export function grantNamed({ grants }: Ledger, id: string): GrantRecord | undefi
   return grants.findLast((grant) => grant.id === id);
 }
 
+export const isGranted = (ledger: Ledger, id: string): boolean => grantNamed(ledger, id)?.end === null;
+
 /** Returns the same ledger if the moment has no claims. */
 export function withClaims(before: Ledger, moment: LockMoment): Ledger {
   const { node, world } = moment;
@@ -122,7 +124,7 @@ function withChange(ledger: Ledger, change: LockChange, at: Millis): Ledger {
     }
     case 'granted': {
       const { client, mode, token } = change;
-      if (grantNamed(ledger, id)?.end === null) return ledger;
+      if (isGranted(ledger, id)) return ledger;
       const grant = {
         serial: (grants.at(-1)?.serial ?? 0) + 1,
         id,

@@ -58,6 +58,8 @@ export type Since = { readonly [client: NodeId]: Millis };
 /** `O` is the state needed by the service's own properties. */
 export interface LockObserved<O = unknown> {
   readonly cluster: Cluster;
+  /** The true time, with which the stage tells whether a server's key has expired. Model checking leaves it at 0. */
+  readonly now: Millis;
   readonly ledger: Ledger;
   /** The ledger before this moment, if the moment changed it. */
   readonly before: Ledger | null;

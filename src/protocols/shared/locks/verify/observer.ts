@@ -40,6 +40,7 @@ export function lockObserver(
       const disturbances = ofNetwork(network).map((kind) => ({ kind, node: null, at: 0 }));
       return {
         cluster,
+        now: 0,
         ledger: EMPTY_LEDGER,
         before: null,
         beliefs: [],
@@ -58,6 +59,7 @@ export function lockObserver(
     },
     observe(observed, moment, was) {
       const next: Draft<LockObserved> = observeLedger(checker, log, isEarly, observed, moment, was);
+      next.now = moment.world.now;
       next.beliefs = withBeliefs(observed.beliefs, moment, was);
       for (const grant of endedGrants(next))
         if (grant.end!.why === 'expired' && checker.expiredEarly?.(grant, moment, next)) next.expiredEarly = grant.id;
@@ -107,6 +109,7 @@ export function observeLedger(
 function draftOf(observed: LockObserved): Draft<LockObserved> {
   return {
     cluster: observed.cluster,
+    now: observed.now,
     ledger: observed.ledger,
     before: observed.before,
     beliefs: observed.beliefs,

@@ -84,22 +84,26 @@ export function queuesOf(scene: Scene): LockPanel['queues'] {
             .toSorted()
             .map((client) => ({ id: null, client, mode: null, granted: false }))),
     ];
+    const names = entries.map(({ id }) => (id === null ? undefined : service.place?.(id)));
     const places = entries.map(({ id, client, mode, granted }, index): QueuePlace => {
       // If a client has two places, the later one belongs to its current request.
       const isLatest = entries.findLastIndex((one) => one.client === client) === index;
       const watches = allWatches.filter((watch) => isLatest && watch.lock === lock && watch.client === client);
       const token = id === null ? null : (grantNamed(observed.ledger, id)?.token ?? null);
-      const name = id === null ? '' : (service.placeLabel?.(id) ?? (token === null ? '' : strings.queue.token(token)));
-      const label = mode === 'shared' ? strings.queue.shared(name) : name;
-      const watched = watches.map(({ on }) => entries.findLastIndex((one, i) => one.client === on && i < index));
+      const { name, detail = '' } = names[index] ?? { detail: token === null ? '' : strings.queue.token(token) };
+      const label = mode === 'shared' ? strings.queue.shared(detail) : detail;
+      const watched = distinct(
+        watches.map(({ on }) => entries.findLastIndex((one, i) => one.client === on && i < index)),
+      ).filter((i) => i >= 0);
+      const targets = watched.map((i) => names[i]?.name ?? entries[i]!.client);
       return {
-        node: client,
+        title: name ?? client,
         client: colourOf(scene, client),
         holds: granted,
         label,
-        state: strings.queue.state(granted, distinct(watches.map(({ at }) => at))),
-        watches: distinct(watched.filter((i) => i >= 0)),
-        text: strings.queue.text(client, label, granted, watches),
+        state: strings.queue.state(name === undefined ? null : client, granted ? lock : null, targets),
+        watches: watched,
+        text: strings.queue.text(client, joinPhrases([name ?? '', label].filter(Boolean)), granted, watches),
       };
     });
     return places.length === 0 ? [] : [{ title: strings.queue.title(lock, ordered), places }];

@@ -5,7 +5,17 @@ import type { BeliefSpan } from '#protocols/shared/locks/verify/beliefs.ts';
 import { rivals } from '#protocols/shared/locks/verify/counts.ts';
 import type { AccessRecord, GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
 import type { Period } from '#protocols/shared/locks/verify/periods.ts';
-import { believedUntil, colourOf, distinct, keeperOf, locksOf, marginOf, promisedUntil, type Scene } from './scene.ts';
+import {
+  believedUntil,
+  colourOf,
+  distinct,
+  keeperOf,
+  locksOf,
+  marginOf,
+  promisedUntil,
+  victimsOf,
+  type Scene,
+} from './scene.ts';
 
 type Interval = Pick<LockBar, 'from' | 'to'>;
 type Row = LockLane['rows'][number];
@@ -70,7 +80,9 @@ export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
     const rows = [{ label, bars: drawn, marks }];
     return { node: node !== null && label.includes(node) ? null : node, rows, outages: isClient ? [] : outages(node) };
   });
-  return [...clients, lane(keeperOf(scene), resource), ...own];
+  // Many clients need the room of a resource that none of them has used.
+  const isSpare = clients.length > 3 && ledger.accesses.length === 0;
+  return [...clients, ...(isSpare ? [] : [lane(keeperOf(scene), resource)]), ...own];
 }
 
 type OfLock = { readonly lock: string | null };
@@ -151,9 +163,18 @@ function ungranted({ observed: { ledger } }: Scene, belief: BeliefSpan): readonl
 }
 
 export function accessMark(scene: Scene, access: AccessRecord): LockMark {
-  const { at, client, accepted, overwritten } = access;
+  const { at, client, token, accepted, overwritten } = access;
+  const { labels, texts } = scene.strings;
   const kind = !accepted ? 'refused' : overwritten.length > 0 ? 'harmful' : 'accepted';
-  return { kind, at, client: colourOf(scene, client), label: client, text: scene.strings.texts.access(access) };
+  return {
+    kind,
+    at,
+    client: colourOf(scene, client),
+    label: token === null ? client : labels.token(token),
+    short: client,
+    ...(kind !== 'accepted' && { verdict: accepted ? labels.overwrote(victimsOf(access)) : labels.refused }),
+    text: texts.access(access),
+  };
 }
 
 /** Returns the intervals in which two clients both thought they held the same lock. */

@@ -28,7 +28,7 @@ export function lockPanel(scene: Scene, spanMs: Millis = 0): LockPanel {
   ]);
   if (drawn.some((one) => 'until' in one && one.until != null)) kinds.add('coming');
   const queues = queuesOf(scene);
-  const queuesFirst = !scene.checker.without.includes('InLine') && scene.observed.cluster.clients.length > 2;
+  const queuesFirst = !scene.checker.without.includes('InLine');
   return {
     type: 'locks',
     id: 'locks',

@@ -1,13 +1,14 @@
 /** The input shared by all parts of the lock chart, with helpers to query it. */
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { BeliefSpan } from '#protocols/shared/locks/verify/beliefs.ts';
-import { isInForce, type GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
+import { isInForce, type AccessRecord, type GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
 import type { LockObserved, ServiceChecker } from '#protocols/shared/locks/verify/observed.ts';
 import { dueOf, type LockMoment } from '#protocols/shared/locks/verify/records.ts';
 import { resourceOf } from '#protocols/shared/locks/node/cluster.ts';
 import { protectionOf } from '#protocols/shared/locks/node/settings.ts';
 import type { PictureStrings } from '#protocols/shared/locks/strings/en-picture.ts';
 import type { LockStrings } from '#protocols/shared/locks/strings/en.ts';
+import { writerOf } from '#protocols/shared/locks/strings/list.ts';
 import type { ServiceView } from './service-view.ts';
 
 export interface Scene {
@@ -20,6 +21,9 @@ export interface Scene {
 }
 
 export const distinct = <T>(all: readonly T[]): readonly T[] => [...new Set(all)];
+
+/** The clients whose updates a write erased. */
+export const victimsOf = ({ overwritten }: AccessRecord): readonly NodeId[] => distinct(overwritten.map(writerOf));
 
 /** Returns the sorted names of all locks that the observer remembers. */
 export function locksOf({ observed: { ledger, beliefs, periods } }: Scene): readonly string[] {

@@ -24,7 +24,7 @@ export type MessageLooks<M extends { readonly type: string }> = {
 
 /**
  * A client's watch for the end of the place or grant of client `on`. `at` is the server that stores the watch and loses
- * it in a crash.
+ * it in a crash. A watch may still be on its way there.
  */
 export interface Watch {
   readonly lock: string;
@@ -63,7 +63,8 @@ export interface ServiceRow {
 /** A client that holds a lock, or is queued for it, according to one server. */
 export interface KnownHolder {
   readonly lock: string;
-  readonly client: NodeId;
+  /** Null if the lock belongs to a session that has ended in this server's copy. */
+  readonly client: NodeId | null;
   readonly waits?: boolean;
 }
 
@@ -75,6 +76,8 @@ export interface ServiceView<T extends ServiceTypes = ServiceTypes, O = unknown>
   server(record: LockRecord<T>): Partial<NodeView>;
   /** What this server's own data says about the locks, for the stage. null if it has no data now. */
   holders(record: LockRecord<T>): readonly KnownHolder[] | null;
+  /** Whether the server still stores a lock whose time is up by its own clock. */
+  hasExpired?(record: LockRecord<T>, lock: string, observed: LockObserved<O>): boolean;
   /**
    * Describes the client library. `doing` replaces the phase, and everything else is appended to the shared client
    * view.
@@ -88,8 +91,8 @@ export interface ServiceView<T extends ServiceTypes = ServiceTypes, O = unknown>
   readonly notation?: Notation;
   /** A client needs a majority of the servers, although they have no shared log. */
   readonly needsMajority?: true;
-  /** Returns a short label for a place or grant, for example `0000000007`. Defaults to its token. */
-  placeLabel?(id: string): string;
+  /** Names a place in the queue, for example `node 7`. `detail` is what orders the places, unless the name shows it. */
+  place?(id: string): { readonly name: string; readonly detail?: string };
   watches?(world: LockWorld<T>, observed: LockObserved<O>): readonly Watch[];
   rows?(moment: LockMoment<T>, observed: LockObserved<O>): readonly ServiceRow[];
   /** Returns the lines to draw between the client's two bars. */

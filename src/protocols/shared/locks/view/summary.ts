@@ -11,9 +11,11 @@ import {
   distinct,
   grantFor,
   grantsInForce,
+  keeperOf,
   locksOf,
   presentBeliefs,
   promisedUntil,
+  victimsOf,
   waitersFor,
   type Scene,
 } from './scene.ts';
@@ -24,7 +26,7 @@ const WORST_FIRST: readonly Severity[] = ['bad', 'warn', 'good', 'plain', 'muted
 export function summaryOf(scene: Scene): Statement {
   const strings = scene.strings.summary;
   const [first, ...others] = locksOf(scene)
-    .map((lock) => ({ lock, ...ofLock(scene, lock) }))
+    .map((lock) => ({ lock, ...withLateAccess(scene, lock, ofLock(scene, lock)) }))
     .toSorted((a, b) => WORST_FIRST.indexOf(a.mood) - WORST_FIRST.indexOf(b.mood));
   if (first === undefined) return statement('plain', strings.noLock);
   const rest = others.flatMap(({ lock }) => {
@@ -32,6 +34,22 @@ export function summaryOf(scene: Scene): Statement {
     return holders.length === 0 ? [] : [strings.other(lock, holders)];
   });
   return statement(first.mood, joinSentences([first.text, ...rest]));
+}
+
+/** A refused or harmful access comes first, until the next access or grant. */
+function withLateAccess(scene: Scene, lock: string, usual: Statement): Statement {
+  const { accesses, grants } = scene.observed.ledger;
+  const strings = scene.strings.summary;
+  const access = accesses.findLast((one) => one.lock === lock);
+  if (access === undefined || (access.accepted && access.overwritten.length === 0)) return usual;
+  if (grants.some((grant) => grant.lock === lock && grant.from > access.at)) return usual;
+  const erased = accesses.findLast(({ op, kind }) => kind === 'write' && op === access.overwritten.at(-1));
+  const late = access.accepted
+    ? strings.overwrote(access, victimsOf(access), erased?.token ?? null)
+    : strings.refused(keeperOf(scene), access, access.refusal!);
+  const isInUse = [...presentBeliefs(scene), ...grantsInForce(scene)].some((one) => one.lock === lock);
+  const text = isInUse || waitersFor(scene, lock).length > 0 ? joinSentences([late, usual.text]) : late;
+  return statement(access.accepted ? 'bad' : usual.mood, text);
 }
 
 function ofLock(scene: Scene, lock: string): Statement {
@@ -62,16 +80,16 @@ function ofLock(scene: Scene, lock: string): Statement {
     ...(holders.length === 0 ? [] : [ofHolders]),
   ];
   const down = holders.filter((client) => moment.world.nodes[client]!.status === 'down');
-  const text = joinSentences([
-    strings.sentence(ofClients(scene, lock, ungranted.length === 0 ? beliefs : ungranted), ofService),
-    ...(down.length === 0 ? [] : [strings.down(down)]),
-    ...waiting,
-  ]);
-
   const twice = grants.some((a) => grants.some((b) => a.client !== b.client && conflict(a.mode, b.mode)));
-  if (twice || ungranted.some(({ doubt }) => !doubt)) return statement('bad', text);
   const atRisk = beliefs.some(({ doubt, client }) => doubt || moment.world.nodes[client]!.status === 'paused');
-  return statement(atRisk || down.length > 0 ? 'warn' : beliefs.length > 0 ? 'good' : 'plain', text);
+  const isWrong = twice || ungranted.some(({ doubt }) => !doubt);
+  const mood = isWrong ? 'bad' : atRisk || down.length > 0 ? 'warn' : beliefs.length > 0 ? 'good' : 'plain';
+  const [head, next] = observed.ledger.queue.filter((place) => place.lock === lock);
+  const who =
+    mood === 'good' && next !== undefined && head!.id === only?.id
+      ? strings.first(only.client, lock)
+      : strings.sentence(ofClients(scene, lock, ungranted.length === 0 ? beliefs : ungranted), ofService);
+  return statement(mood, joinSentences([who, ...(down.length === 0 ? [] : [strings.down(down)]), ...waiting]));
 }
 
 /** A paused client keeps thinking it holds the lock after its timer is due, so no end time is shown for it. */

@@ -1,13 +1,13 @@
 /** The appearance of keys, commands and the client library in both Redis-based locks. */
 import type { Field } from '#model/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import type { World } from '#model/world.ts';
+import { localTime, type NodeRecord, type World } from '#model/world.ts';
 import { titled } from '#protocols/shared/kit/view/view.ts';
 import type { ClientState } from '#protocols/shared/locks/node/client-turn.ts';
 import { endSessionActs } from '#protocols/shared/locks/view/nodes.ts';
 import type { KnownHolder, MessageLooks, ServiceRow } from '#protocols/shared/locks/view/service-view.ts';
 import type { KeySpan } from '#protocols/shared/redis/verify/keys.ts';
-import type { Keys, LibraryState, RedisMessage } from '#protocols/shared/redis/node/state.ts';
+import type { Key, Keys, LibraryState, RedisMessage } from '#protocols/shared/redis/node/state.ts';
 import type { RedisViewStrings } from '#protocols/shared/redis/strings/en-view.ts';
 
 type Kind = { readonly kind: string };
@@ -32,6 +32,18 @@ export function keyFields(keys: Keys, on: Field['on'], strings: RedisViewStrings
 
 export const keyHolders = (keys: Keys): readonly KnownHolder[] =>
   Object.entries(keys).map(([lock, { client }]) => ({ lock, client }));
+
+/** A replica has no expiry timers, and neither has a server that is down, so they can only compare their clocks. */
+export function hasKeyExpired(
+  { clock, timers }: Pick<NodeRecord, 'clock' | 'timers'>,
+  lock: string,
+  { expireAt }: Key,
+  now: Millis,
+  wallClock: boolean,
+): boolean {
+  const timer = wallClock ? undefined : timers[`expire:${lock}`];
+  return timer === undefined ? expireAt !== null && expireAt <= localTime(clock, now) : timer.due <= now;
+}
 
 export const keyActs = (keys: Keys) => endSessionActs([...new Set(Object.values(keys).map(({ client }) => client))]);
 

@@ -7,6 +7,7 @@ export const chineseView = {
   none: '–',
   calls: callViewChinese,
   key: (name, revision) => `${name}，版本 ${revision}`,
+  place: { name: (key) => `键 ${key}`, detail: (revision) => `版本 ${revision}` },
   time: (millis) => `${millis} ms`,
   left: (millis) => `剩余 ${millis} ms`,
   tab: '键',

@@ -30,7 +30,7 @@ function doing({ op, lock, options }: LockCommand): string {
 
 export const chineseView = {
   none: '–',
-  number,
+  place: (sequence) => `znode ${sequence}`,
   node: nodeText,
   sessionOf: (session, client) => `${session}（${client}）`,
   revokedNode: (path, version) => `${path}“unlock”（版本 ${version}）`,

@@ -198,3 +198,13 @@ test('values that do not fit in their slot are counted, and a long one continues
   expect(texts(values)).toEqual(['+2', 'c = 1', 'd = 1', 'e = 1']);
   expect(texts([{ text: 'holds x, token 4294967299', state: 'settled' }])).toEqual(['holds x', 'token 4294967299']);
 });
+
+test.each([
+  [820, 460],
+  [864, 572],
+])('on a stage of %i by %i, two clients leave room beside the resource and at the edges', (width, height) => {
+  const plan: Plan = { cast: castOf(3, 2, 'n4'), shape: 'rows', hasValues: false };
+  const { c1, c2, n4 } = layoutWhole(roomOf({ width, height }, false), plan).places;
+  expect(Math.min(c1!.x - c1!.halfWidth, width - c2!.x - c2!.halfWidth)).toBeGreaterThanOrEqual(20);
+  expect(n4!.x - n4!.halfWidth - (c1!.x + c1!.halfWidth)).toBeGreaterThan(100);
+});

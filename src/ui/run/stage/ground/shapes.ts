@@ -276,6 +276,9 @@ export function rowsOf({ top, bottom }: Box, { resource }: Cast, { radius, crown
   return { servers, clients, resource: last };
 }
 
+/** Where there is room, clients in a row keep this far from the sides of their ground. */
+const CARD_MARGIN = 14;
+
 function inRows(ground: Box, { servers, clients, resource, cast }: Party, marks: Marks): Candidate {
   const ys = rowsOf(ground, cast, marks);
   const [middle, whole] = [middleOf(ground), widthOf(ground)];
@@ -286,7 +289,9 @@ function inRows(ground: Box, { servers, clients, resource, cast }: Party, marks:
     whole - Math.max(2 * marks.radius + 8, Math.min(96, whole / servers.length)),
     Math.min(240, 640 / (servers.length - 1)),
   );
-  const clientXs = spaced(clients.length, middle, whole - width, 400);
+  // Far apart, the clients leave room for the labels of their messages to the resource.
+  const spare = Math.max(0, whole - clients.length * (width + GAP));
+  const clientXs = spaced(clients.length, middle, whole - width - 2 * Math.min(CARD_MARGIN, spare / 4), 640);
   const wide = { ...marks.card, width: Math.min(marks.card.width, whole) };
   return [
     ...servers.map((id, i) => server(id, { x: xs[i]!, y: ys.servers }, marks)),

@@ -119,6 +119,7 @@ export const table = translate<typeof lockConclusionStrings>('lock-conclusion', 
     repair: '锁会怎么样？',
     pause: '它会一直持有锁吗？',
     crash: '锁会一直被占着吗？',
+    promote: '之后谁持有锁？',
   },
   harmed: '会。资源没有拦住那次写入。',
 });

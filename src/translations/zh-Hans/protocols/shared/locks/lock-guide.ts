@@ -24,7 +24,6 @@ function guideTexts(writeRefused: string): Translated<typeof lockGuideStrings.en
     'two-clients': {
       stops: {
         c1AsksForLock: 'c1 想把自己的名字加入列表，于是请求加锁。',
-        c2Waits: 'c1 持有锁，正在处理列表。c2 只能等待。',
         c1Unlocks: 'c1 写回列表后释放锁。',
         c2Writes: 'c2 读到了 c1 写入的内容，并加上了自己的名字。更新没有丢失。',
       },
@@ -72,6 +71,50 @@ function guideTexts(writeRefused: string): Translated<typeof lockGuideStrings.en
 }
 
 export const table = translate<typeof lockGuideStrings>('lockGuide', {
+  services: {
+    'redis-lock': {
+      c1IsGranted: '键 x 原本不存在，所以主节点为 c1 设置了它，并带上过期时间。',
+      c2Waits: '键已存在，所以主节点拒绝了 c2。这里没有队列，c2 只能不断重试。',
+      c2IsGranted: 'c1 已删除这个键，所以 c2 的下一次尝试成功了。',
+      summary: '这把锁就是一个主节点上会过期的键，等待的客户端靠轮询获取它。',
+    },
+    redlock: {
+      c1IsGranted: 'c1 请求每个独立的主节点设置会过期的键。多数派设置成功，所以 c1 持有锁。',
+      c2Waits: '主节点拒绝了 c2，它得不到多数派。这里没有队列，c2 只能不断重试。',
+      c2IsGranted: 'c1 已删除自己的键，所以 c2 的下一次尝试得到了多数派。',
+      summary: '这把锁是多数派独立主节点上会过期的键，等待的客户端靠轮询获取它。',
+    },
+    'row-lock': {
+      c1IsGranted: '行 x 原本没有所有者，所以条件更新让 c1 成为它的所有者。',
+      c2Waits: '这一行属于 c1，所以 c2 的更新没有生效。这里没有队列，c2 只能不断重试。',
+      c2IsGranted: 'c1 已释放这一行，所以 c2 的下一次尝试成功了。',
+      summary: '这把锁是带有所有者列的一行数据，等待的客户端靠轮询获取它。',
+    },
+    'zookeeper-lock': {
+      c1IsGranted: 'Leader 为 c1 创建了带序号的 znode。它的序号最小，所以 c1 持有锁。',
+      c2Waits: 'c2 的 znode 排在第二位。c2 监听前一个 znode，不用轮询。',
+      c2IsGranted: 'c1 的 znode 已删除，监听唤醒了 c2。现在它的 znode 序号最小。',
+      summary: '这把锁是多副本的 znode 队列，每个客户端监听排在自己前面的那一个。',
+    },
+    'etcd-lock': {
+      c1IsGranted: 'Leader 创建了绑定 c1 租约的键。它是最早的键，所以 c1 持有锁。',
+      c2Waits: 'c2 的键修订版本更大，所以排在第二位。c2 监听前一个键。',
+      c2IsGranted: 'c1 的键已删除，监听唤醒了 c2。现在它的键是最早的。',
+      summary: '这把锁是多副本的键队列，每个客户端监听排在自己前面的那一个。',
+    },
+    'consul-lock': {
+      c1IsGranted: '键 x 原本空闲，所以 Leader 把它交给了 c1 的会话。',
+      c2Waits: 'c2 发现键已被持有。这里没有队列，c2 等待这个键发生变化。',
+      c2IsGranted: '释放会唤醒所有等待的客户端重试。这次只有 c2，它拿到了键。',
+      summary: '这把锁是属于某个会话的多副本键，等待的客户端要争抢它。',
+    },
+    chubby: {
+      c1IsGranted: 'Master 把 x 授予 c1 的会话，并在 cell 内复制了这个决定。',
+      c2Waits: 'c2 也请求加锁。Master 暂不回复，直到 x 空闲。',
+      c2IsGranted: 'x 空闲了，Master 把它授予 c2，这才发出响应。',
+      summary: '这把锁是 Master 授予某个会话的文件，其他请求在 Master 上等待。',
+    },
+  },
   fencingTokens: guideTexts('资源已经见过 c2 更大的 token，所以拒绝了这次写入。'),
   ownerCheck: guideTexts('资源已把 c2 记为所有者，所以拒绝了这次写入。'),
 });

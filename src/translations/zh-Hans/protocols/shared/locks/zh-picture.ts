@@ -1,7 +1,7 @@
 /** Texts for the lock chart. */
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Translated } from '#model/translation.ts';
-import type { Ending } from '#protocols/shared/locks/node/claims.ts';
+import type { Ending, Refusal } from '#protocols/shared/locks/node/claims.ts';
 import type { Mode } from '#protocols/shared/locks/node/commands.ts';
 import type { PictureStrings } from '#protocols/shared/locks/strings/en-picture.ts';
 import { joinList, list, zh } from '#translations/zh-Hans/zh-text.ts';
@@ -29,6 +29,12 @@ const ENDINGS: Record<Ending, string> = {
 const ACCESSES = { read: '读取', write: '写入' };
 const STATES = { paused: '处于暂停状态', down: '处于宕机状态' };
 
+function whyRefused(client: NodeId, token: number | null, refusal: Refusal): string {
+  if (refusal.check === 'token') return `它的 token ${token} 比 ${refusal.highest} 旧`;
+  if (refusal.check === 'version') return `它读到的是版本 ${refusal.read}，而列表已是版本 ${refusal.version}`;
+  return refusal.check === 'owner' ? '它不是记录中的所有者' : zh`${client} 并未持有锁`;
+}
+
 export const chinesePicture = {
   title: '锁',
   none: '–',
@@ -47,6 +53,11 @@ export const chinesePicture = {
       zh`${serviceName(server)} ${at === null ? '已' : `已在 ${time(at)} 时`}把锁授予 ${list(clients)}`,
     ended: (client, end) =>
       end === null ? zh`锁并未授予 ${client}` : zh`${client} 的授权已在 ${time(end.at)} 时${ENDINGS[end.why]}`,
+    first: (client, lock) => zh`${client} 排在队首，所以持有 ${lock}。`,
+    refused: (keeper, { client, kind, token }, refusal) =>
+      zh`${serviceName(keeper)} 拒绝了 ${client} 的${ACCESSES[kind]}：${whyRefused(client, token, refusal)}。`,
+    overwrote: ({ client, token }, victims, erased) =>
+      zh`${client} 的写入${withToken(token)}覆盖了 ${list(victims)} 的更新${withToken(victims.length === 1 ? erased : null)}。`,
     down: (clients) => `已宕机：${list(clients)}。`,
     waiting: (clients) => `等待中：${list(clients)}。`,
     other: (lock, clients) => zh`锁 ${lock} 已授予 ${list(clients)}。`,
@@ -67,6 +78,8 @@ export const chinesePicture = {
     waiting: '等待中',
     paused: '已暂停',
     down: '宕机',
+    refused: '被拒绝',
+    overwrote: (clients) => zh`覆盖了 ${list(clients)}`,
     conflict: '双方都自认为持有锁',
   },
   texts: {
@@ -118,7 +131,9 @@ export const chinesePicture = {
     token: (token) => `token ${token}`,
     shared: (label) => (label === '' ? '读者' : `${label}，读者`),
     empty: '队列为空',
-    state: (holds, servers) => (holds ? '持有' : servers.length === 0 ? '等待中' : zh`通过 ${list(servers)} 监听`),
+    state: (client, held, watched) =>
+      (client === null ? '' : `${client} `) +
+      (held !== null ? zh`持有 ${held}` : watched.length === 0 ? '等待中' : zh`监听 ${list(watched)}`),
     text: (client, label, holds, watches) =>
       zh`${client}${label === '' ? '' : `（${label}）`} ${holds ? '持有锁' : '正在等待'}` +
       watches.map(({ on, at }) => zh`，并通过 ${at} 监听 ${on}`).join(''),

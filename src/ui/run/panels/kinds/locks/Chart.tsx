@@ -15,8 +15,8 @@ import { KeepAlives, LineSample } from './KeepAlives.tsx';
 import { colourOf, Sign } from './marks.tsx';
 import { extentsOf, placeOf, shownAt, type Extent, type Shown } from './window.ts';
 
-/** Widths in px: the distance between ruler labels, one letter of a label, and a mark with its label. */
-const [FIGURE, LETTER, MARK] = [80, 6.2, 34];
+/** Widths in px: the distance between ruler labels, one letter of a label, and what marks take from their label's room. */
+const [FIGURE, LETTER, MARK] = [80, 6.2, 20];
 
 /** `width` is the width of the bar area in px. */
 type Frame = Shown & { readonly width: number };
@@ -33,7 +33,7 @@ export function Chart({ panel: { title, window, lanes, conflicts } }: { readonly
   };
   const now = placeOf(frame, frame.now);
   return (
-    <figure className={styles.chart} aria-label={title}>
+    <figure className={styles.chart} aria-label={title} data-conflicts={conflicts.length > 0}>
       <div ref={area} className={styles.area} aria-hidden>
         {ticks(frame.from, frame.to, Math.max(2, frame.width / FIGURE)).map((time) => {
           const left = placeOf(frame, time);
@@ -84,7 +84,7 @@ function Lane({ lane: { node, rows, outages }, frame }: { readonly lane: LockLan
           <div className={styles.track} data-lines={lines !== undefined}>
             {lines !== undefined && <KeepAlives lines={lines} frame={frame} />}
             {bars.map((bar, index) => (
-              <Bar key={index} bar={bar} frame={frame} labelled />
+              <Bar key={index} bar={bar} next={bars[index + 1]} frame={frame} labelled />
             ))}
             {marks.map((mark, index) => (
               <Mark key={index} mark={mark} next={marks[index + 1]} frame={frame} />
@@ -96,7 +96,19 @@ function Lane({ lane: { node, rows, outages }, frame }: { readonly lane: LockLan
   );
 }
 
-function Bar({ bar, frame, labelled }: { readonly bar: LockBar; readonly frame: Frame; readonly labelled: boolean }) {
+/** The width in px from `left` to whatever begins at the time `next`, or else to the end of the chart. */
+function roomAfter(frame: Frame, left: number, next: number | undefined): number {
+  return ((Math.min(100, next === undefined ? 100 : placeOf(frame, next)) - left) * frame.width) / 100;
+}
+
+interface BarProps {
+  readonly bar: LockBar;
+  readonly next?: LockBar | undefined;
+  readonly frame: Frame;
+  readonly labelled: boolean;
+}
+
+function Bar({ bar, next, frame, labelled }: BarProps) {
   const { kind, client, label, short = label, text } = bar;
   const [past, coming] = extentsOf(frame, bar);
   const letter = LETTER * useTextScale();
@@ -106,6 +118,10 @@ function Bar({ bar, frame, labelled }: { readonly bar: LockBar; readonly frame: 
     [label, short]
       .flatMap((one) => [[past, one] as const, [coming, one] as const])
       .find(([extent, one]) => labelled && fits(extent, one)) ?? [];
+  // A grant that is too short for its token has the token beside it.
+  const last = coming ?? past;
+  const room = last === null ? 0 : roomAfter(frame, last.left + last.width, next?.from);
+  const isBeside = kind === 'granted' && said === undefined && room >= displayWidth(short) * letter + 6;
   return [past, coming].map(
     (extent, index) =>
       extent !== null && (
@@ -120,6 +136,7 @@ function Bar({ bar, frame, labelled }: { readonly bar: LockBar; readonly frame: 
           {...(extent === (past ?? coming) ? { role: 'img', 'aria-label': text } : { 'aria-hidden': true })}
         >
           {extent === saying && <span>{said}</span>}
+          {extent === last && isBeside && <span data-beside>{short}</span>}
         </span>
       ),
   );
@@ -134,10 +151,11 @@ function Mark({
   readonly next: LockMark | undefined;
   readonly frame: Frame;
 }) {
-  const { kind, at, client, label, text } = mark;
+  const { kind, at, client, label, short = label, verdict, text } = mark;
+  const letter = LETTER * useTextScale();
   const left = placeOf(frame, at);
   if (left < 0 || left > 100) return null;
-  const room = (((next === undefined ? 100 : placeOf(frame, next.at)) - left) * frame.width) / 100;
+  const fits = (said: string) => roomAfter(frame, left, next?.at) >= displayWidth(said) * letter + MARK;
   return (
     <span
       className={styles.mark}
@@ -147,7 +165,10 @@ function Mark({
       data-tip={text}
     >
       <Sign kind={kind} />
-      {room >= MARK && label}
+      <span className={styles.said} data-kind={kind}>
+        {[label, short].find(fits)}
+        {verdict !== undefined && <span data-above={!fits(verdict)}>{verdict}</span>}
+      </span>
     </span>
   );
 }

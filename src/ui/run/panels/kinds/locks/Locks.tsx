@@ -98,14 +98,16 @@ function Queue({ title, places }: LockPanel['queues'][number]) {
           />
         ))}
         <ol aria-label={title}>
-          {places.map(({ node, client, holds, label, state, text }, index) => (
+          {places.map(({ title: name, client, holds, label, state, text }, index) => (
             <li key={index} style={colourOf(client)} data-holds={holds} aria-label={text} data-tip={text}>
-              <strong>
-                {holds && <Lock size={11} strokeWidth={2.5} aria-hidden />}
-                {node}
-              </strong>
+              <span className={styles.place}>
+                <strong>
+                  {holds && <Lock size={11} strokeWidth={2.5} aria-hidden />}
+                  {name}
+                </strong>
+                {label}
+              </span>
               <span>{state}</span>
-              {label !== '' && <span className={styles.place}>{label}</span>}
             </li>
           ))}
         </ol>

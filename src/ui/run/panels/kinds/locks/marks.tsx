@@ -1,5 +1,5 @@
 /** The client colours and the read and write symbols, shared by the lock chart, its legend and its details. */
-import { Check, X } from 'lucide-react';
+import { Check, X, Zap } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { clientColour, type LockMark } from '#model/lock-chart.ts';
 import styles from './Chart.module.css';
@@ -9,11 +9,13 @@ export function colourOf(client: number | null): CSSProperties {
   return { '--client': colour } as CSSProperties;
 }
 
+const ICONS = { accepted: Check, refused: X, harmful: Zap, renewed: null };
+
 export function Sign({ kind }: { readonly kind: LockMark['kind'] }) {
-  const Icon = kind === 'refused' ? X : Check;
+  const Icon = ICONS[kind];
   return (
     <span className={styles.sign} data-kind={kind} aria-hidden>
-      {kind !== 'renewed' && <Icon size={10} strokeWidth={3.5} />}
+      {Icon !== null && <Icon size={10} strokeWidth={3.5} />}
     </span>
   );
 }

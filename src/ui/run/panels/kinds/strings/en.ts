@@ -36,7 +36,7 @@ const en = {
   } satisfies Record<Tone | 'down', string>,
   on: { disk: 'on disk', memory: 'in memory' } satisfies Record<Field['on'], string>,
   waited: (duration: string) => `waited ${duration}`,
-  tokenSign: '# in a bar: fencing token',
+  tokenSign: '# marks a fencing token',
   matrix: {
     key: 'A cell is a vote. A ballot such as 1:n1 is a number and its proposer.',
     /** `columns` is a noun such as 'slot'. */

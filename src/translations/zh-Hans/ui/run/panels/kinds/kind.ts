@@ -22,7 +22,7 @@ export const table = translate<typeof kindStrings>('kind', {
   },
   on: { disk: '磁盘上', memory: '内存中' },
   waited: (duration) => `等待了 ${duration}`,
-  tokenSign: '横条中的 # 表示 fencing token',
+  tokenSign: '# 表示 fencing token',
   matrix: {
     key: '每格是一次投票。1:n1 这样的提案编号由数字和 Proposer 的名字组成。',
     grid: (title, columns) => zh`${title}：每个节点一行，每个 ${columns} 一列`,
