@@ -1,14 +1,15 @@
 /** What the properties and the picture remember about a run. It is bounded, and costs constant time per event. */
-import { withLast } from '#base/copies.ts';
+import { withField, withLast } from '#base/copies.ts';
 import { CATEGORY } from '#model/choice.ts';
 import type { LoadClaims } from '#model/load.ts';
 import type { Exemption, Observer } from '#model/property.ts';
-import type { Draft, Millis } from '#model/protocol.ts';
+import type { Draft, Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 import { layersOf, mainConfig, proxyConfigOf, type Layers } from '#protocols/balancer/node/settings.ts';
 import { isBalancer, type Durable, type Message, type State } from '#protocols/balancer/node/state.ts';
 import { initialLoadObserved, observeLoad, type LoadObserved } from '#protocols/shared/load/verify/observer.ts';
+import { receivedSinceStart } from '#protocols/shared/load/verify/received.ts';
 import { actingBalancer, observeBalancers, type Ledgers } from '#protocols/shared/proxy/verify/observer.ts';
 import { featuresOf, type Features } from '#protocols/shared/proxy/verify/properties.ts';
 
@@ -38,6 +39,8 @@ export interface Observed {
   /** A slot holds this as it was when the slot began. */
   readonly routed: Routed;
   readonly hasFailures: boolean;
+  /** The requests that each server received before its latest crash, which it no longer remembers. */
+  readonly forgotten: { readonly [server: NodeId]: number };
   /** The latest faults and operator's commands. `until` is when its node, or else the network, was normal again. */
   readonly faults: readonly (Exemption & { readonly until: Millis | null })[];
   /** Since when all nodes and links have been in their normal state, or null if they are not. */
@@ -68,12 +71,16 @@ function isCalm(world: World<State, Message, Durable>): boolean {
 }
 
 /** Ordinary steps and users' commands cannot disturb the system, unless the step is interrupted by a crash. */
-function observeFaults(observed: Draft<Observed>, { choice, node, refused, world }: Event): void {
+function observeFaults(observed: Draft<Observed>, { choice, node, refused, world }: Event, was: World): void {
   if (choice === null || choice.type === 'skip' || choice.type === 'backup' || refused !== null) return;
   const state = node === null ? undefined : world.nodes[node]!.state;
   const category = CATEGORY[choice.type];
   if (category === 'step' ? state !== null : category === 'request' && state?.kind === 'client') return;
   const target = 'node' in choice ? choice.node : node;
+  if (target !== null && observed.layers.servers.includes(target) && world.nodes[target]!.state === null) {
+    const count = (observed.forgotten[target] ?? 0) + receivedSinceStart(was, target);
+    observed.forgotten = withField(observed.forgotten, target, count);
+  }
   const fresh = category === 'repair' ? [] : [{ kind: 'fault', node: target, at: world.now, until: null }];
   observed.faults = [...observed.faults, ...fresh].slice(-FAULTS_KEPT).flatMap((fault) => {
     const isOver =
@@ -147,16 +154,30 @@ export const balancerObserver: Observer<State, Message, Durable, Observed> = {
     slot: emptySlot(0, NOTHING_ROUTED),
     routed: NOTHING_ROUTED,
     hasFailures: false,
+    forgotten: {},
     faults: scenario.network.loss > 0 ? [{ kind: 'fault', node: null, at: null, until: null }] : [],
     calmSince: null,
   }),
   observe(before, moment, was) {
     if (isServerStep(moment)) return before;
-    const { layers, features, picks, slots, slot, routed, hasFailures, faults, calmSince } = before;
+    const { layers, features, picks, slots, slot, routed, hasFailures, forgotten, faults, calmSince } = before;
     const load = observeLoad(before.load, moment);
     const ledgers = observeBalancers(before.ledgers, moment, was, proxyConfigOf);
-    const observed = { layers, load, ledgers, features, picks, slots, slot, routed, hasFailures, faults, calmSince };
-    observeFaults(observed, moment);
+    const observed = {
+      layers,
+      load,
+      ledgers,
+      features,
+      picks,
+      slots,
+      slot,
+      routed,
+      hasFailures,
+      forgotten,
+      faults,
+      calmSince,
+    };
+    observeFaults(observed, moment, was);
     if (ledgers !== before.ledgers) observePicks(observed, moment);
     else if (load !== before.load) observeUsers(observed, moment);
     return observed;

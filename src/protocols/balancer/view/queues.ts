@@ -2,7 +2,7 @@
 import { joinSentences } from '#base/prose.ts';
 import type { TimeCharts } from '#model/charts.ts';
 import type { Statement } from '#model/panels.ts';
-import type { Millis, NodeId } from '#model/protocol.ts';
+import type { Millis } from '#model/protocol.ts';
 import type { QueueRow, QueuesPanel } from '#model/queues-panel.ts';
 import type { Clock, World } from '#model/world.ts';
 import { proxyConfigOf } from '#protocols/balancer/node/settings.ts';
@@ -17,6 +17,7 @@ import type { Observed, Slot } from '#protocols/balancer/verify/observer.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import { delayOf } from '#protocols/shared/load/view/nodes.ts';
 import { queueOf } from '#protocols/shared/load/view/queues.ts';
+import { receivedSinceStart } from '#protocols/shared/load/verify/received.ts';
 import type { BalancerState } from '#protocols/shared/proxy/node/state.ts';
 import { troublesOf, type Words } from './nodes.ts';
 import { opinionOf } from './opinions.ts';
@@ -35,7 +36,7 @@ export function queuesPanel(world: Cluster, observed: Observed, words: Words): Q
     const { state } = world.nodes[id]!;
     return state !== null && isBalancer(state) ? [state] : [];
   });
-  const rows = layers.servers.map((node, index) => rowOf(world, node, index, balancers, words));
+  const rows = layers.servers.map((_, index) => rowOf(world, observed, index, balancers, words));
   const recent = [...slots, slot];
   const hasLoad = Object.values(world.nodes).some(
     ({ state }) => state?.kind === 'client' && (state.schedule.rate > 0 || state.schedule.loop === 'closed'),
@@ -53,12 +54,13 @@ export function queuesPanel(world: Cluster, observed: Observed, words: Words): Q
 
 function rowOf(
   world: Cluster,
-  node: NodeId,
+  { layers, forgotten }: Observed,
   index: number,
   balancers: readonly BalancerState[],
   words: Words,
 ): QueueRow {
   const { own } = words;
+  const node = layers.servers[index]!;
   const { status, state, boots } = world.nodes[node]!;
   const config = balancers[0] && proxyConfigOf(balancers[0].env);
   const server = config?.pool.servers[index];
@@ -86,8 +88,9 @@ function rowOf(
   const label = server === undefined || server.name === node ? node : `${node} ${server.name}`;
   const queue = queueOf(world, node, words.load);
   const working = (state as ServerState | null)?.running.length ?? 0;
-  const text = own.row(label, working, queue.length, queue.received, [...faults, ...opinions, ...facts]);
-  return { node, label, status, tags, ...queue, text };
+  const received = (forgotten[node] ?? 0) + receivedSinceStart(world, node);
+  const text = own.row(label, working, queue.length, received, [...faults, ...opinions, ...facts]);
+  return { node, label, status, tags, ...queue, received, text };
 }
 
 function total(slots: readonly Slot[], count: Exclude<keyof Slot, 'routed'>, from: Millis, to: Millis): number {

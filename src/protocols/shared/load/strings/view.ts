@@ -26,7 +26,7 @@ export const loadViewStrings = defineStrings('load-view', {
     breaker: 'circuit breaker',
     working: 'in progress',
     waiting: 'waiting',
-    received: 'received',
+    received: 'received since it started',
     served: 'served',
     wasted: 'served too late',
     rejected: 'rejected',

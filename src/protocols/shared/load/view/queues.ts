@@ -4,9 +4,9 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import type { QueuedRequest, QueueRow } from '#model/queues-panel.ts';
 import type { World } from '#model/world.ts';
 import { workConfig } from '#protocols/shared/load/node/settings.ts';
-import type { LoadRequest } from '#protocols/shared/load/node/wire.ts';
 import type { Job, Working } from '#protocols/shared/load/node/work-state.ts';
 import type { LoadViewStrings } from '#protocols/shared/load/strings/view.ts';
+import { unreadRequests } from '#protocols/shared/load/verify/received.ts';
 
 const MOST_SHOWN = { waiting: 80, workers: 16 } as const;
 
@@ -18,24 +18,15 @@ function requestOf({ arrived, task: { id, deadline } }: Item, now: Millis, strin
   return { id, state, text: strings.queued(id, now - arrived, left < 0) };
 }
 
-/** The requests that have reached a paused node wait in the network, like connections in a listen queue. */
-function unread({ packets, now }: World, node: NodeId): readonly Item[] {
-  return packets.flatMap(({ to, due, message }) =>
-    to === node && due < now && (message as LoadRequest).type === 'Request'
-      ? [{ arrived: due, task: message as LoadRequest }]
-      : [],
-  );
-}
-
 export function queueOf(
   world: World,
   node: NodeId,
   strings: LoadViewStrings,
-): Pick<QueueRow, 'working' | 'waiting' | 'length' | 'received'> {
-  const { state, status } = world.nodes[node]!;
-  if (state === null) return { working: [], waiting: [], length: 0, received: 0 };
-  const { running, queue, received, env } = state as Working<unknown>;
-  const outside = status === 'paused' ? unread(world, node) : [];
+): Pick<QueueRow, 'working' | 'waiting' | 'length'> {
+  const { state } = world.nodes[node]!;
+  if (state === null) return { working: [], waiting: [], length: 0 };
+  const { running, queue, env } = state as Working<unknown>;
+  const outside = unreadRequests(world, node);
   const waiting = [...valuesOf(queue, MOST_SHOWN.waiting), ...outside].slice(0, MOST_SHOWN.waiting);
   return {
     working: Array.from({ length: Math.min(MOST_SHOWN.workers, workConfig(env).workers) }, (_, worker) => {
@@ -45,6 +36,5 @@ export function queueOf(
     }),
     waiting: waiting.map((item) => requestOf(item, world.now, strings)),
     length: queue.size + outside.length,
-    received: received + outside.length,
   };
 }

@@ -26,7 +26,7 @@ export const table = translate<typeof loadViewStrings>('load-view', {
     breaker: '熔断器',
     working: '处理中',
     waiting: '排队中',
-    received: '已收到',
+    received: '本次启动后已收到',
     served: '已处理',
     wasted: '逾期完成',
     rejected: '已拒绝',

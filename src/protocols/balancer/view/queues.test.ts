@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import type { QueuesPanel } from '#model/queues-panel.ts';
+import { parsePlan } from '#model/text.ts';
+import balancer from '#protocols/balancer/index.ts';
+import { playedBranch } from '#testing/played-branch.ts';
+
+test('the requests that a server has received still count after it crashes', () => {
+  const requests = (from: number) => [0, 1, 2].map((i) => `${from + 100 * i}ms request c1 get /a`).join('\n');
+  const plan = parsePlan(`${requests(100)}\n1s crash s1\n1100ms restart s1\n${requests(1_200)}\n2s crash s1`);
+  const { moments, checkStates } = playedBranch(balancer, 'three-users', { plan, until: 2_100 });
+  const counts = moments.map(
+    (moment, seq) => (balancer.views.en.panels(moment, checkStates[seq]!.observed)[0] as QueuesPanel).rows[0]!.received,
+  );
+  expect(counts).toEqual(counts.toSorted((a, b) => a - b));
+  expect(counts.at(-1)).toBe(2);
+});
