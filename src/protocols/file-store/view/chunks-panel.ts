@@ -6,7 +6,7 @@ import { countParts } from '#protocols/file-store/node/placement.ts';
 import type { FileStoreViewStrings } from '#protocols/file-store/strings/view.ts';
 import type { UploadRecord } from '#protocols/file-store/verify/activity.ts';
 import { inspectMetadata } from '#protocols/file-store/verify/findings.ts';
-import { copiesOn, inspectFiles, isUsable, toleratedFailures } from '#protocols/file-store/verify/health.ts';
+import { copiesOn, dataById, inspectFiles, isUsable, toleratedFailures } from '#protocols/file-store/verify/health.ts';
 import type { ChunkHealth, FileHealth, FileWorld } from '#protocols/file-store/verify/health.ts';
 import type { Observed } from '#protocols/file-store/verify/observer.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
@@ -119,8 +119,10 @@ function uploadRow(record: UploadRecord, scene: Scene): FileRow {
   const chunks = encodeFile(record.content, observed.layout).map((chunk, at) => {
     if (upload === null) return shownChunk(chunk, 'pending', scene);
     const id = upload.file.chunks[at]!;
-    const isIndexed = observed.metadata.chunks.some((entry) => entry.id === id);
-    return shownChunk(chunk, isIndexed ? (upload.written.includes(id) ? 'pending' : 'shared') : 'missing', scene);
+    const copies = observed.metadata.chunks.find((entry) => entry.id === id)?.copies;
+    if (copies === undefined) return shownChunk(chunk, 'missing', scene);
+    const isStored = copies.every((copy) => dataById(copiesOn(world.nodes[copy.server])).has(copy.id));
+    return shownChunk(chunk, upload.written.includes(id) ? (isStored ? 'stored' : 'pending') : 'shared', scene);
   });
   const size = chunks.reduce((sum, { bytes }) => sum + bytes, 0);
   return {

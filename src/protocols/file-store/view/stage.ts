@@ -22,6 +22,7 @@ export const fileStoreStageView = defineStageView<State, Message, Durable, Obser
     text: strings.operations[tense][op](file),
   });
   return {
+    hasValuesInPicture: true,
     server(record, id, observed) {
       const { state } = record;
       if (!isChunkServer(id)) {

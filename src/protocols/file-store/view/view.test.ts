@@ -52,6 +52,15 @@ test('chunks are pending during an upload, and garbage between a deletion and it
   expect(pictureAt(800, deletion)).toMatchObject({ files: [], states: Array(6).fill('') });
 });
 
+test('an upload’s chunks are on their way only until the servers have them', { tags: 'slow' }, () => {
+  const chunksAt = (until: number) => {
+    const { status, states, files } = pictureAt(until);
+    return [status, ...new Set(states), ...new Set(files[0]!.chunks.map(({ state }) => state))];
+  };
+  expect(chunksAt(145)).toEqual(['uploading', 'pending', 'pending']);
+  expect(chunksAt(165)).toEqual(['uploading', 'stored', 'stored']);
+});
+
 sweep([
   ['Corrupt', 'corrupt,stored'],
   ['Destroy', 'missing'],
