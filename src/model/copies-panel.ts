@@ -7,15 +7,27 @@ export interface CopiesPanel extends PanelBase {
   readonly lines: readonly Statement[];
   /** The heading of the column of keys. */
   readonly corner: string;
-  /** `remark` is shown below the name, such as 'clock +5000 ms'. */
-  readonly servers: readonly { readonly node: NodeId; readonly isDown: boolean; readonly remark: string | null }[];
-  /** Each row has one copy per server. */
-  readonly rows: readonly { readonly key: string; readonly kind: string; readonly copies: readonly ShownCopy[] }[];
-  readonly lost: {
-    readonly title: string;
-    readonly items: readonly { readonly label: string; readonly text: string }[];
-  };
+  readonly servers: readonly CopiesHeading[];
+  /** Each row has one copy per server, which is null if the key does not belong there. */
+  readonly rows: readonly {
+    readonly key: string;
+    readonly kind: string;
+    readonly copies: readonly (ShownCopy | null)[];
+  }[];
+  readonly losses: readonly Losses[];
   readonly empty: string;
+}
+
+/** A server, or the title of another place, such as a backup. `remark` is shown below it, such as 'clock +5000 ms'. */
+export type CopiesHeading = { readonly remark: string | null } & (
+  | { readonly node: NodeId; readonly isDown: boolean; readonly isLeader?: boolean }
+  | { readonly title: string }
+);
+
+/** A box below the table. It is left out if it has no items. */
+export interface Losses {
+  readonly title: string;
+  readonly items: readonly { readonly label: string; readonly text: string }[];
 }
 
 export interface ShownCopy {

@@ -4,10 +4,12 @@ import type { NodeId } from './protocol.ts';
 /** The rows' tones are those of `Tone`, and `S` is `Statement`. They are parameters because `panels.ts` imports this file. */
 export interface LogRuler<T, S> {
   readonly type: 'log-ruler';
-  /** A sentence above the ruler that stays true until the next moment. */
+  /** A sentence that stays true until the next moment. */
   readonly summary: S;
   readonly rows: readonly LogRulerRow<T>[];
   readonly lines: readonly S[];
+  /** A line through all rows, after the position `index`. */
+  readonly target?: { readonly index: number; readonly label: string };
 }
 
 export interface LogRulerRow<T = unknown> {
@@ -17,7 +19,7 @@ export interface LogRulerRow<T = unknown> {
   readonly status: string;
   /** The positions up to this one are only kept as a snapshot. 0 means that there is none. */
   readonly snapshot: number;
-  /** In ascending order of position. There may be gaps. */
+  /** In ascending order of position. There may be gaps, and lost entries may share a position. */
   readonly entries: readonly LogRulerEntry[];
   /** The last position that has reached each stage, or null for a row that has no stages. */
   readonly progress: { readonly [stage in LogStage]: number } | null;
@@ -38,7 +40,11 @@ export interface LogRulerEntry {
   readonly acknowledged: boolean;
   /**
    * `at-risk`: it is acknowledged, but a failover would lose it. `divergent`: it is not in the primary's history. `lost`: it is
-   * acknowledged and not in the primary's history.
+   * acknowledged and not in the primary's history. `missing`: this copy should have it but does not. `mistake`: it destroyed data.
    */
-  readonly fate: 'at-risk' | 'divergent' | 'lost' | null;
+  readonly fate: 'at-risk' | 'divergent' | 'lost' | 'missing' | 'mistake' | null;
+  /** Set if it was copied from a backup, replayed from an archive, or streamed and not applied yet. */
+  readonly source?: 'backup' | 'replay' | 'stream';
+  /** A word below the label that explains its fate or source. */
+  readonly note?: string | undefined;
 }

@@ -51,6 +51,9 @@ export function readable<T>(run: RunInput, shown: T): T {
 
 export function readablePanel(run: RunInput, language: Language, panel: Panel): Panel {
   if (!isBuiltIn(run.plugin) || panel.hasNoIds) return panel;
+  // Under load, a write stores the id of its request, so here the values are ids too.
+  if (run.plugin.measurable && panel.type === 'copies')
+    return readable(run, { ...panel, rows: panel.rows.map((row) => ({ ...row, copies: readable(run, row.copies) })) });
   if (run.plugin.measurable) return readable(run, panel);
   return rewriteIds(panel, (text, field) =>
     text.replaceAll(ID_AMONG_VALUES, (id, client: string, number: string) => {

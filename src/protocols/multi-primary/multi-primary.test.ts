@@ -226,8 +226,12 @@ test('the picture shows timestamps, clock skew, missing updates and lost updates
         ],
       },
     ],
-    lost: {
-      items: [{ text: 'n2 has received c2.2 (put x new), but keeps “old”, whose timestamp is greater (5110 > 230).' }],
-    },
+    losses: [
+      {
+        items: [
+          { text: 'n2 has received c2.2 (put x new), but keeps “old”, whose timestamp is greater (5110 > 230).' },
+        ],
+      },
+    ],
   });
 });

@@ -54,9 +54,9 @@ describe('scenarios', () => {
     expect([lostWrites, measurements.recoveries.at(-1)!.timeline]).toEqual([[], 4]);
   });
 
-  test('the picture shows the gap, the lost writes, RPO and RTO', () => {
+  test('the chart shows the gap, the lost writes, RPO and RTO', () => {
     const { moments, observed } = replayScenario(recovery, 'archive-gap');
-    const { rows, figures, summary } = recovery.views.en.panels(moments.at(-1)!, observed)[0] as RecoveryPanel;
+    const { rows, figures, summary } = recovery.views.en.panels(moments.at(-1)!, observed)[1] as RecoveryPanel;
     expect(rows.slice(1, 3).map(({ items }) => items.map(({ kind }) => kind))).toEqual([
       ['write', 'write', 'lost', 'lost'],
       ['archived', 'archived', 'missing', 'archived'],

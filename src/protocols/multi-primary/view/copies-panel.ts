@@ -53,10 +53,12 @@ export function copiesPanel(world: ClusterWorld, observed: Observed, strings: St
       return { node, isDown: status === 'down', remark: skew === 0 ? null : strings.skew(skew) };
     }),
     rows,
-    lost: {
-      title: strings.lost(lost.length > MAX_LOST ? MAX_LOST : null),
-      items: lost.slice(-MAX_LOST).map((loss) => ({ label: loss.command, text: strings.loss(loss) })),
-    },
+    losses: [
+      {
+        title: strings.lost(lost.length > MAX_LOST ? MAX_LOST : null),
+        items: lost.slice(-MAX_LOST).map((loss) => ({ label: loss.command, text: strings.loss(loss) })),
+      },
+    ],
     empty: strings.empty,
   };
 }

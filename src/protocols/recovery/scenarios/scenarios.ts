@@ -3,6 +3,8 @@ import { FIXED_LATENCY, preset, servers } from '#protocols/shared/kit/scenarios/
 import { defineScenarios, without } from '#protocols/shared/kit/scenarios/scenarios.ts';
 
 const WITH_SPARE = { servers: servers(4) };
+/** For scenarios about how much time is lost. */
+const AS_CHART = { panels: ['recovery'] };
 
 const THREE_ROWS = `
     100ms request c1 put a 1
@@ -35,7 +37,7 @@ const SPECS = {
     800ms request n1 switch-wal
     1000ms request n4 restore xid=3
     1300ms request c1>n4 count`,
-  'unarchived-log': preset(2_500, { ...WITH_SPARE, config: { wal_segment_size: 8 } })`
+  'unarchived-log': preset(2_500, { ...WITH_SPARE, ...AS_CHART, config: { wal_segment_size: 8 } })`
     50ms request c1 put k1 0
     100ms request n1 basebackup
     200ms request c1 workload 100ms
@@ -73,7 +75,7 @@ const SPECS = {
     1800ms crash n1
     1900ms request n2 promote
     2100ms request c1>n2 count`,
-  'snapshot-loop': preset(3_300, { config: { copyTime: 5 } })`
+  'snapshot-loop': preset(3_300, { ...AS_CHART, config: { copyTime: 5 } })`
     0ms request c1 workload 100ms
     550ms request n1 snapshot
     930ms request n1 restore snapshot

@@ -1,5 +1,5 @@
 /** English texts of the servers, the messages, the picture and the report. */
-import { quantity } from '#base/english.ts';
+import { joinList, plural, quantity } from '#base/english.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { RecoveryItem } from '#model/recovery-chart.ts';
 import type { Rejection } from '#protocols/recovery/node/notes.ts';
@@ -120,6 +120,31 @@ const chart = {
   down: (node: NodeId) => `${node} is not serving.`,
 };
 
+const log = {
+  title: 'Log and backup',
+  backup: 'Backup',
+  storedAt: (name: string, time: Millis) => `${name} at ${duration(time)}`,
+  archive: 'Archive',
+  noLog: 'no log',
+  otherTimelines: (timelines: readonly number[]) =>
+    timelines.length > 3
+      ? `The archive has ${timelines.length} more timelines.`
+      : `The archive also has ${plural(timelines.length, 'timeline')} ${joinList(timelines.map(String))}.`,
+  down: 'down',
+  lost: 'Lost',
+  lostCount: (count: number) => quantity(count, 'write'),
+  target: 'restore to here',
+  transaction: (xid: number, label: string) => `transaction ${xid}, ${label}`,
+  removed: (name: string) => `no ${name}`,
+  ownLog: 'in its log',
+  missing: 'missing',
+  atRisk: 'at risk',
+  copied: 'backup',
+  replayed: 'replayed',
+  skipped: 'skipped',
+  delayed: 'delayed',
+};
+
 export interface Opened {
   readonly node: NodeId;
   readonly timeline: number;
@@ -135,6 +160,7 @@ export const englishView = {
   none: 'none',
   rows,
   chart,
+  log,
   roles: {
     primary: 'primary',
     replica: 'replica',

@@ -1,4 +1,4 @@
-/** The main picture: backups, each timeline's writes and archived log, the replica, and what recoveries cost. */
+/** The chart over time: backups, each timeline's writes and archived log, the replica, and what recoveries cost. */
 import { joinSentences } from '#base/prose.ts';
 import { at, items } from '#base/sequence.ts';
 import type { Panel, Statement } from '#model/panels.ts';
@@ -8,10 +8,18 @@ import { statement } from '#protocols/shared/kit/view/panels.ts';
 import type { Archive } from '#protocols/recovery/node/state.ts';
 import { megabytesOf } from '#protocols/recovery/node/wal.ts';
 import type { ViewStrings } from '#protocols/recovery/strings/en-view.ts';
-import { indexOfRecord, isMistake, missingFrom, pathTo, type Entry } from '#protocols/recovery/verify/history.ts';
+import { indexOfRecord, isMistake, pathTo, type Entry } from '#protocols/recovery/verify/history.ts';
 import type { Observed } from '#protocols/recovery/verify/observed.ts';
 import { archiveIn, costOf, describeAttempt, diskWithRole, downPeriod, exposedWrites } from './measurements.ts';
-import { describeArchive, lengthOf, lossPeriod, outageSince, type Cluster } from './measurements.ts';
+import {
+  describeArchive,
+  lengthOf,
+  lossPeriod,
+  lostEntries,
+  lostWrites,
+  outageSince,
+  type Cluster,
+} from './measurements.ts';
 
 type Chart = RecoveryChart<Statement>;
 type Row = Chart['rows'][number];
@@ -41,7 +49,7 @@ export function chartPanel(observed: Observed, world: Cluster, strings: ViewStri
     : Math.max(shown.at(-1)?.at ?? 0, backups.at(-1)?.at ?? 0, attempts.at(-1)?.endedAt ?? 0);
   const from = entries.length > MAX_WRITES ? shown[0]!.at - 1 : 0;
   const to = Math.max(4, Math.ceil((latest + (latest - from) / 12) / AXIS_STEP_MS)) * AXIS_STEP_MS;
-  const lost = new Set(missingFrom(entries, observed.tip));
+  const lost = new Set(lostEntries(observed));
   const exposed = exposedWrites(observed, world);
   const scene = { observed, world, strings, archive: archiveIn(world), lost, exposed, margin: (to - from) / 70 };
   const opened = attempts.flatMap((attempt) => attempt.opened?.timeline ?? []);
@@ -193,13 +201,20 @@ function targetOf({ observed: { attempts, entries }, strings, margin }: Scene): 
   return { kind: 'target', at: time, label: target!.kind === 'latest' ? strings.chart.endOfLog : strings.chart.target };
 }
 
-function summaryOf({ observed, world, strings, exposed }: Scene): Statement {
+export function summaryOf(scene: Pick<Scene, 'observed' | 'world' | 'strings' | 'exposed'>): Statement {
+  const { observed, world, strings, exposed } = scene;
   const { attempts, entries, tip, downSince, mistakeAt, primary } = observed;
   const attempt = attempts.at(-1);
   const { isAvailable, sentences } = describeArchive(exposed, world, strings);
   const exposure = joinSentences(sentences);
   if (attempt !== undefined && (attempt.endedAt ?? Infinity) >= (outageSince(observed) ?? 0)) {
-    const { result, opened } = attempt;
+    const { node, result, opened, reached } = attempt;
+    const total = lostWrites(observed).length;
+    if (opened !== null && total > opened.lost.length) {
+      const rows = Object.keys(reached!.rows).length;
+      const latest = strings.conclusion.recovered({ ...opened, node, rows, lost: opened.lost.length });
+      return statement('bad', joinSentences([latest, strings.conclusion.lost(total)]));
+    }
     const isBad = result === 'failed' || (opened !== null && (opened.lost.length > 0 || opened.keepsMistake));
     return statement(isBad ? 'bad' : opened === null ? 'warn' : 'good', describeAttempt(attempt, strings));
   }
@@ -217,7 +232,7 @@ function figuresOf({ observed, strings: { chart }, lost, exposed }: Scene): Char
   const { rpoMs, rtoMs } = costOf(latest);
   const show = (time: Millis | null): string => (time === null ? chart.unknown : chart.duration(time));
   return [
-    { name: chart.exposed, value: String(exposed.writes.length), isBad: false },
+    { name: chart.exposed, value: String(exposed.writes.filter((write) => !lost.has(write)).length), isBad: false },
     { name: chart.lost, value: String(lost.size), isBad: lost.size > 0 },
     { name: chart.rpo, value: show(rpoMs), isBad: (rpoMs ?? 0) > 0 },
     { name: chart.rto, value: show(outageSince(observed) === null ? rtoMs : null), isBad: false },

@@ -1,6 +1,7 @@
 /** Data loss (RPO) and downtime (RTO) as measured in the run, for the picture, the command line and the library. */
 import { joinSentences } from '#base/prose.ts';
 import { items } from '#base/sequence.ts';
+import type { Tone } from '#model/panels.ts';
 import type { Measurements } from '#model/plugin.ts';
 import type { Millis, OpId, Plain } from '#model/protocol.ts';
 import { isLinkOpen } from '#model/reach.ts';
@@ -123,6 +124,12 @@ export function lostWrites({ entries, tip, era, attempts, gone }: Observed): rea
   return [...missing, ...gone.filter(({ op }) => !missing.some((one) => one.op === op))];
 }
 
+/** The records of `lostWrites`, for the pictures. */
+export function lostEntries(observed: Observed): readonly Entry[] {
+  const ops = new Set(lostWrites(observed).map(({ op }) => op));
+  return items(observed.entries).filter(({ acknowledged, record }) => acknowledged && ops.has(record.op!));
+}
+
 function attemptValues(attempt: Attempt): Plain {
   const { node, target, chain, result, problem, startedAt, endedAt, reached, opened } = attempt;
   return {
@@ -174,6 +181,15 @@ export function measure(observed: Observed, world: Cluster, strings: ViewStrings
 }
 
 export type Role = ServerDurable['role'] | 'recovering' | 'paused';
+
+export const TONES: { readonly [role in Role]: Tone } = {
+  primary: 'leading',
+  replica: 'following',
+  archive: 'idle',
+  spare: 'idle',
+  recovering: 'learning',
+  paused: 'blocked',
+};
 
 export function roleOf(server: ServerState | ServerDurable | null): Role {
   const recovery = server !== null && 'recovery' in server ? server.recovery : null;

@@ -38,9 +38,13 @@ export const recoveryStageView = defineStageView<State, Message, Durable, unknow
         return { values: orPlaceholder(backups.length + segments.length > 0 ? files.map(plain) : [], words.empty) };
       }
       const rows = storeValues(words, db.rows, role === 'recovering' ? 'pending' : 'settled');
+      const isEmptied = rows.length === 0 && db.last.lsn > 0;
       return {
         ...(role === 'recovering' ? {} : { detail: strings.stage.timeline(timelineOf(db.history)) }),
-        values: orPlaceholder(rows.length > MAX_VALUES ? [plain(strings.rows(rows.length))] : rows, words.empty),
+        values: orPlaceholder(
+          isEmptied || rows.length > MAX_VALUES ? [plain(strings.rows(rows.length))] : rows,
+          words.empty,
+        ),
         note: db.received.length > 0 ? strings.chart.delayed(db.received.length).label : '',
       };
     },

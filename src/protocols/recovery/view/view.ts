@@ -1,6 +1,6 @@
 /** The appearance of the servers and their messages, the operator's menu, and the panels. */
 import { joinPhrases } from '#base/prose.ts';
-import type { Panel, Tone } from '#model/panels.ts';
+import type { Panel } from '#model/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { clientView } from '#protocols/shared/client/view/view.ts';
@@ -17,7 +17,8 @@ import type { ViewStrings } from '#protocols/recovery/strings/en-view.ts';
 import { recoveryCommands } from '#protocols/recovery/text/commands.ts';
 import type { Observed } from '#protocols/recovery/verify/observed.ts';
 import { chartPanel } from './chart.ts';
-import { archiveIn, describeAttempt, roleOf, type Cluster, type Role } from './measurements.ts';
+import { logPanel } from './log.ts';
+import { archiveIn, describeAttempt, roleOf, TONES, type Cluster, type Role } from './measurements.ts';
 
 export function recoveryView(strings: RecoveryStrings): View<State, Message, Durable, Observed> {
   return viewOf<State, Message, Durable, Observed>({
@@ -27,21 +28,13 @@ export function recoveryView(strings: RecoveryStrings): View<State, Message, Dur
     client: (state) => ({ ...clientView(state, recoveryCommands, strings.client), acts: ['delete-all', 'count'] }),
     message: (message) => messageView(message, strings),
     panels: ({ world }, observed) => [
+      logPanel(observed, world, strings.view),
       chartPanel(observed, world, strings.view),
       ...tables(observed, world, strings.view),
     ],
     epochsRise: false,
   });
 }
-
-const TONES: { readonly [role in Role]: Tone } = {
-  primary: 'leading',
-  replica: 'following',
-  archive: 'idle',
-  spare: 'idle',
-  recovering: 'learning',
-  paused: 'blocked',
-};
 
 const RESTORES = ['restore latest', 'restore before-delete'];
 

@@ -39,7 +39,7 @@ const PATIENT_ROUTERS = { routerTimeout: 5_000 };
 export const STORE_SCENARIOS: readonly ScenarioPreset[] = defineScenarios(
   { protocol: 'store', clients: ['c1'], network: FIXED_LATENCY, ...small({}) },
   {
-    'one-request': preset(1_100, { clients: ['c1', 'c2', 'c3'], seed: 2 })`
+    'one-request': preset(1_100, { clients: ['c1', 'c2', 'c3'], seed: 2, panels: ['requests', 'path'] })`
       500ms request c1 post /cart
       700ms request c2 get /cart
       900ms request c3 post /photo`,

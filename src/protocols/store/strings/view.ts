@@ -4,7 +4,13 @@ import { defineStrings } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
 
 const ms = (time: Millis): string => `${formatNumber(Math.round(time))} ms`;
+const unbroken = (time: Millis): string => ms(time).replace(' ', '\u00a0');
 const percent = (share: number): string => `${Math.round(100 * share)} %`;
+
+const someOf =
+  (title: string) =>
+  (shown: number, count: number): string =>
+    shown < count ? `${title} (the latest ${shown} of ${formatNumber(count)})` : title;
 
 export const storeViewStrings = defineStrings('storeView', {
   none: 'none',
@@ -95,6 +101,34 @@ export const storeViewStrings = defineStrings('storeView', {
     millis: 'ms',
     median: 'median',
     slowest: 'slowest',
+  },
+  copies: {
+    title: 'Keys',
+    empty: 'No key has been written yet.',
+    someKeys: (shown: number, count: number) => `Showing ${shown} of ${formatNumber(count)} keys.`,
+    shard: (name: string) => `shard ${name}`,
+    backup: (time: Millis) => `backup at ${unbroken(time)}`,
+    noValue: 'no value',
+    noChange: 'no change',
+    deleted: 'deleted',
+    down: 'down',
+    moving: 'moving here',
+    restored: 'restored',
+    stale: 'out of date',
+    behind: 'not applied yet',
+    missing: (count: number) => `${groupedQuantity(count, 'write')} missing`,
+    lock: 'lock',
+    on: (key: string) => `on ${key}`,
+    free: 'free',
+    holds: 'holds it',
+    expired: 'lease expired',
+    lostWrites: someOf('Lost writes'),
+    lostUpdates: someOf('Lost updates'),
+    afterBackup: (time: Millis) =>
+      `was acknowledged, but the restore went back to ${unbroken(time)}, before this write.`,
+    wasDeleted: 'was acknowledged, and then deleted.',
+    isGone: 'was acknowledged, but the shard no longer has it.',
+    overwritten: (id: string) => `was overwritten by ${id}, which had read an earlier value.`,
   },
   inProgress: 'in progress',
   outcomes: { ok: 'succeeded', refused: 'refused', failed: 'failed', unknown: 'timed out' },

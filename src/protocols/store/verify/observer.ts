@@ -41,6 +41,13 @@ export const storeObserver: Observer<State, Message, Durable, Observed> = {
   isQuiet: ({ answers, logs }) => answers.latest === null && hasNoViolations(logs),
 };
 
+/** The lost writes that no restore has brought back, oldest first. */
+export function listMissingWrites({ answers }: Observed): readonly AnswerParams[] {
+  return items(answers.listed)
+    .map(({ params }) => params as AnswerParams)
+    .filter((params) => params.problem === 'lost-write' && !isRecovered(answers, params));
+}
+
 export function wrongAnswersIn({ answers }: Observed): WrongAnswers {
   const [counts, listed] = [answers.counts, items(answers.listed)];
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);

@@ -11,7 +11,7 @@ import { storeConfig } from '#protocols/store/node/settings.ts';
 import { CACHE, MONITOR, shardOfNode } from '#protocols/store/node/topology.ts';
 import type { StoreViewStrings } from '#protocols/store/strings/view.ts';
 import type { Observed } from '#protocols/store/verify/observer.ts';
-import { monitorDiskOf, shardsOf, stateOf, sumOf, type ShardFacts, type StoreWorld } from './shards.ts';
+import { leaseLeft, monitorDiskOf, shardsOf, stateOf, sumOf, type ShardFacts, type StoreWorld } from './shards.ts';
 
 const MOST_ROWS = 8;
 
@@ -102,11 +102,13 @@ function cachePanel({ world, strings }: Context): TablePanel {
 
 function locksPanel({ world, shards, strings }: Context): TablePanel {
   const leases = shards
-    .flatMap(({ machine }) => entriesOf(machine.leases))
-    .toSorted(([, a], [, b]) => b.until - a.until);
+    .flatMap((shard) => entriesOf(shard.machine.leases).map(([key, lease]) => ({ key, ...lease, shard })))
+    .toSorted((a, b) => b.until - a.until);
   const rows = leases
     .slice(0, MOST_ROWS)
-    .map(([key, { holder, token, until }]) => row(key, holder, String(token), strings.leaseLeft(until - world.now)));
+    .map(({ key, holder, token, until, shard }) =>
+      row(key, holder, String(token), strings.leaseLeft(leaseLeft(world, shard, until))),
+    );
   return tablePanel(strings, 'locks', ['key', 'holder', 'token', 'lease'], rows);
 }
 

@@ -1,7 +1,7 @@
 /** What is true of each shard at one moment, whatever the routers or the monitor think. */
 import { cachedPerObject } from '#base/maps.ts';
-import type { Env, NodeId } from '#model/protocol.ts';
-import type { World } from '#model/world.ts';
+import type { Env, Millis, NodeId } from '#model/protocol.ts';
+import { localTime, type World } from '#model/world.ts';
 import { logOf } from '#protocols/store/node/logs.ts';
 import { EMPTY_MACHINE, type Machine } from '#protocols/store/node/machine-state.ts';
 import { storeConfig, withDefaults } from '#protocols/store/node/settings.ts';
@@ -13,6 +13,7 @@ import type { Message } from '#protocols/store/node/wire.ts';
 export type StoreWorld = World<State, Message, Durable>;
 
 export interface ShardFacts {
+  readonly index: number;
   readonly name: string;
   readonly copies: readonly NodeId[];
   /** The copies that are up or paused. */
@@ -53,6 +54,7 @@ export function shardsOf(config: Env['config'], world: StoreWorld): readonly Sha
       to === shard && command.op === 'install' ? command.parcel.entries.length : 0,
     );
     return {
+      index: shard,
       name: shardName(shard),
       copies,
       running,
@@ -63,6 +65,11 @@ export function shardsOf(config: Env['config'], world: StoreWorld): readonly Sha
       waiting: sumOf(running.map(({ work }) => work.queue.size)),
     };
   });
+}
+
+/** A lease ends at `until` on the clock of its shard's leader. */
+export function leaseLeft({ nodes, now }: StoreWorld, { leader }: ShardFacts, until: Millis): Millis {
+  return until - (leader === null ? now : localTime(nodes[leader]!.clock, now));
 }
 
 export const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, one) => sum + one, 0);

@@ -1,4 +1,4 @@
-/** The main panel: charts of the requests, or a list of the latest ones if there is no steady load. */
+/** The requests: charts under a steady load, and otherwise a list of the latest ones. */
 import type { ChartsPanel } from '#model/charts.ts';
 import type { TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';

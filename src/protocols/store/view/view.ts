@@ -9,6 +9,7 @@ import { topologyOf } from '#protocols/store/node/topology.ts';
 import type { Message } from '#protocols/store/node/wire.ts';
 import type { Observed } from '#protocols/store/verify/observer.ts';
 import { storeFocus } from './focus.ts';
+import { keysPanel } from './keys.ts';
 import { storeMessages } from './messages.ts';
 import { nodeView, wordsIn } from './nodes.ts';
 import { statePanels } from './panels.ts';
@@ -34,9 +35,8 @@ export function storeView(
     panels(moment, observed, run = []) {
       const state = statePanels(moment.world, observed, own, properties);
       if (hasSteadyLoad(moment.world)) return [trafficPanel(moment, run, own), ...state];
-      const requests = requestsPanel(moment, run, own);
-      const tab = requests.title;
-      return [{ ...requests, tab }, { ...pathPanel(moment, run, own, message), tab }, ...state];
+      const requests = [requestsPanel(moment, run, own), pathPanel(moment, run, own, message)];
+      return [keysPanel(moment, observed, own), ...requests, ...state];
     },
     cluster: ({ config }) => ({ servers: topologyOf(config).servers, drawsLink }),
     system: (scenario, world, earlier) => systemView(scenario, world, earlier, words),

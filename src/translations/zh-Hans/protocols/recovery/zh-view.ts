@@ -82,6 +82,30 @@ export const chineseView = {
   none: '无',
   rows,
   chart,
+  log: {
+    title: '日志与备份',
+    backup: '备份',
+    storedAt: (name, time) => `${name}，${duration(time)}`,
+    archive: '归档',
+    noLog: '没有日志',
+    otherTimelines: (timelines) =>
+      timelines.length > 3
+        ? zh`归档中还有 ${timelines.length} 条时间线。`
+        : zh`归档中还有时间线 ${timelines.join('、')}。`,
+    down: '已宕机',
+    lost: '已丢失',
+    lostCount: (count) => zh`${count} 次写入`,
+    target: '恢复到此处',
+    transaction: (xid, label) => zh`事务 ${xid}（${label}）`,
+    removed: (name) => zh`缺少 ${name}`,
+    ownLog: '附带日志',
+    missing: '缺失',
+    atRisk: '有风险',
+    copied: '来自备份',
+    replayed: '已重放',
+    skipped: '已跳过',
+    delayed: '延迟中',
+  },
   roles: {
     primary: '主节点',
     replica: '从节点',

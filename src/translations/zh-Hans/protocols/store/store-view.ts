@@ -9,6 +9,11 @@ const ms = (time: Millis): string => `${formatNumber(Math.round(time))} ms`;
 const percent = (share: number): string => `${Math.round(100 * share)}%`;
 const keys = (count: number): string => zh`${formatNumber(count)} 个键`;
 
+const someOf =
+  (title: string) =>
+  (shown: number, count: number): string =>
+    shown < count ? zh`${title}（共 ${formatNumber(count)} 次，显示最近 ${shown} 次）` : title;
+
 export const table = translate<typeof storeViewStrings>('storeView', {
   none: '无',
   number: formatNumber,
@@ -92,6 +97,33 @@ export const table = translate<typeof storeViewStrings>('storeView', {
     millis: 'ms',
     median: '中位数',
     slowest: '最慢',
+  },
+  copies: {
+    title: '键',
+    empty: '还没有写入任何键。',
+    someKeys: (shown, count) => zh`共 ${formatNumber(count)} 个键，显示其中 ${shown} 个。`,
+    shard: (name) => zh`分片 ${name}`,
+    backup: (time) => zh`${ms(time)} 的备份`,
+    noValue: '没有值',
+    noChange: '没有变更',
+    deleted: '已删除',
+    down: '已宕机',
+    moving: '正在迁入',
+    restored: '已恢复',
+    stale: '已过时',
+    behind: '尚未应用',
+    missing: (count) => zh`缺少 ${formatNumber(count)} 次写入`,
+    lock: '锁',
+    on: (key) => zh`键 ${key}`,
+    free: '空闲',
+    holds: '持有锁',
+    expired: '租约已过期',
+    lostWrites: someOf('丢失的写入'),
+    lostUpdates: someOf('丢失的更新'),
+    afterBackup: (time) => zh`已经确认，但数据恢复到了 ${ms(time)}，早于这次写入。`,
+    wasDeleted: '已经确认，之后被删除。',
+    isGone: '已经确认，但分片中已经没有这次写入。',
+    overwritten: (id) => zh`被 ${id} 覆盖，而后者读到的是更早的值。`,
   },
   inProgress: '进行中',
   outcomes: { ok: '成功', refused: '被拒绝', failed: '失败', unknown: '超时' },

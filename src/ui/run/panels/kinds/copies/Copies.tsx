@@ -1,5 +1,5 @@
 /** A table with one row per key and one column per server, followed by the updates that were lost. */
-import type { CopiesPanel, ShownCopy } from '#model/copies-panel.ts';
+import type { CopiesHeading, CopiesPanel, Losses, ShownCopy } from '#model/copies-panel.ts';
 import { Empty, Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/run/panels/kinds/parts/NodeName.tsx';
 import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
@@ -7,7 +7,7 @@ import { paletteColour } from '#app/plugins/epoch-colours.ts';
 import styles from './Copies.module.css';
 
 export function Copies({ panel }: { readonly panel: CopiesPanel }) {
-  const { title, lines, corner, servers, rows, lost, empty } = panel;
+  const { title, lines, corner, servers, rows, losses, empty } = panel;
   if (rows.length === 0) return <Empty text={empty} />;
   return (
     <div className={styles.copies}>
@@ -17,43 +17,61 @@ export function Copies({ panel }: { readonly panel: CopiesPanel }) {
           <thead>
             <tr>
               <th scope="col">{corner}</th>
-              {servers.map(({ node, isDown, remark }) => (
-                <th key={node} scope="col">
-                  <NodeName node={node} tone={isDown ? 'down' : 'following'} epoch={null} />
-                  {remark !== null && <span className={styles.warning}>{remark}</span>}
-                </th>
+              {servers.map((heading, index) => (
+                <Heading key={index} heading={heading} />
               ))}
             </tr>
           </thead>
           <tbody>
             {rows.map(({ key, kind, copies }) => (
-              <tr key={key}>
+              <tr key={`${key} ${kind}`}>
                 <th scope="row">
                   {key}
                   <span className={styles.detail}>
                     <GlossaryLabel label={kind} />
                   </span>
                 </th>
-                {copies.map((copy, index) => (
-                  <Copy key={servers[index]!.node} {...copy} />
-                ))}
+                {copies.map((copy, index) =>
+                  copy === null ? <td key={index} data-vacant /> : <Copy key={index} {...copy} />,
+                )}
               </tr>
             ))}
           </tbody>
         </table>
       </div>
-      {lost.items.length > 0 && (
-        <div className={styles.lost}>
-          <strong>{lost.title}</strong>
-          <ul aria-label={lost.title}>
-            {lost.items.map(({ label, text }) => (
-              <li key={text}>
-                <s>{label}</s> {text}
-              </li>
-            ))}
-          </ul>
-        </div>
+      {losses.map((lost, index) => lost.items.length > 0 && <Lost key={index} {...lost} />)}
+    </div>
+  );
+}
+
+function Heading({ heading }: { readonly heading: CopiesHeading }) {
+  return (
+    <th scope="col">
+      {'title' in heading ? (
+        <span className={styles.place}>{heading.title}</span>
+      ) : (
+        <NodeName
+          node={heading.node}
+          tone={heading.isDown ? 'down' : heading.isLeader ? 'leading' : 'following'}
+          epoch={null}
+        />
       )}
+      {heading.remark !== null && <span className={styles.warning}>{heading.remark}</span>}
+    </th>
+  );
+}
+
+function Lost({ title, items }: Losses) {
+  return (
+    <div className={styles.lost}>
+      <strong>{title}</strong>
+      <ul aria-label={title}>
+        {items.map(({ label, text }) => (
+          <li key={label + text}>
+            <s>{label}</s> {text}
+          </li>
+        ))}
+      </ul>
     </div>
   );
 }

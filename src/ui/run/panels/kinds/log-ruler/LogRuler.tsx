@@ -23,16 +23,20 @@ type Row = LogRulerPanel['rows'][number];
 
 const NAME_WIDTH_PX = 84;
 const MIN_COLUMN_WIDTH_PX = 46;
+const MIN_NOTED_COLUMN_WIDTH_PX = 56;
 const MAX_COLUMN_WIDTH_PX = 66;
 const STAGE_ICONS = { received: ArrowDownToLine, synced: HardDrive, applied: Play };
 
+const hasStages = (rows: readonly Row[]): boolean => rows.some(({ progress }) => progress !== null);
+
 /** `explained` shows the legend. */
 export function LogRuler({ panel, explained }: { readonly panel: LogRulerPanel; readonly explained: boolean }) {
-  const { title, summary, rows, lines } = panel;
+  const { title, summary, rows, lines, target } = panel;
   const strings = useStrings(logRulerStrings);
   const grid = useRef<HTMLDivElement>(null);
   const width = (useSize(grid)?.width ?? 600) - NAME_WIDTH_PX;
-  const columns = columnsOf(rows, columnCount(rows, width));
+  const columns = columnsOf(rows, columnCount(rows, width), target?.index);
+  const isPlain = rows.length > 0 && !hasStages(rows);
   const last = { row: rows.length - 1, column: columns.length - 1 };
   const { cursor, onKeyDown } = useGridCursor(
     { first: { row: 0, column: 0 }, last },
@@ -41,8 +45,8 @@ export function LogRuler({ panel, explained }: { readonly panel: LogRulerPanel; 
   );
   const tip = useTip();
   return (
-    <div className={styles.panel} data-facts>
-      <Summary statement={summary} />
+    <div className={styles.panel} data-plain={isPlain || undefined} data-facts>
+      {!isPlain && <Summary statement={summary} />}
       <div
         ref={grid}
         role="grid"
@@ -67,8 +71,25 @@ export function LogRuler({ panel, explained }: { readonly panel: LogRulerPanel; 
             tabStop={place === Math.min(cursor.row, last.row) ? Math.min(cursor.column, last.column) : null}
           />
         ))}
+        {target !== undefined && (
+          <TargetLine
+            label={target.label}
+            share={columns.filter(({ to }) => to <= target.index).length / columns.length}
+          />
+        )}
       </div>
-      {explained ? <Legend /> : <StageKey />}
+      {isPlain && <Summary statement={summary} />}
+      {explained && (
+        <ul className={styles.legend} aria-label={strings.legend}>
+          <Marks rows={rows} isFull />
+          <li>{strings.folded}</li>
+        </ul>
+      )}
+      {!explained && !isPlain && (
+        <Key>
+          <Marks rows={rows} isFull={false} />
+        </Key>
+      )}
       <div className={parts.aside} data-conclusion>
         <Lines lines={lines} />
       </div>
@@ -77,10 +98,20 @@ export function LogRuler({ panel, explained }: { readonly panel: LogRulerPanel; 
   );
 }
 
+/** `share` is the part of the columns that lies before it. */
+function TargetLine({ label, share }: { readonly label: string; readonly share: number }) {
+  return (
+    <div className={styles.target} style={{ left: NAME_WIDTH_PX, '--share': share } as CSSProperties} aria-hidden>
+      <span>{label}</span>
+    </div>
+  );
+}
+
 /** While the logs are short, there are fewer and wider columns, so that longer labels fit. */
 function columnCount(rows: readonly Row[], width: number): number {
   const last = Math.max(0, ...rows.map(({ entries, snapshot }) => entries.at(-1)?.index ?? snapshot));
-  const [fewest, most] = [Math.floor(width / MAX_COLUMN_WIDTH_PX), Math.floor(width / MIN_COLUMN_WIDTH_PX)];
+  const narrowest = hasStages(rows) ? MIN_COLUMN_WIDTH_PX : MIN_NOTED_COLUMN_WIDTH_PX;
+  const [fewest, most] = [Math.floor(width / MAX_COLUMN_WIDTH_PX), Math.floor(width / narrowest)];
   return Math.max(4, fewest, Math.min(most, last));
 }
 
@@ -147,20 +178,23 @@ function Entry({
   count,
   acknowledged,
   alike,
+  note,
   progress,
 }: Cell & Pick<Row, 'progress'> & { entry: LogRulerEntry }) {
-  const { index, epoch, label, fate } = entry;
+  const { index, epoch, label, fate, source } = entry;
   const text = count === 1 ? label : alike < count ? `${alike}/${count}` : `×${count}`;
   return (
     <span
       className={styles.entry}
       style={{ '--colour': epochColour(epoch), '--letters': displayWidth(text) } as CSSProperties}
       data-fate={fate ?? undefined}
+      data-source={alike === count && note === entry.note ? source : undefined}
       data-folded={count > 1 || undefined}
       data-synced={index <= (progress?.synced ?? index)}
       data-applied={index <= (progress?.applied ?? index)}
     >
       <span>{text}</span>
+      {note !== undefined && <small>{note}</small>}
       {acknowledged > 0 && <Tick fate={fate} />}
     </span>
   );
@@ -184,7 +218,7 @@ function StageIcon({ stage }: { readonly stage: LogStage }) {
 function useDescription({ owner, snapshot, progress }: Row): (cell: Cell, column: Column) => string {
   const strings = useStrings(logRulerStrings);
   const protocolStrings = useProtocolStrings();
-  const factsOf = ({ entry, count, acknowledged, alike }: Cell, { from }: Column): readonly string[] => {
+  const factsOf = ({ entry, count, acknowledged, alike, note }: Cell, { from }: Column): readonly string[] => {
     if (entry === null) return [from <= snapshot ? strings.snapshot : strings.nothing];
     const stages = (['synced', 'applied'] as const).flatMap((stage) =>
       progress === null ? [] : (entry.index <= progress[stage] ? strings.stages : strings.missing)[stage],
@@ -193,6 +227,7 @@ function useDescription({ owner, snapshot, progress }: Row): (cell: Cell, column
       count > 1 ? strings.entries(count) : entry.text,
       `${protocolStrings.epoch} ${protocolStrings.epochText(entry.epoch)}`,
       ...stages,
+      ...(note === undefined || note === strings.fates[entry.fate ?? 'lost'] ? [] : [note]),
       ...(acknowledged === 0
         ? []
         : [count > 1 ? strings.ofWhich(acknowledged, strings.acknowledged) : strings.acknowledged]),
@@ -205,43 +240,40 @@ function useDescription({ owner, snapshot, progress }: Row): (cell: Cell, column
   return (cell, column) => strings.cell(name, strings.positions(column.from, column.to), factsOf(cell, column));
 }
 
-function StageKey() {
+/** The marks that the rows use. The full legend adds those that they could use. */
+function Marks({ rows, isFull }: { readonly rows: readonly Row[]; readonly isFull: boolean }) {
   const strings = useStrings(logRulerStrings);
+  const { epoch } = useProtocolStrings();
+  const Item = isFull ? 'li' : 'span';
+  const isListed = (fate: LogRulerEntry['fate']): boolean =>
+    isFull || rows.some(({ entries }) => entries.some((entry) => entry.fate === fate));
+  // Without stages, the entries' notes explain them.
+  if (!hasStages(rows)) return <Item>{strings.colours(epoch)}</Item>;
   return (
-    <Key>
+    <>
       {LOG_STAGES.map((stage) => (
-        <span key={stage}>
+        <Item key={stage}>
           <StageIcon stage={stage} /> {strings.stages[stage]}
-        </span>
+        </Item>
       ))}
-      <span>
+      <Item>
         <Tick fate={null} /> {strings.acknowledged}
-      </span>
-    </Key>
-  );
-}
-
-function Legend() {
-  const strings = useStrings(logRulerStrings);
-  return (
-    <ul className={styles.legend} aria-label={strings.legend}>
-      {LOG_STAGES.map((stage) => (
-        <li key={stage}>
-          <StageIcon stage={stage} /> {strings.stages[stage]}
-        </li>
+      </Item>
+      {(['at-risk', 'lost', 'divergent'] as const).filter(isListed).map((fate) => (
+        <Item key={fate} data-conclusion>
+          {fate === 'divergent' ? (
+            <i className={`${styles.entry} ${styles.sample}`} data-fate={fate} />
+          ) : (
+            <Tick fate={fate} />
+          )}{' '}
+          {strings.fates[fate]}
+        </Item>
       ))}
-      {([null, 'at-risk', 'lost'] as const).map((fate) => (
-        <li key={fate}>
-          <Tick fate={fate} /> {fate === null ? strings.acknowledged : strings.fates[fate]}
-        </li>
-      ))}
-      <li>
-        <i className={styles.entry} data-fate="divergent" /> {strings.fates.divergent}
-      </li>
-      <li>
-        <i className={styles.entry} data-synced={false} /> {strings.missing.synced}
-      </li>
-      <li>{strings.folded}</li>
-    </ul>
+      {isFull && (
+        <Item>
+          <i className={`${styles.entry} ${styles.sample}`} data-synced={false} /> {strings.missing.synced}
+        </Item>
+      )}
+    </>
   );
 }

@@ -24,6 +24,21 @@ test('long logs are folded where no row changes', () => {
   expect(printed([row(500), lagging], 6)).toBe('1-80 81-120 121-497 498 499 500');
 });
 
+test('the target and a mistake keep their own boundaries, however much differs after them', () => {
+  const rows = [row(90, (index) => ({ epoch: Math.ceil(index / 5), fate: index === 23 ? 'mistake' : null }))];
+  expect(columnsOf(rows, 5, 12).map(({ to }) => to)).toEqual([12, 22, 23, 85, 90]);
+});
+
+test('a folded cell has a note only if all its entries have it', () => {
+  const noted = row(9, (index) => ({ note: index <= 4 ? 'backup' : 'replayed' }));
+  const columns = [
+    { from: 1, to: 3 },
+    { from: 4, to: 6 },
+    { from: 7, to: 9 },
+  ];
+  expect(cellsOf(noted, columns).map(({ note }) => note)).toEqual(['backup', undefined, 'replayed']);
+});
+
 test('a gap in a row gets its own column', () => {
   const { entries } = row(100);
   expect(printed([{ ...row(0), entries: entries.toSpliced(10, 5) }], 4)).toBe('1-10 11-15 16-99 100');

@@ -10,17 +10,24 @@ export interface Column {
   readonly to: number;
 }
 
-/** Returns exactly `count` columns, starting at position 1. The newest positions are the first to get a column each. */
-export function columnsOf(rows: readonly LogRulerRow[], count: number): readonly Column[] {
+/**
+ * Returns exactly `count` columns, starting at position 1. The newest positions are the first to get a column each.
+ * A column always ends at `target`.
+ */
+export function columnsOf(rows: readonly LogRulerRow[], count: number, target = 0): readonly Column[] {
   const all = boundariesOf(rows);
-  const last = all.at(-1) ?? 0;
+  const last = Math.max(target, all.at(-1) ?? 0);
   if (last <= count) return Array.from({ length: count }, (_, i) => ({ from: i + 1, to: i + 1 }));
   // Even if other differences must share a column, the part that is safe in every row does not.
   const safe = Math.min(
     ...rows.map(({ entries }) => (entries.find(({ fate }) => fate !== null)?.index ?? Infinity) - 1),
   );
-  const ends = new Set(safe > 0 && safe < last ? [safe] : []);
-  for (const index of all.toReversed()) if (ends.size < count) ends.add(index);
+  const mistake = Math.max(
+    ...rows.map(({ entries }) => entries.findLast(({ fate }) => fate === 'mistake')?.index ?? 0),
+  );
+  const ends = new Set<number>();
+  for (const index of [last, target, safe, mistake, mistake - 1, ...all.toReversed()])
+    if (ends.size < count && index > 0 && index <= last) ends.add(index);
   for (let index = last - 1; ends.size < count; index--) ends.add(index);
   const sorted = [...ends].sort((a, b) => a - b);
   return sorted.map((to, i) => ({ from: (sorted[i - 1] ?? 0) + 1, to }));
@@ -43,7 +50,7 @@ function boundariesOf(rows: readonly LogRulerRow[]): readonly number[] {
 }
 
 function continues(a: LogRulerEntry | undefined, b: LogRulerEntry | undefined): boolean {
-  return a !== undefined && b !== undefined && a.index + 1 === b.index && a.epoch === b.epoch;
+  return a !== undefined && b !== undefined && a.index + 1 === b.index && a.epoch === b.epoch && a.note === b.note;
 }
 
 /** What one row has in one column. */
@@ -54,14 +61,17 @@ export interface Cell {
   readonly acknowledged: number;
   /** How many of its entries have the same fate as `entry`. */
   readonly alike: number;
+  /** The note that all its entries have. */
+  readonly note: string | undefined;
 }
 
-const GRAVITY = [null, 'divergent', 'at-risk', 'lost'];
+const GRAVITY = [null, 'divergent', 'at-risk', 'mistake', 'missing', 'lost'];
 
 export function cellsOf({ entries }: LogRulerRow, columns: readonly Column[]): readonly Cell[] {
   let next = 0;
   return columns.map(({ to }) => {
     let entry: LogRulerEntry | null = null;
+    let note = entries[next]?.note;
     let [count, acknowledged, alike] = [0, 0, 0];
     for (; next < entries.length && entries[next]!.index <= to; next++) {
       const one = entries[next]!;
@@ -69,9 +79,10 @@ export function cellsOf({ entries }: LogRulerRow, columns: readonly Column[]): r
         alike = one.fate === entry?.fate ? alike + 1 : 1;
         entry = one;
       }
+      if (one.note !== note) note = undefined;
       count += 1;
       if (one.acknowledged) acknowledged += 1;
     }
-    return { entry, count, acknowledged, alike };
+    return { entry, count, acknowledged, alike, note };
   });
 }

@@ -14,8 +14,9 @@ const en = {
   reached: (stages: readonly string[]) => `${joinList(stages)} up to here`,
   missing: { synced: 'not synced to disk', applied: 'not applied' },
   acknowledged: 'acknowledged',
-  fates: { 'at-risk': 'at risk', divergent: 'divergent', lost: 'lost' },
+  fates: { 'at-risk': 'at risk', divergent: 'divergent', lost: 'lost', missing: 'missing', mistake: 'mistaken' },
   folded: '×12 stands for 12 entries',
+  colours: (epoch: string) => `Each ${epoch} has its own colour`,
   legend: 'Legend',
 };
 

@@ -15,7 +15,8 @@ export const table = translate<typeof logRulerStrings>('logRuler', {
   reached: (stages) => `此位置及之前${stages.join('、')}`,
   missing: { synced: '未刷盘', applied: '未应用' },
   acknowledged: '已确认',
-  fates: { 'at-risk': '有丢失风险', divergent: '已分叉', lost: '已丢失' },
+  fates: { 'at-risk': '有丢失风险', divergent: '已分叉', lost: '已丢失', missing: '缺失', mistake: '误操作' },
   folded: '×12 表示 12 个条目',
+  colours: (epoch) => zh`颜色表示${epoch}`,
   legend: '图例',
 });
