@@ -123,3 +123,25 @@ test.describe('on a phone', () => {
     expect(await page.evaluate(() => window.lab.trace().script[0]![2].type)).toBe('partition');
   });
 });
+
+test('an earlier conclusion survives a reload, offers no experiments, and lets the run go on', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('#/two-phase/all-or-nothing');
+  await expect(lab.next).toBeEnabled();
+  while (await lab.canGoOn()) await lab.press('ArrowRight');
+  const headline = (await lab.sentence.textContent())!;
+  const seq = await lab.seq();
+  await lab.node('n2').press('c');
+  await expect(page).toHaveURL(new RegExp(`&t=${seq + 1}\\b`));
+  await lab.controls.getByRole('button', { name: 'Back' }).click();
+  await expect(lab.sentence).toHaveText(headline);
+  await expect(lab.narration).toContainText('More actions follow');
+  await expect(lab.narration.getByRole('button', { name: /Next story|Go back and/ })).toHaveCount(0);
+  await expect(page).toHaveURL(new RegExp(`&t=${seq}\\b.*conclusion`));
+  await page.reload();
+  await expect(lab.sentence).toHaveText(headline);
+  await lab.goOn();
+  await expect(lab.node('n2')).toHaveAccessibleName(/, down/);
+});

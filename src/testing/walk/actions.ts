@@ -52,7 +52,8 @@ async function viewOfReceiver({ controller, state: { branch } }: Walker, sent: V
 export const ACTIONS = {
   async next(walker, before) {
     const { controller } = walker;
-    const mustMove = before.isFreePlay && before.kind !== 'conclusion' && controller.guide?.waits !== true;
+    const isOver = before.kind === 'conclusion' && !controller.hasActionFrom();
+    const mustMove = before.isFreePlay && !isOver && controller.guide?.waits !== true;
     await controller.next();
     if (mustMove) await walker.expectChange('Next round', before);
   },

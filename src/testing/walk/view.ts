@@ -2,6 +2,7 @@
 import type { Lab } from '#app/lab.ts';
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { endingAt } from '#app/play/stepping/earlier-conclusions.ts';
 import { finaleAt, offersRule, type Experiment } from '#app/play/stepping/experiments.ts';
 import { roundAt, runWithStop } from '#app/play/stepping/round-at.ts';
 import { tellConclusion } from '#app/play/stepping/told-conclusion.ts';
@@ -32,7 +33,7 @@ export async function readView(lab: Lab): Promise<View> {
   const reading = await readingOf(branch, 'en');
   const { lull, isConcluded, isFreePlay } = controller;
   const since = lull?.since ?? cursor;
-  const ending = lull?.ending ?? (isConcluded ? reading.ending(branch, cursor) : null);
+  const ending = lull?.ending ?? (isConcluded ? endingAt(reading, branch, cursor) : null);
   const state = signature(branch.moments[cursor]!.world);
   const common = {
     cursor,
@@ -46,7 +47,12 @@ export async function readView(lab: Lab): Promise<View> {
   if (ending !== null) {
     const { conclusion, experiments } = finaleAt(await conclusionsOf(reading), branch, since, ending, 'en');
     const { told } = tellConclusion(reading, branch, conclusion, offersRule(controller));
-    return { ...common, kind: 'conclusion', text: told.text, experiments };
+    return {
+      ...common,
+      kind: 'conclusion',
+      text: told.text,
+      experiments: controller.hasActionFrom() ? [] : experiments,
+    };
   }
   if (lull !== null) return { ...common, kind: 'now', text: '' };
   const round = roundAt(reading, branch, cursor, runWithStop(controller, branch, cursor))?.round;

@@ -7,6 +7,7 @@ import { isAttached, type Stops } from '#app/run/branch.ts';
 import { restingTime } from '#app/run/resting-time.ts';
 import type { Reading } from '#app/narration/rounds/reading.ts';
 import { conclusionsOf, endOfStart, readingOf, stopAt, stopsOf } from '#app/narration/rounds/stops.ts';
+import { conclusionBetween } from './earlier-conclusions.ts';
 import { foldingOf } from './folding.ts';
 import type { Modes } from './modes.ts';
 import { pressAfter, pressBefore } from './presses.ts';
@@ -45,6 +46,8 @@ export function nextRound(modes: Modes, { isAnimated }: Options): Promise<void> 
     if (state.live !== undefined) return leap(lab, 1, stopsOf(reading));
     const round = pressAfter(foldingOf(modes, reading), cursor);
     if (round === null) return conclude(modes, reading);
+    const earlier = modes.showsConclusion ? null : await conclusionBetween(modes, reading, cursor, round.to);
+    if (earlier !== null) return showConclusion(modes, 1, earlier.to);
     modes.setConcluded(false);
     player?.leave();
     const { to } = round;
@@ -58,14 +61,22 @@ export function nextRound(modes: Modes, { isAnimated }: Options): Promise<void> 
 /** Delivers the messages that follow the last round, so that the conclusion describes a settled picture. */
 async function conclude(modes: Modes, reading: Reading): Promise<void> {
   const { lab } = modes;
-  if (modes.isConcluded) return;
+  const hasAction = modes.hasActionFrom();
+  if (modes.isConcluded && !hasAction) return;
   const before = lab.store.getState();
   if (endOfWitness(before.branch) === before.cursor) return modes.setConcluded(true);
   const conclusions = await conclusionsOf(reading);
-  const to = conclusions.settle(before.branch, before.cursor);
+  // An action that has no round is passed too.
+  const to = conclusions.settle(before.branch, hasAction ? before.branch.script.at(-1)![0] + 1 : before.cursor);
   if (to > before.cursor) await leap(lab, 1, stopAt(to));
   const { branch, cursor } = lab.store.getState();
   modes.setConcluded(reading.after(branch, cursor) === null);
+}
+
+async function showConclusion(modes: Modes, direction: 1 | -1, seq: number): Promise<void> {
+  const { lab } = modes;
+  if (seq !== lab.store.getState().cursor) await leap(lab, direction, stopAt(seq));
+  modes.setConcluded(lab.store.getState().cursor === seq);
 }
 
 export async function previousRound(modes: Modes): Promise<void> {
@@ -90,7 +101,9 @@ export async function previousRound(modes: Modes): Promise<void> {
       if (!isInPast || earlier!.shown.phase === 'task') return earlier;
     }
     const to = last?.round.to ?? pressBefore(foldingOf(modes, reading), from);
-    await leap(lab, -1, stopAt(Math.min(cursor, to || endOfStart(branch))));
+    const earlier = await conclusionBetween(modes, reading, to, from);
+    if (earlier !== null && earlier.to <= cursor) await showConclusion(modes, -1, earlier.to);
+    else await leap(lab, -1, stopAt(Math.min(cursor, to || endOfStart(branch))));
     return undefined;
   };
   const caption = await lab.screen.act(lab.run, task, undefined);

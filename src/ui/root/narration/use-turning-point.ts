@@ -39,8 +39,11 @@ export function useTurningPoint(branch: Branch, conclusion: Conclusion): ShownTu
     const run = isOwnPlan ? withPlanAsActions(played) : played;
     if (!mayHaveTurningPoint(run, conclusion)) return;
     const stop = new AbortController();
-    search({ reading, run, rounds: reading.whole(branch) }, conclusion, stop.signal, (point) =>
-      setFound({ end, reading, point }),
+    search(
+      { reading, run, rounds: reading.whole(branch).filter(({ from }) => from <= conclusion.event) },
+      conclusion,
+      stop.signal,
+      (point) => setFound({ end, reading, point }),
     ).catch((error: unknown) => {
       if (!stop.signal.aborted) throw error;
     });

@@ -8,6 +8,7 @@ import { findScenarioTitle } from '#app/play/diagram/heading.ts';
 import { loadLabSource } from '#app/play/diagram/lab-source.ts';
 import { loadStageView, type DiagramSource } from '#app/play/diagram/source.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
+import { endingAt } from '#app/play/stepping/earlier-conclusions.ts';
 import { runTitles as givenTitles } from '#app/plugins/run-titles.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
 import { linkTo } from '#app/site/address/address.ts';
@@ -98,7 +99,7 @@ async function loadConclusion(lab: Lab): Promise<Conclusion | null> {
   const { branch, cursor, language } = lab.store.getState();
   const { lull } = controllerOf(lab);
   const reading = await readingOf(branch, language);
-  const ending = lull?.ending ?? reading.ending(branch, cursor);
+  const ending = lull?.ending ?? endingAt(reading, branch, cursor);
   return ending && (await conclusionsOf(reading)).at(branch, lull?.since ?? cursor, ending).conclusion;
 }
 

@@ -20,7 +20,7 @@ export function canSwitchOn({ activity, exercise }: Controller, rule: RuleId): b
 export async function switchRule(lab: Lab, rule: RuleId): Promise<void> {
   const { scenario } = lab.store.getState().branch;
   const controller = controllerOf(lab);
-  const { guide, exercise, isConcluded, lull } = controller;
+  const { guide, exercise, showsConclusion } = controller;
   const line = `rule ${rule} ${scenario.off.includes(rule) ? 'on' : 'off'}`;
   const actions = guide?.guide.tasks[guide.standing.task]?.actions ?? [];
   const offer = guide?.store.getState().offers.find(({ action }) => includesLine(actions[action]!, line));
@@ -28,7 +28,7 @@ export async function switchRule(lab: Lab, rule: RuleId): Promise<void> {
   // Changing a rule that an exercise has fixed would spoil the attempt.
   if (exercise?.asksForSwitch(rule) === false) return lab.openDialog({ type: 'compare', rule });
   await rerun(lab, withRuleToggled(scenario, rule), exercise === null);
-  if (controller.mode.kind === 'free') await showResult(controller, isConcluded || lull?.ending != null);
+  if (controller.mode.kind === 'free') await showResult(controller, showsConclusion);
 }
 
 /** A conclusion is replaced by the new run's conclusion. Otherwise the run stops at its first violation, if it has one. */
@@ -36,8 +36,10 @@ async function showResult(controller: Controller, wasConcluded: boolean): Promis
   const { branch, cursor } = controller.lab.store.getState();
   const violation = firstViolation(branch, 0, cursor);
   if (wasConcluded) {
-    for (let presses = 0; presses < MAX_PRESSES_TO_CONCLUSION && controller.canAdvance; presses += 1)
+    for (let presses = 0; presses < MAX_PRESSES_TO_CONCLUSION && controller.canAdvance; presses += 1) {
       await nextRound(controller, { isAnimated: false });
+      if (controller.isConcluded) break;
+    }
   } else if (violation !== null) await controller.showRound(violation);
 }
 

@@ -27,7 +27,8 @@ export function CopiesSwitch({ options }: { readonly options: readonly CopiesOpt
   const lab = useLab();
   const strings = useStrings(ringStrings);
   const { current, ending } = useRound();
-  const round = ending === null ? (current?.number ?? 0) : Infinity;
+  const goesOn = useControl((controller) => controller.hasActionFrom());
+  const round = ending === null || goesOn ? (current?.number ?? 0) : Infinity;
   // The captions of a guide or a lesson hold only for its own settings.
   if (useControl(({ activity: { kind }, isFreePlay }) => (kind === 'guide' ? !isFreePlay : kind !== 'free')))
     return null;
