@@ -128,6 +128,11 @@ describe('a timeout that ends an operation', () => {
     expect((await commandLine(['replay', JSON.parse(out).link], { plugins })).err).toContain('Raise giveUpAfter too.');
   });
 
+  test('a comparison warns too', async () => {
+    const line = `compare ${NO_MAJORITY} --set heartbeat=60ms --b-set giveUpAfter=1s --until 8s`;
+    expect((await commandLine(line, { plugins })).err.match(/Raise giveUpAfter too/g)).toHaveLength(1);
+  });
+
   test('a balancer’s requests are counted', async () => {
     const { told } = await run('balancer --set serviceTime=20s --plan "1s request c1 get /a; 2s request c1 get /b"');
     expect(told.at(-1)).toBe('2 requests timed out: clientTimeout is 5 s.');

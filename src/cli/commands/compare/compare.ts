@@ -12,6 +12,8 @@ import { time } from '#cli/arguments.ts';
 import { defineCommand, EXIT, table, writeJson, type Context } from '#cli/command.ts';
 import { unguaranteedLines } from '#cli/state-lines.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
+import { timeoutsAt } from '#app/run/timeouts.ts';
+import { warnOfTimeouts } from '#cli/diagnosis.ts';
 import { RunRecord } from '#library/record.ts';
 import type { PropertyStates, RunReport, RunResult } from '#library/types.ts';
 import { shortName } from '#model/own-name.ts';
@@ -61,6 +63,8 @@ export const compare = defineCommand({
     for (const { kind, text: why } of findMismatches(positions, LANGUAGE))
       if (isSaved || (kind !== 'plan' && kind !== 'disks'))
         context.warn(`${comparisonStrings[LANGUAGE].mismatch.lead} ${why}`);
+    for (const { branch, cursor } of positions)
+      warnOfTimeouts(context, branch.plugin, branch.scenario, timeoutsAt(branch, cursor));
     const [a, b] = mapPair(runTitles(branches, LANGUAGE), (title, side) => check(positions[side], until, title));
     const link = `#${(await encodePair(positions, until, true)).fragment}&open=none`;
     const document: CompareDocument = { until, runs: [a.run, b.run], differences: found, leftOut, link };
