@@ -15,11 +15,13 @@ const NAMED_LINES = 3;
 export function PlanNote() {
   const { plugin, scenario } = useLabState(({ plugin, branch }) => ({ plugin, scenario: branch.scenario }));
   const strings = useStrings(planWarningStrings);
+  const [doubt] = usePlanWarnings(plugin, scenario);
   const idle = useLabState(({ branch, cursor }) => {
     const lines = typedPlans.has(branch.scenario.plan) ? idleLinesAt(branch, cursor) : [];
-    return joinSentences(lines.slice(-NAMED_LINES).map(({ line, why }) => strings.idle(line, why)));
+    // A client that is placed too early changes nothing, and the warning says what to write instead.
+    const named = lines.filter(({ seq }) => doubt === undefined || branch.moments[seq]?.choice?.type !== 'client');
+    return joinSentences(named.slice(-NAMED_LINES).map(({ line, why }) => strings.idle(line, why)));
   });
-  const [doubt] = usePlanWarnings(plugin, scenario);
   const [dismissed, setDismissed] = useState<readonly (readonly [Scenario, string])[]>([]);
   const warning = [idle, doubt].find(
     (text) => text && !dismissed.some(([of, seen]) => of === scenario && seen === text),

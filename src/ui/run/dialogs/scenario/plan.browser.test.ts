@@ -86,3 +86,17 @@ test(
   },
   LONG,
 );
+
+test(
+  'the warning about a client that is placed too early stays after its line has run',
+  async () => {
+    lab.openDialog({ type: 'scenario' });
+    await plan.fill('10ms client c1 at n1\n20ms isolate n1\n30ms request c1 put x 1');
+    await start.click();
+    await expect.element(plan, PATIENT).not.toBeInTheDocument();
+    await lab.choose({ type: 'heal' }, 40);
+    await expect.element(page.getByText('does not keep c1 with n1'), PATIENT).toBeVisible();
+    expect(page.getByText('has no effect at that time').query()).toBeNull();
+  },
+  LONG,
+);
