@@ -165,7 +165,7 @@ const PICTURES: { readonly [file: string]: (page: Page) => Promise<Uint8Array> }
   'comparison.png': screenshotAfter(compareFigure8, { width: 1_200, height: 800 }),
   'running-ring.png': screenshotAfter(writeToFallbacks),
   'ring-grid.png': screenshotAfter(addRingServer),
-  'paused-holder.png': screenshotAfter(pauseHolder),
+  'paused-holder.png': screenshotAfter(pauseHolder, { width: 1_200, height: 750 }),
   'store.png': screenshotAfter(openStore, { width: 1_200, height: 800 }),
   'code.png': screenshotAfter(openCode, { width: 1_366, height: 650 }),
   'placement.png': screenshotAfter(openPlacement, { width: 1_200, height: 750 }),

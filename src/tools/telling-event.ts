@@ -8,7 +8,7 @@ import { pressOn, stopAfter, stopOfMainEvent } from '#testing/presses.ts';
 
 export const MAX_PRESSES = 100;
 
-export interface TellingEvent {
+interface TellingEvent {
   readonly seq: number;
   readonly reason: 'main event' | 'violation' | 'last stop' | 'last round';
 }
