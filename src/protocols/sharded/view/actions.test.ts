@@ -9,6 +9,7 @@ import type { Choice } from '#model/choice.ts';
 import type { ShardsPanel } from '#model/shards-panel.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import sharded from '#protocols/sharded/index.ts';
+import type { Message } from '#protocols/sharded/node/state.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 
@@ -81,6 +82,21 @@ test.each(['n2', 'n3'])('a key can be written from the card of %s while it moves
   click(branch, node, 'write', 1_000);
   expect(columnsOf(branch)).toEqual(['b = 10,a = 11', '']);
   expect(outcomesOf(branch)).toEqual(['ok', 'ok', 'ok', 'ok']);
+});
+
+test('a client with an old map is not sent to a server outside the group that it asks for', () => {
+  const branch = start(2);
+  const requests = () =>
+    branch.moments.flatMap(({ packet }) =>
+      (packet?.message as Message | undefined)?.type === 'ClientRequest'
+        ? [`${packet!.to} ${(packet!.message as { group: string }).group}`]
+        : [],
+    );
+  click(branch, 'n3', 'move', 800);
+  click(branch, 'n2', 'move', 800);
+  const before = requests().length;
+  click(branch, 'n3', 'write', 800);
+  expect(requests().slice(before)).toEqual(['n2 g1', 'n3 g2']);
 });
 
 test('a transfer is coordinated by the card’s group, and ends after that has crashed and restarted', () => {

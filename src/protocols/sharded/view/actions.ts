@@ -1,6 +1,7 @@
 /** A server's card offers what can be done with its group: using a key, moving its shard, and joining or leaving. */
-import { nextNumber, type ActionContext, type ActionOffer, type Actions } from '#model/actions.ts';
+import { nextNumber, type ActionContext, type ActionOffer, type ActionRequest, type Actions } from '#model/actions.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { contactsOf } from '#model/reach.ts';
 import { adminText, isAdmin } from '#protocols/sharded/node/commands.ts';
 import { applyAdmin } from '#protocols/sharded/node/controller.ts';
 import { isLeader } from '#protocols/sharded/node/group-log.ts';
@@ -24,8 +25,25 @@ interface Card extends ActionContext<State, Message, Durable> {
 const entriesOf = ({ group, shards }: GroupMachine): Card['stored'] =>
   Object.values(shards).flatMap(({ data }) => Object.entries(data).map(([key, value]) => ({ key, value, group })));
 
+/**
+ * A client sends a request to the group that its own map names. If an idle client's map names another group than the
+ * card's, the request goes to a better informed client, or else to that other group, which will correct the client.
+ */
+function requestAbout({ to, world, config }: Card, group: string, key: string, command: string): ActionRequest {
+  const clients = contactsOf(world, to, Object.keys(world.nodes)).flatMap((id) => {
+    const { state } = world.nodes[id]!;
+    return state?.kind === 'client' && state.current === null ? [{ id, owner: ownerOf(state.map ?? config, key) }] : [];
+  });
+  const informed = clients.filter(({ owner }) => owner === group).map(({ id }) => id);
+  if (informed.length === clients.length) return { to, command };
+  if (informed.length > 0) return { to, command, preferred: informed };
+  const { id, owner } = clients[0]!;
+  return { to: (owner && leaderIn(world, owner)) ?? to, command, preferred: [id] };
+}
+
 /** A key that is moving stays on the cards of both groups, so that it can be written during the move. */
-function keyOffers({ to, controller, config, stored, used }: Card, { group }: GroupMachine): readonly ActionOffer[] {
+function keyOffers(card: Card, { group }: GroupMachine): readonly ActionOffer[] {
+  const { controller, config, stored, used } = card;
   const owned = [...stored.map(({ key }) => key), ...LETTER_KEYS].find((key) => ownerOf(config, key) === group);
   const moving = stored.find((one) => {
     const owner = ownerOf(config, one.key);
@@ -40,20 +58,21 @@ function keyOffers({ to, controller, config, stored, used }: Card, { group }: Gr
     return [{ kind: 'move', about, target, request: { to: controller, command: `move ${about} ${target}` } }];
   });
   return [
-    { kind: 'write', about: `${key} = ${value}`, request: { to, command: `put ${key} ${value}` } },
-    { kind: 'read', about: key, request: { to, command: `get ${key}` } },
+    { kind: 'write', about: `${key} = ${value}`, request: requestAbout(card, group, key, `put ${key} ${value}`) },
+    { kind: 'read', about: key, request: requestAbout(card, group, key, `get ${key}`) },
     ...moves,
   ];
 }
 
 /** The transfer starts at this group's key, so this group coordinates it. */
-function transferOffers({ to, config, stored }: Card, { group }: GroupMachine): readonly ActionOffer[] {
+function transferOffers(card: Card, { group }: GroupMachine): readonly ActionOffer[] {
+  const { config, stored } = card;
   const accounts = stored.filter(({ value }) => /^\d+$/.test(value));
   const source = accounts.find(({ key, value }) => ownerOf(config, key) === group && Number(value) > 0);
   const target = accounts.find(({ key }) => ownerOf(config, key) !== group);
   if (source === undefined || target === undefined) return [];
-  const command = `transfer ${source.key} ${target.key} 1`;
-  return [{ kind: 'transact', about: source.key, target: target.key, request: { to, command } }];
+  const request = requestAbout(card, group, source.key, `transfer ${source.key} ${target.key} 1`);
+  return [{ kind: 'transact', about: source.key, target: target.key, request }];
 }
 
 function membershipOffers({ controller: to, config }: Card, { group }: GroupMachine): readonly ActionOffer[] {

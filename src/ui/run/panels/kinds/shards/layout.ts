@@ -61,7 +61,7 @@ export function layoutGrid(whole: ShardsPanel, { width, height }: Size): GridLay
   const headings = (isLow ? 18 : 38) + (transaction === null ? 0 : isLow ? 22 : 48);
   const cell = {
     width: (width - labelWidth - (groups.length - 1) * gap.width) / groups.length,
-    height: Math.floor(Math.min(isLow ? 36 : 72, Math.max(19, (height - headings) / rows.length - gap.height))),
+    height: Math.floor(Math.min(isLow ? 36 : 92, Math.max(19, (height - headings) / rows.length - gap.height))),
   };
   const fontSize = cell.height < 44 || cell.width < 115 ? 13 : cell.width < 150 ? 15 : 17;
   return { panel, labelWidth, cell, gap, fontSize, isLow };
