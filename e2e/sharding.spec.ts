@@ -1,6 +1,7 @@
 // Tests that sharding can be tried by clicking, and followed in the grid of shards alone.
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
+import { openDialog, readTexts, saveSvg } from './picture-dialog.ts';
 
 async function onCard(lab: Lab, node: string, action: string | RegExp): Promise<void> {
   await lab.node(node).click();
@@ -45,6 +46,9 @@ test('a group joins, a moving key is written, and a transfer outlasts its coordi
   await expect(lab.picture.getByRole('columnheader', { name: 'group g3 no leader' })).toBeVisible();
   await expect(cell('unavailable: a = 6 → 5, locked')).toBeVisible();
   expect(await findingsLightAndDark(lab, '[data-part=picture]')).toEqual([]);
+  const { words } = await readTexts(page, await saveSvg(await openDialog(lab)));
+  expect(words).toMatch(/shard 0 b = 2 → 3 .* transaction prepared +prepared coordinator/);
+  await page.keyboard.press('Escape');
 
   await onCard(lab, 'n4', 'Restart');
   await advance();

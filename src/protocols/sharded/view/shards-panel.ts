@@ -50,7 +50,8 @@ export function shardsPanel(
     ...base,
     groups: columns.map(({ machine: { group, shards }, node, outage }) => {
       const isSpare = config.groups[group] === undefined && Object.keys(shards).length === 0;
-      const warning: Remark | null = outage && { text: strings.outages[outage], mood: 'warn' };
+      const isStarting = outage === 'electing' && observed.groups[group]!.applied === 0;
+      const warning: Remark | null = outage && { text: strings.outages[outage], mood: isStarting ? 'muted' : 'warn' };
       const remark: Remark | null = isSpare ? { text: strings.spare, mood: 'muted' } : warning;
       return { name: group, label: strings.group(group), epoch: colourOf(group), node, remark };
     }),

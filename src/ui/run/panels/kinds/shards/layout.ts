@@ -59,9 +59,10 @@ export function layoutGrid(whole: ShardsPanel, { width, height }: Size): GridLay
   const labelWidth = Math.ceil(Math.max(...labels.map((label) => textWidth(label, REMARK_FONT_PX)))) + 6;
   const gap = { width: groups.length > 2 || isLow ? 18 : 30, height: isLow ? 2 : rows.length > 6 ? 3 : 8 };
   const headings = (isLow ? 18 : 38) + (transaction === null ? 0 : isLow ? 22 : 48);
+  const tallest = !isLow ? 92 : transaction === null ? 36 : 22;
   const cell = {
     width: (width - labelWidth - (groups.length - 1) * gap.width) / groups.length,
-    height: Math.floor(Math.min(isLow ? 36 : 92, Math.max(19, (height - headings) / rows.length - gap.height))),
+    height: Math.floor(Math.min(tallest, Math.max(19, (height - headings) / rows.length - gap.height))),
   };
   const fontSize = cell.height < 44 || cell.width < 115 ? 13 : cell.width < 150 ? 15 : 17;
   return { panel, labelWidth, cell, gap, fontSize, isLow };
