@@ -34,14 +34,16 @@ test('a promotion beside a running primary ends in a split brain', async ({ lab 
   await expect(lab.sentence).toContainText(/split brain/i);
 });
 
-test('a shard is unavailable if its group loses its majority during a move', async ({ lab }) => {
+test('a shard is unavailable if its group crashes during a move', async ({ lab }) => {
   await open(lab, 'sharded/transfer');
   await lab.goOn();
   await onCard(lab, 'n3', 'Move shard 3');
   await advance(lab, /configuration 1/i);
   await onCard(lab, 'n3', 'Crash');
   await advance(lab);
-  await expect(lab.sentence).toHaveText(/^Shard 3 \(key a\) is unavailable, because the move.* g2 has no majority/);
+  await expect(lab.sentence).toHaveText(
+    /^Shard 3 \(key a\) is unavailable, because the move.* g2 has no running server/,
+  );
 });
 
 test('a partition during the pre-commit splits three-phase commit', async ({ lab }) => {
