@@ -9,6 +9,7 @@ import { expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
 import type { ScenarioId } from '#protocols/sharded/scenarios/scenarios.ts';
 import type { Message } from '#protocols/sharded/node/state.ts';
+import { playedBranch } from '#testing/played-branch.ts';
 import { sweep } from '#testing/sweep.ts';
 
 const view = sharded.views.en;
@@ -216,3 +217,18 @@ sweep(sharded.scenarios.slice(0, 12).map(({ id }) => id as ScenarioId))(
       expect(JSON.stringify({ ring, tables, logs })).not.toMatch(/undefined|NaN|\[object/);
   },
 );
+
+test('cards and the stage call g0 the controller, whether or not it shares its servers', async () => {
+  const stage = (await sharded.stageView!()).en;
+  const preset = presetNamed(sharded, 'transfer')!;
+  for (const [{ scenario }, id] of [
+    [preset, 'n1'],
+    [baseForChanges(preset), 'n2'],
+  ] as const) {
+    const { moments, checkStates } = playedBranch(sharded, 'transfer', { ...scenario, until: 90 });
+    const record = moments.at(-1)!.world.nodes[id]!;
+    const { role, fields } = view.node(record, id);
+    expect([role, fields[0]!.name]).toEqual(['leads the controller', 'controller currentTerm']);
+    expect(stage.server(record, id, checkStates.at(-1)!.observed).role).toBe('controller');
+  }
+});

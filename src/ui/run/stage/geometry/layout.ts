@@ -56,6 +56,8 @@ export interface Layout extends Room, Placement {
   readonly tear?: Tear;
   /** The servers that stand apart. Like clients, they go with the side of a drawn line on which they are. */
   readonly spares?: readonly NodeId[];
+  /** Routes go around other servers, as they always do on `grounds`. */
+  readonly hasDetours?: true;
   /** The control point of the route between two nodes, if the arrangement bends it. */
   readonly via?: (a: Place, b: Place) => Point | undefined;
   /** The possible places for a node's counter, if the arrangement chooses them. The cost is in px of distance. */

@@ -106,10 +106,10 @@ function isAt({ crown, tagWidth }: Layout, place: Place | Point, point: Point): 
 const BENDS = [0, 1, -1, 1.4, -1.4, 2, -2];
 const SAMPLES = Array.from({ length: 23 }, (_, i) => (i + 1) / 24);
 
-/** Fixed layouts are too dense for detours, so their routes are always straight. */
+/** Most fixed layouts are too dense for detours, so their routes are always straight. */
 function controlPoint(layout: Layout, a: Place, b: Place): Point {
   const middle = along({ from: a, to: b }, 0.5);
-  if (layout.grounds === undefined) return layout.via?.(a, b) ?? middle;
+  if (layout.grounds === undefined && !layout.hasDetours) return layout.via?.(a, b) ?? middle;
   const others = layout.servers.filter((place) => place !== a && place !== b);
   const boxes = others.flatMap((place) => outlineOf({ ...place, halfWidth: place.halfWidth + 2 * ASIDE }));
   const clearance = Math.max(0, ...others.map(({ halfHeight }) => halfHeight)) + 26;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { bodyOf, isFree } from '#ui/run/stage/geometry/free-space.ts';
 import { areaOf, roomOf } from '#ui/run/stage/geometry/layout.ts';
+import { distance, pointOn, routeOf } from '#ui/run/stage/geometry/route.ts';
 import { layoutGroups } from './group-layout.ts';
 
 const STAGES = [
@@ -39,3 +40,13 @@ test.each(STAGES)('at %i by %i, every group is in its frame, in order, and no no
       expect({ shape, outside, covered }).toEqual({ shape, outside: [], covered: [] });
     }
 });
+
+test.each(STAGES)(
+  'at %i by %i, a message from the first group to the third goes around the second',
+  (width, height) => {
+    const columns = [['n1'], ['n2'], ['n3'], ['n4']];
+    const layout = layoutGroups(roomOf({ width, height }, false), ['c1', 'c2'], columns, ['g0', 'g1', 'g2', 'g3']);
+    const between = layout.places['n3']!;
+    expect(distance(pointOn(routeOf(layout, 'n2', 'n4'), 0.5), between)).toBeGreaterThan(between.halfWidth);
+  },
+);

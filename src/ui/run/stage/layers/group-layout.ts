@@ -52,7 +52,7 @@ export function layoutGroups(
   const tagWidth = Math.min(TAG, frameWidth, ...distances.map((distance) => distance - 2));
   const taken = [...servers, ...cards].flatMap((place) => outlineOf(place, crown, tagWidth));
   const slots = slotsFor(room, servers, crown, [...taken, ...frames.map(({ titleBox }) => titleBox)]);
-  return { ...room, ...placementOf(servers, cards, slots), frames, crown, tagWidth };
+  return { ...room, ...placementOf(servers, cards, slots), frames, crown, tagWidth, hasDetours: true };
 }
 
 function circleAt(id: NodeId, x: number, y: number, radius: number): Place {

@@ -28,7 +28,8 @@ export function RingView({ panel, explained }: { readonly panel: RingPanel; read
   const keys = useMemo(() => panel.keys.toSorted((a, b) => a.at - b.at), [panel.keys]);
   const body = useRef<HTMLDivElement>(null);
   const frame = useRef<HTMLDivElement>(null);
-  const { width, beside } = roomOf(form, useSize(body)?.width ?? 0);
+  const hasLoad = owners.some(({ load }) => load !== null);
+  const { width, beside } = roomOf(form, useSize(body)?.width ?? 0, hasLoad);
   const selected = useLabState(({ selection }) => (selection?.type === 'node' ? selection.node : null));
   const tip = useTip();
   const pointed = usePointed(tip.handlers);

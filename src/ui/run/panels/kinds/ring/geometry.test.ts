@@ -84,6 +84,7 @@ test('in a wide panel the owners are beside a ring, while a line takes the full 
     { width: 237, beside: true },
     { width: 316, beside: true },
   ]);
+  expect([530, 900].map((width) => roomOf('ring', width, true).beside)).toEqual([false, true]);
   expect(roomOf('slots', 900)).toEqual({ width: 900, beside: false });
 });
 test('every owner is labelled at its longest arc, and labels do not overlap', () => {

@@ -28,10 +28,16 @@ const ROWS = 4;
 /** The panel width at which the owners fit beside a ring, and the largest width that a ring needs. */
 const BESIDE = 420;
 const MOST = 2 * (RADIUS.most + 24);
+/** The further width that the owners need for their load. */
+const LOAD = 220;
 
 /** Returns the width of the figure (0 until the panel is measured), and whether the owners are listed beside it. */
-export function roomOf(form: RingPanel['form'], width: number): { readonly width: number; readonly beside: boolean } {
-  const beside = form === 'ring' && width >= BESIDE;
+export function roomOf(
+  form: RingPanel['form'],
+  width: number,
+  hasLoad = false,
+): { readonly width: number; readonly beside: boolean } {
+  const beside = form === 'ring' && width >= BESIDE + (hasLoad ? LOAD : 0);
   return { width: beside ? Math.min(MOST, Math.floor(width * 0.54)) : width, beside };
 }
 
