@@ -8,6 +8,8 @@ import { inspectMetadata } from '#protocols/file-store/verify/findings.ts';
 import { inspectFiles, toleratedFailures, type FileHealth } from '#protocols/file-store/verify/health.ts';
 import type { Observed } from '#protocols/file-store/verify/observer.ts';
 import { findDamage } from '#protocols/file-store/view/chunks-panel.ts';
+import { latestRequest } from '#protocols/shared/kit/story/latest-action.ts';
+import { tellLatestAction } from './since-action.ts';
 
 type End = EndOfRun<State, Message, Durable, Observed>;
 
@@ -15,11 +17,25 @@ type End = EndOfRun<State, Message, Durable, Observed>;
 const TOLD_PROPERTIES = ['FilesSurvive', 'FilesAvailable', 'RequestsSucceed', 'ReadsReturnWrittenBytes'];
 
 export function fileStoreConcluder(language: Language): Concluder {
-  return defineConcluder({ summarise: (end: End) => ({ statements: tellFiles(end, language) }) });
+  return defineConcluder({
+    commandResults: ['nothing-to-collect', 'command-ignored'],
+    summarise(end: End) {
+      const files = tellFiles(end, language);
+      const [state] = files as [Statement];
+      return {
+        statements: [...tellLatestAction(end, language), ...files],
+        answer: ({ asksAbout }) =>
+          asksAbout === 'recovery' && state.rank !== 'detail'
+            ? { ...state, reply: state.rank === 'state' ? 'yes' : 'no' }
+            : null,
+      };
+    },
+  });
 }
 
+/** Any trouble comes first. */
 function tellFiles(end: End, language: Language): readonly Statement[] {
-  const { world, observed, operations, lastRequest, failures } = end;
+  const { world, observed, operations, failures } = end;
   const { layout, metadata } = observed;
   const strings = fileStoreViewStrings[language];
   const files = inspectFiles(world, metadata, layout);
@@ -34,7 +50,7 @@ function tellFiles(end: End, language: Language): readonly Statement[] {
   const cutOff = intact.filter((file) => !readable.includes(file)).map(({ name }) => name);
   const margin = Math.min(...readable.map((file) => marginOf(file, end)));
   const names = readable.map(({ name }) => name);
-  const succeeded = operations.filter((one) => one !== lastRequest && one.returned?.outcome === 'ok');
+  const succeeded = operations.filter((one) => one !== latestRequest(end) && one.returned?.outcome === 'ok');
   const rank = failures.some(({ isViolated }) => isViolated) ? 'harm' : 'loss';
   return [
     ...(damage === null ? [] : [{ rank, text: damage.text, about: ['FilesSurvive'] } as const]),

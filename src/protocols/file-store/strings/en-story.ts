@@ -44,6 +44,27 @@ const en = {
     corruption: 'Corruption',
     destroyed: 'Server down',
   },
+  /** For the conclusion. `action` and `cause` are clauses. */
+  results: {
+    uploaded(client: NodeId, file: string, sent: number, total: number) {
+      if (sent === 0) return `${client} uploaded ${file} without sending any chunk, because the store needed none.`;
+      return `${client} uploaded ${file}, and had to send ${sent < total ? `only ${sent} of its ${chunks(total)}` : total === 1 ? 'its only chunk' : `all ${chunks(total)}`}.`;
+    },
+    read: (client: NodeId, file: string, size: number, decoded: number) =>
+      `${client} read the ${groupedQuantity(size, 'byte')} of ${file}${decoded === 0 ? '' : `, using parity to decode ${chunks(decoded)}`}.`,
+    deleted: (client: NodeId, file: string) => `${client} deleted ${file}.`,
+    destroyed: (node: NodeId) => `${node} was destroyed`,
+    mismatch: (nodes: Nodes) => `a checksum failed on ${nodeList(nodes)}`,
+    unnoticed: (node: NodeId) => `A copy on ${node} is corrupt, and no read or scrub has found that yet.`,
+    scrubbed: (node: NodeId, count: number) => `${node} checked ${copies(count)} and found no corruption.`,
+    elected: (action: string, node: NodeId) => `After ${action}, ${node} became the metadata leader.`,
+    rebuilt: (cause: string, nodes: Nodes, count: number) =>
+      `After ${cause}, ${nodeList(nodes)} rebuilt ${copies(count)}.`,
+    notRebuilt: (cause: string) => `No copy has been rebuilt since ${cause}.`,
+    dropped: (action: string, count: number) =>
+      `After ${action}, the store dropped ${quantity(count, 'surplus copy', 'surplus copies')}.`,
+    collected: (count: number) => `Garbage collection removed ${chunks(count)}.`,
+  },
   leader: 'the metadata leader',
   leads: (node: NodeId) => `${node} becomes the leader of the metadata servers.`,
   splits: (client: NodeId, file: string, count: number) =>

@@ -9,7 +9,6 @@ import {
   type Statement,
 } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
-import type { Millis } from '#model/protocol.ts';
 import type { Query } from '#protocols/recovery/node/queries.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
 import { recoveryStrings } from '#protocols/recovery/strings/en.ts';
@@ -22,6 +21,7 @@ import {
   exposedWrites,
   lostWrites,
 } from '#protocols/recovery/view/measurements.ts';
+import { latestRequest } from '#protocols/shared/kit/story/latest-action.ts';
 
 type End = EndOfRun<State, Message, Durable, Observed>;
 
@@ -33,25 +33,25 @@ export function recoveryConcluder(language: Language): Concluder {
   const { view } = recoveryStrings[language];
   const strings = view.conclusion;
   return defineConcluder<State, Message, Durable, Observed>({
+    commandResults: ['restore-point-created', 'file-removed', 'command-rejected'],
     summarise(end) {
-      const { observed, operations, lastRequest } = end;
+      const { observed, operations } = end;
       const { attempts, primary, downSince, mistakeAt } = observed;
       const latest = attempts.at(-1);
-      const succeeded = operations.filter((one) => one !== lastRequest && one.returned?.outcome === 'ok');
+      const succeeded = operations.filter((one) => one !== latestRequest(end) && one.returned?.outcome === 'ok');
       const troubles = [
         ...(downSince === null ? [] : [strings.down(primary)]),
         ...(mistakeAt === null || latest?.opened?.keepsMistake ? [] : [strings.deleted]),
       ];
-      const attempt = latest === undefined ? [] : [tellAttempt(latest, view, rankOf(latest, end, troubles.length > 0))];
+      const archive = tellArchive(end, view);
+      const hasTrouble = troubles.length > 0 || archive.rank === 'blocked';
+      const attempt = latest === undefined ? [] : [tellAttempt(latest, view, rankOf(latest, end, hasTrouble))];
       const statements: readonly Statement[] = [
         ...tellOtherLosses(end, view),
-        ...(latest?.opened == null ? [] : tellNewBackup(end, latest.endedAt!, view)),
+        ...tellNewBackup(end, view),
         ...attempt,
         ...ranked('blocked', troubles),
-        {
-          ...tellArchive(end, view),
-          about: [...TOLD_PROPERTIES, ...succeeded.map(({ op }) => op)],
-        },
+        { ...archive, about: [...TOLD_PROPERTIES, ...succeeded.map(({ op }) => op)] },
       ];
       return {
         statements,
@@ -77,24 +77,22 @@ export function recoveryConcluder(language: Language): Concluder {
   });
 }
 
-/** When the user's last request began, or 0 if there is none. */
-const requestedAt = ({ lastRequest, moments }: End): Millis => moments[lastRequest?.invoked.seq ?? 0]!.world.now;
-
-/** Whether a request or backup has followed this recovery, other than a read of a row that it lost. */
+/** Whether an action or a backup has followed this recovery, other than a read of a row that it lost. */
 function isPast({ opened, endedAt }: Attempt, end: End): boolean {
   if (opened === null || opened.keepsMistake) return false;
   const query = end.lastRequest?.command as Query | undefined;
   const isAffected =
     query?.op === 'get' &&
     items(opened.lost).some(({ record: { change } }) => 'key' in change && change.key === query.key);
-  return !isAffected && (requestedAt(end) >= endedAt! || end.observed.backups.some(({ at }) => at > endedAt!));
+  const actedAt = end.action[0]?.world.now ?? 0;
+  return !isAffected && (actedAt >= endedAt! || end.observed.backups.some(({ at }) => at > endedAt!));
 }
 
 /** A finished recovery gives way to whatever has come since, because its loss would seem to be the result of that. */
 function rankOf(attempt: Attempt, end: End, hasTrouble: boolean): Rank {
   const { opened } = attempt;
   if (opened === null) return 'blocked';
-  if (isPast(attempt, end)) return end.lastRequest === null ? 'state' : 'detail';
+  if (isPast(attempt, end)) return end.action.length === 0 ? 'state' : 'detail';
   if (hasTrouble) return 'state';
   if (opened.keepsMistake || opened.lost.length > 0) return 'loss';
   return end.lastRequest === null ? 'state' : 'result';
@@ -110,14 +108,16 @@ function tellOtherLosses(end: End, view: ViewStrings): readonly Statement[] {
       .filter((one) => isPast(one, end))
       .flatMap(({ opened }) => items(opened!.lost).map(({ record }) => record.op)),
   );
-  const isOld = end.lastRequest !== null && lost.every(({ op }) => past.has(op));
+  const isOld = end.action.length > 0 && lost.every(({ op }) => past.has(op));
   return [{ rank: isOld ? 'detail' : 'loss', text: view.conclusion.lost(lost.length), about: [LOSS] }];
 }
 
-/** The latest backup, if it is newer than the recovery and the user's last request. */
-function tellNewBackup(end: End, since: Millis, view: ViewStrings): readonly Statement[] {
-  const latest = end.observed.backups.at(-1);
-  const isNew = latest !== undefined && latest.at > Math.max(since, requestedAt(end));
+/** The latest backup, if it is newer than the user's latest action and any recovery. */
+function tellNewBackup({ observed, action: [first] }: End, view: ViewStrings): readonly Statement[] {
+  const [latest, attempt] = [observed.backups.at(-1), observed.attempts.at(-1)];
+  const recoveredAt = attempt?.opened == null ? null : attempt.endedAt;
+  if (recoveredAt === null && first?.choice?.type !== 'request') return [];
+  const isNew = latest !== undefined && latest.at > Math.max(recoveredAt ?? 0, first?.world.now ?? 0);
   return isNew ? ranked('result', [view.conclusion.backedUp(latest.backup.name)]) : [];
 }
 

@@ -1,21 +1,54 @@
 /** How many requests the store served, and which acknowledged writes it still lacks. */
-import { defineConcluder, type Concluder, type Statement } from '#model/conclusion.ts';
+import { defineConcluder, type Concluder, type EndOfRun, type Statement } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
-import { tellRequests } from '#protocols/shared/load/story/conclusion.ts';
+import { latestRequest } from '#protocols/shared/kit/story/latest-action.ts';
+import { loadConcluder } from '#protocols/shared/load/story/conclusion.ts';
 import { watchStore } from '#protocols/store/measured/outages.ts';
+import type { Item, Operation } from '#protocols/store/node/wire.ts';
 import { storeStoryStrings } from '#protocols/store/strings/en-story.ts';
 import { gaugesOf } from '#protocols/store/verify/gauges.ts';
 import { wrongAnswersIn, type Observed } from '#protocols/store/verify/observer.ts';
 
 const DURABILITY = 'AcknowledgedWritesSurvive';
 const PROBES = { gauges: gaugesOf, watchOutages: watchStore };
+const COMMAND_RESULTS = [
+  'ends-move',
+  'ends-backup',
+  'ends-restore',
+  'no-usable-backup',
+  'deletes-keys',
+  'too-few-spares',
+  'command-without-effect',
+  'monitor-rejects-command',
+];
 
 export function storeConcluder(language: Language): Concluder {
+  const load = loadConcluder(PROBES, language);
   return defineConcluder<unknown, unknown, unknown, Observed>({
-    summarise: (end) => ({
-      statements: [...tellLosses(end.observed, language), ...tellRequests(PROBES, end, language)],
-    }),
+    ...load,
+    commandResults: [...load.commandResults!, ...COMMAND_RESULTS],
+    summarise(end) {
+      const summary = load.summarise(end);
+      const own = [...tellLosses(end.observed, language), ...tellRequest(end, language)];
+      return { ...summary, statements: [...own, ...summary.statements] };
+    },
   });
+}
+
+/** The user's latest action, if it was a write or a read that succeeded. The lab tells a read of an older value, which may be stale. */
+function tellRequest(end: EndOfRun, language: Language): readonly Statement[] {
+  const request = latestRequest(end);
+  if (request?.returned?.outcome !== 'ok') return [];
+  const strings = storeStoryStrings[language];
+  const { op, client, command, returned } = request;
+  const { op: verb, key } = command as Operation;
+  if (verb !== 'get') return [{ rank: 'result', text: strings.hasWritten(client, key), about: [op] }];
+  const writes = end.operations.filter(
+    (one) => (one.command as Operation).op !== 'get' && (one.command as Operation).key === key,
+  );
+  const latest = writes.at(-1);
+  if (latest === undefined || (returned.result as Item | null)?.value !== latest.op) return [];
+  return [{ rank: 'result', text: strings.hasRead(client, key, latest.client), about: [op] }];
 }
 
 /** The checker names the first loss, which a restore may have undone since. */

@@ -25,6 +25,9 @@ const en = {
     restored === 0
       ? `The store has lost ${quantity(missing, 'acknowledged write')}.`
       : `The store got ${quantity(restored, 'lost write')} back${missing === 0 ? '' : `, but still lacks ${quantity(missing, 'acknowledged write')}`}.`,
+  hasWritten: (client: NodeId, key: string) => `${client} wrote the key ${key}, and the store acknowledged it.`,
+  hasRead: (client: NodeId, key: string, writer: NodeId) =>
+    `${client} read the key ${key} and got the latest value, which ${writer} wrote.`,
   leaderOf: (shard: string) => `the leader of shard ${shard}`,
   routes: (node: NodeId, request: NamedRequest, key: string, shard: string, to: NodeId) =>
     `The key ${key} belongs to shard ${shard}, so ${node} sends ${requestName(request)} to ${to}.`,

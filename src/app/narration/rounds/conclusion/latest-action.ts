@@ -12,7 +12,7 @@ import { WIDEST_HEADLINE, type EndOfRun, type Statement } from '#model/conclusio
 import type { NodeId } from '#model/protocol.ts';
 import { isLinkOpen } from '#model/reach.ts';
 import { serverStatusStrings } from '#model/strings/en-server-status.ts';
-import type { World } from '#model/world.ts';
+import type { Moment, World } from '#model/world.ts';
 import type { Findings } from './answers.ts';
 
 /** What is remembered of the previous conclusion. */
@@ -32,6 +32,28 @@ const EVENTS_AHEAD = 300;
 /** Whether the run had reached its conclusion at event `seq`, before the user acted there. */
 export function wasOver(reading: Reading, branch: Branch, seq: number): boolean {
   return reading.copy().after(cutAfter(branch, seq), seq, seq + EVENTS_AHEAD) === null;
+}
+
+/** The events of the user's latest action up to event `seq`. */
+export function latestActionIn(branch: Branch, seq: number): readonly Moment[] {
+  const script = branch.script.filter(([at]) => at < seq);
+  const start = startsOfActions(branch, script).at(-1);
+  return start === undefined ? [] : script.slice(script.indexOf(start)).map(([at]) => branch.moments[at + 1]!);
+}
+
+/** Repeats the round in which the user's latest command ended. `notes` are those that tell such an end. */
+export function tellCommandResult(
+  reading: Reading,
+  branch: Branch,
+  { action: [first], moments }: EndOfRun,
+  notes: readonly string[],
+): readonly Statement[] {
+  if (first?.choice?.type !== 'request') return [];
+  const seq = moments
+    .slice(first.world.seq)
+    .findLast(({ effects }) => effects.some((one) => one.type === 'note' && notes.includes(one.note)))?.world.seq;
+  const round = seq === undefined ? null : reading.after(branch, seq - 1);
+  return round?.kind === 'protocol' ? [{ rank: 'result', text: round.text }] : [];
 }
 
 /** The events after which the user has acted since the last request ended. Until then, that request is the news. */

@@ -5,18 +5,23 @@ import type { Branch } from '#app/run/branch.ts';
 import { timeoutsAt } from '#app/run/timeouts.ts';
 import { groupBy } from '#base/maps.ts';
 import { raisedTimes } from '#model/changed-settings.ts';
-import type { Conclusion, EndOfRun } from '#model/conclusion.ts';
+import type { Conclusion, EndOfRun, Summary } from '#model/conclusion.ts';
 
 /**
  * These facts follow all others, because a fault that explains a failure matters more than the timer that ended the wait.
  * After the user has raised a time, they are shown even if the others take up all the room.
  */
-export function tellTimeouts({ language, plugin }: Voice, branch: Branch, end: EndOfRun): Conclusion['facts'] {
+export function tellTimeouts(
+  { language, plugin }: Voice,
+  branch: Branch,
+  end: EndOfRun,
+  { counted }: Summary,
+): Conclusion['facts'] {
   const strings = conclusionStrings[language];
   const { operations, background, lastRequest, world } = end;
   // What ended before the user's last request belongs to an earlier experiment.
   const timeouts = timeoutsAt(branch, world.seq).filter(
-    ({ op, seq }) => !background.has(op) && seq >= (lastRequest?.invoked.seq ?? 0),
+    ({ op, seq }) => (counted?.has(op) ?? !background.has(op)) && seq >= (lastRequest?.invoked.seq ?? 0),
   );
   const groups = groupBy(timeouts, ({ limits }) => limits.map(({ key }) => key).join());
   return [...groups.values()].map((group) => {

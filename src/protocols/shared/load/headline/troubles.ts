@@ -12,7 +12,7 @@ import { faultPeriods, ONSET_MS, type FaultPeriod } from './fault-periods.ts';
 import { costOf, countOf, findIncidents, type Incident } from './incidents.ts';
 
 /** A shorter queue can be chance. */
-const LONG_QUEUE = 10;
+export const LONG_QUEUE = 10;
 const TOLD_INCIDENTS = 3;
 
 export interface Trouble extends Pick<LoadHeadline, 'kind' | 'lead' | 'rest'> {
@@ -37,7 +37,7 @@ export function tellPeriod(outage: Outage, strings: HeadlineStrings): string {
   return strings.period(outage, textOf(tellOutage(outage, strings)));
 }
 
-function tellOutage(outage: Outage, strings: HeadlineStrings): Trouble {
+export function tellOutage(outage: Outage, strings: HeadlineStrings): Trouble {
   return { kind: 'outage', lead: strings.outage(outage), rest: strings.rest(strings.outageCause(outage)) };
 }
 

@@ -1,75 +1,72 @@
 /** What stopped in a stepped run under load, and how many requests it has served and failed. */
-import { valuesOf } from '#base/sorted-map.ts';
-import { ranked, type Concluder, type EndOfRun, type Statement } from '#model/conclusion.ts';
+import { ranked, type Concluder, type EndOfRun, type Statement, type Summary } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { ServiceFacts } from '#model/load-headline.ts';
-import type { LoadClaims, RequestOutcome } from '#model/load.ts';
-import { claims } from '#protocols/shared/kit/verify/properties.ts';
+import { latestRequest } from '#protocols/shared/kit/story/latest-action.ts';
 import { findTroubles, textOf } from '#protocols/shared/load/headline/troubles.ts';
-import type { GeneratorState } from '#protocols/shared/load/node/generator-state.ts';
 import { loadConclusionStrings } from '#protocols/shared/load/strings/en-conclusion.ts';
 import { readCourse, type Probes } from './course.ts';
-
-/** Fewer requests with the same outcome say nothing about whether the failures have ended. */
-const SHORTEST_STREAK = 10;
-/** A request is held up if it has been open for this long, and for longer than the slowest success. */
-const LONG_WAIT_MS = 1_000;
+import { isUnderLoad, medianOf, requestsAfter, streakOf } from './requests.ts';
+import { summariseAction } from './since-action.ts';
 
 export function loadConcluder(probes: Probes, language: Language): Concluder {
-  return { summarise: (end) => ({ statements: tellRequests(probes, end, language) }) };
+  return {
+    isUnderLoad,
+    commandResults: ['command-rejected', 'work-not-understood'],
+    summarise: (end) => summariseLoad(probes, end, language),
+  };
 }
 
-export function tellRequests(
-  probes: Probes,
-  { moments, scenario, world, operations, lastRequest }: EndOfRun,
-  language: Language,
-): readonly Statement[] {
-  const strings = loadConclusionStrings[language];
-  const begun = moments.flatMap((moment) => claims(moment, 'request-begun')).length;
-  const ended = moments.flatMap((moment) => claims<LoadClaims['request-ended']>(moment, 'request-ended'));
-  const requests = scenario.clients.flatMap((id) => {
-    const state = world.nodes[id]!.state as GeneratorState | null;
-    return state === null ? [] : valuesOf(state.open);
-  });
-  const open = requests.length;
-  const endedAs = (wanted: RequestOutcome) => ended.filter(({ outcome }) => outcome === wanted);
-  const latencies = endedAs('ok')
-    .map(({ latency }) => latency)
-    .toSorted((a, b) => a - b);
-  const total = begun - open;
-  const counts = { ok: latencies.length, refused: endedAs('refused').length, failed: endedAs('failed').length };
-  // A client that crashes reports no outcome for its open requests.
-  const unknown = total - counts.ok - counts.refused - counts.failed;
-  const isServing = ended.at(-1)?.outcome === 'ok';
-  const streak = ended.length - 1 - ended.findLastIndex(({ outcome }) => (outcome === 'ok') !== isServing);
+/** Once the user has acted, the totals of the whole run are only for readers who ask why. */
+function summariseLoad(probes: Probes, end: EndOfRun, language: Language): Summary {
+  const { moments, scenario, operations, action } = end;
+  const course = readCourse(probes, scenario, moments);
+  const focus = latestRequest(end);
   const about = [
-    ...operations.filter((one) => one !== lastRequest).map(({ op }) => op),
+    ...operations.filter((one) => one !== focus).map(({ op }) => op),
     'RequestsSucceed',
     'RecoversAfterOverload',
   ];
-  const course = readCourse(probes, scenario, moments);
-  const patience = Math.max(LONG_WAIT_MS, latencies.at(-1) ?? 0);
-  const isHeldUp =
-    course.outages.some(({ isOngoing }) => isOngoing) || requests.some((one) => world.now - one.begun > patience);
-  const waiting = requests.map((one) => ({ from: one.begun, to: world.now, outcome: 'waiting', count: 1 }) as const);
+  const whole = tellWholeRun(course, end, about, language);
+  if (action.length === 0) return { statements: whole };
+  const { statements, ...rest } = summariseAction(
+    course,
+    end,
+    whole.find((one) => one.about === about)!,
+    language,
+  );
+  return { ...rest, statements: [...statements, ...whole.map((one): Statement => ({ ...one, rank: 'detail' }))] };
+}
+
+function tellWholeRun(
+  course: ReturnType<typeof readCourse>,
+  end: EndOfRun,
+  about: readonly string[],
+  language: Language,
+): readonly Statement[] {
+  const strings = loadConclusionStrings[language];
+  const requests = requestsAfter(end, 0);
+  const { begun, open, total, counts, latencies } = requests;
+  const streak = streakOf(requests);
+  const isHeldUp = course.outages.some(({ isOngoing }) => isOngoing) || requests.heldUp > 0;
+  const waiting = open.map((one) => ({ from: one.begun, to: end.world.now, outcome: 'waiting', count: 1 }) as const);
   const facts: ServiceFacts = {
     ...course,
     ...counts,
     begun,
-    unknown,
-    waiting: isHeldUp ? open : 0,
+    waiting: isHeldUp ? open.length : 0,
     unserved: [...course.unserved, ...waiting],
-    clients: scenario.clients,
+    clients: end.scenario.clients,
     warmUp: 0,
     isLoadSteady: false,
   };
   return [
     ...tellTroubles(facts, language),
-    { rank: 'state', text: strings.served({ ...counts, unknown }, total, open > 0), about },
+    { rank: 'state', text: strings.served(counts, total, open.length > 0), about },
     ...ranked('state', [
-      ...(streak >= SHORTEST_STREAK && streak < ended.length ? [strings.streak(streak, isServing)] : []),
-      ...(counts.ok > 1 ? [strings.latency(latencies[(counts.ok - 1) >> 1]!, latencies.at(-1)!)] : []),
-      ...(open > 0 && !isHeldUp ? [strings.open(open)] : []),
+      ...(streak === null ? [] : [strings.streak(streak.length, streak.isServing)]),
+      ...(counts.ok > 1 ? [strings.latency(medianOf(latencies), latencies.at(-1)!)] : []),
+      ...(open.length > 0 && !isHeldUp ? [strings.open(open.length)] : []),
     ]),
   ];
 }

@@ -34,6 +34,24 @@ export const table = translate<typeof fileStoreStoryStrings>('fileStoreStory', {
     corruption: '数据损坏',
     destroyed: '节点宕机',
   },
+  results: {
+    uploaded(client, file, sent, total) {
+      if (sent === 0) return zh`${client} 上传了 ${file}，系统不缺任何数据块，所以一个也没有发送。`;
+      return zh`${client} 上传了 ${file}，${sent < total ? zh`${total} 个数据块中只需发送 ${sent} 个` : zh`发送了全部 ${total} 个数据块`}。`;
+    },
+    read: (client, file, size, decoded) =>
+      zh`${client} 读出了 ${file}，共 ${bytes(size)}${decoded === 0 ? '' : zh`，其中 ${decoded} 个数据块是借助校验片段解码的`}。`,
+    deleted: (client, file) => zh`${client} 删除了 ${file}。`,
+    destroyed: (node) => zh`${node} 被销毁`,
+    mismatch: (nodes) => zh`${nodeList(nodes)} 上的副本校验失败`,
+    unnoticed: (node) => zh`${node} 上有一个副本已损坏，但读取和巡检都还没有发现。`,
+    scrubbed: (node, count) => zh`${node} 巡检了 ${count} 个副本，没有发现损坏。`,
+    elected: (action, node) => zh`${action}之后，${node} 当选元数据 Leader。`,
+    rebuilt: (cause, nodes, count) => zh`${cause}之后，${nodeList(nodes)} 重建了 ${count} 个副本。`,
+    notRebuilt: (cause) => zh`${cause}之后，还没有重建任何副本。`,
+    dropped: (action, count) => zh`${action}之后，系统删除了 ${count} 个多余的副本。`,
+    collected: (count) => zh`垃圾回收清除了 ${count} 个数据块。`,
+  },
   leader: '元数据 Leader',
   leads: (node) => zh`${node} 当选元数据 Leader。`,
   splits: (client, file, count) => zh`${client} 把 ${file} 切成 ${count} 个数据块，只把哈希值发给元数据服务。`,

@@ -25,6 +25,8 @@ export const table = translate<typeof storeStoryStrings>('storeStory', {
     restored === 0
       ? `存储系统丢失了 ${missing} 次已确认的写入。`
       : `存储系统找回了 ${restored} 次丢失的写入${missing === 0 ? '' : `，但仍缺少 ${missing} 次已确认的写入`}。`,
+  hasWritten: (client, key) => zh`${client} 写入了键 ${key}，存储系统已确认。`,
+  hasRead: (client, key, writer) => zh`${client} 读取键 ${key}，得到了 ${writer} 写入的最新值。`,
   leaderOf: (shard) => zh`分片 ${shard} 的 Leader`,
   routes: (node, request, key, shard, to) =>
     zh`键 ${key} 属于分片 ${shard}，所以 ${node} 把${requestName(request)}发给 ${to}。`,

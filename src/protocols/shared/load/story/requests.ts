@@ -1,0 +1,72 @@
+/** The requests of a stepped run, from their clients' notes and states. */
+import { valuesOf } from '#base/sorted-map.ts';
+import type { EndOfRun } from '#model/conclusion.ts';
+import type { RequestOutcome } from '#model/load.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { World } from '#model/world.ts';
+import { notesIn } from '#protocols/shared/kit/story/notes.ts';
+import { claims } from '#protocols/shared/kit/verify/properties.ts';
+import type { GeneratorNoteParams, GeneratorState, OpenRequest } from '#protocols/shared/load/node/generator-state.ts';
+
+/** A request is held up if it has been open for this long, and for longer than the slowest success. */
+const LONG_WAIT_MS = 1_000;
+
+export interface Requests {
+  readonly begun: number;
+  readonly ended: readonly GeneratorNoteParams['load-ends'][];
+  readonly open: readonly OpenRequest[];
+  /** The requests that are no longer open, in all and by outcome. */
+  readonly total: number;
+  readonly counts: Record<RequestOutcome, number>;
+  /** Of the successful requests, in ascending order. */
+  readonly latencies: readonly Millis[];
+  readonly heldUp: number;
+}
+
+function generatorsIn({ nodes }: World): readonly GeneratorState[] {
+  const states = Object.values(nodes).map(({ state }) => state as GeneratorState | null);
+  return states.flatMap((state) => (state?.kind === 'client' ? [state] : []));
+}
+
+const openIn = (world: World): readonly OpenRequest[] => generatorsIn(world).flatMap(({ open }) => valuesOf(open));
+
+/** Whether the client will send further requests of its own accord. */
+export const hasLoad = ({ nextArrival, schedule }: GeneratorState): boolean =>
+  schedule.loop === 'closed' ? schedule.users > 0 : nextArrival !== null;
+
+export const isUnderLoad = (world: World): boolean =>
+  generatorsIn(world).some((state) => hasLoad(state) || state.open.size > 0);
+
+export const medianOf = (values: readonly number[]): number =>
+  values.toSorted((a, b) => a - b)[(values.length - 1) >> 1]!;
+
+/** The requests that have begun after event `seq`. Those that were open then count too, unless `skipsOlder` and there are newer ones. */
+export function requestsAfter({ moments, world }: EndOfRun, seq: number, skipsOlder = false): Requests {
+  const later = moments.slice(seq + 1);
+  const begun = later.flatMap((moment) => claims(moment, 'request-begun')).length;
+  const older = openIn(moments[seq]!.world).map(({ request }) => request.id);
+  const skipped = new Set(skipsOlder && begun > 0 ? older : []);
+  const ended = notesIn<GeneratorNoteParams['load-ends']>(later, 'load-ends').filter(({ id }) => !skipped.has(id));
+  const open = openIn(world).filter(({ request }) => !skipped.has(request.id));
+  const endedAs = (wanted: RequestOutcome) => ended.filter(({ outcome }) => outcome === wanted);
+  const latencies = endedAs('ok')
+    .map(({ latency }) => latency)
+    .toSorted((a, b) => a - b);
+  const total = older.length - skipped.size + begun - open.length;
+  const [ok, refused, failed] = [latencies.length, endedAs('refused').length, endedAs('failed').length];
+  // A client that crashes reports no outcome for its open requests.
+  const counts = { ok, refused, failed, unknown: total - ok - refused - failed };
+  const patience = Math.max(LONG_WAIT_MS, latencies.at(-1) ?? 0);
+  const heldUp = open.filter((one) => world.now - one.begun > patience).length;
+  return { begun, ended, open, total, counts, latencies, heldUp };
+}
+
+/** Fewer requests with the same outcome say nothing about whether the failures have ended. */
+const SHORTEST_STREAK = 10;
+
+/** The latest requests that all succeeded or all did not, unless they are few or the only ones. */
+export function streakOf({ ended }: Requests): { readonly length: number; readonly isServing: boolean } | null {
+  const isServing = ended.at(-1)?.outcome === 'ok';
+  const length = ended.length - 1 - ended.findLastIndex(({ outcome }) => (outcome === 'ok') !== isServing);
+  return length >= SHORTEST_STREAK && length < ended.length ? { length, isServing } : null;
+}
