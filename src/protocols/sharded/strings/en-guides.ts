@@ -7,7 +7,7 @@ const en = {
   'two-groups': {
     stops: {
       c1Writes: 'c1 writes a = 1. It does not yet know which group of servers stores a.',
-      groupFound: 'The controller, n1, replies that a belongs to group g2.',
+      groupFound: 'The controller, n1, replies that a is in shard 3, which group g2 serves.',
       aStored: 'Group g2 is just n3 here. It stores a without involving any other group.',
       bStored: 'c2 writes b, which belongs to group g1, so n2 stores it.',
     },

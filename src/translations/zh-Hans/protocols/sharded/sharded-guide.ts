@@ -6,7 +6,7 @@ export const table = translate<typeof shardedGuideStrings>('shardedGuide', {
   'two-groups': {
     stops: {
       c1Writes: 'c1 要写入 a = 1，但还不知道 a 存在哪个副本组。',
-      groupFound: '控制器 n1 回复：a 属于副本组 g2。',
+      groupFound: '控制器 n1 回复：a 在分片 3 中，该分片由副本组 g2 提供服务。',
       aStored: '这里的副本组 g2 只有 n3 一个节点。它保存 a，不需要其他副本组参与。',
       bStored: 'c2 写入 b。b 属于副本组 g1，所以由 n2 保存。',
     },
