@@ -13,10 +13,23 @@ export type ActionKind =
   | 'lock'
   | 'unlock'
   | 'use'
+  | 'fetch'
+  | 'post'
+  | 'upload'
+  | 'startLoad'
+  | 'stopLoad'
+  | 'slowWork'
+  | 'normalWork'
+  | 'drain'
+  | 'enable'
+  | 'corrupt'
+  | 'destroy'
   | 'promote'
+  | 'follow'
   | 'move'
   | 'takeBackup'
   | 'restore'
+  | 'restoreLatest'
   | 'join'
   | 'remove';
 
@@ -37,6 +50,8 @@ export interface ActionOffer {
   readonly target?: string;
   /** A command to the node itself, which for a server is an operator's command. It precedes the request. */
   readonly operation?: string;
+  /** The node that receives the command instead, such as the balancer that drains this server. */
+  readonly via?: NodeId;
   /** Another such command, which must come first. */
   readonly preparation?: string;
   readonly request?: ActionRequest;

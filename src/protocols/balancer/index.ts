@@ -22,6 +22,7 @@ import { balancerQueueModel, gaugesOf } from './verify/measurable.ts';
 import { balancerObserver } from './verify/observer.ts';
 import { BALANCER_PROPERTIES, BALANCER_RULES } from './verify/properties.ts';
 import { balancerSearch } from './verify/search.ts';
+import { balancerActions } from './view/actions.ts';
 import { balancerForm } from './view/form.ts';
 import { balancerView } from './view/view.ts';
 
@@ -34,6 +35,7 @@ export default pluginWithDefaults({
   properties: BALANCER_PROPERTIES,
   rules: BALANCER_RULES,
   commands: loadCommands,
+  actions: balancerActions,
   presets: balancerPresets,
   scenarios: BALANCER_SCENARIOS,
   measurable: measurableWith<State>({

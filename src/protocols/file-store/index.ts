@@ -15,6 +15,7 @@ import { fileStoreStrings } from './strings/en.ts';
 import { fileCommands } from './text/commands.ts';
 import { FILE_STORE_CHECKS } from './verify/checks.ts';
 import type { Observed } from './verify/observer.ts';
+import { fileStoreActions } from './view/cards.ts';
 import { reportNode } from './view/nodes.ts';
 import { fileStoreView } from './view/view.ts';
 
@@ -38,6 +39,7 @@ export default pluginWithDefaults<State, Message, Durable, Observed>({
   protocol: fileStore,
   strings,
   commands: fileCommands,
+  actions: fileStoreActions,
   scenarios: FILE_STORE_SCENARIOS,
   views: inEachLanguage(fileStoreView),
   report: reportNode,

@@ -31,6 +31,7 @@ import { gaugesOf, STORE_COUNTERS } from './verify/gauges.ts';
 import { LOG_CHECKERS } from './verify/log-checkers.ts';
 import { wrongAnswersIn, type Observed } from './verify/observer.ts';
 import { settingConditions, unworkableSettings } from './verify/settings.ts';
+import { storeActions } from './view/actions.ts';
 import { storeReport } from './view/report.ts';
 import { storeView } from './view/view.ts';
 
@@ -78,6 +79,7 @@ function pluginWith(replication: Replication): ProtocolPlugin {
     unworkableSettings,
     settingConditions,
     commands: storeCommands,
+    actions: storeActions,
     listsOperations: true,
     report: storeReport,
     scenarios: STORE_SCENARIOS,

@@ -13,7 +13,7 @@ import { plugins } from '#protocols/index.ts';
 import { sample } from '#testing/sample.ts';
 import { serverActions } from './server-actions.ts';
 
-const REQUESTS = ['write', 'read', 'propose', 'transact', 'lock'];
+const REQUESTS = ['write', 'read', 'propose', 'transact', 'lock', 'fetch', 'post', 'upload'];
 const PATIENCE_MS = 20_000;
 
 const worldOf = ({ moments }: Branch) => moments.at(-1)!.world;
@@ -54,7 +54,14 @@ function clickEverything(plugin: ProtocolPlugin, scenario: Scenario): string[] {
 function resultOf(branch: Branch, choices: readonly Choice[]): string {
   const requests = choices.filter(({ type }) => type === 'request').length;
   for (const choice of choices) choose(branch, choice);
-  const last = () => operationsOf(branch)[requests - 1]?.returned ?? null;
+  // The balancer's requests are in no history.
+  const ended = () =>
+    branch.moments
+      .at(-1)!
+      .effects.flatMap((one) =>
+        one.type === 'note' && one.note === 'load-ends' ? [{ outcome: String(one.with['outcome']), result: null }] : [],
+      );
+  const last = () => operationsOf(branch)[requests - 1]?.returned ?? ended()[0] ?? null;
   playUntil(branch, worldOf(branch).now + PATIENCE_MS, () => last() !== null);
   const { outcome = 'pending', result = null } = last() ?? {};
   if (outcome !== 'fail') return outcome;

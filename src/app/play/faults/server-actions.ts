@@ -40,10 +40,10 @@ export function serverActions(branch: Branch, seq: number, node: NodeId): readon
   if (plugin.actions === undefined) return [];
   const context = { scenario, world, used: usedIn(branch, seq) };
   const offers = plugin.actions[scenario.servers.includes(node) ? 'offers' : 'clientOffers']?.(node, context) ?? [];
-  return offers.map(({ kind, about = '', target, preparation, operation, request, refused }): ServerAction => {
+  return offers.map(({ kind, about = '', target, preparation, operation, via, request, refused }): ServerAction => {
     const sent = request && routeRequest(branch, seq, request);
     const orders = [preparation, operation].flatMap((command): Choice[] =>
-      command === undefined ? [] : [{ type: 'request', node, command }],
+      command === undefined ? [] : [{ type: 'request', node: via ?? node, command }],
     );
     const choices = [...orders, ...(sent?.choices ?? [])];
     const why: Refusal | null =

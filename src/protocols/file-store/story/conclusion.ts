@@ -10,6 +10,7 @@ import type { Observed } from '#protocols/file-store/verify/observer.ts';
 import { findDamage } from '#protocols/file-store/view/chunks-panel.ts';
 import { latestRequest } from '#protocols/shared/kit/story/latest-action.ts';
 import { tellLatestAction } from './since-action.ts';
+import { suggestForFiles } from './suggestions.ts';
 
 type End = EndOfRun<State, Message, Durable, Observed>;
 
@@ -24,6 +25,7 @@ export function fileStoreConcluder(language: Language): Concluder {
       const [state] = files as [Statement];
       return {
         statements: [...tellLatestAction(end, language), ...files],
+        suggestions: suggestForFiles(end, language),
         answer: ({ asksAbout }) =>
           asksAbout === 'recovery' && state.rank !== 'detail'
             ? { ...state, reply: state.rank === 'state' ? 'yes' : 'no' }

@@ -9,7 +9,13 @@ import type { CopyOnServer } from './contents.ts';
 
 type Strings = FileStoreViewStrings['actions'];
 
-const SAMPLES = { v1: 'sample 1', v2: 'sample 1 insert 100', other: 'sample 2', a: 'md5-a', b: 'md5-b' } as const;
+export const SAMPLES = {
+  v1: 'sample 1',
+  v2: 'sample 1 insert 100',
+  other: 'sample 2',
+  a: 'md5-a',
+  b: 'md5-b',
+} as const;
 
 const request = (node: NodeId, command: string): Choice => ({ type: 'request', node, command });
 

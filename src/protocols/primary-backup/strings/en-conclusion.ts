@@ -69,6 +69,10 @@ export const failoverStrings = defineStrings('primary-backup-conclusion', {
       `, because ${causeText(primary, cause, 'it')}.`,
     ),
   keepsAll: (node: NodeId) => `The new primary ${node} has every acknowledged write.`,
+  rejoined(node: NodeId, primary: NodeId, writes: Writes, isComplete: boolean) {
+    const named = writes.length === 0 ? 'no writes' : shortList(writes);
+    return `${node} rejoined as a replica of ${primary}, and discarded ${isComplete ? named : `every write that ${primary} lacks`}.`;
+  },
   stored: (writes: Writes, nodes: Nodes) =>
     `${writesDo(writes)} stored ${nodes.length === 1 ? 'only ' : ''}on ${nodeList(nodes)}`,
   unacknowledged: (writes: Writes, nodes: Nodes) => `${writesDo(writes)} on ${nodeList(nodes)}, but not acknowledged`,
@@ -81,5 +85,6 @@ export const failoverStrings = defineStrings('primary-backup-conclusion', {
     write: 'Which servers get the write?',
     loss: 'Is an acknowledged write lost?',
     splitBrain: 'Will there be two primaries?',
+    rejoin: 'Which writes does it discard?',
   },
 });

@@ -6,12 +6,13 @@ import { mutates } from '#protocols/shared/client/node/key-value.ts';
 import { keyValueOffers } from '#protocols/shared/client/view/actions.ts';
 import { anyEnv, serversWithQuorum } from '#protocols/shared/client/view/routes.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
+import { rejoinOffers } from './rejoin.ts';
 
 export const primaryBackupActions: Actions<State, unknown, Durable> = {
   offers(server, context) {
     const state = memoryOf(context.world.nodes[server]);
     if (state === null || state.role === 'monitor') return [];
-    const requests = keyValueOffers(server, context);
+    const requests = [...keyValueOffers(server, context), ...rejoinOffers(state, context.world)];
     const canPromote = state.role === 'replica' && state.leaving === null;
     return canPromote ? [...requests, { kind: 'promote', operation: 'promote' }] : requests;
   },

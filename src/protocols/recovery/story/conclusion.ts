@@ -10,6 +10,7 @@ import {
 } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { Query } from '#protocols/recovery/node/queries.ts';
+import { archiveOf } from '#protocols/recovery/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
 import { recoveryStrings } from '#protocols/recovery/strings/en.ts';
 import type { ViewStrings } from '#protocols/recovery/strings/en-view.ts';
@@ -22,6 +23,7 @@ import {
   lostWrites,
 } from '#protocols/recovery/view/measurements.ts';
 import { latestRequest } from '#protocols/shared/kit/story/latest-action.ts';
+import { suggestForRecovery } from './suggestions.ts';
 
 type End = EndOfRun<State, Message, Durable, Observed>;
 
@@ -55,17 +57,11 @@ export function recoveryConcluder(language: Language): Concluder {
       ];
       return {
         statements,
-        suggestions:
-          mistakeAt === null
-            ? []
-            : [
-                {
-                  kind: 'restore',
-                  node: primary,
-                  question: { id: `restore-${mistakeAt}`, text: strings.doRowsReturn },
-                },
-              ],
-        answer({ kind, asksAbout }) {
+        suggestions: suggestForRecovery(end, language),
+        answer({ kind, node, asksAbout }) {
+          // Both crashes that are suggested ask whether something is still possible.
+          if (kind === 'crash' && node === archiveOf(end.scenario)) return { ...tellArchive(end, view), reply: 'no' };
+          if (kind === 'crash' && downSince !== null) return { reply: 'no', text: strings.down(primary) };
           if (kind === 'restore' && attempt[0] !== undefined)
             return { ...attempt[0], ...(troubles.length === 0 && mistakeAt === null && { reply: 'yes' }) };
           return asksAbout === 'recovery' && troubles.length === 0

@@ -1,8 +1,8 @@
-/** The requests on the primary's card, including the operator's two main commands. */
+/** The requests on the primary's card, and the operator's main commands on every database server's. */
 import { nextNumber, type ActionOffer, type Actions } from '#model/actions.ts';
 import { printTarget } from '#protocols/recovery/node/commands.ts';
 import { archiveOf } from '#protocols/recovery/node/settings.ts';
-import type { Database, Durable, Message, State } from '#protocols/recovery/node/state.ts';
+import type { Database, Durable, Message, ServerState, State } from '#protocols/recovery/node/state.ts';
 import { isOnHistory, targetBeforeDelete } from '#protocols/recovery/node/wal.ts';
 import { serversWithQuorum } from '#protocols/shared/client/view/routes.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
@@ -11,7 +11,8 @@ import { archiveIn, type Cluster } from './measurements.ts';
 export const recoveryActions: Actions<State, Message, Durable> = {
   offers(to, { world, used }) {
     const state = memoryOf(world.nodes[to]);
-    if (state?.role !== 'primary') return [];
+    if (state === null || state.role === 'archive') return [];
+    if (state.role !== 'primary') return archiveOf(state.env) === null ? [] : standbyOffers(state, world);
     const value = nextNumber(used);
     const requests: readonly ActionOffer[] = [
       { kind: 'write', about: `a = ${value}`, request: { to, command: `put a ${value}` } },
@@ -22,6 +23,17 @@ export const recoveryActions: Actions<State, Message, Durable> = {
   },
   route: (_command, context) => serversWithQuorum(context, ({ role }) => role === 'primary'),
 };
+
+/** A replica or a paused recovery can be promoted, and a spare can be restored. Either then becomes the primary. */
+function standbyOffers({ role, recovery }: ServerState, world: Cluster): readonly ActionOffer[] {
+  if (recovery === null ? role === 'replica' : recovery.phase === 'paused')
+    return [{ kind: 'promote', operation: 'promote' }];
+  const { segments, backups } = archiveIn(world);
+  if (recovery !== null || backups.length === 0) return [];
+  const latest: ActionOffer = { kind: 'restoreLatest', operation: 'restore latest' };
+  const hasDeletion = targetBeforeDelete(segments.flatMap(({ records }) => records)) !== null;
+  return hasDeletion ? [{ kind: 'restore', operation: 'restore before-delete action=promote' }, latest] : [latest];
+}
 
 /** The open segment is archived first. `wal=keep` lets the restore succeed even if it overtakes that segment. */
 function restoreOffers({ history, unarchived, open }: Database, world: Cluster): readonly ActionOffer[] {

@@ -8,12 +8,13 @@ import { loadConclusionStrings } from '#protocols/shared/load/strings/en-conclus
 import { readCourse, type Probes } from './course.ts';
 import { isUnderLoad, medianOf, requestsAfter, streakOf } from './requests.ts';
 import { summariseAction } from './since-action.ts';
+import { suggestForLoad } from './suggestions.ts';
 
 export function loadConcluder(probes: Probes, language: Language): Concluder {
   return {
     isUnderLoad,
     commandResults: ['command-rejected', 'work-not-understood'],
-    summarise: (end) => summariseLoad(probes, end, language),
+    summarise: (end) => ({ ...summariseLoad(probes, end, language), suggestions: suggestForLoad(end, language) }),
   };
 }
 

@@ -54,6 +54,10 @@ export const table = translate<typeof failoverStrings>('primary-backup-conclusio
       zh`，因为 ${causeText(primary, cause, '它')}。`,
     ),
   keepsAll: (node) => zh`新的主节点 ${node} 拥有全部已确认的写入。`,
+  rejoined(node, primary, writes, isComplete) {
+    const named = writes.length === 0 ? '没有丢弃任何写入' : zh`丢弃了 ${shortList(writes)}`;
+    return zh`${node} 已作为 ${primary} 的从节点重新加入，${isComplete ? named : zh`丢弃了 ${primary} 上没有的所有写入`}。`;
+  },
   stored: (writes, nodes) => zh`${writeList(writes)} ${nodes.length === 1 ? '只' : ''}保存在 ${nodeList(nodes)} 上`,
   unacknowledged: (writes, nodes) => zh`${writeList(writes)} 已在 ${nodeList(nodes)} 上，但尚未确认`,
   notOnPrimary: (writes, node, isAcknowledged) =>
@@ -64,5 +68,6 @@ export const table = translate<typeof failoverStrings>('primary-backup-conclusio
     write: '哪些节点会收到写入？',
     loss: '已确认的写入是否会丢失？',
     splitBrain: '是否会出现两个主节点？',
+    rejoin: '它会丢弃哪些写入？',
   },
 });

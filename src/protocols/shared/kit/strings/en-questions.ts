@@ -1,0 +1,17 @@
+/** The English questions of the experiments that the storage subjects suggest. */
+import { defineStrings } from '#model/language.ts';
+
+export const questionStrings = defineStrings('storage-questions', {
+  spread: 'Where do the requests go?',
+  latency: 'How long do requests take?',
+  failures: 'How many requests fail?',
+  served: 'How many requests succeed?',
+  interrupted: 'What happens to its request?',
+  succeeds: 'Does the request succeed?',
+  chunksSent: 'It is v1 plus one byte. How many chunks are sent?',
+  chunksLost: 'What happens to its chunks?',
+  noticed: 'Does the store notice?',
+  writable: 'Can clients still write?',
+  restorable: 'Can the database still be restored?',
+  recovered: 'Which rows does it have?',
+});
