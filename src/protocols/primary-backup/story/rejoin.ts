@@ -8,20 +8,19 @@ import type { Durable, State } from '#protocols/primary-backup/node/state.ts';
 import { failoverStrings } from '#protocols/primary-backup/strings/en-conclusion.ts';
 import type { Observed } from '#protocols/primary-backup/verify/observer.ts';
 import { errantWrites } from '#protocols/primary-backup/view/rejoin.ts';
-import { untestedChange } from '#protocols/shared/kit/story/untested.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 
-/** It is empty unless that command is the latest thing that was done, and the server now has only the primary's writes. */
+/** It is empty unless that command is the user's latest action, and the server now has only the primary's writes. */
 export function tellRejoin(end: EndOfRun<State, Message, Durable, Observed>, language: Language): readonly Statement[] {
-  const { moments, world, operations } = end;
-  const seq = untestedChange(end, operations.at(-1)?.invoked.seq ?? 0);
-  const choice = seq === null ? null : moments[seq]!.choice;
+  const { moments, world, action } = end;
+  const choice = action[0]?.choice;
   if (choice?.type !== 'request' || !/^(follow|rewind|rebuild)\b/.test(choice.command)) return [];
   const { node } = choice;
-  const [before, now] = [memoryOf(moments[seq! - 1]!.world.nodes[node]), memoryOf(world.nodes[node])];
+  const { seq } = action[0]!.world;
+  const [before, now] = [memoryOf(moments[seq - 1]!.world.nodes[node]), memoryOf(world.nodes[node])];
   if (before === null || now?.role !== 'replica' || now.link !== 'streaming' || now.errant !== null) return [];
   const discards = moments
-    .slice(seq!)
+    .slice(seq)
     .flatMap((moment) => (moment.node === node ? moment.effects : []))
     .flatMap((one) =>
       one.type === 'note' && one.note === 'entries-discarded' ? [one.with as ServerNotes['entries-discarded']] : [],

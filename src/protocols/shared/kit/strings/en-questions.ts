@@ -3,12 +3,12 @@ import { defineStrings } from '#model/language.ts';
 
 export const questionStrings = defineStrings('storage-questions', {
   spread: 'Where do the requests go?',
-  latency: 'How long do requests take?',
+  speed: 'What happens to the requests?',
   failures: 'How many requests fail?',
   served: 'How many requests succeed?',
   interrupted: 'What happens to its request?',
   succeeds: 'Does the request succeed?',
-  chunksSent: 'It is v1 plus one byte. How many chunks are sent?',
+  chunksSent: 'One byte is new. How much is sent?',
   chunksLost: 'What happens to its chunks?',
   noticed: 'Does the store notice?',
   writable: 'Can clients still write?',

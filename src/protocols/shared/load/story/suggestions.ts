@@ -24,9 +24,9 @@ export function suggestForLoad(end: EndOfRun, language: Language): readonly Sugg
   if (clients.some((id) => hasLoad(world.nodes[id]!.state as GeneratorState))) {
     const after = (question: Identified, id: string): Identified => ({ ...question, id });
     return [
-      ...ask('normalWork', scenario.servers, after(questions.latency, 'full-speed')),
+      ...ask('normalWork', scenario.servers, after(questions.speed, 'full-speed')),
       ...ask('enable', scenario.servers, after(questions.spread, 'enabled')),
-      ...ask('slowWork', hasHappened('work-slowdown') ? [] : workers, questions.latency),
+      ...ask('slowWork', hasHappened('work-slowdown') ? [] : workers, questions.speed),
       ...ask('crash', hasCrashed ? [] : workers, questions.failures),
       ...ask('drain', hasHappened('drains-server') ? [] : scenario.servers, questions.spread),
     ];

@@ -3,12 +3,12 @@ import type { questionStrings } from '#protocols/shared/kit/strings/en-questions
 
 export const table = translate<typeof questionStrings>('storage-questions', {
   spread: '请求会发往哪些节点？',
-  latency: '请求需要多长时间？',
+  speed: '请求会受到什么影响？',
   failures: '有多少请求会失败？',
   served: '有多少请求会成功？',
   interrupted: '它正在处理的请求会怎样？',
   succeeds: '请求能成功吗？',
-  chunksSent: '它只比 v1 多一个字节。需要发送几个数据块？',
+  chunksSent: '只新增一个字节，要发送多少？',
   chunksLost: '它的数据块会怎样？',
   noticed: '系统能发现吗？',
   writable: '客户端是否还能写入？',
