@@ -6,6 +6,7 @@
 import { describe, expect, test } from 'vitest';
 import { allRepairsAt } from '#app/play/faults/heal.ts';
 import { serverActions } from '#app/play/faults/server-actions.ts';
+import { controllerOf } from '#app/play/stepping/controller.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -15,6 +16,7 @@ import balancer from '#protocols/balancer/index.ts';
 import fileStore from '#protocols/file-store/index.ts';
 import recovery from '#protocols/recovery/index.ts';
 import store from '#protocols/store/index.ts';
+import { ALL_ROUNDS, runExperiment } from '#testing/experiment.ts';
 import { sample } from '#testing/sample.ts';
 import { singleClicks, type Click } from './cases.ts';
 import { finaleOf } from './experiments.ts';
@@ -93,12 +95,26 @@ test.each([
   [store, ['request monitor backup'], /^The monitor has completed a backup of 2 keys/],
   [fileStore, ['request c1 upload v2 sample 1 insert 100'], /had to send only 1 of its 5 chunks/],
   [fileStore, ['crash s2'], /^After s2 crashed, s1 rebuilt 2 copies/],
-  [recovery, ['crash n3'], /^Nothing can be archived or restored/],
+  [store, [LOAD, 'crash r1'], /^After r1 crashed, \d\d requests succeeded/],
+  [fileStore, ['request c1 read v9'], /^c1 found no file v9/],
+  [recovery, ['crash n3'], /^No\. Nothing can be archived or restored/],
 ] as const)('the headline tells the latest action: case %$', async (plugin, actions, headline) => {
   const leg = play(await open(plugin), ...actions);
   const { conclusion } = finaleOf(leg);
   expect(conclusion.text).toMatch(headline);
   expect(mistakesIn(conclusion, leg, leg.stops[0]! - 1)).toEqual([]);
+});
+
+test('recovery says that the archive is back', async () => {
+  const { conclusion } = finaleOf(play(await open(recovery), 'crash n3', 'restart n3'));
+  expect(conclusion.facts[0]!.text).toBe('The archive is available again.');
+});
+
+test('Next round plays three seconds of a load before it concludes', async () => {
+  const lab = await runExperiment(balancer, [ALL_ROUNDS, LOAD]);
+  const { branch, time } = lab.store.getState();
+  expect(controllerOf(lab).isConcluded).toBe(true);
+  expect(time - branch.script[0]![1]).toBeGreaterThanOrEqual(3_000);
 });
 
 test('a load is watched for the same three seconds wherever the reader stands', async () => {

@@ -32,6 +32,7 @@ function tellRequest(end: EndOfRun, language: Language): readonly Statement[] {
   const texts = [
     ...(op === 'upload' && sent ? [strings.uploaded(client, file, sent.missing, sent.total)] : []),
     ...(op === 'read' && read ? [strings.read(client, file, read.size, read.decoded)] : []),
+    ...(op === 'read' && request.returned.result === null ? [strings.notFound(client, file)] : []),
     ...(op === 'delete' && deleted?.existed ? [strings.deleted(client, file)] : []),
   ];
   return texts.map((text) => ({ rank: 'result', text, about: [request.op] }));

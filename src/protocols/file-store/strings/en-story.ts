@@ -52,6 +52,7 @@ const en = {
     },
     read: (client: NodeId, file: string, size: number, decoded: number) =>
       `${client} read the ${groupedQuantity(size, 'byte')} of ${file}${decoded === 0 ? '' : `, using parity to decode ${chunks(decoded)}`}.`,
+    notFound: (client: NodeId, file: string) => `${client} found no file ${file}.`,
     deleted: (client: NodeId, file: string) => `${client} deleted ${file}.`,
     destroyed: (node: NodeId) => `${node} was destroyed`,
     mismatch: (nodes: Nodes) => `a checksum failed on ${nodeList(nodes)}`,

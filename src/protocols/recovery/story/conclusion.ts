@@ -48,11 +48,15 @@ export function recoveryConcluder(language: Language): Concluder {
       const archive = tellArchive(end, view);
       const hasTrouble = troubles.length > 0 || archive.rank === 'blocked';
       const attempt = latest === undefined ? [] : [tellAttempt(latest, view, rankOf(latest, end, hasTrouble))];
+      const before = end.moments[(end.action[0]?.world.seq ?? 0) - 1]?.world;
+      const wasAway = before !== undefined && tellArchive({ ...end, world: before }, view).rank === 'blocked';
+      const returns = wasAway && archive.rank !== 'blocked' ? [strings.archiveIsBack] : [];
       const statements: readonly Statement[] = [
         ...tellOtherLosses(end, view),
         ...tellNewBackup(end, view),
         ...attempt,
         ...ranked('blocked', troubles),
+        ...ranked('result', returns),
         { ...archive, about: [...TOLD_PROPERTIES, ...succeeded.map(({ op }) => op)] },
       ];
       return {
@@ -81,7 +85,7 @@ function isPast({ opened, endedAt }: Attempt, end: End): boolean {
     query?.op === 'get' &&
     items(opened.lost).some(({ record: { change } }) => 'key' in change && change.key === query.key);
   const actedAt = end.action[0]?.world.now ?? 0;
-  return !isAffected && (actedAt >= endedAt! || end.observed.backups.some(({ at }) => at > endedAt!));
+  return !isAffected && (actedAt > endedAt! || end.observed.backups.some(({ at }) => at > endedAt!));
 }
 
 /** A finished recovery gives way to whatever has come since, because its loss would seem to be the result of that. */

@@ -247,6 +247,7 @@ export const englishView = {
     backedUp: (name: string) => `Backup ${name} is stored in the archive.`,
     doRowsReturn: 'Do the rows come back?',
     serving: (node: NodeId) => `The primary, ${node}, accepts writes.`,
+    archiveIsBack: 'The archive is available again.',
     archiveUnavailable: (node: NodeId, why: 'down' | 'paused' | 'cut off') =>
       `Nothing can be archived or restored while the archive, ${node}, is ${why}.`,
     deleted: 'All rows were deleted, and no recovery has brought them back.',

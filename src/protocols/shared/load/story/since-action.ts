@@ -3,7 +3,7 @@ import { CATEGORY } from '#model/choice.ts';
 import { ranked, type Answer, type EndOfRun, type Statement, type Summary } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { Outage } from '#model/outage.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { nameAction } from '#protocols/shared/kit/story/latest-action.ts';
 import { hasNote, notesIn } from '#protocols/shared/kit/story/notes.ts';
@@ -95,7 +95,7 @@ function nameLoadAction(end: EndOfRun, language: Language): string {
   return actions.load(node!, !hasLoad(generatorAt(end.moments[world.seq - 1]!, node)!));
 }
 
-/** Failures come first. Otherwise, the news about one of the balancer's servers is where the requests went. */
+/** Failures and repairs lead with the counts. Otherwise, the news about one of the balancer's servers is where the requests went. */
 function tellLoad(end: EndOfRun, requests: Requests, delays: readonly string[], language: Language): readonly string[] {
   const strings = loadConclusionStrings[language];
   const { begun, total, counts, open, latencies } = requests;
@@ -112,8 +112,11 @@ function tellLoad(end: EndOfRun, requests: Requests, delays: readonly string[], 
   const timings =
     counts.ok > 1 ? [tellSlowest(requests, language) ?? strings.latency(medianOf(latencies), latencies.at(-1)!)] : [];
   const isSlowed = notesIn<LoadNotes['work-slowdown']>([first], 'work-slowdown').some(({ factor }) => factor > 1);
-  const effects = [...(isSlowed ? timings : []), ...delays];
-  if (shares.length > 0 && isAboutPool && counts.ok === total)
+  const retries = notesIn<{ readonly id: OpId }>(end.moments.slice(first.world.seq), 'retries-request');
+  const retried = new Set(retries.map(({ id }) => id)).size;
+  const effects = [...(isSlowed ? timings : []), ...delays, ...(retried > 0 ? [strings.retried(retried)] : [])];
+  const isRepair = CATEGORY[first.choice!.type] === 'repair';
+  if (shares.length > 0 && isAboutPool && counts.ok === total && retried === 0 && !isRepair)
     return [strings.shares(action, shares), ...effects, strings.served(counts, total, open.length > 0), ...timings];
   return [
     strings.servedSince(action, counts, total),

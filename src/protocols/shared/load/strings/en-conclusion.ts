@@ -51,6 +51,7 @@ export const loadConclusionStrings = defineStrings('load-conclusion', {
     });
     return `${action === null ? 'In that time' : `After ${action}`}, ${joinList(parts)}.`;
   },
+  retried: (count: number) => `The balancer had to retry ${groupedQuantity(count, 'request')}.`,
   backlog: (node: NodeId, count: number) => `${node} has a backlog of ${groupedQuantity(count, 'request')}.`,
   slower: (node: NodeId, own: Millis, others: Millis) =>
     `The median response took ${formatNumber(own)} ms from ${node}, and ${formatNumber(others)} ms from the others.`,

@@ -41,6 +41,7 @@ export const table = translate<typeof fileStoreStoryStrings>('fileStoreStory', {
     },
     read: (client, file, size, decoded) =>
       zh`${client} 读出了 ${file}，共 ${bytes(size)}${decoded === 0 ? '' : zh`，其中 ${decoded} 个数据块是借助校验片段解码的`}。`,
+    notFound: (client, file) => zh`${client} 发现文件 ${file} 不存在。`,
     deleted: (client, file) => zh`${client} 删除了 ${file}。`,
     destroyed: (node) => zh`${node} 被销毁`,
     mismatch: (nodes) => zh`${nodeList(nodes)} 上的副本校验失败`,

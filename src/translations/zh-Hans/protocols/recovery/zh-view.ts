@@ -189,6 +189,7 @@ export const chineseView = {
     backedUp: (name) => zh`备份 ${name} 已存入归档。`,
     doRowsReturn: '数据能找回来吗？',
     serving: (node) => zh`主节点 ${node} 可以接受写入。`,
+    archiveIsBack: '归档又可以使用了。',
     archiveUnavailable: (node, why) =>
       zh`归档节点 ${node} ${{ down: '宕机', paused: '暂停', 'cut off': '断开' }[why]}期间，无法归档，也无法从归档恢复。`,
     deleted: '所有行都被删除了，还没有哪次恢复把它们找回来。',

@@ -33,6 +33,7 @@ export const table = translate<typeof loadConclusionStrings>('load-conclusion', 
     );
     return zh`${action === null ? '在此期间' : zh`${action}之后`}，${parts.join('，')}。`;
   },
+  retried: (count) => `负载均衡器重试了 ${formatNumber(count)} 个请求。`,
   backlog: (node, count) => zh`${node} 积压了 ${formatNumber(count)} 个请求。`,
   slower: (node, own, others) => zh`${node} 的响应耗时中位数为 ${ms(own)}，其他节点为 ${ms(others)}。`,
   ended: (request, outcome, latency, server) =>
