@@ -1,6 +1,6 @@
 /**
  * What two concluded runs show. One run of each cannot tell luck from design, so no text compares their results. The other
- * run only affects which requests and properties are listed.
+ * run only affects which facts, requests and properties are listed.
  */
 import { conclusionsOf, readingOf } from '#app/narration/rounds/stops.ts';
 import { propertyTitle } from '#app/plugins/property-strings.ts';
@@ -34,7 +34,10 @@ export async function concludePair(ends: Pair<Position>, language: Language): Pr
     const added = own.filter((step) => !steps[side].includes(step)).slice(-MOST_ADDED_STEPS);
     return own.filter((step) => steps[side].includes(step) || added.includes(step));
   });
-  const conclusions = [a.conclusion, b.conclusion] as const;
+  const conclusions = [
+    matchEssentials(a.conclusion, b.conclusion),
+    matchEssentials(b.conclusion, a.conclusion),
+  ] as const;
   const areBothHarmful = conclusions.every(({ rank }) => rank === 'harm');
   return {
     conclusions: mapPair(conclusions, (own, side) =>
@@ -55,6 +58,12 @@ async function concludeRun(
   const conclusions = await conclusionsOf(reading);
   const ending = reading.ending(branch, cursor);
   return ending && { conclusion: conclusions.at(branch, cursor, ending).conclusion, steps: listSteps(end, reading) };
+}
+
+/** If only one column showed a fact that both runs have, such as a timeout, it would look like a difference. */
+function matchEssentials(own: Conclusion, other: Conclusion): Conclusion {
+  const essential = new Set(other.facts.filter(({ isEssential }) => isEssential).map(({ text }) => text));
+  return { ...own, facts: own.facts.map((fact) => (essential.has(fact.text) ? { ...fact, isEssential: true } : fact)) };
 }
 
 /** If both headlines are red, their colour does not say which run has violated which property. */
