@@ -27,11 +27,13 @@ interface Pending {
   readonly client: NodeId;
   /** Only the first one counts, because it has decided the operation's fate. */
   expired?: TimeLimit;
+  /** The `after` steps that have happened. */
+  readonly earlier: Set<Expiry>;
 }
 
 export class TimeoutLog {
   readonly timeouts: Timeout[] = [];
-  private readonly watched: readonly Watched[];
+  private watched: readonly Watched[];
   private readonly servers: readonly NodeId[];
   private readonly pending = new Map<OpId, Pending>();
   /** The clients' timers that were set to less than their setting, as the deadline is under traffic. */
@@ -41,13 +43,15 @@ export class TimeoutLog {
   constructor(protocol: Protocol, { config, servers }: Scenario) {
     const values = completeSettings(protocol, config);
     this.servers = servers;
-    this.watched = protocol.settings.flatMap(({ key, expiry }) =>
-      expiry === undefined || values[key] === 0 ? [] : [{ expiry, limit: { key, value: Number(values[key]) } }],
+    this.watched = protocol.settings.flatMap(({ key, expiry: all = [] }) =>
+      values[key] === 0 ? [] : [all].flat().map((expiry) => ({ expiry, limit: { key, value: Number(values[key]) } })),
     );
   }
 
   add(moment: Moment): void {
-    const { node, effects, world } = moment;
+    const { choice, node, effects, world } = moment;
+    if (choice?.type === 'request') this.watched = this.watched.filter((one) => !overrides(choice.command, one));
+    for (const { expiry } of this.watched) this.rememberEarlier(expiry, moment);
     const expired = this.watched.filter(({ expiry }) => this.hasExpired(expiry, moment));
     this.was = world;
     if (node === null) return;
@@ -55,7 +59,7 @@ export class TimeoutLog {
     if (isServer) for (const one of expired) this.expireAtServer(one, moment);
     else if (expired.length > 0) this.expireAtClient(expired, moment);
     for (const effect of effects) {
-      if (effect.type === 'invoke') this.pending.set(effect.op, { client: node });
+      if (effect.type === 'invoke') this.pending.set(effect.op, { client: node, earlier: new Set() });
       else if (effect.type === 'reply' && effect.outcome === 'ok') this.pending.delete(effect.op);
       else if (effect.type === 'reply') this.end(effect.op, world.seq, []);
       else if (effect.type === 'setTimer' && !isServer) this.setTimer(node, effect.timer, effect.after[0]);
@@ -64,6 +68,8 @@ export class TimeoutLog {
 
   /** A timer that the user fires early has not reached its limit. */
   private hasExpired(expiry: Expiry, moment: Moment): boolean {
+    if (expiry.error !== undefined)
+      return moment.effects.some((effect) => effect.type === 'reply' && effect.result === expiry.error);
     if (expiry.timer === undefined) return notesOf(expiry, moment).length > 0;
     const { choice, node, world } = moment;
     if (choice?.type !== 'fire' || node === null || kindOfTimer(choice.timer) !== expiry.timer) return false;
@@ -78,15 +84,26 @@ export class TimeoutLog {
     else this.shortened.delete(`${node} ${timer}`);
   }
 
+  private rememberEarlier({ after }: Expiry, moment: Moment): void {
+    if (after !== undefined && this.hasExpired(after, moment))
+      for (const { earlier } of this.pendingIn(after, moment)) earlier.add(after);
+  }
+
   private expireAtServer({ expiry, limit }: Watched, moment: Moment): void {
-    for (const { op, tid = op, client } of notesOf(expiry, moment)) {
-      // Each attempt of a transaction may have its own id, such as `c1.2/g1.7`.
+    for (const pending of this.pendingIn(expiry, moment))
+      if (expiry.after === undefined || pending.earlier.has(expiry.after)) pending.expired ??= limit;
+  }
+
+  /** The operations that the matching notes of a server's step identify. */
+  private pendingIn(expiry: Expiry, moment: Moment): readonly Pending[] {
+    return notesOf(expiry, moment).flatMap(({ op, tid = op, client }) => {
+      // Each attempt of a transaction may have its own id, such as `c1.2/3`.
       const pending =
         typeof tid === 'string'
           ? this.pending.get(tid.split('/', 1)[0]!)
           : [...this.pending.values()].findLast((one) => one.client === client);
-      if (pending !== undefined) pending.expired ??= limit;
-    }
+      return pending ?? [];
+    });
   }
 
   /** A load generator has one timer for many requests, which need not be part of the history. */
@@ -105,6 +122,10 @@ export class TimeoutLog {
     this.pending.delete(op);
     if (limits.length > 0) this.timeouts.push({ op, seq, limits });
   }
+}
+
+function overrides(command: string, { expiry, limit }: Watched): boolean {
+  return expiry.isOverridable === true && command.toLowerCase().includes(limit.key.toLowerCase());
 }
 
 /** The parameters of the step's matching notes. */

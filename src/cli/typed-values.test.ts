@@ -7,7 +7,8 @@ import {
 } from '#app/play/diagnosis/overridden-settings.ts';
 import { hasUnworkableSettings } from '#checks/fuzz/settings-error.ts';
 import { assemble } from '#app/share/scenario.ts';
-import { settingValue, textNumber } from '#model/setting-value.ts';
+import { playRun, replayRun, savedRun } from '#library/run.ts';
+import { textNumber } from '#model/setting-value.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 
@@ -19,6 +20,8 @@ async function run(line: string) {
 }
 
 const allPlugins = () => Promise.all(plugins.map(({ load }) => load()));
+
+const pluginOf = (protocol: string) => plugins.find(({ name }) => name === protocol)!.load();
 
 const TRANSACTION = 'request c1 put x 1; put y 2; put z 3';
 const HOLDER_CRASHES = '--clients 2 --plan "3s request c1 lock x; 4s request c2 lock x; 5s crash c1"';
@@ -71,6 +74,21 @@ describe('a timeout that ends an operation', () => {
       '100 ms',
     ],
     [
+      `two-phase --set voteTimeout=9s --set prepareTimeout=9s --latency 10ms --plan "1s ${TRANSACTION}; 1025ms slow n1>n2 1s"`,
+      'decisionTimeout',
+      '250 ms',
+    ],
+    ...['termination', 'naive', 'quorum', 'e3pc'].map((variant) => [
+      `three-phase --set variant=${variant} --set giveUpAfter=50s --latency 10ms --plan "1s ${TRANSACTION}; 1025ms pause n1; 4s resume n1"`,
+      'timeout',
+      '100 ms',
+    ]),
+    [
+      'file-store --set scrubInterval=5s --latency 10ms --plan "1s request c1 upload v1 sample 1; 1075ms pause c1; 4s resume c1"',
+      'uploadTimeout',
+      '2 s',
+    ],
+    [
       'row-lock --clients 2 --set lease=15s --set renewDeadline=10s --set renewEvery=2s --set poll=2s --until 30s --plan "1s request c1 lock x; 2s request c2 lock x; 4s crash c1"',
       'giveUpAfter',
       '15 s',
@@ -119,6 +137,47 @@ describe('a timeout that ends an operation', () => {
     const { out, err } = await commandLine(`run ${line} --rounds --json`, { plugins });
     expect(JSON.parse(out).operations[0].outcome).toMatch(/fail|unknown/);
     expect(out + err).not.toContain('giveUpAfter');
+  });
+
+  const MONGODB = 'primary-backup --servers 3 --set preset=mongodb-majority --set wtimeout=3s';
+  const withSlowReplicas = (lines: string) => `--plan "1s pause n2,n3; ${lines}; 8s resume n2,n3"`;
+
+  test('MongoDB’s wtimeout is named', async () => {
+    const { told } = await run(`${MONGODB} ${withSlowReplicas('2s write x = 1')}`);
+    expect(told.at(-1)).toBe('c1’s write x = 1 timed out: wtimeout is 3 s.');
+  });
+
+  test.each(['2s request c1 put x 1 wtimeoutMS=4s', '1500ms request n1 set wtimeout=500; 2s write x = 1'])(
+    'the setting wtimeout is not named after "%s"',
+    async (lines) => {
+      const { told, last } = await run(`${MONGODB} ${withSlowReplicas(lines)}`);
+      expect(last.outcome).toBe('unknown');
+      expect(told.join()).not.toContain('wtimeout is');
+    },
+  );
+
+  test('sharded’s voteTimeout is not named, because the client retries the aborted transaction', async () => {
+    const plan = '1s write b = 0; 2s pause n1,n2; 2100ms request c1 put b 1; put a 2; 8s resume n1,n2';
+    const line = `sharded --until 12s --plan "${plan}"`;
+    expect((await run(line)).told.at(-1)).toMatch(/timed out: giveUpAfter is 5 s/);
+    expect((await run(`${line} --set giveUpAfter=50s`)).last.outcome).toBe('ok');
+  });
+
+  test('an abort is not blamed on a timeout if a restart led to it', async () => {
+    const plan = `1s ${TRANSACTION}; 1025ms slow n1>n2 500ms; 1100ms crash n3; 1110ms restart n3`;
+    const { told, last } = await run(`two-phase --latency 10ms --plan "${plan}"`);
+    expect(last.outcome).toBe('fail');
+    expect(told.join()).not.toContain('timed out:');
+  });
+
+  test.each([
+    ['500ms', '', '183 requests timed out: clientTimeout is 500 ms.'],
+    ['5s', '--set clientDeadline=500ms', '183 requests timed out: clientTimeout is 5 s and clientDeadline is 500 ms.'],
+    ['60s', '', undefined],
+  ])('a measured store with clientTimeout=%s %s', async (timeout, more, warning) => {
+    const line = `store --set shards=1 --set serviceTime=100ms --set rate=40 --set clientTimeout=${timeout} ${more}`;
+    const { warnings } = JSON.parse((await commandLine(`${line} --duration 5s --json`, { plugins })).out);
+    expect(warnings.find((text: string) => text.includes('clientTimeout'))).toBe(warning);
   });
 
   test('a time that is written as text counts as raised, and a replay warns too', async () => {
@@ -205,8 +264,44 @@ describe('a value that is not in force', () => {
     expect(err).toContain('failoverTimeout has no effect');
   });
 
+  test.each([
+    ['zab', 'snapshotEvery', 100_000, 'snapshotEvery is 100000, but the run uses 200'],
+    ['zab', 'counterLimit', 4_294_967_295, 'counterLimit is 4294967295, but the run uses 99998'],
+    ['zookeeper-lock', 'snapshotEvery', 100_000, 'snapshotEvery is 100000, but the run uses 200'],
+    ['recovery', 'archive_mode', 'always', 'archive_mode=always is not modelled, and is read as archive_mode=true'],
+  ])('%s with %s=%s gets a warning from a flag, a file and the library', async (protocol, key, value, warning) => {
+    const settings = { [key]: value };
+    const file = JSON.stringify({ consensusLab: 13, protocol, settings });
+    expect((await run(`${protocol} --set ${key}=${value} --until 1ms`)).err).toContain(warning);
+    expect((await commandLine('run a.json --until 1ms', { plugins, files: { 'a.json': file } })).err).toContain(
+      warning,
+    );
+    expect(playRun(await pluginOf(protocol), { settings, until: 1 }).warnings).toEqual([
+      expect.stringContaining(warning),
+    ]);
+    expect(replayRun(await savedRun(plugins, file)).warnings).toEqual([expect.stringContaining(warning)]);
+  });
+
+  test('ZAB takes snapshots at the interval that the warning names', async () => {
+    const zab = await pluginOf('zab');
+    const [named, typed] = [200, 100_000].map((snapshotEvery) => {
+      const plan = Array.from({ length: 210 }, (_, index) => `${1_000 + 10 * index}ms write x = ${index}`).join('\n');
+      return playRun(zab, { servers: 1, network: { latency: '1ms' }, settings: { snapshotEvery }, plan, until: 4_000 });
+    });
+    expect(typed!.examined).toBe(named!.examined);
+    expect(typed!.servers).toEqual(named!.servers);
+  });
+
+  test.each([
+    ['zookeeper-lock', { settings: { sessionTimeout: '30s' }, until: 1 }, 'the run uses 4 s'],
+    ['paxos', { settings: { gridColumns: 1 }, until: 1 }, 'gridColumns has no effect'],
+    ['raft', { servers: 3, settings: { heartbeat: 60 }, plan: '1s crash n1,n2; 2s write x = 1' }, 'Raise giveUpAfter'],
+  ])('the library warns about the settings of %s', async (protocol, options, warning) => {
+    expect(playRun(await pluginOf(protocol), options).warnings).toEqual([expect.stringContaining(warning)]);
+  });
+
   test('it does not excuse a failure in a random test', async () => {
-    const plugin = await plugins.find(({ name }) => name === 'zookeeper-lock')!.load();
+    const plugin = await pluginOf('zookeeper-lock');
     const { scenario } = assemble(plugin, { settings: { sessionTimeout: '30s' } });
     expect(describeLimitedSettings(plugin, scenario, 'en')).toHaveLength(1);
     expect(hasUnworkableSettings(plugin, scenario)).toBe(false);
@@ -245,7 +340,7 @@ describe('the ranges of settings', () => {
         const pattern = setting.unit === 'ms' ? /\b\d+ (?:ms|s|h|min)(?=utes\b|\b)/g : /(?<![.\d])\d{3,}(?!\.?\d)/g;
         const quoted = strings.en.settings[setting.key]!.text.match(pattern) ?? [];
         return quoted
-          .filter((text) => textNumber(text, setting.unit) > setting.max && settingValue(setting, text) === undefined)
+          .filter((text) => textNumber(text, setting.unit) > setting.max)
           .map((text) => `${protocol.name} ${setting.key}=${text}`);
       }),
     );

@@ -53,7 +53,8 @@ export async function openTable(
 export async function describeStart(plugin: ProtocolPlugin, scenario: Scenario): Promise<readonly string[]> {
   const notes = startNotes.get(scenario);
   if (notes === undefined) return [];
-  const model = await plugin.startModel!();
+  if (plugin.startModel === undefined) return notes.map((note) => note[LANGUAGE]);
+  const model = await plugin.startModel();
   const servers = scenario.servers.map((id) => {
     const disk = (scenario.disks[id] ?? {}) as DiskFields;
     const cells = model.cellsOf(disk, envOf(plugin.protocol, scenario, id));

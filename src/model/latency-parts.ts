@@ -17,6 +17,8 @@ export interface HoldUps {
   readonly fsyncMs: Tally<NodeId>;
   /** The requests that did not succeed, by the last router that they were sent to. */
   readonly failures: Tally<NodeId>;
+  /** Those of them that their client's timeout ended, by client. */
+  readonly expired: Tally<NodeId>;
 }
 
 /** What a bucket records about the requests that ended in it. */
@@ -65,7 +67,7 @@ export function meanParts(buckets: readonly Traced[]): LatencyParts | null {
   return partsFrom((part) => (hundredths(totals[part]) + (part === largest ? error : 0)) / 100);
 }
 
-export const NO_HOLD_UPS: HoldUps = { timeouts: {}, fsyncMs: {}, failures: {} };
+export const NO_HOLD_UPS: HoldUps = { timeouts: {}, fsyncMs: {}, failures: {}, expired: {} };
 
 export function mergeHoldUps(all: readonly (HoldUps | undefined)[]): HoldUps {
   const merge = (kind: keyof HoldUps) => {
@@ -73,5 +75,10 @@ export function mergeHoldUps(all: readonly (HoldUps | undefined)[]): HoldUps {
     for (const one of all) for (const node in one?.[kind]) sums[node] = (sums[node] ?? 0) + one[kind][node]!;
     return sums;
   };
-  return { timeouts: merge('timeouts'), fsyncMs: merge('fsyncMs'), failures: merge('failures') };
+  return {
+    timeouts: merge('timeouts'),
+    fsyncMs: merge('fsyncMs'),
+    failures: merge('failures'),
+    expired: merge('expired'),
+  };
 }

@@ -111,8 +111,8 @@ export type Setting = {
   readonly overriddenBy?: string;
   /** For a timeout: nothing succeeds unless a reply can arrive within this multiple of its value. */
   readonly replyWithin?: number;
-  /** For a timeout that can end an operation: the step in which it does so. Conclusions then name the setting. */
-  readonly expiry?: Expiry;
+  /** For a timeout that can end an operation: the steps in which it does so. Conclusions then name the setting. */
+  readonly expiry?: Expiry | readonly Expiry[];
   /** Values that only the real product has, each with the nearest value that the lab has. Typing one gives a warning. */
   readonly nearest?: { readonly [value: string]: Plain };
 } & (
@@ -122,6 +122,8 @@ export type Setting = {
       readonly min: number;
       readonly max: number;
       readonly unit: string;
+      /** The highest value that the nodes use, if `max` admits a higher one that the real product has. */
+      readonly modelledUpTo?: number;
       /** Allows fractions although the default is a whole number. */
       readonly fractions?: true;
       /** The unit in which the real product reads a bare number, if it is not `unit`. Typing one gives a warning. */
@@ -148,6 +150,12 @@ export interface Expiry {
   readonly note?: string;
   /** Parameters that the note must have. */
   readonly with?: Params;
+  /** An earlier step of a server for the same operation, without which this one is not due to the timeout. */
+  readonly after?: Expiry;
+  /** The error with which a client ends the operation. Such a step needs neither a timer nor a note. */
+  readonly error?: string;
+  /** Requests can replace the setting's value by naming it, after which the value in force is not known. */
+  readonly isOverridable?: true;
 }
 
 /** What to use instead of a real option: the nearest setting, a command that does its job, or nothing. */

@@ -11,6 +11,8 @@ import { linkInWebPage } from './web-page.ts';
 import { parseChecked, plain } from './checked.ts';
 import { runsIn } from './fence.ts';
 import { NEWEST_FORMAT, writtenScenario } from './format.ts';
+import { describeNearestValues } from './nearest-values.ts';
+import { startNotes } from './start-notes.ts';
 import { notOpened, openParsed, type Opened, type ParsedRun, type ScriptLine, type Shared } from './shared.ts';
 import type { LoadError } from './strings/load-error.ts';
 import { detailed } from './strings/strings.ts';
@@ -94,8 +96,11 @@ export async function readFile(plugins: readonly PluginSource[], text: string): 
   const said = parseChecked(FileForm, json, toSaid);
   if ('kind' in said) return notOpened(said);
   const opened = await openParsed(plugins, said);
-  if (opened.plugin === null || said.about === '') return opened;
-  return { ...opened, shared: { ...opened.shared, about: said.about } };
+  if (opened.plugin === null) return opened;
+  const { scenario } = opened.shared.trace;
+  const notes = describeNearestValues(opened.plugin.protocol, said.parts.settings);
+  if (notes.length > 0) startNotes.set(scenario, [...notes, ...(startNotes.get(scenario) ?? [])]);
+  return said.about === '' ? opened : { ...opened, shared: { ...opened.shared, about: said.about } };
 }
 
 function toSaid(form: v.InferOutput<typeof FileForm>): (ParsedRun & { readonly about: string }) | LoadError {

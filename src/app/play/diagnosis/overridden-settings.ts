@@ -12,23 +12,30 @@ import { diagnosisStrings } from './strings/en.ts';
 
 type Config = Scenario['config'];
 
-/** The values that another setting, or the number of servers, has replaced. */
+/** The values that another setting, the number of servers or a limit of the lab has replaced. */
 export function describeLimitedSettings(
   plugin: ProtocolPlugin,
   scenario: Scenario,
   language: Language,
 ): readonly string[] {
   const { protocol, valuesInForce } = plugin;
-  if (valuesInForce === undefined || settingsError(plugin, scenario) !== null) return [];
+  const capped = protocol.settings.flatMap((setting) => {
+    if (setting.kind !== 'number') return [];
+    const { key, modelledUpTo: most = Infinity } = setting;
+    const asked = Number(scenario.config[key]);
+    return asked > most ? [diagnosisStrings[language].capped(key, asked, most)] : [];
+  });
+  if (valuesInForce === undefined || settingsError(plugin, scenario) !== null) return capped;
   const env = envOf(protocol, scenario, scenario.servers[0]!);
   const changed = changedSettings(plugin, scenario).map(({ key }) => key);
-  return valuesInForce(env).flatMap((inForce) => {
+  const limited = valuesInForce(env).flatMap((inForce) => {
     const { key, value, needs } = inForce;
     const asked = Number(env.config[key]);
     if (value === asked || !(changed.includes(key) || (needs !== null && changed.includes(needs[0])))) return [];
     const isTime = protocol.settings.some((one) => one.key === key && one.kind === 'number' && one.unit === 'ms');
     return [diagnosisStrings[language].limited(inForce, asked, isTime)];
   });
+  return [...capped, ...limited];
 }
 
 /** The settings that have no effect together with the others. Without `typed`, all the changed ones are examined. */

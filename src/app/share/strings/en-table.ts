@@ -66,6 +66,8 @@ const en = {
   needsIndexes: (line: number) => `Line ${line} omits earlier entries. Add a heading such as “index 10 11 12”.`,
   beginsLate: (line: number) => `Line ${line} begins below a later index than other rows. Add its earlier entries.`,
   unevenColumns: (line: number) => `Line ${line} does not have one cell per server. Write - for an empty cell.`,
+  nearestValue: (key: string, typed: string, nearest: string) =>
+    `${key}=${typed} is not modelled, and is read as ${key}=${nearest}.`,
   pairOrder: 'The pairs could be (index, term) or (term, index). Add one of these two as a line above the rows.',
   pairsSkip: 'The pairs do not give consecutive indexes. Write every entry as (index, term), or write only the terms.',
 };

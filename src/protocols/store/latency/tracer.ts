@@ -29,7 +29,12 @@ interface Saved {
 /** A call with any other outcome has to be repeated, or ends its request with an error. */
 const PROGRESS: ReadonlySet<Outcome['status']> = new Set(['ok', 'granted', 'miss', 'chunk']);
 
-const noHoldUps = (): { readonly [kind in keyof HoldUps]: Counter } => ({ timeouts: {}, fsyncMs: {}, failures: {} });
+const noHoldUps = (): { readonly [kind in keyof HoldUps]: Counter } => ({
+  timeouts: {},
+  fsyncMs: {},
+  failures: {},
+  expired: {},
+});
 
 function count(counter: Counter, node: NodeId | null, amount: number): void {
   if (node !== null && amount > 0) counter[node] = (counter[node] ?? 0) + amount;
@@ -216,10 +221,14 @@ class StoreTracer implements LatencyTracer {
     for (const { id } of this.paths.all()) if (id.startsWith(`${client}.`)) this.paths.end(id);
   }
 
-  end({ id, outcome, latency }: LoadClaims['request-ended'], { packet, world: { now } }: Moment): void {
+  end({ id, outcome, latency }: LoadClaims['request-ended'], moment: Moment): void {
+    const { node, packet, effects } = moment;
+    const { now } = moment.world;
     const { totals, holdUps } = this;
     const path = this.paths.edit(id);
     this.paths.end(id);
+    if (effects.some((one) => one.type === 'note' && one.note === 'load-times-out' && one.with['id'] === id))
+      count(holdUps.expired, node, 1);
     if (outcome !== 'ok') return count(holdUps.failures, path?.router ?? null, 1);
     const visit = path && forwardedVisit(path, packet!.sent);
     if (path === undefined || visit === undefined || now === path.begun) {

@@ -6,7 +6,7 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import type { Tally } from '#model/traffic.ts';
+import type { Finding, Tally } from '#model/traffic.ts';
 import { shardTimeout } from '#protocols/store/node/calls.ts';
 import { CACHE, topologyOf } from '#protocols/store/node/topology.ts';
 import { reviewSentence, type ReviewStrings } from '#protocols/store/strings/review.ts';
@@ -37,6 +37,13 @@ export function explainLatency({ latency, latencyParts, holdUps }: Report): read
   if (latency === null || latency.mean === 0 || latencyParts == null) return [];
   const part = largestPart(latencyParts);
   return [(strings) => strings.largestPart(part, latencyParts[part], latency.mean, slowDisk(part, holdUps!))];
+}
+
+export function findClientTimeouts(scenario: Scenario, { holdUps }: Report): readonly Finding[] {
+  const count = totalOf(holdUps?.expired ?? {});
+  const { clientTimeout, clientDeadline } = settingsOf(scenario);
+  const text = reviewSentence(({ clientTimeouts }) => clientTimeouts(count, clientTimeout, clientDeadline));
+  return count === 0 ? [] : [{ kind: 'client-timeout', isWarning: true, text }];
 }
 
 /** Returns null unless nearly all of these requests had been sent to only some of the routers. */

@@ -1,10 +1,12 @@
 /** The parts of the store's `Measurable` that propose runs and draw conclusions from them. */
+import type { Report } from '#model/load.ts';
+import type { Scenario } from '#model/trace.ts';
 import { experimentStrings } from '#protocols/store/strings/experiments.ts';
 import { storeBottleneck, storeOverload } from './bottleneck.ts';
 import { storeChecklist } from './checklist.ts';
 import { STORE_DESIGNS } from './designs.ts';
 import { STORE_EXPERIMENTS } from './experiments.ts';
-import { explainSpike } from './explanations.ts';
+import { explainSpike, findClientTimeouts } from './explanations.ts';
 import { startUpOf } from './figures.ts';
 import { findIdleFaults } from './idle-faults.ts';
 import { watchStore } from './outages.ts';
@@ -20,6 +22,9 @@ export const storeReview = {
   bottleneck: storeBottleneck,
   overload: storeOverload,
   watchOutages: watchStore,
-  explain: findIdleFaults,
+  explain: (scenario: Scenario, report: Report) => [
+    ...findIdleFaults(scenario, report),
+    ...findClientTimeouts(scenario, report),
+  ],
   explainSpike,
 };

@@ -1,5 +1,5 @@
 /** English strings for the store's warnings, checklist and bottleneck. */
-import { formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
+import { exactDuration, formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
 import type { LatencyPart } from '#model/latency-parts.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { titledTexts } from '#protocols/shared/kit/strings/texts.ts';
@@ -53,6 +53,8 @@ const AVAILABLE = 'At most 1 % of the requests may fail, and throughput must ret
 const RECOVERS = 'Within 3 s after that, throughput must return to 90 %, with no requests piling up.';
 
 export const reviewEnglish = {
+  clientTimeouts: (count: number, timeout: Millis, deadline: Millis) =>
+    `${groupedQuantity(count, 'request')} timed out: clientTimeout is ${exactDuration(timeout)}${deadline > 0 ? ` and clientDeadline is ${exactDuration(deadline)}` : ''}.`,
   unusedLinks: (at: number, line: string) =>
     `At ${at}ms, “${line}” has no effect, because these nodes never send each other messages.`,
   warnings: {

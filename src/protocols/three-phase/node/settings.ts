@@ -8,6 +8,8 @@ import { ruleOn } from './rules.ts';
 export const VARIANTS = ['termination', 'naive', 'quorum', 'e3pc'] as const;
 export type Variant = (typeof VARIANTS)[number];
 
+const SUSPICION = { timer: 'wait', note: 'takes-coordinator-for-crashed' };
+
 export const THREE_PHASE_SETTINGS = [
   { key: 'variant', kind: 'choice', value: 'termination', options: VARIANTS },
   {
@@ -17,7 +19,12 @@ export const THREE_PHASE_SETTINGS = [
     min: 2,
     max: 60_000,
     unit: 'ms',
-    expiry: { timer: 'wait', note: 'votes-missing' },
+    expiry: [
+      { timer: 'wait', note: 'votes-missing' },
+      { timer: 'wait', note: 'decides-by-timeout', with: { outcome: 'abort' } },
+      { note: 'tr3-abort', after: SUSPICION },
+      { note: 'pre-aborts', after: SUSPICION },
+    ],
   },
   {
     key: 'lockWait',

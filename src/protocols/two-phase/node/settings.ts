@@ -18,6 +18,8 @@ const problem = settingErrors<SettingProblems>();
 export const PRESUMPTIONS = ['nothing', 'abort', 'commit'] as const;
 export type Presumption = (typeof PRESUMPTIONS)[number];
 
+const INQUIRY = { timer: 'decision', note: 'inquires' };
+
 export const TWO_PHASE_SETTINGS = [
   { key: 'presumption', kind: 'choice', value: 'abort', options: PRESUMPTIONS },
   { key: 'cooperative', kind: 'switch', value: true },
@@ -62,8 +64,12 @@ export const TWO_PHASE_SETTINGS = [
     min: 10,
     max: 60_000,
     unit: 'ms',
-    // In Paxos Commit, the second inquiry goes to an acceptor, which takes over.
-    expiry: { timer: 'decision', note: 'inquires-acceptor', with: { attempt: 2 } },
+    expiry: [
+      { note: 'peer-aborts-itself', after: INQUIRY },
+      { note: 'peer-never-saw', after: INQUIRY },
+      // In Paxos Commit, the second inquiry goes to an acceptor, which takes over.
+      { timer: 'decision', note: 'inquires-acceptor', with: { attempt: 2 } },
+    ],
   },
   { key: 'resendAfter', kind: 'number', value: 250, min: 10, max: 60_000, unit: 'ms' },
   ...TRANSACTION_TIMEOUTS,

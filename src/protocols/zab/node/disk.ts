@@ -9,7 +9,7 @@ import { lacks } from './corrections.ts';
 import { appended, countAfter, purgeLog, txnsAfter, type Snapshot } from './history.ts';
 import { MAX_OUTSTANDING } from './limits.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { booleanSetting } from './settings.ts';
+import { booleanSetting, LONGEST_SNAPSHOT_INTERVAL } from './settings.ts';
 import type { ServerDurable, ServerState } from './state.ts';
 import { applyTxn, type Txn } from './txn.ts';
 import type { Zxid } from './zxid.ts';
@@ -91,7 +91,7 @@ export function snapshotIfDue(turn: ServerTurn): void {
   if (copying !== null) return;
   const delivered = countAfter(log, snapshot.zxid) - countAfter(log, zxid);
   // @why snapshot-begun snapshot-taken @as number
-  if (delivered < turn.numberSetting('snapshotEvery')) return;
+  if (delivered < Math.min(turn.numberSetting('snapshotEvery'), LONGEST_SNAPSHOT_INTERVAL)) return;
   if (!booleanSetting(env, 'fuzzySnapshots')) return keepSnapshot(turn, { zxid, machine, through: zxid });
   turn.note('snapshot-begun', { zxid, keys: Object.keys(machine.store).length });
   turn.state.copying = { zxid, machine: { store: {}, sessions: machine.sessions }, key: null };

@@ -19,6 +19,8 @@ const en = {
       ? `${key} is ${wanted}, but the run uses ${used}, because there are too few servers.`
       : `${key} is ${wanted}, but the run uses ${used}, because of ${needs[0]}. Set ${needs.join('=')} to get ${wanted}.`;
   },
+  capped: (key: string, asked: number, used: number) =>
+    `${key} is ${asked}, but the run uses ${used}, which is the most that the lab models.`,
   unused: (
     key: string,
     other: { readonly key: string; readonly now: string; readonly needed: string } | null,

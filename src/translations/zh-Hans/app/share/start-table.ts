@@ -54,6 +54,7 @@ export const table = translate<typeof tableStrings>('start-table', {
   needsIndexes: (line) => zh`第 ${line} 行省略了前面的条目。请加上表头，例如“索引 10 11 12”。`,
   beginsLate: (line) => zh`第 ${line} 行的起始索引比其他行靠后。请补上它前面的条目。`,
   unevenColumns: (line) => zh`第 ${line} 行的单元格与节点没有一一对应。空单元格请写成 -。`,
+  nearestValue: (key, typed, nearest) => zh`实验室没有模拟 ${key}=${typed}，已按 ${key}=${nearest} 处理。`,
   pairOrder: '数对可能是（索引，任期），也可能是（任期，索引）。请把其中一种写在表格上方，单独占一行。',
   pairsSkip: '数对的索引不连续。请把每个条目都写成（索引，任期），或只写任期。',
 });

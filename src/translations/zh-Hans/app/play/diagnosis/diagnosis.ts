@@ -17,6 +17,7 @@ export const table = translate<typeof diagnosisStrings>('diagnosis', {
       ? zh`${key} 为 ${format(asked)}，但节点太少，本次运行实际使用 ${format(value)}。`
       : zh`${key} 为 ${format(asked)}，但受 ${needs[0]} 影响，本次运行实际使用 ${format(value)}。要使用 ${format(asked)}，请设置 ${needs.join('=')}。`;
   },
+  capped: (key, asked, used) => zh`${key} 为 ${asked}，但实验室最多只能模拟到 ${used}，本次运行实际使用该值。`,
   unused: (key, other) =>
     other === null
       ? zh`${key} 在当前设置下不起作用。`

@@ -1,0 +1,24 @@
+/** The warnings about values that do not decide a run as their author expects. */
+import {
+  describeDefaultTimeouts,
+  describeLimitedSettings,
+  describeUnusedSettings,
+} from '#app/play/diagnosis/overridden-settings.ts';
+import type { Timeout } from '#checks/timeouts.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Scenario } from '#model/trace.ts';
+import { LANGUAGE } from './input.ts';
+
+/** Only the `typed` settings are reported as unused. */
+export function settingWarningsOf(
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  timeouts: readonly Timeout[],
+  typed: readonly string[],
+): readonly string[] {
+  return [
+    ...describeLimitedSettings(plugin, scenario, LANGUAGE),
+    ...describeUnusedSettings(plugin, scenario, LANGUAGE, typed),
+    ...describeDefaultTimeouts(plugin, scenario, LANGUAGE, timeouts),
+  ];
+}
