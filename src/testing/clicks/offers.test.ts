@@ -147,6 +147,12 @@ describe('primary-backup', () => {
     });
   });
 
+  test('the label of Rejoin stays short', async () => {
+    const writes = ['a 1234567890', 'b 2', 'c 3'].map((write) => `request c1>n1 put ${write}`);
+    const split = play(await openWith('postgres-async'), 'n2: promote', ...writes);
+    expect(cardOf(split, 'n1').find(({ kind }) => kind === 'follow')?.about).toBe('a = 12345…, b = 2, …');
+  });
+
   test.each(['postgres-async', 'mysql-semisync', 'mariadb-semisync'])(
     'in %s, Rejoin also repairs an old primary that was only told to follow',
     async (preset) => {

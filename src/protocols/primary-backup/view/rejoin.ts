@@ -1,4 +1,5 @@
 /** How an operator makes a former primary, or a replica that has gone astray, follow the current primary. */
+import { cutToColumns } from '#base/display-width.ts';
 import type { ActionOffer } from '#model/actions.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { contactsOf } from '#model/reach.ts';
@@ -11,6 +12,8 @@ import { keyValueText } from '#protocols/shared/client/node/key-value.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 
 const NAMED_WRITES = 2;
+/** The label must fit on a phone. */
+const WRITE_COLUMNS = 10;
 
 export function rejoinOffers(server: ServerState, world: World<State, unknown, Durable>): readonly ActionOffer[] {
   const { role, env, policy, log, epoch, blocked, leaving } = server;
@@ -29,7 +32,10 @@ export function rejoinOffers(server: ServerState, world: World<State, unknown, D
   const extra = entriesBetween(log, Math.max(common, log.base.index), lastIndex(log));
   const writes = [...errant, ...extra.flatMap(({ command }) => (command === null ? [] : keyValueText(command)))];
   const hasMore = writes.length > NAMED_WRITES || (writes.length > 0 && common < log.base.index);
-  const about = [...writes.slice(0, NAMED_WRITES).map(commandLabel), ...(hasMore ? ['…'] : [])].join(', ');
+  const about = [
+    ...writes.slice(0, NAMED_WRITES).map((one) => cutToColumns(commandLabel(one), WRITE_COLUMNS)),
+    ...(hasMore ? ['…'] : []),
+  ].join(', ');
   return [{ kind: 'follow', about, operation: `${repairFor(server, primary, common)} ${source}` }];
 }
 
