@@ -90,6 +90,8 @@ test('the oracle catches a false outlook, a wrong waiting time and a hidden loss
   expect(comesTrue({ kind: 'no-grant' }, leg, leg.branch.moments.at(-1)!.world)).toBe(false);
   const text = 'c2 got x after 3 s.';
   expect(mistakesIn({ ...conclusion, text }, leg)).toEqual([text, 'missing: the lost update']);
+  const timedOut = 'c2’s update of x timed out: giveUpAfter is 15 s.';
+  expect(mistakesIn({ ...conclusion, text: timedOut }, leg)).toContain(timedOut);
   const cutOff = 'c2 is cut off from the lock service, and cannot get a new lock.';
   expect(mistakesIn({ ...conclusion, text: cutOff }, leg)).toContain(cutOff);
 });

@@ -27,7 +27,10 @@ describe('place', () => {
   test('the document has the documented fields, with replicas and points only on request', async () => {
     const all = await placed('ring --nodes a:2,b,c --keys keys.txt --replicas 2 --points --set points=3');
     const failed = await placed('kafka --nodes a,b --down b --keys keys.txt');
-    expect(Object.keys({ ...all, ...failed }).toSorted()).toEqual(Object.keys(cli.help.placeFields).toSorted());
+    const slotted = await placed('redis --nodes a,b,c --keys keys.txt');
+    expect(Object.keys({ ...all, ...failed, ...slotted }).toSorted()).toEqual(
+      Object.keys(cli.help.placeFields).toSorted(),
+    );
     expect(all).toMatchObject({ scheme: 'ring', settings: { hash: 'xxh64', points: 3 } });
     expect(Object.keys(all.measures)).toEqual(['maxOverMean', 'cv', 'efficiency', 'memory', 'probes']);
     expect(all.points).toHaveLength(12);
