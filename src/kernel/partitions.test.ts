@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Choice } from '#model/choice.ts';
-import { linksBetween, bridge, halves, isolate, majoritiesRing } from './partitions.ts';
+import { bridge, halves, majoritiesRing } from './partition-shapes.ts';
+import { isolate, linksBetween } from './partitions.ts';
 
 const servers = (n: number) => Array.from({ length: n }, (_, i) => `n${i + 1}`);
 

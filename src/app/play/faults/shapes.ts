@@ -2,7 +2,8 @@
  * Jepsen's named partition shapes, applied to the cluster on screen. A shape is null if the cluster is too small, has
  * no leader, or already has all of the shape's cuts.
  */
-import { bridge, halves, isolate, majoritiesRing } from '#kernel/partitions.ts';
+import { bridge, halves, majoritiesRing } from '#kernel/partition-shapes.ts';
+import { isolate } from '#kernel/partitions.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';

@@ -1,7 +1,7 @@
 /** The lines of Multi-Paxos's story about phase 1 and leaders. */
 import { numberSetting } from '#protocols/multi-paxos/node/settings.ts';
 import type { MultiPaxosStoryStrings } from '#protocols/multi-paxos/strings/en-story.ts';
-import { LASTING_TIMEOUTS } from '#protocols/shared/kit/story/depositions.ts';
+import { LASTING_TIMEOUTS } from '#protocols/shared/kit/story/lasting.ts';
 import { explained, explainedOnce } from '#protocols/shared/kit/story/notes.ts';
 import { adoptsHighest, notesOf, tallyOf, type LogLines } from './scene.ts';
 

@@ -11,7 +11,7 @@ import { numberSetting } from '#protocols/raft/node/settings.ts';
 import type { ServerDurable } from '#protocols/raft/node/state.ts';
 import type { RaftStoryStrings } from '#protocols/raft/strings/en-story.ts';
 import { memoryOf, type RaftWorld } from '#protocols/raft/verify/records.ts';
-import { LASTING_TIMEOUTS } from '#protocols/shared/kit/story/depositions.ts';
+import { LASTING_TIMEOUTS } from '#protocols/shared/kit/story/lasting.ts';
 import { discardedWrites, isJoint, tallyOf, type RaftLines, type RaftScene } from './scene.ts';
 
 /** A run concludes once this many leaders in a row were deposed. */

@@ -1,7 +1,8 @@
 /** Random outages that are triggered by time instead of by a request. */
 import { hashOfText } from '#base/prng.ts';
 import { Rng } from '#base/rng.ts';
-import { halves, isolate, majoritiesRing } from '#kernel/partitions.ts';
+import { halves, majoritiesRing } from '#kernel/partition-shapes.ts';
+import { isolate } from '#kernel/partitions.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { isProgram } from '#protocols/attached/node/names.ts';

@@ -2,9 +2,7 @@
 import { CATEGORY } from '#model/choice.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
-
-/** A leader has lasted if it led for this many election timeouts. */
-export const LASTING_TIMEOUTS = 20;
+import { LASTING_TIMEOUTS } from './lasting.ts';
 
 const isFaultOrRepair = ({ choice }: Moment): boolean =>
   choice === null || ['fault', 'repair'].includes(CATEGORY[choice.type]);
