@@ -24,6 +24,8 @@ const MAX_CELL = { width: 250, height: 80 } as const;
 const ROOMY_CELL_HEIGHT = 62;
 /** In a narrow and tall cell, the label goes below its server. */
 const STACKED_CELL = { maxWidth: 135, minHeight: 70 } as const;
+/** A server is in the middle of its cell if that leaves this much room for its label. */
+const MIN_LABEL_PX = 90;
 
 export function layoutRacks(
   { width, height }: Size,
@@ -95,13 +97,14 @@ function placeServer(id: NodeId, cell: Box, maxRadius: number, slots: Map<NodeId
   const [width, height] = [cell.right - cell.left, cell.bottom - cell.top];
   const isBelow = width < STACKED_CELL.maxWidth && height >= STACKED_CELL.minHeight;
   const radius = Math.max(5, Math.min(maxRadius, 0.2 * width, isBelow ? (height - 34) / 2 : 0.42 * height));
+  const indent = Math.max(radius + 6, Math.min(width / 2, width - radius - MIN_LABEL_PX));
   const point = isBelow
     ? { x: cell.left + width / 2, y: cell.top + radius + 2 }
-    : { x: cell.left + radius + 6, y: cell.top + height / 2 - 1 };
+    : { x: cell.left + indent, y: cell.top + height / 2 - 1 };
   const place: Place = { id, ...point, shape: 'circle', halfWidth: radius, halfHeight: radius };
   const size = isBelow
     ? { width: width - 4, height: height - 2 * radius - 7 }
-    : { width: width - 2 * radius - 15, height };
+    : { width: width - indent - radius - 9, height };
   if (size.width >= 30 && size.height >= 14) slots.set(id, slotAt(place, isBelow ? 'below' : 'right', size));
   return place;
 }
