@@ -19,6 +19,7 @@ export function Shards({ panel, isMain }: { readonly panel: ShardsPanel; readonl
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const layout = size && layoutGrid(panel, { ...size, height: isMain ? size.height : USUAL_HEIGHT_PX });
+  const isEmpty = panel.rows.length === 0;
   const active = layout?.panel.rows.find(isActive)?.label;
   useEffect(() => {
     const view = frame.current!;
@@ -27,7 +28,8 @@ export function Shards({ panel, isMain }: { readonly panel: ShardsPanel; readonl
   }, [active]);
   return (
     <div ref={frame} className={styles.frame} role="group" aria-label={panel.title} tabIndex={0} data-facts>
-      {panel.rows.length === 0 ? <Empty text={panel.empty} /> : layout && <Table layout={layout} />}
+      {isEmpty && <Empty text={panel.empty} />}
+      {!isEmpty && layout && <Table layout={layout} />}
     </div>
   );
 }
