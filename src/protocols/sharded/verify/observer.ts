@@ -46,7 +46,7 @@ export interface ShardedObserved {
   readonly groups: { readonly [group: GroupId]: { readonly applied: number; readonly machine: Machine } };
   readonly fresh: readonly NewEvent[];
   readonly outcomes: { readonly [tid: string]: Outcome };
-  /** The first outcome that each group applied for each transaction. */
+  /** The outcome that each group applied for each transaction. A commit replaces an abort, but is never replaced. */
   readonly obeyed: { readonly [tid: string]: { readonly [group: GroupId]: Outcome } };
   /** How many times each client operation was executed, indexed by seq - 1. */
   readonly executed: { readonly [client: NodeId]: Sequence<number> };
@@ -160,7 +160,7 @@ function remembered(observed: ShardedObserved, group: GroupId, event: Event): Pa
   const known = observed.obeyed[tid];
   return {
     ...(outcome === 'commit' ? { load: loaded(observed.load, shards) } : {}),
-    ...(known?.[group] === undefined ? { obeyed: recent(observed.obeyed, tid, { ...known, [group]: outcome }) } : {}),
+    ...(known?.[group] !== 'commit' ? { obeyed: recent(observed.obeyed, tid, { ...known, [group]: outcome }) } : {}),
   };
 }
 

@@ -60,6 +60,13 @@ const shardRow = (shard: number) => (grid: ShardsPanel) => {
 const transactionRow = ({ transaction }: ShardsPanel): string =>
   (transaction?.parts ?? []).map((part) => (part ? `${part.text} ${part.mood} ${part.role}`.trim() : '')).join(' | ');
 
+test('a group that aborts too early, prepares again and commits once has not broken atomicity', () => {
+  const branch = played(presetOf(sharded, 'hasty-abort').scenario, 1_500);
+  const grid = gridAt(branch, branch.moments.length - 1);
+  expect([shardRow(0)(grid), shardRow(3)(grid)]).toEqual(['served: b = 14 |', '| served: a = 6']);
+  expect(grid.transaction!.parts.map((part) => part?.text)).toEqual(['✓ committed', '✓ committed']);
+});
+
 test('the grid is the main picture, and follows a move step by step', () => {
   const branch = withPlan('250ms request c2 move 0 g2');
   expect(sharded.views.en.panels(branch.moments[9]!, branch.checkStates[9]!.observed)[0]!.type).toBe('shards');
