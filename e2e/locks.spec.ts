@@ -101,3 +101,13 @@ test('the table of services is computed in the page, a cell opens its run and a 
   await expect(charts.getByRole('button', { name: 'c2' })).toHaveCount(0);
   expect(await findingsLightAndDark(lab, 'main')).toEqual([]);
 });
+
+test('a long token does not run into the next mark', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await lab.open('#/zookeeper-lock/two-clients');
+  await expect(lab.next).toBeEnabled();
+  const writes = lab.picture.getByRole('img', { name: /^write of x by/ });
+  while ((await writes.count()) < 2) await lab.goOn();
+  const [first, second] = [(await writes.nth(0).boundingBox())!, (await writes.nth(1).boundingBox())!];
+  expect(second.x - (first.x + first.width)).toBeGreaterThan(2);
+});

@@ -150,6 +150,24 @@ test('a Redis replica without its master marks the key once it has expired', asy
   expect([...details].slice(-2)).toEqual(['c1 holds x', 'c1’s x expired']);
 });
 
+test('a Redis replica’s bar ends when its key expires, even if the key is deleted much later', () => {
+  const plan = parsePlan('500ms request c1 lock x\n700ms cut n1-n2\n700ms crash c1\n3s heal');
+  const barAt = (time: number) =>
+    lockPictures(pluginOf('redis-lock'))('two-clients', time, { plan })
+      .lanes.filter(({ node }) => node === 'n1' || node === 'n2')
+      .map(({ rows }) => rows[0]!.bars[0]!.to);
+  expect([barAt(2_500), barAt(5_000)].flat()).toEqual([1_510, 1_510, 1_510, 1_510]);
+});
+
+test.each(SERVICES)(
+  'in %s, a client that has resumed is not said to hold the lock until a past time',
+  async (service) => {
+    const screens = (await screensOf(service, 'paused-holder')).filter(({ observed: { now } }) => now >= 3_000);
+    const ends = screens.map(({ panel }) => /thinks it holds x until ([\d.]+) s/.exec(panel().summary.text)?.[1]);
+    expect(ends.filter((end) => Number(end) < 3)).toEqual([]);
+  },
+);
+
 /** The parts of the command line's report that say who has a lock in one server's copy. */
 interface Copy {
   readonly keys: never;

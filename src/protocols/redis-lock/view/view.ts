@@ -4,7 +4,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { showLockValue } from '#protocols/shared/redis/strings/lock-value.ts';
 import { tablePanel } from '#protocols/shared/kit/view/panels.ts';
 import { titled } from '#protocols/shared/kit/view/view.ts';
-import { serverOf, type LockRecord, type LockWorld } from '#protocols/shared/locks/verify/records.ts';
+import { serverOf, trueTimeOf, type LockRecord, type LockWorld } from '#protocols/shared/locks/verify/records.ts';
 import { lockServers } from '#protocols/shared/locks/node/cluster.ts';
 import type { Report } from '#protocols/shared/locks/view/report.ts';
 import type { ServiceView } from '#protocols/shared/locks/view/service-view.ts';
@@ -60,12 +60,20 @@ export function redisLockView({ view: strings }: RedisLockStrings): ServiceView<
     },
     rows: ({ world }, { cluster, own }) =>
       lockServers(cluster).map((node) => {
-        const state = serverOf(world.nodes[node]);
-        // A replica keeps a key until its master deletes it.
-        const end = ({ lock, key }: KeySpan) =>
-          (state !== null && isMaster(state) ? endOfKey(world, node, lock, key, usesWallClock(cluster)) : null) ??
-          world.now;
-        return { node, label: strings.keyRow, bars: keyBars(world, node, own[node] ?? [], end, strings) };
+        const record = world.nodes[node]!;
+        const state = serverOf(record);
+        // A replica keeps a key until its master deletes it, but the key is no longer a lock once it has expired.
+        const untilExpiry = ({ key: { expireAt }, to }: KeySpan) =>
+          Math.min(to ?? world.now, expireAt === null ? Infinity : trueTimeOf(record, expireAt));
+        const end = (span: KeySpan) =>
+          state !== null && isMaster(state)
+            ? (endOfKey(world, node, span.lock, span.key, usesWallClock(cluster)) ?? world.now)
+            : untilExpiry(span);
+        // The present clock says nothing about the time before its last change.
+        const spans = (own[node] ?? []).map((span) =>
+          span.to === null || span.from < record.clock.at ? span : { ...span, to: untilExpiry(span) },
+        );
+        return { node, label: strings.keyRow, bars: keyBars(world, node, spans, end, strings) };
       }),
     panels: ({ world }, { cluster }): readonly Panel[] => [
       tablePanel(

@@ -92,7 +92,7 @@ function ofLock(scene: Scene, lock: string): Statement {
   return statement(mood, joinSentences([who, ...(down.length === 0 ? [] : [strings.down(down)]), ...waiting]));
 }
 
-/** A paused client keeps thinking it holds the lock after its timer is due, so no end time is shown for it. */
+/** A client that is or was paused can think it holds the lock after its timer is due, so no end time is shown then. */
 function ofClients(scene: Scene, lock: string, beliefs: readonly BeliefSpan[]): readonly string[] {
   const strings = scene.strings.summary;
   if (beliefs.length === 0) return [strings.nobodyBelieves(lock)];
@@ -102,7 +102,8 @@ function ofClients(scene: Scene, lock: string, beliefs: readonly BeliefSpan[]): 
   const single = beliefs
     .filter((belief) => !together.includes(belief))
     .map((belief) => {
-      const hold = { ...belief, until: believedUntil(scene, belief) };
+      const until = believedUntil(scene, belief);
+      const hold = { ...belief, until: until !== null && until < scene.moment.world.now ? null : until };
       if (belief.doubt) return strings.unsure(hold);
       return isPaused(belief) ? strings.paused(hold) : strings.believes(hold);
     });

@@ -15,8 +15,8 @@ import { KeepAlives, LineSample } from './KeepAlives.tsx';
 import { colourOf, Sign } from './marks.tsx';
 import { extentsOf, placeOf, shownAt, type Extent, type Shown } from './window.ts';
 
-/** Widths in px: the distance between ruler labels, one letter of a label, and what marks take from their label's room. */
-const [FIGURE, LETTER, MARK] = [80, 6.2, 20];
+/** Widths in px: the distance between ruler labels, a letter, a digit, and what marks take from their label's room. */
+const [FIGURE, LETTER, DIGIT, MARK] = [80, 6.2, 7.2, 20];
 
 /** `width` is the width of the bar area in px. */
 type Frame = Shown & { readonly width: number };
@@ -152,10 +152,11 @@ function Mark({
   readonly frame: Frame;
 }) {
   const { kind, at, client, label, short = label, verdict, text } = mark;
-  const letter = LETTER * useTextScale();
+  const scale = useTextScale();
   const left = placeOf(frame, at);
   if (left < 0 || left > 100) return null;
-  const fits = (said: string) => roomAfter(frame, left, next?.at) >= displayWidth(said) * letter + MARK;
+  const fits = (said: string, letter: number) =>
+    roomAfter(frame, left, next?.at) >= displayWidth(said) * letter * scale + MARK;
   return (
     <span
       className={styles.mark}
@@ -166,8 +167,8 @@ function Mark({
     >
       <Sign kind={kind} />
       <span className={styles.said} data-kind={kind}>
-        {[label, short].find(fits)}
-        {verdict !== undefined && <span data-above={!fits(verdict)}>{verdict}</span>}
+        {[label, short].find((said) => fits(said, DIGIT))}
+        {verdict !== undefined && <span data-above={!fits(verdict, LETTER)}>{verdict}</span>}
       </span>
     </span>
   );
