@@ -67,3 +67,12 @@ test('clicking a group’s row selects its leader', async ({ lab }) => {
   await lab.picture.getByRole('button', { name: /^g2, leader n3/ }).click();
   await expect(lab.node('n3')).toHaveAttribute('aria-pressed', 'true');
 });
+
+test('the question about a restore leaves the backup in view, but not the lost writes', async ({ lab, page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.open('#/store/restore-backup');
+  await expect(lab.next).toBeEnabled();
+  while ((await page.getByRole('button', { name: 'Only the cart' }).count()) === 0) await lab.goOn();
+  await expect(lab.picture.getByRole('columnheader', { name: /^backup at/ })).toBeVisible();
+  await expect(lab.picture.getByText('Lost writes')).toBeHidden();
+});

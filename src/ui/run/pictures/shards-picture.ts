@@ -62,7 +62,7 @@ export function drawShards(panel: ShardsPanel, { width, height }: Size, palette:
     const { lines, more, remark } = fitCell(shown, { ...layout, fontSize: 14, cell: { ...cell, height: 0 } });
     const keys = lines.flat().map(({ text }) => cutToWidth(text, 12, cell.width - (more > 0 ? 30 : 0)));
     const text = joinPhrases(keys) + (more > 0 ? ` +${more}` : '');
-    return [box, write(column, text, 'var(--ink)', remark === 'none' ? null : shown.remark)];
+    return [box, write(column, text, 'var(--ink)', remark === 'beside' ? shown.remark : null)];
   };
   const drawArrow = (from: number, to: number): SVGElement => {
     const [low, high] = [left(Math.min(from, to)) + cell.width + 3, left(Math.max(from, to)) - 3];

@@ -10,7 +10,7 @@ export function Copies({ panel }: { readonly panel: CopiesPanel }) {
   const { title, lines, corner, servers, rows, losses, empty } = panel;
   if (rows.length === 0) return <Empty text={empty} />;
   return (
-    <div className={styles.copies}>
+    <div className={styles.copies} data-facts>
       <Lines lines={lines} />
       <div className={styles.scroller}>
         <table aria-label={title} style={{ minWidth: 70 + 84 * servers.length }}>
@@ -63,7 +63,7 @@ function Heading({ heading }: { readonly heading: CopiesHeading }) {
 
 function Lost({ title, items }: Losses) {
   return (
-    <div className={styles.lost}>
+    <div className={styles.lost} data-conclusion>
       <strong>{title}</strong>
       <ul aria-label={title}>
         {items.map(({ label, text }) => (

@@ -20,7 +20,9 @@ export function Shards({ panel, isMain }: { readonly panel: ShardsPanel; readonl
   const size = useSize(frame);
   const layout = size && layoutGrid(panel, { ...size, height: isMain ? size.height : USUAL_HEIGHT_PX });
   const isEmpty = panel.rows.length === 0;
-  const active = layout?.panel.rows.find(isActive)?.label;
+  const first = layout?.panel.rows.find(isActive);
+  // A new remark can make the row taller.
+  const active = first && [first.label, ...first.cells.map((cell) => cell?.remark?.text)].join();
   useEffect(() => {
     const view = frame.current!;
     const row = view.querySelector<HTMLElement>('[data-active]');

@@ -49,3 +49,11 @@ test('a cell shows its first keys, and counts the others', () => {
   const many = cellOf(...Array<string>(5).fill('key = 100'));
   expect(fitCell(many, layoutGrid(gridOf(Array<ShardCell>(4).fill(many), 3), PHONE)).more).toBe(4);
 });
+
+test('a warning that does not fit beside the keys gets an extra line', () => {
+  const placeOf = (mood: 'warn' | 'muted') => {
+    const cell: ShardCell = { ...cellOf('a = 5'), state: 'moving', remark: { text: 'not served', mood } };
+    return fitCell(cell, layoutGrid(gridOf(Array<ShardCell>(4).fill(cell), 3), PHONE)).remark;
+  };
+  expect([placeOf('warn'), placeOf('muted')]).toEqual(['extra', 'none']);
+});

@@ -77,8 +77,8 @@ interface CellContent {
   readonly lines: readonly (readonly ShardKey[])[];
   /** The number of keys that did not fit. */
   readonly more: number;
-  /** In a cell of one line, the remark has to fit beside the keys. */
-  readonly remark: 'below' | 'beside' | 'none';
+  /** In a cell of one line, the remark has to fit beside the keys. A warning that does not makes the cell taller. */
+  readonly remark: 'below' | 'beside' | 'extra' | 'none';
 }
 
 export function fitCell({ keys, remark }: ShardCell, { cell, fontSize }: GridLayout): CellContent {
@@ -104,5 +104,6 @@ export function fitCell({ keys, remark }: ShardCell, { cell, fontSize }: GridLay
   const more = keys.length - lines.flat().length;
   if (hasLineForRemark) return { lines, more, remark: 'below' };
   const fits = remark !== null && more === 0 && (used === 0 || used + textWidth(remark.text, REMARK_FONT_PX) <= width);
-  return { lines, more, remark: fits ? 'beside' : 'none' };
+  const isWarning = remark?.mood === 'warn' || remark?.mood === 'bad';
+  return { lines, more, remark: fits ? 'beside' : isWarning ? 'extra' : 'none' };
 }
