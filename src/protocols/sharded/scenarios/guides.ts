@@ -30,6 +30,8 @@ export const shardedGuides = defineGuides(shardedGuideStrings, {
       requestWaits: 'note not-now group=g2',
       installed: 'note installed group=g2',
       deleted: 'note deleted group=g1',
+      // The run of an old link does not have this write.
+      written: { when: 'reply c2.2 ok null', maybe: true },
     },
     tasks: {
       moveShard: { does: 'request c2 move 0 g2', stops: { installed: 'note installed group=g2 shard=0' } },

@@ -26,7 +26,7 @@ import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import { keysIn } from '#protocols/sharded/node/machine.ts';
 import type { ClientCommand, Durable, Message, Replica, RequestId, State } from '#protocols/sharded/node/state.ts';
 import { availabilityStrings } from '#protocols/sharded/strings/en-conclusion.ts';
-import { committedConfig, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
+import { committedConfig, groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import { leaderIn } from '#protocols/sharded/verify/records.ts';
 import { tellStopped } from '#protocols/shared/kit/story/conclusion.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
@@ -179,6 +179,10 @@ function writeStatuses(
 ): Summary['statusOf'] {
   const [strings, shared] = [availabilityStrings[language], serverConclusionStrings[language]];
   const isDamaged = failures.some(({ name }) => DATA_PROPERTIES.includes(name));
+  const undecided = [...groupMachines(observed)]
+    .flatMap(([, { prepared }]) => Object.keys(prepared))
+    .filter((tid) => observed.outcomes[tid] === undefined)
+    .map(shortTid);
   return ({ op, command, told, hasReachedServer }) => {
     if (!hasReachedServer) return null;
     if (told === 'fail') return { fate: 'lost', servers: [], isFinal: true, isKnown: true, say: strings.refused };
@@ -196,6 +200,6 @@ function writeStatuses(
     );
     return isExecuted
       ? { fate: 'committed', servers, say: shared.committed }
-      : { fate: 'open', servers: [], say: strings.notExecuted };
+      : { fate: 'open', servers: [], say: undecided.includes(op) ? strings.inDoubt : strings.notExecuted };
   };
 }

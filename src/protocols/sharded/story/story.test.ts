@@ -1,11 +1,14 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
+import { transcriptOf } from '#app/narration/rounds/transcript.ts';
+import { parsePlan } from '#model/text.ts';
 import sharded from '#protocols/sharded/index.ts';
 import { shardOf } from '#protocols/sharded/node/layout.ts';
 import type { GroupMachine, Machine, State } from '#protocols/sharded/node/state.ts';
 import { faultSchedule, type ScheduleKind } from '#testing/fault-schedules.ts';
+import { presetOf } from '#testing/scenario-run.ts';
 import { checkSentences, type Claim, type Evidence } from '#testing/sentence-claims.ts';
-import { scenarioTranscript } from '#testing/story.ts';
+import { scenarioTranscript, tell } from '#testing/story.ts';
 
 test.each(['two-groups', 'stale-client', 'coordinator-dies'])('the scenario %s reads as recorded', async (id) => {
   await expect(await scenarioTranscript(sharded, id)).toMatchFileSnapshot(`testdata/${id}.txt`);
@@ -85,3 +88,17 @@ test.each(['lost-shard', 'two-owners'])(
     expect(transcript).not.toMatch(/cannot determine|now serves shard \d \(key/);
   },
 );
+
+test('a prepared transfer whose coordinator has crashed is in doubt', async () => {
+  const { scenario } = presetOf(sharded, 'transfer');
+  const plan = [...scenario.plan, ...parsePlan('325ms crash n3')];
+  const transcript = transcriptOf(await tell(sharded, { ...scenario, plan }, 12_000), 'en');
+  expect(transcript).toContain('“transfer a b 4” is in doubt');
+});
+
+test('a group that aborts too early, but commits once in the end, is not said to break atomicity', async () => {
+  const { scenario, until } = presetOf(sharded, 'hasty-abort');
+  const transcript = transcriptOf(await tell(sharded, scenario, until), 'en');
+  expect(transcript).toContain('Decisions are logged before they are sent');
+  expect(transcript).not.toContain('Transactions are atomic');
+});

@@ -57,5 +57,6 @@ export const availabilityStrings = defineStrings('sharded-conclusion', {
   },
   refused: (writes: Keys) => `${writesDo(writes, 'was', 'were')} refused`,
   notExecuted: (writes: Keys) => `${writesDo(writes, 'has', 'have')} not been executed`,
+  inDoubt: (writes: Keys) => `${writesDo(writes, 'is', 'are')} in doubt: prepared, but not yet decided`,
   questions: { move: 'Which keys move with it?', crash: 'Which keys become unavailable?' },
 });

@@ -9,7 +9,10 @@ const en = {
       c1Writes: 'c1 writes a = 1. It does not yet know which group of servers stores a.',
       groupFound: 'The controller, n1, replies that a is in shard 3, which group g2 serves.',
       aStored: 'Group g2 is just n3 here. It stores a without involving any other group.',
-      bStored: 'c2 writes b, which belongs to group g1, so n2 stores it.',
+      bStored: {
+        say: 'c2 writes b, which belongs to group g1, so n2 stores it.',
+        more: 'To add a group, choose “A second group joins” in the scenario menu.',
+      },
     },
     tasks: {
       cutOff: {
@@ -34,6 +37,7 @@ const en = {
       requestWaits: 'A request for a moving key has to wait, because no group serves its shard now.',
       installed: 'As soon as a shard is committed in g2’s log, g2 starts serving it.',
       deleted: 'Only then does g1 delete its copy.',
+      written: 'c2 has retried its write, and this time g2 stores a = 5.',
     },
     tasks: {
       moveShard: {

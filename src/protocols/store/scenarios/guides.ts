@@ -142,7 +142,8 @@ export const storeGuides = defineGuides(storeGuideStrings, {
   'unfenced-lock': {
     stops: {
       granted: 'note answers-batch',
-      updated: quickly('reply c2.1 ok', 5),
+      taken: quickly('note answers-batch', 5),
+      updated: quickly('reply c2.1 ok'),
       resumed: quickly('does resume r1'),
       overwritten: quickly('reply c1.1 ok'),
     },

@@ -193,8 +193,9 @@ const en = {
   'unfenced-lock': {
     stops: {
       granted: 'c1 updates the stock. The shard grants r1 a 300 ms lease and the current value, but r1 is paused.',
-      updated: 'The lease has expired. c2 has taken the lock, read the stock and written a new value.',
-      resumed: 'r1 resumes. It thinks that it holds the lock, and writes a value based on the old stock.',
+      taken: 'The lease has expired, so the shard grants the lock to c2.',
+      updated: 'c2 has read the stock and written a new value. Its write has released the lock.',
+      resumed: 'The lock is free, but r1 resumes, trusts its expired lease, and writes a value based on the old stock.',
       overwritten: 'The shard accepts the write. Both users were acknowledged, but c2’s update is lost.',
     },
     tasks: {

@@ -9,6 +9,7 @@ import type { Scenario } from '#model/trace.ts';
 import store from '#protocols/store/index.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
 import { wrongAnswersIn, type Observed } from '#protocols/store/verify/observer.ts';
+import { transcribe } from '#testing/guide-transcript.ts';
 import { playedBranch } from '#testing/played-branch.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 
@@ -81,6 +82,13 @@ test('a lock shows its holder, its expiry, and the update that was overwritten',
       "Lost updates: stock = c2 #1 was overwritten by c1 #1, which had read an earlier value.",
     ]
   `);
+});
+
+test('the guide of a lock stops while each user holds it', async () => {
+  const preset = presetOf(store, 'unfenced-lock');
+  const { lines } = transcribe(store, preset, { ...(await store.guides!()).en[preset.id]!, tasks: [] });
+  const locks = lines.map((line) => keysOf(preset.id, Number(line.split(' ')[1]) + 1)[2]!);
+  expect(locks.flatMap((row) => /(c\d) #1, holds it/.exec(row)?.[1] ?? [])).toEqual(['c1', 'c2']);
 });
 
 test('a shard whose copies are all down is not shown as empty', () => {

@@ -97,7 +97,10 @@ const en = {
     },
     redlock: {
       c1IsGranted: 'c1 has asked each independent master to set an expiring key. A majority did, so c1 holds the lock.',
-      c2Waits: 'The masters refuse c2, so it has no majority. There is no queue, so c2 must keep retrying.',
+      c2Waits: {
+        say: 'The masters refuse c2, so it undoes its attempt everywhere. There is no queue, so it must keep retrying.',
+        more: 'Its unlock requests can delete only its own keys, so c1 keeps the lock.',
+      },
       c2IsGranted: 'c1 has deleted its keys, so c2’s next try wins a majority.',
       summary: 'The lock is an expiring key on a majority of independent masters, and waiting clients poll for it.',
     },

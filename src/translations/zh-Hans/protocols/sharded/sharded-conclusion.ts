@@ -37,5 +37,6 @@ export const table = translate<typeof availabilityStrings>('sharded-conclusion',
   },
   refused: (writes) => zh`${writeList(writes)} 被拒绝`,
   notExecuted: (writes) => zh`${writeList(writes)} 尚未执行`,
+  inDoubt: (writes) => zh`${writeList(writes)} 存疑：已准备，但尚未决定`,
   questions: { move: '哪些键会随之迁移？', crash: '哪些键会不可用？' },
 });

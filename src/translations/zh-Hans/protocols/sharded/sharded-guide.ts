@@ -8,7 +8,10 @@ export const table = translate<typeof shardedGuideStrings>('shardedGuide', {
       c1Writes: 'c1 要写入 a = 1，但还不知道 a 存在哪个副本组。',
       groupFound: '控制器 n1 回复：a 在分片 3 中，该分片由副本组 g2 提供服务。',
       aStored: '这里的副本组 g2 只有 n3 一个节点。它保存 a，不需要其他副本组参与。',
-      bStored: 'c2 写入 b。b 属于副本组 g1，所以由 n2 保存。',
+      bStored: {
+        say: 'c2 写入 b。b 属于副本组 g1，所以由 n2 保存。',
+        more: '要加入副本组，请在场景菜单中选择“第二个副本组加入”。',
+      },
     },
     tasks: {
       cutOff: {
@@ -33,6 +36,7 @@ export const table = translate<typeof shardedGuideStrings>('shardedGuide', {
       requestWaits: '请求的键正在迁移，此时没有副本组为它的分片提供服务，所以只能等待。',
       installed: '一个分片在 g2 的日志中提交后，g2 就开始为它提供服务。',
       deleted: '直到这时，g1 才删除自己的副本。',
+      written: 'c2 重试了写请求，这次 g2 保存了 a = 5。',
     },
     tasks: {
       moveShard: {

@@ -165,8 +165,9 @@ export const table = translate<typeof storeGuideStrings>('storeGuides', {
   'unfenced-lock': {
     stops: {
       granted: 'c1 更新库存。分片授予 r1 一个 300 ms 的租约并返回当前值，但 r1 暂停了。',
-      updated: '租约已过期。c2 获取了锁，读出库存并写入了新值。',
-      resumed: 'r1 继续运行。它自认为持有锁，于是写入了根据旧库存算出的值。',
+      taken: '租约已过期，所以分片把锁授予 c2。',
+      updated: 'c2 读出库存并写入了新值。这次写入释放了锁。',
+      resumed: '锁已经空闲，但 r1 继续运行后仍相信已过期的租约，写入了根据旧库存算出的值。',
       overwritten: '分片接受了这次写入。两个用户都得到了确认，但 c2 的更新丢失了。',
     },
     tasks: {

@@ -80,7 +80,10 @@ export const table = translate<typeof lockGuideStrings>('lockGuide', {
     },
     redlock: {
       c1IsGranted: 'c1 请求每个独立的主节点设置会过期的键。多数派设置成功，所以 c1 持有锁。',
-      c2Waits: '主节点拒绝了 c2，它得不到多数派。这里没有队列，c2 只能不断重试。',
+      c2Waits: {
+        say: '主节点拒绝了 c2，于是它在所有主节点上撤销这次尝试。这里没有队列，c2 只能不断重试。',
+        more: '它的解锁请求只能删除它自己的键，所以 c1 仍持有锁。',
+      },
       c2IsGranted: 'c1 已删除自己的键，所以 c2 的下一次尝试得到了多数派。',
       summary: '这把锁是多数派独立主节点上会过期的键，等待的客户端靠轮询获取它。',
     },
