@@ -14,12 +14,15 @@ import raft from '#protocols/raft/index.ts';
 import { root } from '#setup/dependencies.mjs';
 import { saveContactSheets } from './contact-sheets.ts';
 import { recordLiveCluster } from './live-animation.ts';
+import { followInstructions, PAGES_WITH_WALKS, readWalk } from './manual-walks.ts';
 import { openRun, setUpAsNewUser, waitUntilIdle } from './page-steps.ts';
 
 /** The manual shows pictures 800 px wide, so the text of a larger window would be hard to read. */
 const WINDOW = { width: 1_100, height: 660 };
 /** The guide names the buttons, and some have no label in a narrower window. */
 const GUIDE_WINDOW = { width: 1_440, height: 720 };
+/** The storage pictures need more height. */
+const WALK_WINDOW = { width: 1_200, height: 720 };
 
 /** n3 misses a write, and is then the first to ask for votes. */
 const STALE_CANDIDATE: Scenario = {
@@ -157,6 +160,12 @@ async function openPlacement(page: Page): Promise<void> {
   await page.getByRole('region', { name: 'Keys that change owner' }).waitFor();
 }
 
+async function followWalk(page: Page, name: string): Promise<void> {
+  const { address, instructions } = readWalk(name);
+  await openRun(page, address.slice(1));
+  await followInstructions(page, instructions);
+}
+
 const PICTURES: { readonly [file: string]: (page: Page) => Promise<Uint8Array> } = {
   'server-card.png': screenshotAfter(openServerCard, GUIDE_WINDOW),
   'partitioned.png': screenshotAfter(partitionLeader, GUIDE_WINDOW),
@@ -169,6 +178,9 @@ const PICTURES: { readonly [file: string]: (page: Page) => Promise<Uint8Array> }
   'store.png': screenshotAfter(openStore, { width: 1_200, height: 800 }),
   'code.png': screenshotAfter(openCode, { width: 1_366, height: 650 }),
   'placement.png': screenshotAfter(openPlacement, { width: 1_200, height: 750 }),
+  ...Object.fromEntries(
+    PAGES_WITH_WALKS.map((name) => [`${name}.png`, screenshotAfter((page) => followWalk(page, name), WALK_WINDOW)]),
+  ),
   'partition.gif': recordLiveCluster,
 };
 
