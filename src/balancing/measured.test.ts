@@ -51,7 +51,9 @@ test.each([...measuredRows('config_faults'), ...measuredRows('more_config_faults
     if (result.endsWith('refused'))
       expect(read).toThrow(expect.objectContaining({ constructor: ConfigError, line: expect.any(Number) }));
     else expect(read().product).toBe(program);
-    if (result.endsWith('warning')) expect(read().pools[0]!.warnings).toHaveLength(1);
+    // The warning about nginx's default for `keepalive` is the lab's own, so the real program did not print it.
+    if (result.endsWith('warning'))
+      expect(read().pools[0]!.warnings.filter(({ setting }) => setting !== 'keepAlive')).toHaveLength(1);
   },
 );
 
