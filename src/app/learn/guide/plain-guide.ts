@@ -123,7 +123,11 @@ function* findSequel(
   { rule, ruled }: Missed,
   voice: Voice,
 ): Generator<undefined, Sequel> {
-  if (voice.roundTable?.mainEvents === undefined || guided.trace.length > 0) return { without: [], withRule: [] };
+  const { mainEvents = {} } = voice.roundTable ?? {};
+  const hasMainEvents = guided.plugin.scenarios.some(
+    ({ id, violates }) => violates !== null && Object.hasOwn(mainEvents, id),
+  );
+  if (!hasMainEvents || guided.trace.length > 0) return { without: [], withRule: [] };
   const whole = yield* playGuidedRun({ ...guided, violates: null });
   const rounds = new Reading(voice, whole.moments[0]!).whole(whole);
   const main = Math.max(seq, rounds.find(({ key }) => key === 'event')?.to ?? 0);

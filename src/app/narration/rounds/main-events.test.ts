@@ -73,3 +73,13 @@ test.each(['note synced', 'note snapshot-sent'])(
     expect((await keyRoundsOf(planted, 'election-and-write')).untold).toEqual([goal]);
   },
 );
+
+test.each(['multi-paxos', 'three-phase'])(
+  'the rounds tell the main events that %s names',
+  { tags: 'slow' },
+  async (name) => {
+    const plugin = await load(name);
+    const ids = Object.keys((await plugin.roundTable!()).en.mainEvents!);
+    for (const id of ids) expect.soft((await keyRoundsOf(plugin, id)).untold, id).toEqual([]);
+  },
+);

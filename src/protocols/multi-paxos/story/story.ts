@@ -27,5 +27,10 @@ export const multiPaxosRoundTable = inEachLanguage((language) => {
     recovery: (restart) => describeRestart(restart, restartStrings[language]),
     concluder: async () => (await import('./conclusion.ts')).multiPaxosConcluder(language),
     outlook: (world, scenario) => multiPaxosOutlook(world, scenario, language),
+    mainEvents: {
+      pipelining: 'note chosen n1 slot=3',
+      duel: ['note prepares n1', 'note prepares n2'],
+      reconfiguration: 'note chosen n1 slot=9',
+    },
   });
 });

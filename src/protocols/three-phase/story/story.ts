@@ -39,5 +39,6 @@ export const threePhaseRoundTable = inEachLanguage((language) => {
     recovery: (restart) => describeRestart(restart, restartStrings[language]),
     concluder: async () => (await import('./conclusion.ts')).threePhaseConcluder(language),
     outlook: (world, scenario) => threePhaseOutlook(world, scenario, language),
+    mainEvents: { 'split-quorum': 'note aborts n4', 'total-failure': ['down n3', 'up n4'] },
   });
 });

@@ -65,7 +65,8 @@ function laneOf(
   const { spans, marks, locks } = lanes[node] ?? EMPTY_LANE;
   const { roles, lanes: says } = strings;
   const record = nodes[node];
-  const leads = memoryOf(record)?.live[tid]?.leader === node;
+  const active = memoryOf(record)?.live[tid];
+  const leads = active?.leader === node && !active.recovering;
   const [role, tone] =
     node === sites[0]
       ? ([roles.coordinator, 'leading'] as const)

@@ -256,3 +256,9 @@ describe('every scenario renders complete text throughout', () => {
     }
   });
 });
+
+test('a site that is recovering is not called the elected coordinator', () => {
+  const { panels } = [...shownThroughout('total-failure', 1_000)].at(-1)!;
+  const { lanes } = panels.find((panel) => panel.type === 'lanes')!;
+  expect(lanes.map(({ role }) => role)).toEqual(['coordinator', 'participant', 'participant', 'participant']);
+});
