@@ -30,11 +30,21 @@ interface LockItem {
   readonly text: string;
 }
 
-type ClientBar = 'granted' | 'believed' | 'doubt' | 'stale' | 'margin' | 'waiting' | 'paused' | 'down';
+type ClientBar =
+  | 'granted'
+  | 'believed'
+  | 'doubt'
+  | 'stale'
+  | 'margin'
+  | 'waiting'
+  | 'paused'
+  | 'down'
+  | 'cut'
+  | 'clock';
 
 /**
  * `stale`: the client thinks it holds the lock, but the service does not. `margin`: the time between the client's
- * expiry and the service's. `closed`: no client may take the lock.
+ * expiry and the service's. `closed`: no client may take the lock. `clock`: the node's clock is wrong.
  */
 export interface LockBar extends LockItem {
   readonly kind: ClientBar | 'conflict' | 'closed' | 'request' | LockLine['master'];

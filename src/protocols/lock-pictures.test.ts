@@ -275,3 +275,46 @@ test('the comparison catches a stage that ignores the time', async () => {
   const { wrong } = await compareTags('redis-lock', [], (observed) => ({ ...observed, now: 0 }));
   expect(wrong[0]).toMatch(/held for .*expired/);
 });
+
+describe('the cause of a failure stays in the chart', () => {
+  test.each([
+    ['redis-lock', 'clock-jump', 'n1', ['10 s ahead']],
+    ['row-lock', 'skewed-clock', 'c2', ['2 s ahead']],
+    ['consul-lock', 'cut-off-holder-goes-on', 'c1', ['cut off']],
+    ['etcd-lock', 'follower-hangs', 'n2', ['paused']],
+    ['etcd-lock', 'renewed-for-ever', 'n3', ['down']],
+    ['etcd-lock', 'two-clients', 'n1', []],
+  ])('%s/%s shows the faults of %s', async (service, id, node, faults) => {
+    const { lanes } = (await screensOf(service, id)).at(-1)!.panel();
+    const bars = lanes
+      .filter((lane) => lane.node === node)
+      .flatMap(({ rows, outages }) => [...rows.flatMap((row) => row.bars), ...outages]);
+    expect(
+      bars.filter(({ kind }) => ['clock', 'cut', 'paused', 'down'].includes(kind)).map(({ label }) => label),
+    ).toEqual(faults);
+  });
+
+  test('a client is cut off only while it can reach no lock server', async () => {
+    const plan = parsePlan('100ms cut c1-n1,c1-n2\n200ms cut n3>c1\n300ms mend c1-n2');
+    const { observed } = (await screensOf('consul-lock', 'two-clients', { plan })).at(-1)!;
+    expect(observed.cuts).toMatchObject([{ node: 'c1', from: 200, to: 300 }]);
+  });
+
+  test.each([
+    ['delay-forgotten', ['lock-delay', 'forgotten']],
+    ['holder-crashes', ['lock-delay']],
+  ])('Consul’s %s shows what became of the lock-delay', async (id, labels) => {
+    const rows = (await screensOf('consul-lock', id))
+      .at(-1)!
+      .panel()
+      .lanes.flatMap((lane) => lane.rows);
+    expect(rows.find(({ label }) => label === 'lock-delay of x')!.bars.map(({ label }) => label)).toEqual(labels);
+  });
+});
+
+test.each([
+  ['redlock', 'two-clients', 'c2 has released x, but the release has not taken effect on n1, n2, n3, n4 and n5.'],
+  ['consul-lock', 'all-wake', 'The handover woke c2, c3 and c4.'],
+])('the summary of %s/%s says “%s”', async (service, id, sentence) => {
+  expect((await screensOf(service, id)).map(({ panel }) => panel().summary.text).join('\n')).toContain(sentence);
+});

@@ -33,6 +33,8 @@ export const englishView = {
   delayBar: {
     row: (lock: string) => `lock-delay of ${lock}`,
     label: 'lock-delay',
+    forgotten: 'forgotten',
+    rest: (lock: string) => `The rest of the lock-delay of ${lock}, which the new leader does not know about.`,
     text: (lock: string, node: NodeId) => `The lock-delay of ${lock}, as stored in the memory of the leader ${node}.`,
   },
   panels: {

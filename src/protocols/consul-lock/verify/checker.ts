@@ -21,8 +21,14 @@ import {
 import { sessionOfPlace } from '#protocols/shared/locks/node/raft-leader.ts';
 import { lastIndex, type RaftState } from '#protocols/raft/node/group.ts';
 
-/** A lock-delay as tracked by the leader. `to` may be in the future. */
-export type DelaySpan = { readonly lock: string; readonly node: NodeId; readonly from: Millis; readonly to: Millis };
+/** A lock-delay as tracked by the leader. `to` may be in the future. `due` is its planned end, if a new leader forgot it. */
+export type DelaySpan = {
+  readonly lock: string;
+  readonly node: NodeId;
+  readonly from: Millis;
+  readonly to: Millis;
+  readonly due?: Millis;
+};
 
 export interface ConsulObserved extends Sessions {
   readonly delays: readonly DelaySpan[];
@@ -106,6 +112,10 @@ function withDelays(own: ConsulObserved, { node, world: { nodes, now } }: Moment
   const isOver = (span: DelaySpan) => span.to > now && !kept.some(same(span));
   const fresh = kept.filter((span) => !own.delays.some(same(span)));
   if (fresh.length === 0 && !own.delays.some(isOver)) return own;
-  const earlier: readonly DelaySpan[] = own.delays.map((span) => (isOver(span) ? { ...span, to: now } : span));
+  const isForgotten = (span: DelaySpan) =>
+    span.node !== node && span.from < now && !kept.some(({ lock }) => lock === span.lock);
+  const earlier: readonly DelaySpan[] = own.delays.map((span) =>
+    isOver(span) ? { ...span, to: now, ...(isForgotten(span) && { due: span.to }) } : span,
+  );
   return { ...own, delays: fresh.reduce((all, span) => remember(all, span), earlier) };
 }

@@ -100,8 +100,20 @@ function delayRows({ delays }: ConsulObserved, { delayBar }: Strings): readonly 
     label: delayBar.row(lock),
     bars: delays
       .filter((span) => span.lock === lock)
-      .map(({ node, from, to }) => {
-        return { from, to, kind: 'closed', client: null, label: delayBar.label, text: delayBar.text(lock, node) };
+      .flatMap(({ node, from, to, due }): ServiceRow['bars'] => {
+        const kept = {
+          from,
+          to,
+          kind: 'closed',
+          client: null,
+          label: delayBar.label,
+          text: delayBar.text(lock, node),
+        } as const;
+        if (due === undefined) return [kept];
+        return [
+          kept,
+          { from: to, to: due, kind: 'unknown', client: null, label: delayBar.forgotten, text: delayBar.rest(lock) },
+        ];
       }),
   }));
 }

@@ -54,6 +54,9 @@ export const englishPicture = {
   summary: {
     noLock: 'No client has requested a lock yet.',
     free: (lock: string) => `No client holds ${lock}.`,
+    released: (client: NodeId, lock: string, servers: readonly NodeId[]) =>
+      `${client} has released ${lock}, but the release has not taken effect on ${list(servers)}.`,
+    woken: (clients: readonly NodeId[]) => `The handover woke ${list(clients)}.`,
     sentence: (beliefs: readonly string[], service: readonly string[]) => `${list(beliefs)}; ${list(service)}.`,
     nobodyBelieves: (lock: string) => `No client thinks it holds ${lock}`,
     believes: ({ client, lock, mode, until }: Hold) =>
@@ -81,6 +84,8 @@ export const englishPicture = {
   /** `lock` is null if the run has only one lock. */
   rows: {
     keepAlives: 'KeepAlives',
+    server: 'server',
+    clock: 'clock',
     granted: (lock: string | null) => (lock === null ? 'holds' : `holds ${lock}`),
     believed: (lock: string | null) => (lock === null ? 'thinks it holds' : `thinks it holds ${lock}`),
     read: (lock: string | null) => (lock === null ? 'reads' : `reads ${lock}`),
@@ -95,6 +100,9 @@ export const englishPicture = {
     waiting: 'waiting',
     paused: 'paused',
     down: 'down',
+    cut: 'cut off',
+    rate: (rate: number) => `at ${rate}× speed`,
+    offset: (offset: Millis) => `${time(Math.abs(offset))} ${offset > 0 ? 'ahead' : 'behind'}`,
     refused: 'refused',
     overwrote: (clients: readonly NodeId[]) => `overwrote ${clients.join(', ')}`,
     conflict: 'both think they hold it',
@@ -111,7 +119,8 @@ export const englishPicture = {
       `${client} thinks it holds ${lock} without a grant ${during(from, to)}`,
     margin: (client: NodeId, margin: Millis) => `${client}’s timer expires ${time(margin)} before its grant does`,
     period: ({ node, kind, lock, from, to }: Period) =>
-      `${node} ${kind === 'waiting' ? `waits for ${lock}` : `is ${kind}`} ${during(from, to)}`,
+      `${node} ${kind === 'waiting' ? `waits for ${lock}` : `is ${kind === 'cut' ? 'cut off from the lock service' : kind}`} ${during(from, to)}`,
+    clock: (node: NodeId, state: string, from: Millis) => `${node}’s clock is ${state} ${during(from, null)}`,
     conflict: (clients: readonly NodeId[], lock: string, from: Millis, to: Millis | null) =>
       `${list(clients)} both think they hold ${lock} ${during(from, to)}`,
     renewed: (at: Millis) => `renewed at ${time(at)}`,

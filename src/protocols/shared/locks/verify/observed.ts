@@ -68,6 +68,8 @@ export interface LockObserved<O = unknown> {
   readonly expiredEarly: string | null;
   /** For the chart: when clients were waiting, and when nodes were paused or down. */
   readonly periods: readonly Period[];
+  /** For the chart: when clients were cut off from the lock service. */
+  readonly cuts: readonly Period[];
   readonly disturbances: readonly Disturbance[];
   /** Null in model checking, where no time passes, so that no disturbance ever expires. */
   readonly damage: DamageLog | null;

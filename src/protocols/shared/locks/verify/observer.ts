@@ -19,7 +19,7 @@ import {
 } from './disturbances.ts';
 import { EMPTY_LEDGER, withChanges, withClaims } from './ledger.ts';
 import type { LockProperty, LockObserved, ServiceChecker, Unpromised } from './observed.ts';
-import { withPeriods } from './periods.ts';
+import { withCuts, withPeriods } from './periods.ts';
 import { conditionalProperties, excuseFor } from './promises.ts';
 import type { LockMoment, LockWorld } from './records.ts';
 import { waitingIn } from './waiting.ts';
@@ -45,6 +45,7 @@ export function lockObserver(
         before: null,
         beliefs: [],
         periods: [],
+        cuts: [],
         expiredEarly: null,
         disturbances,
         damage: initialDamage(disturbances),
@@ -69,6 +70,7 @@ export function lockObserver(
       next.stalled = stalled;
       next.unwatched = unwatched;
       next.periods = withPeriods(observed.periods, moment, was);
+      if (moment.world.links !== was.links) next.cuts = withCuts(observed.cuts, observed.cluster, moment.world);
       if (next.disturbances.length > 0) next.unpromised = withUnpromised(checker, conditional, next, moment);
       return shallowEqual(observed, next) ? observed : next;
     },
@@ -114,6 +116,7 @@ function draftOf(observed: LockObserved): Draft<LockObserved> {
     before: observed.before,
     beliefs: observed.beliefs,
     periods: observed.periods,
+    cuts: observed.cuts,
     expiredEarly: observed.expiredEarly,
     disturbances: observed.disturbances,
     damage: observed.damage,

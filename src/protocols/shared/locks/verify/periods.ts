@@ -1,10 +1,20 @@
-/** When clients waited for a lock, and when nodes were paused or down. */
+/** When clients waited for a lock, and when nodes were paused, down or cut off. */
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { clientOf, remember, wantedBy, type LockMoment, type LockRecord, type LockWorld } from './records.ts';
+import { linkId } from '#model/world.ts';
+import { lockServers } from '#protocols/shared/locks/node/cluster.ts';
+import {
+  clientOf,
+  remember,
+  wantedBy,
+  type Cluster,
+  type LockMoment,
+  type LockRecord,
+  type LockWorld,
+} from './records.ts';
 
 export interface Period {
   readonly node: NodeId;
-  readonly kind: 'waiting' | 'paused' | 'down';
+  readonly kind: 'waiting' | 'paused' | 'down' | 'cut';
   /** The lock that the client is waiting for. */
   readonly lock: string | null;
   readonly from: Millis;
@@ -29,6 +39,16 @@ export function withPeriods(known: readonly Period[], moment: LockMoment, was: L
     if (lock !== null) periods = begun(periods, node, 'waiting', lock, world.now);
   }
   return periods;
+}
+
+/** A client is cut off while it can exchange messages with no lock server. */
+export function withCuts(known: readonly Period[], cluster: Cluster, { links, now }: LockWorld): readonly Period[] {
+  const isCut = (from: NodeId, to: NodeId) => links[linkId(from, to)]?.cut === true;
+  return cluster.clients.reduce((cuts, client) => {
+    if (!lockServers(cluster).every((server) => isCut(client, server) || isCut(server, client)))
+      return ended(cuts, client, false, now);
+    return cuts.some(({ node, to }) => node === client && to === null) ? cuts : begun(cuts, client, 'cut', null, now);
+  }, known);
 }
 
 function begun(

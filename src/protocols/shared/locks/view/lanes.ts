@@ -1,8 +1,10 @@
-/** The bars of the lock chart: two per client, the reads and writes at the resource, and the service's own rows. */
+/** The bars of the lock chart: two per client, the reads and writes at the resource, the service's own rows, and faults. */
 import type { LockBar, LockLane, LockMark } from '#model/lock-chart.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
+import { lockServers } from '#protocols/shared/locks/node/cluster.ts';
 import type { BeliefSpan } from '#protocols/shared/locks/verify/beliefs.ts';
 import { rivals } from '#protocols/shared/locks/verify/counts.ts';
+import { MOST_DRIFT } from '#protocols/shared/locks/verify/disturbances.ts';
 import type { AccessRecord, GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
 import type { Period } from '#protocols/shared/locks/verify/periods.ts';
 import {
@@ -25,11 +27,14 @@ const interval = (from: Millis, to: number): Interval => ({ from, to: to === Inf
 
 /** Anything that ended before `since` is omitted. */
 export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
-  const { cluster, ledger, beliefs, periods } = scene.observed;
+  const { cluster, ledger, beliefs, periods, cuts } = scene.observed;
   const named = locksOf(scene).length > 1;
   const recent = <T extends Interval>(all: readonly T[]) => all.filter((one) => endOf(one) >= since);
   const outages = (node: NodeId | null) =>
-    recent(periods).flatMap((one) => (one.node === node && one.lock === null ? [periodBar(scene, one)] : []));
+    recent([...periods, ...cuts])
+      .filter((one) => one.node === node && one.lock === null)
+      .map((one) => periodBar(scene, one))
+      .toSorted((a, b) => a.from - b.from);
   const lane = (node: NodeId | null, rows: readonly Row[]): LockLane => ({ node, rows, outages: outages(node) });
 
   const clients = cluster.clients.map((client) => {
@@ -80,9 +85,38 @@ export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
     const rows = [{ label, bars: drawn, marks }];
     return { node: node !== null && label.includes(node) ? null : node, rows, outages: isClient ? [] : outages(node) };
   });
-  // Many clients need the room of a resource that none of them has used.
-  const isSpare = clients.length > 3 && ledger.accesses.length === 0;
-  return [...clients, ...(isSpare ? [] : [lane(keeperOf(scene), resource)]), ...own];
+  const faults = faultLanes(scene, own, outages);
+  // Many clients or faults need the room of a resource that no client has used.
+  const isSpare = (clients.length > 3 || faults.length > 0) && ledger.accesses.length === 0;
+  return [...clients, ...(isSpare ? [] : [lane(keeperOf(scene), resource)]), ...own, ...faults];
+}
+
+/** One lane for each wrong clock, and for each lock server that has had an outage and is not among the `drawn` lanes. */
+function faultLanes(
+  scene: Scene,
+  drawn: readonly LockLane[],
+  outages: (node: NodeId) => readonly LockBar[],
+): readonly LockLane[] {
+  const { cluster } = scene.observed;
+  const { rows } = scene.strings;
+  const lane = (node: NodeId, label: string, bars: readonly LockBar[]): readonly LockLane[] =>
+    bars.length === 0 ? [] : [{ node, rows: [{ label, bars, marks: [] }], outages: [] }];
+  const servers = lockServers(cluster).filter((server) => !drawn.some(({ node }) => node === server));
+  return [
+    ...servers.flatMap((node) => lane(node, rows.server, outages(node))),
+    ...[...cluster.clients, ...cluster.servers].flatMap((node) => lane(node, rows.clock, clockBars(scene, node))),
+  ];
+}
+
+/** Shows a clock since its last change, if it has jumped or drifts by more than the services allow for. */
+function clockBars({ moment, observed, strings }: Scene, node: NodeId): readonly LockBar[] {
+  const { rate, at, reading } = moment.world.nodes[node]!.clock;
+  const hasJumped = observed.disturbances.some((one) => one.kind === 'clock-jump' && one.node === node);
+  const offset = hasJumped ? reading - at : 0;
+  const drifts = Math.abs(rate - 1) > MOST_DRIFT + 1e-9;
+  if (!drifts && offset === 0) return [];
+  const label = drifts ? strings.labels.rate(rate) : strings.labels.offset(offset);
+  return [{ kind: 'clock', from: at, to: null, client: null, label, text: strings.texts.clock(node, label, at) }];
 }
 
 type OfLock = { readonly lock: string | null };

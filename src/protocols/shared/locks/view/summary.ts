@@ -59,7 +59,8 @@ function ofLock(scene: Scene, lock: string): Statement {
   const grants = grantsInForce(scene).filter((grant) => grant.lock === lock);
   const waiters = waitersFor(scene, lock);
   const waiting = waiters.length === 0 ? [] : [strings.waiting(waiters)];
-  if (beliefs.length + grants.length === 0) return statement('plain', joinSentences([strings.free(lock), ...waiting]));
+  if (beliefs.length + grants.length === 0)
+    return statement('plain', joinSentences([ofFreeLock(scene, lock), ...waiting]));
 
   const servers = lockServers(observed.cluster);
   const server = servers.length === 1 ? servers[0]! : null;
@@ -89,7 +90,30 @@ function ofLock(scene: Scene, lock: string): Statement {
     mood === 'good' && next !== undefined && head!.id === only?.id
       ? strings.first(only.client, lock)
       : strings.sentence(ofClients(scene, lock, ungranted.length === 0 ? beliefs : ungranted), ofService);
-  return statement(mood, joinSentences([who, ...(down.length === 0 ? [] : [strings.down(down)]), ...waiting]));
+  return statement(
+    mood,
+    joinSentences([who, ...(down.length === 0 ? [] : [strings.down(down)]), ...waiting, ...woken(scene, lock)]),
+  );
+}
+
+/** The stage shows each server's own copy, which may not have the release yet. */
+function ofFreeLock(scene: Scene, lock: string): string {
+  const { moment, observed, service, strings } = scene;
+  const last = observed.ledger.grants.findLast((grant) => grant.lock === lock);
+  if (last?.end?.why !== 'released' || waitersFor(scene, lock).includes(last.client)) return strings.summary.free(lock);
+  const behind = lockServers(observed.cluster).filter((server) =>
+    service
+      .holders(moment.world.nodes[server]!)
+      ?.some((one) => one.lock === lock && one.client === last.client && !one.waits),
+  );
+  return behind.length === 0 ? strings.summary.free(lock) : strings.summary.released(last.client, lock, behind);
+}
+
+/** Names the clients that the last handover woke, if there were several. */
+function woken({ observed: { ledger }, strings }: Scene, lock: string): readonly string[] {
+  const ended = ledger.grants.findLast((grant) => grant.lock === lock && grant.end !== null);
+  const clients = ledger.wakeups.find((one) => one.lock === lock && one.by === ended?.id)?.clients ?? [];
+  return clients.length > 1 ? [strings.summary.woken(clients.map(({ client }) => client).toSorted())] : [];
 }
 
 /** A client that is or was paused can think it holds the lock after its timer is due, so no end time is shown then. */

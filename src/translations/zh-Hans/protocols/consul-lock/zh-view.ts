@@ -34,6 +34,8 @@ export const chineseView = {
   delayBar: {
     row: (lock) => zh`${lock} 的 lock-delay`,
     label: 'lock-delay',
+    forgotten: '被遗忘',
+    rest: (lock) => zh`${lock} 剩余的 lock-delay，新 Leader 并不知道它。`,
     text: (lock, node) => zh`${lock} 的 lock-delay，取自 Leader ${node} 内存中的记录。`,
   },
   panels: {

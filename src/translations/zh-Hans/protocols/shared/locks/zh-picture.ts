@@ -27,7 +27,7 @@ const ENDINGS: Record<Ending, string> = {
 };
 
 const ACCESSES = { read: '读取', write: '写入' };
-const STATES = { paused: '处于暂停状态', down: '处于宕机状态' };
+const STATES = { cut: '与锁服务隔离', paused: '处于暂停状态', down: '处于宕机状态' };
 
 function whyRefused(client: NodeId, token: number | null, refusal: Refusal): string {
   if (refusal.check === 'token') return `它的 token ${token} 比 ${refusal.highest} 旧`;
@@ -42,6 +42,8 @@ export const chinesePicture = {
   summary: {
     noLock: '还没有客户端请求过锁。',
     free: (lock) => zh`没有客户端持有 ${lock}。`,
+    released: (client, lock, servers) => zh`${client} 已释放 ${lock}，但这次释放还没有在 ${list(servers)} 上生效。`,
+    woken: (clients) => zh`这次交接唤醒了 ${list(clients)}。`,
     sentence: (beliefs, service) => `${beliefs.join('，')}；${service.join('，')}。`,
     nobodyBelieves: (lock) => zh`没有客户端自认为持有 ${lock}`,
     believes: ({ client, lock, mode, until }) => zh`${client} 自认为持有 ${lockIn(lock, mode)}${untilText(until)}`,
@@ -63,6 +65,8 @@ export const chinesePicture = {
     other: (lock, clients) => zh`锁 ${lock} 已授予 ${list(clients)}。`,
   },
   rows: {
+    server: '服务器',
+    clock: '时钟',
     keepAlives: 'KeepAlive',
     granted: (lock) => naming('持有', lock),
     believed: (lock) => naming('自认为持有', lock),
@@ -78,6 +82,9 @@ export const chinesePicture = {
     waiting: '等待中',
     paused: '已暂停',
     down: '宕机',
+    cut: '被隔离',
+    rate: (rate) => zh`以 ${rate} 倍速运行`,
+    offset: (offset) => zh`${offset > 0 ? '快' : '慢'}了 ${time(Math.abs(offset))}`,
     refused: '被拒绝',
     overwrote: (clients) => zh`覆盖了 ${list(clients)}`,
     conflict: '双方都自认为持有锁',
@@ -93,6 +100,7 @@ export const chinesePicture = {
     margin: (client, margin) => zh`${client} 的定时器比授权早 ${time(margin)} 到期`,
     period: ({ node, kind, lock, from, to }) =>
       zh`${during(from, to)}，${node} ${kind === 'waiting' ? zh`在等待 ${lock}` : STATES[kind]}`,
+    clock: (node, state, from) => zh`${during(from, null)}，${node} 的时钟${state}`,
     conflict: (clients, lock, from, to) => zh`${during(from, to)}，${list(clients)} 都自认为持有 ${lock}`,
     renewed: (at) => zh`在 ${time(at)} 时续期`,
     access: ({ kind, client, lock, token, at, accepted, stale, overwritten }) =>

@@ -75,7 +75,7 @@ function Lane({ lane: { node, rows, outages }, frame }: { readonly lane: LockLan
       </div>
       <div className={styles.outages}>
         {outages.map((bar, index) => (
-          <Bar key={index} bar={bar} frame={frame} labelled />
+          <Bar key={index} bar={bar} next={outages[index + 1]} frame={frame} labelled />
         ))}
       </div>
       {rows.map(({ label, bars, marks, lines }, row) => (
@@ -101,6 +101,8 @@ function roomAfter(frame: Frame, left: number, next: number | undefined): number
   return ((Math.min(100, next === undefined ? 100 : placeOf(frame, next)) - left) * frame.width) / 100;
 }
 
+const FAULTS: ReadonlySet<LockBar['kind']> = new Set(['paused', 'down', 'cut', 'clock']);
+
 interface BarProps {
   readonly bar: LockBar;
   readonly next?: LockBar | undefined;
@@ -118,10 +120,11 @@ function Bar({ bar, next, frame, labelled }: BarProps) {
     [label, short]
       .flatMap((one) => [[past, one] as const, [coming, one] as const])
       .find(([extent, one]) => labelled && fits(extent, one)) ?? [];
-  // A grant that is too short for its token has the token beside it.
+  // A grant or a fault that is too short for its label has the label beside it.
   const last = coming ?? past;
   const room = last === null ? 0 : roomAfter(frame, last.left + last.width, next?.from);
-  const isBeside = kind === 'granted' && said === undefined && room >= displayWidth(short) * letter + 6;
+  const isBeside =
+    (kind === 'granted' || FAULTS.has(kind)) && said === undefined && room >= displayWidth(short) * letter + 6;
   return [past, coming].map(
     (extent, index) =>
       extent !== null && (
@@ -130,6 +133,7 @@ function Bar({ bar, next, frame, labelled }: BarProps) {
           className={styles.bar}
           style={{ ...colourOf(client), left: `${extent.left}%`, width: `${extent.width}%` }}
           data-kind={kind}
+          data-fault={FAULTS.has(kind) || undefined}
           data-coming={extent === coming || undefined}
           data-conclusion={kind === 'stale' || kind === 'conflict' || undefined}
           data-tip={text}
