@@ -7,7 +7,7 @@ import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 
 const PLOT_HEIGHT_PX = 72;
 
-export function Charts({ panel }: { readonly panel: Data }) {
+export function Charts({ panel, height = PLOT_HEIGHT_PX }: { readonly panel: Data; readonly height?: number }) {
   const lab = useLab();
   const { goTo } = useStrings(chartStrings);
   const open = async (at: number): Promise<void> => {
@@ -17,5 +17,5 @@ export function Charts({ panel }: { readonly panel: Data }) {
     const { openSecond } = await import('#app/tool-pages/load/open-second.ts');
     await openSecond(lab, plugin, { scenario, duration: origin.duration }, at);
   };
-  return <TimeCharts data={panel} plotHeight={PLOT_HEIGHT_PX} action={{ label: goTo, open: (at) => void open(at) }} />;
+  return <TimeCharts data={panel} plotHeight={height} action={{ label: goTo, open: (at) => void open(at) }} />;
 }

@@ -16,6 +16,7 @@ import { queuesStrings } from './strings/en.ts';
 
 /** Widths in px: a block with its gap, what it gains at full spread, and the count of the blocks that do not fit. */
 const [BLOCK, GAIN, COUNT] = [13, 7, 44];
+const PLOT_PX = { compact: 48, gain: 44 };
 
 const colourOf = (row: number) => ({ '--server': paletteColour(serverTone(row)) }) as CSSProperties;
 
@@ -25,6 +26,7 @@ export function Queues({ panel, explained }: { readonly panel: QueuesPanel; read
   const tip = useTip();
   const column = useRef<HTMLSpanElement>(null);
   const width = useSize(column)?.width ?? 0;
+  const plotHeight = PLOT_PX.compact + PLOT_PX.gain * useSpread();
   const most = Math.max(1, ...rows.map(({ received }) => received));
   return (
     <div className={styles.panel} {...tip.handlers}>
@@ -64,7 +66,7 @@ export function Queues({ panel, explained }: { readonly panel: QueuesPanel; read
         </ul>
       )}
       {!explained && <Key>{strings.key}</Key>}
-      {charts && <Charts panel={charts} />}
+      {charts && <Charts panel={charts} height={plotHeight} />}
       <LaterTip tip={tip} />
     </div>
   );
