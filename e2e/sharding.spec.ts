@@ -37,7 +37,7 @@ test('a group joins, a moving key is written, and a transfer outlasts its coordi
       .getByRole('row', { name: /^shard 3/ })
       .getByRole('cell')
       .last(),
-  ).toHaveAccessibleName('served: a = 6');
+  ).toHaveAccessibleName('served, moved from g2: a = 6');
 
   await onCard(lab, 'n4', 'Transfer from a to b');
   await advance('b = 2 → 3, locked');
@@ -53,5 +53,5 @@ test('a group joins, a moving key is written, and a transfer outlasts its coordi
   await onCard(lab, 'n4', 'Restart');
   await advance();
   await expect(cell('committed')).toHaveCount(2);
-  await expect(cell(/^served: (a = 5|b = 3)$/)).toHaveCount(2);
+  await expect(cell(/^served(, moved from g2: a = 5|: b = 3)$/)).toHaveCount(2);
 });

@@ -213,6 +213,13 @@ describe('commands', () => {
   });
 });
 
+test('the picture says where each copy came from', () => {
+  const copies = ['written here', 'written at n1', 'caught up with n1'].map((origin) => ({
+    details: ['timestamp 150', origin],
+  }));
+  expect(play('anti-entropy', { until: 520 }).picture).toMatchObject({ rows: [{ copies }] });
+});
+
 test('the picture shows timestamps, clock skew, missing updates and lost updates', () => {
   expect(play('clock-skew', { until: 235 }).picture).toMatchObject({
     servers: [{ remark: 'clock 5000 ms ahead' }, { remark: null }, { remark: null }],
@@ -220,7 +227,7 @@ test('the picture shows timestamps, clock skew, missing updates and lost updates
       {
         key: 'x',
         copies: [
-          { values: [{ text: 'old' }], details: ['timestamp 5110'], lag: '1 update missing' },
+          { values: [{ text: 'old' }], details: ['timestamp 5110', 'written here'], lag: '1 update missing' },
           { lag: null },
           { lag: '1 update missing' },
         ],

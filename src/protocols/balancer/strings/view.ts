@@ -29,6 +29,12 @@ export const balancerViewStrings = defineStrings('balancer-view', {
   opinionBy: (balancer: NodeId, opinion: string) => `${opinion} at ${balancer}`,
   backend: (opinion: string, weight: number, open: number) => `${opinion}, weight ${weight}, ${open} open`,
   statuses: { paused: 'paused', down: 'crashed' },
+  /** The times are in seconds. */
+  past: {
+    down: (from: string, to: string) => `crashed at ${from} s, back at ${to} s`,
+    paused: (from: string, to: string) => `was paused from ${from} to ${to} s`,
+    'marked-down': (from: string, to: string) => `marked down ${from}–${to} s`,
+  },
   weight: (weight: number) => `weight ${weight}`,
   backup: 'backup',
   fails: (percent: number) => (percent === 100 ? 'failing' : `fails ${percent} %`),

@@ -26,6 +26,14 @@ export type Slot = { readonly [count in 'at' | 'begun' | 'sent' | 'ok' | 'failed
 /** Since the start of the run: each server's picks, and the requests for which no server was available. */
 export type Routed = { readonly picks: readonly number[]; readonly unrouted: number };
 
+/** A time during which a server was not running, or a balancer had marked it down. */
+export interface Outage {
+  readonly server: NodeId;
+  readonly kind: 'down' | 'paused' | 'marked-down';
+  readonly from: Millis;
+  readonly to: Millis | null;
+}
+
 export interface Observed {
   readonly layers: Layers;
   readonly load: LoadObserved;
@@ -41,6 +49,8 @@ export interface Observed {
   readonly hasFailures: boolean;
   /** The requests that each server received before its latest crash, which it no longer remembers. */
   readonly forgotten: { readonly [server: NodeId]: number };
+  /** Each server's latest outage of each kind. Marks are recorded only if there is a single balancer. */
+  readonly outages: readonly Outage[];
   /** The latest faults and operator's commands. `until` is when its node, or else the network, was normal again. */
   readonly faults: readonly (Exemption & { readonly until: Millis | null })[];
   /** Since when all nodes and links have been in their normal state, or null if they are not. */
@@ -70,6 +80,19 @@ function isCalm(world: World<State, Message, Durable>): boolean {
   return isNetworkCalm(world) && Object.values(world.nodes).every(isNormal);
 }
 
+function observeOutage(
+  observed: Draft<Observed>,
+  server: NodeId,
+  kind: Outage['kind'],
+  isOut: boolean,
+  now: Millis,
+): void {
+  const last = observed.outages.find((one) => one.server === server && one.kind === kind);
+  if (isOut === (last?.to === null)) return;
+  const next = isOut ? { server, kind, from: now, to: null } : { ...last!, to: now };
+  observed.outages = [...observed.outages.filter((one) => one !== last), next];
+}
+
 /** Ordinary steps and users' commands cannot disturb the system, unless the step is interrupted by a crash. */
 function observeFaults(observed: Draft<Observed>, { choice, node, refused, world }: Event, was: World): void {
   if (choice === null || choice.type === 'skip' || choice.type === 'backup' || refused !== null) return;
@@ -81,6 +104,14 @@ function observeFaults(observed: Draft<Observed>, { choice, node, refused, world
     const count = (observed.forgotten[target] ?? 0) + receivedSinceStart(was, target);
     observed.forgotten = withField(observed.forgotten, target, count);
   }
+  for (const server of observed.layers.servers) {
+    const { status, boots } = world.nodes[server]!;
+    for (const kind of ['down', 'paused'] as const)
+      observeOutage(observed, server, kind, status === kind && boots > 0, world.now);
+  }
+  // A balancer forgets its marks when it crashes.
+  if (target !== null && observed.layers.balancers.includes(target) && world.nodes[target]!.state === null)
+    observed.outages = observed.outages.filter(({ kind, to }) => kind !== 'marked-down' || to !== null);
   const fresh = category === 'repair' ? [] : [{ kind: 'fault', node: target, at: world.now, until: null }];
   observed.faults = [...observed.faults, ...fresh].slice(-FAULTS_KEPT).flatMap((fault) => {
     const isOver =
@@ -118,6 +149,14 @@ function observePicks(observed: Draft<Observed>, moment: Event): void {
     const { routed } = observed;
     if (effect.note === 'rejects-request' && effect.with['reason'] === 'no-server')
       observed.routed = { picks: routed.picks, unrouted: routed.unrouted + 1 };
+    if ((effect.note === 'marks-down' || effect.note === 'marks-up') && observed.layers.balancers.length === 1)
+      observeOutage(
+        observed,
+        effect.with['server'] as NodeId,
+        'marked-down',
+        effect.note === 'marks-down',
+        moment.world.now,
+      );
     if (effect.note !== 'picks-server') continue;
     const server = nodes.indexOf(effect.with['server'] as string);
     const picks = observed.picks.slice(1 - PICKS_KEPT);
@@ -155,12 +194,13 @@ export const balancerObserver: Observer<State, Message, Durable, Observed> = {
     routed: NOTHING_ROUTED,
     hasFailures: false,
     forgotten: {},
+    outages: [],
     faults: scenario.network.loss > 0 ? [{ kind: 'fault', node: null, at: null, until: null }] : [],
     calmSince: null,
   }),
   observe(before, moment, was) {
     if (isServerStep(moment)) return before;
-    const { layers, features, picks, slots, slot, routed, hasFailures, forgotten, faults, calmSince } = before;
+    const { layers, features, picks, slots, slot, routed, hasFailures, forgotten, outages, faults, calmSince } = before;
     const load = observeLoad(before.load, moment);
     const ledgers = observeBalancers(before.ledgers, moment, was, proxyConfigOf);
     const observed = {
@@ -174,6 +214,7 @@ export const balancerObserver: Observer<State, Message, Durable, Observed> = {
       routed,
       hasFailures,
       forgotten,
+      outages,
       faults,
       calmSince,
     };

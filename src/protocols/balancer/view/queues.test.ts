@@ -14,3 +14,31 @@ test('the requests that a server has received still count after it crashes', () 
   expect(counts).toEqual(counts.toSorted((a, b) => a - b));
   expect(counts.at(-1)).toBe(2);
 });
+
+test('a server that is back says when it was out, and when the balancer noticed', () => {
+  const tagsAt = (id: string, until: number) => {
+    const { moments, checkStates } = playedBranch(balancer, id, { until });
+    const [panel] = balancer.views.en.panels(moments.at(-1)!, checkStates.at(-1)!.observed);
+    return (panel as QueuesPanel).rows.map(({ tags }) => tags.map(({ text }) => text).join('; '));
+  };
+  expect([tagsAt('health-checks', 2_800), tagsAt('health-checks', 4_000), tagsAt('retry-storm', 4_500)])
+    .toMatchInlineSnapshot(`
+    [
+      [
+        "",
+        "crashed; marked down",
+        "",
+      ],
+      [
+        "",
+        "crashed at 1.0 s, back at 3.0 s; marked down 2.3–3.8 s",
+        "",
+      ],
+      [
+        "was paused from 1.0 to 3.0 s",
+        "was paused from 1.0 to 3.0 s",
+        "was paused from 1.0 to 3.0 s",
+      ],
+    ]
+  `);
+});

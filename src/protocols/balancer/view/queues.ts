@@ -28,6 +28,7 @@ type Cluster = World<State, Message, Durable>;
 const CHART_MS = { step: 1_000, shortest: 10_000, longest: 28_000 } as const;
 const NOTICEABLE_DELAY_MS = 100;
 
+const seconds = (time: Millis): string => (time / 1_000).toFixed(1);
 const clockAt = ({ reading, at, rate }: Clock, now: Millis): Millis => Math.floor(reading + (now - at) * rate);
 
 export function queuesPanel(world: Cluster, observed: Observed, words: Words): QueuesPanel {
@@ -54,7 +55,7 @@ export function queuesPanel(world: Cluster, observed: Observed, words: Words): Q
 
 function rowOf(
   world: Cluster,
-  { layers, forgotten }: Observed,
+  { layers, forgotten, outages }: Observed,
   index: number,
   balancers: readonly BalancerState[],
   words: Words,
@@ -79,6 +80,9 @@ function rowOf(
     backends.some(({ weight }) => weight !== 1) && own.weight(backends[index]!.weight),
     server?.backup && own.backup,
     balancers.length === 1 && config!.loadReportIntervalMs > 0 && own.reported(backends[index]!.reported),
+    ...outages.map(
+      ({ server: id, kind, from, to }) => id === node && to !== null && own.past[kind](seconds(from), seconds(to)),
+    ),
   ].filter((text) => typeof text === 'string');
   const tags = [
     ...faults.map((text) => ({ text, mood: 'bad' as const })),

@@ -26,6 +26,8 @@ export interface Observed extends Pick<Env, 'config' | 'servers'> {
   readonly lost: readonly Loss[];
   readonly fates: WriteFates;
   readonly differing: readonly string[];
+  /** The copies that were behind until anti-entropy replaced them, and have not changed since. */
+  readonly repairs: readonly { readonly server: NodeId; readonly key: string; readonly from: NodeId }[];
   readonly lastUpdateAt: Millis;
   readonly faultFreeSince: FaultFreeSince;
   /** What the current event did to its server's store, or null if it did not change it. */
@@ -66,16 +68,28 @@ export const observer: Observer<State, Message, Durable, Observed> = {
     lost: [],
     fates: NO_FATES,
     differing: [],
+    repairs: [],
     lastUpdateAt: 0,
     faultFreeSince: network.loss === 0 ? 0 : null,
     change: null,
   }),
   observe(before, moment, was) {
-    const observed = observeStores(before, moment, was);
+    const observed = observeRepairs(observeStores(before, moment, was), moment);
     const fates = observeFates(observed, moment, was);
     return fates === observed.fates ? observed : { ...observed, fates };
   },
 };
+
+function observeRepairs(observed: Observed, { node, packet, effects }: ClusterMoment): Observed {
+  const { change, repairs } = observed;
+  if (change === null) return observed;
+  const others = repairs.filter(({ server, key }) => server !== node || !change.keys.includes(key));
+  if (packet?.message.type !== 'SyncResponse') return { ...observed, repairs: others };
+  const isReplaced = (key: string): boolean =>
+    effects.some((one) => one.type === 'note' && one.note === 'updates-copy' && one.with['key'] === key);
+  const fresh = change.keys.filter(isReplaced).map((key) => ({ server: node!, key, from: packet.from }));
+  return { ...observed, repairs: [...others, ...fresh] };
+}
 
 /** Leaves out the lost writes, because model checking cannot look at the messages in flight. */
 export function observeStores(observed: Observed, moment: ClusterMoment, was: ClusterWorld): Observed {

@@ -4,6 +4,7 @@ import { joinClauses, withRemark } from '#base/prose.ts';
 import type { CopyValue, ShownCopy } from '#model/copies-panel.ts';
 import { colourOfValue } from '#model/stage-view.ts';
 import type { Panel, Statement } from '#model/panels.ts';
+import type { NodeId } from '#model/protocol.ts';
 import type { Item } from '#protocols/shared/conflicts/node/items.ts';
 import { statement } from '#protocols/shared/kit/view/panels.ts';
 import { TYPE_OF } from '#protocols/multi-primary/node/commands.ts';
@@ -11,7 +12,7 @@ import { valueOf, valueText, winnerOf, type Copy } from '#protocols/multi-primar
 import { vectorText } from '#protocols/multi-primary/node/vector.ts';
 import type { ViewStrings } from '#protocols/multi-primary/strings/en-view.ts';
 import { storeOf, type ClusterWorld, type Observed } from '#protocols/multi-primary/verify/observer.ts';
-import { hasSeen, listUpdates, totalOf } from '#protocols/multi-primary/verify/updates.ts';
+import { hasSeen, listUpdates, totalOf, type Update } from '#protocols/multi-primary/verify/updates.ts';
 
 type Strings = ViewStrings['copies'];
 
@@ -19,7 +20,7 @@ const MAX_KEYS = 12;
 const MAX_LOST = 4;
 
 export function copiesPanel(world: ClusterWorld, observed: Observed, strings: Strings): Panel {
-  const { servers, updates, lost, differing } = observed;
+  const { servers, updates, lost, differing, repairs } = observed;
   const keys = Object.keys(updates);
   const rows = keys.slice(-MAX_KEYS).map((key) => {
     const all = listUpdates(updates[key]);
@@ -27,9 +28,13 @@ export function copiesPanel(world: ClusterWorld, observed: Observed, strings: St
     return {
       key,
       kind: strings.types[copies.find((copy) => copy !== undefined)?.type ?? TYPE_OF[all[0]!.write.op]],
-      copies: copies.map((copy): ShownCopy => {
+      copies: copies.map((copy, column): ShownCopy => {
         const missing = all.filter((update) => !hasSeen(copy?.vector ?? {}, update)).length;
-        return { ...describeCopy(copy, strings), lag: missing === 0 ? null : strings.missing(missing) };
+        const { values, details } = describeCopy(copy, strings);
+        const server = servers[column]!;
+        const repair = repairs.find((one) => one.server === server && one.key === key);
+        const origin = repair ? [strings.caughtUp(repair.from)] : originOf(copy, server, all, strings);
+        return { values, details: [...details, ...origin], lag: missing === 0 ? null : strings.missing(missing) };
       }),
     };
   });
@@ -61,6 +66,18 @@ export function copiesPanel(world: ClusterWorld, observed: Observed, strings: St
     ],
     empty: strings.empty,
   };
+}
+
+/** Says which server accepted the write that a last-writer-wins register holds. */
+function originOf(
+  copy: Copy | undefined,
+  server: NodeId,
+  updates: readonly Update[],
+  strings: Strings,
+): readonly string[] {
+  const id = winnerOf(copy)?.id;
+  const origin = updates.find((one) => `${one.op}@${one.server}` === id)?.server;
+  return origin === undefined ? [] : [origin === server ? strings.writtenHere : strings.writtenAt(origin)];
 }
 
 const shown = (text: string): CopyValue => ({ text, colour: colourOfValue(text) });

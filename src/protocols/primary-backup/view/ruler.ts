@@ -18,6 +18,8 @@ type Row = LogRulerPanel['rows'][number];
 
 /** The most rows of lost writes, and the most lines about them. The State tab lists them all. */
 const MAX_LOST = 2;
+/** A stale read is mentioned until this many later reads have returned. */
+const RECENT_READS = 5;
 
 const keyOf = ({ index, branch }: Position): string => `${index} ${branch}`;
 
@@ -77,7 +79,7 @@ export function rulerPanel(world: ClusterWorld, observed: Observed, strings: Vie
     ...panel,
     summary: summaryOf(forecast, observed, strings),
     rows: [...servers, ...lostRows],
-    lines: lossLines(writes.lost, strings),
+    lines: writes.lost.length > 0 ? lossLines(writes.lost, strings) : staleReadLines(observed, strings),
   };
 }
 
@@ -138,6 +140,19 @@ function summaryOf(forecast: FailoverForecast, { writes }: Observed, { forecast:
   const hasLost = writes.lost.length > 0;
   const mood = isAtRisk ? 'warn' : hasLost ? 'plain' : 'good';
   return statement(mood, strings.failover(forecast.primary, losses, hasLost));
+}
+
+/** The latest read that a replica answered without a write that had already been acknowledged. */
+function staleReadLines({ reads, writes }: Observed, strings: ViewStrings): readonly Statement[] {
+  const all = items(writes.all);
+  for (const { command, weakness, node, index, at } of items(reads.all).slice(-RECENT_READS).toReversed()) {
+    if (weakness !== 'replica-read' || !isKeyValue(command)) continue;
+    const newer = all.findLast(
+      (one) => one.at < at && one.index > index && isKeyValue(one.command) && one.command.key === command.key,
+    );
+    if (newer !== undefined) return [statement('warn', strings.staleRead(node, command.key, at, index, newer.index))];
+  }
+  return [];
 }
 
 /** One line for each group of writes that were lost in the same way, for the latest groups. */

@@ -86,3 +86,15 @@ test.each([
   const { rows } = pictureAt('replication-lag', 300, { config, plan: parsePlan(plan) });
   expect(rows.slice(1).map(({ status }) => status.split('\n')[1])).toEqual(states);
 });
+
+test('a stale read is still shown after the replica has caught up', () => {
+  const linesAt = (until: number, changes = {}) =>
+    pictureAt('stale-replica', until, changes).lines.map(({ text }) => text);
+  expect(linesAt(340)).toEqual([]);
+  expect(linesAt(900)).toMatchInlineSnapshot(`
+    [
+      "Stale read: at 360 ms, n2 returned the old value of x from position 1. The primary had already acknowledged position 2.",
+    ]
+  `);
+  expect(linesAt(900, { config: { readFrom: 'replica', readYourWrites: true } })).toEqual([]);
+});

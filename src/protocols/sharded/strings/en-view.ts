@@ -89,6 +89,7 @@ export const englishView = {
     lost: (keys: readonly string[]) => `lost ${shortList(keys)}`,
     pulling: (from: string) => `moving from ${from}`,
     leaving: (to: string) => `moving to ${to}`,
+    movedFrom: (from: string) => `moved from ${from}`,
     locked: (key: string) => `${key}, locked`,
     transaction: 'transaction',
     from: (client: string) => `from ${client}`,

@@ -76,8 +76,8 @@ test('the grid is the main picture, and follows a move step by step', () => {
       "served: b = 10 > assigned",
       "moving to g2, not served: b = 10 > assigned",
       "moving to g2, not served: b = 10 > moving from g1, waiting",
-      "moving to g2, old copy: b = 10 | served: b = 10",
-      "| served: b = 10",
+      "moving to g2, old copy: b = 10 | served, moved from g1: b = 10",
+      "| served, moved from g1: b = 10",
     ]
   `);
 });

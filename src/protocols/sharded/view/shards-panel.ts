@@ -3,7 +3,7 @@ import { getOwn } from '#base/own.ts';
 import { joinClauses, joinPhrases, withLabel } from '#base/prose.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
 import type { Remark, ShardCell, ShardKey, ShardRow, ShardsPanel, TransactionPart } from '#model/shards-panel.ts';
-import { colourOf, liveShards, membersOf, shardOf } from '#protocols/sharded/node/layout.ts';
+import { colourOf, CONTROLLER, liveShards, membersOf, shardOf } from '#protocols/sharded/node/layout.ts';
 import type { Config, GroupId, GroupMachine, Shard, ShardId } from '#protocols/sharded/node/state.ts';
 import type { ViewStrings } from '#protocols/sharded/strings/en-view.ts';
 import { groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
@@ -111,13 +111,23 @@ function cellOf(grid: Grid, column: Column, shard: ShardId, alarm: Remark | null
   const keys = keysOf(column.machine, shard);
   const state = here.state !== 'serving' ? 'moving' : column.outage === null ? 'served' : 'unavailable';
   const remark = alarm ?? remarkOn(grid, column, shard, keys.length > 0);
+  const arrival = remark === null ? arrivalOf(grid, column.machine, shard) : null;
   const status = [
     ...(here.other === null || here.state === 'serving' ? [] : [strings[here.state](here.other)]),
     remark?.text ?? strings[state === 'served' ? state : 'unavailable'],
+    ...(arrival === null ? [] : [arrival.text]),
   ];
   const contents = keys.map((key) => (key.state === 'locked' ? strings.locked(key.text) : key.text));
   const text = keys.length === 0 ? joinPhrases(status) : withLabel(joinPhrases(status), joinClauses(contents));
-  return { state, keys, remark, text };
+  return { state, keys, remark: remark ?? arrival, text };
+}
+
+/** Names the previous owner of a shard that the newest configuration has moved. */
+function arrivalOf({ stored, config, strings }: Grid, { group, shards }: GroupMachine, shard: ShardId): Remark | null {
+  const controller = stored.groups[CONTROLLER]?.machine;
+  if (controller?.kind !== 'controller' || shards[shard]!.since !== config.num) return null;
+  const from = controller.configs.find(({ num }) => num === config.num - 1)?.owners[shard];
+  return from == null || from === group ? null : { text: strings.movedFrom(from), mood: 'muted' };
 }
 
 function remarkOn(grid: Grid, { machine, outage }: Column, shard: ShardId, hasKeys: boolean): Remark | null {

@@ -20,6 +20,11 @@ export const table = translate<typeof balancerViewStrings>('balancer-view', {
   opinionBy: (balancer, opinion) => zh`在 ${balancer} 上${opinion}`,
   backend: (opinion, weight, open) => zh`${opinion}，权重 ${weight}，${open} 个未完成`,
   statuses: { paused: '已暂停', down: '已崩溃' },
+  past: {
+    down: (from, to) => zh`${from} s 时崩溃，${to} s 时恢复`,
+    paused: (from, to) => zh`${from} 至 ${to} s 曾暂停`,
+    'marked-down': (from, to) => zh`${from} 至 ${to} s 曾被标记下线`,
+  },
   weight: (weight) => zh`权重 ${weight}`,
   backup: '备用',
   fails: (percent) => (percent === 100 ? '全部失败' : zh`${percent}% 失败`),

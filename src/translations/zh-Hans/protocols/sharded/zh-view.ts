@@ -99,6 +99,7 @@ export const chineseView = {
     waiting: '等待数据',
     notServed: '已停止服务',
     oldCopy: '旧副本',
+    movedFrom: (from) => zh`已从 ${from} 迁入`,
     servedTwice: '重复服务',
     gone: '数据已丢失',
     lost: (keys) => zh`${list(keys)} 已丢失`,

@@ -38,7 +38,9 @@ function withoutUnused(panel: ShardsPanel): ShardsPanel {
   );
   if (used.length === 0) return panel;
   const pick = <T>(items: readonly T[]): T[] => used.map((column) => items[column]!);
-  const inUse = rows.filter((row) => isActive(row) || row.cells.some((cell) => cell?.remark || cell?.keys.length));
+  const inUse = rows.filter(
+    (row) => isActive(row) || row.cells.some((cell) => cell?.remark?.mood === 'warn' || cell?.keys.length),
+  );
   return {
     ...panel,
     groups: pick(groups),
