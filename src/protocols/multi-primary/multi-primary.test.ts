@@ -218,6 +218,10 @@ test('the picture says where each copy came from', () => {
     details: ['timestamp 150', origin],
   }));
   expect(play('anti-entropy', { until: 520 }).picture).toMatchObject({ rows: [{ copies }] });
+  // n2 has also received n1’s losing write, but its value is still its own.
+  expect(play('concurrent-writes').picture).toMatchObject({
+    rows: [{ copies: [{}, { details: ['timestamp 270', 'written here'] }, {}] }],
+  });
 });
 
 test('the picture shows timestamps, clock skew, missing updates and lost updates', () => {

@@ -33,7 +33,7 @@ export function copiesPanel(world: ClusterWorld, observed: Observed, strings: St
         const { values, details } = describeCopy(copy, strings);
         const server = servers[column]!;
         const repair = repairs.find((one) => one.server === server && one.key === key);
-        const origin = repair ? [strings.caughtUp(repair.from)] : originOf(copy, server, all, strings);
+        const origin = originOf(copy, server, all, repair?.from, strings);
         return { values, details: [...details, ...origin], lag: missing === 0 ? null : strings.missing(missing) };
       }),
     };
@@ -68,16 +68,19 @@ export function copiesPanel(world: ClusterWorld, observed: Observed, strings: St
   };
 }
 
-/** Says which server accepted the write that a last-writer-wins register holds. */
+/** Says which server accepted the write that a last-writer-wins register holds, or which one repaired the copy. */
 function originOf(
   copy: Copy | undefined,
   server: NodeId,
   updates: readonly Update[],
+  repairedBy: NodeId | undefined,
   strings: Strings,
 ): readonly string[] {
   const id = winnerOf(copy)?.id;
   const origin = updates.find((one) => `${one.op}@${one.server}` === id)?.server;
-  return origin === undefined ? [] : [origin === server ? strings.writtenHere : strings.writtenAt(origin)];
+  if (origin === server) return [strings.writtenHere];
+  if (repairedBy !== undefined) return [strings.caughtUp(repairedBy)];
+  return origin === undefined ? [] : [strings.writtenAt(origin)];
 }
 
 const shown = (text: string): CopyValue => ({ text, colour: colourOfValue(text) });
