@@ -54,7 +54,7 @@ The transfer’s keys are unlocked as soon as it is prepared, so other clients c
   'forgotten-commit': `Broken: a commit is forgotten
 g2 commits the transfer and immediately deletes its record, but the message to g1 is lost. When g1 asks, it is told to abort, so a loses 4 and b never receives it.`,
   'hasty-abort': `Broken: a new leader presumes abort
-The new leader of g2 has not yet applied its group’s log. When g1 asks about the transfer, it is told to abort, although the transfer is open in that log. g2 later commits it.`,
+The new leader of g2 has not yet applied its group’s log. When g1 asks about the transfer, that leader replies “abort”, although the transfer is open in that log. g2 later commits it.`,
   'late-request': `Broken: a late request is mistaken for a new one
 The first PREPARE from g2 to g1 is delayed. It arrives after g1 has committed the transfer, so g1 prepares and commits it again, and b receives 8.`,
   'late-decision': `Broken: a late decision replaces a later response
