@@ -40,8 +40,8 @@ test('an older run that fails in a full network is offered the current code', as
 
 test('an older run that never fills the network keeps its format and gets no warning', async () => {
   const plan = ['1s pause n1,n2,n3', '2s request c1>n1 put x 1'];
-  // With a raised election timeout, the client's default timeout would get a warning of its own.
-  const { operations, link, err } = await runFile(9, plan, '--until 20s', { electionTimeout: 150 });
+  // Beside the raised election timeout, a client's timeout at its default would get a warning of its own.
+  const { operations, link, err } = await runFile(9, plan, '--until 20s', { giveUpAfter: 6_000 });
   expect([operations[0].outcome, link.slice(0, 5), err]).toEqual(['fail', '#s=9.', '']);
 });
 
