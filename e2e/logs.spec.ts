@@ -84,7 +84,9 @@ test('a Multi-Paxos row whose slots are out of view says where it ends', async (
 test('the words of the legend keep their places during Play', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await lab.openRun({ ...DIVERGED, plan: '500ms request c1 traffic 40ms', length: 150 });
-  await expect(lab.picture.locator('[data-part=log-key]')).toContainText('committed');
+  // Play redraws the picture too rarely to be sure of catching a commit, so it starts at one.
+  const passingMark = lab.picture.locator('[data-part=log-key]').getByText('committed in this round');
+  await lab.stepUntil(passingMark);
   const places = await lab.picture.evaluate(async (picture) => {
     const seen: { [text: string]: string[] } = {};
     const end = window.lab.store.getState().cursor + 150;
@@ -100,5 +102,6 @@ test('the words of the legend keep their places during Play', async ({ lab, page
     return seen;
   });
   expect(Object.keys(places).join()).toContain('committed in this round');
+  await expect(passingMark).toBeVisible();
   expect(Object.entries(places).filter(([, seen]) => seen.length > 1)).toEqual([]);
 });
