@@ -35,7 +35,8 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 function command(...args: readonly string[]) {
-  const child = spawn(process.execPath, [lab, ...args], { cwd: folder });
+  // Without a current build, the command comes from the sources, and then resolves paths from INIT_CWD.
+  const child = spawn(process.execPath, [lab, ...args], { cwd: folder, env: { ...process.env, INIT_CWD: folder } });
   const output = { text: '' };
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (piece) => (output.text += piece));
   const ended = once(child, 'close').then(([code]) => ({ code, text: output.text }));
