@@ -105,6 +105,13 @@ test.each([
   expect(mistakesIn(conclusion, leg, leg.stops[0]! - 1)).toEqual([]);
 });
 
+test('requests that waited for a repair show that the store has recovered', async () => {
+  const paused = act(await open(store), 199, [{ type: 'pause', node: 'lb1' }]);
+  expect(finaleOf(play(paused, 'resume lb1')).conclusion.text).toMatch(
+    /^Yes\. After lb1 resumed, \d requests succeeded/,
+  );
+});
+
 test('recovery says that the archive is back', async () => {
   const { conclusion } = finaleOf(play(await open(recovery), 'crash n3', 'restart n3'));
   expect(conclusion.facts[0]!.text).toBe('The archive is available again.');

@@ -50,6 +50,12 @@ function requestsTo(run: Run, server: string): readonly number[] {
 
 const FAILURES = ['refused', 'failed', 'unknown'];
 
+/** A request that a fault has lost times out even after the repair, so its failure does not test that repair. */
+function testsEndedIn(run: Run): number {
+  const isRepair = CATEGORY[run.moments[0]!.choice!.type] === 'repair';
+  return endedAs(run, 'ok', ...FAILURES.filter((outcome) => !isRepair || outcome !== 'unknown'));
+}
+
 function observedAt({ leg, moments }: Run): unknown {
   return leg.branch.checkStates[moments.at(-1)!.world.seq]!.observed;
 }
@@ -66,7 +72,7 @@ const CHECKS: readonly Check[] = [
   [/After .* (?<count>\d+) got an error/g, (run) => [endedAs(run, 'failed')]],
   [/After .* (?<count>\d+) got no response/g, (run) => [endedAs(run, 'unknown')]],
   [/All (?<count>\d+) finished requests succeeded/g, (run) => [endedAs(run, 'ok'), endedAs(run, 'ok', ...FAILURES)]],
-  [/(?<count>No) request has tested/g, (run) => [begunIn(run).length, endedAs(run, 'ok', ...FAILURES)]],
+  [/(?<count>No) request has tested/g, (run) => [begunIn(run).length, testsEndedIn(run)]],
   [/(?<count>\d+|no|none)(?: requests? \w+ routed)? to (?<node>[rs]\d)\b/g, (run, { node }) => requestsTo(run, node!)],
   [
     /had to send (?:only|all) (?<count>\d+)/g,

@@ -48,8 +48,9 @@ export function summariseAction(course: Course, end: EndOfRun, totals: Statement
   const answerRecovery = (): Answer => {
     if (ongoing.length > 0) return { reply: 'no', text: ongoing[0]! };
     const { begun, total, counts, ended } = requests;
-    if (begun === 0) return { text: strings.untested(nameLoadAction(end, language)) };
-    const isServing = (total > 0 && counts.ok === total) || streakOf(requests)?.isServing === true;
+    // Without new requests, those that waited for the repair test it, but only if they succeed.
+    if (begun === 0 && counts.ok === 0) return { text: strings.untested(nameLoadAction(end, language)) };
+    const isServing = begun === 0 || (total > 0 && counts.ok === total) || streakOf(requests)?.isServing === true;
     const text = strings.servedSince(nameLoadAction(end, language), counts, total);
     if (delays.length > 0) return { reply: 'notYet', text: delays[0]! };
     return { reply: isServing ? 'yes' : ended.length === 0 ? 'notYet' : 'no', text };
