@@ -35,13 +35,21 @@ export function neighboursOf({ nodes, links }: World, node: NodeId): readonly No
   );
 }
 
-/** The links between `members` and the best-connected other node with its neighbours. */
-function linksToLargestSide(world: World, members: readonly NodeId[]): readonly LinkId[] {
+/**
+ * The links between `members` and the best-connected other node with its neighbours. Of equally large sides, it prefers
+ * that of a node that is not `returning` itself, and then one from which the members are cut off.
+ */
+function linksToLargestSide(world: World, members: readonly NodeId[], returning: readonly NodeId[]): readonly LinkId[] {
   const others = Object.keys(world.nodes).filter((id) => !members.includes(id));
-  const [largest = []] = others.map((id) => [id, ...neighboursOf(world, id)]).toSorted((a, b) => b.length - a.length);
-  return others
-    .filter((id) => largest.includes(id))
-    .flatMap((id) => members.flatMap((node) => [linkId(node, id), linkId(id, node)]));
+  const sides = others.map((centre) => {
+    const side = [centre, ...neighboursOf(world, centre)];
+    const links = others
+      .filter((id) => side.includes(id))
+      .flatMap((id) => members.flatMap((node) => [linkId(node, id), linkId(id, node)]));
+    const isCutOff = links.some((link) => world.links[link]?.cut);
+    return { links, size: side.length, preference: (returning.includes(centre) ? 0 : 2) + Number(isCutOff) };
+  });
+  return sides.toSorted((a, b) => b.size - a.size || b.preference - a.preference)[0]?.links ?? [];
 }
 
 /**
@@ -50,8 +58,10 @@ function linksToLargestSide(world: World, members: readonly NodeId[]): readonly 
  */
 export function reconnectGroups(world: World, groups: readonly (readonly NodeId[])[]): ChoiceOf<'mend'> {
   let all: readonly LinkId[] = [];
-  for (const group of groups)
-    all = [...all, ...linksToLargestSide({ ...world, links: withLinks(world.links, all, { cut: false }) }, group)];
+  for (const group of groups) {
+    const mended = { ...world, links: withLinks(world.links, all, { cut: false }) };
+    all = [...all, ...linksToLargestSide(mended, group, groups.flat())];
+  }
   const cut = all.filter((link) => world.links[link]?.cut);
   return { type: 'mend', links: cut.length > 0 ? cut : all };
 }
