@@ -50,7 +50,17 @@ function click(scenario: Scenario, start: World, line: string): World {
   const choose = (world: World, choice: ReturnType<typeof isolateNode>): World =>
     choice === null ? world : apply(raft.protocol, scenario, world, choice, 0).world;
   if (button === undefined) return choose(start, parse(line));
-  return list.split(',').reduce((world, node) => choose(world, button(world, node)), start);
+  return list.split(',').reduce((world, node) => {
+    // A list decides a tie in a way that single clicks cannot. That has its own test.
+    fc.pre(verb === 'isolate' || list === node || largestSides(world, node).size === 1);
+    return choose(world, button(world, node));
+  }, start);
+}
+
+function largestSides(world: World, node: string): ReadonlySet<string> {
+  const others = Object.keys(world.nodes).filter((id) => id !== node);
+  const sides = others.map((id) => [id, ...neighboursOf(world, id)].toSorted());
+  return new Set(sides.filter(({ length }) => sides.every((side) => side.length <= length)).map(String));
 }
 
 test(
@@ -81,6 +91,16 @@ test.each([
   const world = endOf(scenarioOf(plan));
   expect(isolatedIn(world)).toEqual(isolated);
   expect(cutsIn(world).filter((link) => !isolated.some((id) => link.includes(id)))).toEqual([]);
+});
+
+test.each([
+  [{}, '1s partition n1,n2,c1 | n3,n4,n5; 2s reconnect n1,n2,c1'],
+  [{}, '1s partition n1,n2,c1 | n3,n4,n5; 2s reconnect n3,n4,n5'],
+  [{}, '1s partition n1,n2,c1 | n3,n4,n5; 2s reconnect n1; 3s reconnect n2; 4s reconnect c1'],
+  [{ servers: 3, clients: 0 }, '1s isolate n1,n2; 2s reconnect n1,n2'],
+  [{ servers: 3, clients: 0 }, '1s isolate n2,n3; 2s reconnect n3,n2'],
+])('between sides of equal size in %j, “%s” restores every link', (parts, plan) => {
+  expect(cutsIn(endOf(scenarioOf(plan, parts)))).toEqual([]);
 });
 
 test('isolating the leader twice isolates two servers, and each round is a partition', () => {
@@ -121,6 +141,12 @@ test('a plan with one isolation is saved as before', () => {
   const trace = traceUntil(scenarioOf('1s isolate n1; 2s heal'), [], 0);
   const { consensusLab, plan } = JSON.parse(writeFile(raft, { trace, position: 0, checksum: null }));
   expect([consensusLab < 13, plan]).toEqual([true, ['1000ms partition n1 | n2,n3,c1', '2000ms heal']]);
+});
+
+test('a saved plan still keeps cuts in its first line, because the user may have made some', async () => {
+  const plan = ['50ms partition n2 | n1,n3,c1 keeping cuts'];
+  const { shared } = await readFile(sources, JSON.stringify({ consensusLab: 13, protocol: 'raft', servers: 3, plan }));
+  expect(printPlan(shared!.trace.scenario.plan)).toBe(plan[0]);
 });
 
 test('a script cannot contain a line that only a plan resolves', async () => {

@@ -199,7 +199,7 @@ test('partitioning a second node leaves the first one cut off', async () => {
   ] as const)
     await take(at, 'partition', ({ nodes }) => nodes.find(({ id, isLeader }) => id.startsWith(shard) && !isLeader)!);
   const { scenario } = loadPage.getState().measured!.runs[0]!.spec;
-  expect(scenario.plan.map(([, choice]) => 'keepsCuts' in choice)).toEqual([false, true]);
+  expect(scenario.plan.map(([, choice]) => 'keepsCuts' in choice)).toEqual([true, true]);
 });
 
 test('a restore needs a backup, and the writes that it undoes are counted', async () => {
