@@ -51,6 +51,13 @@ test('a variant’s isolate keeps other cuts in a new link, and its old reading 
   );
 });
 
+test('a link is in format 13 only if a variant needs it', async () => {
+  const linkWith = (plan: string) => encodeLoadTest(balancer, spec, { variants: [{ name: 'A', changes: { plan } }] });
+  expect(await linkWith('1s isolate s1\n2s reconnect s1')).toContain('&s=13.');
+  expect(await linkWith('1s mend s1 to the largest side')).toContain('&s=13.');
+  expect(await linkWith('1s isolate s1\n2s heal')).not.toContain('&s=13.');
+});
+
 test('a pinned run keeps its settings and its measurement when the main run changes', async () => {
   openTest(small);
   const [first] = await finished();
