@@ -62,6 +62,7 @@ test.each([
   'run sharded transfer --plan plan.txt',
   'run sharded second-join --servers 7',
   'run sharded skipped-config --set groups=4',
+  'run sharded two-groups --set groups=3',
   'compare sharded --scenario transfer --b-plan plan.txt',
 ])('“%s” uses the former scenario', async (line) => {
   const source = plugins.find(({ name }) => name === line.split(' ')[1])!;
@@ -72,6 +73,20 @@ test.each([
   const output = await outputOf(SUBJECTS[source.name]!);
   expect(output).toHaveProperty('link');
   expect(output).toEqual(await outputOf(formerOf(SUBJECTS[source.name]!)));
+});
+
+test.each(convertedIn(sharded))('$id accepts every number of groups and replicas that it did', ({ id }) => {
+  const starts = (plugin: ProtocolPlugin, settings: { readonly [key: string]: number }): boolean => {
+    try {
+      return scenarioOf(plugin, { scenario: id, settings }).scenario.servers.length > 0;
+    } catch {
+      return false;
+    }
+  };
+  const changes = ['groups', 'joined', 'replicas'].flatMap((key) => [1, 2, 3, 4].map((value) => ({ [key]: value })));
+  const accepted = changes.filter((settings) => starts(formerOf(sharded), settings));
+  expect(accepted.length).toBeGreaterThan(0);
+  expect(accepted.filter((settings) => !starts(sharded, settings))).toEqual([]);
 });
 
 test('the library uses the former ring for its own plan, servers or tokens, but not for another seed', () => {
