@@ -121,6 +121,7 @@ function readsAndWrites(
     operations: [],
     actions: [],
     began: 0,
+    beganAt: 0,
     hasDuplicates: false,
     hasInitialDisks: false,
   });

@@ -31,10 +31,10 @@ function enableServers(env: AuditedRun['env'], self: NodeId): readonly Choice[] 
 }
 
 /** A balancer forgets the operator's commands when it restarts, so they are repeated. */
-function restartsOfStuck({ env, world }: AuditedRun): readonly Choice[] {
+function restartsOfStuck({ env, world, beganAt }: AuditedRun): readonly Choice[] {
   return layersOf(env).balancers.flatMap((node): Choice[] => {
     const state = world.nodes[node]!.state as BalancerState | null;
-    if (state === null || !(hasLostRequest(state, world.now) || isBackingOff(state, world.now))) return [];
+    if (state === null || !(hasLostRequest(state, world.now) || isBackingOff(state, world.now, beganAt))) return [];
     return [{ type: 'crash', node }, { type: 'restart', node }, ...enableServers(env, node)];
   });
 }
@@ -47,11 +47,14 @@ function hasLostRequest({ requests }: BalancerState, now: Millis): boolean {
   );
 }
 
-/** A trial can fail at a healthy server, because it is slow or has expired in a queue. Each failure doubles the breaker's pause. */
-function isBackingOff({ env, backends }: BalancerState, now: Millis): boolean {
+/**
+ * A request can fail at a healthy server, because it is slow or has expired in a queue. Each failed trial doubles a
+ * breaker's pause, and one slow request of the audit can take all servers out of nginx.
+ */
+function isBackingOff({ env, backends }: BalancerState, now: Millis, beganAt: Millis): boolean {
   const { pool } = proxyConfigOf(env);
   return (
     backends.every(({ weight, health }, server) => weight === 0 || isEjected(pool, server, health, now)) &&
-    backends.some(({ health }) => health.failedTrials > 0)
+    backends.some(({ health }) => health.failedTrials > 0 || health.failedAt >= beganAt)
   );
 }
