@@ -21,13 +21,16 @@ function resultsIn({ nodes }: World): readonly unknown[] {
   });
 }
 
+/** A transfer adds to two keys, whereas a change of membership adds a server. */
+const WRITE = /"(put|propose)"|"add","key"/;
+
 const lastWorld = ({ branch }: Leg): World => branch.moments.at(-1)!.world;
 
 export function* compareConclusion(conclusion: Conclusion, evidence: Evidence, oracle: Oracle): Iterable<Comparison> {
   const { event, text, lines, leader, writes } = conclusion;
   const { leg, requests, hasReplacedDisk } = evidence;
   const { world } = leg.branch.moments[event]!;
-  const sent = requests.filter(({ command }) => /"(put|propose)"/.test(JSON.stringify(command)));
+  const sent = requests.filter(({ command }) => WRITE.test(JSON.stringify(command)));
   yield* oracle.conclusion?.(conclusion, { ...evidence, world }) ?? [];
   yield ['the settled results', resultsIn(world), resultsIn(lastWorld(leg))];
   yield [

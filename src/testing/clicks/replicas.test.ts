@@ -92,3 +92,8 @@ describe.each(FIRST_SCENARIOS)('%s', async (protocol, id) => {
     await expect(`${[...suggested, ...own].join('\n\n')}\n`).toMatchFileSnapshot(`testdata/${protocol}.txt`);
   });
 });
+
+test('the page tells the truth about a transfer between two groups', async () => {
+  const leg = await playStory('sharded', 'two-groups');
+  expect(inspect({ leg, stop: endOf(leg), choices: [parse('request c1>n3 transfer a b 1')] })).toEqual([]);
+});
