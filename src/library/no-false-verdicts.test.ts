@@ -125,6 +125,7 @@ test.each([
   ['primary-backup', 'replication-lag', 'an excused loss'],
   ['redis-lock', 'paused-holder', 'two lock holders'],
   ['zab', 'zk-1732', 'a lasting blockage'],
+  ['paxos', 'mixed-ballots', 'a lasting blockage'],
   ['ring', 'write-quorum-off', 'a lasting blockage'],
   ['row-lock', 'no-expiry', 'a lasting blockage'],
 ])('the conclusion of %s/%s shows %s, and is caught if that moves out of sight', async (protocol, id, harm) => {

@@ -124,13 +124,14 @@ function summarise(end: End, language: Language): Summary {
         ? tellConflict(end, values, language)
         : tellChoice(end, value, aware, language);
   const stuck = running.filter((node) => trying.includes(node) || unable.includes(node));
+  const otherTroubles = troubles.slice(reasons.length);
   const learned = values.length === 1 ? tellLearners(end, value!, aware, language) : [];
   return {
     statements: [
       main,
-      ...learned,
       ...(isLate && !isDuel ? [{ rank: 'detail', text: strings.wasLate, about: ['DecidedInTime'] } as const] : []),
-      ...troubles.slice(reasons.length),
+      // Only two facts are on screen, and a proposer that is stuck matters more.
+      ...(stuck.length > 0 ? [...otherTroubles, ...learned] : [...learned, ...otherTroubles]),
       ...(values.length === 1 ? tellLosingVotes(end, value!, language) : []),
       ...(decisive && values.length === 1 ? tellQuorum(end, decisive.ballot, language) : []),
     ],
