@@ -112,10 +112,17 @@ async function checkFullestMoments(lab: Lab, { name, plugin, preset, size }: Wal
   }
 }
 
+/** These pictures are the closest to the limits of `expectReadablePicture`, so the sample always has them. */
+const TIGHTEST = ['recovery/point-in-time', 'sharded/two-groups', 'store/one-request'];
+
 const WALKS = sample('first screens', ALL_WALKS, {
   oneIn: 30,
   name: ({ name, size }) => `${name} ${size.width}`,
-  groups: ({ plugin, size }) => [plugin.protocol.name, `${size.width} px`],
+  groups: ({ name, plugin, size }) => [
+    plugin.protocol.name,
+    `${size.width} px`,
+    ...(size === DESKTOP && TIGHTEST.includes(name) ? [name] : []),
+  ],
 });
 
 for (const viewport of SIZES)
