@@ -1,5 +1,6 @@
 /** Runs in which the protocol is right, and that a checker could mistake for violations. */
 import { describe, expect, test } from 'vitest';
+import type { Audit } from '#model/audit.ts';
 import balancer from '#protocols/balancer/index.ts';
 import fileStore from '#protocols/file-store/index.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
@@ -194,4 +195,20 @@ describe('nginx keeps its servers out for longer than the audit waits', { tags: 
     const plan = '0s crash s1,s2; 0s request c1 get /a';
     expect((await auditPlan(balancer, plan, { network, settings })).failure).not.toBeNull();
   });
+});
+
+test('the audit switches no server off that has become a member again since it chose', { tags: 'slow' }, async () => {
+  const tests = await raft.randomTests();
+  let outages = 0;
+  for (let seed = 2; seed <= 20; seed += 2) {
+    let hasChosen = false;
+    const alone = { servers: ['n1'], retired: ['n2', 'n3'], tolerates: () => !(hasChosen = true) };
+    const audit: Audit = (run) => ({ ...tests.audit!(run), needsAllFirst: true, ...(hasChosen ? {} : alone) });
+    const plugin = { ...raft, randomTests: async () => Object.assign(tests.bind(null), { audit }) };
+    const { failure } = await auditPlan(plugin, '1s request c1 put x 1', { servers: 3, network, seed });
+    if (!hasChosen) continue;
+    outages += 1;
+    expect(failure, `seed ${seed}`).toBeNull();
+  }
+  expect(outages).toBeGreaterThan(0);
 });
