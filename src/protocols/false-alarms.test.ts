@@ -212,3 +212,11 @@ test('the audit switches no server off that has become a member again since it c
   }
   expect(outages).toBeGreaterThan(0);
 });
+
+test('the audit does not expect a write on two of five servers to survive an election', { tags: 'slow' }, async () => {
+  const plan = '1ms partition n1,n2,c1 | n3,n4,n5; 8ms request c1 put x 1; 2s heal';
+  const settings = { preset: 'mongodb-majority', w: '2', j: true, electionTimeoutMillis: 800 };
+  const parts = { servers: 5, network, settings };
+  expect(planResults(primaryBackup, `${plan}; 4s request c1 get x`, parts).results).toEqual([null, null]);
+  expect(await auditPlan(primaryBackup, plan, parts)).toMatchObject({ failure: null, obstacle: null });
+});

@@ -61,15 +61,17 @@ function wasQueuedForServer({ actions }: AuditedRun, { client, command }: Operat
 /** Whether an acknowledged write is on a disk that every failover considers. */
 function survivesFailover(
   run: AuditedRun,
-  { concern, onTimeout, degradesAlone, promotionApplies, writableReplicas, failover }: Policy,
+  { concern, onTimeout, degradesAlone, promotionApplies, writableReplicas, failover, quorum, members }: Policy,
 ): boolean {
   const mayDegrade = onTimeout === 'degrade' && (concern.timeout !== null || degradesAlone);
   const overrides = ['cancel', 'follow', 'rewind', 'rebuild', ...(failover === 'election' ? [] : ['promote'])];
   const hasErrantWrite = writableReplicas && run.actions.some((one) => one.type === 'request' && one.to !== undefined);
   const isSynced =
     concern.fsync && concern.level !== 'received' && (concern.level === 'synced' || concern.needsApply !== true);
+  const overlaps = failover === 'operator' || concern.replicas + 1 + quorum > members.length;
   return (
     concern.replicas > 0 &&
+    overlaps &&
     isSynced &&
     promotionApplies &&
     !mayDegrade &&
