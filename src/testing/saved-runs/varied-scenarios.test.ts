@@ -63,16 +63,43 @@ test.each([
   'run sharded second-join --servers 7',
   'run sharded skipped-config --set groups=4',
   'run sharded two-groups --set groups=3',
+  'run sharded hasty-abort --clients 1',
   'compare sharded --scenario transfer --b-plan plan.txt',
-])('“%s” uses the former scenario', async (line) => {
+])('“%s” uses the former scenario, and says so', async (line) => {
   const source = plugins.find(({ name }) => name === line.split(' ')[1])!;
-  const outputOf = async (plugin: ProtocolPlugin): Promise<unknown> => {
-    const given = { plugins: [{ ...source, load: async () => plugin }], files: { 'plan.txt': PLAN } };
-    return JSON.parse((await commandLine(`${line} --json`, given)).out);
-  };
-  const output = await outputOf(SUBJECTS[source.name]!);
-  expect(output).toHaveProperty('link');
-  expect(output).toEqual(await outputOf(formerOf(SUBJECTS[source.name]!)));
+  const outputOf = (plugin: ProtocolPlugin) =>
+    commandLine(`${line} --json`, { plugins: [{ ...source, load: async () => plugin }], files: { 'plan.txt': PLAN } });
+  const { out, err } = await outputOf(SUBJECTS[source.name]!);
+  expect(JSON.parse(out)).toHaveProperty('link');
+  expect(JSON.parse(out)).toEqual(JSON.parse((await outputOf(formerOf(SUBJECTS[source.name]!))).out));
+  expect(err).toContain('your changes apply to the former version of the scenario');
+});
+
+test.each([
+  ['second-join --set shards=5', '6 servers instead of 4, another plan and another value for ownServers;'],
+  ['transfer --plan "900ms crash n3"', '6 servers instead of 3 and other values for groups, ownServers;'],
+  ['second-join --servers 7', 'another plan and other values for ownServers, shards;'],
+])('the warning for “%s” names what differs from the page', async (line, differences) => {
+  expect((await commandLine(`run sharded ${line} --events 1`, { plugins })).err).toContain(`which has ${differences}`);
+});
+
+test('a saved copy of the current version takes the same plan without a warning', async () => {
+  const { out: file, err } = await commandLine('run sharded transfer --seed 2 --events 0 --save -', { plugins });
+  const given = { plugins, files: { 'saved.json': file } };
+  const changed = await commandLine('run saved.json --plan "900ms crash n3" --until 1s --save -', given);
+  expect(err + changed.err).not.toContain('former version');
+  expect(JSON.parse(changed.out)).toMatchObject({ servers: ['n1', 'n2', 'n3'], plan: ['900ms crash n3'] });
+});
+
+test('sharded accepts one client wherever it did, and the library warns of the former version', () => {
+  const oneClient = (plugin: ProtocolPlugin, scenario: string) => scenarioOf(plugin, { scenario, clients: 1 });
+  const ids = convertedIn(sharded)
+    .filter(({ formerly }) => !printPlan(formerly!.plan).includes('c2'))
+    .map(({ id }) => id);
+  expect(ids.filter((id) => oneClient(sharded, id).warning !== null)).toHaveLength(4);
+  expect(run('sharded', { scenario: 'hasty-abort', clients: 1, events: 1 }).warnings).toEqual([
+    expect.stringContaining("the former version of the scenario 'hasty-abort'"),
+  ]);
 });
 
 test.each(convertedIn(sharded))('$id accepts every number of groups and replicas that it did', ({ id }) => {

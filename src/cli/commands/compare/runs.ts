@@ -18,9 +18,8 @@ import { isCodeFile } from '#cli/own-file.ts';
 import { warnOfPlan } from '#cli/diagnosis.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
-import { partsOf } from '#library/run.ts';
+import { partsOf } from '#library/preset-parts.ts';
 import { shortName } from '#model/own-name.ts';
-import { baseForChanges } from '#model/scenario-preset.ts';
 import { endAfterPlan } from '#model/plan-lines.ts';
 import type { Millis } from '#model/protocol.ts';
 import { LIMITS } from '#model/world.ts';
@@ -78,8 +77,7 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   const base = await baseOf(context, flags, first === undefined ? [] : [first]);
   if (second === undefined && !Object.keys(flags).some((flag) => flag.startsWith('b-')))
     throw new BadInput(cli.compare.noSecond);
-  const start = base.preset === undefined ? base : { ...base, preset: baseForChanges(base.preset) };
-  const a = { plugin: base.plugin, scenario: scenarioOf(context, flags, start) };
+  const a = { plugin: base.plugin, scenario: scenarioOf(context, flags, { ...base, hasOtherChanges: true }) };
   const translated = forProtocol(a, second === undefined ? a.plugin : await pluginOf(context, second));
   const { name, limits = LIMITS, nodes } = translated.plugin.protocol;
   if (nodes === undefined && a.scenario.servers.length > limits.servers)
