@@ -347,6 +347,18 @@ describe('the ranges of settings', () => {
     expect(refused).toEqual([]);
   });
 
+  test.each([
+    ['etcd-lock', 'ttl'],
+    ['consul-lock', 'ttl'],
+    ['redis-lock', 'ttl'],
+    ['redlock', 'ttl'],
+    ['row-lock', 'lease'],
+    ['chubby', 'sessionLease'],
+  ])('%s accepts ten minutes for %s and for work', async (protocol, key) => {
+    const line = `run ${protocol} --set ${key}=10min --set work=10min --until 1ms --json`;
+    expect(await commandLine(line, { plugins })).toMatchObject({ code: 0, err: '' });
+  });
+
   test('the audit of a random test waits for the longest lock-delay', async () => {
     const { code } = await commandLine('fuzz chubby --set lockDelay=60s --from 2 --seeds 1', { plugins });
     expect(code).toBe(0);

@@ -59,5 +59,6 @@ export default definePlugin({
   glossary: async () => (await import('./strings/glossary.ts')).ringGlossary,
   timers: timersOf(TIMERS),
   report: ringReport,
+  listsOperations: true,
   search: ringSearch,
 });

@@ -45,5 +45,6 @@ export default definePlugin({
   glossary: async () => (await import('./strings/glossary.ts')).shardedGlossary,
   timers: timersOf(SHARDED_TIMERS),
   report: shardedReport,
+  listsOperations: true,
   search: shardedSearch,
 });

@@ -4,8 +4,8 @@ import { settingsOf } from '#protocols/shared/kit/node/settings.ts';
 import type { Protection } from '#protocols/shared/locks/node/settings.ts';
 
 export const CHUBBY_SETTINGS = [
-  { key: 'sessionLease', kind: 'number', value: 1_200, min: 600, max: 60_000, unit: 'ms' },
-  { key: 'grace', kind: 'number', value: 4_500, min: 1, max: 60_000, unit: 'ms' },
+  { key: 'sessionLease', kind: 'number', value: 1_200, min: 600, max: 600_000, unit: 'ms' },
+  { key: 'grace', kind: 'number', value: 4_500, min: 1, max: 600_000, unit: 'ms' },
   { key: 'lockDelay', kind: 'number', value: 1_000, min: 0, max: 60_000, unit: 'ms' },
   { key: 'clockBound', kind: 'number', value: 1.03, min: 1.03, max: 3, unit: '×' },
   { key: 'busyFactor', kind: 'number', value: 1, min: 1, max: 5, unit: '×' },

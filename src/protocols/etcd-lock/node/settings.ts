@@ -6,7 +6,7 @@ import type { Protection } from '#protocols/shared/locks/node/settings.ts';
 import { ruleOn } from './notes.ts';
 
 export const ETCD_SETTINGS = [
-  { key: 'ttl', kind: 'number', value: 1_000, min: 100, max: 60_000, unit: 'ms' },
+  { key: 'ttl', kind: 'number', value: 1_000, min: 100, max: 600_000, unit: 'ms' },
   { key: 'checkpointEvery', kind: 'number', value: 0, min: 0, max: 600_000, unit: 'ms' },
   { key: 'headerTokens', kind: 'text', value: '' },
   FORWARDING,

@@ -7,9 +7,9 @@ const EXPIRIES = ['unchanged', 'database-clock', 'connection', 'never'] as const
 
 export const ROW_SETTINGS = [
   { key: 'expiry', kind: 'choice', value: 'unchanged', options: EXPIRIES },
-  { key: 'lease', kind: 'number', value: 1_000, min: 100, max: 60_000, unit: 'ms' },
-  { key: 'renewEvery', kind: 'number', value: 300, min: 0, max: 60_000, unit: 'ms' },
-  { key: 'renewDeadline', kind: 'number', value: 0, min: 0, max: 60_000, unit: 'ms' },
+  { key: 'lease', kind: 'number', value: 1_000, min: 100, max: 600_000, unit: 'ms' },
+  { key: 'renewEvery', kind: 'number', value: 300, min: 0, max: 600_000, unit: 'ms' },
+  { key: 'renewDeadline', kind: 'number', value: 0, min: 0, max: 600_000, unit: 'ms' },
   { key: 'poll', kind: 'number', value: 200, min: 20, max: 60_000, unit: 'ms' },
   { key: 'synchronousCommit', kind: 'switch', value: true },
 ] as const satisfies readonly Setting[];

@@ -119,6 +119,7 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
     actions: lockActions(() => view(strings.en)),
     ...(own.roundTable && { roundTable: async () => settlingOnHolders(await own.roundTable!(), view(strings.en)) }),
     spec: cycleSpec,
+    ...(log === undefined && { listsOperations: true }),
     timers: [...(log?.checker.timers ?? []), ...own.timers, ...CYCLE_TIMERS],
     search: lockSearch(protocol.name, checker, search, log),
     report: (record) => lockReport(record as LockRecord, report),

@@ -3,7 +3,7 @@ import type { Env, Setting } from '#model/protocol.ts';
 import { settingsOf } from '#protocols/shared/kit/node/settings.ts';
 
 const CYCLE = [
-  { key: 'work', kind: 'number', value: 300, min: 1, max: 60_000, unit: 'ms' },
+  { key: 'work', kind: 'number', value: 300, min: 1, max: 600_000, unit: 'ms' },
   { key: 'writeAfter', kind: 'number', value: 1, min: 1, max: 10_000, unit: 'ms' },
   { key: 'retryAfter', kind: 'number', value: 200, min: 20, max: 10_000, unit: 'ms' },
   {

@@ -8,8 +8,8 @@ const PERSISTENCES = ['none', 'everysec', 'always'] as const;
 export type Persistence = (typeof PERSISTENCES)[number];
 
 export const REDIS_SETTINGS = [
-  { key: 'ttl', kind: 'number', value: 1_000, min: 100, max: 60_000, unit: 'ms' },
-  { key: 'extendEvery', kind: 'number', value: 400, min: 0, max: 60_000, unit: 'ms' },
+  { key: 'ttl', kind: 'number', value: 1_000, min: 100, max: 600_000, unit: 'ms' },
+  { key: 'extendEvery', kind: 'number', value: 400, min: 0, max: 600_000, unit: 'ms' },
   { key: 'answerTimeout', kind: 'number', value: 100, min: 5, max: 60_000, unit: 'ms', replyWithin: 1 },
   { key: 'retryDelay', kind: 'number', value: 200, min: 20, max: 60_000, unit: 'ms' },
   { key: 'drift', kind: 'number', value: 2, min: 0, max: 50, unit: '%' },
