@@ -20,10 +20,11 @@ interface Explanation extends Pick<WaitStatement, 'expired'> {
 }
 
 /** Tells each client's latest wait, newest first. A request that was granted at once is not a wait. */
-export function tellWaits(end: LockEnding): readonly WaitStatement[] {
+export function tellWaits(end: LockEnding, isWanted: (wait: Period) => boolean = () => true): readonly WaitStatement[] {
   const { cluster, periods } = end.observed;
   return cluster.clients
     .flatMap((client) => periods.findLast(({ node, kind }) => node === client && kind === 'waiting') ?? [])
+    .filter(isWanted)
     .toSorted((a, b) => b.from - a.from)
     .flatMap((wait) => tellWait(end, wait) ?? []);
 }
