@@ -1,7 +1,8 @@
 /** Makes a click, runs to the end, heals, runs to the end again, and checks every screen on the way. */
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { openingScenario } from '#model/scenario-preset.ts';
+import { openingScenario, presetNamed } from '#model/scenario-preset.ts';
 import { print } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import multiPrimary from '#protocols/multi-primary/index.ts';
 import paxos from '#protocols/paxos/index.ts';
@@ -49,9 +50,12 @@ export const FIRST_SCENARIOS = Object.entries(SUBJECTS)
   .filter(([protocol]) => !STORIES.some(([other]) => other === protocol))
   .map(([protocol, [plugin]]) => [protocol, openingScenario(plugin).id] as const);
 
-export function playStory(protocol: string, id: string): Promise<Leg> {
+export function playStory(protocol: string, id: string, settings: Scenario['config'] = {}): Promise<Leg> {
   const [plugin, { quietMs }] = SUBJECTS[protocol]!;
-  return openStory(plugin, id, quietMs);
+  const preset = presetNamed(plugin, id)!;
+  const scenario = { ...preset.scenario, config: { ...preset.scenario.config, ...settings } };
+  const changed = { ...plugin, scenarios: [{ ...preset, scenario }] };
+  return openStory(Object.keys(settings).length === 0 ? plugin : changed, id, quietMs);
 }
 
 export interface Mistake {

@@ -107,7 +107,8 @@ test.each([
 
 test('requests that waited for a repair show that the store has recovered', async () => {
   const paused = act(await open(store), 199, [{ type: 'pause', node: 'lb1' }]);
-  expect(finaleOf(play(paused, 'resume lb1')).conclusion.text).toMatch(
+  const beforeTimeouts = paused.stops.findLast((stop) => paused.branch.moments[stop]!.world.now < 5_000)!;
+  expect(finaleOf(act(paused, beforeTimeouts, [{ type: 'resume', node: 'lb1' }])).conclusion.text).toMatch(
     /^Yes\. After lb1 resumed, \d requests succeeded/,
   );
 });

@@ -7,7 +7,6 @@ import { Reading } from '#app/narration/rounds/reading.ts';
 import { endOfStart } from '#app/narration/rounds/stops.ts';
 import { loadVoice, type Voice } from '#app/narration/rounds/voice.ts';
 import { apply } from '#kernel/kernel.ts';
-import { clockScheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -37,8 +36,7 @@ export interface Leg {
   readonly stops: readonly number[];
 }
 
-/** Ends a run that never comes to rest, such as a duel. */
-const MOST_EVENTS_WITHOUT_ROUND = 1_500;
+const MOST_EVENTS = 15_000;
 const EVENTS_PER_LOOK = 16;
 
 /** Plays a story to its end without a fault. */
@@ -79,23 +77,23 @@ export function heal(leg: Leg): Leg | null {
   return repairs.length === 0 ? null : act(leg, stop, repairs);
 }
 
-/** The page looks 3,000 events past the last round. This stops once every timer has fired or been reset since then. */
+/**
+ * The page's own reading decides how far to look for a further round. To save time, this stops earlier if every timer has
+ * fired or been reset since the last round, and none of them has led to another.
+ */
 function playToEnd(story: Story, branch: Branch): Leg {
-  const { moments, scenario, plugin } = branch;
+  const { moments, scenario } = branch;
   const start = moments.length - 1;
-  const schedule = clockScheduler(scenario);
   const isOver = (world: World): boolean => {
     if (world.planned < scenario.plan.length) return false;
-    const { to = 0, at = 0 } = story.reading.whole(branch).at(-1) ?? {};
-    const since = Math.max(at, scenario.plan.at(-1)![0]);
-    return world.seq - to > MOST_EVENTS_WITHOUT_ROUND || isQuiet(world, since, story.quietMs(world));
+    const since = Math.max(story.reading.whole(branch).at(-1)?.at ?? 0, scenario.plan.at(-1)![0]);
+    return isQuiet(world, since, story.quietMs(world));
   };
-  for (let { world } = moments[start]!; world.seq % EVENTS_PER_LOOK !== 0 || !isOver(world);) {
-    const next = schedule(world);
-    if (next === null) break;
-    extend(branch, apply(plugin.protocol, scenario, world, next[1], next[0]));
-    world = moments.at(-1)!.world;
-    if (world.seq > start + 10 * MOST_EVENTS_WITHOUT_ROUND) throw new Error('The rounds never end.');
+  for (const moment of story.reading.eventsAhead(branch)) {
+    extend(branch, moment);
+    const { world } = moment;
+    if (world.seq % EVENTS_PER_LOOK === 0 && isOver(world)) break;
+    if (world.seq > start + MOST_EVENTS) throw new Error('The rounds never end.');
   }
   const ends = story.reading.whole(branch).map(({ to }) => to);
   return { story, branch, stops: [start, ...ends.filter((to) => to > start)] };

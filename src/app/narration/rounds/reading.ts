@@ -7,7 +7,8 @@ import { countWhile } from '#base/binary-search.ts';
 import { joinSentences } from '#base/prose.ts';
 import { apply } from '#kernel/kernel.ts';
 import { leaderOf } from '#kernel/plan.ts';
-import { clockScheduler } from '#kernel/schedule.ts';
+import { clockScheduler, type Next } from '#kernel/schedule.ts';
+import { isSendingTraffic } from '#model/clients.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Ending, Round } from '#model/story.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -28,6 +29,8 @@ export const MOST_EVENTS_AHEAD = 20_000;
 const IDLE_MS = 5_000;
 /** Even a calm cluster is simulated this far ahead, so that Play does not run past its next round. */
 const LEAST_AHEAD_MS = 1_000;
+/** A client that gives up this soon after the last round is part of the story, as when a write misses its quorum. */
+const SHORT_WAIT_MS = 3_000;
 /** After a fault or an undo, at most this many events are read again. */
 const CHECKPOINT_EVENTS = 256;
 
@@ -54,17 +57,21 @@ function tipOf(branch: Branch): Branch {
   };
 }
 
-/** What would follow a branch's newest moment. */
-interface Future {
+/** A search for further rounds, which began at `head`. */
+interface Search {
   readonly head: Moment;
   readonly scenario: Scenario;
   readonly narrator: Narrator;
   readonly rounds: Round[];
+  /** The event of `head`, or a later line of the plan. */
+  quietSince: number;
+}
+
+/** What would follow a branch's newest moment. */
+interface Future extends Search {
   /** The round of a buffer that routine messages have filled. It is worth going there only if another round follows. */
   withheld?: Round | undefined;
   tip: Branch;
-  /** The branch's last event, or a later line of the plan. */
-  quietSince: number;
   /** True once no further event can happen, or the limit is reached. */
   isOver: boolean;
 }
@@ -204,6 +211,29 @@ export class Reading {
     return { name: ending.atRest, text: hasStopped ? ending.nothingLeft : ending.routine };
   }
 
+  /**
+   * Yields each event that Next round would look at, if it were pressed until the story ends. The caller must add each
+   * one to the branch. This simulates every event only once, whereas `after` starts again from every round.
+   */
+  *eventsAhead(branch: Branch): Generator<Moment> {
+    const { moments, scenario } = branch;
+    const schedule = clockScheduler(scenario);
+    const start = moments.length - 1;
+    let quietSince = start;
+    for (;;) {
+      this.readBranch(branch, () => false);
+      const { narrator } = this.position;
+      const { world } = moments.at(-1)!;
+      const told = narrator.openAt === null ? (this.rounds.at(-1)?.to ?? 0) : world.seq;
+      const head = moments[Math.max(start, told)]!;
+      quietSince = Math.max(quietSince, head.world.seq);
+      const moment = this.advance(branch, { head, scenario, narrator, rounds: [], quietSince }, world, schedule(world));
+      if (moment === null) return;
+      if (world.planned < moment.world.planned) quietSince = moment.world.seq;
+      yield moment;
+    }
+  }
+
   /** Reads until no further round can end at or before `seq`. Returns those that only the look-ahead has finished. */
   private settle(branch: Branch, seq: number): readonly Round[] {
     const isSettled = ({ openSince }: Narrator): boolean => openSince === null || openSince > seq;
@@ -247,7 +277,7 @@ export class Reading {
 
   /** The whole branch must have been read. */
   private lookAhead(branch: Branch, isEnough: (future: Future) => boolean): Future {
-    const { plugin, scenario } = branch;
+    const { scenario } = branch;
     const head = branch.moments.at(-1)!;
     if (this.future?.head !== head || this.future.scenario !== scenario) {
       const narrator = this.position.narrator.copy();
@@ -259,12 +289,9 @@ export class Reading {
     const schedule = clockScheduler(scenario);
     while (!future.isOver && !isEnough(future)) {
       const { world } = future.tip.moments.at(-1)!;
-      const next = isTooFar(world, future) || this.isCalmDespiteLoss(future, world) ? null : schedule(world);
-      future.isOver = next === null;
-      if (next === null) break;
-      const moment = apply(plugin.protocol, scenario, world, next[1], next[0]);
-      future.isOver = moment.losses.some(isOverLimit) && this.isIdle(future, world);
-      if (future.isOver) break;
+      const moment = this.advance(branch, future, world, schedule(world));
+      future.isOver = moment === null;
+      if (moment === null) break;
       if (future.tip.moments.length > CHECKPOINT_EVENTS) future.tip = tipOf(future.tip);
       extend(future.tip, moment);
       const findings = findingsAt(this.voice, future.tip, future.tip.moments.length - 1, false);
@@ -275,23 +302,45 @@ export class Reading {
     return future;
   }
 
+  /** Simulates the `next` event, or returns null if the story ends before it. */
+  private advance(branch: Branch, search: Search, world: World, next: Next | null): Moment | null {
+    if (next === null || isTooFar(world, search) || this.isCalmDespiteLoss(search, world)) return null;
+    if (this.isDistantDeadline(branch, search, world, next)) return null;
+    const moment = apply(branch.plugin.protocol, branch.scenario, world, next[1], next[0]);
+    return moment.losses.some(isOverLimit) && this.isIdle(search, world) ? null : moment;
+  }
+
+  /**
+   * Whether a client that the user has asked gives up next, after a long wait. The story ends before that, so that the
+   * user can act while the client is still waiting. Play goes on to it.
+   */
+  private isDistantDeadline({ scenario, script }: Branch, search: Search, world: World, [at, choice]: Next): boolean {
+    if (choice.type !== 'fire' || choice.timer !== 'deadline' || world.planned < scenario.plan.length) return false;
+    if (scenario.servers.includes(choice.node) || isSendingTraffic(world, choice.node)) return false;
+    if (!script.some(([, , one]) => one.type === 'request' && one.node === choice.node)) return false;
+    return at - Math.max(this.lastRoundAt(search), script.at(-1)![1]) > SHORT_WAIT_MS;
+  }
+
   /** Random loss deposes every leader sooner or later. An election minutes later is not part of this story. */
-  private isCalmDespiteLoss(future: Future, world: World): boolean {
+  private isCalmDespiteLoss(search: Search, world: World): boolean {
     const { now, network, links, nodes } = world;
-    if (now - future.head.world.now < LEAST_AHEAD_MS || !this.voice.roundTable?.electsLeaders) return false;
+    if (now - search.head.world.now < LEAST_AHEAD_MS || !this.voice.roundTable?.electsLeaders) return false;
     const isLossy = (one?: { readonly loss?: number | null }): boolean => (one?.loss ?? 0) > 0 && one!.loss! < 1;
     if (!isLossy(network) && !Object.values(links).some(isLossy)) return false;
     // A long timeout that is still running may yet lead to a round.
     const isWaiting = Object.values(nodes).some(
       ({ status, timers }) => status === 'up' && Object.values(timers).some(({ set }) => now - set > IDLE_MS / 2),
     );
-    return !isWaiting && leaderOf(this.voice.plugin.protocol, world) !== null && this.isIdle(future, world);
+    return !isWaiting && leaderOf(this.voice.plugin.protocol, world) !== null && this.isIdle(search, world);
   }
 
-  private isIdle({ narrator, rounds, scenario }: Future, { now, seq, planned }: World): boolean {
-    if (planned < scenario.plan.length || narrator.stalledSince(seq).clients.length > 0) return false;
-    const latest = narrator.openAt ?? (rounds.at(-1) ?? this.rounds.at(-1))?.at;
-    return now - (latest ?? 0) >= IDLE_MS;
+  private isIdle(search: Search, { now, seq, planned }: World): boolean {
+    if (planned < search.scenario.plan.length || search.narrator.stalledSince(seq).clients.length > 0) return false;
+    return now - this.lastRoundAt(search) >= IDLE_MS;
+  }
+
+  private lastRoundAt({ narrator, rounds }: Search): Millis {
+    return narrator.openAt ?? (rounds.at(-1) ?? this.rounds.at(-1))?.at ?? 0;
   }
 }
 
@@ -305,7 +354,7 @@ function addRounds(future: Future, finished: readonly Round[], isRoutineOverflow
   future.withheld = isRoutineOverflow && isOwnRound ? rounds.pop() : undefined;
 }
 
-function isTooFar({ seq, planned }: World, { head, quietSince, scenario }: Future): boolean {
+function isTooFar({ seq, planned }: World, { head, quietSince, scenario }: Search): boolean {
   if (seq >= LIMITS.moments || seq - head.world.seq >= MOST_EVENTS_AHEAD) return true;
   return planned >= scenario.plan.length && seq - quietSince >= QUIET_EVENTS;
 }

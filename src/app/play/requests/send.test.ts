@@ -271,6 +271,7 @@ describe('the result leads', () => {
   test('without an older transaction passing for one that never began', async () => {
     const lab = await after('two-phase', 'crash n1');
     await lab.chooseAll(fromDialog(lab));
+    await wait(lab, 5_000);
     const { text, facts } = (await conclude(lab)).conclusion;
     expect(text).toContain('never accepted');
     expect(JSON.stringify(facts)).not.toContain('The transaction is committed');

@@ -9,7 +9,9 @@ import { act } from '#testing/clicks/visit.ts';
 /** Takes each action at the conclusion of the one before it, starting from the subject's first story. */
 async function concludeAfter(protocol: string, actions: string, story?: string): Promise<Conclusion> {
   const stories = [...STORIES, ...FIRST_SCENARIOS];
-  let leg = await playStory(...stories.find(([name, id]) => name === protocol && id === (story ?? id))!);
+  const [, id] = stories.find(([name, one]) => name === protocol && one === (story ?? one))!;
+  // With its usual patience, ZAB's client would still be waiting at the conclusion.
+  let leg = await playStory(protocol, id, protocol === 'zab' ? { giveUpAfter: 2_000 } : {});
   for (const line of actions.split('; '))
     leg = act(leg, finaleOf(leg).conclusion.event, [parsePlan(`0ms ${line}`)[0]![1]]);
   return finaleOf(leg).conclusion;
