@@ -47,8 +47,6 @@ export interface AuditedRun {
   readonly actions: readonly Choice[];
   /** The last event before the audit. */
   readonly began: number;
-  /** The virtual time at which the audit began. */
-  readonly beganAt: Millis;
   /** Whether the network may have delivered a message twice. */
   readonly hasDuplicates: boolean;
   /** Whether the servers began with data that no client wrote. */

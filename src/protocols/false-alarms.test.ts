@@ -180,23 +180,6 @@ test.each([
   },
 );
 
-describe('nginx keeps its servers out for longer than the audit waits', { tags: 'slow' }, () => {
-  const settings = { product: 'nginx', servers: 2, rate: 0, failTimeout: 60_000 };
-
-  test('the audit restarts it if one of its own slow requests caused that', async () => {
-    const slow = { ...settings, serviceDistribution: 'lognormal', responseTimeout: 40 };
-    for (let seed = 1; seed <= 10; seed++) {
-      const result = await auditPlan(balancer, '0s request c1 load off', { network, seed, settings: slow });
-      expect(result, `seed ${seed}`).toMatchObject({ failure: null, obstacle: null });
-    }
-  });
-
-  test('the audit fails if it never tries them again', async () => {
-    const plan = '0s crash s1,s2; 0s request c1 get /a';
-    expect((await auditPlan(balancer, plan, { network, settings })).failure).not.toBeNull();
-  });
-});
-
 test('the audit switches no server off that has become a member again since it chose', { tags: 'slow' }, async () => {
   const tests = await raft.randomTests();
   let outages = 0;

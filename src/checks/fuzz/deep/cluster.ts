@@ -121,7 +121,6 @@ function readsAndWrites(
     operations: [],
     actions: [],
     began: 0,
-    beganAt: 0,
     hasDuplicates: false,
     hasInitialDisks: false,
   });

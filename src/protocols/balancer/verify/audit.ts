@@ -8,10 +8,16 @@ import type { BalancerState } from '#protocols/shared/proxy/node/state.ts';
 import { isEjected } from '#protocols/shared/proxy/node/status.ts';
 import { clockCorrections, loadResets, request, timesLongest } from '#protocols/shared/kit/verify/audit.ts';
 
+/**
+ * One slow request of the audit can time out at every server, which takes them all out for `failTimeout`. The audit waits
+ * through this many such pauses, because restarting the balancer would also hide a bug in it.
+ */
+const FAIL_TIMEOUTS = 8;
+
 export function balancerAudit(run: AuditedRun): AuditPlan {
   const restored = layersOf(run.env).balancers.flatMap((self) => enableServers(run.env, self));
   return {
-    patience: 30_000 + timesLongest(run, 2, 'clientTimeout'),
+    patience: 30_000 + timesLongest(run, 2, 'clientTimeout') + FAIL_TIMEOUTS * longestFailTimeout(run.env),
     servers: entriesOf(run.env),
     resets: [...loadResets(run, 'fail', 'slowdown'), ...restored],
     repairs: [...clockCorrections(run), ...restartsOfStuck(run)],
@@ -19,6 +25,12 @@ export function balancerAudit(run: AuditedRun): AuditPlan {
     read: (key) => `get /${key}`,
     write: (key) => `post /${key}`,
   };
+}
+
+/** Returns 0 if no server has passive checks. */
+function longestFailTimeout(env: AuditedRun['env']): Millis {
+  const servers = layersOf(env).balancers.flatMap((self) => proxyConfigOf({ ...env, self }).pool.servers);
+  return Math.max(0, ...servers.filter(({ maxFails }) => maxFails > 0).map(({ failTimeoutMs }) => failTimeoutMs));
 }
 
 function enableServers(env: AuditedRun['env'], self: NodeId): readonly Choice[] {
@@ -31,10 +43,10 @@ function enableServers(env: AuditedRun['env'], self: NodeId): readonly Choice[] 
 }
 
 /** A balancer forgets the operator's commands when it restarts, so they are repeated. */
-function restartsOfStuck({ env, world, beganAt }: AuditedRun): readonly Choice[] {
+function restartsOfStuck({ env, world }: AuditedRun): readonly Choice[] {
   return layersOf(env).balancers.flatMap((node): Choice[] => {
     const state = world.nodes[node]!.state as BalancerState | null;
-    if (state === null || !(hasLostRequest(state, world.now) || isBackingOff(state, world.now, beganAt))) return [];
+    if (state === null || !(hasLostRequest(state, world.now) || isBackingOff(state, world.now))) return [];
     return [{ type: 'crash', node }, { type: 'restart', node }, ...enableServers(env, node)];
   });
 }
@@ -47,14 +59,11 @@ function hasLostRequest({ requests }: BalancerState, now: Millis): boolean {
   );
 }
 
-/**
- * A request can fail at a healthy server, because it is slow or has expired in a queue. Each failed trial doubles a
- * breaker's pause, and one slow request of the audit can take all servers out of nginx.
- */
-function isBackingOff({ env, backends }: BalancerState, now: Millis, beganAt: Millis): boolean {
+/** A trial can fail at a healthy server, because it is slow or has expired in a queue. Each failure doubles the breaker's pause. */
+function isBackingOff({ env, backends }: BalancerState, now: Millis): boolean {
   const { pool } = proxyConfigOf(env);
   return (
     backends.every(({ weight, health }, server) => weight === 0 || isEjected(pool, server, health, now)) &&
-    backends.some(({ health }) => health.failedTrials > 0 || health.failedAt >= beganAt)
+    backends.some(({ health }) => health.failedTrials > 0)
   );
 }
