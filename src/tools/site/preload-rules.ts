@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { isCoreSubject } from '#app/site/subjects/strings/core.ts';
 import { REGISTRY, type Registration } from '#protocols/registry.ts';
-import { DRAWERS, moduleId } from '#setup/screens.mjs';
+import { DRAWERS, LINKS, moduleId } from '#setup/screens.mjs';
 
 /** Paths are relative to `src`. */
 export interface PreloadRule {
@@ -17,7 +17,7 @@ export interface PreloadRule {
 }
 
 const RULES_OF_LINKS: readonly PreloadRule[] = [
-  { address: /[#&]s=/, modules: ['app/run/replay-in-slices.ts'] },
+  { address: /[#&]s=/, modules: LINKS },
   { address: /&g=/, modules: ['app/learn/guide/resume.ts', 'app/learn/guide/plain-guide.ts'] },
   { address: /&b=/, modules: ['app/play/compare/address.ts', 'ui/root/screen/PairColumns.tsx'] },
   { address: /&ask=/, modules: ['app/site/address/question-in-link.ts', 'ui/root/narration/WitnessNarration.tsx'] },

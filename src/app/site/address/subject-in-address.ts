@@ -1,6 +1,5 @@
 /** Finds the subject of an address without loading any plugin, so that the page can start with that subject alone. */
 import { parsePlace } from '#app/learn/guide/place.ts';
-import { decodeLink } from '#app/share/codec.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { parseScenarioAddress } from './site-address.ts';
@@ -20,7 +19,7 @@ export async function subjectInAddress(
     },
   }));
   const parameters = new URLSearchParams(fragment.slice(1));
-  if (parameters.has('s')) await decodeLink(probes, fragment);
+  if (parameters.has('s')) await (await import('#app/share/codec.ts')).decodeLink(probes, fragment);
   else if (parameters.has('lesson')) {
     const { lessonNamed } = await import('#app/learn/course/course.ts');
     name = lessonNamed(parsePlace(parameters.get('lesson')!).scenarioId)?.opens?.split('/')[0];

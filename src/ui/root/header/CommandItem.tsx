@@ -1,13 +1,14 @@
 /** A command as an item of a menu. */
-import { Menu } from '@base-ui/react/menu';
 import { activeLab } from '#app/play/compare/comparison-status.ts';
 import { shownKey, type Command } from '#ui/shared/command.ts';
 import { isAvailable } from '#ui/root/commands/commands.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import { useMenuParts } from '#ui/shared/menus/menu-parts.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 
 export function CommandItem({ command }: { readonly command: Command }) {
+  const Menu = useMenuParts();
   const lab = useLab();
   const strings = useStrings(shellStrings);
   const label = useStrings(command.label);

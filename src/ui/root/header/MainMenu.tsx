@@ -1,9 +1,8 @@
 /** The commands that name a menu section, and the menu of an embedded lab or a presentation, which have no header. */
-import { Menu } from '@base-ui/react/menu';
 import { Ellipsis } from 'lucide-react';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { MenuPopup } from '#ui/shared/theme/MenuPopup.tsx';
+import { MenuButton } from '#ui/shared/menus/MenuButton.tsx';
 import { commandOf, COMMANDS_WITHOUT_RUN, isOffered, menuSections } from '#ui/root/commands/commands.ts';
 import { PreferenceItems } from '#ui/root/navigation/PreferenceItems.tsx';
 import { shellStrings } from '#ui/root/strings/en.ts';
@@ -14,17 +13,22 @@ export function MainMenu() {
   const strings = useStrings(shellStrings);
   const presenting = useLabState((state) => state.presenting);
   return (
-    <Menu.Root>
-      <Menu.Trigger className={controls.icon} aria-label={strings.more} title={strings.more}>
-        <Ellipsis size={18} aria-hidden />
-      </Menu.Trigger>
-      <MenuPopup align="end" isLong>
-        {presenting && <CommandItem command={commandOf('palette')} />}
-        <MenuSections />
-        <div className={controls.separator} />
-        <PreferenceItems />
-      </MenuPopup>
-    </Menu.Root>
+    <MenuButton
+      className={controls.icon}
+      aria-label={strings.more}
+      title={strings.more}
+      popup={(Menu) => (
+        <Menu.StandardPopup align="end" isLong>
+          {presenting && <CommandItem command={commandOf('palette')} />}
+          <MenuSections />
+          <div className={controls.separator} />
+          <PreferenceItems />
+        </Menu.StandardPopup>
+      )}
+    >
+      {' '}
+      <Ellipsis size={18} aria-hidden />
+    </MenuButton>
   );
 }
 

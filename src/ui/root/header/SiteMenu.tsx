@@ -1,5 +1,4 @@
 /** The header's menu: commands, the sections of the site and the preferences. */
-import { Menu } from '@base-ui/react/menu';
 import { Menu as MenuIcon } from 'lucide-react';
 import { commandOf } from '#ui/root/commands/commands.ts';
 import { PreferenceItems } from '#ui/root/navigation/PreferenceItems.tsx';
@@ -7,7 +6,7 @@ import { useSections } from '#ui/root/navigation/sections.ts';
 import { navigationStrings } from '#ui/root/navigation/strings/en.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
-import { MenuPopup } from '#ui/shared/theme/MenuPopup.tsx';
+import { MenuButton } from '#ui/shared/menus/MenuButton.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { CommandItem } from './CommandItem.tsx';
 import styles from './header.module.css';
@@ -22,37 +21,42 @@ export function SiteMenu({ isPhone }: { readonly isPhone: boolean }) {
   const sections = useSections();
   const coversRun = useLabState(({ page, hasRun }) => page !== null && hasRun);
   return (
-    <Menu.Root>
-      <Menu.Trigger className={`${controls.icon} ${styles.trigger}`} aria-label={menu} title={menu}>
-        <MenuIcon size={18} aria-hidden />
-      </Menu.Trigger>
-      <MenuPopup sideOffset={6} align="end" zIndex={40} className={styles.menu} isLong>
-        {isPhone && coversRun && (
-          <Menu.Item className={controls.item} onClick={() => lab.closePage()}>
-            {backToRun}
-          </Menu.Item>
-        )}
-        {isPhone && <CommandItem command={commandOf('palette')} />}
-        <MenuSections />
-        <div className={controls.separator} />
-        {sections.length > 0 && (
-          <>
-            {sections.map(({ href, title }) => (
-              <Menu.LinkItem key={href} href={href} className={`${controls.item} ${styles.menuLink}`} closeOnClick>
-                {title}
-              </Menu.LinkItem>
-            ))}
-            <div className={controls.separator} />
-            {isPhone && (
-              <LazyPart>
-                <ToolItems />
-                <div className={controls.separator} />
-              </LazyPart>
-            )}
-          </>
-        )}
-        <PreferenceItems />
-      </MenuPopup>
-    </Menu.Root>
+    <MenuButton
+      className={`${controls.icon} ${styles.trigger}`}
+      aria-label={menu}
+      title={menu}
+      popup={(Menu) => (
+        <Menu.StandardPopup sideOffset={6} align="end" zIndex={40} className={styles.menu} isLong>
+          {isPhone && coversRun && (
+            <Menu.Item className={controls.item} onClick={() => lab.closePage()}>
+              {backToRun}
+            </Menu.Item>
+          )}
+          {isPhone && <CommandItem command={commandOf('palette')} />}
+          <MenuSections />
+          <div className={controls.separator} />
+          {sections.length > 0 && (
+            <>
+              {sections.map(({ href, title }) => (
+                <Menu.LinkItem key={href} href={href} className={`${controls.item} ${styles.menuLink}`} closeOnClick>
+                  {title}
+                </Menu.LinkItem>
+              ))}
+              <div className={controls.separator} />
+              {isPhone && (
+                <LazyPart>
+                  <ToolItems />
+                  <div className={controls.separator} />
+                </LazyPart>
+              )}
+            </>
+          )}
+          <PreferenceItems />
+        </Menu.StandardPopup>
+      )}
+    >
+      {' '}
+      <MenuIcon size={18} aria-hidden />
+    </MenuButton>
   );
 }

@@ -1,10 +1,10 @@
 /** The user's preferences as the items of a menu. */
-import { Menu } from '@base-ui/react/menu';
 import type { ReactNode } from 'react';
 import { isAttached } from '#app/run/branch.ts';
 import { availableLanguages } from '#app/screen/languages.ts';
 import type { Language } from '#model/language.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import { useMenuParts } from '#ui/shared/menus/menu-parts.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { downloadStrings } from '#ui/root/strings/downloads.ts';
 import { ownNameOf } from '#ui/shared/page/LanguageSwitch.tsx';
@@ -14,6 +14,7 @@ import { navigationStrings } from './strings/en.ts';
 const TOGGLES = ['guides', 'skipQuiet', 'foldHeartbeats', 'stopAtViolation', 'keys'] as const;
 
 export function PreferenceItems() {
+  const Menu = useMenuParts();
   const lab = useLab();
   const strings = useStrings(navigationStrings);
   const { preferences, language } = useLabState(({ preferences, language }) => ({ preferences, language }));
@@ -80,6 +81,7 @@ interface ChoicesProps<T extends string> {
 }
 
 function Choices<T extends string>({ title, options, value, choose }: ChoicesProps<T>) {
+  const Menu = useMenuParts();
   return (
     <Menu.Group className={styles.choices}>
       <Menu.GroupLabel>{title}</Menu.GroupLabel>

@@ -1,38 +1,105 @@
 /** The list that the scenario picker opens. It is not part of the first load. */
 import { Select } from '@base-ui/react/select';
 import { ChevronDown, CornerUpLeft, RotateCcw } from 'lucide-react';
-import type { Ref } from 'react';
+import { useEffect, useRef, useState, type ReactElement } from 'react';
+import type { Lab } from '#app/lab.ts';
+import { beginScenario } from '#app/play/scenarios/open-scenario.ts';
+import { findDifference } from '#app/share/scenario-difference.ts';
 import { subjectStrings } from '#app/site/subjects/strings/en.ts';
-import type { ScenarioMenu } from '#model/subject.ts';
+import { scenarioMenu, type ScenarioMenu } from '#model/subject.ts';
 import { useInteractiveScenarios } from '#ui/run/guide/use-interactive-scenarios.ts';
 import { guideStrings } from '#ui/run/guide/strings/en.ts';
-import { useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useSubjects } from '#ui/shared/loading/subjects.ts';
+import { useLab, useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import styles from './ScenarioPicker.module.css';
 import { useControl } from '#ui/run/use-controller.ts';
 import { hasLeftStory } from '#app/play/requests/detour.ts';
+import { returnToStory } from '#ui/root/narration/Links.tsx';
 import { narrationStrings } from '#ui/root/narration/strings/en.ts';
 import { commandOf, isAvailable } from '#ui/root/commands/commands.ts';
 import { commandStrings } from '#ui/root/commands/strings/en.ts';
-import { ALL, BACK, RESTART } from './scenario-items.ts';
 
-interface Props {
-  readonly popup: Ref<HTMLDivElement>;
-  readonly menu: ScenarioMenu;
-  readonly isExpanded: boolean;
+/** The values of the items that are not scenarios. They are never selected. */
+const ALL = '(all)';
+const BACK = '(back)';
+const RESTART = '(restart)';
+/** The list's value while the run is none of its scenarios. */
+const OWN = '';
+
+/** Choosing All scenarios extends the list and scrolls to the new part, instead of closing it. */
+function useAllScenarios() {
+  const [wantsAll, setWantsAll] = useState(false);
+  const popup = useRef<HTMLDivElement>(null);
+  const staysOpen = useRef(false);
+  useEffect(() => {
+    const item = popup.current?.querySelector<HTMLElement>('[data-expanded]');
+    if (wantsAll && item != null) popup.current!.scrollTo({ top: item.offsetTop });
+  }, [wantsAll]);
+  const noteChoice = (id: string | null): void => {
+    staysOpen.current = id === ALL;
+    if (id === ALL) setWantsAll(!wantsAll);
+  };
+  const onOpenChange = (isOpen: boolean, details: { cancel(): void }): void => {
+    if (isOpen) setWantsAll(false);
+    else if (staysOpen.current) details.cancel();
+    staysOpen.current = false;
+  };
+  return { wantsAll, popup, noteChoice, onOpenChange };
 }
 
-export function ScenarioList({ popup, menu, isExpanded }: Props) {
+/** Choosing the scenario that is on screen only closes the list. A link may have it with other settings. */
+function choose(lab: Lab, id: string | null, selected: string | null): void {
+  if (id === BACK) return returnToStory(lab);
+  if (id === RESTART) return commandOf('restart').run(lab);
+  const { plugin, original } = lab.store.getState();
+  const preset = plugin.scenarios.find((other) => other.id === id);
+  if (preset === undefined) return;
+  if (id !== selected || findDifference(plugin.protocol, preset.scenario, original.scenario) !== null)
+    void beginScenario(lab, plugin, preset);
+}
+
+interface Props {
+  readonly trigger: ReactElement;
+  readonly selected: string | null;
+}
+
+export function ScenarioList({ trigger, selected }: Props) {
+  const lab = useLab();
+  const { scenarioId, plugin } = useLabState(({ scenarioId, plugin }) => ({ scenarioId, plugin }));
+  const menu = scenarioMenu(
+    plugin.scenarios,
+    useSubjects().find(({ name }) => name === plugin.protocol.name),
+    ({ id, unlisted }) => !unlisted || id === scenarioId,
+  );
+  const { wantsAll, popup, noteChoice, onOpenChange } = useAllScenarios();
+  // The list must contain its selected item.
+  const needsAll = menu.rest.some(({ presets }) => presets.some(({ id }) => id === selected));
+  const onValueChange = (id: string | null, { reason }: Select.Root.ChangeEventDetails): void => {
+    // When the list collapses, Select reports its initial value. That is not the user's choice.
+    if (reason === 'none') return;
+    noteChoice(id);
+    choose(lab, id, selected);
+  };
   return (
-    <Select.Portal>
-      <Select.Positioner sideOffset={4} alignItemWithTrigger={false} className={styles.positioner}>
-        <Select.Popup ref={popup} className={`${controls.popup} ${styles.popup}`}>
-          <RestartItem />
-          <BackItem />
-          <Scenarios menu={menu} isExpanded={isExpanded} />
-        </Select.Popup>
-      </Select.Positioner>
-    </Select.Portal>
+    <Select.Root value={selected ?? OWN} onValueChange={onValueChange} onOpenChange={onOpenChange}>
+      <Select.Trigger
+        render={trigger}
+        // Disable type-ahead on the closed list, where a letter would replace the run with another scenario.
+        onKeyDown={(event) => {
+          if (event.key.length === 1 && event.key !== ' ') event.preventBaseUIHandler();
+        }}
+      />
+      <Select.Portal>
+        <Select.Positioner sideOffset={4} alignItemWithTrigger={false} className={styles.positioner}>
+          <Select.Popup ref={popup} className={`${controls.popup} ${styles.popup}`}>
+            <RestartItem />
+            <BackItem />
+            <Scenarios menu={menu} isExpanded={wantsAll || needsAll} />
+          </Select.Popup>
+        </Select.Positioner>
+      </Select.Portal>
+    </Select.Root>
   );
 }
 

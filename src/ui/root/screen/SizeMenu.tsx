@@ -1,5 +1,4 @@
 /** The menu of cluster sizes on the stage. Choosing one restarts the run, paused. */
-import { Menu } from '@base-ui/react/menu';
 import { ChevronDown, Server } from 'lucide-react';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { foundersOf } from '#app/play/start/cluster-size.ts';
@@ -8,7 +7,7 @@ import type { LabState } from '#app/state.ts';
 import { LIMITS } from '#model/world.ts';
 import { shellStrings } from '#ui/root/strings/en.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { MenuPopup } from '#ui/shared/theme/MenuPopup.tsx';
+import { MenuButton } from '#ui/shared/menus/MenuButton.tsx';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './SizeMenu.module.css';
 
@@ -25,34 +24,38 @@ export function SizeMenu() {
       void import('#app/play/scenarios/resize-run.ts').then(({ resizeRun }) => resizeRun(lab, wanted));
   };
   return (
-    <Menu.Root>
-      <Menu.Trigger className={`${controls.button} ${styles.trigger}`} aria-label={strings.serversOf(size)}>
-        <span className={styles.icon}>
-          <Server size={14} aria-hidden />
-          {size}
-        </span>
-        <span className={styles.words}>{strings.serversOf(size)}</span>
-        <ChevronDown className={styles.words} size={14} aria-hidden />
-      </Menu.Trigger>
-      <MenuPopup align="end">
-        <Menu.Group>
-          <Menu.GroupLabel className={styles.heading}>{strings.servers}</Menu.GroupLabel>
-          <Menu.RadioGroup className={styles.sizes} value={size} onValueChange={resize}>
-            {SIZES.map((one) => (
-              <Menu.RadioItem
-                key={one}
-                value={one}
-                className={styles.size}
-                closeOnClick
-                aria-label={strings.serversOf(one)}
-              >
-                {one}
-              </Menu.RadioItem>
-            ))}
-          </Menu.RadioGroup>
-        </Menu.Group>
-      </MenuPopup>
-    </Menu.Root>
+    <MenuButton
+      className={`${controls.button} ${styles.trigger}`}
+      aria-label={strings.serversOf(size)}
+      popup={(Menu) => (
+        <Menu.StandardPopup align="end">
+          <Menu.Group>
+            <Menu.GroupLabel className={styles.heading}>{strings.servers}</Menu.GroupLabel>
+            <Menu.RadioGroup className={styles.sizes} value={size} onValueChange={resize}>
+              {SIZES.map((one) => (
+                <Menu.RadioItem
+                  key={one}
+                  value={one}
+                  className={styles.size}
+                  closeOnClick
+                  aria-label={strings.serversOf(one)}
+                >
+                  {one}
+                </Menu.RadioItem>
+              ))}
+            </Menu.RadioGroup>
+          </Menu.Group>
+        </Menu.StandardPopup>
+      )}
+    >
+      {' '}
+      <span className={styles.icon}>
+        <Server size={14} aria-hidden />
+        {size}
+      </span>
+      <span className={styles.words}>{strings.serversOf(size)}</span>
+      <ChevronDown className={styles.words} size={14} aria-hidden />
+    </MenuButton>
   );
 }
 

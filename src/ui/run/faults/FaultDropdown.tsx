@@ -1,10 +1,12 @@
 /** A button with a menu of faults. The run pauses while the menu is open, so that its items stay the same. */
-import { Menu } from '@base-ui/react/menu';
+import type { Menu as BaseMenu } from '@base-ui/react/menu';
 import { ChevronDown } from 'lucide-react';
-import { useRef, type ReactNode } from 'react';
+import { useRef, type MouseEvent as ReactMouseEvent, type ReactNode } from 'react';
 import type { Fault } from '#app/play/faults/faults.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
+import { MenuButton } from '#ui/shared/menus/MenuButton.tsx';
+import { useMenuParts } from '#ui/shared/menus/menu-parts.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './faults.module.css';
 import { perform } from './perform.ts';
@@ -24,7 +26,7 @@ interface Props {
 export function FaultDropdown({ className, label, chevron = false, onPoint, isActive, children }: Props) {
   const lab = useLab();
   const resume = useRef<() => void>(undefined);
-  const onOpenChange = (open: boolean, details: Menu.Root.ChangeEventDetails): void => {
+  const onOpenChange = (open: boolean, details: BaseMenu.Root.ChangeEventDetails): void => {
     // A click that a key or a screen reader causes has a count of 0.
     const { event } = details;
     if (open && onPoint !== undefined && event instanceof MouseEvent && (event.detail > 0 || event.type !== 'click')) {
@@ -34,22 +36,28 @@ export function FaultDropdown({ className, label, chevron = false, onPoint, isAc
     if (open) resume.current = lab.screen.suspend();
     else if (lab.store.getState().dialog === null || controllerOf(lab).resumesPlay) resume.current?.();
   };
+  const onClick = (event: ReactMouseEvent): void => {
+    if (onPoint === undefined || event.detail === 0) return;
+    event.preventDefault();
+    onPoint();
+  };
   return (
-    <Menu.Root onOpenChange={onOpenChange}>
-      <Menu.Trigger
-        className={className}
-        data-active={isActive || undefined}
-        onClick={({ detail }) => detail > 0 && onPoint?.()}
-      >
-        {label}
-        {chevron && <ChevronDown size={14} aria-hidden />}
-      </Menu.Trigger>
-      <Menu.Portal>
-        <Menu.Positioner className={styles.positioner} align="start" sideOffset={4} collisionPadding={8}>
-          <Menu.Popup className={styles.menu}>{children}</Menu.Popup>
-        </Menu.Positioner>
-      </Menu.Portal>
-    </Menu.Root>
+    <MenuButton
+      className={className}
+      data-active={isActive || undefined}
+      onClick={onClick}
+      onOpenChange={onOpenChange}
+      popup={(Menu) => (
+        <Menu.Portal>
+          <Menu.Positioner className={styles.positioner} align="start" sideOffset={4} collisionPadding={8}>
+            <Menu.Popup className={styles.menu}>{children}</Menu.Popup>
+          </Menu.Positioner>
+        </Menu.Portal>
+      )}
+    >
+      {label}
+      {chevron && <ChevronDown size={14} aria-hidden />}
+    </MenuButton>
   );
 }
 
@@ -63,6 +71,7 @@ interface ItemProps {
 }
 
 export function FaultItem({ fault, label, note, onChoose }: ItemProps) {
+  const Menu = useMenuParts();
   const lab = useLab();
   const strings = useStrings(faultStrings);
   const language = useLabState((state) => state.language);
@@ -83,6 +92,7 @@ export function FaultItem({ fault, label, note, onChoose }: ItemProps) {
 }
 
 export function FaultGroup({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  const Menu = useMenuParts();
   return (
     <Menu.Group>
       <Menu.GroupLabel className={styles.title}>{title}</Menu.GroupLabel>

@@ -1,12 +1,11 @@
 /** The title of the picture, which is the menu of the subject's pictures and of the legend. */
-import { Menu } from '@base-ui/react/menu';
 import { Check, ChevronDown, Pencil } from 'lucide-react';
 import { useRef } from 'react';
 import type { Panel } from '#model/panels.ts';
 import { TabTips } from '#ui/shared/glossary/TabTips.tsx';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
-import { MenuPopup } from '#ui/shared/theme/MenuPopup.tsx';
+import { MenuButton } from '#ui/shared/menus/MenuButton.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './Panels.module.css';
 import { panelStrings } from './strings/en.ts';
@@ -49,36 +48,41 @@ export function PictureTools({ pictures, shown, onChoose, explained, onExplain }
       {pictures.length === 1 && !hasLegend ? (
         <h2 data-title>{shown.title}</h2>
       ) : (
-        <Menu.Root>
-          <Menu.Trigger className={controls.plain} aria-description={tabs.otherPictures} data-title>
-            <span>{shown.title}</span>
-            <ChevronDown size={14} aria-hidden data-after-introduction />
-          </Menu.Trigger>
-          <MenuPopup align="start">
-            <Menu.RadioGroup value={shown.id} onValueChange={(id: string) => onChoose(id)}>
-              {pictures.map(({ id, title }) => (
-                <Menu.RadioItem key={id} value={id} className={controls.item} closeOnClick>
-                  <Check size={14} visibility={id === shown.id ? undefined : 'hidden'} aria-hidden />
-                  {title}
-                </Menu.RadioItem>
-              ))}
-            </Menu.RadioGroup>
-            {hasLegend && (
-              <>
-                <div className={controls.separator} />
-                <Menu.CheckboxItem
-                  className={controls.item}
-                  checked={explained}
-                  onCheckedChange={onExplain}
-                  closeOnClick
-                >
-                  <Check size={14} visibility={explained ? undefined : 'hidden'} aria-hidden />
-                  {logs.legend}
-                </Menu.CheckboxItem>
-              </>
-            )}
-          </MenuPopup>
-        </Menu.Root>
+        <MenuButton
+          className={controls.plain}
+          aria-description={tabs.otherPictures}
+          data-title
+          popup={(Menu) => (
+            <Menu.StandardPopup align="start">
+              <Menu.RadioGroup value={shown.id} onValueChange={(id: string) => onChoose(id)}>
+                {pictures.map(({ id, title }) => (
+                  <Menu.RadioItem key={id} value={id} className={controls.item} closeOnClick>
+                    <Check size={14} visibility={id === shown.id ? undefined : 'hidden'} aria-hidden />
+                    {title}
+                  </Menu.RadioItem>
+                ))}
+              </Menu.RadioGroup>
+              {hasLegend && (
+                <>
+                  <div className={controls.separator} />
+                  <Menu.CheckboxItem
+                    className={controls.item}
+                    checked={explained}
+                    onCheckedChange={onExplain}
+                    closeOnClick
+                  >
+                    <Check size={14} visibility={explained ? undefined : 'hidden'} aria-hidden />
+                    {logs.legend}
+                  </Menu.CheckboxItem>
+                </>
+              )}
+            </Menu.StandardPopup>
+          )}
+        >
+          {' '}
+          <span>{shown.title}</span>
+          <ChevronDown size={14} aria-hidden data-after-introduction />
+        </MenuButton>
       )}
       <LazyPart>{copies !== undefined && <CopiesSwitch options={copies} />}</LazyPart>
       {editing.isOffered && (

@@ -1,11 +1,9 @@
-/**
- * The context menu of faults. A right click, a long press, Shift+F10 and the Menu key all open it. The run pauses while
- * it is open, so that its target does not move.
- */
-import { ContextMenu } from '@base-ui/react/context-menu';
-import { useEffect, useRef, type ReactElement, type ReactNode } from 'react';
+/** The context menu of faults. The run pauses while it is open, so that its target does not move. */
+import { useRef } from 'react';
 import type { NodeId } from '#model/protocol.ts';
 import { useServers } from '#ui/run/stage/use-servers.ts';
+import { ContextMenuArea, type ContextMenuAreaProps } from '#ui/shared/menus/ContextMenuArea.tsx';
+import { useMenuParts } from '#ui/shared/menus/menu-parts.ts';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from '#ui/run/faults/faults.module.css';
 import { FaultGroup, FaultItem } from '#ui/run/faults/FaultDropdown.tsx';
@@ -13,71 +11,56 @@ import { faultLabel, targetLabel, type FaultTarget } from '#ui/run/faults/target
 import { useFaults } from '#ui/run/faults/use-faults.ts';
 import { faultStrings } from '#ui/run/faults/strings/en.ts';
 
-interface Props {
+interface Props extends Omit<ContextMenuAreaProps, 'popup'> {
   readonly target: FaultTarget;
-  /** The element that triggers the menu. It defaults to a `div` around the children. */
-  readonly render?: ReactElement;
-  readonly className?: string | undefined;
-  readonly onOpenChange?: (open: boolean) => void;
-  readonly children: ReactNode;
 }
 
-export function FaultMenu({ target, render, className, onOpenChange, children }: Props) {
+export function FaultMenu({ target, onOpenChange, ...area }: Props) {
   const lab = useLab();
   const resume = useRef<() => void>(undefined);
-  // Tracks presses since the menu opened, because releasing a long press looks like a press outside the menu.
-  const pressed = useRef(false);
-  useEffect(() => {
-    const press = (): void => {
-      pressed.current = true;
-    };
-    window.addEventListener('pointerdown', press, true);
-    return () => window.removeEventListener('pointerdown', press, true);
-  }, []);
-  const turn = (open: boolean, details: ContextMenu.Root.ChangeEventDetails) => {
-    if (!open && details.reason === 'outside-press' && !pressed.current) return details.cancel();
-    if (open) {
-      pressed.current = false;
-      resume.current = lab.screen.suspend();
-    } else resume.current?.();
-    onOpenChange?.(open);
+  const changeOpen = (isOpen: boolean): void => {
+    if (isOpen) resume.current = lab.screen.suspend();
+    else resume.current?.();
+    onOpenChange(isOpen);
   };
   return (
-    <ContextMenu.Root onOpenChange={turn}>
-      <ContextMenu.Trigger className={className} {...(render === undefined ? {} : { render })}>
-        {children}
-      </ContextMenu.Trigger>
-      <ContextMenu.Portal>
-        <ContextMenu.Positioner className={styles.positioner!} collisionPadding={8}>
-          <ContextMenu.Popup className={styles.menu!}>
-            <Items target={target} />
-            {target.type === 'node' && <Asks client={target.node} />}
-          </ContextMenu.Popup>
-        </ContextMenu.Positioner>
-      </ContextMenu.Portal>
-    </ContextMenu.Root>
+    <ContextMenuArea
+      {...area}
+      onOpenChange={changeOpen}
+      popup={(Menu) => (
+        <Menu.Portal>
+          <Menu.ContextPositioner className={styles.positioner!} collisionPadding={8}>
+            <Menu.Popup className={styles.menu!}>
+              <Items target={target} />
+              {target.type === 'node' && <Asks client={target.node} />}
+            </Menu.Popup>
+          </Menu.ContextPositioner>
+        </Menu.Portal>
+      )}
+    />
   );
 }
 
 /** Lists the servers to which a client can send a request. */
 function Asks({ client }: { readonly client: NodeId }) {
+  const Menu = useMenuParts();
   const lab = useLab();
   const strings = useStrings(faultStrings);
   const servers = useServers();
   if (servers.some(({ id }) => id === client)) return null;
   return (
-    <ContextMenu.Group>
-      <ContextMenu.GroupLabel className={styles.title!}>{strings.asks}</ContextMenu.GroupLabel>
+    <Menu.Group>
+      <Menu.GroupLabel className={styles.title!}>{strings.asks}</Menu.GroupLabel>
       {servers.map(({ id, name }) => (
-        <ContextMenu.Item
+        <Menu.Item
           key={id}
           className={styles.item!}
           onClick={() => lab.openDialog({ type: 'request', client, to: id })}
         >
           <span className={styles.label}>{name}</span>
-        </ContextMenu.Item>
+        </Menu.Item>
       ))}
-    </ContextMenu.Group>
+    </Menu.Group>
   );
 }
 
