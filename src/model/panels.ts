@@ -67,8 +67,11 @@ export interface LogPanel extends PanelBase {
   /** The heading of the first column, if it is not 1. Cells count from 1 all the same. */
   readonly firstIndex?: number;
   readonly rows: readonly LogRow[];
-  /** A line below the grid that says whether the leader may commit an entry by counting copies, and if not, why. */
-  readonly quorum: { readonly index: number; readonly allowed: boolean; readonly text: string } | null;
+  /**
+   * A line below the grid that says whether the leader may commit an entry by counting copies, and if not, why. After a
+   * violation, `allowed` is null instead of true.
+   */
+  readonly quorum: { readonly index: number; readonly allowed: boolean | null; readonly text: string } | null;
   /** If this moment rejected an AppendEntries, the entry that was compared. */
   readonly comparison: { readonly node: NodeId; readonly index: number; readonly text: string } | null;
   /** Further text below the grid, such as the current configuration. */

@@ -6,12 +6,14 @@ export interface ShardsPanel extends PanelBase {
   readonly type: 'shards';
   readonly groups: readonly ShardGroup[];
   readonly rows: readonly ShardRow[];
-  /** The open or latest transaction between groups. A group that takes no part in it has null. */
+  /** One transaction between groups. A group that takes no part in it has null. */
   readonly transaction: {
     readonly label: string;
     readonly remark: string;
     readonly parts: readonly (TransactionPart | null)[];
   } | null;
+  /** The transaction's row then keeps its room, so that the shards do not move between transactions. */
+  readonly hasHadTransaction?: boolean;
   readonly empty: string;
 }
 
@@ -24,10 +26,13 @@ export interface ShardGroup {
   /** For example, 'g1' and 'group g1'. */
   readonly name: string;
   readonly label: string;
+  /** The configuration that it has applied, such as 'configuration 2', or '#2' in a narrow column. */
+  readonly config: { readonly text: string; readonly short: string };
   /** The epoch whose colour it has. */
   readonly epoch: number;
   /** The server that a click on the heading selects. */
   readonly node: NodeId;
+  /** The heading is red if its remark is `bad`. */
   readonly remark: Remark | null;
 }
 

@@ -5,7 +5,7 @@
  */
 import type { FocusSource } from './focus.ts';
 import type { Field, LaneMark, LogCell, MatrixCell, Panel, RingArc, RingKey, Span, Tone } from './panels.ts';
-import type { Fact, NodeId, Params } from './protocol.ts';
+import type { Fact, Millis, NodeId, Params } from './protocol.ts';
 import type { Roster } from './roster.ts';
 import type { SystemView } from './system-view.ts';
 import type { Scenario } from './trace.ts';
@@ -123,6 +123,17 @@ export type Narrated = readonly { readonly node: NodeId; readonly params: Params
 /** The ids of the things to draw, such as transactions, with the most important first. */
 export type Topics = readonly string[];
 
+/** The first failure of a property in a run. A view marks what it names, instead of checking the run again. */
+export interface PropertyFailure {
+  readonly property: string;
+  readonly params: Params;
+  /** For a client's wrong result, the keys that its operation touches. */
+  readonly keys: readonly string[];
+  readonly at: Millis;
+  /** False if the property was not guaranteed when it failed. */
+  readonly isViolation: boolean;
+}
+
 export interface View<S = unknown, M = unknown, D = unknown, G = unknown> {
   node(record: NodeRecord<S, D>, id: NodeId): NodeView;
   message(message: M): MessageView;
@@ -138,6 +149,7 @@ export interface View<S = unknown, M = unknown, D = unknown, G = unknown> {
     run?: readonly Moment[],
     spanMs?: number,
     topics?: Topics,
+    failures?: readonly PropertyFailure[],
   ): readonly Panel[];
   /** Chooses what the stage and the panels show, if they cannot show everything that is going on. */
   topics?(narrated: Narrated, world: World<S, M, D>, observed: G): Topics;

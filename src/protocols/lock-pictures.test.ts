@@ -138,6 +138,27 @@ test('Redlock never shows two majorities while its holder is paused', async () =
   expect([...new Set(winners)]).toEqual(['', 'c1', 'c2']);
 });
 
+test.each(['clock-jump', 'restart-without-fsync'])('in Redlock’s %s, the count goes with the majority', async (id) => {
+  const lostAt = replayScenario(pluginOf('redlock'), id).moments.findIndex(({ choice }) =>
+    ['clock', 'crash'].includes(choice?.type ?? ''),
+  );
+  const counts = (await screensOf('redlock', id)).map(({ client }) => client('c1').counter?.nodes.length);
+  expect(counts.slice(lostAt - 1, lostAt + 1)).toEqual([3, undefined]);
+});
+
+test('the chart has no rows for an unused resource, or for a client that has never asked for a lock', () => {
+  const nodesAt = (id: string, time: number) =>
+    lockPictures(pluginOf('zookeeper-lock'))(id, time).lanes.map(({ node }) => node);
+  expect(nodesAt('leader-unaware', 100)).toEqual(['c1']);
+  expect(nodesAt('leader-unaware', 1_270)).toEqual(['c1', 'c2']);
+  expect(nodesAt('paused-holder', 3_500)).toContain('n4');
+});
+
+test('a grant whose deadline a clock has jumped over is not said to end in the past', async () => {
+  const texts = (await screensOf('redis-lock', 'clock-jump')).map(({ panel }) => panel().summary.text);
+  expect(texts.join()).not.toContain('until -');
+});
+
 test('a Consul key that outlives its session is shown as held by it', async () => {
   const screens = await screensOf('consul-lock', 'dead-session-holds');
   expect(screens.at(-1)!.server('n1')).toMatchObject({ detail: 'dead session has x', colour: null });

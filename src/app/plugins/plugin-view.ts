@@ -10,8 +10,9 @@ import type { NodeId } from '#model/protocol.ts';
 import type { Roster } from '#model/roster.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Cluster, MessageView, Topics, View } from '#model/view.ts';
-import { RESET, type Moment, type World } from '#model/world.ts';
+import { RESET, type World } from '#model/world.ts';
 import { appStrings } from '#app/strings/en.ts';
+import { failuresAt, withoutApproval, type CheckResults } from './failures.ts';
 import { readablePanel, type RunInput } from './notation.ts';
 
 const known = new WeakMap<ProtocolPlugin, Map<Language, View>>();
@@ -51,20 +52,23 @@ interface PanelOptions {
 
 /** The panels at event `seq`, as they are shown. Some views search the run's history, for example for lost entries. */
 export function panelsOf(
-  branch: RunInput & CheckedRun & { readonly moments: readonly Moment[] },
+  branch: RunInput & CheckResults,
   seq: number,
   language: Language,
   { usesHistory = true, spanMs = 0, topics }: PanelOptions = {},
 ): readonly Panel[] {
   const { plugin, moments, checkStates } = branch;
+  const failures = failuresAt(branch, seq);
   const panels = plugin.views[language].panels(
     moments[seq]!,
     checkStates[seq]!.observed,
     usesHistory ? moments : undefined,
     spanMs,
     topics,
+    failures,
   );
-  return panels.map((panel) => readablePanel(branch, language, panel));
+  const isViolated = failures.some(({ isViolation }) => isViolation);
+  return panels.map((panel) => readablePanel(branch, language, isViolated ? withoutApproval(panel) : panel));
 }
 
 interface CheckedRun {

@@ -6,11 +6,11 @@ import { inForceAmong, type GrantRecord } from '#protocols/shared/locks/verify/l
 import type { LockObserved } from '#protocols/shared/locks/verify/observed.ts';
 import { clientOf, serverOf, type LockMoment, type LockWorld } from '#protocols/shared/locks/verify/records.ts';
 import { lockServers } from '#protocols/shared/locks/node/cluster.ts';
-import { KEPT, recent, withKeySpans, type KeySpans } from '#protocols/shared/redis/verify/keys.ts';
+import { endOfKey, KEPT, recent, withKeySpans, type KeySpans } from '#protocols/shared/redis/verify/keys.ts';
 import type { KeyNotes, LibraryNotes } from '#protocols/shared/redis/node/notes.ts';
 import { numberSetting } from '#protocols/shared/redis/node/settings.ts';
 import { majorityOf, type LibraryState, type Round } from '#protocols/shared/redis/node/state.ts';
-import type { RedlockTypes } from '#protocols/redlock/node/state.ts';
+import { usesWallClock, type RedlockTypes } from '#protocols/redlock/node/state.ts';
 
 export type Moment = LockMoment<RedlockTypes>;
 export type World = LockWorld<RedlockTypes>;
@@ -36,14 +36,16 @@ export interface Seen {
   readonly since: { readonly [grant: string]: Millis };
   /** The highest clock rate of any server so far, up to the limit at which it counts as a disturbance. */
   readonly fastest: number;
+  /** For each server, the grants whose keys it still stored after the latest jump of its clock had expired them. */
+  readonly expired: { readonly [node: NodeId]: readonly string[] };
 }
 
-export const NOTHING_SEEN: Seen = { keys: {}, silences: {}, rounds: {}, since: {}, fastest: 1 };
+export const NOTHING_SEEN: Seen = { keys: {}, silences: {}, rounds: {}, since: {}, fastest: 1, expired: {} };
 
 /** Lists the fields explicitly, because this runs at most moments and a spread is several times slower. */
 function changedSeen(seen: Seen, change: Partial<Pick<Seen, 'keys' | 'rounds' | 'since'>>): Seen {
   const { keys = seen.keys, rounds = seen.rounds, since = seen.since } = change;
-  return { keys, silences: seen.silences, rounds, since, fastest: seen.fastest };
+  return { keys, silences: seen.silences, rounds, since, fastest: seen.fastest, expired: seen.expired };
 }
 
 /** Lists the fields explicitly for speed, like `changedSeen`. */
@@ -100,11 +102,21 @@ export function observe(observed: Observed, moment: Moment, was: World): Seen {
   const { choice, node, world } = moment;
   let seen = withSince(observed, moment);
   if (choice?.type === 'clock' && lockServers(observed.cluster).includes(choice.node))
-    seen = { ...seen, fastest: Math.max(seen.fastest, Math.min(choice.rate ?? 1, 1 + MOST_DRIFT)) };
+    seen = {
+      ...seen,
+      fastest: Math.max(seen.fastest, Math.min(choice.rate ?? 1, 1 + MOST_DRIFT)),
+      expired: { ...seen.expired, [choice.node]: expiredOn(world, choice.node, observed) },
+    };
   if (node === null) return seen;
   const rounds = clientOf(world.nodes[node])?.library.rounds;
   const before = clientOf(was.nodes[node])?.library.rounds;
   return rounds === before ? withServer(seen, node, moment, was) : withRounds(seen, node, rounds ?? {}, moment);
+}
+
+function expiredOn(world: World, node: NodeId, { cluster }: Observed): readonly string[] {
+  return Object.entries(serverOf(world.nodes[node])?.keys ?? {})
+    .filter(([lock, key]) => (endOfKey(world, node, lock, key, usesWallClock(cluster)) ?? Infinity) < world.now)
+    .map(([, { grant }]) => grant);
 }
 
 function withSince(observed: Observed, moment: Moment): Seen {

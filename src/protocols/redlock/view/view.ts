@@ -58,7 +58,11 @@ export function redlockView({ view: strings }: RedlockStrings): ServiceView<Redl
       );
       const count = open?.agreed ?? won?.done;
       if (count === undefined) return null;
-      const of = lockServers(env).length;
+      const servers = lockServers(env);
+      const of = servers.length;
+      // A majority that the client has won is shown only for as long as it lasts.
+      if (open === undefined && count >= majorityOf(of) && countKeepers(servers, won!.grant, own) < majorityOf(of))
+        return null;
       // A client counts the replies without noting who sent them, so the pips have no names.
       return { unit: 'lock', nodes: Array.from({ length: count }, () => ''), need: majorityOf(of), of };
     },
@@ -74,6 +78,11 @@ export function redlockView({ view: strings }: RedlockStrings): ServiceView<Redl
       { mark: 'learning', text: strings.legend.silent },
     ],
   };
+}
+
+function countKeepers(servers: readonly NodeId[], grant: string, { keys, expired }: Seen): number {
+  const hasKey = (node: NodeId) => keys[node]?.some(({ key, to }) => to === null && key.grant === grant);
+  return servers.filter((node) => hasKey(node) && !expired[node]?.includes(grant)).length;
 }
 
 /** Each bar runs from the client's first clock check to its decision. */

@@ -75,6 +75,8 @@ export const englishView = {
   grid: {
     group: (group: string) => `group ${group}`,
     shard: (shard: number) => `shard ${shard}`,
+    config: (num: number) => `configuration ${num}`,
+    violation: 'violation',
     spare: 'not joined',
     outages: { electing: 'no leader yet', noLeader: 'no leader', noMajority: 'no majority', paused: 'leader paused' },
     served: 'served',
@@ -93,9 +95,10 @@ export const englishView = {
     locked: (key: string) => `${key}, locked`,
     transaction: 'transaction',
     from: (client: string) => `from ${client}`,
+    earlier: { label: 'earlier', remark: 'transaction' },
     coordinator: 'coordinator',
     prepared: 'prepared',
-    outcomes: { commit: '✓ committed', abort: '✗ aborted' },
+    outcomes: { commit: 'committed', abort: 'aborted' },
   },
   ring: {
     owner: (group: string, leader: string | null) =>

@@ -3,7 +3,7 @@
  * most advanced state machine, transaction outcomes, execution counts, and how long shards have been moving.
  */
 import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { updateSince, type Since } from '#protocols/shared/kit/verify/liveness.ts';
@@ -22,6 +22,7 @@ import type {
   ShardId,
 } from '#protocols/sharded/node/state.ts';
 import { observeFaultFree, type FaultFreeSince, type Tolerance } from '#protocols/shared/kit/verify/premises.ts';
+import { isTransaction } from '#protocols/shared/transactions/node/operations.ts';
 import { numberSetting } from '#protocols/sharded/node/settings.ts';
 import { EMPTY_REFERENCE, observeReference, type Reference } from './evidence.ts';
 import { envIn, raftIn, changedGroups, type ShardedMoment, type ShardedWorld } from './records.ts';
@@ -48,6 +49,8 @@ export interface ShardedObserved {
   readonly outcomes: { readonly [tid: string]: Outcome };
   /** The outcome that each group applied for each transaction. A commit replaces an abort, but is never replaced. */
   readonly obeyed: { readonly [tid: string]: { readonly [group: GroupId]: Outcome } };
+  /** The requests for transactions that no later request has replaced. See `observeRequests`. */
+  readonly presentTransactions: readonly OpId[];
   /** How many times each client operation was executed, indexed by seq - 1. */
   readonly executed: { readonly [client: NodeId]: Sequence<number> };
   /** The number of commands executed on each shard. */
@@ -76,6 +79,7 @@ export const shardedObserver = {
     fresh: NOTHING,
     outcomes: {},
     obeyed: {},
+    presentTransactions: [],
     executed: {},
     load: {},
     moving: {},
@@ -84,7 +88,7 @@ export const shardedObserver = {
     reference: scenario.off.length === 0 ? EMPTY_REFERENCE : null,
   }),
   observe(observed: ShardedObserved, moment: ShardedMoment, was: ShardedWorld): ShardedObserved {
-    const next = observeLogs(observed, moment, was);
+    const next = observeRequests(observeLogs(observed, moment, was), moment);
     const faultFreeSince = observeFaultFree(observed.faultFreeSince, moment, TOLERATED);
     const timed = next.fresh.length === 0 ? next : observeWaiting(next, moment);
     const reference = observeReference(observed.reference, moment, next.fresh);
@@ -92,6 +96,17 @@ export const shardedObserver = {
     return isSame ? timed : { ...timed, faultFreeSince, reference };
   },
 };
+
+/** A client's request replaces its own earlier transaction. A new transaction also replaces those that have been decided. */
+function observeRequests(observed: ShardedObserved, { node, effects }: ShardedMoment): ShardedObserved {
+  const request = effects.findLast((effect) => effect.type === 'invoke');
+  if (request === undefined) return observed;
+  const others = observed.presentTransactions.filter((op) => !op.startsWith(`${node}.`));
+  if (!isTransaction(request.command)) return { ...observed, presentTransactions: others };
+  const decided = Object.keys(observed.outcomes);
+  const undecided = others.filter((op) => !decided.some((tid) => tid.startsWith(`${op}/`)));
+  return { ...observed, presentTransactions: [...undecided, request.op] };
+}
 
 /** Updates what the safety properties need, apart from the reference store. */
 export function observeLogs(observed: ShardedObserved, moment: ShardedMoment, was: ShardedWorld): ShardedObserved {

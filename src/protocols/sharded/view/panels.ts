@@ -1,6 +1,7 @@
 /** The panels: the grid of shards, the placement, groups, shards, configurations, open transactions, and the log of every group. */
 import type { LogPanel, Panel, TablePanel } from '#model/panels.ts';
 import type { Fact } from '#model/protocol.ts';
+import type { PropertyFailure } from '#model/view.ts';
 import { latestOf } from '#protocols/shared/kit/verify/records.ts';
 import { contentsText, tablePanel } from '#protocols/shared/kit/view/panels.ts';
 import { groupMachines, holdersOf, raftObserved, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
@@ -27,13 +28,14 @@ import { withStoredState } from './stored-state.ts';
 export function shardedPanels(
   moment: ShardedMoment,
   observed: ShardedObserved,
+  failures: readonly PropertyFailure[],
   strings: ViewStrings,
 ): readonly Panel[] {
   const env = envIn(moment.world);
   const groups = env === null ? [] : allGroups(env);
   const stored = withStoredState(moment.world, observed);
   return [
-    shardsPanel(moment.world, observed, stored, strings),
+    shardsPanel(moment.world, observed, stored, failures, strings),
     placementPanel(moment.world, stored, strings),
     groupsTable(moment, stored, groups, strings),
     shardsTable(moment, stored, strings),

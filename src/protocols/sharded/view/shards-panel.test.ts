@@ -1,11 +1,13 @@
 /** Compares the grid of shards with the servers' own state, in the scenarios and in random runs. */
 import { expect, test } from 'vitest';
+import { failuresAt } from '#app/plugins/failures.ts';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { ShardsPanel } from '#model/shards-panel.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
+import type { PropertyFailure } from '#model/view.ts';
 import sharded from '#protocols/sharded/index.ts';
 import { statusOf } from '#protocols/sharded/node/group-log.ts';
 import { membersOf } from '#protocols/sharded/node/layout.ts';
@@ -21,9 +23,10 @@ import { sweep } from '#testing/sweep.ts';
 import { shardsPanel } from './shards-panel.ts';
 import { withStoredState } from './stored-state.ts';
 
-type Draw = (world: ShardedWorld, observed: ShardedObserved) => ShardsPanel;
+type Draw = (world: ShardedWorld, observed: ShardedObserved, failures: readonly PropertyFailure[]) => ShardsPanel;
 
-const draw: Draw = (world, observed) => shardsPanel(world, observed, withStoredState(world, observed), view);
+const draw: Draw = (world, observed, failures) =>
+  shardsPanel(world, observed, withStoredState(world, observed), failures, view);
 
 function played(scenario: Scenario, until: number): Branch {
   const branch = firstBranch(sharded, scenario);
@@ -40,8 +43,12 @@ function withPlan(plan: string, off: readonly string[] = []): Branch {
   return played({ ...scenario, off, plan: parsePlan(start + writes + plan) }, 1_500);
 }
 
-const gridAt = ({ moments, checkStates }: Branch, seq: number, drawn = draw): ShardsPanel =>
-  drawn((moments[seq] as ShardedMoment).world, checkStates[seq]!.observed as ShardedObserved);
+const gridAt = (branch: Branch, seq: number, drawn = draw): ShardsPanel =>
+  drawn(
+    (branch.moments[seq] as ShardedMoment).world,
+    branch.checkStates[seq]!.observed as ShardedObserved,
+    failuresAt(branch, seq),
+  );
 
 /** The successive states of a part of the grid, from the time when both keys are stored. */
 function history(branch: Branch, describe: (grid: ShardsPanel) => string): readonly string[] {
@@ -64,7 +71,7 @@ test('a group that aborts too early, prepares again and commits once has not bro
   const branch = played(presetOf(sharded, 'hasty-abort').scenario, 1_500);
   const grid = gridAt(branch, branch.moments.length - 1);
   expect([shardRow(0)(grid), shardRow(3)(grid)]).toEqual(['served: b = 14 |', '| served: a = 6']);
-  expect(grid.transaction!.parts.map((part) => part?.text)).toEqual(['✓ committed', '✓ committed']);
+  expect(grid.transaction!.parts.map((part) => part?.text)).toEqual(['committed', 'committed']);
 });
 
 test('the grid is the main picture, and follows a move step by step', () => {
@@ -105,8 +112,47 @@ test('a transfer shows its locked writes and each group’s outcome', () => {
 test('outcomes that differ are red, also after a later transaction', () => {
   const plan = '300ms request c1 transfer a b 4\n325ms cut n3>n2\n400ms heal\n1000ms request c1 transfer a b 1';
   const { off } = presetOf(sharded, 'forgotten-commit').scenario;
-  expect(history(withPlan(plan, off), transactionRow).at(-1)).toBe('✗ aborted bad | ✓ committed bad coordinator');
+  const branch = withPlan(plan, off);
+  expect(history(branch, transactionRow).at(-1)).toBe('aborted bad | committed bad coordinator');
+  expect(gridAt(branch, branch.moments.length - 1).transaction!.label).toBe('earlier');
 });
+
+test.each([
+  ['is stuck', '600ms crash n3\n600ms request c1 transfer a b 1'],
+  ['is refused', '600ms request c1 transfer a b 100'],
+  ['comes from another client', '600ms crash n3\n600ms request c2 transfer a b 1'],
+])('a finished transfer leaves the grid if the next one %s', (_case, plan) => {
+  const rows = history(withPlan(`300ms request c1 transfer a b 4\n${plan}`), transactionRow);
+  expect(rows.slice(-2)).toEqual(['✓ committed good | ✓ committed good coordinator', '']);
+});
+
+test('a transaction that is still open when its client sends another request is labelled as earlier', () => {
+  const branch = withPlan('300ms request c1 transfer a b 4\n325ms cut n3>n2\n600ms request c1 transfer a b 1');
+  const labels = history(branch, ({ transaction }) => transaction?.label ?? '');
+  expect(labels.slice(0, 3)).toEqual(['', 'transaction', 'earlier']);
+});
+
+/** The red parts of the grid at a scenario's first violation. */
+function redPartsOf(id: string): readonly string[] {
+  const { scenario, until } = presetOf(sharded, id);
+  const branch = played(scenario, until);
+  const { groups, rows, transaction } = gridAt(branch, branch.checkStates.at(-1)!.violated[0]!.seq);
+  return [
+    ...groups.filter(({ remark }) => remark?.mood === 'bad').map(({ name, config }) => `${name} ${config.text}`),
+    ...rows.flatMap(({ label, cells }) =>
+      cells.flatMap((cell, column) => (cell?.remark?.mood === 'bad' ? [`${label} in ${groups[column]!.name}`] : [])),
+    ),
+    ...(transaction?.parts.some((part) => part?.mood === 'bad') ? [transaction.label] : []),
+  ];
+}
+
+sweep([
+  ['torn-transfer', ['transaction']],
+  ['forgotten-session', ['shard 0 in g2']],
+  ['late-write', ['shard 0 in g1']],
+  ['early-unlock', ['shard 3 in g2', 'transaction']],
+  ['skipped-config', ['g3 configuration 2']],
+] as const)('the grid marks where %s violates its property', (id, parts) => expect(redPartsOf(id)).toEqual(parts));
 
 test('a shard is red if two groups serve it, or if its data is gone', () => {
   const twice = withPlan('240ms cut n1-n3\n250ms request c2 move 3 g1', ['install-before-serve']);
@@ -159,8 +205,9 @@ function inspect(branch: Branch, drawn = draw): { readonly faults: readonly stri
     const moods = [
       ...cells.map((cell) => cell?.remark?.mood),
       ...(grid.transaction?.parts ?? []).map((one) => one?.mood),
+      ...grid.groups.map(({ remark }) => remark?.mood),
     ];
-    if (moods.includes('bad') && violated.length + excused.length === 0)
+    if (moods.includes('bad') && violated.length + excused.length === 0 && branch.promises[world.seq] === null)
       faults.push(`${world.seq}: red without a failure`);
     const committed = Object.values((observed as ShardedObserved).groups).map(({ machine }) => machine);
     // With intact disks, a group without a leader still has everything that it committed.
@@ -219,8 +266,8 @@ sweep(sample('scenarios of the shard grid', sharded.scenarios, { oneIn: 4, name:
 test('the comparison catches a grid that is drawn from the observer’s memory, or is red without a failure', () => {
   const branch = withPlan('300ms crash n3\n350ms restart n3 empty');
   expect(inspect(branch).faults).toEqual([]);
-  expect(inspect(branch, (world, observed) => shardsPanel(world, observed, observed, view)).faults).not.toEqual([]);
+  expect(inspect(branch, (world, observed) => shardsPanel(world, observed, observed, [], view)).faults).not.toEqual([]);
   const transaction = { label: '', remark: '', parts: [{ text: '', role: '', mood: 'bad' }] } as const;
-  const red: Draw = (world, observed) => ({ ...draw(world, observed), transaction });
+  const red: Draw = (world, observed) => ({ ...draw(world, observed, []), transaction });
   expect(inspect(withPlan(''), red).faults[0]).toContain('red without a failure');
 });

@@ -2,14 +2,18 @@
 import { getOwn } from '#base/own.ts';
 import { joinClauses, joinPhrases, withLabel } from '#base/prose.ts';
 import { contactsOf, runningAmong } from '#model/reach.ts';
-import type { Remark, ShardCell, ShardKey, ShardRow, ShardsPanel, TransactionPart } from '#model/shards-panel.ts';
+import type { Remark, ShardCell, ShardKey, ShardRow, ShardsPanel } from '#model/shards-panel.ts';
+import type { PropertyFailure } from '#model/view.ts';
 import { colourOf, CONTROLLER, liveShards, membersOf, shardOf } from '#protocols/sharded/node/layout.ts';
 import type { Config, GroupId, GroupMachine, Shard, ShardId } from '#protocols/sharded/node/state.ts';
 import type { ViewStrings } from '#protocols/sharded/strings/en-view.ts';
 import { groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
+import type { ShardedProperty } from '#protocols/sharded/verify/properties.ts';
 import { leaderIn, type ShardedWorld } from '#protocols/sharded/verify/records.ts';
 import { envOf } from '#protocols/shared/kit/verify/premises.ts';
 import { newestKnownConfig } from './stored-state.ts';
+import { chooseTransaction, transactionRow } from './transaction-row.ts';
+import { marksOf, type Marks } from './violations.ts';
 
 type Strings = ViewStrings['grid'];
 
@@ -24,14 +28,20 @@ interface Grid {
   readonly stored: ShardedObserved;
   readonly config: Config;
   readonly columns: readonly Column[];
+  readonly failures: readonly PropertyFailure[];
+  readonly marks: Marks;
   readonly strings: Strings;
 }
+
+/** The property that each kind of damage to a shard makes fail. */
+const DAMAGED = { servedTwice: 'ServedByOne', gone: 'ShardKept' } as const satisfies Record<string, ShardedProperty>;
 
 /** `stored` is the result of `withStoredState`. */
 export function shardsPanel(
   world: ShardedWorld,
   observed: ShardedObserved,
   stored: ShardedObserved,
+  failures: readonly PropertyFailure[],
   { panels, grid: strings }: ViewStrings,
 ): ShardsPanel {
   const base = { type: 'shards', id: 'shard-grid', hasNoIds: true, ...panels.shards } as const;
@@ -45,18 +55,24 @@ export function shardsPanel(
   });
   // A shard that is being merged has left the newest configuration before it leaves its group.
   const held = columns.flatMap(({ machine }) => Object.keys(machine.shards).map(Number));
-  const grid = { observed, stored, config, columns, strings };
+  const machines = columns.map(({ machine }) => machine);
+  const tid = chooseTransaction(observed, machines, failures);
+  const marks = marksOf(failures, stored, config, tid);
+  const grid = { observed, stored, config, columns, failures, marks, strings };
   return {
     ...base,
-    groups: columns.map(({ machine: { group, shards }, node, outage }) => {
+    groups: columns.map(({ machine: { group, shards, config: own }, node, outage }) => {
       const isSpare = config.groups[group] === undefined && Object.keys(shards).length === 0;
       const isStarting = outage === 'electing' && observed.groups[group]!.applied === 0;
       const warning: Remark | null = outage && { text: strings.outages[outage], mood: isStarting ? 'muted' : 'warn' };
-      const remark: Remark | null = isSpare ? { text: strings.spare, mood: 'muted' } : warning;
-      return { name: group, label: strings.group(group), epoch: colourOf(group), node, remark };
+      const usual: Remark | null = isSpare ? { text: strings.spare, mood: 'muted' } : warning;
+      const remark: Remark | null = marks.groups.includes(group) ? { text: strings.violation, mood: 'bad' } : usual;
+      const applied = { text: strings.config(own.num), short: `#${own.num}` };
+      return { name: group, label: strings.group(group), config: applied, epoch: colourOf(group), node, remark };
     }),
     rows: [...new Set([...liveShards(config), ...held])].map((shard) => rowOf(grid, shard)),
-    transaction: transactionOf(grid),
+    transaction: tid === null ? null : transactionRow(tid, observed, machines, failures, strings),
+    hasHadTransaction: Object.keys(observed.outcomes).length > 0,
   };
 }
 
@@ -70,20 +86,21 @@ function outageOf(world: ShardedWorld, leader: string | null, members: readonly 
 }
 
 function rowOf(grid: Grid, shard: ShardId): ShardRow {
-  const { observed, stored, config, columns, strings } = grid;
+  const { stored, config, columns, failures, marks, strings } = grid;
   const holders = holdersOf(stored, shard);
   const holderIn = (wanted: Shard['state']) => holders.find(([, { state }]) => state === wanted);
   const [from, source] = holderIn('serving') ?? holderIn('leaving') ?? [];
   const to = source?.state === 'leaving' ? source.other : (holderIn('pulling')?.[0] ?? config.owners[shard]);
-  // The properties check the observer's state, so only damage that it shares is a violation.
   const damage = damageTo(stored, shard);
   const alarm: Remark | null = damage && {
     text: strings[damage],
-    mood: damage === damageTo(observed, shard) ? 'bad' : 'warn',
+    mood: failures.some(({ property }) => property === DAMAGED[damage]) ? 'bad' : 'warn',
   };
   const cells = columns.map((column): ShardCell | null => {
     const { group, shards } = column.machine;
-    if (shards[shard] !== undefined) return cellOf(grid, column, shard, alarm);
+    const isMarked = alarm?.mood !== 'bad' && marks.cells.some((cell) => cell.group === group && cell.shard === shard);
+    if (shards[shard] !== undefined)
+      return cellOf(grid, column, shard, isMarked ? { text: strings.violation, mood: 'bad' } : alarm);
     if (group !== to && group !== config.owners[shard]) return null;
     return { state: 'moving', keys: [], remark: { text: strings.assigned, mood: 'muted' }, text: strings.assigned };
   });
@@ -93,7 +110,7 @@ function rowOf(grid: Grid, shard: ShardId): ShardRow {
 }
 
 /** The data is gone if a group waits for it, and the old owner has already given it up. */
-function damageTo(state: ShardedObserved, shard: ShardId): 'servedTwice' | 'gone' | null {
+function damageTo(state: ShardedObserved, shard: ShardId): keyof typeof DAMAGED | null {
   const holders = holdersOf(state, shard).map(([, here]) => here);
   if (holders.filter((here) => here.state === 'serving').length > 1) return 'servedTwice';
   const isGivenUp = ({ other, since }: Shard): boolean => (machineOf(state, other)?.config.num ?? -1) >= since;
@@ -161,24 +178,4 @@ function keysOf({ config, shards, prepared, locks }: GroupMachine, shard: ShardI
       state: !pending.has(key) ? 'stored' : getOwn(locks, key) === undefined ? 'prepared' : 'locked',
     };
   });
-}
-
-/** An open transaction comes first, then one whose outcomes differ, and then the latest. */
-function transactionOf({ observed: { outcomes, obeyed }, columns, strings }: Grid): ShardsPanel['transaction'] {
-  const isTorn = (tid: string): boolean =>
-    new Set([outcomes[tid] ?? [], Object.values(obeyed[tid] ?? {})].flat()).size > 1;
-  const [open] = columns.flatMap(({ machine }) => Object.keys(machine.prepared));
-  const tid = open ?? Object.keys(outcomes).findLast(isTorn) ?? Object.keys(outcomes).at(-1);
-  if (tid === undefined) return null;
-  // An id such as `c1.3/g2.9` names the client's request and the coordinator's log entry.
-  const [client, , coordinator] = tid.split(/[./]/);
-  const parts = columns.map(({ machine: { group, prepared } }): TransactionPart | null => {
-    const role = group === coordinator ? strings.coordinator : '';
-    if (prepared[tid] !== undefined) return { text: strings.prepared, mood: 'warn', role };
-    const outcome = group === coordinator ? outcomes[tid] : obeyed[tid]?.[group];
-    if (outcome === undefined) return null;
-    const mood = isTorn(tid) ? 'bad' : outcome === 'commit' ? 'good' : 'plain';
-    return { text: strings.outcomes[outcome], mood, role };
-  });
-  return { label: strings.transaction, remark: strings.from(client!), parts };
 }

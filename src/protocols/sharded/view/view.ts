@@ -1,7 +1,7 @@
 /** The sharded store's view: the groups that each server leads, moving shards and message labels. */
 import { joinPhrases, withLabel, withRemark } from '#base/prose.ts';
 import type { Field } from '#model/panels.ts';
-import type { Cluster, NodeView } from '#model/view.ts';
+import type { Cluster, NodeView, PropertyFailure, Topics } from '#model/view.ts';
 import { clientView } from '#protocols/shared/client/view/view.ts';
 import type { GroupStatus } from '#protocols/shared/kit/node/group.ts';
 import { contentsText } from '#protocols/shared/kit/view/panels.ts';
@@ -34,7 +34,14 @@ export function shardedView(strings: ShardedStrings) {
       }),
     client: (state) => clientWithMap(state, strings),
     message: (message) => messageView(message, strings),
-    panels: (moment: ShardedMoment, observed: ShardedObserved) => shardedPanels(moment, observed, view),
+    panels: (
+      moment: ShardedMoment,
+      observed: ShardedObserved,
+      _run?: unknown,
+      _spanMs?: number,
+      _topics?: Topics,
+      failures: readonly PropertyFailure[] = [],
+    ) => shardedPanels(moment, observed, failures, view),
     decision: (fact) => decisionOf(fact, strings.view),
     epochsRise: false,
   });

@@ -1,5 +1,7 @@
 import { useMemo } from 'react';
+import { shallow } from 'zustand/shallow';
 import { panelsOf } from '#app/plugins/plugin-view.ts';
+import { violatedAt } from '#app/run/branch.ts';
 import type { Panel } from '#model/panels.ts';
 import type { View } from '#model/view.ts';
 import type { Moment } from '#model/world.ts';
@@ -8,17 +10,22 @@ import { useRound, useTopics } from '#ui/run/use-round.ts';
 import { useLabState, useView } from '#ui/shared/use-lab.ts';
 
 /** The latest result of each view. Several components ask for the same event, and a long log is costly to describe. */
-type Cache = WeakMap<View, Source & { readonly panels: readonly Panel[] }>;
-type Source = { readonly moment: Moment; readonly observed: unknown; readonly topics?: string | undefined };
+type Cache = WeakMap<View, { readonly source: Source; readonly panels: readonly Panel[] }>;
+type Source = {
+  readonly moment: Moment;
+  readonly observed: unknown;
+  /** A background checker can find a violation after the event has been drawn. */
+  readonly isViolated?: boolean;
+  readonly topics?: string | undefined;
+};
 const latest: Cache = new WeakMap();
 const beforeRound: Cache = new WeakMap();
 
 function reuse(cache: Cache, view: View, source: Source, describe: () => readonly Panel[]): readonly Panel[] {
   const known = cache.get(view);
-  if (known?.moment === source.moment && known.observed === source.observed && known.topics === source.topics)
-    return known.panels;
+  if (known !== undefined && shallow(known.source, source)) return known.panels;
   const panels = describe();
-  cache.set(view, { ...source, panels });
+  cache.set(view, { source, panels });
   return panels;
 }
 
@@ -29,7 +36,7 @@ export function usePanels(): readonly Panel[] {
   const { moment, checkState, branch, cursor } = useNow();
   const { observed } = checkState;
   const topics = useTopics();
-  const source = { moment, observed, topics: topics?.join() };
+  const source = { moment, observed, isViolated: violatedAt(branch, cursor), topics: topics?.join() };
   return reuse(latest, view, source, () => panelsOf(branch, cursor, language, { topics }));
 }
 

@@ -6,7 +6,7 @@ import type { Size } from '#base/geometry.ts';
 import { joinPhrases } from '#base/prose.ts';
 import { cutToWidth } from '#base/text-width.ts';
 import type { Remark, ShardCell, ShardsPanel } from '#model/shards-panel.ts';
-import { fitCell, layoutGrid } from '#ui/run/panels/kinds/shards/layout.ts';
+import { configTextOf, fitCell, layoutGrid } from '#ui/run/panels/kinds/shards/layout.ts';
 import type { Palette } from '#ui/shared/drawing/palette.ts';
 import { MARGIN } from './footer.ts';
 import { element, moved } from './svg.ts';
@@ -71,7 +71,14 @@ export function drawShards(panel: ShardsPanel, { width, height }: Size, palette:
     return element('path', { d, fill: 'none', stroke: palette('var(--ink)'), 'stroke-width': 2 });
   };
   const lines = [
-    groups.map(({ label, epoch, remark }, column) => write(column, label, epochColour(epoch), remark)),
+    groups.map((group, column) =>
+      write(
+        column,
+        group.label,
+        epochColour(group.epoch),
+        group.remark ?? { text: configTextOf(group, layout, group.label), mood: 'muted' },
+      ),
+    ),
     ...panel.rows.map(({ label, cells, move }) => [
       write(-1, label, 'var(--ink-soft)'),
       ...cells.flatMap(drawCell),

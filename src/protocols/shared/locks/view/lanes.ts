@@ -1,4 +1,4 @@
-/** The bars of the lock chart: two per client, the reads and writes at the resource, the service's own rows, and faults. */
+/** The bars of the lock chart: two per client that uses a lock, the reads and writes at the resource, the service's own rows, and faults. */
 import type { LockBar, LockLane, LockMark } from '#model/lock-chart.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { lockServers } from '#protocols/shared/locks/node/cluster.ts';
@@ -37,6 +37,10 @@ export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
       .toSorted((a, b) => a.from - b.from);
   const lane = (node: NodeId | null, rows: readonly Row[]): LockLane => ({ node, rows, outages: outages(node) });
 
+  const users = new Set([
+    ...[...ledger.grants, ...beliefs].map(({ client }) => client),
+    ...periods.flatMap(({ node, lock }) => (lock === null ? [] : [node])),
+  ]);
   const clients = cluster.clients.map((client) => {
     const grants = ledger.grants.filter((one) => one.client === client && (one.end?.at ?? Infinity) >= since);
     const believed = recent(beliefs).filter((one) => one.client === client);
@@ -56,11 +60,14 @@ export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
         marks: [],
       },
     ]);
+    // Until a client asks for a lock, only the first one's rows show what the chart is for.
+    const isUser = users.size === 0 ? client === cluster.clients[0] : users.has(client);
+    const shown = isUser || outages(client).length > 0 ? rows : [];
     const lines = scene.service.keepAlives?.(scene.observed, client);
-    if (lines === undefined) return lane(client, rows);
+    if (lines === undefined || shown.length + lines.length === 0) return lane(client, shown);
     // KeepAlives belong to the session, so they are drawn once, however many locks it holds.
     const between = { label: scene.strings.rows.keepAlives, bars: [], marks: [], lines: recent(lines) };
-    return lane(client, rows.toSpliced(1, 0, between));
+    return lane(client, shown.toSpliced(1, 0, between));
   });
 
   const accesses = ledger.accesses.filter(({ at }) => at >= since);
@@ -85,10 +92,8 @@ export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
     const rows = [{ label, bars: drawn, marks }];
     return { node: node !== null && label.includes(node) ? null : node, rows, outages: isClient ? [] : outages(node) };
   });
-  const faults = faultLanes(scene, own, outages);
-  // Many clients or faults need the room of a resource that no client has used.
-  const isSpare = (clients.length > 3 || faults.length > 0) && ledger.accesses.length === 0;
-  return [...clients, ...(isSpare ? [] : [lane(keeperOf(scene), resource)]), ...own, ...faults];
+  const keeper = lane(keeperOf(scene), ledger.accesses.length === 0 ? [] : resource);
+  return [...clients, keeper, ...own, ...faultLanes(scene, own, outages)].filter(({ rows }) => rows.length > 0);
 }
 
 /** One lane for each wrong clock, and for each lock server that has had an outage and is not among the `drawn` lanes. */

@@ -1,10 +1,11 @@
 /** The input shared by all parts of the lock chart, with helpers to query it. */
 import type { Millis, NodeId } from '#model/protocol.ts';
+import type { PropertyFailure } from '#model/view.ts';
 import type { BeliefSpan } from '#protocols/shared/locks/verify/beliefs.ts';
 import { isInForce, type AccessRecord, type GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
 import type { LockObserved, ServiceChecker } from '#protocols/shared/locks/verify/observed.ts';
 import { dueOf, type LockMoment } from '#protocols/shared/locks/verify/records.ts';
-import { resourceOf } from '#protocols/shared/locks/node/cluster.ts';
+import { lockServers, resourceOf } from '#protocols/shared/locks/node/cluster.ts';
 import { protectionOf } from '#protocols/shared/locks/node/settings.ts';
 import type { PictureStrings } from '#protocols/shared/locks/strings/en-picture.ts';
 import type { LockStrings } from '#protocols/shared/locks/strings/en.ts';
@@ -14,6 +15,7 @@ import type { ServiceView } from './service-view.ts';
 export interface Scene {
   readonly moment: LockMoment;
   readonly observed: LockObserved;
+  readonly failures: readonly PropertyFailure[];
   readonly service: ServiceView;
   readonly checker: ServiceChecker;
   readonly properties: LockStrings['properties'];
@@ -45,8 +47,11 @@ export function waitersFor(scene: Scene, lock: string): readonly NodeId[] {
   return asking.map(({ node }) => node).filter((node) => !holds(node));
 }
 
+/** If a server's clock has jumped past the deadline, the grant was due to end at that jump, and not before it. */
 export function promisedUntil({ checker, moment, observed }: Scene, grant: GrantRecord): Millis | null {
-  return isInForce(grant) ? checker.deadline(moment.world, grant, observed) : null;
+  const deadline = isInForce(grant) ? checker.deadline(moment.world, grant, observed) : null;
+  const changes = lockServers(observed.cluster).map((server) => moment.world.nodes[server]!.clock.at);
+  return deadline === null ? null : Math.max(deadline, ...changes);
 }
 
 export function believedUntil({ moment }: Scene, { client, timer, to }: BeliefSpan): Millis | null {

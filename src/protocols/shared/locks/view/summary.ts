@@ -91,9 +91,17 @@ function ofLock(scene: Scene, lock: string): Statement {
       ? strings.first(only.client, lock)
       : strings.sentence(ofClients(scene, lock, ungranted.length === 0 ? beliefs : ungranted), ofService);
   return statement(
-    mood,
+    mood === 'good' ? moodOfHolding(scene, lock, beliefs) : mood,
     joinSentences([who, ...(down.length === 0 ? [] : [strings.down(down)]), ...waiting, ...woken(scene, lock)]),
   );
+}
+
+/** A lock that looks healthy is not, if a property has failed while its present holders have had it. */
+function moodOfHolding({ failures }: Scene, lock: string, beliefs: readonly BeliefSpan[]): Severity {
+  const failure = failures.find(
+    ({ at, params }) => (params['lock'] ?? lock) === lock && beliefs.some(({ from }) => from <= at),
+  );
+  return failure === undefined ? 'good' : failure.isViolation ? 'bad' : 'warn';
 }
 
 /** The stage shows each server's own copy, which may not have the release yet. */

@@ -28,8 +28,8 @@ export function lockView(
       return nodeView(record, member === null ? null : log!.node(member), service, strings);
     },
     message: (message) => (isLogMessage(message) ? log!.message(message.message) : ownMessage(message)),
-    panels: (moment, observed, _run, spanMs) => [
-      lockPanel({ moment, observed, service, checker, properties, strings: strings.picture }, spanMs),
+    panels: (moment, observed, _run, spanMs, _topics, failures = []) => [
+      lockPanel({ moment, observed, failures, service, checker, properties, strings: strings.picture }, spanMs),
       ...(service.panels?.(moment, observed) ?? []),
       ...(log === undefined ? [] : [log.logs(logProjection.moment(moment), observed.log)]),
     ],

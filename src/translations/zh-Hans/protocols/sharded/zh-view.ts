@@ -90,6 +90,8 @@ export const chineseView = {
   grid: {
     group: (group) => `副本组 ${group}`,
     shard: (shard) => `分片 ${shard}`,
+    config: (num) => `配置 ${num}`,
+    violation: '违反性质',
     spare: '未加入',
     outages: { electing: '尚无 Leader', noLeader: '无 Leader', noMajority: '不足多数派', paused: 'Leader 已暂停' },
     served: '服务中',
@@ -108,9 +110,10 @@ export const chineseView = {
     locked: (key) => `${key}，已加锁`,
     transaction: '事务',
     from: (client) => `来自 ${client}`,
+    earlier: { label: '先前的', remark: '事务' },
     coordinator: '协调者',
     prepared: '已准备',
-    outcomes: { commit: '✓ 已提交', abort: '✗ 已中止' },
+    outcomes: { commit: '已提交', abort: '已中止' },
   },
   ring: {
     owner: (group, leader) => (leader === null ? `${group}，无 Leader` : `${group}，Leader ${leader}`),

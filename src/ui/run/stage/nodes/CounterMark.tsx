@@ -15,10 +15,12 @@ interface Props {
   readonly placed: PlacedCounter;
   /** Where there are several counters, each points at its server. */
   readonly hasPointer: boolean;
+  /** After a violation, a quorum is not green and has no tick. */
+  readonly mayApprove: boolean;
   readonly strings: StageStrings;
 }
 
-export function CounterMark({ placed, hasPointer, strings }: Props) {
+export function CounterMark({ placed, hasPointer, mayApprove, strings }: Props) {
   const { left, top, figure, counter, form } = placed;
   const { width, height, padding } = form;
   const { units, needed, name, amongOld, amongNew } = strings.counter;
@@ -45,7 +47,7 @@ export function CounterMark({ placed, hasPointer, strings }: Props) {
       {hasPointer && <polygon points={pointerOf(placed)} fill="var(--line-strong)" />}
       <rect width={width} height={height} rx={padding + 2} />
       {rows.map((row, index) => (
-        <Row key={index} {...row} top={(index * (height - padding)) / rows.length} form={form} strings={strings} />
+        <Row key={index} {...row} top={(index * (height - padding)) / rows.length} {...{ form, mayApprove, strings }} />
       ))}
     </g>
   );
@@ -67,24 +69,25 @@ interface RowProps {
   readonly have: string;
   readonly top: number;
   readonly form: CounterForm;
+  readonly mayApprove: boolean;
   readonly strings: StageStrings;
 }
 
-function Row({ tally: { nodes, need, of, pending = [] }, have, top, form, strings }: RowProps) {
+function Row({ tally: { nodes, need, of, pending = [] }, have, top, form, mayApprove, strings }: RowProps) {
   const { width, pip, fontSize, padding } = form;
   const named = [...nodes, ...pending];
   const isEnough = nodes.length >= need;
   const y = padding + 1.5 * fontSize + pip / 2;
   const xOf = (index: number): number => padding + pip / 2 + index * (pip + PIP_GAP) + (index >= need ? BAR_GAP : 0);
   return (
-    <g transform={`translate(0 ${top})`} data-reached={isEnough}>
+    <g transform={`translate(0 ${top})`} data-reached={isEnough && mayApprove}>
       {fontSize > 0 && (
         <g fontSize={fontSize}>
           <text className={styles.have} x={padding} y={padding + 0.5 * fontSize}>
             {nodes.length === 0 && pending.length > 0 ? strings.counter.syncing(pending.length) : have}
           </text>
           <text className={styles.need} x={width - padding} y={padding + 0.5 * fontSize}>
-            {isEnough ? strings.counter.enough : strings.counter.needed(need)}
+            {isEnough ? `${mayApprove ? '✓ ' : ''}${strings.counter.enough}` : strings.counter.needed(need)}
           </text>
         </g>
       )}

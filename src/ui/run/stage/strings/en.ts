@@ -65,7 +65,7 @@ const en = {
     amongOld: (have: string) => `${have} (old)`,
     amongNew: (have: string) => `${have} (new)`,
     needed: (count: number) => `${count} needed`,
-    enough: '✓ enough',
+    enough: 'enough',
     name: (node: string, have: string, needed: string) => `${node} has ${have}, ${needed}`,
   },
   /** The label of one side of a partition: a count, and what follows it. */

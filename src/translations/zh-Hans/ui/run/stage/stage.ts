@@ -47,7 +47,7 @@ export const table = translate<typeof stageStrings>('stage', {
     amongOld: (have) => `${have}（旧）`,
     amongNew: (have) => `${have}（新）`,
     needed: (count) => zh`需要 ${count}`,
-    enough: '✓ 已足够',
+    enough: '已足够',
     name: (node, have, needed) => zh`${node} 现有 ${have}，${needed}`,
   },
   side: {

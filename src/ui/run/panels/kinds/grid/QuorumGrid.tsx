@@ -2,7 +2,9 @@
  * Draws acceptors in a grid, with each one's response to the current ballot and outlines around the quorums of both
  * phases.
  */
+import { violatedAt } from '#app/run/branch.ts';
 import type { GridCell, GridPanel } from '#model/panels.ts';
+import { useNow } from '#ui/run/now.ts';
 import { AnswerGlyph, ANSWERS } from '#ui/run/panels/kinds/parts/AnswerGlyph.tsx';
 import { Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/run/panels/kinds/parts/NodeName.tsx';
@@ -43,10 +45,42 @@ function Quorum({ stroke, dashes }: { readonly stroke: string; readonly dashes?:
   );
 }
 
+/** After a violation, a quorum that has been reached is not green and has no tick. */
+function Quorums({ quorums }: Pick<GridPanel, 'quorums'>) {
+  const { grid: strings } = useStrings(kindStrings);
+  const { branch, cursor } = useNow();
+  const mayApprove = !violatedAt(branch, cursor);
+  return (
+    <ul className={styles.quorums} aria-label={strings.quorums}>
+      {quorums.map(({ phase, nodes, reached, text }) => (
+        <li key={`${phase} ${nodes.join()}`} className={styles.quorum} data-reached={reached && mayApprove}>
+          <svg width={22} height={12} aria-hidden>
+            <rect
+              className={styles.outline}
+              data-phase={phase}
+              data-reached={reached}
+              x={2}
+              y={2}
+              width={18}
+              height={8}
+              rx={3}
+            />
+          </svg>
+          <span>
+            {text === '' ? strings.quorum(phase, nodes) : text}{' '}
+            <span className={styles.fate}>
+              {reached ? `${mayApprove ? '✓ ' : ''}${strings.reached}` : strings.open}
+            </span>
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 /** `explained` shows the legend. */
 export function QuorumGrid({ panel, explained }: { readonly panel: GridPanel; readonly explained: boolean }) {
   const { title, rows, columns, cells, quorums, lines } = panel;
-  const { grid: strings } = useStrings(kindStrings);
   const tip = useTip();
   return (
     <div className={styles.panel} {...tip.handlers}>
@@ -83,30 +117,7 @@ export function QuorumGrid({ panel, explained }: { readonly panel: GridPanel; re
           </svg>
         </div>
       </div>
-      {quorums.length > 0 && (
-        <ul className={styles.quorums} aria-label={strings.quorums}>
-          {quorums.map(({ phase, nodes, reached, text }) => (
-            <li key={`${phase} ${nodes.join()}`} className={styles.quorum} data-reached={reached}>
-              <svg width={22} height={12} aria-hidden>
-                <rect
-                  className={styles.outline}
-                  data-phase={phase}
-                  data-reached={reached}
-                  x={2}
-                  y={2}
-                  width={18}
-                  height={8}
-                  rx={3}
-                />
-              </svg>
-              <span>
-                {text === '' ? strings.quorum(phase, nodes) : text}{' '}
-                <span className={styles.fate}>{reached ? `✓ ${strings.reached}` : strings.open}</span>
-              </span>
-            </li>
-          ))}
-        </ul>
-      )}
+      {quorums.length > 0 && <Quorums quorums={quorums} />}
       <Lines lines={lines} />
       {explained && <GridLegend cells={cells} />}
       <LaterTip tip={tip} />

@@ -7,7 +7,7 @@ import { Empty } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab } from '#ui/shared/use-lab.ts';
-import { fitCell, isActive, layoutGrid, type GridLayout } from './layout.ts';
+import { configTextOf, fitCell, isActive, layoutGrid, type GridLayout } from './layout.ts';
 import styles from './Shards.module.css';
 
 /** Only the main picture is given a height. */
@@ -37,7 +37,6 @@ export function Shards({ panel, isMain }: { readonly panel: ShardsPanel; readonl
 }
 
 function Table({ layout }: { readonly layout: GridLayout }) {
-  const lab = useLab();
   const { panel, labelWidth, cell, gap, fontSize, isLow } = layout;
   const { title, groups, rows, transaction } = panel;
   const sizes = {
@@ -55,12 +54,7 @@ function Table({ layout }: { readonly layout: GridLayout }) {
           <span className={controls.hidden}>{title}</span>
         </span>
         {groups.map((group) => (
-          <span key={group.label} role="columnheader" style={colourOf(group)}>
-            <button type="button" onClick={() => lab.select({ type: 'node', node: group.node })}>
-              {isLow && group.remark ? group.name : group.label}{' '}
-              {group.remark && <small data-mood={group.remark.mood}>{group.remark.text}</small>}
-            </button>
-          </span>
+          <Heading key={group.label} group={group} layout={layout} />
         ))}
       </div>
       {rows.map((row) => (
@@ -85,6 +79,25 @@ function Table({ layout }: { readonly layout: GridLayout }) {
         </div>
       )}
     </div>
+  );
+}
+
+/** A low heading has room for either the configuration or the remark. */
+function Heading({ group, layout }: { readonly group: ShardGroup; readonly layout: GridLayout }) {
+  const lab = useLab();
+  const { isLow } = layout;
+  const { name, label, node, remark } = group;
+  const config = configTextOf(group, layout, isLow ? name : '');
+  return (
+    <span role="columnheader" style={colourOf(group)} data-damaged={remark?.mood === 'bad' || undefined}>
+      <button type="button" onClick={() => lab.select({ type: 'node', node })}>
+        {isLow ? name : label}{' '}
+        <span className={styles.remarks}>
+          {remark && <small data-mood={remark.mood}>{remark.text}</small>}{' '}
+          {!(isLow && remark) && <small>{config}</small>}
+        </span>
+      </button>
+    </span>
   );
 }
 

@@ -16,7 +16,14 @@ function gridOf(cells: readonly ShardCell[], groups: number): ShardsPanel {
     cells: Array<ShardCell>(groups).fill(cell),
     move: null,
   }));
-  const columns = Array.from({ length: groups }, () => ({ name: '', label: '', epoch: 1, node: 'n1', remark: null }));
+  const columns = Array.from({ length: groups }, () => ({
+    name: '',
+    label: '',
+    config: { text: '', short: '' },
+    epoch: 1,
+    node: 'n1',
+    remark: null,
+  }));
   return { type: 'shards', id: '', title: '', empty: '', groups: columns, rows, transaction: null };
 }
 

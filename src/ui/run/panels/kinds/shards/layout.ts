@@ -1,7 +1,7 @@
 /** The sizes of the grid of shards, and which keys fit in a cell. The page and saved pictures share them. */
 import type { Size } from '#base/geometry.ts';
 import { textWidth } from '#base/text-width.ts';
-import type { ShardCell, ShardKey, ShardRow, ShardsPanel } from '#model/shards-panel.ts';
+import type { ShardCell, ShardGroup, ShardKey, ShardRow, ShardsPanel } from '#model/shards-panel.ts';
 
 /** All sizes are in px. */
 export interface GridLayout {
@@ -33,8 +33,8 @@ export function isActive({ cells, move }: ShardRow): boolean {
 /** Leaves out empty shards at rest and groups without shards, unless that would leave nothing. */
 function withoutUnused(panel: ShardsPanel): ShardsPanel {
   const { groups, rows, transaction } = panel;
-  const used = groups.flatMap((_, column) =>
-    rows.some(({ cells }) => cells[column]) || transaction?.parts[column] ? [column] : [],
+  const used = groups.flatMap(({ remark }, column) =>
+    remark?.mood === 'bad' || rows.some(({ cells }) => cells[column]) || transaction?.parts[column] ? [column] : [],
   );
   if (used.length === 0) return panel;
   const pick = <T>(items: readonly T[]): T[] => used.map((column) => items[column]!);
@@ -57,10 +57,11 @@ export function layoutGrid(whole: ShardsPanel, { width, height }: Size): GridLay
   const isLow = height < LOW_PX;
   const panel = isLow ? withoutUnused(whole) : whole;
   const { groups, rows, transaction } = panel;
-  const labels = [...whole.rows.map(({ label }) => label), transaction?.label ?? ''];
+  const labels = [...whole.rows.map(({ label }) => label), transaction?.label ?? '', transaction?.remark ?? ''];
+  const hasTransactionRow = transaction !== null || (!isLow && whole.hasHadTransaction === true);
   const labelWidth = Math.ceil(Math.max(...labels.map((label) => textWidth(label, REMARK_FONT_PX)))) + 6;
   const gap = { width: groups.length > 2 || isLow ? 18 : 30, height: isLow ? 2 : rows.length > 6 ? 3 : 8 };
-  const headings = (isLow ? 18 : 38) + (transaction === null ? 0 : isLow ? 22 : 48);
+  const headings = (isLow ? 18 : 38) + (!hasTransactionRow ? 0 : isLow ? 22 : 48);
   const tallest = !isLow ? 92 : transaction === null ? 36 : 22;
   const cell = {
     width: (width - labelWidth - (groups.length - 1) * gap.width) / groups.length,
@@ -68,6 +69,11 @@ export function layoutGrid(whole: ShardsPanel, { width, height }: Size): GridLay
   };
   const fontSize = cell.height < 44 || cell.width < 115 ? 13 : cell.width < 150 ? 15 : 17;
   return { panel, labelWidth, cell, gap, fontSize, isLow };
+}
+
+/** The text for a group's configuration that fits in its heading, on one line with `beside`. */
+export function configTextOf({ config }: ShardGroup, { cell }: GridLayout, beside: string): string {
+  return textWidth(`${beside} ${config.text}`, REMARK_FONT_PX) <= cell.width ? config.text : config.short;
 }
 
 function keyWidth({ text, state }: ShardKey, fontSize: number): number {
