@@ -157,7 +157,7 @@ test('a dropped history is checked, and mouse and keyboard navigate to the first
   await view.getByRole('combobox', { name: 'Guarantee' }).selectOption('Sequential');
   await expect(view.getByRole('status').getByText('Sequentially consistent', { exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Copy link' }).click();
-  await expect(page.locator('[data-part=copy-notice]')).toContainText('This link opens the empty form.');
+  await expect(page.locator('[data-part=copy-notice]')).toContainText('does not contain your own files or text');
   await lab.press('Escape');
   await page.getByRole('button', { name: 'Back to the run' }).click();
   await expect(view).toHaveCount(0);

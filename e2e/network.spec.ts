@@ -82,6 +82,23 @@ test('the table and a card set faults, which the stage names until they end', as
   await expect(button(lab, /^All links, Latency/)).toBeFocused();
 });
 
+test('Normal restores a server’s links if only some of them are slow', async ({ lab, page }) => {
+  await lab.openRun({ length: 150, open: 'network' });
+  const addRow = async (name: string) => {
+    await button(lab, 'Change one server or link').click();
+    await page.getByRole('menuitem', { name: /^n1/ }).click();
+    await page.getByRole('menuitem', { name }).click();
+  };
+  await addRow('n3 → n1');
+  await button(lab, /^n3 → n1, Latency/).click();
+  await button(lab, /^Slow/).click();
+  await expect(notice(lab)).toHaveCount(1);
+  await addRow('All its links');
+  await button(lab, /^n1’s links, Latency/).click();
+  await button(lab, /^Normal/).click();
+  await expect(notice(lab)).toHaveCount(0);
+});
+
 test('the table cuts one direction, and lists it apart from a partition', async ({ lab, page }) => {
   await lab.openRun({ length: 150, plan: '1ms partition n1,n2,n3,c1 | n4,n5', open: 'network' });
   const names = lab.network.getByRole('rowheader');

@@ -278,5 +278,5 @@ test('the elections in etcd’s logs are listed, and each links to its line', as
   await expect(view(page)).toContainText('It cannot be replayed');
   await expect(view(page)).not.toContainText('not by time');
   await page.getByRole('button', { name: 'Copy link' }).click();
-  await expect(page.locator('[data-part=copy-notice]')).toContainText('This link opens the empty form.');
+  await expect(page.locator('[data-part=copy-notice]')).toContainText('does not contain your own files or text');
 });

@@ -42,6 +42,11 @@ export const LINK_PARTS: ReadonlyMap<string, PartKind> = new Map(
     for: NUMBER,
     warmUp: NUMBER,
     v: 'packed',
+    run: 'name',
+    charts: /^all$/,
+    // Find violations
+    form: 'packed',
+    start: /^1$/,
     // Key placement
     p: 'packed',
     at: NUMBER,
@@ -53,6 +58,8 @@ export const LINK_PARTS: ReadonlyMap<string, PartKind> = new Map(
     servers: 'text',
     keys: 'text',
     // Other pages
+    first: 'name',
+    second: 'name',
     claim: 'name',
     family: 'name',
     overview: 'name',

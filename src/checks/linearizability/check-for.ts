@@ -6,7 +6,7 @@ import { operationsFor } from './pairing.ts';
 import { partitions } from './partitions.ts';
 import { INVARIANTS, type Consistency, type HistoryCheckResult, type InvariantName } from './result.ts';
 import { earliest, finalReads } from './timeline.ts';
-import { checkingConsistency } from './weaker.ts';
+import { checkingConsistency, isMemory } from './weaker.ts';
 
 function isInvariant(name: string): name is InvariantName {
   return INVARIANTS.some((known) => known === name);
@@ -22,8 +22,12 @@ export function* checkingFor(
   if (consistency === 'linearizable') return yield* checking(events, model, options);
   const operations = operationsFor(model, events);
   const result = { operations: operations.map(checkedOperation), order: null, firstBad: null, steps: 0 };
-  if (!isInvariant(consistency))
-    return { ...result, verdict: yield* checkingConsistency(events, model, consistency, options) };
+  if (!isInvariant(consistency)) {
+    const verdict = yield* checkingConsistency(events, model, consistency, options);
+    const needsMemory = consistency === 'causal' || consistency === 'pram';
+    const isUndefined = verdict === 'unknown' && needsMemory && !isMemory({ operations, model });
+    return { ...result, verdict, ...(isUndefined && { needsReadsAndWrites: true }) };
+  }
   const violations: Violation[] = [];
   let isDecided = true;
   let lacksFinalRead = consistency === 'convergent' && operations.length === 0;

@@ -64,6 +64,8 @@ export interface HistoryCheckResult {
   readonly keys?: KeyVerdicts;
   /** Set if convergence is unknown because an object has no successful final read. */
   readonly lacksFinalRead?: true;
+  /** Set if the verdict is unknown because the consistency level is defined only for plain reads and writes. */
+  readonly needsReadsAndWrites?: true;
   /** The number of configurations tried. */
   readonly steps: number;
 }

@@ -116,7 +116,7 @@ function viewOf(
 }
 
 /** True if all operations are plain reads and writes. PRAM and causal consistency are defined only for those. */
-function isMemory({ operations, model }: ObjectOperations): boolean {
+export function isMemory({ operations, model }: Pick<ObjectOperations, 'operations' | 'model'>): boolean {
   return model.updatesObserve !== true && operations.every((one) => (model.reads(one) ? READS : WRITES).has(one.f));
 }
 

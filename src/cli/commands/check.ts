@@ -176,7 +176,8 @@ function checkCase({ format, answer, opText }: Case, { budget }: Options): Found
   const key = firstBad === null ? undefined : checkResult.operations[firstBad.operation]!.key;
   const limit = transactions !== null ? 'cycles' : isOutOfTime() ? 'time' : 'budget';
   const lacking = transactions === null ? 'no-final-read' : 'unrelated';
-  const undecided = doubtOf(outcome) ?? (lacksEvidence(outcome) ? lacking : limit);
+  const obstacle = checkResult.needsReadsAndWrites ? 'other-operations' : limit;
+  const undecided = doubtOf(outcome) ?? (lacksEvidence(outcome) ? lacking : obstacle);
   return {
     document: {
       verdict,

@@ -66,3 +66,9 @@ test('slowing has an effect where servers talk only to clients, and where messag
   expect(linksOfServer(setup, start, 'n1')).not.toContain('c1>n1');
   expect(slowLatencyOf({ ...network, latency: [0, 0] })).toEqual([50, 100]);
 });
+
+test('a row knows in which values its links differ', () => {
+  const world = after(start, parse('slow n1>n2 400ms'));
+  const row = linkRowsOf(setup, world, linksOfServer(setup, world, 'n1')).find(({ group }) => group.kind === 'server');
+  expect(row).toMatchObject({ mixed: ['latency'], latency: [10, 20] });
+});

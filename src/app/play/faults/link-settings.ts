@@ -22,6 +22,8 @@ export interface LinkRow extends Pick<Network, Field> {
   readonly group: LinkGroup;
   /** The values that this row sets. It inherits the others from the network or from a wider row. */
   readonly own: readonly Field[];
+  /** The values in which its links differ from each other. */
+  readonly mixed: readonly Field[];
   readonly restore: readonly Choice[];
 }
 
@@ -62,7 +64,10 @@ export function linkRowsOf(setup: Setup, world: World, added: readonly LinkId[] 
       const links = group.kind === 'server' ? withoutOtherServers(group.links, group.node, set[field]) : group.links;
       return field === 'latency' ? { type: 'slow', links, latency: null } : { type: 'lossy', links, loss: null };
     });
-    return { key, group, own, restore, latency: valueOf(world, group, 'latency'), loss: valueOf(world, group, 'loss') };
+    const mixed = FIELDS.filter((field) => commonValue(world, group, field) === null);
+    // If the links differ, the row shows the network's value, and other rows show the exceptions.
+    const latency = commonValue(world, group, 'latency') ?? world.network.latency;
+    return { key, group, own, mixed, restore, latency, loss: commonValue(world, group, 'loss') ?? world.network.loss };
   });
   return rows.toSorted((a, b) => (a.key < b.key ? -1 : 1));
 }
@@ -75,10 +80,9 @@ function groupsWith(setup: Setup, world: World, field: Field): readonly LinkGrou
   return [...byValue.values()].flatMap((links) => groupLinks(rosterOf(setup, world), links));
 }
 
-/** If the links differ, this is the network's value, and other rows show the exceptions. */
-function valueOf<F extends Field>({ links, network }: World, group: LinkGroup, field: F): Network[F] {
+function commonValue<F extends Field>({ links, network }: World, group: LinkGroup, field: F): Network[F] | null {
   const values = group.links.map((link) => (links[link]?.[field] ?? network[field]) as Network[F]);
-  return new Set(values.map(String)).size === 1 ? values[0]! : network[field];
+  return new Set(values.map(String)).size === 1 ? values[0]! : null;
 }
 
 /** The link between two slow servers stays slow until both are restored. */

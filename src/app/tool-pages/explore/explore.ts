@@ -3,6 +3,7 @@
  * available cores. It keeps running while another view is shown.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { canonical } from '#base/fingerprint.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { FaultKind, Shape } from '#checks/fuzz/shape.ts';
 import type { Millis, Plain, RuleId } from '#model/protocol.ts';
@@ -57,6 +58,7 @@ export function isOutdated({ draft, job, searched }: SearchState): boolean {
 
 /** On most machines, two workers leave a core free for the page and the system. */
 export const USUAL_WORKERS = 2;
+export const MAX_WORKERS = 16;
 
 const DRAFT: ExploreDraft = {
   protocol: '',
@@ -73,6 +75,11 @@ const DRAFT: ExploreDraft = {
   seed: 1,
   shape: { faults: [], every: null, settings: {}, plan: '' },
 };
+
+/** Whether this is the form that a protocol starts with. */
+export function isUntouched(draft: ExploreDraft, protocol: string): boolean {
+  return JSON.stringify(draft) === JSON.stringify({ ...DRAFT, protocol });
+}
 
 /** Returns the setup for an exhaustive search, or null if the plugin does not support one. */
 export function setupOf({ search }: ProtocolPlugin, draft: ExploreDraft): Setup | null {
@@ -111,6 +118,13 @@ class Exploration {
   change(change: Partial<ExploreDraft>): void {
     const { draft } = this.store.getState();
     this.store.setState({ draft: { ...draft, ...change } });
+  }
+
+  /** Shows the form of a link. The job of another form is stopped and removed, so that its result is not taken for the link's. */
+  open(draft: ExploreDraft): void {
+    if (canonical(draft) === canonical(this.store.getState().draft)) return;
+    this.stop();
+    this.store.setState({ draft, job: null });
   }
 
   /** Switches to another plugin, resetting the rules, bounds and commands. */

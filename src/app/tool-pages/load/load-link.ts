@@ -1,6 +1,7 @@
 /**
  * The query of the load test page. `experiment=ID` alone names a ready-made experiment. Otherwise `s` holds the scenario as
- * in any link, `for` and `warmUp` are in milliseconds, and `v` holds the variants.
+ * in any link, `for` and `warmUp` are in milliseconds, and `v` holds the variants. `run` names the variant on screen, and
+ * `charts=all` draws all runs together.
  */
 import * as v from 'valibot';
 import { pluginNamed } from '#app/plugins/plugins.ts';
@@ -51,6 +52,26 @@ export async function encodeLoadTest(
   ].join('&');
 }
 
+export interface LoadView {
+  /** The variant whose details are shown, or null for the main run. */
+  readonly selected: string | null;
+  /** If set, the charts show all runs together. */
+  readonly overlay: boolean;
+}
+
+export function withView(query: string, { selected, overlay }: LoadView): string {
+  return [
+    ...query.split('&').filter((part) => part !== '' && !/^(?:run|charts)=/.test(part)),
+    ...(selected === null ? [] : [`run=${selected}`]),
+    ...(overlay ? ['charts=all'] : []),
+  ].join('&');
+}
+
+export function decodeView(query: string): LoadView {
+  const parameters = new URLSearchParams(query);
+  return { selected: parameters.get('run'), overlay: parameters.get('charts') === 'all' };
+}
+
 /** Links up to this format kept `isolate` and `reconnect` in their variants. Later ones have the translated lines. */
 const LAST_UNTRANSLATED_FORMAT = 12;
 
@@ -88,6 +109,17 @@ export async function decodeLoadTest(
   sources: readonly PluginSource[],
   query: string,
   subject: string | null = null,
+): Promise<LoadTest | Sentence> {
+  const test = await decodeRuns(sources, query, subject);
+  const { selected } = decodeView(query);
+  if (!('plugin' in test) || selected === null || test.variants.some(({ name }) => name === selected)) return test;
+  return sentence((language) => loadTestStrings[language].unknownRun(selected.slice(0, MAX_NAME_LENGTH)));
+}
+
+async function decodeRuns(
+  sources: readonly PluginSource[],
+  query: string,
+  subject: string | null,
 ): Promise<LoadTest | Sentence> {
   const parameters = new URLSearchParams(query);
   if (subject !== null && !parameters.has('subject')) parameters.set('subject', subject);

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { loadPageOf, STORE, type LoadPageName } from './load-address.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import type { Sentence } from '#model/sentence.ts';
-import { decodeLoadTest, encodeLoadTest } from './load-link.ts';
+import { decodeLoadTest, decodeView, encodeLoadTest, withView, type LoadView } from './load-link.ts';
 import {
   changedSetup,
   keyOf,
@@ -23,17 +23,13 @@ export interface ShownRun {
   readonly key: string;
 }
 
-export interface LoadState {
+export interface LoadState extends LoadView {
   /** What the form shows. It is null until the first test has loaded. */
   readonly test: LoadTest | null;
   /** Why `test` cannot be measured. `measured` then keeps the previous test. */
   readonly problem: TestProblem | null;
   readonly measured: { readonly test: LoadTest; readonly runs: readonly ShownRun[] } | null;
-  /** The variant whose details are shown, or null for the main run. */
-  readonly selected: string | null;
-  /** If set, the charts show all runs together. */
-  readonly overlay: boolean;
-  /** The query that describes `measured`. */
+  /** The query that describes `measured`. `queryOf` adds which runs are shown. */
   readonly query: string;
   readonly linkProblem: Sentence | null;
 }
@@ -62,19 +58,26 @@ export function runTest(test: LoadTest, query?: string): void {
     key: keyOf(spec),
   }));
   measureOnly('measure', test.plugin, specs);
-  loadPage.setState(({ selected }) => ({
+  loadPage.setState((before) => ({
     test,
     problem: null,
     linkProblem: null,
     measured: { test, runs },
-    selected: runs.some(({ variant }) => variant === selected) ? selected : null,
-    ...(query !== undefined && { query }),
+    ...(query === undefined ? { selected: selectionAmong(runs, before) } : { query, ...decodeView(query) }),
   }));
   if (query === undefined)
     void fullQuery().then((encoded) => (mine === revision ? loadPage.setState({ query: encoded }) : undefined));
 }
 
-/** Replaces the test with an unrelated one, and shows its main run. */
+/** Keeps the selected variant, unless it is gone or a change of the main run has no effect on it. */
+function selectionAmong(runs: readonly ShownRun[], before: LoadState): string | null {
+  const run = runs.find(({ variant }) => variant === before.selected);
+  if (run === undefined || before.measured === null) return null;
+  const ignoresChange = runs[0]!.key !== before.measured.runs[0]!.key && run.key === selectedRun(before).key;
+  return ignoresChange ? null : run.variant;
+}
+
+/** Replaces the test with an unrelated one, and shows the run that the query names, or else the main one. */
 export function openTest(test: LoadTest, query?: string): void {
   loadPage.setState({ selected: null, overlay: false });
   runTest(test, query);
@@ -92,6 +95,9 @@ export function fullQuery(): Promise<string> {
   return encodeLoadTest(test.plugin, runs[0]!.spec, test);
 }
 
+/** The query of the page's address. */
+export const queryOf = (state: LoadState): string => withView(state.query, state);
+
 export const pageOfTest = ({ plugin }: LoadTest): LoadPageName => loadPageOf(plugin.protocol.name);
 
 /** The test that each page showed before the user went to the other one. */
@@ -103,7 +109,8 @@ export async function openQuery(
   query: string,
   page: LoadPageName = 'load',
 ): Promise<void> {
-  const { test: shown, query: known } = loadPage.getState();
+  const { test: shown } = loadPage.getState();
+  const known = queryOf(loadPage.getState());
   const current = shown !== null && pageOfTest(shown) === page ? shown : null;
   if (current !== null && (query === known || query === '')) return;
   if (shown !== null) left.set(pageOfTest(shown), shown);

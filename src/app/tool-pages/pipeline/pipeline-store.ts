@@ -49,6 +49,11 @@ export const pipeline = createStore<PipelineState>(() => ({
   isBusy: false,
 }));
 
+/** Whether the figures come from the user's files, or from a sample that the user has edited. */
+export function hasOwnInput({ source, copies }: PipelineState): boolean {
+  return source === 'files' || copies[source] !== pipeline.getInitialState().copies[source];
+}
+
 /** Runs the pipeline now and after every change. Returns a function that stops doing so. */
 export function watchPipeline(start = startPipelineRunner<PageJob>): () => void {
   let latest: PageJob | undefined;

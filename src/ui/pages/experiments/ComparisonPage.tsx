@@ -1,16 +1,21 @@
 /** The layout of a page that compares systems: its main conclusions, the table of experiments, and anything further. */
 import type { ReactNode } from 'react';
+import { replacePageQuery } from '#app/site/address/page-query.ts';
+import type { PagePath } from '#app/site/address/site-address.ts';
+import { decodePair, encodePair } from '#app/tool-pages/experiments/pair-link.ts';
 import type { Suite } from '#app/tool-pages/experiments/suite.ts';
 import type { KnownPlugins } from '#ui/shared/loading/plugins.ts';
 import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './experiments.module.css';
 import { ExperimentTable, type TableTexts } from './ExperimentTable.tsx';
 import { experimentTableStrings } from './strings/en.ts';
 
 interface Props {
   readonly title: string;
+  readonly page: PagePath;
+  readonly query: string;
   readonly suite: Suite;
   readonly plugins: KnownPlugins;
   readonly texts: {
@@ -22,8 +27,10 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-export function ComparisonPage({ title, suite, plugins: { known, retry }, texts, children }: Props) {
+export function ComparisonPage({ title, page, query, suite, plugins: { known, retry }, texts, children }: Props) {
   const strings = useStrings(experimentTableStrings);
+  const lab = useLab();
+  const { pair, unknown } = decodePair(suite, query);
   const needed = known.filter(({ name }) => suite.systems.some((system) => suite.protocolOf(system) === name));
   return (
     <ViewFrame title={title} text={texts.text}>
@@ -41,7 +48,18 @@ export function ComparisonPage({ title, suite, plugins: { known, retry }, texts,
             </button>
           </p>
         )}
-        <ExperimentTable suite={suite} plugins={needed} texts={texts.table} />
+        {unknown !== null && (
+          <p className={styles.failed} role="alert">
+            {strings.unknownSystem(unknown)}
+          </p>
+        )}
+        <ExperimentTable
+          suite={suite}
+          plugins={needed}
+          texts={texts.table}
+          chosen={pair}
+          setChosen={(next) => replacePageQuery(lab, page, encodePair(suite, next))}
+        />
         {children}
       </div>
     </ViewFrame>

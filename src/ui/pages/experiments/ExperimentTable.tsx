@@ -83,13 +83,15 @@ interface Props {
   readonly suite: Suite;
   readonly plugins: readonly LoadedPlugin[];
   readonly texts: TableTexts;
+  /** The two systems that play side by side. */
+  readonly chosen: Suite['pair'];
+  readonly setChosen: (pair: Suite['pair']) => void;
 }
 
-export function ExperimentTable({ suite, plugins, texts }: Props) {
+export function ExperimentTable({ suite, plugins, texts, chosen, setChosen }: Props) {
   const strings = useStrings(experimentTableStrings);
   const language = useLabState((state) => state.language);
   const loadedFor = (system: string) => plugins.find(({ name }) => name === suite.protocolOf(system));
-  const [chosen, setChosen] = useState(suite.pair);
   const order = [...new Set([...chosen, ...suite.systems])];
   const columns = useColumns(suite, order, (system) => loadedFor(system)?.plugin ?? null);
   const heading = useId();

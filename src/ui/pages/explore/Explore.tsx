@@ -1,7 +1,8 @@
 /** The Find violations page. This part holds the form, so that a running search does not render that again. */
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { exploration } from '#app/tool-pages/explore/explore.ts';
+import { explain } from '#app/share/strings/strings.ts';
+import { exploration, isOutdated } from '#app/tool-pages/explore/explore.ts';
 import { isOwnName } from '#model/own-name.ts';
 import { usePluginsWithOwn } from '#ui/shared/loading/plugins.ts';
 import type { PageProps } from '#ui/shared/page/ViewFrame.tsx';
@@ -12,8 +13,9 @@ import { Results } from './Results.tsx';
 import { SearchButtons } from './SearchButtons.tsx';
 import { exploreStrings } from './strings/en.ts';
 import { useFormError } from './use-form-error.ts';
+import { useSearchAddress } from './use-search-address.ts';
 
-export function Explore({ title }: PageProps) {
+export function Explore({ title, query }: PageProps) {
   const lab = useLab();
   const strings = useStrings(exploreStrings);
   const { known } = usePluginsWithOwn();
@@ -27,6 +29,8 @@ export function Explore({ title }: PageProps) {
     if (isOwnName(searched) && searched !== current) exploration.stop();
     exploration.turnTo(current, lab.store.getState().branch.scenario.off);
   }, [lab, current]);
+  const linked = useSearchAddress(query);
+  const language = useLabState((state) => state.language);
   const plugin = known.find(({ name }) => name === draft.protocol)?.plugin ?? null;
   const error = useFormError(plugin, draft);
   const [open, setOpen] = useState<string | null>(null);
@@ -39,10 +43,24 @@ export function Explore({ title }: PageProps) {
     if (isPhone) setOpen(null);
     void exploration.submit(plugin);
   };
+  // Back leads to a link's address again, and its search has then been done.
+  const startLinked = useEffectEvent(() => {
+    const state = exploration.store.getState();
+    if (state.job === null || isOutdated(state)) start();
+  });
+  const search = linked !== null && 'draft' in linked ? linked : null;
+  const toStart = search?.starts && plugin !== null && search.draft.protocol === draft.protocol ? search : null;
+  const started = useRef(toStart);
+  useEffect(() => {
+    if (toStart === null || toStart === started.current) return;
+    started.current = toStart;
+    startLinked();
+  }, [toStart]);
   const buttons = <SearchButtons start={start} disabled={plugin === null || (error !== null && showsForm)} />;
   const hasButtonsInForm = showsForm && !isPhone;
   const fields = showsForm && (
     <ExploreForm
+      key={search && JSON.stringify(search.draft)}
       ref={form}
       draft={draft}
       plugin={plugin}
@@ -57,6 +75,7 @@ export function Explore({ title }: PageProps) {
   return (
     <Results
       title={title}
+      problem={linked !== null && 'kind' in linked ? strings.badLink(explain(linked, language)) : null}
       known={known}
       settings={{ label: strings.settings, title: strings.form, main: fields, all: fields }}
       primary={!hasButtonsInForm && buttons}

@@ -2,13 +2,15 @@
 import { ArrowLeft, Gauge, Infinity as Endlessly, ListChecks, Share2, ShieldAlert, ShieldCheck } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { exploration, plannedJob } from '#app/tool-pages/explore/explore.ts';
+import { exploration, isOutdated, plannedJob } from '#app/tool-pages/explore/explore.ts';
 import { DRAWABLE } from '#app/tool-pages/explore/graph.ts';
 import { jobResults } from '#app/tool-pages/explore/job-results.ts';
 import { foundShortest, isActive, type Job, type LivenessResult } from '#app/tool-pages/explore/job.ts';
+import { encodeSearch } from '#app/tool-pages/explore/search-link.ts';
 import { linkOf } from '#app/tool-pages/explore/watch.ts';
+import { isOwnName } from '#model/own-name.ts';
 import { pluginForSearch } from '#model/plugin.ts';
-import { usePageLink } from '#ui/shared/copy/page-link.ts';
+import { useLocalContent, usePageLink } from '#ui/shared/copy/page-link.ts';
 import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
 import { Headline } from '#ui/shared/tool/Headline.tsx';
 import type { PanelProps, ToolDrawer } from '#ui/shared/tool/Panel.tsx';
@@ -26,12 +28,14 @@ import { Scope } from './Scope.tsx';
 import { SearchHeadline } from './SearchHeadline.tsx';
 import { StateGraph } from './StateGraph.tsx';
 import { exploreStrings, type ExplorePageStrings } from './strings/en.ts';
+import { SEARCH_PAGE } from './use-search-address.ts';
 import { useTold, type Told } from './use-told.ts';
 
 type View = 'search' | 'graph' | 'liveness';
 
 interface Props extends Omit<PanelProps, 'drawers'> {
   readonly title: string;
+  readonly problem: string | null;
   readonly known: readonly LoadedPlugin[];
   readonly primary: ReactNode;
 }
@@ -45,7 +49,9 @@ export function Results({ known, ...page }: Props) {
   const finding = view === 'liveness' ? null : (job?.finding ?? null);
   const trace = (finding ?? (view === 'liveness' ? livenessIn(job!) : null))?.trace ?? null;
   const told = useTold(plugin, trace, finding);
-  usePageLink(plugin && trace && (() => linkOf(plugin, trace)));
+  usePageLink(() => (plugin && trace ? linkOf(plugin, trace) : linkToForm()));
+  const isOwn = useStore(exploration.store, ({ draft }) => isOwnName(draft.protocol));
+  useLocalContent(isOwn && trace === null ? 'input' : null);
   if (job === null || plugin === null) {
     const headline = <Headline name={page.title} text={plugin === null ? strings.coming : strings.notSearchable} />;
     return (
@@ -67,6 +73,13 @@ export function Results({ known, ...page }: Props) {
       </section>
     </ToolPage>
   );
+}
+
+/** The link repeats the search if the result on screen belongs to the form. */
+async function linkToForm(): Promise<string> {
+  const state = exploration.store.getState();
+  if (isOwnName(state.draft.protocol)) return `#/${SEARCH_PAGE.path}`;
+  return `#/${SEARCH_PAGE.path}?${await encodeSearch(state.draft, state.job !== null && !isOutdated(state))}`;
 }
 
 /** The last job, unless it checked code that is no longer on screen, and otherwise the one that the form describes. */

@@ -1,9 +1,7 @@
-import { exploration, type ExploreDraft } from '#app/tool-pages/explore/explore.ts';
+import { exploration, MAX_WORKERS, type ExploreDraft } from '#app/tool-pages/explore/explore.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { CountField } from './CountField.tsx';
 import { exploreStrings } from './strings/en.ts';
-
-const MOST = 16;
 
 export function WorkersField({ workers }: Pick<ExploreDraft, 'workers'>) {
   const strings = useStrings(exploreStrings);
@@ -12,7 +10,7 @@ export function WorkersField({ workers }: Pick<ExploreDraft, 'workers'>) {
       label={strings.workers}
       value={workers}
       min={1}
-      max={MOST}
+      max={MAX_WORKERS}
       change={(count) => exploration.change({ workers: count })}
     />
   );

@@ -14,7 +14,7 @@ export function HistoryView({ title }: PageProps) {
   const lab = useLab();
   const strings = useStrings(historyStrings);
   const { name, opened, progress, problem } = useStore(historyOf(lab));
-  useLocalContent(opened !== null);
+  useLocalContent(opened === null ? null : 'input');
   if (opened !== null) return <CheckedHistory key={name} title={title} opened={opened} />;
   return (
     <ViewFrame title={title} text={strings.text}>

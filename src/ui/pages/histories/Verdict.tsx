@@ -149,6 +149,7 @@ function textOf(opened: OpenedHistory, strings: HistoryStrings): string {
   }
   if (verdict === true) return strings.holdsText(coverage.operations - coverage.unchecked, steps, milliseconds);
   if (checkResult.lacksFinalRead) return strings.noFinalRead;
+  if (checkResult.needsReadsAndWrites) return strings.needsReadsAndWrites;
   if (verdict === 'unknown') return consistency === 'linearizable' ? strings.unknownText(steps) : strings.weakUnknown;
   if (firstBad === null) return strings.weakViolated;
   const operation = operations[firstBad.operation]!;

@@ -3,6 +3,7 @@ import { ChartLine, Columns2, RotateCw, Shield, ShieldAlert, Square, Zap } from 
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { addressOfLoadTest } from '#app/tool-pages/load/load-address.ts';
+import { withView } from '#app/tool-pages/load/load-link.ts';
 import { fullQuery, loadPage, runTest, selectedRun } from '#app/tool-pages/load/load-store.ts';
 import type { LoadTest } from '#app/tool-pages/load/load-test.ts';
 import { isRunning, measurements, measureOnly, stopMeasuring } from '#app/tool-pages/load/measurements.ts';
@@ -61,7 +62,7 @@ export function MeasuredPage({ panel, notes, figures, compare, aside, why, child
   const report = useStore(measurements, ({ measure }) => measure.get(key)?.result);
   const has = (state: PropertyState) => report?.properties.some((one) => one.state === state);
   const tone = has('violated') ? 'bad' : has('failed-not-guaranteed') ? 'warn' : undefined;
-  usePageLink(async () => addressOfLoadTest(spec.scenario.protocol, await fullQuery()));
+  usePageLink(async () => addressOfLoadTest(spec.scenario.protocol, withView(await fullQuery(), loadPage.getState())));
   const { schedule, kind } = strings.faults;
   const runButton = (
     <button type="button" className={controls.primary} onClick={runAgain}>

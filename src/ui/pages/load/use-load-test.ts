@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { LoadPageName } from '#app/tool-pages/load/load-address.ts';
 import type { Lab } from '#app/lab.ts';
-import { loadPage, openQuery, openTest, pageOfTest, type LoadState } from '#app/tool-pages/load/load-store.ts';
+import { loadPage, openQuery, openTest, pageOfTest, queryOf, type LoadState } from '#app/tool-pages/load/load-store.ts';
 import { testOfExperiment } from '#app/tool-pages/load/load-test.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
@@ -17,17 +17,19 @@ export function useLoadTest(name: LoadPageName, query: string): LoadState {
   const state = useStore(loadPage);
   useEffect(() => {
     const write = (): void => {
-      const { test, query: wanted, linkProblem } = loadPage.getState();
+      const { test, linkProblem } = loadPage.getState();
+      const wanted = queryOf(loadPage.getState());
       const { page: open, dialog } = lab.store.getState();
-      if (open?.type !== name || test === null || wanted === '' || linkProblem !== null) return;
+      if (open?.type !== name || test === null || linkProblem !== null) return;
       const next = { type: pageOfTest(test), query: wanted };
-      if (next.type === name && wanted === open.query) return;
+      if (next.type === name && wanted === (open.query ?? '')) return;
       // The entry is replaced first, so that the lab finds its page in the address and adds none.
-      if (/^#\/?(?:load|store)\b/.test(location.hash)) history.replaceState(null, '', `#/${next.type}?${wanted}`);
+      if (/^#\/?(?:load|store)\b/.test(location.hash))
+        history.replaceState(null, '', `#/${next.type}${wanted && `?${wanted}`}`);
       lab.screen.store.setState({ page: next, dialog: dialog === open ? next : dialog });
     };
     void openQuery(plugins(), query, name).then(() => query === '' && write());
-    return loadPage.subscribe((now, before) => now.query !== before.query && write());
+    return loadPage.subscribe((now, before) => queryOf(now) !== queryOf(before) && write());
   }, [lab, name, query]);
   return state.test === null || pageOfTest(state.test) === name ? state : { ...state, test: null, measured: null };
 }

@@ -9,11 +9,18 @@ import { useStrings } from '#ui/shared/use-lab.ts';
 import { Debate } from './Debate.tsx';
 import { lockServicesViewStrings } from './strings/en.ts';
 
-export function LockServices({ title }: PageProps) {
+export function LockServices({ title, query }: PageProps) {
   const texts = useStrings(lockServicesViewStrings);
   const plugins = usePlugins();
   return (
-    <ComparisonPage title={title} suite={lockSuite} plugins={plugins} texts={texts}>
+    <ComparisonPage
+      title={title}
+      page={{ name: 'locks', path: 'tools/locks' }}
+      query={query}
+      suite={lockSuite}
+      plugins={plugins}
+      texts={texts}
+    >
       <Debate services={plugins.known} />
     </ComparisonPage>
   );

@@ -2,10 +2,12 @@
 import { ArrowRight, FilePlus } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { replacePageQuery } from '#app/site/address/page-query.ts';
 import { EXPERIMENTS } from '#app/tool-pages/pipeline/experiments.ts';
 import { encodePipelineQuery } from '#app/tool-pages/pipeline/pipeline-address.ts';
 import {
   addFiles,
+  hasOwnInput,
   openExperiment,
   openPipelineQuery,
   pipeline,
@@ -13,6 +15,7 @@ import {
   type Refusal,
 } from '#app/tool-pages/pipeline/pipeline-store.ts';
 import { PIPELINE_LIMITS } from '#chunking/pipeline.ts';
+import { useLocalContent } from '#ui/shared/copy/page-link.ts';
 import content from '#ui/shared/page/content.module.css';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import page from '#ui/shared/page/page.module.css';
@@ -52,14 +55,8 @@ function useAddress(query: string): void {
   useEffect(() => {
     const write = (): void => {
       const state = pipeline.getState();
-      const wanted = encodePipelineQuery(state);
-      const { page, dialog } = lab.store.getState();
-      if (page?.type !== 'pipeline' || wanted === (page.query ?? '') || state.refusal?.kind === 'address') return;
-      // The entry is replaced first, so that the lab finds its page in the address and adds none.
-      if (/^#\/?(tools\/)?pipeline\b/.test(location.hash))
-        history.replaceState(null, '', `#/tools/pipeline${wanted === '' ? '' : `?${wanted}`}`);
-      const next = { ...page, query: wanted };
-      lab.screen.store.setState({ page: next, dialog: dialog === page ? next : dialog });
+      if (state.refusal?.kind !== 'address')
+        replacePageQuery(lab, { name: 'pipeline', path: 'tools/pipeline' }, encodePipelineQuery(state));
     };
     openPipelineQuery(query);
     write();
@@ -101,6 +98,7 @@ export function PipelinePage({ title, query }: PageProps) {
   const experiment = useStore(pipeline, (state) => state.experiment);
   const isBusy = useStore(pipeline, (state) => state.isBusy);
   useAddress(query);
+  useLocalContent(useStore(pipeline, hasOwnInput) ? 'input' : null);
   useEffect(() => watchPipeline(), []);
   const isDragging = useDroppedFiles(addFiles);
   return (

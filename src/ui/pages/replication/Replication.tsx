@@ -6,7 +6,16 @@ import type { PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { replicationViewStrings } from './strings/en.ts';
 
-export function Replication({ title }: PageProps) {
+export function Replication({ title, query }: PageProps) {
   const texts = useStrings(replicationViewStrings);
-  return <ComparisonPage title={title} suite={replicationSuite} plugins={usePlugins()} texts={texts} />;
+  return (
+    <ComparisonPage
+      title={title}
+      page={{ name: 'replication', path: 'tools/replication' }}
+      query={query}
+      suite={replicationSuite}
+      plugins={usePlugins()}
+      texts={texts}
+    />
+  );
 }

@@ -18,7 +18,7 @@ import { traceViewStrings } from './strings/en.ts';
 export function TraceView({ title }: PageProps) {
   const strings = useStrings(traceViewStrings);
   const { files, reading, working } = useStore(traceOf(useLab()));
-  useLocalContent(reading !== null);
+  useLocalContent(reading === null ? null : 'input');
   if (reading !== null)
     return <Opened key={files.map(({ path, text }) => `${path} ${text.length}`).join()} title={title} />;
   return (

@@ -140,7 +140,7 @@ interface RowProps {
 }
 
 /** Choosing the network's own value makes the links follow the network again. */
-function SomeLinks({ row: { key, group, own, restore, latency, loss }, network, act, cut }: RowProps) {
+function SomeLinks({ row: { key, group, own, mixed, restore, latency, loss }, network, act, cut }: RowProps) {
   const strings = useStrings(networkStrings);
   const name = nameGroup(group, strings);
   const { links } = group;
@@ -152,6 +152,7 @@ function SomeLinks({ row: { key, group, own, restore, latency, loss }, network, 
         <LatencyPicker
           label={joinPhrases([name, strings.columns.latency])}
           value={latency}
+          isMixed={mixed.includes('latency')}
           state={own.includes('latency') ? 'changed' : 'inherited'}
           onChange={(next) =>
             act([{ type: 'slow', links, latency: next.join() === network.latency.join() ? null : next }])
@@ -162,6 +163,7 @@ function SomeLinks({ row: { key, group, own, restore, latency, loss }, network, 
         <ProbabilityPicker
           label={joinPhrases([name, strings.columns.loss])}
           value={loss}
+          isMixed={mixed.includes('loss')}
           state={own.includes('loss') ? 'changed' : 'inherited'}
           onChange={(next) => act([{ type: 'lossy', links, loss: next === network.loss ? null : next }])}
         >

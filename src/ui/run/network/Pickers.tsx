@@ -19,6 +19,8 @@ const PROBABILITIES = [0, 0.1, 0.3, 0.5];
 interface Props<T> {
   readonly label: string;
   readonly value: T;
+  /** Some of the row's links have another value, so choosing `value` changes them. */
+  readonly isMixed?: boolean;
   readonly state: 'normal' | 'changed' | 'inherited';
   /** It is not called for the current value, because a challenge counts every action. */
   readonly onChange: (value: T) => void;
@@ -71,10 +73,18 @@ export function ProbabilityPicker(props: Props<number>) {
   return <Picker {...props} format={format} />;
 }
 
-function Picker<T>({ label, value, state, onChange, children, format }: Props<T> & { readonly format: Format<T> }) {
+function Picker<T>({
+  label,
+  value,
+  isMixed = false,
+  state,
+  onChange,
+  children,
+  format,
+}: Props<T> & { readonly format: Format<T> }) {
   const { presets, print } = format;
   const [isOpen, setOpen] = useState(false);
-  const isCurrent = (other: T): boolean => String(other) === String(value);
+  const isCurrent = (other: T): boolean => !isMixed && String(other) === String(value);
   const choose = (next: T): void => {
     setOpen(false);
     if (!isCurrent(next)) onChange(next);
@@ -98,7 +108,10 @@ function Picker<T>({ label, value, state, onChange, children, format }: Props<T>
                 {name ?? print(preset)} {name !== undefined && <span>{print(preset)}</span>}
               </Option>
             ))}
-            <CustomValue {...{ format, choose }} isOn={!presets.some((preset) => isCurrent(preset.value))} />
+            <CustomValue
+              {...{ format, choose }}
+              isOn={!isMixed && !presets.some((preset) => isCurrent(preset.value))}
+            />
             {children}
           </Popover.Popup>
         </Popover.Positioner>

@@ -9,7 +9,7 @@ import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './copy.module.css';
 import { warningsAbout } from './link-warnings.ts';
 import { LinkWarnings } from './LinkWarnings.tsx';
-import { hasLocalContent } from './page-link.ts';
+import { localContentOf } from './page-link.ts';
 import { SaveWebPage } from './SaveWebPage.tsx';
 import { copyStrings } from './strings/en.ts';
 
@@ -31,8 +31,8 @@ export function CopyNotice({ text, isCopied, button, offersFile, close }: Props)
   const hasManual = useLabState(({ live, embedded }) => live === undefined && !embedded && !isSavedPage);
   const manually = isCopied ? null : <SelectedText key={text} text={text} />;
   const warnings = warningsAbout(text, strings);
-  const omitsContent = hasLocalContent(useLab());
-  if (button === null || (isCopied && !omitsContent && warnings.length === 0)) return manually;
+  const omitted = localContentOf(useLab());
+  if (button === null || (isCopied && omitted === null && warnings.length === 0)) return manually;
   return (
     <Floating button={button} close={close}>
       <div className={styles.head}>
@@ -42,10 +42,10 @@ export function CopyNotice({ text, isCopied, button, offersFile, close }: Props)
         </button>
       </div>
       {manually}
-      {omitsContent && (
+      {omitted !== null && (
         <p className={styles.warning}>
           <Info size={15} aria-hidden />
-          {strings.withoutContent}
+          {strings.without[omitted]}
         </p>
       )}
       <LinkWarnings url={text} />

@@ -19,18 +19,21 @@ export function usePageLink(createFragment: CreateFragment | null): void {
   }, [lab, createFragment]);
 }
 
-const withLocalContent = new WeakSet<Lab>();
+/** `input` is the user's files, text or code. `warnings` are those about a file whose settings the link does have. */
+export type LocalContent = 'input' | 'warnings';
+
+const localContents = new WeakMap<Lab, LocalContent>();
 
 /** Declares that the page shows something that its link leaves out, such as the user's file. */
-export function useLocalContent(isShown: boolean): void {
+export function useLocalContent(content: LocalContent | null): void {
   const lab = useLab();
   useEffect(() => {
-    if (isShown) withLocalContent.add(lab);
-    return () => void withLocalContent.delete(lab);
-  }, [lab, isShown]);
+    if (content !== null) localContents.set(lab, content);
+    return () => void localContents.delete(lab);
+  }, [lab, content]);
 }
 
-export const hasLocalContent = (lab: Lab): boolean => withLocalContent.has(lab);
+export const localContentOf = (lab: Lab): LocalContent | null => localContents.get(lab) ?? null;
 
 export async function linkToPage(lab: Lab): Promise<string> {
   return offers.get(lab)?.() ?? splitLanguage(location.hash).rest;

@@ -8,6 +8,7 @@ export function NumberInput({
   value,
   onChange,
   onFocus,
+  onBlur,
   min,
   max,
   step = 1,
@@ -17,6 +18,7 @@ export function NumberInput({
   readonly value: number;
   readonly onChange: (value: number) => void;
   readonly onFocus?: () => void;
+  readonly onBlur?: () => void;
   readonly min: number;
   readonly max: number;
   readonly step?: number | 'any';
@@ -36,6 +38,7 @@ export function NumberInput({
       aria-invalid={wrong}
       value={Number.isNaN(value) ? '' : value}
       onFocus={onFocus}
+      onBlur={onBlur}
       onChange={(event) => onChange(event.target.valueAsNumber)}
     />
   );
@@ -65,7 +68,16 @@ export function ValidNumberInput({ value, onChange, ...rest }: ComponentProps<ty
       onChange(beforeEdit.current);
     }
   };
+  // The owner may have adjusted a valid number, for example to the smallest cluster that its protocol allows.
+  const showAccepted = (): void => setTyped(isValid(typed) ? value : typed);
   return (
-    <NumberInput {...rest} required value={typed} onChange={accept} onFocus={() => (beforeEdit.current = value)} />
+    <NumberInput
+      {...rest}
+      required
+      value={typed}
+      onChange={accept}
+      onFocus={() => (beforeEdit.current = value)}
+      onBlur={showAccepted}
+    />
   );
 }

@@ -9,6 +9,7 @@ const en = {
   inVariant: (name: string, problem: string) => `in the variant “${name}”, ${problem}`,
   unknownExperiment: (name: string, known: readonly string[]) =>
     `there is no experiment '${name}'; use one of: ${known.join(', ')}`,
+  unknownRun: (name: string) => `this test has no run '${name}'; remove run= from the link`,
   notMeasurable: (protocol: string) => `${protocol} has no load generator, so it cannot be measured`,
   noSuchSecond: 'it names a second that is not part of its run',
   secondFailed: 'This second could not be opened',

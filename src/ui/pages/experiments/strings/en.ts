@@ -10,6 +10,7 @@ const en = {
   about: (experiment: string, text: string, found: string) => `${experiment}. ${text} Result: ${found}.`,
   coming: 'running…',
   notLoaded: 'not loaded',
+  unknownSystem: (name: string) => `The link names “${name}”, which is not in this table. Choose a system below.`,
   again: 'Try again',
 };
 

@@ -119,6 +119,7 @@ const en = {
   notSearchable: 'This protocol does not support model checking yet. Use random tests instead.',
   start: 'Search',
   again: 'Search again',
+  badLink: (problem: string) => `This link could not be opened: ${problem}.`,
   pause: 'Pause',
   resume: 'Resume',
   stop: 'Stop',

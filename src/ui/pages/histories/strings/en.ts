@@ -184,6 +184,8 @@ export const en = {
     `${hasUpdates ? 'No read succeeded, so the updates were never observed' : 'No operation has a result that can be checked'}. This is not a pass.`,
   porcupineDisagrees: 'The lab and Porcupine disagree.',
   unusedFields: 'The verdict may depend on something that was not checked.',
+  needsReadsAndWrites:
+    'This guarantee is defined only for plain reads and writes, and this history has other operations. Try sequential consistency instead.',
   noFinalRead: 'No final read succeeded.',
   explanation: (why: string) => `${capitalise(why)}.`,
   /** `named` lists the first few of the keys that fail. */

@@ -8,6 +8,7 @@ import { withoutFullStop } from '#base/prose.ts';
 import type { SettingGroup } from '#model/load-form.ts';
 import type { Plain } from '#model/protocol.ts';
 import { sentenceIn } from '#model/sentence.ts';
+import { runTitle } from '#ui/pages/load/results/Variants.tsx';
 import { loadPageStrings } from '#ui/pages/load/strings/en.ts';
 import { openExperiment } from '#ui/pages/load/use-load-test.ts';
 import page from '#ui/shared/page/page.module.css';
@@ -51,6 +52,7 @@ export const MainSettings = memo(function MainSettings({ notes = [] }: Props) {
   return (
     <>
       <Problem />
+      <OtherRun />
       <div className={tool.fields}>
         <Fields {...{ keys, test, values, wrong, below }} />
       </div>
@@ -65,6 +67,7 @@ export const FaultSettings = memo(function FaultSettings() {
   return (
     <>
       <Problem />
+      <OtherRun />
       <Faults test={test} isWrong={wrong === 'plan'} isEditable />
     </>
   );
@@ -93,6 +96,7 @@ export const AllSettings = memo(function AllSettings({ notes = [] }: Props) {
   return (
     <div className={styles.form}>
       <Problem />
+      <OtherRun />
       {shared.below()}
       <Group group={first!} {...shared} always={timeField('duration')}>
         {timeField('warmUp')}
@@ -126,6 +130,22 @@ function Problem() {
   return (
     <p className={`${page.problem} ${styles.problem}`} role="alert">
       {setting === undefined ? text : badValue(setting.title, text)}
+    </p>
+  );
+}
+
+/** The form always describes the main run, and says so while a variant is on screen. */
+function OtherRun() {
+  const strings = useStrings(loadPageStrings).form;
+  const language = useLabState((state) => state.language);
+  const { measured, selected } = useStore(loadPage);
+  if (measured === null || selected === null) return null;
+  return (
+    <p className={tool.note} data-part="other-run">
+      {strings.otherRun(runTitle(measured.test, null, language))}{' '}
+      <button type="button" className={tool.link} onClick={() => loadPage.setState({ selected: null })}>
+        {strings.showMain}
+      </button>
     </p>
   );
 }

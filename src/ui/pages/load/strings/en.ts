@@ -19,6 +19,8 @@ const en = {
   custom: 'Your own test',
   changed: '+ your changes',
   form: {
+    otherRun: (main: string) => `This form describes “${main}”, not the run on screen.`,
+    showMain: 'Show that run',
     more: 'More settings',
     noPreset: 'Custom',
     other: 'Other settings',

@@ -4,8 +4,11 @@ import { defineStrings } from '#model/language.ts';
 const en = {
   copied: 'Link copied',
   notCopied: 'Link not copied',
-  withoutContent:
-    'This link opens the empty form. What you opened is not part of it, so send the file or text as well.',
+  without: {
+    input: 'This link does not contain your own files or text, so send them as well.',
+    warnings:
+      'This link has your file’s settings, but not the warning that some directives are not modelled. Send the file as well.',
+  },
   manually: 'The browser did not allow copying. Copy the selected text yourself.',
   thisComputer:
     'This link points to your own computer. Other people can open it only if they have the lab too, by pasting it onto the lab’s page.',

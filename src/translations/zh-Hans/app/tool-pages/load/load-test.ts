@@ -9,6 +9,7 @@ export const table = translate<typeof loadTestStrings>('loadTest', {
   notASeed: (text) => zh`“${text}”不是有效的随机种子，请输入整数`,
   inVariant: (name, problem) => zh`在变体“${name}”中，${problem}`,
   unknownExperiment: (name, known) => zh`没有名为“${name}”的实验，可用的实验有：${list(known)}`,
+  unknownRun: (name) => zh`此测试中没有名为“${name}”的运行，请从链接中删除 run=`,
   notMeasurable: (protocol) => zh`${protocol} 没有负载生成器，无法测量`,
   noSuchSecond: '链接指定的那一秒不在这次运行之内',
   secondFailed: '无法打开这一秒',

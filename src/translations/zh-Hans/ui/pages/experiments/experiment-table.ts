@@ -10,5 +10,6 @@ export const table = translate<typeof experimentTableStrings>('experimentTable',
   about: (experiment, text, found) => zh`${experiment}。${text}结果：${found}。`,
   coming: '运行中…',
   notLoaded: '未加载',
+  unknownSystem: (name) => zh`链接中的“${name}”不在此表中。请在下方选择一个系统。`,
   again: '重试',
 });

@@ -102,6 +102,7 @@ export const table = translate<typeof exploreStrings>('explore', {
   notSearchable: '这个协议还不支持模型检查，请改用随机测试。',
   start: '搜索',
   again: '重新搜索',
+  badLink: (problem) => zh`无法打开这个链接：${problem}。`,
   pause: '暂停',
   resume: '继续',
   stop: '停止',

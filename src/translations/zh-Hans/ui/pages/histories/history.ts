@@ -136,6 +136,7 @@ export const table = translate<typeof historyStrings>('history', {
     `${hasUpdates ? '没有一次读取成功，所以无从观察更新的效果' : '所有操作都没有可供检查的结果'}。这不算通过检查。`,
   porcupineDisagrees: '实验室与 Porcupine 的结论不一致。',
   unusedFields: '有些内容没有检查，可能会影响结论。',
+  needsReadsAndWrites: '这项保证只对普通的读和写有定义，而此操作历史还包含其他操作。请改为检查顺序一致性。',
   noFinalRead: '没有成功的最终读取。',
   explanation: (why) => `${why}。`,
   failedKeys: (named, failed, total) =>

@@ -6,7 +6,10 @@ import type { copyStrings } from '#ui/shared/copy/strings/en.ts';
 export const table = translate<typeof copyStrings>('copy', {
   copied: '链接已复制',
   notCopied: '链接未复制',
-  withoutContent: '此链接打开的是空白表单，不包含你打开的内容。请同时发送文件或文本。',
+  without: {
+    input: '此链接不包含你自己的文件或文本，请同时发送它们。',
+    warnings: '此链接包含文件中的设置，但不包含部分指令未建模的警告。请同时发送该文件。',
+  },
   manually: '浏览器不允许复制。请手动复制选中的文本。',
   thisComputer: '此链接指向你自己的电脑。其他人需要先打开自己的实验室，再把链接粘贴到页面上才能查看。',
   thisNetwork: (host) => zh`此链接只能在你的局域网内打开，且 ${host} 上的实验室必须保持运行。`,
