@@ -19,7 +19,7 @@ const PROTOCOLS: Synonyms = {
   balancer: ['load-balancer'],
 };
 
-const PRODUCTS: Synonyms = { ZooKeeper: ['zk'] };
+const PRODUCTS: Synonyms = { ZooKeeper: ['zk'], MongoDB: ['redis-cluster'], MariaDB: ['galera'] };
 
 const COMMANDS: Synonyms = {
   run: ['simulate', 'sim', 'play', 'demo'],

@@ -19,6 +19,8 @@ interface Claim {
 
 const FIRST_WRITE = 'put x 1: ok';
 const BLOCKED_TRANSFER = [FIRST_WRITE, 'put y 1: ok', 'transfer x y 1: unknown'];
+const SECOND_JOIN = ['put a 1; put b 2; put c 3; put d 4: ok', 'join g2: ok', 'put a 5: ok'];
+const SHARDED_TRANSFER = ['put a 10: ok', 'put b 10: ok', 'transfer a b 4: ok', 'get a: ok 6'];
 const LOCK_WAIT = { 'n2 waits-for-locks': { keys: ['x'] } };
 
 const CLAIMS: { readonly [situation: string]: Claim } = {
@@ -83,6 +85,40 @@ const CLAIMS: { readonly [situation: string]: Claim } = {
     servers: { n1: { disk: { store: expect.toSatisfy((store: object) => !('x' in store)) } } },
   },
   'All replicas lose power after a write': { requests: [FIRST_WRITE, 'get x: ok 1'] },
+
+  // MongoDB and Redis Cluster
+  'Use a key while its shard is moving': {
+    requests: SECOND_JOIN,
+    notes: { 'n3 proposed': { value: 'put a 5 (c2.2)' } },
+  },
+  'The new owner is down during a move': {
+    requests: ['put a 1: ok', 'join g2: ok', 'get a: fail', 'leave g2: ok', 'get a: fail'],
+  },
+  'Add a group to a store with little data': {
+    requests: SECOND_JOIN,
+    notes: { 'n2 proposed': { value: 'delete shard 3 (config 1)' } },
+  },
+  'Read a key of a prepared transaction': { requests: SHARDED_TRANSFER },
+  'A transaction has keys in two groups': {
+    requests: SHARDED_TRANSFER,
+    notes: { 'n2 proposed': { value: 'outcome c1.2/g2.3 commit' } },
+  },
+  'All servers of one group are down': { requests: ['put b 1: ok', 'get b: ok 1'], servers: { n3: null } },
+
+  // MariaDB, Galera and PostgreSQL
+  'Two servers update one row while they cannot reach each other': {
+    notes: {
+      'n1 reads': { value: 'coffee' },
+      'n2 updates-copy': { value: 'coffee' },
+      'n3 updates-copy': { value: 'coffee' },
+    },
+  },
+  'Two servers insert the same key': {
+    requests: ['put x tea: ok', 'put x coffee: ok', 'put y milk: ok', 'get y: ok milk'],
+    notes: { 'n2 resolves-conflict': { key: 'x', value: 'coffee' } },
+  },
+  'Two of three servers are down': { requests: ['put x tea: ok'], servers: { n2: null, n3: null } },
+  'Two servers sell the last ticket at once': { notes: { 'n1 reads': { key: 'tickets', value: '-1' } } },
 };
 
 const rows = written

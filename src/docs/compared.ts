@@ -7,7 +7,9 @@ import type { Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { CASSANDRA_DIFFERENCES } from '#tools/real-clusters/differences/cassandra.ts';
 import type { Difference } from '#tools/real-clusters/differences/difference.ts';
+import { MULTI_PRIMARY_SQL_DIFFERENCES } from '#tools/real-clusters/differences/multi-primary-sql.ts';
 import { POSTGRESQL_DIFFERENCES } from '#tools/real-clusters/differences/postgresql.ts';
+import { SHARDED_STORE_DIFFERENCES } from '#tools/real-clusters/differences/sharded-stores.ts';
 import { prepareJob, withSettings } from '#tools/real-clusters/prepare.ts';
 import { countAgreement, listExperiments } from '#tools/real-clusters/recordings.ts';
 import { SYSTEMS, type System } from '#tools/real-clusters/systems.ts';
@@ -16,6 +18,8 @@ import { written } from './written.ts';
 
 interface Comparison {
   readonly basis: string;
+  /** The heading of the real systems' column, if the rows are about more than one product. */
+  readonly column?: string;
   readonly differences: readonly Difference[];
 }
 
@@ -29,11 +33,23 @@ const UNRECORDED: { readonly [product: string]: Comparison } = {
       'The ring follows Dynamo, and is closest to Cassandra with `sloppy=false`. These rows rest on Cassandra’s documentation and source code, not on measurements.',
     differences: Object.values(CASSANDRA_DIFFERENCES),
   },
+  MongoDB: {
+    basis:
+      'The lab moves shards as in [MIT’s course](references.md#mit-65840). These differences were measured once or twice on MongoDB 8.3.7 and Redis Cluster 8.8.0.',
+    column: 'MongoDB and Redis Cluster',
+    differences: SHARDED_STORE_DIFFERENCES,
+  },
+  MariaDB: {
+    basis:
+      'The usual multi-primary setups of SQL databases do not merge copies as the lab does. These differences were measured once on MariaDB 10.11.19, with and without Galera 26.4.23, and on PostgreSQL 18.6 with logical replication in both directions.',
+    column: 'MariaDB, Galera and PostgreSQL',
+    differences: MULTI_PRIMARY_SQL_DIFFERENCES,
+  },
 };
 
 export async function comparedSection(plugin: ProtocolPlugin, product: string): Promise<Section> {
   const system = SYSTEMS.find(({ title }) => title === product);
-  const { basis, differences } = system ? describeRecordings(system) : UNRECORDED[product]!;
+  const { basis, column = product, differences } = system ? describeRecordings(system) : UNRECORDED[product]!;
   const rows = differences.map(async (row) => [
     `[${row.situation}](http://127.0.0.1:4173/${await addressOf(plugin, row, system)})`,
     `${row.real} (${row.source})`,
@@ -41,7 +57,7 @@ export async function comparedSection(plugin: ProtocolPlugin, product: string): 
   ]);
   return {
     title: `Compared with ${product}`,
-    text: `${basis} Each row opens its run.\n\n${table(['Situation', product, 'The lab'], await Promise.all(rows))}`,
+    text: `${basis} Each row opens its run.\n\n${table(['Situation', column, 'The lab'], await Promise.all(rows))}`,
   };
 }
 

@@ -3,6 +3,7 @@ import { shardedSubjectStrings } from './strings/subject.ts';
 
 export const subject: SubjectDescription = {
   strings: shardedSubjectStrings,
+  comparedWith: 'MongoDB',
   featured: ['second-join', 'transfer', 'coordinator-dies', 'leader-dies-pulling', 'forgotten-commit'],
   groups: {
     advanced: ['hot-shard', 'range-split', 'ring-join', 'move-waits'],

@@ -81,7 +81,8 @@ export const ETCD: System = {
   versionCommand: ['etcd', '--version'],
   installation: 'Run `apt install etcd-server`, or put conda-forge’s `etcd` on the path.',
   closest: { followers: 'forward', sessions: false, strictPreVote: false },
-  conditions: 'etcd ran with pre-vote unless an experiment turns it off, although it is off by default in 3.4.',
+  conditions:
+    'etcd ran with pre-vote unless an experiment turns it off. Pre-vote is off by default in 3.4, and on from 3.5.',
   mapped: ['electionTimeout', 'preVote', 'voters', 'learners', ...CLIENT_SETTINGS],
   readModes: ['read-index', 'local'],
   timeUnit: 'electionTimeout',

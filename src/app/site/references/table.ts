@@ -101,6 +101,7 @@ Fail at Scale | Ben Maurer | Fail at Scale | ACM Queue, 2015 | https://queue.acm
 A Proof for the Queuing Formula | John Little | A Proof for the Queuing Formula: L = λW | Operations Research 9(3), 1961 | https://doi.org/10.1287/opre.9.3.383
 Envoy | Envoy Project | Supported load balancers | | https://www.envoyproxy.io/docs/envoy/latest/intro/arch_overview/upstream/load_balancing/load_balancers
 HDFS architecture | Apache Software Foundation | HDFS Architecture | Hadoop documentation | https://github.com/apache/hadoop/blob/trunk/hadoop-hdfs-project/hadoop-hdfs/src/site/markdown/HdfsDesign.md
+HDFS configuration = HDFS with | Apache Software Foundation | HDFS configuration keys and their defaults, DFSConfigKeys.java | GitHub | https://github.com/apache/hadoop/blob/trunk/hadoop-hdfs-project/hadoop-hdfs/src/main/java/org/apache/hadoop/hdfs/DFSConfigKeys.java
 HDFS erasure coding | Apache Software Foundation | HDFS Erasure Coding | Hadoop documentation | https://github.com/apache/hadoop/blob/trunk/hadoop-hdfs-project/hadoop-hdfs/src/site/markdown/HDFSErasureCoding.md
 Ceph deduplication | Ceph authors and contributors | Deduplication | Ceph developer documentation | https://docs.ceph.com/en/octopus/dev/deduplication/
 Ceph refcount | Ceph authors and contributors | Refcount | Ceph developer documentation | https://docs.ceph.com/en/squid/dev/osd_internals/refcount/

@@ -21,6 +21,8 @@ export const follows = ruleChecker<FileStoreRule>();
 
 export const SOURCES = {
   replication: 'HDFS architecture, Data Replication',
+  sync: 'HDFS with dfs.datanode.synconclose, which is not its default',
+  commit: 'HDFS with dfs.namenode.replication.min, whose default is only 1',
   placement: 'HDFS architecture, Replica Placement',
   repair: 'HDFS architecture, Heartbeats and Re-Replication',
   integrity: 'HDFS architecture, Data Integrity',
@@ -50,7 +52,7 @@ export type IgnoredBecause = 'no-such-copy' | 'not-the-leader' | 'not-understood
 export const FILE_STORE_NOTES = {
   'splits-file': note<'file' | 'size' | 'chunks'>(SOURCES.deduplication),
   'sends-chunks': notable(note<'file' | 'missing' | 'total' | 'bytes'>(SOURCES.deduplication)),
-  'requests-commit': note<'file'>(SOURCES.replication, 'store-before-commit'),
+  'requests-commit': note<'file'>(SOURCES.commit, 'store-before-commit'),
   'fetches-chunks': note<'file' | 'chunks'>(SOURCES.coding),
   'assembles-file': note<'file' | 'size' | 'decoded'>(SOURCES.coding),
   'transfer-times-out': note<'file'>(SOURCES.repair),
@@ -73,7 +75,7 @@ export const FILE_STORE_NOTES = {
   'orders-repair': note<'server' | 'count'>(SOURCES.repair, 'repair'),
   'redundancy-restored': notable(note(SOURCES.repair, 'repair')),
 
-  'stores-copies': note<'client' | 'count' | 'bytes'>(SOURCES.replication, 'sync-before-ack'),
+  'stores-copies': note<'client' | 'count' | 'bytes'>(SOURCES.sync, 'sync-before-ack'),
   'checksum-mismatch': notable(note<'hash' | 'part' | 'isScrub'>(SOURCES.integrity, 'verify-checksums')),
   'scrub-finished': note<'count' | 'corrupt'>(SOURCES.integrity, 'scrub'),
   'repair-started': notable(note<'count' | 'sources'>(SOURCES.coding, 'repair')),

@@ -224,8 +224,8 @@ export const FILE_STORE_ASSUMPTIONS: readonly Assumption<State, Message, Durable
 ];
 
 export const FILE_STORE_RULES = rulesIn<FileStoreRule>({
-  'store-before-commit': guarded(SOURCES.replication, 'FilesSurvive', 'FilesAvailable'),
-  'sync-before-ack': guarded(SOURCES.replication, 'FilesSurvive'),
+  'store-before-commit': guarded(SOURCES.commit, 'FilesSurvive', 'FilesAvailable'),
+  'sync-before-ack': guarded(SOURCES.sync, 'FilesSurvive'),
   'count-references': guarded(SOURCES.references, 'ReferenceCountsCorrect', 'FilesSurvive'),
   'protect-uploads': guarded(SOURCES.collection, 'FilesSurvive', 'ReferenceCountsCorrect'),
   'index-atomically': guarded(SOURCES.deduplication, 'ChunksStoredOnce'),

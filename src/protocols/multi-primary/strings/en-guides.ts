@@ -23,7 +23,9 @@ const en = {
       crashTwo: {
         ask: 'Crash two of the three servers, and write again.',
         button: 'Crash n2 and n3, then write',
-        stops: { stillWritable: 'The remaining server still accepts the write. It needs no majority and no failover.' },
+        stops: {
+          stillWritable: 'The remaining server still accepts the write. Unlike in Galera, it needs no majority.',
+        },
       },
     },
     saw: [
@@ -196,7 +198,10 @@ const en = {
         },
       },
     },
-    saw: ['Copies converge only if the result of a merge does not depend on the order of arrival.'],
+    saw: [
+      'Copies converge only if the result of a merge does not depend on the order of arrival.',
+      'By default, two PostgreSQL or MariaDB servers that replicate to each other swap values like this.',
+    ],
     next: { sharedCount: SHARED_COUNT, rules: RULES },
   },
   'shared-count': {

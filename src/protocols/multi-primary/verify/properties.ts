@@ -34,7 +34,7 @@ import { hasSeen, listUpdates, totalOf, type Loss } from './updates.ts';
 
 const { always, converges, sometimes, where, withBystanders } = propertyMakers<State, Message, Durable, Observed>();
 
-const COMMIT_LOG = 'Cassandra commitlog_sync';
+const COMMIT_LOG = 'Cassandra with commitlog_sync=batch, which is not its default';
 
 const copyOn = (world: ClusterWorld, server: NodeId, key: string) => getOwn(storeOf(world, server), key);
 const changesStore = (_moment: unknown, _was: unknown, { change }: Observed): boolean => change !== null;

@@ -15,6 +15,8 @@ const note = noteSources<RuleId>();
 const LAB = 'MIT 6.5840, lab 5B';
 const CONTROLLER = 'MIT 6.5840, lab 5A';
 const SPANNER = 'Spanner §4.2.1';
+/** The source of the rule that a move waits for prepared transactions. */
+export const SHARD_MOVES = 'MongoDB 8.3, as measured; Spanner §2.2 describes moves';
 
 /** Notes that a leader records when it applies an entry. Their parameters are the event's. */
 export const EVENT_NOTES = {
@@ -22,7 +24,7 @@ export const EVENT_NOTES = {
   'later-answer-kept': note('Raft §6.3', 'latest-answer-kept'),
   'config-made': note(CONTROLLER, 'balance-minimal'),
   'config-told': note(CONTROLLER),
-  'config-waits': note(SPANNER, 'moves-wait-for-prepared'),
+  'config-waits': note(SHARD_MOVES, 'moves-wait-for-prepared'),
   'config-applied': note(LAB, 'configs-in-order'),
   installed: note(LAB, 'install-before-serve'),
   deleted: note(LAB, 'delete-after-ack'),

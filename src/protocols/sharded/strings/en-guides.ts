@@ -27,7 +27,7 @@ const en = {
   },
   'second-join': {
     question: {
-      ask: 'A client asks for a key that is being moved. What happens?',
+      ask: 'In this store, a client asks for a key that is being moved. What happens?',
       options: { waits: 'It has to wait', answersFromCopy: 'g1 responds from its copy' },
     },
     stops: {
@@ -49,6 +49,7 @@ const en = {
     saw: [
       'A shard is never served by more than one group at a time.',
       'A move is recorded in the logs of both groups.',
+      'Many real stores copy the shard first, and pause only for the handover.',
     ],
     next: { twoOwners: 'Two groups serve one shard', transfer: 'A transfer between two groups' },
   },
@@ -65,7 +66,10 @@ const en = {
       applied: 'g1 adds 4 to b and unlocks it.',
       c2Reads: 'c2 reads a = 6. The locks kept it from seeing an unfinished transfer.',
     },
-    saw: ['This is two-phase commit between groups, and each step is an entry in a group’s log.'],
+    saw: [
+      'This is two-phase commit between groups, and each step is an entry in a group’s log.',
+      'By default, MongoDB would not make the reader wait, and Redis Cluster would refuse the transfer.',
+    ],
     next: {
       coordinatorDies: 'A coordinator crash that blocks nothing',
       forgottenCommit: 'A forgotten commit',

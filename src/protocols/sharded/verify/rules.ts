@@ -7,7 +7,7 @@ import { clientNotes } from '#protocols/shared/client/verify/notes.ts';
 import { rulesIn, type RuleTable } from '#protocols/shared/kit/verify/rules.ts';
 import { noteSources } from '#protocols/shared/kit/node/notes.ts';
 import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
-import { OWN_NOTES } from '#protocols/sharded/node/notes.ts';
+import { OWN_NOTES, SHARD_MOVES } from '#protocols/sharded/node/notes.ts';
 import type { ShardedProperty } from './properties.ts';
 
 const LAB = 'MIT 6.5840, lab 5B';
@@ -23,7 +23,7 @@ const RULES = {
   'install-before-serve': { source: LAB, guards: ['ServedByOne', 'ShardKept'] },
   'sessions-move-with-shard': { source: LAB, guards: ['MovedWhole', 'ExactlyOnce'] },
   'delete-after-ack': { source: LAB, guards: ['ShardKept'] },
-  'moves-wait-for-prepared': { source: SPANNER, guards: ['Atomic', 'OwnerExecutes'] },
+  'moves-wait-for-prepared': { source: SHARD_MOVES, guards: ['Atomic', 'OwnerExecutes'] },
   'session-table': { source: 'Raft §6.3', guards: ['ExactlyOnce'] },
   // Transactions
   'prepare-logged-before-vote': { source: SPANNER, guards: ['VoteIsLogged', 'Atomic'] },

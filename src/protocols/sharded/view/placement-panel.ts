@@ -10,6 +10,7 @@ import { committedConfig, groupMachines, holdersOf, type ShardedObserved } from 
 import { leaderIn, newestConfig, type ShardedWorld } from '#protocols/sharded/verify/records.ts';
 import { shardOf, ringPosition } from '#protocols/sharded/node/layout.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
+import { SHARD_MOVES } from '#protocols/sharded/node/notes.ts';
 import { blockersOf } from '#protocols/sharded/node/shards.ts';
 import type { Config, Shard, ShardId } from '#protocols/sharded/node/state.ts';
 import type { ViewStrings } from '#protocols/sharded/strings/en-view.ts';
@@ -158,8 +159,7 @@ function linesOf(
     const { config, pending, shards } = machine;
     const joined = groups[group] !== undefined || Object.keys(shards).length > 0;
     if (leaderIn(world, group) === null && joined) say('bad', says.noLeader(group));
-    if (pending !== null)
-      say('warn', says.waits(group, pending.num, blockersOf(machine).map(shortTid)), 'Spanner §4.2.1');
+    if (pending !== null) say('warn', says.waits(group, pending.num, blockersOf(machine).map(shortTid)), SHARD_MOVES);
     else if (config.num < num && joined) say('muted', says.behind(group, config.num, num));
   }
   return lines;

@@ -18,7 +18,7 @@ export const ETCD_DIFFERENCES: readonly Difference[] = [
   },
   {
     situation: 'Add or remove a server just after another has joined or restarted',
-    real: 'Refuses with “unhealthy cluster”, because it counts only peers that have been connected for five seconds.',
+    real: 'Refuses with “unhealthy cluster”, because it counts only peers that have been connected for five seconds. By their source, 3.5.30, 3.6.11 and later accept an addition if a quorum of the enlarged cluster is connected.',
     lab: 'Accepts.',
     source: 'server.go, HealthInterval',
     experiments: ['add-two-in-a-row', 'remove-after-restart'],
@@ -39,7 +39,7 @@ export const ETCD_DIFFERENCES: readonly Difference[] = [
   },
   {
     situation: 'Add a second learner, demote a voter, or add or remove a member twice',
-    real: 'Refuses, or no longer lists the member to remove.',
+    real: 'Refuses, or no longer lists the member to remove. From 3.6, `--max-learners` allows more learners.',
     lab: 'Accepts.',
     source: 'cluster.go, ValidateConfigurationChange',
     experiments: ['second-learner', 'demote-voter', 'add-existing-member', 'remove-twice'],

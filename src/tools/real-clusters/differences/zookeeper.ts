@@ -19,9 +19,9 @@ export const ZOOKEEPER_DIFFERENCES: readonly Difference[] = [
   },
   {
     situation: 'A new leader needs a follower that is behind',
-    real: 'Sometimes loses an epoch, and once lost an acknowledged write, because the follower acknowledges a proposal before NEWLEADER.',
+    real: 'Version 3.8.0 sometimes lost an epoch, and once an acknowledged write, because the follower acknowledged a proposal before NEWLEADER. 3.8.5 and 3.9.2 correct the order, and none of 8 runs on 3.9.3 had the race.',
     lab: 'Does not have this bug.',
-    source: 'ZOOKEEPER-4685',
+    source: 'ZOOKEEPER-4685; Learner.java',
     experiments: ['unacknowledged-write-kept', 'higher-id-older-history'],
   },
   {

@@ -22,7 +22,7 @@ export const table = translate<typeof multiPrimaryGuideStrings>('multiPrimaryGui
       crashTwo: {
         ask: '让三个节点中的两个崩溃，再写一次。',
         button: '让 n2、n3 崩溃后写入',
-        stops: { stillWritable: '剩下的节点照样接受写入，既不需要多数派，也不需要故障切换。' },
+        stops: { stillWritable: '剩下的节点照样接受写入。与 Galera 不同，它不需要多数派。' },
       },
     },
     saw: ['写入可以发给任意一个运行中的节点，只需一次网络往返。', '其他节点事后才收到，所以两次写入可能冲突。'],
@@ -166,7 +166,10 @@ export const table = translate<typeof multiPrimaryGuideStrings>('multiPrimaryGui
         stops: { agreed: '这次无论哪个写入先到，每个节点都会比较时间戳，保留“coffee”。' },
       },
     },
-    saw: ['只有合并的结果与到达顺序无关，副本才会收敛。'],
+    saw: [
+      '只有合并的结果与到达顺序无关，副本才会收敛。',
+      '默认情况下，两台互相复制的 PostgreSQL 或 MariaDB 服务器就会这样互换各自的值。',
+    ],
     next: { sharedCount: SHARED_COUNT, rules: RULES },
   },
   'shared-count': {

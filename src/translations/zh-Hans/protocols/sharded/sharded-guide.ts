@@ -26,7 +26,7 @@ export const table = translate<typeof shardedGuideStrings>('shardedGuide', {
   },
   'second-join': {
     question: {
-      ask: '客户端访问一个正在迁移的键，会怎么样？',
+      ask: '在这个存储中，客户端访问一个正在迁移的键，会怎么样？',
       options: { waits: '只能等待', answersFromCopy: 'g1 用自己的副本回复' },
     },
     stops: {
@@ -45,7 +45,11 @@ export const table = translate<typeof shardedGuideStrings>('shardedGuide', {
         stops: { installed: '分片 0 按同样的步骤完成了迁移。' },
       },
     },
-    saw: ['任何时刻，一个分片最多只由一个副本组提供服务。', '每次迁移都会记入两个副本组的日志。'],
+    saw: [
+      '任何时刻，一个分片最多只由一个副本组提供服务。',
+      '每次迁移都会记入两个副本组的日志。',
+      '许多真实的存储系统会先复制分片，只在交接时暂停。',
+    ],
     next: { twoOwners: '一个分片同时由两组服务', transfer: '跨副本组转账' },
   },
   transfer: {
@@ -58,7 +62,10 @@ export const table = translate<typeof shardedGuideStrings>('shardedGuide', {
       applied: 'g1 给 b 加上 4，然后解锁。',
       c2Reads: 'c2 读到 a = 6。有了锁，它就不会读到尚未完成的转账。',
     },
-    saw: ['这就是副本组之间的两阶段提交，每一步都是某个副本组日志中的一个条目。'],
+    saw: [
+      '这就是副本组之间的两阶段提交，每一步都是某个副本组日志中的一个条目。',
+      '默认情况下，MongoDB 不会让读请求等待，而 Redis Cluster 会拒绝这次转账。',
+    ],
     next: { coordinatorDies: '协调者崩溃，却没有阻塞', forgottenCommit: '被遗忘的提交' },
   },
   'two-owners': {
