@@ -63,7 +63,7 @@ test('the search form survives a reload, and its link repeats a clean search', a
     await other.open(link.replace(/.{9}&start=1/, ''));
     await expect(other.page.getByRole('alert')).toContainText('This link could not be opened');
   });
-  await expect(page).toHaveURL(`/${link.replace('&start=1', '')}`);
+  await expect(page).toHaveURL(({ hash }) => `${hash}&start=1` === link);
   await page.reload();
   await expect(page.getByLabel('Commands')).toHaveValue('put x 7');
 });

@@ -89,7 +89,7 @@ const CLAIMS: { readonly [situation: string]: Claim } = {
   // MongoDB and Redis Cluster
   'Use a key while its shard is moving': {
     requests: SECOND_JOIN,
-    notes: { 'n3 proposed': { value: 'put a 5 (c2.2)' } },
+    notes: { 'n3 not-now': { client: 'c2' }, 'n3 proposed': { value: 'put a 5 (c2.2)' } },
   },
   'The new owner is down during a move': {
     requests: ['put a 1: ok', 'join g2: ok', 'get a: fail', 'leave g2: ok', 'get a: fail'],
@@ -98,7 +98,10 @@ const CLAIMS: { readonly [situation: string]: Claim } = {
     requests: SECOND_JOIN,
     notes: { 'n2 proposed': { value: 'delete shard 3 (config 1)' } },
   },
-  'Read a key of a prepared transaction': { requests: SHARDED_TRANSFER },
+  'Read a key of a prepared transaction': {
+    requests: SHARDED_TRANSFER,
+    notes: { 'n3 not-now': { client: 'c2', why: 'locked' } },
+  },
   'A transaction has keys in two groups': {
     requests: SHARDED_TRANSFER,
     notes: { 'n2 proposed': { value: 'outcome c1.2/g2.3 commit' } },
