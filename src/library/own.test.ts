@@ -57,3 +57,27 @@ test('verify reports each test from its thread, and stops a built-in function th
     { reason: 'stopped', message: expect.stringContaining('was not run') },
   ]);
 });
+
+test('a test’s plan reconnects two isolated servers to the one that was left alone', async () => {
+  const rollCall = await loadProtocol(`import { protocol } from 'consensus-lab';
+    export default protocol({
+      name: 'Roll call',
+      servers: 3,
+      initialState: () => ({ heard: [] }),
+      start: (node) => node.setTimer('call', 300),
+      timers: {
+        call(node) {
+          node.send(node.others, { type: 'Here' });
+          node.setTimer('call', 300);
+        },
+      },
+      messages: {
+        Here(node, _, from) {
+          if (!node.state.heard.includes(from)) node.state.heard.push(from);
+          if (node.state.heard.length === 2) node.decide(1, 'all');
+        },
+      },
+    });`);
+  const plan = '10ms isolate n1; 20ms isolate n2; 1s reconnect n1; 1100ms reconnect n2';
+  expect(await verify(rollCall, { Both: { plan, expect: 'decides' } })).toMatchObject({ passed: 1, failed: 0 });
+});

@@ -18,8 +18,9 @@ import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { playedBranch } from '#testing/played-branch.ts';
-import { addCuts } from '#kernel/cuts.ts';
+import { addCuts, neighboursOf } from '#kernel/cuts.ts';
 import { linkFaults, nodeFaults, packetFaults, type Fault, type FaultId } from './faults.ts';
+import { routeCommand } from './server-actions.ts';
 import { shapesOf } from './shapes.ts';
 
 /** The subject's first story, at the last event with a message in flight. */
@@ -190,6 +191,24 @@ test.each([3, 5])(
     );
   },
 );
+
+test('reconnecting all three servers one by one leaves no client behind', async () => {
+  const ids = ['n1', 'n2', 'n3'];
+  const isolated = ids.reduce((state, id) => click(state, 'isolate', id), await openStory(raft, 3));
+  const oneBack = click(isolated, 'rejoin', 'n1');
+  expect(neighboursOf(worldOf(oneBack), 'n1')).toEqual(['c1']);
+  expect(damageIn(worldOf(click(click(oneBack, 'rejoin', 'n3'), 'rejoin', 'n2')))).toEqual([]);
+});
+
+test.each([
+  ['Raft', raft],
+  ['the ring', ring],
+])('in %s, Reconnect brings back the client that wrote at the isolated server', async (_, plugin) => {
+  const isolated = click(await openStory(plugin), 'isolate', 'n3');
+  const { choices } = routeCommand(isolated.branch, isolated.cursor, 'n3', 'put x 2')!;
+  expect(choices.map(({ type }) => type)).toContain('client');
+  expect(damageIn(worldOf(click(choices.reduce(after, isolated), 'rejoin', 'n3')))).toEqual([]);
+});
 
 test('a server in a minority offers both actions, and prefers Reconnect once it reaches only a client', async () => {
   const story = await openStory(raft, 5);

@@ -1,11 +1,14 @@
 /** A live run that the user controls from the page or the terminal, with its clients, faults and commands. */
 import { IsolationChecker } from '#app/run/checkers/isolation-checker.ts';
 import { violatesAt } from '#app/run/branch.ts';
-import { resolveLine, withLeaderName } from '#kernel/plan.ts';
+import { resolveLineAt } from '#app/run/reconnect.ts';
+import { withLeaderName } from '#kernel/plan.ts';
 import { readText } from '#library/input.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
-import { parse, print } from '#model/text.ts';
+import { translatePlanLine } from '#model/plan-words.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { parse, parsePlanned, print } from '#model/text.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { isProgram } from '#protocols/attached/node/names.ts';
 import { BadInput } from '#cli/command.ts';
@@ -139,14 +142,14 @@ export class Session {
     const fault = parseFault(line.replace(/^release /, 'hold '), scenario);
     if (fault?.kind === 'hold' && line.startsWith('release')) return this.injector.release(fault.on);
     if (fault !== null) return this.injector.add(fault);
-    const choice = readText(() => parse(whole));
+    const { world } = moments.at(-1)!;
+    const choice = readText(() => parseAction(whole, Object.keys(world.nodes)));
     const impossible = whyImpossible(choice);
     if (impossible !== null) throw new BadInput(impossible);
     if (choice.type === 'request') readText(() => plugin.commands.parse(choice.command));
-    const { world } = moments.at(-1)!;
     const named =
       'keepsCuts' in choice
-        ? resolveLine(plugin.protocol, scenario, world, choice)[0]!
+        ? resolveLineAt(this.live.branch, world.seq, choice)[0]!
         : withLeaderName(plugin.protocol, scenario, world, choice);
     // Print and parse the choice, so that it is exactly what a saved run will contain.
     const refusal = this.live.act(parse(print(named)));
@@ -185,6 +188,12 @@ export class Session {
     });
     return new Injector(live, faults);
   }
+}
+
+/** Parses a plan action, or `isolate` or `reconnect`. */
+function parseAction(text: string, nodes: readonly NodeId[]): Choice {
+  if (!/^(?:isolate|reconnect)\b/.test(text)) return parse(text);
+  return parsePlanned(translatePlanLine(`0ms ${text}`, { servers: nodes, clients: [] }))![1];
 }
 
 /** Explains why a choice that the kernel supports cannot be applied to a real process. Returns null if it can. */

@@ -8,6 +8,7 @@ import { serversOnStage } from '#app/plugins/plugin-view.ts';
 import { clientsOf, isAttached } from '#app/run/branch.ts';
 import { momentOf, type LabState } from '#app/state.ts';
 import { withLabel } from '#base/prose.ts';
+import { nodesOf } from '#model/choice-nodes.ts';
 import type { Language } from '#model/language.ts';
 import { print } from '#model/text.ts';
 import { openRunDialog } from '#ui/pages/tools/open-run-dialog.ts';
@@ -99,8 +100,11 @@ function faultEntries(state: LabState): readonly Entry[] {
 export function planLineEntry(line: TypedLine, typed: string, language: Language): Entry {
   const { choice, at, warning = '' } = line;
   const strings = searchStrings[language];
+  // The links of a later `reconnect` are not known yet.
+  const isReconnect = choice.type === 'mend' && choice.keepsCuts;
+  const action = isReconnect ? `reconnect ${[...new Set(nodesOf(choice))].join()}` : print(choice);
   return createEntry(language, 'command', 'plan-line', {
-    title: at === null ? strings.now(print(choice)) : strings.at(at, print(choice)),
+    title: at === null ? strings.now(action) : strings.at(at, action),
     description: warning,
     opens: (lab) => {
       lab.closePage();

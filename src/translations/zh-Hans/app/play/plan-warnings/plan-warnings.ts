@@ -19,7 +19,7 @@ export const table = translate<typeof planWarningStrings>('plan-warnings', {
   leftBehind: (line, pairs, instead) =>
     zh`“${line}”不会让 ${pairs.map(([client, server]) => `${client} 与 ${server}`).join('、')} 留在同一侧，因为客户端不会跟随节点移动。要让它们在同一侧，请写成${quoteAll(instead)}。`,
   alreadyCut: '这些链路已经切断',
-  alreadyConnected: '通往最大一侧的链路都没有切断',
+  alreadyConnected: '没有可恢复的链路',
   repeatedRole: (line, instead) =>
     zh`“${line}”两次指向同一个节点。${
       instead.length > 0 ? `要指定不同的节点，请写成${quoteAll(instead)}。` : '请直接写出节点的名称。'
