@@ -8,7 +8,7 @@ const parts = { servers: 2, clients: 2 };
 const PASSED = { failure: null, obstacle: null };
 
 test.each([
-  ['a power failure has lost the unlock', '0s request c1 cycle x; 1s crash n1 lose 1', false],
+  ['a crash has lost the unlock', '0s request c1 lock x; 900ms request c1 unlock x; 1s crash n1', false],
   ['its holder has crashed', '0s request c1 lock x; 1s crash c1', true],
 ])('the audit has an operator free a row that never expires if %s', async (_, plan, synchronousCommit) => {
   const audit = await auditPlan(rowLock, plan, { ...parts, settings: { expiry: 'never', synchronousCommit } });
@@ -37,6 +37,8 @@ test.each([
 ])('after the database has lost %i commits, the audit’s obstacle is %s', async (lost, obstacle) => {
   const plan = `0s request c1 workload 20ms; 3s request c1 workload off; 3100ms crash n1 lose ${lost}`;
   const settings = { synchronousCommit: false, work: 1 };
-  const audit = await auditPlan(rowLock, plan, { ...parts, settings, network: { latency: '1ms' } });
+  // Only older runs can lose more than the last moment's commits.
+  const uncorrected = ['flush-asynchronous-commits'];
+  const audit = await auditPlan(rowLock, plan, { ...parts, settings, uncorrected, network: { latency: '1ms' } });
   expect(audit).toMatchObject({ failure: null, obstacle });
 });

@@ -65,10 +65,22 @@ describe('a failure is not excused', { tags: 'slow' }, () => {
   });
 
   test('by a lost commit if the resource does not rely on tokens', () => {
-    const plan = `0s request c1 cycle x; 500ms crash n1 lose 9; 600ms restart n1; 1s request c2 cycle x`;
+    const plan = `0s request c1 cycle x; 400ms crash n1 lose 9; 600ms restart n1; 1s request c2 cycle x; 2s heal`;
     const planted = rewriting(rowLock, 'send', /c1.1 c2.1/, 'c2.1');
     const settings = { synchronousCommit: false, protection: 'version' };
     expect(violatedIn(planted, plan, { settings })).toContain('NoLostUpdate');
+  });
+
+  test.each([
+    ['is never flushed', 'setTimer', /"setTimer"/, '"cancelTimer"'],
+    ['is written but not synced', 'persist', /persist/, 'write'],
+  ] as const)('by a crash long after an asynchronous commit that %s', (_, type, from, to) => {
+    const plan = `${CRASH}; 1100ms restart n1; 1200ms request c2 lock x`;
+    const settings = { synchronousCommit: false, expiry: 'never' };
+    expect(violatedIn(rowLock, plan, { settings })).toEqual([]);
+    expect(violatedIn(rewriting(rowLock, type, from, to), plan, { settings })).toEqual(
+      expect.arrayContaining(['EndsRightly', 'TokensRise']),
+    );
   });
 
   test('by a forward jump of the clock of a database’s client', () => {

@@ -61,3 +61,28 @@ test('a database frees the row of a client that sent its request and crashed whi
   expect(fixed.results.at(-1)).toBe(2);
   expect(old.results.at(-1)).toBe('fail');
 });
+
+const ASYNCHRONOUS = { ...parts, settings: { ...parts.settings, synchronousCommit: false } };
+
+test.each([
+  ['a crash just after an asynchronous commit issues its token again', '1050ms crash n1', [1, 1], [1, 'fail']],
+  ['an asynchronous commit survives a later power failure', '1300ms crash n1 lose 9', [1, 'fail'], [1, 1]],
+])('%s', (_, crash, results, oldResults) => {
+  const plan = `1s request c1 lock x; ${crash}; 2s restart n1; 3s request c2 lock x`;
+  const { fixed, old } = correctionPair(rowLock, 'flush-asynchronous-commits', plan, ASYNCHRONOUS);
+  expect(fixed).toMatchObject({ results, violated: [] });
+  expect(old).toMatchObject({ results: oldResults, violated: [] });
+});
+
+test('steady asynchronous commits do not postpone the flush of earlier ones', () => {
+  const cycles = [1_000, 1_090, 1_180, 1_270].map(
+    (at) => `${at}ms request c1 lock x; ${at + 50}ms request c1 unlock x`,
+  );
+  const plan = `${cycles.join('; ')}; 1380ms crash n1; 2s restart n1; 3s request c2 lock x`;
+  const { results } = planResults(rowLock, plan, {
+    ...ASYNCHRONOUS,
+    network: { latency: '1ms' },
+    settings: { synchronousCommit: false, lease: 100 },
+  });
+  expect(results.filter((result) => result !== null)).toEqual([1, 2, 3, 4, 4]);
+});

@@ -10,6 +10,10 @@ export const ROW_CORRECTIONS = {
     since: 8,
     text: 'An unlock also frees a row that a late copy of the same request has taken again.',
   },
+  'flush-asynchronous-commits': {
+    since: 14,
+    text: 'An asynchronous commit reaches the disk within 200 ms, so any crash loses the latest commits and no older ones.',
+  },
 } as const satisfies Corrections;
 
 export const lacks = correctionChecker<keyof typeof ROW_CORRECTIONS>();

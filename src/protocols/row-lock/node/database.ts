@@ -1,6 +1,6 @@
 /**
- * The database. Each statement is one atomic step on one row. It has no timers, so a lease only ends when another
- * client takes the row.
+ * The database. Each statement is one atomic step on one row. It does not time leases, so one only ends when
+ * another client takes the row.
  */
 import { withField } from '#base/copies.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
@@ -12,7 +12,7 @@ import type { LockServer } from '#protocols/shared/locks/node/service.ts';
 import { lacks as lacksShared } from '#protocols/shared/locks/node/corrections.ts';
 import { lacks } from './corrections.ts';
 import { ruleOn, type NoteParams } from './notes.ts';
-import { numberSetting, expiryOf, booleanSetting } from './settings.ts';
+import { numberSetting, expiryOf, booleanSetting, FLUSH_DELAY_MS } from './settings.ts';
 import {
   databaseOf,
   grantOf,
@@ -25,12 +25,21 @@ import {
   type Row,
 } from './state.ts';
 
-type Turn = NamedTurn<DatabaseState, DatabaseMessage, DatabaseDisk, NoteParams & OperatorNotes, never>;
+type Turn = NamedTurn<DatabaseState, DatabaseMessage, DatabaseDisk, NoteParams & OperatorNotes, 'flush'>;
 type Of<T extends Request['type']> = Extract<Request, { readonly type: T }>;
 
 export const database = {
   boot(env, disk, clock) {
-    const turn: Turn = new NamedTurn({ kind: 'server', rows: {}, finished: {}, lists: NO_LISTS, ...disk, env }, clock);
+    const state: DatabaseState = {
+      kind: 'server',
+      rows: {},
+      finished: {},
+      lists: NO_LISTS,
+      ...disk,
+      env,
+      needsFlush: false,
+    };
+    const turn: Turn = new NamedTurn(state, clock);
     if (expiryOf(env) === 'connection') for (const client of env.clients) free(turn, client, 'connection');
     return turn.end();
   },
@@ -38,7 +47,10 @@ export const database = {
     const turn: Turn = new NamedTurn(state, input.clock);
     if (input.type === 'disconnected') free(turn, input.peer, 'connection');
     else if (input.type === 'message') onMessage(turn, input.from, input.message);
-    else if (input.type === 'operator') {
+    else if (input.type === 'timer') {
+      flush(turn);
+      turn.note('commits-flushed', {});
+    } else if (input.type === 'operator') {
       const { command } = input;
       if (command.op === 'promote') turn.note('nothing-to-promote', {});
       else if (!free(turn, command.client, 'operator')) turn.note('no-session-to-end', { client: command.client });
@@ -180,21 +192,36 @@ function store(turn: Turn, lock: string, row: Row, changes: readonly LockChange[
   turn.fact(changed(...changes));
 }
 
+/** An asynchronous commit waits in the database's own memory, so even a crash of the process loses it. */
 function commit(turn: Turn): void {
-  const { env, rows, finished, lists } = turn.state;
-  turn[booleanSetting(env, 'synchronousCommit') ? 'persist' : 'write']({ kind: 'server', rows, finished, lists });
+  const { env, needsFlush } = turn.state;
+  if (booleanSetting(env, 'synchronousCommit')) flush(turn);
+  else if (lacks(env, 'flush-asynchronous-commits')) turn.write(diskOf(turn.state));
+  else if (!needsFlush) {
+    turn.state.needsFlush = true;
+    turn.setTimer('flush', FLUSH_DELAY_MS);
+  }
 }
+
+/** The log is written in order, so this makes all earlier commits durable too. */
+function flush(turn: Turn): void {
+  turn.persist(diskOf(turn.state));
+  if (turn.state.needsFlush) turn.cancelTimer('flush');
+  turn.state.needsFlush = false;
+}
+
+const diskOf = ({ kind, rows, finished, lists }: DatabaseDisk): DatabaseDisk => ({ kind, rows, finished, lists });
 
 /** The list is in the same database, so one transaction can both check the lock row and access the list. */
 function onTransaction(turn: Turn, client: NodeId, request: ResourceRequest): void {
-  const { env, rows, finished } = turn.state;
+  const { env, rows } = turn.state;
   const { owner } = rows[request.lock] ?? NO_ROW;
   const holds = (owner !== null && grantOf(owner) === request.grant) || !ruleOn(env, 'same-transaction');
   const { lists, notes, changes, answer } = serveInService(env, turn.state.lists, client, request, holds);
   for (const note of notes) turn.note(note.note as never, note.with as never);
   if (changes.length > 0) {
     turn.state.lists = lists;
-    turn.persist({ kind: 'server', rows, finished, lists });
+    flush(turn);
     turn.fact(changed(...changes));
   }
   if (answer !== null) turn.send(client, answer);

@@ -32,6 +32,7 @@ export const ROW_NOTES = {
   'row-released': note<Asked & { owner: NodeId; deleted: boolean }>(DYNAMODB, 'release-own'),
   'release-refused': note<Asked>(DYNAMODB, 'release-own'),
   'row-freed': notable(note<{ owner: NodeId; why: 'connection' | 'operator' }>(POSTGRESQL)),
+  'commits-flushed': noteSources<RowRule>()<Record<string, never>>('PostgreSQL asynchronous commit'),
   'watches-version': note<{ version: number; lease: number }>(KUBERNETES, 'relative-lease'),
   'row-unchanged': notable(note<{ version: number; lease: number }>(KUBERNETES, 'relative-lease')),
   'stamp-passed': notable(note<{ until: number; clock: number }>(KUBERNETES, 'relative-lease')),

@@ -14,6 +14,9 @@ export const ROW_SETTINGS = [
   { key: 'synchronousCommit', kind: 'switch', value: true },
 ] as const satisfies readonly Setting[];
 
+/** How long an asynchronous commit stays only in memory. This is the default of PostgreSQL's `wal_writer_delay`. */
+export const FLUSH_DELAY_MS = 200;
+
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version', 'transaction'];
 
 export const { numberSetting, booleanSetting } = settingsOf(ROW_SETTINGS);

@@ -35,6 +35,8 @@ export interface DatabaseDisk {
 
 export interface DatabaseState extends DatabaseDisk {
   readonly env: Env;
+  /** True while some asynchronous commits are only in memory. */
+  readonly needsFlush: boolean;
 }
 
 export interface LibraryState {
@@ -75,5 +77,6 @@ export interface RowTypes {
 export type DatabaseMessage = Message | ResourceMessage;
 
 /** The `renew` and `lease` timers belong to one lock, for example `renew:x`. */
-export const ROW_TIMERS = ['poll', 'unchanged', 'renew', 'lease'] as const;
+export const CLIENT_TIMERS = ['poll', 'unchanged', 'renew', 'lease'] as const;
+export const ROW_TIMERS = [...CLIENT_TIMERS, 'flush'] as const;
 export type RowTimer = 'poll' | 'unchanged' | `${'renew' | 'lease'}:${string}`;

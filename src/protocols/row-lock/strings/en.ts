@@ -40,6 +40,8 @@ const notes = noteTexts<NoteParams, RowRule>({
     The row does not belong to the grant that ${client} wants to release.`,
   'row-freed': ({ lock, owner, why }, node) => `${node} frees ${lock}
     ${why === 'operator' ? `An operator has taken it from ${owner}, which is not notified.` : `The lock was tied to ${owner}’s connection, which has closed.`}`,
+  'commits-flushed': (_, node) => `${node} syncs its latest commits to disk
+    It has already acknowledged them, but until now a crash would have lost them.`,
   'watches-version': ({ lock, version, lease }, node) => `${node} starts timing the lease on ${lock}
     If the row still has version ${version} in ${lease} ms, its holder has not renewed it.`,
   'row-unchanged': ({ lock, version, lease }, node) => `${node} tries to take ${lock} from its holder
@@ -128,10 +130,16 @@ const english: RowStrings = {
     poll: `Poll interval
       How often a waiting client tries to take the row. Kubernetes polls every 2 s.`,
     synchronousCommit: `Synchronous commit
-      On: each change to a row is synced to disk before the response. Off: a power failure can lose a lock and its token.`,
+      On: each change to a row is synced to disk before the response. Off: it is synced up to 200 ms later, as in PostgreSQL. Any crash before then loses the change, so two clients can get the same token.`,
   }),
   values: asTyped('unchanged', 'database-clock', 'connection', 'never'),
-  timers: { poll: 'next poll', unchanged: 'holder’s lease', renew: 'renewal of', lease: 'lease of' },
+  timers: {
+    poll: 'next poll',
+    unchanged: 'holder’s lease',
+    renew: 'renewal of',
+    lease: 'lease of',
+    flush: 'next sync to disk',
+  },
   view: englishView,
 };
 

@@ -23,10 +23,11 @@ export function rowView({ view: strings }: RowStrings): ServiceView<RowTypes> {
     server(record) {
       const state = serverOf(record);
       const rows = Object.entries(rowsOf(record));
+      const stored = rowsOf({ ...record, state: null });
       const fields = rows.map(([lock, { owner, token, version }]) => ({
         name: strings.rowTitle(lock),
         value: strings.row(owner?.client ?? null, token, version),
-        on: 'disk' as const,
+        on: state?.needsFlush && stored[lock]?.version !== version ? ('memory' as const) : ('disk' as const),
       }));
       const look = { shape: 'database' } as const;
       if (state === null) return { ...look, fields };

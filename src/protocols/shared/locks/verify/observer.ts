@@ -34,9 +34,9 @@ export function lockObserver(
   const conditional = conditionalProperties(checker);
   const isEarly = earlyTimers('run', checker.timedBy);
   return {
-    initial({ servers, clients, off, config: given, network }) {
+    initial({ servers, clients, off, config: given, network, uncorrected }) {
       const config = Object.fromEntries(settings.map(({ key, value }) => [key, given[key] ?? value]));
-      const cluster = { servers, clients, off, config };
+      const cluster = { servers, clients, off, config, ...(uncorrected && { uncorrected }) };
       const disturbances = ofNetwork(network).map((kind) => ({ kind, node: null, at: 0 }));
       return {
         cluster,

@@ -25,6 +25,8 @@ const notes = noteTexts<NoteParams, RowRule>({
     ${client} 要释放的那次授权与这一行的记录对不上。`,
   'row-freed': ({ lock, owner, why }, node) => zh`${node} 释放 ${lock}
     ${why === 'operator' ? zh`运维人员收回了 ${owner} 的锁，${owner} 不会收到通知。` : zh`这把锁绑定在 ${owner} 的连接上，而连接已经关闭。`}`,
+  'commits-flushed': (_, node) => zh`${node} 把最近的提交刷盘
+    这些提交早已确认，但在此之前一旦崩溃就会丢失。`,
   'watches-version': ({ lock, version, lease }, node) => zh`${node} 开始为 ${lock} 的租约计时
     如果 ${lease} ms 后这一行仍是版本 ${version}，就说明持有者没有续期。`,
   'row-unchanged': ({ lock, version, lease }, node) => zh`${node} 尝试从持有者手中接管 ${lock}
@@ -112,9 +114,9 @@ export const table = translate<typeof rowStrings>('row', {
     poll: `轮询间隔
       等待中的客户端每隔多久尝试一次加锁。Kubernetes 每 2 s 轮询一次。`,
     synchronousCommit: `同步提交
-      开启：对行的每次修改都先刷盘再回复。关闭：断电可能丢失锁及其 token。`,
+      开启：对行的每次修改都先刷盘再回复。关闭：与 PostgreSQL 一样，最多延迟 200 ms 才刷盘。在此之前的任何崩溃都会丢失这次修改，所以两个客户端可能拿到相同的 token。`,
   }),
   values: asTyped('unchanged', 'database-clock', 'connection', 'never'),
-  timers: { poll: '下次轮询', unchanged: '持有者的租约', renew: '锁续期', lease: '锁租约' },
+  timers: { poll: '下次轮询', unchanged: '持有者的租约', renew: '锁续期', lease: '锁租约', flush: '下次刷盘' },
   view: chineseView,
 });
