@@ -303,7 +303,7 @@ describe('the cause of a failure stays in the chart', () => {
     ['row-lock', 'skewed-clock', 'c2', ['2 s ahead']],
     ['consul-lock', 'cut-off-holder-goes-on', 'c1', ['cut off']],
     ['etcd-lock', 'follower-hangs', 'n2', ['paused']],
-    ['etcd-lock', 'renewed-for-ever', 'n3', ['down']],
+    ['etcd-lock', 'renewed-for-ever', 'n2', ['down', 'down']],
     ['etcd-lock', 'two-clients', 'n1', []],
   ])('%s/%s shows the faults of %s', async (service, id, node, faults) => {
     const { lanes } = (await screensOf(service, id)).at(-1)!.panel();

@@ -13,7 +13,7 @@ import { commandText } from './node/store.ts';
 import { etcdCommands } from './text/commands.ts';
 import { etcdReport, etcdView } from './view/view.ts';
 import { etcdStrings } from './strings/en.ts';
-import { valuesInForce } from './verify/settings.ts';
+import { settingConditions, valuesInForce } from './verify/settings.ts';
 
 export default lockPlugin({
   protocol: etcdLock,
@@ -21,6 +21,7 @@ export default lockPlugin({
   checker: etcdChecker,
   properties: ETCD_PROPERTIES,
   rules: ETCD_RULES,
+  settingConditions,
   valuesInForce,
   notes: ETCD_NOTES,
   timers: ETCD_TIMERS,

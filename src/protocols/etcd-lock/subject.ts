@@ -11,6 +11,7 @@ export const subject: SubjectDescription = {
   limits: [
     'paused-holder',
     'follower-hangs',
+    'stuck-watch',
     null,
     'ignores-lost-lock',
     null,

@@ -1,38 +1,43 @@
 /** etcd's mutex: put a key with the session's lease under the lock's prefix, and wait until no older key is left. */
 import type { Env, Millis } from '#model/protocol.ts';
-import type { ClientTurn } from '#protocols/shared/locks/node/client-turn.ts';
-import { call, isInSession, leaderLibrary, type Calls } from '#protocols/shared/locks/node/leader-client.ts';
+import { call, isInSession, leaderLibrary } from '#protocols/shared/locks/node/leader-client.ts';
 import type { ResourceRequest } from '#protocols/shared/locks/node/resource.ts';
-import { ruleOn, type NoteParams } from './notes.ts';
+import { ruleOn } from './notes.ts';
 import { expiryCheckEvery, ttlOf, usesDialKeepAlive, usesHeader } from './settings.ts';
-import { nameOf, placeOf, type Answer, type Key, type Message, type Request } from './state.ts';
-
-type Turn = ClientTurn<Calls<Request>, Message, NoteParams, never>;
+import { nameOf, placeOf, type Answer, type Key, type MutexTurn as Turn, type Request } from './state.ts';
+import { leaveWatch, withWatchStream } from './watch-stream.ts';
 
 export const connects = (env: Pick<Env, 'config'>): boolean => !usesDialKeepAlive(env);
 
+const mutex = leaderLibrary<Request, Answer, Turn>({
+  open: { type: 'LeaseGrant' },
+  renew: (lease) => ({ type: 'LeaseKeepAlive', lease }),
+  renewalsPerTtl: 3,
+  connects,
+  leavesSilentServer: usesDialKeepAlive,
+  leaves: leaveWatch,
+  sessionTimeout,
+  acquire: (turn, { id, lock }, lease) => ask(turn, { type: 'Txn', lock, lease, attempt: id, ...turn.keyValue }),
+  release: (_turn, { lock }, lease) => ({ type: 'Delete', lock, lease }),
+  answered(turn, request, answer) {
+    if (answer.type === 'TxnResult') onPut(turn, answer);
+    else if (request.type === 'Watch' && answer.type === 'WatchCancelled') {
+      // `Lock` deletes its key and returns the error. It does not watch again at another server.
+      turn.note('watch-fails', { key: nameOf(request.mine) });
+      turn.failed();
+    } else if (request.type === 'Watch') {
+      turn.woke(placeOf(request.key));
+      lookForOlder(turn, request.mine);
+    } else if (request.type === 'Get' && answer.type === 'GetResult') {
+      if (request.which === 'own') take(turn, request.mine, answer.key !== null, answer.revision);
+      else if (answer.key === null) endWait(turn, request.mine, answer.revision);
+      else waitFor(turn, answer.key, answer.revision, request.mine);
+    }
+  },
+});
+
 export const library = {
-  ...leaderLibrary<Request, Answer, Turn>({
-    open: { type: 'LeaseGrant' },
-    renew: (lease) => ({ type: 'LeaseKeepAlive', lease }),
-    renewalsPerTtl: 3,
-    connects,
-    leavesSilentServer: usesDialKeepAlive,
-    sessionTimeout,
-    acquire: (turn, { id, lock }, lease) => ask(turn, { type: 'Txn', lock, lease, attempt: id, ...turn.keyValue }),
-    release: (_turn, { lock }, lease) => ({ type: 'Delete', lock, lease }),
-    answered(turn, request, answer) {
-      if (answer.type === 'TxnResult') onPut(turn, answer);
-      else if (request.type === 'Watch') {
-        turn.woke(placeOf(request.key));
-        lookForOlder(turn, request.mine);
-      } else if (request.type === 'Get' && answer.type === 'GetResult') {
-        if (request.which === 'own') take(turn, request.mine, answer.key !== null, answer.revision);
-        else if (answer.key === null) endWait(turn, request.mine, answer.revision);
-        else waitFor(turn, answer.key, answer.revision, request.mine);
-      }
-    },
-  }),
+  ...withWatchStream(mutex),
   /** The cycle retries this request itself. */
   access: (turn: Turn, request: ResourceRequest) =>
     turn.send(turn.library.server, { type: 'GuardedTxn', call: 0, request }),

@@ -26,7 +26,15 @@ import {
   stopCheckpoints,
 } from './checkpoints.ts';
 import { ruleOn } from './notes.ts';
-import { confirmsRevocations, diskLatency, electionTimeout, REVOKE_AGAIN, ttlOf } from './settings.ts';
+import {
+  confirmsRevocations,
+  diskLatency,
+  electionTimeout,
+  LEADERLESS_TIMEOUTS,
+  requiresLeader,
+  REVOKE_AGAIN,
+  ttlOf,
+} from './settings.ts';
 import {
   nameOf,
   placeOf,
@@ -47,7 +55,8 @@ const rules: ReplicaRules<Lessor, Message, Event, Turn> = {
   timers: SERVER_TIMERS,
   initial: () => ({ primary: false, expired: {}, rounds: {}, granted: {}, countdowns: {}, watches: {} }),
   message(turn, from, message) {
-    if (message.type === 'Connect') return;
+    if (message.type === 'Connect' || message.type === 'Pong') return;
+    if (message.type === 'Ping') return turn.send(from, { type: 'Pong' });
     if (message.type === 'LeaseRevoke') return turn.propose(message);
     const asked = unwrap(turn, from, message);
     if (asked === null) return;
@@ -60,6 +69,7 @@ const rules: ReplicaRules<Lessor, Message, Event, Turn> = {
   },
   timer(turn, kind, lease) {
     if (kind === 'demote') demote(turn);
+    else if (kind === 'leaderless') for (const open of Object.values(turn.local.watches)) cancel(turn, open, false);
     else if (kind === 'checkpoint') checkpoint(turn, Number(lease));
     else expire(turn, Number(lease));
   },
@@ -82,6 +92,7 @@ const rules: ReplicaRules<Lessor, Message, Event, Turn> = {
     for (const open of Object.values(turn.local.watches)) if (isPast(turn, open)) fire(turn, open, 'snapshot');
   },
   changed(turn, before) {
+    if (requiresLeader(turn.env)) monitorLeader(turn, before.leader);
     if (turn.status.ready) return promote(turn);
     if (!before.ready) return;
     for (const lease of sessionsIn(turn.local.rounds)) endRound(turn, lease, 'revocation-dropped');
@@ -260,6 +271,7 @@ function watch(turn: Turn, request: OpenWatch): void {
   const { client, key, fromRevision, call } = request;
   const { watches } = turn.local;
   if (call <= (watches[client]?.call ?? 0)) return;
+  if (requiresLeader(turn.env) && turn.status.leader === null) return cancel(turn, request, true);
   if (isPast(turn, request)) return fire(turn, request, 'past');
   turn.note('watch-set', { client, key: nameOf(key), gone: fromRevision === null && isGone(turn, request) });
   turn.update({ watches: { ...watches, [client]: request } });
@@ -269,4 +281,16 @@ function fire(turn: Turn, { client, key, call }: OpenWatch, by: 'entry' | 'past'
   turn.note('watch-fires', { client, key: nameOf(key), past: by === 'past', snapshot: by === 'snapshot' });
   turn.update({ watches: omit(turn.local.watches, client) });
   turn.send(client, { type: 'WatchEvent', call, key });
+}
+
+/** An ordinary election is over before this timer fires, and so cancels no watch. */
+function monitorLeader(turn: Turn, before: NodeId | null): void {
+  if (turn.status.leader !== null) turn.cancelTimer('leaderless');
+  else if (before !== null) turn.setTimer('leaderless', LEADERLESS_TIMEOUTS * electionTimeout(turn.env));
+}
+
+function cancel(turn: Turn, { client, key, call }: OpenWatch, isNew: boolean): void {
+  turn.note('watch-cancelled', { client, key: nameOf(key), isNew });
+  turn.update({ watches: omit(turn.local.watches, client) });
+  turn.send(client, { type: 'WatchCancelled', call });
 }

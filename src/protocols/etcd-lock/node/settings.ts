@@ -1,7 +1,7 @@
 /** The settings of the etcd lock: leases, tokens and Raft. */
 import type { Env, Millis, NodeId, Setting } from '#model/protocol.ts';
 import { settingsOf } from '#protocols/shared/kit/node/settings.ts';
-import { FORWARDING } from '#protocols/shared/locks/node/forwarding.ts';
+import { FORWARDING, forwards } from '#protocols/shared/locks/node/forwarding.ts';
 import type { Protection } from '#protocols/shared/locks/node/settings.ts';
 import { ruleOn } from './notes.ts';
 
@@ -21,6 +21,7 @@ export const ETCD_SETTINGS = [
     unit: 'ms',
     later: { since: 4, before: 0 },
   },
+  { key: 'requireLeader', kind: 'switch', value: false, later: { since: 14, before: false } },
 ] as const satisfies readonly Setting[];
 
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version', 'transaction'];
@@ -42,6 +43,12 @@ export const checkpointEvery = (env: Config): Millis => numberSetting(env, 'chec
 
 /** The client detects a silent server by a timeout. Otherwise only a broken connection makes it move on. */
 export const usesDialKeepAlive = (env: Config): boolean => booleanSetting(env, 'dialKeepAlive');
+
+/** The client passes `WithRequireLeader` to `Lock`. Without forwarding, only the leader has watches anyway. */
+export const requiresLeader = (env: Config): boolean => booleanSetting(env, 'requireLeader') && forwards(env);
+
+/** How many election timeouts a server goes without a leader before it cancels such watches (`maxNoLeaderCnt`). */
+export const LEADERLESS_TIMEOUTS = 3;
 
 export const expiryCheckEvery = (env: Config): Millis => numberSetting(env, 'expiryCheckEvery');
 

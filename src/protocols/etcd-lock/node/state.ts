@@ -1,5 +1,6 @@
 /** The state of etcd's servers and clients, and the messages between them. */
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
+import type { ClientTurn } from '#protocols/shared/locks/node/client-turn.ts';
 import type { Forwarding, Origin } from '#protocols/shared/locks/node/forwarding.ts';
 import {
   CALL_TIMERS,
@@ -89,7 +90,12 @@ export type Answer =
   | { readonly type: 'TxnResult'; readonly mine: Key | null; readonly owner: Key | null; readonly revision?: number }
   | { readonly type: 'GetResult'; readonly key: Key | null; readonly revision: number }
   | { readonly type: 'WatchEvent'; readonly key: Key }
+  /** The error `no leader`, for a watch that requires one. */
+  | { readonly type: 'WatchCancelled' }
   | { readonly type: 'Deleted' };
+
+/** A transport keep-alive and its acknowledgement. */
+type Ping = { readonly type: 'Ping' } | { readonly type: 'Pong' };
 
 /** A transaction on a list, on the condition that the client's key is still the one that got the lock. */
 export type GuardedTxn = Called<{ readonly type: 'GuardedTxn'; readonly request: ResourceRequest }>;
@@ -109,7 +115,15 @@ export type Command =
   | (Origin & (Called<Exclude<Request, { type: 'LeaseKeepAlive' | 'Watch' }>> | GuardedTxn));
 
 /** `LeaseRevoke` is a proposal that a follower forwards. */
-export type Message = Called<Request | Answer> | GuardedTxn | Revoke | Connect | Forwarding | NotLeader | SessionAnswer;
+export type Message =
+  | Called<Request | Answer>
+  | GuardedTxn
+  | Revoke
+  | Connect
+  | Ping
+  | Forwarding
+  | NotLeader
+  | SessionAnswer;
 
 export interface EtcdTypes {
   readonly server: ReplicaState<Lessor>;
@@ -118,9 +132,11 @@ export interface EtcdTypes {
   readonly message: Message | LogMessage;
 }
 
-export const SERVER_TIMERS = ['ttl', 'revoke', 'checkpoint', 'demote'] as const;
-type ServerTimer = `${'ttl' | 'revoke' | 'checkpoint'}:${number}` | 'demote';
+export const SERVER_TIMERS = ['ttl', 'revoke', 'checkpoint', 'demote', 'leaderless'] as const;
+type ServerTimer = `${'ttl' | 'revoke' | 'checkpoint'}:${number}` | 'demote' | 'leaderless';
 
 export type Turn = ReplicaTurn<Store, Lessor, Message, NoteParams & CallNotes & OperatorNotes, ServerTimer>;
 
-export const ETCD_TIMERS = [...SERVER_TIMERS, ...CALL_TIMERS] as const;
+export type MutexTurn = ClientTurn<Calls<Request>, Message, NoteParams, 'ping' | 'pong'>;
+
+export const ETCD_TIMERS = [...SERVER_TIMERS, ...CALL_TIMERS, 'ping', 'pong'] as const;

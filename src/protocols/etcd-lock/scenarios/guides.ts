@@ -87,6 +87,26 @@ export const etcdGuides = defineGuides(etcdGuideStrings, {
     },
     next: { oldLeaderRevokes: 'etcd-lock/old-leader-revokes' },
   },
+  'stuck-watch': {
+    question: { before: 'c1Unlocks', options: { c2: 'note has-lock c2', c3: 'note has-lock c3', neither: 'else' } },
+    stops: {
+      n3CutOff: 'cut n3>n1',
+      watchStays: 'note watch-stays c2',
+      c1Unlocks: 'note key-deleted client=c1',
+      stillWaiting: 'note lease-renewed client=c2',
+    },
+    tasks: {
+      requireLeader: {
+        does: 'set requireLeader true',
+        stops: {
+          watchCancelled: 'note watch-cancelled client=c2',
+          c2Leaves: 'note key-deleted client=c2',
+          c3HasLock: 'note has-lock c3',
+        },
+      },
+    },
+    next: { followerHangs: 'etcd-lock/follower-hangs' },
+  },
   'old-leader-revokes': {
     question: { before: 'revocationForwarded', options: { yes: 'note lease-revoked client=c1', no: 'else' } },
     stops: {

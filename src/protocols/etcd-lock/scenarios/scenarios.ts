@@ -27,6 +27,12 @@ const TWO_LEADERS_CRASH = `500ms request c1 lock x
   1800ms crash n2
   2300ms restart n2`;
 
+const FOUR_SERVERS_CRASH = `${TWO_LEADERS_CRASH}
+  2600ms crash n3
+  3100ms restart n3
+  3400ms crash n1
+  3900ms restart n1`;
+
 const SPECS = {
   ...common,
   queue,
@@ -71,18 +77,24 @@ const SPECS = {
   }),
   'leader-crashes': leaderCrashes,
   'no-extension': without('extend-on-promotion', 'EndsRightly', leaderCrashes),
-  'renewed-for-ever': preset(5_400, { config: { dialKeepAlive: true } })`
+  'renewed-for-ever': preset(5_400, { config: { dialKeepAlive: true }, formerly: { plan: FOUR_SERVERS_CRASH } })`
     ${TWO_LEADERS_CRASH}
-    2600ms crash n3
-    3100ms restart n3
-    3400ms crash n1
-    3900ms restart n1`,
+    2600ms crash leader
+    3100ms restart crashed
+    3400ms crash leader
+    3900ms restart crashed`,
   'lease-checkpoints': { plan: TWO_LEADERS_CRASH, config: { checkpointEvery: 200 }, until: 2_900 },
   'through-a-follower': leaderOutOfReach(2_600, 'n2'),
   'follower-hangs': preset(3_000)`
     500ms request c1>n2 lock x
     700ms request c2 lock x
     1500ms pause n2`,
+  'stuck-watch': preset(4_500, THREE)`
+    500ms request c1 lock x
+    600ms request c2>n3 lock x
+    700ms request c3 lock x
+    1000ms cut n3-n1,n3-n2
+    3000ms request c1 unlock x`,
   'mixed-tokens': preset(1_900, { ...THREE, config: { headerTokens: 'c2' } })`
     500ms request c1 lock x
     600ms request c2 cycle x

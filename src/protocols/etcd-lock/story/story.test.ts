@@ -1,7 +1,10 @@
 /** @module-tag slow */
+import { expect, test } from 'vitest';
+import { assemble } from '#app/share/scenario.ts';
 import plugin from '#protocols/etcd-lock/index.ts';
 import type { Store } from '#protocols/etcd-lock/node/state.ts';
 import { testLockStory, type WithStore } from '#testing/lock-story.ts';
+import { tell } from '#testing/story.ts';
 
 /** The clients whose keys are in the store, oldest first. */
 function queueOf(state: WithStore<Store>) {
@@ -22,3 +25,23 @@ testLockStory<WithStore<Store>>(plugin, [
     ({ during }, node, client) => during(node, (s) => !queueOf(s).includes(client)),
   ],
 ]);
+
+test.each([
+  ['', {}, 'c2 owns x but has not been told, because its watch is stuck at n3, which has no leader.'],
+  ['2s pause n3', {}, 'c2 owns x but has not been told, because its watch is stuck at n3, which does not respond.'],
+  ['', { giveUpAfter: 3_000 }, 'c2 gave up on x after 3 s, while its watch was stuck at n3, which had no leader.'],
+  ['', { requireLeader: true }, 'c2 gave up on x after 1.1 s, while n3 had no leader and cancelled its watch.'],
+  ['3500ms heal', {}, 'because c1 held it and its watch was stuck at n3, which had no leader.'],
+])('the conclusion names a stuck watch (%s %j)', async (line, settings, sentence) => {
+  const plan = `500ms request c1 lock x; 600ms request c2>n3 lock x; 1s cut n3-n1,n3-n2; 3s request c1 unlock x; ${line}`;
+  const parts = {
+    servers: 4,
+    clients: 2,
+    seed: 3,
+    network: { latency: '10ms' },
+    settings: { ttl: 2_000, ...settings },
+    plan: plan.split('; '),
+  };
+  const { ending } = await tell(plugin, assemble(plugin, parts).scenario, 4_500);
+  expect(JSON.stringify(ending)).toContain(sentence);
+});

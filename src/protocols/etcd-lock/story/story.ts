@@ -9,11 +9,14 @@ import { step, stepOfOperation, type LockLines, type LockScene } from '#protocol
 import { sessionEndLines, sessionLoss } from '#protocols/shared/locks/story/session-lines.ts';
 import { lockRoundTable } from '#protocols/shared/locks/story/story.ts';
 import type { LockStoryStrings } from '#protocols/shared/locks/strings/en-story.ts';
+import { watchBlamer } from './stuck-watch.ts';
 
 type Notes = NoteParams & CallNotes;
 type Strings = (typeof etcdStoryStrings)['en'];
 
 const woken = (scene: LockScene<Notes>): readonly NodeId[] => notesOf(scene, 'watch-fires').map(({ client }) => client);
+const cancelled = (scene: LockScene<Notes>): readonly NodeId[] =>
+  notesOf(scene, 'watch-cancelled').map(({ client }) => client);
 
 function queueLines({ names }: LockStoryStrings, strings: Strings): LockLines<Notes> {
   return {
@@ -30,6 +33,18 @@ function queueLines({ names }: LockStoryStrings, strings: Strings): LockLines<No
       say: ({ client }, { node }) => strings.watchesInVain(node, client),
     },
     'watch-fires': { ...step(names.woken), say: (_, group) => strings.notifies(group.node, woken(group)) },
+    'watch-stays': {
+      ...stepOfOperation(strings.names.watch),
+      say: ({ server }, { node }) => strings.watchStays(node, server),
+    },
+    'watch-moves': {
+      ...stepOfOperation(strings.names.watch),
+      say: ({ from, to }, { node }) => strings.watchMoves(node, from, to),
+    },
+    'watch-cancelled': {
+      ...step(strings.names.watch),
+      say: (_, group) => strings.cancels(group.node, cancelled(group)),
+    },
     'key-deleted': {
       ...step(names.released),
       skip: ({ revision }) => revision === null,
@@ -84,7 +99,11 @@ export const etcdLockRoundTable = lockRoundTable<Notes>((shared, language) => {
       ...sessionEndLines(shared),
       'loses-connection': null,
     },
-    causeOfLoss: (scene) => (scene.also('own-key-lost') ? strings.keyLost(scene.node) : sessionLoss(shared, scene)),
+    causeOfLoss(scene) {
+      if (scene.also('watch-fails')) return strings.watchFailed(scene.node);
+      return scene.also('own-key-lost') ? strings.keyLost(scene.node) : sessionLoss(shared, scene);
+    },
+    blameWatch: watchBlamer(strings.causes),
     leader: { title: shared.leader, protocol: etcdLock },
   };
 });

@@ -113,6 +113,34 @@ const en = {
     ],
     next: { oldLeaderRevokes: 'An old leader revokes live leases' },
   },
+  'stuck-watch': {
+    question: {
+      ask: 'c1 is about to unlock, and n1 and n2 are healthy. Who starts using the lock?',
+      options: { c2: 'c2', c3: 'c3', neither: 'Neither' },
+    },
+    stops: {
+      n3CutOff: 'c1 holds the lock, and c2 watches its key at n3. Now n3 is cut off from the other servers.',
+      watchStays: 'n3 cannot renew c2’s lease, so c2 moves its keep-alives to n1. Its watch stays at n3.',
+      c1Unlocks: 'c1’s key is deleted, so c2 owns the lock. n3 does not see the deletion.',
+      stillWaiting: 'c2 has not been told. It keeps renewing its lease, so c3 cannot get the lock either.',
+    },
+    tasks: {
+      requireLeader: {
+        ask: 'Make the watch fail at a server without a leader, and watch again.',
+        button: 'Require a leader',
+        stops: {
+          watchCancelled: 'n3 has had no leader for three election timeouts, so it cancels c2’s watch.',
+          c2Leaves: 'c2’s request fails, and c2 deletes its key. It has lost its place in the queue.',
+          c3HasLock: 'c1 unlocks, and c3 gets the lock.',
+        },
+      },
+    },
+    saw: [
+      'A server without a leader keeps its watches open, but has nothing to report.',
+      'Pass WithRequireLeader to Lock, and call Lock again if it fails.',
+    ],
+    next: { followerHangs: 'A follower hangs' },
+  },
   'old-leader-revokes': {
     question: { ask: 'n1 is no longer the leader. Can it still revoke c1’s lease?', options: { yes: 'Yes', no: 'No' } },
     stops: {

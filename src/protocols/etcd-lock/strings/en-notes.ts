@@ -48,6 +48,17 @@ export const englishNotes = noteTexts<NoteParams, EtcdRule>({
     ${gone ? 'The key that the client saw has already been deleted, and the watch reports only future events.' : 'When it applies the deletion of that key, it notifies the client.'}`,
   'watch-fires': ({ client, key, past, snapshot }, node) => `${node} notifies ${client} that ${key} was deleted
     ${past ? 'That happened before the watch arrived, but after the watch’s start revision.' : `${client} has a watch on that key${snapshot ? ', which is missing from the snapshot that has just arrived' : ''}.`}`,
+  'watch-cancelled': (
+    { client, key, isNew },
+    node,
+  ) => `${node} ${isNew ? 'refuses' : 'cancels'} ${client}’s watch on ${key}
+    The watch requires a leader, and ${node} ${isNew ? 'has none' : 'has had none for three election timeouts'}.`,
+  'watch-stays': ({ server }, node) => `${node} leaves its watch at ${server}
+    The watch is a separate stream, and its connection is still open. Only ${server} can tell ${node} that its turn has come.`,
+  'watch-moves': ({ from, to }, node) => `${node} moves its watch to ${to}
+    Its connection to ${from} has failed.`,
+  'watch-fails': ({ key }, node) => `${node}’s watch fails with “no leader”
+    The mutex deletes its key ${key} and returns the error. A new attempt would join the end of the queue.`,
   'waits-for-key': ({ key, revision }, node, off) => `${node} waits for the deletion of ${key}
     At revision ${revision} that was the ${allOn(off, 'wait-for-next-older') ? 'next older' : 'oldest'} key under the prefix.`,
   'no-older-key': ({ key, checks }, node) => `${node} finds no older key

@@ -18,6 +18,25 @@ const en = {
     `${node} starts ${client}’s watch, but the key is already gone, so it will not report that deletion.`,
   notifies: (node: NodeId, clients: readonly NodeId[]) =>
     `${node} notifies ${nodeList(clients)} that the watched key has been deleted.`,
+  watchStays: (client: NodeId, server: NodeId) =>
+    `${client} moves its keep-alives to another server, but its watch stays at ${server}.`,
+  watchMoves: (client: NodeId, from: NodeId, to: NodeId) =>
+    `${client}’s connection to ${from} has failed, so it moves its watch to ${to}.`,
+  cancels: (node: NodeId, clients: readonly NodeId[]) =>
+    `${node} has no leader, so it cancels ${clients.length > 1 ? `the watches of ${nodeList(clients)}` : `${clients[0]}’s watch`}.`,
+  watchFailed: (client: NodeId) => `${client}’s watch has failed with “no leader”`,
+  /** These complete a sentence about a client’s wait. */
+  causes: {
+    leaderless: (server: NodeId, isNow: boolean): string =>
+      isNow
+        ? `its watch is stuck at ${server}, which has no leader`
+        : `its watch was stuck at ${server}, which had no leader`,
+    unreachable: (server: NodeId, isNow: boolean): string =>
+      isNow
+        ? `its watch is stuck at ${server}, which does not respond`
+        : `its watch was stuck at ${server}, which did not respond`,
+    cancelled: (server: NodeId) => `${server} had no leader and cancelled its watch`,
+  },
   deletes: (node: NodeId, client: NodeId, woken: readonly NodeId[]) =>
     `${node} deletes ${client}’s key${waking(woken)}.`,
   runsOut: (node: NodeId, client: NodeId, isLogged: boolean) =>

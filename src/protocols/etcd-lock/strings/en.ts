@@ -38,6 +38,7 @@ const english: EtcdStrings = {
   fails: [
     'a holder that is paused beyond its lease: only the resource can refuse its write',
     'a server that hangs, even a follower: its clients stay with it and lose their leases, unless transport keep-alives are on',
+    'a waiter whose server has no leader: it may own the lock without being told, unless its watch requires a leader',
     'lost or late keep-alives: a client checks its lease only periodically, so it may notice the loss after the next client has the lock',
     'an application that does not watch its session: the mutex does not interrupt it',
     'a deposed leader that does not know it yet: it still answers keep-alives',
@@ -126,6 +127,8 @@ const english: EtcdStrings = {
         c1 is connected to a follower and cannot reach the leader. The follower forwards its keep-alives, so c1 keeps the lock.`,
       'follower-hangs': `A follower hangs, and its client loses the lock
         The cluster still has a leader and a majority. c1 keeps sending its keep-alives to the silent follower until its lease expires.`,
+      'stuck-watch': `A waiter is not told that it owns the lock
+        c2’s watch is at n3, which is cut off from the other servers. c2 renews its lease elsewhere, but never hears that c1 has unlocked, and so blocks c3 too.`,
       'mixed-tokens': `Two kinds of tokens
         c2’s token is the revision at which it got the lock. c3’s is the lower revision at which it joined the queue, so the resource refuses c3 although it holds the lock.`,
       'revoked-on-one-server': `A lease is revoked only on the leader
@@ -149,6 +152,8 @@ const english: EtcdStrings = {
       Off, the default of etcd’s Go client: a client changes servers only when its connection breaks or the server reports an error. On, as with DialKeepAliveTime: it also leaves a server that has not responded within the client’s retry time.`,
     expiryCheckEvery: `Client checks its lease every
       A client notices that its lease has expired only at the next of these checks. etcd’s client checks once per second. With 0 it notices immediately, which etcd’s client does not offer.`,
+    requireLeader: `Watches require a leader
+      Off, the default of etcd’s Go client: a watch waits at a server that has no leader. On, as with WithRequireLeader: that server cancels the watch after three election timeouts, so the lock request fails and leaves the queue.`,
     forwarding: `Followers forward requests
       On, as in etcd: a follower serves watches itself, forwards all other requests to the leader and relays the responses. Off: it redirects the client to the leader.`,
   }),
@@ -159,6 +164,9 @@ const english: EtcdStrings = {
     revoke: 'next revocation of lease',
     checkpoint: 'next checkpoint of lease',
     demote: 'lessor demotion',
+    leaderless: 'cancellation of watches',
+    ping: 'next transport keep-alive',
+    pong: 'transport keep-alive timeout',
   },
   view: englishView,
 };

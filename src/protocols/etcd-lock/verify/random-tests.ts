@@ -24,9 +24,16 @@ export const randomEtcdLock = withoutTornSnapshots(
       // A deposed leader's revocation only does harm if the clients have moved to its successor.
       dialKeepAlive: rng.once(3) || off.includes('revoke-only-as-leader'),
       expiryCheckEvery: rng.pick([0, 500, 500]),
+      requireLeader: rng.once(3),
     }),
     faults: {
       pauseUntilRestart,
+      /** Cuts a server off from its peers, but not from the clients that have their watches there. */
+      strandServer({ rng, lockServers }) {
+        const server = rng.pick(lockServers);
+        const links = lockServers.flatMap((other) => (other === server ? [] : `${server}-${other}`)).join();
+        return links === '' ? [[], []] : [[`cut ${links}`], [`mend ${links}`]];
+      },
       /** Delays keep-alives so that they arrive at about the time their lease expires. */
       lateKeepAlives({ rng, clients, lockServers, term }) {
         const client = rng.pick(clients);

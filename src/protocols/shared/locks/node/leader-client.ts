@@ -24,8 +24,15 @@ export type SessionAnswer = Called<{ readonly type: 'Session'; readonly session:
 /** Opens a connection. It carries no requests: its only purpose is to tell the client when the server is down. */
 export type Connect = { readonly type: 'Connect' };
 
-/** `blocks` is how long the server may hold the request. `retryAt` is where to send it after a refusal. */
-type Call<R> = { readonly request: Called<R>; readonly blocks: Millis; readonly retryAt?: 'same' | 'next' };
+type Call<R> = {
+  readonly request: Called<R>;
+  /** How long the server may hold the request. */
+  readonly blocks: Millis;
+  /** Where to send it after a refusal. */
+  readonly retryAt?: 'same' | 'next';
+  /** The server at which the request stays, although the client has moved on. */
+  readonly pinnedTo?: NodeId;
+};
 
 /** `R` is the service's request type. */
 export interface Calls<R = Typed> {
@@ -88,6 +95,8 @@ export interface Recipe<R, A, T> {
   release(turn: T, attempt: Attempt, session: number): R;
   answered(turn: T, request: R, answer: A, purpose: string): void;
   timer?(turn: T): void;
+  /** Called before the client moves to the server `next`, so that the recipe can pin a request to the present one. */
+  leaves?(turn: T, next: NodeId, isConnectionLost: boolean): void;
 }
 
 /** The delay before a client retries while no server knows of a leader. */
@@ -143,7 +152,7 @@ export function leaderLibrary<R extends Typed, A extends Typed, T extends Caller
     },
     message: (turn, from, message) => onAnswer(turn, recipe, from, message as Called<Typed>),
     timer(turn, kind, purpose) {
-      if (kind === 'call' && purpose === 'connection') tryNextServer(turn, recipe);
+      if (kind === 'call' && purpose === 'connection') tryNextServer(turn, recipe, true);
       else if (kind === 'call') onSilence(turn, recipe, purpose);
       else if (kind === 'renew') call(turn, 'session', recipe.renew(turn.library.session!));
       else if (kind === 'session') giveUpSession(turn, recipe, false);
@@ -168,9 +177,14 @@ export function leaderConnections<S extends { readonly kind: 'server' }>(
   return {
     channel: ({ type }) => (type === 'Connect' ? 'connection' : 'datagram'),
     peers: (state) =>
-      state.kind === 'server' ? peersOfServer(state) : connects(state.env) ? [state.library.server] : [],
+      state.kind === 'server' ? peersOfServer(state) : connects(state.env) ? serversInUse(state.library) : [],
     silentCuts: (config) => connects({ config }),
   };
+}
+
+function serversInUse({ server, calls }: Calls): readonly NodeId[] {
+  const pinned = calls['lock']?.pinnedTo;
+  return pinned === undefined ? [server] : [server, pinned];
 }
 
 /** Sends a request, replacing any pending request with the same purpose. */
@@ -189,15 +203,21 @@ export function dropCall(caller: Caller<Typed>, purpose: string): void {
   turn.cancelTimer(`call:${purpose}`);
 }
 
+/** Keeps the pending request for a lock at this server. With null, it follows the client again. */
+export function pinLockCall(caller: Caller<Typed>, server: NodeId | null): void {
+  const { request, blocks } = caller.library.calls['lock']!;
+  setCall(caller as Turn, 'lock', { request, blocks, ...(server !== null && { pinnedTo: server }) });
+}
+
 /** Returns false if the session in which this lock was requested has since been abandoned. */
 export function isInSession({ library }: Caller<Typed>, lock: string): boolean {
   return library.askedIn[lock] === library.session;
 }
 
 function send(turn: Turn, purpose: string): void {
-  const { request, blocks, retryAt } = turn.library.calls[purpose]!;
+  const { request, blocks, retryAt, pinnedTo } = turn.library.calls[purpose]!;
   if (retryAt !== undefined) setCall(turn, purpose, { request, blocks });
-  turn.send(turn.library.server, request);
+  turn.send(pinnedTo ?? turn.library.server, request);
   turn.setTimer(`call:${purpose}`, blocks + numberSetting(turn.env, 'retryAfter'));
 }
 
@@ -211,10 +231,10 @@ function connect(turn: Turn, recipe: AnyRecipe): void {
   turn.send(turn.library.server, { type: 'Connect' });
 }
 
-function tryNextServer(turn: Turn, recipe: AnyRecipe): void {
+function tryNextServer(turn: Turn, recipe: AnyRecipe, isConnectionLost = false): void {
   const server = pickFallback(turn);
   turn.note('asks-other-server', { server, named: false });
-  turnTo(turn, recipe, server);
+  turnTo(turn, recipe, server, isConnectionLost);
 }
 
 /** Takes the servers in turn, because the one after a deposed leader may redirect the client back to it forever. */
@@ -228,10 +248,12 @@ function pickFallback(turn: Turn): NodeId {
   return fallback;
 }
 
-function turnTo(turn: Turn, recipe: AnyRecipe, server: NodeId): void {
+function turnTo(turn: Turn, recipe: AnyRecipe, server: NodeId, isConnectionLost = false): void {
+  recipe.leaves?.(turn, server, isConnectionLost);
   turn.update({ server, refusals: 0 });
   connect(turn, recipe);
-  for (const purpose of Object.keys(turn.library.calls).slice(-stepLimit(turn.env, MOST_RESENT))) send(turn, purpose);
+  for (const [purpose, { pinnedTo }] of Object.entries(turn.library.calls).slice(-stepLimit(turn.env, MOST_RESENT)))
+    if (pinnedTo === undefined) send(turn, purpose);
 }
 
 /** Only a request that should get an immediate response can show that a server has failed. */

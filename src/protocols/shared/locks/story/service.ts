@@ -19,6 +19,12 @@ export interface Service {
   readonly delayedLocks?: (observed: LockObserved, world: World) => readonly string[];
   /** Its clients may stay with a server that has stopped responding. */
   readonly hasStickyClients?: true;
+  /** Says how the server with a client's watch prolonged or ended its wait, given that wait's events. Null if it did not. */
+  readonly blameWatch?: (
+    moments: readonly Moment[],
+    client: NodeId,
+    outcome: 'open' | 'granted' | 'failed',
+  ) => string | null;
 }
 
 export const majorityOf = (servers: readonly NodeId[]): number => Math.floor(servers.length / 2) + 1;

@@ -2,7 +2,8 @@
 import type { Statement } from '#model/conclusion.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { reaches } from '#model/reach.ts';
-import type { GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
+import type { Moment } from '#model/world.ts';
+import { inForceAmong, type GrantRecord } from '#protocols/shared/locks/verify/ledger.ts';
 import type { Period } from '#protocols/shared/locks/verify/periods.ts';
 import { hasFailedCheck, rankAt, silenceOf, worldBefore, wronglyEnded, type LockEnding } from './ending.ts';
 import { clientIn } from './scene.ts';
@@ -11,22 +12,25 @@ import { leadersIn, obstacleFor } from './service.ts';
 export interface WaitStatement extends Statement {
   /** The grant whose expiry it gives as a cause. */
   readonly expired?: GrantRecord | undefined;
+  /** The client's watch is the cause, which may also have held up the clients behind it. */
+  readonly isWatchStuck?: boolean;
 }
 
-interface Explanation extends Pick<WaitStatement, 'expired'> {
+interface Explanation extends Pick<WaitStatement, 'expired' | 'isWatchStuck'> {
   readonly causes: readonly string[];
   /** An ordinary wait is one behind a holder that unlocked. */
   readonly isOrdinary?: boolean;
 }
 
-/** Tells each client's latest wait, newest first. A request that was granted at once is not a wait. */
+/** Tells each client's latest wait, stuck watches first and then newest first. An immediate grant is not a wait. */
 export function tellWaits(end: LockEnding, isWanted: (wait: Period) => boolean = () => true): readonly WaitStatement[] {
   const { cluster, periods } = end.observed;
   return cluster.clients
     .flatMap((client) => periods.findLast(({ node, kind }) => node === client && kind === 'waiting') ?? [])
     .filter(isWanted)
     .toSorted((a, b) => b.from - a.from)
-    .flatMap((wait) => tellWait(end, wait) ?? []);
+    .flatMap((wait) => tellWait(end, wait) ?? [])
+    .toSorted((a, b) => Number(b.isWatchStuck === true) - Number(a.isWatchStuck === true));
 }
 
 function tellWait(end: LockEnding, wait: Period): WaitStatement | null {
@@ -35,11 +39,16 @@ function tellWait(end: LockEnding, wait: Period): WaitStatement | null {
   const isGranted = observed.beliefs.some((belief) => belief.client === node && belief.from === to);
   const hasCrashed = observed.periods.some((one) => one.node === node && one.kind === 'down' && one.from === to);
   if (hasCrashed && !isGranted) return null;
-  const { causes, isOrdinary, expired } = explainWait(end, wait, isGranted);
+  const { causes, isOrdinary, expired, isWatchStuck = false } = explainWait(end, wait, isGranted);
   const facts = [node, wait.lock!, (to ?? world.now) - from, causes] as const;
-  if (to === null) return { rank: 'blocked', kind: 'open', text: strings.stillWaits(...facts) };
+  if (to === null) {
+    const owns =
+      isWatchStuck && inForceAmong(observed.ledger.grants).some((one) => one.client === node && one.lock === wait.lock);
+    const text = owns ? strings.ownsUntold(node, wait.lock!, causes) : strings.stillWaits(...facts);
+    return { rank: 'blocked', kind: 'open', text, isWatchStuck };
+  }
   const rank = rankAt(end, to);
-  if (!isGranted) return { rank, kind: 'lost', text: strings.gaveUp(...facts) };
+  if (!isGranted) return { rank, kind: 'lost', text: strings.gaveUp(...facts), isWatchStuck };
   if (causes.length === 0) return null;
   return {
     rank: isOrdinary && rank === 'result' ? 'state' : rank,
@@ -61,15 +70,27 @@ function explainWait(end: LockEnding, wait: Period, isGranted: boolean): Explana
   const obstacle = (isGranted ? during : [last])
     .map((world) => obstacleFor(service, world, cluster, node))
     .find(Boolean);
+  const watch = blameWatch(end, wait, isGranted);
   if (obstacle && !isGranted) return { causes: [words[obstacle](to === null, node)], isOrdinary: false };
+  if (watch !== null && !isGranted) return { causes: [watch], isWatchStuck: true };
   const server = (clientIn(last, node)?.library as { readonly server?: NodeId } | undefined)?.server;
   if (!isGranted && service.hasStickyClients && server !== undefined && !reaches(last, node, server))
     return { causes: [words.hung(server)], isOrdinary: false };
   const leaders = new Set(during.map((world) => leadersIn(service, world, cluster)[0]));
   const hadElection = isGranted && service.grantor === 'log' && leaders.size > 1;
-  const delays = obstacle ? [words[obstacle](false, node)] : hadElection ? [words.election] : [];
+  const delay = obstacle ? words[obstacle](false, node) : (watch ?? (hadElection ? words.election : null));
+  const delays = delay === null ? [] : [delay];
   const { causes, isOrdinary = false, expired } = blameHolder(end, wait, isGranted);
   return { causes: [...causes, ...delays], isOrdinary: isOrdinary && delays.length === 0, expired };
+}
+
+function blameWatch({ service, moments }: LockEnding, { node, from, to }: Period, isGranted: boolean): string | null {
+  if (service.blameWatch === undefined) return null;
+  const isOver = ({ world }: Moment) => world.now === to && clientIn(world, node)?.current?.phase !== 'waiting';
+  const last = to === null ? moments.length : moments.findIndex(isOver) + 1;
+  const during = moments.slice(0, last).filter(({ world }) => world.now >= from);
+  if (during.length === 0) return null;
+  return service.blameWatch(during, node, to === null ? 'open' : isGranted ? 'granted' : 'failed');
 }
 
 function blameHolder(end: LockEnding, { node, lock, from, to }: Period, isGranted: boolean): Explanation {

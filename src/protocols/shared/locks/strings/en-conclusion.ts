@@ -117,6 +117,8 @@ const en = {
     `${client} gave up on ${lock} after ${duration(time)}${causes.length === 0 ? '' : `, while ${joinList(causes)}`}.`,
   stillWaits: (client: NodeId, lock: string, time: Millis, causes: Causes) =>
     `${client} is still waiting for ${lock}${time < 1_000 ? '' : ` after ${duration(time)}`}${because(causes)}.`,
+  ownsUntold: (client: NodeId, lock: string, causes: Causes) =>
+    `${client} owns ${lock} but has not been told${because(causes)}.`,
   causes: {
     paused: (isNow: boolean, client: NodeId) => `${client} ${is(isNow)} paused`,
     cut: (isNow: boolean, client: NodeId) => `${client} ${is(isNow)} cut off from the lock service`,

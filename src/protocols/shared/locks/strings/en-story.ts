@@ -60,7 +60,7 @@ const en = {
       `The lock servers have no majority (${need} of ${size}), so no new lock request can succeed.`,
     noServer: (title: string) => `${capitalise(title)} is not running, so no new lock request can succeed.`,
     mayHang: (servers: Nodes) =>
-      `A majority is left, but clients of ${nodeList(servers, 'or')} may stay there and lose their leases.`,
+      `A majority is left, but clients of ${nodeList(servers, 'or')} may stay there and lose their leases or miss their turn.`,
     twoMasters: (masters: Nodes) => `${nodeList(masters)} each act as the master.`,
     cutOff: (clients: Nodes) =>
       `${does(clients, 'is', 'are')} cut off from the lock service, and cannot get a new lock.`,

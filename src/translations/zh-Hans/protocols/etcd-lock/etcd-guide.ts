@@ -92,6 +92,34 @@ export const table = translate<typeof etcdGuideStrings>('etcdGuide', {
     saw: ['节点崩溃时连接会断开，卡住时却不会。', 'DialKeepAliveTime 应当设得远小于租约的 TTL。'],
     next: TO_OLD_LEADER,
   },
+  'stuck-watch': {
+    question: {
+      ask: 'c1 即将解锁，n1 和 n2 都正常。谁会开始使用这把锁？',
+      options: { c2: 'c2', c3: 'c3', neither: '都不会' },
+    },
+    stops: {
+      n3CutOff: 'c1 持有锁，c2 在 n3 上监听它的键。这时 n3 与其他节点断开了。',
+      watchStays: 'n3 无法为 c2 续期，所以 c2 改向 n1 发送续期请求。它的监听仍留在 n3 上。',
+      c1Unlocks: 'c1 的键被删除，锁归 c2 所有。n3 看不到这次删除。',
+      stillWaiting: 'c2 没有收到通知。它还在不断续期，所以 c3 也拿不到锁。',
+    },
+    tasks: {
+      requireLeader: {
+        ask: '让监听在没有 Leader 的节点上失败，再看一遍。',
+        button: '要求有 Leader',
+        stops: {
+          watchCancelled: 'n3 已经连续三个选举超时没有 Leader，于是取消了 c2 的监听。',
+          c2Leaves: 'c2 的请求失败，它删除了自己的键，也就失去了在队列中的位置。',
+          c3HasLock: 'c1 解锁，c3 拿到了锁。',
+        },
+      },
+    },
+    saw: [
+      '没有 Leader 的节点不会关闭监听，但也没有任何事件可以通知。',
+      '调用 Lock 时应传入 WithRequireLeader，失败后再调用一次。',
+    ],
+    next: { followerHangs: 'Follower 卡住' },
+  },
   'old-leader-revokes': {
     question: { ask: 'n1 已不是 Leader。它还能撤销 c1 的租约吗？', options: { yes: '能', no: '不能' } },
     stops: {

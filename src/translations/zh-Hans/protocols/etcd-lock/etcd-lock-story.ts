@@ -15,6 +15,15 @@ export const table = translate<typeof etcdStoryStrings>('etcdLockStory', {
   waits: (client) => zh`${client} 发现有更早的键，于是监听它的删除事件。`,
   watchesInVain: (node, client) => zh`${node} 为 ${client} 建立了监听，但那个键早已删除，所以不会再通知这次删除。`,
   notifies: (node, clients) => zh`${node} 通知 ${nodeList(clients)}：所监听的键已被删除。`,
+  watchStays: (client, server) => zh`${client} 改向另一个节点发送续期请求，但它的监听仍留在 ${server} 上。`,
+  watchMoves: (client, from, to) => zh`${client} 与 ${from} 的连接已经失效，于是把监听移到 ${to}。`,
+  cancels: (node, clients) => zh`${node} 没有 Leader，所以取消了 ${nodeList(clients)} 的监听。`,
+  watchFailed: (client) => zh`${client} 的监听因“no leader”而失败`,
+  causes: {
+    leaderless: (server, isNow) => zh`它的监听${isNow ? '' : '当时'}卡在没有 Leader 的 ${server} 上`,
+    unreachable: (server, isNow) => zh`它的监听${isNow ? '' : '当时'}卡在没有响应的 ${server} 上`,
+    cancelled: (server) => zh`${server} 没有 Leader，取消了它的监听`,
+  },
   deletes: (node, client, woken) => zh`${node} 删除 ${client} 的键${waking(woken)}。`,
   runsOut: (node, client, isLogged) =>
     isLogged

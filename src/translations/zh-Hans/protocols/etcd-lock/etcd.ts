@@ -21,6 +21,7 @@ export const table = translate<typeof etcdStrings>('etcd', {
   fails: [
     '持有者暂停的时间超过租期：只有资源能拒绝它的写入',
     '节点卡住，哪怕只是 Follower：除非开启传输层保活，否则连着它的客户端不会换节点，最终失去租约',
+    '等待者连接的节点没有 Leader：除非监听要求有 Leader，否则锁归它之后，它也可能收不到通知',
     '续期请求丢失或迟到：客户端只是定期检查租约，可能等下一个客户端拿到锁之后才发现锁已丢失',
     '应用程序不监听自己的会话：锁丢失时，互斥锁不会中断应用程序',
     '旧 Leader 还不知道自己已被取代：它仍会响应续期请求',
@@ -109,6 +110,8 @@ export const table = translate<typeof etcdStrings>('etcd', {
         c1 连着一个 Follower，但连不上 Leader。Follower 替它转发续期请求，所以 c1 保住了锁。`,
       'follower-hangs': `Follower 卡住，客户端失去锁
         集群仍有 Leader 和多数派。c1 却一直向没有响应的 Follower 发送续期请求，直到租约过期。`,
+      'stuck-watch': `等待者不知道锁已归自己
+        c2 的监听在 n3 上，而 n3 与其他节点断开了。c2 改向别的节点续期，却始终不知道 c1 已经解锁，于是把 c3 也挡住了。`,
       'mixed-tokens': `两种 token 混用
         c2 的 token 是它拿到锁时的修订版本。c3 的 token 则是它加入队列时的修订版本，数值更小，所以 c3 虽然持有锁，却被资源拒绝了。`,
       'revoked-on-one-server': `只在 Leader 上撤销租约
@@ -132,6 +135,8 @@ export const table = translate<typeof etcdStrings>('etcd', {
       关闭（etcd Go 客户端的默认值）：只有连接断开或节点报错，客户端才换节点。开启（相当于设置了 DialKeepAliveTime）：节点在客户端重试间隔内没有响应，客户端也会换节点。`,
     expiryCheckEvery: `客户端检查租约的间隔
       客户端要等到下一次检查，才会发现租约已经过期。etcd 客户端每秒检查一次。设为 0 时客户端会立即发现，但 etcd 客户端不支持这样做。`,
+    requireLeader: `监听要求有 Leader
+      关闭（etcd Go 客户端的默认值）：节点没有 Leader 时，监听仍在该节点上等待。开启（相当于 WithRequireLeader）：该节点在三个选举超时之后取消监听，加锁请求随之失败并离开队列。`,
     forwarding: `Follower 转发请求
       开启（与 etcd 一致）：Follower 自己处理监听，其他请求一律转发给 Leader，再把响应转交给客户端。关闭：它把客户端重定向到 Leader。`,
   }),
@@ -142,6 +147,9 @@ export const table = translate<typeof etcdStrings>('etcd', {
     revoke: '下次撤销租约',
     checkpoint: '下个租约检查点',
     demote: 'lessor 降级',
+    leaderless: '取消监听',
+    ping: '下次传输层保活',
+    pong: '传输层保活超时',
   },
   view: chineseView,
 });

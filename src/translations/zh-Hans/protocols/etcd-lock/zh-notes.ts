@@ -46,6 +46,14 @@ export const chineseNotes = noteTexts<NoteParams, EtcdRule>({
     ${gone ? '客户端读到的那个键已被删除，而监听只报告此后发生的事件。' : '等它应用了删除该键的条目，就会通知客户端。'}`,
   'watch-fires': ({ client, key, past, snapshot }, node) => zh`${node} 通知 ${client}：${key} 已删除
     ${past ? '删除发生在监听请求到达之前，但晚于监听的起始版本。' : zh`${client} 正在监听这个键${snapshot ? '，而刚收到的快照里没有它' : ''}。`}`,
+  'watch-cancelled': ({ client, key, isNew }, node) => zh`${node} ${isNew ? '拒绝' : '取消'} ${client} 对 ${key} 的监听
+    这个监听要求有 Leader，而 ${node} ${isNew ? '没有 Leader' : '已经连续三个选举超时没有 Leader'}。`,
+  'watch-stays': ({ server }, node) => zh`${node} 把监听留在 ${server} 上
+    监听是一条单独的流，它的连接没有断开。轮到 ${node} 时，只有 ${server} 能通知它。`,
+  'watch-moves': ({ from, to }, node) => zh`${node} 把监听移到 ${to}
+    它与 ${from} 的连接已经失效。`,
+  'watch-fails': ({ key }, node) => zh`${node} 的监听因“no leader”而失败
+    互斥锁删除自己的键 ${key} 并返回错误。再次尝试就要排到队尾。`,
   'waits-for-key': ({ key, revision }, node, off) => zh`${node} 等待 ${key} 被删除
     在修订版本 ${revision}，这是该前缀下${allOn(off, 'wait-for-next-older') ? '紧挨在它前面' : '最早'}的键。`,
   'no-older-key': ({ key, checks }, node) => zh`${node} 没有发现更早的键

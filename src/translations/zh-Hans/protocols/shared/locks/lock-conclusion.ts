@@ -84,6 +84,7 @@ export const table = translate<typeof lockConclusionStrings>('lock-conclusion', 
     zh`${client} 等了 ${duration(time)} 后放弃了 ${lock}${causes.map((cause) => `，${cause}`).join('')}。`,
   stillWaits: (client, lock, time, causes) =>
     zh`${client} ${time < 1_000 ? '' : `已等了 ${duration(time)}，`}仍在等待 ${lock}${because(causes)}。`,
+  ownsUntold: (client, lock, causes) => zh`${lock} 已归 ${client} 所有，但它没有收到通知${because(causes)}。`,
   causes: {
     paused: (isNow, client) => `${client} ${isNow ? '' : '当时'}处于暂停状态`,
     cut: (isNow, client) => `${client} ${isNow ? '' : '当时'}与锁服务断开`,

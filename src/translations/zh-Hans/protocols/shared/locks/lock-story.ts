@@ -51,7 +51,8 @@ export const table = translate<typeof lockStoryStrings>('lockStory', {
     majorityGrants: (servers) => zh`${nodeList(servers)} 构成多数派，仍然可以授予锁。`,
     noMajority: (need, size) => zh`锁服务节点凑不齐多数派（${size} 个中的 ${need} 个），新的加锁请求都无法成功。`,
     noServer: (title) => zh`${title}没有在运行，新的加锁请求都无法成功。`,
-    mayHang: (servers) => zh`多数派还在，但连着 ${nodeList(servers, 'or')} 的客户端可能一直等下去，从而失去租约。`,
+    mayHang: (servers) =>
+      zh`多数派还在，但连着 ${nodeList(servers, 'or')} 的客户端可能一直等下去，从而失去租约或错过通知。`,
     twoMasters: (masters) => zh`${nodeList(masters)} 都在充当主节点。`,
     cutOff: (clients) => zh`${nodeList(clients)} 与锁服务断开，拿不到新的锁。`,
     expires: (client, lock, hasDelay) =>

@@ -1,0 +1,43 @@
+/** Finds out whether a client's wait is due to the server that has its watch. */
+import type { NodeId } from '#model/protocol.ts';
+import { reaches } from '#model/reach.ts';
+import type { Moment } from '#model/world.ts';
+import type { EtcdTypes } from '#protocols/etcd-lock/node/state.ts';
+import { etcdLog, keyNamed } from '#protocols/etcd-lock/node/store.ts';
+import type { etcdStoryStrings } from '#protocols/etcd-lock/strings/en-story.ts';
+import type { Service } from '#protocols/shared/locks/story/service.ts';
+import { clientOf, type LockWorld } from '#protocols/shared/locks/verify/records.ts';
+import { copyAt, newestCopy } from '#protocols/shared/locks/verify/sessions.ts';
+
+type Causes = (typeof etcdStoryStrings)['en']['causes'];
+
+export function watchBlamer(causes: Causes): NonNullable<Service['blameWatch']> {
+  return (moments, client, outcome) => {
+    const stuckIn = ({ world }: Moment) =>
+      tellStuckWatch(causes, world as LockWorld<EtcdTypes>, client, outcome === 'open');
+    if (outcome === 'open') return stuckIn(moments.at(-1)!);
+    if (outcome === 'granted') return moments.map(stuckIn).find(Boolean) ?? null;
+    const server = cancellerIn(moments.at(-1)!, client);
+    return server === undefined ? stuckIn(moments.at(-2) ?? moments[0]!) : causes.cancelled(server);
+  };
+}
+
+/** Describes the watch if its key has been deleted, but its server cannot report that. Otherwise returns null. */
+function tellStuckWatch(causes: Causes, world: LockWorld<EtcdTypes>, client: NodeId, isNow: boolean): string | null {
+  const library = clientOf(world.nodes[client])?.library;
+  const open = library?.calls['lock'];
+  if (open?.request.type !== 'Watch') return null;
+  const { key } = open.request;
+  const store = newestCopy(etcdLog, world)?.store;
+  if (store === undefined || store.revision < key.createRevision) return null;
+  if (keyNamed(store, key)?.createRevision === key.createRevision) return null;
+  const server = open.pinnedTo ?? library!.server;
+  if (!reaches(world, client, server)) return causes.unreachable(server, isNow);
+  return copyAt(etcdLog, world, server)?.status.leader === null ? causes.leaderless(server, isNow) : null;
+}
+
+/** Returns the server whose cancellation of the client's watch ends its wait in this event, if any. */
+function cancellerIn({ node, packet, effects }: Moment, client: NodeId): NodeId | undefined {
+  const fails = node === client && effects.some((one) => one.type === 'note' && one.note === 'watch-fails');
+  return fails ? packet!.from : undefined;
+}
