@@ -47,6 +47,15 @@ interface Place {
   readonly servers: readonly NodeId[];
 }
 
+/** Whether the lab can tell if this protocol has lost a write. A lock's updates depend on the previous value, for example. */
+export function findsLostWrites(plugin: ProtocolPlugin): boolean {
+  return plugin.lostWrites !== undefined || isTracked(plugin.spec);
+}
+
+function isTracked(spec: Spec | null): spec is Spec & Required<Pick<Spec, 'reads' | 'touches'>> {
+  return spec?.reads !== undefined && spec.touches !== undefined && !spec.isHidden;
+}
+
 /** `was` is the world before the moment. */
 export function written(
   spec: Spec | null,
@@ -55,7 +64,7 @@ export function written(
   { effects }: Moment,
   was: World,
 ): Writes {
-  if (spec?.reads === undefined || spec.touches === undefined || spec.isHidden) return writes;
+  if (!isTracked(spec)) return writes;
   let now = writes;
   for (const effect of effects) {
     if (effect.type === 'invoke' && !spec.reads(effect.command))

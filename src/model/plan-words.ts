@@ -4,7 +4,14 @@
  */
 import { parseAlias } from './choice.ts';
 import { PlanSyntaxError } from './plan-syntax-error.ts';
-import { isVerb, KEEPING_CUTS, readingWithoutExtraWords, TO_LARGEST_SIDE, withoutComment } from './text.ts';
+import {
+  isVerb,
+  KEEPING_CUTS,
+  readingWithoutExtraWords,
+  TO_LARGEST_SIDE,
+  unknownActionError,
+  withoutComment,
+} from './text.ts';
 import type { Scenario } from './trace.ts';
 
 type Nodes = Pick<Scenario, 'servers' | 'clients'>;
@@ -55,6 +62,9 @@ const USAGES: ReadonlyMap<string, string> = new Map(
   ].map((usage) => [usage.split(' ')[0]!, usage]),
 );
 
+/** The words that the error for an unknown action suggests, besides the plan's own. */
+const PAGE_VERBS = ['isolate', 'reconnect', 'restore', 'write', 'read', 'propose', 'promote', 'timeout', 'kill'];
+
 /** Whether the word begins one of the page's phrases. */
 export const beginsPhrase = (word: string): boolean => USAGES.has(word.toLowerCase());
 
@@ -84,8 +94,11 @@ export function translatePlanLine(line: string, nodes: Nodes, keepsCuts = true):
   if (!/^\d/.test(time!) || /^(?:request|say|client)$/i.test(first)) return line;
   const action = [first.toLowerCase(), ...rest].join(' ');
   const result = translateRequest(action, nodes) ?? translateFault(action, nodes, keepsCuts);
-  const usage = USAGES.get(result.split(' ')[0]!);
+  const verb = result.split(' ')[0]!;
+  const usage = USAGES.get(verb);
   if (usage !== undefined) throw new PlanSyntaxError((text) => text.usage(first, usage));
+  // The parser has better messages for a unit after the time, and it reads full-width letters.
+  if (!isVerb(verb) && /^[a-z]{3,}$/.test(verb)) throw unknownActionError(first, PAGE_VERBS);
   if (result === [first, ...rest].join(' ')) return line;
   const reading = readingWithoutExtraWords(`${time} ${result}`);
   if (reading === null) return `${time} ${result}`;

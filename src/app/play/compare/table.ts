@@ -2,6 +2,8 @@
 import { valueText } from '#app/site/exports/events.ts';
 import { propertyTitle } from '#app/plugins/property-strings.ts';
 import { outcomeStrings } from '#app/narration/verdicts/strings/en.ts';
+import { findsLostWrites } from '#checks/lost-writes.ts';
+import type { PropertyResult } from '#checks/property-states.ts';
 import type { PropertyState } from '#model/property.ts';
 import type { Language } from '#model/language.ts';
 import { resultValue } from './meanings.ts';
@@ -35,6 +37,11 @@ export function tableOf(summaries: Pair<Summary>, language: Language): readonly 
     cells: mapPair(summaries, cell),
     bad: mapPair(summaries, isBad),
   });
+  const lostWrites = row(
+    'lostWrites',
+    (summary) => (findsLostWrites(summary.plugin) ? strings.number(summary.lostWrites.length) : NONE),
+    (summary) => summary.lostWrites.length > 0,
+  );
   const verdicts = [
     {
       ...row(
@@ -46,11 +53,7 @@ export function tableOf(summaries: Pair<Summary>, language: Language): readonly 
     },
     ...propertyRows(summaries, language),
     row('linearizable', ({ linearizable }) => strings.linearizable(linearizable)),
-    row(
-      'lostWrites',
-      ({ lostWrites }) => strings.number(lostWrites.length),
-      ({ lostWrites }) => lostWrites.length > 0,
-    ),
+    ...(summaries.some(({ plugin }) => findsLostWrites(plugin)) ? [lostWrites] : []),
   ];
   const costs = [
     row('messages', ({ messages }) => strings.number(messages)),
@@ -78,20 +81,25 @@ function countIn({ results }: Summary, wanted: PropertyState): number {
 function propertyRows(summaries: Pair<Summary>, language: Language): readonly Row[] {
   const byTitle = mapPair(
     summaries,
-    ({ results, plugin }) => new Map(results.map(({ name, state }) => [propertyTitle(plugin, language, name), state])),
+    ({ results, plugin }) => new Map(results.map((result) => [propertyTitle(plugin, language, result.name), result])),
   );
   const failed = (['violated', 'failed-not-guaranteed'] as const).flatMap((wanted) =>
-    byTitle.flatMap((own) => [...own].flatMap(([title, state]) => (state === wanted ? [title] : []))),
+    byTitle.flatMap((own) => [...own].flatMap(([title, { state }]) => (state === wanted ? [title] : []))),
   );
   return [...new Set(failed)].map((title) => {
-    const states = mapPair(byTitle, (own) => own.get(title));
+    const results = mapPair(byTitle, (own) => own.get(title));
     return {
       title,
-      bad: mapPair(states, (state) => state === 'violated'),
-      warns: mapPair(states, (state) => state === 'failed-not-guaranteed'),
-      cells: mapPair(states, (state) => (state === undefined ? NONE : outcomeStrings[language].states[state])),
+      bad: mapPair(results, (result) => result?.state === 'violated'),
+      warns: mapPair(results, (result) => result?.state === 'failed-not-guaranteed'),
+      cells: mapPair(results, (result) => (result === undefined ? NONE : stateText(result, language))),
     };
   });
+}
+
+function stateText({ state, unchecked, exemption }: PropertyResult, language: Language): string {
+  const { states, nothingToCheck } = outcomeStrings[language];
+  return unchecked === 'no-case' && exemption === null ? nothingToCheck : states[state];
 }
 
 /** Lists the latest operations, giving priority to those whose results differ between the runs. */

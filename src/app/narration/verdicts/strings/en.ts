@@ -40,6 +40,7 @@ const en = {
     'not-applicable': 'not applicable',
     'not-checked': 'not checked',
   } satisfies Record<PropertyState, string>,
+  nothingToCheck: 'nothing to check',
   holding: (count: number) =>
     count === 0 ? 'Nothing has been checked yet.' : `${groupedQuantity(count, 'property holds', 'properties hold')}.`,
   violated: (title: string, violation: string) => `“${title}” is violated. ${violation}`,

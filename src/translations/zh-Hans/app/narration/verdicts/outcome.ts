@@ -13,6 +13,7 @@ export const table = translate<typeof outcomeStrings>('outcome', {
     'not-applicable': '不适用',
     'not-checked': '未检查',
   },
+  nothingToCheck: '没有可检查的情况',
   holding: (count) => (count === 0 ? '还没有检查任何性质。' : zh`${formatNumber(count)} 条性质成立。`),
   violated: (title, violation) => `违反了性质“${title}”。${violation}`,
   failed: (title) => `未满足“${title}”。`,
