@@ -1,3 +1,5 @@
+import { quantity } from '#base/english.ts';
+
 /** One of `count` shards of the seeds. */
 type Part = { readonly index: number; readonly count: number };
 
@@ -7,13 +9,13 @@ function rulesOff(rules: readonly string[]): string {
 
 export const fuzzEnglish = {
   title: (name: string, off: readonly string[], runs: number, events: number, hours: number, seconds: number) =>
-    `${name}${off.length === 0 ? '' : ` without ${off.join(', ')}`}: ${runs} runs, ${events} events, ${hours.toFixed(1)} cluster-hours in ${seconds.toFixed(1)} s`,
+    `${name}${off.length === 0 ? '' : ` without ${off.join(', ')}`}: ${quantity(runs, 'run')}, ${quantity(events, 'event')}, ${hours.toFixed(1)} cluster-hours in ${seconds.toFixed(1)} s`,
   noVerdict: (why: string) => `${why}, so there is no verdict`,
   unfinished: 'the tests did not finish',
   holds: 'no violation was found',
   guaranteesHold: 'no guaranteed property was violated',
   unguaranteedRuns: (failed: number, runs: number) =>
-    `in ${failed} of ${runs} runs a property failed that was not guaranteed:`,
+    `in ${failed} of ${quantity(runs, 'run')} a property failed that was not guaranteed:`,
   unguaranteed: ({
     property,
     runs,
@@ -24,10 +26,10 @@ export const fuzzEnglish = {
     readonly reason: string;
   }) => `  ${property} failed in ${runs} ${runs === 1 ? 'run' : 'runs'}. ${reason}`,
   unchecked: (properties: readonly string[]) => `not checked, because no run exercised them: ${properties.join(', ')}`,
-  broken: (property: string, seed: number, events: number) =>
-    `${property} is violated with seed ${seed}, after ${events} events`,
+  broken: (property: string, seed: number, events: number, text: string | undefined) =>
+    `${property} is violated with seed ${seed}, after ${quantity(events, 'event')}${text === undefined ? '' : `. ${text}`}`,
   small: (events: number, choices: number, before: number, choicesBefore: number) =>
-    `shrunk to ${events} events and ${choices} choices, from ${before} and ${choicesBefore}`,
+    `shrunk to ${quantity(events, 'event')} and ${quantity(choices, 'choice')}, from ${before} and ${choicesBefore}`,
   coverage: (fired: number, all: number, never: readonly string[]) =>
     `coverage: ${fired} of ${all} notes occurred${never.length === 0 ? '' : `; not covered: ${never.join(', ')}`}`,
   deep: {

@@ -45,6 +45,8 @@ export const FuzzForm = v.object({
       law: v.string(),
       /** The node and its exception if `law` is `no-error`, or what the client saw if it is `audit`. */
       error: v.optional(v.string()),
+      /** What went wrong in the linked run. Documents of older releases lack it. */
+      text: v.optional(v.string()),
       seed: v.number(),
       ...choices.entries,
       link: v.string(),

@@ -1,9 +1,10 @@
 /** `fuzz`: runs seeded random tests in worker threads until one violates a property. */
 import { availableParallelism } from 'node:os';
 import { describeAudits } from '#app/narration/verdicts/audits.ts';
+import { violationText } from '#app/plugins/property-strings.ts';
 import { AUDIT } from '#checks/audit-requests.ts';
 import type { LineEffect } from '#checks/fuzz/tally.ts';
-import { NODE_THREW } from '#checks/properties.ts';
+import { NODE_THREW, type Verdict } from '#checks/properties.ts';
 import { fuzzerInPlace } from '#hosts/fuzz/in-place.ts';
 import type { FuzzProgress, FuzzRange } from '#hosts/fuzz/pool.ts';
 import { fuzzedStates, notGuaranteedOf, runFuzzer, shrinkViolation } from '#library/fuzz.ts';
@@ -189,11 +190,7 @@ async function documentOf(
         ? null
         : {
             law: found.verdict.property,
-            ...(found.verdict.property === NODE_THREW && { error: violationOf(plugin, found.verdict) }),
-            ...(found.verdict.property === AUDIT && {
-              error: replayRun({ plugin, shared: { trace: small, position: small.length, checksum: null } }, AUDIT)
-                .violation!,
-            }),
+            ...explainViolation(plugin, found.verdict, small),
             seed: found.seed,
             events: small.length,
             choices: choicesOf(small),
@@ -208,6 +205,19 @@ async function documentOf(
     failures,
     error,
   };
+}
+
+/** The shrunk run may have other nodes and values than the one that was found, so the sentence comes from its replay. */
+function explainViolation(
+  plugin: ProtocolPlugin,
+  verdict: Verdict,
+  trace: Trace,
+): { error: string } | { text: string } {
+  const { property, params } = verdict;
+  if (property === NODE_THREW) return { error: violationOf(plugin, verdict) };
+  const result = replayRun({ plugin, shared: { trace, position: trace.length, checksum: null } }, property);
+  if (property === AUDIT) return { error: result.violation! };
+  return { text: result.propertyDetails[property]?.failure ?? violationText(plugin, LANGUAGE, property, params) };
 }
 
 function summary(name: string, document: FuzzDocument, gap: string | null = null): string {
@@ -228,7 +238,7 @@ function summary(name: string, document: FuzzDocument, gap: string | null = null
     if (unchecked.length > 0) lines.push(strings.unchecked(unchecked));
     lines.push(strings.coverage(fired.length, fired.length + never.length, never));
   } else {
-    lines.push(strings.broken(violation.law, violation.seed, violation.found.events));
+    lines.push(strings.broken(violation.law, violation.seed, violation.found.events, violation.text));
     if (violation.error !== undefined) lines.push(violation.error);
     if (violation.events < violation.found.events)
       lines.push(strings.small(violation.events, violation.choices, violation.found.events, violation.found.choices));
