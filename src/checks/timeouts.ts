@@ -12,6 +12,7 @@ export interface TimeLimit {
 
 export interface Timeout {
   readonly op: OpId;
+  readonly client: NodeId;
   /** The event that ended the operation. */
   readonly seq: number;
   /** The limit that expired at a server, if any, and then those of the client. */
@@ -61,7 +62,7 @@ export class TimeoutLog {
     for (const effect of effects) {
       if (effect.type === 'invoke') this.pending.set(effect.op, { client: node, earlier: new Set() });
       else if (effect.type === 'reply' && effect.outcome === 'ok') this.pending.delete(effect.op);
-      else if (effect.type === 'reply') this.end(effect.op, world.seq, []);
+      else if (effect.type === 'reply') this.end(effect.op, moment, []);
       else if (effect.type === 'setTimer' && !isServer) this.setTimer(node, effect.timer, effect.after[0]);
     }
   }
@@ -113,14 +114,14 @@ export class TimeoutLog {
     const replied = reply === undefined || reply.outcome === 'ok' ? [] : [reply.op];
     const ops = expiry.note === undefined ? replied : notesOf(expiry, moment).map(({ id }) => String(id));
     const limits = expired.map(({ limit }) => limit);
-    for (const op of ops) this.end(op, moment.world.seq, limits);
+    for (const op of ops) this.end(op, moment, limits);
   }
 
-  private end(op: OpId, seq: number, own: readonly TimeLimit[]): void {
+  private end(op: OpId, { node, world }: Moment, own: readonly TimeLimit[]): void {
     const expired = this.pending.get(op)?.expired;
     const limits = expired === undefined ? own : [expired, ...own];
     this.pending.delete(op);
-    if (limits.length > 0) this.timeouts.push({ op, seq, limits });
+    if (limits.length > 0) this.timeouts.push({ op, client: node!, seq: world.seq, limits });
   }
 }
 

@@ -143,7 +143,7 @@ test('run reports the same linearizability verdict as check', async () => {
     expect.stringMatching(/\noutcome +The clients’ results are not linearizable\. ZAB guarantees only sequential/),
   ]);
   expect((await call('run raft --until 1s')).out).toMatch(
-    /\nproperties +\d+ hold; (not applicable: .+; )?not checked: .+\n/,
+    /\nproperties +\d+ hold; (not applicable: .+; )?nothing to check: .+\n/,
   );
   expect((await call('run raft --scenario figure-8')).out).not.toContain('linearizable');
 });

@@ -10,7 +10,6 @@ import { planWarningStrings } from '#app/play/plan-warnings/strings/en.ts';
 import { encodeLink } from '#app/share/codec.ts';
 import type { Shared } from '#app/share/shared.ts';
 import { rehearsePlan } from '#checks/rehearse-plan.ts';
-import type { Timeout } from '#checks/timeouts.ts';
 import { planWarningsOf } from '#library/plan-warnings.ts';
 import type { RunRecord } from '#library/record.ts';
 import { relevantCorrections } from '#model/network-corrections.ts';
@@ -44,9 +43,9 @@ export function warnOfTimeouts(
   context: Context,
   plugin: ProtocolPlugin,
   scenario: Scenario,
-  timeouts: readonly Timeout[],
+  { timeouts, world }: Pick<RunRecord, 'timeouts' | 'world'>,
 ): void {
-  for (const warning of describeDefaultTimeouts(plugin, scenario, LANGUAGE, timeouts)) context.warn(warning);
+  for (const warning of describeDefaultTimeouts(plugin, scenario, LANGUAGE, timeouts, world)) context.warn(warning);
 }
 
 export function warnOfPlan(context: Context, plugin: ProtocolPlugin, scenario: Scenario): void {

@@ -11,14 +11,18 @@ import { isOwnName, shortName } from '#model/own-name.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
+import { abbreviateJson, abbreviateText } from './abbreviate.ts';
 import { EXIT, firstRunOf, writeJson, type Context } from './command.ts';
+import type { Headline } from './conclusion.ts';
 import type { RunDocument } from './documents.ts';
 import { namesIn, stateCounts, unguaranteedLines, unmetPremiseLines } from './state-lines.ts';
 import { cli, LANGUAGE } from './strings/strings.ts';
 
 interface Output {
   readonly link: string;
-  readonly json: boolean;
+  /** Null with `--json`. */
+  readonly headline: Headline | null;
+  readonly earlyEnd: string | null;
   /** Null without `--rounds`. */
   readonly story: RoundsResult | null;
 }
@@ -29,7 +33,7 @@ export function printReport(
   plugin: ProtocolPlugin,
   trace: Trace,
   record: RunRecord,
-  { link, json, story }: Output,
+  { link, headline, earlyEnd, story }: Output,
 ): number {
   const { scenario } = trace;
   const { violated, laws: properties, nothingToJudge, linearizable, undecided, lostWrites, states } = record.verdicts();
@@ -61,14 +65,16 @@ export function printReport(
     withoutEffect: record.withoutEffect,
     ...(off.length > 0 && { rulesOff: off }),
     ...messageLimitOf(record),
+    ...(earlyEnd !== null && { earlyEnd }),
     ...story,
     link,
   };
   const preface = off.length === 0 ? '' : `${describeRulesOff(off, LANGUAGE)}\n\n`;
-  if (json) writeJson(context, document);
+  if (headline === null) writeJson(context, document);
   else
     context.write(
-      (story === null ? '' : `${preface}${transcriptOf(story, LANGUAGE)}\n`) + summary(plugin, trace, document, record),
+      (story === null ? '' : `${preface}${transcriptOf(story, LANGUAGE)}\n`) +
+        summary(plugin, trace, document, record, headline),
     );
   const hasThrown = isOwnName(scenario.protocol) && record.threw !== null;
   return violated.length > 0 || hasThrown ? EXIT.broken : EXIT.ok;
@@ -89,13 +95,14 @@ function summary(
   { scenario, script }: Trace,
   document: RunDocument,
   record: RunRecord,
+  headline: Headline,
 ): string {
-  const { events, now, leaders, committed, nodes, messages, forcedWrites, operations, link } = document;
+  const { events, now, leaders, committed, messages, forcedWrites, operations, link } = document;
   const { name, epoch } = pluginFor(plugin, scenario).strings[LANGUAGE];
   const cluster = plugin.strings[LANGUAGE].cluster?.(scenario);
   const checksResponses = plugin.protocol.attached !== undefined || plugin.measurable?.wrongAnswers !== undefined;
   const isCheckedByProperties = checksResponses && document.undecided === 'no-specification';
-  const ended = (wanted: string) => operations.filter(({ outcome }) => outcome === wanted).length;
+  const leaderTexts = Object.entries(leaders).map(([at, id]) => `${id} (${epoch} ${at.slice(at.indexOf('/') + 1)})`);
   const named = (line: string): string =>
     nameRecordedOperations(
       line,
@@ -105,33 +112,26 @@ function summary(
     );
   return [
     strings.title(name, scenario.servers.length, scenario.clients.length, scenario.seed, events, now),
+    headed('result', headline.text),
+    ...(headline.soFar === null ? [] : [headed('soFar', headline.soFar)]),
+    ...(document.earlyEnd === undefined ? [] : [headed('warning', document.earlyEnd)]),
     ...(document.rulesOff === undefined ? [] : [describeRulesOff(document.rulesOff, LANGUAGE)]),
     ...(cluster === undefined ? [] : [headed('cluster', cluster)]),
-    headed(
-      'leaders',
-      Object.entries(leaders)
-        .map(([at, id]) => `${id} (${epoch} ${at.slice(at.indexOf('/') + 1)})`)
-        .join(', ') || strings.none,
-    ),
-    ...(plugin.listsOperations
+    ...(plugin.listsOperations && leaderTexts.length === 0
       ? []
-      : [headed('decided', committed.length === 0 ? strings.nothing : shortened(committed))]),
-    ...Object.entries(nodes).map(
-      ([id, fields]) =>
-        `${id.padEnd(WIDTH)}${Object.entries(fields)
-          .map(([field, value]) => fieldText(field, value))
-          .join(', ')}`,
-    ),
+      : [headed('leaders', shortened(leaderTexts, ', ') || strings.none)]),
+    ...(plugin.listsOperations || committed.length === 0
+      ? []
+      : [headed('decided', shortened(committed.map(abbreviateText), ' · '))]),
+    ...serverLines(plugin, document, record),
     headed('messages', strings.messages(messages.sent, messages.delivered, messages.lost, forcedWrites)),
     ...(document.messageLimit === undefined ? [] : [headed('limit', strings.since(document.messageLimit))]),
-    headed('operations', strings.operations(operations.length, ended('ok'), ended('fail'), ended('unknown'))),
+    headed('operations', countOperations(document, record)),
     ...(plugin.listsOperations ? operationLines(document) : []),
     ...document.withoutEffect.map(({ line, why }) => headed('idle', strings.withoutEffect(line, why))),
     ...(record.measurements()?.lines ?? []).map(({ label, text }) => `${label.padEnd(WIDTH)}${text}`),
     ...propertyLines(isCheckedByProperties ? { ...document, undecided: null } : document).map(named),
-    ...operations
-      .filter(({ op }) => document.lostWrites.includes(op))
-      .map(({ op, command }) => headed('lost', strings.lostWrite(op, command, record.whyLost(op)))),
+    ...lostWriteLines(document, record),
     ...hintsFor(plugin, scenario, document, record).map((hint) => headed('hint', hint)),
     headed('link', link),
   ]
@@ -145,17 +145,48 @@ function hintsFor(
   document: RunDocument,
   record: RunRecord,
 ): readonly string[] {
-  const hasWork =
-    document.operations.length + document.committed.length > 0 ||
+  const hasResult =
+    document.operations.length + document.committed.length + record.generated.begun > 0 ||
+    document.outcome.state === 'violated' ||
     record.measurements() != null ||
     Object.keys(disks).length > 0 ||
     plan.some(([, { type }]) => type === 'request');
-  const needsScenario = !hasWork && !isOwnName(protocol) && plugin.scenarios.length > 0;
+  const needsScenario = !hasResult && !isOwnName(protocol) && plugin.scenarios.length > 0;
   const mayHaveRounds = !needsScenario || plan.length > 0;
   return [
     ...(document.rounds === undefined && mayHaveRounds ? [strings.roundsHint] : []),
     ...(needsScenario ? [strings.noRequests(firstRunOf(plugin))] : []),
   ];
+}
+
+function serverLines(plugin: ProtocolPlugin, { nodes }: RunDocument, { world }: RunRecord): readonly string[] {
+  return Object.entries(nodes).map(([id, { status, error, ...report }]) => {
+    const fields = Object.entries(plugin.briefReport?.(world.nodes[id]!) ?? report).map(([name, value]) =>
+      fieldText(name, value),
+    );
+    // The error that a node's code threw is never abbreviated.
+    const texts = [
+      status,
+      ...fields,
+      ...(error === undefined ? [] : [`error ${typeof error === 'string' ? error : JSON.stringify(error)}`]),
+    ];
+    return `${id.padEnd(WIDTH)}${texts.join(', ')}`;
+  });
+}
+
+function countOperations({ operations }: RunDocument, { generated }: RunRecord): string {
+  const { begun, ok, refused, failed, unknown } = generated;
+  if (operations.length === 0) return strings.operations(begun, ok, refused + failed, unknown);
+  const ended = (wanted: string): number => operations.filter(({ outcome }) => outcome === wanted).length;
+  return strings.operations(operations.length, ended('ok'), ended('fail'), ended('unknown'));
+}
+
+function lostWriteLines({ operations, lostWrites }: RunDocument, record: RunRecord): readonly string[] {
+  const lost = operations.filter(({ op }) => lostWrites.includes(op));
+  const texts = lost.slice(-SHOWN).map(({ op, command }) => strings.lostWrite(op, command, record.whyLost(op)));
+  return [...(lost.length > SHOWN ? [strings.hidden(lost.length - SHOWN)] : []), ...texts].map((text) =>
+    headed('lost', text),
+  );
 }
 
 function operationLines({ operations, now }: RunDocument): readonly string[] {
@@ -164,7 +195,7 @@ function operationLines({ operations, now }: RunDocument): readonly string[] {
     const text = strings.operation(
       command,
       outcome,
-      result === null ? null : JSON.stringify(result),
+      result === null ? null : abbreviateJson(result),
       (returned ?? now) - invoked,
     );
     return `${op.padEnd(WIDTH - 1)} ${text}`;
@@ -180,7 +211,7 @@ function propertyLines(document: RunDocument): readonly string[] {
   });
   return [
     ...(outcome.state === 'failed-not-guaranteed' ? [headed('outcome', outcome.text)] : []),
-    ...(violated.length === 0 ? [headed('properties', stateCounts(document))] : violated),
+    ...(violated.length === 0 ? [headed('properties', stateCounts(document, document.nothingToJudge))] : violated),
     ...unguaranteedLines(document).map((line) => headed('failed', line)),
     ...(violated.length === 0 ? unmetPremiseLines(document).map((line) => headed('unchecked', line)) : []),
     ...(undecided === null || operations.length === 0 ? [] : [headed('clients', strings.undecided[undecided])]),
@@ -193,9 +224,9 @@ const SHOWN_OPERATIONS = 20;
 const WIDTH = 12;
 const strings = cli.summary;
 
-function shortened(texts: readonly string[]): string {
+function shortened(texts: readonly string[], separator: string): string {
   const hidden = texts.length - SHOWN;
-  return hidden <= 0 ? texts.join(' · ') : `${strings.hidden(hidden)} · ${texts.slice(-SHOWN).join(' · ')}`;
+  return [...(hidden > 0 ? [strings.hidden(hidden)] : []), ...texts.slice(-SHOWN)].join(separator);
 }
 
 function headed(head: keyof typeof strings.heads, text: string): string {
@@ -203,7 +234,6 @@ function headed(head: keyof typeof strings.heads, text: string): string {
 }
 
 function fieldText(field: string, value: Plain): string {
-  if (field === 'status') return String(value);
   if (Array.isArray(value)) return strings.listOf(field, value.length);
-  return `${field} ${value !== null && typeof value === 'object' ? JSON.stringify(value) : String(value)}`;
+  return `${field} ${typeof value === 'object' ? abbreviateJson(value) : abbreviateText(String(value))}`;
 }

@@ -19,6 +19,8 @@ export interface RunDocument
   readonly rulesOff?: readonly RuleOff[];
   /** Present if the lab's limit on messages in flight dropped any. `at` is the time of the first. */
   readonly messageLimit?: { readonly at: number; readonly text: string };
+  /** Present if the default end of the run comes before its answer. */
+  readonly earlyEnd?: string;
   /** The state of each server, with fields named as in the protocol's paper. */
   readonly nodes: RunResult['servers'];
   /** For each property and the guaranteed consistency model: 'holds', 'unjudged', or when and how it was violated. */

@@ -6,7 +6,7 @@ test('run, replay and ask name a rule that is off', async () => {
   const surroundings = { plugins, files: {} };
   const outputOf = async (line: string) => (await commandLine(line, surroundings)).out;
   const sentence = 'Rule off: Only up-to-date candidates.';
-  expect((await outputOf('run raft --off up-to-date --until 0ms --save a.json')).split('\n')[1]).toBe(sentence);
+  expect((await outputOf('run raft --off up-to-date --until 0ms --save a.json')).split('\n')[3]).toBe(sentence);
   for (const line of ['replay a.json --rounds', 'ask a.json "leader n1"'])
     expect((await outputOf(line)).split('\n')[0]).toBe(sentence);
   expect(JSON.parse(await outputOf('replay a.json --json')).rulesOff).toEqual([

@@ -25,12 +25,18 @@ export function unmetPremiseLines(states: PropertyStates): readonly string[] {
   return [...names].map(([reason, properties]) => `${properties.join(', ')}: ${reason}`);
 }
 
-/** Counts the properties by state, for example `5 hold; 1 failed but not guaranteed; not checked: Lease`. */
-export function stateCounts(states: PropertyStates): string {
+/**
+ * Counts the properties by state, for example `5 hold; 1 failed but not guaranteed; nothing to check: Lease`. `untried`
+ * are those to which nothing in the run applied.
+ */
+export function stateCounts(states: PropertyStates, untried: readonly string[] = []): string {
+  const unchecked = namesIn(states, 'not-checked');
+  const hadNoCase = (name: string): boolean => untried.includes(name) && states.propertyDetails[name]!.cause === null;
   return strings.stateCounts(
     namesIn(states, 'holds').length,
     namesIn(states, 'failed-not-guaranteed').length,
     namesIn(states, 'not-applicable'),
-    namesIn(states, 'not-checked'),
+    unchecked.filter(hadNoCase),
+    unchecked.filter((name) => !hadNoCase(name)),
   );
 }

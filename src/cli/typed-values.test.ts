@@ -7,8 +7,8 @@ import {
 } from '#app/play/diagnosis/overridden-settings.ts';
 import { hasUnworkableSettings } from '#checks/fuzz/settings-error.ts';
 import { assemble } from '#app/share/scenario.ts';
-import { playRun, replayRun, savedRun } from '#library/run.ts';
-import { textNumber } from '#model/setting-value.ts';
+import { initialWorld } from '#kernel/initial-world.ts';
+import { linkOf, playRun, replayRun, savedRun } from '#library/run.ts';
 import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 
@@ -184,12 +184,28 @@ describe('a timeout that ends an operation', () => {
     const line = 'run primary-backup --servers 2 --set preset=postgres-sync --set wal_sender_timeout=5min --until 125s';
     const { out, err } = await commandLine(`${line} --plan "1s crash n2; 2s write x = 1" --json`, { plugins });
     expect(err).toContain('although wal_sender_timeout was raised');
-    expect((await commandLine(['replay', JSON.parse(out).link], { plugins })).err).toContain('Raise giveUpAfter too.');
+    expect((await commandLine(['replay', JSON.parse(out).link], { plugins })).err).toContain(
+      'although wal_sender_timeout was raised',
+    );
+  });
+
+  test.each([
+    [true, `chubby --set sessionLease=12s --until 40s ${HOLDER_CRASHES}`],
+    [
+      true,
+      'ring --servers 3 --set retryAfter=2s --plan "1s pause n2,n3; 1100ms request c1>n1 put x 1; 2600ms resume n2,n3"',
+    ],
+    [false, `${NO_MAJORITY} --set electionTimeout=1s`],
+    [false, 'raft --servers 3 --set electionTimeout=1s --plan "3s partition n1,n2,n3 | c1; 4s write x = 1"'],
+  ])('it is %s that the warning advises a longer wait in %s', async (isAdvised, line) => {
+    const { err } = await commandLine(`run ${line} --json`, { plugins });
+    expect(err).toContain('still at its default');
+    expect(/Raise \w+ too/.test(err)).toBe(isAdvised);
   });
 
   test('a comparison warns too', async () => {
     const line = `compare ${NO_MAJORITY} --set heartbeat=60ms --b-set giveUpAfter=1s --until 8s`;
-    expect((await commandLine(line, { plugins })).err.match(/Raise giveUpAfter too/g)).toHaveLength(1);
+    expect((await commandLine(line, { plugins })).err.match(/giveUpAfter still at its default/g)).toHaveLength(1);
   });
 
   test('a balancer’s requests are counted', async () => {
@@ -233,7 +249,8 @@ describe('a value that is not in force', () => {
 
   test.each([
     ['zookeeper-lock --set sessionTimeout=100ms', 'the run uses 400 ms'],
-    ['etcd-lock --set electionTimeout=1s', 'ttl is 1 s, but the run uses 1500 ms'],
+    ['etcd-lock --set electionTimeout=1s --set ttl=1200ms', 'ttl is 1200 ms, but the run uses 1500 ms'],
+    ['row-lock --set lease=60s --set renewDeadline=40s --set renewEvery=20s', 'Set lease=61856'],
     ['row-lock --set renewDeadline=10s', 'the run uses 670 ms'],
     ['row-lock --set lease=10s --set expiry=never', 'lease has no effect with expiry=never'],
     ['paxos --set gridColumns=1', 'gridColumns has no effect with quorums=majority'],
@@ -245,6 +262,29 @@ describe('a value that is not in force', () => {
     ['store --set cacheTtl=1s', 'cacheTtl has no effect with cache=false'],
   ])('%s gets a warning, whose advice removes it', async (line, warning) => {
     expect((await follow(`${line} --until 10ms`, warning)).err).toBe('');
+  });
+
+  test.each([
+    ['undo the only setting', 'zookeeper-lock --set tickTime=2000', 'the run uses 4 s, because of tickTime.'],
+    [
+      'undo the only setting',
+      'etcd-lock --set electionTimeout=1s',
+      'the run uses 1500 ms, because of electionTimeout.',
+    ],
+    ['be refused', 'row-lock --set lease=10min --set renewDeadline=10min', 'because of lease.'],
+  ])('the warning has no advice that would %s in %s', async (_, line, ending) => {
+    expect((await run(`${line} --until 1ms`)).err.slice(-ending.length)).toBe(ending);
+  });
+
+  test('a replay gives no advice about the settings that a random test has chosen', async () => {
+    const plugin = await pluginOf('primary-backup');
+    const tests = await plugin.randomTests();
+    const scenario = Array.from({ length: 40 }, (_, seed) => tests(seed + 1, []).scenario).find(
+      (one) => describeLimitedSettings(plugin, one, 'en').length > 0,
+    )!;
+    const link = await linkOf(plugin, { version: 1, scenario, script: [], length: 20 });
+    expect((await commandLine(['replay', link], { plugins })).err).toBe('');
+    expect(replayRun(await savedRun(plugins, link)).warnings).toBeUndefined();
   });
 
   test('more copies than servers get a warning, but the default does not', async () => {
@@ -295,7 +335,11 @@ describe('a value that is not in force', () => {
   test.each([
     ['zookeeper-lock', { settings: { sessionTimeout: '30s' }, until: 1 }, 'the run uses 4 s'],
     ['paxos', { settings: { gridColumns: 1 }, until: 1 }, 'gridColumns has no effect'],
-    ['raft', { servers: 3, settings: { heartbeat: 60 }, plan: '1s crash n1,n2; 2s write x = 1' }, 'Raise giveUpAfter'],
+    [
+      'raft',
+      { servers: 3, settings: { heartbeat: 60 }, plan: '1s crash n1,n2; 2s write x = 1' },
+      'giveUpAfter still at',
+    ],
   ])('the library warns about the settings of %s', async (protocol, options, warning) => {
     expect(playRun(await pluginOf(protocol), options).warnings).toEqual([expect.stringContaining(warning)]);
   });
@@ -325,42 +369,15 @@ test('no built-in scenario gets one of these warnings, even if all its timeouts 
       const warnings = [
         ...describeLimitedSettings(plugin, scenario, 'en'),
         ...describeUnusedSettings(plugin, scenario, 'en'),
-        ...describeDefaultTimeouts(plugin, scenario, 'en', [{ op: 'c1.1', seq: 1, limits }]),
+        ...describeDefaultTimeouts(
+          plugin,
+          scenario,
+          'en',
+          [{ op: 'c1.1', client: 'c1', seq: 1, limits }],
+          initialWorld(plugin.protocol, scenario),
+        ),
       ];
       expect(warnings, id).toEqual([]);
     }
   }
-});
-
-describe('the ranges of settings', () => {
-  test('every time or large number that a description quotes is accepted', async () => {
-    const refused = (await allPlugins()).flatMap(({ protocol, strings }) =>
-      protocol.settings.flatMap((setting) => {
-        if (setting.kind !== 'number') return [];
-        const pattern = setting.unit === 'ms' ? /\b\d+ (?:ms|s|h|min)(?=utes\b|\b)/g : /(?<![.\d])\d{3,}(?!\.?\d)/g;
-        const quoted = strings.en.settings[setting.key]!.text.match(pattern) ?? [];
-        return quoted
-          .filter((text) => textNumber(text, setting.unit) > setting.max)
-          .map((text) => `${protocol.name} ${setting.key}=${text}`);
-      }),
-    );
-    expect(refused).toEqual([]);
-  });
-
-  test.each([
-    ['etcd-lock', 'ttl'],
-    ['consul-lock', 'ttl'],
-    ['redis-lock', 'ttl'],
-    ['redlock', 'ttl'],
-    ['row-lock', 'lease'],
-    ['chubby', 'sessionLease'],
-  ])('%s accepts ten minutes for %s and for work', async (protocol, key) => {
-    const line = `run ${protocol} --set ${key}=10min --set work=10min --until 1ms --json`;
-    expect(await commandLine(line, { plugins })).toMatchObject({ code: 0, err: '' });
-  });
-
-  test('the audit of a random test waits for the longest lock-delay', async () => {
-    const { code } = await commandLine('fuzz chubby --set lockDelay=60s --from 2 --seeds 1', { plugins });
-    expect(code).toBe(0);
-  });
 });

@@ -2,18 +2,21 @@
 import { headlineOfReport } from '#app/narration/verdicts/load-headline.ts';
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import { assembleNew } from '#app/share/start-problem.ts';
+import { canonical } from '#base/fingerprint.ts';
 import { matchName } from '#base/names.ts';
 import { bucketFields, findingFields, reportFields } from '#checks/measure/export.ts';
 import { defaultWarmUp, hasLoad, measureProblem } from '#checks/measure/limits.ts';
 import { measuring } from '#checks/measure/measure.ts';
 import { measureStrings } from '#checks/measure/strings/strings.ts';
 import { usualRate } from '#checks/measure/sweep.ts';
+import { longestChosenTime } from '#model/changed-settings.ts';
 import type { Design } from '#model/design-review.ts';
 import type { Bucket, Experiment, Measurable, Report } from '#model/load.ts';
 import { shortName } from '#model/own-name.ts';
-import { endAfterPlan, splitPlan } from '#model/plan-lines.ts';
+import { endAfterPlan, endsSoonAfterPlan, AFTER_PLAN_MS, splitPlan, TYPED_MARGIN_MS } from '#model/plan-lines.ts';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
+import { stuckRequests } from '#model/stuck-requests.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { BadInput } from './bad-input.ts';
@@ -24,6 +27,8 @@ import { partsOf } from './preset-parts.ts';
 import { statesOf } from './states.ts';
 
 export const DEFAULT_DURATION_MS: Millis = 20_000;
+
+const LONGEST_LOOK_AHEAD_MS: Millis = 120_000;
 
 const texts = measureStrings[LANGUAGE];
 
@@ -39,8 +44,12 @@ export interface MeasuredRun {
 }
 
 /** What the options modify. */
-/** Unless it `endsExactly`, a run goes on past `until` if its plan does. */
-export type Start = Omit<Experiment, 'id'> & { readonly endsExactly?: boolean };
+export interface Start extends Omit<Experiment, 'id'> {
+  /** Otherwise a run goes on past `until` if its plan does. */
+  readonly endsExactly?: boolean;
+  /** It comes from a file or a link. */
+  readonly isSaved?: true;
+}
 
 function measurableOf({ measurable, protocol }: ProtocolPlugin): Measurable {
   if (measurable === undefined) throw new BadInput(texts.refused.notMeasurable(shortName(protocol.name)));
@@ -132,11 +141,12 @@ export function completeSetup(
   plugin: ProtocolPlugin,
   given: Scenario,
   start: Start | undefined,
-  options: Pick<MeasureOptions, 'rate' | 'duration' | 'warmUp'>,
+  options: Pick<MeasureOptions, 'rate' | 'duration' | 'warmUp' | 'plan'>,
 ): MeasuredSetup {
   const needsRate = options.rate === undefined && !hasLoad(measurableOf(plugin), given);
   const scenario = needsRate ? { ...given, config: { ...given.config, rate: usualRate(plugin, given) } } : given;
-  const until = options.duration ?? endAfterPlan(scenario, start?.until ?? DEFAULT_DURATION_MS);
+  const margin = options.plan === undefined && start?.isSaved !== true ? 0 : TYPED_MARGIN_MS;
+  const until = options.duration ?? endAfterPlan(scenario, start?.until ?? DEFAULT_DURATION_MS, margin);
   const warmUp =
     options.warmUp ??
     (start?.warmUp !== undefined && start.warmUp < until ? start.warmUp : defaultWarmUp(plugin, scenario, until));
@@ -168,7 +178,10 @@ export function measureProtocol(plugin: ProtocolPlugin, options: MeasureOptions)
   const setup = setupFor(plugin, options);
   const buckets: Bucket[] = [];
   const report = measureSetup(plugin, setup, (bucket) => options.buckets === true && buckets.push(bucket));
-  const result = measureResult(plugin, setup.scenario, report);
+  const measured = measureResult(plugin, setup.scenario, report);
+  const result = isOpenEnded(options)
+    ? withEarlyEnd(measured, plugin, { setup, report }, 'the option duration')
+    : measured;
   return options.buckets === true ? { ...result, buckets: buckets.map(bucketFields) } : result;
 }
 
@@ -200,6 +213,33 @@ export function measureResult(plugin: ProtocolPlugin, scenario: Scenario, report
       ...warnings,
     ],
   };
+}
+
+/** Whether the options give a plan or a setting, but no end. */
+export function isOpenEnded({ plan, settings = {}, duration }: MeasureOptions): boolean {
+  return duration === undefined && (plan !== undefined || Object.keys(settings).length > 0);
+}
+
+/** Adds a warning if a longer run has another result. `option` is the one that sets the duration. */
+export function withEarlyEnd<Result extends Pick<MeasureResult, 'warnings'>>(
+  result: Result,
+  plugin: ProtocolPlugin,
+  { setup, report }: MeasuredRun,
+  option: string,
+): Result {
+  const { scenario, until, warmUp } = setup;
+  const isHeldUp = report.outages.some(({ isOngoing }) => isOngoing) || stuckRequests(report) > 0;
+  const longestWait = isHeldUp && scenario.plan.length > 0 ? longestChosenTime(plugin, scenario) : 0;
+  if (report.stopped !== null || (longestWait === 0 && !endsSoonAfterPlan(scenario, until))) return result;
+  const longer = until + AFTER_PLAN_MS + Math.min(longestWait, LONGEST_LOOK_AHEAD_MS);
+  if (measureProblem(plugin, scenario, longer, warmUp) !== null) return result;
+  const outlineOf = (one: Report): string =>
+    canonical([headlineOfReport(plugin, scenario, one, LANGUAGE).kind, one.outages.map(({ isOngoing }) => isOngoing)]);
+  const later = measureSetup(plugin, { ...setup, until: longer });
+  const slowest = Math.max(report.latency?.max ?? 0, until - scenario.plan.at(-1)![0]);
+  const servesHeldUp = isHeldUp && (later.latency?.max ?? 0) > slowest;
+  if (!servesHeldUp && outlineOf(report) === outlineOf(later)) return result;
+  return { ...result, warnings: [...result.warnings, strings.earlyEnd.measured(until, option, longer)] };
 }
 
 function ignoredCommands({ strings: { en } }: ProtocolPlugin, { marks }: Report): readonly string[] {

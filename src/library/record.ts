@@ -23,6 +23,7 @@ import { lostValue, lostWrites, NO_WRITES, withObservedLosses, written, type Wri
 import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { TimeoutLog, type Timeout } from '#checks/timeouts.ts';
 import { checkingIsolation } from '#checks/transactions/run.ts';
+import type { LoadClaims } from '#model/load.ts';
 import { pluginFor, type Measurements, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Property } from '#model/property.ts';
 import type { Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
@@ -63,6 +64,8 @@ export class RunRecord {
   private readonly clients: Clients | null;
   private readonly timeoutLog: TimeoutLog;
   private failure: Verdict | null = null;
+  /** The requests of load generators, which need not be part of the history, and their outcomes. */
+  readonly generated = { begun: 0, ok: 0, refused: 0, failed: 0, unknown: 0 };
   /** The first event in which the lab's limit on messages in flight dropped one. */
   overflow: Moment | null = null;
   /** The first event in which a full buffer dropped a message. */
@@ -123,6 +126,9 @@ export class RunRecord {
       if (fact.type === 'leads') this.recordLeader(fact.epoch, node!);
       else if (fact.type === 'decides' && !this.decided.has(fact.slot) && this.plugin.protocol.shardOf?.(node!) == null)
         this.decided.set(fact.slot, fact.value);
+      else if (fact.type === 'claims' && fact.claim === 'request-begun') this.generated.begun += 1;
+      else if (fact.type === 'claims' && fact.claim === 'request-ended')
+        this.generated[(fact.with as LoadClaims['request-ended']).outcome] += 1;
     }
   }
 
@@ -254,9 +260,13 @@ export class RunRecord {
       committed: [...this.decided].sort(([a], [b]) => a - b).map(([, value]) => valueText(plugin, value)),
       messages: { sent: costs.sent, delivered: costs.delivered, lost: costs.lost },
       forcedWrites: costs.forcedWrites,
-      operations: items(this.history.operations).map((operation) => this.operation(operation)),
+      operations: this.operations(),
       ...(measurements === undefined ? {} : { measurements }),
     };
+  }
+
+  operations(): readonly Operation[] {
+    return items(this.history.operations).map((operation) => this.operation(operation));
   }
 
   servers(): RunResult['servers'] {

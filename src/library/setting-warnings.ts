@@ -4,21 +4,30 @@ import {
   describeLimitedSettings,
   describeUnusedSettings,
 } from '#app/play/diagnosis/overridden-settings.ts';
-import type { Timeout } from '#checks/timeouts.ts';
+import type { Shared } from '#app/share/shared.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LANGUAGE } from './input.ts';
+import type { RunRecord } from './record.ts';
+
+/**
+ * Random tests and the shrinker choose their own settings. Their links have no checksum, unlike the runs that the page
+ * and `run` save. A scenario file has no events.
+ */
+export function hasUsersSettings({ checksum, trace }: Shared): boolean {
+  return checksum !== null || trace.length === 0;
+}
 
 /** Only the `typed` settings are reported as unused. */
 export function settingWarningsOf(
   plugin: ProtocolPlugin,
   scenario: Scenario,
-  timeouts: readonly Timeout[],
+  { timeouts, world }: RunRecord,
   typed: readonly string[],
 ): readonly string[] {
   return [
     ...describeLimitedSettings(plugin, scenario, LANGUAGE),
     ...describeUnusedSettings(plugin, scenario, LANGUAGE, typed),
-    ...describeDefaultTimeouts(plugin, scenario, LANGUAGE, timeouts),
+    ...describeDefaultTimeouts(plugin, scenario, LANGUAGE, timeouts, world),
   ];
 }

@@ -1,7 +1,9 @@
 /** The settings that the user has changed. */
 import { canonical } from '#base/fingerprint.ts';
+import { AFTER_PLAN_MS } from './plan-lines.ts';
 import type { ProtocolPlugin } from './plugin.ts';
-import type { Plain, Setting } from './protocol.ts';
+import { formSettings } from './presets.ts';
+import type { Millis, Plain, Setting } from './protocol.ts';
 import { textNumber, TIME_UNITS_MS, unquote } from './setting-value.ts';
 import type { Scenario } from './trace.ts';
 
@@ -27,9 +29,23 @@ export function raisedTimes(plugin: ProtocolPlugin, scenario: Scenario): readonl
     .map(({ key }) => key);
 }
 
+/**
+ * The longest time that the user has raised, or that comes with a product's preset and outlasts the usual end of a plan.
+ * It is 0 if there is none.
+ */
+export function longestChosenTime(plugin: ProtocolPlugin, scenario: Scenario): Millis {
+  const raised = raisedTimes(plugin, scenario);
+  const times = formSettings(plugin, scenario.config).flatMap(({ setting, value }) => {
+    const length = lengthOf(setting, value);
+    return raised.includes(setting.key) || (plugin.presets !== undefined && length > AFTER_PLAN_MS) ? [length] : [];
+  });
+  return Math.max(0, ...times);
+}
+
 /** NaN unless the value is a time. Some products' times are text, such as `60s`. */
 function lengthOf(setting: Setting, value: Plain): number {
-  if (setting.kind === 'number') return setting.unit in TIME_UNITS_MS || setting.unit === 'ticks' ? Number(value) : NaN;
+  if (setting.kind === 'number')
+    return Number(value) * (setting.unit === 'ticks' ? 1 : (TIME_UNITS_MS[setting.unit] ?? NaN));
   const text = unquote(value);
   return setting.kind === 'text' && /^0$|\D$/.test(text) ? textNumber(text, 'ms') : NaN;
 }

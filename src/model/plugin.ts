@@ -119,6 +119,8 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly epochKey?: (epoch: number) => string;
   /** A node's state for the command line and exports, with the field names of the paper. */
   report(record: NodeRecord<S, D>, id: NodeId): { readonly [field: string]: Plain };
+  /** Replaces the report in the command line's summary, if the report is mostly nested values that would be abbreviated. */
+  briefReport?(record: NodeRecord<S, D>): { readonly [field: string]: Plain };
   /** Figures about the whole run, such as lost writes and downtime, for the command line and the library. */
   measurements?(observed: G, world: World<S, M, D>, language: Language): Measurements;
   /**

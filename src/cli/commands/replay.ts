@@ -7,8 +7,10 @@ import { explainRun } from '#app/play/turning-point/explain-run.ts';
 import { withResult } from '#library/ask.ts';
 import { badInputOf } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
+import { hasUsersSettings } from '#library/setting-warnings.ts';
 import { singleArgument } from '#cli/arguments.ts';
 import { defineCommand, EXIT } from '#cli/command.ts';
+import { findHeadline } from '#cli/conclusion.ts';
 import { printReport } from '#cli/document.ts';
 import { openRun, warnOfOldFormat } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
@@ -31,7 +33,7 @@ export const replay = defineCommand({
     warnOfOldFormat(context, opened);
     const { plugin, shared } = opened;
     const { scenario } = shared.trace;
-    warnOfUnworkableSettings(context, plugin, scenario);
+    if (hasUsersSettings(shared)) warnOfUnworkableSettings(context, plugin, scenario);
     const record = new RunRecord(plugin, scenario);
     const run = replaying(plugin, shared);
     let next = run.next();
@@ -40,7 +42,7 @@ export const replay = defineCommand({
     const isOther = loadError?.kind === 'differs' || loadError?.kind === 'ended-early';
     if (loadError !== null && !isOther) throw badInputOf(loadError);
     const same = { ...shared, trace, checksum: signature(record.world) };
-    warnOfTimeouts(context, plugin, scenario, record.timeouts);
+    if (hasUsersSettings(shared)) warnOfTimeouts(context, plugin, scenario, record);
     await warnOfLabBug(context, plugin, same, record);
     const link = `#${(await encodeLink(plugin, same)).fragment}`;
     if (flags.html !== undefined) {
@@ -49,7 +51,8 @@ export const replay = defineCommand({
     }
     const told = flags.rounds === true ? await explainRun(plugin, trace, LANGUAGE) : null;
     const story = told && (await withResult(told, plugin, trace, opened.link));
-    const code = printReport(context, plugin, trace, record, { link, json: flags.json === true, story });
+    const headline = flags.json === true ? null : await findHeadline(plugin, trace, record.world.now, story);
+    const code = printReport(context, plugin, trace, record, { link, headline, story, earlyEnd: null });
     if (loadError === null) return code;
     context.warn(explain(loadError, LANGUAGE));
     return EXIT.broken;

@@ -8,13 +8,13 @@ import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import type { MeasureResult } from '#library/measure-types.ts';
-import { measureResult, type MeasuredSetup } from '#library/measure.ts';
+import { measureResult, withEarlyEnd, type MeasuredSetup } from '#library/measure.ts';
 import type { Bucket } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { MeasureFlags } from './flags.ts';
 import { measureAll, measureOne, threadsOf } from './pool.ts';
-import { ratesOf, setupOf, startOf, withoutRepeats } from './setup.ts';
+import { isOpenEnded, ratesOf, setupOf, startOf, withoutRepeats } from './setup.ts';
 import { runText, sweepText, variantsText } from './text.ts';
 
 export interface Subject {
@@ -46,7 +46,7 @@ export async function runMeasurement(subject: Subject, flags: MeasureFlags, give
   const job: Job = { context, plugin, flags, remarks, threads: threadsOf(context, flags.workers) };
   if (flags.sweep !== undefined) return printSweep(job, setup, ratesOf(plugin, setup.scenario, flags.sweep));
   warnOfIgnoredFlags(context, flags, [[['workers'], flags.variants !== true && job.threads > 1, cli.ignored.oneRun]]);
-  if (flags.variants !== true) return printRun(job, setup, subject.names);
+  if (flags.variants !== true) return printRun(job, setup, subject.names, isOpenEnded(flags, start));
   if (start?.variants === undefined || start.variants.length === 0) {
     const offered = plugin.measurable!.experiments.filter(({ variants = [] }) => variants.length > 0);
     throw new BadInput(strings.noVariants(offered.map(({ id }) => id)));
@@ -86,10 +86,12 @@ export function writeCsv(
     context.warn(line);
 }
 
-async function printRun(job: Job, setup: MeasuredSetup, names: Subject['names']): Promise<number> {
+async function printRun(job: Job, setup: MeasuredSetup, names: Subject['names'], looksAhead: boolean): Promise<number> {
   const { context, plugin, flags, remarks } = job;
   const buckets: Bucket[] | undefined = flags.csv === true ? [] : undefined;
-  const result = measureResult(plugin, setup.scenario, measureOne(context, plugin, setup, buckets).report);
+  const run = measureOne(context, plugin, setup, buckets);
+  const measured = measureResult(plugin, setup.scenario, run.report);
+  const result = looksAhead ? withEarlyEnd(measured, plugin, run, '--for') : measured;
   const document = { ...result, warnings: [...result.warnings, ...remarks], names, link: await linkOf(plugin, setup) };
   if (buckets !== undefined) writeCsv(job, bucketsCsv(buckets), [result]);
   else if (flags.json === true) writeJson(context, document);

@@ -74,6 +74,7 @@ export async function startOf(
     scenario,
     until: Number(duration ?? DEFAULT_DURATION_MS),
     endsExactly: duration !== null,
+    isSaved: true,
     ...(warmUp !== null && { warmUp: Number(warmUp) }),
   };
 }
@@ -102,7 +103,13 @@ export function setupOf(
   const isLoadGiven = Object.values(load).some((value) => value !== undefined);
   if (isLoadGiven && loadWith(scenario.plan) !== loadWith([])) context.warn(strings.planChangesLoad);
   const duration = timeOf('for') ?? (start?.endsExactly === true && flags.plan === undefined ? start.until : undefined);
-  return completeSetup(plugin, scenario, start, { rate, duration, warmUp: timeOf('warm-up') });
+  return completeSetup(plugin, scenario, start, { rate, duration, warmUp: timeOf('warm-up'), plan: flags.plan });
+}
+
+/** Whether the user has given a plan or a setting, but no end. The default end may then come too early. */
+export function isOpenEnded(flags: SetupFlags, start: Start | undefined): boolean {
+  if (flags.for !== undefined) return false;
+  return flags.plan !== undefined || (start?.endsExactly !== true && (flags.set ?? start?.isSaved) !== undefined);
 }
 
 function parseRate(flag: string, text: string): number {

@@ -24,6 +24,7 @@ import { BALANCER_PROPERTIES, BALANCER_RULES } from './verify/properties.ts';
 import { balancerSearch } from './verify/search.ts';
 import { balancerActions } from './view/actions.ts';
 import { balancerForm } from './view/form.ts';
+import { briefBalancerReport } from './view/report.ts';
 import { balancerView } from './view/view.ts';
 
 export default pluginWithDefaults({
@@ -36,6 +37,8 @@ export default pluginWithDefaults({
   rules: BALANCER_RULES,
   commands: loadCommands,
   actions: balancerActions,
+  briefReport: briefBalancerReport,
+  listsOperations: true,
   presets: balancerPresets,
   scenarios: BALANCER_SCENARIOS,
   measurable: measurableWith<State>({

@@ -11,7 +11,7 @@ import { groupCopies } from './verify/records.ts';
 import { shardedFounders } from './scenarios/founders.ts';
 import { SHARDED_SCENARIOS } from './scenarios/scenarios.ts';
 import { shardedActions } from './view/actions.ts';
-import { shardedReport } from './view/report.ts';
+import { briefShardedReport, shardedReport } from './view/report.ts';
 import { SHARDED_NOTES, SHARDED_RULES } from './verify/rules.ts';
 import { shardedSearch } from './verify/search.ts';
 import { sharded } from './sharded.ts';
@@ -45,6 +45,7 @@ export default definePlugin({
   glossary: async () => (await import('./strings/glossary.ts')).shardedGlossary,
   timers: timersOf(SHARDED_TIMERS),
   report: shardedReport,
+  briefReport: briefShardedReport,
   listsOperations: true,
   search: shardedSearch,
 });

@@ -6,10 +6,12 @@ import { clockScheduler, scriptScheduler } from '#kernel/schedule.ts';
 import type { Conclusion } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Millis } from '#model/protocol.ts';
 import type { Ending, Round, TurningPoint, WithoutRule } from '#model/story.ts';
 import type { Trace } from '#model/trace.ts';
 import { loadConclusions, type Conclusions } from './conclusion/conclude.ts';
 import { Reading } from './reading.ts';
+import { storyStrings } from './strings/en.ts';
 import { loadVoice } from './voice.ts';
 
 export interface ToldRun {
@@ -39,10 +41,9 @@ export async function tellBranch(branch: Branch, language: Language, advice?: st
   const voice = await loadVoice(branch.plugin, scenario, language);
   const reading = new Reading(voice, moments[0]!);
   const rounds = reading.whole(branch);
-  const { ending } = voice.strings;
   const conclusions = await loadConclusions(voice, reading);
-  const text = joinSentences([ending.cutShort(moments.at(-1)!.world.now), ...(advice === undefined ? [] : [advice])]);
-  const cutShort: Ending = { name: ending.stopped, text, isCutShort: true };
+  const text = describeCutShort(moments.at(-1)!.world.now, language, advice);
+  const cutShort: Ending = { name: voice.strings.ending.stopped, text, isCutShort: true };
   return {
     rounds,
     get ending() {
@@ -50,6 +51,16 @@ export async function tellBranch(branch: Branch, language: Language, advice?: st
       return concludeAfter(conclusions, branch, told, reading.ending(branch, told) ?? cutShort);
     },
   };
+}
+
+export function describeCutShort(now: Millis, language: Language, advice?: string): string {
+  return joinSentences([storyStrings[language].ending.cutShort(now), ...(advice === undefined ? [] : [advice])]);
+}
+
+/** The first round that only a longer run would have, or null if there is none. */
+export async function findFurtherRound(branch: Branch, language: Language): Promise<Round | null> {
+  const reading = new Reading(await loadVoice(branch.plugin, branch.scenario, language), branch.moments[0]!);
+  return reading.after(branch, reading.whole(branch).at(-1)?.to ?? 0);
 }
 
 /** Resolves with null if the branch stops before the run has concluded, or if there is no result to tell. */

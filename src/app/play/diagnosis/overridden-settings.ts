@@ -5,8 +5,11 @@ import { changedSettings, raisedTimes } from '#model/changed-settings.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { formSettings, presetIn } from '#model/presets.ts';
-import type { Plain, Setting } from '#model/protocol.ts';
+import type { NodeId, Plain, Setting } from '#model/protocol.ts';
+import { reaches } from '#model/reach.ts';
+import { settingValue } from '#model/setting-value.ts';
 import type { Scenario } from '#model/trace.ts';
+import type { World } from '#model/world.ts';
 import { settingsError } from '#checks/fuzz/settings-error.ts';
 import { diagnosisStrings } from './strings/en.ts';
 
@@ -33,9 +36,19 @@ export function describeLimitedSettings(
     const asked = Number(env.config[key]);
     if (value === asked || !(changed.includes(key) || (needs !== null && changed.includes(needs[0])))) return [];
     const isTime = protocol.settings.some((one) => one.key === key && one.kind === 'number' && one.unit === 'ms');
-    return [diagnosisStrings[language].limited(inForce, asked, isTime)];
+    // Nobody has asked for a default, so it is no reason to undo the setting that limits it.
+    const hasRemedy = needs !== null && changed.includes(key) && accepts(plugin, scenario, ...needs);
+    return [diagnosisStrings[language].limited(inForce, asked, isTime, hasRemedy)];
   });
   return [...capped, ...limited];
+}
+
+function accepts(plugin: ProtocolPlugin, scenario: Scenario, key: string, value: Plain): boolean {
+  const setting = plugin.protocol.settings.find((one) => one.key === key)!;
+  const config = { ...scenario.config, [key]: value };
+  if (settingValue(setting, value) === undefined) return false;
+  // If the nodes follow from the settings, the present ones may not be those that would have to start.
+  return plugin.protocol.nodes !== undefined || settingsError(plugin, { ...scenario, config }) === null;
 }
 
 /** The settings that have no effect together with the others. Without `typed`, all the changed ones are examined. */
@@ -69,7 +82,7 @@ export function describeUnusedSettings(
     const remedy = others
       .filter(({ setting }) => setting.key !== key)
       .flatMap(({ setting, value: now }) => optionsOf(setting).map((needed) => ({ key: setting.key, now, needed })))
-      .find((one) => applies({ ...base, [one.key]: one.needed }));
+      .find((one) => applies({ ...base, [one.key]: one.needed }) && accepts(plugin, scenario, one.key, one.needed));
     const other = remedy && { key: remedy.key, now: String(remedy.now), needed: String(remedy.needed) };
     return [diagnosisStrings[language].unused(key, other ?? null)];
   });
@@ -79,17 +92,27 @@ function optionsOf(setting: Setting): readonly Plain[] {
   return setting.kind === 'choice' ? setting.options : setting.kind === 'switch' ? [true, false] : [];
 }
 
-/** The timeouts that have ended an operation at their defaults, although the user has raised another time. */
+/** The timeouts that have ended an operation at their defaults, although the user has raised another time. `world` is the latest one. */
 export function describeDefaultTimeouts(
   plugin: ProtocolPlugin,
   scenario: Scenario,
   language: Language,
   timeouts: readonly Timeout[],
+  world: World,
 ): readonly string[] {
-  const expired = plugin.protocol.settings.filter(({ key, value }) =>
-    timeouts.some(({ limits }) => limits.some((limit) => limit.key === key && limit.value === value)),
-  );
+  const endedBy = ({ key, value }: Setting): readonly Timeout[] =>
+    timeouts.filter(({ limits }) => limits.some((limit) => limit.key === key && limit.value === value));
+  const expired = plugin.protocol.settings.filter((setting) => endedBy(setting).length > 0);
   const raised = expired.length === 0 ? [] : raisedTimes(plugin, scenario);
   if (raised.length === 0) return [];
-  return expired.map(({ key, value }) => diagnosisStrings[language].defaultTimeout(key, Number(value), raised));
+  return expired.map((setting) => {
+    const clients = new Set(endedBy(setting).map(({ client }) => client));
+    const canWait = [...clients].some((client) => areConnected(world, [client, ...scenario.servers]));
+    return diagnosisStrings[language].defaultTimeout(setting.key, Number(setting.value), raised, canWait);
+  });
+}
+
+/** Otherwise a fault still lasts, and the request might time out however long it waited. */
+function areConnected(world: World, nodes: readonly NodeId[]): boolean {
+  return nodes.every((from) => nodes.every((to) => from === to || reaches(world, from, to)));
 }

@@ -13,14 +13,22 @@ import { rulesIn, settingsIn } from '#cli/arguments.ts';
 import { BadInput, pluginOf, type Context } from '#cli/command.ts';
 import { hideFlags, JSON_FLAG, OFF_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { requireLoaded, isLink, openRun, openScenario, textOf, type Whole, sourcesOfRuns } from '#cli/input.ts';
-import { baseOf, CLUSTER_FLAGS, isFileOrLink, NETWORK_FLAGS, RUN_FLAGS, scenarioOf } from '#cli/commands/run.ts';
+import {
+  baseOf,
+  CLUSTER_FLAGS,
+  defaultEndOf,
+  isFileOrLink,
+  isOpenEnded,
+  NETWORK_FLAGS,
+  RUN_FLAGS,
+  scenarioOf,
+} from '#cli/commands/run.ts';
 import { isCodeFile } from '#cli/own-file.ts';
 import { warnOfPlan } from '#cli/diagnosis.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
 import { partsOf } from '#library/preset-parts.ts';
 import { shortName } from '#model/own-name.ts';
-import { endAfterPlan } from '#model/plan-lines.ts';
 import type { Millis } from '#model/protocol.ts';
 import { LIMITS } from '#model/world.ts';
 import { linkInWebPage } from '#app/share/web-page.ts';
@@ -57,6 +65,8 @@ interface Runs {
   readonly branches: Pair<Branch>;
   /** The time at which the runs end unless `--until` is given. */
   readonly until: Millis;
+  /** For each run, see `isOpenEnded`. */
+  readonly areOpenEnded: Pair<boolean>;
   /** Lines of A's plan that B's protocol does not understand. */
   readonly leftOut: readonly string[];
   /** For new runs, the user has already been warned of those lines, and of disks that B lacks. */
@@ -90,9 +100,15 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   const leftOut = flags['b-plan'] === undefined ? translated.leftOut : [];
   if (leftOut.length > 0) context.warn(problems.leftOut(LETTERS[1], leftOut));
   if (a.plugin !== b.plugin && Object.keys(a.scenario.disks).length > 0) context.warn(problems.noDisks);
+  const flagsOfB = {
+    ...flags,
+    ...('b-plan' in flags && { plan: flags['b-plan'] }),
+    ...('b-set' in flags && { set: flags['b-set'] }),
+  };
   return {
     branches: [firstBranch(a.plugin, a.scenario), firstBranch(b.plugin, b.scenario)],
-    until: Math.max(endAfterPlan(a.scenario, base.until), endAfterPlan(b.scenario, base.until)),
+    until: Math.max(defaultEndOf(a.scenario, base, flags.plan), defaultEndOf(b.scenario, base, flagsOfB.plan)),
+    areOpenEnded: [isOpenEnded(base, flags), isOpenEnded(base, flagsOfB)],
     leftOut,
   };
 }
@@ -124,7 +140,7 @@ async function savedRuns(context: Context, flags: Flags, first: string, second?:
       : [await openRun(context, first), await openRun(context, second), 0];
   const branches = [await replayed(a), await replayed(b)] as const;
   const until = Math.max(time, ...branches.map(({ moments }) => moments.at(-1)!.world.now));
-  return { branches, until, leftOut: [], isSaved: true };
+  return { branches, until, areOpenEnded: [false, false], leftOut: [], isSaved: true };
 }
 
 /** Returns both runs from the link or file of a comparison, and its saved time. */

@@ -8,11 +8,11 @@ import { save } from '#cli/commands/run.ts';
 import { warnOfIgnoredFlags } from '#cli/ignored-flags.ts';
 import { measureAll, measureOne, threadsOf } from '#cli/measure/pool.ts';
 import { exitCodeOf, writeCsv } from '#cli/measure/run.ts';
-import { setupOf, startOf, withoutRepeats } from '#cli/measure/setup.ts';
+import { isOpenEnded, setupOf, startOf, withoutRepeats } from '#cli/measure/setup.ts';
 import { measureEnglish } from '#cli/strings/en-measure.ts';
 import { storeEnglish as strings } from '#cli/strings/en-store.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
-import type { MeasuredSetup, Start } from '#library/measure.ts';
+import { withEarlyEnd, type MeasuredSetup, type Start } from '#library/measure.ts';
 import { shortReport } from '#library/store.ts';
 import type { Bucket } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -69,7 +69,7 @@ export async function runStore(given: Context, positionals: readonly string[], f
   const start = await startIn(context, plugin, positionals, flags);
   const isOneRun = !BATCH_FLAGS.some((flag) => flag in flags);
   warnOfIgnoredFlags(context, flags, [[['workers'], isOneRun && threads > 1, cli.ignored.oneRun]]);
-  if (isOneRun) return printRun(context, plugin, setupOf(context, plugin, flags, start, {}), expectations, flags);
+  if (isOneRun) return printRun(context, plugin, start, expectations, flags);
   const { batch, setups } = batchOf(context, plugin, flags, start, expectations);
   saveScenario(context, plugin, setups[0]!, flags);
   const measure = (chosen: readonly MeasuredSetup[]) =>
@@ -136,10 +136,11 @@ function printList(context: Context, { measurable }: ProtocolPlugin, flags: Stor
 async function printRun(
   context: Context,
   plugin: ProtocolPlugin,
-  setup: MeasuredSetup,
+  start: Start | undefined,
   expectations: readonly Expectation[],
   flags: StoreFlags,
 ): Promise<number> {
+  const setup = setupOf(context, plugin, flags, start, {});
   const at = flags.link === undefined ? undefined : time(context, '--link', flags.link);
   if (at !== undefined && at >= setup.until) throw new BadInput(strings.linkAfterEnd(flags.link!, setup.until));
   saveScenario(context, plugin, setup, flags);
@@ -149,7 +150,9 @@ async function printRun(
     return EXIT.ok;
   }
   const buckets: Bucket[] | undefined = flags.csv === true ? [] : undefined;
-  const result = await linkedResult(plugin, measureOne(context, plugin, setup, buckets));
+  const run = measureOne(context, plugin, setup, buckets);
+  const measured = await linkedResult(plugin, run);
+  const result = isOpenEnded(flags, start) ? withEarlyEnd(measured, plugin, run, '--for') : measured;
   const checked = checkExpectations(expectations, [{ name: null, result }]);
   const document = { ...result, link: moment ?? result.link, expectations: checked };
   if (buckets !== undefined) {

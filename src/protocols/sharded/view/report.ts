@@ -30,6 +30,20 @@ export function shardedReport(record: ShardedRecord): { readonly [field: string]
   };
 }
 
+/** One field per group, such as `g1 leader`, with the shards and the data of the groups that store any. */
+export function briefShardedReport(record: ShardedRecord): { readonly [field: string]: Plain } {
+  const groups = Object.entries(memoryOf(record)?.groups ?? {});
+  const roles = Object.fromEntries(
+    groups.map(([group, replica]) => [group, isLeader(replica) ? 'leader' : 'follower']),
+  );
+  const shards = groups.flatMap(([, { machine }]) =>
+    machine.kind === 'controller' ? [] : Object.entries(machine.shards),
+  );
+  if (shards.length === 0) return roles;
+  const served = shards.filter(([, { state }]) => state === 'serving').map(([shard]) => shard);
+  return { ...roles, serves: served.join(' ') || null, store: mergeOwn(shards.map(([, { data }]) => data)) };
+}
+
 function partOf(replica: Replica | undefined, disk: RaftDisk | undefined): Plain {
   return {
     ...memberReport(replica?.raft, disk, logCommandText),

@@ -39,9 +39,11 @@ export function SettingsNote({ problems, isChosen }: SettingsNoteProps) {
     }),
     [plugin, scenario, language, isChosen],
   );
-  const timedOut = useLabState(({ branch, cursor }) =>
-    hasRaisedTime ? joinSentences(describeDefaultTimeouts(plugin, scenario, language, timeoutsAt(branch, cursor))) : '',
-  );
+  const timedOut = useLabState(({ branch, cursor }) => {
+    if (!hasRaisedTime) return '';
+    const { world } = branch.moments[cursor]!;
+    return joinSentences(describeDefaultTimeouts(plugin, scenario, language, timeoutsAt(branch, cursor), world));
+  });
   const [dismissed, setDismissed] = useState<readonly (readonly [Scenario, string])[]>([]);
   const warnings = [...problems.map(diagnosisStrings[language].unworkable), ...overridden, timedOut].filter(
     (text) => text !== '' && !dismissed.some(([of, seen]) => of === scenario && seen === text),

@@ -13,11 +13,11 @@ const en = {
     mayBeLuck: 'The same actions pass with the current code, but perhaps only because the timing differs.',
     rerun: 'Run the current code',
   },
-  limited: ({ key, value, needs }: ValueInForce, asked: number, isTime: boolean): string => {
+  limited: ({ key, value, needs }: ValueInForce, asked: number, isTime: boolean, hasRemedy: boolean): string => {
     const [wanted, used] = isTime ? [asked, value].map(exactDuration) : [asked, value];
     return needs === null
       ? `${key} is ${wanted}, but the run uses ${used}, because there are too few servers.`
-      : `${key} is ${wanted}, but the run uses ${used}, because of ${needs[0]}. Set ${needs.join('=')} to get ${wanted}.`;
+      : `${key} is ${wanted}, but the run uses ${used}, because of ${needs[0]}.${hasRemedy ? ` Set ${needs.join('=')} to get ${wanted}.` : ''}`;
   },
   capped: (key: string, asked: number, used: number) =>
     `${key} is ${asked}, but the run uses ${used}, which is the most that the lab models.`,
@@ -28,8 +28,8 @@ const en = {
     other === null
       ? `${key} has no effect with the other settings.`
       : `${key} has no effect with ${other.key}=${other.now}. Set ${other.key}=${other.needed} to use it.`,
-  defaultTimeout: (key: string, value: Millis, raised: readonly string[]) =>
-    `A request timed out with the setting ${key} still at its default of ${exactDuration(value)}, although ${joinList(raised)} ${plural(raised.length, 'was', 'were')} raised. Raise ${key} too.`,
+  defaultTimeout: (key: string, value: Millis, raised: readonly string[], canWait: boolean) =>
+    `A request timed out with the setting ${key} still at its default of ${exactDuration(value)}, although ${joinList(raised)} ${plural(raised.length, 'was', 'were')} raised.${canWait ? ` Raise ${key} too.` : ''}`,
   unworkable: (problem: UnworkableSetting): string => {
     const { setting } = problem;
     switch (problem.kind) {

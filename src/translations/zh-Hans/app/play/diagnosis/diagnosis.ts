@@ -11,19 +11,20 @@ export const table = translate<typeof diagnosisStrings>('diagnosis', {
     mayBeLuck: '同样的操作在当前代码上可以通过，但也可能只是因为时序不同。',
     rerun: '运行当前代码',
   },
-  limited: ({ key, value, needs }, asked, isTime) => {
+  limited: ({ key, value, needs }, asked, isTime, hasRemedy) => {
     const format = isTime ? exactDuration : String;
+    const remedy = hasRemedy ? zh`要使用 ${format(asked)}，请设置 ${needs!.join('=')}。` : '';
     return needs === null
       ? zh`${key} 为 ${format(asked)}，但节点太少，本次运行实际使用 ${format(value)}。`
-      : zh`${key} 为 ${format(asked)}，但受 ${needs[0]} 影响，本次运行实际使用 ${format(value)}。要使用 ${format(asked)}，请设置 ${needs.join('=')}。`;
+      : zh`${key} 为 ${format(asked)}，但受 ${needs[0]} 影响，本次运行实际使用 ${format(value)}。${remedy}`;
   },
   capped: (key, asked, used) => zh`${key} 为 ${asked}，但实验室最多只能模拟到 ${used}，本次运行实际使用该值。`,
   unused: (key, other) =>
     other === null
       ? zh`${key} 在当前设置下不起作用。`
       : `${key} 在 ${other.key}=${other.now} 时不起作用。要使用它，请设置 ${other.key}=${other.needed}。`,
-  defaultTimeout: (key, value, raised) =>
-    zh`有请求超时了：${raised.join('、')} 已调高，但 ${key} 仍是默认值 ${exactDuration(value)}。请同时调高 ${key}。`,
+  defaultTimeout: (key, value, raised, canWait) =>
+    zh`有请求超时了：${raised.join('、')} 已调高，但 ${key} 仍是默认值 ${exactDuration(value)}。${canWait ? `请同时调高 ${key}。` : ''}`,
   unworkable: (problem) => {
     const { setting } = problem;
     switch (problem.kind) {
