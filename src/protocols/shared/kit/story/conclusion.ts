@@ -6,7 +6,6 @@ import {
   WIDEST_HEADLINE,
   type Answer,
   type EndOfRun,
-  type Rank,
   type Statement,
   type Suggestion,
   type Summary,
@@ -48,14 +47,11 @@ function joinStatements(statements: readonly Statement[]): readonly Statement[] 
   return [{ rank: 'state', text: texts[0]!, about }, ...statements.slice(2)];
 }
 
-export function tellStopped(
-  { world, scenario }: EndOfRun,
-  language: Language,
-  rank: Rank = 'state',
-): readonly Statement[] {
+export function tellStopped({ world, scenario }: EndOfRun, language: Language): readonly Statement[] {
   return (['down', 'paused'] as const).flatMap((status) => {
     const nodes = scenario.servers.filter((node) => world.nodes[node]!.status === status);
-    return nodes.length === 0 ? [] : [{ rank, text: serverStatusStrings[language][status](nodes), isBare: true }];
+    if (nodes.length === 0) return [];
+    return [{ rank: 'state', text: serverStatusStrings[language][status](nodes), isBare: true }];
   });
 }
 
