@@ -19,6 +19,7 @@ import type { ServerState } from '#protocols/primary-backup/node/state.ts';
 import recovery from '#protocols/recovery/index.ts';
 import store from '#protocols/store/index.ts';
 import { clickCard, finaleOf, tryThis } from './experiments.ts';
+import { primaryBackupOracle } from './oracles/stores.ts';
 import { act, openStory, type Leg } from './visit.ts';
 
 const QUIET_MS = 1_000;
@@ -26,7 +27,8 @@ const QUIET_MS = 1_000;
 function open(plugin: ProtocolPlugin, id = openingScenario(plugin).id, config: Scenario['config'] = {}): Promise<Leg> {
   const preset = presetNamed(plugin, id)!;
   const scenario = { ...preset.scenario, config: { ...preset.scenario.config, ...config } };
-  return openStory({ ...plugin, scenarios: [{ ...preset, scenario }] }, id, () => QUIET_MS);
+  const quietMs = plugin === primaryBackup ? primaryBackupOracle.quietMs : () => QUIET_MS;
+  return openStory({ ...plugin, scenarios: [{ ...preset, scenario }] }, id, quietMs);
 }
 
 const endOf = (leg: Leg): number => finaleOf(leg).conclusion.event;

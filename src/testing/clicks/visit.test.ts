@@ -5,6 +5,7 @@ import type { Lab } from '#app/lab.ts';
 import { controllerOf } from '#app/play/stepping/controller.ts';
 import { nextRound, previousRound, showRound } from '#app/play/stepping/step-round.ts';
 import { momentOf } from '#app/state.ts';
+import { parse } from '#model/text.ts';
 import { Draws } from '#testing/fault-schedules.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { sample } from '#testing/sample.ts';
@@ -45,4 +46,15 @@ test.each(VISITED)('a visit to the %s story %s passes through the same worlds as
   if (healed === null) return;
   await lab.chooseAll(repairsOf(momentOf(lab.store.getState()).world));
   await expectSameRounds(lab, healed);
+});
+
+test('a visit waits for a connection that times out after a minute, as the page does', async () => {
+  const story = await playStory('primary-backup', 'streaming-replication');
+  const [stop, choices] = [story.stops.at(-1)!, [parse('partition n2 | n1,n3,c1,c2')]];
+  const lab = await idleLab(story.branch.plugin, story.branch.scenario);
+  await showRound(controllerOf(lab), stop);
+  await lab.chooseAll(choices);
+  const isolated = act(story, stop, choices);
+  expect(isolated.branch.moments[isolated.stops.at(-1)!]!.world.now).toBeGreaterThan(60_000);
+  await expectSameRounds(lab, isolated);
 });

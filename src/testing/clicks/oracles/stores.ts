@@ -30,7 +30,11 @@ function isOnPrimary({ op }: { readonly op: string }, evidence: Evidence): boole
 }
 
 export const primaryBackupOracle: Oracle<FailoverExpectation> = {
-  quietMs: () => 1_000,
+  // A silent connection is closed after a minute, which no timer shows in advance.
+  quietMs: ({ nodes, links }) =>
+    Object.values(nodes).some(({ status }) => status !== 'up') || Object.values(links).some(({ cut }) => cut)
+      ? 75_000
+      : 1_000,
   hopes: [],
   leads,
   comesTrue: (expects, evidence) => failoverComesTrue(expects, futureOf(evidence)),
