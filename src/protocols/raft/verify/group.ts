@@ -54,6 +54,18 @@ export function storedEntries(disks: readonly RaftDisk[], committed: number): Re
   return log === undefined ? [] : appliedEntries({ log, lastApplied: committed } as RaftState, 0);
 }
 
+/** The commands after index `after` that any of these logs or messages holds. */
+export function commandsAfter(
+  after: number,
+  holders: readonly (RaftState | RaftDisk)[],
+  messages: readonly RaftMessage[],
+): readonly Plain[] {
+  return [
+    ...holders.flatMap(({ log }) => log.entries),
+    ...messages.flatMap((message) => (message.type === 'AppendEntries' ? message.entries : [])),
+  ].flatMap((entry) => (entry.index > after && entry.kind === 'command' ? [entry.command] : []));
+}
+
 /** For `appliedEntries`: a member that has crashed within this step may have acted on the entries that it committed in it. */
 export function memberAtCrash(moment: Moment<RaftState, RaftMessage, RaftDisk>): RaftState | undefined {
   const log = moment.world.nodes[moment.node!]?.durable?.log;

@@ -11,8 +11,10 @@ import {
   type Summary,
 } from '#model/conclusion.ts';
 import type { Language } from '#model/language.ts';
+import type { OpId } from '#model/protocol.ts';
 import { commandText } from '#model/strings/en-phrases.ts';
 import { identify } from '#model/wording.ts';
+import { commandsAfter } from '#protocols/raft/verify/group.ts';
 import {
   adminText,
   commandText as printCommand,
@@ -24,13 +26,14 @@ import { statusOf } from '#protocols/sharded/node/group-log.ts';
 import { CONTROLLER, liveShards, ownerOf, shardOf } from '#protocols/sharded/node/layout.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import { keysIn } from '#protocols/sharded/node/machine.ts';
+import { commandOf } from '#protocols/sharded/node/state.ts';
 import type { ClientCommand, Durable, Message, Replica, RequestId, State } from '#protocols/sharded/node/state.ts';
 import { availabilityStrings } from '#protocols/sharded/strings/en-conclusion.ts';
 import { committedConfig, groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import { leaderIn } from '#protocols/sharded/verify/records.ts';
 import { tellStopped } from '#protocols/shared/kit/story/conclusion.ts';
 import { serverConclusionStrings } from '#protocols/shared/kit/strings/en-conclusion.ts';
-import { memoryOf } from '#protocols/shared/kit/verify/records.ts';
+import { diskOf, memoryOf } from '#protocols/shared/kit/verify/records.ts';
 import { isTransaction } from '#protocols/shared/transactions/node/operations.ts';
 import { harmStrings } from '#protocols/shared/kit/strings/en-harms.ts';
 import { ALL_AVAILABLE, keysInUse, shardedOutlook } from './outlook.ts';
@@ -173,16 +176,29 @@ function tellLatestMove(
   return [{ rank: 'state', text, about: request === undefined ? [] : [request.op] }];
 }
 
-function writeStatuses(
-  { world, scenario, observed, failures, isPredictable }: End,
-  language: Language,
-): Summary['statusOf'] {
+/** The operations whose entries are in a log or a message, at an index that their group has not applied yet. */
+function unappliedOperations({ world, observed }: End): readonly OpId[] {
+  return Object.entries(observed.groups).flatMap(([group, { applied }]) => {
+    const holders = Object.values(world.nodes).flatMap(
+      (record) => memoryOf(record)?.groups[group]?.raft ?? diskOf(record)?.groups[group] ?? [],
+    );
+    const messages = world.packets.flatMap(({ message }) =>
+      message?.type === 'Raft' && message.group === group ? [message.message] : [],
+    );
+    const commands = commandsAfter(applied, holders, messages).map((command) => commandOf(command));
+    return commands.flatMap((command) => (command.kind === 'client' ? [`${command.client}.${command.seq}`] : []));
+  });
+}
+
+function writeStatuses(end: End, language: Language): Summary['statusOf'] {
+  const { world, scenario, observed, failures, isPredictable } = end;
   const [strings, shared] = [availabilityStrings[language], serverConclusionStrings[language]];
   const isDamaged = failures.some(({ name }) => DATA_PROPERTIES.includes(name));
   const undecided = [...groupMachines(observed)]
     .flatMap(([, { prepared }]) => Object.keys(prepared))
     .filter((tid) => observed.outcomes[tid] === undefined)
     .map(shortTid);
+  const unapplied = unappliedOperations(end);
   return ({ op, command, told, hasReachedServer }) => {
     if (!hasReachedServer) return null;
     if (told === 'fail') return { fate: 'lost', servers: [], isFinal: true, isKnown: true, say: strings.refused };
@@ -198,8 +214,10 @@ function writeStatuses(
     const servers = scenario.servers.filter((node) =>
       Object.values(memoryOf(world.nodes[node])?.groups ?? {}).some(hasApplied),
     );
-    return isExecuted
-      ? { fate: 'committed', servers, say: shared.committed }
-      : { fate: 'open', servers: [], say: undecided.includes(op) ? strings.inDoubt : strings.notExecuted };
+    if (isExecuted) return { fate: 'committed', servers, say: shared.committed };
+    if (undecided.includes(op)) return { fate: 'open', servers: [], say: strings.inDoubt };
+    if (unapplied.includes(op)) return { fate: 'open', servers: [], say: strings.notExecuted };
+    // The lab keeps it open while the client may retry, or a copy of its request is in flight.
+    return { fate: 'lost', servers: [], say: strings.neverExecuted };
   };
 }

@@ -4,11 +4,13 @@ import { transcriptOf } from '#app/narration/rounds/transcript.ts';
 import { parsePlan } from '#model/text.ts';
 import sharded from '#protocols/sharded/index.ts';
 import { shardOf } from '#protocols/sharded/node/layout.ts';
-import type { GroupMachine, Machine, State } from '#protocols/sharded/node/state.ts';
+import type { GroupMachine, Machine, Message, Move, State } from '#protocols/sharded/node/state.ts';
+import { notesIn } from '#protocols/shared/kit/story/notes.ts';
 import { faultSchedule, type ScheduleKind } from '#testing/fault-schedules.ts';
+import { consecutiveSeeds } from '#testing/random-checks.ts';
 import { presetOf } from '#testing/scenario-run.ts';
 import { checkSentences, type Claim, type Evidence } from '#testing/sentence-claims.ts';
-import { scenarioTranscript, tell } from '#testing/story.ts';
+import { scenarioTranscript, tell, type Told } from '#testing/story.ts';
 
 test.each(['two-groups', 'stale-client', 'coordinator-dies'])('the scenario %s reads as recorded', async (id) => {
   await expect(await scenarioTranscript(sharded, id)).toMatchFileSnapshot(`testdata/${id}.txt`);
@@ -80,12 +82,65 @@ test('names and shards agree with the replicas’ states in 15 random runs', asy
   expect(await checkSentences(sharded, schedules, CLAIMS, 1_500)).toEqual({ untrue: [], unused: [] });
 });
 
+/** The shards that a sentence names, each after the index of its round. */
+function shardsTold({ rounds }: Told, verb: string): readonly (readonly [round: number, shard: string])[] {
+  const pattern = new RegExp(String.raw`${verb} shards? ((?:\d+(?:, | and ))*\d+)`, 'g');
+  return rounds.flatMap(({ text }, round) =>
+    [...text.matchAll(pattern)].flatMap(([, ids]) => ids!.match(/\d+/g)!.map((shard) => [round, shard] as const)),
+  );
+}
+
+const MOVES = [
+  ['1s request c1 join g3', {}],
+  ['1s request c1 leave g2', { shards: 32 }],
+  ['1s request c1 join g3', { replicas: 1 }],
+  ['1s request c1 leave g1 / 1200ms crash n1 / 1600ms restart n1', { joined: 3 }],
+] as const;
+
+test.each(MOVES)(
+  'after “%s” with %j, each shard is told as stored before it is told as deleted',
+  async (plan, config) => {
+    for (const seed of consecutiveSeeds(8, 1)) {
+      const lines = parsePlan(plan.replaceAll(' / ', '\n'));
+      const told = await tell(sharded, { ...faultSchedule(SHARDED, seed), config, plan: lines }, 4_000);
+      const moved = new Set(notesIn<Move>(told.moments, 'installed').map(({ shard }) => String(shard)));
+      const stored = shardsTold(told, 'has stored');
+      const unexplained = shardsTold(told, 'deletes its old copy of').filter(
+        ([round, shard]) => !stored.some(([earlier, other]) => other === shard && earlier <= round),
+      );
+      expect(moved.size).toBeGreaterThan(1);
+      expect({ seed, stored: new Set(stored.map(([, shard]) => shard)), unexplained }).toEqual({
+        seed,
+        stored: moved,
+        unexplained: [],
+      });
+    }
+  },
+);
+
+test('the rounds name every shard that crosses the network, and the conclusion says only which have arrived', async () => {
+  for (const seed of consecutiveSeeds(8, 1)) {
+    const told = await tell(
+      sharded,
+      { ...faultSchedule(SHARDED, seed), config: {}, plan: parsePlan(MOVES[0][0]) },
+      4_000,
+    );
+    const named = shardsTold(told, 'the data of').map(([, shard]) => Number(shard));
+    const sent = told.moments.flatMap(({ packet }) => {
+      const message = packet?.message as Message | undefined;
+      return message?.type === 'Shard' ? [message.shard] : [];
+    });
+    expect(named).toEqual(expect.arrayContaining(sent));
+    expect(told.ending.text).toBe('The move is complete, and g3 has received shards 7, 8 and 9.');
+  }
+});
+
 test.each(['lost-shard', 'two-owners'])(
   'the conclusion of %s names neither a lost key nor an unknown write',
   async (id) => {
     const transcript = await scenarioTranscript(sharded, id);
     expect(transcript).toContain('is violated');
-    expect(transcript).not.toMatch(/cannot determine|now serves shard \d \(key/);
+    expect(transcript).not.toMatch(/cannot determine|has received shard \d \(key/);
   },
 );
 

@@ -1,21 +1,22 @@
 /** How the sharded store's runs are narrated in rounds: its moves and transactions, and not the logs underneath. */
 import { inEachLanguage } from '#model/language.ts';
-import { defineRoundTable, type RoundTable } from '#model/story.ts';
+import { defineRoundTable, type Group, type RoundTable, type Scene } from '#model/story.ts';
 import { isClientCommand } from '#protocols/sharded/node/commands.ts';
 import { CONTROLLER, shardOf } from '#protocols/sharded/node/layout.ts';
 import { keysIn } from '#protocols/sharded/node/machine.ts';
 import type { NoteParams } from '#protocols/sharded/node/notes.ts';
-import type { Durable, GroupId, Message, Move, State } from '#protocols/sharded/node/state.ts';
+import type { Durable, GroupId, Message, ShardId, State } from '#protocols/sharded/node/state.ts';
 import { shardedStoryStrings, type Route, type ShardedStoryStrings } from '#protocols/sharded/strings/en-story.ts';
 import type { ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import { leadingOf, type ShardedMoment } from '#protocols/sharded/verify/records.ts';
-import { explained } from '#protocols/shared/kit/story/notes.ts';
+import { explained, notesOf } from '#protocols/shared/kit/story/notes.ts';
 import { nameOf, outcomeLine } from '#protocols/shared/transactions/story/lines.ts';
 import { transactionStoryStrings } from '#protocols/shared/transactions/strings/en-story.ts';
 import { shardedOutlook } from './outlook.ts';
 
 /** Of Raft's notes, only the result of an election is narrated. */
 type Notes = NoteParams & { readonly 'election-won': { readonly group: GroupId; readonly term: number } };
+type Events = Group<unknown, Scene<Notes, State, Message, Durable>>;
 type Lines = RoundTable<Notes, State, Message, Durable>['lines'];
 
 /** Where the client that has just received a configuration sends its request, if anywhere. */
@@ -76,9 +77,27 @@ function routingLines(strings: ShardedStoryStrings): Lines {
   };
 }
 
+/** The shards that a group has installed or deleted in a round. One event can apply the entries of several shards. */
+function shardsIn(
+  note: 'installed' | 'deleted',
+  group: GroupId,
+  config: number,
+  { scenes }: Events,
+): readonly ShardId[] {
+  const moves = scenes.flatMap((scene) => notesOf(scene, note));
+  return [...new Set(moves.filter((one) => one.group === group && one.config === config).map(({ shard }) => shard))];
+}
+
+/** The shards that the group still has to hand over to the same receiver. */
+function shardsLeaving({ group, to, config }: Notes['gives'], { state }: Events): readonly ShardId[] {
+  const machine = state.kind === 'server' ? state.groups[group]!.machine : null;
+  return Object.entries(machine?.kind === 'group' ? machine.shards : {})
+    .filter(([, shard]) => shard.state === 'leaving' && shard.other === to && shard.since === config)
+    .map(([id]) => Number(id));
+}
+
 function moveLines(strings: ShardedStoryStrings): Lines {
   const { names } = strings;
-  const shardsIn = (moves: readonly Move[]): readonly number[] => moves.map(({ shard }) => shard);
   return {
     'config-made': {
       name: names.configuration,
@@ -101,19 +120,32 @@ function moveLines(strings: ShardedStoryStrings): Lines {
       weight: 'step',
       retry: true,
       same: ({ group, to, config }) => [group, to, config],
-      say: ({ group, to }, { all }) => strings.gives(group, to, shardsIn(all)),
+      // A shard that follows in a later round counts as a retry, so the first round names all of them.
+      say(params, events) {
+        const { group, to } = params;
+        const sent = events.all.map(({ shard }) => shard);
+        const others = shardsLeaving(params, events).filter((shard) => !sent.includes(shard));
+        return others.length === 0
+          ? strings.gives(group, to, sent)
+          : strings.startsGiving(group, to, [...sent, ...others]);
+      },
     },
     installed: {
       name: names.install,
       weight: 'result',
+      // A deletion reads like a loss, unless the shard's arrival was told first.
+      isAlwaysTold: true,
+      isSeparateRole: true,
+      standsAlone: true,
       same: ({ group, config }) => [group, config],
-      say: ({ group }, { all }) => strings.installs(group, shardsIn(all)),
+      say: ({ group, config }, events) => strings.installs(group, shardsIn('installed', group, config, events)),
     },
     deleted: {
       name: names.cleanUp,
       weight: 'result',
+      isAlwaysTold: true,
       same: ({ group, config }) => [group, config],
-      say: ({ group }, { all }) => strings.deletes(group, shardsIn(all)),
+      say: ({ group, config }, events) => strings.deletes(group, shardsIn('deleted', group, config, events)),
     },
   };
 }

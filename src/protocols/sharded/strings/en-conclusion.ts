@@ -41,7 +41,7 @@ export const availabilityStrings = defineStrings('sharded-conclusion', {
   placement: (groups: readonly (readonly [GroupId, Keys])[]) =>
     `Every key is available: ${groups.map(([group, keys]) => `${group} serves ${shortList(keys)}`).join('; ')}.`,
   moved: (shards: Shards, keys: Keys, to: readonly GroupId[]) =>
-    `The move is complete, and ${does(to, 'now serves', 'now serve')} ${shardsText(keys, shards)}.`,
+    `The move is complete, and ${does(to, 'has received', 'have received')} ${shardsText(keys, shards)}.`,
   assigned: (shards: Shards, keys: Keys, to: readonly GroupId[]) =>
     `${does(to, 'is', 'are')} still waiting for ${shardsText(keys, shards)}.`,
   committed: (transaction: string) => `The transaction ${transaction} is committed in every group that it involves.`,
@@ -57,6 +57,7 @@ export const availabilityStrings = defineStrings('sharded-conclusion', {
   },
   refused: (writes: Keys) => `${writesDo(writes, 'was', 'were')} refused`,
   notExecuted: (writes: Keys) => `${writesDo(writes, 'has', 'have')} not been executed`,
+  neverExecuted: (writes: Keys) => `${writesDo(writes, 'was', 'were')} never executed`,
   inDoubt: (writes: Keys) => `${writesDo(writes, 'is', 'are')} in doubt: prepared, but not yet decided`,
   questions: { move: 'Which keys move with it?', crash: 'Which keys become unavailable?' },
 });

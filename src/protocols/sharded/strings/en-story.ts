@@ -96,6 +96,8 @@ const en = {
     `${group} holds back configuration ${config}, because a prepared transaction has locks on a shard that it affects.`,
   applies,
   gives: (group: GroupId, to: GroupId, ids: Shards) => `${group} sends the data of ${shards(ids)} to ${to}.`,
+  startsGiving: (group: GroupId, to: GroupId, ids: Shards) =>
+    `${group} starts to send the data of ${shards(ids)} to ${to}.`,
   installs: (group: GroupId, ids: Shards) =>
     `${group} has stored ${shards(ids)} in its log, and starts serving the keys.`,
   deletes: (group: GroupId, ids: Shards) => `${group} deletes its old copy of ${shards(ids)}.`,

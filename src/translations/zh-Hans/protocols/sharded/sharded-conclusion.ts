@@ -27,7 +27,7 @@ export const table = translate<typeof availabilityStrings>('sharded-conclusion',
     `${health('g0', state)}，因此${state === 'down' ? '没有分片表的客户端找不到任何键' : '无法开始新的迁移'}。`,
   placement: (groups) =>
     `所有键都可用：${groups.map(([group, keys]) => zh`${group} 负责 ${shortList(keys)}`).join('；')}。`,
-  moved: (shards, keys, to) => zh`迁移已完成，${shardsText(keys, shards)}现在由 ${nodeList(to)} 提供服务。`,
+  moved: (shards, keys, to) => zh`迁移已完成，${nodeList(to)} 已收到${shardsText(keys, shards)}。`,
   assigned: (shards, keys, to) => zh`${nodeList(to)} 仍在等待${shardsText(keys, shards)}。`,
   committed: (transaction) => zh`事务 ${transaction} 已在涉及的每个副本组中提交。`,
   harms: {
@@ -37,6 +37,7 @@ export const table = translate<typeof availabilityStrings>('sharded-conclusion',
   },
   refused: (writes) => zh`${writeList(writes)} 被拒绝`,
   notExecuted: (writes) => zh`${writeList(writes)} 尚未执行`,
+  neverExecuted: (writes) => zh`${writeList(writes)} 最终没有执行`,
   inDoubt: (writes) => zh`${writeList(writes)} 存疑：已准备，但尚未决定`,
   questions: { move: '哪些键会随之迁移？', crash: '哪些键会不可用？' },
 });

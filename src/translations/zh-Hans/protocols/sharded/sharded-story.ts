@@ -73,6 +73,7 @@ export const table = translate<typeof shardedStoryStrings>('shardedStory', {
   applies: (group, config, pulls, leaves) =>
     zh`${group} 应用配置 ${config}${leaves.length === 0 ? '' : `，停止服务${shards(leaves)}`}${pulls.length === 0 ? '' : `，接手${shards(pulls)}`}。`,
   gives: (group, to, ids) => zh`${group} 把${shards(ids)} 的数据发给 ${to}。`,
+  startsGiving: (group, to, ids) => zh`${group} 开始把${shards(ids)} 的数据发给 ${to}。`,
   installs: (group, ids) => zh`${group} 已把${shards(ids)} 写入日志，开始为其中的键提供服务。`,
   deletes: (group, ids) => zh`${group} 删除${shards(ids)} 在本组的旧副本。`,
 
