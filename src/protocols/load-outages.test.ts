@@ -65,7 +65,7 @@ function contradictions(outages: readonly Outage[], requests: readonly Request[]
 
 function check(plugin: ProtocolPlugin, scenario: Scenario) {
   const moments = [...play(plugin.protocol, scenario, clockSchedulerUntil(scenario, UNTIL_MS), 200_000)];
-  const { outages } = readCourse(plugin.measurable as Probes, scenario, moments);
+  const { outages } = readCourse(plugin.measurable as Probes, { scenario, moments, action: [] });
   const requests = requestsIn(moments);
   const names = outages.map(({ name, part, cause }) => `${name ?? part} ${cause}`).join(', ');
   expect(moments.flatMap(({ refused }) => refused ?? [])).toEqual([]);

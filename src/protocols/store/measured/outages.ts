@@ -61,6 +61,25 @@ export function watchStore(scenario: Scenario): OutageWatch {
   });
 }
 
+export interface ShardHealth {
+  readonly name: string;
+  readonly copies: number;
+  /** How many copies its leader can reach, including itself. Without a leader, it is the most that any copy can. */
+  readonly connected: number;
+  readonly isServing: boolean;
+}
+
+export function shardHealthIn(scenario: Scenario, world: World): readonly ShardHealth[] {
+  const { shards, routers } = topologyOf(scenario.config);
+  return shards.map((copies, index) => {
+    const shard = { name: shardName(index), copies, routers, settings: settingsOf(scenario) };
+    const leader = servingLeader(shard, world);
+    const candidates = leader === undefined ? copies.filter((node) => isUp(world, node)) : [leader];
+    const connected = Math.max(0, ...candidates.map((node) => peersOf(shard, world, node).length));
+    return { name: shard.name, copies: copies.length, connected, isServing: leader !== undefined };
+  });
+}
+
 const quorumOf = ({ copies, settings }: Shard): number =>
   settings.replication === 'primary-async' ? 1 : Math.floor(copies.length / 2) + 1;
 

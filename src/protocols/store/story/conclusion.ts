@@ -3,7 +3,9 @@ import { defineConcluder, type Concluder, type EndOfRun, type Statement } from '
 import type { Language } from '#model/language.ts';
 import { latestRequest } from '#protocols/shared/kit/story/latest-action.ts';
 import { loadConcluder } from '#protocols/shared/load/story/conclusion.ts';
-import { watchStore } from '#protocols/store/measured/outages.ts';
+import { settingsOf } from '#protocols/store/measured/figures.ts';
+import { shardHealthIn, watchStore } from '#protocols/store/measured/outages.ts';
+import { hasPrimaries } from '#protocols/store/node/settings.ts';
 import type { Item, Operation } from '#protocols/store/node/wire.ts';
 import { storeStoryStrings } from '#protocols/store/strings/en-story.ts';
 import { gaugesOf } from '#protocols/store/verify/gauges.ts';
@@ -23,7 +25,7 @@ const COMMAND_RESULTS = [
 ];
 
 export function storeConcluder(language: Language): Concluder {
-  const load = loadConcluder(PROBES, language);
+  const load = loadConcluder(PROBES, language, (end) => tellShards(end, language));
   return defineConcluder<unknown, unknown, unknown, Observed>({
     ...load,
     commandResults: [...load.commandResults!, ...COMMAND_RESULTS],
@@ -32,6 +34,20 @@ export function storeConcluder(language: Language): Concluder {
       const own = [...tellLosses(end.observed, language), ...tellRequest(end, language)];
       return { ...summary, statements: [...own, ...summary.statements] };
     },
+  });
+}
+
+/** The shards that have lost or regained a copy since the user's latest action, and can serve requests. */
+function tellShards({ scenario, moments, world, action }: EndOfRun, language: Language): readonly string[] {
+  const strings = storeStoryStrings[language];
+  const before = shardHealthIn(scenario, moments[action[0]!.world.seq - 1]!.world);
+  const tellRemaining = hasPrimaries(settingsOf(scenario)) ? strings.hasPrimary : strings.hasMajority;
+  return shardHealthIn(scenario, world).flatMap(({ name, copies, connected, isServing }, index) => {
+    const was = before[index]!.connected;
+    if (!isServing || connected === was || copies === 1) return [];
+    return connected === copies
+      ? strings.allCopies(name, copies)
+      : tellRemaining(name, connected, copies, connected < was);
   });
 }
 

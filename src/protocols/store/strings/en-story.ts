@@ -28,6 +28,12 @@ const en = {
   hasWritten: (client: NodeId, key: string) => `${client} wrote the key ${key}, and the store acknowledged it.`,
   hasRead: (client: NodeId, key: string, writer: NodeId) =>
     `${client} read the key ${key} and got the latest value, which ${writer} wrote.`,
+  hasMajority: (shard: string, connected: number, copies: number, hasLostCopy: boolean) =>
+    `Shard ${shard} ${hasLostCopy ? 'still ' : ''}has a majority, with ${connected} of its ${copies} copies.`,
+  hasPrimary: (shard: string, connected: number, copies: number, hasLostCopy: boolean) =>
+    `Shard ${shard} ${hasLostCopy ? 'still ' : ''}has a working primary, with ${connected} of its ${copies} copies.`,
+  allCopies: (shard: string, copies: number) =>
+    `${copies === 2 ? 'Both' : `All ${copies}`} copies of shard ${shard} are running and connected again.`,
   leaderOf: (shard: string) => `the leader of shard ${shard}`,
   routes: (node: NodeId, request: NamedRequest, key: string, shard: string, to: NodeId) =>
     `The key ${key} belongs to shard ${shard}, so ${node} sends ${requestName(request)} to ${to}.`,

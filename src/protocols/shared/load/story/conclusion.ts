@@ -5,23 +5,29 @@ import type { ServiceFacts } from '#model/load-headline.ts';
 import { latestRequest } from '#protocols/shared/kit/story/latest-action.ts';
 import { findTroubles, textOf } from '#protocols/shared/load/headline/troubles.ts';
 import { loadConclusionStrings } from '#protocols/shared/load/strings/en-conclusion.ts';
-import { readCourse, type Probes } from './course.ts';
+import { readCourse, type Probes, type SteppedCourse } from './course.ts';
 import { isUnderLoad, medianOf, requestsAfter, streakOf } from './requests.ts';
 import { summariseAction } from './since-action.ts';
 import { suggestForLoad } from './suggestions.ts';
 
-export function loadConcluder(probes: Probes, language: Language): Concluder {
+/** Sentences about the parts that the user's latest action has changed, but which can serve requests. */
+type TellParts = (end: EndOfRun) => readonly string[];
+
+export function loadConcluder(probes: Probes, language: Language, tellParts: TellParts = () => []): Concluder {
   return {
     isUnderLoad,
     commandResults: ['command-rejected', 'work-not-understood'],
-    summarise: (end) => ({ ...summariseLoad(probes, end, language), suggestions: suggestForLoad(end, language) }),
+    summarise: (end) => ({
+      ...summariseLoad(probes, tellParts, end, language),
+      suggestions: suggestForLoad(end, language),
+    }),
   };
 }
 
 /** Once the user has acted, the totals of the whole run are only for readers who ask why. */
-function summariseLoad(probes: Probes, end: EndOfRun, language: Language): Summary {
-  const { moments, scenario, operations, action } = end;
-  const course = readCourse(probes, scenario, moments);
+function summariseLoad(probes: Probes, tellParts: TellParts, end: EndOfRun, language: Language): Summary {
+  const { operations, action } = end;
+  const course = readCourse(probes, end);
   const focus = latestRequest(end);
   const about = [
     ...operations.filter((one) => one !== focus).map(({ op }) => op),
@@ -30,17 +36,13 @@ function summariseLoad(probes: Probes, end: EndOfRun, language: Language): Summa
   ];
   const whole = tellWholeRun(course, end, about, language);
   if (action.length === 0) return { statements: whole };
-  const { statements, ...rest } = summariseAction(
-    course,
-    end,
-    whole.find((one) => one.about === about)!,
-    language,
-  );
+  const totals = whole.find((one) => one.about === about)!;
+  const { statements, ...rest } = summariseAction(course, end, totals, tellParts(end), language);
   return { ...rest, statements: [...statements, ...whole.map((one): Statement => ({ ...one, rank: 'detail' }))] };
 }
 
 function tellWholeRun(
-  course: ReturnType<typeof readCourse>,
+  course: SteppedCourse,
   end: EndOfRun,
   about: readonly string[],
   language: Language,

@@ -1,5 +1,6 @@
 /** Reads from the moments of a stepped run what a measured run records as it goes. */
 import { CATEGORY } from '#model/choice.ts';
+import type { EndOfRun } from '#model/conclusion.ts';
 import {
   NO_QUEUE,
   type Course,
@@ -9,29 +10,33 @@ import {
   type Unserved,
 } from '#model/load-headline.ts';
 import { BUCKET_MS, type LoadClaims, type Measurable } from '#model/load.ts';
-import { NO_OUTAGES } from '#model/outage.ts';
+import { NO_OUTAGES, type Outage } from '#model/outage.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Scenario } from '#model/trace.ts';
-import type { Moment } from '#model/world.ts';
 import { claims } from '#protocols/shared/kit/verify/properties.ts';
 
 export type Probes = Required<Pick<Measurable, 'gauges' | 'watchOutages'>>;
 
+export interface SteppedCourse extends Course, Pick<ServiceFacts, 'duration' | 'marks' | 'outages'> {
+  /** The outages that have ended since the user's latest action. */
+  readonly recentOutages: readonly Outage[];
+}
+
 export function readCourse(
   probes: Probes,
-  scenario: Scenario,
-  moments: readonly Moment[],
-): Course & Pick<ServiceFacts, 'duration' | 'marks' | 'outages'> {
+  { scenario, moments, action }: Pick<EndOfRun, 'scenario' | 'moments' | 'action'>,
+): SteppedCourse {
   const watch = probes.watchOutages(scenario);
   const marks: PlanMark[] = [];
   const queues: { [node: NodeId]: QueueRecord } = {};
   let log = NO_OUTAGES;
+  let logBeforeAction = NO_OUTAGES;
   const unserved: Unserved[] = [];
   const okPerBucket: number[] = [];
   const begunPerBucket: number[] = [];
   for (let index = 1; index < moments.length; index++) {
     const moment = moments[index]!;
     const { choice, node, refused, world } = moment;
+    if (moment === action[0]) logBeforeAction = log;
     log = watch.step(log, moment, moments[index - 1]!.world);
     if (choice !== null && CATEGORY[choice.type] !== 'step')
       marks.push({ kind: 'plan', at: world.now, choice, skipped: refused !== null });
@@ -49,5 +54,7 @@ export function readCourse(
     queues[node] = { ...known, ...peak, last: queue, wasted, rejected };
   }
   const duration = moments.at(-1)!.world.now;
-  return { duration, marks, outages: watch.list(log, duration), queues, unserved, begunPerBucket, okPerBucket };
+  const outages = watch.list(log, duration);
+  const recentOutages = outages.filter((one) => !one.isOngoing && !logBeforeAction.ended.includes(one));
+  return { duration, marks, outages, recentOutages, queues, unserved, begunPerBucket, okPerBucket };
 }

@@ -2,7 +2,7 @@
 import { valuesOf } from '#base/sorted-map.ts';
 import type { EndOfRun } from '#model/conclusion.ts';
 import type { RequestOutcome } from '#model/load.ts';
-import type { Millis } from '#model/protocol.ts';
+import type { Millis, OpId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import { notesIn } from '#protocols/shared/kit/story/notes.ts';
 import { claims } from '#protocols/shared/kit/verify/properties.ts';
@@ -40,19 +40,19 @@ export const isUnderLoad = (world: World): boolean =>
 export const medianOf = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[(values.length - 1) >> 1]!;
 
-/** The requests that have begun after event `seq`. Those that were open then count too, unless `skipsOlder` and there are newer ones. */
-export function requestsAfter({ moments, world }: EndOfRun, seq: number, skipsOlder = false): Requests {
+/** The `new` requests, which began after event `seq`, and the `earlier` ones, which were open then. */
+export function requestsAfter({ moments, world }: EndOfRun, seq: number, only?: 'new' | 'earlier'): Requests {
   const later = moments.slice(seq + 1);
-  const begun = later.flatMap((moment) => claims(moment, 'request-begun')).length;
-  const older = openIn(moments[seq]!.world).map(({ request }) => request.id);
-  const skipped = new Set(skipsOlder && begun > 0 ? older : []);
-  const ended = notesIn<GeneratorNoteParams['load-ends']>(later, 'load-ends').filter(({ id }) => !skipped.has(id));
-  const open = openIn(world).filter(({ request }) => !skipped.has(request.id));
+  const begun = only === 'earlier' ? 0 : later.flatMap((moment) => claims(moment, 'request-begun')).length;
+  const earlier = new Set(openIn(moments[seq]!.world).map(({ request }) => request.id));
+  const isCounted = (id: OpId): boolean => only === undefined || earlier.has(id) === (only === 'earlier');
+  const ended = notesIn<GeneratorNoteParams['load-ends']>(later, 'load-ends').filter(({ id }) => isCounted(id));
+  const open = openIn(world).filter(({ request }) => isCounted(request.id));
   const endedAs = (wanted: RequestOutcome) => ended.filter(({ outcome }) => outcome === wanted);
   const latencies = endedAs('ok')
     .map(({ latency }) => latency)
     .toSorted((a, b) => a - b);
-  const total = older.length - skipped.size + begun - open.length;
+  const total = (only === 'new' ? 0 : earlier.size) + begun - open.length;
   const [ok, refused, failed] = [latencies.length, endedAs('refused').length, endedAs('failed').length];
   // A client that crashes reports no outcome for its open requests.
   const counts = { ok, refused, failed, unknown: total - ok - refused - failed };

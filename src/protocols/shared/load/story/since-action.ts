@@ -11,11 +11,10 @@ import { LONG_QUEUE, tellOutage, textOf } from '#protocols/shared/load/headline/
 import type { GeneratorState } from '#protocols/shared/load/node/generator-state.ts';
 import { loadConclusionStrings } from '#protocols/shared/load/strings/en-conclusion.ts';
 import { headlineStrings } from '#protocols/shared/load/strings/en-headline.ts';
-import type { readCourse } from './course.ts';
+import type { SteppedCourse } from './course.ts';
 import type { LoadNotes } from './lines.ts';
 import { hasLoad, medianOf, requestsAfter, streakOf, type Requests } from './requests.ts';
 
-type Course = ReturnType<typeof readCourse>;
 /** The parameters of a balancer's notes about one of its servers. */
 type AboutServer = { readonly server: NodeId };
 
@@ -24,39 +23,94 @@ const MOST_SHARES = 6;
 /** A server is called slower only if its responses take this many times as long as the others'. */
 const SLOWER = 1.5;
 
-/** `totals` counts the requests of the whole run. */
-export function summariseAction(course: Course, end: EndOfRun, totals: Statement, language: Language): Summary {
+/** The requests since an action. */
+interface Counted {
+  readonly all: Requests;
+  /** Those that show what the action did. */
+  readonly tests: Requests;
+  /** Their counts. The sequel counts the others. */
+  readonly served: Pick<Statement, 'text' | 'sequel'>;
+}
+
+/** `totals` counts the requests of the whole run, and `parts` are the subject's own sentences about the action. */
+export function summariseAction(
+  course: SteppedCourse,
+  end: EndOfRun,
+  totals: Statement,
+  parts: readonly string[],
+  language: Language,
+): Summary {
   const strings = loadConclusionStrings[language];
-  const first = end.action[0]!;
-  // The requests that a fault has already doomed say nothing about its repair.
-  const requests = requestsAfter(end, first.world.seq - 1, CATEGORY[first.choice!.type] === 'repair');
-  const tell = (outage: Outage): string => textOf(tellOutage(outage, headlineStrings[language]));
-  const ongoing = course.outages.filter(({ isOngoing }) => isOngoing).map(tell);
-  const passed = course.outages.filter(({ from, isOngoing }) => !isOngoing && from >= first.world.now).map(tell);
+  const counted = countRequests(end, language);
+  const { all, tests, served } = counted;
+  const { ongoing, passed, ended } = tellOutages(course, end, language);
   const backlog = Object.entries(course.queues)
     .filter(([node, { last }]) => last >= LONG_QUEUE && end.world.nodes[node]!.status === 'up')
     .toSorted(([, a], [, b]) => b.last - a.last)
     .map(([node, { last }]) => strings.backlog(node, last));
-  const isHeldUp = requests.heldUp > 0 || (ongoing.length > 0 && requests.open.length > 0);
-  const delays = [...backlog, ...(isHeldUp ? [strings.waiting(requests.open.length)] : [])].slice(0, 1);
-  const results = tellCommand(end, requests, totals, language) ?? tellLoad(end, requests, delays, language);
-  const statements = [
+  const isHeldUp = tests.heldUp > 0 || (ongoing.length > 0 && tests.open.length > 0);
+  const delays = [...backlog, ...(isHeldUp ? [strings.waiting(all.open.length)] : [])].slice(0, 1);
+  const [result, ...others] = tellCommand(end, all, totals, language) ?? tellLoad(end, counted, delays, language);
+  const statements: readonly Statement[] = [
     ...ranked('blocked', ongoing),
-    ...ranked('result', [...passed.slice(0, 1), ...(ongoing.length > 0 ? delays : []), ...results.slice(0, 1)]),
-    ...ranked('state', [...results.slice(1), ...delays]),
+    ...ranked('result', [...ended, ...passed, ...(ongoing.length > 0 ? delays : []), ...(isEmpty(all) ? parts : [])]),
+    { ...served, rank: 'result', text: result! },
+    ...ranked('state', [...(isEmpty(all) ? [] : parts), ...others, ...delays]),
   ];
   const answerRecovery = (): Answer => {
     if (ongoing.length > 0) return { reply: 'no', text: ongoing[0]! };
-    const { begun, total, counts, ended } = requests;
+    const { begun, total, counts } = tests;
     // Without new requests, those that waited for the repair test it, but only if they succeed.
-    if (begun === 0 && counts.ok === 0) return { text: strings.untested(nameLoadAction(end, language)) };
-    const isServing = begun === 0 || (total > 0 && counts.ok === total) || streakOf(requests)?.isServing === true;
-    const text = strings.servedSince(nameLoadAction(end, language), counts, total);
+    if (begun === 0 && counts.ok === 0) {
+      const [recovery] = delays.length > 0 ? [] : [...ended, ...parts];
+      return recovery ? { reply: 'yes', text: recovery } : { text: strings.untested(nameLoadAction(end, language)) };
+    }
+    const isServing = begun === 0 || (total > 0 && counts.ok === total) || streakOf(tests)?.isServing === true;
     if (delays.length > 0) return { reply: 'notYet', text: delays[0]! };
-    return { reply: isServing ? 'yes' : ended.length === 0 ? 'notYet' : 'no', text };
+    return { reply: isServing ? 'yes' : tests.ended.length === 0 ? 'notYet' : 'no', ...served };
   };
-  const counted = new Set(requests.ended.map(({ id }) => id));
-  return { statements, counted, answer: ({ asksAbout }) => (asksAbout === 'recovery' ? answerRecovery() : null) };
+  return {
+    statements,
+    counted: new Set(all.ended.map(({ id }) => id)),
+    answer: ({ asksAbout }) => (asksAbout === 'recovery' ? answerRecovery() : null),
+  };
+}
+
+const isEmpty = ({ total, open }: Requests): boolean => total + open.length === 0;
+
+/** The requests that a fault has already doomed say nothing about its repair, so they are counted separately. */
+function countRequests(end: EndOfRun, language: Language): Counted {
+  const strings = loadConclusionStrings[language];
+  const { choice, world } = end.action[0]!;
+  const all = requestsAfter(end, world.seq - 1);
+  const earlier = requestsAfter(end, world.seq - 1, 'earlier');
+  const areAllServed = earlier.counts.ok === earlier.total + earlier.open.length;
+  const isSeparate = CATEGORY[choice!.type] === 'repair' && all.begun > 0 && !areAllServed;
+  const tests = isSeparate ? requestsAfter(end, world.seq - 1, 'new') : all;
+  const text = strings.servedSince(nameLoadAction(end, language), tests.counts, tests.total, isSeparate);
+  const served = isSeparate ? { text, sequel: strings.earlier(earlier.counts, earlier.open.length) } : { text };
+  return { all, tests, served };
+}
+
+/** An outage has `passed` if it began after the action. One that began before it has `ended`. */
+function tellOutages(
+  { outages, recentOutages }: SteppedCourse,
+  { action }: EndOfRun,
+  language: Language,
+): Record<'ongoing' | 'passed' | 'ended', readonly string[]> {
+  const strings = headlineStrings[language];
+  const tell = (outage: Outage): string => textOf(tellOutage(outage, strings));
+  const { now } = action[0]!.world;
+  const ongoing = outages.filter(({ isOngoing }) => isOngoing);
+  const hasReturned = ({ part, name }: Outage): boolean =>
+    ongoing.some((one) => one.part === part && one.name === name);
+  const passed = recentOutages.filter(({ from }) => from >= now);
+  const ended = recentOutages.filter((one) => one.from < now && !hasReturned(one));
+  return {
+    ongoing: ongoing.map(tell),
+    passed: passed.slice(0, 1).map(tell),
+    ended: ended.slice(0, 1).map((one) => strings.outageOver(one)),
+  };
 }
 
 /** The client's state after an event, or null if the node is not a running client. */
@@ -97,12 +151,17 @@ function nameLoadAction(end: EndOfRun, language: Language): string {
 }
 
 /** Failures and repairs lead with the counts. Otherwise, the news about one of the balancer's servers is where the requests went. */
-function tellLoad(end: EndOfRun, requests: Requests, delays: readonly string[], language: Language): readonly string[] {
+function tellLoad(
+  end: EndOfRun,
+  { all: requests, tests, served }: Counted,
+  delays: readonly string[],
+  language: Language,
+): readonly string[] {
   const strings = loadConclusionStrings[language];
-  const { begun, total, counts, open, latencies } = requests;
+  const { total, counts, open, latencies } = requests;
   const action = nameLoadAction(end, language);
-  if (begun + total + open.length === 0) return [strings.untested(action)];
-  const streak = streakOf(requests);
+  if (isEmpty(requests)) return [strings.untested(action)];
+  const streak = tests.counts.ok === tests.total ? null : streakOf(requests);
   const first = end.action[0]!;
   const node = 'node' in first.choice! ? first.choice.node : null;
   const shares = sharesOf(end);
@@ -120,7 +179,7 @@ function tellLoad(end: EndOfRun, requests: Requests, delays: readonly string[], 
   if (shares.length > 0 && isAboutPool && counts.ok === total && retried === 0 && !isRepair)
     return [strings.shares(action, shares), ...effects, strings.served(counts, total, open.length > 0), ...timings];
   return [
-    strings.servedSince(action, counts, total),
+    served.text,
     ...effects,
     ...(streak === null ? [] : [strings.streak(streak.length, streak.isServing)]),
     ...(shares.length === 0 || isElsewhere ? [] : [strings.shares(null, shares)]),

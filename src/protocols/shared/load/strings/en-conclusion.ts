@@ -37,10 +37,19 @@ export const loadConclusionStrings = defineStrings('load-conclusion', {
     drain: (node: NodeId) => `${node} was drained`,
     enable: (node: NodeId) => `${node} was enabled`,
   },
-  servedSince(action: string, counts: Counts, total: number) {
-    if (total === 0) return `No request has finished since ${action}.`;
-    const successes = `${counts.ok === 0 ? 'no request' : groupedQuantity(counts.ok, 'request')} succeeded`;
+  servedSince(action: string, counts: Counts, total: number, isOnlyNew: boolean) {
+    const noun = isOnlyNew ? 'new request' : 'request';
+    if (total === 0) return `No ${noun} has finished since ${action}.`;
+    const successes = `${counts.ok === 0 ? `no ${noun}` : groupedQuantity(counts.ok, noun)} succeeded`;
     return `After ${action}, ${joinList([successes, ...(counts.ok === total ? ['none failed'] : failuresIn(counts))])}.`;
+  },
+  earlier(counts: Counts, waiting: number) {
+    const outcomes = [
+      ...(counts.ok > 0 ? [`${formatNumber(counts.ok)} ${ENDED.ok}`] : []),
+      ...failuresIn(counts),
+      ...(waiting > 0 ? [`${groupedQuantity(waiting, 'is', 'are')} still waiting`] : []),
+    ];
+    return `Of the requests that were already in progress, ${joinList(outcomes)}.`;
   },
   untested: (action: string) => `No request has tested the system since ${action}.`,
   /** `action` is null if the previous sentence has named it. */

@@ -96,6 +96,8 @@ export const headlineStrings = defineStrings('load-headline', {
     return `${subject} ${wasFor(name === null ? nodes.length : 1, outageState(outage), to - from, isOngoing)}`;
   },
   outageCause,
+  outageOver: ({ part, name }: Outage) =>
+    `${name === null ? `At least one ${PARTS[part]}` : `${capitalise(PARTS[part])} ${name}`} is available again.`,
   outageLabel: (outage: Outage) =>
     `${outage.name ?? capitalise(outage.part)} ${outageState(outage)} for ${time(outage.to - outage.from)}`,
   period: ({ from, to, isOngoing }: Outage, sentence: string) =>

@@ -27,6 +27,11 @@ export const table = translate<typeof storeStoryStrings>('storeStory', {
       : `存储系统找回了 ${restored} 次丢失的写入${missing === 0 ? '' : `，但仍缺少 ${missing} 次已确认的写入`}。`,
   hasWritten: (client, key) => zh`${client} 写入了键 ${key}，存储系统已确认。`,
   hasRead: (client, key, writer) => zh`${client} 读取键 ${key}，得到了 ${writer} 写入的最新值。`,
+  hasMajority: (shard, connected, copies, hasLostCopy) =>
+    zh`分片 ${shard} 的 ${copies} 个副本中有 ${connected} 个可用，${hasLostCopy ? '仍' : '已'}构成多数派。`,
+  hasPrimary: (shard, connected, copies, hasLostCopy) =>
+    zh`分片 ${shard} ${hasLostCopy ? '仍' : ''}有正常工作的主节点，${copies} 个副本中有 ${connected} 个可用。`,
+  allCopies: (shard, copies) => zh`分片 ${shard} 的 ${copies} 个副本都在运行，并已恢复连通。`,
   leaderOf: (shard) => zh`分片 ${shard} 的 Leader`,
   routes: (node, request, key, shard, to) =>
     zh`键 ${key} 属于分片 ${shard}，所以 ${node} 把${requestName(request)}发给 ${to}。`,

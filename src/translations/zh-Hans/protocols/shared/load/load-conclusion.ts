@@ -6,26 +6,35 @@ import { ms, requestName } from './zh-story.ts';
 
 const ENDED = { ok: '成功了', refused: '被拒绝', failed: '收到错误', unknown: '没有及时得到响应' };
 
-function served({ ok, refused, failed, unknown }: Record<keyof typeof ENDED, number>, total: number, hasMore: boolean) {
-  if (total === 0) return '还没有请求结束。';
-  const noun = hasMore ? '已结束的请求' : '请求';
+type Counts = Record<keyof typeof ENDED, number>;
+
+const part = (count: number, what: string) => (count === 0 ? '' : `，${formatNumber(count)} 个${what}`);
+const failures = ({ refused, failed, unknown }: Counts) =>
+  `${part(refused, ENDED.refused)}${part(failed, ENDED.failed)}${part(unknown, ENDED.unknown)}`;
+
+function served(counts: Counts, total: number, hasMore: boolean, requests = '请求') {
+  if (total === 0) return `还没有${requests}结束。`;
+  const { ok } = counts;
+  const noun = hasMore ? `已结束的${requests}` : requests;
   if (ok === total)
     return total === 1
       ? `唯一一个${noun}成功了。`
       : `${total === 2 ? '两' : `${formatNumber(total)} `}个${noun}全部成功。`;
-  const part = (count: number, what: string) => (count === 0 ? '' : `，${formatNumber(count)} 个${what}`);
-  return `${formatNumber(total)} 个${noun}中，${formatNumber(ok)} 个成功${part(refused, ENDED.refused)}${part(failed, ENDED.failed)}${part(unknown, ENDED.unknown)}。`;
+  return `${formatNumber(total)} 个${noun}中，${formatNumber(ok)} 个成功${failures(counts)}。`;
 }
 
 export const table = translate<typeof loadConclusionStrings>('load-conclusion', {
-  served,
+  served: (counts, total, hasMore) => served(counts, total, hasMore),
   actions: {
     load: (client, isNew) => zh`${client} ${isNew ? '开始施加' : '调整'}负载`,
     speed: (node, factor) => zh`${node} ${factor === 1 ? '恢复正常速度' : factor > 1 ? '变慢' : '变快'}`,
     drain: (node) => zh`排空 ${node}`,
     enable: (node) => zh`启用 ${node}`,
   },
-  servedSince: (action, counts, total) => zh`${action}之后，${served(counts, total, true)}`,
+  servedSince: (action, counts, total, isOnlyNew) =>
+    zh`${action}之后，${served(counts, total, true, isOnlyNew ? '新请求' : '请求')}`,
+  earlier: (counts, waiting) =>
+    `此前已发出的请求中${part(counts.ok, '成功')}${failures(counts)}${part(waiting, '仍在等待')}。`,
   untested: (action) => zh`${action}之后，还没有请求检验过系统。`,
   shares(action, shares) {
     const parts = shares.map(([node, count]) =>

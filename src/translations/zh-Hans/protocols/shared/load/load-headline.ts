@@ -67,6 +67,8 @@ export const table = translate<typeof headlineStrings>('load-headline', {
     };
     return zh`因为${causes[cause]}`;
   },
+  outageOver: ({ part, name }) =>
+    name === null ? zh`至少一个${PARTS[part]}已恢复服务。` : zh`${PARTS[part]} ${name} 已恢复服务。`,
   outageLabel: ({ part, name, from, to, isWritesOnly }) =>
     zh`${name ?? PARTS[part]}${isWritesOnly ? '只读' : '中断'} ${time(to - from)}`,
   period: ({ from, to, isOngoing }, sentence) =>
